@@ -36,6 +36,23 @@ export interface ClientOperation extends Invocation {
   readonly reason?: string;
   /** Set on reads before and after the clients' work. `repeated` is a final read that later ones replaced. */
   readonly phase?: 'first' | 'repeated' | 'final';
+  /** When the round began to which a write to a group belongs. */
+  readonly roundAt?: number;
+}
+
+/** Replicated servers that a workload writes to as one. */
+export interface Group {
+  readonly name: string;
+  /** The kind of server, whose settings a finding names. */
+  readonly server?: string | undefined;
+  /** In the order of the targets. */
+  readonly members: readonly string[];
+}
+
+export interface GroupHistory extends Group {
+  readonly targets: readonly string[];
+  /** Each change of the answers to the operation `leader`. */
+  readonly leaders: readonly { readonly at: number; readonly member: string }[];
 }
 
 /** The reason of an operation that a working system refused, such as a `cas` that found another value. */
@@ -52,6 +69,7 @@ export interface ClientHistory {
   readonly operations: readonly ClientOperation[];
   /** Why the workload did not come to its end, as `KIND: DETAIL`. */
   readonly unfinished?: string;
+  readonly group?: GroupHistory;
 }
 
 /** The sum of the balances that a read of accounts returned, rounded to millionths; undefined for other results. */

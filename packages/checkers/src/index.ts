@@ -3,8 +3,9 @@
 export type { Anomaly, ShownOperation } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
 export { elleHistoryOf } from './elle.js';
+export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
 export { DECLINED, sumOf } from './history.js';
-export type { ClientHistory, ClientOperation, DataType, Invocation } from './history.js';
+export type { ClientHistory, ClientOperation, DataType, Group, GroupHistory, Invocation } from './history.js';
 export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { findLostWrites } from './lost-writes.js';

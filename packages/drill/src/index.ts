@@ -13,6 +13,7 @@ export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from '.
 export type { Rule } from './judge/rule.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
+export { type Census, censusOf } from './observe/census.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';

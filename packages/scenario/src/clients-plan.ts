@@ -6,6 +6,7 @@ import { type DataType, WORKLOAD_CHECKS } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from '@netreel/views';
 import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
+import { groupShape } from './group-shape.js';
 import { type WrittenOperation, operationShape, transportOf } from './operation-shape.js';
 import { patterns } from './request-shape.js';
 import { type Mistake, SessionReader, type WrittenSession } from './session-plan.js';
@@ -27,6 +28,9 @@ export const clientsKeys = {
   append: operation('Appends $value to the list $key'),
   increment: operation('Adds 1 to the counter $key'),
   transfer: operation('Moves $amount from the account $from to the account $to'),
+  group: groupShape.optional()
+    .describe('The targets are the members of one replicated server, between which clients fail over'),
+  leader: operation('With group: succeeds only if $target is the leader (default: the member that takes the writes)'),
   operations: z.record(z.string().regex(/^[a-z][\w-]*$/i, 'expected a name such as enqueue'), operationShape).optional()
     .describe('Further operations by name, for a model'),
   model: word.optional().describe('FILE.js or FILE.ts#EXPORT beside the scenario, with initial and step'),
@@ -54,7 +58,7 @@ const CHANGES = {
 type Change = keyof typeof CHANGES;
 
 /** The keys of a workload that hold one operation each. */
-export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES)];
+export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES), 'leader'];
 
 /** The checks that fit each data type, the default first. */
 const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
@@ -66,7 +70,7 @@ const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = 
 /** `intervalNs`: from one operation of any client to the next, on average. */
 export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
   const data = dataTypeOf(written, mistake);
-  const { name, keys: given = 1, clients = 5, to: targets = [] } = written;
+  const { name, group, keys: given = 1, clients = group ? 1 : 5, to: targets = [] } = written;
   const keys = typeof given === 'number' ? Array.from({ length: given }, (_, index) => String(index + 1))
     : [...new Set(given)];
   if (data === 'accounts' && keys.length < 2) {
@@ -95,13 +99,13 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     throw mistake(['to'], 'no operation uses $target');
   }
   const { via, pause, 'keep-alive': keepsAlive } = written;
-  const hasCommand = operations.some(({ transport }) => transport.kind === 'command');
+  const hasCommand = operations.some(({ transport }) => ['command', 'protocol'].includes(transport.kind));
   const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const)
     .find((key) => written[key] !== undefined && !(key === 'secrets' && hasCommand));
   if (unused !== undefined && !operations.some(({ transport }) => transport.kind === 'http')) {
     throw mistake([unused], `${unused} belongs to HTTP requests, and no operation is one`);
   }
-  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }),
+  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }), ...(group && { group }),
     ...(pause && { pause: { afterNs: pause.after, forNs: pause.for } }),
     ...(written.check === 'liveness' && { mayForget: true }),
     ...(sessions && { session: sessions.plan }) };
@@ -169,7 +173,7 @@ function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPla
   const uses = (name: string): boolean => usesPlaceholder(plan, name);
   if (targets.length === 0 && uses('target')) return '$target needs the key to, such as to: [n1, n2, n3]';
   if (keys.length > 1 && data !== 'accounts' && !uses('key')) return `with ${keys.length} keys it must use $key`;
-  if (data === 'custom' || type === 'read') return undefined;
+  if (data === 'custom' || type === 'read' || type === 'leader') return undefined;
   const missing = CHANGES[type as Change].needs.find((name) => !uses(name));
   if (missing !== undefined) return `${type} must use $${missing}`;
   return type === 'cas' && ok.length + declined.length === 0

@@ -44,3 +44,4 @@ export { privateCredentials } from './certificate/private.js';
 export { harReaders } from './outside/recorded.js';
 export { swarmSteps } from './swarm/form.js';
 export { isHostName } from './host-shape.js';
+export type { GroupServer } from './group-shape.js';

@@ -8,6 +8,7 @@ import { whole, word } from './values.js';
 
 const REQUEST = /^(GET|PUT|POST|PATCH|DELETE)\s+(\S+:\/\/\S+)(?:\s+([^]*))?$/;
 const FUNCTION = /^(\S+\.[mc]?[jt]s)(?:#([\w$]+))?$/;
+const CLIENT_URL = /^(amqp|nats|zookeeper):\/\/(?:([^:]*):(.*)@)?([^\s/@]+)(?:\/(.*))?$/;
 
 const longForm = z.strictObject({
   http: word.optional().describe('METHOD and URL of a request'),
@@ -15,6 +16,7 @@ const longForm = z.strictObject({
   before: requestsShape.optional().describe('Requests that come first each time, such as one for a form\'s token'),
   run: word.optional().describe('A shell line, which runs where the workload does'),
   call: word.optional().describe('FILE.js#EXPORT, with the path that the file has in the container'),
+  client: word.optional().describe('An amqp://, nats:// or zookeeper:// URL for a built-in client'),
   value: place.optional().describe('Where the result is in the answer: .a.json[0].path or /an (expression)/'),
   ok: patterns.optional().describe('What a success looks like (default: HTTP 2xx, exit 0, or a return)'),
   failed: patterns.optional().describe('Answers which mean that the operation certainly had no effect'),
@@ -34,13 +36,16 @@ export const operationShape = z.string().trim().min(1).transform((line): Written
 
 /** How the operation `type` is carried out; a string says what is wrong. */
 export function transportOf(type: string, written: WrittenOperation, defaults: RequestDefaults): Transport | string {
-  const { http, run, call, body } = written;
-  if ([http, run, call].filter((each) => each !== undefined).length !== 1) return 'give one of http, run and call';
+  const { http, run, call, client, body } = written;
+  if ([http, run, call, client].filter((each) => each !== undefined).length !== 1) {
+    return 'give one of http, run and call, or client';
+  }
   if (http === undefined && (body ?? written.headers) !== undefined) return 'body and headers belong to http';
   const stray = (['form', 'multipart', 'upload', 'redirects', 'before'] as const)
     .find((key) => written[key] !== undefined);
   if (http === undefined && stray !== undefined) return `${stray} belongs to http`;
   if (run !== undefined) return { kind: 'command', line: run };
+  if (client !== undefined) return builtInClientOf(type, client);
   if (call !== undefined) {
     const [, file, name = type] = FUNCTION.exec(call.trim()) ?? [];
     return file === undefined ? 'expected a function, such as /app/client.js#read' : { kind: 'function', file, name };
@@ -50,4 +55,14 @@ export function transportOf(type: string, written: WrittenOperation, defaults: R
   const hasMethod = type === 'read' || http!.trim().startsWith(template.method);
   const isWhole = template.url.startsWith('http') || (written.before !== undefined && template.url.startsWith('$'));
   return hasMethod && isWhole ? { kind: 'http', ...template } : WHOLE_URL;
+}
+
+function builtInClientOf(type: string, url: string): Transport | string {
+  const [, scheme, user = '', password = '', address, path = ''] = CLIENT_URL.exec(url) ?? [];
+  if (address === undefined) return 'expected an amqp://, nats:// or zookeeper:// URL, such as nats://$target';
+  const types = scheme === 'amqp' ? ['add', 'read'] : ['add', 'read', 'leader'];
+  if (!types.includes(type)) return `the client for ${scheme!} has only ${types.join(', ')}`;
+  if (scheme === 'zookeeper' && user + password !== '') return 'the client for zookeeper has no login';
+  if (scheme !== 'amqp' && path !== '') return 'only an amqp:// URL has a path, its virtual host';
+  return { kind: 'protocol', scheme: scheme as 'amqp' | 'nats' | 'zookeeper', user, password, address, path };
 }

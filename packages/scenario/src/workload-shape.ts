@@ -6,6 +6,7 @@ import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type Path, checked } from './checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
+import { checkGroup } from './group-shape.js';
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
 import { questionKeys, questionOf, wordsOfQuestion } from './question-shape.js';
@@ -146,6 +147,7 @@ function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: 
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
+  checkGroup(plan, workload.clients, mistake);
   return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
     command: `load --clients ${inQuotes(JSON.stringify(plan))}` };
 }

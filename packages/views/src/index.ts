@@ -7,7 +7,7 @@ export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredSh
   from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { AssertionCheck } from './checks/assertions.js';
-export { anomalyLines, readClientHistory } from './workload.js';
+export { anomalyLines, readClientHistory, readGroupRecord } from './workload.js';
 export { type AnswerPattern, type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, PLACEHOLDER,
   type RequestPlan, type RequestTemplate, type SessionPlan, type Transport, type ValuePlace, type ValueSource,
   type VisitPlan, formEncoded, pageFields, usesPlaceholder } from '@netreel/programs';
@@ -51,3 +51,4 @@ export { MapWatch } from './map/map-watch.js';
 export type { MapChange } from './map/map-watch.js';
 export { derivedState } from './derived-state.js';
 export { CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } from '@netreel/programs';
+export type { GroupRecord, GroupWrite } from '@netreel/checkers';

@@ -1,6 +1,7 @@
 // The history that a workload's clients printed: reading it, and its summary for people.
 
-import { type Anomaly, type ClientHistory, type ClientOperation, DECLINED } from '@netreel/checkers';
+import { type Anomaly, type ClientHistory, type ClientOperation, DECLINED, type GroupRecord, groupRecordOf }
+  from '@netreel/checkers';
 import { type LoadRecord, describeFailures, summarise } from '@netreel/programs';
 import { MICROSECOND, NEVER, formatTime } from '@netreel/sim';
 
@@ -9,20 +10,39 @@ export function readClientHistory(output: string): ClientHistory | undefined {
   return output.startsWith('{"data":') && output.endsWith('}\n') ? JSON.parse(output) as ClientHistory : undefined;
 }
 
+/** Undefined for any other output than that of a group's clients. */
+export function readGroupRecord(output: string): GroupRecord | undefined {
+  const history = readClientHistory(output);
+  return history && groupRecordOf(history);
+}
+
 /** The clients' operations as requests. Each round that a client spent waiting in vain is one more failure. */
-export function loadOf({ operations, roundNs, timeoutNs }: ClientHistory): LoadRecord {
+export function loadOf({ operations, roundNs, timeoutNs, group }: ClientHistory): LoadRecord {
   const reasons = new Map<string, number>();
-  const requests = operations.filter(({ phase }) => phase === undefined).flatMap((operation) => {
+  const worked = group ? bestOfRounds(operations) : operations.filter(({ phase }) => phase === undefined);
+  const requests = worked.flatMap((operation) => {
     const { start, end, reason = '' } = operation;
     if (isAnswered(operation)) return [{ at: start, result: Math.floor((end - start) / MICROSECOND) }];
     // Reasons differ in their numbers, such as a value or a port.
     const general = reason.replace(/(?<!^HTTP |^exit |\d)\d+/g, 'N');
     if (!reasons.has(general)) reasons.set(general, reasons.size);
-    return Array.from({ length: Math.max(1, Math.round((end - start) / roundNs)) },
+    return Array.from({ length: group ? 1 : Math.max(1, Math.round((end - start) / roundNs)) },
       (_, round) => ({ at: start + round * roundNs, result: -1 - reasons.get(general)! }));
   }).sort((a, b) => a.at - b.at);
   return { target: '', beganAt: requests[0]?.at ?? 0, intervalNs: roundNs, timeoutNs, reasons: [...reasons.keys()],
     requests: requests.map(({ result }) => result), sentAt: requests.map(({ at }) => at) };
+}
+
+/** A round of writes to a group is one request, which succeeds if any member acknowledges. */
+function bestOfRounds(operations: readonly ClientOperation[]): ClientOperation[] {
+  const rankOf = ({ outcome, client }: ClientOperation): number => (outcome === 'ok' ? 0 : client);
+  const rounds = new Map<number, ClientOperation>();
+  for (const operation of operations) {
+    const { roundAt, start, end } = operation;
+    if (roundAt === undefined || (rounds.has(roundAt) && rankOf(rounds.get(roundAt)!) <= rankOf(operation))) continue;
+    rounds.set(roundAt, { ...operation, start: roundAt, end: roundAt + end - start });
+  }
+  return [...rounds.values()];
 }
 
 const isAnswered = ({ outcome, reason }: ClientOperation): boolean => outcome === 'ok' || reason === DECLINED;

@@ -12,6 +12,7 @@ import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
+import { surveyWithGroups } from './groups/survey.js';
 import { type Recording, recordingOf, trafficOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';
@@ -22,7 +23,7 @@ import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
 import { stackEndpointsOf } from './stack-endpoints.js';
 import { StartMeter } from './start-times.js';
-import { type Survey, guessesOf, surveyProject } from './survey.js';
+import { type Survey, guessesOf } from './survey.js';
 import type { Traffic } from './traffic.js';
 import { type HintOptions, type Hints, hasHints, readHints } from './visitor/hints.js';
 import { githubWorkflow, workflowPath } from './workflow.js';
@@ -126,23 +127,28 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
     'image-lookup': 'engine-first', settings, cluster };
-  let trial: Survey | undefined;
+  let trial: Awaited<ReturnType<typeof surveyWithGroups>> | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
     const imageOptions = imitationOptions(project, images === undefined ? services : missingOf(services));
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
-    const newMeter = () => new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
-    trial = await surveyProject(context, { project, keys, imageOptions, endpoints, recording, hints, newMeter,
+    const newMeter = (placed: ProjectSummary) =>
+      new StartMeter(onHostsOf(placed, real), cluster && { name: project.name, manager: cluster.hosts[0]! });
+    trial = await surveyWithGroups(context, { project, keys, imageOptions, endpoints, recording, hints, newMeter,
       clients: new Clients(project, endpoints) });
   }
-  const inspection: Inspection = { project, cluster, obstacle, trial, recording,
-    services: services.map((each) => afterTrial(each, trial)), stubs: trial?.stubs ?? NO_STUBS,
+  const inspection: Inspection = { project: trial?.project ?? project, cluster, obstacle, trial, recording,
+    services: onHostsOf(trial?.project ?? project, services).map((each) => afterTrial(each, trial)),
+    stubs: trial?.stubs ?? NO_STUBS,
     requests: trial?.requests ?? guessesOf(endpoints, new Map()),
     traffic: [...(recording ? [trafficOf(recording)] : []), ...trial?.traffic ?? [untriedTests(project)]] };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
   create(SCENARIO_FILE, scenarioText(inspection, keys));
   return inspection;
 }
+
+const onHostsOf = (project: ProjectSummary, services: readonly ResolvedService[]): ResolvedService[] =>
+  services.map((each) => ({ ...each, hosts: project.services.find(({ name }) => name === each.name)!.hosts }));
 
 /** A recorded visit sets the application up in its own way, and so takes the visitor's place. */
 function hintsOf(request: InitRequest): Hints | undefined {

@@ -76,10 +76,11 @@ export function endpointsOf({ services, hostCount }: ProjectSummary): readonly E
 }
 
 /** A client on the project's only host would lose its power with it, so the router sends where it can. */
-function publishedInLab(endpoints: readonly Endpoint[], services: readonly ServiceSummary[]): Endpoint[] {
+export function publishedInLab(endpoints: readonly Endpoint[], services: readonly ServiceSummary[],
+  after = LAB_PORTS_FROM): Endpoint[] {
   const ranges = services.flatMap(({ settings }) => settings.ports ?? [])
     .map(({ published = '0' }) => published.split('-').map(Number));
-  let port = LAB_PORTS_FROM;
+  let port = after;
   return endpoints.map((endpoint) => {
     const { hosts, isInternal } = services.find(({ name }) => name === endpoint.service)!;
     if (endpoint.network === undefined || hosts.length > 1 || isInternal) return endpoint;

@@ -29,7 +29,9 @@ export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
   readonly recording: Recording | undefined;
   /** Undefined keeps the visitor away. */
   readonly hints: Hints | undefined;
-  newMeter(): StartMeter;
+  newMeter(project: TrialPlan['project']): StartMeter;
+  /** Begins the first trial. With false, the survey ends there. */
+  prepare?(view: TrialView): LabScript<boolean>;
 }
 
 export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
@@ -69,7 +71,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
     secrets: TrialPlan['secrets'],
     scriptOf: (view: TrialView, meter: StartMeter) => LabScript<T>,
   ) => {
-    const meter = plan.newMeter();
+    const meter = plan.newMeter(project);
     return tryProject(
       context,
       { ...plan, keys: { ...keys, outside }, secrets, computed: meter.computed },
@@ -78,6 +80,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
   };
   const first = await tryWithStubs(context, project, endpoints, NO_STUBS, async (outside) => {
     const ran = await trial(outside, recording?.secrets ?? new Map(), function* (view, meter) {
+      if (plan.prepare && !(yield* plan.prepare(view))) return undefined;
       const explored = yield* explore(context, plan, view);
       return {
         ...explored,

@@ -1,7 +1,7 @@
 // Watches a trial while it runs: the traffic between services, the names that the lab lacks, and
 // its stand-ins.
 
-import { FlowTally, ReachLog } from '@netreel/drill';
+import { type Census, FlowTally, ReachLog, censusOf } from '@netreel/drill';
 import { type PacketObserver, type RunObserver, watchPackets } from '@netreel/lab';
 import { CaveatCollector, type LabFold, liveLab, standInsOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
@@ -17,6 +17,7 @@ export class TrialWatch {
   );
   readonly flows = new FlowTally(() => this.fold!(), this.log);
   readonly missedNames: string[] = [];
+  census: (() => Census) | undefined;
   private readonly caveats: CaveatCollector;
   private fold: (() => LabFold) | undefined;
 
@@ -26,6 +27,7 @@ export class TrialWatch {
 
   readonly began: NonNullable<RunObserver['began']> = (maker, world) => {
     this.fold = () => liveLab(world.lab, maker.nodes);
+    this.census = () => censusOf(this.fold!(), maker);
     maker.onActivity = this.log.activity;
     const observer: PacketObserver = {
       frame: (node, direction, { name, netns }, frame, { at }) => {

@@ -2,7 +2,7 @@
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Flow, ReachLog } from '@netreel/drill';
+import { type Census, type Flow, ReachLog } from '@netreel/drill';
 import { type FailureKind, type Outcome, type RunObserver, runAndRecord } from '@netreel/lab';
 import { NEWEST_GENERATION, type ProjectSummary, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { ReportRedaction, sharing } from '@netreel/share';
@@ -23,6 +23,8 @@ export interface TrialPlan {
   readonly imageOptions: readonly string[];
   readonly clients: Clients;
   readonly endpoints: readonly Endpoint[];
+  /** The ports of the members of groups, for which the trial does not wait. */
+  readonly memberEndpoints?: readonly Endpoint[];
   readonly secrets: ReadonlyMap<string, string>;
   readonly computed?: RunObserver['computed'];
 }
@@ -36,6 +38,7 @@ export interface TrialView {
   readonly missedNames: readonly string[];
   /** The services for which a stand-in has run so far. */
   standIns(): string[];
+  census(): Census;
   mask<T>(value: T): T;
 }
 
@@ -80,6 +83,7 @@ export async function tryProject<T>(
       log,
       missedNames,
       standIns: () => watch.standIns(),
+      census: () => watch.census!(),
       mask: (value) => redaction.mask(value),
     });
   })();
@@ -105,7 +109,7 @@ export async function tryProject<T>(
 
 function readTrial(
   context: ProjectContext,
-  { keys, imageOptions, clients, endpoints }: TrialPlan,
+  { keys, imageOptions, clients, endpoints, memberEndpoints = [] }: TrialPlan,
 ): { scenario: Scenario; text: string } {
   const waits = endpoints.map((endpoint) =>
     clients.step(endpoint, waitCommand(endpoint, endpoints)),
@@ -117,7 +121,7 @@ function readTrial(
     const file = join(folder, 'trial.yaml');
     const { settings, cluster, ...shared } = keys;
     const project = composeElsewhere(
-      { ...settings, ...publishKey(endpoints) },
+      { ...settings, ...publishKey([...endpoints, ...memberEndpoints]) },
       SCENARIO_FILE,
       file,
     );

@@ -6,7 +6,7 @@ import { choices, didYouMean } from '../similar.js';
 import type { Snapshot } from './snapshot.js';
 import { type Tie, tiesOf } from './ties.js';
 
-type Wishes = Readonly<Record<string, readonly string[]>>;
+export type Wishes = Readonly<Record<string, readonly string[]>>;
 
 /** The host of each container, by service. */
 export type Placement = ReadonlyMap<string, readonly string[]>;

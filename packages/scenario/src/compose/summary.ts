@@ -8,7 +8,7 @@ import { UserError } from '@netreel/errors';
 import { hostNames } from '../expand.js';
 import { ScenarioData } from '../position.js';
 import { isStackJob } from '../swarm/load-stack.js';
-import { place } from './placement.js';
+import { type Wishes, place } from './placement.js';
 import { type Selection, type Snapshot, readProject, selectionOf } from './snapshot.js';
 
 /** One service with at least one container. */
@@ -55,15 +55,15 @@ export interface ProjectSummary {
 }
 
 /** `scenario` lies in `folder`, and has the key `compose` or `stack`. */
-export function summariseProject(scenario: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1):
-  ProjectSummary {
+export function summariseProject(scenario: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1,
+  wishes?: Wishes): ProjectSummary {
   const selection = selectionOf(new ScenarioData(scenario));
   const { snapshot, projectFolder } = readProject(selection, folder, environment);
   const absolute = (path: string): string => resolve(projectFolder, path);
   const { project, files, warnings } = snapshot;
   const order = startOrder(project, Object.keys(project.services));
   const placement = selection.isStack ? Object.keys(project.services).map((name) => [name, []] as const)
-    : [...place(snapshot, hostNames(hostCount))];
+    : [...place(snapshot, hostNames(hostCount), wishes)];
   const services = placement.filter(([name]) => replicasOf(project.services[name]!) > 0)
     .map(([name, hosts]): ServiceSummary => {
       const settings = project.services[name]!;

@@ -145,7 +145,7 @@ const questionOf = ({ name, protocol, endpoint, exchange }: Recognised): Written
   exchange,
 });
 
-function answerCommand({ endpoint, exchange }: Recognised): string {
+export function answerCommand({ endpoint, exchange }: Pick<Recognised, 'endpoint' | 'exchange'>): string {
   const via = endpoint.via ? ` --via ${endpoint.via.join(',')}` : '';
   const words = wordsOfTurns(exchange);
   return `load --once${via} ${urlOf(endpoint, undefined)} ${words.map(shellWord).join(' ')}`;

@@ -1,5 +1,6 @@
 // What a row of the table of protocols declares.
 
+import type { GroupServer } from '@netreel/scenario';
 import type { Turn } from '@netreel/views';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -16,6 +17,17 @@ export interface Protocol {
   readonly logsQuestion?: true;
   /** A text says why nothing is written. */
   readonly store: Store | string;
+}
+
+/** A server that runs as a group. */
+export interface Replicated {
+  readonly server: GroupServer;
+  readonly protocol: Protocol;
+  /** Matches a command line of a member. A proxy answers as a member does, but has no such process. */
+  readonly process: RegExp;
+  readonly store: Store;
+  /** Of each client's writes. */
+  readonly rate: string;
 }
 
 export interface Store {
@@ -41,6 +53,7 @@ export type ShellLogin = Readonly<Record<keyof Login, string>>;
 export interface Operations {
   readonly add: string | object;
   readonly read: object;
+  readonly leader?: object;
   readonly encoding?: 'base64';
   /**
    * A shell line that succeeds if the server promises to keep each write, and what that takes. A

@@ -4,6 +4,8 @@
 import { shellWord } from '@netreel/lab';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
+import { configurationOf } from '../groups/logins.js';
+import { REPLICATED } from '../groups/servers.js';
 import { freeName } from '../har/secrets.js';
 import { environmentOf } from './environment.js';
 import { healthLineOf } from './health-line.js';
@@ -22,6 +24,8 @@ export class ServerSecrets {
       const logins = PROTOCOLS.flatMap(({ store }) =>
         typeof store === 'string' ? [] : store.logins(environment),
       );
+      const configuration = configurationOf(service);
+      logins.push(...REPLICATED.flatMap(({ store }) => store.logins(configuration)));
       for (const { password } of logins) if (password) this.add(service, 'password', password);
       const line = healthLineOf(service, service.settings.healthcheck?.test ?? []);
       if (line !== undefined && this.mask(line) !== line) this.add(service, 'health_check', line);

@@ -33,11 +33,13 @@ export class ServerTrial {
     readonly lab: TrialLab,
     private readonly clients: Clients,
     readonly secrets: ServerSecrets,
+    /** Begins the names of its workloads, which are unique in a lab. */
+    private readonly prefix = 'server',
   ) {}
 
   /** Runs a workload for one request. */
   *run(keys: object): LabScript<StepResult> {
-    const once = { name: `server-probe-${++this.count}`, rate: '10/s', for: '100ms' };
+    const once = { name: `${this.prefix}-probe-${++this.count}`, rate: '10/s', for: '100ms' };
     const [result] = yield* this.lab.run({ workload: { ...this.secrets.declared(keys), ...once } });
     return result!;
   }

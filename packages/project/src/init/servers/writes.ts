@@ -6,7 +6,7 @@ import { clientOf } from '../requests.js';
 import type { WrittenWorkload } from '../traffic.js';
 import type { LabScript } from '../trial-lab.js';
 import { environmentOf } from './environment.js';
-import type { Operations, Store } from './protocol.js';
+import type { Login, Operations, Store } from './protocol.js';
 import { CLIENT_TIMEOUT, type Server, type ServerTrial, seenByClient } from './server-trial.js';
 
 export interface Writes {
@@ -46,19 +46,8 @@ export function* writesOf(
     ),
   ];
   const failures: string[] = [];
-  for (const { user = '', password = '', database = '' } of store.logins(
-    environmentOf(server.service),
-  )) {
-    const { durability, read, ...operations } = store.operations(
-      program,
-      program === ''
-        ? { user, password: password && `$${trial.secrets.nameOf(password)!}`, database }
-        : {
-            user: user && shellWord(user),
-            password: password && trial.secrets.word(password),
-            database: database && shellWord(database),
-          },
-    );
+  for (const login of store.logins(environmentOf(server.service))) {
+    const { durability, read, ...operations } = operationsOf(trial, store, program, login);
     // Reads come only first and last, so that none keeps the client at a read-only replica.
     const keys = {
       timeout: CLIENT_TIMEOUT,
@@ -93,6 +82,25 @@ export function* writesOf(
   return failures.at(-1)!;
 }
 
+/** The password becomes the name of its secret. */
+export function operationsOf(
+  { secrets }: ServerTrial,
+  store: Store,
+  program: string,
+  { user = '', password = '', database = '' }: Login,
+): Operations {
+  return store.operations(
+    program,
+    program === ''
+      ? { user, password: password && `$${secrets.nameOf(password)!}`, database }
+      : {
+          user: user && shellWord(user),
+          password: password && secrets.word(password),
+          database: database && shellWord(database),
+        },
+  );
+}
+
 function isBalanced({
   service: {
     hosts,
@@ -102,12 +110,12 @@ function isBalanced({
   return hosts.length > 1 || (deploy?.replicas ?? 1) > 1 || deploy?.mode === 'global';
 }
 
-function targetsOf({ endpoint }: Server, from: string): string[] {
+export function targetsOf({ endpoint }: Server, from: string): string[] {
   const { host, port, via = [host] } = from === 'router' ? endpoint : seenByClient(endpoint);
   return via.map((each) => `${each}:${port}`);
 }
 
-function* findClient(
+export function* findClient(
   trial: ServerTrial,
   { programs }: Store,
   server: Server,

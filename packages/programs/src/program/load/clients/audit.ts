@@ -1,6 +1,6 @@
 // The reads around the clients' work: first ones that find the initial state, and final ones on every target.
 
-import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
+import { MILLISECOND, MINUTE, type Operation, writeDuration } from '@netreel/sim';
 import { LATE } from '../reasons.js';
 import { shortened } from './answer.js';
 import { type ClientOperation, sumOf } from '@netreel/checkers';
@@ -10,6 +10,8 @@ import type { ClientRuntime } from './runtime.js';
 
 /** The pause between two attempts. */
 export const RETRY_NS = 500 * MILLISECOND;
+/** Final reads do not wait for a fault that lasts longer than this beyond the clients' work. */
+const HEALING_MAX_NS = 5 * MINUTE;
 
 const SHAPES = { set: 'a list of values', list: 'a list of values', counter: 'a number',
   accounts: 'the balances of all accounts' } as const;
@@ -118,5 +120,13 @@ export class Audit {
   private unanswered(phase: string, { target, reason }: ClientOperation): string {
     return `no ${phase} read: no target answered within ${writeDuration(this.plan.recoverNs)}; the last attempt${
       target === undefined ? '' : `, on ${target},`} ended with: ${reason!}`;
+  }
+}
+
+/** A final read during a fault could miss what the fault's end destroys. */
+export function* awaitHealing(runtime: ClientRuntime): Operation<void> {
+  const limit = runtime.trueNow() + HEALING_MAX_NS;
+  while (runtime.faultEnds().some((end) => end <= limit) && runtime.trueNow() <= limit) {
+    yield* runtime.sleep(RETRY_NS);
   }
 }

@@ -1,8 +1,9 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
-import { MICROSECOND, MINUTE, type Operation, RandomStream, type SimTime, formatTime } from '@netreel/sim';
-import { Audit, RETRY_NS } from './audit.js';
+import { MICROSECOND, type Operation, RandomStream, type SimTime, formatTime } from '@netreel/sim';
+import { Audit, RETRY_NS, awaitHealing } from './audit.js';
 import { OperationGenerator } from './generator.js';
+import { GroupClients } from './group.js';
 import { type ClientHistory, type ClientOperation, DECLINED, type Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
@@ -10,14 +11,14 @@ import type { ClientRuntime } from './runtime.js';
 
 /** In a burst all clients begin within this time, so that even fast operations overlap. */
 const BURST_NS = 200 * MICROSECOND;
-/** Final reads do not wait for a fault that lasts longer than this beyond the clients' work. */
-const HEALING_MAX_NS = 5 * MINUTE;
 
 /** Runs the workload and returns its history. Its draws follow from `seed`. */
 export function* runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: number): Operation<ClientHistory> {
   const recorder = new Recorder(plan);
-  const unfinished = yield* new Clients(runtime, plan, recorder, seed).run();
-  return historyOf(plan, recorder.operations.sort((a, b) => a.end - b.end), unfinished);
+  const ofGroup = plan.group && new GroupClients(runtime, plan, recorder);
+  const unfinished = yield* (ofGroup ?? new Clients(runtime, plan, recorder, seed)).run();
+  const history = historyOf(plan, recorder.operations.sort((a, b) => a.end - b.end), unfinished);
+  return ofGroup ? { ...history, group: ofGroup.history() } : history;
 }
 
 /** The history of a workload that did these operations. */
@@ -52,7 +53,7 @@ class Clients {
     const ended = yield* runtime.together(Array.from({ length: plan.clients },
       (_, index) => (own: ClientRuntime) => this.work(own, index + 1, beganAt)));
     if (ended !== undefined) return `a client was ended: ${ended}`;
-    yield* this.awaitHealing();
+    yield* awaitHealing(runtime);
     const idle = yield* this.insistOnChange();
     this.reportGaps();
     return idle ?? (audit === undefined ? undefined : yield* audit.readFinal());
@@ -97,15 +98,6 @@ class Clients {
     this.recorder.record(done);
     this.generator.observe(done);
     return done;
-  }
-
-  /** A final read during a fault could miss what the fault's end destroys. */
-  private *awaitHealing(): Operation<void> {
-    const { runtime } = this;
-    const limit = runtime.trueNow() + HEALING_MAX_NS;
-    while (runtime.faultEnds().some((end) => end <= limit) && runtime.trueNow() <= limit) {
-      yield* runtime.sleep(RETRY_NS);
-    }
   }
 
   /** A history without an acknowledged change proves nothing. Faults may have been the reason, so this tries on. */

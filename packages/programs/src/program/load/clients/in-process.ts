@@ -7,6 +7,7 @@ import { HttpTransport } from '../http/transport.js';
 import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
+import { byProtocol } from './by-protocol.js';
 import { historyOf, runClients } from './clients.js';
 import type { ClientHistory } from '@netreel/checkers';
 import { type ClientsPlan, fillPlaceholders } from './plan.js';
@@ -34,6 +35,7 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, session
     send({ transport }, call, until) {
       if (transport.kind === 'function') return functions.call(sys, transport, call, until);
       if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
+      if (transport.kind === 'protocol') return byProtocol(sys, plan, transport, call, until);
       const values = placeholdersOf(call, plan);
       return byCommand(sys, fillPlaceholders(transport.line, (name) => values[name]!), until, plan.session?.secrets);
     },

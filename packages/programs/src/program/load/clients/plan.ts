@@ -1,6 +1,6 @@
 // What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
 
-import type { DataType } from '@netreel/checkers';
+import type { DataType, Group } from '@netreel/checkers';
 import type { AnswerPattern, RequestPlan, RequestTemplate, SessionPlan, ValuePlace } from '../http/plan.js';
 import type { ConnectionPlan } from '../http/transport.js';
 
@@ -9,9 +9,20 @@ export interface HttpOperation extends RequestTemplate {
   readonly before?: readonly RequestPlan[];
 }
 
+/** An operation of a built-in client. The parts of its URL may name secrets. */
+export interface ProtocolOperation {
+  readonly kind: 'protocol';
+  readonly scheme: 'amqp' | 'nats' | 'zookeeper';
+  readonly user: string;
+  readonly password: string;
+  readonly address: string;
+  readonly path: string;
+}
+
 /** How an operation reaches the system. Texts may hold placeholders such as `$key`. */
 export type Transport =
   | HttpOperation
+  | ProtocolOperation
   | { readonly kind: 'command'; readonly line: string }
   | { readonly kind: 'function'; readonly file: string; readonly name: string };
 
@@ -55,6 +66,7 @@ export interface ClientsPlan extends ConnectionPlan {
   /** Keys and values are sent and received in base64. */
   readonly isBase64: boolean;
   readonly session?: SessionPlan;
+  readonly group?: Group;
 }
 
 /** Undefined for a text that is no plan. */
@@ -80,6 +92,7 @@ export function fillPlaceholders(text: string, valueOf: (name: string) => string
 
 /** Whether the operation's texts hold that placeholder. A function gets all values, and is taken to use them. */
 export function usesPlaceholder({ transport }: OperationPlan, name: string): boolean {
+  if (transport.kind === 'protocol' && (name === 'key' || name === 'value')) return true;
   const text = JSON.stringify(transport);
   const filled = (value: string): string => fillPlaceholders(text, (each) => (each === name ? value : ''));
   return transport.kind === 'function' || filled('a') !== filled('b');

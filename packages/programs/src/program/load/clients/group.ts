@@ -1,0 +1,172 @@
+// The two clients of a group of replicated servers. Each stays with a member until a write fails
+// there. The second never asks the first leader, and so finds a new one while the old one answers.
+
+import { type ClientOperation, DECLINED, type GroupHistory } from '@netreel/checkers';
+import { type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { Audit, RETRY_NS, awaitHealing } from './audit.js';
+import type { ClientsPlan } from './plan.js';
+import type { Recorder } from './recorder.js';
+import type { ClientRuntime } from './runtime.js';
+
+interface Client {
+  readonly number: number;
+  /** It is connected to the first. */
+  readonly targets: string[];
+}
+
+const LEADER_INTERVAL_NS = 2 * SECOND;
+/** The longest time that a member gets to show one write. */
+const LAG_MAX_NS = 4 * SECOND;
+const IN_FLIGHT_MAX = 50;
+
+export class GroupClients {
+  private readonly first: Client;
+  private readonly leaders: GroupHistory['leaders'][number][] = [];
+  private leader: string | undefined;
+  private lastValue = 0;
+  private acknowledgedAt: SimTime = 0;
+
+  constructor(
+    private readonly runtime: ClientRuntime,
+    private readonly plan: ClientsPlan,
+    private readonly recorder: Recorder,
+  ) {
+    this.first = { number: 1, targets: [...plan.targets] };
+  }
+
+  history(): GroupHistory {
+    return { ...this.plan.group!, targets: this.plan.targets, leaders: this.leaders };
+  }
+
+  /** Returns why the workload did not come to its end. */
+  *run(): Operation<string | undefined> {
+    const { runtime, plan, first } = this;
+    const unready = yield* this.begin();
+    if (unready !== undefined) return unready;
+    const leader = this.leader ?? first.targets[0]!;
+    const others = plan.targets.filter((each) => each !== leader);
+    first.targets.splice(0, Infinity, leader, ...others);
+    const beganAt = runtime.now();
+    const ended = yield* runtime.together([
+      ...this.tasksOf(first, beganAt),
+      ...this.tasksOf({ number: 2, targets: others }, beganAt),
+      (own) => this.followLeader(own, beganAt + plan.forNs + (plan.pause?.forNs ?? 0)),
+    ]);
+    if (ended !== undefined) return `a client was ended: ${ended}`;
+    yield* awaitHealing(runtime);
+    return yield* this.readCopies();
+  }
+
+  /** Waits for a first read and a first write. */
+  private *begin(): Operation<string | undefined> {
+    const { runtime, plan, recorder } = this;
+    const read = plan.operations.find(({ type }) => type === 'read')!;
+    const unread = yield* new Audit(runtime, plan, read, recorder).readFirst();
+    if (unread !== undefined) return unread;
+    for (const value of [recorder.operations.at(-1)!.result].flat()) {
+      if (typeof value === 'number') this.lastValue = Math.max(this.lastValue, Math.ceil(value));
+    }
+    for (const until = runtime.now() + plan.recoverNs; ; yield* runtime.sleep(RETRY_NS)) {
+      const { outcome, reason } = yield* this.writeAnywhere();
+      if (outcome === 'ok') break;
+      if (runtime.now() >= until) return `nothing succeeded: no member took a write: ${reason!}`;
+    }
+    yield* this.findLeader(runtime);
+    return undefined;
+  }
+
+  /** Several tasks share the rounds, so that a write which hangs does not lengthen an outage. */
+  private tasksOf(client: Client, beganAt: SimTime): ((own: ClientRuntime) => Operation<void>)[] {
+    const { timeoutNs, roundNs } = this.plan;
+    const count = Math.min(Math.ceil(timeoutNs / roundNs) + 1, IN_FLIGHT_MAX);
+    return Array.from(
+      { length: count },
+      (_, index) => (own) => this.work(own, client, beganAt, index * roundNs, count * roundNs),
+    );
+  }
+
+  private *work(
+    runtime: ClientRuntime,
+    client: Client,
+    beganAt: SimTime,
+    firstNs: number,
+    stepNs: number,
+  ): Operation<void> {
+    const { forNs, roundNs, pause } = this.plan;
+    const halfNs = Math.floor(roundNs / 2);
+    for (let dueNs = firstNs; dueNs < forNs; dueNs += stepNs) {
+      const roundAt = beganAt + dueNs + (pause && dueNs >= pause.afterNs ? pause.forNs : 0);
+      const dueAt = roundAt + (client === this.first ? 0 : halfNs);
+      if (runtime.now() > dueAt + halfNs) continue;
+      yield* runtime.sleep(Math.max(0, dueAt - runtime.now()));
+      for (let left = client.targets.length; left > 0; left--) {
+        const { outcome } = yield* this.write(runtime, client, roundAt);
+        if (outcome === 'ok' || runtime.now() > dueAt + halfNs) break;
+        if (this.acknowledgedAt >= roundAt) break;
+      }
+    }
+  }
+
+  private *writeAnywhere(): Operation<ClientOperation> {
+    for (let left = this.plan.targets.length; ; ) {
+      const done = yield* this.write(this.runtime, this.first);
+      if (done.outcome === 'ok' || --left === 0) return done;
+    }
+  }
+
+  private *write(
+    runtime: ClientRuntime,
+    { number, targets }: Client,
+    roundAt?: SimTime,
+  ): Operation<ClientOperation> {
+    const [target, key, value] = [targets[0]!, this.plan.keys[0]!, ++this.lastValue];
+    const done = yield* this.recorder.perform(runtime, number, { type: 'add', target, key, value });
+    const skewNs = runtime.trueNow() - runtime.now();
+    this.recorder.record(roundAt === undefined ? done : { ...done, roundAt: roundAt + skewNs });
+    if (done.outcome === 'ok') this.acknowledgedAt = runtime.now();
+    else if (targets[0] === target) targets.push(targets.shift()!);
+    return done;
+  }
+
+  private *followLeader(runtime: ClientRuntime, until: SimTime): Operation<void> {
+    while (runtime.now() + LEADER_INTERVAL_NS < until) {
+      yield* runtime.sleep(LEADER_INTERVAL_NS);
+      const isWorking = runtime.now() - this.acknowledgedAt <= LEADER_INTERVAL_NS;
+      if (isWorking) yield* this.findLeader(runtime);
+    }
+  }
+
+  /** The known leader is not asked, since one that is cut off may keep its title. */
+  private *findLeader(runtime: ClientRuntime): Operation<void> {
+    const { targets, operations, keys, group } = this.plan;
+    if (!operations.some(({ type }) => type === 'leader')) return;
+    for (const target of targets.filter((each) => each !== this.leader)) {
+      const question = { type: 'leader', target, key: keys[0]! };
+      const { outcome, end } = yield* this.recorder.perform(runtime, 0, question);
+      if (outcome !== 'ok') continue;
+      this.leader = target;
+      this.leaders.push({ at: end, member: group!.members[targets.indexOf(target)]! });
+      return;
+    }
+  }
+
+  /** Writes once more and reads from every member, until all show that write and agree. */
+  private *readCopies(): Operation<string | undefined> {
+    const { runtime, plan, recorder } = this;
+    const until = runtime.now() + plan.recoverNs;
+    for (let lagNs = RETRY_NS; ; lagNs = Math.min(2 * lagNs, LAG_MAX_NS)) {
+      const { value } = yield* this.writeAnywhere();
+      yield* runtime.sleep(lagNs);
+      const reads: ClientOperation[] = [];
+      for (const target of plan.targets) {
+        reads.push(yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }));
+      }
+      const copies = reads.flatMap(({ reason, result }) => (reason === DECLINED ? [] : [[result].flat()]));
+      const agree = copies.every((copy) => copy.includes(value) && copy.length === copies[0]!.length);
+      if (!(agree && copies.length > 0) && runtime.now() < until) continue;
+      for (const read of reads) recorder.record({ ...read, phase: 'final' });
+      if (reads.some(({ outcome }) => outcome === 'ok')) return undefined;
+      return `no final read: no member answered; the last: ${reads.at(-1)!.reason!}`;
+    }
+  }
+}

@@ -1,0 +1,146 @@
+// Recognises groups: containers that run the same server, and hold connections to each other.
+
+import type { Census } from '@netreel/drill';
+import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
+import type { Turn } from '@netreel/views';
+import type { Endpoint } from '../requests.js';
+import { environmentOf } from '../servers/environment.js';
+import type { Replicated } from '../servers/protocol.js';
+import { answerCommand } from '../servers/ask-servers.js';
+import type { LabScript } from '../trial-lab.js';
+import type { TrialView } from '../trial.js';
+import { REPLICATED } from './servers.js';
+
+interface Instance {
+  /** Its service, or a slot such as `replica.2`. */
+  readonly name: string;
+  readonly service: ServiceSummary;
+  readonly container: string;
+  readonly host: string;
+  readonly kind: Replicated | undefined;
+  readonly ports: readonly number[];
+}
+
+export interface Member extends Pick<Instance, 'name' | 'service' | 'container'> {
+  readonly port: number;
+  readonly exchange: readonly Turn[];
+}
+
+export interface FoundGroup {
+  readonly kind: Replicated;
+  readonly members: readonly Member[];
+  /** From the moment at which all members listened until the last one had joined. */
+  readonly formingSeconds: number;
+}
+
+const POLL_SECONDS = 3;
+/** A script often joins the members, after a pause. */
+const PATIENCE_SECONDS = { forSibling: 12, forConnection: 60 } as const;
+
+export function* discoverGroups(view: TrialView, project: ProjectSummary): LabScript<FoundGroup[]> {
+  const changedAt = { servers: 0, groups: 0 };
+  const most = { servers: 0, groups: 0 };
+  let linked: Instance[][] = [];
+  for (let seconds = 0; ; seconds += POLL_SECONDS) {
+    const census = view.census();
+    const all = instancesOf(project, census);
+    linked = componentsOf(all, census).filter(({ length }) => length > 1);
+    const counts = { servers: all.filter(listens).length, groups: linked.flat().length };
+    for (const key of ['servers', 'groups'] as const) {
+      if (counts[key] > most[key]) [most[key], changedAt[key]] = [counts[key], seconds];
+    }
+    if (seconds >= Math.max(changedAt.servers, changedAt.groups) + patienceFor(all, linked.flat())) break;
+    yield* view.lab.run({ wait: `${POLL_SECONDS}s` });
+  }
+  const formingSeconds = Math.max(0, changedAt.groups - changedAt.servers);
+  const groups: FoundGroup[] = [];
+  for (const instances of linked) {
+    const members = yield* answering(view, project, instances);
+    if (members.length > 1) groups.push({ kind: instances[0]!.kind!, members, formingSeconds });
+  }
+  return groups;
+}
+
+const listens = ({ kind, ports }: Instance): boolean => kind !== undefined && ports.length > 0;
+
+function instancesOf({ services }: ProjectSummary, { containers }: Census): Instance[] {
+  return services
+    .filter(({ isJob, networks }) => !isJob && networks.length > 0)
+    .flatMap((service) =>
+      service.containers.map((container, index, { length }) => {
+        const { commands = [], ports = [] } = containers.find(({ name }) => name === container) ?? {};
+        const kind = REPLICATED.find(({ process }) => commands.some((line) => process.test(line)));
+        const name = length > 1 ? `${service.name}.${index + 1}` : service.name;
+        return { name, service, container, host: service.hosts[index]!, kind, ports };
+      }),
+    );
+}
+
+function componentsOf(all: readonly Instance[], { connections }: Census): Instance[][] {
+  const calls = (a: Instance, b: Instance): boolean =>
+    connections.some(({ client, server }) => client === a.service.name && server === b.service.name);
+  const open = new Set(all.filter(listens));
+  const components: Instance[][] = [];
+  for (const first of open) {
+    const component = new Set([first]);
+    for (const known of component) {
+      open.delete(known);
+      for (const other of open) {
+        if (other.kind === first.kind && (calls(known, other) || calls(other, known))) component.add(other);
+      }
+    }
+    components.push(all.filter((each) => component.has(each)));
+  }
+  return components;
+}
+
+/** How long a container that is in no group may still join one. */
+function patienceFor(all: readonly Instance[], linked: readonly Instance[]): number {
+  const waits = all.map((one) => {
+    if (linked.includes(one)) return 0;
+    const others = all.filter((each) => each !== one);
+    if (one.kind) return others.some(({ kind }) => kind === one.kind) ? PATIENCE_SECONDS.forConnection : 0;
+    const siblings = others.filter(({ service }) => service.image === one.service.image);
+    const mayBeStarting = one.ports.length === 0 && siblings.length > 0
+      && (siblings.some(({ kind }) => kind) || siblings.every(({ ports }) => ports.length === 0));
+    return mayBeStarting ? PATIENCE_SECONDS.forSibling : 0;
+  });
+  return Math.max(0, ...waits);
+}
+
+/** Members connect to each other before they serve clients. */
+function* answering(view: TrialView, project: ProjectSummary, instances: readonly Instance[]): LabScript<Member[]> {
+  const members = new Map<string, Member | undefined>(instances.map(({ name }) => [name, undefined]));
+  for (let seconds = 0; ; seconds += POLL_SECONDS) {
+    for (const each of instancesOf(project, view.census())) {
+      if (!members.has(each.name) || members.get(each.name)) continue;
+      members.set(each.name, yield* ask(view, instances[0]!.kind!, each));
+    }
+    const found = [...members.values()].filter((each) => each !== undefined);
+    if (found.length === members.size || seconds >= PATIENCE_SECONDS.forConnection) return found;
+    yield* view.lab.run({ wait: `${POLL_SECONDS}s` });
+  }
+}
+
+function* ask({ lab }: TrialView, { protocol }: Replicated, instance: Instance): LabScript<Member | undefined> {
+  const { name, service, container, host, ports } = instance;
+  const { usualPort } = protocol;
+  for (const port of ports.includes(usualPort) ? [usualPort] : [...ports].sort((a, b) => a - b)) {
+    for (const exchange of protocol.questions(environmentOf(service))) {
+      const member = { name, service, container, port, exchange };
+      const question = answerCommand({ endpoint: innerEndpointOf(member), exchange });
+      if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0) return member;
+    }
+  }
+  return undefined;
+}
+
+/** The member as a container on its network reaches it. */
+export const innerEndpointOf = ({ service, container, port }: Member): Endpoint => ({
+  service: service.name,
+  host: container,
+  port,
+  network: service.networks[0],
+  isHttp: false,
+  healthPath: undefined,
+});
