@@ -23,7 +23,7 @@ export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
 export { PRESETS } from './plan/presets.js';
 export { type DrillFaultName, type DrillPlan, type DrillSettings, type Subject, type Written,
-  isOfService, serviceOfRow, servicesOf } from './plan/subject.js';
+  isOfService, rowOf, serviceOfRow, servicesOf } from './plan/subject.js';
 export { type TargetChoice, columnsOf, isNeeded, targetsOf } from './plan/targets.js';
 export { type Variant, faultMoment } from './plan/variant.js';
 export { type SavedCell, compareTables } from './report/compare.js';

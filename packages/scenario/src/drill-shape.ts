@@ -6,7 +6,7 @@ import { duration, flag, names } from './values.js';
 
 /** In the order of a table's columns. */
 export const DRILL_FAULT_NAMES = ['kill', 'freeze', 'partition', 'delay', 'dns', 'redeploy', 'restarts', 'disk',
-  'power-loss', 'lost', 'drain', 'leader', 'quorum', 'vxlan', 'gossip', 'mtu', 'idle',
+  'power-loss', 'lost', 'link', 'drain', 'leader', 'quorum', 'vxlan', 'gossip', 'mtu', 'idle',
   'hang', 'refuse', 'slow', '503', '429', 'lose-answer'] as const;
 
 const faults = names.pipe(z.array(z.enum(DRILL_FAULT_NAMES)).min(1)).optional();

@@ -8,7 +8,7 @@ import { whole, word } from './values.js';
 
 const REQUEST = /^(GET|PUT|POST|PATCH|DELETE)\s+(\S+:\/\/\S+)(?:\s+([^]*))?$/;
 const FUNCTION = /^(\S+\.[mc]?[jt]s)(?:#([\w$]+))?$/;
-const CLIENT_URL = /^(amqp|nats|zookeeper):\/\/(?:([^:]*):(.*)@)?([^\s/@]+)(?:\/(.*))?$/;
+const CLIENT_URL = /^(amqp|nats|redis|zookeeper):\/\/(?:([^:]*):(.*)@)?([^\s/@]+)(?:\/(.*))?$/;
 
 const longForm = z.strictObject({
   http: word.optional().describe('METHOD and URL of a request'),
@@ -16,7 +16,7 @@ const longForm = z.strictObject({
   before: requestsShape.optional().describe('Requests that come first each time, such as one for a form\'s token'),
   run: word.optional().describe('A shell line, which runs where the workload does'),
   call: word.optional().describe('FILE.js#EXPORT, with the path that the file has in the container'),
-  client: word.optional().describe('An amqp://, nats:// or zookeeper:// URL for a built-in client'),
+  client: word.optional().describe('An amqp://, nats://, redis:// or zookeeper:// URL for a built-in client'),
   value: place.optional().describe('Where the result is in the answer: .a.json[0].path or /an (expression)/'),
   ok: patterns.optional().describe('What a success looks like (default: HTTP 2xx, exit 0, or a return)'),
   failed: patterns.optional().describe('Answers which mean that the operation certainly had no effect'),
@@ -59,10 +59,10 @@ export function transportOf(type: string, written: WrittenOperation, defaults: R
 
 function builtInClientOf(type: string, url: string): Transport | string {
   const [, scheme, user = '', password = '', address, path = ''] = CLIENT_URL.exec(url) ?? [];
-  if (address === undefined) return 'expected an amqp://, nats:// or zookeeper:// URL, such as nats://$target';
-  const types = scheme === 'amqp' ? ['add', 'read'] : ['add', 'read', 'leader'];
+  if (address === undefined) return 'expected a URL of amqp, nats, redis or zookeeper, such as nats://$target';
+  const types = scheme === 'amqp' || scheme === 'redis' ? ['add', 'read'] : ['add', 'read', 'leader'];
   if (!types.includes(type)) return `the client for ${scheme!} has only ${types.join(', ')}`;
   if (scheme === 'zookeeper' && user + password !== '') return 'the client for zookeeper has no login';
   if (scheme !== 'amqp' && path !== '') return 'only an amqp:// URL has a path, its virtual host';
-  return { kind: 'protocol', scheme: scheme as 'amqp' | 'nats' | 'zookeeper', user, password, address, path };
+  return { kind: 'protocol', scheme, user, password, address, path } as Transport;
 }

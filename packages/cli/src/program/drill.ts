@@ -29,6 +29,7 @@ export function addDrill(program: Command, context: CommandContext): void {
     .addOption(names('--exclude', 'leave these rows out'))
     .addOption(names('--fault', 'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
       + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
+      + 'of groups: lost, link; '
       + 'of outside services: hang, refuse, slow, 503, 429, lose-answer'))
     .addOption(duration('--lasting', 'how long a fault holds', '10s'))
     .addOption(duration('--within', 'time in which the system must recover after a fault', '60s'))

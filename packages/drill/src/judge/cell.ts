@@ -6,13 +6,14 @@ import { type CellFacts, describeCheck } from '../facts/facts.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
 import { faultOf } from '../plan/columns/all.js';
-import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
+import { type Subject, isOfService, rowOf, serviceOfRow } from '../plan/subject.js';
 import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';
 import { bareConnectionDoubt } from './bare-connections.js';
 import { judgeCalls } from './calls.js';
 import { judgeDocker } from './docker.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
+import { groupChecksOf, groupFiguresOf, judgeGroups, roleDoubts } from './groups.js';
 import { notesOf } from './notes.js';
 import { judgeRequests, judgeServices, recoveryNsOf, requestCountsOf } from './recovery.js';
 import { judgeSilences } from './silences.js';
@@ -26,6 +27,7 @@ const judgeChecks: Judge = ({ run }) => ({
 const JUDGES: readonly Judge[] = [
   judgeServices,
   judgeRequests,
+  judgeGroups,
   judgeDocker,
   judgeSilences,
   judgeChecks,
@@ -57,6 +59,7 @@ export function judgeRun(facts: CellFacts): JudgedRun {
   const cell: Cell = {
     ...emptyCell(facts, variant, state, []),
     ...outcome,
+    ...groupFiguresOf(facts, failuresAmong(symptoms)),
     ...(outcome.problems.length === 0 && { recoveryNs: recoveryNsOf(facts) }),
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
     doubts: [...doubts.map(({ text }) => text), ...reservations],
@@ -76,7 +79,7 @@ export function emptyCell(
 ): Cell {
   const { action, lastingNs, effect, goneHost } = variant;
   return {
-    service: subject.target.name,
+    service: rowOf(subject.target).name,
     fault: subject.fault,
     state,
     faultAt: faultMoment(subject, variant),
@@ -138,6 +141,7 @@ function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
       .sort((a, b) => (a.service < b.service ? -1 : 1)),
     isStillFailing: ofKind(failures, 'requests').length > 0,
     failedChecks: [
+      ...groupChecksOf(failures),
       ...ofKind(failures, 'check').map(({ check }) => check),
       ...lost.map(({ text }) => ({ check: 'data is kept', detail: text })),
       ...repeated.map(({ text }) => ({ check: 'writes arrive once', detail: text })),
@@ -170,6 +174,7 @@ function doubtsOf(facts: CellFacts, requests: readonly RequestCounts[]): Doubt[]
   const doubts: Doubt[] = standInsOf(facts.run.caveats, containers).map(({ detail }) => ({
     text: `${name} is not all real: ${detail}`,
   }));
+  doubts.push(...roleDoubts(facts));
   if (requests.length === 0) {
     doubts.push({ text: 'no workload gave a result for each request, so callers were not seen' });
   }

@@ -3,6 +3,7 @@
 import { standInsOf } from '@netreel/views';
 import { runningOf } from '../facts/control.js';
 import { peersOf } from '../facts/conversations.js';
+import { groupsOf } from '../facts/groups.js';
 import { isFeltByRequests } from '../facts/requests.js';
 import { serversOf } from '../facts/servers.js';
 import { byService } from '../facts/services.js';
@@ -53,5 +54,5 @@ export function drillCoverageOf(
   return coverageOf(services, [
     ...control.workloads.flatMap(({ reach }) => reach ?? []),
     { reached: felt, written: audited },
-  ]);
+  ], groupsOf(control).map(({ members }) => members.map(serviceOfRow)));
 }

@@ -2,10 +2,12 @@
 
 import type { CellFacts, FailedCheck } from '../facts/facts.js';
 import type { RepeatedWrite } from './calls.js';
+import type { GroupSymptom } from './groups.js';
 import type { Move } from './lost-data.js';
 import type { Silence } from './silences.js';
 
 type Details =
+  | GroupSymptom
   /** A service is down or unhealthy at the end. */
   | { readonly kind: 'down'; readonly service: string; readonly staysDown: boolean }
   /** Requests still fail at the end. */
@@ -36,7 +38,7 @@ export type Symptom = Details & {
 export type SymptomKind = Symptom['kind'];
 
 /** The symptoms of a system that has not recovered. */
-export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence'];
+export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence', 'stale-member'];
 
 export interface Assessment {
   readonly symptoms: readonly Symptom[];

@@ -6,9 +6,10 @@ import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
 import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,
-  hasFailed } from '../report/table.js';
+  hasFailed, longestStallOf, lostCountOf } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
+import { forGroups } from './groups.js';
 
 export interface JudgedVariant {
   readonly variant: Variant;
@@ -27,7 +28,7 @@ const WORST_FIRST: readonly CellState[] = [
 
 /** The judge stage for one run. */
 export function judgeVariant(facts: CellFacts): JudgedVariant {
-  const judged = judgeRun(facts);
+  const judged = judgeRun(forGroups(facts));
   const causes = causesOf(judged);
   const isAccepted = hasFailed(judged.cell) && !causes.some(isOpenFailure);
   return {
@@ -73,7 +74,11 @@ export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[
   return counted.sort(
     ({ cell: a }, { cell: b }) =>
       Number(failsUnaccepted(b)) - Number(failsUnaccepted(a))
+      || Number(hasFailed(b)) - Number(hasFailed(a))
+      || (hasFailed(a) ? 0 : lostCountOf(b) - lostCountOf(a))
       || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
+      || lostCountOf(b) - lostCountOf(a)
+      || longestStallOf(b) - longestStallOf(a)
       || (b.recoveryNs ?? 0) - (a.recoveryNs ?? 0)
       || totalOf(b.requests).outageNs - totalOf(a.requests).outageNs,
   )[0]!;

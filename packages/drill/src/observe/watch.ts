@@ -7,6 +7,7 @@ import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, Workload, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
+import { type ObservedGroup, observedGroupOf } from './groups.js';
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
 import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
@@ -35,6 +36,7 @@ export interface ObservedWorkload extends Pick<Workload, 'isBare' | 'targets'> {
   /** The host or router that sent its requests. */
   readonly host: string;
   readonly startedAt: SimTime;
+  readonly group?: ObservedGroup;
   /** Absent if the workload gave no result for each request. */
   readonly load?: NonNullable<ReturnType<typeof readLoad>>;
   readonly reach?: Reach;
@@ -114,7 +116,7 @@ export class DrillWatch {
       // A checked workload proves its writes by reading, also if no text or file shows them.
       const reach = check && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
       return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }),
-        ...(isBare && { isBare }), ...(targets && { targets }) }];
+        ...(isBare && { isBare }), ...(targets && { targets }), ...observedGroupOf(step.workload, stdout) }];
     });
     const failed = this.lab.results.find(({ step, complaints }) =>
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);

@@ -12,13 +12,24 @@ export type DrillFaultName = (typeof DRILL_FAULT_NAMES)[number];
 export type Written = { readonly [key: string]: Json };
 
 /** A node is a host in a swarm, and the cluster is that swarm as a whole. */
-export type TargetKind = 'service' | 'replica' | 'host' | 'node' | 'cluster' | 'outside';
+export type TargetKind = 'service' | 'replica' | 'host' | 'node' | 'cluster' | 'outside' | Role;
+
+/** The rows of a group of replicated servers. */
+export type Role = 'leader' | 'follower' | 'group';
 
 /** A row of the table: a name that faults can use, and the containers that run under it. */
 export interface Target {
   readonly name: string;
   readonly containers: readonly ContainerState[];
   readonly kind: TargetKind;
+  /** In a group's rows, the target is the member that has this role at the fault. */
+  readonly group?: { readonly name: string; readonly role: Role };
+}
+
+/** What the table calls a target. */
+export function rowOf({ name, kind, group }: Target): Pick<Target, 'name' | 'kind'> {
+  if (group === undefined) return { name, kind };
+  return { name: `${group.name}:${group.role === 'group' ? 'all' : group.role}`, kind: group.role };
 }
 
 export interface DrillSettings {

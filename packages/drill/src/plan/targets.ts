@@ -6,7 +6,8 @@ import { type Control, hasFinished, runningOf } from '../facts/control.js';
 import type { RunFacts } from '../facts/facts.js';
 import { byService } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
-import { COLUMNS } from './columns/all.js';
+import { faultFor } from './columns/all.js';
+import { allGroupTargetsOf, isChosen, isRepresented, namesOfGroupRow } from './group-targets.js';
 import { allHostTargetsOf, hostTargetsOf } from './host-targets.js';
 import type { Preset } from './presets.js';
 import { type DrillFaultName, type Target, hostsOf, serviceOfRow, servicesOf } from './subject.js';
@@ -60,7 +61,12 @@ export function targetsOf(
   clients: readonly string[],
 ): ChosenTargets {
   const hostRows = preset.hasAllRows ? allHostTargetsOf(control, choice) : [];
-  const otherRows = [...control.outside.services, ...hostRows.map(({ name }) => name)];
+  const groupRows = preset.hasAllRows ? allGroupTargetsOf(control) : [];
+  const otherRows = [
+    ...control.outside.services,
+    ...new Set(groupRows.flatMap(namesOfGroupRow)),
+    ...hostRows.map(({ name }) => name),
+  ];
   mustBeAmong(choice.services ?? [], runningOf(control), otherRows);
   mustBeAmong(choice.excluded ?? [], control.containers, otherRows);
   const services: Target[] = [];
@@ -76,10 +82,13 @@ export function targetsOf(
     }
   }
   services.push(...outsideTargetsOf(control, choice));
+  const hasOwnRow = (target: Target): boolean =>
+    choice.services !== undefined || !isRepresented(control, target, groupRows);
   const targets = !preset.hasAllRows
     ? services
     : [
-        ...services.flatMap((target) => [target, ...replicaOf(target, services)]),
+        ...services.flatMap((target) => [target, ...replicaOf(target, services)]).filter(hasOwnRow),
+        ...groupRows.filter((target) => isChosen(target, choice)),
         ...hostTargetsOf(control, services, choice),
       ];
   if (targets.length > 0) return { targets, notes };
@@ -91,12 +100,12 @@ export function targetsOf(
 
 /** Those of `faults` that this kind of row has. */
 export function columnsOf(
-  { kind }: Target,
+  target: Target,
   preset: Preset,
   faults: readonly DrillFaultName[],
 ): DrillFaultName[] {
   return faults.filter((name) => {
-    const fault = COLUMNS[name][kind];
+    const fault = faultFor(target, name);
     return fault !== undefined && fault.isListed?.(preset) !== false;
   });
 }

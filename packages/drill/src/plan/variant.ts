@@ -48,6 +48,8 @@ export interface Variant {
   readonly reactionNs?: { readonly usual: number; readonly longest: number };
   /** The node that runs no task afterwards. */
   readonly goneHost?: string;
+  /** The member without which its group has to take writes. */
+  readonly absentMember?: { readonly name: string; readonly isGone: boolean };
   /** It is a rolling update to such a release. */
   readonly release?: 'good' | 'broken';
   readonly conditions?: Conditions;

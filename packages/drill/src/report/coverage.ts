@@ -25,6 +25,7 @@ const HOW = 'by init --request, --openapi or --har';
 export function coverageOf(
   services: readonly CoveredService[],
   reaches: readonly Pick<Reach, 'reached' | 'written'>[],
+  groups: readonly (readonly string[])[] = [],
 ): ServiceCoverage[] {
   const stateOf = ({ name, networkOwner }: CoveredService): ServiceCoverage['state'] => {
     const isAmong = (names: readonly string[]): boolean =>
@@ -36,6 +37,10 @@ export function coverageOf(
   const reached = services.filter((each) => ['written', 'read'].includes(stateOf(each)));
   return services.map((service) => {
     const state = stateOf(service);
+    // What talks to all members of a group, as Sentinel does, acts in a failover and needs no request.
+    if (groups.some((members) => members.every((each) => service.peers.includes(each)))) {
+      return { service: service.name, state };
+    }
     const nextStep =
       state === 'not-reached'
         ? stepToReach(service, reached)

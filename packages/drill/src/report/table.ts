@@ -45,6 +45,8 @@ export interface Cell {
    */
   readonly recoveryNs?: number;
   readonly requests: readonly RequestCounts[];
+  /** The row's group of replicated servers, and the others that the fault has harmed. */
+  readonly groups?: readonly GroupFigures[];
   /** Why it did not recover, gave no verdict, or was skipped. */
   readonly problems: readonly string[];
   /** The services that are down or unhealthy at the end. */
@@ -87,6 +89,21 @@ export interface Cell {
   /** Its recorded run. */
   readonly run?: string;
 }
+
+export interface GroupFigures {
+  readonly name: string;
+  /** The longest time in which no member acknowledged a write. */
+  readonly noWritesNs: number;
+  readonly acknowledged: number;
+  readonly lost: number;
+  readonly failure?: 'no failover' | 'two leaders' | 'writes lost' | 'no writes' | 'stale member';
+}
+
+export const lostCountOf = ({ groups = [] }: Cell): number =>
+  groups.reduce((sum, { lost }) => sum + lost, 0);
+
+export const longestStallOf = ({ groups = [] }: Cell): number =>
+  Math.max(0, ...groups.map(({ noWritesNs }) => noWritesNs));
 
 export interface VariantResult extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'file'> {
   readonly name: string;

@@ -7,7 +7,8 @@ import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
 import { testsWrites } from './coverage.js';
 import { type DrillReport, failsStrictly, isOpenWarning, missingCells, testedNothing }
   from './report.js';
-import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
+import { type Cell, type DrillTable, hasFailed, isUntested, longestStallOf, lostCountOf, roughly }
+  from './table.js';
 
 /** A longer name of another service does not fit into a cell. */
 const NAME_MAX = 9;
@@ -40,11 +41,14 @@ export function toneOf(cell: Cell): Tone {
   if (hasFailed(cell)) return cell.isAccepted ? 'accepted' : 'bad';
   if (cell.isNeedless) return 'none';
   if (isUntested(cell) || cell.state === 'unnoticed') return 'unknown';
-  return cell.state === 'recovered' ? 'hurt' : 'good';
+  return cell.state === 'recovered' || lostCountOf(cell) > 0 ? 'hurt' : 'good';
 }
 
 /** A cell in two or three words. */
 export function headlineOf(cell: Cell): string {
+  const ofGroup = cell.groups?.find(({ failure }) => failure)?.failure;
+  if (ofGroup !== undefined) return ofGroup;
+  if (!hasFailed(cell) && lostCountOf(cell) > 0) return 'writes lost';
   switch (cell.state) {
     case 'not-recovered':
       return troubleWords(cell);
@@ -87,7 +91,14 @@ export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
-export function harmOf({ requests, variants = [] }: Cell): string[] {
+export function harmOf(cell: Cell): string[] {
+  if (cell.groups === undefined) return requestHarmOf(cell);
+  const figures = [`no writes: ${roughly(longestStallOf(cell))}`, `lost: ${lostCountOf(cell)}`];
+  const hasMore = cell.requests.length > cell.groups.length || cell.variants?.some(hasFailed);
+  return hasMore ? [...figures, ...requestHarmOf(cell)] : figures;
+}
+
+function requestHarmOf({ requests, variants = [] }: Cell): string[] {
   if (variants.some(hasFailed)) {
     return [`fails in ${variants.filter(hasFailed).length} of ${variants.length}`];
   }
@@ -131,6 +142,10 @@ export function storyOf(cell: Cell): string[] {
   return [
     ...before,
     ...(requests.length === 0 ? [] : [callers]),
+    ...(cell.groups ?? []).map(
+      ({ name, noWritesNs, lost, acknowledged }) =>
+        `${name} took no write for ${roughly(noWritesNs)}, and lost ${lost} of ${acknowledged}`,
+    ),
     ...after,
     ...(slow > 0
       ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`]
@@ -193,9 +208,11 @@ export function imitationWords({ images }: DrillTable): string | undefined {
 /** The rows of one kind, which have the same columns. Replicas stand among the services. */
 export function sectionsOf({
   rows,
-}: DrillTable): { kind: TargetKind; names: string[]; faults: DrillTable['faults'] }[] {
-  const kindOf = (row: DrillTable['rows'][number]): TargetKind =>
-    isOfService(row) ? 'service' : row.kind;
+}: DrillTable): { kind: TargetKind | 'member'; names: string[]; faults: DrillTable['faults'] }[] {
+  const kindOf = (row: DrillTable['rows'][number]): TargetKind | 'member' => {
+    if (row.kind === 'leader' || row.kind === 'follower') return 'member';
+    return isOfService(row) ? 'service' : row.kind;
+  };
   return [...new Map(rows.map((row) => [kindOf(row), row.faults]))].map(([kind, faults]) => ({
     kind,
     faults,

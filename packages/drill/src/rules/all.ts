@@ -10,14 +10,18 @@ import { rule as deadConsumer } from './dead-consumer.js';
 import { rule as dockerBug } from './docker-bug.js';
 import { rule as duplicateWrite } from './duplicate-write.js';
 import { rule as forgottenConnections } from './forgotten-connections.js';
+import { rule as groupLosesWrites } from './group-loses-writes.js';
+import { rule as groupNotFormed } from './group-not-formed.js';
 import { rule as ignoredStop } from './ignored-stop.js';
 import { rule as leftoverFile } from './leftover-file.js';
 import { rule as lostNamespace } from './lost-namespace.js';
 import { rule as movedFromVolume } from './moved-from-volume.js';
+import { rule as noFailover } from './no-failover.js';
 import { rule as noRestartPolicy } from './no-restart-policy.js';
 import { rule as noRollback } from './no-rollback.js';
 import { rule as noTimeout } from './no-timeout.js';
 import { rule as nowhereToGo } from './nowhere-to-go.js';
+import { rule as pinnedClient } from './pinned-client.js';
 import { rule as replicasOnOneNode } from './replicas-on-one-node.js';
 import { rule as restartLimit } from './restart-limit.js';
 import { rule as retryStorm } from './retry-storm.js';
@@ -25,12 +29,14 @@ import { rule as slowReconnect } from './slow-reconnect.js';
 import { rule as slowStop } from './slow-stop.js';
 import { rule as staleAddress } from './stale-address.js';
 import { rule as staleConnections } from './stale-connections.js';
+import { rule as staleMember } from './stale-member.js';
 import { rule as startRace } from './start-race.js';
 import { rule as stoppedTasksAsked } from './stopped-tasks-asked.js';
 import { rule as stuckUpdate } from './stuck-update.js';
 import { rule as taskNotReplaced } from './task-not-replaced.js';
 import { rule as tooFewManagers } from './too-few-managers.js';
 import { rule as trafficBeforeReady } from './traffic-before-ready.js';
+import { rule as twoLeaders } from './two-leaders.js';
 import { rule as updateGap } from './update-gap.js';
 
 export const RULES: readonly Rule[] = [
@@ -43,14 +49,18 @@ export const RULES: readonly Rule[] = [
   dockerBug,
   duplicateWrite,
   forgottenConnections,
+  groupLosesWrites,
+  groupNotFormed,
   ignoredStop,
   leftoverFile,
   lostNamespace,
   movedFromVolume,
+  noFailover,
   noRestartPolicy,
   noRollback,
   noTimeout,
   nowhereToGo,
+  pinnedClient,
   replicasOnOneNode,
   restartLimit,
   retryStorm,
@@ -58,11 +68,13 @@ export const RULES: readonly Rule[] = [
   slowStop,
   staleAddress,
   staleConnections,
+  staleMember,
   startRace,
   stoppedTasksAsked,
   stuckUpdate,
   taskNotReplaced,
   tooFewManagers,
   trafficBeforeReady,
+  twoLeaders,
   updateGap,
 ];

@@ -43,7 +43,8 @@ export function readBaseline({ notice }: ProjectContext, file: string, settings:
   const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false
     && parsed.data.cells.some(({ service }) => service === row);
   const isAmong = (names: readonly string[] | undefined, row: string): boolean | undefined =>
-    names?.some((name) => name === row || (settings.plan.preset.hasAllRows && name === serviceOfRow(row)));
+    names?.some((name) => name === row || row.startsWith(`${name}:`)
+      || (settings.plan.preset.hasAllRows && name === serviceOfRow(row)));
   // A chosen service brings the rows of its hosts along.
   const isChosen = (row: string): boolean =>
     isAmong(chosen, row) !== false || (isHost(row) && !chosen!.every(isHost));

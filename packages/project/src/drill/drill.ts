@@ -2,7 +2,7 @@
 
 import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
   type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
-  serviceImagesOf, servicesOf, targetsOf } from '@netreel/drill';
+  rowOf, serviceImagesOf, servicesOf, targetsOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
@@ -57,19 +57,20 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     throw new UserError(EXIT.wrong, `${faults.join(', ')} has nothing to act on in this scenario${hint}`);
   }
   const subjects = rows.flatMap(({ target, ...row }) => row.faults
-    .filter((fault) => options.only?.some((each) => each.service === target.name && each.fault === fault) !== false)
+    .filter((fault) =>
+      options.only?.some((each) => each.service === rowOf(target).name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan, control })));
   const judged = await judgeAll(runs, subjects, host);
   const caveats = caveatsOf(control, judged.flat());
   const drilled = control.containers.filter(({ name }) => !script.clients.includes(name));
   const services = new Set([...rows.map(({ target }) => target).filter(isOfService),
-    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside')]);
-  return { services: [...services].map(({ name }) => name), images: serviceImagesOf(drilled, caveats), caveats,
+    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside' || kind === 'group')]);
+  return { services: [...services].map((each) => rowOf(each).name), images: serviceImagesOf(drilled, caveats), caveats,
     faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
     coverage: drillCoverageOf({ control, plan }, judged.flat(), script.clients),
     nodes: clusterNodesOf(control, options),
     notes: [...notes, ...startTimeNotes(control, plan)],
-    rows: rows.map((row) => ({ name: row.target.name, kind: row.target.kind, faults: row.faults })), judged };
+    rows: rows.map((row) => ({ ...rowOf(row.target), faults: row.faults })), judged };
 }
 
 /** Each new task of a swarm would repeat the caveats of its predecessor under another name. */

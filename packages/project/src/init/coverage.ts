@@ -23,5 +23,8 @@ export function initCoverageOf({ project, trial }: Inspection): ServiceCoverage[
         peers: peersOf([...trial.flows, ...declared], name),
       };
     });
-  return coverageOf(services, trial.reaches);
+  const groups = trial.traffic
+    .filter(({ workloads }) => workloads.some((each) => 'group' in each))
+    .map(({ endpoints }) => endpoints.map(({ service }) => service));
+  return coverageOf(services, trial.reaches, groups);
 }

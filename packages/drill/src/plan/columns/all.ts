@@ -1,8 +1,9 @@
 // The columns by their names.
 
 import type { Column, Fault } from '../column.js';
-import type { DrillFaultName, Subject } from '../subject.js';
+import type { DrillFaultName, Subject, Target } from '../subject.js';
 import { dns } from './dns.js';
+import { GROUP_COLUMNS, asFollower } from './groups.js';
 import { drain, leader, lost, quorum } from './membership.js';
 import { answerStatus, hang, loseAnswer, refuse, slow } from './outside.js';
 import { delay, partition } from './packets.js';
@@ -12,7 +13,7 @@ import { redeploy } from './redeploy.js';
 import { idle, restarts } from './restarts.js';
 import { gossip, mtu, vxlan } from './underlay.js';
 
-export const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
+const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   kill,
   freeze,
   partition,
@@ -23,6 +24,7 @@ export const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   disk,
   'power-loss': powerLoss,
   lost,
+  link: {},
   drain,
   leader,
   quorum,
@@ -38,4 +40,12 @@ export const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   'lose-answer': loseAnswer,
 };
 
-export const faultOf = ({ target, fault }: Subject): Fault => COLUMNS[fault][target.kind]!;
+/** A member of a group has the faults of a service, unless its role has its own. */
+export function faultFor({ kind, group }: Target, name: DrillFaultName): Fault | undefined {
+  const usual = COLUMNS[name][kind];
+  if (group === undefined) return usual;
+  const own = GROUP_COLUMNS[name]?.[group.role];
+  return own ?? (usual && group.role === 'follower' ? asFollower(usual, name) : usual);
+}
+
+export const faultOf = ({ target, fault }: Subject): Fault => faultFor(target, fault)!;

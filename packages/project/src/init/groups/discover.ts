@@ -37,7 +37,13 @@ const POLL_SECONDS = 3;
 /** A script often joins the members, after a pause. */
 const PATIENCE_SECONDS = { forSibling: 12, forConnection: 60 } as const;
 
-export function* discoverGroups(view: TrialView, project: ProjectSummary): LabScript<FoundGroup[]> {
+export const untestedNote = (members: readonly Pick<Member, 'name'>[], cause: string): string =>
+  `${members.map(({ name }) => name).join(', ')} are connected, but their failover is not tested: ${cause}`;
+
+export function* discoverGroups(
+  view: TrialView,
+  project: ProjectSummary,
+): LabScript<{ groups: FoundGroup[]; notes: string[] }> {
   const changedAt = { servers: 0, groups: 0 };
   const most = { servers: 0, groups: 0 };
   let linked: Instance[][] = [];
@@ -54,11 +60,14 @@ export function* discoverGroups(view: TrialView, project: ProjectSummary): LabSc
   }
   const formingSeconds = Math.max(0, changedAt.groups - changedAt.servers);
   const groups: FoundGroup[] = [];
+  const notes: string[] = [];
   for (const instances of linked) {
+    const kind = instances[0]!.kind!;
     const members = yield* answering(view, project, instances);
-    if (members.length > 1) groups.push({ kind: instances[0]!.kind!, members, formingSeconds });
+    if (members.length > 1) groups.push({ kind, members, formingSeconds });
+    else notes.push(untestedNote(instances, `they do not answer as ${kind.protocol.name} without TLS`));
   }
-  return groups;
+  return { groups, notes };
 }
 
 const listens = ({ kind, ports }: Instance): boolean => kind !== undefined && ports.length > 0;

@@ -1,7 +1,7 @@
 // Gives the groups of a project their names, their hosts and the ports for their clients.
 
 import { UserError } from '@netreel/errors';
-import { type ProjectSummary, summariseProject } from '@netreel/scenario';
+import { summariseProject } from '@netreel/scenario';
 import { freeName } from '../har/secrets.js';
 import { withHostNames } from '../host-names.js';
 import { Clients, endpointsOf, publishedInLab, workloadName } from '../requests.js';

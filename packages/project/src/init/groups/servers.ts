@@ -1,7 +1,7 @@
 // The servers that run as groups, and how their writes differ from those to a single server.
 
 import type { Operations, Protocol, Replicated, ShellLogin, Store } from '../servers/protocol.js';
-import { PROTOCOLS, SPLIT_TARGET } from '../servers/protocols.js';
+import { PROTOCOLS } from '../servers/protocols.js';
 
 const { raw } = String;
 const protocolOf = (name: string): Protocol => PROTOCOLS.find((each) => each.name === name)!;
@@ -18,7 +18,7 @@ function builtIn(scheme: string, logins: Store['logins']): Store {
     const login = (user || password) && `${user}:${password}@`;
     const url = { client: `${scheme}://${login}$target${database && `/${database}`}` };
     // AMQP does not name a queue's leader, which begins as the member that has declared it.
-    return { add: url, read: url, ...(scheme !== 'amqp' && { leader: url }) };
+    return { add: url, read: url, ...(['nats', 'zookeeper'].includes(scheme) && { leader: url }) };
   };
   return { programs: [], logins, operations };
 }
@@ -28,22 +28,12 @@ export const REPLICATED: readonly Replicated[] = [
     server: 'redis',
     process: /^(?!.*(--|\[)sentinel)\S*\b(redis|valkey|keydb)-server\b/,
     rate: '2/s',
-    ...adapted('Redis', (usual) => ({
-      logins: (environment) => [
-        ...usual.logins(environment),
-        { password: environment['requirepass'] },
-      ],
-      operations(program, { password }) {
-        const ask = `${program} -h $host -p $port${password && ` --no-auth-warning -a ${password}`}`;
-        // A cluster has only database 0, and its replicas answer only after READONLY.
-        const commands = raw`readonly\nsmembers netreel:$key\nping\n`;
-        const read = `a=$(printf '${commands}' | ${ask}); echo "\${a#*disabled}"`;
-        return {
-          add: { run: `${SPLIT_TARGET} ${ask} sadd netreel:$key $value`, ok: '/^1$/' },
-          read: { run: `${SPLIT_TARGET} ${read}`, ok: 'PONG', declined: 'MOVED', value: raw`/^\d+$/gm` },
-        };
-      },
-    })),
+    protocol: protocolOf('Redis'),
+    store: builtIn('redis', (environment) => [
+      ...adapted('Redis').store.logins(environment),
+      { password: environment['requirepass'] },
+      {},
+    ]),
   },
   {
     server: 'postgresql',

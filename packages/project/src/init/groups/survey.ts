@@ -8,7 +8,7 @@ import { type Survey, type SurveyPlan, surveyProject } from '../survey.js';
 import { NO_TRAFFIC, type Traffic } from '../traffic.js';
 import type { LabScript } from '../trial-lab.js';
 import type { TrialView } from '../trial.js';
-import { type FoundGroup, discoverGroups } from './discover.js';
+import { type FoundGroup, discoverGroups, untestedNote } from './discover.js';
 import { type WantedGroup, canPublish, planGroups } from './plan.js';
 import { trafficOfGroup } from './writes.js';
 
@@ -20,17 +20,17 @@ export async function surveyWithGroups(
   usual: SurveyPlan,
 ): Promise<Survey & { readonly project: ProjectSummary }> {
   let found: FoundGroup[] = [];
+  let notes: string[] = [];
   const first = await surveyProject(context, {
     ...usual,
     *prepare(view) {
-      found = yield* discoverGroups(view, usual.project);
+      ({ groups: found, notes } = yield* discoverGroups(view, usual.project));
       return found.length === 0;
     },
   });
-  if (found.length === 0) return { ...first, project: usual.project };
+  if (found.length === 0) return { ...withTraffic(first, [], notes), project: usual.project };
   context.progress?.(`Starting it anew, with clients for the members ${found.map(namesOf).join(' and ')}`);
   let wanted = found.map((group): WantedGroup => ({ ...group, isInside: !canPublish(group) }));
-  const notes: string[] = [];
   for (;;) {
     const { plan, groups } = planGroups(usual, wanted);
     const outcomes: (Traffic | string)[] = [];
@@ -49,7 +49,7 @@ export async function surveyWithGroups(
       if (isTraffic(outcome)) return [group];
       // A server may admit only the clients of its own subnet.
       if (!group.isInside) return [{ ...group, isInside: true }];
-      notes.push(`${namesOf(group)} are connected, but their failover is not tested: ${outcome}`);
+      notes.push(untestedNote(group.members, outcome));
       return [];
     });
   }

@@ -8,7 +8,7 @@ const zeros = (count: number): string => raw`\0`.repeat(count);
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 /** Sets `$host` and `$port`. */
-export const SPLIT_TARGET = 'at=$target; host=${at%:*}; port=${at#*:};';
+const SPLIT_TARGET = 'at=$target; host=${at%:*}; port=${at#*:};';
 
 export const PROTOCOLS: readonly Protocol[] = [
   {

@@ -1,4 +1,4 @@
-// An operation by a built-in client, for servers whose images have none, or only a slow one.
+// An operation by a built-in client, which needs no program in an image and starts no process.
 
 import type { Sys } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
@@ -9,10 +9,11 @@ import { type ClientsPlan, type ProtocolOperation, fillPlaceholders } from './pl
 import { amqp } from './protocols/amqp.js';
 import { Connection, Refusal, utf8 } from './protocols/connection.js';
 import { nats } from './protocols/nats.js';
+import { redis } from './protocols/redis.js';
 import { zookeeper } from './protocols/zookeeper.js';
 import { type Call, placeholdersOf } from './runtime.js';
 
-const CLIENTS = { amqp, nats, zookeeper };
+const CLIENTS = { amqp, nats, redis, zookeeper };
 
 export function* byProtocol(
   sys: Sys,

@@ -12,7 +12,7 @@ export interface HttpOperation extends RequestTemplate {
 /** An operation of a built-in client. The parts of its URL may name secrets. */
 export interface ProtocolOperation {
   readonly kind: 'protocol';
-  readonly scheme: 'amqp' | 'nats' | 'zookeeper';
+  readonly scheme: 'amqp' | 'nats' | 'redis' | 'zookeeper';
   readonly user: string;
   readonly password: string;
   readonly address: string;

@@ -11,7 +11,7 @@ import { ANSWER_LENGTH_MAX, TOO_LONG, shortened } from '../answer.js';
 export interface Order {
   /** `add`, `read` or `leader`. */
   readonly type: string;
-  /** Of the queue, stream or node that holds the values. */
+  /** Of the set, queue, stream or node that holds the values. */
   readonly name: string;
   readonly value: string;
   readonly user: string;

@@ -1,0 +1,137 @@
+// Whether a group of replicated servers took writes, kept them, and brought them to every member.
+
+import { SECOND } from '@netreel/sim';
+import type { CellFacts, FailedCheck } from '../facts/facts.js';
+import { containersOfMembers, groupIn, groupsOf, leaderAt, lostWritesOf, noWritesNsOf, splitBrainOf }
+  from '../facts/groups.js';
+import { isRunning } from '../facts/services.js';
+import type { ObservedGroup } from '../observe/groups.js';
+import type { Doubt } from '../plan/column.js';
+import { type Cell, type GroupFigures, roughly } from '../report/table.js';
+import { type Judge, type Symptom, ofKind } from './symptom.js';
+
+export type GroupSymptom = { readonly group: ObservedGroup } & (
+  /** It took no write for the whole time to recover, while one member was away. */
+  | { readonly kind: 'group-stall' }
+  /** Acknowledged writes are lost. */
+  | { readonly kind: 'group-loss' }
+  /** A member runs, and lacks writes that the others have. */
+  | { readonly kind: 'stale-member'; readonly service: string }
+);
+
+/** Redis replicates at once, and with `appendfsync everysec` syncs within this time. */
+const BOUNDED_LOSS_NS = 2 * SECOND;
+
+export const judgeGroups: Judge = (facts) => ({
+  symptoms: groupsOf(facts.run).flatMap((group) =>
+    [stallOf, lossOf, staleMembersOf].flatMap((symptomsOf) => symptomsOf(facts, group)),
+  ),
+});
+
+/**
+ * The facts as all judges see them. Nobody expects a member back that is lost for good, and
+ * `judgeGroups` says more about lost writes than their workload's check.
+ */
+export function forGroups(facts: CellFacts): CellFacts {
+  const { control, run, variant: { absentMember } } = facts;
+  if (groupsOf(control).length === 0) return facts;
+  const gone = containersOfMembers(control, absentMember?.isGone ? [absentMember.name] : []);
+  const wanted = control.wanted
+    .map(({ service, count }) => ({ service, count: count - gone.filter((each) => each.service === service).length }))
+    .filter(({ count }) => count > 0);
+  const isJudged = ({ check, detail }: FailedCheck): boolean =>
+    detail.startsWith('lost write')
+    && groupsOf(run).some(
+      (group) =>
+        check === `${group.check} of ${group.workload}`
+        && (lostWritesOf(group).length > 0 || staleMembersOf(facts, group).length > 0),
+    );
+  return {
+    ...facts,
+    control: { ...control, wanted },
+    run: {
+      ...run,
+      containers: run.containers.filter(({ name }) => !gone.some((each) => each.name === name)),
+      failedChecks: run.failedChecks.filter((each) => !isJudged(each)),
+    },
+  };
+}
+
+function stallOf({ run, plan, variant: { absentMember } }: CellFacts, group: ObservedGroup): Symptom[] {
+  const stallNs = noWritesNsOf(run, group);
+  if (absentMember === undefined || stallNs <= plan.withinNs) return [];
+  return [{ kind: 'group-stall', group, text: `${group.name} took no write for ${roughly(stallNs)}` }];
+}
+
+function lossOf(facts: CellFacts, group: ObservedGroup): Symptom[] {
+  const { length } = lostWritesOf(group);
+  if (length === 0) return [];
+  const text = `${group.name} has lost ${length} of ${group.writes.length} acknowledged writes`;
+  const isAdvisory = group.check === 'liveness' || isUnavoidable(facts, group);
+  return [{ kind: 'group-loss', group, text, isAdvisory }];
+}
+
+/**
+ * No setting makes Redis wait for a replica. Its loss is bounded if it has kept the earlier writes,
+ * and an old leader has stopped acknowledging by itself.
+ */
+function isUnavoidable({ run, variant }: CellFacts, group: ObservedGroup): boolean {
+  const split = splitBrainOf(group);
+  return (
+    group.server === 'redis'
+    && lostWritesOf(group)[0]!.end > run.faultAt - BOUNDED_LOSS_NS
+    && (split === undefined || split.until < run.faultAt + variant.lastingNs - BOUNDED_LOSS_NS)
+  );
+}
+
+function staleMembersOf({ run, control }: CellFacts, group: ObservedGroup): Symptom[] {
+  const currentOf = (copies: ObservedGroup['copies'] = []): string[] =>
+    copies.filter(({ failure, missing }) => !failure && missing === 0).map(({ member }) => member);
+  if (group.copies.every(({ failure }) => failure)) return [];
+  const usual = currentOf(groupIn(control, group.name)?.copies);
+  return group.copies.flatMap(({ member, failure, missing }): Symptom[] => {
+    const container = containersOfMembers(run, [member]).find(isRunning);
+    if (!container || !usual.includes(member) || currentOf(group.copies).includes(member)) return [];
+    const text = failure
+      ? `${member} answers no read at the end: ${failure}`
+      : `${member} lacks ${missing} of ${group.writes.length} acknowledged writes at the end`;
+    return [{ kind: 'stale-member', group, service: container.service, text }];
+  });
+}
+
+export const groupChecksOf = (failures: readonly Symptom[]): FailedCheck[] => [
+  ...ofKind(failures, 'group-stall').map(({ text }) => ({ check: 'the group fails over', detail: text })),
+  ...ofKind(failures, 'group-loss').map(({ text }) => ({ check: 'the group keeps its writes', detail: text })),
+];
+
+/** The groups whose clients have no success at the end. */
+export const stalledGroupsOf = ({ run }: CellFacts, symptoms: readonly Symptom[]): ObservedGroup[] =>
+  groupsOf(run).filter(({ workload }) => ofKind(symptoms, 'requests').some((each) => each.workload === workload));
+
+/** The figures of the row's own group, and of each other one that the fault has harmed. */
+export function groupFiguresOf(facts: CellFacts, failures: readonly Symptom[]): Pick<Cell, 'groups'> {
+  const groups = groupsOf(facts.run).flatMap((group): GroupFigures[] => {
+    const { name, writes } = group;
+    const [noWritesNs, lost] = [noWritesNsOf(facts.run, group), lostWritesOf(group).length];
+    const failure = failureOf(facts, failures, group);
+    if (name !== facts.target.group?.name && noWritesNs + lost === 0 && !failure) return [];
+    return [{ name, noWritesNs, acknowledged: writes.length, lost, ...(failure && { failure }) }];
+  });
+  return groups.length === 0 ? {} : { groups };
+}
+
+function failureOf(facts: CellFacts, failures: readonly Symptom[], group: ObservedGroup): GroupFigures['failure'] {
+  const has = (kind: GroupSymptom['kind']) => ofKind(failures, kind).some((each) => each.group === group);
+  if (ofKind(failures, 'down').some(({ staysDown }) => staysDown)) return undefined;
+  if (has('group-stall')) return 'no failover';
+  if (has('group-loss')) return splitBrainOf(group) ? 'two leaders' : 'writes lost';
+  if (stalledGroupsOf(facts, failures).includes(group)) return 'no writes';
+  return has('stale-member') ? 'stale member' : undefined;
+}
+
+/** The roles are those of the run without a fault. */
+export function roleDoubts({ target: { name, group }, run }: CellFacts): Doubt[] {
+  const seen = group && group.role !== 'group' && groupIn(run, group.name);
+  if (!seen || (leaderAt(seen, run.faultAt) === name) === (group.role === 'leader')) return [];
+  return [{ text: `${name} was no ${group.role} when the fault began` }];
+}

@@ -1,0 +1,31 @@
+import { groupsOf, lostWritesOf, splitBrainOf } from '../facts/groups.js';
+import { adviceFor, lossLine } from '../judge/group-advice.js';
+import type { Rule } from '../judge/rule.js';
+
+export const rule: Rule = {
+  id: 'group-loses-writes',
+  explains: ['group-loss'],
+  docs: {
+    summary: 'A group of replicated servers loses writes that it has acknowledged.',
+    why:
+      'Many servers acknowledge a write before a follower or the disk has it, as their manuals '
+      + 'say. A leader that restarts without its data before an election even empties its followers.',
+    remedy:
+      'Use synchronous replication, and sync to a named volume. The finding names the setting that '
+      + 'ends or bounds the loss. Redis can only bound it, and then gets a warning.',
+  },
+  match: (facts) =>
+    groupsOf(facts.run).flatMap((group) => {
+      const [first] = lostWritesOf(group);
+      if (first === undefined || splitBrainOf(group)) return [];
+      // Before the fault, the followers got every write.
+      const wasReplicated = first.end < facts.cell.faultAt;
+      return {
+        service: group.name,
+        peer: wasReplicated ? 'disk' : 'followers',
+        title: `${group.name} loses acknowledged writes that ${wasReplicated ? 'were on no lasting disk' : 'no follower had'}`,
+        evidence: [lossLine(facts, group)],
+        remedy: adviceFor(group, wasReplicated ? 'durability' : 'replication'),
+      };
+    }),
+};
