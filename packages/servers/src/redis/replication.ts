@@ -82,8 +82,8 @@ export class Replication {
     return lagSeconds > 0 && good.length < wanted;
   }
 
-  /** Asks the replicas to acknowledge their offsets. */
+  /** Asks the replicas to acknowledge their offsets. They count this command too. */
   ask(): void {
-    for (const session of this.replicas.keys()) session.sendRaw(encodeCommand(['REPLCONF', 'GETACK', '*']));
+    this.spread(encodeCommand(['REPLCONF', 'GETACK', '*']));
   }
 }
