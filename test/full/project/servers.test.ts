@@ -86,12 +86,12 @@ it(
     expect(stdout).toContain('idle gets only bare connections, which prove nothing');
     const scenario = folder.read('netreel.yaml');
     expect(scenario.match(/\w+-(writes|health)\b/g)).toEqual([
+      'redis-writes',
       'checked-health',
       'built-health',
-      'copy-writes',
       'filed-writes',
     ]);
-    expect(scenario).toContain('to: [ host1.lab:7002, host1.lab:7001 ]');
+    expect(scenario).toContain('members: [ copy, main ]');
     expect(scenario).toContain('- host1: sync');
   },
   TIME_MS,

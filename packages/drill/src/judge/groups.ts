@@ -115,9 +115,17 @@ export function groupFiguresOf(facts: CellFacts, failures: readonly Symptom[]): 
     const [noWritesNs, lost] = [noWritesNsOf(facts.run, group), lostWritesOf(group).length];
     const failure = failureOf(facts, failures, group);
     if (name !== facts.target.group?.name && noWritesNs + lost === 0 && !failure) return [];
-    return [{ name, noWritesNs, acknowledged: writes.length, lost, ...(failure && { failure }) }];
+    const figures = { name, noWritesNs, acknowledged: writes.length, lost, ...(failure && { failure }) };
+    return [hasFailedOver(facts, group) ? { ...figures, hasFailedOver: true } : figures];
   });
   return groups.length === 0 ? {} : { groups };
+}
+
+function hasFailedOver({ run: { faultAt }, variant }: CellFacts, group: ObservedGroup): boolean {
+  const { absentMember: absent, lastingNs } = variant;
+  if (absent === undefined || absent.name !== leaderAt(group, faultAt)) return false;
+  const backAt = absent.isGone ? Infinity : faultAt + lastingNs;
+  return group.writes.some(({ member, start, end }) => member !== absent.name && start > faultAt && end < backAt);
 }
 
 function failureOf(facts: CellFacts, failures: readonly Symptom[], group: ObservedGroup): GroupFigures['failure'] {

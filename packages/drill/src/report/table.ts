@@ -96,6 +96,8 @@ export interface GroupFigures {
   readonly noWritesNs: number;
   readonly acknowledged: number;
   readonly lost: number;
+  /** Other members took writes while the leader was away. */
+  readonly hasFailedOver?: true;
   readonly failure?: 'no failover' | 'two leaders' | 'writes lost' | 'no writes' | 'stale member';
 }
 

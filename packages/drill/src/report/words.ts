@@ -60,6 +60,7 @@ export function headlineOf(cell: Cell): string {
     case 'skipped':
       return cell.isNeedless ? '' : 'skipped';
     case 'recovered':
+      if (cell.groups?.some(({ hasFailedOver }) => hasFailedOver)) return 'fails over';
       return cell.recoveryNs === 0 ? 'back at once' : `back in ${roughly(cell.recoveryNs!)}`;
     default:
       return cell.doubts.length > 0

@@ -6,6 +6,7 @@ export const rule: Rule = {
   id: 'no-failover',
   explains: [...OUTAGE, 'group-stall'],
   supersedes: ['group-not-formed'],
+  isConclusive: true,
   docs: {
     summary: 'A group of replicated servers takes no writes while one member is away.',
     why:

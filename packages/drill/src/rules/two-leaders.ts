@@ -6,6 +6,7 @@ import { roughly } from '../report/table.js';
 export const rule: Rule = {
   id: 'two-leaders',
   explains: ['group-loss'],
+  isConclusive: true,
   docs: {
     summary: 'Two members of a group acknowledge writes at the same time, and one loses them.',
     why:
@@ -13,7 +14,8 @@ export const rule: Rule = {
       + 'others elect a new one. When it returns, it takes the data of its successor.',
     remedy:
       'Let a leader refuse writes once it has lost its followers, and before they can elect '
-      + 'another. For Redis that is `min-replicas-to-write` with a short `min-replicas-max-lag`.',
+      + 'another. For Redis that is `min-replicas-to-write` with a short `min-replicas-max-lag`, '
+      + 'which bounds the loss. A client that sends `WAIT`, as in the example, is not misled.',
   },
   match: (facts) =>
     groupsOf(facts.run).flatMap((group) => {

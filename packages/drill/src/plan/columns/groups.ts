@@ -94,7 +94,8 @@ function outlastingElection(absence: Absence): Fault {
     variants(subject, plain, run) {
       const lateAt = run.faultAt + Math.max(plain.lastingNs - STEADY_NS, plain.lastingNs / 2);
       const hasSuccessor = groupIn(run, groupOf(subject).name)?.writes.some(
-        ({ member, start, end }) => member !== subject.target.name && start > run.faultAt && end < lateAt,
+        ({ member, start, end, isLost }) =>
+          start > run.faultAt && (member === subject.target.name ? isLost : end < lateAt),
       );
       if (hasSuccessor || longNs(subject) <= plain.lastingNs) return [];
       return [{ ...absent(absence, subject, longNs(subject)), name: 'long' }];

@@ -1,0 +1,17 @@
+services:
+  a:
+    image: redis:7
+    restart: always
+    command: redis-server
+    ports: ["7001:6379"]
+  b:
+    image: redis:7
+    restart: always
+    command: redis-server --replicaof a 6379
+    ports: ["7002:6379"]
+    depends_on: [a]
+  agent:
+    image: redis:7
+    restart: always
+    command: sh -c 'while redis-cli -h a ping; do sleep 1; done; redis-cli -h b replicaof no one; sleep 1d'
+    depends_on: [b]

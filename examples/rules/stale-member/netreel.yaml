@@ -1,0 +1,18 @@
+# netreel drill --service db:follower --fault kill --lasting 3s --within 20s
+# Evidence against db: b lacks
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+steps:
+  - wait: 3s
+  - workload:
+      name: writes
+      group: { name: db, server: redis, members: [a, b] }
+      from: router
+      to: [host1:7001, host1:7002]
+      rate: 2/s
+      for: 9s
+      add: { client: "redis://:sesame@$target" }
+      read: { client: "redis://:sesame@$target" }

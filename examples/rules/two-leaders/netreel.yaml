@@ -1,0 +1,18 @@
+# netreel drill --service db:leader --fault partition --lasting 3s --within 20s
+# Evidence against db: a and b both acknowledged
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+steps:
+  - wait: 3s
+  - workload:
+      name: writes
+      group: { name: db, server: redis, members: [a, b, c] }
+      from: client
+      to: [a, b, c]
+      rate: 2/s
+      for: 9s
+      read: redis-cli -h $target smembers s
+      add: redis-cli -h $target sadd s $value
