@@ -15,6 +15,7 @@ export type { Rule } from './judge/rule.js';
 export { withOwnBlame } from './judge/shared-run.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
+export { type Census, censusOf } from './observe/census.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
@@ -24,7 +25,7 @@ export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
 export { PRESETS } from './plan/presets.js';
 export { type DrillFaultName, type DrillPlan, type DrillSettings, type Subject, type Written,
-  isOfService, serviceOfRow, servicesOf } from './plan/subject.js';
+  isOfService, rowOf, serviceOfRow, servicesOf } from './plan/subject.js';
 export { type TargetChoice, columnsOf, isNeeded, targetsOf } from './plan/targets.js';
 export { type Variant, faultMoment } from './plan/variant.js';
 export { type SavedCell, compareTables } from './report/compare.js';

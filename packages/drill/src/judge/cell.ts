@@ -6,13 +6,14 @@ import { type CellFacts, describeCheck } from '../facts/facts.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
 import { faultOf } from '../plan/columns/all.js';
-import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
+import { type Subject, isOfService, rowOf, serviceOfRow } from '../plan/subject.js';
 import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';
 import { bareConnectionDoubt } from './bare-connections.js';
 import { judgeCalls } from './calls.js';
 import { judgeChanges } from './changes.js';
 import { judgeDocker } from './docker.js';
+import { forGroups, groupChecksOf, groupFiguresOf, judgeGroups, roleDoubts } from './groups.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
 import { notesOf } from './notes.js';
 import { judgeRequests, judgeServices, recoveryNsOf, requestCountsOf } from './recovery.js';
@@ -28,6 +29,7 @@ const judgeChecks: Judge = ({ run }) => ({
 const JUDGES: readonly Judge[] = [
   judgeServices,
   judgeRequests,
+  judgeGroups,
   judgeDocker,
   judgeSilences,
   judgeChecks,
@@ -47,7 +49,8 @@ export interface JudgedRun extends CellFacts {
   readonly harms: readonly Symptom[];
 }
 
-export function judgeRun(facts: CellFacts): JudgedRun {
+export function judgeRun(given: CellFacts): JudgedRun {
+  const facts = forGroups(given);
   const { run, variant } = facts;
   const first = JUDGES.map((judge) => judge(facts));
   const plain = first.flatMap((each) => each.symptoms);
@@ -72,6 +75,7 @@ export function judgeRun(facts: CellFacts): JudgedRun {
   const cell: Cell = {
     ...emptyCell(facts, variant, state, []),
     ...outcome,
+    ...groupFiguresOf(facts, failuresAmong(symptoms)),
     ...(outcome.problems.length === 0 && { recoveryNs: recoveryNsOf(facts) }),
     ...(lateNs > 0 && { lateNs }),
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
@@ -108,7 +112,7 @@ export function emptyCell(
 ): Cell {
   const { action, lastingNs, effect, goneHost } = variant;
   return {
-    service: subject.target.name,
+    service: rowOf(subject.target).name,
     fault: subject.fault,
     state,
     faultAt: faultMoment(subject, variant),
@@ -179,6 +183,7 @@ function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
       .sort((a, b) => (a.service < b.service ? -1 : 1)),
     isStillFailing: ofKind(failures, 'requests').length > 0,
     failedChecks: [
+      ...groupChecksOf(failures),
       ...ofKind(failures, 'check').map(({ check }) => check),
       ...lost.map(({ text }) => ({ check: 'data is kept', detail: text })),
       ...unkept.map(({ text }) => ({ check: 'writes are kept', detail: text })),
@@ -214,6 +219,7 @@ function doubtsOf(facts: CellFacts, requests: readonly RequestCounts[]): Doubt[]
   const doubts: Doubt[] = standInsOf(facts.run.caveats, containers).map(({ detail }) => ({
     text: `${name} is not all real: ${detail}`,
   }));
+  doubts.push(...roleDoubts(facts));
   if (requests.length === 0) {
     doubts.push({ text: 'no workload gave a result for each request, so callers were not seen' });
   }

@@ -1,12 +1,14 @@
 // Notices that the recovered system differs from the one without a fault. Only what is alike in all
 // runs without a fault counts as usual.
 
-import { STEADY_NS, isWanted } from '../facts/control.js';
-import { arePeers, connectionsOf } from '../facts/conversations.js';
+import { type Control, STEADY_NS, isWanted } from '../facts/control.js';
+import { arePeers, connectionsOf, hasClients } from '../facts/conversations.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
+import { groupsOf } from '../facts/groups.js';
 import { serversOf } from '../facts/servers.js';
 import { commonTraits, contentChange } from '../facts/traits.js';
 import { type Holding, holdingKey } from '../observe/holdings.js';
+import { serviceOfRow } from '../plan/subject.js';
 import { roughly } from '../report/table.js';
 import type { Judge, Symptom } from './symptom.js';
 
@@ -25,13 +27,25 @@ export const judgeChanges: Judge = (facts) => {
   const usual = [control, ...otherSeeds, ...(sameTiming ? [sameTiming] : [])];
   const symptoms = [
     ...changedAnswers(facts, usual),
-    ...lostHoldings(facts, usual),
+
     ...shorterReaches(facts, usual),
-    // Peers go on looking for a node that is gone for good.
-    ...(variant.goneHost === undefined ? endlessErrors(facts, usual) : []),
+    // Others go on looking for a node or a member that is gone for good.
+    ...((variant.goneHost ?? variant.absentMember?.isGone)
+      ? []
+      : [...lostHoldings(facts, usual), ...endlessErrors(facts, usual)]),
   ];
   return { symptoms };
 };
+
+/** What the member of a cluster says and holds depends on its role, which a failover changes. */
+const isMember = (control: Control, service: string): boolean =>
+  groupsOf(control).some(({ members }) => members.map(serviceOfRow).includes(service))
+  || control.wanted.some(
+    (other) =>
+      other.service !== service
+      && arePeers(control, service, other.service)
+      && hasClients(control, other.service),
+  );
 
 const warning = (change: Change, text: string): Symptom => ({
   kind: 'change',
@@ -58,13 +72,7 @@ function changedAnswers({ run, control }: CellFacts, usual: readonly RunFacts[])
         lately,
       );
       if (change !== undefined) {
-        // The members of a cluster report their roles, which a failover swaps.
-        if (
-          control.wanted.some(
-            (other) => other.service !== service && arePeers(control, service, other.service),
-          )
-        )
-          return [];
+        if (isMember(control, service)) return [];
         return [
           {
             kind: 'change',
@@ -109,7 +117,14 @@ function lostHoldings({ run, control }: CellFacts, usual: readonly RunFacts[]): 
         isSame({ ...each, service })
         && !control.harm!.holdings.some((known) => holdingKey(known) === holdingKey(each)),
     );
-    if (!isUsual || !isWanted(control, service) || holdings.some(isSame) || hasSuccessor) return [];
+    if (
+      !isUsual
+      || isMember(control, service)
+      || !isWanted(control, service)
+      || holdings.some(isSame)
+      || hasSuccessor
+    )
+      return [];
     // A server opens its connections when a request needs them. A worker without any gets no work.
     if (kind === 'connection' && (has(service, 'listener') || has(service, 'connection'))) {
       return [];

@@ -6,7 +6,7 @@ import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
 import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted, hasFailed,
-  isUntested } from '../report/table.js';
+  isUntested, longestStallOf, lostCountOf } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
 
@@ -76,7 +76,11 @@ export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[
     ({ cell: a }, { cell: b }) =>
       Number(failsUnaccepted(b)) - Number(failsUnaccepted(a))
       || (isAllHard ? Number(isUntested(a)) - Number(isUntested(b)) : 0)
+      || Number(hasFailed(b)) - Number(hasFailed(a))
+      || (hasFailed(a) ? 0 : lostCountOf(b) - lostCountOf(a))
       || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
+      || lostCountOf(b) - lostCountOf(a)
+      || longestStallOf(b) - longestStallOf(a)
       || (b.recoveryNs ?? 0) - (a.recoveryNs ?? 0)
       || totalOf(b.requests).outageNs - totalOf(a.requests).outageNs,
   )[0]!;
