@@ -35,6 +35,7 @@ it.each([
   [{ defaults: 1, drill: { idle: '1m' } }, 'basic'],
   [{ defaults: 1, drill: { preset: 'full' } }, 'full'],
   [{ defaults: 2 }, 'full'],
+  [{ defaults: 3 }, 'deep'],
   [{ defaults: 2, drill: { preset: 'basic' } }, 'basic'],
 ])('the drill of %j is %s', (scenario, preset) => {
   expect(drillPresetOf(scenario)).toBe(preset);

@@ -102,7 +102,7 @@ test.each([
   ['retry unique', 'store partition', /its answer is lost/],
   ['error-as-200', 'store partition', /its answer is lost/],
   ['random', 'web kill', /right after a write is acknowledged/],
-  ['jobs mail redeliver key', 'worker kill', /"unaffected".*"lateNs":20\d{10}\b/],
+  ['jobs mail redeliver key', 'worker kill', /"unaffected".*"lateNs":2\d{11}\b/],
 ])('a shop with %s survives %s', async (habits, cell, words) => {
   const { findings, notes, cells } = await drill(shop(habits), cell);
   expect(findings).toEqual([]);

@@ -22,7 +22,7 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
   expect(netreel('init')).toMatchObject({ status: 2, stderr: expect.stringContaining('netreel.yaml exists') });
   expect(readFileSync(join(folder, 'netreel.yaml'), 'utf8')).toBe(scenario);
   writeFileSync(join(folder, 'netreel.yaml'), scenario.replace(/^defaults: .*\n/m, ''));
-  expect(netreel('init', '--update').stdout).toContain('Wrote defaults: 2');
+  expect(netreel('init', '--update').stdout).toContain('Wrote defaults: 3');
   expect(readFileSync(join(folder, 'netreel.yaml'), 'utf8')).toBe(scenario);
 
   const drill = netreel(...'drill --service redis --fault kill --within 10s --parallel 0 --json'.split(' '));

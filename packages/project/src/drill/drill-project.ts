@@ -52,6 +52,8 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     if (options.plan.preset === PRESETS.basic) {
       context.progress?.('For redeploys, idle times, start orders and more, '
         + `write \`drill: { preset: full }\` in ${file}.`);
+    } else if (!options.plan.preset.judgesHarm) {
+      context.progress?.(`To look for lost writes and lasting harm, write \`drill: { preset: deep }\` in ${file}.`);
     }
     const redaction = new ReportRedaction(scenario);
     const result = await execute(prepared,

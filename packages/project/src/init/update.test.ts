@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DEFAULTS_COMMENT } from './scenario-text.js';
 import { updateScenario } from './update.js';
 
-const LINE = `defaults: 2   # ${DEFAULTS_COMMENT}`;
+const LINE = `defaults: 3   # ${DEFAULTS_COMMENT}`;
 const folder = fs.mkdtempSync(join(tmpdir(), 'netreel-update-'));
 const file = join(folder, 'netreel.yaml');
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -22,7 +22,7 @@ it.each([
   ['---\n  hosts:\n    - a\n...\n', `---\n  ${LINE}\n  hosts:\n    - a\n...\n`],
   ['name: >-\n  a\nhosts: 1\n', `${LINE}\nname: >-\n  a\nhosts: 1\n`],
   ['hosts: 1\n"defaults": "1"  # old\n', 'hosts: 1\n"defaults": 2  # old\n'],
-  ['defaults: # none: yet\nhosts: 1\n', 'defaults: 2 # none: yet\nhosts: 1\n'],
+  ['defaults: # none: yet\nhosts: 1\n', 'defaults: 3 # none: yet\nhosts: 1\n'],
   ['{"hosts": 1}', '{"defaults": 2, "hosts": 1}'],
   ['{\n\t"hosts": 1\n}', '{\n\t"defaults": 2,\n\t"hosts": 1\n}'],
 ])('changes only the key in %j, and only once', (before, after) => {
