@@ -25,6 +25,8 @@ export interface Reading {
   /** How often the page has the write's text. */
   readonly count: number;
   readonly content: number;
+  /** A later round has not found the text any more. */
+  readonly hasLeft?: true;
 }
 
 /** A list, or one kind of the writes' own pages. */

@@ -101,6 +101,7 @@ test.each([
   ['expiry', 'store kill', /pages show only/],
   ['retry unique', 'store partition', /its answer is lost/],
   ['error-as-200', 'store partition', /its answer is lost/],
+  ['jobs mail key redeliver queue-list', 'worker idle', /"failedChecks":\[\]/],
   ['random', 'web kill', /right after a write is acknowledged/],
   ['jobs mail redeliver key', 'worker kill', /"unaffected".*"lateNs":2\d{11}\b/],
 ])('a shop with %s survives %s', async (habits, cell, words) => {
@@ -126,4 +127,34 @@ test('the page draws the trail, and the file of the cell fails in the same way',
 test('read-back: false keeps the drill from judging writes', async () => {
   const { findings } = await drill(shop('memory', { 'read-back': false }), 'store kill');
   expect(findings).toEqual([]);
+});
+
+test('the loss of a checked workload gets its cause and a remedy', async () => {
+  const folder = new ProjectFolder(top, {
+    'compose.yaml':
+      'services: { redis: { image: "redis:7", restart: always, volumes: [data:/data] } }\nvolumes: { data: }',
+    'netreel.yaml': stringify({
+      defaults: 3,
+      hosts: 1,
+      images: 'any',
+      compose: '.',
+      steps: [
+        { host1: 'docker run -dit --name box --network shop_default redis:7 sh' },
+        {
+          workload: {
+            name: 'items',
+            from: 'box',
+            for: '5s',
+            rate: '4/s',
+            add: 'redis-cli -h redis sadd items $value',
+            read: 'redis-cli -h redis smembers items',
+          },
+        },
+      ],
+    }),
+  });
+  const { findings } = await drill(folder, 'redis kill');
+  expect(findings).toMatchObject([
+    { rule: 'lost-write', service: 'redis', trial: { helps: true } },
+  ]);
 });

@@ -12,6 +12,8 @@ const ERROR_WORD =
   /^\.?(errors?|fail(ed|ure)|unavailable|exception|broken|cannot|unable|degraded)\b/i;
 const GOOD_STATE =
   /^(ok|up|done|sent|ready|healthy|succe(ss|eded)|complete?d?|finished|processed)$/i;
+/** Whether an answer catches a job in such a state depends on the phase of its worker. */
+const PASSING_STATE = /=(new|pending|queued|waiting|accepted|scheduled|processing)$/i;
 const SHOWN_MAX = 6;
 
 export const commonTraits = (lists: readonly (readonly string[])[]): string[] =>
@@ -26,7 +28,7 @@ export function contentChange(
   ever: readonly string[],
   now: readonly string[],
 ): ContentChange | undefined {
-  const missing = always.filter((each) => !now.includes(each));
+  const missing = always.filter((each) => !now.includes(each) && !PASSING_STATE.test(each));
   const added = now.filter((each) => !ever.includes(each));
   const fields = missing.filter(isField).map((trait): ContentChange => {
     const [place, value] = trait.split(/=(?=[^=]*$)/) as [string, string];
@@ -39,7 +41,11 @@ export function contentChange(
             isLoss: !/cache|hit/i.test(place),
           };
     const other = others.find((each) => added.includes(each))?.slice(place.length + 1);
-    if (!other) return { words: `lacks ${value} in ${place}`, isLoss: place.includes('[]') };
+    if (!other)
+      return {
+        words: `lacks ${value} in ${place}`,
+        isLoss: place.includes('[]') && !STATE.test(place),
+      };
     return {
       words: `has ${place} ${other} for ${value}`,
       isLoss: (STATE.test(place) && !GOOD_STATE.test(other)) || ERROR_WORD.test(other),

@@ -92,11 +92,9 @@ export function judgeRun(given: CellFacts): JudgedRun {
   };
 }
 
-/** A system that has lost data also gives other answers. */
+/** A system that has lost data or fails a check differs in other ways too. */
 function withoutConsequences(harms: readonly Symptom[], others: readonly Symptom[]): Symptom[] {
-  const hasLoss = failuresAmong([...harms, ...others]).some(
-    ({ kind }) => kind === 'harmed-write' || kind === 'lost-data',
-  );
+  const hasLoss = failuresAmong([...harms, ...others]).some(({ kind }) => kind !== 'change');
   const isCounted = ofKind(others, 'repeated-write').length > 0;
   return harms.filter(
     ({ kind }) => !(hasLoss && kind === 'change') && !(isCounted && kind === 'repeated-write'),

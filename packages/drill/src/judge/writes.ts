@@ -5,8 +5,8 @@ import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { type Misreading, acknowledgedOf, isUnanswered, misreadingsOf, usualPagesOf }
   from '../facts/read-back.js';
-import { type TracedWrite, destinationsOf, effectsAt, placeOf, reaches, readBackOf, trailLengthNs,
-  usualWritesOf, writersOf, writesOf } from '../facts/trails.js';
+import { type TracedWrite, destinationsOf, effectsAt, hasJobs, placeOf, reaches, readBackOf,
+  trailLengthNs, usualWritesOf, writersOf, writesOf } from '../facts/trails.js';
 import type { TrailStep } from '../observe/trails.js';
 import { faultMoment } from '../plan/variant.js';
 import { isForgotten } from './breaks.js';
@@ -58,7 +58,10 @@ class WriteAudit {
     const lasting = last.filter((each) => each.kind === 'doubled' || isAmong(first, each));
     const destinations = destinationsOf(this.facts.control, this.workload);
     const symptoms = [
-      ...this.misread(lasting, destinations),
+      ...this.misread(
+        lasting.filter((each) => !this.hasLeftQueue(each, destinations)),
+        destinations,
+      ),
       ...destinations.flatMap((step) => [...this.unfinished(step), ...this.repeated(step)]),
       ...this.forgotten(),
     ];
@@ -81,7 +84,7 @@ class WriteAudit {
           .map((each) => [each.write, each]),
       );
       const wrong = this.writes.filter(({ number }) => own.has(number));
-      // A job that a restart has hastened has left the list of those that wait.
+
       const counted = wrong.filter(
         (write) =>
           harm === 'doubled'
@@ -247,7 +250,26 @@ class WriteAudit {
     return `${length} of ${this.acknowledged.size} acknowledged writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
   }
 
-  /** An outside service that is no usual destination has carried it out, such as a fallback. */
+  /** A list of waiting jobs loses each one that is done, and a restart changes when that is. */
+  private hasLeftQueue(
+    { kind, source, write }: Misreading,
+    destinations: readonly TrailStep[],
+  ): boolean {
+    const { control } = this.facts;
+    const { allSteps } = this.writes.find(({ number }) => number === write)!;
+    const page = this.recordOf(control).pages.find((each) => each.source === source);
+    return (
+      kind === 'missing'
+      && page?.readings.some(({ hasLeft }) => hasLeft) === true
+      && hasJobs(control)
+      && destinations.every((each) => allSteps.some((step) => reaches(step, placeOf(each))))
+    );
+  }
+
+  /**
+   * An outside service that is no usual destination has carried it out, as a fallback or a nightly
+   * job does.
+   */
   private wentElsewhere({ steps }: TracedWrite, destinations: readonly TrailStep[]): boolean {
     return steps.some(
       (step) =>

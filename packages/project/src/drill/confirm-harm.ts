@@ -1,7 +1,16 @@
 // Further runs that may clear a variant of lasting harm. Only a suspicion pays for them.
 
-import { type CellFacts, type RunFacts, type Subject, type SymptomKind, type Timing, type Variant,
-  hasJobs, judgeRun, ofKind } from '@netreel/drill';
+import {
+  type CellFacts,
+  type RunFacts,
+  type Subject,
+  type SymptomKind,
+  type Timing,
+  type Variant,
+  hasJobs,
+  judgeRun,
+  ofKind,
+} from '@netreel/drill';
 import { MINUTE } from '@netreel/sim';
 import { DrillRuns, type Run } from './runs.js';
 
@@ -32,18 +41,6 @@ export async function withComparisons(
     const [sameTiming] = healthy(await runs.run(timing, [], conditions));
     facts = { ...facts, sameTiming };
   }
-  for (const offset of OTHER_SEEDS) {
-    if (!suspects('change')) break;
-    facts = {
-      ...facts,
-      otherSeeds: [
-        ...(facts.otherSeeds ?? []),
-        ...healthy(
-          await runs.run(control.timing, [], undefined, runs.script.written.seed + offset),
-        ),
-      ],
-    };
-  }
   const mayComeLate = hasJobs(control);
   for (const readBackNs of [
     Math.min(SOON_NS, plan.redeliveryNs),
@@ -56,6 +53,18 @@ export async function withComparisons(
     facts = {
       ...facts,
       prolonged: (await repeat({ ...timing, readBackNs })).facts ?? facts.prolonged,
+    };
+  }
+  for (const offset of OTHER_SEEDS) {
+    if (!suspects('change') || timing.afterNs <= plan.withinNs) break;
+    facts = {
+      ...facts,
+      otherSeeds: [
+        ...(facts.otherSeeds ?? []),
+        ...healthy(
+          await runs.run(control.timing, [], undefined, runs.script.written.seed + offset),
+        ),
+      ],
     };
   }
   return facts;

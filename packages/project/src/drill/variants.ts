@@ -1,10 +1,32 @@
 // Runs the variants of one cell. Each has a short run first, and a long one only if the system has
 // not recovered by then and still could.
 
-import { type CellFacts, type JudgedVariant, STEADY_NS, type Subject, type Timing, UNEXPLAINED,
-  type Variant, type Written, describeCheck, failsUnaccepted, faultMoment, faultOf, hasFailed,
-  isOpenFailure, isRunning, judgeRun, judgeVariant, longestReplacementNs, ofKind, ruleOf,
-  skippedVariant, supersedes, unfinishedVariant, withOwnBlame } from '@netreel/drill';
+import {
+  type CellFacts,
+  type JudgedVariant,
+  STEADY_NS,
+  type Subject,
+  type Timing,
+  UNEXPLAINED,
+  type Variant,
+  type Written,
+  describeCheck,
+  failsUnaccepted,
+  faultMoment,
+  faultOf,
+  hasFailed,
+  isOpenFailure,
+  isRunning,
+  judgeRun,
+  judgeVariant,
+  longestReplacementNs,
+  ofKind,
+  ruleOf,
+  skippedVariant,
+  supersedes,
+  unfinishedVariant,
+  withOwnBlame,
+} from '@netreel/drill';
 import { type QuirkName, SECOND } from '@netreel/sim';
 import { type Repeat, SOON_NS, readBackTimeOf, withComparisons } from './confirm-harm.js';
 import { bugBehind } from './known-bugs.js';
@@ -114,14 +136,17 @@ async function runVariant(
   runs: DrillRuns,
   subject: Subject,
   variant: Variant,
+  mayBeShort = true,
 ): Promise<VariantRun> {
   const at = faultMoment(subject, variant);
   const injections = variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
   const execute = (timing: Timing): Promise<Run> =>
     runs.run(timing, injections, variant.conditions);
-  const result = await runUntilRecovery(runs, subject, variant, execute);
+  const result = await runUntilRecovery(runs, subject, variant, execute, mayBeShort);
   if (result.facts?.run.harm === undefined) return result;
   const facts = await withComparisons(runs, subject, result.facts, execute);
+  // Only a long run shows whether a change lasts.
+  if (mayBeShort && hasChanged(facts)) return runVariant(runs, subject, variant, false);
   const misread = ofKind(judgeRun(facts).harms, 'harmed-write')
     .filter(({ harm }) => harm === 'missing' || harm === 'doubled')
     .map(({ writes }) => writes[0]!.workload);
@@ -137,6 +162,7 @@ async function runUntilRecovery(
   subject: Subject,
   variant: Variant,
   execute: Repeat,
+  mayBeShort: boolean,
 ): Promise<VariantRun> {
   const { control, plan } = subject;
   const { isIdle, graceNs = 0, conditions, reactionNs = { usual: 0, longest: 0 } } = variant;
@@ -157,7 +183,7 @@ async function runUntilRecovery(
     ...readBackTimeOf(subject, variant),
   };
   const short = judged(subject, variant, await execute(shortTiming));
-  if (isFinal(short)) return short;
+  if (mayBeShort && isFinal(short)) return short;
   const afterNs = plan.withinNs + STEADY_NS;
   const timing = { ...shortTiming, lastingNs: Math.max(lastingNs, reactionNs.longest), afterNs };
   const run = await execute(timing);
@@ -177,6 +203,9 @@ async function runUntilRecovery(
   return { ...unfinishedVariant(subject, variant, problems), scenario: run.content };
 }
 
+const hasChanged = (facts: CellFacts): boolean =>
+  ofKind(judgeRun(facts).harms, 'change').length > 0;
+
 function judged(subject: Subject, variant: Variant, run: Run): VariantRun {
   const scenario = run.content;
   if (run.facts === undefined) {
@@ -191,7 +220,7 @@ function isFinal({ cell, causes, facts, variant }: VariantRun): boolean {
   if (facts === undefined || cell.state === 'check-failed') return true;
   const { isSettled, commands, containers } = facts.run;
   if (cell.problems.length === 0) {
-    return isSettled && ofKind(judgeRun(facts).harms, 'change').length === 0;
+    return isSettled && !hasChanged(facts);
   }
   const isStopping = variant.graceNs !== undefined && commands.length === 0;
   const mayBeStarted = containers.some((each) => each.reachesEngine && isRunning(each));

@@ -89,6 +89,7 @@ function web() {
     }
     if (url !== '/items' || has('no-list')) return 404;
     const items = (await ask('/list')).filter(({ at }) => !has('expiry') || Date.now() - at < 8000);
+    if (has('queue-list')) return items.filter(({ status }) => status === 'new');
     return has('paging') ? items.slice(-5) : items;
   });
 }
@@ -96,7 +97,7 @@ function web() {
 async function worker() {
   for (;;) {
     const { id, text } = await ask('/take').catch(() => ({}));
-    await sleep(id ? 100 : 1000);
+    await sleep(id ? 100 : has('queue-list') ? 30_000 : 1000);
     if (id && has('mail')) {
       const headers = has('key') ? { 'Idempotency-Key': id } : {};
       await fetch('https://mail.test/send', {

@@ -102,14 +102,15 @@ export class ReadBack {
       const isUniform =
         new Set(shown.map(({ content, count }) => `${content} ${count}`)).size === 1;
       for (const write of writes) {
-        if (writes === all && isUniform && shown.some((each) => each.write === write.number)) continue;
+        if (writes === all && isUniform && shown.some((each) => each.write === write.number))
+          continue;
         if ((yield* this.read(source, write, false)) === 0) return false;
       }
     }
     return true;
   }
 
-  /** Returns the status. A reading replaces an earlier one unless it shows less. */
+  /** Returns the status. */
   private *read(source: string, write: Write, isList: boolean): Operation<number> {
     const parts = yield* this.partsOf(source, write, isList);
     const counts = parts.map(({ answer }) =>
@@ -128,15 +129,9 @@ export class ReadBack {
       write.add(`${source} link`, addressesOn(part!.answer, part!.content, write.text));
     const readings = this.readings.get(source) ?? new Map<Write, Reading>();
     const known = readings.get(write);
-    const isNews =
-      known === undefined
-      || count > known.count
-      || (count === known.count
-        && status > 0
-        && (known.status === 0 || status <= known.status)
-        && (content !== known.content || status !== known.status));
-    if (isNews)
-      readings.set(write, { write: write.number, at: this.sys.trueNow(), status, count, content });
+    const reading = { write: write.number, at: this.sys.trueNow(), status, count, content };
+    if (known === undefined || isNews(reading, known)) readings.set(write, reading);
+    else if (count === 0 && known.count > 0) readings.set(write, { ...known, hasLeft: true });
     this.readings.set(source, readings);
     return status;
   }
@@ -210,4 +205,11 @@ export class ReadBack {
     if (!this.contents.has(json)) this.contents.set(json, this.contents.size);
     return this.contents.get(json)!;
   }
+}
+
+/** Whether a reading differs from an earlier one, and shows no less. */
+function isNews({ count, status, content }: Reading, known: Reading): boolean {
+  if (count !== known.count) return count > known.count;
+  if (status === known.status) return content !== known.content;
+  return status > 0 && (known.status === 0 || status < known.status);
 }
