@@ -34,3 +34,9 @@ export const mountOf = ({ mounts }: ContainerState, folder: string) =>
   mounts
     .filter(({ target }) => isBelow(folder, target))
     .sort((a, b) => b.target.length - a.target.length)[0];
+
+/** A file by its name, or by its folder if the name is a number or an id. */
+export function fileWords(path: string): string {
+  const [folder = '', name = ''] = path.split('/').slice(-2);
+  return /\d{4}|[\da-f]{8}/.test(name) ? `${folder}/…` : name;
+}

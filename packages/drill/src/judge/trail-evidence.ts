@@ -1,8 +1,8 @@
 // The trail of a harmed write as evidence: in words, and as the lines of a sequence diagram.
 
-import { posix } from 'node:path';
 import type { SimTime } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
+import { fileWords } from '../facts/storage.js';
 import { type TracedWrite, hasJobs, typicalWriteOf } from '../facts/trails.js';
 import { roughly } from '../report/table.js';
 import { breakOf, restartOf } from './breaks.js';
@@ -108,7 +108,9 @@ function linesOf(write: TracedWrite): TrailLine[] {
             label: `${callWords(step.call)}${step.isCarriedOut ? '' : ', in vain'}`,
           },
         ];
-      const name = posix.basename(step.path);
+      // A store copies a write to further files, long after it is safe.
+      if (steps.find(({ kind, from }) => kind === 'file' && from === step.from) !== step) return [];
+      const name = fileWords(step.path);
       if (step.syncedAt === step.at) return [{ ...line, label: `writes and syncs ${name}` }];
       const sync =
         step.syncedAt === undefined

@@ -1,10 +1,10 @@
 // Variants that strike at each step of a write. Up to its fault a run equals the one without, so
 // that run's trail gives the exact moments.
 
-import { posix } from 'node:path';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { Control } from '../facts/control.js';
 import { requestsEndOf } from '../facts/facts.js';
+import { fileWords } from '../facts/storage.js';
 import { type TracedWrite, forwardSteps, typicalWriteOf, writersOf } from '../facts/trails.js';
 import type { CallStep, FileStep, MessageStep } from '../observe/trails.js';
 import { type Subject, hostsOf, servicesOf } from './subject.js';
@@ -201,7 +201,7 @@ function aroundSend(step: MessageStep | CallStep, answeredAt: SimTime): Moment[]
 }
 
 function aroundWrite({ from: service, at, path, call, isRewrite, syncedAt }: FileStep): Moment[] {
-  const name = posix.basename(path);
+  const name = fileWords(path);
   const moments: Moment[] = [
     {
       service,
