@@ -56,7 +56,7 @@ export class Appender {
   }
 
   add(commit: CommitBytes): void {
-    this.recent.add(commit);
+    this.recent.add(commit, this.stored);
     this.added = commit.number;
     this.addedBytes += commit.bytes.length;
   }

@@ -9,13 +9,16 @@ export class RecentCommits {
   private commits: CommitBytes[] = [];
   private sizeBytes = 0;
 
-  add(commit: CommitBytes): void {
+  /** The commits after number `stored` stay, however large they are. */
+  add(commit: CommitBytes, stored: number): void {
     this.commits.push(commit);
     this.sizeBytes += commit.bytes.length;
     if (this.sizeBytes <= 2 * SIZE_BYTES_MAX) return;
     // Half of them at once: cutting off one after the other would move the rest each time.
     let first = 0;
-    while (this.sizeBytes > SIZE_BYTES_MAX) this.sizeBytes -= this.commits[first++]!.bytes.length;
+    while (this.sizeBytes > SIZE_BYTES_MAX && this.commits[first]!.number <= stored) {
+      this.sizeBytes -= this.commits[first++]!.bytes.length;
+    }
     this.commits = this.commits.slice(first);
   }
 
