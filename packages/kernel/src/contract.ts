@@ -66,6 +66,8 @@ export interface KernelCore {
   readonly flowCache: FlowCache;
   tap: Tap | undefined;
   readonly crossing: Crossing | undefined;
+  /** False in a copy that is probed, where each probe has to get its own answer. */
+  readonly limitsIcmp: boolean;
   readonly socketFaults?: SocketFaults | undefined;
   /** How many rows of neighbours all namespaces have together at most (gc_thresh3). */
   readonly neighboursMost: number;

@@ -154,6 +154,10 @@ export const kernelEvents = defineRecords({
   BalancedConnectionChanged: { number: 1156, fields: { netns: 'text', connection: 'int', state: 'text' } },
   /** Nothing came for too long, or its server is gone. */
   BalancedConnectionExpired: { number: 1157, fields: { netns: 'text', connection: 'int' } },
+  /** `ipvsadm --set`. A connection gets its new timeout with its next packet. */
+  BalancerTimeoutsSet: {
+    number: 2980, fields: { netns: 'text', tcpNs: 'ns', tcpFinNs: 'ns', udpNs: 'ns' },
+  },
   /** `ip xfrm state add`: with AES-GCM in transport mode. `key`: 16 bytes as hexadecimal digits. */
   AssociationAdded: {
     number: 1160, fields: { netns: 'text', source: 'ipv4', target: 'ipv4', spi: 'int', key: 'text' },

@@ -74,7 +74,7 @@ export function evolveKernel(tables: KernelTables, event: KernelEvent): void {
       return;
     case 'VirtualServiceAdded': case 'VirtualServiceDeleted': case 'RealServerAdded': case 'RealServerWeighted':
     case 'RealServerDeleted': case 'ConnectionBalanced': case 'BalancedConnectionChanged':
-    case 'BalancedConnectionExpired':
+    case 'BalancedConnectionExpired': case 'BalancerTimeoutsSet':
       if (tables.netns.has(event.netns)) evolveBalancer(tables.balancers, event);
       return;
     case 'AssociationAdded': case 'AssociationDeleted': case 'OutboundAssociationSet':

@@ -17,6 +17,7 @@ export type { MacvlanMode } from './device/macvlan.js';
 export type { RouteSpec } from './control/routes.js';
 export type { Route6Spec } from './control/ipv6.js';
 export { isEffectiveSysctl } from './control/sysctl.js';
+export { DEFAULT_BALANCER_TIMEOUTS } from './ipvs/tables.js';
 export { DEFAULT_TUNABLES, type Tunables, formatTunable, isReservedPort, isTunable, withTunable } from './tunables.js';
 export { isRefused, netlinkRefusal, refusalErrorText } from './refusal.js';
 export type { Refused } from './refusal.js';

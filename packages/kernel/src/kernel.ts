@@ -20,7 +20,8 @@ import {
   setLinkIpv6,
 } from './control/ipv6.js';
 import { type RealServerSpec, type ServiceKey, addRealServer, addVirtualService, deleteRealServer,
-  deleteVirtualService, editRealServer } from './control/ipvs.js';
+  deleteVirtualService, editRealServer, setBalancerTimeouts } from './control/ipvs.js';
+import type { BalancerTimeouts } from './ipvs/tables.js';
 import { addAssociation, deleteAssociation, sendWith } from './control/xfrm.js';
 import { addNetns, deleteNetns, setForwarding } from './control/netns.js';
 import { type RouteSpec, addRoute, deleteRoute } from './control/routes.js';
@@ -60,6 +61,7 @@ const GONE = 'gone';
 export class Kernel implements KernelCore {
   tap: Tap | undefined = undefined;
   crossing: Crossing | undefined = undefined;
+  limitsIcmp = true;
   socketFaults: KernelCore['socketFaults'] = undefined;
   neighboursMost = Infinity;
   keepsAnnouncements = false;
@@ -285,6 +287,11 @@ export class Kernel implements KernelCore {
   /** Gives it another weight: with 0 it gets nothing new, and keeps what it has. */
   editRealServer(netns: string, key: ServiceKey, server: RealServerSpec): Refused | undefined {
     return editRealServer(this, netns, key, server);
+  }
+
+  /** A timeout of 0 stays as it is. */
+  setBalancerTimeouts(netns: string, timeouts: BalancerTimeouts): void {
+    setBalancerTimeouts(this, netns, timeouts);
   }
 
   deleteRealServer(netns: string, key: ServiceKey, server: RealServerSpec): Refused | undefined {

@@ -18,6 +18,7 @@ const RESERVED_PORTS = 'net.ipv4.ip_local_reserved_ports';
 
 const INTEGERS = {
   'net.core.somaxconn': { initial: 4096, min: 0, max: INT_MAX },
+  'net.ipv4.icmp_ratelimit': { initial: 1000, min: 0, max: INT_MAX },
   'net.ipv4.tcp_abort_on_overflow': { initial: 0, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_fin_timeout': { initial: 60, min: 0, max: SECONDS_MAX },
   'net.ipv4.tcp_keepalive_intvl': { initial: 75, min: 0, max: SECONDS_MAX },

@@ -15,7 +15,8 @@ export type NetControl = Pick<Kernel, 'addAddress' | 'deleteAddress' | 'addRoute
   | 'deleteNeighbour' | 'addFdb' | 'deleteFdb' | 'addVeth' | 'addBridge' | 'addVxlan' | 'addMacvlan' | 'addVlan'
   | 'addDummy' | 'deleteLink' | 'setUp' | 'setDown' | 'setMaster' | 'noMaster' | 'setNetns' | 'setMac' | 'setMtu'
   | 'addAddress6' | 'deleteAddress6' | 'addRoute6' | 'deleteRoute6' | 'addNeighbour6'
-  | 'addIpvlan' | 'createChain' | 'deleteChain' | 'setPolicy' | 'addNetns' | 'deleteNetns' | 'traffic' | 'typed'>;
+  | 'addIpvlan' | 'createChain' | 'deleteChain' | 'setPolicy' | 'addNetns' | 'deleteNetns' | 'traffic' | 'typed'
+  | 'setBalancerTimeouts'>;
 
 /** What `ip`, `ifconfig`, `route`, `arp`, `bridge` and /proc/net show of the process' namespace. */
 export interface NetView {

@@ -3,7 +3,7 @@
 
 import type { Kernel, TcpListener, UdpSocket } from '@netreel/kernel';
 import type { EngineProfile } from '@netreel/sim';
-import { type Ipv4, formatIpv4 } from '@netreel/wire';
+import { IPV6_UNSPECIFIED, type Ipv4, formatIpv4 } from '@netreel/wire';
 import type { OpenPort } from '../outside/news.js';
 import type { PublishedPorts } from '../outside/published-ports.js';
 import { HOST_NETNS } from './bridge.js';
@@ -12,6 +12,7 @@ import { INGRESS, type Rule, RuleList } from './firewall/rule.js';
 import type { MeshPort } from './mesh-port.js';
 
 const GATEWAY_BRIDGE = 'docker_gwbridge';
+const BACKLOG = 4096;
 const TO_LOCAL = `-m addrtype --dst-type LOCAL -j ${INGRESS}`;
 const FROM_LOCAL = `-o ${GATEWAY_BRIDGE} -m addrtype --src-type LOCAL -j MASQUERADE`;
 
@@ -62,11 +63,15 @@ export class IngressRules {
     firewall.add(`${INGRESS} out`, () => [atTop('POSTROUTING', FROM_LOCAL)]);
   }
 
-  /** Nobody is ever accepted there. When another one has the port already, the rules lead past him all the same. */
+  /**
+   * The socket is for both families and accepts nobody. The rules lead only IPv4 past it, so clients
+   * of IPv6 hang. The rules also work if another program has the port.
+   */
   private hold({ protocol, published }: MeshPort): TcpListener | UdpSocket | undefined {
     const sockets = this.kernel.sockets(HOST_NETNS);
     const socket = protocol === 'tcp' ? sockets.tcpListener() : sockets.udp();
-    const refused = socket.bind(0, published) ?? ('accept' in socket ? socket.listen(1) : undefined);
+    const refused = socket.bind(IPV6_UNSPECIFIED, published)
+      ?? ('accept' in socket ? socket.listen(BACKLOG) : undefined);
     if (refused === undefined) return socket;
     socket.close();
     return undefined;

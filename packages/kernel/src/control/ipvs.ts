@@ -1,7 +1,8 @@
 // `ipvsadm`: virtual services and their real servers. Refusals in its words.
 
 import { type Ipv4, PROTOCOL } from '@netreel/wire';
-import type { RealServerRow, VirtualServiceRow } from '../ipvs/tables.js';
+import { type BalancerTimeouts, DEFAULT_BALANCER_TIMEOUTS, type RealServerRow,
+  type VirtualServiceRow } from '../ipvs/tables.js';
 import type { Kernel } from '../kernel.js';
 import { type Refused, noSuchNetns } from '../refusal.js';
 
@@ -49,7 +50,6 @@ Refused | undefined {
   if (serverOf(row, spec) !== undefined) return { refused: 'Destination already exists' };
   const { address, port = 0, weight = 1 } = spec;
   kernel.port.emit({ type: 'RealServerAdded', netns, service: row.service, address, port, weight });
-  kernel.stack(netns)!.balancer.serverCame(row, serverOf(row, spec)!);
   return undefined;
 }
 
@@ -76,6 +76,12 @@ Refused | undefined {
   kernel.port.emit({ type: 'RealServerDeleted', netns, service: row.service, address: server.address,
     port: server.port });
   return undefined;
+}
+
+export function setBalancerTimeouts(kernel: Kernel, netns: string, given: BalancerTimeouts): void {
+  const old = kernel.tables.balancers.get(netns)?.timeouts ?? DEFAULT_BALANCER_TIMEOUTS;
+  kernel.port.emit({ type: 'BalancerTimeoutsSet', netns, tcpNs: given.tcpNs || old.tcpNs,
+    tcpFinNs: given.tcpFinNs || old.tcpFinNs, udpNs: given.udpNs || old.udpNs });
 }
 
 function serviceOf(kernel: Kernel, netns: string, key: ServiceKey): VirtualServiceRow | undefined {

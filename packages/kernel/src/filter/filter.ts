@@ -1,7 +1,7 @@
 // The five places where a namespace's packets meet its rules, and what happens to them there: the flow is found, the
 // tables are asked, addresses are translated. Target addresses before routing, source addresses after it.
 
-import { type Address, type Frame, isUnspecified } from '@netreel/wire';
+import { type Address, type Frame, PROTOCOL, isUnspecified } from '@netreel/wire';
 import type { KernelCore } from '../contract.js';
 import type { LinkRow } from '../tables.js';
 import { acceptsAcross } from './across.js';
@@ -188,13 +188,20 @@ export class Filter extends Tracker {
   /** The packet gets the connection's real server as its target, and its flow with it. */
   giveTo(connection: BalancedConnection, frame: Frame): void {
     const { end } = this;
+    const { server, serverPort } = connection.row;
     if (end !== undefined && end.flow!.connection !== connection) {
-      // Begun before there was a service: it begins anew.
+      if (end.tuple.protocol === PROTOCOL.udp || !end.flow!.row.replied) {
+        // Linux alters no confirmed flow. One that is older than the service gets no SNAT, so the
+        // server's answers bypass the balancer for as long as the client keeps the flow alive.
+        this.core.flowCache.abandonTrace();
+        this.family.rewrite(frame, 'target', server, serverPort);
+        return;
+      }
+      // The SYN reuses the ports of a connection that was refused or closed.
       this.flows.expire(end.flow!);
       this.look(frame);
     }
     if (this.fresh !== undefined) {
-      const { server, serverPort } = connection.row;
       this.fresh.connection = connection;
       this.fresh.reply = turned({ ...turned(this.fresh.reply), target: server, targetPort: serverPort });
     }

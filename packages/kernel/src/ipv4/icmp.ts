@@ -1,6 +1,6 @@
 // ICMP of one namespace: echo replies, errors out, errors in. RFC 792, RFC 1122 section 3.2.2, RFC 1191 section 4.
-// Errors are not rate-limited.
 
+import { MILLISECOND } from '@netreel/sim';
 import {
   ICMP, ICMP_QUOTE_BYTES, ICMP_TYPE, ICMP_UNREACHABLE, IPV4, IPV4_FRAGMENT, PROTOCOL, adjustChecksum, internetChecksum,
   ipv4HeaderBytes, read16, read32, write16, writeIcmpHeader, writeIpv4Header, type Frame, type Ipv4,
@@ -11,6 +11,8 @@ import type { SnmpCounters } from '../network/snmp.js';
 import { DEFAULT_TTL } from '../network/packet.js';
 import type { Errno } from '../sockets.js';
 import type { EchoForm, EchoReceiver } from '../transport/icmp-socket.js';
+import { tunablesOf } from '../transport/ports.js';
+import { IcmpRateLimit } from './icmp-rate-limit.js';
 import type { Output } from './output.js';
 import type { Routes } from './route.js';
 
@@ -30,6 +32,7 @@ export class Icmp {
   /** Whom errors are for, by the protocol of the quoted datagram. */
   private readonly receivers = new Map<number, NetworkErrorReceiver>();
   private echoes: EchoReceiver | undefined;
+  private rateLimit: IcmpRateLimit | undefined;
   private readonly counters: SnmpCounters;
 
   constructor(private readonly core: KernelCore, private readonly netns: string, private readonly routes: Routes,
@@ -87,6 +90,8 @@ export class Icmp {
     const about = read32(buffer, start + IPV4.TARGET);
     const source = this.routes.isLocal(about) ? about : path.source;
     if (source === 0) return;
+    const isExempt = path.kind === 'local' || isFragmentationNeeded(type, code);
+    if (!isExempt && !this.isWithinRate(target)) return;
     this.counters.icmpOut(type);
     const quoteBytes = Math.min(frame.end - start, ICMP_QUOTE_BYTES);
     const error = this.output.packet(IPV4.LENGTH + ICMP.LENGTH + quoteBytes);
@@ -96,6 +101,13 @@ export class Icmp {
     writeIpv4Header(error.buffer, error.start, error.end - error.start, this.output.nextIdentification(), 0,
       DEFAULT_TTL, PROTOCOL.icmp, source, target, ERROR_TOS);
     this.output.send(path, error);
+  }
+
+  private isWithinRate(target: Ipv4): boolean {
+    const { core } = this;
+    if (!core.limitsIcmp) return true;
+    const intervalNs = tunablesOf(core, this.netns)['net.ipv4.icmp_ratelimit'] * MILLISECOND;
+    return (this.rateLimit ??= new IcmpRateLimit()).admits(target, core.port.now(), intervalNs);
   }
 
   /** RFC 1122 section 3.2.2.6: the same data back, in the same frame, from the address that was asked. */

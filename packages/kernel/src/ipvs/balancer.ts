@@ -47,7 +47,6 @@ export class Balancer {
     if (tuple === undefined || !hasPorts(tuple.protocol)) return false;
     const flags = tcpFlags(frame);
     const known = filter.balanced() ?? this.connections.find(tuple);
-    if (known?.serverIsGone === true) return this.expireNow(known, frame);
     const service = known === undefined && mayBegin(tuple, flags) ? this.serviceFor(tuple, filter.mark) : undefined;
     if (known === undefined && service === undefined) return false;
     const connection = known ?? this.begin(tuple, service!);
@@ -61,18 +60,14 @@ export class Balancer {
     return true;
   }
 
-  /** A real server is about to leave its service, or is there again: connections to it end, or go on. */
+  /** A real server is about to leave its service. */
   serverLeft(service: VirtualServiceRow, server: RealServerRow): void {
     this.turns.leaving(service, server);
-    this.connections.tell(service.service, server, true);
-  }
-
-  serverCame(service: VirtualServiceRow, server: RealServerRow): void {
-    this.connections.tell(service.service, server, false);
+    this.connections.flush(service.service, server);
   }
 
   serviceLeft(service: VirtualServiceRow): void {
-    for (const server of service.servers) this.connections.tell(service.service, server, true);
+    for (const server of service.servers) this.connections.flush(service.service, server);
     this.turns.forget(service.service);
   }
 
@@ -99,13 +94,6 @@ export class Balancer {
       if (service.mark === 0 && isAt(service, protocol, target, targetPort)) byAddress ??= service;
     }
     return byAddress;
-  }
-
-  /** net.ipv4.vs.expire_nodest_conn=1, as Docker sets it: the packet is lost, the next one finds nothing. */
-  private expireNow(connection: BalancedConnection, frame: Frame): true {
-    this.connections.end(connection);
-    this.core.drop(this.netns, 'no-real-server', frame);
-    return true;
   }
 
   private refuse(frame: Frame): true {

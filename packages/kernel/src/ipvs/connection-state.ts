@@ -4,13 +4,20 @@
 import { SECOND } from '@netreel/sim';
 import { PROTOCOL } from '@netreel/wire';
 import { TCP_FLAG } from '../filter/tcp-state.js';
+import { DEFAULT_BALANCER_TIMEOUTS } from './tables.js';
 
 export type ConnectionState = 'SYN_RECV' | 'ESTABLISHED' | 'FIN_WAIT' | 'CLOSE_WAIT' | 'TIME_WAIT' | 'CLOSE' | 'UDP';
 
-export const IDLE_NS: Readonly<Record<ConnectionState, number>> = {
-  SYN_RECV: 60 * SECOND, ESTABLISHED: 900 * SECOND, FIN_WAIT: 120 * SECOND, CLOSE_WAIT: 60 * SECOND,
-  TIME_WAIT: 120 * SECOND, CLOSE: 10 * SECOND, UDP: 300 * SECOND,
-};
+export function idleNsOf(state: ConnectionState, timeouts = DEFAULT_BALANCER_TIMEOUTS): number {
+  switch (state) {
+    case 'ESTABLISHED': return timeouts.tcpNs;
+    case 'FIN_WAIT': return timeouts.tcpFinNs;
+    case 'UDP': return timeouts.udpNs;
+    case 'SYN_RECV': case 'CLOSE_WAIT': return 60 * SECOND;
+    case 'TIME_WAIT': return 120 * SECOND;
+    case 'CLOSE': return 10 * SECOND;
+  }
+}
 
 export function firstState(protocol: number): ConnectionState {
   return protocol === PROTOCOL.udp ? 'UDP' : 'SYN_RECV';

@@ -7,13 +7,11 @@ import type { KernelCore } from '../contract.js';
 import type { Conntrack, LiveFlow } from '../filter/conntrack.js';
 import { type Expiring, Expiries } from '../filter/expiries.js';
 import type { Tuple } from '../filter/tables.js';
-import { type ConnectionState, IDLE_NS, firstState, nextState } from './connection-state.js';
+import { type ConnectionState, firstState, idleNsOf, nextState } from './connection-state.js';
 import type { BalancedConnectionRow, RealServerRow, VirtualServiceRow } from './tables.js';
 
 export interface BalancedConnection extends Expiring {
   readonly row: BalancedConnectionRow;
-  /** Its real server left the service. */
-  serverIsGone: boolean;
   /** Its flow; flows of UDP end earlier. */
   flow: LiveFlow | undefined;
 }
@@ -40,8 +38,8 @@ export class Connections {
       protocol: tuple.protocol, client: tuple.source, clientPort: tuple.sourcePort, virtual: tuple.target,
       virtualPort: tuple.targetPort, server: server.address, serverPort: server.port || tuple.targetPort, state });
     const row = tables.balancers.get(this.netns)!.connections.get(connection)!;
-    const deadline = port.now() + IDLE_NS[state];
-    const live: BalancedConnection = { row, serverIsGone: false, flow: undefined, deadline, promised: deadline,
+    const deadline = this.deadlineIn(state);
+    const live: BalancedConnection = { row, flow: undefined, deadline, promised: deadline,
       order: connection, over: false };
     this.byClient.set(keyOf(tuple), live);
     this.expiries.begin(live);
@@ -57,7 +55,12 @@ export class Connections {
     if (state !== row.state) {
       this.core.port.emit({ type: 'BalancedConnectionChanged', netns: this.netns, connection: row.connection, state });
     }
-    this.expiries.renew(connection, this.core.port.now() + IDLE_NS[state]);
+    this.expiries.renew(connection, this.deadlineIn(state));
+  }
+
+  private deadlineIn(state: ConnectionState): SimTime {
+    const { port, tables } = this.core;
+    return port.now() + idleNsOf(state, tables.balancers.get(this.netns)?.timeouts);
   }
 
   end(connection: BalancedConnection): void {
@@ -69,12 +72,12 @@ export class Connections {
     if (flow !== undefined) this.flows.expire(flow);
   }
 
-  /** Whether the real server of some connections is gone. */
-  tell(service: number, { address, port }: RealServerRow, gone: boolean): void {
+  /** Ends a real server's connections, as Linux does with Docker's net.ipv4.vs.expire_nodest_conn=1. */
+  flush(service: number, { address, port }: RealServerRow): void {
     for (const connection of this.byClient.values()) {
       const { row } = connection;
       if (row.service === service && row.server === address && (port === 0 || port === row.serverPort)) {
-        connection.serverIsGone = gone;
+        this.end(connection);
       }
     }
   }

@@ -1,4 +1,4 @@
-// The only writer of the balancers' tables. A namespace gets one with its first virtual service.
+// The only writer of the balancers' tables. A namespace gets one with its first virtual service or timeout.
 
 import type { KernelEvent } from '../events.js';
 import { realServer } from '../same-rows.js';
@@ -6,13 +6,13 @@ import type { BalancerRow, RealServerRow } from './tables.js';
 
 export type BalancerEvent = Extract<KernelEvent, { readonly type: 'VirtualServiceAdded' | 'VirtualServiceDeleted'
   | 'RealServerAdded' | 'RealServerWeighted' | 'RealServerDeleted' | 'ConnectionBalanced' | 'BalancedConnectionChanged'
-  | 'BalancedConnectionExpired' }>;
+  | 'BalancedConnectionExpired' | 'BalancerTimeoutsSet' }>;
 
 /** Applies one event. Total, as all evolving is. */
 export function evolveBalancer(balancers: Map<string, BalancerRow>, event: BalancerEvent): void {
   let row = balancers.get(event.netns);
   if (row === undefined) {
-    if (event.type !== 'VirtualServiceAdded') return;
+    if (event.type !== 'VirtualServiceAdded' && event.type !== 'BalancerTimeoutsSet') return;
     row = { services: new Map(), connections: new Map() };
     balancers.set(event.netns, row);
   }
@@ -22,6 +22,9 @@ export function evolveBalancer(balancers: Map<string, BalancerRow>, event: Balan
       row.services.set(service, { service, mark, protocol, address, port, scheduler, servers: NOBODY });
       return;
     }
+    case 'BalancerTimeoutsSet':
+      row.timeouts = { tcpNs: event.tcpNs, tcpFinNs: event.tcpFinNs, udpNs: event.udpNs };
+      return;
     case 'VirtualServiceDeleted': row.services.delete(event.service); return;
     case 'ConnectionBalanced': {
       const { connection, service, protocol, client, clientPort, virtual, virtualPort, server, serverPort,

@@ -122,6 +122,35 @@ describe('a virtual service by firewall mark', () => {
     expect(dropsOf(net.host.kernel)).toContainEqual(expect.stringContaining('no-real-server'));
   });
 
+  it('refuses one client six times at once, and then once a second', () => {
+    const net = new Balanced();
+    for (const address of SERVERS) net.host.kernel.editRealServer('lb', { mark: MARK }, { address, weight: 0 });
+    const sockets = Array.from({ length: 8 }, () => net.connect());
+    const newlyRefused = () => sockets.filter((socket) => socket.takeError() === 'ECONNREFUSED').length;
+    expect(newlyRefused()).toBe(6);
+    net.pass(SECOND);
+    expect(newlyRefused()).toBe(1);
+  });
+
+  it('gives no SNAT to a UDP sender that went on while the service was gone, until it pauses', () => {
+    const net = new Balanced();
+    const { kernel } = net.host;
+    const [client, server] = [kernel.sockets('client').udp(), kernel.sockets('server2').udp()];
+    server.bind(0, 53);
+    const sourceAfter = (seconds: number) => {
+      net.pass(seconds * SECOND);
+      client.sendTo(VIP, 53, Uint8Array.of(1));
+      net.pass(SECOND / 10);
+      return server.receive()?.source;
+    };
+    expect(sourceAfter(1)).toBe(BALANCER);
+    kernel.deleteVirtualService('lb', { mark: MARK });
+    expect(sourceAfter(1)).toBeUndefined();
+    kernel.addVirtualService('lb', { mark: MARK });
+    kernel.addRealServer('lb', { mark: MARK }, { address: SERVERS[2]! });
+    expect([20, 20, 31].map(sourceAfter)).toEqual([ip('10.0.1.9'), ip('10.0.1.9'), BALANCER]);
+  });
+
   it.each([[899, 7, undefined], [901, undefined, 'ECONNRESET']])(
     'after %i s of silence data gets the answer %s, and the error %s', (seconds, answer, error) => {
       const net = new Balanced();

@@ -1,5 +1,6 @@
 // IP virtual server: what one namespace gives to whom. Words of ipvsadm(8).
 
+import { SECOND } from '@netreel/sim';
 import type { Ipv4 } from '@netreel/wire';
 
 export interface RealServerRow {
@@ -35,7 +36,19 @@ export interface BalancedConnectionRow {
   state: string;
 }
 
+/** How long an idle connection lasts: an established one, one after the server's FIN, and UDP. */
+export interface BalancerTimeouts {
+  readonly tcpNs: number;
+  readonly tcpFinNs: number;
+  readonly udpNs: number;
+}
+
+export const DEFAULT_BALANCER_TIMEOUTS: BalancerTimeouts =
+  { tcpNs: 900 * SECOND, tcpFinNs: 120 * SECOND, udpNs: 300 * SECOND };
+
 export interface BalancerRow {
+  /** Absent until they are set. */
+  timeouts?: BalancerTimeouts;
   /** In the order in which they were added. */
   readonly services: Map<number, VirtualServiceRow>;
   readonly connections: Map<number, BalancedConnectionRow>;

@@ -104,5 +104,6 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
       `${ip(server)}:${Number(serverPort)}`,
   BalancedConnectionChanged: ({ connection, state }) =>
     `balanced connection ${Number(connection)} is ${String(state)}`,
+  BalancerTimeoutsSet: () => 'the timeouts of IPVS are set',
   BalancedConnectionExpired: ({ connection }) => `balanced connection ${Number(connection)} ended`,
 };

@@ -1,12 +1,16 @@
-// `ipvsadm -L` of ipvsadm 1.31: the virtual services of a namespace, and with -c their connections.
+// ipvsadm 1.31: it lists a namespace's virtual services or their connections, and sets the timeouts.
 
-import type { BalancedConnectionRow, BalancerRow, VirtualServiceRow } from '@netreel/kernel';
+import { type BalancedConnectionRow, type BalancerRow, DEFAULT_BALANCER_TIMEOUTS,
+  type VirtualServiceRow } from '@netreel/kernel';
 import { type Sys, twoDigits } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import { type Ipv4, PROTOCOL, formatIpv4 } from '@netreel/wire';
 import { parseOptions } from '../../usage.js';
 
 const LONG = { list: 'L', numeric: 'n', connection: 'c', 'fwmark-service': 'f', version: 'v' };
+/** The options that have no letter. */
+const WORDS = ['--set', '--timeout'];
+const TIMEOUT_MAX_SECONDS = 31 * 86_400;
 const NO_BALANCER: BalancerRow = { services: new Map(), connections: new Map() };
 
 export function ipvsadm(sys: Sys, argv: readonly string[]): number {
@@ -14,9 +18,11 @@ export function ipvsadm(sys: Sys, argv: readonly string[]): number {
     sys.stderr(`${text}\n`);
     return 2;
   };
-  const options = parseOptions(argv, 'Llncv', 'f', true, LONG);
-  if (typeof options === 'string' || options.rest.length > 0) {
-    return fail(`ipvsadm: "${argv.slice(1).join(' ')}" is not simulated; -L with -n, -c and -f is`);
+  const word = argv.find((each) => WORDS.includes(each));
+  const options = parseOptions(argv.filter((each) => each !== word), 'Llncv', 'f', true, LONG);
+  if (typeof options === 'string' || (options.rest.length > 0 && word !== '--set')) {
+    return fail(`ipvsadm: "${argv.slice(1).join(' ')}" is not simulated; `
+      + '--set, and -L with -n, -c, -f and --timeout are');
   }
   if (options.flags.has('v')) {
     sys.stdout('ipvsadm v1.31 2019/12/24 (compiled with popt and IPVS v1.2.1)\n');
@@ -26,7 +32,17 @@ export function ipvsadm(sys: Sys, argv: readonly string[]): number {
     return fail('Can\'t initialize ipvs: Permission denied (you must be root)\n'
       + 'Are you sure that IP Virtual Server is built in the kernel or as module?');
   }
-  const { services, connections } = sys.net.balancer() ?? NO_BALANCER;
+  if (word === '--set') {
+    const refused = setTimeouts(sys, options.rest);
+    return refused === undefined ? 0 : fail(refused);
+  }
+  const { services, connections, timeouts } = sys.net.balancer() ?? NO_BALANCER;
+  if (word === '--timeout') {
+    const { tcpNs, tcpFinNs, udpNs } = timeouts ?? DEFAULT_BALANCER_TIMEOUTS;
+    const seconds = [tcpNs, tcpFinNs, udpNs].map((ns) => ns / SECOND);
+    sys.stdout(`Timeout (tcp tcpfin udp): ${seconds.join(' ')}\n`);
+    return 0;
+  }
   if (options.flags.has('c')) {
     printConnections(sys, [...connections.values()]);
     return 0;
@@ -39,6 +55,17 @@ export function ipvsadm(sys: Sys, argv: readonly string[]): number {
     + '  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n');
   for (const service of chosen.sort((a, b) => a.mark - b.mark)) printService(sys, service, [...connections.values()]);
   return 0;
+}
+
+/** Returns the reason if it cannot. */
+function setTimeouts({ net }: Sys, words: readonly string[]): string | undefined {
+  if (words.length !== 3) return '--set option requires 3 timeout values';
+  const invalid = words.find((word) => !/^\d+$/.test(word) || Number(word) > TIMEOUT_MAX_SECONDS);
+  if (invalid !== undefined) return `invalid timeout value \`${invalid}' specified`;
+  if (net.control === undefined) return 'Operation not permitted';
+  const [tcpNs = 0, tcpFinNs = 0, udpNs = 0] = words.map((word) => Number(word) * SECOND);
+  net.control.setBalancerTimeouts(net.netns, { tcpNs, tcpFinNs, udpNs });
+  return undefined;
 }
 
 const endText = (address: Ipv4, port: number): string => `${formatIpv4(address)}:${port}`;

@@ -178,7 +178,11 @@ class Pinger {
     for (;;) {
       if (last && this.received + this.errors >= settings.count) return;
       const ready = yield* sys.waitReadable([socket], until);
-      for (let notice = socket.receive(); notice !== undefined; notice = socket.receive()) yield* this.noticed(notice);
+      for (let notice = socket.receive(); notice !== undefined; notice = socket.receive()) {
+        yield* this.noticed(notice);
+        // A duplicate of the last reply is not read any more.
+        if (last && this.received >= settings.count) return;
+      }
       // The namespace is gone: nothing will ever come.
       if (socket.takeError() !== undefined) this.interrupted = true;
       if (this.interrupted || (!ready && sys.now() >= until)) return;
