@@ -60,7 +60,6 @@ export interface ProcessSettings {
 }
 
 export class Engine {
-  isShuttingDown = false;
   readonly images: Images;
   readonly volumes: Volumes;
   readonly files: Files;
@@ -89,18 +88,12 @@ export class Engine {
 
   /** A killed engine is there again: ends what it finds running, then starts what is to run. */
   restart(stopped: readonly ContainerRow[]): Operation<void> {
-    this.isShuttingDown = false;
     return restartEngine(this.core, stopped);
   }
 
   /** It is told to end: its containers do first. Those that {@link restart} is to start. */
-  *shutDown(): Operation<readonly ContainerRow[]> {
-    this.isShuttingDown = true;
-    try {
-      return yield* shutDownEngine(this.core);
-    } finally {
-      this.isShuttingDown = false;
-    }
+  shutDown(): Operation<readonly ContainerRow[]> {
+    return shutDownEngine(this.core);
   }
 
   /** Starts what ran, as its restart policy says. */

@@ -65,6 +65,8 @@ export interface Ground {
   nameAppeared(): void;
   /** Looks for the hosts that this one took its leave of. */
   meetOthers(): void;
+  /** The engine goes or returns without a fault, which its swarm notices only by heartbeats. */
+  disturbSwarm(): void;
 }
 
 /** How long the sandbox of an overlay stands after its last container has left. */
@@ -192,7 +194,8 @@ export class Dockerd {
 
   /** It is told to end: its containers do first, and the other hosts hear that this one leaves them. */
   *stop(): Operation<void> {
-    this.stopped = yield* this.engine.shutDown();
+    this.stopped = yield* this.tasks.leaveDuring(this.engine.shutDown());
+    this.ground.disturbSwarm();
     this.ground.gossip.leave();
     this.kill();
   }
@@ -212,6 +215,7 @@ export class Dockerd {
     // Somebody may have taken it away; where it still is, nothing happens.
     this.engine.files.host.makeSocket(ENGINE_SOCKET, ENGINE_SOCKET_MODE);
     this.ground.meetOthers();
+    if (this.tasks.resume()) this.ground.disturbSwarm();
     startOperation(this.engine.restart(stopped), () => {
       this.restarting = false;
       answers();

@@ -123,6 +123,7 @@ export class HostNode implements Behaviour {
       swarm: this.swarm,
       isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.nameAppeared(),
       send: (target, message) => this.uplink.message(target, message),
+      disturbSwarm: () => { if (this.tables.swarm.member.node !== '') this.calm.disturb(); },
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });
     listenAtEngineSocket(this.unix, this.dockerd, machine);
     this.inside = new InsideFaults(this.faults, this.tables.engine, this.kernel.tables, pool);
@@ -180,6 +181,7 @@ export class HostNode implements Behaviour {
   freeze(): void {
     this.life.kill();
     this.faults.isLasting = true;
+    this.kernel.limitsIcmp = false;
     this.processes.freeze(isProxy);
   }
 

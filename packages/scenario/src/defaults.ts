@@ -30,7 +30,8 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'rising-source-ports': 'TCP clients take rising source ports, not random ones',
   'random-restart-order': 'Containers that restart together do so in a random order',
   'runtime-start-delay': 'The start of a container takes 250ms on every network, not only on overlays',
-  'task-stop-delay': 'A swarm\'s task gets its stop signal 2s after it has left the load balancers',
+  'task-stop-delay': 'A swarm\'s task gets its stop signal 2s after it has left the load balancers, '
+    + 'also under engine 20.10',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, { error: ({ input }) =>

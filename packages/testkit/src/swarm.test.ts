@@ -43,7 +43,7 @@ describe('three managers', () => {
     swarm.cutOff('host1');
     swarm.seconds(25);
     swarm.say('host2', 'docker service create -d --no-resolve-image --name two --network ov --replicas 2 nginx');
-    swarm.seconds(5);
+    swarm.seconds(15);
     const addresses = ['one', 'two'].flatMap((service) => [
       ...swarm.say('host2', `docker service inspect -f '{{range .Endpoint.VirtualIPs}}{{.Addr}} {{end}}' ${service}`)
         .trim().split(' '),

@@ -15,7 +15,7 @@ steps:
   - host1: docker service ls --format '{{.Replicas}}'
     expect: { stdout: 3/3 }
     within: 20s
-  - fault: { partition: [[host1], [host2, host3]], for: 40s }
+  - fault: { partition: [[host1], [host2, host3]], for: 60s }
   - wait: 25s
   - host2: docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'
     expect: { stdout: "/host[23] Ready Leader/" }
@@ -24,10 +24,11 @@ steps:
   # The task on host1 still counts, beside its replacement.
   - host2: docker service ls --format '{{.Replicas}}'
     expect: { stdout: 4/3 }
-    within: 20s
+    within: 35s
   - wait: 30s
   - host1: docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'
     expect: { stdout: "/host1 Ready Reachable/" }
+    within: 60s
   - host3: docker run -d --name eye --network ov busybox sleep 1000
   - host3: docker exec eye wget -qO- http://web
     expect: { stdout: "Welcome to nginx!" }

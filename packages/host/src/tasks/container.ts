@@ -33,6 +33,8 @@ export function taskContainer(assigned: AssignedTask, hostname: string): Contain
   const predefined = task.attachments.find(isPredefined);
   const dns = tableOf(spec['DNSConfig']);
   const bindings = bindingsOf(assigned);
+  const mounts = spec['Mounts'] ?? [];
+  const hasTemplates = JSON.stringify(mounts).includes('{{');
   const body: Table = {
     Image: spec['Image'], Hostname: fill(String(spec['Hostname'] ?? '')), User: spec['User'] ?? '',
     Env: texts('Env').map(fill), Cmd: spec['Args'] ?? null, Entrypoint: spec['Command'] ?? null,
@@ -42,17 +44,25 @@ export function taskContainer(assigned: AssignedTask, hostname: string): Contain
       'com.docker.swarm.service.id': task.service, 'com.docker.swarm.service.name': serviceName,
       'com.docker.swarm.task': '', 'com.docker.swarm.task.id': task.id, 'com.docker.swarm.task.name': name },
     HostConfig: {
-      NetworkMode: predefined?.network ?? 'default', Mounts: spec['Mounts'] ?? [], ExtraHosts: hostsOf(texts('Hosts')),
+      NetworkMode: predefined?.network ?? 'default', Mounts: hasTemplates ? filled(mounts, fill) : mounts,
+      ExtraHosts: hostsOf(texts('Hosts')),
       Dns: dns['Nameservers'] ?? null, DnsSearch: dns['Search'] ?? null, DnsOptions: dns['Options'] ?? null,
       PortBindings: bindings, Init: spec['Init'] ?? null, ...rightsOf(spec), ...limitsOf(task.spec),
       ...logOf(task.spec),
     },
   };
   const made = containerRequest(name, body);
-  const request = { ...made, host: alike(assigned, predefined, made.host) };
+  const request = hasTemplates ? made : { ...made, host: alike(assigned, predefined, made.host) };
   const networks = task.attachments.filter((attachment) => !isPredefined(attachment))
     .map((attachment): readonly [string, EndpointConfig] => [attachment.network, endpointOf(assigned, attachment)]);
   return networks.length === 0 ? request : { ...request, networks: new Map(networks) };
+}
+
+function filled(value: Json, fill: (text: string) => string): Json {
+  if (typeof value === 'string') return fill(value);
+  if (typeof value !== 'object' || value === null) return value;
+  return Array.isArray(value) ? value.map((each: Json) => filled(each, fill))
+    : Object.fromEntries(Object.entries(value).map(([key, each]) => [key, filled(each as Json, fill)]));
 }
 
 function isPredefined({ network }: TaskAttachment): boolean {

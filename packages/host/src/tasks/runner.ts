@@ -14,7 +14,9 @@ export interface RunnerPort {
   /** Whether what a container's checks find right after its start is missed: a bug of Docker's. */
   readonly listensLate: boolean;
   /** Whether a stop waits until gossip has taken the task out of the load balancers. */
-  readonly delaysStop: boolean;
+  delaysStop(): boolean;
+  /** From the start of an engine's orderly end until its next agent has the tasks again. */
+  isAgentAway(): boolean;
   now(): SimTime;
   /** The task as it was assigned last; undefined once it is forgotten. */
   assigned(task: string): AssignedTask | undefined;
@@ -44,6 +46,8 @@ export class TaskRunner implements EndWatcher {
   private hasNetworks = false;
   private wake: (() => void) | undefined = undefined;
   private exited: number | undefined = undefined;
+  /** The name of its container, once a stopping engine has removed that. */
+  private removedName: string | undefined = undefined;
   private graceSeconds: number | undefined = undefined;
   private forgetHealth: (() => void) | undefined = undefined;
 
@@ -51,7 +55,7 @@ export class TaskRunner implements EndWatcher {
 
   start(first: AssignedTask): void {
     this.graceSeconds = graceSecondsOf(first);
-    this.hasNetworks = first.task.attachments.length > 0;
+    this.hasNetworks = first.task.attachments.some(({ network }) => network !== 'bridge');
     startOperation(this.rise(first), (isUp) => {
       if (isUp) this.watch();
       else this.rest();
@@ -78,6 +82,23 @@ export class TaskRunner implements EndWatcher {
     startOperation(this.port.engine.stopContainer(this.container, this.graceSeconds), () => undefined);
   }
 
+  /** The engine begins its orderly end. */
+  unbind(): void {
+    if (this.phase === 'up') this.port.engine.bindService(this.container, 'disabled');
+  }
+
+  /**
+   * The engine ends, after it has stopped its containers for `elapsedNs`. Its agent has begun to
+   * remove each task's container (swarmkit's Agent.Leave), but nobody waits for that: a removal that
+   * is still in its delay for gossip never happens.
+   */
+  *abandon(elapsedNs: number): Operation<void> {
+    if (this.phase === 'down' || this.exited === undefined) return;
+    if (this.hasNetworks && elapsedNs < GOSSIP_DELAY_NS) return;
+    this.removedName = this.port.engine.tables.containers.get(this.container)?.name;
+    yield* this.removal();
+  }
+
   /** Up to a task that runs; false when there will be none. */
   private *rise(first: AssignedTask): Operation<boolean> {
     const { engine, hostname } = this.port;
@@ -101,7 +122,7 @@ export class TaskRunner implements EndWatcher {
       engine.giveFile(created.id, path, mode, content, uid, gid);
     }
     this.say('ready', 'prepared');
-    yield* this.until(() => this.isUnwanted() || this.isToRun());
+    yield* this.until(() => this.isUnwanted() || (this.isToRun() && !this.port.isAgentAway()));
     if (this.isUnwanted()) return this.say('shutdown', 'shutdown');
     this.say('starting', 'starting');
     if (typeof files === 'string') return this.say('failed', 'starting', `starting container failed: ${files}`);
@@ -144,15 +165,20 @@ export class TaskRunner implements EndWatcher {
   private *fall(): Operation<void> {
     const { engine } = this.port;
     this.forgetHealth?.();
+    if (this.port.isAgentAway()) {
+      yield* this.until(() => !this.port.isAgentAway());
+      if (this.exited !== undefined && this.isUnwanted()) return void this.say('shutdown', 'shutdown');
+    }
     if (this.exited !== undefined) return void this.ended(this.exited);
     const isSick = !this.isUnwanted();
     // Nobody is sent to it any more while it comes to its end.
     engine.bindService(this.container, 'disabled');
-    if (this.port.delaysStop && this.hasNetworks) yield* this.port.pause(GOSSIP_DELAY_NS);
+    if (this.port.delaysStop() && this.hasNetworks) yield* this.port.pause(GOSSIP_DELAY_NS);
     yield* engine.stopContainer(this.container, this.graceSeconds);
     engine.forgetWatcher(this.container, this);
     const exitCode = this.exited ?? 0;
     if (!isSick) this.say('shutdown', 'shutdown');
+    else if (exitCode === 0) this.ended(exitCode);
     else this.say('failed', 'started', `task: non-zero exit (${exitCode}): dockerexec: unhealthy container`, exitCode);
   }
 
@@ -183,10 +209,8 @@ export class TaskRunner implements EndWatcher {
   }
 
   private ended(exitCode: number): false {
-    // Docker stops its agent before the containers, and later reports their tasks as failed.
-    if (exitCode === 0 && this.port.engine.isShuttingDown) {
-      const name = this.port.engine.tables.containers.get(this.container)?.name ?? this.container;
-      return this.say('failed', 'started', `No such container: ${name}`);
+    if (this.removedName !== undefined) {
+      return this.say('failed', 'started', `No such container: ${this.removedName}`);
     }
     return exitCode === 0 ? this.say('complete', 'finished', '', exitCode)
       : this.say('failed', 'started', `task: non-zero exit (${exitCode})`, exitCode);

@@ -8,18 +8,25 @@ import { IdMap, SECOND, hasSetting, isFixed, startOperation, suspended, type Jso
 import { type RunnerPort, TaskRunner } from './runner.js';
 
 const AGAIN_NS = SECOND;
+/** From the start of an engine until its agent has a session and its assignments. */
+const AGENT_START_NS = SECOND;
 
 export class NodeTasks {
   private readonly runners = new IdMap<TaskRunner>();
   /** The newest status of each task that the managers have not confirmed. */
   private readonly unsaid = new Map<string, TaskStatus>();
   private saying = false;
+  /** The engine's orderly ends after which the agent has not returned yet. */
+  private absences = 0;
   private readonly port: RunnerPort;
 
   constructor(private readonly machine: MachinePort, engine: Engine,
     private readonly tables: MemberTables, private readonly client: StoreClientAgent) {
     this.port = {
-      engine, hostname: machine.name, delaysStop: hasSetting(machine.lab, 'task-stop-delay'),
+      engine, hostname: machine.name,
+      delaysStop: () =>
+        engine.port.profile().has('task-stop-delay') || hasSetting(machine.lab, 'task-stop-delay'),
+      isAgentAway: () => this.absences > 0,
       listensLate: !isFixed(machine.lab, 'early-health-unheard'),
       now: () => machine.now(),
       assigned: (task) => tables.assigned.get(task),
@@ -32,6 +39,29 @@ export class NodeTasks {
   /** Whoever saw to the tasks starts anew: their containers end, and others may take their place. */
   interrupt(): void {
     for (const runner of this.runners.values()) runner.interrupt();
+  }
+
+  /** Runs an engine's orderly end. The managers hear of the tasks only from the next agent. */
+  *leaveDuring<Result>(shutDown: Operation<Result>): Operation<Result> {
+    const beganAt = this.machine.now();
+    this.absences++;
+    for (const runner of this.runners.values()) runner.unbind();
+    const result = yield* shutDown;
+    const elapsedNs = this.machine.now() - beganAt;
+    for (const runner of [...this.runners.values()]) yield* runner.abandon(elapsedNs);
+    return result;
+  }
+
+  /** The engine has started again. Returns whether its last end was an orderly one. */
+  resume(): boolean {
+    const { absences } = this;
+    if (absences === 0) return false;
+    startOperation(this.pause(AGENT_START_NS), () => {
+      if (this.absences !== absences) return;
+      this.absences = 0;
+      this.revise();
+    });
+    return true;
   }
 
   /** The assignments changed. A locked manager does not know its own. */

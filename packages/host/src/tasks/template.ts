@@ -1,4 +1,4 @@
-// What `{{…}}` stands for in a service's hostname and environment, and in configs and secrets that are templates
+// What `{{…}}` stands for in a service's hostname, environment and mounts, and in templated configs and secrets
 // (swarmkit, template): the service, the node and the task, and there also other files and variables of the task.
 
 import type { AssignedTask } from '@netreel/swarm';

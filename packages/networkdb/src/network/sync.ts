@@ -188,7 +188,9 @@ export class TableSync {
   private merge(tables: readonly SentTables[]): void {
     for (const { network, attachments, entries } of tables) {
       for (const attachment of attachments) this.attachments.receive(attachment);
-      this.entries.receive(network, entries, true);
+      // A host that failed before this one came is no member here, so nothing would hide its entries.
+      const known = entries.filter(({ node, value }) => value === null || this.tables.members.has(node));
+      this.entries.receive(network, known, true);
     }
   }
 

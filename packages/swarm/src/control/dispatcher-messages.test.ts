@@ -93,7 +93,7 @@ it('given a new leader, when a node is removed that it waits for, then nothing i
   const bench = dispatching();
   bench.begin();
   bench.when({ type: 'StoreNodeRemoved', id: 'b' });
-  expect(bench.wait(20 * SECOND)).toEqual(['a: down, heartbeat failure for node in "unknown" state']);
+  expect(bench.wait(40 * SECOND)).toEqual(['a: down, heartbeat failure for node in "unknown" state']);
 });
 
 describe('given a node with a session and no task', () => {

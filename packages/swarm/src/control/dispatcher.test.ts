@@ -70,11 +70,11 @@ describe('a node that falls silent', () => {
     expect(bench.receive(0, { type: 'AgentHeartbeatSent', session, taken: 0 })).toMatchObject([{ known: false }]);
   });
 
-  it('is unknown to a new leader, and down after two periods', () => {
+  it('is unknown to a new leader, and down after six periods', () => {
     const bench = dispatching().given(nodeState('b', 'down'));
     expect(bench.begin()).toEqual(['a: unknown, Node moved to "unknown" state due to leadership change in cluster']);
-    expect(bench.wait(9 * SECOND - 1)).toEqual([]);
-    expect(bench.wait(2 * SECOND)).toEqual(['a: down, heartbeat failure for node in "unknown" state']);
+    expect(bench.wait(27 * SECOND - 1)).toEqual([]);
+    expect(bench.wait(6 * SECOND)).toEqual(['a: down, heartbeat failure for node in "unknown" state']);
   });
 
   it('is still there while no message can be lost, and its silence counts from the last period on afterwards', () => {

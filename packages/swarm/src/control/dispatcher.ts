@@ -1,6 +1,6 @@
 // The leader's end of the sessions with the nodes' agents: who is alive, and what each has to do. Three missed
 // heartbeats and a node is down. Swarmkit's dispatcher has the numbers: the cluster's period (5 s), 0.5 s of chance
-// around it, a grace of three periods, of two for a node without a session after an election.
+// around it, a grace of three periods, of six for a node without a session after an election.
 
 import { SECOND, TextMap, type Handler, type Json, type SimTime, type Ticket } from '@netreel/sim';
 import type { StoreEvent } from '../events.js';
@@ -18,7 +18,8 @@ const HEARTBEAT_PERIOD_NS = 5 * SECOND;
 const PERIOD_MIN_NS = SECOND / 10;
 const PERIOD_CHANCE_NS = SECOND / 2;
 const GRACE = 3;
-const GRACE_AFTER_ELECTION = 2;
+const GRACE_AFTER_ELECTION = 2 * GRACE;
+const GRACE_AFTER_INVITATION = 2;
 /** Assignments that were not confirmed are sent again after this long. */
 const RESEND_NS = SECOND;
 const MOVED = 'Node moved to "unknown" state due to leadership change in cluster';
@@ -64,7 +65,9 @@ export class Dispatcher implements LeaderController {
   begin(): void {
     if (this.isIdle()) return;
     const { nodes } = this.host.tables;
-    for (const row of nodes.values()) if (row.state === 'ready' || row.state === 'unknown') this.expectSession(row);
+    for (const row of nodes.values()) {
+      if (row.state === 'ready' || row.state === 'unknown') this.expectSession(row, GRACE_AFTER_ELECTION);
+    }
     this.host.submit(() => [...this.expected.keys()].flatMap((id) => this.statusOf(id, 'unknown', MOVED)));
   }
 
@@ -189,7 +192,7 @@ export class Dispatcher implements LeaderController {
     for (const row of this.host.tables.nodes.values()) {
       if (this.sessions.has(row.id) || this.expected.has(row.id) || row.spec.Role === 'manager') continue;
       this.host.send(row.index, { type: 'AgentSessionInvited', node: row.id });
-      this.expectSession(row);
+      this.expectSession(row, GRACE_AFTER_INVITATION);
     }
   }
 
@@ -217,8 +220,8 @@ export class Dispatcher implements LeaderController {
     }
   }
 
-  private expectSession(row: SwarmNodeRow): void {
-    const waitNs = this.nextPeriod() * GRACE_AFTER_ELECTION;
+  private expectSession(row: SwarmNodeRow, periods: number): void {
+    const waitNs = this.nextPeriod() * periods;
     this.expected.set(row.id, this.host.schedule(this.host.now() + waitNs, this.heartbeatMissed, row.id));
   }
 
