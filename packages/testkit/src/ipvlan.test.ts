@@ -1,4 +1,4 @@
-// No recording kernel had ipvlan or VLANs: these follow Linux's drivers/net/ipvlan and moby's driver.
+// Beyond the recorded case two-host-ipvlan, these follow Linux's drivers/net/ipvlan and moby's driver.
 
 import type { EngineVersion } from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';

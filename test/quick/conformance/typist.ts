@@ -5,6 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { epochSeconds } from '@netreel/sim';
 import type { TestLab } from '@netreel/testkit';
 import { type CommandResult, MemoryFiles } from '@netreel/world';
+import { applyFault } from './fault.js';
 import { NotRead, readLine, type Part, type Simple, type Stage, type Word } from './typed-line.js';
 
 const NOTHING: CommandResult = { exit: 0, stdout: '', stderr: '' };
@@ -63,6 +64,9 @@ export class Typist {
         : this.docker(argv, input);
       // The clock of whoever types runs with the lab's.
       case 'date': return { ...NOTHING, stdout: `${epochSeconds() + Math.floor(this.lab.now / SECOND)}\n` };
+      case 'fault':
+        applyFault(this.lab, argv.slice(1));
+        return NOTHING;
       // Editing tools that a simulated host does not have.
       case 'awk':
       case 'sed': return tool(argv, input ?? '');

@@ -129,7 +129,7 @@ function* joinFound(core: EngineCore, row: ContainerRow, network: NetworkRow, wa
 /** Why the network's driver or the sandbox cannot make the endpoint's interface. */
 function driverFlaw(core: EngineCore, row: ContainerRow, network: NetworkRow,
   config: EndpointConfig): string | undefined {
-  const flaw = isParentDriver(network.driver) ? joinFlaw(core, network, askedMac(core, row, network, config))
+  const flaw = isParentDriver(network.driver) ? joinFlaw(core, network, row.name, askedMac(core, row, network, config))
     : isPluginDriver(network.driver) ? pluginFlaw(core, network) : tunnelFlaw(core, network);
   return flaw ?? interfaceFlaw(core, row, network, config.driverOptions)
     ?? defaultRouteFlaw(core, row, network, leadsOut(core, network) && !network.internal);

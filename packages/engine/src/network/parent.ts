@@ -138,10 +138,14 @@ function ownName({ dummy }: Kind, id: string): string {
 }
 
 /** Why a container cannot come onto the network now, although it exists. `mac`: the one that it asks for, or empty. */
-export function joinFlaw(core: EngineCore, network: NetworkRow, mac: string): string | undefined {
+export function joinFlaw(core: EngineCore, network: NetworkRow, container: string,
+  mac: string): string | undefined {
   const driver = network.driver as ParentDriver;
   const parent = parentOf(network);
-  if (driver === 'ipvlan' && mac !== '') return 'ipvlan interfaces do not support custom mac address assignment';
+  if (driver === 'ipvlan' && mac !== '') {
+    return `failed to create endpoint ${container} on network ${network.name}: `
+      + 'ipvlan interfaces do not support custom mac address assignment';
+  }
   if (!core.port.hasLink(parent)) return `the requested parent interface ${parent} was not found on the Docker host`;
   const refusal = core.port.parentRefusal?.(parent, driver, modeOf(network));
   return refusal && `failed to create the ${driver} port: ${refusal.replace('RTNETLINK answers: ', '').toLowerCase()}`;
