@@ -116,6 +116,8 @@ export const engineEvents = defineRecords({
   },
   /** Its files go with it. */
   VolumeRemoved: { number: 209, fields: { name: 'text' } },
+  /** The files of the new volume are those of the tree `storage`, which outlives it. */
+  VolumeShared: { number: 2982, fields: { name: 'text', storage: 'text' } },
   /** `image`: ImageRow; of an image of the registry only its id, as all engines know the rest. */
   ImageStored: { number: 210, fields: { image: 'json' } },
   /** A name of an image: of `id` from now on, of none when `id` is empty. */

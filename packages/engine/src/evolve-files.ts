@@ -3,6 +3,7 @@
 import { unreachable, type Json, type SimTime } from '@netreel/sim';
 import type { TextTable } from './container/spec.js';
 import { textIn } from './file/content.js';
+import { noteLayers } from './file/kept-layer.js';
 import { unpacked } from './file/written.js';
 import type { EngineEvent } from './events.js';
 import { attribute, copiedUp, date, grow, link, move, own, patch, remove, store,
@@ -18,7 +19,7 @@ import type { ContainerRow, EngineTables } from './tables.js';
 import { volumeTree } from './volume/volume.js';
 
 export type FilesEvent = Extract<EngineEvent, { type: 'FileStored' | 'FileGrown' | 'FileRemoved' | 'VolumeCreated' |
-  'VolumeRemoved' | 'ImageStored' | 'ImageTagged' | 'ImageRemoved' | 'LayerStored' |
+  'VolumeRemoved' | 'VolumeShared' | 'ImageStored' | 'ImageTagged' | 'ImageRemoved' | 'LayerStored' |
   'FolderShared' | 'FilePatched' | 'FileMoved' | 'FileDated' | 'FileLinked' | 'FileCopiedUp' | 'FileTimesSet' |
   'FileOwned' | 'FileAttributesSet' }>;
 
@@ -52,12 +53,18 @@ export function evolveFiles(tables: EngineTables, event: FilesEvent, at: SimTime
         options: event.options as TextTable, createdAt: at, anonymous: event.anonymous,
         ...(event.sentEmpty.length === 0 ? {} : { sentEmpty: event.sentEmpty }) });
       return;
+    case 'VolumeShared': {
+      const row = tables.volumes.get(event.name);
+      if (row !== undefined) tables.volumes.set(event.name, { ...row, storage: event.storage });
+      return;
+    }
     case 'VolumeRemoved':
       tables.volumes.delete(event.name);
       tables.trees.delete(volumeTree(event.name));
       return;
     case 'ImageStored': {
       const image = storedImage(event.image);
+      noteLayers(image?.layers.filter((digest) => !tables.layers.has(digest)) ?? []);
       if (image !== undefined && !tables.images.has(image.id)) tables.images.set(image.id, { ...image, tags: [] });
       return;
     }

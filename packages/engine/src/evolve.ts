@@ -68,7 +68,7 @@ function evolveAt(tables: EngineTables, event: EngineEvent, at: WallTime): void 
       return;
     case 'FolderShared': case 'FileStored': case 'FileGrown': case 'FilePatched': case 'FileMoved': case 'FileDated':
     case 'FileLinked': case 'FileCopiedUp': case 'FileTimesSet': case 'FileRemoved': case 'VolumeCreated':
-    case 'VolumeRemoved': case 'FileOwned': case 'FileAttributesSet':
+    case 'VolumeRemoved': case 'VolumeShared': case 'FileOwned': case 'FileAttributesSet':
     case 'ImageStored': case 'ImageTagged': case 'ImageRemoved': case 'LayerStored':
       return evolveFiles(tables, event, at);
     case 'HealthChecked': return evolveHealth(tables, event, at);

@@ -100,4 +100,7 @@ export type { Forwarding } from './container/resolv-conf.js';
 export { hasWayOut } from './name/resolve.js';
 export { SYSCTLS_OPTION, endpointSysctls } from './network/endpoint-sysctls.js';
 export { reworded } from './wording.js';
+export { PLUGIN_VOLUME_TYPE, isSharedVolumeType, isStorageTree, selfContained }
+  from './volume/shared-storage.js';
+export type { FileEvent } from './file/space.js';
 export { volumeTree } from './volume/volume.js';

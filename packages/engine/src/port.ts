@@ -71,6 +71,8 @@ export interface EnginePort {
   /** Folders of the machine that the lab runs on, as they are given to all hosts; absent for none. */
   readonly sharedFolders?: readonly HeldFolder[] | undefined;
   readonly shareOwner?: Owner | undefined;
+  /** The volumes and folders that the lab declares as common to all hosts. */
+  readonly sharedStorage?: readonly string[] | undefined;
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages | undefined;
   readonly realImages?: RealImages | undefined;

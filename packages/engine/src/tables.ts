@@ -154,6 +154,8 @@ export interface VolumeRow {
   readonly createdAt: SimTime;
   /** Made up for a container, not asked for by name. */
   readonly anonymous: boolean;
+  /** Its tree, if that is in shared storage. */
+  readonly storage?: string;
 }
 
 export interface LayerRow {

@@ -15,6 +15,7 @@ import type { FaultRules } from './fault/tables.js';
 import { overlayTasks } from './overlay-tasks.js';
 import { overlayPeers } from './peers.js';
 import { hostFiles } from './process-port.js';
+import { replicateStorage } from './shared-storage.js';
 import { startTimeNs, turnDelayNs } from './start-timing.js';
 
 export function enginePort(dockerd: Dockerd): EnginePort {
@@ -34,6 +35,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     newId: (kind, digits) => machine.newId(kind, digits),
     emit: (event: EngineEvent) => {
       machine.emit(event);
+      replicateStorage(machine, event);
       dockerd.decided(event);
     },
     usage: (container) => dockerd.usageOf(container),
@@ -57,6 +59,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hasProgram: (container, program, path, cwd) => canRun(program,
       { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogue),
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders, shareOwner: lab.shareOwner,
+    sharedStorage: lab.sharedStorage,
     realPrograms: lab.realPrograms, images: lab.images,
     realImages: images && { ...images,
       lookUp: (image) => images.lookUp({ host: name, at: machine.trueNow(), name: image }, lab) },

@@ -11,6 +11,7 @@ import type { EffectOf, FaultRule, MachineEffect, NameEffect } from './fault/rul
 import type { Guests } from './guests.js';
 import { HostNode } from './host.js';
 import type { TellOutside } from './outside/news.js';
+import { type StorageChanged, fileEventOf } from './shared-storage.js';
 import { type HostTables, evolveHost } from './tables.js';
 import { FileCallTriggers } from './fault/triggers.js';
 import { Troubles } from './fault/troubles.js';
@@ -55,7 +56,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
   }
 
   isOutside({ type }: AnyRecord): boolean {
-    return type === 'FaultOrdered' || type === 'FaultLifted';
+    return type === 'FaultOrdered' || type === 'FaultLifted' || type === 'StorageChanged';
   }
 
   onInput(body: AnyRecord): void {
@@ -81,6 +82,11 @@ export class PoweredHost implements Behaviour, MachineFaults {
   }
 
   onEnvelope(envelope: Envelope): void {
+    if (envelope.body.type === 'StorageChanged') {
+      const event = fileEventOf(envelope.body as StorageChanged);
+      this.host.engine.files.host.disk.applyRemote(event, () => this.machine.emit(event));
+      return;
+    }
     if (this.hasPower) {
       this.host.onEnvelope(envelope);
       return;

@@ -64,6 +64,8 @@ export const underlayMessages = defineRecords({
     payload: 'frame' },
   /** Something happened that others may notice by silence alone: periodic messages are sent in full for a while. */
   CalmBroken: { number: 1230, fields: {} },
+  /** `change`: a file event in shared storage, without its `bytes`. */
+  StorageChanged: { number: 2981, fields: { change: 'json', bytes: 'bytes' } },
 });
 
 export type HostInput = RecordOf<typeof hostInputs>;

@@ -47,6 +47,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
     ...(shape['share-owner'] === undefined ? {} : { shareOwner: shape['share-owner'] }),
+    ...(shape['shared-storage'] === undefined ? {} : { sharedStorage: shape['shared-storage'] }),
     ...(shape.assertions ?? mayAssert(source, shape) ? { assertions: true } : {}),
     ...new Topology(source, shape).build(),
   });

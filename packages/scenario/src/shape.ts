@@ -18,7 +18,7 @@ import { duration, flag, names, oneOf, port, size, text, textMatch, whole, word 
 import { imagesShape } from './image-shape.js';
 import { outsideShape } from './outside/shape.js';
 import { ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
-import { swarmShape } from './swarm/shape.js';
+import { sharedStorageShape, swarmShape } from './swarm/shape.js';
 import { availabilityShape } from './workload-shape.js';
 
 const expectation = z.strictObject({
@@ -151,6 +151,8 @@ export const scenarioShape = z.strictObject({
   gossip: z.strictObject({
     'largest-sync': size.describe('Size above which a bulk sync fails with large-syncs-refused (Docker: 20MB)'),
   }).optional().describe('Settings of the gossip protocol'),
+  'shared-storage': sharedStorageShape.optional()
+    .describe('Volumes, by their names in Docker, and absolute folders that all hosts have in common'),
   disk: z.strictObject({
     unsynced: unsyncedFate.describe('What a power loss does to unsynced writes, unless it says: lost, kept, torn or '
       + 'random (default: only real images lose them)'),

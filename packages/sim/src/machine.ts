@@ -24,7 +24,7 @@ export interface Behaviour {
   onEnvelope(envelope: Envelope): void;
   /** Applies one event, which happened at `at`, to the tables: total, trivial, the only writer of tables. */
   evolve(event: AnyRecord, at: SimTime): void;
-  /** Whether an input is for what is around the machine, and acts also while that stands still. */
+  /** Whether an input or a message is for what is around the machine, and acts also while that stands still. */
   isOutside?(body: AnyRecord): boolean;
 }
 
@@ -343,6 +343,8 @@ export class Machine {
   private postpones(handler: Handler<never>): boolean {
     if (handler.outside === true || handler === this.inputHandler) return false;
     const { agenda } = this;
+    const envelope = handler === this.envelopeHandler ? agenda.argument as Envelope : undefined;
+    if (envelope !== undefined && this.node().isOutside?.(envelope.body) === true) return false;
     this.overdue.set(agenda.ticket, { handler, argument: agenda.argument, causeNode: agenda.causeNode,
       causeSequence: agenda.causeSequence });
     return true;

@@ -43,11 +43,12 @@ test('settings of networks, endpoints and volumes', () => {
   expect(caveatsOn('26', 'network create --ipv4=false -o com.docker.network.bridge.gateway_mode_ipv4=routed app',
     'create --name first --network name=app,gw-priority=1 nginx', 'create --name later nginx',
     'network connect --gw-priority -1 --driver-opt com.docker.network.endpoint.ifname=net0 app later',
-    'volume create -o type=nfs -o device=:/export shared')).toEqual([
+    'volume create -o type=nfs -o device=:/export shared',
+    'volume create -o type=tmpfs -o device=tmpfs memory')).toEqual([
     'network app: --ipv4=false', 'network app: option com.docker.network.bridge.gateway_mode_ipv4',
     'container first: gw-priority', 'container later: gw-priority',
     'container later: option com.docker.network.endpoint.ifname',
-    "volume shared: the volume driver's configuration"]);
+    "volume memory: the volume driver's configuration"]);
 });
 
 test('an engine that knows them honours them', () => {

@@ -4,6 +4,7 @@
 // The table leaves out what cannot matter in a simulation (CPU shares, OOM scores, labels of SELinux), and values that
 // are Docker's defaults. Sysctls are reported by the kernel, which knows those that it implements.
 
+import { isSharedVolumeType } from '@netreel/engine';
 import { ANNOUNCEMENT_OPTIONS, SYSCTLS_OPTION, type Engine, knownBridgeOptions } from '@netreel/engine';
 import type { Json, TraitName } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
@@ -77,9 +78,10 @@ export const SETTINGS: readonly Setting[] = [
     ignored: (value) => !['', ...LOCAL_LOG_DRIVERS].includes(textOf(asObject(value), 'Name')) },
 
   { members: ['HostConfig.VolumeDriver'], name: '--volume-driver', ignored: unless('local') },
-  { members: ['VolumeCreateBody.DriverOpts'], name: "the volume driver's configuration" },
+  { members: ['VolumeCreateBody.DriverOpts'], name: "the volume driver's configuration",
+    ignored: hasIgnoredOptions },
   { members: ['VolumeOptions.DriverConfig'], name: "the volume driver's configuration",
-    ignored: (value) => Object.keys(asObject(asObject(value)['Options'])).length > 0 },
+    ignored: (value) => hasIgnoredOptions(asObject(value)['Options']) },
   { members: ['VolumeOptions.Subpath'], name: 'the subpath of a volume' },
   { members: ['TmpfsOptions.SizeBytes'], name: 'the size of a tmpfs' },
   { members: ['HostConfig.Tmpfs'], name: 'the size of a tmpfs',
@@ -141,4 +143,10 @@ function isOtherAddress(value: Json, { engine }: Surroundings): boolean {
   if (ipv6Of(engine, value as string) !== '') return false;
   return !['', '0.0.0.0', '[::]', 'eth0', formatIpv4(swarm.addressOf(swarm.self))]
     .includes((value as string).replace(/:2377$/, ''));
+}
+
+/** The options of a network file system put the volume into the lab's shared storage. */
+function hasIgnoredOptions(value: Json | undefined): boolean {
+  const options = asObject(value);
+  return Object.keys(options).length > 0 && !isSharedVolumeType(String(options['type']));
 }

@@ -2,7 +2,8 @@
 // or, of a large file, pages of bytes. None of them is ever changed: a new one takes its place.
 
 import { byteCount, bytesOf, textOf } from './bytes.js';
-import { keptBytes, readerOf } from './kept.js';
+import { findReader } from './kept-layer.js';
+import { isInBundle, keptBytes, readerOf } from './kept.js';
 import { type PagedContent, allocatedBytes, pagesOf, pagesIn, withBytes, withSize } from './pages.js';
 
 /** In a text bytes that are no UTF-8 stand as code units from 0xdc80 to 0xdcff. */
@@ -48,7 +49,7 @@ export function partOf(content: FileContent, from: number, to: number): Uint8Arr
 }
 
 function keptPart({ digest, sizeBytes }: KeptContent, from: number, to: number): Uint8Array {
-  const reader = readerOf(digest);
+  const reader = readerOf(digest) ?? (isInBundle(digest) ? undefined : findReader(digest));
   if (reader === undefined) return keptBytes(digest).subarray(from, to);
   return from < Math.min(to, sizeBytes) ? reader.read(digest, from, Math.min(to, sizeBytes)) : new Uint8Array(0);
 }

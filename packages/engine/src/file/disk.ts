@@ -2,14 +2,15 @@
 // File spaces tell it of each change after they have recorded it. None of this is in the tables.
 
 import { type SimTime, type WallTime, reportCaveat } from '@netreel/sim';
+import { isStorageTree } from '../volume/shared-storage.js';
 import { type FileContent, allocatedIn, lengthOf } from './content.js';
 import type { FileGate } from './gate.js';
 import { pathsOf, statusOf } from './inode.js';
 import { type NodeChange, NameHolders } from './name-holders.js';
-import type { FolderNode, SeenNode } from './node.js';
+import { type FolderNode, type SeenNode, namesOf, nodeAt } from './node.js';
 import { OpenInode, type Orphan } from './open-inode.js';
 import type { Place } from './seen-files.js';
-import type { FileSpace } from './space.js';
+import type { FileEvent, FileSpace } from './space.js';
 import { Unsynced, VOLATILE } from './unsynced.js';
 
 const NO_SPACE = 'No space left on device';
@@ -116,7 +117,29 @@ export class Disk {
   /** `before`: what the file held until now. `keptBytes`: the size to which the change has cut it, if it has. */
   modified(space: FileSpace, place: Place, before: FileContent, keptBytes: number): void {
     this.unsynced.written(space, place, before, keptBytes);
+    this.flushIfClosed(place.tree, place.inner);
     this.report(place, 'modified', false);
+  }
+
+  /** As with NFS, the data of a file in shared storage is safe once the file is closed. */
+  flushIfClosed(tree: string, path: string): void {
+    if (!isStorageTree(tree)) return;
+    const isOpen = this.holders.at(tree, path).some((holder) => holder instanceof OpenInode);
+    if (!isOpen) this.unsynced.sync(tree, path);
+  }
+
+  /** Another host has changed shared storage, and `record` does the same to this host's copy. */
+  applyRemote(event: FileEvent, record: () => void): void {
+    const { tree, type } = event;
+    const inner = 'path' in event ? event.path : event.to;
+    const root = this.trees.get(tree);
+    const unlinks = type === 'FileRemoved' || type === 'FileMoved';
+    const lost = unlinks && root ? nodeAt(root, namesOf(inner)) : undefined;
+    record();
+    if (lost !== undefined && lost.kind !== 'whiteout') this.unlinked({ tree, inner }, lost);
+    if (type === 'FileMoved') this.holders.move(tree, event.from, inner, true);
+    // A power loss of this host must not undo the other one's write.
+    this.unsynced.sync(tree, inner);
   }
 
   /** Tells the watches of a node, under all of its names, and those of its folder. */
@@ -156,7 +179,7 @@ export class Disk {
   }
 
   /** The node has lost the name at `place`. Its holders go over to another name, or learn that it has none. */
-  private unlinked({ tree, inner }: Place, node: SeenNode): void {
+  private unlinked({ tree, inner }: Pick<Place, 'tree' | 'inner'>, node: SeenNode): void {
     const { holders } = this;
     const held = holders.at(tree, inner);
     if (held.length === 0) return;

@@ -5,8 +5,10 @@ import type { EngineCore } from '../core.js';
 import { imageSize, sizeOf } from '../image/store.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { ContainerRow, EngineTables } from '../tables.js';
+import { STORAGE_FOLDERS_TREE, storageFolders } from '../volume/shared-storage.js';
 import { packPath, statPath, unpackInto, type PathStat } from './copy.js';
 import type { FileGate } from './gate.js';
+import { HOST_TREE } from './host-tree.js';
 import { namesOf } from './node.js';
 import type { FileSpace } from './space.js';
 import { containerSpace, containerTree, hostSpace, lowerOf } from './spaces.js';
@@ -26,6 +28,11 @@ export class Files {
   boot(): void {
     const { hostFiles, sharedFolders = [] } = this.core.port;
     for (const { path, digest } of sharedFolders) this.core.emit({ type: 'FolderShared', path, digest });
+    for (const path of storageFolders(this.core.port.sharedStorage)) {
+      for (const tree of [HOST_TREE, STORAGE_FOLDERS_TREE]) {
+        this.core.emit({ type: 'FileStored', tree, path, kind: 'folder', mode: 0o755, content: '' });
+      }
+    }
     for (const [path, text] of hostFiles) {
       const names = namesOf(path);
       for (let depth = 1; depth < names.length; depth++) this.host.makeFolder(`/${names.slice(0, depth).join('/')}`);

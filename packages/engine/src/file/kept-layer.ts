@@ -3,7 +3,7 @@
 
 import { SECOND, epochSeconds } from '@netreel/sim';
 import { byteCount, textOf } from './bytes.js';
-import { type FileReader, keepFileOf } from './kept.js';
+import { type FileReader, keepFileOf, readerOf } from './kept.js';
 import { LOWER_MODE, type FolderNode, type Node, folderNode, namesOf, nodeAt } from './node.js';
 
 /** One member of a layer's archive. */
@@ -61,6 +61,23 @@ export function keptLayer(digest: string): KeptLayer | undefined {
   const epoch = epochSeconds();
   if (layer.built?.epoch !== epoch) layer.built = { ...build(layer.source), epoch };
   return layer.built;
+}
+
+/** The layers of stored images, which a fold does not open unless it needs one of their files. */
+const unopened = new Set<string>();
+
+export function noteLayers(digests: readonly string[]): void {
+  for (const digest of digests) unopened.add(digest);
+}
+
+/** The reader of a file that an event names only by its digest, such as a copy in a volume. */
+export function findReader(digest: string): FileReader | undefined {
+  for (const layer of unopened) {
+    if (readerOf(digest) !== undefined) break;
+    unopened.delete(layer);
+    keptLayer(layer);
+  }
+  return readerOf(digest);
 }
 
 function build(source: LayerSource): KeptLayer {

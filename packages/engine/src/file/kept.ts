@@ -69,6 +69,8 @@ function listingBytes(bundle: Uint8Array): number {
   return new DataView(bundle.buffer, bundle.byteOffset).getUint32(0, true);
 }
 
+export const isInBundle = (digest: string): boolean => contents.has(digest);
+
 /** The bytes of a file by their SHA-256. */
 export function keptBytes(digest: string): Uint8Array {
   const place = contents.get(digest);

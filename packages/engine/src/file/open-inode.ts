@@ -107,6 +107,7 @@ export class OpenInode implements NameHolder {
   close(): void {
     this.disk.holders.delete(this);
     this.disk.orphans.delete(this);
+    this.disk.flushIfClosed(this.tree, this.path);
   }
 
   private patchOrphan(orphan: Orphan, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {

@@ -5,6 +5,7 @@ import { keepFile } from '../container/files.js';
 import { imageTree } from '../image/store.js';
 import type { MountSpec } from '../mount/spec.js';
 import type { ContainerRow, EngineTables, KeptFiles } from '../tables.js';
+import { STORAGE_FOLDERS_TREE, storageFolders } from '../volume/shared-storage.js';
 import { mountpointOf, volumeTree } from '../volume/volume.js';
 import type { Disk } from './disk.js';
 import { HOST_TREE, sharedTree } from './host-tree.js';
@@ -110,13 +111,13 @@ export function lowerOf(tables: EngineTables, row: ContainerRow): FolderNode {
 const NO_LAYERS: readonly string[] = [];
 
 function mountPoint({ tables, port }: EngineCore, row: ContainerRow, { type, name, source, target: asked,
-  readOnly }: MountSpec): MountPoint {
+  readOnly, storage }: MountSpec): MountPoint {
   const target = resolvedPath(ownTree(tables, row), asked);
   switch (type) {
-    case 'volume': return { target, tree: volumeTree(name), root: [], readOnly };
+    case 'volume': return { target, tree: storage ?? volumeTree(name), root: [], readOnly };
     case 'tmpfs': return { target, tree: tmpfsTree(row.id, asked), root: [], readOnly,
       isNoExec: isNoExec(row, asked) };
-    case 'bind': return { target, tree: HOST_TREE, root: namesOf(onHost(tables, source)), readOnly,
+    case 'bind': return { target, tree: storage ?? HOST_TREE, root: namesOf(onHost(tables, source)), readOnly,
       lower: sharedTree(tables.sharedFolders, port.shareOwner) };
   }
 }
@@ -143,8 +144,13 @@ export function hostSpace(core: EngineCore): FileSpace {
     tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders, core.port.shareOwner),
     treeOf: (name) => tables.trees.get(name),
     disk: core.disk, shared: () => sharedTree(tables.sharedFolders), readOnly: false,
-    mounts: () => [...tables.volumes.keys()].map((name) =>
-      ({ target: mountpointOf(name), tree: volumeTree(name), root: [], readOnly: false })),
+    mounts: () => [
+      ...[...tables.volumes.values()].map(({ name, storage = volumeTree(name) }) =>
+        ({ target: mountpointOf(name), tree: storage, root: [], readOnly: false })),
+      ...storageFolders(core.port.sharedStorage).map((target) =>
+        ({ target, tree: STORAGE_FOLDERS_TREE, root: namesOf(target), readOnly: false,
+          lower: sharedTree(tables.sharedFolders, core.port.shareOwner) })),
+    ],
     kept: () => undefined, keep: () => undefined, emit: (event) => core.emit(event),
   }, false);
 }

@@ -3,6 +3,7 @@
 // are safe after Linux's write-back time. Modes, times and all that Docker itself writes count as safe at once.
 
 import { SECOND, type SimTime } from '@netreel/sim';
+import { isStorageTree } from '../volume/shared-storage.js';
 import { type FileContent, lengthOf, partOf, sizeIn, withPatch } from './content.js';
 import { changedPieces } from './difference.js';
 import { filesIn, pathsOf } from './inode.js';
@@ -92,6 +93,8 @@ export class Unsynced {
   }
 
   named(space: FileSpace, place: Place, change: LoggedChange): void {
+    // A file server commits a name before it answers.
+    if (isStorageTree(place.tree)) return;
     const state = this.stateOf(space, place);
     if (state === undefined) return;
     if (space.writer === undefined) {

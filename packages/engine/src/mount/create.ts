@@ -9,8 +9,9 @@ import { namesOf, nodeAt, type FolderNode } from '../file/node.js';
 import { imageTree } from '../image/store.js';
 import { keysOf, type ImageRow } from '../image/row.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
+import { STORAGE_FOLDERS_TREE, isInStorageFolder } from '../volume/shared-storage.js';
 import { createVolume, volumeTree } from '../volume/volume.js';
-import { hostSpace } from '../file/spaces.js';
+import { hostSpace, onHost } from '../file/spaces.js';
 import { whyMissing } from './missing.js';
 import { parseBind, parseMount, plainMount, type WantedMount } from './parse.js';
 import { NO_MOUNTS, type MountSpec } from './spec.js';
@@ -79,16 +80,20 @@ export function createMounts(core: EngineCore, wanted: readonly (WantedMount | M
     }
     const { type, source, target, readOnly, mode } = mount;
     let name = '';
+    let storage: string | undefined;
     if (type === 'volume') {
       const volume = createVolume(core, { name: source, driver: mount.driver, labels: mount.labels,
         options: mount.options });
       if (isRefusal(volume)) return volume;
-      name = volume.name;
-      if (mount.copy) copyUp(core, name, target, image);
-    } else if (type === 'bind' && mount.makeSource) {
-      makeHostFolder(core, source);
+      ({ name, storage } = volume);
+      if (mount.copy) copyUp(core, storage ?? volumeTree(name), target, image);
+    } else if (type === 'bind') {
+      if (mount.makeSource) makeHostFolder(core, source);
+      const isShared = isInStorageFolder(onHost(core.tables, source), core.port.sharedStorage);
+      if (isShared) storage = STORAGE_FOLDERS_TREE;
     }
     made.push({ type, name, source: type === 'bind' ? source : '', target, readOnly, mode,
+      ...(storage === undefined ? {} : { storage }),
       ...(mount.shown === undefined ? {} : { shown: mount.shown }),
       ...(type === 'bind' && mount.propagation ? { propagation: mount.propagation } : {}),
       anonymous: type === 'volume' ? source === '' : type === 'tmpfs' && mount.makeSource });
@@ -97,8 +102,7 @@ export function createMounts(core: EngineCore, wanted: readonly (WantedMount | M
 }
 
 /** An empty volume begins with what the image has at its place. */
-function copyUp(core: EngineCore, name: string, target: string, image: ImageRow): void {
-  const tree = volumeTree(name);
+function copyUp(core: EngineCore, tree: string, target: string, image: ImageRow): void {
   if ((core.tables.trees.get(tree)?.entries.size ?? 0) > 0) return;
   const there = nodeAt(imageTree(core.tables, image.layers), namesOf(target));
   if (there?.kind !== 'folder') return;

@@ -17,6 +17,8 @@ export type MountSpec = {
   readonly shown?: string;
   /** Of a bind mount; absent for `rprivate`. It is only shown, as nothing in a container can mount. */
   readonly propagation?: string;
+  /** Its tree, if that is in shared storage. */
+  readonly storage?: string;
 };
 
 export const NO_MOUNTS: readonly MountSpec[] = [];

@@ -6,6 +6,7 @@ import { sizeOf } from '../image/store.js';
 import { refuse, type Refusal } from '../refusal.js';
 import type { TextTable } from '../container/spec.js';
 import type { EngineTables, VolumeRow } from '../tables.js';
+import { storageTreeOf } from './shared-storage.js';
 
 export interface VolumeRequest {
   /** Empty for a made-up one. */
@@ -17,7 +18,7 @@ export interface VolumeRequest {
   readonly sentEmpty?: readonly string[];
 }
 
-/** The tree that a volume's files are in. */
+/** The tree that a local volume's files are in. */
 export function volumeTree(name: string): string {
   return `volume/${name}`;
 }
@@ -56,6 +57,8 @@ export function createVolume(core: EngineCore, request: VolumeRequest, anonymous
     ? { ...request.labels, 'com.docker.volume.anonymous': '' } : request.labels;
   core.emit({ type: 'VolumeCreated', name, driver: 'local', labels, options: request.options,
     anonymous, sentEmpty: request.sentEmpty ?? [] });
+  const storage = storageTreeOf(name, request.options, core.port.sharedStorage);
+  if (storage !== undefined) core.emit({ type: 'VolumeShared', name, storage });
   return core.tables.volumes.get(name)!;
 }
 

@@ -25,9 +25,10 @@ const LABEL_BYTES = 48;
 
 /** The path that the container's programs use. `path` is within `tree`. */
 export function pathInContainer({ spec }: ContainerRow, tree: string, path: string): string {
-  for (const { type, name, source, target } of spec.mounts) {
+  for (const { type, name, source, target, storage } of spec.mounts) {
     const root = type === 'bind' ? source.replace(/\/$/, '') : '';
-    const isIn = type === 'bind' ? tree === HOST_TREE && `${path}/`.startsWith(`${root}/`) : tree === volumeTree(name);
+    const isIn = type === 'bind' ? tree === (storage ?? HOST_TREE) && `${path}/`.startsWith(`${root}/`)
+      : tree === (storage ?? volumeTree(name));
     if (isIn) return `${target}${path.slice(root.length).replace(/\/$/, '')}`;
   }
   return path;

@@ -22,6 +22,7 @@ export function deployStack(source: ScenarioSource, shape: ScenarioShape, manage
   const { project } = snapshot;
   const names = Object.keys(project.services);
   if (names.length === 0) throw source.error(['stack'], 'the stack has no service');
+  refuseVolumeKeys(source, project, shape['shared-storage']);
   const line = source.lineOf(['stack']);
   const everywhere = (command: string) =>
     stepsOf(new Map(Object.keys(shape.hosts).map((host) => [host, command])), line);
@@ -33,8 +34,19 @@ export function deployStack(source: ScenarioSource, shape: ScenarioShape, manage
   const steps = [...(folders.length === 0 ? [] : everywhere(folders.join('; '))),
     ...commands.map((command) => commandStep(line, manager, command)),
     ...(stack.wait === false ? [] : everywhere('sync'))];
-  return deployedOf(source, shape, snapshot, { steps, file: HOST_FILE, text: labStackText(project, stack, shape.swarm!),
+  return deployedOf(source, shape, snapshot, { steps, file: HOST_FILE, text: labStackText(project, shape),
     order: names, services: names.map((name) => describe(project, name, [])) });
+}
+
+/** A volume's key in the stack file would silently match nothing. */
+function refuseVolumeKeys(source: ScenarioSource, { volumes }: ComposeProject,
+  shared: readonly string[] = []): void {
+  const names = Object.values(volumes).map(({ name }) => name);
+  for (const [index, entry] of shared.entries()) {
+    if (!Object.hasOwn(volumes, entry) || names.includes(entry)) continue;
+    throw source.error(['shared-storage', index],
+      `Docker's name of this volume is ${volumes[entry]!.name}`);
+  }
 }
 
 const externalNames = (section: ComposeProject['volumes']): string[] =>

@@ -1,4 +1,4 @@
-// The scenario key `swarm`.
+// The scenario keys `swarm` and `shared-storage`.
 
 import { z } from 'zod';
 import { names, text, whole } from '../values.js';
@@ -13,3 +13,9 @@ const settings = z.strictObject({
 export const swarmShape = z.literal(true).transform(() => settings.parse({})).or(settings);
 
 export type SwarmShape = z.output<typeof swarmShape>;
+
+const VOLUME_OR_FOLDER = /^([a-zA-Z\d][\w.-]+|(\/(?!\.\.?(\/|$))[^/]+)+\/?)$/;
+
+export const sharedStorageShape = z.array(z.string()
+  .regex(VOLUME_OR_FOLDER, 'expected the name of a volume, or an absolute folder such as /mnt/nfs')
+  .transform((entry) => entry.replace(/\/$/, '')));

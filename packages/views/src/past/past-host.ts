@@ -250,6 +250,7 @@ export class PastHost {
       hasProgram: (container, program, path, cwd) => canRun(program,
         { files: this.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf(catalogue)),
       hostFiles: [],
+      sharedStorage: this.lab.sharedStorage,
       signal: () => this.leave('signal a process'),
       input: (target, text) => this.driver.input(target, text),
       endInput: (target) => this.driver.endInput(target),

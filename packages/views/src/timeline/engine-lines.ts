@@ -92,6 +92,7 @@ export const ENGINE_LINES: Readonly<Record<string, Telling>> = {
   FileCopiedUp: ({ tree, path }, names) => `${String(path)} copied up into ${treeName(tree, names)}`,
   FileRemoved: ({ tree, path }, names) => `${String(path)} removed in ${treeName(tree, names)}`,
   VolumeCreated: ({ name }) => `volume ${String(name)} created`,
+  VolumeShared: ({ name }) => `volume ${String(name)} is in shared storage`,
   VolumeRemoved: ({ name }) => `volume ${String(name)} removed`,
   ImageStored: ({ image }) => `image ${imageName(image)} stored`,
   ImageTagged: ({ name, id }) => (id === '' ? `image tag ${String(name)} removed`

@@ -90,6 +90,7 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   PowerReturned: () => 'has power again',
   WallClockStepped: ({ byNs, back }) =>
     `sets its date ${back === true ? 'back' : 'forward'} by ${writeDuration(Number(byNs))}`,
+  StorageChanged: () => 'a file of the shared storage has changed',
   CalmBroken: () => 'messages may get lost from now on',
   TombstonesReaped: ({ network }, names) => `tombstones on ${names.network(network)} expired`,
   FrameCrossed: ({ frame, segments, segmentBytes }) => {
