@@ -34,7 +34,7 @@ export { type CoveredService, type ServiceCoverage, coverageLines, coverageOf, d
 export { findingParts, markOf } from './report/finding-words.js';
 export { type DrillReport, changeOf, failsDrill, isOpenWarning, reportOf, testedNothing }
   from './report/report.js';
-export { type Cell, type DrillTable, failsUnaccepted, hasFailed, roughly } from './report/table.js';
+export { type Cell, type DrillTable, failsUnaccepted, hasFailed, shownRecoveryNs, roughly } from './report/table.js';
 export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';

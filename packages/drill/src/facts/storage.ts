@@ -2,7 +2,8 @@
 
 import type { ContainerState } from '../observe/containers.js';
 import type { SwarmService } from '../observe/swarm.js';
-import type { RunFacts } from './facts.js';
+import type { CellFacts, RunFacts } from './facts.js';
+import { containersOf } from './services.js';
 
 const SCRATCH = /\/(tmp|temp|run|dev|logs?|\.?cache|__pycache__)(\/|$)/;
 
@@ -24,6 +25,19 @@ export function dataOf(
       !isScratch(target)
       && (type === 'volume' || own.some(({ folder }) => isBelow(folder, target))),
   );
+}
+
+/** Whether a service's tasks have shared storage at a folder, and the same in both runs. */
+export function isShared(
+  { control, run }: Pick<CellFacts, 'control' | 'run'>,
+  service: string,
+  folder: string,
+): boolean {
+  const isThere = ({ target }: { target: string }) => isBelow(target, folder) && isBelow(folder, target);
+  const [usual, now] = [control, run].map((each) =>
+    containersOf(each, service).map(({ mounts }) => mounts.find(isThere)?.storage),
+  );
+  return !usual!.includes(undefined) && now!.every((tree) => usual!.includes(tree));
 }
 
 /** A service that syncs this often under the requests stores what they bring. */

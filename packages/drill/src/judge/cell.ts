@@ -16,7 +16,7 @@ import { judgeDocker } from './docker.js';
 import { forGroups, groupChecksOf, groupFiguresOf, judgeGroups, roleDoubts } from './groups.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
 import { notesOf } from './notes.js';
-import { judgeRequests, judgeServices, recoveryNsOf, requestCountsOf } from './recovery.js';
+import { judgeRequests, judgeServices, recoveryOf, requestCountsOf } from './recovery.js';
 import { judgeSilences } from './silences.js';
 import { type Judge, OUTAGE, type Symptom, ofKind } from './symptom.js';
 import { judgeWrites } from './writes.js';
@@ -76,7 +76,7 @@ export function judgeRun(given: CellFacts): JudgedRun {
     ...emptyCell(facts, variant, state, []),
     ...outcome,
     ...groupFiguresOf(facts, failuresAmong(symptoms)),
-    ...(outcome.problems.length === 0 && { recoveryNs: recoveryNsOf(facts) }),
+    ...(outcome.problems.length === 0 && recoveryOf(facts)),
     ...(lateNs > 0 && { lateNs }),
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
     doubts: [...doubts.map(({ text }) => text), ...reservations],

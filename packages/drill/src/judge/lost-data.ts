@@ -1,10 +1,12 @@
 // Notices data that was removed with a container, or left behind on a node.
 
+import { type Pair, connectionsOf } from '../facts/conversations.js';
 import type { CellFacts } from '../facts/facts.js';
 import { anonymousDataOf, layerDataOf } from '../facts/removed-data.js';
-import { isRunning } from '../facts/services.js';
-import { dataOf } from '../facts/storage.js';
-import { hostsOfTasks } from '../facts/tasks.js';
+import { containersOf, isRunning } from '../facts/services.js';
+import { dataOf, isBelow, isShared } from '../facts/storage.js';
+import { hostsOfTasks, serviceIn } from '../facts/tasks.js';
+import { judgeRequests } from './recovery.js';
 import type { Judge, Symptom } from './symptom.js';
 
 export interface Move {
@@ -33,7 +35,8 @@ export const judgeRemovedData: Judge = (facts) => {
 };
 
 /**
- * Where the user's nodes may share a volume, the lab cannot tell how a task fares that has moved.
+ * Where the user's nodes may share a volume and the lab's do not, the lab cannot tell how a task
+ * fares that has moved.
  */
 export const judgeMoves: Judge = (facts) => {
   const moves = movesOf(facts);
@@ -50,15 +53,61 @@ export const judgeMoves: Judge = (facts) => {
       };
     });
   if (symptoms.length > 0) return { symptoms };
+  const doubts = [
+    ...moves.map(({ service, folder }) => ({
+      service,
+      text:
+        `${service} moved to a node with an empty ${folder}; it loses its data unless your nodes `
+        + 'share that storage. If they do, name it under shared-storage',
+    })),
+    ...doubledWritersOf(facts).map((service) => ({
+      service,
+      text: `${service} ran on two nodes with the same files, whose locks a lab does not share`,
+    })),
+  ];
+  // The files of a service without traffic cannot be why requests fail.
+  const requestsFail = judgeRequests(facts).symptoms.length > 0;
+  const relevant = doubts.filter(({ service }) => !requestsFail || isInUse(facts, service));
   return {
     symptoms,
-    reservations: moves.map(
-      ({ service, folder }) =>
-        `${service} moved to a node with an empty ${folder}; `
-        + 'it loses its data unless your nodes share that storage',
-    ),
+    reservations: relevant.map(({ text }) => text),
+    notes: doubts.filter((each) => !relevant.includes(each)).map(({ text }) => text),
   };
 };
+
+/** Whether others may need a service, by what was observed of its traffic. */
+function isInUse({ control, run }: CellFacts, service: string): boolean {
+  const isEnd = ({ client, server }: Pair): boolean => client === service || server === service;
+  return (
+    serviceIn(control, service)!.ports.length > 0
+    || containersOf(control, service).some(({ hasOwnNetwork }) => !hasOwnNetwork)
+    || [control, run].some((each) => connectionsOf(each).some(isEnd))
+  );
+}
+
+/**
+ * The single tasks that sync files in shared storage, and whose successor started on another node
+ * before they had ended. A file server's locks might have kept the successor out.
+ */
+function doubledWritersOf({ control, run }: CellFacts): string[] {
+  return (control.swarm?.services ?? []).flatMap(({ name }) => {
+    const [old, ...others] = containersOf(control, name).filter(isRunning);
+    if (old === undefined || others.length > 0) return [];
+    const syncsShared = run.writes.some(
+      ({ container, folder, syncs }) =>
+        container === old.name
+        && syncs > 0
+        && old.mounts.some(({ storage, target }) => storage && isBelow(folder, target)),
+    );
+    const stop = run.stops.find(({ container }) => container === old.name);
+    const stillRuns = run.containers.some((each) => each.name === old.name && isRunning(each));
+    const endedAt = stillRuns ? Infinity : (stop?.endedAt ?? 0);
+    const overlaps = containersOf(run, name).some(
+      ({ host, startedAt }) => host !== old.host && startedAt >= run.faultAt && startedAt < endedAt,
+    );
+    return syncsShared && overlaps ? [name] : [];
+  });
+}
 
 /**
  * Replicas on several nodes never had one volume, so only a service that ran on one node can leave
@@ -77,7 +126,9 @@ function movesOf({ control, plan, run }: CellFacts): Move[] {
       ?? elsewhere.find(
         ({ startedAt, health }) => startedAt >= run.faultAt && (!health || health.last?.hasPassed),
       );
-    const data = dataOf(service, control);
+    const data = dataOf(service, control).filter(
+      ({ target }) => !isShared({ control, run }, service.name, target),
+    );
     const kept = data.find(({ isLocal }) => isLocal) ?? data[0];
     if (from === undefined || others.length > 0 || successor === undefined || kept === undefined) {
       return [];

@@ -9,6 +9,7 @@ import { serviceIn } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
 import { servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
+import type { Cell } from '../report/table.js';
 import type { Judge, Symptom } from './symptom.js';
 
 /** Requests a few times a second cannot tell the moment of a recovery more exactly. */
@@ -39,18 +40,18 @@ export const judgeRequests: Judge = (facts) => ({
 });
 
 /** From the end of the fault until the last start of a container and the last failed request. */
-export function recoveryNsOf(facts: CellFacts): number {
+export function recoveryOf(facts: CellFacts): Pick<Cell, 'recoveryNs' | 'clientRecoveryNs'> {
   const { run, control } = facts;
   const overAt = faultEndOf(facts);
-  const running = run.containers.filter(
-    (each) => isRunning(each) && isWanted(control, each.service),
-  );
-  const backAt = Math.max(
-    overAt,
-    ...running.map(({ startedAt }) => startedAt),
-    ...loadsOf(facts).map(({ load }) => (load && lastFailure(load)?.overAt) ?? 0),
-  );
-  return Math.round((backAt - overAt) / RECOVERY_GRAIN_NS) * RECOVERY_GRAIN_NS;
+  const untilLast = (moments: readonly SimTime[]): number =>
+    Math.round((Math.max(overAt, ...moments) - overAt) / RECOVERY_GRAIN_NS) * RECOVERY_GRAIN_NS;
+  const starts = run.containers
+    .filter((each) => isRunning(each) && isWanted(control, each.service))
+    .map(({ startedAt }) => startedAt);
+  const failures = loadsOf(facts).flatMap(({ load }) => (load && lastFailure(load)?.overAt) ?? []);
+  const [recoveryNs, clientRecoveryNs] = [untilLast([...starts, ...failures]), untilLast(failures)];
+  const areClientsFirst = failures.length > 0 && clientRecoveryNs < recoveryNs;
+  return { recoveryNs, ...(areClientsFirst && { clientRecoveryNs }) };
 }
 
 export function requestCountsOf(facts: CellFacts): RequestCounts[] {

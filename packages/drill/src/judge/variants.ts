@@ -6,7 +6,7 @@ import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
 import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted, hasFailed,
-  isUntested, longestStallOf, lostCountOf } from '../report/table.js';
+  isUntested, longestStallOf, lostCountOf, shownRecoveryNs } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
 
@@ -81,6 +81,7 @@ export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[
       || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
       || lostCountOf(b) - lostCountOf(a)
       || longestStallOf(b) - longestStallOf(a)
+      || shownRecoveryNs(b) - shownRecoveryNs(a)
       || (b.recoveryNs ?? 0) - (a.recoveryNs ?? 0)
       || totalOf(b.requests).outageNs - totalOf(a.requests).outageNs,
   )[0]!;
@@ -128,12 +129,13 @@ export function cellsOf(
 }
 
 function resultOf({ variant, cell }: JudgedVariant): VariantResult {
-  const { action, state, recoveryNs, file } = cell;
+  const { action, state, recoveryNs, clientRecoveryNs, file } = cell;
   return {
     name: variant.name,
     action,
     state,
     ...(recoveryNs !== undefined && { recoveryNs }),
+    ...(clientRecoveryNs !== undefined && { clientRecoveryNs }),
     ...(file !== undefined && { file }),
   };
 }

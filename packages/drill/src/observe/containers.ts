@@ -33,7 +33,9 @@ export interface ContainerState {
   readonly stopSignal: string;
   readonly graceNs: number;
   /** Without the anonymous volumes of a task, which its successor does not get. */
-  readonly mounts: readonly { readonly type: string; readonly target: string; readonly isAnonymous: boolean }[];
+  readonly mounts: readonly { readonly type: string; readonly target: string; readonly isAnonymous: boolean;
+    /** Its tree, if that is in shared storage. */
+    readonly storage?: string }[];
   /** `fixedAddress` is empty where the engine chooses one. */
   readonly networks: readonly { readonly name: string; readonly fixedAddress: string }[];
   readonly ports: ContainerRow['endpoints'][number]['published'];
@@ -85,7 +87,8 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
     fatalLine: fatalLineOf(row, faultAt), commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
     stopSignal: spec.stopSignal || 'SIGTERM', graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
     mounts: spec.mounts.filter(({ type, anonymous }) => owner !== 'swarm' || type !== 'volume' || !anonymous)
-      .map(({ type, target, anonymous }) => ({ type, target, isAnonymous: type === 'volume' && anonymous })),
+      .map(({ type, target, anonymous, storage }) =>
+        ({ type, target, isAnonymous: type === 'volume' && anonymous, ...(storage && { storage }) })),
     ports: row.endpoints.flatMap(({ published }) => published),
     networks: [...row.attachments].map(([network, { ipv4Address }]) => ({ name: network, fixedAddress: ipv4Address })),
     addresses: named.map(({ address }) => address).sort((a, b) => a - b),

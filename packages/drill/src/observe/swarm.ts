@@ -28,7 +28,7 @@ export interface SwarmService {
   /** Empty before the first update. */
   readonly updateState: string;
   readonly ports: readonly ServicePort[];
-  /** The named volumes and binds that it may write. `isLocal`: each node certainly has its own. */
+  /** The named volumes and binds that it may write. `isLocal`: the service's definition hints at no sharing. */
   readonly storage: readonly { readonly type: string; readonly target: string; readonly isLocal: boolean }[];
   /** The number of its tasks that run or are meant to. */
   readonly wantedTasks: number;

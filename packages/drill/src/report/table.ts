@@ -44,6 +44,8 @@ export interface Cell {
    * never happened.
    */
   readonly recoveryNs?: number;
+  /** The same until the last failed request, if that was before the last container's start. */
+  readonly clientRecoveryNs?: number;
   readonly requests: readonly RequestCounts[];
   /** The row's group of replicated servers, and the others that the fault has harmed. */
   readonly groups?: readonly GroupFigures[];
@@ -113,7 +115,8 @@ export const lostCountOf = ({ groups = [] }: Cell): number =>
 export const longestStallOf = ({ groups = [] }: Cell): number =>
   Math.max(0, ...groups.map(({ noWritesNs }) => noWritesNs));
 
-export interface VariantResult extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'file'> {
+export interface VariantResult
+  extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'clientRecoveryNs' | 'file'> {
   readonly name: string;
 }
 
@@ -161,3 +164,7 @@ export function roughly(ns: number): string {
   if (ns > 0 && ns < 95 * MILLISECOND) return `${Math.ceil(ns / MILLISECOND)}ms`;
   return `${Number((ns / SECOND).toFixed(ns < 10 * SECOND ? 1 : 0))}s`;
 }
+
+/** The recovery that reports show: the clients', where requests have failed. */
+export const shownRecoveryNs = (cell: Pick<Cell, 'recoveryNs' | 'clientRecoveryNs'>): number =>
+  cell.clientRecoveryNs ?? cell.recoveryNs ?? 0;

@@ -7,8 +7,8 @@ import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
 import { testsWrites } from './coverage.js';
 import { type DrillReport, failsStrictly, isOpenWarning, missingCells, testedNothing }
   from './report.js';
-import { type Cell, type DrillTable, hasFailed, isUntested, longestStallOf, lostCountOf, roughly }
-  from './table.js';
+import { type Cell, type DrillTable, hasFailed, isUntested, longestStallOf, lostCountOf, roughly,
+  shownRecoveryNs } from './table.js';
 
 /** A longer name of another service does not fit into a cell. */
 const NAME_MAX = 9;
@@ -67,7 +67,9 @@ export function headlineOf(cell: Cell): string {
       return cell.isNeedless ? '' : 'skipped';
     case 'recovered':
       if (cell.groups?.some(({ hasFailedOver }) => hasFailedOver)) return 'fails over';
-      return cell.recoveryNs === 0 ? 'back at once' : `back in ${roughly(cell.recoveryNs!)}`;
+      return shownRecoveryNs(cell) === 0
+        ? 'back at once'
+        : `back in ${roughly(shownRecoveryNs(cell))}`;
     default:
       return cell.doubts.length > 0
         ? 'not tested'
@@ -146,10 +148,13 @@ export function storyOf(cell: Cell): string[] {
       ? []
       : [
           `it recovered by itself, ${
-            recoveryNs === 0
+            shownRecoveryNs(cell) === 0
               ? 'as soon as the fault ended'
-              : `${roughly(recoveryNs)} after the fault`
+              : `${roughly(shownRecoveryNs(cell))} after the fault`
           }`,
+          ...(cell.clientRecoveryNs === undefined
+            ? []
+            : [`the last container started ${roughly(recoveryNs)} after the fault`]),
         ];
   const checks = failedChecks.map(({ check, detail }) => `failed: ${check}: ${detail}`);
   // What makes the cell fail comes first.

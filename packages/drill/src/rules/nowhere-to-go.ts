@@ -1,4 +1,4 @@
-import { dataOf } from '../facts/storage.js';
+import { dataOf, isShared } from '../facts/storage.js';
 import { serviceIn } from '../facts/tasks.js';
 import { constraintLines } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
@@ -40,7 +40,7 @@ export const rule: Rule = {
             ...constraintLines(constraints),
           ],
           remedy:
-            dataOf(service, control).length === 0
+            dataOf(service, control).every(({ target }) => isShared({ control, run }, name, target))
               ? 'let a second node meet its constraints'
               : 'its data is on that node too: replicate the service, or keep backups and accept this finding',
         },

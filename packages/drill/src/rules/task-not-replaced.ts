@@ -11,7 +11,9 @@ export const rule: Rule = {
     summary: 'The swarm gives up on the tasks of a service.',
     why:
       'With `condition: none` a swarm replaces no task, and with `on-failure` none that has '
-      + 'completed. With `max_attempts` and no `window`, all attempts count, however long ago '
+      + 'completed. A task also completes if it exits with 0 when Docker stops it: because it is '
+      + 'unhealthy, or because Docker itself stops and needs less than 2 s for that. '
+      + 'With `max_attempts` and no `window`, all attempts count, however long ago '
       + 'they were.',
     remedy:
       'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill '
@@ -24,6 +26,9 @@ export const rule: Rule = {
       const { condition, attemptsMax } = service.restart;
       if (condition === 'any' && attemptsMax === 0) return [];
       const limit = attemptsMax === 0 ? '' : ` and max_attempts ${attemptsMax}`;
+      const hasCompleted =
+        condition === 'on-failure'
+        && run.stops.some((stop) => stop.service === name && stop.exitCode === 0);
       return [
         {
           service: name,
@@ -32,6 +37,7 @@ export const rule: Rule = {
           evidence: [
             `it wants ${service.wantedTasks} of ${wantedCountOf(control, name)} tasks to run`,
             `its restart_policy has the condition ${condition}${limit}`,
+            ...(hasCompleted ? ['its task exited with 0 on its stop signal, which is no failure'] : []),
           ],
           remedy: 'give its restart_policy `condition: any`, without max_attempts',
           // A later stack file cannot set a number back to 0.

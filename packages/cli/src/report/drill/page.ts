@@ -3,7 +3,7 @@
 
 import type { EmbeddedConsole } from '@netreel/console';
 import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
-  consoleLineOf, describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf,
+  consoleLineOf, describeImage, findingParts, harmOf, hasFailed, shownRecoveryNs, headlineOf, imitationWords, markOf,
   roughly, sectionsOf, storyOf, toneOf, verdictWords,
   coverageLines, verdictToneOf } from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
@@ -106,7 +106,7 @@ function findingCard(report: DrillReport, finding: Finding): string {
 function variantRows({ variants = [] }: Cell): string[][] {
   return variants.map((variant) => [
     badge(hasFailed(variant) ? 'bad' : 'good'),
-    hasFailed(variant) ? 'fails' : `back in ${roughly(variant.recoveryNs ?? 0)}`,
+    hasFailed(variant) ? 'fails' : `back in ${roughly(shownRecoveryNs(variant))}`,
     `${text(variant.action)}<br><code>${text(consoleLineOf(variant) ?? '')}</code>`,
   ]);
 }
