@@ -86,6 +86,13 @@ test.each([
     'failure duplicate-write worker',
     /POST \/send was carried out, .*came again/,
   ],
+  [
+    'jobs mail key give-up',
+    'store freeze',
+    'failure lost-job worker',
+    /gives up its jobs for good/,
+  ],
+  ['append', 'web kill', 'failure crash-loop web', /write \/etc\/shop.conf anew/],
   ['first-start', 'web kill', 'warning lasting-change web', /no longer runs tail.*no scheduler/],
 ])('a shop with %s is harmed by %s', async (habits, cell, finding, words) => {
   const { findings } = await drill(shop(habits), cell);

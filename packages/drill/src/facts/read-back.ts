@@ -3,7 +3,7 @@
 
 import type { ReadBackRecord, ReadPage, Reading, SentWrite } from '@netreel/checkers';
 import type { SimTime } from '@netreel/sim';
-import { commonTraits, contentChange } from './traits.js';
+import { contentChange, sharedTraits } from './traits.js';
 
 /** What is wrong with one write on one page. */
 export interface Misreading {
@@ -56,7 +56,7 @@ export function acknowledgedOf(
   const answers = usual.writes.flatMap(({ answer, acknowledgedAt }) =>
     acknowledgedAt === undefined ? [] : [usual.contents[answer!.content]!],
   );
-  const [always, ever] = [commonTraits(answers), [...new Set(answers)].flat()];
+  const [always, ever] = [sharedTraits(answers), [...new Set(answers)].flat()];
   const isUsual = contents.map((traits) => contentChange(always, ever, traits) === undefined);
   return new Set(
     writes
@@ -80,7 +80,7 @@ export function misreadingsOf(
     const counts = shown.map(({ count }) => count);
     const [least, most] = [Math.min(...counts), Math.max(...counts)];
     const contents = shown.map(({ content }) => usual.contents[content]!);
-    const [always, ever] = [commonTraits(contents), [...new Set(contents)].flat()];
+    const [always, ever] = [sharedTraits(contents), [...new Set(contents)].flat()];
     return readings.flatMap(({ write, status, count, content }): Misreading[] => {
       const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
         { write, source, kind, words: `GET ${pathOf(page, usual)} ${words}` },

@@ -5,7 +5,7 @@ import type { ContainerState } from '../observe/containers.js';
 import type { FolderWrites } from '../observe/writes.js';
 import { runningOf } from './control.js';
 import type { CellFacts, RunFacts } from './facts.js';
-import { byService } from './services.js';
+import { byService, containersOf } from './services.js';
 import { STEADY_SYNCS, isBelow, isScratch, mountOf } from './storage.js';
 
 export interface RemovedData {
@@ -60,7 +60,9 @@ function rootOf(
 ): string {
   let root = folder;
   for (let up = posix.dirname(folder); up.length > 1; up = posix.dirname(up)) {
-    const holdsMore = synced.some((each) => isBelow(each.folder, up) && !isBelow(each.folder, root));
+    const holdsMore = synced.some(
+      (each) => isBelow(each.folder, up) && !isBelow(each.folder, root),
+    );
     const isIn = (writes: readonly FolderWrites[]) => writes.some((each) => each.folder === up);
     if (SHARED_FOLDER.test(up) ? isIn(synced) : holdsMore || isIn(written)) root = up;
   }
@@ -86,4 +88,16 @@ export function anonymousDataOf(facts: CellFacts): RemovedData[] {
 }
 
 export const syncedBy = ({ writes }: RunFacts, { name }: ContainerState): FolderWrites[] =>
-  writes.filter(({ container, folder, syncs }) => container === name && syncs > 0 && !isScratch(folder));
+  writes.filter(
+    ({ container, folder, syncs }) => container === name && syncs > 0 && !isScratch(folder),
+  );
+
+/** The folders outside its mounts to which a service has written, other than scratch folders. */
+export function layerFoldersOf(run: RunFacts, service: string): string[] {
+  return containersOf(run, service).flatMap((container) =>
+    run.writes
+      .filter((each) => each.container === container.name)
+      .map(({ folder }) => folder)
+      .filter((folder) => !isScratch(folder) && mountOf(container, folder) === undefined),
+  );
+}

@@ -16,7 +16,7 @@ const GOOD_STATE =
 const PASSING_STATE = /=(new|pending|queued|waiting|accepted|scheduled|processing)$/i;
 const SHOWN_MAX = 6;
 
-export const commonTraits = (lists: readonly (readonly string[])[]): string[] =>
+export const sharedTraits = (lists: readonly (readonly string[])[]): string[] =>
   [...new Set(lists)].reduce<string[]>(
     (common, list) => common.filter((each) => list.includes(each)),
     [...(lists[0] ?? [])],

@@ -1,8 +1,10 @@
 // Where the trail of a harmed write breaks off.
 
 import type { SimTime } from '@netreel/sim';
+import type { Control } from '../facts/control.js';
+import { arePeers, calledBy } from '../facts/conversations.js';
 import type { CellFacts } from '../facts/facts.js';
-import { replacedOf } from '../facts/removed-data.js';
+import { layerFoldersOf, replacedOf } from '../facts/removed-data.js';
 import { containersOf } from '../facts/services.js';
 import { isScratch, mountOf } from '../facts/storage.js';
 import { type TracedWrite, forwardSteps, isCached, isReplication, placeOf, reaches, typicalWriteOf }
@@ -12,16 +14,18 @@ import { isOfService, servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import { knownServerOf } from './durability.js';
 
-export type Break = { readonly service: string }
-  & /** A server had it in no file when it ended. */
-  (
-    | { readonly kind: 'memory' }
-    | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
-    /** `next` is the step of the usual trail that never came. */
-    | { readonly kind: 'dropped' | 'unreplicated'; readonly next: TrailStep }
-    /** The trail is whole, or hidden. */
-    | { readonly kind: 'unseen' }
-  );
+export type Break = {
+  readonly service: string;
+} /** A server had it in no file when it ended. */ & (
+  | { readonly kind: 'memory' }
+  | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
+  /** `next` is the step of the usual trail that never came. */
+  | { readonly kind: 'dropped' | 'unreplicated'; readonly next: TrailStep }
+  /** The write may be whole, and the new container has made the files in `folder` anew. */
+  | { readonly kind: 'regenerated'; readonly folder: string }
+  /** The trail is whole, or hidden. */
+  | { readonly kind: 'unseen' }
+);
 
 export function breakOf(facts: CellFacts, write: TracedWrite): Break {
   const { control, target } = facts;
@@ -48,6 +52,12 @@ export function breakOf(facts: CellFacts, write: TracedWrite): Break {
     (step) => step.kind === 'message' && isReplication(control, step) && isLacking(step),
   );
   if (copy !== undefined) return { kind: 'unreplicated', service: copy.from, next: copy };
+  for (const { service } of replacedOf(facts).filter((each) => holders.includes(each.service))) {
+    const folder = layerFoldersOf(facts.run, service).find(
+      (each) => !layerFoldersOf(control, service).includes(each),
+    );
+    if (folder !== undefined) return { kind: 'regenerated', service, folder };
+  }
   const [ended] = holders.filter((service) => restartOf(facts, service) !== undefined);
   return {
     kind: 'unseen',
@@ -91,6 +101,19 @@ const holdersOf = ({ steps }: TracedWrite): string[] =>
     .filter(Boolean)
     .reverse();
 
+/**
+ * A server of this service stores something for each write, and the text is not seen on its way.
+ */
+function passesOnUnseen(control: Control, write: TracedWrite, service: string): boolean {
+  const stores = control.workloads.find(({ name }) => name === write.workload)?.reach?.stored ?? [];
+  return calledBy(control, service).some(
+    (each) =>
+      stores.includes(each)
+      && !holdersOf(write).includes(each)
+      && !arePeers(control, service, each),
+  );
+}
+
 function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): Break | undefined {
   const { control, variant } = facts;
   const restartAt = restartOf(facts, service);
@@ -107,7 +130,9 @@ function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): 
       .at(-1);
     const isKept =
       last?.kind === 'message' && last.to === service && !last.isToClient && !isCached(last, steps);
-    return isKept ? { kind: 'memory', service } : undefined;
+    return isKept && !passesOnUnseen(control, write, service)
+      ? { kind: 'memory', service }
+      : undefined;
   }
   const container = replacedOf(facts).find((each) => each.service === service);
   const isRemoved = ({ path }: FileStep): boolean => {

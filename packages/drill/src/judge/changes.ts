@@ -6,7 +6,7 @@ import { arePeers, connectionsOf, hasClients } from '../facts/conversations.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { groupsOf } from '../facts/groups.js';
 import { serversOf } from '../facts/servers.js';
-import { commonTraits, contentChange } from '../facts/traits.js';
+import { contentChange, sharedTraits } from '../facts/traits.js';
 import { type Holding, holdingKey } from '../observe/holdings.js';
 import { serviceOfRow } from '../plan/subject.js';
 import { roughly } from '../report/table.js';
@@ -38,7 +38,7 @@ export const judgeChanges: Judge = (facts) => {
 };
 
 /** What the member of a cluster says and holds depends on its role, which a failover changes. */
-const isMember = (control: Control, service: string): boolean =>
+export const isMember = (control: Control, service: string): boolean =>
   groupsOf(control).some(({ members }) => members.map(serviceOfRow).includes(service))
   || control.wanted.some(
     (other) =>
@@ -65,7 +65,7 @@ function changedAnswers({ run, control }: CellFacts, usual: readonly RunFacts[])
           workloads.find(({ name }) => name === workload.name)?.load?.answers?.[place] ?? [],
       );
       const [service = workload.name] = serversOf(control, workload);
-      const always = commonTraits(known.map((each) => each.always)).filter(isContent);
+      const always = sharedTraits(known.map((each) => each.always)).filter(isContent);
       const change = contentChange(
         always,
         known.flatMap((each) => each.lately),
@@ -153,7 +153,7 @@ function shorterReaches({ run, control }: CellFacts, usual: readonly RunFacts[])
     const hasFailedOver = byAny.some(
       (service) => !known.some((each) => each.byAny.includes(service)),
     );
-    const missed = commonTraits(known.map(({ byAll }) => byAll)).filter(
+    const missed = sharedTraits(known.map(({ byAll }) => byAll)).filter(
       (each) => !byAny.includes(each),
     );
     return (hasFailedOver ? [] : missed).flatMap((peer) => {

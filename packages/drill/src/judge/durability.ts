@@ -53,7 +53,8 @@ export function durabilityRemedy(
   facts: Subject,
   service: string,
 ): Pick<Match, 'remedy' | 'key' | 'override'> {
-  const otherwise = `let ${service} write the data to a file in a volume, and sync the file and its folder, before it answers`;
+  const otherwise = `let ${service} write the data to a file in a volume, `
+    + 'and sync the file and its folder, before it answers';
   const { program, options, advice = otherwise } = knownServerOf(facts.control, service) ?? {};
   if (options === undefined) return { remedy: advice };
   const remedy = `start it with \`${options}\``;

@@ -119,3 +119,25 @@ export function namedVolumes(
     override: { service: { volumes }, volumes: declared },
   };
 }
+
+/** A container runs on without its server if a script or a supervisor is its first process. */
+export function failedStartsOf(
+  facts: JudgedRun,
+): { service: string; line: string; evidence: string[] }[] {
+  const { run, cell } = facts;
+  const restarted = run.containers.filter(
+    (each) => cell.state === 'not-recovered' && isRunning(each) && each.startedAt > cell.faultAt,
+  );
+  return [
+    ...crashedAtStart(facts).map((container) => ({
+      service: container.service,
+      line: container.fatalLine ?? '',
+      evidence: exitLines(container),
+    })),
+    ...restarted.map(({ name, service }) => {
+      const lines = run.logs.filter(({ container }) => container === name).map(({ text }) => text);
+      const line = gravestLine(lines) ?? lines.at(-1) ?? '';
+      return { service, line, evidence: [`its container runs on, and logs: ${line}`] };
+    }),
+  ];
+}

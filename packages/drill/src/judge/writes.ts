@@ -3,10 +3,26 @@
 import { SECOND } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
-import { type Misreading, acknowledgedOf, isUnanswered, misreadingsOf, usualPagesOf }
-  from '../facts/read-back.js';
-import { type TracedWrite, destinationsOf, effectsAt, hasJobs, placeOf, reaches, readBackOf,
-  trailLengthNs, usualWritesOf, writersOf, writesOf } from '../facts/trails.js';
+import {
+  type Misreading,
+  acknowledgedOf,
+  isUnanswered,
+  misreadingsOf,
+  usualPagesOf,
+} from '../facts/read-back.js';
+import {
+  type TracedWrite,
+  destinationsOf,
+  effectsAt,
+  hasJobs,
+  placeOf,
+  reaches,
+  readBackOf,
+  trailLengthNs,
+  usualWritesOf,
+  writersOf,
+  writesOf,
+} from '../facts/trails.js';
 import type { TrailStep } from '../observe/trails.js';
 import { faultMoment } from '../plan/variant.js';
 import { isForgotten } from './breaks.js';
@@ -247,7 +263,8 @@ class WriteAudit {
   }
 
   private share({ length }: readonly TracedWrite[]): string {
-    return `${length} of ${this.acknowledged.size} acknowledged writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
+    return `${length} of ${this.acknowledged.size} acknowledged `
+      + `writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
   }
 
   /** A list of waiting jobs loses each one that is done, and a restart changes when that is. */

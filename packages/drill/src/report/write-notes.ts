@@ -31,6 +31,7 @@ function readBackNote(control: Control, workload: string): string[] {
   }
   const most = Math.max(...pages.map(({ shown }) => shown.length));
   return [
-    `pages show only ${most} of the ${usualWritesOf(control, workload).length} writes of ${workload}, even without a fault; ${remedy}`,
+    `pages show only ${most} of the ${usualWritesOf(control, workload).length} `
+      + `writes of ${workload}, even without a fault; ${remedy}`,
   ];
 }

@@ -1,13 +1,10 @@
 // pnpm reference generates this list from the files beside it.
 
 import type { Rule } from '../judge/rule.js';
-import { rule as lostWrite } from './lost-write.js';
-import { rule as lostJob } from './lost-job.js';
-import { rule as changedAnswer } from './changed-answer.js';
-import { rule as lastingChange } from './lasting-change.js';
 import { rule as addressTaken } from './address-taken.js';
 import { rule as anonymousVolume } from './anonymous-volume.js';
 import { rule as blockingLookup } from './blocking-lookup.js';
+import { rule as changedAnswer } from './changed-answer.js';
 import { rule as coldCache } from './cold-cache.js';
 import { rule as crashLoop } from './crash-loop.js';
 import { rule as cutRequests } from './cut-requests.js';
@@ -16,11 +13,15 @@ import { rule as deadConsumer } from './dead-consumer.js';
 import { rule as dockerBug } from './docker-bug.js';
 import { rule as duplicateWrite } from './duplicate-write.js';
 import { rule as forgottenConnections } from './forgotten-connections.js';
+import { rule as forgottenState } from './forgotten-state.js';
 import { rule as groupLosesWrites } from './group-loses-writes.js';
 import { rule as groupNotFormed } from './group-not-formed.js';
 import { rule as ignoredStop } from './ignored-stop.js';
+import { rule as lastingChange } from './lasting-change.js';
 import { rule as leftoverFile } from './leftover-file.js';
+import { rule as lostJob } from './lost-job.js';
 import { rule as lostNamespace } from './lost-namespace.js';
+import { rule as lostWrite } from './lost-write.js';
 import { rule as movedFromVolume } from './moved-from-volume.js';
 import { rule as newDataFolder } from './new-data-folder.js';
 import { rule as noFailover } from './no-failover.js';
@@ -48,12 +49,9 @@ import { rule as updateGap } from './update-gap.js';
 
 export const RULES: readonly Rule[] = [
   addressTaken,
-  lastingChange,
-  changedAnswer,
-  lostJob,
-  lostWrite,
   anonymousVolume,
   blockingLookup,
+  changedAnswer,
   coldCache,
   crashLoop,
   cutRequests,
@@ -62,11 +60,15 @@ export const RULES: readonly Rule[] = [
   dockerBug,
   duplicateWrite,
   forgottenConnections,
+  forgottenState,
   groupLosesWrites,
   groupNotFormed,
   ignoredStop,
+  lastingChange,
   leftoverFile,
+  lostJob,
   lostNamespace,
+  lostWrite,
   movedFromVolume,
   newDataFolder,
   noFailover,

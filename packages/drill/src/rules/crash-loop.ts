@@ -1,13 +1,17 @@
-import { crashedAtStart, exitLines } from '../judge/evidence.js';
-import type { Rule } from '../judge/rule.js';
+import { posix } from 'node:path';
+import { layerFoldersOf, replacedOf } from '../facts/removed-data.js';
+import type { JudgedRun } from '../judge/cell.js';
+import { crashedAtStart, exitLines, failedStartsOf } from '../judge/evidence.js';
+import type { Match, Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
+import { gravestLine } from '../observe/logs.js';
 
 export const rule: Rule = {
   id: 'crash-loop',
   explains: OUTAGE,
   supersedes: ['start-race'],
   docs: {
-    summary: 'A service exits at every start.',
+    summary: 'A service fails at every start but its first.',
     why:
       "The first start of a container finds the image's files. A later one finds what the "
       + 'last run left, such as a folder that a start script creates or a file that was half '
@@ -17,6 +21,8 @@ export const rule: Rule = {
       + 'files under another name before you rename them.',
   },
   match: (facts) => {
+    const repeated = repeatedSetUps(facts);
+    if (repeated.length > 0) return repeated;
     const looping = crashedAtStart(facts).filter(
       ({ status, owner }) => status === 'restarting' || owner === 'swarm',
     );
@@ -29,3 +35,27 @@ export const rule: Rule = {
     }));
   },
 };
+
+/**
+ * The error of a start names a file of the container, in a folder to which this start has written.
+ */
+function repeatedSetUps(facts: JudgedRun): Match[] {
+  const { run, plan } = facts;
+  if (!plan.preset.judgesHarm || replacedOf(facts).length > 0) return [];
+  return failedStartsOf(facts).flatMap(({ service, line, evidence }) => {
+    const folders = layerFoldersOf(run, service);
+    const path = gravestLine([line])
+      ?.match(/\/[\w./-]+/g)
+      ?.find((each) => folders.includes(posix.dirname(each)));
+    if (path === undefined) return [];
+    return {
+      service,
+      title: `${service} cannot start again: it fails on ${path}, which a restart keeps`,
+      evidence: [
+        ...evidence,
+        `each start writes to ${posix.dirname(path)}, on top of what the last one has left`,
+      ],
+      remedy: `let its start script write ${path} anew, whatever the file holds`,
+    };
+  });
+}

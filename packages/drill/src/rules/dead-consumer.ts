@@ -8,7 +8,7 @@ import { roughly } from '../report/table.js';
 export const rule: Rule = {
   id: 'dead-consumer',
   explains: OUTAGE,
-  supersedes: ['changed-answer'],
+  supersedes: ['changed-answer', 'forgotten-state'],
   docs: {
     summary: 'A service runs, but never talks to its server again.',
     why:

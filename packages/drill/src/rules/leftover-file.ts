@@ -1,10 +1,7 @@
 import { posix } from 'node:path';
-import { isRunning } from '../facts/services.js';
-import type { JudgedRun } from '../judge/cell.js';
-import { crashedAtStart, exitLines } from '../judge/evidence.js';
+import { failedStartsOf } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
-import { gravestLine } from '../observe/logs.js';
 
 /** How servers name a file that marks a running instance. */
 const INSTANCE_FILE = /pid ?file|lock ?file|\.(pid|lock|sock)\b|already running|another instance/i;
@@ -45,23 +42,3 @@ export const rule: Rule = {
         };
       }),
 };
-
-/** A container runs on without its server if a script or a supervisor is its first process. */
-function failedStartsOf(facts: JudgedRun): { service: string; line: string; evidence: string[] }[] {
-  const { run, cell } = facts;
-  const restarted = run.containers.filter(
-    (each) => cell.state === 'not-recovered' && isRunning(each) && each.startedAt > cell.faultAt,
-  );
-  return [
-    ...crashedAtStart(facts).map((container) => ({
-      service: container.service,
-      line: container.fatalLine ?? '',
-      evidence: exitLines(container),
-    })),
-    ...restarted.map(({ name, service }) => {
-      const lines = run.logs.filter(({ container }) => container === name).map(({ text }) => text);
-      const line = gravestLine(lines) ?? lines.at(-1) ?? '';
-      return { service, line, evidence: [`its container runs on, and logs: ${line}`] };
-    }),
-  ];
-}

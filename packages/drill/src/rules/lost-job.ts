@@ -1,7 +1,10 @@
 import { posix } from 'node:path';
 import { writeDuration } from '@netreel/sim';
-import { type TracedWrite, forwardSteps, typicalWriteOf } from '../facts/trails.js';
+import { STEADY_NS } from '../facts/control.js';
+import { type TracedWrite, forwardSteps, typicalWriteOf, writesOf } from '../facts/trails.js';
+import { restartOf } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
+import { errorLinesOf } from '../judge/evidence.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
 import type { TrailStep } from '../observe/trails.js';
@@ -21,11 +24,12 @@ export const rule: Rule = {
       + 'after the work, and retry after an error. The work then needs an idempotency key.',
   },
   match: (facts) =>
-    casesOf(facts).flatMap(({ harm, text, write, cause, shared, waitedNs, isJob }) => {
+    casesOf(facts).flatMap(({ harm, text, write, writes, cause, shared, waitedNs, isJob }) => {
       if (harm === 'doubled' || !isJob) return [];
       const { seen, ...match } =
         cause.kind === 'dropped'
-          ? explanationOf(facts, write, cause.service, cause.next)
+          ? (stalled(facts, writes, cause.service)
+            ?? explanationOf(facts, write, cause.service, cause.next))
           : unfinished(facts, write, cause.service);
       const waited = `nothing had made up for it ${writeDuration(waitedNs)} after the last request`;
       return [
@@ -40,6 +44,34 @@ export const rule: Rule = {
 };
 
 type Explanation = Pick<Match, 'title' | 'remedy'> & { readonly seen: readonly string[] };
+
+/** Undefined unless even the last write is harmed, which came long after the fault. */
+function stalled(
+  facts: JudgedRun,
+  harmed: readonly TracedWrite[],
+  service: string,
+): Explanation | undefined {
+  const { run, cell } = facts;
+  const last = harmed.at(-1)!;
+  const isLast = writesOf(run, last.workload).at(-1)?.number === last.number;
+  if (!isLast || last.sentAt < cell.faultAt + cell.lastingNs + STEADY_NS) return undefined;
+  const seen = [
+    `${service} runs, and does this for none of the later writes either`,
+    ...errorLinesOf(facts, service),
+  ];
+  return restartOf(facts, service) === undefined
+    ? {
+        seen,
+        title: `${service} gives up its jobs for good during the fault`,
+        remedy: 'let it retry without a limit and subscribe again, or exit so that it is restarted',
+      }
+    : {
+        seen,
+        title: `${service} starts again, and never takes up its jobs`,
+        remedy:
+          'let each lock or claim of its last run expire, and let it retry what fails at its start',
+      };
+}
 
 function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Explanation {
   return {
@@ -60,13 +92,17 @@ function explanationOf(
     return {
       title: `${service} never gets some of its work from ${next.from}`,
       seen: [`${next.from} got the text, and ${service} never did`],
-      remedy: `let ${next.from} keep each message until ${service} has acknowledged it, and let ${service} subscribe again whenever it reconnects`,
+      remedy: `let ${next.from} keep each message until ${service} has acknowledged `
+        + `it, and let ${service} subscribe again whenever it reconnects`,
     };
   }
+  const isResult = next.kind === 'message' && write.steps.some(({ from }) => from === next.to);
   const work =
     next.kind === 'file'
       ? `written it to ${posix.dirname(next.path)}`
-      : `passed it on to ${next.to}`;
+      : isResult
+        ? 'stored its result'
+        : `passed it on to ${next.to}`;
   const isTaking = (step: TrailStep): boolean =>
     step.kind === 'message' && step.isToClient && step.to === service;
   const usual = typicalWriteOf(facts.control, write.workload)!;

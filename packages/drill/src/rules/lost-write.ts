@@ -41,7 +41,9 @@ export const rule: Rule = {
           seen,
           ...endWords(facts, service, write.answer?.at ?? write.sentAt),
         ];
-        const logs = cause.kind === 'unseen' ? errorLinesOf(facts, service) : [];
+        const logs = ['unseen', 'regenerated'].includes(cause.kind)
+          ? errorLinesOf(facts, service)
+          : [];
         return { ...match, ...shared, service, evidence: [text, story.join('; '), ...logs] };
       });
     return [
@@ -88,11 +90,16 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
         title: `${service} keeps writes in files that go with its container`,
         seen: `${service} had it in ${cause.file.path}, which is in no named volume`,
         key: 'volumes',
-        ...(holdsPrograms(folder)
-          ? { remedy: 'let it write into a named volume' }
-          : namedVolumes(service, [folder])),
+        ...volumeAt(service, folder),
       };
     }
+    case 'regenerated':
+      return {
+        title: `a new container of ${service} cannot read the writes of the old one`,
+        seen: `${service} makes its files in ${cause.folder} anew, as they are in no volume`,
+        key: 'volumes',
+        ...volumeAt(service, cause.folder),
+      };
     case 'unreplicated':
       return {
         title: `${service} acknowledges writes that its replica lacks`,
@@ -107,6 +114,11 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
       };
   }
 }
+
+const volumeAt = (service: string, folder: string): Pick<Match, 'remedy' | 'override'> =>
+  holdsPrograms(folder)
+    ? { remedy: 'let it keep those files in a named volume' }
+    : namedVolumes(service, [folder]);
 
 /** The anonymous volume, or else the folder above those that are named after a date or an item. */
 function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string {

@@ -74,6 +74,10 @@ function web() {
   if (has('first-start') && isFirstStart) spawn('tail', ['-f', '/started']);
   if (has('first-start') && !isFirstStart)
     setInterval(() => console.error('Error: no scheduler'), 2000);
+  if (has('append')) {
+    fs.appendFileSync('/etc/shop.conf', 'port 80\n');
+    if (!isFirstStart) throw new Error('duplicate port in /etc/shop.conf');
+  }
   const instance = Math.random().toString(36).replace(/[\d.]/g, 'x');
   const add = (text) =>
     ask('/add', text).catch((error) => {
@@ -95,8 +99,10 @@ function web() {
 }
 
 async function worker() {
-  for (;;) {
-    const { id, text } = await ask('/take').catch(() => ({}));
+  for (let hasFailed = false; ;) {
+    const { id, text } = await ask(hasFailed && has('give-up') ? '/list' : '/take').catch(
+      () => (hasFailed = true),
+    );
     await sleep(id ? 100 : has('queue-list') ? 30_000 : 1000);
     if (id && has('mail')) {
       const headers = has('key') ? { 'Idempotency-Key': id } : {};
@@ -106,7 +112,7 @@ async function worker() {
         body: btoa(`Dear ${text}`),
       });
     }
-    if (id) await ask('/done', id);
+    if (id) await ask('/done', id).catch(() => {});
   }
 }
 
