@@ -58,6 +58,9 @@ export function breakOf(facts: CellFacts, write: TracedWrite): Break {
     );
     if (folder !== undefined) return { kind: 'regenerated', service, folder };
   }
+  // The service that began to store a write, and then failed, has left it half done.
+  const storer = write.answer ? undefined : forwardSteps(control, write.steps).at(-1)?.from;
+  if (storer) return { kind: 'unseen', service: storer };
   const [ended] = holders.filter((service) => restartOf(facts, service) !== undefined);
   return {
     kind: 'unseen',

@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { writeDuration } from '@netreel/sim';
 import { STEADY_NS } from '../facts/control.js';
+import { containersOf } from '../facts/services.js';
 import { type TracedWrite, forwardSteps, typicalWriteOf, writesOf } from '../facts/trails.js';
 import { restartOf } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
-import { errorLinesOf } from '../judge/evidence.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
 import type { TrailStep } from '../observe/trails.js';
@@ -57,7 +57,7 @@ function stalled(
   if (!isLast || last.sentAt < cell.faultAt + cell.lastingNs + STEADY_NS) return undefined;
   const seen = [
     `${service} runs, and does this for none of the later writes either`,
-    ...errorLinesOf(facts, service),
+    ...lastWordsOf(facts, service),
   ];
   return restartOf(facts, service) === undefined
     ? {
@@ -73,7 +73,17 @@ function stalled(
       };
 }
 
+const halfDone = (service: string, work: string, seen: readonly string[]): Explanation => ({
+  seen,
+  title: `${service} stores a write, and may fail before it has ${work}`,
+  remedy:
+    'let it store the pending step in the same transaction as the write, and do the step from there',
+});
+
 function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Explanation {
+  if (write.answer === undefined) {
+    return halfDone(service, 'queued its job', [`${service} had stored the text`]);
+  }
   return {
     title: `after a fault of ${service}, a job stays unfinished`,
     seen: [`the fault hit ${service}`, ...endWords(facts, service, write.sentAt)],
@@ -92,7 +102,8 @@ function explanationOf(
     return {
       title: `${service} never gets some of its work from ${next.from}`,
       seen: [`${next.from} got the text, and ${service} never did`],
-      remedy: `let ${next.from} keep each message until ${service} has acknowledged `
+      remedy:
+        `let ${next.from} keep each message until ${service} has acknowledged `
         + `it, and let ${service} subscribe again whenever it reconnects`,
     };
   }
@@ -124,14 +135,7 @@ function explanationOf(
       remedy: `let it acknowledge or mark the job at ${source} only after it has ${work}, and retry after an error`,
     };
   }
-  if (write.answer === undefined) {
-    return {
-      seen,
-      title: `${service} stores a write, and may end before it has ${work}`,
-      remedy:
-        'let it store the pending step in the same transaction as the write, and do the step from there',
-    };
-  }
+  if (write.answer === undefined) return halfDone(service, work, seen);
   return isLater
     ? {
         seen,
@@ -144,4 +148,13 @@ function explanationOf(
         title: `${service} reports a success although it has not ${work}`,
         remedy: 'let it answer with an error then, or store the step and retry it',
       };
+}
+
+/** A worker that stops says why in its last new line, which need not read as an error. */
+function lastWordsOf({ run }: JudgedRun, service: string): string[] {
+  const names = containersOf(run, service).map(({ name }) => name);
+  return run.logs
+    .filter(({ container }) => names.includes(container))
+    .slice(-1)
+    .map(({ text }) => `it last logs: ${text}`);
 }

@@ -109,7 +109,7 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
       };
     default:
       return {
-        title: `after a fault of ${service}, acknowledged writes cannot be read as before`,
+        title: `after the fault, writes to ${service} cannot be read as before`,
         seen: 'its trail is the usual one, as far as it can be seen',
       };
   }

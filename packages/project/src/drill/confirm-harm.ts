@@ -1,16 +1,7 @@
 // Further runs that may clear a variant of lasting harm. Only a suspicion pays for them.
 
-import {
-  type CellFacts,
-  type RunFacts,
-  type Subject,
-  type SymptomKind,
-  type Timing,
-  type Variant,
-  hasJobs,
-  judgeRun,
-  ofKind,
-} from '@netreel/drill';
+import { type CellFacts, type RunFacts, type Subject, type SymptomKind, type Timing, type Variant,
+  hasJobs, judgeRun, ofKind } from '@netreel/drill';
 import { MINUTE } from '@netreel/sim';
 import { DrillRuns, type Run } from './runs.js';
 
@@ -47,7 +38,8 @@ export async function withComparisons(
     ...(mayComeLate ? [plan.redeliveryNs] : []),
   ]) {
     const isOpen = ofKind(judgeRun(facts).harms, 'harmed-write').some(
-      ({ harm }) => harm !== 'doubled',
+      ({ harm, writes }) =>
+        harm !== 'doubled' && (readBackNs <= SOON_NS || writes[0]!.acknowledgedAt !== undefined),
     );
     if (!isOpen || readBackNs <= timing.readBackNs!) continue;
     facts = {
