@@ -8,9 +8,11 @@ export { isRunning } from './facts/services.js';
 export { longestReplacementNs } from './facts/tasks.js';
 export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes }
   from './judge/causes.js';
+export { withContrast } from './judge/contrast.js';
 export { drillCoverageOf } from './judge/coverage.js';
 export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from './judge/findings.js';
 export type { Rule } from './judge/rule.js';
+export { withOwnBlame } from './judge/shared-run.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
 export { type Census, censusOf } from './observe/census.js';
@@ -37,3 +39,9 @@ export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, i
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';
 export { RULES } from './rules/all.js';
+export { hasJobs } from './facts/trails.js';
+export { judgeRun } from './judge/cell.js';
+export { type SymptomKind, ofKind } from './judge/symptom.js';
+export type { TrailLine, TrailPair } from './judge/trail-evidence.js';
+export { SubscriptionLog } from './observe/subscriptions.js';
+export { writeNotes } from './report/write-notes.js';

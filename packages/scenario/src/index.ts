@@ -44,4 +44,5 @@ export { privateCredentials } from './certificate/private.js';
 export { harReaders } from './outside/recorded.js';
 export { swarmSteps } from './swarm/form.js';
 export { isHostName } from './host-shape.js';
+export { flag } from './values.js';
 export type { GroupServer } from './group-shape.js';

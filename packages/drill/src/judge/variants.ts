@@ -5,11 +5,10 @@ import { isFeltByRequests, totalOf } from '../facts/requests.js';
 import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
-import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,
-  hasFailed, longestStallOf, lostCountOf } from '../report/table.js';
+import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted, hasFailed,
+  isUntested, longestStallOf, lostCountOf } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
-import { forGroups } from './groups.js';
 
 export interface JudgedVariant {
   readonly variant: Variant;
@@ -28,7 +27,7 @@ const WORST_FIRST: readonly CellState[] = [
 
 /** The judge stage for one run. */
 export function judgeVariant(facts: CellFacts): JudgedVariant {
-  const judged = judgeRun(forGroups(facts));
+  const judged = judgeRun(facts);
   const causes = causesOf(judged);
   const isAccepted = hasFailed(judged.cell) && !causes.some(isOpenFailure);
   return {
@@ -65,15 +64,18 @@ export function skippedVariant(subject: Subject): JudgedVariant | undefined {
 
 /**
  * The outage of a broken release would hide that of every good one, so it counts only if it has no
- * end.
+ * end. So does that of a hard variant, unless the cell has no other.
  */
 export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[]): Judged {
+  const isAllHard = variants.every(({ variant }) => variant.isHard);
   const counted = variants.filter(
-    ({ variant, cell }) => variant.release !== 'broken' || hasFailed(cell),
+    ({ variant, cell }) =>
+      hasFailed(cell) || isAllHard || (variant.release !== 'broken' && !variant.isHard),
   );
   return counted.sort(
     ({ cell: a }, { cell: b }) =>
       Number(failsUnaccepted(b)) - Number(failsUnaccepted(a))
+      || (isAllHard ? Number(isUntested(a)) - Number(isUntested(b)) : 0)
       || Number(hasFailed(b)) - Number(hasFailed(a))
       || (hasFailed(a) ? 0 : lostCountOf(b) - lostCountOf(a))
       || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
@@ -92,10 +94,20 @@ export function cellsOf(
   judged: readonly (readonly JudgedVariant[])[],
   rows: DrillTable['rows'],
 ): Cell[] {
-  const worst = judged.map(worstOf);
+  const worst = judged.map((variants) => {
+    const { cell, variant } = worstOf(variants);
+    // During a stop of minutes, every job is late.
+    const lateNs = Math.max(
+      0,
+      ...variants.map((each) => (each.variant.pause ? 0 : (each.cell.lateNs ?? 0))),
+    );
+    return { variant, cell: { ...cell, ...(lateNs > 0 && { lateNs }) } };
+  });
+  const isNoticed = (cell: Cell): boolean =>
+    isFeltByRequests(cell.requests) || (cell.lateNs ?? cell.writeHarm) !== undefined;
   const needed = new Set([
     ...worst
-      .filter(({ cell, variant }) => isFeltByRequests(cell.requests) && !variant.poweredOff)
+      .filter(({ cell, variant }) => isNoticed(cell) && !variant.poweredOff)
       .map(({ cell }) => cell.service),
     ...rows.filter((row) => !isOfService(row)).map(({ name }) => name),
   ]);

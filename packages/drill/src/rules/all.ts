@@ -1,8 +1,14 @@
 // pnpm reference generates this list from the files beside it.
 
 import type { Rule } from '../judge/rule.js';
+import { rule as lostWrite } from './lost-write.js';
+import { rule as lostJob } from './lost-job.js';
+import { rule as changedAnswer } from './changed-answer.js';
+import { rule as lastingChange } from './lasting-change.js';
 import { rule as addressTaken } from './address-taken.js';
 import { rule as anonymousVolume } from './anonymous-volume.js';
+import { rule as blockingLookup } from './blocking-lookup.js';
+import { rule as coldCache } from './cold-cache.js';
 import { rule as crashLoop } from './crash-loop.js';
 import { rule as cutRequests } from './cut-requests.js';
 import { rule as dataOutsideVolume } from './data-outside-volume.js';
@@ -16,6 +22,7 @@ import { rule as ignoredStop } from './ignored-stop.js';
 import { rule as leftoverFile } from './leftover-file.js';
 import { rule as lostNamespace } from './lost-namespace.js';
 import { rule as movedFromVolume } from './moved-from-volume.js';
+import { rule as newDataFolder } from './new-data-folder.js';
 import { rule as noFailover } from './no-failover.js';
 import { rule as noRestartPolicy } from './no-restart-policy.js';
 import { rule as noRollback } from './no-rollback.js';
@@ -41,7 +48,13 @@ import { rule as updateGap } from './update-gap.js';
 
 export const RULES: readonly Rule[] = [
   addressTaken,
+  lastingChange,
+  changedAnswer,
+  lostJob,
+  lostWrite,
   anonymousVolume,
+  blockingLookup,
+  coldCache,
   crashLoop,
   cutRequests,
   dataOutsideVolume,
@@ -55,6 +68,7 @@ export const RULES: readonly Rule[] = [
   leftoverFile,
   lostNamespace,
   movedFromVolume,
+  newDataFolder,
   noFailover,
   noRestartPolicy,
   noRollback,

@@ -4,7 +4,8 @@ import type { Rule } from '../judge/rule.js';
 
 export const rule: Rule = {
   id: 'group-loses-writes',
-  explains: ['group-loss'],
+  explains: ['group-loss', 'harmed-write'],
+  supersedes: ['lost-write'],
   docs: {
     summary: 'A group of replicated servers loses writes that it has acknowledged.',
     why:

@@ -5,7 +5,8 @@ import { roughly } from '../report/table.js';
 
 export const rule: Rule = {
   id: 'two-leaders',
-  explains: ['group-loss'],
+  explains: ['group-loss', 'harmed-write'],
+  supersedes: ['lost-write'],
   isConclusive: true,
   docs: {
     summary: 'Two members of a group acknowledge writes at the same time, and one loses them.',

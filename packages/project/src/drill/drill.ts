@@ -1,8 +1,8 @@
 // A drill: each service and host under each fault. A cell is a function of the scenario and its seed, whatever runs it.
 
 import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
-  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
-  rowOf, serviceImagesOf, servicesOf, targetsOf } from '@netreel/drill';
+  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf, rowOf,
+  serviceImagesOf, servicesOf, targetsOf, withContrast, writeNotes } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
@@ -60,7 +60,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     .filter((fault) =>
       options.only?.some((each) => each.service === rowOf(target).name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan, control })));
-  const judged = await judgeAll(runs, subjects, host);
+  const judged = withContrast(await judgeAll(runs, subjects, host));
   const caveats = caveatsOf(control, judged.flat());
   const drilled = control.containers.filter(({ name }) => !script.clients.includes(name));
   const services = new Set([...rows.map(({ target }) => target).filter(isOfService),
@@ -69,7 +69,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
     coverage: drillCoverageOf({ control, plan }, judged.flat(), script.clients),
     nodes: clusterNodesOf(control, options),
-    notes: [...notes, ...startTimeNotes(control, plan)],
+    notes: [...notes, ...startTimeNotes(control, plan), ...writeNotes(control)],
     rows: rows.map((row) => ({ ...rowOf(row.target), faults: row.faults })), judged };
 }
 

@@ -2,10 +2,13 @@
 
 import { SECOND } from '@netreel/sim';
 import { swarmServiceOf } from '../../facts/tasks.js';
+import { startsWithoutDependency } from '../cold-starts.js';
 import { type Column, WHOLE_SERVICE_ONLY, forServiceAndReplica } from '../column.js';
+import { longStops, withSilentUpstream } from '../long-stop.js';
 import { awaitedOf, withoutTraffic } from '../preconditions.js';
 import { otherOrders, slowStart } from '../starts.js';
 import { faultStep, lasting } from '../variant.js';
+import { crashesInWrite } from '../write-steps.js';
 
 /** A slow start outlasts the first repeat of a SYN, which hides a quicker restart from clients. */
 const SLOWER_NS = SECOND;
@@ -18,14 +21,18 @@ export const kill = forServiceAndReplica({
     lastingNs: 0,
     steps: [faultStep({ kill: name, id: 'drill' })],
   }),
+  inWrite: crashesInWrite,
   variants(subject, plain, run) {
     // The delay with which a swarm replaces a task is longer than that of a slow start.
     if (swarmServiceOf(subject)) return [];
     return [
       ...awaitedOf(subject).map((service) => slowStart(subject, plain, service, SLOWER_NS)),
       ...otherOrders(subject, plain, run),
+      ...startsWithoutDependency(subject, run),
+      ...longStops(subject),
     ];
   },
+  followUps: withSilentUpstream,
   doubt: withoutTraffic,
 });
 
