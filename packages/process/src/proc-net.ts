@@ -58,7 +58,7 @@ const TIME_WAIT = 6;
 const TCP_COLUMNS = 149;
 const UDP_COLUMNS = 127;
 /** Sockets have no inodes here, so their numbers are invented. */
-const FIRST_INODE = 100_000;
+export const FIRST_INODE = 100_000;
 
 type Family = 'inet' | 'inet6';
 

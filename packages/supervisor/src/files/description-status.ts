@@ -1,6 +1,7 @@
 // What fstat(2) and /proc/PID/fd tell of a description.
 
-import { type Description, type Errno, type FileStatus, OpenFile, PipeEnd, type Sys } from '@netreel/process';
+import { type Description, type Errno, type FileStatus, OpenFile, PipeEnd, type Sys, TcpDescription }
+  from '@netreel/process';
 import type { Container, Thread } from '../contract.js';
 import { AnonymousDescription } from '../events/anonymous.js';
 import { terminalNodeAt, terminalPath } from '../events/terminal/pty.js';
@@ -9,7 +10,8 @@ import { kernelStatus } from './kernel-files.js';
 
 /** The device of pipes, sockets and what else lies in no folder. */
 const UNNAMED_DEVICE = 13;
-const FIRST_INODE = 100_000;
+/** Above those of /proc/net. */
+const FIRST_INODE = 1_000_000_000;
 
 const lastInodes = new WeakMap<Container, number>();
 const inodes = new WeakMap<object, number>();
@@ -50,7 +52,9 @@ export function descriptionStatus(thread: Thread, description: Description): Fil
     lastInodes.set(container, (lastInodes.get(container) ?? FIRST_INODE) + 1);
     inodes.set(key, lastInodes.get(container)!);
   }
-  return { ...status, device: UNNAMED_DEVICE, inode: inodes.get(key)!,
+  // ss and lsof find the process of a listener by its inode.
+  const listed = description instanceof TcpDescription ? description.listedInode : undefined;
+  return { ...status, device: UNNAMED_DEVICE, inode: listed ?? inodes.get(key)!,
     mode: status.kind === 'socket' ? 0o777 : status.mode, owner: { uid: identity.uid.files, gid: identity.gid.files },
     ...pipeAccess.get(key) };
 }

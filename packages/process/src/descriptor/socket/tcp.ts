@@ -2,6 +2,7 @@
 // which one it wants.
 
 import type { TcpInfo, TcpListener, TcpSocket } from '@netreel/kernel';
+import { FIRST_INODE } from '../../proc-net.js';
 import type { Errno } from '../../errno.js';
 import { POLL } from '../description.js';
 import { type InternetAddress, type Received, type SocketAddress, SocketDescription, type SocketFamily,
@@ -25,6 +26,11 @@ export class TcpDescription extends SocketDescription {
     const description = new TcpDescription(sys, family);
     description.stream = description.adopt(socket);
     return description;
+  }
+
+  /** The inode under which /proc/net/tcp lists it as a listener. */
+  get listedInode(): number | undefined {
+    return this.isListening && this.listener ? FIRST_INODE + this.listener.id : undefined;
   }
 
   /** Binds as a server, as most callers are; `connect` takes the port over from it. */
