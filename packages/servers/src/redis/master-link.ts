@@ -120,6 +120,8 @@ export class MasterLink {
             if (line.startsWith('$')) wanted = Number(line.slice(1));
             else if (line.startsWith('+FULLRESYNC')) [server.replication.id, server.replication.offset] =
               syncPoint(line);
+            // A master with a password refuses the PING that comes before AUTH.
+            else if (line.startsWith('-NOAUTH') && questions[0]?.[0] === 'AUTH') ask();
             else if (line.startsWith('-')) return this.refused(connection, line);
             else ask();
           }
