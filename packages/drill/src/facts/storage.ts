@@ -2,7 +2,8 @@
 
 import type { ContainerState } from '../observe/containers.js';
 import type { SwarmService } from '../observe/swarm.js';
-import type { RunFacts } from './facts.js';
+import type { CellFacts, RunFacts } from './facts.js';
+import { containersOf } from './services.js';
 
 const SCRATCH = /\/(tmp|temp|run|dev|logs?|\.?cache|__pycache__)(\/|$)/;
 
@@ -26,6 +27,19 @@ export function dataOf(
   );
 }
 
+/** Whether a service's tasks have shared storage at a folder, and the same in both runs. */
+export function isShared(
+  { control, run }: Pick<CellFacts, 'control' | 'run'>,
+  service: string,
+  folder: string,
+): boolean {
+  const isThere = ({ target }: { target: string }) => isBelow(target, folder) && isBelow(folder, target);
+  const [usual, now] = [control, run].map((each) =>
+    containersOf(each, service).map(({ mounts }) => mounts.find(isThere)?.storage),
+  );
+  return !usual!.includes(undefined) && now!.every((tree) => usual!.includes(tree));
+}
+
 /** A service that syncs this often under the requests stores what they bring. */
 export const STEADY_SYNCS = 3;
 
@@ -34,3 +48,9 @@ export const mountOf = ({ mounts }: ContainerState, folder: string) =>
   mounts
     .filter(({ target }) => isBelow(folder, target))
     .sort((a, b) => b.target.length - a.target.length)[0];
+
+/** A file by its name, or by its folder if the name is a number or an id. */
+export function fileWords(path: string): string {
+  const [folder = '', name = ''] = path.split('/').slice(-2);
+  return /\d{4}|[\da-f]{8}/.test(name) ? `${folder}/…` : name;
+}
