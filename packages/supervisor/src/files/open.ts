@@ -17,6 +17,8 @@ import { sharedFileOf, treeOf } from './trees.js';
 const PLACE_FLAGS = O.PATH | OPEN.DIRECTORY | OPEN.NOFOLLOW | OPEN.CLOEXEC;
 const WANTED = [ACCESS.READ, ACCESS.WRITE, ACCESS.READ | ACCESS.WRITE, ACCESS.READ | ACCESS.WRITE];
 const OPEN_HOW_BYTES = 24;
+/** RESOLVE_NO_MAGICLINKS, RESOLVE_NO_SYMLINKS and RESOLVE_BENEATH. */
+const LINK_RULES = 0b1110;
 const MFD = { CLOEXEC: 1, ALLOW_SEALING: 2 } as const;
 const MEMFD_NAME_BYTES_MAX = 249;
 
@@ -31,7 +33,9 @@ export const OPEN_CALLS: CallTable = {
     const how = thread.memory.read(thread.long(2), OPEN_HOW_BYTES);
     const [flags, mode, rules] = [longAt(how, 0), longAt(how, 8), longAt(how, 16)];
     if (mode > ((flags & (OPEN.CREAT | O.TMPFILE)) === 0 ? 0 : MODE.ALL) || mode < 0) return 'EINVAL';
-    if (rules === 0) return open(thread, thread.int(0), thread.long(1), flags, mode);
+    if (rules === 0 || ((rules & ~LINK_RULES) === 0 && isPlainDescent(thread, thread.int(0), thread.long(1)))) {
+      return open(thread, thread.int(0), thread.long(1), flags, mode);
+    }
     // Callers fall back to openat(2), as on a kernel before 5.6.
     thread.unsupported('openat2 with RESOLVE flags');
     return 'ENOSYS';
@@ -52,6 +56,15 @@ export const OPEN_CALLS: CallTable = {
     return install(thread, file, (flags & MFD.CLOEXEC) === 0 ? 0 : OPEN.CLOEXEC);
   },
 };
+
+/** A relative path without links and `..` meets all of `LINK_RULES`. */
+function isPlainDescent(thread: Thread, folder: number, pathAddress: number): boolean {
+  const names = thread.memory.readText(pathAddress).split('/');
+  return names[0] !== '' && !names.includes('..') && names.every((_, index) => {
+    const found = resolve(thread, folder, names.slice(0, index + 1).join('/'), false);
+    return typeof found === 'string' || found.status?.kind !== 'link';
+  });
+}
 
 function open(thread: Thread, folder: number, pathAddress: number, given: number, mode: number): Result | Blocking {
   const asked = ABI.convertOpenFlags(given);
