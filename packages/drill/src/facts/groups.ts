@@ -51,7 +51,9 @@ export function noWritesNsOf(run: RunFacts, { workload, writes }: ObservedGroup)
     if (until < run.faultAt || until - from < 1.5 * intervalNs) return longest;
     // A pause of the clients has no rounds, and does not count.
     const rounds = sentAt.filter((at) => at > from && at < until - intervalNs / 2).length;
-    return rounds === 0 ? longest : Math.max(longest, Math.min(until - from, (rounds + 1) * intervalNs));
+    return rounds === 0
+      ? longest
+      : Math.max(longest, Math.min(until - from, (rounds + 1) * intervalNs));
   }, 0);
 }
 
@@ -65,7 +67,9 @@ export function splitBrainOf({ members, writes }: ObservedGroup): SplitBrain | u
     const rivals = own.slice(1).flatMap((next, index) => {
       const last = own[index]!;
       if (!last.isLost || !next.isLost) return [];
-      return writes.filter(({ isLost, start, end }) => !isLost && start > last.end && end < next.start);
+      return writes.filter(
+        ({ isLost, start, end }) => !isLost && start > last.end && end < next.start,
+      );
     });
     const [first] = rivals;
     if (first === undefined) continue;

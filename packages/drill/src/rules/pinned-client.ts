@@ -20,22 +20,36 @@ export const rule: Rule = {
       + 'member leads.',
   },
   match(facts) {
-    const { run, control, symptoms, variant: { absentMember } } = facts;
+    const {
+      run,
+      control,
+      symptoms,
+      variant: { absentMember },
+    } = facts;
     if (stalledGroupsOf(facts, symptoms).length > 0) return [];
     const suffers = (client: string): boolean =>
-      symptoms.some((each) => each.kind === 'requests' || ('service' in each && each.service === client));
+      symptoms.some(
+        (each) => each.kind === 'requests' || ('service' in each && each.service === client),
+      );
     return groupsOf(run).flatMap((group) => {
       const left = absentMember?.isGone ? absentMember.name : leaderAt(group, run.faultAt)!;
       // Where several members take writes, one that is back serves its clients again.
-      const writers = new Set(group.writes.filter(({ end }) => end < run.faultAt).map(({ member }) => member));
+      const writers = new Set(
+        group.writes.filter(({ end }) => end < run.faultAt).map(({ member }) => member),
+      );
       const isDeposed = writers.size === 1 && group.writes.at(-1)!.member !== left;
       if (!group.members.includes(left) || !(absentMember?.isGone || isDeposed)) return [];
       const members = servicesOf({ containers: containersOfMembers(control, group.members) });
       const others = members.filter((each) => each !== left);
-      const callers = connectionsOf(control).filter(({ server }) => server === left).map(({ client }) => client);
+      const callers = connectionsOf(control)
+        .filter(({ server }) => server === left)
+        .map(({ client }) => client);
       return [...new Set(callers)]
         .filter((client) => !members.includes(client) && suffers(client))
-        .filter((client) => !run.flows.some((flow) => flow.client === client && others.includes(flow.server)))
+        .filter(
+          (client) =>
+            !run.flows.some((flow) => flow.client === client && others.includes(flow.server)),
+        )
         .map((client) => ({
           service: client,
           peer: group.name,

@@ -109,7 +109,7 @@ export async function tryProject<T>(
 
 function readTrial(
   context: ProjectContext,
-  { keys, imageOptions, clients, endpoints, memberEndpoints = [] }: TrialPlan,
+  { keys, imageOptions, clients, endpoints, memberEndpoints = [], project: { services } }: TrialPlan,
 ): { scenario: Scenario; text: string } {
   const waits = endpoints.map((endpoint) =>
     clients.step(endpoint, waitCommand(endpoint, endpoints)),
@@ -120,8 +120,11 @@ function readTrial(
   try {
     const file = join(folder, 'trial.yaml');
     const { settings, cluster, ...shared } = keys;
+    // Without it, the services would also spread to the client's host.
+    const placement = Object.fromEntries(services.map(({ name, hosts }) => [name, hosts]));
+    const isSpread = !cluster && clients.hostCount > 1;
     const project = composeElsewhere(
-      { ...settings, ...publishKey([...endpoints, ...memberEndpoints]) },
+      { ...settings, ...(isSpread && { placement }), ...publishKey([...endpoints, ...memberEndpoints]) },
       SCENARIO_FILE,
       file,
     );

@@ -38,7 +38,7 @@ const POLL_SECONDS = 3;
 const PATIENCE_SECONDS = { forSibling: 12, forConnection: 60 } as const;
 
 export const untestedNote = (members: readonly Pick<Member, 'name'>[], cause: string): string =>
-  `${members.map(({ name }) => name).join(', ')} are connected, but their failover is not tested: ${cause}`;
+  `${members.map(({ name }) => name).join(', ')}: failover is not tested: ${cause}`;
 
 export function* discoverGroups(
   view: TrialView,
@@ -55,7 +55,8 @@ export function* discoverGroups(
     for (const key of ['servers', 'groups'] as const) {
       if (counts[key] > most[key]) [most[key], changedAt[key]] = [counts[key], seconds];
     }
-    if (seconds >= Math.max(changedAt.servers, changedAt.groups) + patienceFor(all, linked.flat())) break;
+    if (seconds >= Math.max(changedAt.servers, changedAt.groups) + patienceFor(all, linked.flat()))
+      break;
     yield* view.lab.run({ wait: `${POLL_SECONDS}s` });
   }
   const formingSeconds = Math.max(0, changedAt.groups - changedAt.servers);
@@ -65,7 +66,9 @@ export function* discoverGroups(
     const kind = instances[0]!.kind!;
     const members = yield* answering(view, project, instances);
     if (members.length > 1) groups.push({ kind, members, formingSeconds });
-    else notes.push(untestedNote(instances, `they do not answer as ${kind.protocol.name} without TLS`));
+    const silent = instances.filter(({ name }) => !members.some((each) => each.name === name));
+    const cause = `no answer as ${kind.protocol.name} came within a minute, without TLS`;
+    if (silent.length > 0) notes.push(untestedNote(silent, cause));
   }
   return { groups, notes };
 }
@@ -77,7 +80,8 @@ function instancesOf({ services }: ProjectSummary, { containers }: Census): Inst
     .filter(({ isJob, networks }) => !isJob && networks.length > 0)
     .flatMap((service) =>
       service.containers.map((container, index, { length }) => {
-        const { commands = [], ports = [] } = containers.find(({ name }) => name === container) ?? {};
+        const { commands = [], ports = [] } =
+          containers.find(({ name }) => name === container) ?? {};
         const kind = REPLICATED.find(({ process }) => commands.some((line) => process.test(line)));
         const name = length > 1 ? `${service.name}.${index + 1}` : service.name;
         return { name, service, container, host: service.hosts[index]!, kind, ports };
@@ -87,7 +91,9 @@ function instancesOf({ services }: ProjectSummary, { containers }: Census): Inst
 
 function componentsOf(all: readonly Instance[], { connections }: Census): Instance[][] {
   const calls = (a: Instance, b: Instance): boolean =>
-    connections.some(({ client, server }) => client === a.service.name && server === b.service.name);
+    connections.some(
+      ({ client, server }) => client === a.service.name && server === b.service.name,
+    );
   const open = new Set(all.filter(listens));
   const components: Instance[][] = [];
   for (const first of open) {
@@ -95,7 +101,8 @@ function componentsOf(all: readonly Instance[], { connections }: Census): Instan
     for (const known of component) {
       open.delete(known);
       for (const other of open) {
-        if (other.kind === first.kind && (calls(known, other) || calls(other, known))) component.add(other);
+        if (other.kind === first.kind && (calls(known, other) || calls(other, known)))
+          component.add(other);
       }
     }
     components.push(all.filter((each) => component.has(each)));
@@ -108,9 +115,12 @@ function patienceFor(all: readonly Instance[], linked: readonly Instance[]): num
   const waits = all.map((one) => {
     if (linked.includes(one)) return 0;
     const others = all.filter((each) => each !== one);
-    if (one.kind) return others.some(({ kind }) => kind === one.kind) ? PATIENCE_SECONDS.forConnection : 0;
+    if (one.kind)
+      return others.some(({ kind }) => kind === one.kind) ? PATIENCE_SECONDS.forConnection : 0;
     const siblings = others.filter(({ service }) => service.image === one.service.image);
-    const mayBeStarting = one.ports.length === 0 && siblings.length > 0
+    const mayBeStarting =
+      one.ports.length === 0
+      && siblings.length > 0
       && (siblings.some(({ kind }) => kind) || siblings.every(({ ports }) => ports.length === 0));
     return mayBeStarting ? PATIENCE_SECONDS.forSibling : 0;
   });
@@ -118,8 +128,14 @@ function patienceFor(all: readonly Instance[], linked: readonly Instance[]): num
 }
 
 /** Members connect to each other before they serve clients. */
-function* answering(view: TrialView, project: ProjectSummary, instances: readonly Instance[]): LabScript<Member[]> {
-  const members = new Map<string, Member | undefined>(instances.map(({ name }) => [name, undefined]));
+function* answering(
+  view: TrialView,
+  project: ProjectSummary,
+  instances: readonly Instance[],
+): LabScript<Member[]> {
+  const members = new Map<string, Member | undefined>(
+    instances.map(({ name }) => [name, undefined]),
+  );
   for (let seconds = 0; ; seconds += POLL_SECONDS) {
     for (const each of instancesOf(project, view.census())) {
       if (!members.has(each.name) || members.get(each.name)) continue;
@@ -131,14 +147,19 @@ function* answering(view: TrialView, project: ProjectSummary, instances: readonl
   }
 }
 
-function* ask({ lab }: TrialView, { protocol }: Replicated, instance: Instance): LabScript<Member | undefined> {
+function* ask(
+  { lab }: TrialView,
+  { protocol }: Replicated,
+  instance: Instance,
+): LabScript<Member | undefined> {
   const { name, service, container, host, ports } = instance;
   const { usualPort } = protocol;
   for (const port of ports.includes(usualPort) ? [usualPort] : [...ports].sort((a, b) => a - b)) {
     for (const exchange of protocol.questions(environmentOf(service))) {
       const member = { name, service, container, port, exchange };
       const question = answerCommand({ endpoint: innerEndpointOf(member), exchange });
-      if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0) return member;
+      if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0)
+        return member;
     }
   }
   return undefined;

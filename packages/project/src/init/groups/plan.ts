@@ -1,7 +1,7 @@
 // Gives the groups of a project their names, their hosts and the ports for their clients.
 
 import { UserError } from '@netreel/errors';
-import { summariseProject } from '@netreel/scenario';
+import { type ProjectSummary, summariseProject } from '@netreel/scenario';
 import { freeName } from '../har/secrets.js';
 import { withHostNames } from '../host-names.js';
 import { Clients, endpointsOf, publishedInLab, workloadName } from '../requests.js';
@@ -25,15 +25,17 @@ export function planGroups(
 ): { readonly plan: SurveyPlan; readonly groups: PlannedGroup[] } {
   if (wanted.length === 0) return { plan: usual, groups: [] };
   // A recording's requests have their hosts already.
-  const { project, keys } = usual.recording ? usual : spread(usual, wanted);
+  const project = usual.recording ? usual.project : spread(usual, wanted);
   const { services } = project;
   const names = new Set(['client', ...services.map(({ name }) => name)]);
   let lastPort = MEMBER_PORTS_FROM;
   const groups = wanted.map((group): PlannedGroup => {
     const name = freeName(nameOf(group, names), (each) => names.has(each));
     names.add(name);
-    const members = group.members.map((each) =>
-      ({ ...each, service: services.find((service) => service.name === each.service.name)! }));
+    const members = group.members.map((each) => ({
+      ...each,
+      service: services.find((service) => service.name === each.service.name)!,
+    }));
     const inner = members.map(innerEndpointOf);
     const endpoints = group.isInside ? inner : publishedInLab(inner, services, lastPort);
     if (!group.isInside) lastPort = endpoints.at(-1)!.port;
@@ -41,10 +43,11 @@ export function planGroups(
   });
   const memberEndpoints = groups.flatMap((group) => group.endpoints);
   // A request to one member would fail whenever that member is lost.
-  const endpoints = (project === usual.project ? usual.endpoints : withHostNames(services, endpointsOf(project)))
-    .filter(({ service }) => !memberEndpoints.some((each) => each.service === service));
+  const endpoints = (
+    project === usual.project ? usual.endpoints : withHostNames(services, endpointsOf(project))
+  ).filter(({ service }) => !memberEndpoints.some((each) => each.service === service));
   const clients = new Clients(project, [...endpoints, ...memberEndpoints]);
-  return { plan: { ...usual, project, keys, endpoints, memberEndpoints, clients }, groups };
+  return { plan: { ...usual, project, endpoints, memberEndpoints, clients }, groups };
 }
 
 /** `db1` and `db2` are the group `db`. */
@@ -55,26 +58,29 @@ function nameOf({ kind, members }: FoundGroup, taken: ReadonlySet<string>): stri
 }
 
 /** The members of each group take the hosts in turn, unless they cannot run apart. */
-function spread(usual: SurveyPlan, groups: readonly FoundGroup[]): Pick<SurveyPlan, 'project' | 'keys'> {
-  const { keys, project: { hostCount, services } } = usual;
-  if (hostCount === 1) return usual;
+function spread(usual: SurveyPlan, groups: readonly FoundGroup[]): ProjectSummary {
+  const {
+    keys,
+    project: { hostCount, services },
+  } = usual;
+  if (hostCount === 1) return usual.project;
   const wishes = new Map(services.map(({ name, hosts }) => [name, [...hosts]]));
   for (const { members } of groups) {
     members.forEach(({ service, container }, index) => {
-      wishes.get(service.name)![service.containers.indexOf(container)] = `host${(index % hostCount) + 1}`;
+      wishes.get(service.name)![service.containers.indexOf(container)] =
+        `host${(index % hostCount) + 1}`;
     });
   }
-  const isMember = (name: string) => groups.some(({ members }) => members.some(({ service }) => service.name === name));
+  const isMember = (name: string) =>
+    groups.some(({ members }) => members.some(({ service }) => service.name === name));
   // Wishes for all services part those that only bind one folder. Fewer let a sidecar follow.
   for (const entries of [[...wishes], [...wishes].filter(([name]) => isMember(name))]) {
     try {
       const scenario = { compose: keys.settings };
-      const project = summariseProject(scenario, '.', process.env, hostCount, Object.fromEntries(entries));
-      const placement = Object.fromEntries(project.services.map(({ name, hosts }) => [name, hosts]));
-      return { project, keys: { ...keys, settings: { ...keys.settings, placement } } };
+      return summariseProject(scenario, '.', process.env, hostCount, Object.fromEntries(entries));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
     }
   }
-  return usual;
+  return usual.project;
 }

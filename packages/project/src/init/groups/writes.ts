@@ -21,10 +21,18 @@ const SETTLING_SECONDS = 12;
 const TRIAL_RECOVERY = '10s';
 
 /** A text says why the group gets no writes. */
-export function* trafficOfGroup(trial: ServerTrial, clients: Clients, group: PlannedGroup): LabScript<Traffic | string> {
+export function* trafficOfGroup(
+  trial: ServerTrial,
+  clients: Clients,
+  group: PlannedGroup,
+): LabScript<Traffic | string> {
   const { name, kind, members, endpoints } = group;
-  const servers = members.map(({ service }, index) =>
-    ({ name, service, endpoint: endpoints[index]!, speaksHttp: false }));
+  const servers = members.map(({ service }, index) => ({
+    name,
+    service,
+    endpoint: endpoints[index]!,
+    speaksHttp: false,
+  }));
   const forming = formingSteps(clients, group);
   yield* trial.lab.run(...forming);
   const client = yield* findClient(trial, kind.store, servers[0]!);
@@ -39,7 +47,9 @@ export function* trafficOfGroup(trial: ServerTrial, clients: Clients, group: Pla
     const keysFor = (names: readonly string[]) => ({
       group: { name, server: kind.server, members: names },
       from,
-      to: servers.filter((_, index) => names.includes(members[index]!.name)).flatMap((each) => targetsOf(each, from)),
+      to: servers
+        .filter((_, index) => names.includes(members[index]!.name))
+        .flatMap((each) => targetsOf(each, from)),
       rate: kind.rate,
       timeout: CLIENT_TIMEOUT,
       keys: ['group'],
@@ -67,7 +77,10 @@ export function* trafficOfGroup(trial: ServerTrial, clients: Clients, group: Pla
   return failures[0]!;
 }
 
-function formingSteps(clients: Clients, { members, endpoints, formingSeconds }: PlannedGroup): object[] {
+function formingSteps(
+  clients: Clients,
+  { members, endpoints, formingSeconds }: PlannedGroup,
+): object[] {
   const hosts = new Set(members.flatMap(({ service }) => service.hosts));
   return [
     ...endpoints.map((endpoint, index) => ({

@@ -108,7 +108,7 @@ export class GroupClients {
   }
 
   private *writeAnywhere(): Operation<ClientOperation> {
-    for (let left = this.plan.targets.length; ; ) {
+    for (let left = this.plan.targets.length; ;) {
       const done = yield* this.write(this.runtime, this.first);
       if (done.outcome === 'ok' || --left === 0) return done;
     }
@@ -159,10 +159,16 @@ export class GroupClients {
       yield* runtime.sleep(lagNs);
       const reads: ClientOperation[] = [];
       for (const target of plan.targets) {
-        reads.push(yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }));
+        reads.push(
+          yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }),
+        );
       }
-      const copies = reads.flatMap(({ reason, result }) => (reason === DECLINED ? [] : [[result].flat()]));
-      const agree = copies.every((copy) => copy.includes(value) && copy.length === copies[0]!.length);
+      const copies = reads.flatMap(({ reason, result }) =>
+        reason === DECLINED ? [] : [[result].flat()],
+      );
+      const agree = copies.every(
+        (copy) => copy.includes(value) && copy.length === copies[0]!.length,
+      );
       if (!(agree && copies.length > 0) && runtime.now() < until) continue;
       for (const read of reads) recorder.record({ ...read, phase: 'final' });
       if (reads.some(({ outcome }) => outcome === 'ok')) return undefined;
