@@ -90,7 +90,8 @@ it(
   'finds the leader of real NATS servers, which all take writes',
   async () => {
     const names = ['n1', 'n2', 'n3'];
-    const cluster = `--cluster_name c --cluster nats://0.0.0.0:6222 --routes ${names.map((each) => `nats://${each}:6222`).join()}`;
+    const routes = names.map((each) => `nats://${each}:6222`).join();
+    const cluster = `--cluster_name c --cluster nats://0.0.0.0:6222 --routes ${routes}`;
     const folder = projectOf(
       Object.fromEntries(
         names.map((name) => [

@@ -21,10 +21,11 @@ export const rule: Rule = {
       if (first === undefined || splitBrainOf(group)) return [];
       // Before the fault, the followers got every write.
       const wasReplicated = first.end < facts.cell.faultAt;
+      const lack = wasReplicated ? 'were on no lasting disk' : 'no follower had';
       return {
         service: group.name,
         peer: wasReplicated ? 'disk' : 'followers',
-        title: `${group.name} loses acknowledged writes that ${wasReplicated ? 'were on no lasting disk' : 'no follower had'}`,
+        title: `${group.name} loses acknowledged writes that ${lack}`,
         evidence: [lossLine(facts, group)],
         remedy: adviceFor(group, wasReplicated ? 'durability' : 'replication'),
       };

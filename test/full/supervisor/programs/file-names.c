@@ -3,9 +3,11 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <linux/openat2.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/sysmacros.h>
 #include "report.h"
 
@@ -30,6 +32,8 @@ static void names(void) {
   SHOW(access("d/f", X_OK));
   SHOW(open("to-e", O_RDONLY | O_NOFOLLOW));
   SHOW(close(creat("dangling", 0600)) + access("new", F_OK));
+  struct open_how how = { .flags = O_RDONLY, .resolve = RESOLVE_BENEATH };
+  SHOW(close(syscall(SYS_openat2, AT_FDCWD, "d/f", &how, sizeof how)));
   SHOW(readlink("to-e", text, 2));
   SHOW(link("d/f", "g") + stat("d/f", &status) + status.st_nlink);
   SHOW(link("d", "h"));
