@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { stringify } from 'yaml';
 import { temporaryFolder } from '../../support/command.js';
 import { drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
@@ -34,8 +33,8 @@ function shop(habits: string, keys = {}) {
   };
   return new ProjectFolder(top, {
     'app/shop.cjs': readFileSync(join(__dirname, 'harm/shop.cjs'), 'utf8'),
-    'compose.yaml': stringify({ services, volumes: { data: {} } }),
-    'netreel.yaml': stringify({
+    'compose.yaml': JSON.stringify({ services, volumes: { data: {} } }),
+    'netreel.yaml': JSON.stringify({
       defaults: 3,
       hosts: 1,
       engine: 28,
@@ -140,7 +139,7 @@ test('the loss of a checked workload gets its cause and a remedy', async () => {
   const folder = new ProjectFolder(top, {
     'compose.yaml':
       'services: { redis: { image: "redis:7", restart: always, volumes: [data:/data] } }\nvolumes: { data: }',
-    'netreel.yaml': stringify({
+    'netreel.yaml': JSON.stringify({
       defaults: 3,
       hosts: 1,
       images: 'any',

@@ -6,7 +6,7 @@ function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>
     hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [], secretFiles: {},
     startRank: 0, containers: [],
     isInternal: false, hasOverlay: false }));
-  return { name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
+  return { networks: {}, name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
     selection: { files: '.', wait: false, isStack: false }, stackVersion: undefined,
     variables: [], composeFiles: [], inputs: [] };
 }
