@@ -46,7 +46,7 @@ export function* discoverGroups(
 ): LabScript<{ groups: FoundGroup[]; notes: string[] }> {
   const changedAt = { servers: 0, groups: 0 };
   const most = { servers: 0, groups: 0 };
-  let linked: Instance[][] = [];
+  let linked: Instance[][];
   for (let seconds = 0; ; seconds += POLL_SECONDS) {
     const census = view.census();
     const all = instancesOf(project, census);
