@@ -3,6 +3,7 @@
 import { isWanted } from '../facts/control.js';
 import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
+import { groupsOf } from '../facts/groups.js';
 import { isFelt } from '../facts/requests.js';
 import { byService, isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
@@ -66,7 +67,10 @@ export function notesOf(
 
 /** Without traffic, a dead consumer looks like a pool that connects when it is next used. */
 function untestedReconnects(usual: RunFacts, run: RunFacts): string[] {
+  // The members of a group connect by their roles, which a failover changes.
+  const members = groupsOf(usual).flatMap((group) => group.members);
   return pairsOf(usual.connections)
+    .filter(({ client }) => !members.includes(client))
     .filter(
       (pair) =>
         contactsOf(usual, pair).length === 0 && !run.connections.some((each) => isPair(each, pair)),
