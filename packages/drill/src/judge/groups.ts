@@ -17,15 +17,15 @@ import type { Doubt } from '../plan/column.js';
 import { type Cell, type GroupFigures, roughly } from '../report/table.js';
 import { type Judge, type Symptom, ofKind } from './symptom.js';
 
-export type GroupSymptom = { readonly group: ObservedGroup }
-  & /** It took no write for the whole time to recover, while one member was away. */
-  (
-    | { readonly kind: 'group-stall' }
-    /** Acknowledged writes are lost. */
-    | { readonly kind: 'group-loss' }
-    /** A member runs, and lacks writes that the others have. */
-    | { readonly kind: 'stale-member'; readonly service: string }
-  );
+export type GroupSymptom = { readonly group: ObservedGroup } & GroupHarm;
+
+type GroupHarm =
+  /** It took no write for the whole time to recover, while one member was away. */
+  | { readonly kind: 'group-stall' }
+  /** Acknowledged writes are lost. */
+  | { readonly kind: 'group-loss' }
+  /** A member runs, and lacks writes that the others have. */
+  | { readonly kind: 'stale-member'; readonly service: string };
 
 /** Redis replicates at once, and with `appendfsync everysec` syncs within this time. */
 const BOUNDED_LOSS_NS = 2 * SECOND;
@@ -111,8 +111,9 @@ function staleMembersOf({ run, control }: CellFacts, group: ObservedGroup): Symp
   const usual = currentOf(groupIn(control, group.name)?.copies);
   return group.copies.flatMap(({ member, failure, missing }): Symptom[] => {
     const container = containersOfMembers(run, [member]).find(isRunning);
-    if (!container || !usual.includes(member) || currentOf(group.copies).includes(member))
+    if (!container || !usual.includes(member) || currentOf(group.copies).includes(member)) {
       return [];
+    }
     const text = failure
       ? `${member} answers no read at the end: ${failure}`
       : `${member} lacks ${missing} of ${group.writes.length} acknowledged writes at the end`;

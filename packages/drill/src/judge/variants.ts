@@ -107,7 +107,7 @@ export function cellsOf(
   const isNoticed = (cell: Cell): boolean =>
     isFeltByRequests(cell.requests) || (cell.lateNs ?? cell.writeHarm) !== undefined;
   const needed = new Set([
-    ...worst
+    ...[...worst, ...judged.flat().filter(({ variant }) => variant.pause !== undefined)]
       .filter(({ cell, variant }) => isNoticed(cell) && !variant.poweredOff)
       .map(({ cell }) => cell.service),
     ...rows.filter((row) => !isOfService(row)).map(({ name }) => name),

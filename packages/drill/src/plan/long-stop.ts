@@ -36,10 +36,12 @@ export function withSilentUpstream(facts: CellFacts): Variant[] {
   if (variant.name !== 'stopped' || !run.activity.some(({ hasLookups }) => hasLookups)) return [];
   const served = lateRequestsOf(facts).filter(({ failures }) => failures.length === 0);
   if (served.length === 0) return [];
+  // The clients on an outside host keep their DNS server.
+  const hosts = [...new Set(run.containers.map(({ host }) => host))];
   // Requests would also fail for want of the names of outside services.
   const silence = run.outside.calls.some(({ at }) => at >= run.faultAt)
     ? { dns: 'silent', about: target.name }
-    : { drop: 'all', port: 53, from: 'router' };
+    : { drop: 'all', port: 53, from: 'router', to: hosts };
   return [
     {
       ...variant,

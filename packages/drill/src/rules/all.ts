@@ -33,6 +33,7 @@ import { rule as pinnedClient } from './pinned-client.js';
 import { rule as replicasOnOneNode } from './replicas-on-one-node.js';
 import { rule as restartLimit } from './restart-limit.js';
 import { rule as retryStorm } from './retry-storm.js';
+import { rule as singlePointOfFailure } from './single-point-of-failure.js';
 import { rule as slowReconnect } from './slow-reconnect.js';
 import { rule as slowStop } from './slow-stop.js';
 import { rule as staleAddress } from './stale-address.js';
@@ -80,6 +81,7 @@ export const RULES: readonly Rule[] = [
   replicasOnOneNode,
   restartLimit,
   retryStorm,
+  singlePointOfFailure,
   slowReconnect,
   slowStop,
   staleAddress,

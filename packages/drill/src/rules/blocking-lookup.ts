@@ -1,3 +1,4 @@
+import { groupsOf } from '../facts/groups.js';
 import { lateRequestsOf } from '../facts/late-requests.js';
 import type { Rule } from '../judge/rule.js';
 import { servicesOf } from '../plan/subject.js';
@@ -17,9 +18,13 @@ export const rule: Rule = {
   },
   match: (facts) => {
     const { variant, run, target } = facts;
+    // The clients of a group are the drill's own, and may look a stopped member up themselves.
+    const own = groupsOf(run).map(({ workload }) => workload);
     const failing = lateRequestsOf(facts).find(
       ({ workload, sent, failures }) =>
-        variant.servedWithDns?.includes(workload) && failures.length > sent / 2,
+        variant.servedWithDns?.includes(workload)
+        && !own.includes(workload)
+        && failures.length > sent / 2,
     );
     if (failing === undefined) return [];
     const { workload, sent, failures } = failing;

@@ -5,7 +5,7 @@ import { OUTAGE, ofKind } from '../judge/symptom.js';
 export const rule: Rule = {
   id: 'no-failover',
   explains: [...OUTAGE, 'group-stall'],
-  supersedes: ['group-not-formed'],
+  supersedes: ['group-not-formed', 'single-point-of-failure'],
   isConclusive: true,
   docs: {
     summary: 'A group of replicated servers takes no writes while one member is away.',

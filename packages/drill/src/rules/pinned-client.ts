@@ -9,7 +9,7 @@ import { servicesOf } from '../plan/subject.js';
 export const rule: Rule = {
   id: 'pinned-client',
   explains: OUTAGE,
-  supersedes: ['crash-loop'],
+  supersedes: ['crash-loop', 'single-point-of-failure'],
   docs: {
     summary: 'A group fails over, and a service keeps asking the member that it always asked.',
     why:
