@@ -100,6 +100,8 @@ export class FlowTally {
 
   private arrive(node: number, netns: string, port: number, at: SimTime): void {
     const key = `${node} ${netns} ${port}`;
+    // The port may have been looked at while its server was restarting.
+    if (this.isListening.get(key) === false) this.isListening.delete(key);
     if (this.accepting.has(key) || this.refusals.length >= FLOWS_MAX) return;
     const fold = this.fold();
     const row = containerIn(fold, node, netns);

@@ -3,7 +3,7 @@
 import { SECOND, writeDuration } from '@netreel/sim';
 import { callsTo } from '../facts/calls.js';
 import { type Control, isWanted, runningOf } from '../facts/control.js';
-import { arePeers, calledBy, hasClients } from '../facts/conversations.js';
+import { arePeers, calledBy, hasClients, isPair } from '../facts/conversations.js';
 import type { RunFacts } from '../facts/facts.js';
 import { containersOf } from '../facts/services.js';
 import { replacementNs, serviceIn } from '../facts/tasks.js';
@@ -21,7 +21,11 @@ export function startsWithoutDependency(subject: Subject, run: RunFacts): Varian
   if (!plan.preset.triesHardVariants || target.kind !== 'service') return [];
   const [service] = servicesOf(target) as [string];
   const declared = Object.keys(settingsOf(subject, service)?.depends_on ?? {});
-  const stoppable = [...new Set([...calledBy(run, service), ...declared])].filter(
+  // A connection that outlives its listener looks like one in the other direction.
+  const called = calledBy(run, service).filter((server) =>
+    run.flows.some((flow) => isPair(flow, { client: service, server }) && flow.attempts.length > 0),
+  );
+  const stoppable = [...new Set([...called, ...declared])].filter(
     (each) => isWanted(control, each) && !hasTasks({ containers: containersOf(control, each) }),
   );
   // A cluster need not survive the loss of two members.
