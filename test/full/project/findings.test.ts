@@ -176,6 +176,6 @@ test('explain prints the page of a rule, and lists the rules', async () => {
   const folder = projectOf({});
   expect((await folder.netreel('explain restart-limit')).stdout)
     .toMatch(/^restart-limit\n[^]*^ {4}\+ +restart: unless-stopped$/m);
-  expect((await folder.netreel('explain')).stdout).toMatch(/^crash-loop +A service exits/m);
+  expect((await folder.netreel('explain')).stdout).toMatch(/^crash-loop +A service fails/m);
   expect(await folder.netreel('explain ../drill')).toMatchObject({ status: 2, stdout: '' });
 });

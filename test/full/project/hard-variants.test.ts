@@ -54,6 +54,13 @@ test('a service starts without a dependency that it asks only once', async () =>
   expect((await drill({ services }, ['web'], 'kill', { defaults: 2 })).findings).toEqual([]);
 });
 
+test('a service keeps what it failed to get at its start, although it asks again', async () => {
+  const start = "const first = get('http://api/'); first.catch(() => {})";
+  const services = { api, web: web(start, "await get('http://api/'); await first", { depends_on: ['api'] }) };
+  const { findings } = await drill({ services }, ['web'], 'kill');
+  expect(findings).toMatchObject([{ title: 'web keeps failing after it has started without api' }]);
+});
+
 test('a service starts without an outside service that it asks only once', async () => {
   const services = { web: askedOnce('https://api.test/') };
   const { findings } = await drill({ services }, ['api.test'], 'refuse', OUTSIDE);

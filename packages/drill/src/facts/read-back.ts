@@ -67,7 +67,7 @@ export function acknowledgedOf(
   );
 }
 
-/** Also of writes that were not acknowledged. A page that gave no answer says nothing. */
+/** Also of writes that were not acknowledged. */
 export function misreadingsOf(
   usual: ReadBackRecord,
   now: ReadBackRecord,
@@ -85,12 +85,12 @@ export function misreadingsOf(
       const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
         { write, source, kind, words: `GET ${pathOf(page, usual)} ${words}` },
       ];
-      if (isUnanswered(status)) return [];
+      if (isRefused(status)) return [];
       if (page.isList && count >= 2 * most) {
         return wrong('doubled', `shows it ${Math.floor(count / most)} times`);
       }
       if (!isSuccess(status) || (count === 0 && least > 0)) {
-        const words = isSuccess(status) ? 'lacks it' : `gives ${status}`;
+        const words = isSuccess(status) ? 'lacks it' : `gives ${status || 'no answer'}`;
         return isDue(page, writes.get(write)!, readings, faultAt) ? wrong('missing', words) : [];
       }
       const change = contentChange(always, ever, now.contents[content]!);
@@ -116,7 +116,7 @@ function isDue(
 const isSuccess = (status: number): boolean => status >= 200 && status < 300;
 
 /** A rate limit or a forgotten session is no loss of the write. */
-export const isUnanswered = (status: number): boolean => [0, 401, 429].includes(status);
+export const isRefused = (status: number): boolean => [401, 429].includes(status);
 
 export function pathOf({ path, isList }: ReadPage, { writes }: ReadBackRecord): string {
   const isOwn = (part: string): boolean =>

@@ -6,7 +6,7 @@ import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js'
 import {
   type Misreading,
   acknowledgedOf,
-  isUnanswered,
+  isRefused,
   misreadingsOf,
   usualPagesOf,
 } from '../facts/read-back.js';
@@ -239,10 +239,10 @@ class WriteAudit {
     const sources = usualPagesOf(this.recordOf(this.usual)).map(({ source }) => source);
     const failed = this.recordOf(this.last).pages.some(
       ({ source, readings }) =>
-        sources.includes(source) && readings.some(({ status }) => isUnanswered(status)),
+        sources.includes(source) && readings.some(({ status }) => isRefused(status)),
     );
     return failed
-      ? [`not all writes of ${this.workload} could be read back: a page gave no answer, 401 or 429`]
+      ? [`not all writes of ${this.workload} could be read back: a page gave 401 or 429`]
       : [];
   }
 

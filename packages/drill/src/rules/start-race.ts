@@ -5,7 +5,7 @@ import { containersOf, isRunning } from '../facts/services.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { errorLinesOf } from '../judge/evidence.js';
 import type { Match, Rule } from '../judge/rule.js';
-import { OUTAGE } from '../judge/symptom.js';
+import { OUTAGE, ofKind } from '../judge/symptom.js';
 import { roughly } from '../report/table.js';
 
 export const rule: Rule = {
@@ -24,7 +24,7 @@ export const rule: Rule = {
   match: (facts) => {
     if (facts.cell.state !== 'not-recovered') return [];
     const refused = triedInVain(facts);
-    return refused.length > 0 ? refused : startedWithout(facts);
+    return [refused, startedWithout(facts)].find(({ length }) => length > 0) ?? keptFailure(facts);
   },
 };
 
@@ -64,6 +64,28 @@ function startedWithout(facts: JudgedRun): Match[] {
   return services
     .filter(hasGivenUp)
     .map((client) => matchOf(facts, client, server, `has not tried ${server} since that is back`));
+}
+
+/** The service recovers from a plain restart, and reaches its server again, but still fails. */
+function keptFailure(facts: JudgedRun): Match[] {
+  const { run, variant, symptoms, cell } = facts;
+  const allTalk = ofKind(symptoms, 'down').length + ofKind(symptoms, 'silence').length === 0;
+  if (variant.coldStart === undefined || !allTalk) return [];
+  const { services, without: server } = variant.coldStart;
+  const backAt = cell.faultAt + variant.lastingNs;
+  return services
+    .filter((client) => containersOf(run, client).every(({ startedAt }) => startedAt < backAt))
+    .filter((client) => contactsOf(run, { client, server }).some((at) => at > backAt))
+    .map((client) => ({
+      service: client,
+      peer: server,
+      title: `${client} keeps failing after it has started without ${server}`,
+      evidence: [
+        `${client} talks to ${server} again, and recovers from a restart beside it`,
+        ...errorLinesOf(facts, client),
+      ],
+      remedy: `let ${client} repeat what has failed without ${server}, and cache no such failure`,
+    }));
 }
 
 function matchOf(facts: JudgedRun, client: string, server: string, seen: string): Match {
