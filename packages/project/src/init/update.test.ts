@@ -21,10 +21,10 @@ it.each([
   ['name: a\rhosts: 1\r', `name: a\r${LINE}\rhosts: 1\r`],
   ['---\n  hosts:\n    - a\n...\n', `---\n  ${LINE}\n  hosts:\n    - a\n...\n`],
   ['name: >-\n  a\nhosts: 1\n', `${LINE}\nname: >-\n  a\nhosts: 1\n`],
-  ['hosts: 1\n"defaults": "1"  # old\n', 'hosts: 1\n"defaults": 2  # old\n'],
+  ['hosts: 1\n"defaults": "1"  # old\n', 'hosts: 1\n"defaults": 3  # old\n'],
   ['defaults: # none: yet\nhosts: 1\n', 'defaults: 3 # none: yet\nhosts: 1\n'],
-  ['{"hosts": 1}', '{"defaults": 2, "hosts": 1}'],
-  ['{\n\t"hosts": 1\n}', '{\n\t"defaults": 2,\n\t"hosts": 1\n}'],
+  ['{"hosts": 1}', '{"defaults": 3, "hosts": 1}'],
+  ['{\n\t"hosts": 1\n}', '{\n\t"defaults": 3,\n\t"hosts": 1\n}'],
 ])('changes only the key in %j, and only once', (before, after) => {
   expect(update(before).isWritten).toBe(true);
   expect(updateScenario(file).isWritten).toBe(false);
@@ -50,10 +50,10 @@ it('writes through a symbolic link, and keeps the mode', () => {
 });
 
 it.each([
-  ['start-times: {}\ndrill: {}', []],
+  ['start-times: {}\ndrill: {}', ['drill: { preset: full }']],
   ['start-times: {}', ['drill: { preset: basic }']],
   ['drill: {}\nrising-source-ports: false\ntask-stop-delay: true',
-    ['random-restart-order: false', 'runtime-start-delay: false']],
+    ['drill: { preset: full }', 'random-restart-order: false', 'runtime-start-delay: false']],
 ])('names what changes for %j', (keys, undoing) => {
   expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo))
     .toEqual([...undoing, 'drill: { fail-untested: false }']);
