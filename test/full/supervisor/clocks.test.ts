@@ -27,6 +27,10 @@ it('ends a calibration over milliseconds with a caveat, and repeats it in a re-e
   expect(run('long', cutOffs)).toMatchObject({ stdout, marks, caveats });
 });
 
+it('lets an entropy source find jitter in the clock within a few tries', () => {
+  expect(Number(run('jitter').stdout)).toBeLessThan(10);
+});
+
 it('keeps the readings of a busy program near 100 ns', () => {
   expect(Number(run('cost').stdout)).toBeLessThan(120);
 });
@@ -35,5 +39,5 @@ it('answers 800,000 of RDTSC, RDTSCP and times as Linux does, with few stops', (
   expect(sameAsNative('clocks.c', ['often'], 'dynamic')).toContain('wrong = 0');
   const { stdout, marks } = run('often');
   expect(stdout.match(/wrong = 0/g)).toHaveLength(2);
-  expect(Math.max(...marks.map(({ calls }) => calls!))).toBeLessThan(3000);
+  expect(Math.max(...marks.map(({ calls }) => calls!))).toBeLessThan(4100);
 });

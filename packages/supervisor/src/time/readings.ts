@@ -12,14 +12,22 @@ import { TICK_NS } from './clock.js';
 
 const READINGS_BETWEEN_STOPS = 200;
 const BUCKET = { tokens: 2048, refillNs: MILLISECOND } as const;
+/**
+ * An entropy source that samples the clock's jitter, as Go's does in FIPS mode, refuses equal steps
+ * (NIST SP 800-90B, 4.4) and tries again. So in these stops of a thread that does nothing but read
+ * the clock, every second reading is a call, which takes another time.
+ */
+const UNEVEN_STOPS = { from: 32, until: 32 + 1100 } as const;
 
 export class Readings {
   /** When the bucket of slow readings would have been empty, had it only been filled since. */
   private emptyAt: SimTime = -Infinity;
   private tokens = 0;
+  /** The stops in a row before which the thread has used all its readings. */
+  private watchingStops = 0;
 
   /** Prepares the clock page before the thread runs. */
-  offer(page: Int32Array, { container, usedNs, family }: GuestProcess, allowed = READINGS_BETWEEN_STOPS): void {
+  offer(page: Int32Array, { container, usedNs, family }: GuestProcess, allowed = this.limit): void {
     const { now } = container.clock;
     this.emptyAt = Math.max(this.emptyAt, now - BUCKET.tokens * BUCKET.refillNs);
     this.tokens = Math.max(0, Math.floor((now - this.emptyAt) / BUCKET.refillNs));
@@ -34,9 +42,15 @@ export class Readings {
   /** Returns the time that the readings since the offer have taken. */
   settle(page: Int32Array): number {
     const taken = takenReadings(page);
+    this.watchingStops = taken < this.limit ? 0 : this.watchingStops + 1;
     const slow = Math.min(this.tokens, Math.max(0, taken - FIRST_QUICK_READINGS));
     this.emptyAt += slow * BUCKET.refillNs;
     return slow * READING_NS.slow + (taken - slow) * READING_NS.quick;
+  }
+
+  private get limit(): number {
+    const { from, until } = UNEVEN_STOPS;
+    return this.watchingStops >= from && this.watchingStops < until ? 1 : READINGS_BETWEEN_STOPS;
   }
 }
 

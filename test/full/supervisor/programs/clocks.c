@@ -43,7 +43,26 @@ static void readOften(void) {
   SHOW(wrong);
 }
 
+// The two health tests of NIST SP 800-90B, 4.4, on the steps of the clock.
+static int hasJitter(void) {
+  int counts[256] = { 0 }, run = 0, isHealthy = 1;
+  unsigned char step = 0;
+  for (long i = 0, last = now(); i < 1024; i++) {
+    long next = now();
+    run = step == (unsigned char)(next - last) ? run + 1 : 1;
+    step = next - last;
+    last = next;
+    if (run >= 41 || ++counts[step] >= 820) isHealthy = 0;
+  }
+  return isHealthy;
+}
+
 int main(int argc, char **argv) {
+  if (strcmp(argv[1], "jitter") == 0) {
+    int tries = 1;
+    while (!hasJitter() && tries < 100) tries++;
+    printf("%d\n", tries);
+  }
   if (strcmp(argv[1], "short") == 0) calibrate(4000, 20);
   if (strcmp(argv[1], "long") == 0) calibrate(50000000, 1);
   if (strcmp(argv[1], "often") == 0) {
