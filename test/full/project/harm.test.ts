@@ -63,6 +63,7 @@ test.each([
     /\/items\/\* lacks it.*only in memory/,
   ],
   ['rewrite', 'store kill', 'failure lost-write store', /has emptied items.*each write truncates/],
+  ['rewrite copies', 'store kill', 'failure lost-write store', /has emptied items/],
   ['no-sync', 'host1 power-loss', 'failure lost-write store', /not synced it; the power failed/],
   ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
   [

@@ -149,8 +149,10 @@ export class TrailLog implements DataListener {
     const content = ArrayBuffer.isView(written)
       ? Buffer.from(written.buffer, written.byteOffset, written.length).toString('latin1')
       : textIn(written);
+    // Rewrites have a limit of their own, as they put older writes at risk.
+    const place = `${from} ${isRewrite}`;
     for (const text of new Set([...this.texts.find(path), ...this.texts.find(content)])) {
-      if (this.count(text, step, key) === 1 && this.add(text, step, from, LIMITS.filesOfText))
+      if (this.count(text, step, key) === 1 && this.add(text, step, place, LIMITS.filesOfText))
         isKept = true;
     }
     if (isKept) listIn(this.unsynced, key).push(step);

@@ -167,9 +167,11 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
     ...forwardSteps(control, steps).flatMap((step) =>
       step.kind === 'file' || step.from === '' ? [] : aroundSend(step, answeredAt),
     ),
-    ...files
-      .filter((step) => files.find(({ from }) => from === step.from) === step)
-      .flatMap(aroundWrite),
+    // An index is as a rule rewritten after the item's own file.
+    ...files.flatMap((step) => {
+      const isFirst = files.find(({ from }) => from === step.from) === step;
+      return aroundWrite(step).filter(({ kind }) => isFirst || kind === 'emptied');
+    }),
   ];
 }
 

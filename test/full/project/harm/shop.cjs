@@ -32,6 +32,9 @@ function store() {
   const items = saved.length === 0 ? [] : JSON.parse(has('gzip') ? gunzipSync(saved) : saved);
   const save = (result) => {
     if (has('memory')) return result;
+    for (const name of has('copies') ? 'abc' : '') {
+      fs.writeFileSync(`${FOLDER}/${name}${items.length}`, items.at(-1).text);
+    }
     const path = has('rewrite') ? file : `${file}.new`;
     fs.writeSync(
       fs.openSync(path, 'w'),
