@@ -16,6 +16,7 @@ const form = (action, fields) =>
   `<!-- <input name=csrf value=old> --><FORM METHOD=POST action=${action}>`
   + `<input type=hidden name=csrf value=${csrf}>${fields}<button>Go</button></FORM>`;
 const ACCOUNT = '<input name=user required><input type=password name=word>';
+const NOTICE = '<textarea name=q required></textarea><input name=slug>';
 
 function add(record) {
   appendFileSync(FILE, `${record}\n`, { flush: true });
@@ -38,7 +39,8 @@ function page(route, fields, { cookie }) {
   if (cookie !== `s=${session}`) return route === 'GET /' ? [200, '<p>Welcome'] : [403];
   if (route === 'GET /reset') process.exit(1);
   if (route === 'GET /') return [200, '<a href=reset>a</a><a href=notices/new>b</a>'];
-  if (route === 'GET /notices/new') return [200, form('/notices', '<textarea name=q></textarea>')];
+  if (route === 'GET /notices/new') return [200, form('/notices', NOTICE)];
+  if (/\W/.test(fields.get('slug') ?? '')) return [422];
   if (route === 'POST /notices') return [303, '', { location: `/notices/${add(fields.get('q'))}` }];
   return /notices\/[1-9]/.test(route) ? [200, records()[route.split('/').at(-1)]] : [404];
 }

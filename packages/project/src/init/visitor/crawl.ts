@@ -5,7 +5,7 @@ import type { LabScript } from '../trial-lab.js';
 import { findText } from './action.js';
 import { type Outgoing, type Visited, isAccepted, isSuccess } from './browser.js';
 import { signatureOf } from './entrance.js';
-import { contentFiller } from './field-values.js';
+import { contentFiller, requiredFiller } from './field-values.js';
 import { passwordCount, submission, typedControls } from './form.js';
 import { CREATES, Frontier, HARMFUL } from './frontier.js';
 import { AS_BROWSER, type Form, type Page, openPage } from './page.js';
@@ -46,25 +46,29 @@ function mayWrite(form: Form): boolean {
   );
 }
 
-/** The second attempt also fills the fields that look optional. */
+/** The second attempt also fills the fields that look optional, and the third only required ones. */
+const ATTEMPTS: readonly ((form: Form, text: string) => Outgoing)[] = [
+  (form, text) =>
+    submission(form, contentFiller(text), typedControls(form).length === 0 ? text : undefined),
+  (form, text) => submission(form, contentFiller(text, true), text),
+  (form, text) => submission(form, requiredFiller(text)),
+];
+
 function* tryForm(visit: Visit, first: Form, referrer: URL | undefined): LabScript<void> {
   const { browser } = visit;
-  const filled = (form: Form, text: string, isThorough: boolean): Outgoing =>
-    submission(
-      form,
-      contentFiller(text, isThorough),
-      isThorough || typedControls(form).length === 0 ? text : undefined,
-    );
+  const sample = browser.uniqueText();
+  const bodies = ATTEMPTS.map((filled) => filled(first, sample).body!);
   let form: Form | undefined = first;
-  for (const isThorough of [false, true]) {
-    if (isThorough) {
-      if (filled(first, 'a', false).body === filled(first, 'a', true).body) return;
+  for (const [index, filled] of ATTEMPTS.entries()) {
+    if (index > 0) {
+      const isBare = filled === ATTEMPTS.at(-1) && !bodies[index]!.includes(sample);
+      if (isBare || bodies.indexOf(bodies[index]!) < index) continue;
       const { forms }: Page = yield* openPage(browser, first.page.request.url);
       form = forms.find((each) => signatureOf(each) === signatureOf(first));
     }
     if (form === undefined) return;
     const text = browser.uniqueText();
-    const answer = yield* browser.send(filled(form, text, isThorough));
+    const answer = yield* browser.send(filled(form, text));
     if (!isAccepted(answer)) visit.refusedWrite ??= answer;
     else if (yield* keepIfWrite(visit, form, answer, text, referrer)) return;
   }

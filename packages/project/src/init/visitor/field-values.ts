@@ -57,6 +57,10 @@ export function contentFiller(text: string, isThorough = false): Filler {
   };
 }
 
+/** An optional field may have rules of its own, such as letters only. */
+export const requiredFiller = (text: string): Filler => (field, preset) =>
+  field.isRequired ? contentFiller(text)(field, preset) : undefined;
+
 export function loginFiller({ user, email, password }: Account): Filler {
   return (field, preset) => {
     if (isPasswordField(field)) return password;

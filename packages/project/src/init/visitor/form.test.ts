@@ -1,6 +1,7 @@
 import { MADE_UP, credentialsOf } from './credentials.js';
 import { accountFiller, contentFiller } from './field-values.js';
 import { submission } from './form.js';
+import { CREATES, Frontier } from './frontier.js';
 import { pageOf } from './page.js';
 
 const page = (text: string) =>
@@ -19,6 +20,13 @@ test('links count from the base, and none is taken from a comment or a script', 
     <script>'<a href=no>'</script><form method=POST></form><form action=search></form>`);
   expect(links.map(String)).toEqual(['http://site/x/z?a=1&b=2']);
   expect(forms.map(({ action }) => action.href)).toEqual(['http://site/a/b?c']);
+});
+
+test('a link whose label promises something new is opened first', () => {
+  const frontier = new Frontier([], CREATES);
+  const links = '<a href=?do=index>What is new</a><a href=?do=edit>\n <b>Create this page</b></a>';
+  frontier.add(page(links), { depth: 0 } as never);
+  expect(frontier.next()!.url.search).toBe('?do=edit');
 });
 
 test.each([

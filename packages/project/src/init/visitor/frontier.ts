@@ -10,6 +10,7 @@ export interface Link {
   /** The page that has it. */
   readonly referrer: URL | undefined;
   readonly depth: number;
+  readonly label?: string | undefined;
 }
 
 /** Such a request ends the session or undoes work. */
@@ -47,7 +48,7 @@ export class Frontier {
   }
 
   /** `from` is the link that led to the page. */
-  add({ exchange, links }: Page, from: Link): void {
+  add({ exchange, links, labels }: Page, from: Link): void {
     const referrer = exchange.request.url;
     this.kinds.add(kindOfUrl(referrer));
     for (const url of links) {
@@ -56,7 +57,8 @@ export class Frontier {
         !HARMFUL.test(wordsOfUrl(url))
         && !STATIC_PATHS.test(url.pathname)
         && !UNIQUE_TEXT.test(url.href);
-      if (isUseful) this.push({ url, referrer, depth: from.depth + 1 });
+      const label = labels?.get(url.href);
+      if (isUseful) this.push({ url, referrer, depth: from.depth + 1, label });
     }
   }
 
@@ -69,9 +71,11 @@ export class Frontier {
     this.kinds.add(kindOfUrl(link.url));
   }
 
-  private rankOf({ url, depth }: Link): number {
+  private rankOf({ url, depth, label = '' }: Link): number {
     if (depth === 0) return -Infinity;
     const words = wordsOfUrl(url);
-    return depth - (this.wanted.test(words) ? 3 : 0) + (SIDE_WORK.test(words) ? 2 : 0);
+    // A label such as `Create this page` begins with its verb. A headline may have one anywhere.
+    const isWanted = this.wanted.test(words) || label.search(this.wanted) === 0;
+    return depth - (isWanted ? 3 : 0) + (SIDE_WORK.test(words) ? 2 : 0);
   }
 }

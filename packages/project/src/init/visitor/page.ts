@@ -29,6 +29,8 @@ export interface Form {
 export interface Page {
   readonly exchange: Visited;
   readonly links: readonly URL[];
+  /** The words that its links show, by their URLs. */
+  readonly labels?: ReadonlyMap<string, string>;
   /** Those that are sent by POST. */
   readonly forms: readonly Form[];
 }
@@ -81,7 +83,15 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
       : [];
     return formOf(exchange, action, form, [...inside, ...outside]);
   });
-  return { exchange, links: linksOf(references, base), forms };
+  const labels = new Map(
+    named('a')
+      .slice(0, LINKS_MAX)
+      .map((each) => [
+        resolve(each.attribs['href'] ?? '', base)?.href ?? '',
+        wordsOf(DomUtils.textContent(each)),
+      ]),
+  );
+  return { exchange, links: linksOf(references, base), labels, forms };
 }
 
 function formOf(
