@@ -96,7 +96,8 @@ function contentOf(request: RecordedRequest, replace: Replace): Template['conten
   if (/multipart/i.test(type)) {
     return { body: replaced(text, MULTIPART_FIELD, ([, head, name, value]) => literal(head!) + field(name!, value!)) };
   }
-  if (!/urlencoded/i.test(type)) return { body: field('', text) };
+  // curl -d gives any text the type of a form.
+  if (!/urlencoded/i.test(type) || !/[=%+]/.test(text)) return { body: field('', text) };
   const pairs = [...new URLSearchParams(text)];
   const names = new Set(pairs.map(([name]) => name).filter((name) => KEY.test(name)));
   if (names.size < pairs.length || pairs.join().includes('\ufffd')) return { body: pairsText(text, 'form', replace) };
