@@ -71,6 +71,7 @@ export interface EnginePort {
   /** Folders of the machine that the lab runs on, as they are given to all hosts; absent for none. */
   readonly sharedFolders?: readonly HeldFolder[] | undefined;
   readonly shareOwner?: Owner | undefined;
+  readonly bindOwners?: Readonly<Record<string, Owner>> | undefined;
   /** The volumes and folders that the lab declares as common to all hosts. */
   readonly sharedStorage?: readonly string[] | undefined;
   /** Images beside those of the built-in catalogue. */

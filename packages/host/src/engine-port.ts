@@ -59,6 +59,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hasProgram: (container, program, path, cwd) => canRun(program,
       { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogue),
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders, shareOwner: lab.shareOwner,
+    bindOwners: lab.bindOwners,
     sharedStorage: lab.sharedStorage,
     realPrograms: lab.realPrograms, images: lab.images,
     realImages: images && { ...images,

@@ -123,6 +123,8 @@ export interface LabSpec {
   readonly sharedFolders?: readonly SharedFolder[];
   /** Who their files belong to; root when absent. */
   readonly shareOwner?: { readonly uid: number; readonly gid: number };
+  /** The bound paths of the hosts that belong to someone else, with all that is in them. */
+  readonly bindOwners?: Readonly<Record<string, { readonly uid: number; readonly gid: number }>>;
   /** The names of volumes, and the absolute paths of folders, that all hosts have in common. */
   readonly sharedStorage?: readonly string[];
   /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */

@@ -48,3 +48,14 @@ test('shared files belong to share-owner, and their copies in an image to root',
     { host1: 'docker build -t built /app && docker run -v /app:/app built stat --printf %u:%g, /app /copy/private',
       expect: { stdout: '/1000:50,0:0,/' } }] });
 });
+
+test('the binds under owners belong to their users, inside the project and outside', () => {
+  for (const name of ['data/deep', 'plain']) mkdirSync(join(folder, name), { recursive: true });
+  const volumes = ['./data:/data', './plain:/plain', '/absent/cache:/cache'];
+  const services = { a: { image: 'test/rights', command: 'cat', stdin_open: true, volumes } };
+  writeFileSync(join(folder, 'compose.yaml'), JSON.stringify({ name: 'owned', services }));
+  const owners = { a: { '/data': '7:8', '/cache': '9' } };
+  return expectHeld({ 'compose': { owners }, 'share-owner': '5', 'steps': [
+    { host1: 'docker exec owned-a-1 stat --printf %u:%g, /data/deep /plain /cache',
+      expect: { stdout: '/7:8,5:5,9:9,/' } }] });
+});

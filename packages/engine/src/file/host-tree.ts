@@ -1,6 +1,7 @@
 // The host's own files: what bind mounts show, and what shell lines on the host read and write.
 
 import type { SharedFolder } from '@netreel/sim';
+import type { EnginePort } from '../port.js';
 import { store } from './change.js';
 import { keptTree } from './kept.js';
 import { folderNode, namesOf, type FolderNode, type Node, type Owner, type SeenNode, writableRoot } from './node.js';
@@ -22,19 +23,25 @@ const BOUND_FILES = [['/etc/localtime', ''], ['/etc/timezone', 'Etc/UTC\n'], ['/
 /** A folder of the machine that the lab runs on, where a host has it. */
 export type HeldFolder = Pick<SharedFolder, 'path' | 'digest'>;
 
+type Owners = Pick<EnginePort, 'shareOwner' | 'bindOwners'>;
+
 /** By the list in the tables, so that it is put together once. */
-const shared = new WeakMap<readonly HeldFolder[], { readonly root: FolderNode; readonly owner: Owner | undefined }>();
+const shared = new WeakMap<readonly HeldFolder[], { readonly root: FolderNode; readonly owners?: Owners }>();
 /** By digest and owner, for all hosts of this process. */
 const ownedTrees = new Map<string, SeenNode>();
 
-/** What shows through below a host's own files; undefined when nothing is shared. Without `owner`, any will do. */
-export function sharedTree(folders: readonly HeldFolder[], owner?: Owner): FolderNode | undefined {
+/** What shows through below a host's own files; undefined when nothing is shared. Without `owners`, any will do. */
+export function sharedTree(folders: readonly HeldFolder[], owners?: Owners): FolderNode | undefined {
   if (folders.length === 0) return undefined;
   const known = shared.get(folders);
-  if (known !== undefined && (owner === undefined || owner === known.owner)) return known.root;
-  const root = folders.reduce((tree: SeenNode, { path, digest }) =>
-    placedAt(tree, namesOf(path), ownedTree(digest, owner)), folderNode(0o755, 0)) as FolderNode;
-  shared.set(folders, { root, owner });
+  if (known !== undefined && (owners === undefined || owners === known.owners)) return known.root;
+  let root = folders.reduce((tree: SeenNode, { path, digest }) =>
+    placedAt(tree, namesOf(path), ownedTree(digest, owners?.shareOwner)), folderNode(0o755, 0)) as FolderNode;
+  // A folder sorts before what is in it.
+  for (const path of Object.keys(owners?.bindOwners ?? {}).sort()) {
+    root = withOwnerAt(root, namesOf(path), owners!.bindOwners![path]!) as FolderNode;
+  }
+  shared.set(folders, { root, ...(owners && { owners }) });
   return root;
 }
 
@@ -44,6 +51,13 @@ function ownedTree(digest: string, owner: Owner | undefined): SeenNode {
   let tree = ownedTrees.get(key);
   if (tree === undefined) ownedTrees.set(key, tree = withOwner(keptTree(digest), owner));
   return tree;
+}
+
+function withOwnerAt(node: SeenNode, [name, ...rest]: readonly string[], owner: Owner): SeenNode {
+  if (name === undefined) return withOwner(node, owner);
+  if (node.kind !== 'folder' || !node.entries.has(name)) return node;
+  const inner = withOwnerAt(node.entries.get(name) as SeenNode, rest, owner);
+  return { ...node, entries: new Map(node.entries).set(name, inner) };
 }
 
 function withOwner(node: SeenNode, owner: Owner): SeenNode {

@@ -118,7 +118,7 @@ function mountPoint({ tables, port }: EngineCore, row: ContainerRow, { type, nam
     case 'tmpfs': return { target, tree: tmpfsTree(row.id, asked), root: [], readOnly,
       isNoExec: isNoExec(row, asked) };
     case 'bind': return { target, tree: storage ?? HOST_TREE, root: namesOf(onHost(tables, source)), readOnly,
-      lower: sharedTree(tables.sharedFolders, port.shareOwner) };
+      lower: sharedTree(tables.sharedFolders, port) };
   }
 }
 
@@ -141,7 +141,7 @@ export function onHost(tables: EngineTables, path: string): string {
 export function hostSpace(core: EngineCore): FileSpace {
   const { tables } = core;
   return new FileSpace({
-    tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders, core.port.shareOwner),
+    tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders, core.port),
     treeOf: (name) => tables.trees.get(name),
     disk: core.disk, shared: () => sharedTree(tables.sharedFolders), readOnly: false,
     mounts: () => [
@@ -149,7 +149,7 @@ export function hostSpace(core: EngineCore): FileSpace {
         ({ target: mountpointOf(name), tree: storage, root: [], readOnly: false })),
       ...storageFolders(core.port.sharedStorage).map((target) =>
         ({ target, tree: STORAGE_FOLDERS_TREE, root: namesOf(target), readOnly: false,
-          lower: sharedTree(tables.sharedFolders, core.port.shareOwner) })),
+          lower: sharedTree(tables.sharedFolders, core.port) })),
     ],
     kept: () => undefined, keep: () => undefined, emit: (event) => core.emit(event),
   }, false);

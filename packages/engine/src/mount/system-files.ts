@@ -43,7 +43,12 @@ export function provideSystemFiles(core: EngineCore, source: string): void {
 export function makeHostFolder(core: EngineCore, path: string): void {
   const names = namesOf(path);
   const host = hostSpace(core);
-  for (let depth = 1; depth <= names.length; depth++) host.makeFolder(`/${names.slice(0, depth).join('/')}`);
+  for (let depth = 1; depth <= names.length; depth++) {
+    const folder = `/${names.slice(0, depth).join('/')}`;
+    const isNew = host.makeFolder(folder) === undefined;
+    const owner = core.port.bindOwners?.[folder];
+    if (isNew && owner !== undefined) host.setTraits(folder, { owner });
+  }
 }
 
 function systemFiles(owner: Owner): Readonly<Record<string, string>> {

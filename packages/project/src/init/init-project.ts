@@ -10,6 +10,7 @@ import type { LabImages } from '@netreel/sim';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
+import { ownersKey } from './bind-owners.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
 import { surveyWithGroups } from './groups/survey.js';
@@ -126,7 +127,8 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const services = await resolveServices(context, project.services, images);
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
-    'image-lookup': 'engine-first', settings, cluster };
+    'image-lookup': 'engine-first', cluster,
+    settings: { ...settings, ...ownersKey(project.services, projectOwner()) } };
   let trial: Awaited<ReturnType<typeof surveyWithGroups>> | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');

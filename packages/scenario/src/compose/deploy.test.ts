@@ -85,6 +85,21 @@ test('only the project\'s own paths are shared; another one is a caveat', () => 
   expect(scenario.files!['compose.yaml']).toContain(`${top} is outside the project`);
 });
 
+test('a volume whose device is a folder with files is a bind', () => {
+  const volume = (name: string) => `${name}: {driver_opts: {type: none, o: bind, device: ./${name}}}`;
+  write({ 'full/a': '', 'netreel.yaml': 'hosts: 1\ncompose: .',
+    'compose.yaml': 'services: {a: {image: x, volumes: [full:/f:ro, empty:/e]}}\n'
+      + `volumes: {${volume('full')}, ${volume('empty')}}` });
+  mkdirSync(join(folder, 'empty'));
+  const { files } = readScenarioFile(file, undefined, () => []).scenario;
+  expect(JSON.parse(files!['compose.yaml']!).services.a.volumes)
+    .toMatchObject([{ type: 'bind', source: '/srv/shop/full', read_only: true }, { type: 'volume' }]);
+});
+
+test('an owner of something that is not mounted is refused', () => {
+  expect(() => read('a: {image: x}', '{owners: {a: {/d: 7}}}')).toThrow('no service a that mounts /d');
+});
+
 test('a compose file in the place of a scenario is told so', () => {
   expect(() => readScenario('compose.yaml', 'services: {a: {image: x}}')).toThrow('netreel init writes a scenario');
 });

@@ -6,6 +6,7 @@ import { type LabImages, type LabSpec, MINUTE, writeDuration } from '@netreel/si
 import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
+import { bindOwnersOf } from './bind-owners.js';
 import { hostsOf, type Placement, place } from './placement.js';
 import { settingsOf } from './settings.js';
 import { type ComposeShape, projectKeyOf } from './shape.js';
@@ -19,7 +20,7 @@ export interface Deployed {
   readonly deployment: Deployment;
   readonly steps: readonly Step[];
   readonly files: Readonly<Record<string, string>>;
-  readonly lab: Pick<LabSpec, 'privateVariables'>;
+  readonly lab: Pick<LabSpec, 'privateVariables' | 'bindOwners'>;
 }
 
 /** A command for each of some hosts, which run at the same time. */
@@ -82,7 +83,8 @@ export function deployedOf(source: ScenarioSource, shape: ScenarioShape, snapsho
   const { project, privateVariables = {} } = snapshot;
   return { steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
     files: { ...shape.files, [file]: text },
-    lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
+    lab: { ...(Object.keys(privateVariables).length > 0 && { privateVariables }),
+      ...bindOwnersOf(source, snapshot) },
     deployment: { project: project.name, stepCount: steps.length, order, services,
       settings: settingsOf(snapshot, shape) } };
 }

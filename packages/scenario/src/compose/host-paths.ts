@@ -1,5 +1,6 @@
 // Moves the paths of a project from this machine to the hosts, below /srv/PROJECT.
 
+import { readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type ComposeProject, type ComposeService, type LoadedProject, mapNamed, type ProjectFiles, ComposeError }
   from '@netreel/compose';
@@ -15,6 +16,7 @@ export interface UsedPath {
 }
 
 type FileSource = ComposeProject['secrets'][string];
+type Mount = NonNullable<ComposeService['volumes']>[number];
 type Volume = ComposeProject['volumes'][string];
 
 /** Paths of a host that mean the same in a lab. */
@@ -56,7 +58,8 @@ export class HostPaths {
 
   private withBinds(service: ComposeService): ComposeService {
     const caveats: string[] = [];
-    const volumes = (service.volumes ?? []).map((mount) => {
+    const volumes = (service.volumes ?? []).map((written) => {
+      const mount = this.asBind(written) ?? written;
       const { type, source = '' } = mount;
       if (type !== 'bind') return mount;
       if (this.isOwn(source)) {
@@ -72,6 +75,15 @@ export class HostPaths {
       return mount;
     });
     return { ...service, volumes, 'x-netreel-caveats': caveats };
+  }
+
+  /** A volume whose device is a folder of the project is a bind, unless it is empty and so gets the image's files. */
+  private asBind({ type, source = '', target, read_only: isReadOnly }: Mount): Mount | undefined {
+    const { o = '', device = '' } = this.loaded.project.volumes[source]?.driver_opts ?? {};
+    const options = o.split(',');
+    if (type !== 'volume' || !options.some((each) => /^r?bind$/.test(each))) return undefined;
+    if (!this.isOwn(device) || this.kindOf(device) !== 'folder' || !hasFiles(device)) return undefined;
+    return { type: 'bind', source: device, target, read_only: isReadOnly === true || options.includes('ro') };
   }
 
   private withBuild(service: ComposeService, name: string): ComposeService {
@@ -90,7 +102,7 @@ export class HostPaths {
     return { ...source, file: this.moved(source.file) };
   }
 
-  /** Engines of a lab ignore the device, so its files are not shared. */
+  /** Engines of a lab ignore the device. */
   private withDevice(volume: Volume): Volume {
     const device = volume.driver_opts?.['device'] ?? '';
     if (!this.isOwn(device)) return volume;
@@ -111,5 +123,14 @@ export class HostPaths {
     const kind = this.kindOf(source);
     if (kind !== undefined) this.used.push({ source, place, isFile: kind === 'file', ...(builds && { builds }) });
     return place;
+  }
+}
+
+/** A folder that only a server's user may read, such as a database's, counts as empty. */
+function hasFiles(folder: string): boolean {
+  try {
+    return readdirSync(folder).length > 0;
+  } catch {
+    return false;
   }
 }

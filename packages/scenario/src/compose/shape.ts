@@ -3,6 +3,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import { type Json, MINUTE } from '@netreel/sim';
 import { z } from 'zod';
+import { ownerShape } from '../share.js';
 import { duration, text, word } from '../values.js';
 
 const words = word.transform((one) => [one]).or(z.array(word).min(1));
@@ -24,6 +25,8 @@ const settings = z.strictObject({
     .describe('The host of a service, or hosts for its replicas (default: spread evenly)'),
   publish: z.record(z.string(), words.pipe(z.array(portPair))).optional()
     .describe('By service: more ports to publish in the lab, such as "18001:3000"'),
+  owners: z.record(z.string(), z.record(z.string(), ownerShape)).optional()
+    .describe('By service and path in it: the UID:GID of a bind that is not the share-owner\'s'),
   wait: z.literal(false).or(duration).default(5 * MINUTE)
     .describe('How long services may take to be running and healthy, or false (default: 5m)'),
 });
@@ -34,7 +37,7 @@ export const composeShape = files.transform((given) => settings.parse({ files: g
 const contents = (kind: string) => z.record(z.string(), text).optional()
   .describe(`The contents of external ${kind}, by name (default: a placeholder)`);
 
-const stackSettings = settings.pick({ environment: true, publish: true, wait: true }).extend({
+const stackSettings = settings.pick({ environment: true, publish: true, owners: true, wait: true }).extend({
   files: files.default('.').describe('A stack file, its folder, or a list of files as with -c (default: .)'),
   project: word.optional().describe('Name of the stack (default: its folder\'s)'),
   'env-file': words.optional().describe('Files with variables for interpolation. Like Docker, a stack ignores .env'),

@@ -29,6 +29,8 @@ export interface ServiceSummary {
   readonly isJob: boolean;
   /** The paths on this machine of what it binds. */
   readonly binds: readonly string[];
+  /** By their targets: the same, and the folders outside the project to which it may write. */
+  readonly bindSources: Readonly<Record<string, string>>;
   /** The paths on this machine of its secrets, by their paths in the container. */
   readonly secretFiles: Readonly<Record<string, string>>;
   /** Undefined without a Dockerfile that the lab can read. */
@@ -78,7 +80,7 @@ export function summariseProject(scenario: unknown, folder: string, environment:
         hasOverlay: networks.some(({ driver }) => driver === 'overlay'),
         isInternal: networks.every(({ internal, driver = 'bridge' }) => internal === true || driver !== 'bridge'),
         build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings),
-        secretFiles: secretFilesOf(snapshot, settings) };
+        bindSources: bindSourcesOf(snapshot, settings), secretFiles: secretFilesOf(snapshot, settings) };
     });
   return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
     networks: Object.fromEntries(Object.entries(project.networks).map(([key, { external, ipam }]) => {
@@ -104,6 +106,13 @@ function ownNameOf(selection: Selection, folder: string, environment: NodeJS.Pro
 
 function bindsOf({ used }: Snapshot, { volumes = [] }: ComposeService): string[] {
   return used.filter(({ place: path }) => volumes.some(({ source }) => source === path)).map(({ source }) => source);
+}
+
+function bindSourcesOf({ used }: Snapshot, { volumes = [] }: ComposeService): Record<string, string> {
+  return Object.fromEntries(volumes.flatMap(({ type, source = '', target, read_only: isReadOnly }) => {
+    const own = used.find(({ place: path }) => path === source)?.source;
+    return type === 'bind' && (own !== undefined || !isReadOnly) ? [[target, own ?? source]] : [];
+  }));
 }
 
 function secretFilesOf({ used, project }: Snapshot, { secrets = [] }: ComposeService): Record<string, string> {

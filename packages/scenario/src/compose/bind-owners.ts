@@ -1,0 +1,25 @@
+// The key `owners` of a project. It names binds by their targets, which no machine changes.
+
+import { posix } from 'node:path';
+import type { LabSpec } from '@netreel/sim';
+import type { ScenarioSource } from '../position.js';
+import { projectKeyOf } from './shape.js';
+import { type Snapshot, selectionOf } from './snapshot.js';
+
+/** An entry has no effect once its mount is a volume, as after a remedy of the drill. */
+export function bindOwnersOf(
+  source: ScenarioSource,
+  { project: { services } }: Snapshot,
+): Pick<LabSpec, 'bindOwners'> {
+  const entries = Object.entries(selectionOf(source).owners ?? {}).flatMap(([name, owners]) =>
+    Object.entries(owners).flatMap(([target, owner]) => {
+      const mount = services[name]?.volumes?.find((each) => each.target === target);
+      if (mount === undefined) {
+        const key = [projectKeyOf(source.value)!, 'owners', name];
+        throw source.error(key, `there is no service ${name} that mounts ${target}`);
+      }
+      return mount.type === 'bind' ? [[posix.resolve('/', mount.source!), owner] as const] : [];
+    }),
+  );
+  return entries.length === 0 ? {} : { bindOwners: Object.fromEntries(entries) };
+}
