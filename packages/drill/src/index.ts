@@ -23,6 +23,9 @@ export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.j
 export { faultOf } from './plan/columns/all.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
+export { hitsNothing, skipsShortRun, thinnedTooEarly, usualTimingOf, withSparseEnd }
+  from './plan/shortcuts.js';
+export { costOf, plannedCostOf, priorityOf } from './plan/order.js';
 export { PRESETS } from './plan/presets.js';
 export { type DrillFaultName, type DrillPlan, type DrillSettings, type Subject, type Written,
   isOfService, rowOf, serviceOfRow, servicesOf } from './plan/subject.js';
@@ -32,11 +35,11 @@ export { type SavedCell, compareTables } from './report/compare.js';
 export { type CoveredService, type ServiceCoverage, coverageLines, coverageOf, describeCoverage,
   nextStepLines, testsWrites } from './report/coverage.js';
 export { findingParts, markOf } from './report/finding-words.js';
-export { type DrillReport, changeOf, failsDrill, isOpenWarning, reportOf, testedNothing }
+export { type DrillReport, type WorkShare, changeOf, failsDrill, isOpenWarning, reportOf, testedNothing }
   from './report/report.js';
 export { type Cell, type DrillTable, failsUnaccepted, hasFailed, shownRecoveryNs, roughly } from './report/table.js';
 export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
-  sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
+  sectionsOf, storyOf, toneOf, unnoticedWords, untriedLines, verdictToneOf, verdictWords }
   from './report/words.js';
 export { RULES } from './rules/all.js';
 export { hasJobs } from './facts/trails.js';

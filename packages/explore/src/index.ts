@@ -7,6 +7,7 @@ export type { Finding } from './triage.js';
 export { findingLines, scheduleLines } from './finding-lines.js';
 export { faultSpanOf, longestWait } from './fault-span.js';
 export { TrialRun, runTrial } from './trial.js';
+export { Deadline } from './deadline.js';
 export { fastPool } from './pool/process-pool.js';
 export type { Job, Report } from './job.js';
 export { SearchLog, withRecordedRun } from './search-log.js';
@@ -15,5 +16,5 @@ export type { CoverageSummary, FindingRecord, SearchRecord } from './search-reco
 export { type TrialBatch, type TrialExecutor, executeBatch } from './pool/executor.js';
 export { threadExecutor } from './pool/thread-executor.js';
 export { type WorkerPool, localPool, poolOf, threadPool } from './pool/worker-pool.js';
-export { type Failure, type Verdict, withoutNumbers } from './verdict.js';
+export { type Failure, TIMED_OUT, type Verdict, withoutNumbers } from './verdict.js';
 export { WrittenScenario, waitOf, writeScenario } from './written.js';

@@ -4,45 +4,48 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Job, Report } from './job.js';
+import type { Report } from './job.js';
 
 /** The file is read as a whole. A full one takes no more, and the next search empties it. */
 const BYTES_MAX = 200e6;
 
-export class ResultCache {
-  private readonly reports = new Map<string, Report>();
+export class ResultCache<Entry = Report> {
+  private readonly reports = new Map<string, Entry>();
   private pending = '';
   private sizeBytes = 0;
 
   /** `build` names the code that runs the trials. */
-  constructor(private readonly file: string, build: string) {
+  constructor(private readonly file: string, build: string, private readonly bytesMax = BYTES_MAX) {
     const [first = '', ...lines] = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
     const sizeBytes = lines.reduce((sum, { length }) => sum + length + 1, 0);
-    if (first !== build || sizeBytes >= BYTES_MAX) {
+    if (first !== build || sizeBytes >= this.bytesMax) {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-      writeFileSync(file, `${build}\n`);
+      writeFileSync(file, `${build}\n`, { mode: 0o600 });
       return;
     }
     this.sizeBytes = sizeBytes;
     for (const line of lines) {
-      // The last line may have been cut short when the machine went down.
-      if (line.endsWith(']')) this.reports.set(...JSON.parse(line) as [string, Report]);
+      try {
+        this.reports.set(...JSON.parse(line) as [string, Entry]);
+      } catch {
+        // A line may have been cut short when the machine went down.
+      }
     }
     // A newline ends the torn line, so that the next entry can be read.
     if (lines.at(-1) !== '') this.pending = '\n';
   }
 
   /** The cache key: a hash of everything that determines the report. */
-  static keyOf(job: Job): string {
-    return createHash('sha256').update(JSON.stringify(job)).digest('hex').slice(0, 24);
+  static keyOf(inputs: object): string {
+    return createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 24);
   }
 
-  recall(key: string): Report | undefined {
+  recall(key: string): Entry | undefined {
     return this.reports.get(key);
   }
 
-  keep(key: string, report: Report): void {
-    if (this.sizeBytes >= BYTES_MAX) return;
+  keep(key: string, report: Entry): void {
+    if (this.sizeBytes >= this.bytesMax) return;
     this.reports.set(key, report);
     this.pending += `${JSON.stringify([key, report])}\n`;
     if (this.pending.length > 10_000) this.flush();

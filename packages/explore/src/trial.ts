@@ -57,6 +57,7 @@ export class TrialRun {
   private readonly operator: ScenarioOperator;
   private readonly driver: Operator;
   private readonly guests: Guests;
+  private readonly ownGuests: ReturnType<typeof labGuests> | undefined;
   readonly maker: NodeMaker;
   readonly world: World;
   private readonly judge: Judge;
@@ -74,7 +75,8 @@ export class TrialRun {
     this.driver = beside !== undefined ? sideBySide(beside, this.operator)
       : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
     this.guests = guests
-      ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold));
+      ?? (this.ownGuests =
+        labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold)));
     const maker = this.maker = new NodeMaker(this.guests);
     if (parts.drill?.harm) maker.onActivity = this.subscriptions.see;
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
@@ -148,8 +150,9 @@ export class TrialRun {
     const observation = watch?.observation();
     const caveats = this.caveats.groups();
     const hidesInterleavings = this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
+    const imageIds = [...this.ownGuests?.images.answers ?? []].map(([name, { id }]) => [name, id] as const);
     return { ...verdict, ...probes.end(), ...(observation && { observation }), ...(caveats.length > 0 && { caveats }),
-      ...(hidesInterleavings && { hidesInterleavings }),
+      ...(hidesInterleavings && { hidesInterleavings }), ...(watch && { imageIds }),
       ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };
   }
 

@@ -59,6 +59,9 @@ export interface Verdict {
   readonly moments?: readonly Moment[];
   /** Set for a run of a drill that reached the end of its wait. */
   readonly observation?: Observation;
+  /** For a run of a drill: the id of each real image that it looked up, and the wall time of a set-up that it made. */
+  readonly imageIds?: readonly (readonly [name: string, id: string])[];
+  readonly setupMs?: number;
   /** What the verdict does not cover; absent for nothing. */
   readonly caveats?: readonly CaveatGroup[];
 }

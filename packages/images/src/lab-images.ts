@@ -10,6 +10,8 @@ import type { ImageStore } from './store/store.js';
 /** {@link RealImages} for all hosts. */
 export interface LabImageStore extends Omit<RealImages, 'lookUp'> {
   lookUp(question: ImageQuestion, lab: Pick<LabSpec, 'images' | 'isLive'>): ImageAnswer;
+  /** The last answer for each name that was looked up. */
+  readonly answers: ReadonlyMap<string, ImageAnswer>;
 }
 
 /* eslint-disable @typescript-eslint/no-require-imports -- an engine cannot wait for `import()` */
@@ -24,6 +26,10 @@ export const lookupRules = (name: string, images: LabImages | undefined): Lookup
 /** Whether a lab can do without building the image of this full name. `home` is the folder for runs. */
 export const isAvailableImage = (name: string, images: LabImages | undefined, home: string): boolean =>
   lookupCode().isAvailable(lookupCode().openStoreOf(home), name, lookupRules(name, images));
+
+/** The id of the image that a lab would get now for this full name; empty if there is none. */
+export const imageIdOf = (name: string, images: LabImages | undefined, home: string): string =>
+  lookupCode().lookUp(lookupCode().openStoreOf(home), name, lookupRules(name, images)).id;
 
 /** The dates in the real images of these full names, and in other stored ones that `text` mentions. */
 export function imageDates(names: readonly string[], text: string, images: LabImages | undefined, home: string):
@@ -41,6 +47,7 @@ export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {
   /** By name. A scenario keeps the image that it got first; the user of a live lab may load another. */
   const answers = new Map<string, ImageAnswer>();
   return {
+    answers,
     lookUp: (question, { images, isLive = false }) => {
       const { name } = question;
       const known = recorded.imageAnswer(question)

@@ -7,7 +7,7 @@ import { machineFor } from '@netreel/lab';
 import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
 import { type ProjectContext, adviceOf, drillProject, initProject, serviceReports }
   from '@netreel/project';
-import { MINUTE } from '@netreel/sim';
+import { MILLISECOND, MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
 import { nearestPlaces } from './recording.js';
@@ -68,6 +68,14 @@ export interface DrillOptions {
   /** A file with a saved outcome. Only cells that are worse then fail. */
   readonly baseline?: string;
   readonly strict?: boolean;
+  /** Only the cells that failed when they last ran. */
+  readonly failed?: boolean;
+  /** Wall time. A drill that needs more fails, and the next one goes on from there. */
+  readonly time?: Duration;
+  /** With false, no run of an earlier drill is used. */
+  readonly cache?: boolean;
+  /** With false, every request is sent and every run is made. */
+  readonly shortcuts?: boolean;
   readonly seed?: number;
   readonly vars?: Vars;
   /** Replaces the scenario's choice. */
@@ -120,12 +128,13 @@ export async function init(options: InitOptions = {}): Promise<InitOutcome> {
 export async function drill(file?: string, options: DrillOptions = {}): Promise<DrillOutcome> {
   const startedMs = Date.now();
   const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel,
-    services, faults, baseline, strict, seed, ...rest } = options;
+    services, faults, baseline, strict, seed, failed, time, cache, shortcuts, ...rest } = options;
   refuseUnknown(rest);
   const { report } = await inNearestHome((context) => drillProject(context, {
     file, services, faults, baseline, strict, seed, excluded: exclude, vars: asTexts(vars), images: images && [images],
     lastingNs: durationOf('lasting', lasting), withinNs: durationOf('within', within),
-    delayNs: durationOf('delay', delay),
+    delayNs: durationOf('delay', delay), onlyFailed: failed, cache, shortcuts,
+    timeMs: time === undefined ? undefined : nanosecondsOf('time', time) / MILLISECOND,
   }, {
     isRemote: false,
     openPool: (lab) => {

@@ -1,4 +1,5 @@
 export { type ProjectContext, SCENARIO_FILE } from './context.js';
+export type { DrillProgress } from './drill/forecast.js';
 export type { DrillRequest } from './drill/request.js';
 export { type FinishedDrill, drillProject } from './drill/drill-project.js';
 export { type InitResult, type Inspection, initProject, projectOwner } from './init/init-project.js';

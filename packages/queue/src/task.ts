@@ -89,3 +89,6 @@ export interface ScenarioRunner {
   run(task: RunTask, progress: (progress: Progress) => void): Promise<RunResult>;
   close(): Promise<void>;
 }
+
+/** The runs of a drill share their set-up. */
+export const isOfDrill = (task: Task): boolean => task.kind === 'trials' && task.batch.jobs[0]?.drill !== undefined;

@@ -18,7 +18,7 @@ import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-pl
 import { readRate } from './spelling.js';
 import { httpUrlOf, isWebSocketUrl, streamPlanOf, streamShape } from './stream-shape.js';
 import { testWorkloadOf } from './test-workload.js';
-import { duration, flag, names, share, text, word } from './values.js';
+import { duration, flag, names, share, text, whole, word } from './values.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
 const ADDRESS = /^((?:http|ws)s?:\/\/|tcp:\/\/[^/]+:\d+)/;
@@ -48,6 +48,10 @@ export const workloadShape = z.strictObject({
     after: duration.describe('Time from the first request to the pause'),
     for: duration.describe('Its length, which the workload\'s own for does not count'),
   }).optional().describe('A time without requests'),
+  sparse: z.strictObject({
+    'after': duration.describe('Time from the first request in which all are sent'),
+    'one-in': whole(2, 1_000_000).describe('One of so many requests is sent'),
+  }).optional().describe('Sends fewer requests whenever all have succeeded for 5s'),
   slow: duration.optional().describe('The last byte of each request is sent so much later, which no timeout counts'),
   via: viaShape.optional().describe('Hosts that get the connections in turn, or such hosts for each host of a URL'),
   'keep-alive': flag.optional().describe('Use HTTP connections again (default: false)'),
@@ -148,7 +152,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
-    'describe-answers'] as const) {
+    'describe-answers', 'sparse'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -192,6 +196,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     `load --json --rate ${rate} --for ${writeDuration(lastsNs)} --timeout ${writeDuration(timeout)}`,
     send !== undefined && `--send ${inQuotes(send)}`,
     pause && `--pause ${writeDuration(pause.after)}+${writeDuration(pause.for)}`,
+    workload.sparse && `--sparse ${writeDuration(workload.sparse.after)}/${workload.sparse['one-in']}`,
     via && `--via ${via.join(',')}`,
     keepsAlive && '--keep-alive',
     workload['describe-answers'] && '--describe',

@@ -2,16 +2,17 @@
 
 import { join, relative, resolve } from 'node:path';
 import { EXIT, mustBeWritable } from '@netreel/errors';
-import { type DrillReport, failsDrill, markOf } from '@netreel/drill';
+import { type DrillReport, counted, failsDrill, markOf } from '@netreel/drill';
 import { type DrillRequest, type FinishedDrill, drillProject } from '@netreel/project';
 import type { Variables } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import { drillJunit } from '../report/drill/junit.js';
 import { drillMarkdown } from '../report/drill/markdown.js';
+import { profileLines, progressWords } from '../report/drill/progress.js';
 import { explanationLines, headLines, tableLines } from '../report/drill/terminal.js';
 import { maskedConsole } from '../report/masked-console.js';
-import { ProgressLine, bar, timeLeft } from '../report/progress.js';
+import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { withRuns } from './drill-runs.js';
 import { poolFor } from './pool.js';
@@ -27,6 +28,12 @@ export interface DrillCommandOptions extends OnOptions {
   readonly lasting: number;
   readonly within: number;
   readonly delay: number;
+  readonly failed?: boolean;
+  /** Seconds of wall time for the whole command. */
+  readonly time?: number;
+  readonly cache?: boolean;
+  readonly shortcuts?: boolean;
+  readonly profile?: boolean;
   readonly baseline?: string;
   readonly strict?: boolean;
   readonly seed?: number;
@@ -45,6 +52,8 @@ export interface DrillCommandOptions extends OnOptions {
 
 /** The page holds the console's view of so many runs. */
 const SHOWN_RUNS_MAX = 12;
+/** The share of `--time` that is kept for the reports, within these bounds. */
+const REPORTING = { share: 0.05, leastMs: 500, mostMs: 10_000 } as const;
 
 export async function drillCommand(context: CommandContext, file: string | undefined,
   options: DrillCommandOptions): Promise<void> {
@@ -59,16 +68,25 @@ export async function drillCommand(context: CommandContext, file: string | undef
     const { report } = drill;
     const table = tableLines(report, context.colour && options.json !== true, process.stdout.columns || Infinity);
     (options.json === true ? context.raw.err : context.raw.out)(`${[...headLines(report), ...table].join('\n')}\n`);
-    const cells = await withRuns(context, drill, options, control.signal);
-    await conclude(context, { ...drill, report: { ...report, cells, wallMs: Date.now() - startedMs } }, options);
+    const { cells, work } = await withRuns(context, drill, options, control.signal, timeLeftMs(options));
+    const profile = options.profile === true && { profile: [...drill.profile, ...work] };
+    await conclude(context,
+      { ...drill, report: { ...report, cells, ...profile, wallMs: Date.now() - startedMs } }, options);
   } finally {
     process.off('SIGINT', interrupt);
   }
 }
 
+/** `--time` counts from the start of the process. */
+function timeLeftMs({ time = Infinity }: DrillCommandOptions): number {
+  const { share, leastMs, mostMs } = REPORTING;
+  return time * 1000 - Math.min(Math.max(time * 1000 * share, leastMs), mostMs) - performance.now();
+}
+
 function requestOf(file: string | undefined, options: DrillCommandOptions): DrillRequest {
-  const { baseline, strict, seed, engine, images, runTime } = options;
+  const { baseline, strict, seed, engine, images, runTime, cache, shortcuts } = options;
   return { file, baseline, strict, seed, engine, images, vars: options.var,
+    cache, shortcuts, onlyFailed: options.failed, timeMs: timeLeftMs(options),
     services: options.service, excluded: options.exclude, faults: options.fault,
     lastingNs: options.lasting, withinNs: options.within, delayNs: options.delay,
     runTimeMs: runTime && runTime * 1000 };
@@ -79,26 +97,27 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
   signal: AbortSignal, onStart: () => void): Promise<FinishedDrill> {
   const progress = ProgressLine.withBusyPrograms(context);
   let line = (): string => '';
-  let firstMs: number | undefined;
-  const advanced = (done: number, all: number): void => {
-    const sinceMs = Date.now() - (firstMs ??= Date.now());
-    line = () => `${bar(done / all)} ${done}/${all} cells${done < 3 ? '' : `, ${timeLeft(done / all, sinceMs)}`}`;
-  };
+  let hasFound = false;
   let timer: NodeJS.Timeout | undefined;
   try {
-    return await drillProject(await projectContext(context), requestOf(file, options), {
-      signal, advanced, isRemote: options.on !== undefined,
-      found: (cause) => progress.tell(`Found: ${markOf(cause)} ${cause.title}`),
-      openPool: (lab) => {
-        if (timer === undefined) onStart();
+    const drill = await drillProject(await projectContext(context), requestOf(file, options), {
+      signal, isRemote: options.on !== undefined,
+      openPool: (lab) => poolFor(context, lab, options),
+      planned: (progressOf) => { line = () => progressWords(progressOf(), hasFound, timeLeftMs(options)); },
+      found: (cause) => {
+        hasFound = true;
+        progress.tell(`Found: ${markOf(cause)} ${cause.title}`);
+      },
+      began: (stage) => {
+        if (stage === 'cells') onStart();
         else progress.tell('Trying the remedies');
-        firstMs = undefined;
         line = () => 'running without a fault';
         // One run can take long, so the line is shown by the clock and not by cells.
         timer ??= setInterval(() => progress.show(line), 200);
-        return poolFor(context, lab, options);
       },
     });
+    if (drill.cache?.hits) progress.tell(`Took ${counted(drill.cache.hits, 'run')} from an earlier drill`);
+    return drill;
   } finally {
     clearInterval(timer);
     progress.end();
@@ -106,14 +125,16 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
 }
 
 /** Prints what follows the table, and writes the reports. */
-async function conclude(context: CommandContext, { report, folder, redaction }: FinishedDrill,
+async function conclude(context: CommandContext, { report, folder, redaction, cache }: FinishedDrill,
   options: DrillCommandOptions): Promise<void> {
   const write = options.json === true ? context.err : context.out;
-  const status = report.interrupted ? EXIT.interrupted : report.verdict === 'held' ? EXIT.held : EXIT.failed;
+  const status = report.interrupted && !report.isOutOfTime ? EXIT.interrupted
+    : report.verdict === 'held' ? EXIT.held : EXIT.failed;
   const inFolder = (name: string): string => relative(process.cwd(), join(folder, name));
   const [page, table] = [options.html ?? inFolder('index.html'), inFolder('table.json')];
   const json = `${JSON.stringify(report)}\n`;
-  write(`${explanationLines(report).join('\n')}\n`);
+  write(`${[...profileLines(report), ...explanationLines(report)].join('\n')}\n`);
+  if (report.interrupted && cache) write('The same command goes on from here.\n');
   context.exit(status);
   // A baseline that was replaced by a worse table would accept it at the next drill.
   const isBaseline = options.baseline !== undefined && resolve(options.baseline) === resolve(table);

@@ -10,9 +10,9 @@ import { type OnOptions, interruption, submitOptions } from './submit.js';
 /** After Ctrl-C a search waits for its running trials, so that it can print its summary. */
 const SEARCH_GRACE_MS = 10_000;
 
-export function runnerOnWorkers(context: CommandContext, options: OnOptions & { readonly fetch?: boolean }):
-  Promise<ScenarioRunner> {
-  return remoteRunner(submitOptions(context, options, interruption()),
+export function runnerOnWorkers(context: CommandContext, options: OnOptions & { readonly fetch?: boolean },
+  signal: AbortSignal): Promise<ScenarioRunner> {
+  return remoteRunner(submitOptions(context, options, signal),
     options.fetch === false ? undefined : context.paths);
 }
 

@@ -21,6 +21,11 @@ export interface Timing {
   readonly tailNs: number;
   /** How long writes are read back after the last request. Absent unless the drill judges harm. */
   readonly readBackNs?: number;
+  /** From this long after the fault's start, these workloads may send one request in `stride`. */
+  readonly sparse?: {
+    readonly afterNs: number;
+    readonly strides: readonly (readonly [workload: string, stride: number])[];
+  };
   /** How long before the wait each workload begins. */
   readonly leadsNs: readonly (readonly [workload: string, ns: number])[];
 }

@@ -17,6 +17,8 @@ export interface Fault {
   inWrite?(subject: Subject): Variant[];
   /** Its variants run under every preset. */
   readonly alwaysVaries?: true;
+  /** It drops or delays the packets of the row's containers, and does nothing else. */
+  readonly actsOnlyOnPackets?: true;
   /** Whether the row has this column. By default it has. */
   isListed?(preset: Preset): boolean;
   /** Why the fault cannot be applied. The cell is then untested. */

@@ -20,6 +20,8 @@ export interface Preset {
   readonly judgesHarm: boolean;
   /** Faults also come at each step of a write, during a start, and for minutes. */
   readonly triesHardVariants: boolean;
+  /** Runs and requests that cannot change a verdict are left out. */
+  readonly takesShortcuts: boolean;
 }
 
 const FULL: Preset = {
@@ -32,6 +34,7 @@ const FULL: Preset = {
   judgesSwarm: true,
   judgesHarm: false,
   triesHardVariants: false,
+  takesShortcuts: false,
 };
 
 export const PRESETS: Readonly<Record<'basic' | 'full' | 'deep', Preset>> = {
@@ -58,7 +61,8 @@ export const PRESETS: Readonly<Record<'basic' | 'full' | 'deep', Preset>> = {
     judgesSwarm: false,
     judgesHarm: false,
     triesHardVariants: false,
+    takesShortcuts: false,
   },
   full: FULL,
-  deep: { ...FULL, judgesHarm: true, triesHardVariants: true },
+  deep: { ...FULL, judgesHarm: true, triesHardVariants: true, takesShortcuts: true },
 };

@@ -45,6 +45,7 @@ export function compareTables(saved: readonly SavedCell[], table: DrillTable): C
     // A run without a verdict is never accepted, whatever the baseline had.
     const worse = cell.state === 'unfinished' ? 'its run gave no verdict' : worsening(old, cell);
     if (worse !== undefined) return [{ service, fault, kind: 'worse', detail: worse }];
+    if (cell.isPartial) return [];
     if (isUntested(cell) && !isUntested(old)) {
       return [{ service, fault, kind: 'vanished', detail: 'it is not tested' }];
     }

@@ -8,12 +8,25 @@ import { type Cell, type DrillTable, failsUnaccepted, isUntested } from './table
 /** A drill's table with its verdict: what `--json` prints. */
 export interface DrillReport extends DrillTable {
   readonly verdict: 'held' | 'failed';
+  /** Whether it ended before all was tried, by Ctrl-C or for lack of time. */
   readonly interrupted: boolean;
+  readonly isOutOfTime?: true;
+  /** If it was interrupted: the cells that it lacks, and those that lack variants. */
+  readonly untried?: readonly Pick<Cell, 'service' | 'fault' | 'isPartial'>[];
+  /** Present with `--profile`. */
+  readonly profile?: readonly WorkShare[];
   /** Whether cells that tested nothing, caveats and warnings fail the drill. */
   readonly strict: boolean;
   readonly wallMs: number;
   /** Present with a baseline. */
   readonly changes?: readonly CellChange[];
+}
+
+/** What the workers spent on one part of a drill. */
+export interface WorkShare {
+  readonly part: 'set-up' | 'no fault' | 'cells' | 'repeats' | 'remedies' | 'recording';
+  readonly runs: number;
+  readonly busyMs: number;
 }
 
 /** Gives a table its verdict. `changes` are those against a baseline, if there is one. */
@@ -24,13 +37,15 @@ export function reportOf(
 ): DrillReport {
   const { cells, caveats, findings } = table;
   const rules = { strict, ...(changes && { changes }) };
-  const interrupted = missingCells(table) > 0;
+  const untried = untriedOf(table);
+  const interrupted = untried.length > 0;
   const isFailed =
     interrupted
     || (failsUntested && testedNothing(table))
     || cells.some((cell) => failsDrill(rules, cell))
     || (strict && (caveats.length > 0 || findings.some(isOpenWarning)));
-  return { verdict: isFailed ? 'failed' : 'held', interrupted, wallMs: 0, ...rules, ...table };
+  const verdict = isFailed ? 'failed' : 'held';
+  return { verdict, interrupted, ...(interrupted && { untried }), wallMs: 0, ...rules, ...table };
 }
 
 /** A fault that no caller noticed has tested something if requests reach its service. */
@@ -44,8 +59,15 @@ export function testedNothing({ cells, coverage }: DrillTable): boolean {
   );
 }
 
-export const missingCells = ({ rows, cells }: DrillTable): number =>
-  rows.reduce((sum, { faults }) => sum + faults.length, 0) - cells.length;
+function untriedOf({ rows, cells }: DrillTable): NonNullable<DrillReport['untried']> {
+  return rows.flatMap(({ name: service, faults }) =>
+    faults.flatMap((fault) => {
+      const cell = cells.find((each) => each.service === service && each.fault === fault);
+      if (cell === undefined) return [{ service, fault }];
+      return cell.isPartial ? [{ service, fault, isPartial: cell.isPartial }] : [];
+    }),
+  );
+}
 
 /** How a cell differs from the baseline, if it does. */
 export const changeOf = (

@@ -36,6 +36,8 @@ export interface Cell {
   readonly state: CellState;
   /** What was done to the service, such as `db is frozen for 10s`. */
   readonly action: string;
+  /** The drill ended before all its variants had run. */
+  readonly isPartial?: true;
   readonly faultAt: SimTime;
   /** 0 for a kill. */
   readonly lastingNs: number;

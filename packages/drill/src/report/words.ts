@@ -5,7 +5,7 @@ import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
 import { testsWrites } from './coverage.js';
-import { type DrillReport, failsStrictly, isOpenWarning, missingCells, testedNothing }
+import { type DrillReport, failsStrictly, isOpenWarning, testedNothing }
   from './report.js';
 import { type Cell, type DrillTable, hasFailed, isUntested, longestStallOf, lostCountOf, roughly,
   shownRecoveryNs } from './table.js';
@@ -107,7 +107,10 @@ export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
-export function harmOf(cell: Cell): string[] {
+export const harmOf = (cell: Cell): string[] =>
+  cell.isPartial ? [...figuresOf(cell), 'tried in part'] : figuresOf(cell);
+
+function figuresOf(cell: Cell): string[] {
   if (cell.groups === undefined) return requestHarmOf(cell);
   const figures = [`no writes: ${roughly(longestStallOf(cell))}`, `lost: ${lostCountOf(cell)}`];
   const hasMore = cell.requests.length > cell.groups.length || cell.variants?.some(hasFailed);
@@ -196,7 +199,7 @@ export function verdictToneOf(report: DrillReport): Tone {
 
 /** The verdict in one line. */
 export function verdictWords(report: DrillReport): string {
-  const { cells, changes, findings, interrupted } = report;
+  const { cells, changes, findings, interrupted, isOutOfTime, untried } = report;
   const count = (tone: Tone): number => cells.filter((cell) => toneOf(cell) === tone).length;
   const [bad, unknown] = [count('bad'), count('unknown')];
   const worse = changes?.filter(({ kind }) => kind === 'worse').length;
@@ -214,11 +217,26 @@ export function verdictWords(report: DrillReport): string {
     accepted > 0 && counted(accepted, 'accepted finding'),
     unknown > 0 && `${unknown} showed little or nothing`,
     isRefused && '--strict refuses what is untested',
-    interrupted && `interrupted with ${missingCells(report)} to go`,
+    untried && `${isOutOfTime ? 'out of time' : 'interrupted'} with ${untried.length} to go`,
     !testsWrites(report.coverage) && 'no write was tested',
   ]
     .filter(Boolean)
     .join('; ');
+}
+
+/** What an interrupted drill has left, row by row. */
+export function untriedLines({ untried = [] }: DrillReport): string[] {
+  const lineOf = (label: string, cells: typeof untried): string[] => {
+    const rows = [...new Set(cells.map(({ service }) => service))].map((row) => {
+      const faults = cells.filter(({ service }) => service === row).map(({ fault }) => fault);
+      return `${row} (${faults.join(', ')})`;
+    });
+    return rows.length === 0 ? [] : [`${label}: ${rows.join(', ')}`];
+  };
+  return [
+    ...lineOf('Not tried', untried.filter(({ isPartial }) => !isPartial)),
+    ...lineOf('Tried in part', untried.filter(({ isPartial }) => isPartial)),
+  ];
 }
 
 /** The sentence at the top of every report of a drill in which not all images were real. */
@@ -231,14 +249,18 @@ export function imitationWords({ images }: DrillTable): string | undefined {
 /** The rows of one kind, which have the same columns. Replicas stand among the services. */
 export function sectionsOf({
   rows,
+  faults,
 }: DrillTable): { kind: TargetKind | 'member'; names: string[]; faults: DrillTable['faults'] }[] {
   const kindOf = (row: DrillTable['rows'][number]): TargetKind | 'member' => {
     if (row.kind === 'leader' || row.kind === 'follower') return 'member';
     return isOfService(row) ? 'service' : row.kind;
   };
-  return [...new Map(rows.map((row) => [kindOf(row), row.faults]))].map(([kind, faults]) => ({
-    kind,
-    faults,
-    names: rows.filter((row) => kindOf(row) === kind).map(({ name }) => name),
-  }));
+  return [...new Set(rows.map(kindOf))].map((kind) => {
+    const own = rows.filter((row) => kindOf(row) === kind);
+    return {
+      kind,
+      faults: faults.filter((fault) => own.some((row) => row.faults.includes(fault))),
+      names: own.map(({ name }) => name),
+    };
+  });
 }

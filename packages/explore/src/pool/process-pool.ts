@@ -42,9 +42,8 @@ export function fastPool({ sharedFolders = [], images }: LabSpec, notice: (text:
 
 function processPool(size: number): WorkerPool {
   const queue: QueuedJob[] = [];
-  const files = filesForThreads();
   const next = (): void => { for (const worker of workers) if (worker.isFree) worker.take(queue); };
-  const workers = Array.from({ length: size }, () => new SearchProcess(files, next));
+  const workers = Array.from({ length: size }, () => new SearchProcess(next));
   return {
     size, waiting: size * WAITING, keepsSetups: true,
     run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
@@ -59,11 +58,12 @@ function processPool(size: number): WorkerPool {
 class SearchProcess {
   private readonly child: ChildProcess;
   private readonly ended: Promise<void>;
+  private readonly sentFiles = new Set<string>();
   private busy: QueuedJob | undefined;
   /** The set-up of the last job, and the moment of its first fault. */
   private last: { readonly setup: string; readonly at: SimTime } = { setup: '', at: 0 };
 
-  constructor(files: ReturnType<typeof filesForThreads>, private readonly free: () => void) {
+  constructor(private readonly free: () => void) {
     // A copy has only the main thread. A small young generation limits the pages that each copy writes to.
     this.child = spawn(process.execPath, ['--single-threaded', '--always-sparkplug', '--max-semi-space-size=8',
       join(__dirname, 'search-process.js')],
@@ -85,11 +85,6 @@ class SearchProcess {
       });
     });
     this.input.on('error', () => undefined);
-    for (const [digest, bytes] of files) {
-      this.input.write(framed(Buffer.from(digest)));
-      this.input.write(framed(bytes));
-    }
-    this.input.write(framed(new Uint8Array()));
   }
 
   get isFree(): boolean {
@@ -113,6 +108,12 @@ class SearchProcess {
     queue.splice(queue.indexOf(best), 1);
     this.busy = best;
     this.last = best;
+    for (const [digest, bytes] of filesForThreads(this.sentFiles)) {
+      this.sentFiles.add(digest);
+      this.input.write(framed(Buffer.from(digest)));
+      this.input.write(framed(bytes));
+    }
+    this.input.write(framed(new Uint8Array()));
     this.input.write(framed(Buffer.from(JSON.stringify(best.job))));
   }
 

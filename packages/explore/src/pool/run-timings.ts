@@ -15,6 +15,10 @@ const WARM_GAIN = 2;
 const OPTIMISED_MS_MIN = 6000;
 /** Until a copy has been timed, one whose steps wait this long is expected to take that much. */
 const OPTIMISED_WAIT_NS_MIN = 2 * MINUTE;
+/** The share by which a run costs more in a copy. */
+const COPY_SURCHARGE = 0.4;
+/** A drill warms its code up when its runs have cost as much as so many set-ups. */
+const WARM_UP_AFTER_SETUPS = [1, 8];
 /** The unit of the times in /proc/PID/stat, and the places of the children's, counted from the state. */
 const STAT = { tickMs: 10, childrenUser: 13, childrenSystem: 14 } as const;
 
@@ -59,9 +63,35 @@ export class RunTimings {
     return bestAloneMs > copyMs * WARM_GAIN;
   }
 
+  get hasDyingCopies(): boolean {
+    return this.copiedMs.length >= TIMED && lowerMedian(this.copiedMs) === Infinity;
+  }
+
   get hasShortCopies(): boolean {
     const { copiedMs, waitNs } = this;
     return copiedMs.length === 0 ? waitNs < OPTIMISED_WAIT_NS_MIN : lowerMedian(copiedMs) < OPTIMISED_MS_MIN;
+  }
+}
+
+/**
+ * Chooses for the runs of a drill, whose costs differ too much to compare one with another. A run that uses the set-up
+ * up costs another set-up, and leaves warm code to this process and to all later copies.
+ */
+export class SetupBudget {
+  private runs = 0;
+  private runsMs = 0;
+  private warmUps = 0;
+
+  prefersCopy(setupMs: number): boolean {
+    const isSetupCheap = setupMs * this.runs < COPY_SURCHARGE * this.runsMs;
+    const isWarmUpDue = this.runsMs > setupMs * (WARM_UP_AFTER_SETUPS[this.warmUps] ?? Infinity);
+    return !isSetupCheap && !isWarmUpDue;
+  }
+
+  add(ms: number, isCopy: boolean): void {
+    this.runs++;
+    this.runsMs += ms;
+    if (!isCopy) this.warmUps++;
   }
 }
 

@@ -15,10 +15,6 @@ const REPORTS = 3;
 
 const system = forkCalls.get();
 system?.endWithParent();
-// The shared files come first, each after its digest. An empty digest ends them.
-for (let digest = readFrame(JOBS)!; digest.length > 0; digest = readFrame(JOBS)!) {
-  takeFiles([[digest.toString(), readFrame(JOBS)!]]);
-}
 // Copies inherit the descriptor, and write while this process waits for them.
 setBusyProgramListener((busyProgram) => {
   writeFrame(REPORTS, JSON.stringify({ busyProgram } satisfies WorkerProgress));
@@ -27,6 +23,10 @@ const snapshot = new SetupSnapshot(system);
 serve();
 
 function serve(): void {
+  // New shared files come before a job, each after its digest. An empty digest ends them.
+  for (let digest = readFrame(JOBS); digest?.length; digest = readFrame(JOBS)) {
+    takeFiles([[digest.toString(), readFrame(JOBS)!]]);
+  }
   const job = readFrame(JOBS);
   if (job === undefined) {
     closeSync(REPORTS);

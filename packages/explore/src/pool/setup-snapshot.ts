@@ -11,7 +11,7 @@ import { type Scenario, type WrittenStep, momentOf } from '@netreel/world';
 import { type Job, type Report, runJob } from '../job.js';
 import { TrialRun, runTrial } from '../trial.js';
 import { ProcessCopy } from './process-copy.js';
-import { type RunTimings, TimingsByLength, cpuMs } from './run-timings.js';
+import { type RunTimings, SetupBudget, TimingsByLength, cpuMs } from './run-timings.js';
 
 interface Request {
   readonly job: Job;
@@ -54,6 +54,7 @@ export class SetupSnapshot {
   /** The CPU time of the last snapshot's set-up. */
   private setupMs = 0;
   private readonly timings = new TimingsByLength();
+  private readonly budget = new SetupBudget();
 
   constructor(private readonly system: ForkCalls | undefined) {}
 
@@ -65,7 +66,7 @@ export class SetupSnapshot {
     if (key !== this.key) this.switchTo(key);
     this.runs++;
     try {
-      return this.runFastest(this.system, job, at);
+      return job.setupSteps === undefined ? this.runFastest(this.system, job, at) : this.runDrill(this.system, job, at);
     } catch (error) {
       if (error instanceof UserError) return { refused: error.message };
       // Only a trial that runs from its start turns this into a verdict.
@@ -89,14 +90,35 @@ export class SetupSnapshot {
       this.setupMs = cpuMs() - since;
     }
     const request = { job, skipsOptimiser: this.snapshot.hasRealProcesses && timings.hasShortCopies };
-    const answer = job.setupSteps === undefined ? askAhead(system, this.snapshot, request, at)
-      : finishInCopy(system, this.snapshot.trial, scenario, request);
+    const answer = askAhead(system, this.snapshot, request, at);
     if (answer === undefined || !isTrusted(answer.report)) {
       timings.copiedMs.push(Infinity);
       return alone(scenario, job, timings);
     }
     timings.copiedMs.push(answer.cpuTimeMs / schedulesOf(answer.report));
     return answer.report;
+  }
+
+  /** Times are wall times here: the CPU time of real processes is known only once they have ended. */
+  private runDrill(system: ForkCalls, job: Job, at: SimTime): Report {
+    const scenario = readOf(job);
+    if (this.snapshot !== undefined && at < this.snapshot.at) this.dropSnapshot();
+    const setsUp = this.snapshot === undefined;
+    const beganMs = performance.now();
+    const snapshot = this.snapshot ?? snapshotOf(scenario, job, at);
+    if (!('trial' in snapshot)) return snapshot;
+    this.snapshot = snapshot;
+    const readyMs = performance.now();
+    if (setsUp) this.setupMs = readyMs - beganMs;
+    const timings = this.timings.of(scenario, 1);
+    const copied = this.budget.prefersCopy(this.setupMs) && !timings.hasDyingCopies
+      ? inTrustedCopy(system, snapshot, scenario, job, timings) : undefined;
+    try {
+      return { ...copied ?? finish(snapshot.trial, scenario, job), ...(setsUp && { setupMs: this.setupMs }) };
+    } finally {
+      this.budget.add(performance.now() - readyMs, copied !== undefined);
+      if (copied === undefined) this.dropSnapshot();
+    }
   }
 
   private switchTo(key: string): void {
@@ -166,14 +188,27 @@ function advanceAndFork(system: ForkCalls, trial: TrialRun, request: Request): s
   return answer === undefined ? '' : JSON.stringify({ ...answer, cpuTimeMs: cpuMs() - since } satisfies Answer);
 }
 
+function inTrustedCopy(system: ForkCalls, { trial, hasRealProcesses }: Snapshot, scenario: Scenario, job: Job,
+  timings: RunTimings): Report | undefined {
+  const skipsOptimiser = hasRealProcesses && timings.hasShortCopies;
+  const answer = finishInCopy(system, trial, scenario, { job, skipsOptimiser });
+  const trusted = answer && isTrusted(answer.report) ? answer : undefined;
+  timings.copiedMs.push(trusted?.cpuTimeMs ?? Infinity);
+  return trusted?.report;
+}
+
+function finish(trial: TrialRun, { steps, meanwhile = [] }: Scenario, job: Job): Report {
+  trial.replaceSteps(steps);
+  trial.addSteps(meanwhile);
+  return trial.finish(job);
+}
+
 /** Undefined if the copy died. */
-function finishInCopy(system: ForkCalls, trial: TrialRun, { steps, meanwhile = [] }: Scenario,
+function finishInCopy(system: ForkCalls, trial: TrialRun, scenario: Scenario,
   { job, skipsOptimiser }: Request): Answer | undefined {
   const copy = ProcessCopy.of(system, () => {
     if (skipsOptimiser) setFlagsFromString('--no-turbofan');
-    trial.replaceSteps(steps);
-    trial.addSteps(meanwhile);
-    const report = trial.finish(job);
+    const report = finish(trial, scenario, job);
     // The CPU time of real processes counts only once they have ended.
     if (!canFork()) trial.close();
     // A thread that a program has started in a copy may not have worked.

@@ -9,7 +9,7 @@ export interface WorkerPool {
   readonly size: number;
   /** Trials that should be queued to keep it busy. */
   readonly waiting: number;
-  /** Each worker keeps the set-up of its last trial for the next. */
+  /** Each worker keeps the set-up of its last trial for the next, and gets files that are shared later. */
   readonly keepsSetups?: true;
   /** Undefined for a trial that is no longer wanted when its turn comes. */
   run(job: Job, isWanted?: () => boolean): Promise<Report | undefined>;

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { writeUserFile } from '@netreel/errors';
 import { WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/explore';
 import type { DrillResult } from './drill.js';
-import type { VariantRun } from './variants.js';
+import type { VariantRun } from './variant.js';
 
 /** The files in `folder` replace those of the last drill. */
 export function withFiles({ judged }: DrillResult, source: WrittenScenario, folder: string): VariantRun[][] {

@@ -1,12 +1,12 @@
 // Further runs that may clear a variant of lasting harm. Only a suspicion pays for them.
 
 import { type CellFacts, type RunFacts, type Subject, type SymptomKind, type Timing, type Variant,
-  hasJobs, judgeRun, ofKind } from '@netreel/drill';
+  hasJobs, judgeRun, ofKind, usualTimingOf } from '@netreel/drill';
 import { MINUTE } from '@netreel/sim';
-import { DrillRuns, type Run } from './runs.js';
+import type { Run, VariantRunner } from './runs.js';
 
 /** Executes the variant's run with another timing. */
-export type Repeat = (timing: Timing) => Promise<Run>;
+type Repeat = (timing: Timing) => Promise<Run>;
 
 const OTHER_SEEDS = [1, 2];
 /** Most queues deliver a job again within this time. */
@@ -14,7 +14,7 @@ export const SOON_NS = 2 * MINUTE;
 
 /** Adds those runs to the facts. */
 export async function withComparisons(
-  runs: DrillRuns,
+  runs: VariantRunner,
   { control, plan }: Subject,
   given: CellFacts,
   repeat: Repeat,
@@ -29,7 +29,7 @@ export async function withComparisons(
   const healthy = ({ facts: usual }: Run): RunFacts[] =>
     usual && runs.controlOf(usual).problems.length === 0 ? [usual] : [];
   if (suspects('change') || suspects('harmed-write')) {
-    const [sameTiming] = healthy(await runs.run(timing, [], conditions));
+    const [sameTiming] = healthy(await runs.run(usualTimingOf(given, given.run), undefined, conditions));
     facts = { ...facts, sameTiming };
   }
   const mayComeLate = hasJobs(control);
@@ -54,7 +54,7 @@ export async function withComparisons(
       otherSeeds: [
         ...(facts.otherSeeds ?? []),
         ...healthy(
-          await runs.run(control.timing, [], undefined, runs.script.written.seed + offset),
+          await runs.run(control.timing, undefined, undefined, runs.script.written.seed + offset),
         ),
       ],
     };

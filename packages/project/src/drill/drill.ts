@@ -1,18 +1,20 @@
 // A drill: each service and host under each fault. A cell is a function of the scenario and its seed, whatever runs it.
 
-import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
+import { type Cause, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
   type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf, rowOf,
-  serviceImagesOf, servicesOf, targetsOf, withContrast, writeNotes } from '@netreel/drill';
+  plannedCostOf, serviceImagesOf, servicesOf, skippedVariant, targetsOf, withContrast, writeNotes } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
-import { DrillRuns, Interrupted, type RunOptions } from './runs.js';
+import { CellRun } from './cell.js';
+import { type CellName, hasCell } from './failed-cells.js';
+import { type DrillProgress, Forecast } from './forecast.js';
+import { Interrupted, type RunQueue } from './run-queue.js';
+import { DrillRuns, type RunsOptions } from './runs.js';
 import { DrillScript } from './script.js';
-import { type VariantRun, runVariants } from './variants.js';
+import type { VariantRun } from './variant.js';
 
-export interface DrillOptions extends RunOptions {
-  readonly plan: DrillPlan;
+export interface DrillOptions extends RunsOptions {
   readonly project: ProjectSummary | undefined;
   readonly triesRemedies: boolean;
   readonly failsUntested: boolean;
@@ -20,15 +22,13 @@ export interface DrillOptions extends RunOptions {
   /** The columns that the command line has chosen. */
   readonly faults?: readonly DrillFaultName[] | undefined;
   /** Only these cells are run. */
-  readonly only?: readonly Pick<Cell, 'service' | 'fault'>[];
+  readonly only?: readonly CellName[] | undefined;
 }
 
 export interface DrillHost {
-  readonly pool: WorkerPool;
-  /** Ends the drill at once, with the cells that are done. */
-  readonly signal?: AbortSignal | undefined;
-  /** Called when the number of cells is known, and after each cell. */
-  advanced?(done: number, all: number): void;
+  readonly queue: RunQueue;
+  /** Called when the cells are known, with a function that tells how far they are. */
+  planned?(progress: () => DrillProgress): void;
   /** Called for each cause when it first shows. */
   found?(cause: Cause): void;
 }
@@ -41,24 +41,27 @@ export interface DrillResult extends
 
 /** Throws a `UserError` unless the system has proved healthy without a fault. */
 export async function runDrill(script: DrillScript, options: DrillOptions, host: DrillHost): Promise<DrillResult> {
-  const runs = new DrillRuns(script, options, host.pool, host.signal);
+  const runs = new DrillRuns(script, options, host.queue);
   // The rows are not known yet, so the cells of one row are counted.
   const cells = (options.only ?? options.faults ?? DRILL_FAULT_NAMES).length;
   const control = await runs.findControl(cells).catch((error: unknown) => {
-    throw error instanceof Interrupted ? new UserError(EXIT.interrupted, 'interrupted before the first cell') : error;
+    if (!(error instanceof Interrupted)) throw error;
+    if (options.isRemedied) throw new UserError(EXIT.interrupted, 'interrupted');
+    throw host.queue.isOutOfTime ? new UserError(EXIT.failed, 'out of time before the first cell; nothing was tried')
+      : new UserError(EXIT.interrupted, 'interrupted before the first cell');
   });
-  const { plan } = options;
+  const { plan, only } = options;
   const { targets, notes } = targetsOf(control, plan.preset, options, script.clients);
   const faults = DRILL_FAULT_NAMES.filter((fault) => options.columns.includes(fault));
-  const rows = targets.map((target) => ({ target, faults: columnsOf(target, plan.preset, faults) }))
+  const rows = targets.map((target) => ({ target, faults: columnsOf(target, plan.preset, faults)
+    .filter((fault) => only === undefined || hasCell(only, { service: rowOf(target).name, fault })) }))
     .filter((row) => row.faults.length > 0);
   if (rows.length === 0) {
+    if (only !== undefined) throw new UserError(EXIT.wrong, 'this drill has none of the cells that have failed');
     const hint = plan.preset.hasAllRows ? '' : ', whose drill has the preset basic';
     throw new UserError(EXIT.wrong, `${faults.join(', ')} has nothing to act on in this scenario${hint}`);
   }
   const subjects = rows.flatMap(({ target, ...row }) => row.faults
-    .filter((fault) =>
-      options.only?.some((each) => each.service === rowOf(target).name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan, control })));
   const judged = withContrast(await judgeAll(runs, subjects, host));
   const caveats = caveatsOf(control, judged.flat());
@@ -102,15 +105,16 @@ async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], host: Dri
       told.add(keyOf(cause));
     }
   };
-  const results = new Map<Subject, VariantRun[]>();
-  host.advanced?.(0, subjects.length);
-  await Promise.all(subjects.map(async (subject) => {
-    try {
-      results.set(subject, await runVariants(runs, subject, tell));
-      host.advanced?.(results.size, subjects.length);
-    } catch (error) {
-      if (!(error instanceof Interrupted) && host.signal?.aborted !== true) throw error;
-    }
+  const skipped = new Map(subjects.map((subject) => [subject, skippedVariant(subject)]));
+  const forecast = new Forecast(new Map(subjects.filter((subject) => !skipped.get(subject))
+    .map((subject) => [subject, plannedCostOf(subject)])));
+  host.planned?.(() => forecast.progress());
+  const judged = await Promise.all(subjects.map(async (subject) => {
+    const needless = skipped.get(subject);
+    if (needless !== undefined) return [needless];
+    const variants = await new CellRun(runs, subject, forecast, tell).run();
+    forecast.finish(subject);
+    return variants;
   }));
-  return subjects.filter((subject) => results.has(subject)).map((subject) => results.get(subject)!);
+  return judged.filter(({ length }) => length > 0);
 }

@@ -35,7 +35,7 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
       const { lastingNs, delayNs, withinNs } = drill.options;
       const mended = prepareDrill(context, { lastingNs, delayNs, withinNs, file: scenarioFile });
       const plan = { ...drill.options.plan, services: mended.options.plan.services };
-      const options = { ...drill.options, plan, only: group.flatMap(({ cells }) => cells) };
+      const options = { ...drill.options, plan, isRemedied: true as const, only: group.flatMap(({ cells }) => cells) };
       const result = await execute({ ...mended, options });
       for (const each of group) {
         const trial = judgeRemedy(each, findings, result);
@@ -105,7 +105,9 @@ function judgeRemedy(finding: Finding, known: readonly Finding[], { judged }: Dr
   const own = judged.filter(([first]) =>
     finding.cells.some(({ service, fault }) => service === first!.cell.service && fault === first!.cell.fault));
   const causes = new Map(own.flat().flatMap((variant) => variant.causes).map((cause) => [keyOf(cause), cause]));
-  if (own.length < finding.cells.length) return { helps: false, passed: 0, uncovered: [], obstacle: 'interrupted' };
+  if (own.length < finding.cells.length || own.flat().some(({ cell }) => cell.isPartial)) {
+    return { helps: false, passed: 0, uncovered: [], obstacle: 'interrupted' };
+  }
   const passed = own.filter((variants) => !variants.some(({ cell }) => failsUnaccepted(cell))).length;
   const uncovered = [...causes.values()].filter((cause) => !known.some((each) => keyOf(each) === keyOf(cause)));
   // The same failure may go on in a form that its rule does not recognise.

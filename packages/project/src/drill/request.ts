@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { type DrillFaultName, type DrillPlan, PRESETS, mustBeRule } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { WrittenScenario } from '@netreel/explore';
+import { WrittenScenario, slugOf } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
 import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillPresetOf,
   drillShape, exploreShape, failsUntested, projectKeyOf, readScenarioFile, scenarioOf,
@@ -22,6 +22,13 @@ export interface DrillRequest extends Omit<RunOptions, 'hosts'> {
   readonly faults?: readonly string[] | undefined;
   readonly baseline?: string | undefined;
   readonly strict?: boolean | undefined;
+  /** Only the cells that failed when they last ran. */
+  readonly onlyFailed?: boolean | undefined;
+  /** Wall time after which no run goes on. */
+  readonly timeMs?: number | undefined;
+  /** With false, no run of an earlier drill is used, and none is kept. */
+  readonly cache?: boolean | undefined;
+  readonly shortcuts?: boolean | undefined;
   readonly seed?: number | undefined;
   readonly engine?: EngineVersion | undefined;
   /** Values of `--images`. */
@@ -31,6 +38,8 @@ export interface DrillRequest extends Omit<RunOptions, 'hosts'> {
 
 export interface PreparedDrill {
   readonly file: string;
+  /** The scenario's name, for files. */
+  readonly slug: string;
   readonly scenario: Scenario;
   readonly script: DrillScript;
   readonly options: DrillOptions;
@@ -59,8 +68,9 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
       .map(({ name, settings }) => ({ name, settings })) ?? [] };
   const options: DrillOptions = { ...request, hosts, plan, project, faults,
     columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
+    takesShortcuts: preset.takesShortcuts && request.shortcuts !== false,
     triesRemedies: shape.remedies ?? preset.triesRemedies, failsUntested: failsUntested(source.value) };
-  return { file, scenario, options, script };
+  return { file, scenario, options, script, slug: slugOf(scenario.name) || 'scenario' };
 }
 
 /** A user who has only a compose file is sent to `init`. */

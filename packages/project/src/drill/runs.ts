@@ -4,13 +4,16 @@ import { type Conditions, type Control, type DrillSettings, type RunFacts, SHOWN
   STEADY_NS, type Subject, type TargetChoice, type Timing, type Written, controlOf, describeCheck,
   fittedTo, isNeeded, warmupFor, withConditions } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import type { Failure, Verdict, WorkerPool } from '@netreel/explore';
+import type { Failure, Job } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
 import { canReadBack, isWriting, uniqueTextOf } from '../writes.js';
+import type { TimedVerdict } from './run-cache.js';
+import type { RunQueue, Ticket } from './run-queue.js';
 import { DrillScript, type Injection } from './script.js';
 
 export interface Run {
   readonly content: Written;
+  readonly wallMs: number;
   readonly failures: readonly Failure[];
   /** Undefined if the run did not reach the end of its wait. */
   readonly facts: RunFacts | undefined;
@@ -32,18 +35,25 @@ const RUN_TIME = { firstMs: 600_000, factor: 40, leastMs: 120_000 } as const;
 /** That limit is for a fault of up to this length, and grows with a longer one. */
 const USUAL_FAULT_NS = 120 * SECOND;
 
-export class Interrupted extends Error {}
+/** What the runs of one variant need. */
+export interface VariantRunner extends Pick<DrillRuns, 'script' | 'controlOf'> {
+  readonly takesShortcuts: boolean;
+  run(timing: Timing, injections?: readonly Injection[], conditions?: Conditions, seed?: number): Promise<Run>;
+}
+
+export interface RunsOptions extends RunOptions, Pick<Subject, 'plan'> {
+  readonly takesShortcuts: boolean;
+  /** The drill tries the remedies of another. */
+  readonly isRemedied?: true;
+}
 
 export class DrillRuns {
   /** By scenario: the services of one host share the run of its power loss. */
-  private readonly runs = new Map<string, Promise<Verdict>>();
-  private readonly interrupted: Promise<undefined>;
+  private readonly runs = new Map<string, { readonly ticket: Ticket; readonly result: Promise<TimedVerdict> }>();
   private limitMs: number;
 
-  constructor(readonly script: DrillScript, private readonly options: RunOptions & Pick<Subject, 'plan'>,
-    private readonly pool: WorkerPool, private readonly signal: AbortSignal | undefined) {
+  constructor(readonly script: DrillScript, private readonly options: RunsOptions, private readonly queue: RunQueue) {
     this.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
-    this.interrupted = new Promise((resolve) => { signal?.addEventListener('abort', () => resolve(undefined)); });
   }
 
   /**
@@ -55,13 +65,10 @@ export class DrillRuns {
     const readBack = plan.preset.judgesHarm && { readBackNs: FIRST_READ_BACK_NS };
     let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
       afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: [], ...readBack };
-    const workers = this.pool.keepsSetups ? Math.min(this.pool.size, cells) : 1;
     for (let attempt = 1; ; attempt++) {
-      const startedMs = performance.now();
-      const others = Array.from({ length: attempt === 1 ? workers - 1 : 0 },
-        () => this.execute(this.script.content(timing), timing, undefined));
-      const [{ facts, failures }] = await Promise.all([this.run(timing), ...others]);
-      this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
+      const ticket: Ticket = { priority: 0, part: 'no fault', workers: attempt === 1 ? cells : 1 };
+      const { facts, failures, wallMs } = await this.run(ticket, timing);
+      this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * wallMs);
       if (facts === undefined) throw this.unhealthy(failures.map(describeCheck));
       const control = this.controlOf(facts);
       const { problems } = control;
@@ -77,32 +84,43 @@ export class DrillRuns {
     }
   }
 
-  async run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions, seed?: number):
-    Promise<Run> {
+  runnerFor(turn: Pick<Ticket, 'priority' | 'started'>): VariantRunner {
+    let struck = 0;
+    return { script: this.script, takesShortcuts: this.options.takesShortcuts,
+      controlOf: (facts) => this.controlOf(facts),
+      run: (timing, injections, ...rest) => {
+        const part = injections === undefined ? 'no fault' : struck++ === 0 ? 'cells' : 'repeats';
+        return this.run({ ...turn, part }, timing, injections, ...rest);
+      } };
+  }
+
+  private async run(given: Ticket, timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions,
+    seed?: number): Promise<Run> {
     const content = withConditions(this.script.content(timing, injections, seed), conditions);
     const key = JSON.stringify(content);
-    if (!this.runs.has(key)) this.runs.set(key, this.execute(content, timing, injections[0]?.at));
-    const { observation, failures, caveats = [] } = await this.runs.get(key)!;
+    if (!this.runs.has(key)) {
+      const ticket: Ticket = this.options.isRemedied ? { ...given, part: 'remedies' } : given;
+      this.runs.set(key, { ticket, result: this.queue.run(this.jobOf(content, timing, injections[0]?.at), ticket) });
+    }
+    const { ticket, result } = this.runs.get(key)!;
+    ticket.priority = Math.min(ticket.priority, given.priority);
+    const { verdict: { observation, failures, caveats = [] }, wallMs } = await result;
     const failedChecks = failures.map(({ check, detail, kind, container }) =>
       ({ check, detail, ...(kind && { kind }), ...(container && { container }) }));
     const facts = observation && { ...observation, timing, failedChecks, caveats };
-    return { content, failures, facts };
+    return { content, wallMs, failures, facts };
   }
 
-  private async execute(content: Written, timing: Timing, from: number | undefined): Promise<Verdict> {
+  private jobOf(content: Written, timing: Timing, from: number | undefined): Job {
     const { warmupNs, lastingNs, afterNs, readBackNs = 0 } = timing;
-    const { pool, signal, script } = this;
+    const { script } = this;
     const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, (lastingNs + readBackNs) / USUAL_FAULT_NS);
     const writers = script.workloads.filter(isWriting).map(({ name }) => String(name));
     const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
     const harm = readBackNs > 0 && { harm: { writers: readers, afterNs } };
-    const job = { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
+    return { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
       drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach, ...harm } };
-    const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
-    if (report === undefined) throw new Interrupted();
-    if ('refused' in report) throw new UserError(EXIT.wrong, `the scenario cannot be drilled: ${report.refused}`);
-    return report;
   }
 
   controlOf(facts: RunFacts): Control {

@@ -7,7 +7,7 @@ import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
-import { asksForPages, canReadBack, isOff } from '../writes.js';
+import { asksForPages, canReadBack, isOff, isWriting } from '../writes.js';
 
 /** A step that a drill adds. */
 export interface Injection {
@@ -30,6 +30,8 @@ export class DrillScript {
   /** The number of written steps before the first workload, which all runs share. */
   readonly setupSteps: number;
   readonly workloads: readonly Written[];
+  /** The names of the workloads that may slow down. Own faults and shares of answers need every request. */
+  readonly readers: readonly string[];
   private readonly before: readonly WrittenStep[];
   private readonly after: readonly WrittenStep[];
   /** Later steps and final checks come no sooner than the scenario's own wait says. */
@@ -60,6 +62,8 @@ export class DrillScript {
     this.clients = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));
     this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
+    const needsAll = this.hasOwnFaults || meanwhile.length > 0 || 'availability' in content;
+    this.readers = needsAll ? [] : this.workloads.filter(isPlainReader).map(({ name }) => String(name));
   }
 
   /** The contents of a scenario file with this timing and these added steps. */
@@ -72,7 +76,10 @@ export class DrillScript {
       const workload = withContentKeys(given, timing);
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       const idle = timing.isIdle ? { afterNs: 0, forNs: timing.lastingNs } : timing.pause;
-      if (!idle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+      const stride = new Map(timing.sparse?.strides).get(String(workload['name']));
+      const sparse = stride !== undefined
+        && { sparse: { 'after': writeDuration(leadNs + timing.warmupNs + timing.sparse!.afterNs), 'one-in': stride } };
+      if (!idle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs), ...sparse } };
       const pause = { after: writeDuration(leadNs + timing.warmupNs + idle.afterNs), for: writeDuration(idle.forNs) };
       return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - idle.forNs), pause } };
     });
@@ -102,5 +109,9 @@ export function withCheckedReadBack(content: Written, names: readonly string[]):
   });
   return names.length === 0 ? content : { ...content, steps };
 }
+
+const isPlainReader = (workload: Written): boolean =>
+  !isWriting(workload) && /^(https?|tcp):/.test(String(workload['to']))
+  && !['stream', 'pause', 'sparse'].some((key) => key in workload);
 
 const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;

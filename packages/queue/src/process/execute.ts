@@ -3,16 +3,19 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { executeBatch } from '@netreel/explore';
+import { type TrialBatch, type WorkerPool, executeBatch, fastPool } from '@netreel/explore';
 import { LiveService, type Paths, type RunObserver, conductAndRecord, runAndRecord, testBed, withJournal,
   orderControl } from '@netreel/lab';
 import { isKept, keepBundle } from '@netreel/protocol';
-import { readScenario } from '@netreel/scenario';
+import { ScenarioData, readScenario, scenarioOf } from '@netreel/scenario';
 import { type PackedRun, packRun } from '@netreel/run-store';
-import type { LabTask, RunTask } from '../task.js';
+import { type LabTask, type RunTask, isOfDrill } from '../task.js';
 import type { ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 
 type Send = (message: ProcessMessage) => void;
+
+/** Keeps the set-up of a drill between tasks, and ends with this process. */
+let drillPool: WorkerPool | undefined;
 
 export async function execute(request: ProcessRequest, send: Send): Promise<ProcessResults[keyof ProcessResults]> {
   const { task, files, filesFolder, paths } = request;
@@ -20,9 +23,19 @@ export async function execute(request: ProcessRequest, send: Send): Promise<Proc
   for (const digest of files) if (!isKept(digest)) keepBundle(digest, readFileSync(join(filesFolder, digest)));
   switch (task.kind) {
     case 'run': return executeRun(task, request, send);
-    case 'trials': return executeBatch(task.batch);
+    case 'trials': return isOfDrill(task) ? executeDrillRuns(task.batch, send) : executeBatch(task.batch);
     case 'lab': return executeLab(task, request, send);
   }
+}
+
+function executeDrillRuns({ jobs }: TrialBatch, send: Send): Promise<ProcessResults['trials']> {
+  const { scenario, files } = jobs[0]!;
+  const pool = drillPool ??=
+    fastPool(scenarioOf(new ScenarioData(scenario, files)).lab, (text) => send({ type: 'notice', text }), 1);
+  return Promise.all(jobs.map(async (job) => (await pool.run(job))!)).catch((error: Error) => {
+    // The pool's worker has died. The code lets another attempt take the task.
+    throw Object.assign(error, { code: 'ECHILD' });
+  });
 }
 
 async function executeRun({ name, lab, text, mode, steps }: RunTask, { paths, forStore }: ProcessRequest,

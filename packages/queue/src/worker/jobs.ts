@@ -2,13 +2,14 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Paths } from '@netreel/lab';
 import type { PackedRun } from '@netreel/run-store';
 import { abortable } from '../abortable.js';
 import type { ProcessPool } from '../process/process-pool.js';
 import { putBlob } from '../redis/blobs.js';
 import { KEYS } from '../redis/keys.js';
 import { untilAccepted } from '../redis/link.js';
-import type { Results, RunTask, Task } from '../task.js';
+import { type Results, type RunTask, type Task, isOfDrill } from '../task.js';
 import type { Attempt } from './consumer.js';
 import type { WorkerParts } from './settings.js';
 
@@ -17,7 +18,7 @@ const FETCH_MEGABYTES_MAX = 256;
 export function handleJob(parts: WorkerParts, pool: ProcessPool, attempt: Attempt): Promise<Results['run' | 'trials']> {
   const { workspace, metrics, settings } = parts;
   const { submission, files, progress, signal, log } = attempt;
-  return workspace.withHome(attempt.images, async (paths) => {
+  const work = async (paths: Paths): Promise<Results['run' | 'trials']> => {
     const execute = <T extends Task>(task: T) => pool.use(submission, (child) =>
       child.execute({ task, paths, files, filesFolder: workspace.folder, forStore: true }, progress, signal));
     if (attempt.task.kind === 'trials') {
@@ -38,7 +39,9 @@ export function handleJob(parts: WorkerParts, pool: ProcessPool, attempt: Attemp
       signal.throwIfAborted();
     }
     return { outcome, worker: settings.name, ...(isStored ? { store: settings.store.location } : {}) };
-  });
+  };
+  return isOfDrill(attempt.task) ? workspace.sharedHome(submission, attempt.images).then(work)
+    : workspace.withHome(attempt.images, work);
 }
 
 /** A store that fails does not change a verdict. */

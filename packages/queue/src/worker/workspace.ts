@@ -25,14 +25,23 @@ export class Workspace {
   async withHome<T>(images: ImageOffer | undefined, work: (paths: Paths) => Promise<T>): Promise<T> {
     const home = await mkdtemp(join(this.folder, 'j'));
     try {
-      if (images !== undefined) {
-        const { makeJobStore, openStoreOf } = await loadStoreCode();
-        makeJobStore(openStoreOf(), join(home, 'images'), images.names);
-      }
-      return await work({ ...pathsOf(this.root, { NETREEL_HOME: home }), isScratch: true });
+      await furnish(home, images);
+      return await work(this.pathsIn(home));
     } finally {
       await remove(home);
     }
+  }
+
+  /** One home for all jobs of a submission, since a kept set-up goes on reading its image store. `sweep` deletes it. */
+  async sharedHome(submission: string, images: ImageOffer | undefined): Promise<Paths> {
+    const name = `s${encodeURIComponent(submission)}`;
+    const home = join(this.folder, name);
+    await this.loadOnce(name, async () => {
+      await remove(home);
+      await mkdir(home);
+      await furnish(home, images);
+    });
+    return this.pathsIn(home);
   }
 
   /** Puts what the worker's image store lacks into it. */
@@ -47,14 +56,7 @@ export class Workspace {
 
   /** Puts the bundles into `folder`, named by digest. */
   async fetchFiles(redis: Redis, digests: readonly string[]): Promise<void> {
-    for (const digest of digests) {
-      const loaded = this.cached.get(digest)?.loaded ?? this.download(redis, digest);
-      this.cached.set(digest, { loaded, usedMs: Date.now() });
-      await loaded.catch((error: Error) => {
-        this.cached.delete(digest);
-        throw error;
-      });
-    }
+    for (const digest of digests) await this.loadOnce(digest, () => this.download(redis, digest));
   }
 
   /** Deletes unused files, and the folders of workers that were killed. Call it every few minutes. */
@@ -76,12 +78,31 @@ export class Workspace {
     return remove(this.folder);
   }
 
+  private pathsIn(home: string): Paths {
+    return { ...pathsOf(this.root, { NETREEL_HOME: home }), isScratch: true };
+  }
+
+  private async loadOnce(name: string, load: () => Promise<void>): Promise<void> {
+    const loaded = this.cached.get(name)?.loaded ?? load();
+    this.cached.set(name, { loaded, usedMs: Date.now() });
+    await loaded.catch((error: Error) => {
+      this.cached.delete(name);
+      throw error;
+    });
+  }
+
   private async download(redis: Redis, digest: string): Promise<void> {
     const bytes = await getBlob(redis, KEYS.files(digest));
     const flaw = bytes === undefined ? 'Redis does not have them' : bundleFlaw(digest, bytes);
     if (flaw !== undefined) throw new Error(`shared files ${digest}: ${flaw}`);
     await writeFile(join(this.folder, digest), bytes!);
   }
+}
+
+async function furnish(home: string, images: ImageOffer | undefined): Promise<void> {
+  if (images === undefined) return;
+  const { makeJobStore, openStoreOf } = await loadStoreCode();
+  makeJobStore(openStoreOf(), join(home, 'images'), images.names);
 }
 
 const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true, maxRetries: 3 });

@@ -48,6 +48,7 @@ function caseOf(report: DrillReport, cell: Cell): TestCase {
     return { name, text, result: { element: 'failure', message: change?.kind === 'worse' ? change.detail : why } };
   }
   if (warning !== undefined) return { name, text, result: { element: 'failure', message: warning.title } };
+  if (cell.isPartial) return { name, text, result: { element: 'skipped', message: 'not all its variants were tried' } };
   if (tone === 'accepted') {
     const reasons = new Set(findings.flatMap(({ accepted }) => accepted ?? []));
     return { name, text, result: { element: 'skipped', message: `accepted: ${[...reasons].join('; ')}` } };

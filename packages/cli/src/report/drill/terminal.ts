@@ -2,7 +2,7 @@
 
 import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
   findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf, sectionsOf, toneOf,
-  unnoticedWords, verdictWords,
+  unnoticedWords, untriedLines, verdictWords,
   coverageLines, verdictToneOf } from '@netreel/drill';
 import { caveatLines } from '../caveats.js';
 import { visible } from '../visible.js';
@@ -88,6 +88,7 @@ export function explanationLines(report: DrillReport): string[] {
     ...remarks('!', cells.filter((cell) => !hasFailed(cell)), ({ notes }) => notes),
     ...report.notes.map((note) => `! ${note}`), ...caveatLines(report.caveats)],
     coverageLines(report.coverage).flatMap((line) => wrapped(line.split(' '), ' ', WIDTH_MAX)),
+    untriedLines(report).flatMap((line) => wrapped(line.split(' '), ' ', WIDTH_MAX)),
     changes.map(({ service, fault, kind, detail }) => `${kind.padEnd(8)} ${service}, ${fault}: ${detail}`),
     [`${MARKS[verdictToneOf(report)]} ${verdictWords(report)} (${(report.wallMs / 1000).toFixed(1)} s)`]];
   return blocks.filter(({ length }) => length > 0).flatMap((lines, place) => (place === 0 ? lines : ['', ...lines]));

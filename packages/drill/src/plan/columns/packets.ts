@@ -18,6 +18,7 @@ export const partition: Column = {
       const { name } = subject.target;
       return lasting(subject, `${name} is cut off from the network`, { isolate: name });
     },
+    actsOnlyOnPackets: true,
     inWrite: lostAnswersInWrite,
     variants(subject, plain) {
       if (awaitedOf(subject).length === 0) return [];
@@ -36,6 +37,7 @@ export const delay = forServiceAndReplica({
     const action = `packets to and from ${container} are ${by} late`;
     return lasting(subject, action, { delay: by, container });
   },
+  actsOnlyOnPackets: true,
   obstacle: withoutOwnNetwork,
   doubt: withoutTraffic,
 });

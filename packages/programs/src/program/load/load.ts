@@ -1,7 +1,7 @@
 // load: requests at a steady rate, whatever becomes of those before.
 
 import type { Sys } from '@netreel/process';
-import { MICROSECOND, type Operation } from '@netreel/sim';
+import { MICROSECOND, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
 import { Deadline } from './deadline.js';
@@ -10,6 +10,9 @@ import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
 import { LATE } from './reasons.js';
 import { Requester } from './request.js';
+
+/** Requests become sparse only when they have succeeded for this long. */
+const CALM_NS = 5 * SECOND;
 
 export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.length === 2 && argv[1] === '--help') {
@@ -66,6 +69,8 @@ function* once(sys: Sys, plan: LoadPlan): Operation<number> {
 class Load {
   private readonly reasons: string[] = [];
   private readonly requests: number[] = [];
+  private readonly sentAt: SimTime[] = [];
+  private failedAt = 0;
   private underWay = 0;
   private stopped = false;
   /** Ready when nothing is under way. */
@@ -82,23 +87,33 @@ class Load {
       const sinceNs = place * intervalNs;
       return beganAt + sinceNs + (pause !== undefined && sinceNs >= pause.afterNs ? pause.forNs : 0);
     };
+    let thinnedAt: SimTime | undefined;
     for (let place = 0; place < count; place++) {
       const dueAt = dueAtOf(place);
       while (sys.now() < dueAt && !this.stopped) yield* sys.waitReadable([], dueAt);
       if (this.stopped) break;
-      this.begin(place, dueAt);
+      if (this.maySkip(place, dueAt, beganAt)) thinnedAt ??= dueAt;
+      else this.begin(dueAt);
     }
     const endsAt = sys.now() + slowNs + timeoutNs;
     while (!this.rest.readable() && sys.now() < endsAt) yield* sys.waitReadable([this.rest], endsAt);
     const { redirect } = this.requester;
     return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests,
       ...(slowNs > 0 && { slowNs }), ...(redirect && { redirect }),
-      ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
+      ...((pause ?? thinnedAt) !== undefined && { sentAt: this.sentAt }), ...(thinnedAt && { thinnedAt }) };
+  }
+
+  /** The last request is always sent, and so is each whose predecessor still waits for its answer. */
+  private maySkip(place: number, dueAt: SimTime, beganAt: SimTime): boolean {
+    const { sparse, count } = this.plan;
+    return sparse !== undefined && place % sparse.stride !== 0 && place < count - 1 && this.underWay === 0
+      && dueAt > Math.max(beganAt + sparse.afterNs, this.failedAt) + CALM_NS;
   }
 
   /** Latency counts from when a request was due: one that was sent late has kept somebody waiting, too. */
-  private begin(place: number, dueAt: number): void {
+  private begin(dueAt: number): void {
     const { plan, requests } = this;
+    const place = this.sentAt.push(dueAt) - 1;
     // Until something better is known.
     requests[place] = this.failed(LATE);
     this.underWay++;
@@ -113,6 +128,7 @@ class Load {
       this.requests[place] = failure === undefined ? Math.floor((sys.now() - dueAt - deadline.heldNs) / MICROSECOND)
         : this.failed(failure);
     }
+    if (this.requests[place]! < 0) this.failedAt = Math.max(this.failedAt, dueAt);
     this.underWay--;
     if (this.underWay === 0) this.rest.onReadable?.();
     return 0;

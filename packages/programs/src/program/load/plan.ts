@@ -14,6 +14,8 @@ export interface LoadPlan extends ConnectionPlan {
   readonly timeoutNs: number;
   /** No request is sent in this time, which counts from the first one. */
   readonly pause: { readonly afterNs: number; readonly forNs: number } | undefined;
+  /** From this time on, only one request in `stride` is sent while all succeed. */
+  readonly sparse: { readonly afterNs: number; readonly stride: number } | undefined;
   /** What a request over plain TCP says; without, a connection is answer enough. */
   readonly line: string | undefined;
   readonly question: Question | undefined;
@@ -35,6 +37,7 @@ Sends requests at a steady rate, and tells how they went.
   -t, --timeout TIME How long each may take, with the question for its name; 1s
   -s, --send TEXT    Over tcp: a line to send; whatever comes back is the answer
   -p, --pause A+B    After the time A, send nothing for the time B, which --for does not count
+  -S, --sparse A/N   After the time A and 5s without a failure, send one request in N
   -v, --via A,B      Connect to these hosts in turn, and to the next if one does not accept
   -k, --keep-alive   Use connections again
   -w, --slow TIME    Send the last byte of each request so much later
@@ -46,11 +49,12 @@ Sends requests at a steady rate, and tells how they went.
 const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
-  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a', 'describe': 'd' };
+  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a', 'describe': 'd',
+  'sparse': 'S' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1d', 'rftspvwVa', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1d', 'rftspvwVaS', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   const words = rest[0]?.startsWith('tcp:') ? rest.slice(1) : [];
@@ -71,11 +75,15 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const [afterNs, pauseNs] = values.get('p')?.split('+').map((each) => parseDuration(each)) ?? [];
   const pause = afterNs === undefined || pauseNs === undefined ? undefined : { afterNs, forNs: pauseNs };
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
+  const [, after = '', stride] = /^(.+)\/([1-9]\d{0,6})$/.exec(values.get('S') ?? '') ?? [];
+  const denseNs = parseDuration(after);
+  if (values.has('S') && denseNs === undefined) return '--sparse is written as 10s/5';
+  const sparse = denseNs === undefined ? undefined : { afterNs: denseNs, stride: Number(stride) };
   const visit = values.has('V') ? readVisitPlan(values.get('V')!) : undefined;
   if (values.has('V') && visit === undefined) return '--visit takes the plan that a workload of a scenario makes';
   const question = words.length > 0 ? readTurns(words) : readCommandQuestion(values.get('a'));
   if (typeof question === 'string') return question;
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
-    visit, question, json: flags.has('j'), describesAnswers: flags.has('d') };
+    sparse, visit, question, json: flags.has('j'), describesAnswers: flags.has('d') };
 }

@@ -24,6 +24,8 @@ export interface LoadRecord {
   readonly requests: readonly number[];
   /** When each request was sent, in rising order; absent where they follow each other by `intervalNs`. */
   readonly sentAt?: readonly SimTime[];
+  /** When the first request was due that `--sparse` left out. */
+  readonly thinnedAt?: SimTime;
   readonly answers?: readonly AnswerSummary[];
   readonly readBack?: ReadBackRecord;
 }

@@ -1,37 +1,15 @@
-// Runs the variants of one cell. Each has a short run first, and a long one only if the system has
-// not recovered by then and still could.
+// Runs one variant: a short run first, and a long one only if the system has not recovered by then
+// and still could.
 
-import {
-  type CellFacts,
-  type JudgedVariant,
-  STEADY_NS,
-  type Subject,
-  type Timing,
-  UNEXPLAINED,
-  type Variant,
-  type Written,
-  describeCheck,
-  failsUnaccepted,
-  faultMoment,
-  faultOf,
-  hasFailed,
-  isOpenFailure,
-  isRunning,
-  judgeRun,
-  judgeVariant,
-  longestReplacementNs,
-  ofKind,
-  ruleOf,
-  skippedVariant,
-  supersedes,
-  unfinishedVariant,
-  withOwnBlame,
-} from '@netreel/drill';
+import { type CellFacts, type JudgedVariant, STEADY_NS, type Subject, type Timing, UNEXPLAINED,
+  type Variant, type Written, describeCheck, faultMoment, hasFailed, hitsNothing, isRunning,
+  judgeRun, judgeVariant, ofKind, skipsShortRun, supersedes, thinnedTooEarly, unfinishedVariant,
+  usualTimingOf, withSparseEnd } from '@netreel/drill';
 import { type QuirkName, SECOND } from '@netreel/sim';
-import { type Repeat, SOON_NS, readBackTimeOf, withComparisons } from './confirm-harm.js';
+import { readBackTimeOf, withComparisons } from './confirm-harm.js';
 import { bugBehind } from './known-bugs.js';
-import { DrillRuns, type Run } from './runs.js';
-import { withCheckedReadBack } from './script.js';
+import type { Run, VariantRunner } from './runs.js';
+import { type Injection, withCheckedReadBack } from './script.js';
 
 export interface VariantRun extends JudgedVariant {
   /** Absent for a skipped cell. */
@@ -40,78 +18,9 @@ export interface VariantRun extends JudgedVariant {
   readonly facts?: CellFacts;
 }
 
-/** The plain variant comes first. `onJudged` hears of each at once. */
-export async function runVariants(
-  runs: DrillRuns,
-  subject: Subject,
-  onJudged: (each: VariantRun) => void,
-): Promise<VariantRun[]> {
-  const skipped = skippedVariant(subject);
-  if (skipped !== undefined) return [skipped];
-  let plan = { ...subject.plan, withinNs: subject.plan.withinNs + longestReplacementNs(subject) };
-  const run = async (variant: Variant): Promise<VariantRun> => {
-    const result = await runAndAttribute(runs, { ...subject, plan }, variant);
-    onJudged(result);
-    return result;
-  };
-  const fault = faultOf(subject);
-  const first = await run(fault.plain(subject));
-  const isConclusive = first.causes.some(
-    (cause) => isOpenFailure(cause) && ruleOf(cause.rule)?.isConclusive,
-  );
-  const varies = plan.preset.triesVariants || fault.alwaysVaries;
-  if (first.facts === undefined || isConclusive || !varies) return [first];
-  // A cell that has lost a job for good need not wait as long again.
-  if (first.cell.writeHarm && failsUnaccepted(first.cell))
-    plan = { ...plan, redeliveryNs: Math.min(plan.redeliveryNs, SOON_NS) };
-  const variants = (fault.variants?.(subject, first.variant, first.facts.run) ?? []).filter(
-    ({ isHard }) => !isHard || first.cell.state !== 'not-recovered',
-  );
-  const results = await Promise.all(
-    variants.map(async (each) =>
-      (await isFeasible(runs, subject, each)) ? [await run(each)] : [],
-    ),
-  );
-  const notes = variants
-    .filter((_, index) => results[index]!.length === 0)
-    .map(
-      ({ name }) =>
-        `the variant ${name} is left out: the workloads do not run that way even without a fault`,
-    );
-  const followUps = results
-    .flat()
-    .flatMap(({ facts }) => (facts && fault.followUps?.(facts)) ?? []);
-  const all = [first, ...results.flat(), ...(await Promise.all(followUps.map(run)))];
-  for (const variant of fault.inWrite?.(subject) ?? []) {
-    const isHarmed = all.some(
-      ({ cell, variant: { at } }) =>
-        failsUnaccepted(cell) && (at !== undefined || cell.state === 'check-failed'),
-    );
-    if (first.cell.state !== 'not-recovered' && !isHarmed) all.push(await run(variant));
-  }
-  return withOwnBlame(all).map((each) => ({
-    ...each,
-    cell: { ...each.cell, notes: [...each.cell.notes, ...notes] },
-  }));
-}
-
-/**
- * Some servers and workloads cannot do with slow requests or kept connections even without a fault.
- */
-async function isFeasible(
-  runs: DrillRuns,
-  { control }: Subject,
-  { conditions }: Variant,
-): Promise<boolean> {
-  if (conditions?.slowNs === undefined && conditions?.keepsAlive === undefined) return true;
-  if (!runs.script.hasSteadyWorkload) return false;
-  const { facts } = await runs.run(control.timing, [], conditions);
-  return facts !== undefined && runs.controlOf(facts).problems.length === 0;
-}
-
 /** Where a known bug of Docker would be the better explanation, further runs look for one. */
-async function runAndAttribute(
-  runs: DrillRuns,
+export async function runAndAttribute(
+  runs: VariantRunner,
   subject: Subject,
   variant: Variant,
 ): Promise<VariantRun> {
@@ -133,18 +42,16 @@ async function runAndAttribute(
 }
 
 async function runVariant(
-  runs: DrillRuns,
+  runs: VariantRunner,
   subject: Subject,
   variant: Variant,
-  mayBeShort = true,
+  mayBeShort = !(runs.takesShortcuts && skipsShortRun(subject, variant)),
 ): Promise<VariantRun> {
-  const at = faultMoment(subject, variant);
-  const injections = variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
-  const execute = (timing: Timing): Promise<Run> =>
-    runs.run(timing, injections, variant.conditions);
-  const result = await runUntilRecovery(runs, subject, variant, execute, mayBeShort);
+  const result = await runUntilRecovery(runs, subject, variant, mayBeShort);
   if (result.facts?.run.harm === undefined) return result;
-  const facts = await withComparisons(runs, subject, result.facts, execute);
+  const facts = await withComparisons(runs, subject, result.facts, (timing) =>
+    runs.run(timing, injectionsOf(subject, variant), variant.conditions),
+  );
   // Only a long run shows whether a change lasts.
   if (mayBeShort && hasChanged(facts)) return runVariant(runs, subject, variant, false);
   const misread = ofKind(judgeRun(facts).harms, 'harmed-write')
@@ -158,10 +65,9 @@ async function runVariant(
 }
 
 async function runUntilRecovery(
-  runs: DrillRuns,
+  runs: VariantRunner,
   subject: Subject,
   variant: Variant,
-  execute: Repeat,
   mayBeShort: boolean,
 ): Promise<VariantRun> {
   const { control, plan } = subject;
@@ -182,17 +88,20 @@ async function runUntilRecovery(
     ...idling,
     ...readBackTimeOf(subject, variant),
   };
-  const short = judged(subject, variant, await execute(shortTiming));
-  if (mayBeShort && isFinal(short)) return short;
+  if (mayBeShort) {
+    const short = judged(subject, variant, await execute(runs, subject, variant, shortTiming));
+    if (isFinal(short)) return short;
+  }
   const afterNs = plan.withinNs + STEADY_NS;
   const timing = { ...shortTiming, lastingNs: Math.max(lastingNs, reactionNs.longest), afterNs };
-  const run = await execute(timing);
+  const run = await execute(runs, subject, variant, timing);
   // A swarm's cells differ in length, so each would need its own run without a fault.
   const long = control.swarm && judged(subject, variant, run);
   if (long !== undefined && !hasFailed(long.cell)) return long;
+  const sameTiming = run.facts ? usualTimingOf(subject, run.facts) : timing;
   // Idling is itself a fault, so the run that it is compared with has steady requests.
-  const usualTiming = idling ? { ...control.timing, afterNs } : timing;
-  const usual = await runs.run(usualTiming, [], conditions);
+  const usualTiming = idling ? { ...control.timing, afterNs } : sameTiming;
+  const usual = await runs.run(usualTiming, undefined, conditions);
   const longControl = usual.facts && runs.controlOf(usual.facts);
   if (longControl?.problems.length === 0) {
     return judged({ ...subject, control: longControl }, variant, run);
@@ -201,6 +110,31 @@ async function runUntilRecovery(
     (each) => `a longer run fails even without a fault: ${each}`,
   );
   return { ...unfinishedVariant(subject, variant, problems), scenario: run.content };
+}
+
+/** One run with the variant's fault. A shortcut that turns out to be unsafe is not taken. */
+async function execute(
+  runs: VariantRunner,
+  subject: Subject,
+  variant: Variant,
+  timing: Timing,
+): Promise<Run> {
+  const injections = injectionsOf(subject, variant);
+  const run = (each: Timing): Promise<Run> => runs.run(each, injections, variant.conditions);
+  if (!runs.takesShortcuts) return run(timing);
+  if (hitsNothing(subject, variant, subject.control)) {
+    const usual = await runs.run(timing);
+    if (usual.facts && usual.failures.length === 0 && hitsNothing(subject, variant, usual.facts)) {
+      return { ...usual, content: runs.script.content(timing, injections) };
+    }
+  }
+  const sparse = await run(withSparseEnd(subject, variant, timing, runs.script.readers));
+  return sparse.facts && thinnedTooEarly(sparse.facts) ? run(timing) : sparse;
+}
+
+function injectionsOf(subject: Subject, variant: Variant): Injection[] {
+  const at = faultMoment(subject, variant);
+  return variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
 }
 
 const hasChanged = (facts: CellFacts): boolean =>

@@ -1,0 +1,119 @@
+// Chooses and runs the variants of one cell.
+
+import { type Subject, type Variant, costOf, failsUnaccepted, faultOf, isOpenFailure,
+  longestReplacementNs, priorityOf, ruleOf, withOwnBlame } from '@netreel/drill';
+import { SOON_NS } from './confirm-harm.js';
+import { Forecast } from './forecast.js';
+import { Interrupted } from './run-queue.js';
+import { DrillRuns, type VariantRunner } from './runs.js';
+import { type VariantRun, runAndAttribute } from './variant.js';
+
+export class CellRun {
+  private plan: Subject['plan'];
+  /** In the order in which they were begun, the plain one first. */
+  private readonly results: (VariantRun | undefined)[] = [];
+  private readonly infeasible = new Set<Variant>();
+  private notes: string[] = [];
+  private isPartial = false;
+
+  /** `onJudged` hears of each variant at once. */
+  constructor(
+    private readonly runs: DrillRuns,
+    private readonly subject: Subject,
+    private readonly forecast: Forecast,
+    private readonly onJudged: (each: VariantRun) => void,
+  ) {
+    this.plan = {
+      ...subject.plan,
+      withinNs: subject.plan.withinNs + longestReplacementNs(subject),
+    };
+  }
+
+  /** After an interruption, the variants that are done. */
+  async run(): Promise<VariantRun[]> {
+    const first = await this.runVariant(faultOf(this.subject).plain(this.subject));
+    if (first !== undefined) await this.runOthers(first);
+    const { notes, isPartial } = this;
+    return withOwnBlame(this.done()).map((each) => ({
+      ...each,
+      cell: {
+        ...each.cell,
+        notes: [...each.cell.notes, ...notes],
+        ...(isPartial && { isPartial }),
+      },
+    }));
+  }
+
+  private async runOthers({ facts, causes, cell, variant: plain }: VariantRun): Promise<void> {
+    const { subject, plan } = this;
+    const fault = faultOf(subject);
+    const isConclusive = causes.some(
+      (cause) => isOpenFailure(cause) && ruleOf(cause.rule)?.isConclusive,
+    );
+    const varies = plan.preset.triesVariants || fault.alwaysVaries;
+    if (facts === undefined || isConclusive || !varies) return;
+    // A cell that has lost a job for good need not wait as long again.
+    if (cell.writeHarm && failsUnaccepted(cell)) {
+      this.plan = { ...plan, redeliveryNs: Math.min(plan.redeliveryNs, SOON_NS) };
+    }
+    const hasRecovered = cell.state !== 'not-recovered';
+    const variants = (fault.variants?.(subject, plain, facts.run) ?? []).filter(
+      ({ isHard }) => !isHard || hasRecovered,
+    );
+    const results = await Promise.all(variants.map((each) => this.runVariant(each, true)));
+    this.notes = variants
+      .filter((each) => this.infeasible.has(each))
+      .map(
+        ({ name }) =>
+          `the variant ${name} is left out: the workloads do not run that way even without a fault`,
+      );
+    const followUps = results.flatMap(
+      (each) => (each?.facts && fault.followUps?.(each.facts)) ?? [],
+    );
+    await Promise.all(followUps.map((each) => this.runVariant(each)));
+    for (const variant of fault.inWrite?.(subject) ?? []) {
+      if (hasRecovered && !this.done().some(showsHarm)) await this.runVariant(variant);
+    }
+  }
+
+  /** Undefined if it is left out or interrupted. */
+  private async runVariant(variant: Variant, isOptional = false): Promise<VariantRun | undefined> {
+    const { subject, plan } = this;
+    const place = this.results.push(undefined) - 1;
+    const { started, ended } = this.forecast.track(subject, costOf(subject, variant));
+    const runner = this.runs.runnerFor({ priority: priorityOf(subject, place), started });
+    try {
+      if (isOptional && !(await isFeasible(runner, subject, variant))) this.infeasible.add(variant);
+      else
+        this.onJudged(
+          (this.results[place] = await runAndAttribute(runner, { ...subject, plan }, variant)),
+        );
+      ended();
+    } catch (error) {
+      if (!(error instanceof Interrupted)) throw error;
+      this.isPartial = true;
+    }
+    return this.results[place];
+  }
+
+  private done(): VariantRun[] {
+    return this.results.filter((each) => each !== undefined);
+  }
+}
+
+const showsHarm = ({ cell, variant: { at } }: VariantRun): boolean =>
+  failsUnaccepted(cell) && (at !== undefined || cell.state === 'check-failed');
+
+/**
+ * Some servers and workloads cannot do with slow requests or kept connections even without a fault.
+ */
+async function isFeasible(
+  runs: VariantRunner,
+  { control }: Subject,
+  { conditions }: Variant,
+): Promise<boolean> {
+  if (conditions?.slowNs === undefined && conditions?.keepsAlive === undefined) return true;
+  if (!runs.script.hasSteadyWorkload) return false;
+  const { facts } = await runs.run(control.timing, undefined, conditions);
+  return facts !== undefined && runs.controlOf(facts).problems.length === 0;
+}
