@@ -1,7 +1,7 @@
 // The files that somebody sees: a tree over the one below it, with other trees mounted in it. Paths are absolute.
 
 import { type FileContent, partOf, sizeIn, textIn } from './content.js';
-import { FOLDER_BYTES, type NodeStatus, statusOf } from './inode.js';
+import { FOLDER_BYTES, type NodeStatus, lowerInode, statusOf } from './inode.js';
 import { readerOf } from './kept.js';
 import { folderNode, type FolderNode, type SeenNode } from './node.js';
 import { followPlain } from './plain-path.js';
@@ -154,8 +154,11 @@ export class SeenFiles<S extends FileSource = FileSource> {
   /** The name of the socket at a path, one and the same from wherever it is seen; undefined when there is none. */
   socketAt(path: string): string | undefined {
     const found = this.find(path, true);
-    return typeof found === 'string' || found.node?.kind !== 'socket' ? undefined
-      : socketName(found.place.tree, found.place.inner);
+    if (typeof found === 'string' || found.node?.kind !== 'socket') return undefined;
+    const { tree, inner } = found.place;
+    // A socket that a program has bound goes by its inode, which stays through links and renames.
+    const number = found.node.inode?.number ?? lowerInode(inner);
+    return socketName(tree, number === lowerInode(inner) ? inner : `#${number}`);
   }
 
   /** The path without links; undefined when nothing is there. */

@@ -162,7 +162,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
       return node.kind === 'folder' ? 'Operation not permitted' : CROSS_DEVICE;
     }
     if (node.kind === 'link') return this.makeLink(to, node.target);
-    if (node.kind !== 'file') return 'Operation not permitted';
+    if (node.kind !== 'file' && node.kind !== 'socket') return 'Operation not permitted';
     const refused = this.disk.refusal(this, place.tree, true);
     if (refused !== undefined) return refused;
     this.copyUp(old);

@@ -32,6 +32,10 @@ static void names(void) {
   getsockopt(accept(listener, NULL, NULL), SOL_SOCKET, SO_PEERCRED, &peer, &size);
   SHOW(peer.pid == child && peer.uid == getuid());
   wait(NULL);
+  struct sockaddr_un other = { AF_UNIX, "other" };
+  SHOW(link("socket", "other") + unlink("socket"));
+  SHOW(connect(socket(AF_UNIX, SOCK_STREAM, 0), NAME(other)));
+  SHOW(rename("other", "socket"));
   close(listener);
   SHOW(connect(socket(AF_UNIX, SOCK_STREAM, 0), NAME(path)));
   SHOW(unlink("socket") + rmdir(folder));
