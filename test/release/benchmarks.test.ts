@@ -15,6 +15,7 @@ const SAMPLES = {
   'containers': ['a fresh process'],
   'convergence': ['10 hosts, churn'],
   'drill': ['stack'],
+  'drill-account': ['stack'],
   'explore': ['runs of three polling services on all cores', 'wait of 16 minutes'],
   'frames': ['take, write three headers, release', 'check UDP over 64 B'],
   'guest-calls': ['supervisor', 'ptrace in C'],

@@ -74,7 +74,7 @@ export interface DrillOptions {
   readonly time?: Duration;
   /** With false, no run of an earlier drill is used. */
   readonly cache?: boolean;
-  /** With false, every request is sent and every run is made. */
+  /** Whether requests and runs that show nothing new are left out. Default: with the preset `deep`. */
   readonly shortcuts?: boolean;
   readonly seed?: number;
   readonly vars?: Vars;

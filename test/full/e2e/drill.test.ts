@@ -36,7 +36,8 @@ async function drill(steps: readonly string[], options = '', more = 'hosts: 1'):
   writeFileSync(file, `${more}\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`);
   const ended = { json: '', printed: '', status: 0 };
   const raw = { out: (text: string) => { ended.json += text; }, err: (text: string) => { ended.printed += text; } };
-  const words = `--lasting 3s --within 20s --parallel 0 --record none --json ${options}`.trim().split(' ');
+  const words = `--lasting 3s --within 20s --parallel 0 --record none --no-cache --json ${options}`
+    .trim().split(' ');
   await programOf({ paths: pathsOf(ROOT, { NETREEL_HOME: home }), ...raw, raw, notice: raw.err, colour: false,
     taken: () => Promise.resolve(), exit: (status) => { ended.status = status; } })
     .parseAsync(['drill', file, '--junit', junit, ...words], { from: 'user' });
@@ -218,8 +219,8 @@ describe('what is not drilled', () => {
     const listener = () => process.listeners('SIGINT').find((each) => !others.includes(each));
     const drilled = drill([web(), VISITORS]);
     while (listener() === undefined) await nextTurn();
-    // The first turn of the event loop executes the run without a fault, and each later one two cells.
-    for (let turn = 0; turn < 2; turn++) await nextTurn();
+    // A run takes one or two turns of the event loop.
+    for (let turn = 0; turn < 5; turn++) await nextTurn();
     listener()!('SIGINT');
     const report = await drilled;
     expect(report).toMatchObject({ status: 130, interrupted: true, verdict: 'failed' });

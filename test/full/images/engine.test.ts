@@ -59,6 +59,17 @@ test.each(['run --mode processes', 'explore --runs 4 --parallel 2'])('%s asks th
   expect(engine.requests).toEqual(['GET /images/app:1/json']);
 });
 
+test('a drill runs anew once its image is rebuilt', async () => {
+  const steps = [{ host1: READ_VERSION }, { host1: 'docker run -d --name web -p 80:80 netreel/simulated/nginx' },
+    { workload: { name: 'web', from: 'router', to: 'http://host1/', rate: '1/s', for: '9s' } }];
+  const file = await scenarioFor('drilled', { steps });
+  const drill = async () => (await command('drill', file, '--fault', 'freeze', '--parallel', '0')).stderr;
+  await drill();
+  expect(await drill()).toContain('Took 2 runs');
+  await engine.build('app:1', 'rebuilt');
+  expect(await drill()).not.toContain('Took');
+});
+
 test('the library sees a rebuilt image in its next lab', async () => {
   await engine.build('app:1', 'before');
   const running = promisify(execFile)(process.execPath, ['--input-type=module', '-e', `

@@ -13,6 +13,7 @@ const SETTINGS = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * 
 export async function drillFolder(
   { path, env }: ProjectFolder,
   request: Partial<DrillRequest> = {},
+  runner: Partial<Parameters<typeof drillProject>[2]> = {},
 ) {
   const lines: string[] = [];
   const context = {
@@ -20,10 +21,11 @@ export async function drillFolder(
     notice: () => {},
     progress: (line: string) => lines.push(line),
   };
-  const { report, facts } = await drillProject(
+  const { report, facts, profile } = await drillProject(
     context,
     { ...SETTINGS, file: join(path, 'netreel.yaml'), ...request },
-    { isRemote: false, openPool: localPool },
+    { isRemote: false, openPool: localPool, ...runner },
   );
-  return { ...report, lines, facts };
+  const runs = profile.reduce((sum, each) => sum + each.runs, 0);
+  return { ...report, lines, facts, runs };
 }

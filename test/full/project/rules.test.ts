@@ -1,5 +1,5 @@
 // Drills the pair of projects of each rule, and keeps their saved facts true. `pnpm facts` saves
-// them anew.
+// them anew without shortcuts, so each test also shows that the shortcuts change no judgement.
 
 import { resolve } from 'node:path';
 import { type CellFacts, judgeVariant } from '@netreel/drill';
@@ -10,6 +10,7 @@ import { drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
+const SPARSE_FIELD = /\.timing\.sparse|\.load\.(sentAt|thinnedAt)/;
 
 function requestOf(command: string) {
   const option = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)![1]!;
@@ -17,6 +18,7 @@ function requestOf(command: string) {
     services: [option('service')],
     faults: [option('fault')],
     lastingNs: parseInt(option('lasting')) * SECOND,
+    shortcuts: !process.env['WRITE_FACTS'],
     withinNs: parseInt(option('within')) * SECOND,
   };
 }
@@ -39,7 +41,9 @@ function essenceOf(facts: CellFacts) {
     variant,
     causes,
     cell: { ...cell, requests, faultAt: 0, logs: [], losses: [] },
-    fields: [...new Set(fieldsOf(JSON.parse(JSON.stringify(facts))))].sort(),
+    fields: [...new Set(fieldsOf(JSON.parse(JSON.stringify(facts))))]
+      .filter((field) => !SPARSE_FIELD.test(field))
+      .sort(),
   };
 }
 

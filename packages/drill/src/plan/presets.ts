@@ -20,8 +20,6 @@ export interface Preset {
   readonly judgesHarm: boolean;
   /** Faults also come at each step of a write, during a start, and for minutes. */
   readonly triesHardVariants: boolean;
-  /** Runs and requests that cannot change a verdict are left out. */
-  readonly takesShortcuts: boolean;
 }
 
 const FULL: Preset = {
@@ -34,7 +32,6 @@ const FULL: Preset = {
   judgesSwarm: true,
   judgesHarm: false,
   triesHardVariants: false,
-  takesShortcuts: false,
 };
 
 export const PRESETS: Readonly<Record<'basic' | 'full' | 'deep', Preset>> = {
@@ -61,8 +58,7 @@ export const PRESETS: Readonly<Record<'basic' | 'full' | 'deep', Preset>> = {
     judgesSwarm: false,
     judgesHarm: false,
     triesHardVariants: false,
-    takesShortcuts: false,
   },
   full: FULL,
-  deep: { ...FULL, judgesHarm: true, triesHardVariants: true, takesShortcuts: true },
+  deep: { ...FULL, judgesHarm: true, triesHardVariants: true },
 };

@@ -1,5 +1,5 @@
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
-import { RunTimings, TimingsByLength } from './run-timings.js';
+import { RunTimings, SetupBudget, TimingsByLength } from './run-timings.js';
 
 it.each([
   ['the first trial', 0, [], [], true],
@@ -29,4 +29,17 @@ it('long trials of real programs decide nothing for short ones', () => {
   expect(waiting('11m').prefersCopyOfRealPrograms(10_000)).toBe(false);
   expect(waiting('25s').prefersCopyOfRealPrograms(10_000)).toBe(true);
   expect(waiting('25s').hasShortCopies).toBe(true);
+});
+
+it.each([
+  ['a cheap set-up is made for each run', 100, 'c...........'],
+  ['a costly one is used up twice, for warm code', 1100, 'cc.cccccc.cc'],
+  ['a very costly one is kept', 60_000, 'cccccccccccc'],
+])('in a drill, %s', (_name, setupMs, copies) => {
+  const budget = new SetupBudget();
+  expect(copies.replace(/./g, () => {
+    const isCopy = budget.prefersCopy(setupMs);
+    budget.add(1000, isCopy);
+    return isCopy ? 'c' : '.';
+  })).toBe(copies);
 });

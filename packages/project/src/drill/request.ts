@@ -68,7 +68,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
       .map(({ name, settings }) => ({ name, settings })) ?? [] };
   const options: DrillOptions = { ...request, hosts, plan, project, faults,
     columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
-    takesShortcuts: preset.takesShortcuts && request.shortcuts !== false,
+    takesShortcuts: request.shortcuts ?? preset === PRESETS.deep,
     triesRemedies: shape.remedies ?? preset.triesRemedies, failsUntested: failsUntested(source.value) };
   return { file, scenario, options, script, slug: slugOf(scenario.name) || 'scenario' };
 }

@@ -74,7 +74,9 @@ export class RunCache {
   /** The recorded run of a cell's scenario, if it is still there. */
   recallRecording(content: Written): string | undefined {
     const entry = this.entries.recall(this.recordingKeyOf(content));
-    return entry && 'run' in entry && entry.writtenMs === this.writtenMsOf(entry.run) ? entry.run : undefined;
+    return entry && 'run' in entry && entry.writtenMs === this.writtenMsOf(entry.run)
+      ? entry.run
+      : undefined;
   }
 
   keepRecording(content: Written, run: string): void {

@@ -36,6 +36,14 @@ describe('load', () => {
     expect(summarise(loadWithin(record, 0, 2 * SECOND)).answeredPpm).toBe(1_000_000);
   });
 
+  it('sends fewer requests with --sparse, until one fails', () => {
+    const { lab, stop } = withServer(WEB);
+    lab.after(8500 * MILLISECOND, stop);
+    const ran = lab.run('a', ['load', '-r', '5/s', '--sparse', '1s/5', '--json', 'http://172.18.0.3/etc/hosts']);
+    const { sentAt, beganAt } = JSON.parse(ran.stdout) as LoadRecord;
+    expect(sentAt!.slice(29).map((at) => (at - beganAt) / SECOND)).toEqual([5.8, 6, 7, 8, 9, 9.2, 9.4, 9.6, 9.8]);
+  });
+
   it('sends nothing during a pause', () => {
     const { lab } = withServer(WEB);
     const ran = lab.run('a', ['load', '-r', '1/s', '-f', '4s', '-p', '2s+5s', '-j', 'http://172.18.0.3/etc/hosts']);
