@@ -36,7 +36,7 @@ function fieldsOf(value: unknown, path = ''): string[] {
  */
 function essenceOf(facts: CellFacts) {
   const { variant, cell, causes } = judgeVariant(facts);
-  const requests = cell.requests.map(({ timeline }) => timeline);
+  const requests = cell.requests.map(({ timeline }) => timeline.replace(/\.+$/, '.'));
   return {
     variant,
     causes,

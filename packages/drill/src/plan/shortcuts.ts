@@ -38,7 +38,9 @@ export function withSparseEnd(
     const stride = load ? Math.floor(SPARSE_INTERVAL_NS / load.intervalNs) : 0;
     return stride > 1 && names.includes(name) ? [[name, stride] as const] : [];
   });
-  if (strides.length === 0 || timing.isIdle || timing.pause) return timing;
+  // The calls to an outside service are judged by their number.
+  const isCounted = subject.target.kind === 'outside';
+  if (strides.length === 0 || isCounted || timing.isIdle || timing.pause) return timing;
   return { ...timing, sparse: { afterNs: denseNsOf(subject, variant, timing), strides } };
 }
 
@@ -59,8 +61,9 @@ function withAllRequests(timing: Timing): Timing {
 /**
  * Whether anything happened after a workload slowed down, which its other requests might have felt.
  */
-export function thinnedTooEarly({ workloads, containers, stops }: RunFacts): boolean {
+export function thinnedTooEarly({ workloads, containers, stops, failedChecks }: RunFacts): boolean {
   const changedAt = Math.max(
+    failedChecks.length > 0 ? Infinity : 0,
     ...containers.map(({ startedAt }) => startedAt),
     ...stops.map(({ endedAt }) => endedAt),
   );
