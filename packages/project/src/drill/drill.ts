@@ -1,15 +1,16 @@
 // A drill: each service and host under each fault. A cell is a function of the scenario and its seed, whatever runs it.
 
 import { type Cause, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
-  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf, rowOf,
-  plannedCostOf, serviceImagesOf, servicesOf, skippedVariant, targetsOf, withContrast, writeNotes } from '@netreel/drill';
+  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
+  plannedCostOf, rowOf, serviceImagesOf, servicesOf, skippedVariant, targetsOf, withContrast,
+  writeNotes } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
 import { CellRun } from './cell.js';
 import { type CellName, hasCell } from './failed-cells.js';
 import { type DrillProgress, Forecast } from './forecast.js';
-import { Interrupted, type RunQueue } from './run-queue.js';
+import { Interrupted, RunQueue } from './run-queue.js';
 import { DrillRuns, type RunsOptions } from './runs.js';
 import { DrillScript } from './script.js';
 import type { VariantRun } from './variant.js';
