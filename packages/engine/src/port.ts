@@ -34,6 +34,8 @@ export interface EnginePort {
   isUsedUp?(resource: string): boolean;
   /** Whether the runtime takes its time on all networks, not only on overlays. */
   readonly startsTakeTime?: boolean;
+  /** Whether all local files lie on one ext4, not each tree on a disk of its own. */
+  readonly hasExt4?: boolean;
   /** How long a container that a boot or a restart policy starts waits for its turn. */
   turnDelayNs?(container: string): number;
   /** How long its first process computes before it does anything else. */

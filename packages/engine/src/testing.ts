@@ -147,7 +147,7 @@ export class TestHost {
   private readonly running = new Map<string, Behaviour>();
   private scheduled = 0;
 
-  constructor(readonly version?: EngineVersion) {
+  constructor(readonly version?: EngineVersion, private readonly hasExt4 = false) {
     this.engine = new Engine(this.port(), this.tables);
     this.engine.boot();
   }
@@ -240,7 +240,7 @@ export class TestHost {
 
   private port(): EnginePort {
     return {
-      profile: () => engineProfile(this.version),
+      profile: () => engineProfile(this.version), hasExt4: this.hasExt4,
       hostName: 'host1', nameServer: parseIpv4('192.168.65.1')!, store: this.store,
         swarm: NO_SWARM,
       now: () => this.now,

@@ -12,6 +12,7 @@ it.each([
   ['start-times: {}', SECOND_GENERATION],
   ['defaults: 1\nstart-times: { db: 1s }', []],
   ['defaults: 2', SECOND_GENERATION],
+  ['defaults: 3', [...SECOND_GENERATION, 'ext4-journal']],
   ['defaults: "2"\nrising-source-ports: no', SECOND_GENERATION.slice(1)],
   ['task-stop-delay: true', ['task-stop-delay']],
 ])('a lab with %j has the settings %j', (keys, settings) => {

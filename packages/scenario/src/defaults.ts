@@ -20,7 +20,8 @@ const GENERATIONS: Readonly<Record<number, Defaults>> = {
   2: { drill: 'full', failsUntested: true,
     lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
   3: { drill: 'deep', failsUntested: true,
-    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
+    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay',
+      'ext4-journal'] },
 };
 
 export const NEWEST_GENERATION = Math.max(...Object.keys(GENERATIONS).map(Number));
@@ -32,6 +33,8 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'runtime-start-delay': 'The start of a container takes 250ms on every network, not only on overlays',
   'task-stop-delay': 'A swarm\'s task gets its stop signal 2s after it has left the load balancers, '
     + 'also under engine 20.10',
+  'ext4-journal': 'A power loss treats all files of a host as one ext4 does, '
+    + 'not each volume as a disk of its own',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, { error: ({ input }) =>

@@ -1,7 +1,7 @@
 // Behaviours of Linux and Docker that a lab may have. Each is named as its key in a scenario.
 
 export const LAB_SETTINGS = ['rising-source-ports', 'random-restart-order', 'runtime-start-delay',
-  'task-stop-delay'] as const;
+  'task-stop-delay', 'ext4-journal'] as const;
 
 export type LabSetting = (typeof LAB_SETTINGS)[number];
 

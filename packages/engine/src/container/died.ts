@@ -22,6 +22,7 @@ export function mainProcessEnded(core: EngineCore, row: ContainerRow, exitCode: 
       'SIGKILL');
   }
   endChecks(core, row.id);
+  unmountLayer(core);
   const diedAt = core.port.now();
   const restarting = shouldRestart(core, row, exitCode);
   const leavesFirst = core.port.profile().has('die-after-disconnect');
@@ -34,6 +35,11 @@ export function mainProcessEnded(core: EngineCore, row: ContainerRow, exitCode: 
   core.ended('exit', row.id, { exitCode, error: '' });
   if (row.spec.host.autoRemove && core.tables.containers.get(row.id) === row &&
     !isRunning(row)) removeContainerNow(core, row);
+}
+
+/** The unmount of an overlay syncs the whole disk below it. A power loss of this moment comes first. */
+function unmountLayer({ disk: { ext4 }, port }: EngineCore): void {
+  if (ext4 !== undefined) port.schedule(port.now() + 1, { fire: () => ext4.syncAll() }, undefined);
 }
 
 function shouldRestart(core: EngineCore, row: ContainerRow, exitCode: number): boolean {

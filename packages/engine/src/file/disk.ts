@@ -4,6 +4,8 @@
 import { type SimTime, type WallTime, reportCaveat } from '@netreel/sim';
 import { isStorageTree } from '../volume/shared-storage.js';
 import { type FileContent, allocatedIn, lengthOf } from './content.js';
+import type { DataChange } from './ext4-file.js';
+import { Ext4 } from './ext4.js';
 import type { FileGate } from './gate.js';
 import { pathsOf, statusOf } from './inode.js';
 import { type NodeChange, NameHolders } from './name-holders.js';
@@ -11,7 +13,7 @@ import { type FolderNode, type SeenNode, namesOf, nodeAt } from './node.js';
 import { OpenInode, type Orphan } from './open-inode.js';
 import type { Place } from './seen-files.js';
 import type { FileEvent, FileSpace } from './space.js';
-import { Unsynced, VOLATILE } from './unsynced.js';
+import { ALL_LOST, type PowerLossChoices, Unsynced, VOLATILE } from './unsynced.js';
 
 const NO_SPACE = 'No space left on device';
 const MIB = 1_048_576;
@@ -26,21 +28,24 @@ export class Disk {
   readonly holders = new NameHolders();
   /** Open files that have no name any more. */
   readonly orphans = new Set<OpenInode>();
-  readonly unsynced: Unsynced;
+  readonly ext4: Ext4 | undefined;
   gate: FileGate | undefined = undefined;
   /** What real programs wrote since the disk was measured; undefined until one writes. */
   private unmeasuredBytes: number | undefined = undefined;
+  private readonly unsynced: Unsynced;
+  private isRollingBack = false;
 
   /** Write-back goes by `now`, the monotonic clock; the times of files are of the wall clock. */
   constructor(private readonly trees: ReadonlyMap<string, FolderNode>, now: () => SimTime,
-    readonly wallTime: () => WallTime) {
+    readonly wallTime: () => WallTime, isExt4 = false) {
+    this.ext4 = isExt4 ? new Ext4(trees, now) : undefined;
     this.unsynced = new Unsynced(trees, now);
   }
 
   /** The gate that the calls of a space pass in this tree, if any. */
   gateFor(space: FileSpace, tree: string): FileGate | undefined {
     const { gate } = this;
-    return gate === undefined || space.writer === undefined || this.unsynced.isRollingBack || VOLATILE.test(tree)
+    return gate === undefined || space.writer === undefined || this.isRollingBack || VOLATILE.test(tree)
       ? undefined : gate;
   }
 
@@ -50,10 +55,14 @@ export class Disk {
   }
 
   /** fsync(2). `hasWaited`: the caller has let the time pass that a slow disk takes. */
-  sync(space: FileSpace, tree: string, path: string, hasWaited: boolean): string | undefined {
+  sync(space: FileSpace, tree: string, path: string, hasWaited: boolean,
+    isDataOnly: boolean): string | undefined {
     const refused = this.refusal(space, tree, false);
     if (refused !== undefined) return refused;
-    this.unsynced.sync(tree, path);
+    const ext4 = this.ext4Below(tree);
+    if (ext4 === undefined) this.unsynced.sync(tree, path);
+    else if (space.stat(path)?.kind === 'folder') ext4.syncJournal();
+    else ext4.syncFile(tree, path, isDataOnly);
     const gate = this.gateFor(space, tree);
     if (!hasWaited) gate?.stall(space.writer!);
     gate?.finished(space.writer!, 'fsync', tree, path);
@@ -64,14 +73,37 @@ export class Disk {
   syncAll(space: FileSpace): void {
     if (this.refusal(space, '', false) !== undefined) return;
     this.unsynced.syncAll();
+    this.ext4?.syncAll();
     const gate = this.gateFor(space, '');
     gate?.stall(space.writer!);
     gate?.finished(space.writer!, 'sync', '', '');
   }
 
+  /** Makes the trees what a power loss leaves. Without `choices`, only real programs lose anything. */
+  losePower(choices?: PowerLossChoices): void {
+    this.isRollingBack = true;
+    try {
+      this.ext4?.losePower(choices ?? ALL_LOST, choices === undefined);
+      if (choices === undefined) this.unsynced.loseRealWrites();
+      else this.unsynced.losePower(choices);
+    } finally {
+      this.isRollingBack = false;
+    }
+  }
+
+  private ext4Below(tree: string): Ext4 | undefined {
+    const { ext4 } = this;
+    return !ext4 || this.isRollingBack || VOLATILE.test(tree) || isStorageTree(tree) ? undefined : ext4;
+  }
+
+  /** What follows the changes of a tree. */
+  private modelOf(tree: string): Pick<Ext4, 'named' | 'written'> | undefined {
+    return this.isRollingBack ? undefined : this.ext4Below(tree) ?? this.unsynced;
+  }
+
   /** Why a file cannot grow from `before` to `after`, in strerror(3)'s words. The disk is measured once a MiB. */
   roomFor(before: number, after: number): string | undefined {
-    if (after <= before || this.unsynced.isRollingBack) return undefined;
+    if (after <= before || this.isRollingBack) return undefined;
     if (after > FILE_MOST) return 'File too large';
     if (Math.floor(before / MIB) === Math.floor(after / MIB)) return undefined;
     const isFull = this.unmeasuredBytes === undefined ? after - before + this.taken(lengthOf) > DISK_MOST
@@ -87,7 +119,7 @@ export class Disk {
       return 'File too large';
     }
     this.unmeasuredBytes = (this.unmeasuredBytes ?? 0) + writtenBytes;
-    if (this.unmeasuredBytes < MEASURE_EVERY_BYTES || writtenBytes === 0 || this.unsynced.isRollingBack) {
+    if (this.unmeasuredBytes < MEASURE_EVERY_BYTES || writtenBytes === 0 || this.isRollingBack) {
       return undefined;
     }
     if (this.taken(allocatedIn) > ALLOCATED_MOST) return NO_SPACE;
@@ -110,22 +142,35 @@ export class Disk {
   }
 
   created(space: FileSpace, place: Place, isFolder: boolean): void {
-    this.unsynced.named(space, place, { kind: 'create', path: place.inner });
+    this.modelOf(place.tree)?.named(space, place, { kind: 'create', path: place.inner });
     this.holders.reportToFolder(place.tree, place.inner, 'created', isFolder);
   }
 
-  /** `before`: what the file held until now. `keptBytes`: the size to which the change has cut it, if it has. */
-  modified(space: FileSpace, place: Place, before: FileContent, keptBytes: number): void {
-    this.unsynced.written(space, place, before, keptBytes);
-    this.flushIfClosed(place.tree, place.inner);
+  /** overlayfs syncs its copy of an image's file. */
+  copiedUp({ tree }: Place, node: SeenNode): void {
+    if (node.kind === 'file' && isOverlay(tree)) this.ext4Below(tree)?.syncJournal();
+  }
+
+  /** `before`: what the file held until now. */
+  modified(space: FileSpace, place: Place, before: FileContent, change: DataChange): void {
+    const { tree, inner } = place;
+    this.modelOf(tree)?.written(space, place, before, change);
+    // An image's file is emptied in a copy, which overlayfs then closes.
+    if (isOverlay(tree) && !place.pair.upper) this.ext4Below(tree)?.closed(tree, inner, () => false);
+    // A write by path opens and closes the file.
+    const mayFlush = isStorageTree(tree) || (this.ext4 !== undefined && change.writtenBytes > 0);
+    if (mayFlush && !this.isOpen(tree, inner)) this.closed(tree, inner);
     this.report(place, 'modified', false);
   }
 
   /** As with NFS, the data of a file in shared storage is safe once the file is closed. */
-  flushIfClosed(tree: string, path: string): void {
-    if (!isStorageTree(tree)) return;
-    const isOpen = this.holders.at(tree, path).some((holder) => holder instanceof OpenInode);
-    if (!isOpen) this.unsynced.sync(tree, path);
+  closed(tree: string, path: string): void {
+    this.ext4Below(tree)?.closed(tree, path, () => this.isOpen(tree, path));
+    if (isStorageTree(tree) && !this.isOpen(tree, path)) this.unsynced.sync(tree, path);
+  }
+
+  private isOpen(tree: string, path: string): boolean {
+    return this.holders.at(tree, path).some((holder) => holder instanceof OpenInode);
   }
 
   /** Another host has changed shared storage, and `record` does the same to this host's copy. */
@@ -144,6 +189,7 @@ export class Disk {
 
   /** Tells the watches of a node, under all of its names, and those of its folder. */
   report(place: Place, kind: 'modified' | 'attributes', isFolder: boolean): void {
+    if (kind === 'attributes') this.ext4Below(place.tree)?.attributesChanged(place.tree, place.inner);
     if (!this.holders.hasWatches) return;
     this.holders.reportToFolder(place.tree, place.inner, kind, isFolder);
     this.reportToOwn(place, kind, isFolder);
@@ -156,7 +202,7 @@ export class Disk {
 
   /** `node`: what was at the place. */
   removed(space: FileSpace, place: Place, node: SeenNode): void {
-    this.unsynced.named(space, place, { kind: 'remove', path: place.inner, lost: node });
+    this.modelOf(place.tree)?.named(space, place, { kind: 'remove', path: place.inner, lost: node });
     this.unlinked(place, node);
     this.holders.reportToFolder(place.tree, place.inner, 'removed', node.kind === 'folder');
   }
@@ -164,7 +210,10 @@ export class Disk {
   /** `replaced`: what was at `to`. */
   moved(space: FileSpace, from: Place, to: Place, isFolder: boolean, replaced: SeenNode | undefined): void {
     const { holders } = this;
-    this.unsynced.named(space, from, { kind: 'rename', path: from.inner, to: to.inner, lost: replaced });
+    // Below an overlay, the name of an image's file is still free.
+    const replacesFile = (isOverlay(to.tree) ? to.pair.upper : replaced) !== undefined;
+    this.modelOf(from.tree)?.named(space, from,
+      { kind: 'rename', path: from.inner, to: to.inner, lost: replaced }, replacesFile);
     holders.reportToFolder(from.tree, from.inner, 'moved-from', isFolder);
     holders.reportToFolder(to.tree, to.inner, 'moved-to', isFolder);
     if (replaced !== undefined) this.unlinked(to, replaced);
@@ -198,6 +247,8 @@ export class Disk {
     }
   }
 }
+
+const isOverlay = (tree: string): boolean => tree.startsWith('container/');
 
 function takenIn(folder: FolderNode, measure: (content: FileContent) => number): number {
   let length = 0;

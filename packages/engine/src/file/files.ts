@@ -7,7 +7,7 @@ import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { ContainerRow, EngineTables } from '../tables.js';
 import { STORAGE_FOLDERS_TREE, storageFolders } from '../volume/shared-storage.js';
 import { packPath, statPath, unpackInto, type PathStat } from './copy.js';
-import type { FileGate } from './gate.js';
+import type { FileGate, WriteState } from './gate.js';
 import { HOST_TREE } from './host-tree.js';
 import { namesOf } from './node.js';
 import type { FileSpace } from './space.js';
@@ -57,12 +57,17 @@ export class Files {
 
   /** Drops, keeps or tears what was not synced, as a power loss at this moment would. */
   loseUnsynced(choices: PowerLossChoices): void {
-    this.core.disk.unsynced.losePower(choices);
+    this.core.disk.losePower(choices);
   }
 
   /** Drops what real programs have not synced. */
   loseRealWrites(): void {
-    this.core.disk.unsynced.loseRealWrites();
+    this.core.disk.losePower();
+  }
+
+  /** The result tells, after a power loss, how far the latest write to a file had come by then. */
+  followWrite(tree: string, path: string): (() => WriteState | undefined) | undefined {
+    return this.core.disk.ext4?.followWrite(tree, path);
   }
 
   /** docker diff. */

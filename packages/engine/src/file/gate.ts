@@ -5,6 +5,9 @@ import type { FileContent } from './content.js';
 /** A call that changes or syncs something. */
 export type FileCall = 'create' | 'write' | 'truncate' | 'rename' | 'unlink' | 'fsync' | 'sync';
 
+/** How far a write had come when the power failed. */
+export type WriteState = 'safe' | 'unsynced-data' | 'unsynced-name';
+
 /** A host has one only while a fault or an observer needs it. `container` is an id. */
 export interface FileGate {
   /** Why a call fails, in strerror(3)'s words. `needsRoom`: it makes a name, or a file longer. */

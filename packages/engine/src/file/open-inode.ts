@@ -94,9 +94,10 @@ export class OpenInode implements NameHolder {
     return (this.orphan === undefined ? this.space.list(this.path) : undefined) ?? NO_SUCH;
   }
 
-  /** fsync(2). `hasWaited`: the caller has let {@link syncDelayNs} pass. */
-  sync(hasWaited = false): string | undefined {
-    return this.orphan === undefined ? this.disk.sync(this.space, this.tree, this.path, hasWaited) : undefined;
+  /** fsync(2) or fdatasync(2). `hasWaited`: the caller has let {@link syncDelayNs} pass. */
+  sync(hasWaited = false, isDataOnly = false): string | undefined {
+    if (this.orphan !== undefined) return undefined;
+    return this.disk.sync(this.space, this.tree, this.path, hasWaited, isDataOnly);
   }
 
   /** How long a sync takes, which is not 0 only on a slow disk. */
@@ -107,7 +108,7 @@ export class OpenInode implements NameHolder {
   close(): void {
     this.disk.holders.delete(this);
     this.disk.orphans.delete(this);
-    this.disk.flushIfClosed(this.tree, this.path);
+    this.disk.closed(this.tree, this.path);
   }
 
   private patchOrphan(orphan: Orphan, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {

@@ -2,7 +2,7 @@
 
 import type { SimTime } from '@netreel/sim';
 import type { EngineEvent } from '../events.js';
-import { bytesOf, isText, textOf } from './bytes.js';
+import { byteCount, bytesOf, isText, textOf } from './bytes.js';
 import type { StoredKind } from './change.js';
 import { type FileContent, bytesIn, lengthOf, sizeIn, textIn, withPatch } from './content.js';
 import { changedPart } from './difference.js';
@@ -86,7 +86,10 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     }
     if (node === undefined) disk.created(this, place, false);
     else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.wallTime(), node);
-    if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before, isAppend ? Infinity : 0);
+    if (node !== undefined || lengthOf(content) > 0) {
+      disk.modified(this, place, before, isAppend ? { writtenBytes: byteCount(content.slice(before.length)) }
+        : { writtenBytes: sizeIn(content), ...(node && { truncatedTo: 0 }) });
+    }
     return this.finished(lengthOf(content) > 0 ? 'write' : node === undefined ? 'create' : 'truncate', place, content);
   }
 
@@ -119,7 +122,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     const before = sizeIn(content);
     if (this.isReal) {
       const piece = changedPart(content, at, bytes);
-      return this.patch(file, piece.at, piece.bytes, Math.max(before, at + bytes.length), bytes);
+      return this.patch(file, piece.at, piece.bytes, Math.max(before, at + bytes.length), { at, bytes });
     }
     // A short text stays one as long as nothing but text comes to its end.
     if (typeof content === 'string' && at === before && before < TEXT_LENGTH_MAX && !this.isKept(file)
@@ -331,12 +334,12 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     if (refused !== undefined) return refused;
     this.copyUp(file);
     this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner, added: packedText(text) });
-    this.source.disk.modified(this, place, content, Infinity);
+    this.source.disk.modified(this, place, content, { writtenBytes: byteCount(text) });
     return this.finished('write', place, text);
   }
 
-  private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number, written = bytes):
-    string | undefined {
+  private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number,
+    written = { at, bytes }): string | undefined {
     const { place, node: { content } } = file;
     const { disk } = this.source;
     const refused = (this.isReal ? disk.sparseRoomFor(sizeBytes, bytes.length)
@@ -348,8 +351,9 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     // Whoever wrote them goes on to use the buffer.
     this.source.emit({ type: 'FilePatched', tree: place.tree, path: place.inner, at, bytes: new Uint8Array(bytes),
       sizeBytes });
-    disk.modified(this, place, content, sizeBytes);
-    return this.finished(bytes === NOTHING ? 'truncate' : 'write', place, written);
+    disk.modified(this, place, content, bytes === NOTHING ? { truncatedTo: sizeBytes, writtenBytes: 0 }
+      : { at: written.at, writtenBytes: written.bytes.length });
+    return this.finished(bytes === NOTHING ? 'truncate' : 'write', place, written.bytes);
   }
 
   private make(path: string, kind: Exclude<SeenNode['kind'], 'file'>, mode: number,
@@ -372,6 +376,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     if (place.pair.upper !== undefined) return;
     this.put(place, node.kind, mode, node.kind === 'file' ? node.content : node.kind === 'link' ? node.target : '');
     this.markCopiedUp(place, node.modifiedAt, node);
+    this.disk.copiedUp(place, node);
   }
 
   private markCopiedUp(place: Place, modifiedAt: SimTime, { owner, attributes }: NodeTraits): void {

@@ -3,10 +3,11 @@
 import { SECOND } from '@netreel/sim';
 import { TestHost } from '../testing.js';
 import type { OpenInode } from './open-inode.js';
-import { type PowerLossChoices, SECTOR_BYTES, WRITE_BACK_NS } from './unsynced.js';
+import { SECTOR_BYTES } from './roll-back.js';
+import { type PowerLossChoices, WRITE_BACK_NS } from './unsynced.js';
 
-const WORST: PowerLossChoices = { namesKept: () => 0, data: () => 'drop' };
-const NAMES_ONLY: PowerLossChoices = { namesKept: (_tree, changes) => changes.length, data: () => 'drop' };
+const WORST: PowerLossChoices = { changesKept: () => 0, data: () => 'drop' };
+const NAMES_ONLY: PowerLossChoices = { changesKept: (count) => count, data: () => 'drop' };
 
 /** A container whose folder /store holds the synced file `state`. */
 function setUp() {
@@ -87,10 +88,7 @@ describe('a file that is replaced by a rename', () => {
 
   it('may be the old one if its folder was not synced', () => {
     expect(replaced(['file'])(WORST)).toEqual({ state: 'old', new: 'new' });
-    expect(replaced(['file'])({ ...WORST, namesKept: (_tree, changes) => {
-      expect(changes).toEqual([{ kind: 'rename', path: '/store/new', to: '/store/state' }]);
-      return 1;
-    } })).toEqual({ state: 'new' });
+    expect(replaced(['file'])({ ...WORST, changesKept: () => 1 })).toEqual({ state: 'new' });
   });
 
   it('is the new one if both were', () => {

@@ -1,6 +1,7 @@
 // What an observer hears of containers' programs. Observing changes nothing in a history.
 
-import { type ContainerRow, type FileCall, type FileContent, HOST_TREE, volumeTree } from '@netreel/engine';
+import { type ContainerRow, type FileCall, type FileContent, HOST_TREE, type WriteState,
+  volumeTree } from '@netreel/engine';
 import type { SimTime } from '@netreel/sim';
 
 /** One file call that changes or syncs something, or one send on a TCP or UDP socket. */
@@ -15,6 +16,8 @@ export interface Activity {
   readonly label: string;
   /** The bytes of both are valid only during the observer's call. */
   readonly file?: { readonly call: FileCall; readonly path: string; readonly written?: FileContent | undefined };
+  /** Of a write on ext4: how far it had come when the power failed, once that has happened. */
+  readonly atPowerLoss?: (() => WriteState | undefined) | undefined;
   readonly send?: { readonly localPort: number; readonly remotePort: number; readonly bytes: Uint8Array };
 }
 

@@ -5,11 +5,11 @@ import type { RandomStream, UnsyncedFate } from '@netreel/sim';
 
 /** `draws`: the rule's own stream. */
 export function choicesFor(fate: UnsyncedFate, draws: RandomStream): PowerLossChoices {
-  if (fate === 'lost') return { namesKept: () => 0, data: () => 'drop' };
-  if (fate === 'kept') return { namesKept: (_tree, changes) => changes.length, data: () => 'keep' };
+  if (fate === 'lost') return { changesKept: () => 0, data: () => 'drop' };
+  if (fate === 'kept') return { changesKept: (count) => count, data: () => 'keep' };
   return {
     // Torn data shows only under a name that has survived, so half of all draws keep every name.
-    namesKept: (_tree, { length }) => (draws.chance(1, 2) ? length : draws.below(length)),
+    changesKept: (count) => (draws.chance(1, 2) ? count : draws.below(count)),
     data: (file) => (fate === 'torn' || draws.chance(1, 3) ? torn(file, draws) : draws.chance(1, 2) ? 'drop' : 'keep'),
   };
 }

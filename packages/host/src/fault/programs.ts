@@ -65,6 +65,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
     if (this.observer !== undefined) {
       const file = { call, path: pathInContainer(row, tree, path), written };
       this.observer({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file', file,
+        atPowerLoss: call === 'write' ? this.host().engine.files.followWrite(tree, path) : undefined,
         label: call === 'sync' ? call : `${call} ${file.path}` });
     }
     this.triggers.count(this.rulesFor('after-file-calls', [row]), row);

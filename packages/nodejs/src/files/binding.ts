@@ -69,7 +69,8 @@ function slowly(node: NodeProcess, syscall: string, prompt: Binding): (number: n
     const delayNs = description instanceof OpenFile ? description.syncDelayNs : 0;
     if (delayNs === 0) return call(number, ...rest);
     if (rest[0] !== undefined) {
-      return requests.answerAfter(delayNs, rest[0], () => files.callOnFile(syscall, number, (file) => file.sync(true)));
+      return requests.answerAfter(delayNs, rest[0], () =>
+        files.callOnFile(syscall, number, (file) => file.sync(true, syscall === 'fdatasync')));
     }
     node.clock.sleep(delayNs / MILLISECOND);
     return call(number, ...rest);
@@ -96,7 +97,7 @@ function viewOf(buffer: ArrayBufferView, offset?: number | null, length?: number
 
 function openings(files: FileCalls, handles: FileHandles): Calls {
   const sync = (syscall: string) => (number: number) =>
-    files.callOnFile(syscall, number, (file) => file.sync(), 'EINVAL');
+    files.callOnFile(syscall, number, (file) => file.sync(false, syscall === 'fdatasync'), 'EINVAL');
   return {
     open: (path: unknown, flags: number, mode: number) => files.open(path, flags, mode),
     openFileHandle: (path: unknown, flags: number, mode: number) => handles.open(path, flags, mode),

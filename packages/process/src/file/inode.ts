@@ -67,7 +67,7 @@ export interface Inode {
   /** The names in a folder, sorted. */
   list(): readonly string[] | string;
   /** fsync(2). On a slow disk the container stands still afterwards, unless the caller `hasWaited` already. */
-  sync(hasWaited?: boolean): string | undefined;
+  sync(hasWaited?: boolean, isDataOnly?: boolean): string | undefined;
   /** How long a sync takes. */
   syncDelayNs?(): number;
   close(): void;

@@ -71,8 +71,8 @@ export class OpenFile extends Description {
   }
 
   /** fsync(2) and fdatasync(2). A caller that can block lets {@link syncDelayNs} pass first, and says so. */
-  sync(hasWaited = false): Errno | undefined {
-    return this.kind === 'device' ? 'EINVAL' : errnoOf(this.inode.sync(hasWaited));
+  sync(hasWaited = false, isDataOnly = false): Errno | undefined {
+    return this.kind === 'device' ? 'EINVAL' : errnoOf(this.inode.sync(hasWaited, isDataOnly));
   }
 
   /** How long a sync takes, which is not 0 only on a slow disk. */
@@ -120,7 +120,8 @@ export class OpenFile extends Description {
 
   protected put(at: number, bytes: Uint8Array): number | Errno {
     if (!this.writes) return 'EBADF';
-    const refused = this.inode.write(at, bytes) ?? ((this.flags & OPEN.DSYNC) === 0 ? undefined : this.inode.sync());
+    const refused = this.inode.write(at, bytes) ?? ((this.flags & OPEN.DSYNC) === 0 ? undefined
+      : this.inode.sync(false, (this.flags & OPEN.SYNC) === OPEN.DSYNC));
     return errnoOf(refused) ?? bytes.length;
   }
 }

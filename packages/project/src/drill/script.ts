@@ -80,7 +80,9 @@ export class DrillScript {
     const added = injections.map(({ at, step }) => ({ at: writeDuration(at), ...step }));
     const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
       steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
-    return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore' && key !== 'drill'));
+    // What fails a drill must be possible on a real disk, whatever the scenario's generation.
+    return Object.fromEntries(Object.entries({ ...content, 'ext4-journal': true })
+      .filter(([key]) => key !== 'explore' && key !== 'drill'));
   }
 }
 

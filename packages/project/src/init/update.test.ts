@@ -56,7 +56,7 @@ it.each([
     ['drill: { preset: full }', 'random-restart-order: false', 'runtime-start-delay: false']],
 ])('names what changes for %j', (keys, undoing) => {
   expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo))
-    .toEqual([...undoing, 'drill: { fail-untested: false }']);
+    .toEqual([...undoing, 'ext4-journal: false', 'drill: { fail-untested: false }']);
 });
 
 it('names the keys of init that a project lacks', () => {

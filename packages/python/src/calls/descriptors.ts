@@ -181,12 +181,13 @@ const pipe: Call = ({ space, sys: { descriptors } }, [target = 0]) => {
 };
 
 /** Blocks while a slow disk works. `finish` makes the call's result of an errno. */
-function sync(process: PythonProcess, number: number, finish = (answer: number): number => answer): CallResult {
+function sync(process: PythonProcess, number: number, isDataOnly: boolean,
+  finish = (answer: number): number => answer): CallResult {
   const { sys } = process;
   const open = sys.descriptors.get(number);
   const until = sys.now() + (open instanceof OpenFile ? open.syncDelayNs : 0);
   return whenReady(() => (sys.now() < until ? undefined
-    : finish(onFile(process, number, (file) => file.sync(true), 'EINVAL'))), { until });
+    : finish(onFile(process, number, (file) => file.sync(true, isDataOnly), 'EINVAL'))), { until });
 }
 
 const sizeOf = ({ space }: PythonProcess, pieces: number, count: number): number =>
@@ -219,7 +220,7 @@ export const DESCRIPTOR_CALLS = {
     wasiResult(onFile(process, number, (file) => file.writeAt(long(low, high), process.space.gather(pieces, count)),
       'ESPIPE'), (done) => process.space.putInt(target, done)),
   fd_close: ({ sys }, [number = 0]) => wasi(resultOf(sys.descriptors.close(number))),
-  fd_sync: (process, [number = 0]) => sync(process, number, wasi),
+  fd_sync: (process, [number = 0]) => sync(process, number, false, wasi),
   fd_seek: seek,
   fd_fdstat_get: ({ space, sys }, [number = 0, target = 0]) => {
     const kind = sys.descriptors.get(number)?.kind;
@@ -232,7 +233,7 @@ export const DESCRIPTOR_CALLS = {
     putStat(space, target, sys.descriptors.get(number)?.status() ?? 'EBADF'),
   __syscall_ftruncate64: (process, [number = 0, low = 0, high = 0]) =>
     onFile(process, number, (file) => file.resize(long(low, high)), 'EINVAL'),
-  __syscall_fdatasync: (process, [number = 0]) => sync(process, number),
+  __syscall_fdatasync: (process, [number = 0]) => sync(process, number, true),
   __syscall_fadvise64: () => 0,
   __syscall_fallocate: () => -ERRORS.ENOTSUP,
   __syscall_getdents64: list,

@@ -122,7 +122,8 @@ function carryOut(thread: Thread, file: OpenFile, request: Buffer): number | Err
     case COMMAND.PWRITE: return writeFile(thread, file, [{ address: address!, sizeBytes: size! }], at);
     case COMMAND.PREADV: return readFile(thread, file, thread.memory.readSpans(address!, size!), at);
     case COMMAND.PWRITEV: return writeFile(thread, file, thread.memory.readSpans(address!, size!), at);
-    case COMMAND.FSYNC: case COMMAND.FDSYNC: return file.sync() ?? 0;
+    case COMMAND.FSYNC: return file.sync() ?? 0;
+    case COMMAND.FDSYNC: return file.sync(false, true) ?? 0;
     default: return 'EINVAL';
   }
 }

@@ -103,7 +103,7 @@ class MirroredMapping implements Backing {
 
   sync(offset: number, sizeBytes: number, isDurable: boolean): Errno | undefined {
     const refused = this.identity.writeBack(offset, offset + sizeBytes);
-    if (isDurable && refused === undefined) this.file.inode.sync();
+    if (isDurable && refused === undefined) this.file.inode.sync(false, true);
     return refused;
   }
 
@@ -112,7 +112,7 @@ class MirroredMapping implements Backing {
     const { clock } = this.thread.container;
     this.cancelAlarm = clock.alarm(clock.now + WRITE_BACK_NS, () => {
       if (this.references === 0 || this.file.path === undefined) return;
-      this.file.sync();
+      this.file.sync(false, true);
       this.writeBackLater();
     });
   }

@@ -47,8 +47,8 @@ export class GuestFile extends OpenFile {
     return mirror === undefined ? super.resize(sizeBytes) : mirror.resize(sizeBytes, () => super.resize(sizeBytes));
   }
 
-  override sync(hasWaited = false): Errno | undefined {
-    return this.shared.mirror?.writeBack() ?? super.sync(hasWaited);
+  override sync(hasWaited = false, isDataOnly = false): Errno | undefined {
+    return this.shared.mirror?.writeBack() ?? super.sync(hasWaited, isDataOnly);
   }
 
   protected override put(at: number, bytes: Uint8Array): number | Errno {

@@ -40,8 +40,8 @@ export const STORAGE_CALLS: CallTable = {
       ?? (action === mode && from + length > sizeBytes ? file.resize(from + length) : undefined);
   },
 
-  fsync: sync,
-  fdatasync: sync,
+  fsync: (thread) => sync(thread, false),
+  fdatasync: (thread) => sync(thread, true),
   sync: (thread) => void treeOf(thread.sys).sync?.(),
   syncfs(thread) {
     usable(thread, thread.int(0));
@@ -56,16 +56,16 @@ export const STORAGE_CALLS: CallTable = {
     : thread.long(2) < 0 || thread.int(3) >>> 0 > ADVICE_MAX ? 'EINVAL' : undefined),
 };
 
-function sync(thread: Thread): Result | Blocking {
+function sync(thread: Thread, isDataOnly: boolean): Result | Blocking {
   const file = usable(thread, thread.int(0));
   if (!(file instanceof OpenFile)) return 'EINVAL';
-  return file.syncDelayNs === 0 ? file.sync() : syncSlowly(thread, file);
+  return file.syncDelayNs === 0 ? file.sync(false, isDataOnly) : syncSlowly(thread, file, isDataOnly);
 }
 
 /** No caught signal interrupts the wait for a disk. */
-function* syncSlowly(thread: Thread, file: OpenFile): Blocking {
+function* syncSlowly(thread: Thread, file: OpenFile, isDataOnly: boolean): Blocking {
   yield* thread.wait(() => false, { until: thread.container.clock.now + file.syncDelayNs }, false);
-  return file.sync(true);
+  return file.sync(true, isDataOnly);
 }
 
 function zero(file: OpenFile, from: number, to: number): Errno | undefined {

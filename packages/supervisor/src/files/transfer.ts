@@ -47,7 +47,7 @@ export const TRANSFER_CALLS: CallTable = {
     if (appends && offsetOrOwn(thread) === undefined) file.seek(0, 'end');
     const at = offsetOrOwn(thread) === undefined || !appends ? offsetOrOwn(thread) : file.inode.sizeBytes();
     const count = writeFile(thread, file, vector(thread), at);
-    if ((flags & (RWF.DSYNC | RWF.SYNC)) !== 0) file.sync();
+    if ((flags & (RWF.DSYNC | RWF.SYNC)) !== 0) file.sync(false, (flags & RWF.SYNC) === 0);
     return count;
   },
 
