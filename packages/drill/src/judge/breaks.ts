@@ -154,6 +154,8 @@ function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): 
   );
   const unsynced = hadPower
     ? undefined
-    : lostOf(({ syncedAt = Infinity }) => syncedAt > faultMoment(facts, variant));
-  return rewritten ?? (unsynced && { kind: 'unsynced', service, file: unsynced });
+    : lostOf(({ atPowerLoss, syncedAt = Infinity }) =>
+        atPowerLoss ? atPowerLoss !== 'safe' : syncedAt > faultMoment(facts, variant),
+      );
+  return unsynced ? { kind: 'unsynced', service, file: unsynced } : rewritten;
 }

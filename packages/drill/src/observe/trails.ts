@@ -1,7 +1,7 @@
 // Where the unique text of each write goes: to which services, files and outside calls.
 
 import type { SentWrite } from '@netreel/checkers';
-import { textIn } from '@netreel/engine';
+import { type WriteState, textIn } from '@netreel/engine';
 import type { Activity } from '@netreel/host';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import type { DataListener } from './flows.js';
@@ -30,6 +30,8 @@ export interface FileStep {
   /** The call before it has emptied the file. */
   readonly isRewrite: boolean;
   syncedAt?: SimTime;
+  /** By the disk's own account, which includes write-back and the commits of other files. */
+  atPowerLoss?: WriteState;
   /** The text is not to be seen in it. The service wrote it right after it got the text. */
   readonly isOpaque?: true;
 }
@@ -72,6 +74,7 @@ export class TrailLog implements DataListener {
   private readonly writes = new Map<string, FileStep[]>();
   /** By container and path. */
   private readonly unsynced = new Map<string, FileStep[]>();
+  private readonly states = new Map<FileStep, Activity['atPowerLoss']>();
   private readonly lastCalls = new Map<
     string,
     { at: SimTime; count: number; label: string; written: FileStep | undefined }
@@ -117,7 +120,7 @@ export class TrailLog implements DataListener {
     if (HIDING.compression.test(own)) this.hidden.add(`from ${from} to ${to}, by compression`);
   }
 
-  file({ at, container, label, file }: Activity, from: string): void {
+  file({ at, container, label, file, atPowerLoss }: Activity, from: string): void {
     const { call, path, written = '' } = file!;
     const before = this.lastCalls.get(container);
     const last = {
@@ -132,7 +135,10 @@ export class TrailLog implements DataListener {
       return this.sync(call === 'sync' ? [...this.unsynced.keys()] : [key], at);
     }
     // A rename does not name its source, which is as a rule the file that was just written.
-    if (call === 'rename' && last.written?.at === at) last.written.path = path;
+    if (call === 'rename' && last.written?.at === at) {
+      if (last.written.syncedAt === undefined) listIn(this.unsynced, key).push(last.written);
+      last.written.path = path;
+    }
     if (call !== 'write' || !isData(path)) return;
     const isRewrite = last.count > 1 && before!.label === `truncate ${path}`;
     const step: FileStep = (last.written = {
@@ -153,7 +159,9 @@ export class TrailLog implements DataListener {
       if (this.count(text, step, key) === 1 && this.add(text, step, from, LIMITS.filesOfText))
         isKept = true;
     }
-    if (isKept) listIn(this.unsynced, key).push(step);
+    if (!isKept) return;
+    listIn(this.unsynced, key).push(step);
+    this.states.set(step, atPowerLoss);
   }
 
   call(call: OutsideCall, content: string, isCarriedOut: boolean): void {
@@ -164,6 +172,10 @@ export class TrailLog implements DataListener {
 
   /** The trail of each of a workload's writes. */
   trailsOf(writes: readonly SentWrite[]): TrailStep[][] {
+    for (const [step, atPowerLoss] of this.states) {
+      const state = atPowerLoss?.();
+      if (state !== undefined) step.atPowerLoss = state;
+    }
     const trails = new Map(
       writes.map(({ text, sentAt }) => [text, { sentAt, steps: [] as TrailStep[] }]),
     );
@@ -193,7 +205,7 @@ export class TrailLog implements DataListener {
 
   private sync(keys: readonly string[], at: SimTime): void {
     for (const key of keys) {
-      for (const step of this.unsynced.get(key) ?? []) step.syncedAt = at;
+      for (const step of this.unsynced.get(key) ?? []) step.syncedAt ??= at;
       this.unsynced.delete(key);
     }
   }

@@ -74,7 +74,10 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
     case 'unsynced':
       return {
         title: beforeSync(service),
-        seen: `${service} had written ${cause.file.path}, and not synced it`,
+        seen:
+          cause.file.atPowerLoss === 'unsynced-name'
+            ? `${service} had synced ${cause.file.path}, but not the folder with its new name`
+            : `${service} had written ${cause.file.path}, and not synced it`,
         ...durabilityRemedy(facts, service),
       };
     case 'rewritten':
