@@ -68,6 +68,9 @@ importers:
       '@netreel/clone':
         specifier: workspace:*
         version: link:../clone
+      '@netreel/confirm':
+        specifier: workspace:*
+        version: link:../confirm
       '@netreel/console':
         specifier: workspace:*
         version: link:../console
@@ -191,6 +194,76 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/confirm:
+    dependencies:
+      '@netreel/compose':
+        specifier: workspace:*
+        version: link:../compose
+      '@netreel/docker-api':
+        specifier: workspace:*
+        version: link:../docker-api
+      '@netreel/docker-cli':
+        specifier: workspace:*
+        version: link:../docker-cli
+      '@netreel/docker-socket':
+        specifier: workspace:*
+        version: link:../docker-socket
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../guests
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../host
+      '@netreel/kept-builds':
+        specifier: workspace:*
+        version: link:../kept-builds
+      '@netreel/kernel':
+        specifier: workspace:*
+        version: link:../kernel
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
+      '@netreel/programs':
+        specifier: workspace:*
+        version: link:../programs
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+      tar-stream:
+        specifier: 3.1.7
+        version: 3.1.7
+    devDependencies:
+      '@types/tar-stream':
+        specifier: 3.1.4
+        version: 3.1.4
 
   packages/console:
     dependencies:

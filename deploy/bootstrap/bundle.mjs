@@ -36,6 +36,7 @@ const STARTED = {
   'source-trace': 'packages/runtime/src/source-trace.ts',
 };
 const LIBRARY = 'packages/library/src/index.ts';
+const CONFIRM_AGENT = 'packages/confirm/src/agent/main.ts';
 const TARGET = 'node20.19';
 
 /** Sources instead of compiled files: only in modules of the standard kind can be seen what nothing uses. */
@@ -154,6 +155,9 @@ export async function bundle() {
     `import library from './library.js';\nexport const { ${library.exports.join(', ')} } = library;\n`);
   const metafiles = [metafile, await bundlePostgres(build, join(made, 'postgres')),
     ...await bundlePage(build, join(made, 'console'))];
+  // This program runs alone in a container, so it shares no chunks.
+  await build({ absWorkingDir: root, entryPoints: [join(root, CONFIRM_AGENT)], outfile: join(made, 'confirm-agent.js'),
+    bundle: true, platform: 'node', target: TARGET, plugins: [sources], logLevel: 'error' });
   writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
   writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));

@@ -76,7 +76,7 @@ function withCommandFirst(words: readonly string[]): readonly string[] {
 
 /** Those that read no runs and write none. */
 const NEEDS_NO_HOME = new Set(['agree', 'check', 'doctor', 'schema', 'completion', 'help', '--help', '-h', '--version',
-  '-V']);
+  '-V', 'confirm']);
 const RECORDS = new Set(['clone', 'run', 'tour', 'fork', 'rerun', 'explore', 'drill', 'likely', 'up', 'serve',
   'import']);
 /** All labs of such a command get one image for a name. */
@@ -92,7 +92,7 @@ function checkHome({ home, isFound }: Paths, command: string | undefined): void 
 }
 
 const GOES_ON = new Set(['run', 'tour', 'fork', 'rerun', 'explore', 'likely', 'verify', 'up', 'down', 'reset', 'serve',
-  'import', 'clone', 'agree', 'export', 'drill']);
+  'import', 'clone', 'agree', 'export', 'drill', 'confirm']);
 
 const JOURNAL_STATUS: Readonly<Record<JournalFault['code'], number>> = {
   exists: EXIT.wrong,

@@ -12,3 +12,5 @@ export type { GoValue } from './template/value.js';
 export { MemoryFiles } from './memory-files.js';
 export type { ClientFiles } from './step.js';
 export { readStack } from './stack/read.js';
+export { creationOf } from './compose/client/container-spec.js';
+export { Refusal } from './refusal.js';

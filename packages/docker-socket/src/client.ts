@@ -1,10 +1,12 @@
 // The other side of a Docker socket: makes calls, hears answers in pieces, sends input.
 
 import { type ClientRequest, type IncomingMessage, request } from 'node:http';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
+import type { Dialer } from './dial.js';
 import { FrameReader } from './frame.js';
 
 const UPGRADED = 101;
@@ -31,7 +33,7 @@ export interface SentCall {
 
 export class DockerClient {
   /** Every engine answers the default version. With an empty one, each answers in the version that it offers. */
-  constructor(private readonly socketPath: string, private readonly apiVersion = '1.41') {}
+  constructor(private readonly socket: string | Dialer, private readonly apiVersion = '1.41') {}
 
   send(asked: ApiRequest, streams?: HeardStreams): SentCall {
     const sent = this.start(asked, streams?.duplex === true);
@@ -40,8 +42,8 @@ export class DockerClient {
     const begun = new Promise<void>((resolve) => { begin = resolve; });
     const answer = new Promise<ApiAnswer>((resolve, reject) => {
       // As docker says it, whatever became of the connection.
-      const unreachable = (): void => resolve({ status: 0, body: { message: `Cannot connect to the Docker daemon at ` +
-        `unix://${this.socketPath}. Is the docker daemon running?` } });
+      const unreachable = (): void => resolve({ status: 0, body: { message: 'Cannot connect to the Docker daemon' +
+        `${typeof this.socket === 'string' ? ` at unix://${this.socket}` : ''}. Is the docker daemon running?` } });
       const read = (head: IncomingMessage, body: IncomingMessage | Duplex): void => {
         const held: Buffer[] = [];
         const heard = streams !== undefined && head.statusCode! < 400 ? new Hearing(streams) : undefined;
@@ -83,7 +85,10 @@ export class DockerClient {
       ...(bytes === undefined ? {} : { 'Content-Length': bytes.length,
         'Content-Type': `application/${content === undefined ? 'json' : 'x-tar'}` }) };
     const version = this.apiVersion === '' ? '' : `/v${this.apiVersion}`;
-    return request({ socketPath: this.socketPath, agent: false, method, headers, maxHeaderSize: HEADER_BYTES_MAX,
+    const { socket } = this;
+    const way = typeof socket === 'string' ? { socketPath: socket, agent: false }
+      : { host: 'docker', createConnection: () => socket.open() as Socket };
+    return request({ ...way, method, headers, maxHeaderSize: HEADER_BYTES_MAX,
       path: `${version}${encoded}${words === '' ? '' : `?${words}`}` }).end(bytes);
   }
 }

@@ -9,6 +9,8 @@ export interface EngineRequest {
   readonly path: string;
   /** Sent as JSON. */
   readonly body?: object | undefined;
+  /** Sent as a tar archive. */
+  readonly archive?: NodeJS.ReadableStream;
   /** Limits the wait for the answer's head, for each of its chunks, or for all of it. */
   readonly timeout?: { readonly ms: number; readonly for: 'head' | 'chunk' | 'all' } | undefined;
 }
@@ -35,7 +37,7 @@ const QUOTED_LENGTH_MAX = 200;
 export class EngineClient {
   /** Empty for a unix socket. */
   readonly hostname: string;
-  private readonly dialer: Dialer;
+  readonly dialer: Dialer;
   private readonly agent: Agent | undefined;
 
   /** With `keepAlive`, requests share connections until `disconnect`. */
@@ -57,14 +59,17 @@ export class EngineClient {
   }
 
   /** Resolves at the head of a successful answer. The caller must read its body. */
-  async send({ method, path, body, timeout }: EngineRequest): Promise<Chunks> {
-    const sent = this.open(method, path, body ? { 'Content-Type': 'application/json' } : {});
+  async send({ method, path, body, archive, timeout }: EngineRequest): Promise<Chunks> {
+    const type = `application/${archive ? 'x-tar' : 'json'}`;
+    const sent = this.open(method, path, (body ?? archive) ? { 'Content-Type': type } : {});
     let response: IncomingMessage | undefined;
     const timer = timeout && setTimeout(() =>
       (response ?? sent).destroy(new Error(`no answer within ${timeout.ms / 1000}s`)), timeout.ms);
     try {
       response = await new Promise<IncomingMessage>((resolve, reject) => {
-        sent.on('response', resolve).on('error', reject).end(JSON.stringify(body));
+        sent.on('response', resolve).on('error', reject);
+        if (archive) archive.on('error', (error: Error) => sent.destroy(error)).pipe(sent);
+        else sent.end(JSON.stringify(body));
       });
     } catch (error) {
       clearTimeout(timer);

@@ -47,3 +47,4 @@ export type { ValueOf } from './lines/line-reader.js';
 export { gatewayOf } from './fabric.js';
 export type { OutsideCallEvent } from './outside/services.js';
 export { SANDBOXES } from './netns-directory.js';
+export { processPort } from './process-port.js';

@@ -1,4 +1,4 @@
 export { archiveName, isBuildName, ownArchive, packBuild, unpackBuild } from './archive.js';
 export { environmentChanges, ownEnvironment } from './environment.js';
 export { type KeptBuild, KeptBuilds } from './kept-builds.js';
-export { copyPackage, installedPackages } from './optional-packages.js';
+export { addonsOf, copyPackage, installedPackages } from './optional-packages.js';

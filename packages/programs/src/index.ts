@@ -54,3 +54,4 @@ export type { ExchangePlan, ExchangeRecord } from './program/load/exchange.js';
 export { CookieJar } from './program/load/http/cookies.js';
 export { parseAddress } from './program/http/address.js';
 export { writingRequestOf } from './program/load/content/writes.js';
+export { Awaited } from './program/load/clients/awaited.js';

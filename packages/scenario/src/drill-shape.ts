@@ -2,6 +2,7 @@
 
 import { HOUR, MINUTE } from '@netreel/sim';
 import { z } from 'zod';
+import { cellShape } from './cell-shape.js';
 import { duration, flag, names } from './values.js';
 
 /** In the order of a table's columns. */
@@ -33,6 +34,7 @@ export const drillShape = z.strictObject({
   'fail-untested': flag.optional()
     .describe('Whether a drill fails in which no cell tested anything (default: as the key defaults says)'),
   accept: z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
+  cell: cellShape.optional().describe('What a drill notes in the file of a cell, for netreel confirm'),
 });
 
 export type Acceptance = z.output<typeof acceptance>;

@@ -7,7 +7,7 @@ const MAIN_COMMANDS = ['init', 'drill', 'explore', 'run', 'console', 'verify', '
 
 const DEFAULT_GROUP = 'Recorded runs:';
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Your project:': ['init', 'drill', 'explain'],
+  'Your project:': ['init', 'drill', 'confirm', 'explain'],
   'A live lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
   'Real images:': ['image', 'doctor'],

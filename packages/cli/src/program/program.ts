@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import { storeLiveRuns, versionText } from '@netreel/lab';
 import { addCluster } from './cluster.js';
+import { addConfirm } from './confirm.js';
 import { addDrill } from './drill.js';
 import { addRealEngines } from './real-engines.js';
 import { addHelp, allCommandsHint, arrangeHelp } from './help.js';
@@ -44,6 +45,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
 function addCommands(program: Command, context: CommandContext, behind: readonly string[]): void {
   addInit(program, context);
   addDrill(program, context);
+  addConfirm(program, context);
   addImages(program, context);
   addRuns(program, context);
   addLive(program, context, behind);

@@ -2,6 +2,7 @@
 
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { cellRecordOf } from '@netreel/drill';
 import { writeUserFile } from '@netreel/errors';
 import { WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/explore';
 import type { DrillResult } from './drill.js';
@@ -20,7 +21,8 @@ export function withFiles({ judged }: DrillResult, source: WrittenScenario, fold
     taken.add(stem);
     const file = join(folder, `${stem}.yaml`);
     const about = `A cell of netreel drill ${source.name}: ${cell.action}.`;
-    writeUserFile(file, writeScenario(movedTo(file, source.name, scenario, source.files), [about]));
+    const noted = { ...scenario, ...(run.facts && { drill: { cell: cellRecordOf(run.facts) } }) };
+    writeUserFile(file, writeScenario(movedTo(file, source.name, noted, source.files), [about]));
     return { ...run, cell: { ...cell, file: relative(process.cwd(), file) } };
   }));
 }

@@ -1,7 +1,7 @@
 // Turns the user's scenario into the runs of a drill: it sets the length of the workloads and of one wait, and adds
 // a fault. Each run is an ordinary scenario.
 
-import type { Timing, Written } from '@netreel/drill';
+import { type Timing, WAIT_TITLE, type Written } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
@@ -15,7 +15,6 @@ export interface Injection {
   readonly step: Written;
 }
 
-const WAIT_TITLE = 'The fault, and the time to recover';
 const FINAL_CHECKS = ['eventually', 'never', 'availability'];
 
 export class DrillScript {

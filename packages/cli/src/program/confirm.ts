@@ -1,0 +1,24 @@
+// The command that repeats a cell on a real engine.
+
+export function addConfirm(program: Command, context: CommandContext): void {
+  program
+    .command('confirm')
+    .argument('<cell-file>', 'a scenario that a drill has written, in .netreel/drills')
+    .description('repeat one cell of a drill on a real engine, in a copy of the project')
+    .requiredOption(
+      '--docker <url>',
+      'the engine: unix:///PATH, ssh://[USER@]HOST or tcp://HOST:PORT',
+    )
+    .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem for a tcp:// engine')
+    .option('--repeats <count>', 'runs with the fault', repeats, 3)
+    .option('-y, --yes', 'do not ask before the copy is created')
+    .option('--json', 'print the result as one JSON object')
+    .action(async (file: string, options) =>
+      (await import('../command/confirm.js')).confirmCommand(context, file, options),
+    );
+}
+
+function repeats(text: string): number {
+  if (/^([1-9]\d?|100)$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('expected a number from 1 to 100');
+}

@@ -1,0 +1,137 @@
+// Reads the file of a cell.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { ScenarioData, ScenarioText, drillShape, readScenarioFile, scenarioOf }
+  from '@netreel/scenario';
+import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
+import type { Scenario, Step, Workload } from '@netreel/world';
+
+export interface Cell {
+  readonly source: ScenarioText;
+  readonly scenario: Scenario;
+  /** As the user has written it. */
+  readonly project: Project;
+  readonly host: string;
+  /** What the built-in client reads. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly binds: Binds;
+  /** The container's port for each published one. */
+  readonly routes: Readonly<Record<number, number>>;
+  readonly action: string;
+  /** Undefined for a file without `drill.cell`. */
+  readonly labFailures: readonly CellFailure[] | undefined;
+  /** The lab's time at which the wait with the fault began. */
+  readonly waitAt: number;
+  readonly afterNs: number;
+  readonly withinNs: number;
+}
+
+type Written = Readonly<Record<string, unknown>>;
+
+export const READ_BACK_MAX_NS = 2 * MINUTE;
+/** A drill's usual times, for a file that does not state them. */
+const USUAL = { warmupNs: 3 * SECOND, withinNs: MINUTE } as const;
+
+export function readCell(file: string): Cell {
+  const source = new ScenarioText(file, readScenarioFile(file).text, {});
+  const scenario = scenarioOf(source);
+  const { compose, steps, meanwhile = [] } = scenario;
+  const refuse = (reason: string): UserError => new UserError(EXIT.wrong, `${file}: ${reason}`);
+  const hosts = new Set(
+    compose?.services.flatMap(({ containers }) => containers.map(({ host }) => host)),
+  );
+  if (scenario.formsSwarm || hosts.size > 1)
+    throw refuse(
+      "one engine cannot play a swarm's nodes or several hosts, so this cell is not repeated",
+    );
+  if (!steps.some(isFaultWait)) {
+    throw refuse('this is no cell; a drill writes a file for each into .netreel/drills');
+  }
+  if (compose === undefined) throw refuse('only the cell of a Compose project can be repeated');
+  const { project, used } = snapshotOf(source);
+  const record = drillShape.parse((source.value as Written)['drill'] ?? {}).cell;
+  const ports = compose.services
+    .flatMap((each) => each.ports)
+    .filter(({ protocol, published }) => protocol === 'tcp' && published > 0);
+  const faultsNs = meanwhile.map(
+    (step) => step.at! - meanwhile[0]!.at! + (step.kind === 'fault' ? (step.forNs ?? 0) : 0),
+  );
+  return {
+    source,
+    scenario,
+    project,
+    host: [...hosts][0]!,
+    files: { ...scenario.files, 'compose.yaml': forRealEngine(scenario.files!['compose.yaml']!) },
+    binds: new Binds(
+      used.filter(({ builds, place }) => builds === undefined && isMounted(project, place)),
+    ),
+    routes: Object.fromEntries(ports.map(({ published, target }) => [published, target])),
+    action: record?.action ?? file,
+    labFailures: record?.failures,
+    waitAt: record?.['wait-at'] ?? (meanwhile[0]?.at ?? 0) - USUAL.warmupNs,
+    afterNs:
+      record?.after
+      ?? (workloadsOf(scenario).at(-1)?.lastsNs ?? 0) - USUAL.warmupNs - Math.max(0, ...faultsNs),
+    withinNs: record?.within ?? USUAL.withinNs,
+  };
+}
+
+/** The cell as an engine gets it, with `moreNs` of further requests and read-back. */
+export function fitted(cell: Cell, moreNs: number): Cell {
+  const { source, scenario } = cell;
+  const value = source.value as Written;
+  const steps = (value['steps'] as Written[]).flatMap((step) => {
+    if (step['title'] === WAIT_TITLE) {
+      return { ...step, wait: writeDuration(scenario.steps.find(isFaultWait)!.ns + moreNs) };
+    }
+    const workload = step['workload'] as Written | undefined;
+    if (workload === undefined) return step;
+    const { readBackNs } =
+      workloadsOf(scenario).find(({ name }) => name === workload['name']) ?? {};
+    const readBack = readBackNs !== undefined && {
+      ...(Object(workload['read-back']) as Written),
+      check: false,
+      for: writeDuration(Math.min(Math.max(readBackNs, moreNs / 2), READ_BACK_MAX_NS)),
+    };
+    return {
+      ...step,
+      workload: {
+        ...workload,
+        for: writeDuration(Number(readDuration(String(workload['for']))) + moreNs),
+        ...(readBack && { 'read-back': readBack }),
+      },
+    };
+  });
+  const data = new ScenarioData({ ...value, steps }, Object.fromEntries(source.included));
+  return { ...cell, scenario: scenarioOf(data), afterNs: cell.afterNs + moreNs };
+}
+
+export const isFaultWait = (step: Step): step is Extract<Step, { kind: 'wait' }> =>
+  step.kind === 'wait' && step.title === WAIT_TITLE;
+
+export const workloadsOf = ({ steps }: Scenario): Workload[] =>
+  steps.flatMap((step) => (step.kind === 'command' ? (step.workload ?? []) : []));
+
+/** A `local-port` would have to listen in the client's container. */
+export const isLeftOut = ({ source }: Cell, step: Step): boolean =>
+  step.kind === 'command'
+  && step.workload !== undefined
+  && ((source.value as Written)['steps'] as { workload?: Written }[]).some(
+    ({ workload }) => workload?.['name'] === step.workload!.name && 'local-port' in workload,
+  );
+
+function forRealEngine(text: string): string {
+  const project = JSON.parse(text) as Project;
+  const services = mapNamed(project.services, (service) => ({
+    ...service,
+    build: undefined,
+    pull_policy: 'never',
+    'x-netreel-hosts': undefined,
+    'x-netreel-caveats': undefined,
+  }));
+  return JSON.stringify({ ...project, services });
+}
+
+const isMounted = ({ services, secrets, configs }: Project, place: string): boolean =>
+  Object.values(services).some(({ volumes = [] }) => volumes.some(({ source }) => source === place))
+  || [secrets, configs].some((all) => Object.values(all).some(({ file }) => file === place));

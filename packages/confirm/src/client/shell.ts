@@ -1,0 +1,101 @@
+// Runs the scenario's commands with the lab's own shell, curl and load.
+
+import { MICROSECOND, SECOND } from '@netreel/sim';
+import type { Workload } from '@netreel/world';
+
+const TOO_LONG = { exit: -1, stdout: '', stderr: 'the step did not end within its limit' };
+
+export class Shell {
+  private readonly programs: ReadonlyMap<string, Program>;
+  private readonly saved = new Map<string, string>();
+
+  constructor(
+    private readonly copy: Copy,
+    private readonly machine: ClientMachine,
+  ) {
+    this.programs = new Map([
+      ...basePrograms,
+      ['docker', machine.programOf((argv) => this.docker(argv.slice(1)))],
+    ]);
+  }
+
+  async run(step: CommandStep): Promise<CommandResult> {
+    const { machine } = this;
+    if (step.workload?.test) return this.repeatTests(step, step.workload);
+    const endsAt = machine.now() + (step.withinNs ?? 0);
+    let result = await this.once(step);
+    while (complaintsAbout(step.expect, result).length > 0 && machine.now() + SECOND <= endsAt) {
+      await machine.sleepUntil(machine.now() + SECOND);
+      result = await this.once(step);
+    }
+    if (step.save !== undefined) this.saved.set(step.save, result.stdout.replace(/\n+$/, ''));
+    return result;
+  }
+
+  private once({ command, workload }: CommandStep): Promise<CommandResult> {
+    const { machine } = this;
+    const limitNs =
+      this.copy.cell.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0);
+    const line = lineWith(command, (name) => this.saved.get(name));
+    return Promise.race([
+      machine.run(this.programs, ['sh', '-c', line]),
+      machine.sleepUntil(machine.now() + limitNs).then(() => TOO_LONG),
+    ]);
+  }
+
+  /**
+   * No real image has `load`. It runs here, and the commands that it starts run in the container.
+   */
+  private docker(words: readonly string[]): Promise<CommandResult> {
+    const { copy, machine } = this;
+    const [verb, container = '', ...argv] = words;
+    if (verb !== 'exec' || argv[0] !== 'load') return dockerInCopy(copy, words);
+    const exec = machine.programOf((line, { env }) =>
+      dockerInCopy(copy, [
+        'exec',
+        ...[...env].map(([name, value]) => `--env=${name}=${value}`),
+        container,
+        ...line,
+      ]),
+    );
+    return machine.run(new ContainerPrograms(exec), argv);
+  }
+
+  private async repeatTests(
+    step: CommandStep,
+    { test, lastsNs }: Workload,
+  ): Promise<CommandResult> {
+    const { machine } = this;
+    const { service, intervalNs, timeoutNs, pause } = test!;
+    const beganAt = machine.now();
+    const [sentAt, requests]: [number[], number[]] = [[], []];
+    for (let at = beganAt; at < beganAt + lastsNs; at = Math.max(at + intervalNs, machine.now())) {
+      if (pause && at >= beganAt + pause.afterNs)
+        at = Math.max(at, beganAt + pause.afterNs + pause.forNs);
+      await machine.sleepUntil(at);
+      const { exit } = await this.once(step);
+      sentAt.push(at);
+      requests.push(exit === 0 ? Math.floor((machine.now() - at) / MICROSECOND) : -1);
+    }
+    const record: LoadRecord = {
+      target: service,
+      beganAt,
+      intervalNs,
+      timeoutNs,
+      sentAt,
+      requests,
+      reasons: ['The tests fail'],
+    };
+    return { exit: 0, stdout: `${JSON.stringify(record)}\n`, stderr: '' };
+  }
+}
+
+class ContainerPrograms extends Map<string, Program> {
+  constructor(private readonly exec: Program) {
+    super();
+  }
+
+  override get(name: string): Program | undefined {
+    return name === 'load' ? basePrograms.get(name) : this.exec;
+  }
+}

@@ -1,0 +1,129 @@
+// From the file of a cell to its confirmation: one run without the fault, and several with it.
+
+import { type Cell, STEADY_NS } from '@netreel/drill';
+import type { Failure } from '@netreel/explore';
+import { ReportRedaction } from '@netreel/share';
+import { writeDuration } from '@netreel/sim';
+
+export interface ConfirmRequest {
+  readonly docker: string;
+  readonly tls?: string;
+  readonly repeats: number;
+}
+
+interface Prepared {
+  /** What `run` will create. */
+  readonly announcement: readonly string[];
+  run(signal: AbortSignal, notice: (text: string) => void): Promise<Confirmation>;
+}
+
+interface Series {
+  readonly repeats: number;
+  readonly notice: (text: string) => void;
+  readonly trial: (cell: Cell, faults: readonly RealFault[]) => Promise<TrialFacts>;
+}
+
+const CRASH_RIGHTS = { PidMode: 'host', UsernsMode: 'host', CapAdd: ['KILL'] };
+/** So many runs may be discarded because the copy was not healthy before its fault. */
+const DISCARDS_MAX = 2;
+
+/** Only reads the engine. */
+export async function prepareConfirmation(
+  file: string,
+  request: ConfirmRequest,
+): Promise<Prepared> {
+  const cell = readCell(file);
+  const redaction = new ReportRedaction(cell.scenario);
+  const prepared = await prepare(cell, request).catch(redaction.rethrow);
+  return {
+    announcement: redaction.mask(prepared.announcement),
+    run: (signal, notice) =>
+      prepared
+        .run(signal, redaction.before(notice))
+        .then((result) => redaction.mask(result), redaction.rethrow),
+  };
+}
+
+async function prepare(cell: Cell, { docker, tls, repeats }: ConfirmRequest): Promise<Prepared> {
+  mustBeIsolable(cell);
+  const faults = faultsOf(cell);
+  const engine = await connectEngine(docker, tls);
+  await mustSuit(engine, cell, faults);
+  const owner = new Owner();
+  const run: Prepared['run'] = async (signal, notice) => {
+    if ((await removeAbandoned(engine)) > 0) notice('removed what an earlier confirm had left');
+    try {
+      const site = {
+        engine,
+        owner,
+        image: givenImageOf(engine) ?? (await importImage(engine, owner)),
+      };
+      const lease = await startAgent(site, 'lease', {
+        NetworkMode: 'none',
+        ...(crashes(faults) && CRASH_RIGHTS),
+      });
+      const runs = await repeat(fitted(cell, 0), {
+        repeats,
+        notice,
+        trial: (...given) => runTrial(site, lease, ...given, signal),
+      });
+      return {
+        action: cell.action,
+        engine: engine.version.Version,
+        repeats,
+        confirmed: runs.filter(({ failures }) => failures.length > 0).length,
+        sameAsLab: runs.filter(({ failures }) => isSameAsLab(cell.labFailures, failures)).length,
+        lab: cell.labFailures?.map(withText) ?? null,
+        runs,
+        limits: limitsOf(cell, faults),
+      };
+    } finally {
+      await removeOwned(engine, owner.name);
+    }
+  };
+  return { announcement: announcementOf(engine, owner, cell, faults, repeats), run };
+}
+
+async function repeat(cell: Cell, series: Series, runs: Repeat[] = []): Promise<Repeat[]> {
+  const { repeats, notice, trial } = series;
+  notice('a run without the fault');
+  const control = await trial(cell, []);
+  mustBeHealthy(cell, control);
+  for (let discards = 0; runs.length < repeats;) {
+    notice(`run ${runs.length + 1} of ${repeats}`);
+    const run = await trial(cell, faultsOf(cell));
+    const trouble = troubleBefore(run, control);
+    if (trouble !== undefined) {
+      if (++discards > DISCARDS_MAX) throw unhealthy(cell, trouble);
+      notice(`that run does not count: before the fault, ${trouble}`);
+      continue;
+    }
+    const failures = failuresOf(cell, run, control);
+    if (needsMoreTime(cell, failures)) {
+      notice(`${failures[0]!.text}; trying with all ${writeDuration(cell.withinNs)} to recover`);
+      return repeat(fitted(cell, cell.withinNs + STEADY_NS - cell.afterNs), series, runs);
+    }
+    const requests = [...loadsOf(run).values()].flatMap((load) => load.requests);
+    runs.push({
+      failures,
+      requests: requests.length,
+      failedRequests: requests.filter((each) => each < 0).length,
+      notes: run.notes,
+    });
+  }
+  return runs;
+}
+
+/** A cell ends early where the lab has recovered, and a real machine may only be slower. */
+function needsMoreTime(
+  { afterNs, withinNs, labFailures }: Cell,
+  failures: readonly Failure[],
+): boolean {
+  if (failures.length === 0 || afterNs >= withinNs || failures.some(({ isFinal }) => isFinal)) {
+    return false;
+  }
+  return (
+    failures.some(({ kind }) => kind === 'down' || kind === 'requests')
+    || !isSameAsLab(labFailures, failures)
+  );
+}

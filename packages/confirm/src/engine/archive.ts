@@ -1,0 +1,47 @@
+// Files of this machine as a tar archive.
+
+import { lstatSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pack } from 'tar-stream';
+
+export interface Entry {
+  readonly name: string;
+  /** Absent for an empty file. */
+  readonly source?: { readonly path: string; readonly stats: Stats };
+}
+
+const SKIPPED = '.netreel';
+
+/** A file, or a folder with its contents. Links stay links; sockets and devices are left out. */
+export function* entriesOf(path: string, name: string): Generator<Entry> {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (!stats || !(stats.isFile() || stats.isDirectory() || stats.isSymbolicLink())) return;
+  if (stats.isFile()) accessSync(path, constants.R_OK);
+  yield { name, source: { path, stats } };
+  for (const child of stats.isDirectory() ? readdirSync(path) : []) {
+    if (child !== SKIPPED) yield* entriesOf(join(path, child), join(name, child));
+  }
+}
+
+export function archiveOf(entries: Iterable<Entry>): NodeJS.ReadableStream {
+  const archive = pack();
+  fill(archive, entries).catch((error: Error) => archive.destroy(error));
+  return archive;
+}
+
+async function fill(archive: Pack, entries: Iterable<Entry>): Promise<void> {
+  for (const { name, source } of entries) {
+    // A file that a running program writes may not keep its size, so it is read at once.
+    const content = source?.stats.isFile() ? await readFile(source.path) : Buffer.alloc(0);
+    const header = { name: join('.', name), ...(source && headerOf(source.path, source.stats)) };
+    await new Promise((resolve) => archive.entry(header, content, resolve));
+  }
+  archive.finalize();
+}
+
+function headerOf(path: string, stats: Stats): Partial<Headers> {
+  const { uid, gid, mode, mtime } = stats;
+  const common = { uid, gid, mtime, mode: mode & 0o7777 };
+  if (stats.isSymbolicLink()) return { ...common, type: 'symlink', linkname: readlinkSync(path) };
+  return { ...common, type: stats.isFile() ? 'file' : 'directory' };
+}

@@ -1,0 +1,2 @@
+export { type ConfirmRequest, prepareConfirmation } from './confirm.js';
+export { confirmationLines } from './report.js';

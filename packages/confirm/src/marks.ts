@@ -1,0 +1,49 @@
+// An engine does not show which files a service has synced. Where the lab has lost a folder, an
+// empty file in it tells whether the copy loses it too.
+
+import { join } from 'node:path';
+
+const MARK = '.netreel-confirm';
+
+/** Returns the failures whose folder exists, and now has a mark. */
+export async function markFolders(copy: Copy): Promise<CellFailure[]> {
+  const marked: CellFailure[] = [];
+  for (const failure of copy.cell.labFailures ?? []) {
+    const { service = '', folder } = failure;
+    if (folder === undefined) continue;
+    for (const { Id } of await copy.containers(service)) {
+      if (!(await exists(copy, Id, folder))) continue;
+      await copy.engine.upload('PUT', routeOf(Id, folder), archiveOf([{ name: MARK }]));
+      marked.push(failure);
+    }
+  }
+  return [...new Set(marked)];
+}
+
+export async function findLostFolders(
+  copy: Copy,
+  marked: readonly CellFailure[],
+): Promise<CellFailure[]> {
+  const lost: CellFailure[] = [];
+  for (const failure of marked) {
+    const containers = await copy.containers(failure.service);
+    const found = await Promise.all(
+      containers.map(({ Id }) => exists(copy, Id, join(failure.folder!, MARK))),
+    );
+    if (!found.includes(true)) lost.push(failure);
+  }
+  return lost;
+}
+
+async function exists({ engine }: Copy, id: string, path: string): Promise<boolean> {
+  try {
+    await engine.call('HEAD', routeOf(id, path));
+    return true;
+  } catch (error) {
+    if (error instanceof EngineError && error.status === 404) return false;
+    throw error;
+  }
+}
+
+const routeOf = (id: string, path: string): string =>
+  `/containers/${id}/archive?path=${encodeURIComponent(path)}`;

@@ -1,0 +1,98 @@
+// The result of a confirmation, as `--json` prints it, and its words.
+
+export interface Failure extends CellFailure {
+  readonly text: string;
+  /** More time would not mend it. */
+  readonly isFinal?: boolean;
+}
+
+export interface Repeat {
+  /** Empty if the system recovered without harm. */
+  readonly failures: readonly Failure[];
+  readonly requests: number;
+  readonly failedRequests: number;
+  readonly notes: readonly string[];
+}
+
+export interface Confirmation {
+  readonly action: string;
+  /** Docker's version. */
+  readonly engine: string;
+  readonly repeats: number;
+  /** The repeats in which the system failed. */
+  readonly confirmed: number;
+  /** Those of them with the lab's failure. */
+  readonly sameAsLab: number;
+  /** What failed in the lab; null if the file does not say. */
+  readonly lab: readonly Failure[] | null;
+  readonly runs: readonly Repeat[];
+  /** What the engine could not do or show. */
+  readonly limits: readonly string[];
+}
+
+export function withText(failure: CellFailure): Failure {
+  const { kind, service, peer, folder } = failure;
+  const texts = {
+    down: `${service} is down or unhealthy`,
+    requests: 'requests still fail',
+    silence: `${service} runs, but never talks to ${peer} again`,
+    answer: 'answers lack what they had',
+    lost: 'acknowledged writes are lost',
+    damaged: 'acknowledged writes are damaged',
+    doubled: 'a write is listed twice',
+    folder: `${service} has lost the files in ${folder}`,
+    check: 'a step or a check fails',
+    other: 'a job, an outside call or a command is unfinished or repeated',
+  };
+  return { ...failure, text: texts[kind] };
+}
+
+/** The lab names the likely cause first. */
+export function isSameAsLab(
+  lab: readonly CellFailure[] | null | undefined,
+  failures: readonly Failure[],
+): boolean {
+  const first = lab?.find(({ kind }) => kind !== 'other');
+  return failures.some(({ kind, service }) => kind === first?.kind && service === first.service);
+}
+
+export function describeRepeat({ failures, requests, failedRequests, notes }: Repeat): string {
+  const outcome =
+    failures.map(({ text }) => text).join('; ')
+    || `recovered; ${failedRequests} of ${requests} requests failed`;
+  return [`${failures.length > 0 ? '✗' : '✓'} ${outcome}`, ...notes].join('; ');
+}
+
+export function confirmationLines(result: Confirmation): string[] {
+  const { action, engine, lab, runs, limits, confirmed } = result;
+  const inLab =
+    lab === null
+      ? '? the file does not say; drill again'
+      : lab.length === 0
+        ? '✓ passed'
+        : `✗ ${lab.map(({ text }) => text).join('; ')}`;
+  const row = (head: string, text: string): string => `    ${head.padEnd(8)}${text}`;
+  const isOpen = result.sameAsLab === 0 && (lab === null ? confirmed === 0 : lab.length > 0);
+  return [
+    action,
+    row('lab', inLab),
+    row('Docker', `${verdictOf(result)}, on ${engine}`),
+    ...runs.map((run, index) => row(`run ${index + 1}`, describeRepeat(run))),
+    ...limits.map((limit) => row('limit', limit)),
+    ...(isOpen
+      ? ["With these limits, that the lab's failure did not happen is no acquittal."]
+      : []),
+  ];
+}
+
+function verdictOf({ lab, repeats, confirmed, sameAsLab }: Confirmation): string {
+  const of = (count: number): string => `${count} of ${repeats}`;
+  if (confirmed === 0) {
+    return `${lab?.length === 0 ? '✓ passed' : '? did not happen'}: failed in ${of(0)}`;
+  }
+  if (lab === null) return `✗ failed in ${of(confirmed)}`;
+  if (lab.length === 0) return `✗ failed in ${of(confirmed)}, unlike the lab`;
+  const others =
+    confirmed > sameAsLab ? `; failed in another way in ${of(confirmed - sameAsLab)}` : '';
+  return `✗ happened in ${of(sameAsLab)}${others}`;
+}

@@ -1,0 +1,56 @@
+// What the file of a cell says of its run. It has no messages, since those may hold secrets.
+
+import { type CellFacts, type Symptom, type Written, failuresAmong, isLostWrite, judgeRun }
+  from '@netreel/drill';
+import { writeDuration } from '@netreel/sim';
+
+export const WAIT_TITLE = 'The fault, and the time to recover';
+
+const HARMS = {
+  missing: 'lost',
+  forgotten: 'lost',
+  damaged: 'damaged',
+  doubled: 'doubled',
+  unfinished: 'other',
+} as const;
+
+export function cellRecordOf(facts: CellFacts): Written {
+  const { run, variant, plan } = facts;
+  const failures = failuresAmong(judgeRun(facts).symptoms).map(failureOf);
+  return {
+    action: variant.action,
+    'wait-at': writeDuration(run.waitAt),
+    after: writeDuration(run.timing.afterNs),
+    within: writeDuration(plan.withinNs + (variant.reactionNs?.longest ?? 0)),
+    failures: [
+      ...new Map(failures.map((each) => [JSON.stringify(each), each as Written])).values(),
+    ],
+  };
+}
+
+function failureOf(symptom: Symptom): CellFailure {
+  switch (symptom.kind) {
+    case 'down':
+      return { kind: 'down', service: symptom.service };
+    case 'requests':
+    case 'group-stall':
+      return { kind: 'requests' };
+    case 'silence':
+      return symptom.silence
+        ? { kind: 'silence', service: symptom.service, peer: symptom.silence.server }
+        : { kind: 'other' };
+    case 'change':
+      return { kind: symptom.aspect === 'answer' ? 'answer' : 'other' };
+    case 'check':
+      return { kind: isLostWrite(symptom.check) ? 'lost' : 'check' };
+    case 'group-loss':
+    case 'stale-member':
+      return { kind: 'lost' };
+    case 'harmed-write':
+      return { kind: HARMS[symptom.harm] };
+    case 'lost-data':
+      return { kind: 'folder', service: symptom.service, folder: symptom.folder };
+    default:
+      return { kind: 'other' };
+  }
+}
