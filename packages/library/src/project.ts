@@ -44,7 +44,7 @@ export interface InitOptions {
   readonly headers?: readonly string[];
   /** With false, only front pages and health checks get requests. */
   readonly visit?: boolean;
-  readonly ci?: 'github';
+  readonly ci?: 'github' | 'gitlab';
 }
 
 /** The result of {@link init}. */

@@ -68,3 +68,35 @@ describe('a project without package.json, whose scenario is there already', () =
     expect(await folder.run('actionlint', [WORKFLOW])).toMatchObject({ stdout: '', status: 0 });
   });
 });
+
+it('logs in to registries, and then caches no images', async () => {
+  const folder = await repository({ 'compose.yaml': COMPOSE.replace('nginx', 'ghcr.io/shop/web') });
+  await folder.netreel('init --no-trial --ci github');
+  expect(folder.read(WORKFLOW)).toMatch(/packages: read.*GITHUB_TOKEN.*REGISTRY_PASSWORD.*compose pull/s);
+  expect(folder.read(WORKFLOW)).not.toContain('actions/cache');
+});
+
+describe('for GitLab', () => {
+  it('writes a job without Docker, whose script logs in and drills', async () => {
+    const folder = await repository({});
+    await folder.netreel('init --no-trial --ci gitlab');
+    const text = folder.read('.gitlab-ci.yml');
+    expect(text).not.toContain('dind');
+    const script = /script:\n((?: {4}- .*\n)+)/.exec(text)![1]!.replaceAll('    - ', '');
+    Object.assign(folder.env, { HOME: folder.path, CI_PROJECT_DIR: '.', CI_REGISTRY: 'registry.test',
+      CI_REGISTRY_USER: 'ann', CI_REGISTRY_PASSWORD: 'x'.repeat(99) });
+    expect((await folder.run('sh', ['-ec', `npm() { ls $3; }; netreel() { echo $*; }; ${script}`])).stdout)
+      .toBe('./.gitlab/netreel.tgz\ndrill --junit drill.xml --html drill.html\n');
+    expect(JSON.parse(folder.read('.docker/config.json')))
+      .toEqual({ auths: { 'registry.test': { auth: btoa(`ann:${'x'.repeat(99)}`) } } });
+  });
+
+  it('leaves an existing pipeline alone, and builds in Docker', async () => {
+    const folder = await repository({ '.gitlab-ci.yml': 'mine', 'Dockerfile': 'FROM nginx',
+      'compose.yaml': COMPOSE.replace('image: nginx', 'build: .') });
+    expect((await folder.netreel('init --no-trial --ci gitlab')).stdout).toContain('local: .gitlab/netreel.yml');
+    expect(folder.read('.gitlab-ci.yml')).toBe('mine');
+    expect(folder.read('.gitlab/netreel.yml')).toMatch(/dind.*docker compose build.*netreel drill/s);
+    expect((await folder.netreel('init --ci gitlab')).stderr).toContain('overwrites nothing');
+  });
+});

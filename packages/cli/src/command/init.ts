@@ -23,7 +23,7 @@ export interface InitOptions {
   readonly header?: readonly string[];
   readonly openapi?: string;
   readonly request?: readonly string[];
-  readonly ci?: 'github';
+  readonly ci?: 'github' | 'gitlab';
 }
 
 export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions):

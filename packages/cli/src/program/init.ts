@@ -27,7 +27,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--header <field>', 'send NAME: VALUE, such as an API\'s token, with all requests; repeatable', repeated)
     .option('--no-visit', 'ask only for front pages and health checks, instead of exploring the application')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
-    .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
+    .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github', 'gitlab']))
     .addOption(new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults')
       .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci',
         'openapi', 'request', 'login', 'header', 'visit', 'test']))

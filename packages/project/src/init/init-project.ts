@@ -26,7 +26,7 @@ import { StartMeter } from './start-times.js';
 import { type Survey, guessesOf } from './survey.js';
 import type { Traffic } from './traffic.js';
 import { type HintOptions, type Hints, hasHints, readHints } from './visitor/hints.js';
-import { githubWorkflow, workflowPath } from './workflow.js';
+import { workflowFor, workflowPath } from './workflow.js';
 
 export interface InitRequest extends HintOptions {
   /** Compose or stack files as with `-f`, one folder, or a scenario of `clone`. */
@@ -45,7 +45,7 @@ export interface InitRequest extends HintOptions {
   readonly har?: string | undefined;
   /** A Compose service that runs the team's tests. */
   readonly test?: string | undefined;
-  readonly ci?: 'github' | undefined;
+  readonly ci?: 'github' | 'gitlab' | undefined;
 }
 
 /** What `init` has found out about a project. */
@@ -78,7 +78,7 @@ const REAL_IMAGES: LabImages = { any: false, described: {}, real: true, lookup: 
 export async function initProject(context: ProjectContext, request: InitRequest): Promise<InitResult> {
   const keepsScenario = request.ci !== undefined && exists(SCENARIO_FILE);
   const written = keepsScenario ? [] : [SCENARIO_FILE];
-  const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath()])].find(exists);
+  const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath(request.ci)])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
   const hasChoices = request.files.length > 0
     || (request.profiles ?? request.envFiles ?? request.har ?? request.test) !== undefined;
@@ -90,7 +90,7 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const inspection = keepsScenario || isScenario ? undefined
     : await withPinnedImages(() => writeScenario(context, request));
   if (request.ci === undefined) return { written, inspection, notes: ownNotes };
-  const { files, notes } = await githubWorkflow();
+  const { files, notes } = await workflowFor(request.ci);
   for (const [path, content] of files) create(path, content);
   return { written: [...written, ...files.keys()], inspection, notes: [...ownNotes, ...notes] };
 }

@@ -17,8 +17,6 @@ export interface Installation {
   readonly copy?: string;
 }
 
-const COPY = '.github/netreel.tgz';
-
 const manifestShape = z.object({
   packageManager: z.string().optional(),
   dependencies: z.object({ netreel: z.string().optional() }).optional(),
@@ -47,10 +45,11 @@ const INSTALLERS: Readonly<Record<string, Installer>> = {
 /** Netreel as a key of any of those lock files. */
 const LOCKED = /(?:^|[\s"'/{])netreel(?:@|["']?:)/m;
 
-export function findInstallation(): Installation {
-  const copy = join(repositoryTop(), COPY);
+/** `path`: where a copy goes in the repository. `checkout`: the runner's variable for that folder. */
+export function findInstallation(path: string, checkout: string): Installation {
+  const copy = join(repositoryTop(), path);
   return lockedInstallation()
-    ?? { lines: [`npm install --global "$GITHUB_WORKSPACE/${COPY}"`], command: 'netreel', copy };
+    ?? { lines: [`npm install --global "$${checkout}/${path}"`], command: 'netreel', copy };
 }
 
 function lockedInstallation(): Installation | undefined {
