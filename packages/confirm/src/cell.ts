@@ -1,10 +1,13 @@
 // Reads the file of a cell.
 
+import { type Project, mapNamed } from '@netreel/compose';
+import { WAIT_TITLE } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { ScenarioData, ScenarioText, drillShape, readScenarioFile, scenarioOf }
-  from '@netreel/scenario';
+import { type CellFailure, ScenarioData, ScenarioText, drillShape, readDuration, readScenarioFile,
+  scenarioOf, snapshotOf } from '@netreel/scenario';
 import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import type { Scenario, Step, Workload } from '@netreel/world';
+import { Binds } from './copy/binds.js';
 
 export interface Cell {
   readonly source: ScenarioText;

@@ -1,9 +1,19 @@
 // From the file of a cell to its confirmation: one run without the fault, and several with it.
 
-import { type Cell, STEADY_NS } from '@netreel/drill';
-import type { Failure } from '@netreel/explore';
+import { STEADY_NS } from '@netreel/drill';
 import { ReportRedaction } from '@netreel/share';
 import { writeDuration } from '@netreel/sim';
+import { type Cell, fitted, readCell } from './cell.js';
+import { givenImageOf, importImage } from './engine/agent-image.js';
+import { startAgent } from './engine/agent.js';
+import { connectEngine } from './engine/engine.js';
+import { Owner, removeAbandoned, removeOwned } from './engine/owner.js';
+import { type RealFault, faultsOf } from './fault-plan.js';
+import { type TrialFacts, failuresOf, loadsOf, mustBeHealthy, troubleBefore, unhealthy }
+  from './judge.js';
+import { announcementOf, crashes, limitsOf, mustBeIsolable, mustSuit } from './plan.js';
+import { type Confirmation, type Failure, type Repeat, isSameAsLab, withText } from './report.js';
+import { runTrial } from './trial.js';
 
 export interface ConfirmRequest {
   readonly docker: string;

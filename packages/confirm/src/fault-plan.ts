@@ -1,9 +1,11 @@
 // What the faults of a cell become on a real engine.
 
-import type { Cell } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
+import { type FaultRule, describeFault } from '@netreel/host';
 import { MILLISECOND } from '@netreel/sim';
-import type { Step } from '@netreel/world';
+import type { CommandStep, Step } from '@netreel/world';
+import type { PacketRule } from './agent/protocol.js';
+import type { Cell } from './cell.js';
 
 type Action =
   /** After `crash` the restart policy decides. After `kill` and `stop` the container is started. */

@@ -2,6 +2,15 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import { complaintsAbout } from '@netreel/world';
+import type { PacketRule } from './agent/protocol.js';
+import type { ClientMachine } from './client/machine.js';
+import type { Shell } from './client/shell.js';
+import { type Copy, isNamed } from './copy/copy.js';
+import { type Agent, startAgent } from './engine/agent.js';
+import { type Container, addressesOf } from './engine/api.js';
+import { EngineError } from './engine/engine.js';
+import type { RealFault } from './fault-plan.js';
 
 /** The lab's few milliseconds would miss the answer that is to be cut. */
 const CUT_NS = 2 * SECOND;

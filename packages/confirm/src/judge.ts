@@ -1,12 +1,16 @@
 // Compares a run on the engine with the one without a fault.
 
-import { type Cell, STEADY_NS, acknowledgedOf, contentChange, misreadingsOf, serviceOf }
-  from '@netreel/drill';
+import { STEADY_NS, acknowledgedOf, contentChange, misreadingsOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import type { Failure } from '@netreel/explore';
+import { evaluateAvailability, evaluateWorkloads } from '@netreel/lab';
+import { type LoadRecord, describeFailures, loadWithin, summarise } from '@netreel/programs';
+import type { CellFailure } from '@netreel/scenario';
 import { type SimTime, writeDuration } from '@netreel/sim';
 import { readClientHistory, readLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
+import type { Cell } from './cell.js';
+import { type Container, serviceOf } from './engine/api.js';
+import { type Failure, withText } from './report.js';
 
 export interface TrialFacts {
   /**
@@ -28,6 +32,7 @@ const LASTING_PERIODS = 3;
 /** Refuses a control run in which anything failed. */
 export function mustBeHealthy(cell: Cell, control: TrialFacts): void {
   const [failure] = [
+    ...downServicesOf(cell, control, control),
     ...outagesOf(cell, control, LASTING_PERIODS),
     ...failedChecksOf(cell, control),
     ...control.probed.map(withText),
@@ -63,7 +68,7 @@ export function troubleBefore(run: TrialFacts, control: TrialFacts): string | un
 }
 
 export function failuresOf(cell: Cell, run: TrialFacts, control: TrialFacts): Failure[] {
-  const outages = outagesOf(cell, run);
+  const outages = [...downServicesOf(cell, run, control), ...outagesOf(cell, run)];
   const probed = run.probed.map(withText);
   if (outages.length > 0) return [...outages, ...probed.filter(({ kind }) => kind === 'folder')];
   const usual = loadsOf(control);
@@ -89,35 +94,37 @@ export function outagesOf(
     ? 1
     : Math.min(LASTING_PERIODS, Math.ceil(cell.afterNs / STEADY_NS)),
 ): Failure[] {
-  const requests = [...loadsOf(run)].flatMap(([name, load]): Failure[] => {
+  return [...loadsOf(run)].flatMap(([name, load]): Failure[] => {
     const size = Math.ceil(STEADY_NS / load.intervalNs);
     const newest = [...load.requests].reverse();
     const parts = Array.from({ length: periods }, (_, place) =>
       newest.slice(place * size, (place + 1) * size),
     ).filter((part) => part.length > 0);
-    if (
-      !parts.every((part) => part.some((each) => each < 0))
-      && !(size > 2 && parts[0]!.every((each) => each < 0))
-    )
-      return [];
-    return [
-      {
-        kind: 'requests',
-        text: `requests of ${name} still fail at the end: `
-          + `${describeFailures(summarise({ ...load, requests: parts[0] ?? [] }))}`,
-      },
-    ];
+    const isLasting = parts.every((part) => part.some((each) => each < 0));
+    const isTotal = newest.slice(0, Math.max(size, LASTING_PERIODS)).every((each) => each < 0);
+    if (!isLasting && !isTotal) return [];
+    const reasons = describeFailures(summarise({ ...load, requests: parts[0] ?? [] }));
+    return [{ kind: 'requests', text: `requests of ${name} still fail at the end: ${reasons}` }];
   });
-  return [...downServicesOf(cell, run), ...requests];
 }
 
-function downServicesOf({ scenario }: Cell, { before, lately, after }: TrialFacts): Failure[] {
+function downServicesOf(
+  { scenario }: Cell,
+  { before, lately, after }: TrialFacts,
+  control: TrialFacts,
+): Failure[] {
+  const jobs = control.after
+    .filter(({ State }) => State.Status === 'exited' && State.ExitCode === 0)
+    .map(({ Name }) => Name);
   const isLostForGood = (name: string): boolean =>
     (scenario.meanwhile ?? []).some(
       (step) => step.kind === 'command' && step.command === `docker kill ${name}`,
     );
   return before
-    .filter(({ Name, State }) => State.Status !== 'exited' && !isLostForGood(Name.slice(1)))
+    .filter(
+      ({ Name, State }) =>
+        State.Status !== 'exited' && !jobs.includes(Name) && !isLostForGood(Name.slice(1)),
+    )
     .flatMap((container): Failure[] => {
       const [earlier, now] = [lately, after].map((all) =>
         all.find(({ Name }) => Name === container.Name),
@@ -231,4 +238,6 @@ export function describeResult({ step, complaints }: StepResult): string {
 }
 
 const isWell = ({ State }: Container): boolean =>
-  State.Status === 'running' && State.Health?.Status !== 'unhealthy';
+  State.Status === 'running'
+  && State.Health?.Status !== 'unhealthy'
+  && (State.Health?.FailingStreak ?? 0) < 2;

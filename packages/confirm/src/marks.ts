@@ -2,6 +2,10 @@
 // empty file in it tells whether the copy loses it too.
 
 import { join } from 'node:path';
+import type { CellFailure } from '@netreel/scenario';
+import type { Copy } from './copy/copy.js';
+import { archiveOf } from './engine/archive.js';
+import { EngineError } from './engine/engine.js';
 
 const MARK = '.netreel-confirm';
 

@@ -1,8 +1,17 @@
 // What is checked and said before anything is created.
 
-import type { Cell, Refusal } from '@netreel/drill';
+import { imageOf } from '@netreel/compose';
+import { Refusal, creationOf } from '@netreel/docker-cli';
 import { EXIT, UserError } from '@netreel/errors';
 import { writeDuration } from '@netreel/sim';
+import { type Cell, READ_BACK_MAX_NS, isFaultWait, isLeftOut, workloadsOf } from './cell.js';
+import { boundPathsOf, breachesOf, lendersOf } from './copy/breaches.js';
+import { isInMemory } from './copy/copy.js';
+import { givenImageOf, runsOwnBinaries } from './engine/agent-image.js';
+import type { Creation } from './engine/api.js';
+import type { Engine } from './engine/engine.js';
+import type { Owner } from './engine/owner.js';
+import type { RealFault } from './fault-plan.js';
 
 export function mustBeIsolable(cell: Cell): void {
   const { project, scenario, binds } = cell;

@@ -1,5 +1,7 @@
 // The result of a confirmation, as `--json` prints it, and its words.
 
+import type { CellFailure } from '@netreel/scenario';
+
 export interface Failure extends CellFailure {
   readonly text: string;
   /** More time would not mend it. */

@@ -1,8 +1,20 @@
 // One run of a cell in a new copy.
 
-import { type Cell, STEADY_NS } from '@netreel/drill';
+import { STEADY_NS } from '@netreel/drill';
+import type { CellFailure } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
-import type { Step, StepResult } from '@netreel/world';
+import { type Step, type StepResult, complaintsAbout } from '@netreel/world';
+import { type Cell, isFaultWait, isLeftOut } from './cell.js';
+import { ClientMachine } from './client/machine.js';
+import { forwardPorts } from './client/ports.js';
+import { Shell } from './client/shell.js';
+import { Copy } from './copy/copy.js';
+import type { Agent, Site } from './engine/agent.js';
+import { removeOwned } from './engine/owner.js';
+import type { RealFault } from './fault-plan.js';
+import { Injector } from './faults.js';
+import { type TrialFacts, describeResult, outagesOf, unhealthy } from './judge.js';
+import { findLostFolders, markFolders } from './marks.js';
 
 export async function runTrial(
   site: Site,
@@ -54,9 +66,13 @@ class Trial {
     const firstWorkload = steps.findIndex(
       (step) => step === wait || (step.kind === 'command' && step.workload),
     );
+    // The steps before the deployment start outside services.
+    const deployment = steps.findIndex(
+      (step) => step.kind === 'command' && step.host === cell.host,
+    );
     await copy.open();
     forwardPorts(machine, copy.relay, Object.keys(cell.routes).map(Number));
-    await this.setUp(steps.slice(0, firstWorkload));
+    await this.setUp(steps.slice(deployment, firstWorkload));
     await injector.prepare();
     const marks = await markFolders(copy);
     await this.setUp(steps.slice(firstWorkload, steps.indexOf(wait)));

@@ -1,6 +1,7 @@
 // The key `drill.cell`: what a drill knows of a cell's run, beyond its steps.
 
 import { z } from 'zod';
+import { duration, word } from './values.js';
 
 const failure = z.strictObject({
   kind: z

@@ -8,7 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { temporaryFolder } from '../../support/command.js';
 import { isInstalled } from '../../support/terminal.js';
 
-export const canStartEngine = process.getuid?.() === 0 && ['dockerd', 'docker', 'docker-init'].every(isInstalled);
+export const canStartEngine = process.getuid?.() === 0
+  && ['dockerd', 'docker', 'docker-init', 'ip'].every(isInstalled);
 
 /** It holds this machine's Node.js and nothing else. */
 export const BASE_IMAGE = 'test/bare-node';
@@ -16,7 +17,9 @@ export const BASE_IMAGE = 'test/bare-node';
 /** Members of this group may use the engine. */
 export const ENGINE_GROUP = 4321;
 
-const START = `mount -t tmpfs tmpfs /run && exec docker-init -- dockerd --config-file "$0/daemon.json" \
+// Docker asks a DNS server on the loopback from the host's network, also for containers without a route.
+const START = `echo nameserver 127.0.0.1 >"$0/resolv.conf" && mount --bind "$0/resolv.conf" /etc/resolv.conf \
+  && ip link set lo up && mount -t tmpfs tmpfs /run && exec docker-init -- dockerd --config-file "$0/daemon.json" \
   --data-root "$0/data" --host "unix://$0/docker.sock" --group ${ENGINE_GROUP} --bridge none --iptables=false`;
 
 export interface TestEngine {

@@ -1,6 +1,9 @@
 // netreel confirm: one cell of a drill on a real engine.
 
+import { type ConfirmRequest, confirmationLines, prepareConfirmation } from '@netreel/confirm';
 import { EXIT, UserError } from '@netreel/errors';
+import type { CommandContext } from './context.js';
+import { ask, hasTerminal } from './question.js';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 

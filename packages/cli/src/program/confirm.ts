@@ -1,5 +1,8 @@
 // The command that repeats a cell on a real engine.
 
+import { type Command, InvalidArgumentError } from 'commander';
+import type { CommandContext } from '../command/context.js';
+
 export function addConfirm(program: Command, context: CommandContext): void {
   program
     .command('confirm')

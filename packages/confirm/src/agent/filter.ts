@@ -1,5 +1,8 @@
 // Applies one rule to the packets of a container.
 
+import type { PacketRule } from './protocol.js';
+import { type QueuedPacket, queuePackets } from './queue.js';
+
 const IP = { length: 2, protocol: 9, checksum: 10, source: 12, destination: 16, end: 20 } as const;
 const TCP = { protocol: 6, offset: 12, flags: 13, checksum: 16, resetAndAck: 0x14 } as const;
 /** From the beginning of the UDP header. */

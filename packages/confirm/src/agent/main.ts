@@ -1,5 +1,11 @@
 // The program of Netreel's own containers on the engine. It ends with its input.
 
+import { createInterface } from 'node:readline';
+import { PacketFilter } from './filter.js';
+import type { Order, Reply, StreamEvent } from './protocol.js';
+import { Relay } from './relay.js';
+import { resetConnections } from './reset.js';
+
 const send = (message: Reply | StreamEvent): void =>
   void process.stdout.write(`${JSON.stringify(message)}\n`);
 let relay: Relay | undefined;

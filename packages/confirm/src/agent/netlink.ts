@@ -1,5 +1,9 @@
 // A netlink socket, netlink(7), on a little-endian machine.
 
+import { readSync, writeSync } from 'node:fs';
+import { getSystemErrorName } from 'node:util';
+import { loadKoffi } from '@netreel/native';
+
 export const FLAG = { request: 1, ack: 4, dump: 0x300, create: 0x400 } as const;
 const AF_NETLINK = 16;
 const RAW_NONBLOCKING = 3 | 0o4000;

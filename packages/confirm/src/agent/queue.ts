@@ -1,6 +1,8 @@
 // Has the kernel pass all IPv4 packets of this network namespace through this process, as
 // `iptables -j NFQUEUE --queue-bypass` does. The numbers are those of linux/netfilter/*.h.
 
+import { FLAG, Netlink, attribute, attributesOf, message } from './netlink.js';
+
 export interface QueuedPacket {
   readonly bytes: Buffer;
   readonly direction: 'in' | 'out';

@@ -1,6 +1,11 @@
 // Stands in for the host on the copy's networks: it has the published ports, and is the upstream
 // DNS server, which knows no name.
 
+import { createSocket } from 'node:dgram';
+import { resolve4 } from 'node:dns';
+import { type LookupFunction, type Socket, connect, createServer } from 'node:net';
+import { type StreamEvent, aliasOfPort } from './protocol.js';
+
 const DNS = { port: 53, headerBytes: 12, flagsAt: 2, noSuchName: 0x8183 } as const;
 
 /** The image has no libraries for getaddrinfo. */

@@ -1,5 +1,7 @@
 // Ends the TCP connections of this network namespace, as `ss --kill` does: sock_diag(7).
 
+import { FLAG, Netlink, message } from './netlink.js';
+
 const NETLINK_SOCK_DIAG = 4;
 const SOCK_DIAG_BY_FAMILY = 20;
 const SOCK_DESTROY = 21;

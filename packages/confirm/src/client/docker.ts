@@ -1,6 +1,11 @@
 // The built-in docker client, with the copy as its engine.
 
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ApiAnswer } from '@netreel/docker-api';
+import { type CliResult, MemoryFiles, runDocker } from '@netreel/docker-cli';
 import { MILLISECOND } from '@netreel/sim';
+import type { Copy } from '../copy/copy.js';
+import { passGate } from '../copy/gate.js';
 
 export async function dockerInCopy(copy: Copy, words: readonly string[]): Promise<CliResult> {
   const conversation = runDocker(words, {

@@ -1,7 +1,14 @@
 // A simulated machine that keeps pace with the real clock. It has only a loopback interface, so the
 // scenario's shell lines and requests reach nothing but what is connected to it.
 
-import { type LabSpec, MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import { guestRuntimes } from '@netreel/guests';
+import { processPort } from '@netreel/host';
+import { Kernel, type KernelEvent, evolveKernel } from '@netreel/kernel';
+import { MemoryTree, Processes, type Program, type Sys } from '@netreel/process';
+import { Awaited, catalogueOf } from '@netreel/programs';
+import { type LabSpec, MILLISECOND, Machine, NEVER, type Operation, SECOND, type SimTime }
+  from '@netreel/sim';
+import type { CommandResult } from '@netreel/world';
 
 const NETNS = 'client';
 
@@ -41,7 +48,9 @@ export class ClientMachine {
       evolve: (event) => evolveKernel(kernel.tables, event as KernelEvent),
     });
     kernel.addNetns(NETNS);
-    kernel.setUp(kernel.linkByName(NETNS, 'lo')!);
+    const loopback = kernel.linkByName(NETNS, 'lo')!;
+    kernel.setUp(loopback);
+    kernel.addAddress(loopback, lab.nodes.find(({ name }) => name === host)!.address, 32);
     this.machine = machine;
     this.kernel = kernel;
     this.files = new MemoryTree(

@@ -1,5 +1,10 @@
 // The published ports on the client's machine. Their connections go through the relay.
 
+import type { TcpSocket } from '@netreel/kernel';
+import type { StreamEvent } from '../agent/protocol.js';
+import type { Agent } from '../engine/agent.js';
+import type { ClientMachine } from './machine.js';
+
 const BACKLOG = 1024;
 
 export function forwardPorts(machine: ClientMachine, relay: Agent, ports: readonly number[]): void {

@@ -1,7 +1,14 @@
 // Runs the scenario's commands with the lab's own shell, curl and load.
 
+import { lineWith } from '@netreel/host';
+import type { Program } from '@netreel/process';
+import { type LoadRecord, basePrograms } from '@netreel/programs';
 import { MICROSECOND, SECOND } from '@netreel/sim';
-import type { Workload } from '@netreel/world';
+import { type CommandResult, type CommandStep, type Workload, complaintsAbout }
+  from '@netreel/world';
+import type { Copy } from '../copy/copy.js';
+import { dockerInCopy } from './docker.js';
+import type { ClientMachine } from './machine.js';
 
 const TOO_LONG = { exit: -1, stdout: '', stderr: 'the step did not end within its limit' };
 

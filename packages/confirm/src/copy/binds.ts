@@ -1,8 +1,10 @@
 // The copy binds no file of the user. Each bind leads into one volume, which has copies of them.
 
-import { lstatSync, statSync } from 'node:fs';
+import { lstatSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
+import { isWithin } from '@netreel/scenario';
+import { type Entry, entriesOf } from '../engine/archive.js';
 
 /** A path of this machine, and where a lab's host has it. */
 interface UsedPath {

@@ -1,5 +1,8 @@
 // The settings with which a container would reach beyond the copy.
 
+import type { Creation } from '../engine/api.js';
+import type { Binds } from './binds.js';
+
 export const NAMESPACES = {
   NetworkMode: 'network',
   PidMode: 'processes',

@@ -1,9 +1,15 @@
 // One copy of the project: its names, its closed networks, its volumes and its relay.
 
 import { join } from 'node:path';
-import { type Cell, serviceOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { formatIpv4, parseCidr } from '@netreel/wire';
+import type { Cell } from '../cell.js';
+import { type Agent, type Site, startAgent } from '../engine/agent.js';
+import { COMPOSE_LABEL, type Container, type Labels, type Resource, filtersOf, serviceOf }
+  from '../engine/api.js';
+import { archiveOf } from '../engine/archive.js';
+import { type Engine, EngineError } from '../engine/engine.js';
+import { OWNER_LABEL, ROLE_LABEL } from '../engine/owner.js';
 
 export const DEFAULT_NETWORK = 'bridge';
 const PROJECT_LABEL = `${COMPOSE_LABEL}.project`;

@@ -1,8 +1,16 @@
 // All that the scenario's docker commands send passes here. They see and change only the copy, and
 // any route that is not listed is refused.
 
+import { randomBytes } from 'node:crypto';
+import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
+import type { HeardStreams } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
+import { COMPOSE_LABEL, type Container, type Creation, type Endpoint, type Resource }
+  from '../engine/api.js';
+import { EngineError } from '../engine/engine.js';
+import type { Copy } from './copy.js';
+import { endpointOf, isolate } from './isolate.js';
 
 const AS_IT_IS = /^(GET|HEAD) \/(_ping|version|info|images\/.+\/json)$/;
 const LIST = /^GET \/(containers\/json|networks|volumes)$/;

@@ -3,6 +3,10 @@
 import { resolve } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { SIMULATED_PREFIX } from '@netreel/sim';
+import { aliasOfPort } from '../agent/protocol.js';
+import type { Container, Creation, Endpoint, Mount } from '../engine/api.js';
+import { NAMESPACES, breachesOf } from './breaches.js';
+import { type Copy, DEFAULT_NETWORK } from './copy.js';
 
 const PRIVATE_ADDRESS = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
 /** A simulated image only holds an address, or is where a workload runs. */

@@ -1,8 +1,12 @@
 // The image of the agents. Nothing may be pulled, so it is made of this machine's Node.js.
 
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
+import { addonsOf, installedPackages } from '@netreel/kept-builds';
+import { type Entry, archiveOf, entriesOf } from './archive.js';
+import { type Engine, EngineError } from './engine.js';
+import type { Owner } from './owner.js';
 
 export const AGENT_FILE = '/netreel/agent.js';
 

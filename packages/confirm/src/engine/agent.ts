@@ -1,5 +1,14 @@
 // One of Netreel's own containers, and the talk with it.
 
+import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { FrameReader } from '@netreel/docker-socket';
+import type { Order, Reply, StreamEvent } from '../agent/protocol.js';
+import { AGENT_FILE, agentFiles } from './agent-image.js';
+import { archiveOf } from './archive.js';
+import { type Engine, EngineError } from './engine.js';
+import type { Owner } from './owner.js';
+
 /** Where, for whom and from which image agents are started. */
 export interface Site {
   readonly engine: Engine;

@@ -59,7 +59,7 @@ export interface Container {
     readonly Pid: number;
     readonly ExitCode: number;
     readonly StartedAt: string;
-    readonly Health?: { readonly Status: string };
+    readonly Health?: { readonly Status: string; readonly FailingStreak: number };
   };
 }
 

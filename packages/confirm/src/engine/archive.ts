@@ -1,8 +1,9 @@
 // Files of this machine as a tar archive.
 
-import { lstatSync, readdirSync } from 'node:fs';
+import { type Stats, accessSync, constants, lstatSync, readdirSync, readlinkSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pack } from 'tar-stream';
+import { type Headers, type Pack, pack } from 'tar-stream';
 
 export interface Entry {
   readonly name: string;

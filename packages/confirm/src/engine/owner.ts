@@ -1,5 +1,11 @@
 // Marks all that one command creates, and removes by that mark.
 
+import { randomBytes } from 'node:crypto';
+import { hostname } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Labels, filtersOf } from './api.js';
+import { type Engine, EngineError } from './engine.js';
+
 /**
  * `lease`: the image and a container that outlive each copy. `agent`: what a copy needs beside it.
  */

@@ -1,8 +1,11 @@
 // What the file of a cell says of its run. It has no messages, since those may hold secrets.
 
-import { type CellFacts, type Symptom, type Written, failuresAmong, isLostWrite, judgeRun }
-  from '@netreel/drill';
+import type { CellFailure } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
+import { type CellFacts, isLostWrite } from '../facts/facts.js';
+import { failuresAmong, judgeRun } from '../judge/cell.js';
+import type { Symptom } from '../judge/symptom.js';
+import type { Written } from '../plan/subject.js';
 
 export const WAIT_TITLE = 'The fault, and the time to recover';
 

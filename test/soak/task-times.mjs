@@ -1,7 +1,7 @@
 // Times the tasks of a swarm after a crash, an update, a drain and the loss of a node. Run it on a real swarm and on a
 // live lab with `defaults: 2`, and compare the lines.
 //
-//   node test/soak/real-engine/task-times.mjs MANAGER WORKER IMAGE COMMAND
+//   node test/soak/task-times.mjs MANAGER WORKER IMAGE COMMAND
 //
 // MANAGER and WORKER are the sockets of a swarm with one manager and two workers. IMAGE is the id of a BusyBox that all
 // have, so that none pulls. COMMAND cuts WORKER off for good.
