@@ -64,6 +64,7 @@ test.each([
   ],
   ['rewrite', 'store kill', 'failure lost-write store', /has emptied items.*each write truncates/],
   ['rewrite copies', 'store kill', 'failure lost-write store', /has emptied items/],
+  ['lock copies', 'store kill', 'failure interrupted-write store', /left .data.items.lock behind/],
   ['no-sync', 'host1 power-loss', 'failure lost-write store', /not synced it; the power failed/],
   ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
   [

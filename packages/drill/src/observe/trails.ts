@@ -29,6 +29,8 @@ export interface FileStep {
   readonly call: number;
   /** The call before it has emptied the file. */
   readonly isRewrite: boolean;
+  /** The lock file that it wrote, as Git does before it renames that to `path`. */
+  readonly lock?: string;
   syncedAt?: SimTime;
   /** By the disk's own account, which includes write-back and the commits of other files. */
   atPowerLoss?: WriteState;
@@ -139,7 +141,8 @@ export class TrailLog implements DataListener {
       if (last.written.syncedAt === undefined) listIn(this.unsynced, key).push(last.written);
       last.written.path = path;
     }
-    if (call !== 'write' || !isData(path)) return;
+    const guarded = path.replace(/(?<=[^/])\.lock$/, '');
+    if (call !== 'write' || !isData(guarded)) return;
     const isRewrite = last.count > 1 && before!.label === `truncate ${path}`;
     const step: FileStep = (last.written = {
       kind: 'file',
@@ -148,15 +151,16 @@ export class TrailLog implements DataListener {
       path,
       call: last.count,
       isRewrite,
+      ...(guarded !== path && { lock: path }),
     });
     const writes = listIn(this.writes, from);
-    let isKept = writes.at(-1)?.at !== at && writes.length < LIMITS.steps;
+    let isKept = guarded === path && writes.at(-1)?.at !== at && writes.length < LIMITS.steps;
     if (isKept) writes.push(step);
     const content = ArrayBuffer.isView(written)
       ? Buffer.from(written.buffer, written.byteOffset, written.length).toString('latin1')
       : textIn(written);
-    // Rewrites have a limit of their own, as they put older writes at risk.
-    const place = `${from} ${isRewrite}`;
+    // Rewrites and locks have a limit of their own, as they put other writes at risk.
+    const place = `${from} ${isRewrite || guarded !== path}`;
     for (const text of new Set([...this.texts.find(path), ...this.texts.find(content)])) {
       if (this.count(text, step, key) === 1 && this.add(text, step, place, LIMITS.filesOfText))
         isKept = true;

@@ -55,6 +55,8 @@ export interface Variant {
    * cell shows it only if it fails.
    */
   readonly isHard?: true;
+  /** The crash leaves this file empty, or this lock taken. */
+  readonly leaves?: { readonly kind: 'emptied' | 'locked'; readonly path: string };
   /** These services start while that service or outside service is away. */
   readonly coldStart?: { readonly services: readonly string[]; readonly without: string };
   /** The workloads that are served during the same fault if the upstream DNS server answers. */

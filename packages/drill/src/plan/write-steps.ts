@@ -13,16 +13,19 @@ import { type Variant, faultStep } from './variant.js';
 interface Moment {
   readonly service: string;
   readonly at: SimTime;
-  readonly kind: 'answered' | 'emptied' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
+  readonly kind:
+    'answered' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
   readonly words: string;
   /** The fault waits for so many of the service's file calls, which all have one time. */
   readonly fileCalls?: number;
+  readonly leaves?: Variant['leaves'];
 }
 
 /** The most telling first. */
 const CRASH_AT: readonly Moment['kind'][] = [
   'answered',
   'emptied',
+  'locked',
   'taken',
   'passed-on',
   'written',
@@ -38,9 +41,10 @@ const ANSWER_NS = 5 * MILLISECOND;
 
 export function crashesInWrite(subject: Subject): Variant[] {
   const { name } = subject.target;
-  return variantsAt(subject, CRASH_AT, ({ words, fileCalls }) => ({
+  return variantsAt(subject, CRASH_AT, ({ words, fileCalls, leaves }) => ({
     action: `${name} crashes ${words}`,
     effect: 'crash',
+    ...(leaves && { leaves }),
     lastingNs: 0,
     steps: [
       faultStep({ kill: name, id: 'drill', ...(fileCalls && { 'after-file-calls': fileCalls }) }),
@@ -170,7 +174,7 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
     // An index is as a rule rewritten after the item's own file.
     ...files.flatMap((step) => {
       const isFirst = files.find(({ from }) => from === step.from) === step;
-      return aroundWrite(step).filter(({ kind }) => isFirst || kind === 'emptied');
+      return aroundWrite(step).filter(({ leaves }) => isFirst || leaves !== undefined);
     }),
   ];
 }
@@ -202,7 +206,8 @@ function aroundSend(step: MessageStep | CallStep, answeredAt: SimTime): Moment[]
   ];
 }
 
-function aroundWrite({ from: service, at, path, call, isRewrite, syncedAt }: FileStep): Moment[] {
+function aroundWrite(step: FileStep): Moment[] {
+  const { from: service, at, path, call, isRewrite, lock, syncedAt } = step;
   const name = fileWords(path);
   const moments: Moment[] = [
     {
@@ -220,6 +225,14 @@ function aroundWrite({ from: service, at, path, call, isRewrite, syncedAt }: Fil
       fileCalls: call - 1,
       kind: 'emptied',
       words: `when it has emptied ${name}`,
+      leaves: { kind: 'emptied', path },
+    });
+  if (lock !== undefined)
+    moments.push({
+      ...moments[0]!,
+      kind: 'locked',
+      words: `while it holds ${fileWords(lock)}`,
+      leaves: { kind: 'locked', path: lock },
     });
   if (syncedAt === at)
     moments.push({

@@ -17,6 +17,7 @@ import { rule as forgottenState } from './forgotten-state.js';
 import { rule as groupLosesWrites } from './group-loses-writes.js';
 import { rule as groupNotFormed } from './group-not-formed.js';
 import { rule as ignoredStop } from './ignored-stop.js';
+import { rule as interruptedWrite } from './interrupted-write.js';
 import { rule as lastingChange } from './lasting-change.js';
 import { rule as leftoverFile } from './leftover-file.js';
 import { rule as lostJob } from './lost-job.js';
@@ -65,6 +66,7 @@ export const RULES: readonly Rule[] = [
   groupLosesWrites,
   groupNotFormed,
   ignoredStop,
+  interruptedWrite,
   lastingChange,
   leftoverFile,
   lostJob,

@@ -35,9 +35,9 @@ function store() {
     for (const name of has('copies') ? 'abc' : '') {
       fs.writeFileSync(`${FOLDER}/${name}${items.length}`, items.at(-1).text);
     }
-    const path = has('rewrite') ? file : `${file}.new`;
+    const path = has('rewrite') ? file : `${file}.${has('lock') ? 'lock' : 'new'}`;
     fs.writeSync(
-      fs.openSync(path, 'w'),
+      fs.openSync(path, has('lock') ? 'wx' : 'w'),
       has('gzip') ? gzipSync(JSON.stringify(items)) : JSON.stringify(items),
     );
     sync(path);
@@ -68,6 +68,7 @@ async function ask(path, body = '') {
     body,
     signal: AbortSignal.timeout(400),
   });
+  if (!answer.ok) throw new Error('refused');
   return answer.json();
 }
 
