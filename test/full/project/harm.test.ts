@@ -132,6 +132,23 @@ test('the page draws the trail, and the file of the cell fails in the same way',
   );
 });
 
+test('the draft of a failed upload beside its name is no second write', async () => {
+  const program = `http.createServer(({ method, url }, out) => {
+    if (method === 'GET') return out.end(fs.readdirSync('.').join(' '));
+    fs.writeFileSync('.' + url, '');
+    fs.writeFileSync('.' + url + '.part', url);
+    fs.renameSync('.' + url + '.part', '.' + url);
+    out.end();
+  }).listen(80)`;
+  const web = { image: 'node:22', restart: 'always', working_dir: '/data', ports: ['8080:80'] };
+  const folder = new ProjectFolder(top, {
+    'compose.yaml': JSON.stringify({ services: { web: { ...web, command: ['node', '-e', program] } } }),
+    'netreel.yaml': shop('', { requests: 'PUT /$uuid' }).read('netreel.yaml'),
+  });
+  const { findings } = await drill(folder, 'web kill');
+  expect(findings.map(({ severity }) => severity)).toEqual(['warning']);
+});
+
 test('read-back: false keeps the drill from judging writes', async () => {
   const { findings } = await drill(shop('memory', { 'read-back': false }), 'store kill');
   expect(findings).toEqual([]);

@@ -101,10 +101,11 @@ class WriteAudit {
       );
       const wrong = this.writes.filter(({ number }) => own.has(number));
 
-      const counted = wrong.filter(
-        (write) =>
-          harm === 'doubled'
-          || (this.isAcknowledged(write) && !this.wentElsewhere(write, destinations)),
+      // Nobody has repeated a failed write that stayed in one service. A list may show its draft.
+      const counted = wrong.filter((write) =>
+        harm === 'doubled'
+          ? this.isAcknowledged(write) || this.reachesSeveral()
+          : this.isAcknowledged(write) && !this.wentElsewhere(write, destinations),
       );
       const wordsOf = ([first]: readonly TracedWrite[]): string => own.get(first!.number)!.words;
       if (counted.length > 0)
@@ -295,6 +296,11 @@ class WriteAudit {
         && step.call.isWrite
         && !destinations.some((each) => placeOf(each) === placeOf(step)),
     );
+  }
+
+  private reachesSeveral(): boolean {
+    const { reach } = this.facts.control.workloads.find(({ name }) => name === this.workload) ?? {};
+    return reach?.reached.length !== 1;
   }
 
   private isAcknowledged({ number }: TracedWrite): boolean {
