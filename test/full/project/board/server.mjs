@@ -28,6 +28,8 @@ function page(route, fields, { cookie }) {
   const account = `${fields.get('user')} ${fields.get('word')}`;
   if (route.startsWith('POST') && fields.get('csrf') !== csrf) return [403];
   if (records().length === 0) {
+    if (route === 'GET /cookie') return [302, '', { location: '/', 'set-cookie': 'test=1' }];
+    if (!cookie) return [302, '', { location: '/cookie' }];
     if (route !== 'POST /install') return [200, form('/install', ACCOUNT)];
     add(account);
     return [200, '<a href=/staff/sign-in>Done</a>'];
@@ -36,9 +38,9 @@ function page(route, fields, { cookie }) {
     return [303, '', { location: '/', 'set-cookie': `s=${session}; Path=/` }];
   }
   if (route.endsWith('/staff/sign-in')) return [200, form('sign-in', ACCOUNT)];
-  if (cookie !== `s=${session}`) return route === 'GET /' ? [200, '<p>Welcome'] : [403];
+  if (cookie !== `s=${session}`) return route === 'GET /' ? [200, form('/', ACCOUNT)] : [403];
   if (route === 'GET /reset') process.exit(1);
-  if (route === 'GET /') return [200, '<a href=reset>a</a><a href=notices/new>b</a>'];
+  if (route === 'GET /') return [200, '<a href=reset>a</a><form action=notices/new></form>'];
   if (route === 'GET /notices/new') return [200, form('/notices', NOTICE)];
   if (/\W/.test(fields.get('slug') ?? '')) return [422];
   if (route === 'POST /notices') return [303, '', { location: `/notices/${add(fields.get('q'))}` }];

@@ -7,8 +7,8 @@ import { type Outgoing, type Visited, isAccepted, isSuccess } from './browser.js
 import { signatureOf } from './entrance.js';
 import { contentFiller, requiredFiller } from './field-values.js';
 import { passwordCount, submission, typedControls } from './form.js';
-import { CREATES, Frontier, HARMFUL } from './frontier.js';
-import { AS_BROWSER, type Form, type Page, openPage } from './page.js';
+import { Frontier, HARMFUL } from './frontier.js';
+import { AS_BROWSER, CREATES, type Form, type Page, openPage } from './page.js';
 import { Visit } from './visit.js';
 
 const PAGES_MAX = 45;

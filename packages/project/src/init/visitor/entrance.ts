@@ -44,14 +44,14 @@ export function* enter(visit: Visit): LabScript<void> {
   if (yield* passChallenge(visit, front.exchange))
     front = yield* openPage(browser, browser.site.url);
   const installer = front.forms.find(isInstallerForm);
-  if (installer !== undefined) yield* register(visit, installer);
+  if (installer !== undefined) yield* register(visit, installer, front.detour);
   let forms = yield* lookAround(visit);
   if (yield* logIn(visit, forms, visit.accounts)) return;
   const signUp = forms.find(isAccountForm) ?? forms.find(isInstallerForm);
   if (signUp !== undefined && installer === undefined) {
     const page = yield* openPage(browser, signUp.page.request.url);
     const fresh = page.forms.find((each) => signatureOf(each) === signatureOf(signUp));
-    if (fresh !== undefined && (yield* register(visit, fresh))) {
+    if (fresh !== undefined && (yield* register(visit, fresh, page.detour))) {
       forms = yield* lookAround(visit);
       if (yield* logIn(visit, forms, visit.accounts.slice(0, 1))) return;
     }
@@ -102,9 +102,9 @@ function* lookAround(visit: Visit): LabScript<Form[]> {
 /**
  * Sends an installer's or a sign-up's forms until none is left. Returns whether they were taken.
  */
-function* register(visit: Visit, first: Form): LabScript<boolean> {
+function* register(visit: Visit, first: Form, detour: readonly Visited[] = []): LabScript<boolean> {
   const { browser, credentials } = visit;
-  const exchanges = [first.page];
+  const exchanges = [...detour, first.page];
   let [form, account] = [first, MADE_UP];
   for (let step = 0; step < STEPS_MAX; step++) {
     const chain = yield* browser.follow(
@@ -142,7 +142,10 @@ function* logIn(
   accounts: readonly Account[],
 ): LabScript<boolean> {
   const { browser } = visit;
-  const url = forms.find(isLoginForm)?.page.request.url;
+  // A form in the header of every page may work only by a script.
+  const logins = forms.filter(isLoginForm);
+  const chosen = logins.find(({ action }) => LOGIN.test(wordsOfUrl(action))) ?? logins[0];
+  const url = chosen?.page.request.url;
   if (url === undefined) return false;
   const names = accounts.flatMap((each) =>
     each.email === each.user ? [each] : [each, { ...each, user: each.email }],

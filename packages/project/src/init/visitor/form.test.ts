@@ -1,8 +1,8 @@
 import { MADE_UP, credentialsOf } from './credentials.js';
 import { accountFiller, contentFiller } from './field-values.js';
 import { submission } from './form.js';
-import { CREATES, Frontier } from './frontier.js';
-import { pageOf } from './page.js';
+import { Frontier } from './frontier.js';
+import { CREATES, pageOf } from './page.js';
 
 const page = (text: string) =>
   pageOf({ resolve: (reference, base) => new URL(reference, base) }, {

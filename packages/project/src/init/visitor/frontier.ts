@@ -23,7 +23,6 @@ export const SIDE_WORK = new RegExp(
   'setting|option|pref|profile|config|password|plugin|theme|customi|update|edit|import|export|'
     + 'migrat|token|oauth|invit|role|hook|integration|about|\\b(key|user|group)s?\\b|\\b(auth|help)',
 );
-export const CREATES = /\b(new|create|add|compose|write|upload|submit)\b/;
 
 export const wordsOfUrl = ({ pathname, search }: URL): string => wordsOf(pathname + search);
 

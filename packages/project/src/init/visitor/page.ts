@@ -6,6 +6,8 @@ import { wordsOf } from '../har/values.js';
 import type { LabScript } from '../trial-lab.js';
 import { Browser, type Visited } from './browser.js';
 
+export const CREATES = /\b(new|create|add|compose|write|upload|submit)\b/;
+
 export interface Control {
   readonly name: string;
   /** That of an input or a button, or `textarea` or `select`. */
@@ -28,6 +30,8 @@ export interface Form {
 
 export interface Page {
   readonly exchange: Visited;
+  /** The redirects that led from its URL back to it, as in a test of cookies. */
+  readonly detour?: readonly Visited[];
   readonly links: readonly URL[];
   /** The words that its links show, by their URLs. */
   readonly labels?: ReadonlyMap<string, string>;
@@ -44,7 +48,10 @@ const LINKS_MAX = 500;
 const CONTROL_TAGS = ['input', 'textarea', 'select', 'button'];
 
 export function* openPage(browser: Browser, url: URL): LabScript<Page> {
-  return pageOf(browser, (yield* browser.follow({ url, headers: AS_BROWSER })).at(-1)!);
+  const chain = yield* browser.follow({ url, headers: AS_BROWSER });
+  const last = chain.at(-1)!;
+  const first = chain.findIndex(({ request }) => request.url.href === last.request.url.href);
+  return { ...pageOf(browser, last), detour: chain.slice(first, -1) };
 }
 
 export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Page {
@@ -70,10 +77,11 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
       ?? /^\d+; *url=['"]?([^'"]*)/i.exec(attribs['content'] ?? '')?.[1]
       ?? [],
   );
+  const starters: Form[] = [];
   const forms = named('form').flatMap((form) => {
     const { method = '', 'hx-post': scripted, action: written = scripted, id } = form.attribs;
     const action = written ? resolve(written, base) : url;
-    if (action === undefined || (method.toLowerCase() !== 'post' && !scripted)) return [];
+    if (action === undefined) return [];
     const inside = DomUtils.findAll(
       ({ name, attribs }) => CONTROL_TAGS.includes(name) && !attribs['form'],
       form.children,
@@ -81,7 +89,11 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
     const outside = id
       ? named(...CONTROL_TAGS).filter(({ attribs }) => attribs['form'] === id)
       : [];
-    return formOf(exchange, action, form, [...inside, ...outside]);
+    const found = formOf(exchange, action, form, [...inside, ...outside]);
+    if (method.toLowerCase() === 'post' || scripted) return found;
+    // A form that is sent by GET is a link. One that adds something leads to the form that writes.
+    if (CREATES.test(found.words)) starters.push(found);
+    return [];
   });
   const labels = new Map(
     named('a')
@@ -91,7 +103,13 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
         wordsOf(DomUtils.textContent(each)),
       ]),
   );
-  return { exchange, links: linksOf(references, base), labels, forms };
+  const links = linksOf(references, base);
+  for (const { action, controls, words } of starters) {
+    const query = new URLSearchParams(controls.map(({ name, value }): [string, string] => [name, value]));
+    links.push(new URL(`?${query.toString()}`, action));
+    labels.set(links.at(-1)!.href, CREATES.exec(words)![0]);
+  }
+  return { exchange, links, labels, forms };
 }
 
 function formOf(

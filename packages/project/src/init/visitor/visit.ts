@@ -6,8 +6,8 @@ import type { LabScript } from '../trial-lab.js';
 import { type Action, actionOf, describeRequest, readOf } from './action.js';
 import { Browser, type Visited, isAccepted, isSuccess, statusOf } from './browser.js';
 import type { Account, Credentials } from './credentials.js';
-import { CREATES, wordsOfUrl } from './frontier.js';
-import type { Page } from './page.js';
+import { wordsOfUrl } from './frontier.js';
+import { CREATES, type Page } from './page.js';
 
 /** So many writes give a choice. Twice as many end the search even if a service was not reached. */
 const WRITES_WANTED = 3;
