@@ -78,6 +78,12 @@ describe.each(EXAMPLE_IDS)('%s', (rule) => {
   });
 });
 
+it('a connection to another port of an old address is not meant for the server that has left', () => {
+  const facts = failedFacts('stale-address');
+  const flows = facts.run.flows.map((flow) => ({ ...flow, port: 9100 }));
+  expect(rulesOf(withRun(facts, { flows }))).not.toContain('stale-address');
+});
+
 it('a rule warns in a cell that passes, and its finding is a failure if another cell fails', () => {
   const facts = failedFacts('lost-namespace');
   const passing = judgeVariant(withRun(facts, { workloads: facts.control.workloads }));

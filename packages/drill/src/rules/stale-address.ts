@@ -67,9 +67,16 @@ function staleUseOf({ run, control, symptoms }: JudgedRun, pair: Pair): string |
     (flow) => isPair(flow, pair) && !before.includes(flow.address) && ports.includes(flow.port),
   );
   if (hasFollowed) return undefined;
+  // Another server of the client may have taken the address, and is then asked at its own port.
+  const others = pairsOf(connectionsOf(control))
+    .filter((each) => each.client === client)
+    .flatMap((each) => addressesOf(run, each.server));
   const stale = run.flows.find(
     (flow) =>
-      flow.client === client && old.includes(flow.address) && flow.attempts.some((at) => at >= lateAt),
+      flow.client === client
+      && old.includes(flow.address)
+      && (ports.includes(flow.port) || (flow.port === 0 && !others.includes(flow.address)))
+      && flow.attempts.some((at) => at >= lateAt),
   );
   if (stale !== undefined) return `still connects to ${formatIpv4(stale.address)}`;
   // A member that finds another one or itself at a saved address may never try it again.
