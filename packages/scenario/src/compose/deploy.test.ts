@@ -86,7 +86,7 @@ test('only the project\'s own paths are shared; another one is a caveat', () => 
 });
 
 test('a volume whose device is a folder with files is a bind', () => {
-  const volume = (name: string) => `${name}: {driver_opts: {type: none, o: bind, device: ./${name}}}`;
+  const volume = (name: string) => `${name}: {driver: local, driver_opts: {type: none, o: bind, device: ./${name}}}`;
   write({ 'full/a': '', 'netreel.yaml': 'hosts: 1\ncompose: .',
     'compose.yaml': 'services: {a: {image: x, volumes: [full:/f:ro, empty:/e]}}\n'
       + `volumes: {${volume('full')}, ${volume('empty')}}` });
