@@ -105,9 +105,11 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
   );
   const links = linksOf(references, base);
   for (const { action, controls, words } of starters) {
-    const query = new URLSearchParams(controls.map(({ name, value }): [string, string] => [name, value]));
-    links.push(new URL(`?${query.toString()}`, action));
-    labels.set(links.at(-1)!.href, CREATES.exec(words)![0]);
+    const link = new URL(action);
+    link.search = '';
+    for (const { name, value } of controls) link.searchParams.append(name, value);
+    links.push(link);
+    labels.set(link.href, CREATES.exec(words)![0]);
   }
   return { exchange, links, labels, forms };
 }
