@@ -79,35 +79,56 @@ export function readCell(file: string): Cell {
   };
 }
 
-/** The cell as an engine gets it, with `moreNs` of further requests and read-back. */
-export function fitted(cell: Cell, moreNs: number): Cell {
+/** Further time with requests, before the fault and after it. */
+export interface Extension {
+  readonly beforeNs: number;
+  readonly afterNs: number;
+}
+
+/** The cell as an engine gets it. */
+export function fitted(cell: Cell, extension: Extension): Cell {
   const { source, scenario } = cell;
+  const { beforeNs, afterNs } = extension;
   const value = source.value as Written;
-  const steps = (value['steps'] as Written[]).flatMap((step) => {
+  const steps = (value['steps'] as Written[]).map((step) => {
     if (step['title'] === WAIT_TITLE) {
-      return { ...step, wait: writeDuration(scenario.steps.find(isFaultWait)!.ns + moreNs) };
+      return { ...step, wait: longer(step['wait'], beforeNs + afterNs) };
     }
     const workload = step['workload'] as Written | undefined;
-    if (workload === undefined) return step;
-    const { readBackNs } =
-      workloadsOf(scenario).find(({ name }) => name === workload['name']) ?? {};
-    const readBack = readBackNs !== undefined && {
-      ...(Object(workload['read-back']) as Written),
-      check: false,
-      for: writeDuration(Math.min(Math.max(readBackNs, moreNs / 2), READ_BACK_MAX_NS)),
-    };
-    return {
-      ...step,
-      workload: {
-        ...workload,
-        for: writeDuration(Number(readDuration(String(workload['for']))) + moreNs),
-        ...(readBack && { 'read-back': readBack }),
-      },
-    };
+    return workload ? { ...step, workload: fittedWorkload(scenario, workload, extension) } : step;
   });
   const data = new ScenarioData({ ...value, steps }, Object.fromEntries(source.included));
-  return { ...cell, scenario: scenarioOf(data), afterNs: cell.afterNs + moreNs };
+  return {
+    ...cell,
+    scenario: scenarioOf(data),
+    waitAt: cell.waitAt - beforeNs,
+    afterNs: cell.afterNs + afterNs,
+  };
 }
+
+/** `sparse` only saves a lab's CPU time. The read-back is judged against the control run. */
+function fittedWorkload(
+  scenario: Scenario,
+  workload: Written,
+  { beforeNs, afterNs }: Extension,
+): Written {
+  const { readBackNs } = workloadsOf(scenario).find(({ name }) => name === workload['name']) ?? {};
+  const pause = workload['pause'] as Written | undefined;
+  const readBack = readBackNs !== undefined && {
+    ...(Object(workload['read-back']) as Written),
+    check: false,
+    for: writeDuration(Math.min(Math.max(readBackNs, Math.floor(afterNs / 2)), READ_BACK_MAX_NS)),
+  };
+  return {
+    ...Object.fromEntries(Object.entries(workload).filter(([key]) => key !== 'sparse')),
+    for: longer(workload['for'], beforeNs + afterNs),
+    ...(pause && { pause: { ...pause, after: longer(pause['after'], beforeNs) } }),
+    ...(readBack && { 'read-back': readBack }),
+  };
+}
+
+const longer = (time: unknown, byNs: number): string =>
+  writeDuration(Number(readDuration(String(time))) + byNs);
 
 export const isFaultWait = (step: Step): step is Extract<Step, { kind: 'wait' }> =>
   step.kind === 'wait' && step.title === WAIT_TITLE;

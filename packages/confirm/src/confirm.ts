@@ -2,8 +2,8 @@
 
 import { STEADY_NS } from '@netreel/drill';
 import { ReportRedaction } from '@netreel/share';
-import { writeDuration } from '@netreel/sim';
-import { type Cell, fitted, readCell } from './cell.js';
+import { SECOND, writeDuration } from '@netreel/sim';
+import { type Cell, type Extension, fitted, readCell } from './cell.js';
 import { givenImageOf, importImage } from './engine/agent-image.js';
 import { startAgent } from './engine/agent.js';
 import { connectEngine } from './engine/engine.js';
@@ -34,8 +34,8 @@ interface Series {
 }
 
 const CRASH_RIGHTS = { PidMode: 'host', UsernsMode: 'host', CapAdd: ['KILL'] };
-/** So many runs may be discarded because the copy was not healthy before its fault. */
-const DISCARDS_MAX = 2;
+/** A copy that was not healthy before its fault gets more time to warm up. */
+const WARMUP = { stepNs: 15 * SECOND, maxNs: 30 * SECOND } as const;
 
 /** Only reads the engine. */
 export async function prepareConfirmation(
@@ -72,11 +72,11 @@ async function prepare(cell: Cell, { docker, tls, repeats }: ConfirmRequest): Pr
         NetworkMode: 'none',
         ...(crashes(faults) && CRASH_RIGHTS),
       });
-      const runs = await repeat(fitted(cell, 0), {
-        repeats,
-        notice,
-        trial: (...given) => runTrial(site, lease, ...given, signal),
-      });
+      const runs = await repeat(
+        cell,
+        { beforeNs: 0, afterNs: 0 },
+        { repeats, notice, trial: (...given) => runTrial(site, lease, ...given, signal) },
+      );
       return {
         action: cell.action,
         engine: engine.version.Version,
@@ -94,24 +94,36 @@ async function prepare(cell: Cell, { docker, tls, repeats }: ConfirmRequest): Pr
   return { announcement: announcementOf(engine, owner, cell, faults, repeats), run };
 }
 
-async function repeat(cell: Cell, series: Series, runs: Repeat[] = []): Promise<Repeat[]> {
+async function repeat(
+  given: Cell,
+  extension: Extension,
+  series: Series,
+  runs: Repeat[] = [],
+): Promise<Repeat[]> {
   const { repeats, notice, trial } = series;
+  const cell = fitted(given, extension);
   notice('a run without the fault');
   const control = await trial(cell, []);
   mustBeHealthy(cell, control);
-  for (let discards = 0; runs.length < repeats;) {
+  while (runs.length < repeats) {
     notice(`run ${runs.length + 1} of ${repeats}`);
     const run = await trial(cell, faultsOf(cell));
     const trouble = troubleBefore(run, control);
     if (trouble !== undefined) {
-      if (++discards > DISCARDS_MAX) throw unhealthy(cell, trouble);
+      if (extension.beforeNs >= WARMUP.maxNs) throw unhealthy(cell, trouble);
       notice(`that run does not count: before the fault, ${trouble}`);
-      continue;
+      return repeat(
+        given,
+        { ...extension, beforeNs: extension.beforeNs + WARMUP.stepNs },
+        series,
+        runs,
+      );
     }
     const failures = failuresOf(cell, run, control);
     if (needsMoreTime(cell, failures)) {
       notice(`${failures[0]!.text}; trying with all ${writeDuration(cell.withinNs)} to recover`);
-      return repeat(fitted(cell, cell.withinNs + STEADY_NS - cell.afterNs), series, runs);
+      const afterNs = given.withinNs + STEADY_NS - given.afterNs;
+      return repeat(given, { ...extension, afterNs }, series, runs);
     }
     const requests = [...loadsOf(run).values()].flatMap((load) => load.requests);
     runs.push({

@@ -57,7 +57,8 @@ export function troubleBefore(run: TrialFacts, control: TrialFacts): string | un
     .find(({ Name }) => !run.before.some((each) => each.Name === Name && isWell(each)));
   if (down) return `${serviceOf(down)} was not up`;
   for (const [name, load] of loadsOf(run)) {
-    const summary = summarise(loadWithin(load, 0, run.faultAt - load.timeoutNs));
+    const until = run.faultAt - load.timeoutNs;
+    const summary = summarise(loadWithin(load, until - STEADY_NS, until));
     if (summary.sent > 0 && summary.answered === 0) {
       return `requests of ${name} failed: ${describeFailures(summary)}`;
     }

@@ -9,16 +9,20 @@ import { EngineError } from './engine/engine.js';
 
 const MARK = '.netreel-confirm';
 
-/** Returns the failures whose folder exists, and now has a mark. */
-export async function markFolders(copy: Copy): Promise<CellFailure[]> {
+/** Returns the failures whose folder now has a mark. */
+export async function markFolders(copy: Copy, notes: string[]): Promise<CellFailure[]> {
   const marked: CellFailure[] = [];
   for (const failure of copy.cell.labFailures ?? []) {
     const { service = '', folder } = failure;
     if (folder === undefined) continue;
     for (const { Id } of await copy.containers(service)) {
-      if (!(await exists(copy, Id, folder))) continue;
-      await copy.engine.upload('PUT', routeOf(Id, folder), archiveOf([{ name: MARK }]));
-      marked.push(failure);
+      try {
+        await copy.engine.upload('PUT', routeOf(Id, folder), archiveOf([{ name: MARK }]));
+        marked.push(failure);
+      } catch (error) {
+        if (!(error instanceof EngineError && error.status > 0)) throw error;
+        notes.push(`${folder} of ${service} was not watched: ${error.message}`);
+      }
     }
   }
   return [...new Set(marked)];

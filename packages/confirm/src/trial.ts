@@ -74,7 +74,7 @@ class Trial {
     forwardPorts(machine, copy.relay, Object.keys(cell.routes).map(Number));
     await this.setUp(steps.slice(deployment, firstWorkload));
     await injector.prepare();
-    const marks = await markFolders(copy);
+    const marks = await markFolders(copy, injector.notes);
     await this.setUp(steps.slice(firstWorkload, steps.indexOf(wait)));
 
     const waitAt = machine.now();

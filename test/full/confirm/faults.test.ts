@@ -102,6 +102,18 @@ jest.setTimeout(600_000);
     );
   });
 
+  it.concurrent('does not count a run whose requests failed before the fault', async () => {
+    const shop = new Shop(top, address, {
+      workload: { to: 'http://host1:8080/cold', timeout: '1s', for: '10s' },
+      faults: [fault({ freeze: 'store' }, '1ms')],
+      cell: { within: '15s' },
+    });
+    expect(await shop.run()).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/does not count.*HTTP 503/),
+    });
+  });
+
   it.concurrent('gives a slow start all its time to recover', async () => {
     const shop = new Shop(top, address, {
       faults: [fault({ 'slow-start': 'store', by: '6s' }, '20s'), KILL],
@@ -115,12 +127,21 @@ jest.setTimeout(600_000);
 
   it.concurrent('boots in the given order, and says that this is no power loss', async () => {
     const shop = new Shop(top, address, {
-      faults: [fault({ 'start-order': ['web', 'store'] }), fault({ 'power-loss': 'host1' }, '1s')],
+      faults: [
+        fault({ 'start-order': ['web', 'store'] }),
+        fault({ 'power-loss': 'host1' }, '1s'),
+        {
+          at: '26s',
+          host1:
+            `docker inspect -f '{{.State.StartedAt}} {{.Name}}' $(docker ps -q)`
+            + ' | sort | head -1 | grep web',
+        },
+      ],
       workload: { for: '18s' },
       cell: { within: '30s', failures: [{ kind: 'lost' }] },
     });
     expect((await shop.run()).stdout).toMatch(
-      /did not happen.*recovered; [1-9].*cannot lose power.*no acquittal/s,
+      /did not happen.*recovered; [1-9][^;]*cannot lose power.*no acquittal/s,
     );
   });
 

@@ -130,6 +130,18 @@ jest.setTimeout(300_000);
     expect(inventory()).toEqual(before);
   });
 
+  it('keeps a fixed subnet, unless that is in use', async () => {
+    const subnet = '172.17.0.0/16';
+    const shop = new Shop(top, address, {
+      project: { networks: { default: { ipam: { config: [{ subnet }] } } } },
+      store: { networks: { default: { ipv4_address: '172.17.0.2' } } },
+      workload: { for: '1s' },
+    });
+    expect(await shop.confirm()).toMatchObject({ confirmed: 0 });
+    docker('network', 'create', '--subnet', subnet, 'taken');
+    expect((await shop.run()).stderr).toContain(`${subnet} of shop_default is in use`);
+  });
+
   it('needs a named engine, and consent to what it creates', async () => {
     const before = inventory();
     const shop = new Shop(top, address, { faults: [{ fault: { kill: 'web', for: '1ms' } }] });
@@ -172,7 +184,7 @@ jest.setTimeout(300_000);
       /lacks the images shop\/absent; confirm pulls and builds nothing/,
       { web: { image: 'shop/absent' } },
     ],
-    [/cannot play a swarm's nodes/, { scenario: { hosts: 2 } }],
+    [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
     [
       /cannot repeat the fault .*disk.*no acquittal/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },

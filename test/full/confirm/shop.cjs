@@ -7,6 +7,7 @@ const { text } = require('node:stream/consumers');
 const { FLAW, FILE } = process.env;
 const agent = new http.Agent({ keepAlive: true });
 let host = 'store';
+let coldRequests = 8;
 let isBroken = false;
 
 function store() {
@@ -32,6 +33,7 @@ function web() {
   let hasServed = false;
   http.createServer(async (request, response) => {
     if (request.url === '/health') return response.end();
+    if (request.url === '/cold') return response.writeHead(coldRequests-- > 0 ? 503 : 200).end();
     const answer = await ask(request.method, await text(request)).catch(() => undefined);
     if (answer) hasServed = true;
     else if (hasServed && FLAW === 'gives-up') isBroken = true;

@@ -40,7 +40,7 @@ export class Copy {
       Labels: site.owner.labels('agent'),
     });
     this.filesFolder = Mountpoint;
-    await this.createClosedNetwork({ Name: DEFAULT_NETWORK });
+    await this.createDefaultNetwork();
     const network = this.nameOf(DEFAULT_NETWORK);
     this.relay = await startAgent(
       site,
@@ -135,6 +135,17 @@ export class Copy {
     return this.withoutPrefix(all.filter((each) => each !== undefined)).filter(
       (each) => name === undefined || isNamed(each, name),
     );
+  }
+
+  /** The project's fixed subnets are held meanwhile, so that the engine chooses another. */
+  private async createDefaultNetwork(): Promise<void> {
+    const held: string[] = [];
+    for (const { name, ipam } of Object.values(this.cell.project.networks)) {
+      const Config = ipam?.config?.map(({ subnet = '' }) => ({ Subnet: subnet }));
+      if (Config) held.push(await this.createClosedNetwork({ Name: name, IPAM: { Config } }));
+    }
+    await this.createClosedNetwork({ Name: DEFAULT_NETWORK });
+    for (const id of held) await this.engine.call('DELETE', `/networks/${id}`);
   }
 
   private async createClosedNetwork(network: Resource): Promise<string> {
