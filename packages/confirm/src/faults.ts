@@ -82,6 +82,12 @@ export class Injector {
     return replies.reduce((sum, { hits = 0 }) => sum + hits, 0);
   }
 
+  async checkAgents(): Promise<void> {
+    for (const agent of await Promise.allSettled(this.filters.values())) {
+      if (agent.status === 'fulfilled') await agent.value.order({ kind: 'ping' });
+    }
+  }
+
   private async apply(fault: RealFault, until: SimTime): Promise<unknown> {
     switch (fault.kind) {
       case 'command': {

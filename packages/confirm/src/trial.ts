@@ -103,8 +103,9 @@ class Trial {
       : steps.slice(steps.indexOf(wait) + 1))
       await this.take(step);
     await Promise.all([...this.workloads, ...this.background]);
-    // Requests that failed for want of the relay must not count against the system.
+    // Requests that failed for want of an agent must not count against the system.
     await copy.relay.order({ kind: 'ping' });
+    await injector.checkAgents();
     return facts;
   }
 

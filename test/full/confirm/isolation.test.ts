@@ -15,6 +15,37 @@ const PROBE = `const own = require('os').networkInterfaces().eth0[0].address;
   for (const folder of process.argv.slice(2)) require('fs').writeFileSync(folder + '/copy', '');
   setTimeout(process.exit, 1500)`;
 
+/** A project that names, in each way, what the running one uses. */
+const sharingWith = (outer: string): Changes => ({
+  project: {
+    volumes: {
+      data: { name: 'data' },
+      device: { driver_opts: { type: 'none', o: 'bind', device: outer } },
+    },
+    networks: { default: { name: 'net' } },
+  },
+  store: {
+    image: 'shop/store',
+    container_name: 'store',
+    labels: { 'traefik.enable': 'true' },
+    volumes: [
+      './app:/app',
+      'data:/data',
+      'device:/device',
+      './app/link:/linked',
+      `${outer}:/outer`,
+    ],
+  },
+  steps: [
+    { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
+    { host1: 'docker inspect store', expect: { not: 'traefik' } },
+    { host1: 'docker kill host-server', expect: { exit: 1 } },
+    { host1: 'docker compose down && docker compose up -d' },
+  ],
+  workload: { for: '1s', to: 'tcp://host1:8080' },
+  faults: [{ host1: 'docker compose down --volumes' }],
+});
+
 jest.setTimeout(300_000);
 
 (canStartEngine ? describe : describe.skip)('the copy of confirm', () => {
@@ -30,35 +61,7 @@ jest.setTimeout(300_000);
     mkdirSync(outer);
     docker('create', '--name', 'base', BASE_IMAGE, 'node');
     docker('commit', '--change', 'VOLUME /implied', 'base', 'shop/store');
-    const shop = new Shop(top, address, {
-      project: {
-        volumes: {
-          data: { name: 'data' },
-          device: { driver_opts: { type: 'none', o: 'bind', device: outer } },
-        },
-        networks: { default: { name: 'net' } },
-      },
-      store: {
-        image: 'shop/store',
-        container_name: 'store',
-        labels: { 'traefik.enable': 'true' },
-        volumes: [
-          './app:/app',
-          'data:/data',
-          'device:/device',
-          './app/link:/linked',
-          `${outer}:/outer`,
-        ],
-      },
-      steps: [
-        { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
-        { host1: 'docker inspect store', expect: { not: 'traefik' } },
-        { host1: 'docker kill host-server', expect: { exit: 1 } },
-        { host1: 'docker compose down && docker compose up -d' },
-      ],
-      workload: { for: '1s', to: 'tcp://host1:8080' },
-      faults: [{ host1: 'docker compose down --volumes' }],
-    });
+    const shop = new Shop(top, address, sharingWith(outer));
     const app = join(shop.path, 'app');
     symlinkSync(outer, join(app, 'link'));
     writeFileSync(join(app, 'probe.cjs'), PROBE);

@@ -1,5 +1,7 @@
 // Applies one rule to the packets of a container.
 
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import type { PacketRule } from './protocol.js';
 import { type QueuedPacket, queuePackets } from './queue.js';
 
@@ -14,6 +16,8 @@ const DNS = {
   end: 20,
   servfail: 0x8182,
 } as const;
+const PROBE_MS = 10_000;
+const LOOPBACK = '127.0.0.1';
 const EMBEDDED_DNS = '127.0.0.11';
 
 export class PacketFilter {
@@ -30,6 +34,20 @@ export class PacketFilter {
     this.rule = rule;
     this.hits = 0;
     return hits;
+  }
+
+  /** A stalled queue would look like a system that does not recover. */
+  async mustPassPackets(): Promise<void> {
+    const socket = createSocket('udp4').bind(0, LOOPBACK, () =>
+      socket.send('probe', socket.address().port, LOOPBACK),
+    );
+    try {
+      await once(socket, 'message', { signal: AbortSignal.timeout(PROBE_MS) });
+    } catch (cause) {
+      throw new Error('its packet filter has stalled', { cause });
+    } finally {
+      socket.close();
+    }
   }
 
   private take(packet: QueuedPacket): void {

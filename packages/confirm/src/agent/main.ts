@@ -8,6 +8,7 @@ import { resetConnections } from './reset.js';
 
 const send = (message: Reply | StreamEvent): void =>
   void process.stdout.write(`${JSON.stringify(message)}\n`);
+let turn = Promise.resolve();
 let relay: Relay | undefined;
 let filter: PacketFilter | undefined;
 
@@ -16,14 +17,13 @@ createInterface({ input: process.stdin })
   .on('line', (line) => {
     const message = JSON.parse(line) as Order | StreamEvent;
     if ('stream' in message) return relay!.take(message);
-    try {
-      send(obey(message));
-    } catch (error) {
-      send({ error: (error as Error).message });
-    }
+    turn = turn
+      .then(() => obey(message))
+      .then(send, (error: Error) => send({ error: error.message }));
   });
 
-function obey(order: Order): Reply {
+async function obey(order: Order): Promise<Reply> {
+  if (order.kind === 'ping') await filter?.mustPassPackets();
   if (order.kind === 'filter') return { hits: (filter ??= new PacketFilter()).replace(order.rule) };
   if (order.kind === 'kill') process.kill(order.pid, 'SIGKILL');
   if (order.kind === 'relay') relay = new Relay(order.routes, send);

@@ -16,6 +16,9 @@ const NLMSG_ERROR = 2;
 const NLMSG_MIN_TYPE = 16;
 const ATTRIBUTE_TYPE_MASK = 0x3fff;
 
+/** koffi ends a watch whose handle is collected. */
+const watches: object[] = [];
+
 export class Netlink {
   private readonly koffi = loadKoffi();
   private readonly file: number;
@@ -54,7 +57,7 @@ export class Netlink {
   }
 
   watch(onReadable: () => void): void {
-    this.koffi.node.poll(this.file, { readable: true }, onReadable);
+    watches.push(this.koffi.node.poll(this.file, { readable: true }, onReadable));
   }
 
   private read(): Buffer {

@@ -1,6 +1,7 @@
-import { temporaryFolder } from '../../support/command.js';
-import { BASE_IMAGE, canStartEngine, testEngine } from '../in-docker/engine.js';
-import { type Changes, READY, Shop, VISITS, WRITES } from './shop.js';
+import { temporaryFolder } from '../support/command.js';
+import { BASE_IMAGE, canStartEngine, testEngine } from '../full/in-docker/engine.js';
+import { type Changes, READY, Shop, VISITS, WRITES } from '../full/confirm/shop.js';
+import { IS_EXHAUSTIVE } from './extent.js';
 
 const fault = (keys: object, lasting = '3s'): object => ({ fault: { ...keys, for: lasting } });
 const flawed = (FLAW: string, ...faults: object[]): Changes => ({
@@ -15,6 +16,41 @@ const MOVE = [
   'docker start holder',
   'docker compose up -d --no-deps --force-recreate store',
 ].join(' && ');
+
+const FAULTS: [string, Changes][] = [
+  ['a freeze', flawed('gives-up', fault({ freeze: 'store' }))],
+  ['a partition', flawed('gives-up', fault({ isolate: 'store' }))],
+  ['a delay', flawed('gives-up', fault({ delay: '1.2s', container: 'store' }))],
+  [
+    'a lost answer',
+    flawed('gives-up', fault({ cut: 1, container: 'store', port: 80, direction: 'out' }, '5ms')),
+  ],
+  [
+    'failing lookups',
+    flawed(
+      'gives-up',
+      fault({ dns: 'servfail', container: 'web' }),
+      fault({ reset: 'web', port: 80 }, '1ms'),
+    ),
+  ],
+  ['a move to another address', flawed('address', { host1: MOVE })],
+  [
+    'a stop that silences a consumer',
+    {
+      ...flawed('consumer', fault({ restart: 'store' }, '1s')),
+      workload: { to: 'http://host1:8080/health', for: '14s' },
+      cell: { failures: [{ kind: 'silence', service: 'web', peer: 'store' }] },
+    },
+  ],
+  [
+    'down and up with an anonymous volume',
+    {
+      store: { volumes: ['./app:/app', '/data'] },
+      faults: [{ host1: 'docker compose down && docker compose up -d' }],
+      cell: { failures: [{ kind: 'folder', service: 'store', folder: '/data' }] },
+    },
+  ],
+];
 
 jest.setTimeout(600_000);
 
@@ -50,46 +86,24 @@ jest.setTimeout(600_000);
     expect(await shop.confirm(file)).toMatchObject({ repeats: 1, confirmed: 0 });
   });
 
-  it.concurrent.each<[string, Changes]>([
-    ['a freeze', flawed('gives-up', fault({ freeze: 'store' }))],
-    ['a partition', flawed('gives-up', fault({ isolate: 'store' }))],
-    ['a delay', flawed('gives-up', fault({ delay: '1.2s', container: 'store' }))],
-    [
-      'a lost answer',
-      flawed('gives-up', fault({ cut: 1, container: 'store', port: 80, direction: 'out' }, '5ms')),
-    ],
-    [
-      'failing lookups',
-      flawed(
-        'gives-up',
-        fault({ dns: 'servfail', container: 'web' }),
-        fault({ reset: 'web', port: 80 }, '1ms'),
-      ),
-    ],
-    ['a move to another address', flawed('address', { host1: MOVE })],
-    [
-      'a stop that silences a consumer',
-      {
-        ...flawed('consumer', fault({ restart: 'store' }, '1s')),
-        workload: { to: 'http://host1:8080/health', for: '14s' },
-        cell: { failures: [{ kind: 'silence', service: 'web', peer: 'store' }] },
-      },
-    ],
-    [
-      'down and up with an anonymous volume',
-      {
-        store: { volumes: ['./app:/app', '/data'] },
-        faults: [{ host1: 'docker compose down && docker compose up -d' }],
-        cell: { failures: [{ kind: 'folder', service: 'store', folder: '/data' }] },
-      },
-    ],
-  ])('repeats %s', async (_, changes) => {
-    expect(await new Shop(top, address, changes).confirm()).toMatchObject({
-      confirmed: 1,
-      sameAsLab: 1,
-      runs: [{ notes: [] }],
+  it.concurrent('passes all packets again after a fault', async () => {
+    const shop = new Shop(top, address, {
+      workload: { rate: '20/s', for: '25s' },
+      faults: [fault({ delay: '100ms', container: 'store' })],
     });
+    expect(await shop.confirm()).toMatchObject({ confirmed: 0, runs: [{ notes: [] }] });
   });
+
+  it.concurrent.each(IS_EXHAUSTIVE ? FAULTS : FAULTS.slice(0, 2))(
+    'repeats %s',
+    async (_, changes) => {
+      expect(await new Shop(top, address, changes).confirm()).toMatchObject({
+        confirmed: 1,
+        sameAsLab: 1,
+        runs: [{ notes: [] }],
+      });
+    },
+  );
 
   it.concurrent("tells a failure of another kind from the lab's", async () => {
     const shop = new Shop(top, address, {
