@@ -74,7 +74,7 @@ class Trial {
     forwardPorts(machine, copy.relay, Object.keys(cell.routes).map(Number));
     await this.setUp(steps.slice(deployment, firstWorkload));
     await injector.prepare();
-    const marks = await markFolders(copy);
+    const marks = await markFolders(copy, injector.notes);
     await this.setUp(steps.slice(firstWorkload, steps.indexOf(wait)));
 
     const waitAt = machine.now();
@@ -103,8 +103,9 @@ class Trial {
       : steps.slice(steps.indexOf(wait) + 1))
       await this.take(step);
     await Promise.all([...this.workloads, ...this.background]);
-    // Requests that failed for want of the relay must not count against the system.
+    // Requests that failed for want of an agent must not count against the system.
     await copy.relay.order({ kind: 'ping' });
+    await injector.checkAgents();
     return facts;
   }
 

@@ -15,6 +15,37 @@ const PROBE = `const own = require('os').networkInterfaces().eth0[0].address;
   for (const folder of process.argv.slice(2)) require('fs').writeFileSync(folder + '/copy', '');
   setTimeout(process.exit, 1500)`;
 
+/** A project that names, in each way, what the running one uses. */
+const sharingWith = (outer: string): Changes => ({
+  project: {
+    volumes: {
+      data: { name: 'data' },
+      device: { driver_opts: { type: 'none', o: 'bind', device: outer } },
+    },
+    networks: { default: { name: 'net' } },
+  },
+  store: {
+    image: 'shop/store',
+    container_name: 'store',
+    labels: { 'traefik.enable': 'true' },
+    volumes: [
+      './app:/app',
+      'data:/data',
+      'device:/device',
+      './app/link:/linked',
+      `${outer}:/outer`,
+    ],
+  },
+  steps: [
+    { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
+    { host1: 'docker inspect store', expect: { not: 'traefik' } },
+    { host1: 'docker kill host-server', expect: { exit: 1 } },
+    { host1: 'docker compose down && docker compose up -d' },
+  ],
+  workload: { for: '1s', to: 'tcp://host1:8080' },
+  faults: [{ host1: 'docker compose down --volumes' }],
+});
+
 jest.setTimeout(300_000);
 
 (canStartEngine ? describe : describe.skip)('the copy of confirm', () => {
@@ -30,35 +61,7 @@ jest.setTimeout(300_000);
     mkdirSync(outer);
     docker('create', '--name', 'base', BASE_IMAGE, 'node');
     docker('commit', '--change', 'VOLUME /implied', 'base', 'shop/store');
-    const shop = new Shop(top, address, {
-      project: {
-        volumes: {
-          data: { name: 'data' },
-          device: { driver_opts: { type: 'none', o: 'bind', device: outer } },
-        },
-        networks: { default: { name: 'net' } },
-      },
-      store: {
-        image: 'shop/store',
-        container_name: 'store',
-        labels: { 'traefik.enable': 'true' },
-        volumes: [
-          './app:/app',
-          'data:/data',
-          'device:/device',
-          './app/link:/linked',
-          `${outer}:/outer`,
-        ],
-      },
-      steps: [
-        { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
-        { host1: 'docker inspect store', expect: { not: 'traefik' } },
-        { host1: 'docker kill host-server', expect: { exit: 1 } },
-        { host1: 'docker compose down && docker compose up -d' },
-      ],
-      workload: { for: '1s', to: 'tcp://host1:8080' },
-      faults: [{ host1: 'docker compose down --volumes' }],
-    });
+    const shop = new Shop(top, address, sharingWith(outer));
     const app = join(shop.path, 'app');
     symlinkSync(outer, join(app, 'link'));
     writeFileSync(join(app, 'probe.cjs'), PROBE);
@@ -130,6 +133,18 @@ jest.setTimeout(300_000);
     expect(inventory()).toEqual(before);
   });
 
+  it('keeps a fixed subnet, unless that is in use', async () => {
+    const subnet = '172.17.0.0/16';
+    const shop = new Shop(top, address, {
+      project: { networks: { default: { ipam: { config: [{ subnet }] } } } },
+      store: { networks: { default: { ipv4_address: '172.17.0.2' } } },
+      workload: { for: '1s' },
+    });
+    expect(await shop.confirm()).toMatchObject({ confirmed: 0 });
+    docker('network', 'create', '--subnet', subnet, 'taken');
+    expect((await shop.run()).stderr).toContain(`${subnet} of shop_default is in use`);
+  });
+
   it('needs a named engine, and consent to what it creates', async () => {
     const before = inventory();
     const shop = new Shop(top, address, { faults: [{ fault: { kill: 'web', for: '1ms' } }] });
@@ -172,7 +187,7 @@ jest.setTimeout(300_000);
       /lacks the images shop\/absent; confirm pulls and builds nothing/,
       { web: { image: 'shop/absent' } },
     ],
-    [/cannot play a swarm's nodes/, { scenario: { hosts: 2 } }],
+    [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
     [
       /cannot repeat the fault .*disk.*no acquittal/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },
