@@ -7,13 +7,13 @@ services:
     depends_on: [api]
   api:
     build: api
+    restart: unless-stopped
     environment: { REDIS_HOST: redis }
     depends_on:
       redis: { condition: service_healthy }
   redis:
     image: redis:7
     restart: unless-stopped
-    command: redis-server --appendonly yes
     volumes: ["data:/data"]
     healthcheck: { test: redis-cli ping, interval: 2s }
 volumes:

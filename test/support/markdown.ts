@@ -15,7 +15,8 @@ export function blocksOf(page: string, info: string): string[] {
 /** `text` after the change that a `diff` block shows. */
 export function patched(text: string, diff: string): string {
   const linesWith = (sign: string): string =>
-    diff.split('\n').filter((line) => line.startsWith(sign)).map((line) => line.slice(1)).join('\n');
+    diff.split('\n').filter((line) => line.startsWith(sign) || line.startsWith(' '))
+      .map((line) => line.slice(1)).join('\n');
   expect(text).toContain(linesWith('-'));
   return text.replace(linesWith('-'), () => linesWith('+'));
 }

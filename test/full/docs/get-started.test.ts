@@ -1,28 +1,29 @@
-// Types docs/get-started.md, with Debian's nginx as the real image. Each test continues where the one before it ended.
+// Types docs/get-started.md, with the test images as the real ones. Each test continues where the one before it ended.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ROOT } from '../../support/command.js';
 import { testImageFolders } from '../../support/images/store.js';
 import { blocksOf, pageText, patched } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
 import { expectShown } from './shown.js';
 
 const PAGE = 'docs/get-started.md';
-const [install, doctor, init, drill, drillAgain, addToCi, ...untyped] = blocksOf(PAGE, 'sh');
+const [install, doctor, copy, init, drill, drillAgain, addToCi, ...untyped] = blocksOf(PAGE, 'sh');
 const [services, finding, success] = blocksOf(PAGE, 'text').map((excerpt) => `…${excerpt}…`);
-const proxyConfig = blocksOf(PAGE, 'nginx proxy.conf')[0]!;
 
 const reader = terminal();
-const site = join(reader.folder, 'site');
+const site = join(reader.folder, 'guestbook');
 /** With a command outside `node_modules` on the path, hints say `netreel`, as after a global installation. */
-const ENTER = 'export PATH="$PWD:$PATH" NETREEL_HOME="$PWD/site/.netreel"; cd site';
+const ENTER = 'export PATH="$PWD:$PATH" NETREEL_HOME="$PWD/guestbook/.netreel"; cd guestbook';
 const type = (block: string): Promise<string> => reader.type(`${ENTER}\n${block}`);
 
 beforeAll(async () => {
-  mkdirSync(site);
-  writeFileSync(join(site, 'compose.yaml'), blocksOf(PAGE, 'yaml compose.yaml')[0]!);
-  writeFileSync(join(site, 'proxy.conf'), proxyConfig);
-  await type(`netreel image load '${testImageFolders('nginx')[0]}' --tag nginx:1.27`);
+  symlinkSync(join(ROOT, 'examples'), join(reader.folder, 'examples'));
+  await reader.type(copy!, { '~/': './' });
+  for (const tag of ['nginx:1.27', 'node:22', 'redis:7']) {
+    await type(`netreel image load '${testImageFolders(tag.split(':')[0]!)[0]}' --tag ${tag}`);
+  }
 });
 
 it('has no further commands', () => expect(untyped).toEqual([]));
@@ -40,21 +41,23 @@ it('checks the machine and writes the scenario', async () => {
   expectShown(await type(init!), services!);
 });
 
-it('finds that the proxy keeps an old address', async () => {
+it('finds that Redis loses an entry', async () => {
   const output = await type(`${drill!.trim()} 2>progress.log || echo "exit status $?"`);
   expectShown(output, finding!);
   expect(output).toMatch(/exit status 1\n$/);
-  expect(existsSync(join(site, '.netreel/drills/site/index.html'))).toBe(true);
+  expect(existsSync(join(site, '.netreel/drills/guestbook/index.html'))).toBe(true);
 });
 
 it('confirms the fix', async () => {
-  writeFileSync(join(site, 'proxy.conf'), patched(proxyConfig, blocksOf(PAGE, 'diff')[0]!));
+  const file = join(site, 'compose.yaml');
+  writeFileSync(file, patched(readFileSync(file, 'utf8'), blocksOf(PAGE, 'diff')[0]!));
   expectShown(await type(drillAgain!), success!);
 });
 
 it('stages a workflow with all that it needs', async () => {
   await type(addToCi!);
   expect((await type('git ls-files')).trim().split('\n'))
-    .toEqual(['.github/netreel.tgz', '.github/workflows/netreel.yml', 'compose.yaml', 'netreel.yaml', 'proxy.conf']);
+    .toEqual(['.github/netreel.tgz', '.github/workflows/netreel.yml', 'api/Dockerfile', 'api/server.cjs',
+      'compose.yaml', 'netreel.yaml', 'nginx.conf']);
   expect(readFileSync(join(site, '.github/workflows/netreel.yml'), 'utf8')).toContain('run: netreel drill');
 });

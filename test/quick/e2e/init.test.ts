@@ -29,7 +29,8 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
   expect(drill.status).toBe(1);
   const { cells: [cell] } = JSON.parse(drill.stdout) as { cells: [{ file: string; run: string }] };
 
-  writeFileSync(join(folder, 'compose.override.yaml'), 'services: {api: {restart: always}, redis: {restart: always}}');
+  expect(netreel('run', cell.file).status).toBe(1);
+  writeFileSync(join(folder, 'compose.override.yaml'), 'services: {redis: {command: redis-server --appendonly yes}}');
   expect(netreel('run', cell.file).status).toBe(0);
   for (const name of ['compose.yaml', 'compose.override.yaml', 'nginx.conf', 'api']) {
     rmSync(join(folder, name), { recursive: true });
