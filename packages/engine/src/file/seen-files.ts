@@ -187,7 +187,7 @@ export class SeenFiles<S extends FileSource = FileSource> {
 }
 
 /** A folder with the permissions, the time and the owner that it shows. */
-export function shownFolder({ opaque, entries, inode }: FolderNode, pair: Pair): FolderNode {
+function shownFolder({ opaque, entries, inode }: FolderNode, pair: Pair): FolderNode {
   const { mode, modifiedAt } = folderFacts(pair);
   const { owner, attributes } = folderTraits(pair);
   return { kind: 'folder', mode, modifiedAt, opaque, entries, owner, attributes, inode };
@@ -251,4 +251,9 @@ function mountedAt(mount: MountPoint, source: FileSource): Place {
   // A volume that nobody has written to is a folder all the same.
   const pair = root.reduce(inside, { upper: source.treeOf(tree) ?? folderNode(0o755, 0), lower });
   return { tree, inner: `/${root.join('/')}`, pair, readOnly, isMount: true, mount };
+}
+
+/** The node; a folder with the permissions that it shows. */
+export function withMode({ node, place }: Existing): SeenNode {
+  return node.kind === 'folder' ? shownFolder(node, place.pair) : node;
 }

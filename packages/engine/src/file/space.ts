@@ -16,7 +16,7 @@ import { OpenInode } from './open-inode.js';
 import { installPackages } from './packages.js';
 import { BUSY, CROSS_DEVICE, READ_ONLY, moveFlaw, noFile } from './refusals.js';
 import { type Existing, type FileSource, type Located, NO_SUCH, type Place, SeenFiles,
-  shownFolder } from './seen-files.js';
+  withMode } from './seen-files.js';
 import { namesIn } from './union.js';
 import { packed, packedText } from './written.js';
 
@@ -397,9 +397,4 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     this.source.emit({ type: 'FilePatched', tree, path: inner, at: 0, bytes: new Uint8Array(bytesIn(content)),
       sizeBytes: sizeIn(content) });
   }
-}
-
-/** The node; a folder with the permissions that it shows. */
-function withMode({ node, place }: Existing): SeenNode {
-  return node.kind === 'folder' ? shownFolder(node, place.pair) : node;
 }
