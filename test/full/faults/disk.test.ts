@@ -1,6 +1,7 @@
 // The disk under faults, for simulated programs, Node.js and Python. real-programs.test.ts has real programs.
 
 import type { Activity } from '@netreel/host';
+import type { LabSetting } from '@netreel/sim';
 import { FaultLab } from './lab.js';
 
 /** Each replaces /data/state by a rename, prints a line, and appends to a log without a sync. */
@@ -26,8 +27,8 @@ with open('/data/log', 'a') as file: file.write('unsynced')
 };
 const GUESTS = [['node:20 node /save.js'], ['python:3 python /save.py']] as const;
 
-function setUp(seed = 1) {
-  const lab = new FaultLab(1, seed, PROGRAMS);
+function setUp(seed = 1, settings?: readonly LabSetting[]) {
+  const lab = new FaultLab(1, seed, PROGRAMS, settings);
   const inVolume = (line: string): string => lab.type(`docker run --rm -v data:/data busybox sh -c '${line}'`);
   inVolume('printf old > /data/state; printf synced, > /data/log; sync');
   const run = (guest: string): void => void lab.type('docker rm -f app; docker run -d --name app -v data:/data '
@@ -153,4 +154,27 @@ it('an observer hears of file calls and sends, and changes no history', () => {
   expect(labels('app')).toEqual(['create /data/new', 'write /data/new', 'fsync /data/new', 'rename /data/state',
     'fsync /data', 'write /data/log']);
   expect(labels('client')).toEqual([expect.stringMatching(/^80 GET \/ HTTP\/1.1\.\.Host/)]);
+});
+
+describe('on ext4', () => {
+  it('the end of a container syncs the disk, unless the power loss has ended it', () => {
+    const { lab, run, files, losePower } = setUp(1, ['ext4-journal']);
+    lab.fault('power-loss: host1, container: app, after-file-calls: 4, unsynced: lost, for: 20s');
+    lab.type('docker create --name app -v data:/data -v /save.js:/save.js node:20 node /save.js');
+    lab.succeeds('docker start app');
+    lab.seconds(25);
+    expect(files()).toBe('log=synced, new=new state=old');
+    run(GUESTS[0][0]);
+    losePower('unsynced: lost');
+    expect(files()).toBe('log=synced,unsynced state=new');
+  });
+
+  it.each([['fsync', 'log=Synced,'], ['fdatasync', 'log=Synced, state=old']])(
+    'a removal and then %s of an overwritten file leave %s', (call, left) => {
+      const { run, files, losePower } = setUp(1, ['ext4-journal']);
+      run(`node:20 node -e "fs.rmSync('/data/state'); const log = fs.openSync('/data/log', 'r+');
+        fs.writeSync(log, 'S'); fs.${call}Sync(log); setTimeout(() => {}, 60000)"`);
+      losePower('unsynced: lost');
+      expect(files()).toBe(left);
+    });
 });

@@ -1,7 +1,7 @@
 // A lab in this process whose faults are written as in a scenario.
 
 import { readScenario } from '@netreel/scenario';
-import { type AnyRecord, NEVER, SECOND } from '@netreel/sim';
+import { type AnyRecord, type LabSetting, NEVER, SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
 import { CaveatCollector, describeCaveat } from '@netreel/views';
 import { MemoryFiles } from '@netreel/world';
@@ -10,8 +10,9 @@ export class FaultLab extends TestLab {
   private faults = 0;
 
   /** `given`: what typed lines can mount and copy. */
-  constructor(hosts: number, seed = 1, private readonly given: Readonly<Record<string, string>> = {}) {
-    super(labOf(hosts, seed, false));
+  constructor(hosts: number, seed = 1, private readonly given: Readonly<Record<string, string>> = {},
+    settings?: readonly LabSetting[]) {
+    super({ ...labOf(hosts, seed, false), ...(settings && { settings }) });
   }
 
   /** Types a line that must succeed, and returns its output. */

@@ -41,6 +41,8 @@ function shop(habits: string, keys = {}) {
       images: 'any',
       compose: '.',
       disk: { unsynced: 'lost' },
+      // A drill has ext4 all the same.
+      'ext4-journal': false,
       drill: { redelivery: '4m' },
       ...(habits.includes('mail') && {
         outside: { 'mail.test': { answers: { 'POST /send': {} } } },
@@ -64,6 +66,7 @@ test.each([
   ],
   ['rewrite', 'store kill', 'failure lost-write store', /has emptied items.*each write truncates/],
   ['no-sync', 'host1 power-loss', 'failure lost-write store', /not synced it; the power failed/],
+  ['no-folder-sync', 'host1 power-loss', 'failure lost-write store', /items, but not the folder/],
   ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
   [
     'no-sync no-volume',

@@ -39,7 +39,7 @@ function store() {
     );
     sync(path);
     fs.renameSync(path, file);
-    sync(FOLDER);
+    if (!has('no-folder-sync')) sync(FOLDER);
     return result;
   };
   const isDue = ({ status, at }) =>
