@@ -67,6 +67,7 @@ export function readCell(file: string): Cell {
     files: { ...scenario.files, 'compose.yaml': forRealEngine(scenario.files!['compose.yaml']!) },
     binds: new Binds(
       used.filter(({ builds, place }) => builds === undefined && isMounted(project, place)),
+      scenario.lab.bindOwners,
     ),
     routes: Object.fromEntries(ports.map(({ published, target }) => [published, target])),
     action: record?.action ?? file,

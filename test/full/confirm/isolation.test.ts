@@ -36,7 +36,9 @@ const sharingWith = (outer: string): Changes => ({
       `${outer}:/outer`,
     ],
   },
+  scenario: { compose: { owners: { store: { '/outer': '33:33' } } } },
   steps: [
+    { host1: `docker exec store node -p 'fs.statSync("/outer").uid'`, expect: { stdout: '33' } },
     { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
     { host1: 'docker inspect store', expect: { not: 'traefik' } },
     { host1: 'docker kill host-server', expect: { exit: 1 } },

@@ -4,6 +4,7 @@ import { lstatSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { isWithin } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
 import { type Entry, entriesOf } from '../engine/archive.js';
 
 /** A path of this machine, and where a lab's host has it. */
@@ -20,7 +21,10 @@ const SYSTEM = /^\/($|(proc|sys|dev|(var\/)?run|var\/lib\/docker)(\/|$))|\.sock$
 export class Binds {
   private readonly used: readonly UsedPath[];
 
-  constructor(used: readonly UsedPath[]) {
+  constructor(
+    used: readonly UsedPath[],
+    private readonly owners: NonNullable<LabSpec['bindOwners']> = {},
+  ) {
     // The engine would follow a link in a bind's source, and so leave the volume.
     this.used = used
       .map(({ source, place }) => ({ source: realpathSync(source), place }))
@@ -53,6 +57,9 @@ export class Binds {
 
   *entries(): Generator<Entry> {
     for (const root of this.roots) yield* entriesOf(root, join('copied', root));
+    for (const [place, owner] of Object.entries(this.owners)) {
+      if (this.kindOf(place) === 'empty') yield { name: this.pathOf(place), owner };
+    }
   }
 
   /** Refuses what cannot be read, or is too much. */
@@ -60,11 +67,12 @@ export class Binds {
     let [bytes, files] = [0, 0];
     try {
       for (const { source } of this.entries()) {
-        bytes += source!.stats.size;
+        if (source === undefined) continue;
+        bytes += source.stats.size;
         if (bytes <= LIMITS.bytes && ++files <= LIMITS.files) continue;
         throw new UserError(
           EXIT.wrong,
-          `the binds have more than ${LIMITS.bytes / 1e9} GB or ${LIMITS.files} files, at ${source!.path}`,
+          `the binds have more than ${LIMITS.bytes / 1e9} GB or ${LIMITS.files} files, at ${source.path}`,
         );
       }
     } catch (error) {

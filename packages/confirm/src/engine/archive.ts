@@ -7,7 +7,9 @@ import { type Headers, type Pack, pack } from 'tar-stream';
 
 export interface Entry {
   readonly name: string;
-  /** Absent for an empty file. */
+  /** Makes it an empty folder of this user. */
+  readonly owner?: { readonly uid: number; readonly gid: number };
+  /** Absent for an empty file or folder. */
   readonly source?: { readonly path: string; readonly stats: Stats };
 }
 
@@ -31,10 +33,14 @@ export function archiveOf(entries: Iterable<Entry>): NodeJS.ReadableStream {
 }
 
 async function fill(archive: Pack, entries: Iterable<Entry>): Promise<void> {
-  for (const { name, source } of entries) {
+  for (const { name, source, owner } of entries) {
     // A file that a running program writes may not keep its size, so it is read at once.
     const content = source?.stats.isFile() ? await readFile(source.path) : Buffer.alloc(0);
-    const header = { name: join('.', name), ...(source && headerOf(source.path, source.stats)) };
+    const header = {
+      name: join('.', name),
+      ...(owner && { ...owner, type: 'directory' as const }),
+      ...(source && headerOf(source.path, source.stats)),
+    };
     await new Promise((resolve) => archive.entry(header, content, resolve));
   }
   archive.finalize();
