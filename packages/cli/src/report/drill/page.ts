@@ -44,9 +44,9 @@ ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p
 ${matrix(report, first)}
 <p class="legend">${tones.join('')}</p>
 <p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
-${list('What the requests do', coverageLines(report.coverage))}
 ${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
+${list('What the requests do', coverageLines(report.coverage))}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list('Compared with the baseline', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
