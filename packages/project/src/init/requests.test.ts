@@ -3,7 +3,8 @@ import { endpointsOf, guessedAnswers, requestsOf, Clients, urlOf } from './reque
 
 function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>>): ProjectSummary {
   const summaries = Object.entries(services).map(([name, settings]) => ({ name, settings, image: settings.image ?? 'x',
-    hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [], secretFiles: {},
+    hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [],
+      bindSources: {}, secretFiles: {},
     startRank: 0, containers: [],
     isInternal: false, hasOverlay: false }));
   return { networks: {}, name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
