@@ -152,14 +152,6 @@ test('the draft of a failed upload beside its name is no second write', async ()
   expect(findings.map(({ severity }) => severity)).toEqual(['warning']);
 });
 
-test('a power loss that spares the unsynced writes of a hosted program says so', async () => {
-  const folder = shop('no-sync');
-  const scenario = { ...JSON.parse(folder.read('netreel.yaml')), disk: undefined };
-  folder.write({ 'netreel.yaml': JSON.stringify(scenario) });
-  const { cells } = await drill(folder, 'host1 power-loss');
-  expect(cells[0]!.notes.join()).toContain('store has kept unsynced writes');
-});
-
 test('read-back: false keeps the drill from judging writes', async () => {
   const { findings } = await drill(shop('memory', { 'read-back': false }), 'store kill');
   expect(findings).toEqual([]);

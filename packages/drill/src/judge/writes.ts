@@ -3,7 +3,6 @@
 import { SECOND } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
-import { serviceImagesOf } from '../facts/images.js';
 import {
   type Misreading,
   acknowledgedOf,
@@ -84,7 +83,7 @@ class WriteAudit {
     ];
     return {
       symptoms,
-      notes: [...this.unread(), ...(symptoms.length === 0 ? this.spared() : [])],
+      notes: this.unread(),
       lateNs: this.lateNs(
         first.filter((each) => !isAmong(last, each)),
         destinations,
@@ -248,27 +247,6 @@ class WriteAudit {
       : [];
   }
 
-  /** Unless the scenario says otherwise, a power loss takes only what real programs wrote. */
-  private spared(): string[] {
-    const { containers, caveats } = this.facts.control;
-    const wasUnsafe = ({ steps }: TracedWrite, service: string): boolean => {
-      const files = steps
-        .filter((step) => step.kind === 'file')
-        .filter(({ from }) => from === service);
-      return files.length > 0 && files.every(({ atPowerLoss = 'safe' }) => atPowerLoss !== 'safe');
-    };
-    const promised = this.writes.filter((write) => this.isAcknowledged(write));
-    return serviceImagesOf(containers, caveats)
-      .filter(
-        ({ kind, service }) =>
-          kind !== 'real' && promised.some((write) => wasUnsafe(write, service)),
-      )
-      .map(
-        ({ service }) =>
-          `${service} has kept unsynced writes in a power loss; drill its real image, which may lose them`,
-      );
-  }
-
   private symptom(
     harm: HarmedWrites['harm'],
     writes: readonly TracedWrite[],
@@ -286,10 +264,8 @@ class WriteAudit {
   }
 
   private share({ length }: readonly TracedWrite[]): string {
-    return (
-      `${length} of ${this.acknowledged.size} acknowledged `
-      + `writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`
-    );
+    return `${length} of ${this.acknowledged.size} acknowledged `
+      + `writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
   }
 
   /** A list of waiting jobs loses each one that is done, and a restart changes when that is. */

@@ -53,8 +53,6 @@ export interface DrillPlan extends DrillSettings {
   readonly idleNs: number;
   /** How long a missing job is waited for. */
   readonly redeliveryNs: number;
-  /** Each run waits for missing writes, instead of being repeated for them. */
-  readonly expectsLoss?: boolean;
   /** Empty without a Compose project or a stack. */
   readonly services: readonly DeclaredService[];
   /** The project's networks by their keys, each with its IPv4 subnet if it declares one. */

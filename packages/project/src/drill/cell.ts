@@ -54,8 +54,7 @@ export class CellRun {
     if (facts === undefined || isConclusive || !varies) return;
     // A cell that has lost a job for good need not wait as long again.
     if (cell.writeHarm && failsUnaccepted(cell)) {
-      const redeliveryNs = Math.min(plan.redeliveryNs, SOON_NS);
-      this.plan = { ...plan, redeliveryNs, expectsLoss: this.runs.takesShortcuts };
+      this.plan = { ...plan, redeliveryNs: Math.min(plan.redeliveryNs, SOON_NS) };
     }
     const hasRecovered = cell.state !== 'not-recovered';
     const variants = (fault.variants?.(subject, plain, facts.run) ?? []).filter(

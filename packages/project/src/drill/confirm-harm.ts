@@ -68,7 +68,7 @@ export function readBackTimeOf(
   { at }: Variant,
 ): Pick<Timing, 'readBackNs'> {
   const isJobStruck = at !== undefined && hasJobs(control);
-  return isJobStruck || plan.expectsLoss
+  return isJobStruck
     ? { readBackNs: Math.max(control.timing.readBackNs!, Math.min(SOON_NS, plan.redeliveryNs)) }
     : {};
 }

@@ -84,13 +84,9 @@ export class DrillRuns {
     }
   }
 
-  get takesShortcuts(): boolean {
-    return this.options.takesShortcuts;
-  }
-
   runnerFor(turn: Pick<Ticket, 'priority' | 'started'>): VariantRunner {
     let struck = 0;
-    return { script: this.script, takesShortcuts: this.takesShortcuts,
+    return { script: this.script, takesShortcuts: this.options.takesShortcuts,
       controlOf: (facts) => this.controlOf(facts),
       run: (timing, injections, ...rest) => {
         const part = injections === undefined ? 'no fault' : struck++ === 0 ? 'cells' : 'repeats';
