@@ -72,7 +72,6 @@ export { FileSpace } from './file/space.js';
 export type { FileCall, FileGate, WriteState } from './file/gate.js';
 export { type DataOutcome, SECTOR_BYTES } from './file/roll-back.js';
 export type { PowerLossChoices, UnsyncedFile } from './file/unsynced.js';
-export { socketName } from './file/seen-files.js';
 export { unpacked } from './file/written.js';
 export { type FileContent, textIn } from './file/content.js';
 export { isKept, keepBundle, keptBundle, keptBundles, keptBytes, listingOf, type Listed } from './file/kept.js';

@@ -174,6 +174,7 @@ export class HostNode implements Behaviour {
   restartDockerd(answers?: () => void): void {
     if (this.swarm.membership.restarted()) this.leftSwarm();
     this.dockerd.start(answers);
+    listenAtEngineSocket(this.unix, this.dockerd, this.machine);
     this.swarm.membership.agent.reportEngine();
   }
 

@@ -1,7 +1,6 @@
 // The files that somebody sees: a tree over the one below it, with other trees mounted in it. Paths are absolute.
 
 import { type FileContent, partOf, sizeIn, textIn } from './content.js';
-import { ENGINE_SOCKET, HOST_TREE } from './host-tree.js';
 import { FOLDER_BYTES, type NodeStatus, lowerInode, statusOf } from './inode.js';
 import { readerOf } from './kept.js';
 import { folderNode, type FolderNode, type SeenNode } from './node.js';
@@ -61,11 +60,6 @@ export interface SpaceStat {
   readonly sizeBytes: number;
   readonly modifiedAt: number;
   readonly isNoExec?: true;
-}
-
-/** A socket lies in one tree, wherever that is mounted. */
-export function socketName(tree: string, path: string): string {
-  return `${tree}:${path}`;
 }
 
 export class SeenFiles<S extends FileSource = FileSource> {
@@ -157,10 +151,9 @@ export class SeenFiles<S extends FileSource = FileSource> {
     const found = this.find(path, true);
     if (typeof found === 'string' || found.node?.kind !== 'socket') return undefined;
     const { tree, inner } = found.place;
-    if (tree === HOST_TREE && inner === ENGINE_SOCKET) return socketName(tree, inner);
     // A socket that a program has bound goes by its inode, which stays through links and renames.
     const number = found.node.inode?.number ?? lowerInode(inner);
-    return socketName(tree, number === lowerInode(inner) ? inner : `#${number}`);
+    return `${tree}:${number === lowerInode(inner) ? inner : `#${number}`}`;
   }
 
   /** The path without links; undefined when nothing is there. */
