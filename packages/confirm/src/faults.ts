@@ -182,7 +182,7 @@ export class Injector {
     try {
       await this.copy.engine.attempt('POST', `/containers/${Id}/${verb}`);
     } catch (error) {
-      if (!(error instanceof EngineError && error.status > 0)) throw error;
+      if (!EngineError.isRefusal(error)) throw error;
       this.notes.push(`${verb} of ${Name.slice(1)} failed: ${error.message}`);
     }
   }

@@ -20,7 +20,7 @@ export async function markFolders(copy: Copy, notes: string[]): Promise<CellFail
         await copy.engine.upload('PUT', routeOf(Id, folder), archiveOf([{ name: MARK }]));
         marked.push(failure);
       } catch (error) {
-        if (!(error instanceof EngineError && error.status > 0)) throw error;
+        if (!EngineError.isRefusal(error)) throw error;
         notes.push(`${folder} of ${service} was not watched: ${error.message}`);
       }
     }

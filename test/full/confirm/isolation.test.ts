@@ -190,6 +190,7 @@ jest.setTimeout(300_000);
       { web: { image: 'shop/absent' } },
     ],
     [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
+    [/cannot play .* several hosts/, { scenario: { hosts: 2 } }],
     [
       /cannot repeat the fault .*disk.*no acquittal/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },

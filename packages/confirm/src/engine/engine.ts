@@ -23,6 +23,11 @@ export class EngineError extends UserError {
   ) {
     super(EXIT.unreachable, message);
   }
+
+  /** Whether the engine has answered with an error, and so can still be reached. */
+  static isRefusal(error: unknown): error is EngineError {
+    return error instanceof EngineError && error.status > 0;
+  }
 }
 
 const MINOR = { oldest: 41, newest: 48 } as const;
