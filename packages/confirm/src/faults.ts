@@ -33,13 +33,18 @@ export class Injector {
   async prepare(): Promise<void> {
     for (const fault of this.faults) {
       if (!('target' in fault)) continue;
-      const targets = await this.running(fault.target);
-      if (targets.length === 0) {
+      if ((await this.running(fault.target)).length === 0) {
         throw new UserError(EXIT.wrong, `the fault hits nothing: the copy runs no ${fault.target}`);
       }
-      if (fault.kind === 'packets' || fault.kind === 'reset')
-        await Promise.all(targets.map((each) => this.filterOf(each)));
+      if (fault.kind === 'packets' || fault.kind === 'reset') await this.startFilters(fault.target);
     }
+  }
+
+  /** An agent's start can take seconds on a busy engine. */
+  async startFilters(target: string): Promise<void> {
+    await this.forEach(target, (each) =>
+      this.filterOf(each).catch((error: unknown) => this.unlessEnded(each, error)),
+    );
   }
 
   async inject(waitAt: SimTime): Promise<void> {

@@ -158,18 +158,20 @@ class Trial {
 
   /**
    * The lab's first silence, if it shows here too: no data in the second half of the time after the
-   * fault.
+   * fault. A late agent counts for as long, since a shorter count would take a pause for a silence.
    */
   private async findSilences(): Promise<CellFailure[]> {
     const { labFailures, afterNs } = this.copy.cell;
     const silence = labFailures?.find(({ kind }) => kind === 'silence');
     if (!silence?.service || !silence.peer) return [];
-    await this.machine.sleepUntil(this.requestsEndAt - afterNs / 2);
-    const hits = await this.injector.filter(
+    const { machine, injector } = this;
+    await machine.sleepUntil(this.requestsEndAt - afterNs / 2);
+    await injector.startFilters(silence.service);
+    const hits = await injector.filter(
       silence.service,
       [silence.peer],
       { kind: 'count', direction: 'both' },
-      this.requestsEndAt,
+      machine.now() + afterNs / 2,
     );
     return hits === 0 ? [silence] : [];
   }
