@@ -155,7 +155,7 @@ export const scenarioShape = z.strictObject({
     .describe('Volumes, by their names in Docker, and absolute folders that all hosts have in common'),
   disk: z.strictObject({
     unsynced: unsyncedFate.describe('What a power loss does to unsynced writes, unless it says: lost, kept, torn or '
-      + 'random (default: only real images lose them)'),
+      + 'random (default: lost in a deep drill; elsewhere only real images lose them)'),
   }).optional().describe('Settings of the hosts\' disks'),
   ...defaultsKeys,
   'start-times': z.record(z.string(), duration).optional()

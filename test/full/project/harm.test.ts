@@ -40,7 +40,6 @@ function shop(habits: string, keys = {}) {
       engine: 28,
       images: 'any',
       compose: '.',
-      disk: { unsynced: 'lost' },
       // A drill has ext4 all the same.
       'ext4-journal': false,
       drill: { redelivery: '4m' },

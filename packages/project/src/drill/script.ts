@@ -87,7 +87,9 @@ export class DrillScript {
     const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
       steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
     // What fails a drill must be possible on a real disk, whatever the scenario's generation.
-    return Object.fromEntries(Object.entries({ ...content, 'ext4-journal': true })
+    // Where writes are read back, a power loss that spared some programs' files would be a false pass.
+    const disk = content['disk'] ?? (timing.readBackNs && { unsynced: 'lost' });
+    return Object.fromEntries(Object.entries({ ...content, ...(disk && { disk }), 'ext4-journal': true })
       .filter(([key]) => key !== 'explore' && key !== 'drill'));
   }
 }
