@@ -107,6 +107,20 @@ test('it takes the lines of curl that work, and follows a job without a unique t
   expect(said + scenario()).not.toContain(KEY);
 });
 
+test('a line of curl that is sent to the login is no write, unless it signs up', () => {
+  const server = `require('http').createServer(({ url }, response) => url === '/login'
+    ? response.setHeader('content-type', 'text/html')
+      .end('<form method=post><input name=user><input type=password name=word></form>')
+    : response.writeHead(302, { location: '/login' }).end()).listen(80)`;
+  const web = { image: 'node:22', command: ['node', '-e', server], ports: ['8080:80'] };
+  const saidFor = (path: string) =>
+    project({ web }, ['--request', `curl localhost:8080${path} -b s=old -d 'note=$id'`]).said;
+  expect(saidFor('/notes')).toMatch(
+    /--login USER[^]*POST \/notes is left out, as it got a redirect to \/login[^]*tests no write/,
+  );
+  expect(saidFor('/sign-up')).not.toContain('is left out');
+});
+
 test('a drill that tests nothing says so, and fails only a new scenario', () => {
   const { netreel, scenario, file } = board({}, '--no-visit');
   const drill = () => netreel('drill --service cache --fault freeze --parallel 0');

@@ -1,6 +1,7 @@
 // Gets into a site by its forms: through its installer, its sign-up and its login.
 
 import { headerOf } from '@netreel/scenario';
+import { redirectOf } from '../har/select.js';
 import { wordsOf } from '../har/values.js';
 import type { LabScript } from '../trial-lab.js';
 import { describeRequest } from './action.js';
@@ -16,6 +17,8 @@ const DOOR = /\b(log ?[io]n|sign ?(in|up)|regist\w*|install\w*|setup|join|admin|
 const LOGIN = /\b(log ?[io]n|sign ?in)\b/;
 const INSTALLER = /\b(install\w*|set ?up|wizard|onboarding|initiali\w*)\b/;
 const SIGN_UP = /\b(sign ?up|regist\w*|join|create)\b/;
+/** Requests that lead to the login when they succeed. */
+const BEFORE_LOGIN = /\b(log ?(in|on|out)|sign ?(in|up|out)|regist\w*|install\w*|set ?up)\b/;
 /** Many applications link to none of their logins. */
 const USUAL_DOORS = ['login', 'admin/'];
 const PAGES_MAX = 12;
@@ -28,6 +31,18 @@ export function isLoginForm(form: Form): boolean {
     && typedControls(form).length <= 3
     && !SIGN_UP.test(form.words)
     && !INSTALLER.test(form.words)
+  );
+}
+
+/** Whether a redirect turns the request away for lack of a session. */
+export function isSentToLogin(exchange: Visited): boolean {
+  const target = redirectOf(exchange);
+  const { url, body } = exchange.request;
+  return (
+    target !== undefined
+    && LOGIN.test(wordsOf(target.pathname))
+    && !BEFORE_LOGIN.test(wordsOf(url.pathname))
+    && !/passw/i.test(body?.text ?? '')
   );
 }
 

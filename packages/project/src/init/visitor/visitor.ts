@@ -2,7 +2,7 @@
 // application.
 
 import type { HarRequest, ProjectSummary } from '@netreel/scenario';
-import { isWrite } from '../har/select.js';
+import { isWrite, redirectOf } from '../har/select.js';
 import { bestEndpoint } from '../har/sites.js';
 import { DROPPED_HEADERS } from '../har/template.js';
 import { type Answers, type Endpoint, servedBy } from '../requests.js';
@@ -13,7 +13,7 @@ import { type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, describeA
   isDenied } from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
-import { enter } from './entrance.js';
+import { enter, isSentToLogin } from './entrance.js';
 import type { Hints } from './hints.js';
 import { ApiDocument } from './openapi.js';
 import { browserFor } from './site-name.js';
@@ -134,11 +134,11 @@ function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<vo
     });
     let answer = yield* browser.send(without(/^$/));
     if (isDenied(answer)) answer = yield* browser.send(without(/^authorization$|[cx]srf/));
-    if (!isAccepted(answer)) {
-      visit.needs.push(
-        `--request ${describeRequest(answer)} is left out, as it got ${describeAnswer(answer)}`,
-      );
-    } else exchanges.push(answer);
+    const leftOut = `--request ${describeRequest(answer)} is left out, as it got`;
+    if (!isAccepted(answer)) visit.needs.push(`${leftOut} ${describeAnswer(answer)}`);
+    else if (isWrite(answer) && isSentToLogin(answer))
+      visit.needs.push(`${leftOut} a redirect to ${redirectOf(answer)!.pathname}`);
+    else exchanges.push(answer);
   }
   if (exchanges.some(isWrite)) visit.needs.splice(0, earlierNeeds);
   if (exchanges.length > 0)
