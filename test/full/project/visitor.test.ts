@@ -136,3 +136,12 @@ test('a service that accepts no connection shows its log', () => {
     /web accepted no connection.*\n +no licence[^]*--login.* no effect/,
   );
 });
+
+test("a service that serves others beside its image's port is not said to be closed", () => {
+  const store = { image: 'redis', command: '--port 7000' };
+  const line = 'while :; do redis-cli -h store -p 7000 ping; sleep 1; done';
+  const asker = { image: 'redis', command: ['sh', '-c', line] };
+  const { said } = project({ store, asker });
+  expect(said).toContain('asker accepted no connection');
+  expect(said).toContain('store gets no requests of its own, as it listens on 7000, not on 6379');
+});

@@ -1,6 +1,6 @@
 // What the services have logged that accept no connection.
 
-import { lastLinesOf } from '@netreel/drill';
+import { type Flow, lastLinesOf } from '@netreel/drill';
 import { shellWord } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import type { Answers, Endpoint } from './requests.js';
@@ -10,6 +10,16 @@ import type { TrialView } from './trial.js';
 export function closedEndpointsOf(answers: ReadonlyMap<Endpoint, Answers>): Endpoint[] {
   const open = [...answers].filter(([, { accepts }]) => accepts).map(([{ service }]) => service);
   return [...answers.keys()].filter(({ service, site }) => !site && !open.includes(service));
+}
+
+/** The port at which other services reach one whose own port was only guessed, such as a Sentinel. */
+export function portInUse(endpoint: Endpoint, flows: readonly Flow[]): number | undefined {
+  if (endpoint.publishedPort !== undefined) return undefined;
+  const guessed = endpoint.innerPort ?? endpoint.port;
+  return flows.find(
+    ({ server, port, exchanges }) =>
+      server === endpoint.service && port !== guessed && exchanges.length > 0,
+  )?.port;
 }
 
 /** The last lines, by service. A stack's tasks have no names that are known before. */

@@ -6,7 +6,7 @@ import { SCENARIO_FILE } from '../context.js';
 import { simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
-import { closedEndpointsOf } from './closed-ports.js';
+import { closedEndpointsOf, portInUse } from './closed-ports.js';
 import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';
 import { stubAdvice } from './outside-stubs.js';
@@ -114,9 +114,15 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
   const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');
   return [
     ...(isImitated ? [`The requests were tried on imitations, not on the real images. ${again}`] : []),
-    ...closedEndpointsOf(trial.answers).map((endpoint) =>
-      [`${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
-        ...trial.logs?.get(endpoint.service) ?? []].join('\n  ')),
+    ...closedEndpointsOf(trial.answers).map((endpoint) => {
+      const port = portInUse(endpoint, trial.flows);
+      if (port !== undefined) {
+        return `${endpoint.service} gets no requests of its own, as it listens on ${port}, `
+          + `not on ${endpoint.innerPort ?? endpoint.port}`;
+      }
+      return [`${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
+        ...trial.logs?.get(endpoint.service) ?? []].join('\n  ');
+    }),
     ...plain.map(({ name, endpoint }) => `${name} gets only connections, as no usual path gave a status below 400 `
       + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); `
       + 'put a URL into its workload'),
