@@ -30,6 +30,8 @@ export class AppendLog {
   private unwritten = '';
   private isUnsynced = false;
   private syncedAt: SimTime;
+  /** When the sync that another thread has begun is done. */
+  private syncEndsAt: SimTime | undefined = undefined;
 
   constructor(private readonly sys: Sys, private readonly path: string) {
     this.syncedAt = sys.now();
@@ -43,9 +45,16 @@ export class AppendLog {
   flush(syncEveryNs: number): string | undefined {
     if (this.unwritten === '' && !this.isUnsynced) return undefined;
     const now = this.sys.now();
-    const refused = this.write() ?? (now < this.syncedAt + syncEveryNs ? undefined : this.sync(syncEveryNs > 0));
-    this.dueAt = refused !== undefined ? now + RETRY_NS : this.isUnsynced ? this.syncedAt + syncEveryNs : Infinity;
+    const refused = this.write() ?? (now < this.nextSyncAt(syncEveryNs) ? undefined : this.sync(syncEveryNs > 0));
+    this.dueAt = refused !== undefined ? now + RETRY_NS : this.isUnsynced ? this.nextSyncAt(syncEveryNs) : Infinity;
     return refused;
+  }
+
+  /** A sync in the background saves the data only when a slow disk has finished it. */
+  private nextSyncAt(syncEveryNs: number): SimTime {
+    const [now, beginsAt] = [this.sys.now(), this.syncedAt + syncEveryNs];
+    if (syncEveryNs === 0 || now < beginsAt) return beginsAt;
+    return this.syncEndsAt ??= now + new FileSystem(this.sys).syncDelayNs(this.path);
   }
 
   private write(): string | undefined {
@@ -59,6 +68,7 @@ export class AppendLog {
 
   private sync(isBackground: boolean): string | undefined {
     const refused = syncFile(this.sys, this.path, isBackground);
+    this.syncEndsAt = undefined;
     if (isDiskFailure(refused)) return refused;
     this.isUnsynced = false;
     this.syncedAt = this.sys.now();

@@ -33,6 +33,17 @@ describe('redis', () => {
       expect(lab.caveats()).toEqual([]);
     });
 
+  it.each([[1, ''], [4, '1']])('after %i s, a sync of 3 s in the background leaves %j', (seconds, left) => {
+    const { lab, losePower, exec } = labWith('redis --appendonly yes');
+    lab.seconds(2);
+    lab.fault('disk: slow, by: 3s');
+    expect(exec('redis-cli set key 1')).toBe('OK');
+    lab.seconds(seconds);
+    losePower('unsynced: lost');
+    lab.seconds(10);
+    expect(exec('redis-cli get key')).toBe(left);
+  });
+
   it('cuts a torn end off its log, a whole transaction at a time, and appends behind the rest', () => {
     const counts = [1, 2, 3, 4, 5, 6].map((seed) => {
       const { losePower, exec } = labWith('redis --appendonly yes --appendfsync no', seed);

@@ -130,6 +130,15 @@ export class FileSystem {
     });
   }
 
+  /** How long a sync of the file takes. */
+  syncDelayNs(typed: string): number {
+    const inode = this.at(typed, (path) => this.sys.files.open(path));
+    if (typeof inode === 'string') return 0;
+    const delayNs = inode.syncDelayNs?.() ?? 0;
+    inode.close();
+    return delayNs;
+  }
+
   /** chmod(2). */
   setMode(typed: string, mode: number): Errno | undefined {
     return this.at(typed, (path) => this.missing(path) ?? errnoOf(this.sys.files.setMode(path, mode)));
