@@ -67,6 +67,7 @@ test.each([
   ['rewrite copies', 'store kill', 'failure lost-write store', /has emptied items/],
   ['lock copies', 'store kill', 'failure interrupted-write store', /left .data.items.lock behind/],
   ['no-sync', 'host1 power-loss', 'failure lost-write store', /not synced it; the power failed/],
+  ['background-sync', 'host1 power-loss', 'failure lost-write store', /while store syncs items/],
   ['no-folder-sync', 'host1 power-loss', 'failure lost-write store', /items, but not the folder/],
   ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
   [

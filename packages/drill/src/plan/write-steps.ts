@@ -1,7 +1,7 @@
 // Variants that strike at each step of a write. Up to its fault a run equals the one without, so
 // that run's trail gives the exact moments.
 
-import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import { MILLISECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { Control } from '../facts/control.js';
 import { requestsEndOf } from '../facts/facts.js';
 import { fileWords } from '../facts/storage.js';
@@ -14,11 +14,14 @@ interface Moment {
   readonly service: string;
   readonly at: SimTime;
   readonly kind:
-    'answered' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
+    | 'answered' | 'syncing' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored'
+    | 'received';
   readonly words: string;
   /** The fault waits for so many of the service's file calls, which all have one time. */
   readonly fileCalls?: number;
   readonly leaves?: Variant['leaves'];
+  /** The service's syncs take this long, from that much before the fault on. */
+  readonly syncNs?: number;
 }
 
 /** The most telling first. */
@@ -33,11 +36,19 @@ const CRASH_AT: readonly Moment['kind'][] = [
   'received',
 ];
 /** A power loss differs from crashes only in files, and in that all services end at once. */
-const POWER_LOSS_AT: readonly Moment['kind'][] = ['answered', 'written', 'stored', 'passed-on'];
+const POWER_LOSS_AT: readonly Moment['kind'][] = [
+  'answered',
+  'syncing',
+  'written',
+  'stored',
+  'passed-on',
+];
 const VARIANTS_MAX = 8;
 const OFF_NS = SECOND;
 /** A server answers within this time of a step, and few clients retry sooner. */
 const ANSWER_NS = 5 * MILLISECOND;
+/** A busy disk may need this long for a sync. */
+const SYNC_MAX_NS = SECOND;
 
 export function crashesInWrite(subject: Subject): Variant[] {
   const { name } = subject.target;
@@ -54,11 +65,12 @@ export function crashesInWrite(subject: Subject): Variant[] {
 
 export function powerLossesInWrite(subject: Subject): Variant[] {
   const hosts = hostsOf(subject.target);
-  return variantsAt(subject, POWER_LOSS_AT, ({ service, words, fileCalls }) => ({
+  return variantsAt(subject, POWER_LOSS_AT, ({ service, words, fileCalls, syncNs }) => ({
     action: `the power of ${hosts.join(', ')} fails ${words.replace(/\bit has\b/, () => `${service} has`)}`,
     poweredOff: hosts,
     lastingNs: OFF_NS,
     steps: [
+      ...(syncNs === undefined ? [] : [slowDisk(service, syncNs)]),
       faultStep(
         {
           'power-loss': hosts,
@@ -70,6 +82,10 @@ export function powerLossesInWrite(subject: Subject): Variant[] {
     ],
   }));
 }
+
+/** Ends when the variant's own fault begins. */
+const slowDisk = (service: string, syncNs: number): Variant['steps'][number] =>
+  faultStep({ disk: 'slow', container: service, by: writeDuration(syncNs) }, syncNs, -syncNs);
 
 /** The answer to a statement and that to its commit are lost in different variants. */
 export function lostAnswersInWrite(subject: Subject): Variant[] {
@@ -117,8 +133,10 @@ function variantsAt(
   const ranked = kinds.flatMap((kind) => moments.filter((each) => each.kind === kind));
   const distinct = ranked.filter(
     (moment) =>
-      ranked.find(({ at, fileCalls }) => at === moment.at && fileCalls === moment.fileCalls)
-      === moment,
+      ranked.find(
+        ({ at, fileCalls, syncNs }) =>
+          at === moment.at && fileCalls === moment.fileCalls && syncNs === moment.syncNs,
+      ) === moment,
   );
   return numbered(
     distinct.map((moment) => ({
@@ -168,6 +186,7 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
       kind: 'answered',
       words: 'right after a write is acknowledged',
     })),
+    ...[...services].flatMap((service) => duringSync(files, service, answeredAt)),
     ...forwardSteps(control, steps).flatMap((step) =>
       step.kind === 'file' || step.from === '' ? [] : aroundSend(step, answeredAt),
     ),
@@ -177,6 +196,21 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
       return aroundWrite(step).filter(({ leaves }) => isFirst || leaves !== undefined);
     }),
   ];
+}
+
+/**
+ * A lab's sync takes no time, so it precedes the answer even if the service does not wait for it.
+ * On a slower disk, only a service that does not wait has answered by the usual time.
+ */
+function duringSync(files: readonly FileStep[], service: string, answeredAt: SimTime): Moment[] {
+  const step = files
+    .filter(({ from, syncedAt = Infinity }) => from === service && syncedAt <= answeredAt)
+    .at(-1);
+  if (step === undefined) return [];
+  const at = answeredAt + ANSWER_NS;
+  const syncNs = at - step.at + 1;
+  const words = `while ${service} syncs ${fileWords(step.path)}`;
+  return syncNs > SYNC_MAX_NS ? [] : [{ service, at, syncNs, kind: 'syncing', words }];
 }
 
 function aroundSend(step: MessageStep | CallStep, answeredAt: SimTime): Moment[] {

@@ -22,7 +22,8 @@ function serve(port, answer) {
 }
 
 function sync(path) {
-  if (!has('no-sync')) fs.fsyncSync(fs.openSync(path));
+  if (has('background-sync')) fs.fsync(fs.openSync(path), () => undefined);
+  else if (!has('no-sync')) fs.fsyncSync(fs.openSync(path));
 }
 
 function store() {
