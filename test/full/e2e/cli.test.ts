@@ -55,6 +55,15 @@ describe('run', () => {
     expect(stdout).toMatch(/✓ 2 checks held, 0 failed\n/);
   });
 
+  it('does not show a step as held whose check failed', async () => {
+    const steps = '  - host1: docker run -d --name web -p 80:80 nginx\n  - unreachable: { from: outside, to: web }\n' +
+      '  - reachable: { from: outside, to: web }\n';
+    const page = join(folder, 'open.html');
+    const { stdout } = await call('run', written('open.yaml', small(steps)), '--html', page);
+    expect(stdout).toMatch(/\n· 2\/3 .* check: web unreachable from outside\n/);
+    expect(readFileSync(page, 'utf8').match(/(?<=<li id="step-\d" class=")\w+/g)).toEqual(['held', 'failed', 'held']);
+  });
+
   it('exits 1 when a check did not hold, and says what was expected', async () => {
     const result = await call('run', written('failed.yaml', small('  - host1: docker network rm none\n')), '--json');
     expect(result.status).toBe(1);

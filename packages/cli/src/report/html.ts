@@ -45,7 +45,7 @@ ${caveatSection(outcome.caveats)}
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs)}</div>
 ${KEY}
 </section>
-<section><h2>Steps</h2><ol class="steps">${results.map(step).join('')}</ol></section>
+<section><h2>Steps</h2><ol class="steps">${results.map((each) => step(judged(each, failed))).join('')}</ol></section>
 <section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${held} held</summary>
 <ul class="checks">${outcome.checks.map((check) => (check.held ? `<li>${escaped(check.name)}</li>` : '')).join('')}</ul>
 </details></section>
@@ -108,6 +108,13 @@ function failure({ name, detail, at, because = [], anomaly }: CheckOutcome): str
     : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
   return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${operations}${
     chain}</article>`;
+}
+
+/** A check is judged after the run, so its own result has no complaints. */
+function judged(result: StepResult, failed: readonly CheckOutcome[]): StepResult {
+  if (result.step.kind !== 'check') return result;
+  const own = failed.filter(({ name }) => name.startsWith(`step ${result.index + 1}: `));
+  return { ...result, complaints: own.map(({ detail }) => detail) };
 }
 
 const OUTPUT_MAX = 4000;

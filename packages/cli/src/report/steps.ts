@@ -34,7 +34,8 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
       const at = formatTime(result.endedAt).padStart(13);
       if (step.title !== '') write(`\n${paint(1, step.title)}\n`);
       if (step.kind === 'gather' || (step.kind === 'phase' && step.title === step.name)) return;
-      const mark = held ? paint(32, '✓') : paint(31, '✗');
+      // A check is judged from the recording, after the last step.
+      const mark = step.kind === 'check' ? paint(2, '·') : held ? paint(32, '✓') : paint(31, '✗');
       write(`${mark} ${paint(2, `${place} ${at}`)}  ${visible(headline(result))}\n`);
       const shows = step.kind === 'command' && !(held && step.brief === true);
       if (shows) for (const line of shown(result)) write(`      ${paint(2, line)}\n`);
