@@ -141,6 +141,12 @@ describe('what fails', () => {
     expect(asked.now).toBe(5_500);
   });
 
+  it('names a missing time limit', async () => {
+    const error = await thrown((await lab({})).eventually(() => true, undefined as never));
+    expect(error).toBeInstanceOf(UserError);
+    expect(error.message).toMatch(/^within: expected/);
+  });
+
   it('is a check of one\'s own, too', async () => {
     const checked = await lab({ hosts: 2 });
     await checked.check((tables) => (tables.host('host1') === undefined ? 'no host1' : undefined));

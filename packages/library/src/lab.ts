@@ -188,7 +188,8 @@ export class Lab implements AsyncDisposable {
    * On timeout it throws the error of the last attempt.
    */
   eventually<T>(ask: () => T | Promise<T>, patience: Patience): Promise<T> {
-    return this.watched(() => this.askAgain(ask, patience));
+    // Plain JavaScript may leave `patience` out, which is then reported as a missing `within`.
+    return this.watched(() => this.askAgain(ask, { ...patience }));
   }
 
   private async askAgain<T>(ask: () => T | Promise<T>, { within, every = 1_000 }: Patience): Promise<T> {
