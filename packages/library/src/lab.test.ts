@@ -147,6 +147,14 @@ describe('what fails', () => {
     expect(error.message).toMatch(/^within: expected/);
   });
 
+  it('warns of a fault that hit nothing', async () => {
+    const warning = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+    const missed = await lab();
+    await missed.fault({ kill: 'wbe' });
+    await missed.end();
+    expect(warning).toHaveBeenCalledWith(expect.stringMatching(/had no effect.*container wbe/), 'NetreelWarning');
+  });
+
   it('is a check of one\'s own, too', async () => {
     const checked = await lab({ hosts: 2 });
     await checked.check((tables) => (tables.host('host1') === undefined ? 'no host1' : undefined));

@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { type Closed, type Outcome, type Paths, createRun, keepBuild, pathsOf } from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
+import { summariseCaveats } from '@netreel/views';
+import { warn } from './options.js';
 
 /** Recordings without a failure that a process leaves. */
 const KEPT_MOST = 20;
@@ -56,7 +58,11 @@ export class Recording {
       virtualNs: until, wallMs: Date.now() - Date.parse(createdAt), events: records, frames, history, checks, caveats };
     await this.journal.finish(run, outcome as never);
     await this.journal.close();
-    if (checks.length === 0 && this.paths !== undefined) keepNewest(this.paths, run);
+    if (this.paths === undefined) return;
+    // A test has no report, and passes if its fault has hit nothing.
+    const missed = (caveats ?? []).filter(({ missedTarget }) => missedTarget !== undefined);
+    for (const line of summariseCaveats(missed)) warn(`${run}: ${line}`);
+    if (checks.length === 0) keepNewest(this.paths, run);
   }
 }
 
