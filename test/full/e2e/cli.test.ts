@@ -55,6 +55,11 @@ describe('run', () => {
     expect(stdout).toMatch(/✓ 2 checks held, 0 failed\n/);
   });
 
+  it('counts the steps under meanwhile in the total', async () => {
+    const steps = '  - wait: 2s\nmeanwhile:\n  - { at: 1s, fault: { loss: 5% } }\n';
+    expect((await call('run', written('beside.yaml', small(steps)))).stdout).toMatch(/✓ 2\/2 .* fault: /);
+  });
+
   it('does not show a step as held whose check failed', async () => {
     const steps = '  - host1: docker run -d --name web -p 80:80 nginx\n  - unreachable: { from: outside, to: web }\n' +
       '  - reachable: { from: outside, to: web }\n';

@@ -60,7 +60,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
   // With --json, standard output holds only the object.
   const write = options.json === true ? context.err : context.out;
-  const steps = stepPrinter(context, scenario.steps.length, options.json);
+  const steps = stepPrinter(context, scenario.steps.length + (scenario.meanwhile?.length ?? 0), options.json);
   const results: StepResult[] = [];
   const redaction = new ReportRedaction(scenario);
   const ran = reported(await execute(context, scenario, text, options, {
