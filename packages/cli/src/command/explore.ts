@@ -145,7 +145,7 @@ function endingLines(search: Search, pace: Pace, interrupted: boolean): string[]
   const { findings, unexplained, coverage, caveats } = search;
   const lines = [...coverageLines(coverage), ...search.lateLines().map((line) => `! ${line}`)];
   for (const [{ check, trouble }, runs] of unexplained) {
-    lines.push(`  ${runs} runs failed like this: ${check}: ${trouble}`);
+    lines.push(`  ${runs} ${runs === 1 ? 'run' : 'runs'} failed like this: ${check}: ${trouble}`);
   }
   const known = findings.flatMap(({ causes }) => causes.slice(0, 1));
   if (known.length > 0) {
