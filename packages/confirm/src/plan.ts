@@ -57,11 +57,15 @@ export async function mustSuit(
   const missing: string[] = [];
   for (const image of new Set(images))
     if (!(await engine.attempt('GET', `/images/${encodeURI(image)}/json`))) missing.push(image);
-  if (missing.length > 0)
-    throw new UserError(
-      EXIT.missing,
-      `${engine.url} lacks the images ${missing.join(', ')}; confirm pulls and builds nothing`,
-    );
+  if (missing.length === 0) return;
+  const unbuilt = Object.keys(project.services).filter(
+    (name) => project.services[name]!.build && missing.includes(imageOf(project, name)),
+  );
+  throw new UserError(
+    EXIT.missing,
+    `${engine.url} lacks the images ${missing.join(', ')}; confirm pulls and builds nothing`
+      + (unbuilt.length > 0 ? `, so run \`docker compose build ${unbuilt.join(' ')}\` there` : ''),
+  );
 }
 
 export function announcementOf(

@@ -189,6 +189,7 @@ jest.setTimeout(300_000);
       /lacks the images shop\/absent; confirm pulls and builds nothing/,
       { web: { image: 'shop/absent' } },
     ],
+    [/so run `docker compose build web` there/, { web: { image: 'shop/absent', build: 'app' } }],
     [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
     [/cannot play .* several hosts/, { scenario: { hosts: 2 } }],
     [
