@@ -191,7 +191,7 @@ jest.setTimeout(300_000);
     ],
     [/so run `docker compose build web` there/, { web: { image: 'shop/absent', build: 'app' } }],
     [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
-    [/cannot play .* several hosts/, { scenario: { hosts: 2 } }],
+    [/cannot play .* several hosts/, { scenario: { hosts: 2 }, store: { volumes: [] } }],
     [
       /cannot repeat the fault .*disk.*no acquittal/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },
