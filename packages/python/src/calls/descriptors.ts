@@ -18,6 +18,8 @@ const GET_CLOSE_ON_EXEC = 1;
 const SET_CLOSE_ON_EXEC = 2;
 const GET_FLAGS = 3;
 const SET_FLAGS = 4;
+const GET_LOCK = 12;
+const UNLOCKED = 2;
 
 /** Requests of ioctl(2). */
 const GET_TERMINAL = 0x5401;
@@ -107,6 +109,10 @@ const control: Call = ({ space, sys: { descriptors } }, [number = 0, command = 0
     case SET_FLAGS:
       open.nonblocking = (space.int(rest) & OPEN.NONBLOCK) !== 0;
       if (open instanceof OpenFile) open.flags = (open.flags & ~OPEN.APPEND) | (space.int(rest) & OPEN.APPEND);
+      return 0;
+    // Locks never conflict. SQLite rolls a journal back only if it finds no lock.
+    case GET_LOCK:
+      space.putShort(space.int(rest), UNLOCKED);
       return 0;
     default: return 0;
   }
