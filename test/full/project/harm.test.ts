@@ -152,6 +152,28 @@ test('the draft of a failed upload beside its name is no second write', async ()
   expect(findings.map(({ severity }) => severity)).toEqual(['warning']);
 });
 
+// SQLite documents both results, and gives them on a real ext4.
+test.each([
+  ['full', [expect.stringMatching(/SQLite rolls back.*notes.db-journal.*synchronous = EXTRA/)]],
+  ['extra', []],
+])('a power loss under SQLite with synchronous = %s', async (setting, expected) => {
+  const web = {
+    image: 'python:3',
+    restart: 'always',
+    command: `python /app/notes.py ${setting}`,
+    ports: ['8080:80'],
+    volumes: ['./app:/app:ro', 'data:/data'],
+  };
+  const folder = new ProjectFolder(top, {
+    'app/notes.py': readFileSync(join(__dirname, 'harm/notes.py'), 'utf8'),
+    'compose.yaml': JSON.stringify({ services: { web }, volumes: { data: {} } }),
+    'netreel.yaml': shop('').read('netreel.yaml'),
+  });
+  const { findings } = await drill(folder, 'host1 power-loss');
+  const words = findings.map(({ title, evidence, remedy }) => [title, evidence, remedy].join());
+  expect(words).toEqual(expected);
+});
+
 test('read-back: false keeps the drill from judging writes', async () => {
   const { findings } = await drill(shop('memory', { 'read-back': false }), 'store kill');
   expect(findings).toEqual([]);

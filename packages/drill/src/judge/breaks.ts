@@ -19,6 +19,8 @@ export type Break = {
 } /** A server had it in no file when it ended. */ & (
   | { readonly kind: 'memory' }
   | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
+  /** The power loss has brought back the journal whose removal had committed it. */
+  | { readonly kind: 'rolled-back'; readonly journal: string }
   /** `next` is the step of the usual trail that never came. */
   | { readonly kind: 'dropped' | 'unreplicated'; readonly next: TrailStep }
   /** The write may be whole, and the new container has made the files in `folder` anew. */
@@ -58,6 +60,8 @@ export function breakOf(facts: CellFacts, write: TracedWrite): Break {
     );
     if (folder !== undefined) return { kind: 'regenerated', service, folder };
   }
+  const rollBack = rollBackOf(facts, write);
+  if (rollBack !== undefined) return rollBack;
   // The service that began to store a write, and then failed, has left it half done.
   const storer = write.answer ? undefined : forwardSteps(control, write.steps).at(-1)?.from;
   if (storer) return { kind: 'unseen', service: storer };
@@ -67,6 +71,20 @@ export function breakOf(facts: CellFacts, write: TracedWrite): Break {
     service: (isOfService(target) ? servicesOf(target)[0] : (ended ?? holders[0])) ?? target.name,
   };
 }
+
+function rollBackOf(facts: CellFacts, { steps }: TracedWrite): Break | undefined {
+  const faultAt = faultMoment(facts, facts.variant);
+  return steps
+    .filter((step) => step.kind === 'file')
+    .flatMap(({ at, from, journal }): Break[] =>
+      journal && at <= faultAt && faultAt < (journal.syncedAt ?? Infinity) && hasLostPower(facts, from)
+        ? [{ kind: 'rolled-back', service: from, journal: journal.path }]
+        : [],
+    )[0];
+}
+
+const hasLostPower = ({ control, variant }: CellFacts, service: string): boolean =>
+  containersOf(control, service).some(({ host }) => variant.poweredOff?.includes(host));
 
 /** Whether its trail ended at a store, and no copy has outlived the fault. */
 export function isForgotten(facts: CellFacts, write: TracedWrite): boolean {
@@ -149,13 +167,10 @@ function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): 
     ?? (files.every(isLost) ? files[0] : undefined);
   const removed = container && lostOf(isRemoved);
   if (removed) return { kind: 'removed', service, file: removed };
-  const hadPower = !containersOf(control, service).some(({ host }) =>
-    variant.poweredOff?.includes(host),
-  );
-  const unsynced = hadPower
-    ? undefined
-    : lostOf(({ atPowerLoss, syncedAt = Infinity }) =>
+  const unsynced = hasLostPower(facts, service)
+    ? lostOf(({ atPowerLoss, syncedAt = Infinity }) =>
         atPowerLoss ? atPowerLoss !== 'safe' : syncedAt > faultMoment(facts, variant),
-      );
+      )
+    : undefined;
   return unsynced ? { kind: 'unsynced', service, file: unsynced } : rewritten;
 }

@@ -1,5 +1,6 @@
 // Where the unique text of each write goes: to which services, files and outside calls.
 
+import { posix } from 'node:path';
 import type { SentWrite } from '@netreel/checkers';
 import { type WriteState, textIn } from '@netreel/engine';
 import type { Activity } from '@netreel/host';
@@ -34,6 +35,8 @@ export interface FileStep {
   syncedAt?: SimTime;
   /** By the disk's own account, which includes write-back and the commits of other files. */
   atPowerLoss?: WriteState;
+  /** SQLite has committed it by removing this file. `syncedAt` is of that file's folder. */
+  journal?: { readonly path: string; syncedAt?: SimTime };
   /** The text is not to be seen in it. The service wrote it right after it got the text. */
   readonly isOpaque?: true;
 }
@@ -53,6 +56,7 @@ export type TrailStep = MessageStep | FileStep | CallStep;
 /** Redis and others write once a second. */
 const OPAQUE_NS = 1100 * MILLISECOND;
 const LIMITS = { steps: 200_000, filesOfText: 3 } as const;
+const JOURNAL_SUFFIX = '-journal';
 /** A text may lie across two segments. */
 const OVERLAP_BYTES = 64;
 /** The head of a TLS record with application data, or of gzip's stream, or HTTP's word for it. */
@@ -75,7 +79,9 @@ export class TrailLog implements DataListener {
   /** The first write of each service at each moment. */
   private readonly writes = new Map<string, FileStep[]>();
   /** By container and path. */
-  private readonly unsynced = new Map<string, FileStep[]>();
+  private readonly unsynced = new Map<string, { syncedAt?: SimTime }[]>();
+  /** The writes since the file's journal was last removed, by container and the journal's path. */
+  private readonly uncommitted = new Map<string, FileStep[]>();
   private readonly states = new Map<FileStep, Activity['atPowerLoss']>();
   private readonly lastCalls = new Map<
     string,
@@ -136,6 +142,7 @@ export class TrailLog implements DataListener {
     if (call === 'fsync' || call === 'sync') {
       return this.sync(call === 'sync' ? [...this.unsynced.keys()] : [key], at);
     }
+    if (call === 'unlink') return this.commit(container, path);
     // A rename does not name its source, which is as a rule the file that was just written.
     if (call === 'rename' && last.written?.at === at) {
       if (last.written.syncedAt === undefined) listIn(this.unsynced, key).push(last.written);
@@ -167,6 +174,7 @@ export class TrailLog implements DataListener {
     }
     if (!isKept) return;
     listIn(this.unsynced, key).push(step);
+    listIn(this.uncommitted, key + JOURNAL_SUFFIX).push(step);
     this.states.set(step, atPowerLoss);
   }
 
@@ -207,6 +215,16 @@ export class TrailLog implements DataListener {
       const write = isSeen ? undefined : this.writes.get(to)?.find((each) => each.at >= at);
       return write && write.at <= at + OPAQUE_NS ? [{ ...write, isOpaque: true as const }] : [];
     });
+  }
+
+  private commit(container: string, path: string): void {
+    const key = `${container} ${path}`;
+    const steps = this.uncommitted.get(key);
+    if (steps === undefined) return;
+    this.uncommitted.delete(key);
+    const journal: FileStep['journal'] = { path };
+    for (const step of steps) step.journal = journal;
+    listIn(this.unsynced, `${container} ${posix.dirname(path)}`).push(journal);
   }
 
   private sync(keys: readonly string[], at: SimTime): void {

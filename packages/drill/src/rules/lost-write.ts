@@ -80,6 +80,12 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
             : `${service} had written ${cause.file.path}, and not synced it`,
         ...durabilityRemedy(facts, service),
       };
+    case 'rolled-back':
+      return {
+        title: `${service} acknowledges writes that SQLite rolls back after a power loss`,
+        seen: `${service} had committed it by removing ${cause.journal}, and not synced the folder`,
+        remedy: 'set `PRAGMA synchronous = EXTRA`, or `journal_mode = WAL` with `synchronous = FULL`',
+      };
     case 'rewritten':
       return {
         title: `${service} empties its data file before it writes it anew`,
