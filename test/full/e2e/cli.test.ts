@@ -58,6 +58,7 @@ describe('run', () => {
   it('counts the steps under meanwhile in the total', async () => {
     const steps = '  - wait: 2s\nmeanwhile:\n  - { at: 1s, fault: { loss: 5% } }\n';
     expect((await call('run', written('beside.yaml', small(steps)))).stdout).toMatch(/✓ 2\/2 .* fault: /);
+    expect((await call('rerun', 'last')).stdout).toMatch(/✓ 2\/2 .* fault: /);
   });
 
   it('does not show a step as held whose check failed', async () => {

@@ -6,7 +6,7 @@ import { type RunFork, threadedJournal } from '@netreel/runtime';
 import { ReportRedaction } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
 import { outcomeLines } from '../report/outcome.js';
-import { maskedResult, stepPrinter } from '../report/steps.js';
+import { maskedResult, stepCountOf, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { type TrustOptions, checksText, isTrusted } from './trust.js';
 
@@ -25,7 +25,7 @@ export async function recordBranch(context: CommandContext, plan: ReplayPlan, op
     (result) => { if (result.endedAt >= (fork?.at ?? 0)) printer.result(maskedResult(result, redaction)); });
   const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab });
   const skipped = scenario === undefined ? new Map<string, string>() : await refusedChecks(context, plan, options);
-  const steps = (scenario?.steps.length ?? 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
+  const steps = (scenario ? stepCountOf(scenario) : 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
   const printer = stepPrinter(context, steps, options.json);
   const startedMs = Date.now();
   const files = threadedJournal({ kind: 'files', directory: paths.runs }, { report: context.notice });

@@ -10,7 +10,7 @@ import type { RunResult } from '@netreel/queue';
 import { type Variables, readScenarioFile } from '@netreel/scenario';
 import { runJunit } from '../report/run-junit.js';
 import { outcomeLines } from '../report/outcome.js';
-import { maskedResult, stepPrinter } from '../report/steps.js';
+import { maskedResult, stepCountOf, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { tellOfLeavingSecrets } from './leaving.js';
 import { reported, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
@@ -60,7 +60,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
   // With --json, standard output holds only the object.
   const write = options.json === true ? context.err : context.out;
-  const steps = stepPrinter(context, scenario.steps.length + (scenario.meanwhile?.length ?? 0), options.json);
+  const steps = stepPrinter(context, stepCountOf(scenario), options.json);
   const results: StepResult[] = [];
   const redaction = new ReportRedaction(scenario);
   const ran = reported(await execute(context, scenario, text, options, {

@@ -6,7 +6,7 @@ import { netreelLine, runEmbedded, conductAndRecord, runAndRecord } from '@netre
 import { EXIT } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
 import { outcomeLines } from '../report/outcome.js';
-import { stepPrinter } from '../report/steps.js';
+import { stepCountOf, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 
 export async function tourCommand(context: CommandContext, mode: 'embedded' | 'processes'): Promise<void> {
@@ -17,7 +17,7 @@ export async function tourCommand(context: CommandContext, mode: 'embedded' | 'p
     ? `\nThe tour: ${hosts.join(', ')}, each in its own process, plus the overlay service and the conductor. ` +
       'NATS connects them, and Redis stores the history.\n'
     : `\nThe tour: ${hosts.join(', ')}, all in this one process.\n`);
-  const printer = stepPrinter(context, scenario.steps.length);
+  const printer = stepPrinter(context, stepCountOf(scenario));
   const outcome = mode === 'processes' ? await conductAndRecord(context, scenario, text, printer)
     : await runAndRecord(context, scenario, text, printer);
   out(`${outcomeLines(outcome).join('\n')}\n`);

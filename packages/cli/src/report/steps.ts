@@ -4,7 +4,7 @@ import { describeFault } from '@netreel/host';
 import type { ReportRedaction } from '@netreel/share';
 import { formatTime, writeDuration } from '@netreel/sim';
 import { readableLoad } from '@netreel/views';
-import type { StepResult } from '@netreel/world';
+import type { Scenario, StepResult } from '@netreel/world';
 import type { RunObserver } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
 import { ProgressLine } from './progress.js';
@@ -15,6 +15,8 @@ const LINES_SHOWN = 10;
 
 /** What a run tells while it goes on, printed. */
 export type StepPrinter = RunObserver;
+
+export const stepCountOf = ({ steps, meanwhile = [] }: Scenario): number => steps.length + meanwhile.length;
 
 /** Prints to standard output, or with `isJson` to standard error. `steps`: how many there are in all. */
 export function stepPrinter(context: CommandContext, steps: number, isJson = false): StepPrinter {
