@@ -46,8 +46,12 @@ function report(callee, type, display, condition, message, details) {
     const key = `${display} ${Boolean(condition)} ${String(message)}`;
     if (written.has(key)) return;
     const location = callerOf(callee);
-    write(type, display, String(message), { hit: true, condition: Boolean(condition), location,
-      details: asJson(details) });
+    write(type, display, String(message), {
+      hit: true,
+      condition: Boolean(condition),
+      location,
+      details: asJson(details),
+    });
     written.add(key);
     declareReachables(location.file);
   } catch {
@@ -56,8 +60,14 @@ function report(callee, type, display, condition, message, details) {
 }
 
 function write(type, display, message, fields) {
-  const assertion = { assert_type: type, display_type: display, must_hit: !display.endsWith('Unreachable'), message,
-    id: message, ...fields };
+  const assertion = {
+    assert_type: type,
+    display_type: display,
+    must_hit: !display.endsWith('Unreachable'),
+    message,
+    id: message,
+    ...fields,
+  };
   appendFileSync(output, `${JSON.stringify({ antithesis_assert: assertion })}\n`);
 }
 
@@ -67,8 +77,12 @@ function declareReachables(path) {
   scanned.add(path);
   try {
     for (const [, , message] of readFileSync(path, 'utf8').matchAll(REACHABLE_CALL)) {
-      write('reachability', 'Reachable', message,
-        { hit: false, condition: false, location: place(path), details: null });
+      write('reachability', 'Reachable', message, {
+        hit: false,
+        condition: false,
+        location: place(path),
+        details: null,
+      });
     }
   } catch {
     // Code of `node -e` has no file.
@@ -91,10 +105,11 @@ function place(path, line = 0, column = 0) {
 /** JSON has no BigInt, Error, Map or Set, and no cycles. */
 function asJson(details) {
   try {
-    const text = JSON.stringify(details, (_key, value) => {
-      if (typeof value === 'bigint' || value instanceof Error) return String(value);
-      return value instanceof Map || value instanceof Set ? [...value] : value;
-    }) ?? 'null';
+    const text =
+      JSON.stringify(details, (_key, value) => {
+        if (typeof value === 'bigint' || value instanceof Error) return String(value);
+        return value instanceof Map || value instanceof Set ? [...value] : value;
+      }) ?? 'null';
     return text.length > DETAILS_LENGTH_MAX ? { start: text.slice(0, DETAILS_LENGTH_MAX) } : JSON.parse(text);
   } catch (error) {
     return { unwritable: String(error).split('\n')[0] };

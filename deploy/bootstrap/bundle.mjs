@@ -1,8 +1,16 @@
 // The netreel command as a few files in `dist`: what the launcher starts, and what the npm package holds. Commands are
 // loaded when they are called, each with no more than it needs.
 
-import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync,
-  writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import { AT_ONCE, toAscii, toScript, withLateBuiltins } from './scripts.mjs';
@@ -18,8 +26,8 @@ const outdir = join(root, 'dist');
 
 /** By the name of the file in `dist`. Threads and services are started by these names. */
 const STARTED = {
-  main: 'packages/cli/src/main.ts',
-  thread: 'packages/runtime/src/journal/thread/thread.ts',
+  'main': 'packages/cli/src/main.ts',
+  'thread': 'packages/runtime/src/journal/thread/thread.ts',
   'inspector-thread': 'packages/debug/src/inspector-thread.ts',
   'index-thread': 'packages/lab/src/past/index/index-thread.ts',
   'namespace-init': 'packages/outside/src/namespace-init.ts',
@@ -30,9 +38,9 @@ const STARTED = {
   'in-docker-agent': 'packages/cli/src/in-docker/inside/agent.ts',
   'in-docker-main': 'packages/cli/src/in-docker/inside/main.ts',
   'job-main': 'packages/queue/src/process/job-main.ts',
-  conductor: 'services/conductor/src/main.ts',
+  'conductor': 'services/conductor/src/main.ts',
   'host-agent': 'services/host-agent/src/main.ts',
-  overlay: 'services/overlay/src/main.ts',
+  'overlay': 'services/overlay/src/main.ts',
   'source-trace': 'packages/runtime/src/source-trace.ts',
 };
 const LIBRARY = 'packages/library/src/index.ts';
@@ -48,10 +56,14 @@ const sources = {
       return { path: join(root, 'packages', name, 'src', `${part.join('/') || 'index'}.ts`), sideEffects: false };
     });
     build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
-      (resolveDir.includes('node_modules') ? undefined
-        : { path: join(resolveDir, path.replace(/\.js$/, '.ts')), sideEffects: false }));
-    build.onLoad({ filter: /\/(packages|services)\/[^/]+\/src\/.*\.ts$/ }, ({ path }) =>
-      ({ loader: 'ts', contents: rewriteSource(readFileSync(path, 'utf8')) }));
+      resolveDir.includes('node_modules')
+        ? undefined
+        : { path: join(resolveDir, path.replace(/\.js$/, '.ts')), sideEffects: false },
+    );
+    build.onLoad({ filter: /\/(packages|services)\/[^/]+\/src\/.*\.ts$/ }, ({ path }) => ({
+      loader: 'ts',
+      contents: rewriteSource(readFileSync(path, 'utf8')),
+    }));
   },
 };
 
@@ -71,12 +83,16 @@ const named = {
   name: 'named',
   setup(build) {
     build.onResolve({ filter: /^[a-z]/ }, ({ path, kind, importer, resolveDir }) =>
-      (kind !== 'dynamic-import' || importer.includes('node_modules') || isBuiltin(path) ? undefined
-        : { path, namespace: 'named', pluginData: { resolveDir, importer } }));
+      kind !== 'dynamic-import' || importer.includes('node_modules') || isBuiltin(path)
+        ? undefined
+        : { path, namespace: 'named', pluginData: { resolveDir, importer } },
+    );
     build.onLoad({ filter: /./, namespace: 'named' }, ({ path, pluginData: { resolveDir, importer } }) => {
       const names = Object.keys(createRequire(importer)(path)).filter((name) => name !== 'default');
-      return { resolveDir, contents: `import * as library from '${path}';\n`
-        + `export const { ${names.join(', ')} } = library;\n` };
+      return {
+        resolveDir,
+        contents: `import * as library from '${path}';\n` + `export const { ${names.join(', ')} } = library;\n`,
+      };
     });
   },
 };
@@ -86,7 +102,8 @@ const withoutPrograms = {
   name: 'without-programs',
   setup(build) {
     build.onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
-      (importer.includes('/commander/') ? { path: 'none', namespace: 'none' } : undefined));
+      importer.includes('/commander/') ? { path: 'none', namespace: 'none' } : undefined,
+    );
     build.onLoad({ filter: /./, namespace: 'none' }, () => {
       commanderImport.markUsed();
       return { contents: 'module.exports = {};' };
@@ -98,8 +115,9 @@ const withoutPrograms = {
 const asCommonJs = {
   name: 'as-commonjs',
   setup(build) {
-    build.onResolve({ filter: /^(@aws(-sdk)?\/|@smithy\/|tinyglobby$)/ }, ({ path, importer }) =>
-      ({ path: createRequire(importer).resolve(path) }));
+    build.onResolve({ filter: /^(@aws(-sdk)?\/|@smithy\/|tinyglobby$)/ }, ({ path, importer }) => ({
+      path: createRequire(importer).resolve(path),
+    }));
   },
 };
 
@@ -129,18 +147,37 @@ export async function bundle() {
   const { checkedOut } = load('./commit.js');
   const { layerDigests } = createRequire(join(root, 'packages', 'engine', 'dist', 'index.js'))('./image/layers.js');
   const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');
-  const { metafile, outputFiles } = await build({ absWorkingDir: root, outdir, write: false, metafile: true,
-    entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
-      ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
-    bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
-    plugins: [sources, named, withoutPrograms, asCommonJs, domApart], minifySyntax: true, legalComments: 'eof',
+  const { metafile, outputFiles } = await build({
+    absWorkingDir: root,
+    outdir,
+    write: false,
+    metafile: true,
+    entryPoints: Object.fromEntries([
+      ['library', join(root, LIBRARY)],
+      ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)]),
+    ]),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    chunkNames: 'chunk-[hash]',
+    platform: 'node',
+    target: TARGET,
+    plugins: [sources, named, withoutPrograms, asCommonJs, domApart],
+    minifySyntax: true,
+    legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
-    logLevel: 'error', sourcemap: 'external', sourcesContent: false,
+    logLevel: 'error',
+    sourcemap: 'external',
+    sourcesContent: false,
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
     // Strings only: an object becomes a variable that is set late, and chunks would take it by value before that.
-    define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
-      NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())) } });
+    define: {
+      NETREEL_BUNDLE: JSON.stringify(buildHash()),
+      NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
+      NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())),
+    },
+  });
   removeAbandonedDrafts();
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);
@@ -151,13 +188,26 @@ export async function bundle() {
   }
   copyFileSync(join(root, 'deploy', 'bootstrap', 'load.cjs'), join(made, 'load.js'));
   const library = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === LIBRARY);
-  writeFileSync(join(made, 'library.mjs'),
-    `import library from './library.js';\nexport const { ${library.exports.join(', ')} } = library;\n`);
-  const metafiles = [metafile, await bundlePostgres(build, join(made, 'postgres')),
-    ...await bundlePage(build, join(made, 'console'))];
+  writeFileSync(
+    join(made, 'library.mjs'),
+    `import library from './library.js';\nexport const { ${library.exports.join(', ')} } = library;\n`,
+  );
+  const metafiles = [
+    metafile,
+    await bundlePostgres(build, join(made, 'postgres')),
+    ...(await bundlePage(build, join(made, 'console'))),
+  ];
   // This program runs alone in a container, so it shares no chunks.
-  await build({ absWorkingDir: root, entryPoints: [join(root, CONFIRM_AGENT)], outfile: join(made, 'confirm-agent.js'),
-    bundle: true, platform: 'node', target: TARGET, plugins: [sources], logLevel: 'error' });
+  await build({
+    absWorkingDir: root,
+    entryPoints: [join(root, CONFIRM_AGENT)],
+    outfile: join(made, 'confirm-agent.js'),
+    bundle: true,
+    platform: 'node',
+    target: TARGET,
+    plugins: [sources],
+    logLevel: 'error',
+  });
   writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
   writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
@@ -184,16 +234,26 @@ function isAnotherProcess(pid) {
 /** Writes each module as a script, beside a source map that nothing reads until a stack trace is printed. */
 async function writeScripts(outputFiles, folder, transform) {
   const bytesOf = new Map(outputFiles.map(({ path, contents }) => [path, Buffer.from(contents)]));
-  await Promise.all(outputFiles.filter(({ path }) => path.endsWith('.js')).map(async ({ path, text }) => {
-    const mapUrl = `data:application/json;base64,${bytesOf.get(`${path}.map`).toString('base64')}`;
-    const script = toScript(await toAscii(text, transform));
-    const { code, map } = await transform(`${script}//# sourceMappingURL=${mapUrl}\n`,
-      { format: 'cjs', platform: 'node', target: TARGET, minifyWhitespace: true, legalComments: 'eof',
-        sourcemap: 'external', sourcesContent: false });
-    writeFileSync(join(folder, basename(path)), withLateBuiltins(code));
-    // The semicolon skips the line that withLateBuiltins adds.
-    writeFileSync(join(folder, `${basename(path)}.map`), map.replace('"mappings": "', '$&;'));
-  }));
+  await Promise.all(
+    outputFiles
+      .filter(({ path }) => path.endsWith('.js'))
+      .map(async ({ path, text }) => {
+        const mapUrl = `data:application/json;base64,${bytesOf.get(`${path}.map`).toString('base64')}`;
+        const script = toScript(await toAscii(text, transform));
+        const { code, map } = await transform(`${script}//# sourceMappingURL=${mapUrl}\n`, {
+          format: 'cjs',
+          platform: 'node',
+          target: TARGET,
+          minifyWhitespace: true,
+          legalComments: 'eof',
+          sourcemap: 'external',
+          sourcesContent: false,
+        });
+        writeFileSync(join(folder, basename(path)), withLateBuiltins(code));
+        // The semicolon skips the line that withLateBuiltins adds.
+        writeFileSync(join(folder, `${basename(path)}.map`), map.replace('"mappings": "', '$&;'));
+      }),
+  );
 }
 
 /**

@@ -9,16 +9,42 @@ import { root, state } from './places.mjs';
 export async function rollUpDeclarations() {
   const entry = join(root, 'packages', 'library', 'dist', 'index.d.ts');
   const project = join(state, 'declarations.json');
-  writeFileSync(project, JSON.stringify({ extends: join(root, 'packages', 'library', 'tsconfig.json'),
-    compilerOptions: { composite: false, incremental: false, declaration: true, stripInternal: true,
-      noUnusedLocals: false, typeRoots: [join(root, 'node_modules', '@types')] },
-    include: [], files: [entry] }));
+  writeFileSync(
+    project,
+    JSON.stringify({
+      extends: join(root, 'packages', 'library', 'tsconfig.json'),
+      compilerOptions: {
+        composite: false,
+        incremental: false,
+        declaration: true,
+        stripInternal: true,
+        noUnusedLocals: false,
+        typeRoots: [join(root, 'node_modules', '@types')],
+      },
+      include: [],
+      files: [entry],
+    }),
+  );
   const generator = join(root, 'node_modules', 'dts-bundle-generator', 'dist', 'bin', 'dts-bundle-generator.js');
-  await run(process.execPath, [generator,
-    '--project', project, '--no-check', '--no-banner', '--export-referenced-types=false', '--inline-declare-externals',
-    '--external-inlines', ...readdirSync(join(root, 'packages')).map((name) => `@netreel/${name}`),
-    '--out-file', join(root, 'dist', 'index.d.ts'), '--', entry],
-  { cwd: root });
+  await run(
+    process.execPath,
+    [
+      generator,
+      '--project',
+      project,
+      '--no-check',
+      '--no-banner',
+      '--export-referenced-types=false',
+      '--inline-declare-externals',
+      '--external-inlines',
+      ...readdirSync(join(root, 'packages')).map((name) => `@netreel/${name}`),
+      '--out-file',
+      join(root, 'dist', 'index.d.ts'),
+      '--',
+      entry,
+    ],
+    { cwd: root },
+  );
   // What `await using` needs is not in every project's settings.
   const text = `/// <reference lib="esnext.disposable" />\n${readFileSync(join(root, 'dist', 'index.d.ts'), 'utf8')}`;
   for (const name of ['index.d.ts', 'index.d.mts']) writeFileSync(join(root, 'dist', name), text);

@@ -22,7 +22,7 @@ function load(name) {
   const known = modules.get(name);
   if (known !== undefined) return known.exports;
   const outer = group;
-  if (outer === undefined) groups.push(group = { name, kept: readKept(name), scripts: new Map(), isComplete: true });
+  if (outer === undefined) groups.push((group = { name, kept: readKept(name), scripts: new Map(), isComplete: true }));
   const module = { exports: {} };
   modules.set(name, module);
   try {
@@ -72,7 +72,7 @@ function readKept(name) {
     if (crc32(bytes.subarray(4)) !== bytes.readUInt32LE(0)) return kept;
     let at = 8 + bytes.readUInt32LE(4);
     for (const [file, sum, size] of JSON.parse(bytes.latin1Slice(8, at))) {
-      kept.set(file, { sum, data: bytes.subarray(at, at += size) });
+      kept.set(file, { sum, data: bytes.subarray(at, (at += size)) });
     }
   } catch {
     // Nothing was kept yet.

@@ -8,13 +8,32 @@ const source = join(root, 'packages', 'page', 'src');
 
 /** `build` is esbuild's. Returns its metafiles. */
 export async function bundlePage(build, folder) {
-  const options = { outdir: folder, bundle: true, minify: true, target: 'es2022', jsx: 'automatic',
-    jsxImportSource: 'preact', legalComments: 'eof', logLevel: 'error', absWorkingDir: root, metafile: true };
-  const page = await build({ ...options, entryPoints: [join(source, 'page.tsx')], splitting: true, format: 'esm',
-    chunkNames: '[name]-[hash]' });
+  const options = {
+    outdir: folder,
+    bundle: true,
+    minify: true,
+    target: 'es2022',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    legalComments: 'eof',
+    logLevel: 'error',
+    absWorkingDir: root,
+    metafile: true,
+  };
+  const page = await build({
+    ...options,
+    entryPoints: [join(source, 'page.tsx')],
+    splitting: true,
+    format: 'esm',
+    chunkNames: '[name]-[hash]',
+  });
   // One script that HTML reports carry inline.
-  const report = await build({ ...options, entryPoints: [join(source, 'report.tsx')], format: 'iife',
-    loader: { '.css': 'text' } });
+  const report = await build({
+    ...options,
+    entryPoints: [join(source, 'report.tsx')],
+    format: 'iife',
+    loader: { '.css': 'text' },
+  });
   for (const name of ['index.html', 'theme.css']) copyFileSync(join(source, name), join(folder, name));
   return [page.metafile, report.metafile];
 }

@@ -30,10 +30,21 @@ export async function prepareImage() {
 /** Puts the programs and the image into `outdir`, and returns esbuild's metafile. PGlite itself stays a package. */
 export async function bundlePostgres(build, outdir) {
   mkdirSync(outdir, { recursive: true });
-  const { metafile } = await build({ absWorkingDir: root, outdir, bundle: true, platform: 'node', format: 'cjs',
-    entryPoints: PROGRAMS, external: ['@electric-sql/pglite'], minifySyntax: true, minifyWhitespace: true,
-    target: 'node20.19', logLevel: 'error', metafile: true,
-    tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } } });
+  const { metafile } = await build({
+    absWorkingDir: root,
+    outdir,
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    entryPoints: PROGRAMS,
+    external: ['@electric-sql/pglite'],
+    minifySyntax: true,
+    minifyWhitespace: true,
+    target: 'node20.19',
+    logLevel: 'error',
+    metafile: true,
+    tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } },
+  });
   writeFileSync(join(outdir, 'package.json'), '{ "type": "commonjs" }\n');
   copyFileSync(image, join(outdir, 'cluster.image'));
   return metafile;

@@ -12,8 +12,10 @@ const SHORTHANDS = { github: 'github.com', gitlab: 'gitlab.com', bitbucket: 'bit
 /** The web address of a repository that is given in any of npm's forms. */
 function webAddress(url) {
   const [, service = 'github', name] = /^(?:(github|gitlab|bitbucket):)?([\w.-]+(?:\/[\w.-]+)+)$/.exec(url) ?? [];
-  const place = name === undefined ? url.replace(/^[\w+]+:\/\/([^/@]+@)?|^[^/@]+@/, '').replace(/:(?!\d+\/)/, '/')
-    : `${SHORTHANDS[service]}/${name}`;
+  const place =
+    name === undefined
+      ? url.replace(/^[\w+]+:\/\/([^/@]+@)?|^[^/@]+@/, '').replace(/:(?!\d+\/)/, '/')
+      : `${SHORTHANDS[service]}/${name}`;
   return `https://${place.replace(/(\.git)?\/?(#.*)?$/, '')}`;
 }
 
@@ -24,9 +26,13 @@ function withAbsoluteLinks(markdown, address, folder) {
   const { hostname } = new URL(address);
   const site = hostname.includes('gitlab') ? `${address}/-` : address;
   const page = hostname === SHORTHANDS.bitbucket ? 'src' : 'blob';
-  return markdown.replace(/^```[^]*?^```|`[^`\n]*`|(!?)\[([^\]]*)\]\((?![a-z]+:|#)([^)\s]+)\)/gm,
-    (match, picture, text, target) => (target === undefined ? match
-      : `${picture}[${text}](${site}/${picture ? 'raw' : page}/${revision}/${folder}${target})`));
+  return markdown.replace(
+    /^```[^]*?^```|`[^`\n]*`|(!?)\[([^\]]*)\]\((?![a-z]+:|#)([^)\s]+)\)/gm,
+    (match, picture, text, target) =>
+      target === undefined
+        ? match
+        : `${picture}[${text}](${site}/${picture ? 'raw' : page}/${revision}/${folder}${target})`,
+  );
 }
 
 function pack() {

@@ -32,6 +32,8 @@ export class Rewrite {
 /** Throws if a rewrite has not applied anywhere. */
 export function checkRewrites() {
   if (unused.size === 0) return;
-  throw new Error(`the bundler found no ${[...unused].map(({ subject }) => subject).join(', no ')}; ` +
-    'adapt or remove the rewrite in deploy/bootstrap');
+  throw new Error(
+    `the bundler found no ${[...unused].map(({ subject }) => subject).join(', no ')}; `
+      + 'adapt or remove the rewrite in deploy/bootstrap',
+  );
 }

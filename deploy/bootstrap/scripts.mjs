@@ -11,14 +11,23 @@ export const AT_ONCE = '$atOnce';
 
 /** Each statement of ES modules that esbuild prints between chunks, and its CommonJS form. */
 const STATEMENTS = [
-  [new Rewrite('import of names from a chunk'), new RegExp(`^import ${NAMES} from ${FILE};$`, 'gm'),
-    (_, names, file) => `const {${names.replace(/ as /g, ': ')}} = require("${file}");`],
+  [
+    new Rewrite('import of names from a chunk'),
+    new RegExp(`^import ${NAMES} from ${FILE};$`, 'gm'),
+    (_, names, file) => `const {${names.replace(/ as /g, ': ')}} = require("${file}");`,
+  ],
   [new Rewrite('bare import of a chunk'), new RegExp(`^import ${FILE};$`, 'gm'), 'require("$1");'],
   [new Rewrite('require() of a chunk'), new RegExp(String.raw`\$atOnce\(import\(${FILE}\)\)`, 'g'), 'require("$1")'],
-  [new Rewrite('import() of a chunk'), new RegExp(String.raw`\bimport\(${FILE}\)`, 'g'),
-    'Promise.resolve().then(() => require("$1"))'],
-  [new Rewrite('export list of a chunk'), new RegExp(`^export ${NAMES};$`, 'gm'),
-    (_, names) => `module.exports = {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}};`],
+  [
+    new Rewrite('import() of a chunk'),
+    new RegExp(String.raw`\bimport\(${FILE}\)`, 'g'),
+    'Promise.resolve().then(() => require("$1"))',
+  ],
+  [
+    new Rewrite('export list of a chunk'),
+    new RegExp(`^export ${NAMES};$`, 'gm'),
+    (_, names) => `module.exports = {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}};`,
+  ],
 ];
 /** A reference to another chunk, or a marker, in a form that no rewrite has taken. */
 const LEFT_OVER = /(?:\bfrom |\bimport ?\(?\s*)"\.\/(?:chunk|code)-[\w-]+\.js"|\$atOnce\(/;
@@ -39,15 +48,18 @@ const NOT_ASCII = /[\u0080-\uffff]/g;
  */
 export async function toAscii(text, transform) {
   if (text.search(NOT_ASCII) < 0) return text;
-  const [all, outsideTemplates] = await Promise.all([true, false].map(async (keepsTemplates) => {
-    const { code } = await transform(text, { supported: { 'template-literal': keepsTemplates } });
-    return code.match(NOT_ASCII)?.join('');
-  }));
+  const [all, outsideTemplates] = await Promise.all(
+    [true, false].map(async (keepsTemplates) => {
+      const { code } = await transform(text, { supported: { 'template-literal': keepsTemplates } });
+      return code.match(NOT_ASCII)?.join('');
+    }),
+  );
   if (all !== outsideTemplates) {
     throw new Error(`a tagged template must be ASCII, but one has some of ${all}`);
   }
   return text.replace(/\\\\|\\?([\u0080-\uffff])/g, (pair, unit) =>
-    (unit === undefined ? pair : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
+    unit === undefined ? pair : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 const builtinImports = new Rewrite("import of Node's own modules");
@@ -67,9 +79,11 @@ export function withLateBuiltins(code) {
     if (EARLY.includes(module)) continue;
     const loader = name.replace('import_', '$');
     loaders += `let $${loader};const ${loader}=()=>$${loader}??=require("node:${module}");`;
-    late = late.replace(declaration, ' '.repeat(declaration.length))
-      .replace(new RegExp(`\\bnew ${name}\\.(\\w+)`, 'g'),
-        (call, member) => `new(${loader}().${member})`.padEnd(call.length))
+    late = late
+      .replace(declaration, ' '.repeat(declaration.length))
+      .replace(new RegExp(`\\bnew ${name}\\.(\\w+)`, 'g'), (call, member) =>
+        `new(${loader}().${member})`.padEnd(call.length),
+      )
       .replace(new RegExp(`\\b${name}\\b`, 'g'), () => `${loader}()`.padEnd(name.length));
   }
   return `${loaders}\n${late}`;

@@ -24,13 +24,17 @@ export function listSources({ outputs }, all, folder) {
       for (const each of outputs[path].imports) if (late || each.kind === 'import-statement') walk(each.path);
     };
     for (const entry of entries) walk(fileOf.get(entry));
-    const bundled = [...files].flatMap((path) => Object.keys(outputs[path].inputs))
+    const bundled = [...files]
+      .flatMap((path) => Object.keys(outputs[path].inputs))
       .filter((file) => /^(packages|services)\//.test(file));
     return bundled.some(isOfPostgres) ? [...bundled, ...all.filter(isOfPostgres)] : bundled;
   };
   const first = behind(FIRST, false);
   const entries = [...fileOf.keys()].filter((entry) => entry !== undefined);
-  const lists = new Map([['--help', first], ['all', all]]);
+  const lists = new Map([
+    ['--help', first],
+    ['all', all],
+  ]);
   for (const entry of entries) {
     const name = COMMAND.exec(entry)?.[1];
     if (name === undefined) continue;

@@ -2,8 +2,10 @@
 const ORDERS = 50;
 
 async function ask(url, body) {
-  const answer = await fetch(url, body && { method: 'POST', headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(body) });
+  const answer = await fetch(
+    url,
+    body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
+  );
   if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
   return answer.json();
 }
@@ -15,7 +17,9 @@ async function surely(url, body) {
       return await ask(url, body);
     } catch (error) {
       console.log(`${url}: ${error.cause?.message ?? error.message}`);
-      await new Promise((resolve) => { setTimeout(resolve, 1000); });
+      await new Promise((resolve) => {
+        setTimeout(resolve, 1000);
+      });
     }
   }
 }

@@ -2,8 +2,13 @@
 import express from 'express';
 import pg from 'pg';
 
-const pool = new pg.Pool({ host: 'db', user: 'postgres', password: 'secret', connectionTimeoutMillis: 2000,
-  query_timeout: 2000 });
+const pool = new pg.Pool({
+  host: 'db',
+  user: 'postgres',
+  password: 'secret',
+  connectionTimeoutMillis: 2000,
+  query_timeout: 2000,
+});
 pool.on('error', (error) => console.log(`idle connection: ${error.message}`));
 
 async function pay({ order, customer, cents }) {
@@ -36,7 +41,9 @@ app.post('/payments', async (request, response) => {
       return response.json({ order: request.body.order, attempt });
     } catch (error) {
       console.log(`order ${request.body.order}, attempt ${attempt}: ${error.message}`);
-      await new Promise((resolve) => { setTimeout(resolve, 500); });
+      await new Promise((resolve) => {
+        setTimeout(resolve, 500);
+      });
     }
   }
 });

@@ -7,7 +7,7 @@ test('a container with a restart policy is back after a power loss', async () =>
   await shop.run('docker run -d --name web --restart always nginx');
   await shop.run('docker run -d --name job busybox sleep 1000');
 
-  await lab.fault({ 'power-loss': 'shop', for: '10s' });
+  await lab.fault({ 'power-loss': 'shop', 'for': '10s' });
   await lab.wait('10s');
 
   const names = 'docker ps --format "{{.Names}}"';

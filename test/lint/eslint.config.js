@@ -8,7 +8,9 @@ import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
 import typescript from 'typescript-eslint';
 
-const exempt = readFileSync(new URL('exempt-files.txt', import.meta.url), 'utf8').trim().split('\n');
+const exempt = readFileSync(new URL('exempt-files.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n');
 
 export default defineConfig(
   globalIgnores(['**/dist/', '**/node_modules/', '.netreel/', 'coverage/', ...exempt]),

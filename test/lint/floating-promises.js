@@ -6,7 +6,8 @@ import { Linter } from 'eslint';
 import ts from 'typescript';
 import typescript from 'typescript-eslint';
 
-const files = process.argv.slice(2)
+const files = process.argv
+  .slice(2)
   .flatMap((folder) => ts.sys.readDirectory(resolve(folder), ['.ts', '.tsx'], ['**/*.test.ts']));
 const program = ts.createProgram(files, {
   strict: true,
@@ -16,12 +17,15 @@ const program = ts.createProgram(files, {
   jsxImportSource: 'preact',
   types: ['node'],
 });
-const config = [typescript.configs.base, {
-  files: ['**/*.ts', '**/*.tsx'],
-  // The program has the types of all globals. Without `lib`, the parser would define them again for each file.
-  languageOptions: { parserOptions: { programs: [program], lib: [] } },
-  rules: { '@typescript-eslint/no-floating-promises': 'error' },
-}];
+const config = [
+  typescript.configs.base,
+  {
+    files: ['**/*.ts', '**/*.tsx'],
+    // The program has the types of all globals. Without `lib`, the parser would define them again for each file.
+    languageOptions: { parserOptions: { programs: [program], lib: [] } },
+    rules: { '@typescript-eslint/no-floating-promises': 'error' },
+  },
+];
 
 const linter = new Linter();
 for (const filename of files) {

@@ -46,22 +46,31 @@ const SMOKE = 'udp-tunnel';
 const sampled = Object.entries(SAMPLES).filter(([name]) => IS_EXHAUSTIVE || name === SMOKE);
 
 it('has a sample of every benchmark', () => {
-  expect(Object.keys(SAMPLES)).toEqual(readdirSync(join(BENCH, 'cases')).map((file) => parse(file).name).sort());
+  expect(Object.keys(SAMPLES)).toEqual(
+    readdirSync(join(BENCH, 'cases'))
+      .map((file) => parse(file).name)
+      .sort(),
+  );
 });
 
 it('every benchmark loads, and has the variants of its sample', () => {
   const script = `const cases = await Promise.all(process.argv.slice(1).map((name) => import(name)));
     process.stdout.write(JSON.stringify(cases.map(({ variants }) => variants)));`;
   const files = Object.keys(SAMPLES).map((name) => `./cases/${name}.mjs`);
-  const json = execFileSync(process.execPath, ['--input-type=module', '-e', script, ...files],
-    { cwd: BENCH, encoding: 'utf8', env: process.env });
+  const json = execFileSync(process.execPath, ['--input-type=module', '-e', script, ...files], {
+    cwd: BENCH,
+    encoding: 'utf8',
+    env: process.env,
+  });
   expect(JSON.parse(json)).toEqual(Object.values(SAMPLES).map((sample) => expect.arrayContaining(sample)));
 });
 
 it.each(sampled)('%s gives figures', (name, variants) => {
   const words = ['--quick', '--repeats', '1', '--only', name, ...variants.flatMap((each) => ['--variant', each])];
-  const { stdout } = spawnSync(process.execPath, [join(BENCH, 'run.mjs'), ...words],
-    { encoding: 'utf8', env: process.env });
+  const { stdout } = spawnSync(process.execPath, [join(BENCH, 'run.mjs'), ...words], {
+    encoding: 'utf8',
+    env: process.env,
+  });
   const rows = stdout.split('\n').filter((line) => line.startsWith('{'));
   const maySkip = PEERS.includes(name) || process.env['CI'] !== 'true';
   expect(rows).toEqual(variants.map(() => expect.stringMatching(maySkip ? /"median":|"skipped":/ : /"median":/)));

@@ -21,17 +21,10 @@ const FAULTS: [string, Changes][] = [
   ['a freeze', flawed('gives-up', fault({ freeze: 'store' }))],
   ['a partition', flawed('gives-up', fault({ isolate: 'store' }))],
   ['a delay', flawed('gives-up', fault({ delay: '1.2s', container: 'store' }))],
-  [
-    'a lost answer',
-    flawed('gives-up', fault({ cut: 1, container: 'store', port: 80, direction: 'out' }, '5ms')),
-  ],
+  ['a lost answer', flawed('gives-up', fault({ cut: 1, container: 'store', port: 80, direction: 'out' }, '5ms'))],
   [
     'failing lookups',
-    flawed(
-      'gives-up',
-      fault({ dns: 'servfail', container: 'web' }),
-      fault({ reset: 'web', port: 80 }, '1ms'),
-    ),
+    flawed('gives-up', fault({ dns: 'servfail', container: 'web' }), fault({ reset: 'web', port: 80 }, '1ms')),
   ],
   ['a move to another address', flawed('address', { host1: MOVE })],
   [
@@ -62,10 +55,7 @@ jest.setTimeout(600_000);
   it.concurrent("finds a drill's lost writes, and none once the project is mended", async () => {
     const image = 'node:22';
     docker('tag', BASE_IMAGE, image);
-    const shop = new Shop(top, address, {
-      web: { image },
-      store: { image, environment: ['FILE'] },
-    });
+    const shop = new Shop(top, address, { web: { image }, store: { image, environment: ['FILE'] } });
     shop.write('netreel.yaml', {
       name: 'shop',
       hosts: 1,
@@ -73,14 +63,10 @@ jest.setTimeout(600_000);
       drill: { preset: 'deep', remedies: false },
       steps: [READY, { workload: { ...VISITS, ...WRITES, for: '5s' } }, { wait: '5s' }],
     });
-    await shop.run(
-      'drill --service store --fault redeploy --lasting 1s --record none --parallel 1',
-    );
+    await shop.run('drill --service store --fault redeploy --lasting 1s --record none --parallel 1');
     const file = '.netreel/drills/shop/store-redeploy.yaml';
     const { stdout, status } = await shop.run(`confirm ${file} --docker URL --yes --repeats 2`);
-    expect(stdout).toMatch(
-      /lab +✗ acknowledged writes are lost\n.*happened in 2 of 2.*\n.*GET \/ lacks it/,
-    );
+    expect(stdout).toMatch(/lab +✗ acknowledged writes are lost\n.*happened in 2 of 2.*\n.*GET \/ lacks it/);
     expect(status).toBe(1);
     shop.env['FILE'] = '/app/items';
     expect(await shop.confirm(file)).toMatchObject({ repeats: 1, confirmed: 0 });
@@ -94,16 +80,13 @@ jest.setTimeout(600_000);
     expect(await shop.confirm()).toMatchObject({ confirmed: 0, runs: [{ notes: [] }] });
   });
 
-  it.concurrent.each(IS_EXHAUSTIVE ? FAULTS : FAULTS.slice(0, 2))(
-    'repeats %s',
-    async (_, changes) => {
-      expect(await new Shop(top, address, changes).confirm()).toMatchObject({
-        confirmed: 1,
-        sameAsLab: 1,
-        runs: [{ notes: [] }],
-      });
-    },
-  );
+  it.concurrent.each(IS_EXHAUSTIVE ? FAULTS : FAULTS.slice(0, 2))('repeats %s', async (_, changes) => {
+    expect(await new Shop(top, address, changes).confirm()).toMatchObject({
+      confirmed: 1,
+      sameAsLab: 1,
+      runs: [{ notes: [] }],
+    });
+  });
 
   it.concurrent("tells a failure of another kind from the lab's", async () => {
     const shop = new Shop(top, address, {
@@ -122,21 +105,15 @@ jest.setTimeout(600_000);
       faults: [fault({ freeze: 'store' }, '1ms')],
       cell: { within: '15s' },
     });
-    expect(await shop.run()).toMatchObject({
-      status: 0,
-      stderr: expect.stringMatching(/does not count.*HTTP 503/),
-    });
+    expect(await shop.run()).toMatchObject({ status: 0, stderr: expect.stringMatching(/does not count.*HTTP 503/) });
   });
 
   it.concurrent('gives a slow start all its time to recover', async () => {
     const shop = new Shop(top, address, {
-      faults: [fault({ 'slow-start': 'store', by: '6s' }, '20s'), KILL],
+      faults: [fault({ 'slow-start': 'store', 'by': '6s' }, '20s'), KILL],
       cell: { within: '15s' },
     });
-    expect(await shop.run()).toMatchObject({
-      status: 0,
-      stderr: expect.stringContaining('trying with all 15s'),
-    });
+    expect(await shop.run()).toMatchObject({ status: 0, stderr: expect.stringContaining('trying with all 15s') });
   });
 
   it.concurrent('boots in the given order, and says that this is no power loss', async () => {
@@ -146,37 +123,25 @@ jest.setTimeout(600_000);
         fault({ 'power-loss': 'host1' }, '1s'),
         {
           at: '26s',
-          host1:
-            `docker inspect -f '{{.State.StartedAt}} {{.Name}}' $(docker ps -q)`
-            + ' | sort | head -1 | grep web',
+          host1: `docker inspect -f '{{.State.StartedAt}} {{.Name}}' $(docker ps -q)` + ' | sort | head -1 | grep web',
         },
       ],
       workload: { for: '18s' },
       cell: { within: '30s', failures: [{ kind: 'lost' }] },
     });
-    expect((await shop.run()).stdout).toMatch(
-      /did not happen.*recovered; [1-9][^;]*cannot lose power.*no acquittal/s,
-    );
+    expect((await shop.run()).stdout).toMatch(/did not happen.*recovered; [1-9][^;]*cannot lose power.*no acquittal/s);
   });
 
-  it.concurrent(
-    'gives no verdict on a copy that fails by itself, and masks its secrets',
-    async () => {
-      const shop = new Shop(top, address, {
-        web: { environment: { DB_PASSWORD: 'sesame-4711' } },
-        faults: [KILL],
-        steps: [
-          {
-            host1: 'docker compose exec -T web node -p process.env.DB_PASSWORD',
-            expect: { stdout: 'other' },
-          },
-        ],
-      });
-      expect(await shop.run()).toMatchObject({
-        status: 5,
-        stdout: '',
-        stderr: expect.stringMatching(/even without the fault.*was "\*\*\*/),
-      });
-    },
-  );
+  it.concurrent('gives no verdict on a copy that fails by itself, and masks its secrets', async () => {
+    const shop = new Shop(top, address, {
+      web: { environment: { DB_PASSWORD: 'sesame-4711' } },
+      faults: [KILL],
+      steps: [{ host1: 'docker compose exec -T web node -p process.env.DB_PASSWORD', expect: { stdout: 'other' } }],
+    });
+    expect(await shop.run()).toMatchObject({
+      status: 5,
+      stdout: '',
+      stderr: expect.stringMatching(/even without the fault.*was "\*\*\*/),
+    });
+  });
 });

@@ -13,10 +13,7 @@ const textOf = (name: string) =>
 
 it('finds the writes that Sentinel loses, with the same history over processes', async () => {
   const names = ['compose.yaml', 'redis.conf', 'sentinel.conf'];
-  const folder = new ProjectFolder(
-    top,
-    Object.fromEntries(names.map((each) => [each, textOf(each)])),
-  );
+  const folder = new ProjectFolder(top, Object.fromEntries(names.map((each) => [each, textOf(each)])));
   folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('redis');
   const resultOf = async (line: string) => {
     const { stdout, stderr } = await folder.netreel(`${line} --json`);
@@ -30,13 +27,8 @@ it('finds the writes that Sentinel loses, with the same history over processes',
   if (!IS_EXHAUSTIVE) return;
 
   const { history } = await resultOf(`run ${findings[0].file} --mode embedded`);
-  expect(await resultOf(`run ${findings[0].file} --mode processes`)).toMatchObject({
-    history,
-    verdict: 'failed',
-  });
+  expect(await resultOf(`run ${findings[0].file} --mode processes`)).toMatchObject({ history, verdict: 'failed' });
 
   folder.write({ 'redis.conf': textOf('redis.conf').replaceAll('# ', '') });
-  expect((await resultOf(drill)).findings).toMatchObject([
-    { rule: 'group-loses-writes', severity: 'warning' },
-  ]);
+  expect((await resultOf(drill)).findings).toMatchObject([{ rule: 'group-loses-writes', severity: 'warning' }]);
 }, 1_200_000);

@@ -12,7 +12,8 @@ const NODES = join(ROOT, '.netreel', 'nodes');
 const majors = existsSync(NODES) ? readdirSync(NODES).sort() : [];
 const nodes = majors
   .filter((major) => IS_EXHAUSTIVE || major === majors.at(-1) || process.version.startsWith(`v${major}.`))
-  .map((major) => join(NODES, major, 'bin', 'node')).filter((node) => existsSync(node));
+  .map((major) => join(NODES, major, 'bin', 'node'))
+  .filter((node) => existsSync(node));
 const versionOf = (node: string) => execFileSync(node, ['--version'], { encoding: 'utf8' });
 const folder = temporaryFolder();
 const home = join(folder, 'home');
@@ -62,8 +63,12 @@ beforeAll(async () => {
 function verify(by: string, name: string): Promise<string> {
   const env = { PATH: process.env['PATH'], NETREEL_HOME: home, TZ: 'Asia/Kathmandu', LC_ALL: 'tr_TR.UTF-8', HOME: '/' };
   return new Promise((resolve) => {
-    execFile(by, [join(ROOT, 'netreel'), 'verify', runs.get(name)!], { env, cwd: join(folder, 'elsewhere') },
-      (_, stdout, stderr) => resolve(stdout + stderr));
+    execFile(
+      by,
+      [join(ROOT, 'netreel'), 'verify', runs.get(name)!],
+      { env, cwd: join(folder, 'elsewhere') },
+      (_, stdout, stderr) => resolve(stdout + stderr),
+    );
   });
 }
 
@@ -73,7 +78,8 @@ describe.each([process.execPath, ...nodes])('%s', (by) => {
   });
 
   it.each(['shop', ...Object.keys(FOR_SAME_VERSION)])('verifies %s, or names the other version', async (name) => {
-    expect(await verify(by, name))
-      .toMatch(versionOf(by) === `${process.version}\n` ? /^✓/ : /^✓|did not do the same.*\n.*Node\.js v\S+, here v/);
+    expect(await verify(by, name)).toMatch(
+      versionOf(by) === `${process.version}\n` ? /^✓/ : /^✓|did not do the same.*\n.*Node\.js v\S+, here v/,
+    );
   });
 });

@@ -10,24 +10,34 @@ import { IS_EXHAUSTIVE } from './extent.js';
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
-const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : [])
-  .filter((version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`));
+const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter(
+  (version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`),
+);
 if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
 
 const OF_BINDINGS = 'packages/nodejs/src/bindings/table';
 /** What depends on the internals of Node.js. */
-const OF_PROGRAMS = [OF_BINDINGS, 'test/full/nodejs/secure', 'test/full/nodejs/endings',
-  'packages/testkit/test/node-beside', 'test/full/nodejs/interrupt', 'test/full/nodejs/isolation',
+const OF_PROGRAMS = [
+  OF_BINDINGS,
+  'test/full/nodejs/secure',
+  'test/full/nodejs/endings',
+  'packages/testkit/test/node-beside',
+  'test/full/nodejs/interrupt',
+  'test/full/nodejs/isolation',
   'test/full/nodejs/uncaught',
-  'test/full/guests/contract'];
+  'test/full/guests/contract',
+];
 /** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
 const OF_HTTP2 = ['packages/nodejs/src/http2/flaws'];
 const JEST_RUNS = IS_EXHAUSTIVE ? [OF_PROGRAMS, OF_HTTP2] : [[OF_BINDINGS], OF_HTTP2];
 const MODES = IS_EXHAUSTIVE ? ['embedded', 'processes'] : ['embedded'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
-  const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',
-    '--mode', mode], { env: { ...process.env, NETREEL_HOME: home }, maxBuffer: 2 ** 26 });
+  const { stdout } = await promisify(execFile)(
+    node,
+    [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json', '--mode', mode],
+    { env: { ...process.env, NETREEL_HOME: home }, maxBuffer: 2 ** 26 },
+  );
   const outcome = JSON.parse(stdout.trimEnd().split('\n').at(-1)!) as Outcome;
   expect(outcome.verdict).toBe('held');
   return outcome.history;
@@ -36,17 +46,20 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
 (versions.length === 0 ? describe.skip : describe)('another version of Node.js', () => {
   const home = temporaryFolder();
   let expected: string;
-  beforeAll(async () => { expected = await historyOn(process.execPath, 'embedded', home); });
+  beforeAll(async () => {
+    expected = await historyOn(process.execPath, 'embedded', home);
+  });
 
   it.each(versions.flatMap((version) => MODES.map((mode) => [version, mode] as const)))(
-    '%s records the same history of the tour, %s', async (version, mode) => {
+    '%s records the same history of the tour, %s',
+    async (version, mode) => {
       expect(await historyOn(nodeOf(version), mode, home)).toBe(expected);
-    });
+    },
+  );
 
-  it.each(versions)('%s passes the tests of users\' programs', async (version) => {
+  it.each(versions)("%s passes the tests of users' programs", async (version) => {
     for (const files of JEST_RUNS) {
-      const { stderr } = await promisify(execFile)(nodeOf(version),
-        [...JEST, '--runInBand', ...files], { cwd: ROOT });
+      const { stderr } = await promisify(execFile)(nodeOf(version), [...JEST, '--runInBand', ...files], { cwd: ROOT });
       expect(stderr).toContain(`Test Suites: ${files.length} passed`);
     }
   });

@@ -10,8 +10,12 @@ describeWithServers('packages of npm', () => {
 
   it('do their work in containers, in one history', async () => {
     const output = await new Promise((resolve) => {
-      execFile(process.execPath, [join(ROOT, 'test/full/node-packages/run.mjs')],
-        { env: { ...process.env, NETREEL_HOME: home } }, (_error, stdout, stderr) => resolve(stdout + stderr));
+      execFile(
+        process.execPath,
+        [join(ROOT, 'test/full/node-packages/run.mjs')],
+        { env: { ...process.env, NETREEL_HOME: home } },
+        (_error, stdout, stderr) => resolve(stdout + stderr),
+      );
     });
     expect(output).toMatch(/^✓ all packages did their work/);
   });

@@ -23,7 +23,11 @@ beforeAll(() => {
   cpSync(join(ROOT, 'examples/shop'), shop, { recursive: true, filter: (path) => !path.includes('node_modules') });
 });
 
-const linesOf = (block: string): string[] => block.trimEnd().split('\n').map((line) => line.replace(/ +#.*/, ''));
+const linesOf = (block: string): string[] =>
+  block
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.replace(/ +#.*/, ''));
 const typed = new Set<string>();
 
 /** Types the lines that no earlier page had, and prints `exit N` after each. */
@@ -31,9 +35,14 @@ function typeNew(blocks: readonly string[], replaced: Readonly<Record<string, st
   const lines = [...new Set(blocks.flatMap(linesOf))].filter((line) => !typed.has(line));
   for (const line of lines) typed.add(line);
   // Optimising compilers cost more than so short a run gains.
-  return type(['set +e', 'export npm_config_prefer_offline=true npm_config_audit=false',
-    ...lines.map((line) => `${line.replace(/^netreel/, 'node --liftoff-only --no-opt netreel')}; echo "exit $?"`),
-  ].join('\n'), replaced);
+  return type(
+    [
+      'set +e',
+      'export npm_config_prefer_offline=true npm_config_audit=false',
+      ...lines.map((line) => `${line.replace(/^netreel/, 'node --liftoff-only --no-opt netreel')}; echo "exit $?"`),
+    ].join('\n'),
+    replaced,
+  );
 }
 
 const statusesOf = (output: string): number[] => [...output.matchAll(/^exit (\d+)$/gm)].map(([, n]) => Number(n));
@@ -61,7 +70,10 @@ async function inspect(port: number, transcript: string): Promise<void> {
   const client = spawn(process.execPath, ['inspect', `127.0.0.1:${port}`], { cwd: folder });
   const closed = once(client, 'close');
   let output = '';
-  for (const pipe of [client.stdout, client.stderr]) pipe.on('data', (bytes: Buffer) => { output += String(bytes); });
+  for (const pipe of [client.stdout, client.stderr])
+    pipe.on('data', (bytes: Buffer) => {
+      output += String(bytes);
+    });
   try {
     for (const line of transcript.trimEnd().split('\n').slice(1)) {
       if (line.startsWith('debug> ')) {
@@ -77,7 +89,7 @@ async function inspect(port: number, transcript: string): Promise<void> {
 }
 
 async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
-  for (let tries = 0; !await isDone(); tries++) {
+  for (let tries = 0; !(await isDone()); tries++) {
     if (tries === 3_000) throw new Error('it did not happen');
     await setTimeout(50);
   }
@@ -87,8 +99,16 @@ it('docs/debugging.md: the debugger stops between the two payments', async () =>
   const port = await freePort();
   const blocks = blocksOf(DEBUGGING, 'sh').filter((block) => block.includes('netreel debug'));
   const session = typeNew(blocks, { '--at 25s': `--at 25s --port ${port}` });
-  await until(() => fetch(`http://127.0.0.1:${port}/json`).then(({ ok }) => ok, () => false));
-  await inspect(port, blocksOf(DEBUGGING, 'text').find((block) => block.startsWith('$ node inspect'))!);
+  await until(() =>
+    fetch(`http://127.0.0.1:${port}/json`).then(
+      ({ ok }) => ok,
+      () => false,
+    ),
+  );
+  await inspect(
+    port,
+    blocksOf(DEBUGGING, 'text').find((block) => block.startsWith('$ node inspect'))!,
+  );
   const output = await session;
   expect(statusesOf(output)).toEqual([0, 0]);
   expect(output).toMatch(/order 4, attempt 1: Query read timeout[^]*Debugger listening on ws:/);

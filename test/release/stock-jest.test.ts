@@ -4,15 +4,16 @@ import { execFile } from 'node:child_process';
 import { JEST, ROOT } from '../support/command.js';
 import { IS_EXHAUSTIVE } from './extent.js';
 
-const TESTS = IS_EXHAUSTIVE ? '^(packages|services)/(?!runtime/test/)'
-  : '^packages/(wire/|testkit/src/lab.test)';
+const TESTS = IS_EXHAUSTIVE ? '^(packages|services)/(?!runtime/test/)' : '^packages/(wire/|testkit/src/lab.test)';
 
 it('the unit tests pass under stock jest', async () => {
   const { status, report } = await new Promise<{ status: unknown; report: string }>((resolve) => {
-    execFile(process.execPath, [...JEST, TESTS, '--maxWorkers=2',
-      '--workerIdleMemoryLimit=2GB', '--reporters=summary'],
-    { cwd: ROOT, env: { ...process.env, NETREEL_STOCK_JEST: '1' }, maxBuffer: 2 ** 26 },
-    (error, _stdout, stderr) => resolve({ status: error?.code ?? 0, report: stderr }));
+    execFile(
+      process.execPath,
+      [...JEST, TESTS, '--maxWorkers=2', '--workerIdleMemoryLimit=2GB', '--reporters=summary'],
+      { cwd: ROOT, env: { ...process.env, NETREEL_STOCK_JEST: '1' }, maxBuffer: 2 ** 26 },
+      (error, _stdout, stderr) => resolve({ status: error?.code ?? 0, report: stderr }),
+    );
   });
   expect(report).toMatch(/^Test Suites: (\d+) passed, \1 total$/m);
   expect(status).toBe(0);

@@ -15,8 +15,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-const { values, positionals: urls } = parseArgs({ allowPositionals: true,
-  options: { seeds: { type: 'string', default: '1-3' } } });
+const { values, positionals: urls } = parseArgs({
+  allowPositionals: true,
+  options: { seeds: { type: 'string', default: '1-3' } },
+});
 const [firstSeed, lastSeed = firstSeed] = values.seeds.split('-').map(Number);
 const launcher = fileURLToPath(new URL('../../netreel', import.meta.url));
 const hosts = urls.map((url, place) => ({ url, name: `host${place + 1}` }));
@@ -36,8 +38,9 @@ class Generator {
   }
 
   pick(choices) {
-    return choices[createHash('sha256').update(`${this.seed}/${this.draws++}`).digest()
-      .readUInt32BE() % choices.length];
+    return choices[
+      createHash('sha256').update(`${this.seed}/${this.draws++}`).digest().readUInt32BE() % choices.length
+    ];
   }
 
   maybe(text) {
@@ -52,8 +55,11 @@ class Generator {
       for (const worker of workers) docker(worker, join);
       docker(manager, 'network create -d overlay --attachable mesh');
       for (const name of ['api', 'jobs']) {
-        docker(manager, `service create -q --no-resolve-image --name ${name} --network mesh --endpoint-mode dnsrr
-          --update-monitor 1s ${this.pick(['--replicas 1', '--replicas 3', '--mode global'])} nginx`);
+        docker(
+          manager,
+          `service create -q --no-resolve-image --name ${name} --network mesh --endpoint-mode dnsrr
+          --update-monitor 1s ${this.pick(['--replicas 1', '--replicas 3', '--mode global'])} nginx`,
+        );
       }
     }
     for (const host of [...hosts, ...hosts]) this.network(host);
@@ -64,19 +70,31 @@ class Generator {
   network(host) {
     const n = ++this.count;
     const subnet = `--subnet 10.${100 + n}.0.0/24`;
-    docker(host, `network create ${this.pick(['', '', '--internal', subnet,
-      `${subnet} --ip-range 10.${100 + n}.0.64/26`,
-      `${subnet} --gateway 10.${100 + n}.0.254 --aux-address nas=10.${100 + n}.0.2`, `--ipv6 --subnet fd00:${n}::/64`,
-      '-o com.docker.network.bridge.enable_icc=false'])} net${n}`);
+    docker(
+      host,
+      `network create ${this.pick([
+        '',
+        '',
+        '--internal',
+        subnet,
+        `${subnet} --ip-range 10.${100 + n}.0.64/26`,
+        `${subnet} --gateway 10.${100 + n}.0.254 --aux-address nas=10.${100 + n}.0.2`,
+        `--ipv6 --subnet fd00:${n}::/64`,
+        '-o com.docker.network.bridge.enable_icc=false',
+      ])} net${n}`,
+    );
   }
 
   container(host) {
     const n = ++this.count;
     const network = this.pick([...this.networks(host), ...this.networks(host), 'bridge', 'none']);
     const own = network.startsWith('net') ? this.maybe(`--network-alias alias${n}`) : '';
-    docker(host, `run -dit --name c${n} --network ${network} ${own} ${this.pick(['', '', '-p 80', `-p ${8000 + n}:80`])}
+    docker(
+      host,
+      `run -dit --name c${n} --network ${network} ${own} ${this.pick(['', '', '-p 80', `-p ${8000 + n}:80`])}
       ${this.maybe('--restart always')} ${this.maybe(`-v data${n % 3}:/data`)} ${this.maybe('-e GREETING=PLANTED')}
-      ${this.pick(['busybox', 'busybox', 'nginx', 'redis', 'busybox sleep 86400'])}`);
+      ${this.pick(['busybox', 'busybox', 'nginx', 'redis', 'busybox sleep 86400'])}`,
+    );
   }
 
   networks(host) {
@@ -90,22 +108,36 @@ class Generator {
   change() {
     const host = this.pick(hosts);
     const [name, network] = [this.pick(this.containers(host)), this.pick(this.networks(host))];
-    const line = this.pick(['', '', `rm -f ${name}`, `stop -t 0 ${name}`, `start ${name}`, `restart -t 0 ${name}`,
-      `pause ${name}`, `rename ${name} c${++this.count}`, `network connect ${network} ${name}`,
-      `network connect ${network} ${name}`, `network disconnect ${network} ${name}`,
-      `service scale -d api=${this.pick([1, 2, 4])}`]);
+    const line = this.pick([
+      '',
+      '',
+      `rm -f ${name}`,
+      `stop -t 0 ${name}`,
+      `start ${name}`,
+      `restart -t 0 ${name}`,
+      `pause ${name}`,
+      `rename ${name} c${++this.count}`,
+      `network connect ${network} ${name}`,
+      `network connect ${network} ${name}`,
+      `network disconnect ${network} ${name}`,
+      `service scale -d api=${this.pick([1, 2, 4])}`,
+    ]);
     if (line === '') this.container(host);
     else docker(host, line);
   }
 
   /** Steps that expect what the real containers answer. */
   pings() {
-    return hosts.flatMap((host) => this.containers(host, '-f status=running').flatMap((from) => [1, 2, 3].map(() => {
-      const line = `exec ${from} ping -4 -c 1 -W 1 ${this.pick(this.containers(host))}`;
-      const { status, stdout } = attempt(host, line);
-      const address = stdout.match(/\((172|10\.1\d\d)\.[\d.]+\)/)?.[0] ?? '';
-      return `  - ${JSON.stringify({ [host.name]: `docker ${line}`, expect: { exit: status, stdout: address } })}\n`;
-    })));
+    return hosts.flatMap((host) =>
+      this.containers(host, '-f status=running').flatMap((from) =>
+        [1, 2, 3].map(() => {
+          const line = `exec ${from} ping -4 -c 1 -W 1 ${this.pick(this.containers(host))}`;
+          const { status, stdout } = attempt(host, line);
+          const address = stdout.match(/\((172|10\.1\d\d)\.[\d.]+\)/)?.[0] ?? '';
+          return `  - ${JSON.stringify({ [host.name]: `docker ${line}`, expect: { exit: status, stdout: address } })}\n`;
+        }),
+      ),
+    );
   }
 }
 
@@ -123,9 +155,11 @@ async function trySeed(seed, folder) {
   const scenario = readFileSync(join(folder, 'clone.yaml'), 'utf8');
   const pings = generator.pings();
   writeFileSync(join(folder, 'pings.yaml'), scenario.replace(/^always:/m, `${pings.join('')}always:`));
-  const problems = [...netreel('run', 'pings.yaml').checks.filter(({ held }) => !held),
+  const problems = [
+    ...netreel('run', 'pings.yaml').checks.filter(({ held }) => !held),
     ...(scenario.includes('PLANTED') ? ['a secret got through'] : []),
-    ...(clone.counts.nodes > 0 ? netreel('agree', ...targets).findings : [])];
+    ...(clone.counts.nodes > 0 ? netreel('agree', ...targets).findings : []),
+  ];
   const recorder = spawn(launcher, ['record', ...targets, '--ring', '1h'], place);
   const ended = once(recorder, 'exit');
   await once(recorder.stderr, 'data');
@@ -143,7 +177,8 @@ async function trySeed(seed, folder) {
   return problems.length === 0;
 }
 
-const isEmpty = (host) => docker(host, 'info -f {{.Containers}}{{.Swarm.LocalNodeState}}') === '0inactive'
+const isEmpty = (host) =>
+  docker(host, 'info -f {{.Containers}}{{.Swarm.LocalNodeState}}') === '0inactive'
   && docker(host, 'volume ls -q') + docker(host, 'network ls -q -f type=custom') === '';
 
 if (hosts.length === 0 || !hosts.every(isEmpty)) {

@@ -10,9 +10,11 @@ const inputs = process.argv[3] ?? '20000';
 const tests = ['programs', 'requests', 'scenarios'].map((name) => `test/full/fuzz/${name}.test.ts`);
 
 for (let seed = Number(process.argv[2] ?? 1000); ; seed++) {
-  const { status, stderr } = spawnSync(process.execPath, [join(root, 'node_modules/jest/bin/jest.js'), ...tests],
-    { cwd: root, encoding: 'utf8',
-      env: { ...process.env, NETREEL_FUZZ_SEED: `${seed}`, NETREEL_FUZZ_INPUTS: inputs } });
+  const { status, stderr } = spawnSync(process.execPath, [join(root, 'node_modules/jest/bin/jest.js'), ...tests], {
+    cwd: root,
+    encoding: 'utf8',
+    env: { ...process.env, NETREEL_FUZZ_SEED: `${seed}`, NETREEL_FUZZ_INPUTS: inputs },
+  });
   if (status !== 0) {
     console.error(`${stderr}\nseed ${seed} failed`);
     process.exit(1);

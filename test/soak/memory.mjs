@@ -50,13 +50,20 @@ const [host] = lab.hosts;
 await host.run(`docker run -d --name web -m 32m node:20 node -e "setInterval(() => Array(1e4).fill(0), 100)"`);
 for (const name of names.length > 0 ? names : Object.keys(PATTERNS)) {
   const since = process.cpuUsage();
-  const { stderr } = await host.try(`docker run --name ${name} ${limit === 'none' ? '' : `-m ${limit}`} node:20 `
-    + `node -e "const held = []; ${PATTERNS[name]}"`);
+  const { stderr } = await host.try(
+    `docker run --name ${name} ${limit === 'none' ? '' : `-m ${limit}`} node:20 `
+      + `node -e "const held = []; ${PATTERNS[name]}"`,
+  );
   const states = await host.run(`docker inspect -f '{{.State.ExitCode}} {{.State.OOMKilled}}' ${name} web`);
   const isRight = states.trim() === '137 true\n0 false';
   if (!isRight) process.exitCode = 1;
   const { user, system } = process.cpuUsage(since);
-  console.log(isRight ? 'ok    ' : 'FAILED', name, `${Math.round((user + system) / 1000)} ms of CPU,`,
-    `peak ${process.resourceUsage().maxRSS >> 10} MiB:`, stderr.trim().slice(0, 200));
+  console.log(
+    isRight ? 'ok    ' : 'FAILED',
+    name,
+    `${Math.round((user + system) / 1000)} ms of CPU,`,
+    `peak ${process.resourceUsage().maxRSS >> 10} MiB:`,
+    stderr.trim().slice(0, 200),
+  );
 }
 await lab.end();

@@ -14,8 +14,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-const { values, positionals: urls } = parseArgs({ allowPositionals: true,
-  options: { seeds: { type: 'string', default: '1-3' } } });
+const { values, positionals: urls } = parseArgs({
+  allowPositionals: true,
+  options: { seeds: { type: 'string', default: '1-3' } },
+});
 if (urls.length !== 2) throw new Error('name two engines by their URLs');
 const [firstSeed, lastSeed = firstSeed] = values.seeds.split('-').map(Number);
 const launcher = fileURLToPath(new URL('../../netreel', import.meta.url));
@@ -35,10 +37,24 @@ const version = docker(hosts[0], ['version', '--format', '{{.Server.Version}}'])
 const engine = version.startsWith('20.10') ? '20.10' : version.split('.')[0];
 
 const BRIDGE = '-o com.docker.network.bridge.';
-const NETWORK_OPTIONS = ['', '', '--internal', `${BRIDGE}enable_icc=false`, `${BRIDGE}enable_ip_masquerade=false`,
-  `${BRIDGE}host_binding_ipv4=127.0.0.1`, 'IPV6', 'IPV6',
-  ...Number(engine) >= 28 ? [`${BRIDGE}gateway_mode_ipv4=routed`, `${BRIDGE}gateway_mode_ipv4=nat-unprotected`,
-    `--internal ${BRIDGE}gateway_mode_ipv4=isolated`, `${BRIDGE}trusted_host_interfaces=eth0`] : []];
+const NETWORK_OPTIONS = [
+  '',
+  '',
+  '--internal',
+  `${BRIDGE}enable_icc=false`,
+  `${BRIDGE}enable_ip_masquerade=false`,
+  `${BRIDGE}host_binding_ipv4=127.0.0.1`,
+  'IPV6',
+  'IPV6',
+  ...(Number(engine) >= 28
+    ? [
+        `${BRIDGE}gateway_mode_ipv4=routed`,
+        `${BRIDGE}gateway_mode_ipv4=nat-unprotected`,
+        `--internal ${BRIDGE}gateway_mode_ipv4=isolated`,
+        `${BRIDGE}trusted_host_interfaces=eth0`,
+      ]
+    : []),
+];
 
 /** The commands of one set-up, and its containers. Each answers with its name at one port. */
 function generate(seed) {
@@ -61,8 +77,11 @@ function generate(seed) {
       const network = pick([...networks, ...networks, ...networks, 'bridge', 'bridge', 'host']);
       const ports = `${port + 1000}:${port}`;
       const publish = network === 'host' ? '' : pick(['', '', `-p ${ports}`, `-p 127.0.0.1:${ports}`]);
-      add(host, `run -d --name ${name} --network ${network} ${publish} busybox sh -c`,
-        `mkdir /www; echo ${name} > /www/name; exec httpd -f -p ${port} -h /www`);
+      add(
+        host,
+        `run -d --name ${name} --network ${network} ${publish} busybox sh -c`,
+        `mkdir /www; echo ${name} > /www/name; exec httpd -f -p ${port} -h /www`,
+      );
       const second = pick([...networks, undefined, undefined, undefined, undefined]);
       if (second !== undefined && second !== network && network !== 'host') {
         add(host, `network connect ${second} ${name}`);
@@ -75,20 +94,29 @@ function generate(seed) {
 
 /** Where a container might answer: at its own addresses, and at its published port on all of its host's. */
 function destinationsOf({ host, name, port }) {
-  const addresses = (text) => [...text.matchAll(/inet6? ([\da-f.:]+)\//g)].map(([, address]) => address)
-    .filter((address) => !address.startsWith('fe80'));
+  const addresses = (text) =>
+    [...text.matchAll(/inet6? ([\da-f.:]+)\//g)]
+      .map(([, address]) => address)
+      .filter((address) => !address.startsWith('fe80'));
   host.addresses ??= addresses(onHost(host, 'ip addr'));
-  return [...addresses(docker(host, ['exec', name, 'ip', 'addr'])).map((address) => ({ host, address, port })),
-    ...host.addresses.map((address) => ({ host, address, port: port + 1000 }))];
+  return [
+    ...addresses(docker(host, ['exec', name, 'ip', 'addr'])).map((address) => ({ host, address, port })),
+    ...host.addresses.map((address) => ({ host, address, port: port + 1000 })),
+  ];
 }
 
 const isIpv6 = (address) => address.includes(':');
 
 /** A script that prints the family and the name of whoever answers at each destination. */
 function probeScript(destinations) {
-  return `${destinations.map(({ address, port }) => `(answer=$(printf 'GET /name HTTP/1.0\\r\\n\\r\\n' `
-    + `| timeout 4 nc ${address} ${port} 2> /dev/null | tail -n 1); `
-    + `[ -n "$answer" ] && echo "$answer ${isIpv6(address) ? 'ipv6' : 'ipv4'}") &`).join('\n')}\nwait`;
+  return `${destinations
+    .map(
+      ({ address, port }) =>
+        `(answer=$(printf 'GET /name HTTP/1.0\\r\\n\\r\\n' `
+        + `| timeout 4 nc ${address} ${port} 2> /dev/null | tail -n 1); `
+        + `[ -n "$answer" ] && echo "$answer ${isIpv6(address) ? 'ipv6' : 'ipv4'}") &`,
+    )
+    .join('\n')}\nwait`;
 }
 
 function realReach(containers) {
@@ -102,11 +130,14 @@ function realReach(containers) {
   for (const [place, host] of hosts.entries()) {
     note(host.name, onHost(host, script));
     const other = hosts[1 - place];
-    const routed = destinations.filter((each) => each.host === other && !isIpv6(each.address)
-      && !host.addresses.includes(each.address));
-    const routes = (verb) => [...new Set(routed.map(({ address }) => address))]
-      .filter((address) => address !== other.address)
-      .map((address) => `ip route ${verb} ${address} via ${other.address}`).join('\n');
+    const routed = destinations.filter(
+      (each) => each.host === other && !isIpv6(each.address) && !host.addresses.includes(each.address),
+    );
+    const routes = (verb) =>
+      [...new Set(routed.map(({ address }) => address))]
+        .filter((address) => address !== other.address)
+        .map((address) => `ip route ${verb} ${address} via ${other.address}`)
+        .join('\n');
     note('neighbour', onHost(host, `${routes('add')}\n${probeScript(routed)}\n${routes('del')}`));
   }
   return open;
@@ -117,15 +148,19 @@ function simulatedReach(commands, home) {
   const steps = commands.map(({ host, words }) => ({ [host.name]: `docker ${words.map(quoted).join(' ')}` }));
   writeFileSync(join(home, 'reach.yaml'), JSON.stringify({ engine, hosts: 2, steps: [...steps, { wait: '3s' }] }));
   const netreel = (...words) => {
-    const { status, stdout, stderr } = spawnSync(launcher, words,
-      { encoding: 'utf8', env: { ...process.env, NETREEL_HOME: home }, maxBuffer: 2 ** 28 });
+    const { status, stdout, stderr } = spawnSync(launcher, words, {
+      encoding: 'utf8',
+      env: { ...process.env, NETREEL_HOME: home },
+      maxBuffer: 2 ** 28,
+    });
     if (status !== 0) throw new Error(`netreel ${words.join(' ')}: ${stdout}${stderr}`);
     return stdout;
   };
   netreel('run', join(home, 'reach.yaml'));
   // No real machine plays the outside, and busybox cannot name the link of a link-local address.
-  return JSON.parse(netreel('reach', '--json')).cells.filter(({ from, to, family }) =>
-    from !== 'outside' && to !== 'outside' && !(from === 'neighbour' && family === 'ipv6'));
+  return JSON.parse(netreel('reach', '--json')).cells.filter(
+    ({ from, to, family }) => from !== 'outside' && to !== 'outside' && !(from === 'neighbour' && family === 'ipv6'),
+  );
 }
 
 function empty(host) {
@@ -143,10 +178,12 @@ for (let seed = firstSeed; seed <= lastSeed; seed++) {
     const { commands, containers } = generate(seed);
     for (const { host, words } of commands) docker(host, words);
     const real = realReach(containers);
-    const cells = new Map(simulatedReach(commands, home)
-      .map((cell) => [`${cell.from} ${cell.to} ${cell.family}`, cell]));
-    const wrong = [...new Set([...real, ...cells.keys()])]
-      .filter((key) => real.has(key) !== (cells.get(key)?.state === 'open'));
+    const cells = new Map(
+      simulatedReach(commands, home).map((cell) => [`${cell.from} ${cell.to} ${cell.family}`, cell]),
+    );
+    const wrong = [...new Set([...real, ...cells.keys()])].filter(
+      (key) => real.has(key) !== (cells.get(key)?.state === 'open'),
+    );
     console.log(`seed ${seed}, ${version}: ${cells.size - wrong.length} of ${cells.size} equal, ${real.size} open`);
     for (const key of wrong) {
       console.log(`  ${key}: really ${real.has(key) ? 'open' : 'closed'}; ${JSON.stringify(cells.get(key)?.probes)}`);

@@ -22,15 +22,25 @@ const RUN_MS = 30 * 60_000;
 const BUSY_LOOP = 'for (const parent = process.ppid; process.ppid === parent;);';
 const TICKS_PER_SECOND = 100;
 
-const { values: { once, 'busy-loops': busyLoops }, positionals } = parseArgs({ allowPositionals: true,
-  options: { once: { type: 'boolean' }, 'busy-loops': { type: 'string', default: `${availableParallelism()}` } } });
+const {
+  values: { once, 'busy-loops': busyLoops },
+  positionals,
+} = parseArgs({
+  allowPositionals: true,
+  options: { 'once': { type: 'boolean' }, 'busy-loops': { type: 'string', default: `${availableParallelism()}` } },
+});
 if (!/^\d{1,3}$/.test(busyLoops)) throw new Error(`--busy-loops takes a number below 1000, not ${busyLoops}`);
-const names = positionals.length > 0 ? positionals
-  : readdirSync(TRIALS).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
+const names =
+  positionals.length > 0 ? positionals : readdirSync(TRIALS).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
 const home = mkdtempSync(join(tmpdir(), 'netreel-trials-'));
 const cache = process.env.NETREEL_TEST_IMAGES || join(ROOT, '.netreel/test-images');
-const env = { NETREEL_IMAGE_STORE: join(cache, 'store'), ...process.env, NETREEL_HOME: home, NETREEL_REGISTRIES: 'none',
-  NETREEL_FROM_ENGINE: 'none' };
+const env = {
+  NETREEL_IMAGE_STORE: join(cache, 'store'),
+  ...process.env,
+  NETREEL_HOME: home,
+  NETREEL_REGISTRIES: 'none',
+  NETREEL_FROM_ENGINE: 'none',
+};
 
 const netreel = (...words) =>
   spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words], { env, encoding: 'utf8', timeout: RUN_MS });
@@ -38,8 +48,9 @@ const netreel = (...words) =>
 function loadImages(file) {
   const wanted = Object.keys(RECIPES).filter((name) => new RegExp(`test/${name}\\b`).test(readFileSync(file, 'utf8')));
   if (wanted.length === 0) return;
-  const folders = execFileSync(process.execPath, [join(ROOT, 'test/support/images/make.mjs'), ...wanted],
-    { encoding: 'utf8' });
+  const folders = execFileSync(process.execPath, [join(ROOT, 'test/support/images/make.mjs'), ...wanted], {
+    encoding: 'utf8',
+  });
   const { status, stderr } = netreel('image', 'load', ...folders.trim().split('\n'));
   if (status !== 0) throw new Error(stderr);
 }
@@ -51,14 +62,20 @@ function childrenCpuSeconds() {
 }
 
 function run(file, loopCount) {
-  const loops = Array.from({ length: loopCount },
-    () => spawn(process.execPath, ['-e', BUSY_LOOP], { stdio: 'ignore' }));
+  const loops = Array.from({ length: loopCount }, () =>
+    spawn(process.execPath, ['-e', BUSY_LOOP], { stdio: 'ignore' }),
+  );
   const before = childrenCpuSeconds();
-  const { status, stdout, stderr } = netreel('run', file, '--json',
-    ...WITH_CAVEATS.includes(basename(file)) ? [] : ['--strict']);
+  const { status, stdout, stderr } = netreel(
+    'run',
+    file,
+    '--json',
+    ...(WITH_CAVEATS.includes(basename(file)) ? [] : ['--strict']),
+  );
   const cpuSeconds = childrenCpuSeconds() - before;
   for (const loop of loops) loop.kill();
-  return status === 0 ? { ...JSON.parse(stdout.trim().split('\n').at(-1)), cpuSeconds }
+  return status === 0
+    ? { ...JSON.parse(stdout.trim().split('\n').at(-1)), cpuSeconds }
     : { failure: stderr || `status ${status}` };
 }
 
@@ -68,11 +85,16 @@ for (const name of names) {
   loadImages(file);
   const first = run(file, 0);
   const second = once || first.failure ? first : run(file, Number(busyLoops));
-  const failure = first.failure ?? second.failure
+  const failure =
+    first.failure
+    ?? second.failure
     ?? (first.history === second.history ? undefined : `the histories differ: ${first.run} and ${second.run}`);
   if (failure !== undefined) failures++;
-  process.stdout.write(failure !== undefined ? `✗ ${name}\n${failure}\n`
-    : `✓ ${name}  ${(first.virtualNs / 1e9).toFixed(0)} virtual s in ${first.cpuSeconds.toFixed(0)} CPU s\n`);
+  process.stdout.write(
+    failure !== undefined
+      ? `✗ ${name}\n${failure}\n`
+      : `✓ ${name}  ${(first.virtualNs / 1e9).toFixed(0)} virtual s in ${first.cpuSeconds.toFixed(0)} CPU s\n`,
+  );
 }
 if (failures === 0) rmSync(home, { recursive: true });
 else process.stdout.write(`${failures} of ${names.length} failed; NETREEL_HOME=${home} has their runs\n`);

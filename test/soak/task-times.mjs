@@ -18,7 +18,9 @@ const LIMIT_MS = 120_000;
 async function ask(path, body, socketPath = manager) {
   const options = { socketPath, path, method: body ? 'POST' : 'GET', headers: { 'content-type': 'application/json' } };
   const response = await new Promise((resolve, reject) => {
-    request(options, resolve).on('error', reject).end(body && JSON.stringify(body));
+    request(options, resolve)
+      .on('error', reject)
+      .end(body && JSON.stringify(body));
   });
   const answer = await text(response);
   if (response.statusCode >= 400) throw new Error(`${path}: ${answer}`);
@@ -42,29 +44,45 @@ async function time(name, count, action) {
     const tasks = await ask('/tasks');
     const isOld = (task) => old.some(({ ID }) => ID === task.ID);
     if (tasks.filter((task) => isUp(task) && !isOld(task)).length < count) continue;
-    const states = tasks.filter(isOld).map((task) => `${task.Status.State}/${task.DesiredState}`).sort();
+    const states = tasks
+      .filter(isOld)
+      .map((task) => `${task.Status.State}/${task.DesiredState}`)
+      .sort();
     return console.log(`${name}: ${((Date.now() - startedMs) / 1000).toFixed(1)} s; old tasks ${states.join(', ')}`);
   }
   throw new Error(`${name}: no new tasks`);
 }
 
-const force = (Order) => () => update('/services/timed', (spec) => {
-  spec.TaskTemplate.ForceUpdate = (spec.TaskTemplate.ForceUpdate ?? 0) + 1;
-  spec.UpdateConfig = { Parallelism: 1, Order };
-});
+const force = (Order) => () =>
+  update('/services/timed', (spec) => {
+    spec.TaskTemplate.ForceUpdate = (spec.TaskTemplate.ForceUpdate ?? 0) + 1;
+    spec.UpdateConfig = { Parallelism: 1, Order };
+  });
 
 const node = (await ask('/info', undefined, worker)).Swarm.NodeID;
-const setAvailability = (value) => update(`/nodes/${node}`, (spec) => { spec.Availability = value; });
+const setAvailability = (value) =>
+  update(`/nodes/${node}`, (spec) => {
+    spec.Availability = value;
+  });
 
 await ask('/networks/create', { Name: 'timed', Driver: 'overlay' });
-await time('start', 2, () => ask('/services/create', {
-  Name: 'timed', Mode: { Replicated: { Replicas: 2 } }, EndpointSpec: { Mode: 'dnsrr' },
-  TaskTemplate: {
-    Networks: [{ Target: 'timed' }], Placement: { Constraints: ['node.role==worker'] },
-    ContainerSpec: { Image: image, Command: ['sleep', '9999'], StopGracePeriod: SECOND,
-      Healthcheck: { Test: ['CMD', 'true'], Interval: 2 * SECOND } },
-  },
-}));
+await time('start', 2, () =>
+  ask('/services/create', {
+    Name: 'timed',
+    Mode: { Replicated: { Replicas: 2 } },
+    EndpointSpec: { Mode: 'dnsrr' },
+    TaskTemplate: {
+      Networks: [{ Target: 'timed' }],
+      Placement: { Constraints: ['node.role==worker'] },
+      ContainerSpec: {
+        Image: image,
+        Command: ['sleep', '9999'],
+        StopGracePeriod: SECOND,
+        Healthcheck: { Test: ['CMD', 'true'], Interval: 2 * SECOND },
+      },
+    },
+  }),
+);
 await time('crash', 1, (tasks) => {
   const { ContainerID } = tasks.find(({ NodeID }) => NodeID === node).Status.ContainerStatus;
   return ask(`/containers/${ContainerID}/kill`, {}, worker);

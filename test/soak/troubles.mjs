@@ -5,9 +5,16 @@ import { createConnection } from 'node:net';
 
 /** An engine that was killed ends its containers before it answers again: the host whose clock is read is spared. */
 const FAULTS = [
-  '{ loss: 30% }', '{ delay: 200ms, from: host1 }', '{ partition: [[host1], [host2]] }', '{ duplicate: 20% }',
-  '{ reorder: 20%, by: 50ms }', '{ corrupt: 5% }', '{ pause: [host2] }', '{ kill-engine: [host2] }',
-  '{ power-loss: [host2] }', '{ link-down: eth0, from: host2 }',
+  '{ loss: 30% }',
+  '{ delay: 200ms, from: host1 }',
+  '{ partition: [[host1], [host2]] }',
+  '{ duplicate: 20% }',
+  '{ reorder: 20%, by: 50ms }',
+  '{ corrupt: 5% }',
+  '{ pause: [host2] }',
+  '{ kill-engine: [host2] }',
+  '{ power-loss: [host2] }',
+  '{ link-down: eth0, from: host2 }',
 ];
 
 /** Rules of all those faults, read as a scenario's. */
@@ -21,12 +28,19 @@ export function order(path, what) {
   return new Promise((resolve) => {
     const line = createConnection(path, () => line.write(`${JSON.stringify(what)}\n`));
     let text = '';
-    line.on('data', (bytes) => { text += bytes; }).on('error', () => undefined).on('close', () => resolve(text));
+    line
+      .on('data', (bytes) => {
+        text += bytes;
+      })
+      .on('error', () => undefined)
+      .on('close', () => resolve(text));
   });
 }
 
-const json = (path, body) => `POST ${path} HTTP/1.1\r\nHost: d\r\nContent-Type: application/json\r\nContent-Length: ${
-  Buffer.byteLength(body)}\r\n\r\n${body}`;
+const json = (path, body) =>
+  `POST ${path} HTTP/1.1\r\nHost: d\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(
+    body,
+  )}\r\n\r\n${body}`;
 
 const ODD = [
   () => 'GET / HTTP/1.1\r\n\r\n',
@@ -53,6 +67,9 @@ export function sendOdd(path, chance) {
       line.write(ODD[chance(ODD.length)]());
       setTimeout(() => line.destroy(), chance(100));
     });
-    line.on('error', () => undefined).on('close', resolve).resume();
+    line
+      .on('error', () => undefined)
+      .on('close', resolve)
+      .resume();
   });
 }

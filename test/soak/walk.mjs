@@ -19,8 +19,10 @@ const call = join(folder, 'call');
 
 let flaws = 0;
 for (const id of modules) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [walk, call, ...depth, id],
-    { cwd: folder, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [walk, call, ...depth, id], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   if (status === 0) continue;
   flaws++;
   const reason = /Assertion failed.*|FATAL.*|^\w*Error.*/m.exec(stderr)?.[0] ?? stdout.trim();

@@ -9,14 +9,18 @@ export const pageText = (page: string): string => readFileSync(join(ROOT, page),
 /** The fenced blocks whose info string is `info`, such as `sh` or `yaml compose.yaml`. */
 export function blocksOf(page: string, info: string): string[] {
   return [...pageText(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)]
-    .filter((match) => match[1] === info).map((match) => match[2]!);
+    .filter((match) => match[1] === info)
+    .map((match) => match[2]!);
 }
 
 /** `text` after the change that a `diff` block shows. */
 export function patched(text: string, diff: string): string {
   const linesWith = (sign: string): string =>
-    diff.split('\n').filter((line) => line.startsWith(sign) || line.startsWith(' '))
-      .map((line) => line.slice(1)).join('\n');
+    diff
+      .split('\n')
+      .filter((line) => line.startsWith(sign) || line.startsWith(' '))
+      .map((line) => line.slice(1))
+      .join('\n');
   expect(text).toContain(linesWith('-'));
   return text.replace(linesWith('-'), () => linesWith('+'));
 }

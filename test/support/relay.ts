@@ -7,13 +7,18 @@ export class Relay {
   private open: Promise<unknown> = Promise.resolve();
   private readonly server = createServer({ noDelay: true }, (near) => {
     const far = connect({ port: this.target, host: '127.0.0.1', noDelay: true });
-    for (const [from, to] of [[near, far], [far, near]] as const) {
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ] as const) {
       this.sockets.add(from);
       from.on('data', (bytes) => void this.open.then(() => to.write(bytes)));
-      from.on('error', () => undefined).on('close', () => {
-        void this.open.then(() => to.destroySoon());
-        this.sockets.delete(from);
-      });
+      from
+        .on('error', () => undefined)
+        .on('close', () => {
+          void this.open.then(() => to.destroySoon());
+          this.sockets.delete(from);
+        });
     }
   });
 
@@ -21,7 +26,9 @@ export class Relay {
 
   static async start(target: number): Promise<Relay> {
     const relay = new Relay(target);
-    await new Promise<void>((resolve) => { relay.server.listen(0, '127.0.0.1', resolve); });
+    await new Promise<void>((resolve) => {
+      relay.server.listen(0, '127.0.0.1', resolve);
+    });
     return relay;
   }
 

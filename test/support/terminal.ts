@@ -33,17 +33,28 @@ export function terminal(): Terminal {
     // Runs installed programs only, so that a typo downloads nothing.
     writeFileSync(join(bin, 'npx'), '#!/bin/sh\n[ "$1" = --no ] && shift\nexec "$@"\n', { mode: 0o755 });
   });
-  const env = { ...process.env, NETREEL_HOME: home, PATH: `${bin}${delimiter}${process.env['PATH']}`,
+  const env = {
+    ...process.env,
+    NETREEL_HOME: home,
+    PATH: `${bin}${delimiter}${process.env['PATH']}`,
     // Until a block selects a lab, docker must not reach this machine's own engine.
-    DOCKER_HOST: `unix://${join(folder, 'no-engine.sock')}`, DOCKER_CONFIG: join(folder, '.docker'), no_proxy: '*' };
-  const type: Terminal['type'] = (block, replaced = {}) => new Promise((resolve, reject) => {
-    let script = block;
-    for (const [written, used] of Object.entries(replaced)) {
-      expect(script).toContain(written);
-      script = script.replaceAll(written, () => String(used));
-    }
-    execFile('bash', ['-ec', `exec 2>&1 </dev/null\n${script}`], { cwd: folder, env, maxBuffer: 1 << 26 },
-      (error, output) => (error === null ? resolve(output) : reject(new Error(`${error.message}\n${output}`))));
-  });
+    DOCKER_HOST: `unix://${join(folder, 'no-engine.sock')}`,
+    DOCKER_CONFIG: join(folder, '.docker'),
+    no_proxy: '*',
+  };
+  const type: Terminal['type'] = (block, replaced = {}) =>
+    new Promise((resolve, reject) => {
+      let script = block;
+      for (const [written, used] of Object.entries(replaced)) {
+        expect(script).toContain(written);
+        script = script.replaceAll(written, () => String(used));
+      }
+      execFile(
+        'bash',
+        ['-ec', `exec 2>&1 </dev/null\n${script}`],
+        { cwd: folder, env, maxBuffer: 1 << 26 },
+        (error, output) => (error === null ? resolve(output) : reject(new Error(`${error.message}\n${output}`))),
+      );
+    });
   return { folder, type };
 }

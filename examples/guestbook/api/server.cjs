@@ -6,12 +6,14 @@ const { text } = require('node:stream/consumers');
 
 const FORM = '<form method="post"><input name="message"> <button>Sign</button></form>';
 
-http.createServer((request, response) => {
-  answer(request, response).catch((error) => {
-    console.error(error.message);
-    response.writeHead(503).end();
-  });
-}).listen(3000);
+http
+  .createServer((request, response) => {
+    answer(request, response).catch((error) => {
+      console.error(error.message);
+      response.writeHead(503).end();
+    });
+  })
+  .listen(3000);
 process.on('SIGTERM', () => process.exit());
 
 async function answer(request, response) {

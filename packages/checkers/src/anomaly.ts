@@ -35,28 +35,54 @@ export const SHOWN_MAX = 12;
 const VALUE_LENGTH_MAX = 40;
 
 /** `wrong` is shown beside the last of `others`. */
-export function anomalyOf(kind: string, detail: string, wrong: ClientOperation,
-  others: readonly ClientOperation[]): Anomaly {
+export function anomalyOf(
+  kind: string,
+  detail: string,
+  wrong: ClientOperation,
+  others: readonly ClientOperation[],
+): Anomaly {
   const shown = [...others.filter((each) => each !== wrong).slice(1 - SHOWN_MAX), wrong];
-  return { kind, detail, operations: shown.sort((a, b) => a.start - b.start).map((operation) => {
-    const { client, start, end, outcome, target = '', reason = '' } = operation;
-    return { client, start, end, outcome, text: describeOperation(operation), target, reason,
-      isWrong: operation === wrong };
-  }) };
+  return {
+    kind,
+    detail,
+    operations: shown
+      .sort((a, b) => a.start - b.start)
+      .map((operation) => {
+        const { client, start, end, outcome, target = '', reason = '' } = operation;
+        return {
+          client,
+          start,
+          end,
+          outcome,
+          text: describeOperation(operation),
+          target,
+          reason,
+          isWrong: operation === wrong,
+        };
+      }),
+  };
 }
 
 /** Such as `write 17`, `cas 17 to 18` or `read → 17`. The key is left to the anomaly's detail. */
 export function describeOperation({ type, value, old, from, to, amount, result, phase }: ClientOperation): string {
   const name = phase === 'first' || phase === 'final' ? `${phase} ${type}` : type;
-  const what = type === 'transfer' && from !== undefined ? ` ${String(amount)} from ${from} to ${String(to)}`
-    : value === undefined ? '' : `${old === undefined ? '' : ` ${describeValue(old)} to`} ${describeValue(value)}`;
+  const what =
+    type === 'transfer' && from !== undefined
+      ? ` ${String(amount)} from ${from} to ${String(to)}`
+      : value === undefined
+        ? ''
+        : `${old === undefined ? '' : ` ${describeValue(old)} to`} ${describeValue(value)}`;
   return `${name}${what}${result === undefined ? '' : ` → ${describeValue(result)}`}`;
 }
 
 /** A value in a few characters. Of a long list, the end. */
 export function describeValue(value: Json): string {
-  const text = value === null ? 'nothing' : JSON.stringify(value, null, 1).replace(/(?<=[[{])\n *|\n *(?=[\]}])/g, '')
-    .replace(/\p{Cc} */gu, ' ');
+  const text =
+    value === null
+      ? 'nothing'
+      : JSON.stringify(value, null, 1)
+          .replace(/(?<=[[{])\n *|\n *(?=[\]}])/g, '')
+          .replace(/\p{Cc} */gu, ' ');
   if (text.length <= VALUE_LENGTH_MAX) return text;
   if (!Array.isArray(value)) return `${text.slice(0, VALUE_LENGTH_MAX)}…`;
   return `[…, ${text.slice(-VALUE_LENGTH_MAX / 2).replace(/^[^,]*, /, '')} (${value.length} values)`;

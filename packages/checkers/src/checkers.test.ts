@@ -9,8 +9,14 @@ import type { KnownType, Model } from './models.js';
 
 type More = Partial<ClientOperation>;
 
-const operation = (type: string, start: number, end: number, more: More): ClientOperation =>
-  ({ client: 1, type, start, end, outcome: 'ok', ...more });
+const operation = (type: string, start: number, end: number, more: More): ClientOperation => ({
+  client: 1,
+  type,
+  start,
+  end,
+  outcome: 'ok',
+  ...more,
+});
 const write = (start: number, end: number, value: number, more: More = {}) =>
   operation('write', start, end, { value, ...more });
 const add = (start: number, end: number, value: number, more: More = {}) =>
@@ -26,7 +32,7 @@ class RandomStream {
   private state = 1;
 
   below(limit: number): number {
-    this.state = this.state * 48_271 % 0x7fff_ffff;
+    this.state = (this.state * 48_271) % 0x7fff_ffff;
     return this.state % limit;
   }
 
@@ -49,10 +55,16 @@ describe('linearizability of a register', () => {
     ['nor a value of nobody', [write(0, 1, 1), read(2, 3, 7)], 'unwritten value'],
     ['the first read gives the initial value', [read(0, 1, 7, { phase: 'first' }), read(2, 3, 7)], undefined],
     ['keys are apart', [write(0, 1, 1, { key: 'a' }), read(2, 3, null, { key: 'b' })], undefined],
-    ['two cas cannot replace one value', [write(0, 1, 1), operation('cas', 2, 5, { old: 1, value: 2 }),
-      operation('cas', 3, 4, { old: 1, value: 3 })], 'not linearizable'],
-    ['a chain of unanswered cas explains a read', [write(0, 1, 1, UNKNOWN),
-      operation('cas', 2, 3, { old: 1, value: 2, ...UNKNOWN }), read(4, 5, 2)], undefined],
+    [
+      'two cas cannot replace one value',
+      [write(0, 1, 1), operation('cas', 2, 5, { old: 1, value: 2 }), operation('cas', 3, 4, { old: 1, value: 3 })],
+      'not linearizable',
+    ],
+    [
+      'a chain of unanswered cas explains a read',
+      [write(0, 1, 1, UNKNOWN), operation('cas', 2, 3, { old: 1, value: 2, ...UNKNOWN }), read(4, 5, 2)],
+      undefined,
+    ],
   ])('%s', (_, history, kind) => {
     expect(findNonLinearizable(history, 'register')?.kind).toBe(kind);
   });
@@ -67,17 +79,29 @@ describe('linearizability of a register', () => {
 
 /** The same data types, written once more as users' models. */
 const MODELS: Readonly<Record<KnownType, Model<Json>>> = {
-  register: { initial: null, step(state, { type, value = null, old }) {
-    if (type === 'read') return { state, result: state };
-    return type === 'write' ? { state: value } : { state: state === old ? value : state, result: state === old };
-  } },
-  list: { initial: [], step: (state, { type, value = null }) =>
-    (type === 'read' ? { state, result: state } : { state: [...state as Json[], value] }) },
-  set: { initial: [], step: (state, { type, value }) =>
-    (type === 'read' ? { state, result: state }
-      : { state: [...new Set([...state as number[], value as number])].sort() }) },
-  counter: { initial: 0, step: (state, { type }) =>
-    (type === 'read' ? { state, result: state } : { state: (state as number) + 1 }) },
+  register: {
+    initial: null,
+    step(state, { type, value = null, old }) {
+      if (type === 'read') return { state, result: state };
+      return type === 'write' ? { state: value } : { state: state === old ? value : state, result: state === old };
+    },
+  },
+  list: {
+    initial: [],
+    step: (state, { type, value = null }) =>
+      type === 'read' ? { state, result: state } : { state: [...(state as Json[]), value] },
+  },
+  set: {
+    initial: [],
+    step: (state, { type, value }) =>
+      type === 'read'
+        ? { state, result: state }
+        : { state: [...new Set([...(state as number[]), value as number])].sort() },
+  },
+  counter: {
+    initial: 0,
+    step: (state, { type }) => (type === 'read' ? { state, result: state } : { state: (state as number) + 1 }),
+  },
 };
 
 const transition = (model: Model<Json>, state: Json, each: ClientOperation) =>
@@ -89,12 +113,21 @@ const countOfRarer = (verdicts: readonly boolean[]): number =>
 /** Tries every order, straight from the definition. */
 function hasOrder(left: readonly ClientOperation[], model: Model<Json>, state = model.initial): boolean {
   const due = left.filter(({ outcome }) => outcome === 'ok');
-  return due.length === 0 || left.some((each) => {
-    if (each.outcome === 'failed' || due.some(({ end }) => end < each.start)) return false;
-    const { state: next, result } = transition(model, state, each);
-    return (each.outcome !== 'ok' || JSON.stringify(result) === JSON.stringify(each.result))
-      && hasOrder(left.filter((other) => other !== each), model, next);
-  });
+  return (
+    due.length === 0
+    || left.some((each) => {
+      if (each.outcome === 'failed' || due.some(({ end }) => end < each.start)) return false;
+      const { state: next, result } = transition(model, state, each);
+      return (
+        (each.outcome !== 'ok' || JSON.stringify(result) === JSON.stringify(each.result))
+        && hasOrder(
+          left.filter((other) => other !== each),
+          model,
+          next,
+        )
+      );
+    })
+  );
 }
 
 /** Operations take effect in their order, at times that are nearly in that order. Values repeat. */
@@ -103,9 +136,16 @@ function drawnHistory(type: KnownType, draws: RandomStream): ClientOperation[] {
   let state = MODELS[type].initial;
   return Array.from({ length: 3 + draws.below(5) }, (_, index) => {
     const start = index + draws.below(6);
-    const each = operation(draws.chance(1, 2) ? 'read' : changes[draws.below(changes.length)]!, start,
-      start + draws.below(4), { value: draws.below(3), old: draws.below(3),
-        outcome: (['ok', 'ok', 'ok', 'ok', 'unknown', 'unknown', 'failed'] as const)[draws.below(7)]! });
+    const each = operation(
+      draws.chance(1, 2) ? 'read' : changes[draws.below(changes.length)]!,
+      start,
+      start + draws.below(4),
+      {
+        value: draws.below(3),
+        old: draws.below(3),
+        outcome: (['ok', 'ok', 'ok', 'ok', 'unknown', 'unknown', 'failed'] as const)[draws.below(7)]!,
+      },
+    );
     const { state: next, result } = transition(MODELS[type], state, each);
     if (each.outcome === 'ok' || draws.chance(1, 2)) state = next;
     return each.outcome === 'ok' && result !== undefined ? { ...each, result } : each;
@@ -131,8 +171,10 @@ it('a register whose writes all differ gets the same verdicts as by trying every
     const recent = (): Json => written.at(-1 - Math.max(0, draws.below(8) - 5)) ?? (draws.chance(1, 2) ? 2 : null);
     const history = Array.from({ length: 3 + draws.below(5) }, (_, index) => {
       const [type, start] = [['read', 'write', 'cas'][draws.below(3)]!, index + draws.below(4)];
-      const more = type === 'read' ? { result: recent() }
-        : { value: index, ...(type === 'cas' ? { old: recent(), result: true } : {}) };
+      const more =
+        type === 'read'
+          ? { result: recent() }
+          : { value: index, ...(type === 'cas' ? { old: recent(), result: true } : {}) };
       if (type !== 'read') written.push(index);
       return operation(type, start, start + draws.below(4), { ...more, ...(draws.chance(1, 3) ? UNKNOWN : {}) });
     });
@@ -154,15 +196,19 @@ it('concurrent appends that only the last read puts in order are decided', () =>
 it('refuses a model whose state is not JSON, or whose read changes it', () => {
   const history = [write(0, 1, 1), read(2, 3, 1)];
   expect(() => findNonLinearizable(history, { initial: new Set(), step: (state) => ({ state }) })).toThrow('not a Set');
-  expect(() => findNonLinearizable(history, { initial: 0, step: (state) => ({ state: Number(state) + 1 }) }))
-    .toThrow('read must leave the state');
+  expect(() => findNonLinearizable(history, { initial: 0, step: (state) => ({ state: Number(state) + 1 }) })).toThrow(
+    'read must leave the state',
+  );
 });
 
 describe('lost writes', () => {
   const increment = (start: number, more: More = {}) => operation('increment', start, start + 1, more);
   it.each([
-    ['an unanswered write may be there or not', [add(0, 1, 1, UNKNOWN), add(0, 1, 2, UNKNOWN), read(2, 3, [2], FINAL)],
-      undefined],
+    [
+      'an unanswered write may be there or not',
+      [add(0, 1, 1, UNKNOWN), add(0, 1, 2, UNKNOWN), read(2, 3, [2], FINAL)],
+      undefined,
+    ],
     ['a read before the end may lag', [add(0, 1, 1), read(2, 3, []), read(4, 5, [1], FINAL)], undefined],
     ['no final read may', [add(0, 1, 1), read(2, 3, [1], FINAL), read(4, 5, [], FINAL)], 'lost write'],
     ['what was there at first stays', [read(0, 1, [9], { phase: 'first' }), read(4, 5, [], FINAL)], 'lost write'],
@@ -178,17 +224,28 @@ describe('lost writes', () => {
 });
 
 it('a sum is that of the first read, or the given one', () => {
-  const history = [read(0, 1, { a: 0.1, b: 0.2 }), operation('transfer', 2, 3, { from: 'a', to: 'b', amount: 1 }),
-    read(4, 5, [0.3, 0])];
+  const history = [
+    read(0, 1, { a: 0.1, b: 0.2 }),
+    operation('transfer', 2, 3, { from: 'a', to: 'b', amount: 1 }),
+    read(4, 5, [0.3, 0]),
+  ];
   expect(findChangedSum(history)).toBeUndefined();
   expect(findChangedSum(history, 1)?.detail).toMatch(/^a read found 0\.3 in all, not 1/);
-  expect(textsOf(findChangedSum([...history.slice(0, 2), read(4, 5, [1, 2])])))
-    .toEqual(['read → {"a": 0.1, "b": 0.2}', 'transfer 1 from a to b', 'read → [1, 2]']);
+  expect(textsOf(findChangedSum([...history.slice(0, 2), read(4, 5, [1, 2])]))).toEqual([
+    'read → {"a": 0.1, "b": 0.2}',
+    'transfer 1 from a to b',
+    'read → [1, 2]',
+  ]);
 });
 
-const historyOf = (data: ClientHistory['data'], operations: ClientOperation[]): ClientHistory =>
-  ({ data, name: 'store', keys: ['k'], roundNs: 10, timeoutNs: 30,
-    operations: operations.map((each) => ({ ...each, key: 'k' })) });
+const historyOf = (data: ClientHistory['data'], operations: ClientOperation[]): ClientHistory => ({
+  data,
+  name: 'store',
+  keys: ['k'],
+  roundNs: 10,
+  timeoutNs: 30,
+  operations: operations.map((each) => ({ ...each, key: 'k' })),
+});
 
 it('a workload that did not come to its end does not hold', () => {
   const history = { ...historyOf('register', [write(0, 1, 1)]), unfinished: 'no final read: nobody answered' };
@@ -196,11 +253,38 @@ it('a workload that did not come to its end does not hold', () => {
 });
 
 it('Elle gets transactions on an empty register, and a new process after an unanswered one', () => {
-  const elle = elleHistoryOf(historyOf('register', [read(0, 1, 7, { phase: 'first' }), write(2, 3, 8, UNKNOWN),
-    operation('cas', 4, 5, { old: 8, value: 9 })]));
-  expect(elle).toEqual({ options: '--model rw-register', entries: ([
-    ['invoke', 0, [['r', 'k', null]]], ['ok', 0, [['r', 'k', null]]],
-    ['invoke', 0, [['w', 'k', 8]]], ['info', 0, [['w', 'k', 8]]],
-    ['invoke', 1, [['r', 'k', null], ['w', 'k', 9]]], ['ok', 1, [['r', 'k', 8], ['w', 'k', 9]]],
-  ] as const).map(([type, process, value], index) => ({ index, time: index, type, process, f: 'txn', value })) });
+  const elle = elleHistoryOf(
+    historyOf('register', [
+      read(0, 1, 7, { phase: 'first' }),
+      write(2, 3, 8, UNKNOWN),
+      operation('cas', 4, 5, { old: 8, value: 9 }),
+    ]),
+  );
+  expect(elle).toEqual({
+    options: '--model rw-register',
+    entries: (
+      [
+        ['invoke', 0, [['r', 'k', null]]],
+        ['ok', 0, [['r', 'k', null]]],
+        ['invoke', 0, [['w', 'k', 8]]],
+        ['info', 0, [['w', 'k', 8]]],
+        [
+          'invoke',
+          1,
+          [
+            ['r', 'k', null],
+            ['w', 'k', 9],
+          ],
+        ],
+        [
+          'ok',
+          1,
+          [
+            ['r', 'k', 8],
+            ['w', 'k', 9],
+          ],
+        ],
+      ] as const
+    ).map(([type, process, value], index) => ({ index, time: index, type, process, f: 'txn', value })),
+  });
 });

@@ -5,7 +5,8 @@ import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameOperation }
 
 /** Without `total`, the earliest read sets it. Undefined if nothing is wrong. */
 export function findChangedSum(history: readonly ClientOperation[], total?: number): Anomaly | undefined {
-  const reads = history.filter((each) => isAnsweredRead(each) && each.phase !== 'repeated')
+  const reads = history
+    .filter((each) => isAnsweredRead(each) && each.phase !== 'repeated')
     .sort((a, b) => a.end - b.end);
   const wanted = total ?? sumOf(reads[0]?.result);
   const wrong = reads.find(({ result }) => sumOf(result) !== wanted || wanted === undefined);
@@ -16,10 +17,14 @@ export function findChangedSum(history: readonly ClientOperation[], total?: numb
     return anomalyOf('wrong sum', `${nameOperation(wrong)} returned ${returned}, not balances`, wrong, []);
   }
   const lastRight = reads.filter(({ end }) => end < wrong.start).at(-1);
-  const between = history.filter(({ type, outcome, start, end }) => type !== 'read' && outcome !== 'failed'
-    && start <= wrong.end && end >= (lastRight?.start ?? 0));
+  const between = history.filter(
+    ({ type, outcome, start, end }) =>
+      type !== 'read' && outcome !== 'failed' && start <= wrong.end && end >= (lastRight?.start ?? 0),
+  );
   const last = sumOf(reads.at(-1)!.result);
   const later = reads.at(-1) === wrong ? '' : `; the last read found ${String(last)}`;
-  return anomalyOf('wrong sum', `${nameOperation(wrong)} found ${sum} in all, not ${wanted!}${later}`, wrong,
-    [...between.slice(-8), ...(lastRight === undefined ? [] : [lastRight])]);
+  return anomalyOf('wrong sum', `${nameOperation(wrong)} found ${sum} in all, not ${wanted!}${later}`, wrong, [
+    ...between.slice(-8),
+    ...(lastRight === undefined ? [] : [lastRight]),
+  ]);
 }

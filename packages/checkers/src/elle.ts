@@ -10,8 +10,13 @@ export interface ElleHistory {
   readonly entries: readonly Json[];
 }
 
-const OPTIONS = { register: '--model rw-register', list: '--model list-append', set: '--model set-full',
-  counter: '--model counter', accounts: '--model bank --allow-negative-balances' } as const;
+const OPTIONS = {
+  register: '--model rw-register',
+  list: '--model list-append',
+  set: '--model set-full',
+  counter: '--model counter',
+  accounts: '--model bank --allow-negative-balances',
+} as const;
 
 /** The function and the value of an entry. `isDone`: with what the operation returned. */
 type Content = (operation: ClientOperation, isDone: boolean) => { readonly f: string; readonly value: Json };
@@ -27,8 +32,10 @@ export function elleHistoryOf(history: ClientHistory): ElleHistory | string {
   const entries = operations.flatMap((operation, index) => {
     const { type, outcome, start, end } = operation;
     const ended = outcome === 'ok' ? 'ok' : outcome === 'failed' || type === 'read' ? 'fail' : 'info';
-    return [{ type: 'invoke', process: processes[index]!, time: start, ...content(operation, false) },
-      { type: ended, process: processes[index]!, time: end, ...content(operation, outcome === 'ok') }];
+    return [
+      { type: 'invoke', process: processes[index]!, time: start, ...content(operation, false) },
+      { type: ended, process: processes[index]!, time: end, ...content(operation, outcome === 'ok') },
+    ];
   });
   // Operations that touch in time are concurrent, so invocations go first.
   entries.sort((a, b) => a.time - b.time || Number(a.type !== 'invoke') - Number(b.type !== 'invoke'));
@@ -41,8 +48,8 @@ function processesOf(operations: readonly ClientOperation[]): number[] {
   let processes = 0;
   return operations.map((operation) => {
     const before = latest.get(operation.client);
-    const isFree = before !== undefined && before.operation.outcome !== 'unknown'
-      && before.operation.end < operation.start;
+    const isFree =
+      before !== undefined && before.operation.outcome !== 'unknown' && before.operation.end < operation.start;
     const process = isFree ? before.process : processes++;
     latest.set(operation.client, { process, operation });
     return process;
@@ -51,13 +58,19 @@ function processesOf(operations: readonly ClientOperation[]): number[] {
 
 /** Elle's objects begin empty, so what the first read found is taken out of all reads. */
 function contentOf({ data, keys, operations }: ClientHistory): Content {
-  const initial = new Map([undefined, ...keys].map((key) =>
-    [key, firstReadOf(operations.filter((each) => each.key === key))?.result ?? null]));
+  const initial = new Map(
+    [undefined, ...keys].map((key) => [
+      key,
+      firstReadOf(operations.filter((each) => each.key === key))?.result ?? null,
+    ]),
+  );
   const written = (key: string | undefined, value: Json = null): Json =>
-    (canonical(value) === canonical(initial.get(key)) ? null : value);
+    canonical(value) === canonical(initial.get(key)) ? null : value;
   const added = ({ key, result }: ClientOperation): Json => {
     const old = new Set(itemsOf(initial.get(key)));
-    return itemsOf(result).filter((item) => !old.has(item)).map((item) => JSON.parse(item) as Json);
+    return itemsOf(result)
+      .filter((item) => !old.has(item))
+      .map((item) => JSON.parse(item) as Json);
   };
   return (operation, isDone) => {
     const { type, key, value = null, old, from = '', to = '', amount = 0, result = null } = operation;
@@ -70,12 +83,15 @@ function contentOf({ data, keys, operations }: ClientHistory): Content {
       }
       case 'list':
         return { f: 'txn', value: [isRead ? ['r', key!, read(() => added(operation))] : ['append', key!, value]] };
-      case 'set': return isRead ? { f: 'read', value: read(() => added(operation)) } : { f: 'add', value };
+      case 'set':
+        return isRead ? { f: 'read', value: read(() => added(operation)) } : { f: 'add', value };
       case 'counter':
-        return isRead ? { f: 'read', value: read(() => Number(result) - Number(initial.get(key))) }
+        return isRead
+          ? { f: 'read', value: read(() => Number(result) - Number(initial.get(key))) }
           : { f: 'add', value: 1 };
       default:
-        return isRead ? { f: 'read', value: read(() => Object.fromEntries(Object.entries(result ?? {}))) }
+        return isRead
+          ? { f: 'read', value: read(() => Object.fromEntries(Object.entries(result ?? {}))) }
           : { f: 'transfer', value: { from, to, amount } };
     }
   };

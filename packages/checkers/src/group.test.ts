@@ -15,9 +15,7 @@ function outcomeOf(copies: Record<string, number[] | string>) {
     type: 'read',
     phase: 'final',
     target,
-    ...(typeof copy === 'string'
-      ? { outcome: 'unknown', reason: copy }
-      : { outcome: 'ok', result: copy }),
+    ...(typeof copy === 'string' ? { outcome: 'unknown', reason: copy } : { outcome: 'ok', result: copy }),
   }));
   const record = groupRecordOf({
     data: 'set',
@@ -38,12 +36,7 @@ it.each([
   ['a member that lags loses nothing', { a: [1, 2, 3], b: [1] }, [], [0, 2]],
   ['a write that only an old leader has is lost', { a: [1, 2], b: [1, 3] }, [2], [1, 0]],
   ['a silent member may have what the others lack', { a: 'late', b: [1] }, [], [3, 2]],
-  [
-    'a silent member does not save what the group went on without',
-    { a: 'late', b: [1, 3] },
-    [2],
-    [2, 0],
-  ],
+  ['a silent member does not save what the group went on without', { a: 'late', b: [1, 3] }, [2], [2, 0]],
   ['empty members have lost all', { a: [], b: [] }, [1, 2, 3], [0, 0]],
   ['another shard has no copy', { a: [1, 2, 3], b: 'declined' }, [], [0]],
 ])('%s', (_, copies, lost, missing) => expect(outcomeOf(copies)).toEqual([lost, missing]));

@@ -1,11 +1,6 @@
 // What became of the writes to a group of replicated servers.
 
-import {
-  type ClientHistory,
-  type ClientOperation,
-  DECLINED,
-  type GroupHistory,
-} from './history.js';
+import { type ClientHistory, type ClientOperation, DECLINED, type GroupHistory } from './history.js';
 
 /** An acknowledged write. */
 export interface GroupWrite {
@@ -35,8 +30,7 @@ export interface GroupRecord extends Omit<GroupHistory, 'targets'> {
 export function groupRecordOf({ group, operations }: ClientHistory): GroupRecord | undefined {
   if (group === undefined) return undefined;
   const { targets, ...named } = group;
-  const memberOf = ({ target }: ClientOperation): string =>
-    group.members[targets.indexOf(target!)]!;
+  const memberOf = ({ target }: ClientOperation): string => group.members[targets.indexOf(target!)]!;
   const changes = operations.filter(({ type }) => type !== 'read');
   const acknowledged = changes.filter(({ outcome }) => outcome === 'ok');
   const reads = operations
@@ -63,8 +57,8 @@ export function groupRecordOf({ group, operations }: ClientHistory): GroupRecord
       ...(read.reason !== undefined && { failure: read.reason }),
       missing: kept.filter(({ value }) => !values.has(value)).length,
     })),
-    refusals: [...new Map(changes.map((each) => [memberOf(each), each.reason]))].flatMap(
-      ([member, reason]) => (reason === undefined ? [] : [{ member, reason }]),
+    refusals: [...new Map(changes.map((each) => [memberOf(each), each.reason]))].flatMap(([member, reason]) =>
+      reason === undefined ? [] : [{ member, reason }],
     ),
   };
 }

@@ -10,5 +10,4 @@ export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { findLostWrites } from './lost-writes.js';
 export type { Model } from './models.js';
-export { type ReadBackRecord, type ReadPage, type Reading, type SentWrite, judgeReadBack }
-  from './read-back.js';
+export { type ReadBackRecord, type ReadPage, type Reading, type SentWrite, judgeReadBack } from './read-back.js';

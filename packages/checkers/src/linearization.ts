@@ -17,9 +17,12 @@ export interface Specification<State = unknown> {
 }
 
 /** The work that a check may still do, counted so that its verdict is the same on every machine. */
-export interface Budget { steps: number }
+export interface Budget {
+  steps: number;
+}
 
-export type SearchResult = { readonly verdict: 'linearizable' | 'undecided' }
+export type SearchResult =
+  | { readonly verdict: 'linearizable' | 'undecided' }
   /** No order gets past the end of `stuck`. */
   | { readonly verdict: 'not linearizable'; readonly stuck: ClientOperation };
 
@@ -39,16 +42,22 @@ const CONFIGURATION_STEPS = 8;
 const CHARACTERS_PER_STEP = 32;
 
 /** Failed operations and reads without an answer say nothing about the state. */
-export function effectiveOperations(history: readonly ClientOperation[], specification: Specification):
-  readonly ClientOperation[] {
-  const possible = history
-    .filter(({ type, outcome }) => outcome === 'ok' || (outcome === 'unknown' && type !== 'read'));
+export function effectiveOperations(
+  history: readonly ClientOperation[],
+  specification: Specification,
+): readonly ClientOperation[] {
+  const possible = history.filter(
+    ({ type, outcome }) => outcome === 'ok' || (outcome === 'unknown' && type !== 'read'),
+  );
   return specification.relevant?.(possible) ?? possible;
 }
 
 /** Decides whether the history of one key is linearizable. Operations that touch in time count as concurrent. */
-export function searchLinearization(history: readonly ClientOperation[], specification: Specification,
-  budget: Budget): SearchResult {
+export function searchLinearization(
+  history: readonly ClientOperation[],
+  specification: Specification,
+  budget: Budget,
+): SearchResult {
   budget.steps -= history.length;
   const operations = [...effectiveOperations(history, specification)].sort((a, b) => a.start - b.start);
   return new Search(operations, specification, budget).run();
@@ -62,17 +71,26 @@ class Search {
   private readonly bits: readonly bigint[];
   private readonly effects: readonly string[];
 
-  constructor(private readonly operations: readonly ClientOperation[], private readonly specification: Specification,
-    private readonly budget: Budget) {
+  constructor(
+    private readonly operations: readonly ClientOperation[],
+    private readonly specification: Specification,
+    private readonly budget: Budget,
+  ) {
     let unknown = 0n;
     this.bits = operations.map(({ outcome }) => (outcome === 'ok' ? 0n : 1n << unknown++));
     this.effects = operations.map((operation, index) =>
-      (operation.outcome === 'ok' ? '' : specification.effectOf?.(operation) ?? String(index)));
+      operation.outcome === 'ok' ? '' : (specification.effectOf?.(operation) ?? String(index)),
+    );
   }
 
   run(): SearchResult {
-    const first = this.withAdmitted({ state: this.specification.initial, admitted: 0, pending: [], optional: [],
-      optionalBits: 0n });
+    const first = this.withAdmitted({
+      state: this.specification.initial,
+      admitted: 0,
+      pending: [],
+      optional: [],
+      optionalBits: 0n,
+    });
     const stack: Iterator<Configuration, void>[] = [[first].values()];
     let stuck: ClientOperation | undefined;
     while (stack.length > 0) {
@@ -107,8 +125,12 @@ class Search {
       if (tried.has(this.effects[index]!)) continue;
       tried.add(this.effects[index]!);
       for (const state of statesAfter(index)) {
-        yield { ...from, state, optional: from.optional.filter((each) => each !== index),
-          optionalBits: from.optionalBits ^ this.bits[index]! };
+        yield {
+          ...from,
+          state,
+          optional: from.optional.filter((each) => each !== index),
+          optionalBits: from.optionalBits ^ this.bits[index]!,
+        };
       }
     }
   }
@@ -137,7 +159,11 @@ class Search {
     if (!this.stateNumbers.has(text)) this.stateNumbers.set(text, this.stateNumbers.size);
     const key = `${this.stateNumbers.get(text)!} ${admitted} ${pending.join()}`;
     const known = this.visited.get(key);
-    this.budget.steps -= CONFIGURATION_STEPS + pending.length + optional.length + (known?.length ?? 0)
+    this.budget.steps -=
+      CONFIGURATION_STEPS
+      + pending.length
+      + optional.length
+      + (known?.length ?? 0)
       + Math.floor(text.length / CHARACTERS_PER_STEP);
     if (known === undefined) this.visited.set(key, [optionalBits]);
     else if (known.some((bits) => (bits & optionalBits) === optionalBits)) return false;

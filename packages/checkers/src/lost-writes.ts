@@ -2,8 +2,15 @@
 // what nobody wrote. Reads before the final ones may lag behind.
 
 import type { ClientOperation, Json } from './history.js';
-import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead,
-  nameOperation } from './anomaly.js';
+import {
+  type Anomaly,
+  anomalyOf,
+  byKey,
+  describeValue,
+  firstReadOf,
+  isAnsweredRead,
+  nameOperation,
+} from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 
 /** How many lost values are shown, and how many increments. */
@@ -41,8 +48,13 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     const examples = lost.slice(-EXAMPLES_MAX);
     if (lost.length > 0) {
       const values = examples.map(({ value }) => describeValue(value ?? null)).join(', ');
-      return anomalyOf('lost write', `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} ` +
-        `acknowledged values: ${lost.length > EXAMPLES_MAX ? '…, ' : ''}${values}`, read, examples);
+      return anomalyOf(
+        'lost write',
+        `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} `
+          + `acknowledged values: ${lost.length > EXAMPLES_MAX ? '…, ' : ''}${values}`,
+        read,
+        examples,
+      );
     }
     const gone = itemsOf(first?.result).find((item) => !found.has(item));
     if (gone !== undefined) {
@@ -57,7 +69,7 @@ function strangeItems(operations: readonly ClientOperation[]): Anomaly | undefin
   const initial = countsOf(itemsOf(firstReadOf(operations)?.result));
   const writes = new Map<string, ClientOperation[]>();
   for (const each of operations.filter(({ type }) => type !== 'read')) {
-    writes.set(canonical(each.value), [...writes.get(canonical(each.value)) ?? [], each]);
+    writes.set(canonical(each.value), [...(writes.get(canonical(each.value)) ?? []), each]);
   }
   for (const read of operations.filter(isAnsweredRead)) {
     for (const [item, count] of countsOf(itemsOf(read.result))) {
@@ -66,7 +78,8 @@ function strangeItems(operations: readonly ClientOperation[]): Anomaly | undefin
       if (count <= most) continue;
       const has = `${nameOperation(read)} has ${describeValue(JSON.parse(item) as Json)}`;
       if (most > 0) return anomalyOf('duplicated write', `${has} ${count} times`, read, begun);
-      return begun.length === 0 ? anomalyOf('unwritten value', `${has}, which no client had written`, read, [])
+      return begun.length === 0
+        ? anomalyOf('unwritten value', `${has}, which no client had written`, read, [])
         : anomalyOf('failed write was read', `${has}, whose ${begun[0]!.type} had failed`, read, begun);
     }
   }
@@ -83,7 +96,9 @@ const countOf = (read: ClientOperation | undefined): number => Number(read?.resu
 
 function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
   const initial = countOf(firstReadOf(operations));
-  const ends = operations.filter(({ type, outcome }) => type !== 'read' && outcome === 'ok').map(({ end }) => end)
+  const ends = operations
+    .filter(({ type, outcome }) => type !== 'read' && outcome === 'ok')
+    .map(({ end }) => end)
     .sort((a, b) => a - b);
   // A read is too low if more increments than it counts had ended before it.
   const isLow = (read: ClientOperation): boolean =>
@@ -96,14 +111,18 @@ function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undef
   const lastRight = reads.map(isLow).lastIndexOf(false);
   const firstLow = reads[lastRight + 1] ?? final;
   const between = acknowledgedBefore(operations, firstLow).filter(({ end }) => end > (reads[lastRight]?.start ?? 0));
-  return anomalyOf('lost write', `${nameOperation(final)} returned ${countOf(final)}, but ${count} increments from ${
-    initial} were acknowledged`, final,
-  [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-INCREMENTS_MAX), firstLow]);
+  return anomalyOf(
+    'lost write',
+    `${nameOperation(final)} returned ${countOf(final)}, but ${count} increments from ${initial} were acknowledged`,
+    final,
+    [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-INCREMENTS_MAX), firstLow],
+  );
 }
 
 function excessIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
   const initial = countOf(firstReadOf(operations));
-  const possible = operations.filter(({ type, outcome }) => type !== 'read' && outcome !== 'failed')
+  const possible = operations
+    .filter(({ type, outcome }) => type !== 'read' && outcome !== 'failed')
     .sort((a, b) => a.start - b.start);
   let begun = 0;
   for (const read of operations.filter(isAnsweredRead).sort((a, b) => a.end - b.end)) {
@@ -111,8 +130,12 @@ function excessIncrements(operations: readonly ClientOperation[]): Anomaly | und
     const returned = `${nameOperation(read)} returned ${describeValue(read.result ?? null)}`;
     if (Number.isNaN(countOf(read))) return anomalyOf('unwritten value', `${returned}, which is no number`, read, []);
     if (countOf(read) <= initial + begun) continue;
-    return anomalyOf('duplicated write', `${returned}, but at most ${begun} increments from ${initial} can have ` +
-      'happened', read, possible.slice(Math.max(0, begun - INCREMENTS_MAX), begun));
+    return anomalyOf(
+      'duplicated write',
+      `${returned}, but at most ${begun} increments from ${initial} can have ` + 'happened',
+      read,
+      possible.slice(Math.max(0, begun - INCREMENTS_MAX), begun),
+    );
   }
   return undefined;
 }

@@ -26,9 +26,12 @@ export type KnownType = Exclude<DataType, 'accounts' | 'custom'>;
 /** `initial`: what a read returns before the first change. */
 export function specificationOf(type: KnownType, initial: Json): Specification {
   switch (type) {
-    case 'register': return register(initial);
-    case 'counter': return counter(typeof initial === 'number' ? initial : 0);
-    default: return collection(itemsOf(initial), type === 'list');
+    case 'register':
+      return register(initial);
+    case 'counter':
+      return counter(typeof initial === 'number' ? initial : 0);
+    default:
+      return collection(itemsOf(initial), type === 'list');
   }
 }
 
@@ -38,8 +41,11 @@ export function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
   const kind = Object.prototype.toString.call(value).slice(8, -1);
   if (kind !== 'Object') throw new TypeError(`states and results must be JSON values, not a ${kind}`);
-  return `{${Object.entries(value).filter(([, each]) => each !== undefined).sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, each]) => `${JSON.stringify(name)}:${canonical(each)}`).join()}}`;
+  return `{${Object.entries(value)
+    .filter(([, each]) => each !== undefined)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, each]) => `${JSON.stringify(name)}:${canonical(each)}`)
+    .join()}}`;
 }
 
 /** The items that a read of a set or a list returned, as canonical texts. */
@@ -75,7 +81,8 @@ function observedWrites(operations: readonly ClientOperation[]): readonly Client
   for (const { type, outcome, result, old, value } of operations) {
     if (type === 'read') observed.add(canonical(result));
     else if (type === 'cas' && outcome === 'ok') observed.add(canonical(old));
-    else if (type === 'cas') expected.set(canonical(value), [...expected.get(canonical(value)) ?? [], canonical(old)]);
+    else if (type === 'cas')
+      expected.set(canonical(value), [...(expected.get(canonical(value)) ?? []), canonical(old)]);
   }
   // The loop also visits what it adds.
   for (const value of observed) for (const old of expected.get(value) ?? []) observed.add(old);
@@ -104,7 +111,9 @@ function collection(initial: readonly string[], isOrdered: boolean): Specificati
  */
 export function guidedList(initial: Json, operations: readonly ClientOperation[]): Specification<readonly string[]> {
   const list = collection(itemsOf(initial), true);
-  const longest = operations.filter(({ type }) => type === 'read').map(({ result }) => itemsOf(result))
+  const longest = operations
+    .filter(({ type }) => type === 'read')
+    .map(({ result }) => itemsOf(result))
     .reduce((best, items) => (items.length > best.length ? items : best), []);
   const isOnCourse = (state: readonly string[]): boolean =>
     state.length > longest.length || state.at(-1) === longest[state.length - 1];
@@ -133,8 +142,12 @@ export function specificationOfModel(model: Model): Specification<string> {
       if (operation.type === 'read' && transitions.some((each) => canonical(each.state) !== state)) {
         throw new TypeError('read must leave the state as it is; give an operation that changes it another name');
       }
-      return transitions.filter(({ result }) => operation.outcome !== 'ok' || result === undefined
-        || canonical(result) === canonical(operation.result)).map((each) => canonical(each.state));
+      return transitions
+        .filter(
+          ({ result }) =>
+            operation.outcome !== 'ok' || result === undefined || canonical(result) === canonical(operation.result),
+        )
+        .map((each) => canonical(each.state));
     },
   };
 }

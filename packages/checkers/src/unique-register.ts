@@ -24,8 +24,10 @@ const endOf = ({ outcome, end }: ClientOperation): number => (outcome === 'ok' ?
  * A few operations that are not linearizable by themselves; none if the history is. Undefined if values repeat or a
  * `cas` reports that it found another value. All `operations` must have taken effect.
  */
-export function suspectsOfRegister(operations: readonly ClientOperation[],
-  initial: Json): readonly ClientOperation[] | undefined {
+export function suspectsOfRegister(
+  operations: readonly ClientOperation[],
+  initial: Json,
+): readonly ClientOperation[] | undefined {
   const changes = operations.filter(({ type }) => type !== 'read');
   const values = new Set([initial, ...changes.map(({ value }) => value)].map(canonical));
   if (values.size <= changes.length || changes.some(({ type, result }) => type === 'cas' && result === false)) {
@@ -45,8 +47,11 @@ export function suspectsOfRegister(operations: readonly ClientOperation[],
   return [...suspects];
 }
 
-function contradictionOf(writes: readonly ClientOperation[], initial: Json,
-  followers: Map<string, ClientOperation[]>): ClientOperation[] {
+function contradictionOf(
+  writes: readonly ClientOperation[],
+  initial: Json,
+  followers: Map<string, ClientOperation[]>,
+): ClientOperation[] {
   const chains: Chain[] = [];
   for (const head of [undefined, ...writes]) {
     const chain = chainFrom(head, initial, followers);
@@ -58,8 +63,11 @@ function contradictionOf(writes: readonly ClientOperation[], initial: Json,
 }
 
 /** Takes the chain of `head`, or of the initial value, out of `followers`. Returns suspects if it has no order. */
-function chainFrom(head: ClientOperation | undefined, initial: Json,
-  followers: Map<string, ClientOperation[]>): Chain | ClientOperation[] {
+function chainFrom(
+  head: ClientOperation | undefined,
+  initial: Json,
+  followers: Map<string, ClientOperation[]>,
+): Chain | ClientOperation[] {
   const changes = head === undefined ? [] : [head];
   let [first, last] = [head, head];
   for (let value: string | undefined = canonical(head === undefined ? initial : head.value); value !== undefined;) {
@@ -78,8 +86,13 @@ function chainFrom(head: ClientOperation | undefined, initial: Json,
     }
     value = swaps[0] === undefined ? undefined : canonical(swaps[0].value);
   }
-  return { changes, first, last, firstEnd: head === undefined ? -Infinity : endOf(first!),
-    lastStart: last?.start ?? -Infinity };
+  return {
+    changes,
+    first,
+    last,
+    firstEnd: head === undefined ? -Infinity : endOf(first!),
+    lastStart: last?.start ?? -Infinity,
+  };
 }
 
 /** Two chains of which each has an operation that ends before one of the other starts. */

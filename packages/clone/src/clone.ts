@@ -32,25 +32,42 @@ export interface CloneOptions extends PlanOptions {
 /** One for each adjustment that can reveal the next: image, command, then health, ports and placement. */
 export const TRIALS_MAX = 4;
 
-export async function cloneCluster(context: RunContext, engines: readonly EngineApi[], options: CloneOptions = {}):
-  Promise<Generated> {
+export async function cloneCluster(
+  context: RunContext,
+  engines: readonly EngineApi[],
+  options: CloneOptions = {},
+): Promise<Generated> {
   const read = redact(await readCluster(engines));
   const captured = capturedFlows(read, options.pcap ?? []);
   const flows = options.workloads === false ? [] : [...captured.flows, ...configuredFlows(read)];
   const anonymizer = options.anonymous === true ? new Anonymizer() : undefined;
   const real = anonymizer?.cluster(read) ?? read;
-  const workloads = new Workloads(real, flows.map((flow) => anonymizer?.flow(flow) ?? flow));
+  const workloads = new Workloads(
+    real,
+    flows.map((flow) => anonymizer?.flow(flow) ?? flow),
+  );
   const adjustments = new Adjustments([real]);
   for (let number = 1; ; number++) {
     const cluster = adjustments.apply(real);
-    const scenario = scenarioText({ name: 'clone', cluster, adjustments, subnets: subnetsOf(options, anonymizer),
+    const scenario = scenarioText({
+      name: 'clone',
+      cluster,
+      adjustments,
+      subnets: subnetsOf(options, anonymizer),
       steps: [...new Setup(cluster, adjustments.placesTasks).steps, ...workloads.steps],
-      always: ['unique-addresses', ...(cluster.nodes.length > 1 ? [{ 'tables-agree': { within: '60s' } }] : [])] });
+      always: ['unique-addresses', ...(cluster.nodes.length > 1 ? [{ 'tables-agree': { within: '60s' } }] : [])],
+    });
     const report = await tryScenario(context, scenario, async ({ run, failures, results, enginesAt }) => {
       const comparison = compare(cluster, await readTwins(cluster, await enginesAt(NEVER)));
       if (number < TRIALS_MAX && adjustments.learn(comparison.differences)) return undefined;
-      return { run, failures, ...totalOf([comparison]), ...inventoryOf(cluster, adjustments), gaps: [],
-        traffic: [...captured.notes, ...workloads.lines(results)] };
+      return {
+        run,
+        failures,
+        ...totalOf([comparison]),
+        ...inventoryOf(cluster, adjustments),
+        gaps: [],
+        traffic: [...captured.notes, ...workloads.lines(results)],
+      };
     });
     if (report !== undefined) return { scenario, report };
   }

@@ -122,7 +122,7 @@ export const hasOption = (item: Pick<Item, 'options'>, flag: string): boolean =>
 
 /** `host1/web`, or the bare name of a host or of what belongs to the swarm. */
 export const labelOf = ({ host, name }: Pick<Item, 'host' | 'name'>): string =>
-  (host === '' ? name : `${host}/${name}`);
+  host === '' ? name : `${host}/${name}`;
 
 /** `container host1/web`. */
 export const subjectOf = (kind: Kind, item: Item): string => `${kind.slice(0, -1)} ${labelOf(item)}`;

@@ -1,7 +1,17 @@
 // Compares a real cluster with its clone, fact by fact. The same reader has read both.
 
-import { type Cluster, type Container, type Item, type Kind, type Runnable, type Service, labelOf, networkAt, subjectOf,
-  valuesOf } from './cluster.js';
+import {
+  type Cluster,
+  type Container,
+  type Item,
+  type Kind,
+  type Runnable,
+  type Service,
+  labelOf,
+  networkAt,
+  subjectOf,
+  valuesOf,
+} from './cluster.js';
 import { wordsOf } from './plan/commands.js';
 
 export interface Difference {
@@ -28,8 +38,11 @@ type Facts = Readonly<Record<string, string | undefined>>;
 const SWARM_ADDRESS = 'overlay address';
 
 export function compare(real: Cluster, clone: Cluster): Comparison {
-  const silent = new Set([...real.hosts.filter(({ contact }) => contact !== 'read'),
-    ...real.nodes.filter(({ isDown }) => isDown)].map(({ name }) => name));
+  const silent = new Set(
+    [...real.hosts.filter(({ contact }) => contact !== 'read'), ...real.nodes.filter(({ isDown }) => isDown)].map(
+      ({ name }) => name,
+    ),
+  );
   const all: Difference[] = [];
   const check = <K extends Kind>(kind: K, factsOf: (item: Cluster[K][number], cluster: Cluster) => Facts): void => {
     const note = (item: Item, aspect: string, value: string, cloned = ''): void => {
@@ -52,9 +65,12 @@ export function compare(real: Cluster, clone: Cluster): Comparison {
   check('hosts', ({ daemon }) => ({ 'daemon settings': JSON.stringify(daemon) }));
   // Without contact to a manager, what is known of the swarm is out of date.
   if (real.hosts.some(({ name, seesSwarm }) => seesSwarm && !silent.has(name))) {
-    check('nodes', ({ name, role, availability, isDown }, { hosts }) => ({ role, availability,
+    check('nodes', ({ name, role, availability, isDown }, { hosts }) => ({
+      role,
+      availability,
       status: isDown ? 'down' : 'ready',
-      address: (!isDown && hosts.find((host) => host.name === name)?.address) || undefined }));
+      address: (!isDown && hosts.find((host) => host.name === name)?.address) || undefined,
+    }));
     check('services', serviceFacts);
   }
   check('networks', ({ driver }) => ({ driver }));
@@ -63,32 +79,61 @@ export function compare(real: Cluster, clone: Cluster): Comparison {
   const assigned = all.filter(({ aspect }) => aspect.startsWith(SWARM_ADDRESS));
   const others = all.filter(({ aspect }) => !aspect.startsWith(SWARM_ADDRESS));
   const differs = (fact: Difference): boolean => fact.real !== fact.clone;
-  return { facts: others.length, differences: others.filter(differs), swarmAddresses: assigned.length,
-    reassigned: assigned.filter(differs) };
+  return {
+    facts: others.length,
+    differences: others.filter(differs),
+    swarmAddresses: assigned.length,
+    reassigned: assigned.filter(differs),
+  };
 }
 
-const optionFacts = (item: Item): Facts => Object.fromEntries(item.options.map(([flag]) =>
-  [`--${flag}`, [...new Set(valuesOf(item, flag))].sort().join(' ') || 'set']));
+const optionFacts = (item: Item): Facts =>
+  Object.fromEntries(
+    item.options.map(([flag]) => [`--${flag}`, [...new Set(valuesOf(item, flag))].sort().join(' ') || 'set']),
+  );
 
 function runnableFacts({ host, image, entrypoint, command, endpoints }: Runnable, cluster: Cluster): Facts {
-  return { image, command: [...entrypoint, ...command].join(' '),
-    networks: endpoints.map(({ network, options }) =>
-      [network, ...wordsOf(options.filter(([flag]) => flag !== 'ip')).sort()].join(' ')).sort().join(', '),
-    ...Object.fromEntries(endpoints.map(({ network, address, address6 }) =>
-      [`${networkAt(cluster, host, network)?.host === '' ? SWARM_ADDRESS : 'address'} on ${network}`,
-        `${address} ${address6}`.trim() || undefined])) };
+  return {
+    image,
+    command: [...entrypoint, ...command].join(' '),
+    networks: endpoints
+      .map(({ network, options }) => [network, ...wordsOf(options.filter(([flag]) => flag !== 'ip')).sort()].join(' '))
+      .sort()
+      .join(', '),
+    ...Object.fromEntries(
+      endpoints.map(({ network, address, address6 }) => [
+        `${networkAt(cluster, host, network)?.host === '' ? SWARM_ADDRESS : 'address'} on ${network}`,
+        `${address} ${address6}`.trim() || undefined,
+      ]),
+    ),
+  };
 }
 
 function containerFacts(container: Container, cluster: Cluster): Facts {
   const { status, health, mode, ports } = container;
   if (status === 'restarting') return runnableFacts(container, cluster);
-  return { status, health: /healthy/.test(health) ? health : undefined, 'network mode': mode, ports: ports.join(' '),
-    ...runnableFacts(container, cluster) };
+  return {
+    status,
+    'health': /healthy/.test(health) ? health : undefined,
+    'network mode': mode,
+    'ports': ports.join(' '),
+    ...runnableFacts(container, cluster),
+  };
 }
 
 function serviceFacts(service: Service, cluster: Cluster): Facts {
   const { tasks } = service;
-  return { 'running tasks': String(tasks.length), 'task placement': tasks.map(({ host }) => host).sort().join(' '),
-    [`${SWARM_ADDRESS}es of tasks`]: tasks.flatMap(({ addresses }) => addresses).sort().join(' ') || undefined,
-    ...runnableFacts(service, cluster) };
+  return {
+    'running tasks': String(tasks.length),
+    'task placement': tasks
+      .map(({ host }) => host)
+      .sort()
+      .join(' '),
+    [`${SWARM_ADDRESS}es of tasks`]:
+      tasks
+        .flatMap(({ addresses }) => addresses)
+        .sort()
+        .join(' ') || undefined,
+    ...runnableFacts(service, cluster),
+  };
 }

@@ -35,24 +35,45 @@ export interface Generated {
   readonly report: Report;
 }
 
-export function totalOf(comparisons: readonly (Comparison & { readonly at?: string })[]):
-  Pick<Report, keyof Comparison> {
-  const listed = (key: 'differences' | 'reassigned'): ReportedDifference[] => comparisons.flatMap((each) =>
-    each[key].map(({ subject, aspect, real, clone }) =>
-      ({ ...(each.at === undefined ? {} : { at: each.at }), subject, aspect, real, clone })));
+export function totalOf(
+  comparisons: readonly (Comparison & { readonly at?: string })[],
+): Pick<Report, keyof Comparison> {
+  const listed = (key: 'differences' | 'reassigned'): ReportedDifference[] =>
+    comparisons.flatMap((each) =>
+      each[key].map(({ subject, aspect, real, clone }) => ({
+        ...(each.at === undefined ? {} : { at: each.at }),
+        subject,
+        aspect,
+        real,
+        clone,
+      })),
+    );
   const sum = (key: 'facts' | 'swarmAddresses'): number => comparisons.reduce((total, each) => total + each[key], 0);
-  return { facts: sum('facts'), differences: listed('differences'), swarmAddresses: sum('swarmAddresses'),
-    reassigned: listed('reassigned') };
+  return {
+    facts: sum('facts'),
+    differences: listed('differences'),
+    swarmAddresses: sum('swarmAddresses'),
+    reassigned: listed('reassigned'),
+  };
 }
 
-export function inventoryOf(cluster: Cluster, adjustments: Adjustments):
-  Pick<Report, 'counts' | 'standIns' | 'hidden' | 'notCloned'> {
+export function inventoryOf(
+  cluster: Cluster,
+  adjustments: Adjustments,
+): Pick<Report, 'counts' | 'standIns' | 'hidden' | 'notCloned'> {
   const hidden: Record<string, string[]> = {};
   const notCloned: Record<string, string[]> = {};
-  const hosts = cluster.hosts.map((host) => ({ ...host, omitted: [...host.omitted, ...those({
-    'host address (the engine does not report one)': host.address === '',
-    [`engine ${host.release} (simulated as ${simulatedEngine(host).release})`]:
-      engineNamed(host.release.split('.')[0]!) === undefined })] }));
+  const hosts = cluster.hosts.map((host) => ({
+    ...host,
+    omitted: [
+      ...host.omitted,
+      ...those({
+        'host address (the engine does not report one)': host.address === '',
+        [`engine ${host.release} (simulated as ${simulatedEngine(host).release})`]:
+          engineNamed(host.release.split('.')[0]!) === undefined,
+      }),
+    ],
+  }));
   const images = cluster.images.filter(({ name }) => adjustments.describes(name));
   for (const kind of KINDS) {
     for (const item of { ...cluster, hosts, images }[kind]) {
@@ -61,15 +82,25 @@ export function inventoryOf(cluster: Cluster, adjustments: Adjustments):
       for (const setting of item.omitted) (notCloned[setting] ??= []).push(subjectOf(kind, item));
     }
   }
-  return { counts: Object.fromEntries(KINDS.map((kind) => [kind, cluster[kind].length])), hidden, notCloned,
-    standIns: usedImages(cluster).filter((image) => adjustments.isStandIn(image)) };
+  return {
+    counts: Object.fromEntries(KINDS.map((kind) => [kind, cluster[kind].length])),
+    hidden,
+    notCloned,
+    standIns: usedImages(cluster).filter((image) => adjustments.isStandIn(image)),
+  };
 }
 
 function hiddenIn({ options, entrypoint = [], command = [] }: Item & Partial<Runnable>): string[] {
-  return [...options.flatMap(([flag, value = '']) => (flag === 'secret' || flag === 'config'
-    ? [`${flag} ${splitPair(value.split(',')[0]!)[1]}`]
-    : PAIR_FLAGS.has(flag) && splitPair(value)[1].includes(HIDDEN) ? [`${flag} ${splitPair(value)[0]}`] : [])),
-  ...those({ 'command arguments': [...entrypoint, ...command].some((word) => word.includes(HIDDEN)) })];
+  return [
+    ...options.flatMap(([flag, value = '']) =>
+      flag === 'secret' || flag === 'config'
+        ? [`${flag} ${splitPair(value.split(',')[0]!)[1]}`]
+        : PAIR_FLAGS.has(flag) && splitPair(value)[1].includes(HIDDEN)
+          ? [`${flag} ${splitPair(value)[0]}`]
+          : [],
+    ),
+    ...those({ 'command arguments': [...entrypoint, ...command].some((word) => word.includes(HIDDEN)) }),
+  ];
 }
 
 export const isFaithful = ({ differences, failures }: Report): boolean => differences.length + failures.length === 0;
@@ -77,20 +108,32 @@ export const isFaithful = ({ differences, failures }: Report): boolean => differ
 /** `most`: entries of each list. */
 export function reportLines(report: Report, most = Infinity): string[] {
   const cut = (entries: readonly string[]): readonly string[] =>
-    (entries.length <= most ? entries : [...entries.slice(0, most), `and ${entries.length - most} more`]);
+    entries.length <= most ? entries : [...entries.slice(0, most), `and ${entries.length - most} more`];
   const section = (title: string, entries: readonly string[]): string[] =>
     cut(entries).map((entry, place) => `${(place === 0 ? title : '').padEnd(12)}${entry}`);
-  const lists = (given: Lists): string[] => Object.entries(given)
-    .map(([key, each]) => `${key}: ${cut(each).join(', ')}`);
+  const lists = (given: Lists): string[] =>
+    Object.entries(given).map(([key, each]) => `${key}: ${cut(each).join(', ')}`);
   const { facts, differences, swarmAddresses, reassigned } = report;
   return [
-    ...section('read', [Object.entries(report.counts).filter(([, count]) => count > 0)
-      .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`).join(', ')]),
-    ...section('equal', [`${facts - differences.length} of ${facts} facts${swarmAddresses === 0 ? ''
-      : `; ${swarmAddresses - reassigned.length} of ${swarmAddresses} overlay addresses, which the swarm assigns`}`]),
-    ...section('different', differenceLines(differences)), ...section('failed', report.failures),
-    ...section('gaps', report.gaps), ...section('reassigned', differenceLines(reassigned)),
-    ...section('stand-ins', report.standIns), ...section('hidden', lists(report.hidden)),
+    ...section('read', [
+      Object.entries(report.counts)
+        .filter(([, count]) => count > 0)
+        .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`)
+        .join(', '),
+    ]),
+    ...section('equal', [
+      `${facts - differences.length} of ${facts} facts${
+        swarmAddresses === 0
+          ? ''
+          : `; ${swarmAddresses - reassigned.length} of ${swarmAddresses} overlay addresses, which the swarm assigns`
+      }`,
+    ]),
+    ...section('different', differenceLines(differences)),
+    ...section('failed', report.failures),
+    ...section('gaps', report.gaps),
+    ...section('reassigned', differenceLines(reassigned)),
+    ...section('stand-ins', report.standIns),
+    ...section('hidden', lists(report.hidden)),
     ...section('not cloned', lists(report.notCloned)),
     ...section('not visible', ['files, firewall rules, routes and programs outside Docker']),
     ...section('traffic', report.traffic),

@@ -21,12 +21,19 @@ export interface Trial {
 }
 
 /** Keeps the recorded run unless `judge` rejects it by returning undefined. */
-export async function tryScenario<T>(context: RunContext, text: string,
-  judge: (trial: Trial) => Promise<T | undefined>): Promise<T | undefined> {
+export async function tryScenario<T>(
+  context: RunContext,
+  text: string,
+  judge: (trial: Trial) => Promise<T | undefined>,
+): Promise<T | undefined> {
   const { paths, notice } = context;
   const results: StepResult[] = [];
-  const { run, checks } = await runAndRecord(context, readScenario('generated scenario', text), text,
-    { notice, result: (result) => { results.push(result); } });
+  const { run, checks } = await runAndRecord(context, readScenario('generated scenario', text), text, {
+    notice,
+    result: (result) => {
+      results.push(result);
+    },
+  });
   const failures = checks.filter(({ held }) => !held).map(({ name, detail }) => `${name}: ${detail}`);
   return withRun(paths, {}, run, notice, async (journal) => {
     const opened = await openRun(paths, journal, run);
@@ -40,12 +47,16 @@ async function enginesAt(opened: OpenedRun, at: SimTime): Promise<EngineApi[]> {
   const engines: EngineApi[] = [];
   for (const { name } of opened.lab.nodes.filter(({ kind }) => kind === 'host')) {
     const host = await pastHost(opened, at, name);
-    engines.push({ url: name, name, get: async <T>(path: string, query = {}) => {
-      const { status, body } = host.answer({ method: 'GET', path, query, body: null })!;
-      if (status === 404) return undefined;
-      if (status === 200) return body as T;
-      throw new UserError(EXIT.unreachable, `simulated ${name}: GET ${path}: ${JSON.stringify(body)}`);
-    } });
+    engines.push({
+      url: name,
+      name,
+      get: async <T>(path: string, query = {}) => {
+        const { status, body } = host.answer({ method: 'GET', path, query, body: null })!;
+        if (status === 404) return undefined;
+        if (status === 200) return body as T;
+        throw new UserError(EXIT.unreachable, `simulated ${name}: GET ${path}: ${JSON.stringify(body)}`);
+      },
+    });
   }
   return engines;
 }

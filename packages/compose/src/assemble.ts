@@ -34,7 +34,10 @@ export class Assembler {
   private readonly sources: Source[] = [];
   private readCount = 0;
 
-  constructor(private readonly reader: FileReader, private readonly warn: Warn) {}
+  constructor(
+    private readonly reader: FileReader,
+    private readonly warn: Warn,
+  ) {}
 
   /** Merges each file over those before it. `chain`: the files that include them. */
   assemble(scope: Scope, chain: readonly string[] = []): Mapping {
@@ -52,7 +55,10 @@ export class Assembler {
 
   /** Decodes an assembled tree. An error names the file that the value came from. */
   decode(tree: Mapping): Mapping {
-    return inFile((path) => this.fileOf(tree, path), () => decodeProject(tree, [], this.warn));
+    return inFile(
+      (path) => this.fileOf(tree, path),
+      () => decodeProject(tree, [], this.warn),
+    );
   }
 
   /** The last file with the most of the path. Merging shifts the items of a list, so these are found by identity. */
@@ -78,8 +84,13 @@ export class Assembler {
       this.relativePaths.add(resolved(folder, path));
       return resolved(folder, path);
     };
-    const sources = this.reader.documents(file).map(({ tree, resets }) => ({ file, resets,
-      tree: inFile(file, () => resolvePaths(canonical(mappingOf(interpolate(tree, variables))), locate)) }));
+    const sources = this.reader
+      .documents(file)
+      .map(({ tree, resets }) => ({
+        file,
+        resets,
+        tree: inFile(file, () => resolvePaths(canonical(mappingOf(interpolate(tree, variables))), locate)),
+      }));
     this.sources.push(...sources);
     return sources;
   }
@@ -119,7 +130,8 @@ export class Assembler {
   private readBase(file: string, variables: Variables): Source {
     return this.read(file, folderOf(file), variables).reduce(
       (base, next) => ({ ...next, tree: mappingOf(merge(applyResets(base.tree, next.resets), next.tree)) }),
-      { file, tree: {}, resets: [] });
+      { file, tree: {}, resets: [] },
+    );
   }
 }
 

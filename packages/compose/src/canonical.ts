@@ -5,21 +5,37 @@ import { refuse } from './error.js';
 import { resolved } from './path.js';
 import { readMount } from './syntax/mount.js';
 import { parsePorts } from './syntax/ports.js';
-import { forKeys, forServiceKeys, isMapping, isScalar, listOf, mapChildren, type Mapping, mappingOf, member,
-  transform, type Transform, withPath } from './tree.js';
+import {
+  forKeys,
+  forServiceKeys,
+  isMapping,
+  isScalar,
+  listOf,
+  mapChildren,
+  type Mapping,
+  mappingOf,
+  member,
+  transform,
+  type Transform,
+  withPath,
+} from './tree.js';
 
 const PORTS_MAX = 131_072;
 
 /** Applies `expand` to a text or a number. */
-const short = (expand: (text: string) => Json): Transform => (value, path) =>
-  (isScalar(value) ? withPath(path, () => expand(String(value))) : value);
+const short =
+  (expand: (text: string) => Json): Transform =>
+  (value, path) =>
+    isScalar(value) ? withPath(path, () => expand(String(value))) : value;
 
 const asList = short((text) => [text]);
 const asKey = (key: string): Transform => short((text) => ({ [key]: text }));
 
 /** A list of names stands for a mapping in which each has the value `implied`. */
-const namesAs = (implied: Json): Transform => (value) =>
-  (Array.isArray(value) && value.every(isScalar) ? Object.fromEntries(value.map((name) => [name, implied])) : value);
+const namesAs =
+  (implied: Json): Transform =>
+  (value) =>
+    Array.isArray(value) && value.every(isScalar) ? Object.fromEntries(value.map((name) => [name, implied])) : value;
 
 const RULES: Record<string, Transform> = {
   'include.*': asKey('path'),
@@ -47,7 +63,7 @@ export function canonical(tree: Mapping): Mapping {
     return ports.map((port) => ({ ...port }));
   });
   const expandPorts: Transform = (value, path) =>
-    (Array.isArray(value) ? listOf(mapChildren(value, path, expandPort)).flatMap((ports) => ports) : value);
+    Array.isArray(value) ? listOf(mapChildren(value, path, expandPort)).flatMap((ports) => ports) : value;
   return transform(tree, { ...RULES, 'services.*.ports': expandPorts });
 }
 
@@ -59,12 +75,14 @@ export function resolvePaths(tree: Mapping, locate: (path: string) => string): M
     ...forServiceKeys(file, 'extends.file env_file.*.path label_file.*'),
     ...forKeys(file, 'secrets.*.file configs.*.file'),
     'volumes.*': (volume) =>
-      (member(volume, 'driver') === 'local' && member(member(volume, 'driver_opts'), 'o') === 'bind'
-        ? transform(mappingOf(volume), { 'driver_opts.device': file }) : volume),
+      member(volume, 'driver') === 'local' && member(member(volume, 'driver_opts'), 'o') === 'bind'
+        ? transform(mappingOf(volume), { 'driver_opts.device': file })
+        : volume,
     'services.*.build.context': short((context) => (isRemote(context) ? context : locate(context))),
     'services.*.volumes.*': (mount) =>
-      (member(mount, 'type') === 'bind' && member(mount, 'source')
-        ? transform(mappingOf(mount), { source: file }) : mount),
+      member(mount, 'type') === 'bind' && member(mount, 'source')
+        ? transform(mappingOf(mount), { source: file })
+        : mount,
   });
 }
 

@@ -5,12 +5,15 @@ import type { Variables } from './interpolate/variables.js';
 import { mapNamed, NAMESPACE_KEYS, type Service, serviceIn } from './model.js';
 import { forKeys, isMapping, type Mapping, mappingOf, member, transform, type Transform } from './tree.js';
 
-const defaults = (values: Mapping): Transform => (value) => (isMapping(value) ? { ...values, ...value } : value);
+const defaults =
+  (values: Mapping): Transform =>
+  (value) =>
+    isMapping(value) ? { ...values, ...value } : value;
 
 /** Fills in what an included project takes from its own folder and variables. */
 export function withOwnDefaults(tree: Mapping, folder: string, variables: Variables): Mapping {
   const valueOf = (name: Json | undefined): string | undefined =>
-    (typeof name === 'string' && /^[^=]+$/.test(name) ? variables.get(name) : undefined);
+    typeof name === 'string' && /^[^=]+$/.test(name) ? variables.get(name) : undefined;
   const withValue = (item: Json): Json => (valueOf(item) === undefined ? item : `${item}=${valueOf(item)}`);
   const withContent = (source: Json): Json => {
     const content = valueOf(member(source, 'environment'));

@@ -9,8 +9,20 @@ export { resolveScalar } from './parse/scalars.js';
 export { type LoadedProject, loadProject } from './load.js';
 export { COMPOSE_FILES, withOverride } from './settings.js';
 export { containerNameOf, imageOf, isJob, mapNamed, NAMESPACE_KEYS, replicasOf, serviceIn } from './model.js';
-export type { Condition, FileSource, FileUse, Mount, Named, Network, Port, PreStartHook, Project,
-  Project as ComposeProject, Service, Service as ComposeService } from './model.js';
+export type {
+  Condition,
+  FileSource,
+  FileUse,
+  Mount,
+  Named,
+  Network,
+  Port,
+  PreStartHook,
+  Project,
+  Project as ComposeProject,
+  Service,
+  Service as ComposeService,
+} from './model.js';
 export { readMount } from './syntax/mount.js';
 export { baseOf, folderOf, resolved } from './path.js';
 export { isRemote } from './canonical.js';

@@ -10,8 +10,10 @@ type Texts = Readonly<Record<string, string>>;
 /** Loads the project of these files, which lie in /My Shop. */
 function load(files: Texts, options: Partial<ProjectOptions> = {}, environment: Texts = {}): LoadedProject {
   const textOf = (path: string): string | undefined => files[path.replace('/My Shop/', '')];
-  return loadProject({ folder: '/My Shop', environment: (name) => environment[name], ...options },
-    { kindOf: (path) => (textOf(path) === undefined ? undefined : 'file'), read: (path) => bytesOf(textOf(path)!) });
+  return loadProject(
+    { folder: '/My Shop', environment: (name) => environment[name], ...options },
+    { kindOf: (path) => (textOf(path) === undefined ? undefined : 'file'), read: (path) => bytesOf(textOf(path)!) },
+  );
 }
 
 /** The service `a` with these keys. */
@@ -41,12 +43,25 @@ describe('variables', () => {
     expect(warnings).toEqual([expect.stringContaining('variable C is not set')]);
   });
 
-  it('reads quotes, comments and references of an env file, below the service\'s own variables', () => {
-    const lines = ['\ufeff# comment', 'export A = one # comment', 'B="$A\\n\\$A" # comment', "C='$A \\'", "two'",
-      'D: a#b', 'E', 'F', 'G=file'];
-    expect(serviceOf('env_file: [a.env, {path: no.env, required: false}], environment: [G=own, H]',
-      { 'a.env': lines.join('\r\n') }, { E: 'outer' }).environment)
-      .toEqual({ A: 'one', B: 'one\n$A', C: "$A '\r\ntwo", D: 'a#b', E: 'outer', G: 'own', H: null });
+  it("reads quotes, comments and references of an env file, below the service's own variables", () => {
+    const lines = [
+      '\ufeff# comment',
+      'export A = one # comment',
+      'B="$A\\n\\$A" # comment',
+      "C='$A \\'",
+      "two'",
+      'D: a#b',
+      'E',
+      'F',
+      'G=file',
+    ];
+    expect(
+      serviceOf(
+        'env_file: [a.env, {path: no.env, required: false}], environment: [G=own, H]',
+        { 'a.env': lines.join('\r\n') },
+        { E: 'outer' },
+      ).environment,
+    ).toEqual({ A: 'one', B: 'one\n$A', C: "$A '\r\ntwo", D: 'a#b', E: 'outer', G: 'own', H: null });
   });
 });
 
@@ -56,12 +71,19 @@ test('an env file may end its lines with carriage returns alone', () => {
 
 describe('short forms', () => {
   it('are written out', () => {
-    expect(serviceOf('ports: ["127.0.0.1:81-82:91-92/udp", 80], volumes: ["../x:/x/:ro"], links: ["a2:b"], '
-      + 'mem_limit: 1k, healthcheck: {test: x, interval: 90s}}, a2: {image: y')).toMatchObject({
+    expect(
+      serviceOf(
+        'ports: ["127.0.0.1:81-82:91-92/udp", 80], volumes: ["../x:/x/:ro"], links: ["a2:b"], '
+          + 'mem_limit: 1k, healthcheck: {test: x, interval: 90s}}, a2: {image: y',
+      ),
+    ).toMatchObject({
       ports: [{ host_ip: '127.0.0.1', published: '81', target: 91, protocol: 'udp' }, { target: 92 }, { target: 80 }],
-      volumes: [{ type: 'bind', source: '/x', target: '/x', read_only: true }], mem_limit: '1024',
-      depends_on: { a2: { condition: 'service_started' } }, networks: { default: null },
-      healthcheck: { test: ['CMD-SHELL', 'x'], interval: '1m30s' } });
+      volumes: [{ type: 'bind', source: '/x', target: '/x', read_only: true }],
+      mem_limit: '1024',
+      depends_on: { a2: { condition: 'service_started' } },
+      networks: { default: null },
+      healthcheck: { test: ['CMD-SHELL', 'x'], interval: '1m30s' },
+    });
   });
 
   it('a command ends at an operator of the shell, with a warning', () => {
@@ -72,16 +94,24 @@ describe('short forms', () => {
 });
 
 describe('several files', () => {
-  const base = 'services: {a: {image: x, command: [a], dns: [a], ports: ["80:80"], volumes: [/v:/d], user: u, '
+  const base =
+    'services: {a: {image: x, command: [a], dns: [a], ports: ["80:80"], volumes: [/v:/d], user: u, '
     + 'environment: [A=1, B=1], expose: [1]}}';
-  const override = 'services: {a: {command: [b], dns: [a, b], ports: !override ["90:90"], volumes: [/w:/d], '
+  const override =
+    'services: {a: {command: [b], dns: [a, b], ports: !override ["90:90"], volumes: [/w:/d], '
     + 'user: !reset null, environment: {B: 2}}}';
   const files = { 'compose.yaml': base, 'compose.override.yaml': override };
 
   it('the override file replaces, joins and resets', () => {
     const service = load(files).project.services['a']!;
-    expect(service).toMatchObject({ command: ['b'], dns: ['a', 'b'], ports: [{ target: 90 }], expose: ['1'],
-      volumes: [{ source: '/w' }], environment: { A: '1', B: '2' } });
+    expect(service).toMatchObject({
+      command: ['b'],
+      dns: ['a', 'b'],
+      ports: [{ target: 90 }],
+      expose: ['1'],
+      volumes: [{ source: '/w' }],
+      environment: { A: '1', B: '2' },
+    });
     expect(service).not.toHaveProperty('user');
   });
 
@@ -94,27 +124,34 @@ describe('several files', () => {
       'compose.yaml': 'include: [db/c.yaml]\nservices: {a: {extends: {file: base/b.yaml, service: b}, user: own}}',
       'base/b.yaml': 'services: {b: {extends: c, user: b}, c: {build: .}}',
       'db/c.yaml': 'services: {db: {image: $IMAGE, volumes: [./x:/x, data:/d]}}\nvolumes: {data: , unused: }',
-      'db/.env': 'IMAGE=redis' }).project;
-    expect(services).toMatchObject({ a: { user: 'own', build: { context: '/My Shop/base', dockerfile: 'Dockerfile' } },
-      db: { image: 'redis', volumes: [{ source: '/My Shop/db/x' }, { source: 'data' }] } });
+      'db/.env': 'IMAGE=redis',
+    }).project;
+    expect(services).toMatchObject({
+      a: { user: 'own', build: { context: '/My Shop/base', dockerfile: 'Dockerfile' } },
+      db: { image: 'redis', volumes: [{ source: '/My Shop/db/x' }, { source: 'data' }] },
+    });
     expect(volumes).toEqual({ data: { name: 'myshop_data' } });
   });
 });
 
 test('profiles select services, and a named service brings its dependencies', () => {
-  const files = { 'compose.yaml': `services:
+  const files = {
+    'compose.yaml': `services:
     a: {image: x, depends_on: {b: {condition: service_started, required: false}}}
     b: {image: x, profiles: [p], depends_on: [c]}
-    c: {image: x, profiles: [p, q]}` };
+    c: {image: x, profiles: [p, q]}`,
+  };
   const namesWith = (options: Partial<ProjectOptions>): string =>
     Object.keys(load(files, options).project.services).join();
   expect([{}, { profiles: ['q'] }, { wanted: ['b'] }].map(namesWith)).toEqual(['a', 'a,c', 'a,b,c']);
 });
 
 test('a written project loads as the same project', () => {
-  const { project } = load({ 'compose.yaml': `services:
+  const { project } = load({
+    'compose.yaml': `services:
     a: {build: ., command: echo $$A, secrets: [{source: s, mode: 0440}], ports: ["1-2:3"], shm_size: 1g}
-secrets: {s: {file: s}}` });
+secrets: {s: {file: s}}`,
+  });
   expect(load({ 'compose.yaml': JSON.stringify(writtenProject(project)) }).project).toEqual(project);
 });
 
@@ -140,8 +177,12 @@ test.each([
   ['ports: [80]', 'ports: [{target: x}]', 'compose.override.yaml: services.a.ports.1.target: '],
   ['port: 1', 'user: u', 'compose.yaml: services.a: '],
 ])('an error after the merge names its file: %s, %s', (base, override, place) => {
-  expect(refusalOf({ 'compose.yaml': `services: {a: {image: x, ${base}}}`,
-    'compose.override.yaml': `services: {a: {${override}}}` })).toContain(place);
+  expect(
+    refusalOf({
+      'compose.yaml': `services: {a: {image: x, ${base}}}`,
+      'compose.override.yaml': `services: {a: {${override}}}`,
+    }),
+  ).toContain(place);
 });
 
 test('a limit of 64 bits keeps its digits, and a range may have thousands of ports', () => {

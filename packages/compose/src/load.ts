@@ -42,6 +42,14 @@ export function loadProject(options: ProjectOptions, machine: ProjectFiles): Loa
   checkConsistency(project);
 
   const inactive = Object.keys(mappingOf(tree['services'])).filter((name) => !Object.hasOwn(project.services, name));
-  return { project, folder, files, inactive, removesOrphans, warnings: [...warnings],
-    relativePaths: assembler.relativePaths, envFiles: reader.envFiles };
+  return {
+    project,
+    folder,
+    files,
+    inactive,
+    removesOrphans,
+    warnings: [...warnings],
+    relativePaths: assembler.relativePaths,
+    envFiles: reader.envFiles,
+  };
 }

@@ -1,8 +1,19 @@
 // Merges canonical trees by the rules of compose-go's package `override`.
 
 import type { Json } from '@netreel/sim';
-import { forKeys, forServiceKeys, isMapping, isScalar, type KeyPath, listOf, type Mapping, mappingOf, member,
-  transform, type Transform } from './tree.js';
+import {
+  forKeys,
+  forServiceKeys,
+  isMapping,
+  isScalar,
+  type KeyPath,
+  listOf,
+  type Mapping,
+  mappingOf,
+  member,
+  transform,
+  type Transform,
+} from './tree.js';
 
 type Merger = (base: Json, override: Json, path: KeyPath) => Json;
 
@@ -17,8 +28,10 @@ const MERGERS = Object.entries<Merger>({
 
 export function merge(base: Json | undefined, override: Json, path: KeyPath = []): Json {
   if (base === undefined) return override;
-  const special = MERGERS.find(({ pattern }) =>
-    pattern.length === path.length && pattern.every((key, index) => key === '*' || key === path[index]));
+  const special = MERGERS.find(
+    ({ pattern }) =>
+      pattern.length === path.length && pattern.every((key, index) => key === '*' || key === path[index]),
+  );
   return (special?.merger ?? mergeByType)(base, override, path);
 }
 
@@ -35,7 +48,9 @@ function mergePairs(base: Json, override: Json): Json {
     if (!isMapping(side)) return side ?? [];
     return Object.entries(side).flatMap(([name, value]) =>
       (Array.isArray(value) ? value : [value]).map((item: Json) =>
-        (isScalar(item) ? `${name}=${item}` : item ?? name)));
+        isScalar(item) ? `${name}=${item}` : (item ?? name),
+      ),
+    );
   });
 }
 
@@ -55,22 +70,28 @@ function mergeSubnets(base: Json, override: Json): Json {
 /** Removes the values at these paths. */
 export function applyResets(tree: Mapping, resets: readonly KeyPath[]): Mapping {
   if (resets.length === 0) return tree;
-  return Object.fromEntries(Object.entries(tree).flatMap(([key, value]) => {
-    const inner = resets.filter(([first]) => first === key).map((path) => path.slice(1));
-    if (inner.some((path) => path.length === 0)) return [];
-    return [[key, isMapping(value) ? applyResets(value, inner) : value]];
-  }));
+  return Object.fromEntries(
+    Object.entries(tree).flatMap(([key, value]) => {
+      const inner = resets.filter(([first]) => first === key).map((path) => path.slice(1));
+      if (inner.some((path) => path.length === 0)) return [];
+      return [[key, isMapping(value) ? applyResets(value, inner) : value]];
+    }),
+  );
 }
 
-const uniqueBy = (identify: (item: Json) => unknown): Transform => (list) =>
-  [...new Map(listOf(list).map((item) => [identify(item), item])).values()];
+const uniqueBy =
+  (identify: (item: Json) => unknown): Transform =>
+  (list) => [...new Map(listOf(list).map((item) => [identify(item), item])).values()];
 
 const uniqueByTarget = (folder: string): Transform =>
   uniqueBy((item) => member(item, 'target') ?? `${folder}/${member(item, 'source')}`);
 
 const UNIQUE: Record<string, Transform> = {
-  ...forServiceKeys(uniqueBy((item) => String(item).split('=')[0]), 'cap_add cap_drop dns dns_opt dns_search expose '
-    + 'links profiles tmpfs build.tags networks.*.aliases networks.*.link_local_ips'),
+  ...forServiceKeys(
+    uniqueBy((item) => String(item).split('=')[0]),
+    'cap_add cap_drop dns dns_opt dns_search expose '
+      + 'links profiles tmpfs build.tags networks.*.aliases networks.*.link_local_ips',
+  ),
   ...forServiceKeys(uniqueBy(String), 'extra_hosts build.extra_hosts'),
   ...forServiceKeys(uniqueByTarget(''), 'volumes devices configs'),
   'services.*.secrets': uniqueByTarget('/run/secrets'),

@@ -8,12 +8,12 @@ export type Named<T> = { readonly [name: string]: T };
 
 /** A loaded project. It has only the services that its profiles select, and what these use. */
 export interface Project {
-  readonly name: string;
-  readonly services: Named<Service>;
-  readonly networks: Named<Network>;
-  readonly volumes: Named<Resource>;
-  readonly secrets: Named<FileSource>;
-  readonly configs: Named<FileSource>;
+  readonly 'name': string;
+  readonly 'services': Named<Service>;
+  readonly 'networks': Named<Network>;
+  readonly 'volumes': Named<Resource>;
+  readonly 'secrets': Named<FileSource>;
+  readonly 'configs': Named<FileSource>;
   /** Joins the parts of the names of containers and images, if that is not `-`. */
   readonly 'x-netreel-separator'?: string;
 }
@@ -108,48 +108,61 @@ interface Limits {
 /** One service. */
 export interface Service {
   readonly [key: string]: unknown;
-  readonly image?: string;
-  readonly build?: Build;
-  readonly pull_policy?: string;
-  readonly container_name?: string;
-  readonly command?: readonly string[];
-  readonly entrypoint?: readonly string[];
-  readonly environment?: Named<string | null>;
-  readonly env_file?: readonly { readonly path: string; readonly required?: boolean; readonly format?: string }[];
-  readonly label_file?: readonly string[];
-  readonly labels?: Named<string>;
-  readonly profiles?: readonly string[];
-  readonly depends_on?: Named<{ readonly condition: Condition; readonly required: boolean;
-    readonly restart?: boolean }>;
-  readonly healthcheck?: { readonly test?: readonly string[]; readonly disable?: boolean; readonly retries?: number;
-    readonly interval?: string; readonly timeout?: string; readonly start_period?: string;
-    readonly start_interval?: string };
-  readonly ports?: readonly Port[];
-  readonly expose?: readonly string[];
-  readonly networks?: Named<Attachment | null>;
-  readonly network_mode?: string;
-  readonly links?: readonly string[];
-  readonly external_links?: readonly string[];
-  readonly volumes?: readonly Mount[];
-  readonly tmpfs?: readonly string[];
-  readonly volumes_from?: readonly string[];
-  readonly secrets?: readonly FileUse[];
-  readonly configs?: readonly FileUse[];
-  readonly devices?: readonly { readonly source: string; readonly target?: string; readonly permissions?: string }[];
-  readonly ulimits?: Named<Int64 | { readonly soft: Int64; readonly hard: Int64 }>;
-  readonly logging?: { readonly driver?: string; readonly options?: Named<string> };
-  readonly security_opt?: readonly string[];
-  readonly restart?: string;
-  readonly stop_grace_period?: string;
-  readonly scale?: number;
-  readonly deploy?: { readonly replicas?: number; readonly mode?: string; readonly endpoint_mode?: string;
+  readonly 'image'?: string;
+  readonly 'build'?: Build;
+  readonly 'pull_policy'?: string;
+  readonly 'container_name'?: string;
+  readonly 'command'?: readonly string[];
+  readonly 'entrypoint'?: readonly string[];
+  readonly 'environment'?: Named<string | null>;
+  readonly 'env_file'?: readonly { readonly path: string; readonly required?: boolean; readonly format?: string }[];
+  readonly 'label_file'?: readonly string[];
+  readonly 'labels'?: Named<string>;
+  readonly 'profiles'?: readonly string[];
+  readonly 'depends_on'?: Named<{
+    readonly condition: Condition;
+    readonly required: boolean;
+    readonly restart?: boolean;
+  }>;
+  readonly 'healthcheck'?: {
+    readonly test?: readonly string[];
+    readonly disable?: boolean;
+    readonly retries?: number;
+    readonly interval?: string;
+    readonly timeout?: string;
+    readonly start_period?: string;
+    readonly start_interval?: string;
+  };
+  readonly 'ports'?: readonly Port[];
+  readonly 'expose'?: readonly string[];
+  readonly 'networks'?: Named<Attachment | null>;
+  readonly 'network_mode'?: string;
+  readonly 'links'?: readonly string[];
+  readonly 'external_links'?: readonly string[];
+  readonly 'volumes'?: readonly Mount[];
+  readonly 'tmpfs'?: readonly string[];
+  readonly 'volumes_from'?: readonly string[];
+  readonly 'secrets'?: readonly FileUse[];
+  readonly 'configs'?: readonly FileUse[];
+  readonly 'devices'?: readonly { readonly source: string; readonly target?: string; readonly permissions?: string }[];
+  readonly 'ulimits'?: Named<Int64 | { readonly soft: Int64; readonly hard: Int64 }>;
+  readonly 'logging'?: { readonly driver?: string; readonly options?: Named<string> };
+  readonly 'security_opt'?: readonly string[];
+  readonly 'restart'?: string;
+  readonly 'stop_grace_period'?: string;
+  readonly 'scale'?: number;
+  readonly 'deploy'?: {
+    readonly replicas?: number;
+    readonly mode?: string;
+    readonly endpoint_mode?: string;
     readonly labels?: Named<string>;
     readonly placement?: { readonly constraints?: readonly string[]; readonly max_replicas_per_node?: number };
     readonly resources?: { readonly limits?: Limits; readonly reservations?: Limits };
-    readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number } };
-  readonly pre_start?: readonly PreStartHook[];
-  readonly post_start?: readonly Hook[];
-  readonly pre_stop?: readonly Hook[];
+    readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number };
+  };
+  readonly 'pre_start'?: readonly PreStartHook[];
+  readonly 'post_start'?: readonly Hook[];
+  readonly 'pre_stop'?: readonly Hook[];
   /** The host of each replica, in a project that a scenario has spread. */
   readonly 'x-netreel-hosts'?: readonly string[];
   /** Where the deployment differs from the user's files. */
@@ -172,9 +185,16 @@ export interface Network extends Resource {
   readonly attachable?: boolean;
   readonly enable_ipv4?: boolean;
   readonly enable_ipv6?: boolean;
-  readonly ipam?: { readonly driver?: string; readonly options?: Named<string>;
-    readonly config?: readonly { readonly subnet?: string; readonly ip_range?: string; readonly gateway?: string;
-      readonly aux_addresses?: Named<string> }[] };
+  readonly ipam?: {
+    readonly driver?: string;
+    readonly options?: Named<string>;
+    readonly config?: readonly {
+      readonly subnet?: string;
+      readonly ip_range?: string;
+      readonly gateway?: string;
+      readonly aux_addresses?: Named<string>;
+    }[];
+  };
 }
 
 /** A secret or a config. The loader puts the value of `environment` into `content`. */
@@ -199,8 +219,10 @@ export const containerNameOf = (project: Project, name: string, number: number):
   project.services[name]!.container_name || joinName(project, [project.name, name, number]);
 
 /** Whether another service waits for this one to end. */
-export const isJob = (project: Project, name: string): boolean => Object.values(project.services)
-  .some((service) => service.depends_on?.[name]?.condition === 'service_completed_successfully');
+export const isJob = (project: Project, name: string): boolean =>
+  Object.values(project.services).some(
+    (service) => service.depends_on?.[name]?.condition === 'service_completed_successfully',
+  );
 
 /** The service in a value such as `service:db`. */
 export const serviceIn = (mode: unknown): string | undefined => /^service:(.+)$/.exec(String(mode))?.[1];

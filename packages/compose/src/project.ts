@@ -16,23 +16,33 @@ interface Choices extends Settings {
 export function selectProject(tree: Mapping, choices: Choices): Project {
   const all = mappingOf(tree['services']) as Named<Service>;
   const active = selected(all, choices);
-  const services = mapNamed(active, (service, name) => withFiles(withKnownDependencies(service, name, active, all),
-    name, choices));
+  const services = mapNamed(active, (service, name) =>
+    withFiles(withKnownDependencies(service, name, active, all), name, choices),
+  );
   const used = (section: string, namesIn: (service: Service) => readonly string[]): Named<Resource> => {
     const declared = { ...(section === 'networks' ? { default: {} } : {}), ...mappingOf(tree[section]) };
-    return Object.fromEntries(Object.entries(services).flatMap(([user, service]) => namesIn(service).map((name) => {
-      if (!Object.hasOwn(declared, name)) refuse(`service ${user} refers to ${name}, which is not under ${section}:`);
-      const resource = (declared as Named<Partial<Resource>>)[name]!;
-      return [name, { ...resource, name: resource.name ?? (resource.external ? name : `${choices.name}_${name}`) }];
-    })));
+    return Object.fromEntries(
+      Object.entries(services).flatMap(([user, service]) =>
+        namesIn(service).map((name) => {
+          if (!Object.hasOwn(declared, name))
+            refuse(`service ${user} refers to ${name}, which is not under ${section}:`);
+          const resource = (declared as Named<Partial<Resource>>)[name]!;
+          return [name, { ...resource, name: resource.name ?? (resource.external ? name : `${choices.name}_${name}`) }];
+        }),
+      ),
+    );
   };
-  return { name: choices.name, services,
+  return {
+    name: choices.name,
+    services,
     ...((choices.compatibility || 'x-netreel-separator' in tree) && { 'x-netreel-separator': '_' }),
     networks: used('networks', ({ networks = {} }) => Object.keys(networks)),
     volumes: used('volumes', ({ volumes = [] }) =>
-      volumes.flatMap(({ type, source }) => (type === 'volume' && source ? [source] : []))),
+      volumes.flatMap(({ type, source }) => (type === 'volume' && source ? [source] : [])),
+    ),
     secrets: used('secrets', ({ secrets = [] }) => secrets.map(({ source }) => source)),
-    configs: used('configs', ({ configs = [] }) => configs.map(({ source }) => source)) };
+    configs: used('configs', ({ configs = [] }) => configs.map(({ source }) => source)),
+  };
 }
 
 /** A wanted service brings along the services that it needs. */
@@ -44,23 +54,42 @@ function selected(all: Named<Service>, { profiles, wanted }: Choices): Named<Ser
       if (required && Object.hasOwn(all, other)) needed.add(other);
     }
   }
-  return Object.fromEntries(Object.entries(all).filter(([name, { profiles: own = [] }]) => needed.has(name)
-    || own.length === 0 || profiles.includes('*') || own.some((profile) => profiles.includes(profile))));
+  return Object.fromEntries(
+    Object.entries(all).filter(
+      ([name, { profiles: own = [] }]) =>
+        needed.has(name)
+        || own.length === 0
+        || profiles.includes('*')
+        || own.some((profile) => profiles.includes(profile)),
+    ),
+  );
 }
 
 function withKnownDependencies(service: Service, name: string, active: Named<Service>, all: Named<Service>): Service {
   if (service.depends_on === undefined) return service;
-  return { ...service, depends_on: Object.fromEntries(Object.entries(service.depends_on).filter(([other, need]) => {
-    if (Object.hasOwn(active, other)) return true;
-    if (!Object.hasOwn(all, other)) return refuse(`service ${name} depends on undefined service ${other}`);
-    return need.required && refuse(`service ${name} depends on ${other}, which needs the profile ${
-      all[other]!.profiles!.join(' or ')}`);
-  })) };
+  return {
+    ...service,
+    depends_on: Object.fromEntries(
+      Object.entries(service.depends_on).filter(([other, need]) => {
+        if (Object.hasOwn(active, other)) return true;
+        if (!Object.hasOwn(all, other)) return refuse(`service ${name} depends on undefined service ${other}`);
+        return (
+          need.required
+          && refuse(
+            `service ${name} depends on ${other}, which needs the profile ${all[other]!.profiles!.join(' or ')}`,
+          )
+        );
+      }),
+    ),
+  };
 }
 
 /** Puts the contents of `env_file` and `label_file` below the service's own variables and labels. */
-function withFiles({ env_file: envFiles = [], label_file: labelFiles = [], ...given }: Service, name: string,
-  { reader, variables }: Choices): Service {
+function withFiles(
+  { env_file: envFiles = [], label_file: labelFiles = [], ...given }: Service,
+  name: string,
+  { reader, variables }: Choices,
+): Service {
   const service = given as Service;
   const own = new Map(Object.entries(service.environment ?? {}));
   const outer: Variables = { ...variables, get: (key) => variables.get(key) ?? own.get(key) ?? undefined };
@@ -74,7 +103,9 @@ function withFiles({ env_file: envFiles = [], label_file: labelFiles = [], ...gi
   // A label file can refer only to other labels.
   const none: Variables = { ...variables, get: () => undefined };
   for (const path of labelFiles) readDotenv(path, reader.text(path, `service ${name}: the label file`), none, labels);
-  return { ...service,
+  return {
+    ...service,
     ...(environment.size > 0 ? { environment: { ...Object.fromEntries(environment), ...service.environment } } : {}),
-    ...(labels.size > 0 ? { labels: { ...Object.fromEntries(labels), ...service.labels } } : {}) };
+    ...(labels.size > 0 ? { labels: { ...Object.fromEntries(labels), ...service.labels } } : {}),
+  };
 }

@@ -20,30 +20,39 @@ const cases = JSON.parse(readFileSync(join(__dirname, '../test/recorded.json'), 
 
 function load(files: Named<string>, environment: Named<string>): Project {
   const textOf = (path: string): string | undefined => files[path.replace('/shop/', '')];
-  return loadProject({ folder: '/shop', environment: (name) => environment[name] }, {
-    kindOf: (path) => (textOf(path) === undefined ? undefined : 'file'),
-    read: (path) => bytesOf(textOf(path)!),
-  }).project;
+  return loadProject(
+    { folder: '/shop', environment: (name) => environment[name] },
+    { kindOf: (path) => (textOf(path) === undefined ? undefined : 'file'), read: (path) => bytesOf(textOf(path)!) },
+  ).project;
 }
 
 /** Values that one side prints and the other leaves out, with the same meaning. */
-const IMPLIED: Named<string> = { command: 'null', entrypoint: 'null', ipam: '{}', args: '{}', tty: 'false',
-  volume: '{}', network_mode: '""', create_host_path: 'true' };
+const IMPLIED: Named<string> = {
+  command: 'null',
+  entrypoint: 'null',
+  ipam: '{}',
+  args: '{}',
+  tty: 'false',
+  volume: '{}',
+  network_mode: '""',
+  create_host_path: 'true',
+};
 
 function comparable(value: Json): Json {
   if (Array.isArray(value)) return value.map(comparable);
   if (!isMapping(value)) return value;
-  return Object.fromEntries(Object.entries(value)
-    .filter(([key, child]) => !key.startsWith('x-') && key !== 'label_file' && IMPLIED[key] !== JSON.stringify(child))
-    .map(([key, child]) => [key, comparable(child)]));
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([key, child]) => !key.startsWith('x-') && key !== 'label_file' && IMPLIED[key] !== JSON.stringify(child))
+      .map(([key, child]) => [key, comparable(child)]),
+  );
 }
 
 test.each(cases.filter(({ config }) => config))('loads as Compose does: $name', ({ files, environment, config }) => {
   const project = load(files, environment);
   expect(comparable(writtenProject(project))).toEqual(comparable(config!));
   // The hosts of a lab load the written project again.
-  expect(load({ 'compose.yaml': JSON.stringify(writtenProject(project)) }, { COMPOSE_PROFILES: '*' }))
-    .toEqual(project);
+  expect(load({ 'compose.yaml': JSON.stringify(writtenProject(project)) }, { COMPOSE_PROFILES: '*' })).toEqual(project);
 });
 
 test.each(cases.filter(({ config }) => !config))('refuses as Compose does: $name', ({ files, environment }) => {

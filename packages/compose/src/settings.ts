@@ -59,10 +59,10 @@ function findScope(options: ProjectOptions, reader: FileReader, environment: Var
   const absolute = (path: string): string => resolved(options.folder, path);
   const folderFor = ([first]: readonly string[]): string =>
     absolute(options.projectFolder ?? (first === undefined ? '.' : folderOf(first)));
-  const named = options.envFiles?.length ? options.envFiles : environment.get('COMPOSE_ENV_FILES')?.split(',') ?? [];
+  const named = options.envFiles?.length ? options.envFiles : (environment.get('COMPOSE_ENV_FILES')?.split(',') ?? []);
   const envFiles = named.filter((path) => path !== '').map(absolute);
   const withDotenv = (outer: Variables, folder: string): Variables =>
-    (envFiles.length === 0 && isDotenvDisabled(outer) ? outer : reader.variables(outer, envFiles, folder));
+    envFiles.length === 0 && isDotenvDisabled(outer) ? outer : reader.variables(outer, envFiles, folder);
 
   let files: readonly string[] = (options.files ?? []).map(absolute);
   const start = folderFor(files);
@@ -71,7 +71,10 @@ function findScope(options: ProjectOptions, reader: FileReader, environment: Var
   const get: Variables['get'] = (name) => (name.startsWith('COMPOSE_') ? early : environment).get(name);
   const first = withDotenv({ ...environment, get }, start);
   if (files.length === 0) {
-    files = get('COMPOSE_FILE')?.split(get('COMPOSE_PATH_SEPARATOR') || ':').map(absolute) ?? findFiles(reader, start);
+    files =
+      get('COMPOSE_FILE')
+        ?.split(get('COMPOSE_PATH_SEPARATOR') || ':')
+        .map(absolute) ?? findFiles(reader, start);
   }
   const folder = folderFor(files);
   return { files, folder, variables: folder === start ? first : withDotenv(first, folder) };
@@ -96,19 +99,43 @@ function findFiles(reader: FileReader, start: string): readonly string[] {
 /** A file, and the override file that Compose adds if the file has one of the usual names. */
 export function withOverride(file: string, exists: (path: string) => boolean): readonly string[] {
   if (!COMPOSE_FILES.some((name) => name === baseOf(file))) return [file];
-  const names = ['compose.override.yml', 'compose.override.yaml', 'docker-compose.override.yml',
-    'docker-compose.override.yaml'];
-  return [file, ...names.map((name) => resolved(folderOf(file), name)).filter(exists).slice(0, 1)];
+  const names = [
+    'compose.override.yml',
+    'compose.override.yaml',
+    'docker-compose.override.yml',
+    'docker-compose.override.yaml',
+  ];
+  return [
+    file,
+    ...names
+      .map((name) => resolved(folderOf(file), name))
+      .filter(exists)
+      .slice(0, 1),
+  ];
 }
 
 function projectName(chosen: string | undefined, reader: FileReader, { files, folder, variables }: Scope): string {
-  const normalized = (name: string): string => name.toLowerCase().replace(/[^a-z0-9_-]/g, '').replace(/^[_-]+/, '');
+  const normalized = (name: string): string =>
+    name
+      .toLowerCase()
+      .replace(/[^a-z0-9_-]/g, '')
+      .replace(/^[_-]+/, '');
   if (chosen !== undefined && chosen !== '') {
-    return chosen === normalized(chosen) ? chosen : refuse(`invalid project name ${JSON.stringify(chosen)}: it must `
-      + 'consist of lowercase letters, digits, hyphens and underscores, and start with a letter or a digit');
+    return chosen === normalized(chosen)
+      ? chosen
+      : refuse(
+          `invalid project name ${JSON.stringify(chosen)}: it must `
+            + 'consist of lowercase letters, digits, hyphens and underscores, and start with a letter or a digit',
+        );
   }
-  const written = files.flatMap((file) => reader.documents(file).map(({ tree }) =>
-    inFile(file, () => text(interpolate(tree['name'] ?? '', variables, ['name']), ['name']))));
-  return normalized(written.filter((name) => name !== '').at(-1) ?? '') || normalized(baseOf(folder))
-    || refuse(`the folder ${folder} gives the project no name; add name: to the compose file`);
+  const written = files.flatMap((file) =>
+    reader
+      .documents(file)
+      .map(({ tree }) => inFile(file, () => text(interpolate(tree['name'] ?? '', variables, ['name']), ['name']))),
+  );
+  return (
+    normalized(written.filter((name) => name !== '').at(-1) ?? '')
+    || normalized(baseOf(folder))
+    || refuse(`the folder ${folder} gives the project no name; add name: to the compose file`)
+  );
 }

@@ -13,10 +13,19 @@ export function startOrder({ services }: Project, names: readonly string[]): rea
   const actions: StartAction[] = [];
   const pending = new Set(names);
   const met = new Set<string>();
-  const needs = new Map(names.map((name) =>
-    [name, Object.entries(services[name]!.depends_on ?? {}).filter(([other]) => pending.has(other))]));
-  const unmet = (name: string) => needs.get(name)!.filter(([other, { condition, required }]) =>
-    condition !== 'service_started' && !met.has(`${other} ${condition} ${required}`));
+  const needs = new Map(
+    names.map((name) => [
+      name,
+      Object.entries(services[name]!.depends_on ?? {}).filter(([other]) => pending.has(other)),
+    ]),
+  );
+  const unmet = (name: string) =>
+    needs
+      .get(name)!
+      .filter(
+        ([other, { condition, required }]) =>
+          condition !== 'service_started' && !met.has(`${other} ${condition} ${required}`),
+      );
   while (pending.size > 0) {
     const next = [...pending].filter((name) => needs.get(name)!.every(([other]) => !pending.has(other)));
     if (next.length === 0) refuse(`depends_on has a cycle among ${[...pending].join(', ')}`);

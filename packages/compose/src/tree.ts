@@ -21,11 +21,14 @@ export const listOf = (value: Json | undefined): readonly Json[] => (Array.isArr
 
 /** A key such as `constructor` finds nothing unless the user wrote it. */
 export const member = (value: Json | undefined, key: string): Json | undefined =>
-  (isMapping(value) && Object.hasOwn(value, key) ? value[key] : undefined);
+  isMapping(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 
 /** A mistake whose place in the tree is known, but not yet its file. */
 export class ValueError extends ComposeError {
-  constructor(readonly path: KeyPath, problem: string) {
+  constructor(
+    readonly path: KeyPath,
+    problem: string,
+  ) {
     super(path.length === 0 ? problem : `${path.join('.')}: ${problem}`);
   }
 }

@@ -14,7 +14,10 @@ writeFileSync(new URL('recorded.json', import.meta.url), `[\n${lines.join(',\n')
 function parseCase(text) {
   const [[title, main], ...others] = text.split(/^-- /m).map((part) => /(.*)\n([^]*)/.exec(part).slice(1));
   const [name, variables = ''] = title.split(' | ');
-  const pairs = variables.split(' ').filter(Boolean).map((pair) => pair.split('='));
+  const pairs = variables
+    .split(' ')
+    .filter(Boolean)
+    .map((pair) => pair.split('='));
   return {
     name,
     environment: { HOME: '/home/user', ...Object.fromEntries(pairs) },

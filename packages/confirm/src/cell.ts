@@ -3,8 +3,16 @@
 import { type Project, mapNamed } from '@netreel/compose';
 import { WAIT_TITLE } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { type CellFailure, ScenarioData, ScenarioText, drillShape, readDuration, readScenarioFile,
-  scenarioOf, snapshotOf } from '@netreel/scenario';
+import {
+  type CellFailure,
+  ScenarioData,
+  ScenarioText,
+  drillShape,
+  readDuration,
+  readScenarioFile,
+  scenarioOf,
+  snapshotOf,
+} from '@netreel/scenario';
 import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import type { Scenario, Step, Workload } from '@netreel/world';
 import { Binds } from './copy/binds.js';
@@ -40,13 +48,9 @@ export function readCell(file: string): Cell {
   const scenario = scenarioOf(source);
   const { compose, steps, meanwhile = [] } = scenario;
   const refuse = (reason: string): UserError => new UserError(EXIT.wrong, `${file}: ${reason}`);
-  const hosts = new Set(
-    compose?.services.flatMap(({ containers }) => containers.map(({ host }) => host)),
-  );
+  const hosts = new Set(compose?.services.flatMap(({ containers }) => containers.map(({ host }) => host)));
   if (scenario.formsSwarm || hosts.size > 1)
-    throw refuse(
-      "one engine cannot play a swarm's nodes or several hosts, so this cell is not repeated",
-    );
+    throw refuse("one engine cannot play a swarm's nodes or several hosts, so this cell is not repeated");
   if (!steps.some(isFaultWait)) {
     throw refuse('this is no cell; a drill writes a file for each into .netreel/drills');
   }
@@ -73,9 +77,7 @@ export function readCell(file: string): Cell {
     action: record?.action ?? file,
     labFailures: record?.failures,
     waitAt: record?.['wait-at'] ?? (meanwhile[0]?.at ?? 0) - USUAL.warmupNs,
-    afterNs:
-      record?.after
-      ?? (workloadsOf(scenario).at(-1)?.lastsNs ?? 0) - USUAL.warmupNs - Math.max(0, ...faultsNs),
+    afterNs: record?.after ?? (workloadsOf(scenario).at(-1)?.lastsNs ?? 0) - USUAL.warmupNs - Math.max(0, ...faultsNs),
     withinNs: record?.within ?? USUAL.withinNs,
   };
 }
@@ -99,20 +101,11 @@ export function fitted(cell: Cell, extension: Extension): Cell {
     return workload ? { ...step, workload: fittedWorkload(scenario, workload, extension) } : step;
   });
   const data = new ScenarioData({ ...value, steps }, Object.fromEntries(source.included));
-  return {
-    ...cell,
-    scenario: scenarioOf(data),
-    waitAt: cell.waitAt - beforeNs,
-    afterNs: cell.afterNs + afterNs,
-  };
+  return { ...cell, scenario: scenarioOf(data), waitAt: cell.waitAt - beforeNs, afterNs: cell.afterNs + afterNs };
 }
 
 /** `sparse` only saves a lab's CPU time. The read-back is judged against the control run. */
-function fittedWorkload(
-  scenario: Scenario,
-  workload: Written,
-  { beforeNs, afterNs }: Extension,
-): Written {
+function fittedWorkload(scenario: Scenario, workload: Written, { beforeNs, afterNs }: Extension): Written {
   const { readBackNs } = workloadsOf(scenario).find(({ name }) => name === workload['name']) ?? {};
   const pause = workload['pause'] as Written | undefined;
   const readBack = readBackNs !== undefined && {
@@ -128,8 +121,7 @@ function fittedWorkload(
   };
 }
 
-const longer = (time: unknown, byNs: number): string =>
-  writeDuration(Number(readDuration(String(time))) + byNs);
+const longer = (time: unknown, byNs: number): string => writeDuration(Number(readDuration(String(time))) + byNs);
 
 export const isFaultWait = (step: Step): step is Extract<Step, { kind: 'wait' }> =>
   step.kind === 'wait' && step.title === WAIT_TITLE;
@@ -149,8 +141,8 @@ function forRealEngine(text: string): string {
   const project = JSON.parse(text) as Project;
   const services = mapNamed(project.services, (service) => ({
     ...service,
-    build: undefined,
-    pull_policy: 'never',
+    'build': undefined,
+    'pull_policy': 'never',
     'x-netreel-hosts': undefined,
     'x-netreel-caveats': undefined,
   }));

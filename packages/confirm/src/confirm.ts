@@ -9,8 +9,7 @@ import { startAgent } from './engine/agent.js';
 import { connectEngine } from './engine/engine.js';
 import { Owner, removeAbandoned, removeOwned } from './engine/owner.js';
 import { type RealFault, faultsOf } from './fault-plan.js';
-import { type TrialFacts, failuresOf, loadsOf, mustBeHealthy, troubleBefore, unhealthy }
-  from './judge.js';
+import { type TrialFacts, failuresOf, loadsOf, mustBeHealthy, troubleBefore, unhealthy } from './judge.js';
 import { announcementOf, crashes, limitsOf, mustBeIsolable, mustSuit } from './plan.js';
 import { type Confirmation, type Failure, type Repeat, isSameAsLab, withText } from './report.js';
 import { runTrial } from './trial.js';
@@ -38,19 +37,14 @@ const CRASH_RIGHTS = { PidMode: 'host', UsernsMode: 'host', CapAdd: ['KILL'] };
 const WARMUP = { stepNs: 15 * SECOND, maxNs: 30 * SECOND } as const;
 
 /** Only reads the engine. */
-export async function prepareConfirmation(
-  file: string,
-  request: ConfirmRequest,
-): Promise<Prepared> {
+export async function prepareConfirmation(file: string, request: ConfirmRequest): Promise<Prepared> {
   const cell = readCell(file);
   const redaction = new ReportRedaction(cell.scenario);
   const prepared = await prepare(cell, request).catch(redaction.rethrow);
   return {
     announcement: redaction.mask(prepared.announcement),
     run: (signal, notice) =>
-      prepared
-        .run(signal, redaction.before(notice))
-        .then((result) => redaction.mask(result), redaction.rethrow),
+      prepared.run(signal, redaction.before(notice)).then((result) => redaction.mask(result), redaction.rethrow),
   };
 }
 
@@ -63,15 +57,8 @@ async function prepare(cell: Cell, { docker, tls, repeats }: ConfirmRequest): Pr
   const run: Prepared['run'] = async (signal, notice) => {
     if ((await removeAbandoned(engine)) > 0) notice('removed what an earlier confirm had left');
     try {
-      const site = {
-        engine,
-        owner,
-        image: givenImageOf(engine) ?? (await importImage(engine, owner)),
-      };
-      const lease = await startAgent(site, 'lease', {
-        NetworkMode: 'none',
-        ...(crashes(faults) && CRASH_RIGHTS),
-      });
+      const site = { engine, owner, image: givenImageOf(engine) ?? (await importImage(engine, owner)) };
+      const lease = await startAgent(site, 'lease', { NetworkMode: 'none', ...(crashes(faults) && CRASH_RIGHTS) });
       const runs = await repeat(
         cell,
         { beforeNs: 0, afterNs: 0 },
@@ -94,12 +81,7 @@ async function prepare(cell: Cell, { docker, tls, repeats }: ConfirmRequest): Pr
   return { announcement: announcementOf(engine, owner, cell, faults, repeats), run };
 }
 
-async function repeat(
-  given: Cell,
-  extension: Extension,
-  series: Series,
-  runs: Repeat[] = [],
-): Promise<Repeat[]> {
+async function repeat(given: Cell, extension: Extension, series: Series, runs: Repeat[] = []): Promise<Repeat[]> {
   const { repeats, notice, trial } = series;
   const cell = fitted(given, extension);
   notice('a run without the fault');
@@ -112,12 +94,7 @@ async function repeat(
     if (trouble !== undefined) {
       if (extension.beforeNs >= WARMUP.maxNs) throw unhealthy(cell, trouble);
       notice(`that run does not count: before the fault, ${trouble}`);
-      return repeat(
-        given,
-        { ...extension, beforeNs: extension.beforeNs + WARMUP.stepNs },
-        series,
-        runs,
-      );
+      return repeat(given, { ...extension, beforeNs: extension.beforeNs + WARMUP.stepNs }, series, runs);
     }
     const failures = failuresOf(cell, run, control);
     if (needsMoreTime(cell, failures)) {
@@ -137,15 +114,9 @@ async function repeat(
 }
 
 /** A cell ends early where the lab has recovered, and a real machine may only be slower. */
-function needsMoreTime(
-  { afterNs, withinNs, labFailures }: Cell,
-  failures: readonly Failure[],
-): boolean {
+function needsMoreTime({ afterNs, withinNs, labFailures }: Cell, failures: readonly Failure[]): boolean {
   if (failures.length === 0 || afterNs >= withinNs || failures.some(({ isFinal }) => isFinal)) {
     return false;
   }
-  return (
-    failures.some(({ kind }) => kind === 'down' || kind === 'requests')
-    || !isSameAsLab(labFailures, failures)
-  );
+  return failures.some(({ kind }) => kind === 'down' || kind === 'requests') || !isSameAsLab(labFailures, failures);
 }

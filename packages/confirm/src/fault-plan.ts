@@ -11,12 +11,7 @@ type Action =
   /** After `crash` the restart policy decides. After `kill` and `stop` the container is started. */
   | { readonly kind: 'crash' | 'kill' | 'stop' | 'pause'; readonly target: string }
   | { readonly kind: 'reset'; readonly target: string; readonly ports: readonly number[] }
-  | {
-      readonly kind: 'packets';
-      readonly target: string;
-      readonly peers: readonly string[];
-      readonly rule: PacketRule;
-    }
+  | { readonly kind: 'packets'; readonly target: string; readonly peers: readonly string[]; readonly rule: PacketRule }
   | { readonly kind: 'slow-start'; readonly target: string; readonly delayNs: number }
   | { readonly kind: 'start-order'; readonly order: readonly string[] }
   | { readonly kind: 'power-loss' | 'engine-restart' | 'silent-upstream' }
@@ -39,16 +34,10 @@ export function faultsOf({ scenario, waitAt }: Cell): RealFault[] {
 function actionsOf(step: Step): Action[] {
   if (step.kind === 'fault')
     return step.rules.map(
-      (rule) =>
-        actionOf(rule)
-        ?? refuse(`the fault "${describeFault(rule).replace(/^on all hosts: /, '')}"`),
+      (rule) => actionOf(rule) ?? refuse(`the fault "${describeFault(rule).replace(/^on all hosts: /, '')}"`),
     );
   if (step.kind !== 'command') return [];
-  return [
-    step.command === 'systemctl restart docker'
-      ? { kind: 'engine-restart' }
-      : { kind: 'command', step },
-  ];
+  return [step.command === 'systemctl restart docker' ? { kind: 'engine-restart' } : { kind: 'command', step }];
 }
 
 function actionOf(rule: FaultRule): Action | undefined {
@@ -59,17 +48,10 @@ function actionOf(rule: FaultRule): Action | undefined {
       const { action, container: target, ports = [], restore } = effect;
       if (effect.everyNs > 0) return undefined;
       if (action === 'reset') return { kind: action, target, ports };
-      return {
-        kind: ({ kill: restore ? 'kill' : 'crash', restart: 'stop', pause: 'pause' } as const)[
-          action
-        ],
-        target,
-      };
+      return { kind: ({ kill: restore ? 'kill' : 'crash', restart: 'stop', pause: 'pause' } as const)[action], target };
     }
     case 'after-file-calls':
-      return effect.strike.kind === 'kill'
-        ? { kind: 'crash', target: effect.container }
-        : { kind: 'power-loss' };
+      return effect.strike.kind === 'kill' ? { kind: 'crash', target: effect.container } : { kind: 'power-loss' };
     case 'power-loss':
       return { kind: 'power-loss' };
     case 'slow-start':
@@ -89,11 +71,7 @@ function packetActionOf({ effect, inside, traffic, from }: FaultRule): Action | 
     rule,
   });
   if (effect.kind === 'stream' && effect.action === 'cut')
-    return packets(effect.container, {
-      kind: 'cut',
-      direction: effect.direction,
-      ports: effect.ports,
-    });
+    return packets(effect.container, { kind: 'cut', direction: effect.direction, ports: effect.ports });
   if (
     effect.kind === 'dns'
     && effect.failure === 'SERVFAIL'
@@ -115,8 +93,5 @@ function packetActionOf({ effect, inside, traffic, from }: FaultRule): Action | 
 }
 
 function refuse(what: string): never {
-  throw new UserError(
-    EXIT.wrong,
-    `a real engine cannot repeat ${what}. Nothing was tried, which is no acquittal`,
-  );
+  throw new UserError(EXIT.wrong, `a real engine cannot repeat ${what}. Nothing was tried, which is no acquittal`);
 }

@@ -42,9 +42,7 @@ export class Injector {
 
   /** An agent's start can take seconds on a busy engine. */
   async startFilters(target: string): Promise<void> {
-    await this.forEach(target, (each) =>
-      this.filterOf(each).catch((error: unknown) => this.unlessEnded(each, error)),
-    );
+    await this.forEach(target, (each) => this.filterOf(each).catch((error: unknown) => this.unlessEnded(each, error)));
   }
 
   async inject(waitAt: SimTime): Promise<void> {
@@ -58,12 +56,7 @@ export class Injector {
   }
 
   /** Returns the number of packets that the rule has hit. It follows containers that restart. */
-  async filter(
-    target: string,
-    peerNames: readonly string[],
-    rule: PacketRule,
-    until: SimTime,
-  ): Promise<number> {
+  async filter(target: string, peerNames: readonly string[], rule: PacketRule, until: SimTime): Promise<number> {
     const { machine } = this;
     const peers = (await this.running())
       .filter((each) => peerNames.some((name) => isNamed(each, name)))
@@ -71,15 +64,10 @@ export class Injector {
     const agents = new Set<Agent>();
     do {
       for (const container of await this.running(target)) {
-        const agent = await this.filterOf(container).catch((error: unknown) =>
-          this.unlessEnded(container, error),
-        );
+        const agent = await this.filterOf(container).catch((error: unknown) => this.unlessEnded(container, error));
         if (agent === undefined || agents.has(agent)) continue;
         agents.add(agent);
-        await agent.order({
-          kind: 'filter',
-          rule: { ...rule, ...(peerNames.length > 0 && { peers }) },
-        });
+        await agent.order({ kind: 'filter', rule: { ...rule, ...(peerNames.length > 0 && { peers }) } });
       }
       await machine.sleepUntil(Math.min(until, machine.now() + POLL_NS.filter));
     } while (machine.now() < until);
@@ -117,12 +105,7 @@ export class Injector {
         );
       case 'packets': {
         const { target, peers, rule } = fault;
-        const hits = await this.filter(
-          target,
-          peers,
-          rule,
-          until + (rule.kind === 'cut' ? CUT_NS : 0),
-        );
+        const hits = await this.filter(target, peers, rule, until + (rule.kind === 'cut' ? CUT_NS : 0));
         return hits === 0 && this.notes.push('the fault hit no packet');
       }
       case 'silent-upstream':
@@ -148,9 +131,7 @@ export class Injector {
     const due = (await this.copy.containers()).filter(
       ({ Id, HostConfig: { RestartPolicy: policy }, State }) =>
         before.some((each) => each.Id === Id)
-        && (policy.Name === 'on-failure'
-          ? State.ExitCode !== 0
-          : ['always', 'unless-stopped'].includes(policy.Name)),
+        && (policy.Name === 'on-failure' ? State.ExitCode !== 0 : ['always', 'unless-stopped'].includes(policy.Name)),
     );
     const order = this.faults.flatMap((fault) => (fault.kind === 'start-order' ? fault.order : []));
     const ordered = order.flatMap((name) => due.filter((each) => isNamed(each, name)));
@@ -171,12 +152,7 @@ export class Injector {
     }
   }
 
-  private async hold(
-    container: Container,
-    begin: string,
-    end: string,
-    until: SimTime,
-  ): Promise<void> {
+  private async hold(container: Container, begin: string, end: string, until: SimTime): Promise<void> {
     await this.post(container, begin);
     await this.machine.sleepUntil(until);
     await this.post(container, end);
@@ -196,10 +172,7 @@ export class Injector {
     const key = Id + State.StartedAt;
     const agent =
       this.filters.get(key)
-      ?? startAgent(this.copy.site, 'filter', {
-        NetworkMode: `container:${Id}`,
-        CapAdd: ['NET_ADMIN'],
-      });
+      ?? startAgent(this.copy.site, 'filter', { NetworkMode: `container:${Id}`, CapAdd: ['NET_ADMIN'] });
     this.filters.set(key, agent);
     return agent;
   }
@@ -213,10 +186,7 @@ export class Injector {
     return (await this.copy.engine.attempt<Container>('GET', `/containers/${Id}/json`))?.State;
   }
 
-  private async forEach(
-    name: string,
-    act: (container: Container) => Promise<unknown>,
-  ): Promise<void> {
+  private async forEach(name: string, act: (container: Container) => Promise<unknown>): Promise<void> {
     await Promise.all((await this.running(name)).map(act));
   }
 

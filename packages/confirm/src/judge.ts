@@ -41,13 +41,8 @@ export function mustBeHealthy(cell: Cell, control: TrialFacts): void {
 }
 
 export function unhealthy({ scenario }: Cell, cause: string): UserError {
-  const outside = scenario.lab.outside
-    ? '\nThe copy has no outside services, which may be the cause'
-    : '';
-  return new UserError(
-    EXIT.unreachable,
-    `no verdict: the copy fails even without the fault: ${cause}${outside}`,
-  );
+  const outside = scenario.lab.outside ? '\nThe copy has no outside services, which may be the cause' : '';
+  return new UserError(EXIT.unreachable, `no verdict: the copy fails even without the fault: ${cause}${outside}`);
 }
 
 /** Why the copy was not healthy when its fault came. */
@@ -91,16 +86,14 @@ export function failuresOf(cell: Cell, run: TrialFacts, control: TrialFacts): Fa
 export function outagesOf(
   cell: Cell,
   run: TrialFacts,
-  periods = cell.afterNs < cell.withinNs
-    ? 1
-    : Math.min(LASTING_PERIODS, Math.ceil(cell.afterNs / STEADY_NS)),
+  periods = cell.afterNs < cell.withinNs ? 1 : Math.min(LASTING_PERIODS, Math.ceil(cell.afterNs / STEADY_NS)),
 ): Failure[] {
   return [...loadsOf(run)].flatMap(([name, load]): Failure[] => {
     const size = Math.ceil(STEADY_NS / load.intervalNs);
     const newest = [...load.requests].reverse();
-    const parts = Array.from({ length: periods }, (_, place) =>
-      newest.slice(place * size, (place + 1) * size),
-    ).filter((part) => part.length > 0);
+    const parts = Array.from({ length: periods }, (_, place) => newest.slice(place * size, (place + 1) * size)).filter(
+      (part) => part.length > 0,
+    );
     const isLasting = parts.every((part) => part.some((each) => each < 0));
     const isTotal = newest.slice(0, Math.max(size, LASTING_PERIODS)).every((each) => each < 0);
     if (!isLasting && !isTotal) return [];
@@ -109,27 +102,16 @@ export function outagesOf(
   });
 }
 
-function downServicesOf(
-  { scenario }: Cell,
-  { before, lately, after }: TrialFacts,
-  control: TrialFacts,
-): Failure[] {
+function downServicesOf({ scenario }: Cell, { before, lately, after }: TrialFacts, control: TrialFacts): Failure[] {
   const jobs = control.after
     .filter(({ State }) => State.Status === 'exited' && State.ExitCode === 0)
     .map(({ Name }) => Name);
   const isLostForGood = (name: string): boolean =>
-    (scenario.meanwhile ?? []).some(
-      (step) => step.kind === 'command' && step.command === `docker kill ${name}`,
-    );
+    (scenario.meanwhile ?? []).some((step) => step.kind === 'command' && step.command === `docker kill ${name}`);
   return before
-    .filter(
-      ({ Name, State }) =>
-        State.Status !== 'exited' && !jobs.includes(Name) && !isLostForGood(Name.slice(1)),
-    )
+    .filter(({ Name, State }) => State.Status !== 'exited' && !jobs.includes(Name) && !isLostForGood(Name.slice(1)))
     .flatMap((container): Failure[] => {
-      const [earlier, now] = [lately, after].map((all) =>
-        all.find(({ Name }) => Name === container.Name),
-      );
+      const [earlier, now] = [lately, after].map((all) => all.find(({ Name }) => Name === container.Name));
       const service = serviceOf(container);
       const down = (words: string, isFinal = false): Failure[] => [
         { kind: 'down', service, text: `${service} ${words}`, ...(isFinal && { isFinal }) },
@@ -152,9 +134,7 @@ function stallsOf({ withinNs }: Cell, { results, faultAt }: TrialFacts): Failure
   return results.flatMap(({ stdout }): Failure[] => {
     const history = readClientHistory(stdout);
     if (!history?.group) return [];
-    const { sent, answered } = summarise(
-      loadWithin(readLoad(stdout)!, faultAt + STEADY_NS, faultAt + withinNs),
-    );
+    const { sent, answered } = summarise(loadWithin(readLoad(stdout)!, faultAt + STEADY_NS, faultAt + withinNs));
     return sent > 0 && answered === 0
       ? [
           {
@@ -168,10 +148,7 @@ function stallsOf({ withinNs }: Cell, { results, faultAt }: TrialFacts): Failure
 }
 
 function failedChecksOf({ scenario }: Cell, { results }: TrialFacts): Failure[] {
-  const checks = [
-    ...evaluateWorkloads(scenario, results),
-    ...evaluateAvailability(scenario, results),
-  ];
+  const checks = [...evaluateWorkloads(scenario, results), ...evaluateAvailability(scenario, results)];
   return [
     ...checks
       .filter(({ held }) => !held)
@@ -212,9 +189,7 @@ function wrongAnswersOf({ load, usual }: Pair): Failure[] {
   return (load.answers ?? []).flatMap(({ request, lately }, place): Failure[] => {
     const known = usual.answers?.[place];
     const change = known && contentChange(known.always, known.lately, lately);
-    return change?.isLoss
-      ? [{ kind: 'answer', text: `the answer to ${request} ${change.words}` }]
-      : [];
+    return change?.isLoss ? [{ kind: 'answer', text: `the answer to ${request} ${change.words}` }] : [];
   });
 }
 
@@ -239,6 +214,4 @@ export function describeResult({ step, complaints }: StepResult): string {
 }
 
 const isWell = ({ State }: Container): boolean =>
-  State.Status === 'running'
-  && State.Health?.Status !== 'unhealthy'
-  && (State.Health?.FailingStreak ?? 0) < 2;
+  State.Status === 'running' && State.Health?.Status !== 'unhealthy' && (State.Health?.FailingStreak ?? 0) < 2;

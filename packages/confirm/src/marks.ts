@@ -28,16 +28,11 @@ export async function markFolders(copy: Copy, notes: string[]): Promise<CellFail
   return [...new Set(marked)];
 }
 
-export async function findLostFolders(
-  copy: Copy,
-  marked: readonly CellFailure[],
-): Promise<CellFailure[]> {
+export async function findLostFolders(copy: Copy, marked: readonly CellFailure[]): Promise<CellFailure[]> {
   const lost: CellFailure[] = [];
   for (const failure of marked) {
     const containers = await copy.containers(failure.service);
-    const found = await Promise.all(
-      containers.map(({ Id }) => exists(copy, Id, join(failure.folder!, MARK))),
-    );
+    const found = await Promise.all(containers.map(({ Id }) => exists(copy, Id, join(failure.folder!, MARK))));
     if (!found.includes(true)) lost.push(failure);
   }
   return lost;
@@ -53,5 +48,4 @@ async function exists({ engine }: Copy, id: string, path: string): Promise<boole
   }
 }
 
-const routeOf = (id: string, path: string): string =>
-  `/containers/${id}/archive?path=${encodeURIComponent(path)}`;
+const routeOf = (id: string, path: string): string => `/containers/${id}/archive?path=${encodeURIComponent(path)}`;

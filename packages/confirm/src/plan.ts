@@ -15,9 +15,7 @@ import type { RealFault } from './fault-plan.js';
 
 export function mustBeIsolable(cell: Cell): void {
   const { project, scenario, binds } = cell;
-  const own = scenario.compose!.services.flatMap(({ containers }) =>
-    containers.map(({ name }) => name),
-  );
+  const own = scenario.compose!.services.flatMap(({ containers }) => containers.map(({ name }) => name));
   const breaches = [
     ...Object.values(project.volumes)
       .filter(({ external }) => external)
@@ -39,11 +37,7 @@ export function mustBeIsolable(cell: Cell): void {
   }
 }
 
-export async function mustSuit(
-  engine: Engine,
-  cell: Cell,
-  faults: readonly RealFault[],
-): Promise<void> {
+export async function mustSuit(engine: Engine, cell: Cell, faults: readonly RealFault[]): Promise<void> {
   const { project } = cell;
   if (filtersPackets(cell, faults) && !runsOwnBinaries(engine))
     throw new UserError(
@@ -77,31 +71,21 @@ export function announcementOf(
 ): string[] {
   const { project, binds, scenario } = cell;
   const privileges = [
-    ...(crashes(faults)
-      ? ["CAP_KILL in the host's PID namespace, to crash a container of the copy"]
-      : []),
-    ...(filtersPackets(cell, faults)
-      ? ['CAP_NET_ADMIN in the network namespace of a container of the copy']
-      : []),
+    ...(crashes(faults) ? ["CAP_KILL in the host's PID namespace, to crash a container of the copy"] : []),
+    ...(filtersPackets(cell, faults) ? ['CAP_NET_ADMIN in the network namespace of a container of the copy'] : []),
   ];
   const rows = {
     containers: `${Object.keys(project.services).join(', ')}, those of the steps, and Netreel's agents`,
     networks: `${[...Object.keys(project.networks), 'bridge'].join(', ')}: without a route out or a published port`,
     volumes: Object.keys(project.volumes).join(', '),
-    files:
-      binds.roots.length > 0
-      && `copies of ${binds.roots.join(', ')} (${Math.ceil(binds.sizeBytes() / 1e6)} MB)`,
-    image:
-      givenImageOf(engine) === undefined
-      && "this machine's Node.js, for the agents; nothing is pulled",
+    files: binds.roots.length > 0 && `copies of ${binds.roots.join(', ')} (${Math.ceil(binds.sizeBytes() / 1e6)} MB)`,
+    image: givenImageOf(engine) === undefined && "this machine's Node.js, for the agents; nothing is pulled",
     privileges: privileges.join('; ') || "none beyond Docker's defaults",
   };
   const runNs = scenario.steps.find(isFaultWait)!.ns;
   return [
     `On ${engine.url}, confirm will create and then remove, named ${owner.name}*:`,
-    ...Object.entries(rows).flatMap(([head, text]) =>
-      text ? `    ${head.padEnd(12)}${text}` : [],
-    ),
+    ...Object.entries(rows).flatMap(([head, text]) => (text ? `    ${head.padEnd(12)}${text}` : [])),
     `${repeats + 1} runs, the first without the fault, take at least ${writeDuration((repeats + 1) * runNs)}.`,
   ];
 }
@@ -114,19 +98,15 @@ export function limitsOf(cell: Cell, faults: readonly RealFault[]): string[] {
   const emptied = [
     ...Object.keys(project.services)
       .flatMap((name) => boundPathsOf(creationIn(cell, name)))
-      .filter(
-        (path) => binds.kindOf(path) === 'empty' && !path.startsWith(`/srv/${project.name}/`),
-      ),
+      .filter((path) => binds.kindOf(path) === 'empty' && !path.startsWith(`/srv/${project.name}/`)),
     ...Object.values(project.volumes)
       .filter(({ driver_opts: options }) => options && !isInMemory(options))
       .map(({ name }) => name),
   ];
   const labChecks = [...scenario.always, ...(scenario.eventually ?? []), ...(scenario.never ?? [])];
   return [
-    has('power-loss')
-      && 'an engine cannot lose power: all containers are killed, and unsynced data survives',
-    has('engine-restart')
-      && "Docker is not restarted: the copy's containers stop, and start by their policies",
+    has('power-loss') && 'an engine cannot lose power: all containers are killed, and unsynced data survives',
+    has('engine-restart') && "Docker is not restarted: the copy's containers stop, and start by their policies",
     has('slow-start') && 'a slow start is a pause just after the start',
     has('start-order') && !has('power-loss') && 'the engine chooses the order of restarts',
     'an engine cannot hit an exact moment, such as one step of a write',
@@ -136,20 +116,16 @@ export function limitsOf(cell: Cell, faults: readonly RealFault[]): string[] {
     workloads.some(({ readBackNs = 0 }) => readBackNs > READ_BACK_MAX_NS)
       && `a missing write is awaited for only ${writeDuration(READ_BACK_MAX_NS)}`,
     workloads.some(({ isBare }) => isBare) && 'bare connections end at a relay, and always succeed',
-    scenario.steps.some((step) => isLeftOut(cell, step))
-      && 'workloads with local-port are left out',
+    scenario.steps.some((step) => isLeftOut(cell, step)) && 'workloads with local-port are left out',
     (labChecks.length > 0 || scenario.steps.some(({ kind }) => kind === 'check'))
       && "checks of the lab's tables are left out",
-    networks.some(
-      ({ external, driver = 'bridge', enable_ipv6: ipv6 }) =>
-        external || ipv6 || driver !== 'bridge',
-    ) && 'each network is a new bridge with IPv4 alone',
+    networks.some(({ external, driver = 'bridge', enable_ipv6: ipv6 }) => external || ipv6 || driver !== 'bridge')
+      && 'each network is a new bridge with IPv4 alone',
     emptied.length > 0 && `these begin empty, as in the lab: ${[...new Set(emptied)].join(', ')}`,
   ].filter((each) => typeof each === 'string');
 }
 
-export const crashes = (faults: readonly RealFault[]): boolean =>
-  faults.some(({ kind }) => kind === 'crash');
+export const crashes = (faults: readonly RealFault[]): boolean => faults.some(({ kind }) => kind === 'crash');
 
 const filtersPackets = ({ labFailures = [] }: Cell, faults: readonly RealFault[]): boolean =>
   [...faults, ...labFailures].some(({ kind }) => ['packets', 'reset', 'silence'].includes(kind));
@@ -161,8 +137,6 @@ function creationIn({ project }: Cell, name: string): Creation {
       { now: 0 },
     ) as unknown as Creation;
   } catch (error) {
-    throw error instanceof Refusal
-      ? new UserError(EXIT.wrong, `service ${name}: ${error.text}`)
-      : error;
+    throw error instanceof Refusal ? new UserError(EXIT.wrong, `service ${name}: ${error.text}`) : error;
   }
 }

@@ -50,18 +50,14 @@ export function withText(failure: CellFailure): Failure {
 }
 
 /** The lab names the likely cause first. */
-export function isSameAsLab(
-  lab: readonly CellFailure[] | null | undefined,
-  failures: readonly Failure[],
-): boolean {
+export function isSameAsLab(lab: readonly CellFailure[] | null | undefined, failures: readonly Failure[]): boolean {
   const first = lab?.find(({ kind }) => kind !== 'other');
   return failures.some(({ kind, service }) => kind === first?.kind && service === first.service);
 }
 
 export function describeRepeat({ failures, requests, failedRequests, notes }: Repeat): string {
   const outcome =
-    failures.map(({ text }) => text).join('; ')
-    || `recovered; ${failedRequests} of ${requests} requests failed`;
+    failures.map(({ text }) => text).join('; ') || `recovered; ${failedRequests} of ${requests} requests failed`;
   return [`${failures.length > 0 ? '✗' : '✓'} ${outcome}`, ...notes].join('; ');
 }
 
@@ -81,9 +77,7 @@ export function confirmationLines(result: Confirmation): string[] {
     row('Docker', `${verdictOf(result)}, on ${engine}`),
     ...runs.map((run, index) => row(`run ${index + 1}`, describeRepeat(run))),
     ...limits.map((limit) => row('limit', limit)),
-    ...(isOpen
-      ? ["With these limits, that the lab's failure did not happen is no acquittal."]
-      : []),
+    ...(isOpen ? ["With these limits, that the lab's failure did not happen is no acquittal."] : []),
   ];
 }
 
@@ -94,7 +88,6 @@ function verdictOf({ lab, repeats, confirmed, sameAsLab }: Confirmation): string
   }
   if (lab === null) return `✗ failed in ${of(confirmed)}`;
   if (lab.length === 0) return `✗ failed in ${of(confirmed)}, unlike the lab`;
-  const others =
-    confirmed > sameAsLab ? `; failed in another way in ${of(confirmed - sameAsLab)}` : '';
+  const others = confirmed > sameAsLab ? `; failed in another way in ${of(confirmed - sameAsLab)}` : '';
   return `✗ happened in ${of(sameAsLab)}${others}`;
 }

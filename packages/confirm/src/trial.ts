@@ -63,13 +63,9 @@ class Trial {
     const { cell } = copy;
     const { steps } = cell.scenario;
     const wait = steps.find(isFaultWait)!;
-    const firstWorkload = steps.findIndex(
-      (step) => step === wait || (step.kind === 'command' && step.workload),
-    );
+    const firstWorkload = steps.findIndex((step) => step === wait || (step.kind === 'command' && step.workload));
     // The steps before the deployment start outside services.
-    const deployment = steps.findIndex(
-      (step) => step.kind === 'command' && step.host === cell.host,
-    );
+    const deployment = steps.findIndex((step) => step.kind === 'command' && step.host === cell.host);
     await copy.open();
     forwardPorts(machine, copy.relay, Object.keys(cell.routes).map(Number));
     await this.setUp(steps.slice(deployment, firstWorkload));
@@ -98,9 +94,7 @@ class Trial {
     };
 
     // Later steps would only wait for a system that is down.
-    for (const step of outagesOf(cell, facts).length > 0
-      ? []
-      : steps.slice(steps.indexOf(wait) + 1))
+    for (const step of outagesOf(cell, facts).length > 0 ? [] : steps.slice(steps.indexOf(wait) + 1))
       await this.take(step);
     await Promise.all([...this.workloads, ...this.background]);
     // Requests that failed for want of an agent must not count against the system.
@@ -116,9 +110,7 @@ class Trial {
       if (failed)
         throw unhealthy(
           this.copy.cell,
-          [describeResult(failed), ...failed.stderr.trim().split('\n').slice(1).slice(-10)].join(
-            '\n  ',
-          ),
+          [describeResult(failed), ...failed.stderr.trim().split('\n').slice(1).slice(-10)].join('\n  '),
         );
     }
   }
@@ -143,8 +135,7 @@ class Trial {
 
   private async record(step: Step): Promise<void> {
     const startedAt = this.machine.now();
-    const result =
-      step.kind === 'command' ? await this.shell.run(step) : { exit: 0, stdout: '', stderr: '' };
+    const result = step.kind === 'command' ? await this.shell.run(step) : { exit: 0, stdout: '', stderr: '' };
     const complaints = step.kind === 'command' ? complaintsAbout(step.expect, result) : [];
     this.results.push({
       ...result,

@@ -45,8 +45,13 @@ export interface Growth {
 export interface RunHead {
   readonly run: string;
   readonly nodes: readonly { readonly name: string; readonly kind: string }[];
-  readonly checks: readonly { readonly name: string; readonly held: boolean; readonly at?: number;
-    readonly detail: string; readonly anomaly?: Anomaly }[];
+  readonly checks: readonly {
+    readonly name: string;
+    readonly held: boolean;
+    readonly at?: number;
+    readonly detail: string;
+    readonly anomaly?: Anomaly;
+  }[];
 }
 
 /** Packets of one kind between two places. */
@@ -104,8 +109,8 @@ export interface CommandResult extends Printed {
   readonly stderr: string;
 }
 
-export interface LabInfo extends Pick<LabState, 'run' | 'mode' | 'pace' | 'apiVersion'>,
-  Pick<LabStatus, 'virtualNs' | 'faults' | 'ports'> {
+export interface LabInfo
+  extends Pick<LabState, 'run' | 'mode' | 'pace' | 'apiVersion'>, Pick<LabStatus, 'virtualNs' | 'faults' | 'ports'> {
   readonly name: string | null;
   readonly hosts: readonly string[];
 }

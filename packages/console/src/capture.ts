@@ -15,8 +15,12 @@ import { HttpError } from './route.js';
 const BYTES_MOST = 64 * 1024 * 1024;
 
 /** Undefined when the span holds more than a page takes. */
-export async function captureOf(served: ServedRun, source: RunSource, from: number,
-  upTo: number): Promise<CaptureFile | undefined> {
+export async function captureOf(
+  served: ServedRun,
+  source: RunSource,
+  from: number,
+  upTo: number,
+): Promise<CaptureFile | undefined> {
   const { manifest } = served.opened;
   const bytes = await captured(served, source, from, upTo).catch((error: unknown) => {
     if (otherBuildBehind(error) === undefined || keptBuildOf(source.paths, manifest) === undefined) throw error;
@@ -25,8 +29,17 @@ export async function captureOf(served: ServedRun, source: RunSource, from: numb
   return bytes && { name: `${manifest.run}.pcapng`, base64: bytes.toString('base64') };
 }
 
-async function captured({ opened: { manifest: { run }, lab } }: ServedRun, { journal }: RunSource, from: number,
-  upTo: number): Promise<Buffer | undefined> {
+async function captured(
+  {
+    opened: {
+      manifest: { run },
+      lab,
+    },
+  }: ServedRun,
+  { journal }: RunSource,
+  from: number,
+  upTo: number,
+): Promise<Buffer | undefined> {
   const blocks = [...captureHead(lab)];
   let sizeBytes = 0;
   const records = recordsInOrder(journal, run, lab, { from, upTo });
@@ -45,8 +58,15 @@ async function exported(run: string, source: RunSource, from: number, upTo: numb
   const folder = await mkdtemp(join(tmpdir(), 'netreel-capture-'));
   const file = join(folder, 'span.pcapng');
   try {
-    const words = ['export', run, '--pcapng', file, '--from', `${from}ns`,
-      ...(upTo < NEVER ? ['--to', `${upTo}ns`] : [])];
+    const words = [
+      'export',
+      run,
+      '--pcapng',
+      file,
+      '--from',
+      `${from}ns`,
+      ...(upTo < NEVER ? ['--to', `${upTo}ns`] : []),
+    ];
     const { isOk, stderr } = await runCommand(source.paths, '', located(source, words), new AbortController().signal);
     if (!isOk) throw new HttpError(409, stderr);
     return (await stat(file)).size > BYTES_MOST ? undefined : await readFile(file);

@@ -9,19 +9,44 @@ import { type Placed, kindOf } from '@netreel/views';
 const LINKS_MAX = 40;
 /** How long after the end of a fault a member may still be suspected, or declared dead, because of it. */
 const AFTERMATH_NS: Readonly<Record<string, number>> = { suspect: 10 * SECOND, dead: 60 * SECOND };
-const SILENCING: ReadonlySet<FaultRule['effect']['kind']> = new Set(['loss', 'burst-loss', 'reset', 'delay', 'corrupt',
-  'bandwidth', 'power-loss', 'pause', 'clock', 'date', 'engine-killed', 'link-down']);
+const SILENCING: ReadonlySet<FaultRule['effect']['kind']> = new Set([
+  'loss',
+  'burst-loss',
+  'reset',
+  'delay',
+  'corrupt',
+  'bandwidth',
+  'power-loss',
+  'pause',
+  'clock',
+  'date',
+  'engine-killed',
+  'link-down',
+]);
 const GOSSIP_PORT = 7946;
 
 /** The record itself comes first. */
-export async function causesFor(opened: OpenedRun, index: RunIndex, node: number,
-  sequence: number): Promise<EventLine[]> {
+export async function causesFor(
+  opened: OpenedRun,
+  index: RunIndex,
+  node: number,
+  sequence: number,
+): Promise<EventLine[]> {
   const lines: EventLine[] = [];
   for await (const link of causeChain(opened.lab, opened.seeker, { node, sequence })) {
     const { record, text } = link;
     const faults = faultsBehind(opened, index, link);
-    lines.push({ at: record.at, node: link.node, sequence: record.sequence, kind: kindOf(record), text,
-      ...(record.kind === 'envelope' ? { target: record.target } : {}) }, ...faults);
+    lines.push(
+      {
+        at: record.at,
+        node: link.node,
+        sequence: record.sequence,
+        kind: kindOf(record),
+        text,
+        ...(record.kind === 'envelope' ? { target: record.target } : {}),
+      },
+      ...faults,
+    );
     if (faults.length > 0 || lines.length >= LINKS_MAX) break;
   }
   return lines;
@@ -31,20 +56,34 @@ function faultsBehind({ lab }: OpenedRun, index: RunIndex, { node, record: { at,
   const change = body as unknown as { readonly type: string; readonly node: number; readonly state: string };
   const aftermathNs = change.type === 'MemberStateChanged' ? AFTERMATH_NS[change.state] : undefined;
   if (aftermathNs === undefined) return [];
-  const recent = index.state.overview.faults
-    .filter(({ from, until }) => from <= at && at <= (until ?? at) + aftermathNs);
-  const striking = (member: number): EventLine[] => recent.flatMap(({ name, from, rules, record }) => {
-    const found = [...rules.values()].filter((rule) => silences(rule, lab.nodes[member]!.name));
-    return found.length === 0 ? []
-      : [{ at: from, ...record, kind: 'fault', text: `fault ${name}: ${found.map(describeFault).join('; ')}` }];
-  });
+  const recent = index.state.overview.faults.filter(
+    ({ from, until }) => from <= at && at <= (until ?? at) + aftermathNs,
+  );
+  const striking = (member: number): EventLine[] =>
+    recent.flatMap(({ name, from, rules, record }) => {
+      const found = [...rules.values()].filter((rule) => silences(rule, lab.nodes[member]!.name));
+      return found.length === 0
+        ? []
+        : [{ at: from, ...record, kind: 'fault', text: `fault ${name}: ${found.map(describeFault).join('; ')}` }];
+    });
   const ofSuspect = striking(change.node);
   return ofSuspect.length > 0 ? ofSuspect : striking(node);
 }
 
 /** Whether a rule can keep a host's gossip from getting through. */
 function silences(rule: FaultRule, host: string): boolean {
-  const { effect, inside, to, traffic: { plane, protocol, ports = [GOSSIP_PORT] } } = rule;
-  return SILENCING.has(effect.kind) && inside === undefined && plane !== 'data' && protocol !== 'icmp'
-    && ports.includes(GOSSIP_PORT) && (isFrom(rule, host) || to.includes(host));
+  const {
+    effect,
+    inside,
+    to,
+    traffic: { plane, protocol, ports = [GOSSIP_PORT] },
+  } = rule;
+  return (
+    SILENCING.has(effect.kind)
+    && inside === undefined
+    && plane !== 'data'
+    && protocol !== 'icmp'
+    && ports.includes(GOSSIP_PORT)
+    && (isFrom(rule, host) || to.includes(host))
+  );
 }

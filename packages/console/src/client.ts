@@ -34,8 +34,10 @@ export class LabClient {
       throw new UserError(EXIT.wrong, 'set NETREEL_CERT_PATH to a folder with ca.pem, cert.pem and key.pem');
     }
     this.origin = url.origin;
-    this.options = { headers: { 'x-netreel-token': url.hash.slice(1) },
-      ...(isTls ? checkedTlsFiles(certificates!) : {}) };
+    this.options = {
+      headers: { 'x-netreel-token': url.hash.slice(1) },
+      ...(isTls ? checkedTlsFiles(certificates!) : {}),
+    };
   }
 
   lab(): Promise<LabInfo> {
@@ -66,8 +68,10 @@ export class LabClient {
   }
 
   private forward(stream: Socket, host: string): WebSocket {
-    const peer = new WebSocket(`${this.origin}/docker/${encodeURIComponent(host)}`,
-      { ...this.options, handshakeTimeout: CONNECT_TIMEOUT_MS });
+    const peer = new WebSocket(`${this.origin}/docker/${encodeURIComponent(host)}`, {
+      ...this.options,
+      handshakeTimeout: CONNECT_TIMEOUT_MS,
+    });
     stream.on('error', () => peer.terminate());
     return peer.on('open', () => tunnel(stream, peer)).on('error', () => stream.destroy());
   }
@@ -78,16 +82,19 @@ export class LabClient {
     try {
       response = await new Promise((resolve, reject) => {
         send(`${this.origin}${path}`, { ...this.options, ...options, agent: false }, resolve)
-          .on('error', reject).end(body);
+          .on('error', reject)
+          .end(body);
       });
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
-      const hint = send === httpsRequest && code === 'ECONNRESET' ? '; is cert.pem signed by the lab\'s CA?' : '';
+      const hint = send === httpsRequest && code === 'ECONNRESET' ? "; is cert.pem signed by the lab's CA?" : '';
       throw new UserError(EXIT.unreachable, `cannot reach the lab at ${this.origin}: ${message || code}${hint}`);
     }
-    const answer = await json(response).catch(() => null) as (T & { readonly error?: string }) | null;
+    const answer = (await json(response).catch(() => null)) as (T & { readonly error?: string }) | null;
     if (response.statusCode === 200 && answer !== null) return answer;
-    throw new UserError(response.statusCode === 404 ? EXIT.missing : EXIT.wrong,
-      `${this.origin}: ${answer?.error ?? 'not the API of a lab'}`);
+    throw new UserError(
+      response.statusCode === 404 ? EXIT.missing : EXIT.wrong,
+      `${this.origin}: ${answer?.error ?? 'not the API of a lab'}`,
+    );
   }
 }

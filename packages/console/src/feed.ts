@@ -21,7 +21,11 @@ export class RunFeed {
   private readonly listeners = new Map<Listener, { changes: number; faults: number }>();
 
   /** `now`: a moment that the run is known to have reached, as time passes in a quiet lab without a record. */
-  constructor(readonly index: RunIndex, private now: number, private readonly clock?: LabClock) {
+  constructor(
+    readonly index: RunIndex,
+    private now: number,
+    private readonly clock?: LabClock,
+  ) {
     this.isLive = clock !== undefined;
     void this.poll();
   }
@@ -38,12 +42,16 @@ export class RunFeed {
   follow(listener: Listener): () => void {
     this.listeners.set(listener, { changes: 0, faults: -1 });
     this.push(listener);
-    return () => { this.listeners.delete(listener); };
+    return () => {
+      this.listeners.delete(listener);
+    };
   }
 
   /** Reads what has been recorded by now. */
   update(): Promise<void> {
-    this.reading ??= this.read().finally(() => { this.reading = undefined; });
+    this.reading ??= this.read().finally(() => {
+      this.reading = undefined;
+    });
     return this.reading;
   }
 
@@ -53,10 +61,25 @@ export class RunFeed {
 
   /** Everything, or what a listener has not seen. */
   growth(seen = { changes: 0, faults: -1 }): Growth {
-    const { overview: { faults }, state: { overview: { changes }, records, lastWindow } } = this.index;
+    const {
+      overview: { faults },
+      state: {
+        overview: { changes },
+        records,
+        lastWindow,
+      },
+    } = this.index;
     const { end, isRead, isLive, trouble } = this;
-    return { end, lastWindow, records, isRead, isLive, trouble, changes: changes.slice(seen.changes),
-      ...(seen.faults === faults.version ? {} : { faults: faults.spans }) };
+    return {
+      end,
+      lastWindow,
+      records,
+      isRead,
+      isLive,
+      trouble,
+      changes: changes.slice(seen.changes),
+      ...(seen.faults === faults.version ? {} : { faults: faults.spans }),
+    };
   }
 
   private async poll(): Promise<void> {

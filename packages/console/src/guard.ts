@@ -11,7 +11,10 @@ export class Guard {
   private readonly certificate: X509Certificate | undefined;
 
   /** `certificatePem`: the server's, if it uses TLS. */
-  constructor(certificatePem: string | undefined, readonly token = randomBytes(TOKEN_BYTES).toString('base64url')) {
+  constructor(
+    certificatePem: string | undefined,
+    readonly token = randomBytes(TOKEN_BYTES).toString('base64url'),
+  ) {
     this.certificate = certificatePem === undefined ? undefined : new X509Certificate(certificatePem);
   }
 

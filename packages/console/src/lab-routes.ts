@@ -11,35 +11,61 @@ import { openTerminal } from './terminal.js';
 import { tunnel } from './tunnel.js';
 
 export const LAB_ROUTES: readonly Route[] = [
-  { method: 'GET', path: '/api/lab', about: 'The live lab that this console belongs to.',
-    returns: '`{ name, run, mode, pace, apiVersion, hosts, virtualNs, faults, ports }`', answer: labInfo },
-  { method: 'POST', path: '/api/command',
-    about: `Runs a netreel command, without a shell: ${ALLOWED_COMMANDS.map((each) => `\`${each}\``).join(', ')}. ` +
-      'Runs are given by name, before any option. Options that name files or servers are refused.',
-    takes: { words: 'the arguments of `netreel`, as a list',
-      lab: 'the lab to act on, `""` for the unnamed one (default: this console\'s)' },
-    returns: '`{ status, stdout, stderr, isOk, text }`; `text` is both streams together', answer: command },
-  { method: 'WebSocket', path: '/standby/RUN',
-    about: 'While it is open, [prepares](../console.md#forking) `fork RUN --at MOMENT --live --detach` for ' +
-      '`/api/command`. Send `{ "at": MOMENT, "isMoving": false }`, or `true` for a moment that goes on moving.',
-    returns: '`{ reached, isBusy }` as the re-execution proceeds', connect: prepareForks },
-  { method: 'WebSocket', path: '/docker/HOST',
-    about: 'One connection to the Docker socket of a host. Send its bytes as binary messages; an empty message ends ' +
-      'the input.',
-    returns: 'the engine\'s bytes in the same form',
+  {
+    method: 'GET',
+    path: '/api/lab',
+    about: 'The live lab that this console belongs to.',
+    returns: '`{ name, run, mode, pace, apiVersion, hosts, virtualNs, faults, ports }`',
+    answer: labInfo,
+  },
+  {
+    method: 'POST',
+    path: '/api/command',
+    about:
+      `Runs a netreel command, without a shell: ${ALLOWED_COMMANDS.map((each) => `\`${each}\``).join(', ')}. `
+      + 'Runs are given by name, before any option. Options that name files or servers are refused.',
+    takes: {
+      words: 'the arguments of `netreel`, as a list',
+      lab: 'the lab to act on, `""` for the unnamed one (default: this console\'s)',
+    },
+    returns: '`{ status, stdout, stderr, isOk, text }`; `text` is both streams together',
+    answer: command,
+  },
+  {
+    method: 'WebSocket',
+    path: '/standby/RUN',
+    about:
+      'While it is open, [prepares](../console.md#forking) `fork RUN --at MOMENT --live --detach` for '
+      + '`/api/command`. Send `{ "at": MOMENT, "isMoving": false }`, or `true` for a moment that goes on moving.',
+    returns: '`{ reached, isBusy }` as the re-execution proceeds',
+    connect: prepareForks,
+  },
+  {
+    method: 'WebSocket',
+    path: '/docker/HOST',
+    about:
+      'One connection to the Docker socket of a host. Send its bytes as binary messages; an empty message ends '
+      + 'the input.',
+    returns: "the engine's bytes in the same form",
     connect: (socket, request) => {
       const path = addressOf(ownLab(request), request.parameters.text('HOST')).replace('unix://', '');
       tunnel(connect({ path, allowHalfOpen: true }), socket);
-    } },
-  { method: 'WebSocket', path: '/terminal/RUN',
-    about: 'A shell in a container of the live lab that records `RUN`. Send `{ "typed": TEXT }` and ' +
-      '`{ "size": [COLUMNS, ROWS] }`.',
-    takes: { host: 'a host\'s name', container: 'a container\'s name or id' }, returns: 'terminal output as text',
+    },
+  },
+  {
+    method: 'WebSocket',
+    path: '/terminal/RUN',
+    about:
+      'A shell in a container of the live lab that records `RUN`. Send `{ "typed": TEXT }` and '
+      + '`{ "size": [COLUMNS, ROWS] }`.',
+    takes: { host: "a host's name", container: "a container's name or id" },
+    returns: 'terminal output as text',
     connect: (socket, { source, parameters }) => {
       const lab = labsUp(source.paths).find(({ run }) => run === parameters.text('RUN'));
       if (lab === undefined) throw new HttpError(404, 'the lab is down');
       return openTerminal(socket, lab, parameters.text('host'), parameters.text('container'));
-    } },
+    },
+  },
 ];
 
 function ownLab({ source: { paths } }: ApiRequest): LabState {
@@ -62,18 +88,26 @@ async function command({ source, runs, body, signal }: ApiRequest): Promise<Comm
   if (!isAllowed(words)) throw new HttpError(400, 'the console does not run this command');
   if (typeof lab !== 'string') throw new HttpError(400, 'lab: expected a name');
   // If a standby fails, the command itself says why.
-  return await runs.standbys.fork(words, lab) ?? runCommand(source.paths, lab, located(source, words), signal);
+  return (await runs.standbys.fork(words, lab)) ?? runCommand(source.paths, lab, located(source, words), signal);
 }
 
 async function prepareForks(socket: WebSocket, { runs, parameters, signal }: ApiRequest): Promise<void> {
   const run = parameters.text('RUN');
   const show = runs.standbys.open(run, (progress) => socket.send(JSON.stringify(progress)));
   const opening = runs.get(run);
-  socket.on('close', () => show(undefined)).on('message', (data: Buffer) => {
-    const moment = momentIn(data.toString());
-    if (moment === undefined) socket.close(1008, 'expected { "at": nanoseconds, "isMoving": true or false }');
-    else opening.then(() => { if (!signal.aborted) show(moment); }, () => undefined);
-  });
+  socket
+    .on('close', () => show(undefined))
+    .on('message', (data: Buffer) => {
+      const moment = momentIn(data.toString());
+      if (moment === undefined) socket.close(1008, 'expected { "at": nanoseconds, "isMoving": true or false }');
+      else
+        opening.then(
+          () => {
+            if (!signal.aborted) show(moment);
+          },
+          () => undefined,
+        );
+    });
   await opening;
 }
 

@@ -19,12 +19,19 @@ export class LivePackets implements PacketSource {
   private follower: Worker | undefined;
   private asking: Promise<void> | undefined;
 
-  constructor(private readonly lab: LabState, private readonly place: RunPlace, private readonly now: () => number) {}
+  constructor(
+    private readonly lab: LabState,
+    private readonly place: RunPlace,
+    private readonly now: () => number,
+  ) {}
 
   async listFor(from: number, to: number): Promise<PacketList> {
     const { tapped } = this;
     // Several pages ask at once.
-    if (tapped.trouble === '') this.asking ??= this.ask().finally(() => { this.asking = undefined; });
+    if (tapped.trouble === '')
+      this.asking ??= this.ask().finally(() => {
+        this.asking = undefined;
+      });
     await Promise.race([this.asking, sleep(PATIENCE_MS, undefined, { ref: false })]);
     if (from >= tapped.knownFrom || to > this.now() - PACKET_LAG_NS) return tapped;
     if (this.earlier === undefined || this.earlier.until < to) {
@@ -54,10 +61,11 @@ export class LivePackets implements PacketSource {
   }
 
   private async askFollower(): Promise<LivePacketNews | undefined> {
-    this.follower ??= packetThread({ ...this.place, lab: this.lab })
-      .on('error', ({ message }: Error) => { this.tapped.trouble = message; });
+    this.follower ??= packetThread({ ...this.place, lab: this.lab }).on('error', ({ message }: Error) => {
+      this.tapped.trouble = message;
+    });
     this.follower.postMessage('take');
-    const [news] = await once(this.follower, 'message').catch(() => []) as [LivePacketNews?];
+    const [news] = (await once(this.follower, 'message').catch(() => [])) as [LivePacketNews?];
     return news;
   }
 }

@@ -4,8 +4,17 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
-import { Follower, type JournalChoice, type LabState, OtherBuildError, type Paths, keptBuildOf, reachAt,
-  readReplayPlan, withRun } from '@netreel/lab';
+import {
+  Follower,
+  type JournalChoice,
+  type LabState,
+  OtherBuildError,
+  type Paths,
+  keptBuildOf,
+  reachAt,
+  readReplayPlan,
+  withRun,
+} from '@netreel/lab';
 import { tracePackets } from './trace-packets.js';
 
 export interface RunPlace {
@@ -24,23 +33,31 @@ const order = workerData as PacketOrder;
 const port = parentPort!;
 
 // A failure reaches the server as the thread's error event.
-void withRun(order.paths, order.choice, order.reference, () => undefined, async (journal, run) => {
-  if ('lab' in order) {
-    const follower = await Follower.open(journal, order.lab);
-    for (;;) {
-      await once(port, 'message');
-      port.postMessage(await follower.take());
+void withRun(
+  order.paths,
+  order.choice,
+  order.reference,
+  () => undefined,
+  async (journal, run) => {
+    if ('lab' in order) {
+      const follower = await Follower.open(journal, order.lab);
+      for (;;) {
+        await once(port, 'message');
+        port.postMessage(await follower.take());
+      }
     }
-  }
-  const plan = await readReplayPlan(journal, run);
-  if ('reachAt' in order) port.postMessage(reachAt(plan, order.reachAt));
-  else for (const news of tracePackets(plan, order.from, order.until)) port.postMessage(news);
-}).catch((error: unknown) => {
+    const plan = await readReplayPlan(journal, run);
+    if ('reachAt' in order) port.postMessage(reachAt(plan, order.reachAt));
+    else for (const news of tracePackets(plan, order.from, order.until)) port.postMessage(news);
+  },
+).catch((error: unknown) => {
   const kept = error instanceof OtherBuildError ? keptBuildOf(order.paths, error.manifest) : undefined;
   if (kept === undefined) throw error;
   if (kept.build.isReceived && order.trust !== true) {
-    throw new Error('packets need the build that recorded this run, which came from a store; ' +
-      'start the console with --trust if you trust the sender');
+    throw new Error(
+      'packets need the build that recorded this run, which came from a store; '
+        + 'start the console with --trust if you trust the sender',
+    );
   }
   // The same file of that build reads this thread's order and answers in its place.
   const { root } = kept.builds.unpack(kept.build, (error as OtherBuildError).manifest);

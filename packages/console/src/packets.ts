@@ -39,8 +39,12 @@ export class PacketList {
   /** Those that set out in a span; of many, the last. */
   between(from: number, to: number, most: number, fits: (packet: Packet) => boolean): Packets {
     const found = this.packets.slice(placeAfter(this.packets, from - 1), placeAfter(this.packets, to)).filter(fits);
-    return { packets: found.slice(-most), isCut: found.length > most, knownUntil: this.knownUntil,
-      trouble: this.trouble };
+    return {
+      packets: found.slice(-most),
+      isCut: found.length > most,
+      knownUntil: this.knownUntil,
+      trouble: this.trouble,
+    };
   }
 
   flowsBetween(from: number, to: number): Flow[] {
@@ -65,7 +69,10 @@ export class ExecutedPackets implements PacketSource {
   private from = 0;
 
   /** `until`: nothing later will be asked for. */
-  constructor(private readonly order: RunPlace, readonly until = Infinity) {
+  constructor(
+    private readonly order: RunPlace,
+    readonly until = Infinity,
+  ) {
     this.start();
   }
 
@@ -81,10 +88,12 @@ export class ExecutedPackets implements PacketSource {
   }
 
   private start(): void {
-    const list = this.list = new PacketList();
+    const list = (this.list = new PacketList());
     this.thread = packetThread({ ...this.order, from: this.from, until: this.until });
     this.thread.on('message', ({ packets, knownUntil }: PacketNews) => list.add(packets, knownUntil));
-    this.thread.on('error', ({ message }: Error) => { list.trouble = message; });
+    this.thread.on('error', ({ message }: Error) => {
+      list.trouble = message;
+    });
   }
 
   close(): void {

@@ -5,7 +5,10 @@ import type { RunSource, ServedRuns } from './runs.js';
 
 /** Answered with its status and message. */
 export class HttpError extends Error {
-  constructor(readonly status: number, message: string) {
+  constructor(
+    readonly status: number,
+    message: string,
+  ) {
     super(message);
   }
 }
@@ -32,9 +35,14 @@ interface Documented {
 }
 
 export type Route =
-  | Documented & { readonly method: 'GET' | 'POST'; readonly answer: (request: ApiRequest) => object | Promise<object> }
-  | Documented & { readonly method: 'WebSocket';
-    readonly connect: (socket: WebSocket, request: ApiRequest) => void | Promise<void> };
+  | (Documented & {
+      readonly method: 'GET' | 'POST';
+      readonly answer: (request: ApiRequest) => object | Promise<object>;
+    })
+  | (Documented & {
+      readonly method: 'WebSocket';
+      readonly connect: (socket: WebSocket, request: ApiRequest) => void | Promise<void>;
+    });
 
 export class Parameters extends URLSearchParams {
   text(name: string): string {
@@ -54,10 +62,15 @@ export function findRoute(routes: readonly Route[], url: URL): { route: Route; p
   const segments = url.pathname.split('/');
   for (const route of routes) {
     const pattern = route.path.split('/');
-    if (pattern.length !== segments.length
-      || !pattern.every((part, place) => isPlaceholder(part) || part === segments[place])) continue;
+    if (
+      pattern.length !== segments.length
+      || !pattern.every((part, place) => isPlaceholder(part) || part === segments[place])
+    )
+      continue;
     const parameters = new Parameters(url.search);
-    pattern.forEach((part, place) => { if (isPlaceholder(part)) parameters.set(part, decoded(segments[place]!)); });
+    pattern.forEach((part, place) => {
+      if (isPlaceholder(part)) parameters.set(part, decoded(segments[place]!));
+    });
     return { route, parameters };
   }
   throw new HttpError(404, `no route ${url.pathname}`);

@@ -23,7 +23,8 @@ const SPAN = { from: 'start of the span (default 0)', to: 'end of the span (defa
 const LINE = '{ at, node, sequence, kind, text }';
 const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
-const ofRun = (answer: (run: ServedRun, request: ApiRequest) => object | Promise<object>) =>
+const ofRun =
+  (answer: (run: ServedRun, request: ApiRequest) => object | Promise<object>) =>
   async (request: ApiRequest): Promise<object> => {
     const run = await request.runs.get(request.parameters.text('RUN'));
     // A follower is told when there is more; any other client expects all that is recorded.
@@ -32,81 +33,167 @@ const ofRun = (answer: (run: ServedRun, request: ApiRequest) => object | Promise
   };
 
 export const RUN_ROUTES: readonly Route[] = [
-  { method: 'GET', path: '/api/runs', about: 'Recorded runs, oldest first, and live labs.',
+  {
+    method: 'GET',
+    path: '/api/runs',
+    about: 'Recorded runs, oldest first, and live labs.',
     returns: '`{ runs: [{ run, createdAt, verdict }], live: [{ run, name, hosts }] }`',
-    answer: ({ runs }) => runs.list() },
-  { method: 'WebSocket', path: '/follow/RUN', about: 'The map and the faults of a run, and then each change to them.',
-    returns: '`{ run, nodes, checks }` once, then ' +
-      '`{ end, lastWindow, records, changes, faults, isRead, isLive, trouble }` for each update',
-    connect: follow },
-  { method: 'GET', path: '/api/runs/RUN/density', about: 'Record counts over time.',
+    answer: ({ runs }) => runs.list(),
+  },
+  {
+    method: 'WebSocket',
+    path: '/follow/RUN',
+    about: 'The map and the faults of a run, and then each change to them.',
+    returns:
+      '`{ run, nodes, checks }` once, then '
+      + '`{ end, lastWindow, records, changes, faults, isRead, isLive, trouble }` for each update',
+    connect: follow,
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/density',
+    about: 'Record counts over time.',
     takes: { ...SPAN, parts: `number of equal buckets (default 600, at most ${PARTS_MAX})` },
     returns: 'a list of counts for each lane of the timeline',
-    answer: ofRun((run, { parameters }) => run.feed.index.overview.density.read(...spanOf(run, parameters),
-      Math.max(1, parameters.number('parts', 600, PARTS_MAX)))) },
-  { method: 'GET', path: '/api/runs/RUN/events', about: 'Records around a moment, one line of text each.',
-    takes: { at: 'the moment', before: `lines up to it (default 100, at most ${LINES_MAX})`, after: 'lines after it',
+    answer: ofRun((run, { parameters }) =>
+      run.feed.index.overview.density.read(
+        ...spanOf(run, parameters),
+        Math.max(1, parameters.number('parts', 600, PARTS_MAX)),
+      ),
+    ),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/events',
+    about: 'Records around a moment, one line of text each.',
+    takes: {
+      at: 'the moment',
+      before: `lines up to it (default 100, at most ${LINES_MAX})`,
+      after: 'lines after it',
       kinds: `comma-separated, of ${listed(RECORD_KINDS)} (default: all but ${listed(QUIET_KINDS)})`,
-      text: 'only lines that contain it, ignoring case', node: 'only this node' },
+      text: 'only lines that contain it, ignoring case',
+      node: 'only this node',
+    },
     returns: `\`{ lines: [${LINE}], isFirst, isLast, from, to }\`; \`from\` and \`to\` bound what was searched`,
-    answer: ofRun(eventsAround) },
-  { method: 'GET', path: '/api/runs/RUN/causes', about: 'The causes of a record, back to a command or a fault.',
-    takes: { node: 'the record\'s node', sequence: 'its number on that node' },
+    answer: ofRun(eventsAround),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/causes',
+    about: 'The causes of a record, back to a command or a fault.',
+    takes: { node: "the record's node", sequence: 'its number on that node' },
     returns: `\`[${LINE}]\`, the record itself first`,
     answer: ofRun((run, { parameters }) =>
-      causesFor(run.opened, run.feed.index, nodeOf(run, parameters), parameters.number('sequence', 0))) },
-  { method: 'GET', path: '/api/runs/RUN/flows', about: 'Packet counts by sender, receiver and reason of loss.',
-    takes: SPAN, returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
-    answer: ofRun(flowsBetween) },
-  { method: 'GET', path: '/api/runs/RUN/packets',
-    about: 'Packets with their hops. The past is re-executed for them: ask again while `knownUntil` is before ' +
-      '`to` and `trouble` is empty.',
-    takes: { ...SPAN, text: 'only packets whose tcpdump line contains it', lost: '`1`: only lost packets',
-      most: `keep the last so many (default 400, at most ${PACKETS_MAX})` },
+      causesFor(run.opened, run.feed.index, nodeOf(run, parameters), parameters.number('sequence', 0)),
+    ),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/flows',
+    about: 'Packet counts by sender, receiver and reason of loss.',
+    takes: SPAN,
+    returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
+    answer: ofRun(flowsBetween),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/packets',
+    about:
+      'Packets with their hops. The past is re-executed for them: ask again while `knownUntil` is before '
+      + '`to` and `trouble` is empty.',
+    takes: {
+      ...SPAN,
+      text: 'only packets whose tcpdump line contains it',
+      lost: '`1`: only lost packets',
+      most: `keep the last so many (default 400, at most ${PACKETS_MAX})`,
+    },
     returns: '`{ packets: [{ at, from, to, text, lost, hops, cause }], isCut, knownUntil, trouble }`',
-    answer: ofRun(packetsBetween) },
-  { method: 'GET', path: '/api/runs/RUN/capture', about: 'The frames that crossed the underlay, as pcapng.',
-    takes: SPAN, returns: '`{ name, base64 }`',
+    answer: ofRun(packetsBetween),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/capture',
+    about: 'The frames that crossed the underlay, as pcapng.',
+    takes: SPAN,
+    returns: '`{ name, base64 }`',
     answer: ofRun(async (run, { source, parameters }) => {
       const found = await captureOf(run, source, ...spanOf(run, parameters));
       if (found !== undefined) return found;
       throw new HttpError(413, 'the capture is too large: choose a shorter span, or use netreel export --pcapng');
-    }) },
-  { method: 'GET', path: '/api/runs/RUN/table', about: 'A table of a host, a container or a namespace at a moment.',
-    takes: { at: 'the moment', host: 'a host\'s name', container: 'a container on it (default: the host itself)',
-      namespace: 'the `id` of any network namespace on it', name: listed(TABLES) },
+    }),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/table',
+    about: 'A table of a host, a container or a namespace at a moment.',
+    takes: {
+      at: 'the moment',
+      host: "a host's name",
+      container: 'a container on it (default: the host itself)',
+      namespace: 'the `id` of any network namespace on it',
+      name: listed(TABLES),
+    },
     returns: '`{ isOk, text }`',
     answer: ofRun(async ({ opened }, { parameters }) => {
       const name = parameters.text('name');
-      const found = await tableAt(opened, parameters.number('at', 0), name, { host: parameters.text('host'),
-        container: parameters.text('container'), namespace: parameters.text('namespace') });
+      const found = await tableAt(opened, parameters.number('at', 0), name, {
+        host: parameters.text('host'),
+        container: parameters.text('container'),
+        namespace: parameters.text('namespace'),
+      });
       if (found === undefined) throw new HttpError(404, `no table ${name}; there are ${TABLES.join(', ')}`);
       return found;
-    }) },
-  { method: 'GET', path: '/api/runs/RUN/namespaces', about: 'The network namespaces of a host at a moment.',
-    takes: { at: 'the moment', host: 'a host\'s name' }, returns: '`[{ id, owner }]`',
+    }),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/namespaces',
+    about: 'The network namespaces of a host at a moment.',
+    takes: { at: 'the moment', host: "a host's name" },
+    returns: '`[{ id, owner }]`',
     answer: ofRun(({ opened }, { parameters }) =>
-      namespacesAt(opened, parameters.number('at', 0), parameters.text('host'))) },
-  { method: 'GET', path: '/api/runs/RUN/reach', about: 'Who reaches which listening port at a moment.',
+      namespacesAt(opened, parameters.number('at', 0), parameters.text('host')),
+    ),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/reach',
+    about: 'Who reaches which listening port at a moment.',
     takes: { at: 'the moment (default: the end of the run)' },
     returns: '`{ at, parties, cells }`, as `netreel reach --json` prints',
-    answer: ofRun((run, { parameters, signal }) => run.reach(parameters.number('at', run.feed.end), signal)) },
-  { method: 'GET', path: '/api/runs/RUN/difference', about: 'Where the histories of two runs first differ.',
+    answer: ofRun((run, { parameters, signal }) => run.reach(parameters.number('at', run.feed.end), signal)),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/difference',
+    about: 'Where the histories of two runs first differ.',
     takes: { other: 'a run with the same nodes' },
-    returns: '`{ first: { at, node, sequence } }`; `first` is null for equal histories', answer: ofRun(difference) },
-  { method: 'GET', path: '/api/runs/RUN/scenario', about: 'The commands and faults of a run, as a scenario file.',
-    takes: { to: SPAN.to }, returns: '`{ text, warnings }`',
+    returns: '`{ first: { at, node, sequence } }`; `first` is null for equal histories',
+    answer: ofRun(difference),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/scenario',
+    about: 'The commands and faults of a run, as a scenario file.',
+    takes: { to: SPAN.to },
+    returns: '`{ text, warnings }`',
     answer: ofRun((run, { source, parameters }) =>
-      exportScenario(source.journal, run.head.run, spanOf(run, parameters)[1])) },
-  { method: 'POST', path: '/api/runs/RUN/shell',
+      exportScenario(source.journal, run.head.run, spanOf(run, parameters)[1]),
+    ),
+  },
+  {
+    method: 'POST',
+    path: '/api/runs/RUN/shell',
     about: 'What a read-only command would have printed on a simulated host at a moment.',
-    takes: { at: 'the moment', host: 'a host\'s name', line: 'such as `docker ps`' }, returns: '`{ isOk, text }`',
+    takes: { at: 'the moment', host: "a host's name", line: 'such as `docker ps`' },
+    returns: '`{ isOk, text }`',
     answer: ofRun(({ opened }, { body: { at, host, line } }) => {
       if (typeof at !== 'number' || typeof host !== 'string' || typeof line !== 'string') {
         throw new HttpError(400, 'expected { "at": nanoseconds, "host": name, "line": text }');
       }
       return shellAt(opened, at, host, line);
-    }) },
+    }),
+  },
 ];
 
 async function difference({ opened }: ServedRun, { runs, parameters }: ApiRequest): Promise<Difference> {
@@ -122,20 +209,27 @@ async function follow(socket: WebSocket, { runs, parameters, signal }: ApiReques
   const run = await runs.get(parameters.text('RUN'));
   if (signal.aborted) return;
   socket.send(JSON.stringify(run.head));
-  socket.on('close', run.feed.follow((growth) => {
-    // A lab traces packets only as long as it is asked, and a page in the background hardly asks.
-    if (growth.isLive) run.packets(growth.end, growth.end).catch(() => undefined);
-    if (socket.bufferedAmount > UNSENT_BYTES_MAX) socket.close(1013, 'too slow');
-    else socket.send(JSON.stringify(growth));
-  }));
+  socket.on(
+    'close',
+    run.feed.follow((growth) => {
+      // A lab traces packets only as long as it is asked, and a page in the background hardly asks.
+      if (growth.isLive) run.packets(growth.end, growth.end).catch(() => undefined);
+      if (socket.bufferedAmount > UNSENT_BYTES_MAX) socket.close(1013, 'too slow');
+      else socket.send(JSON.stringify(growth));
+    }),
+  );
 }
 
 function eventsAround(run: ServedRun, { parameters }: ApiRequest): Promise<EventLines> {
   const kinds = parameters.get('kinds')?.split(',') ?? RECORD_KINDS.filter((kind) => !QUIET_KINDS.includes(kind));
-  return run.lines.around({ at: parameters.number('at', 0),
-    before: parameters.number('before', 100, LINES_MAX), after: parameters.number('after', 100, LINES_MAX),
-    kinds: new Set(kinds), text: parameters.text('text'),
-    ...(parameters.text('node') === '' ? {} : { node: nodeOf(run, parameters) }) });
+  return run.lines.around({
+    at: parameters.number('at', 0),
+    before: parameters.number('before', 100, LINES_MAX),
+    after: parameters.number('after', 100, LINES_MAX),
+    kinds: new Set(kinds),
+    text: parameters.text('text'),
+    ...(parameters.text('node') === '' ? {} : { node: nodeOf(run, parameters) }),
+  });
 }
 
 async function flowsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Flows> {
@@ -152,9 +246,11 @@ async function packetsBetween(run: ServedRun, { parameters }: ApiRequest): Promi
   const packets = await run.packets(...spanOf(run, parameters));
   const text = parameters.text('text').toLowerCase();
   const isLost = parameters.text('lost') === '1';
-  const found = packets.between(...packetSpanOf(run, packets, parameters),
+  const found = packets.between(
+    ...packetSpanOf(run, packets, parameters),
     Math.max(1, parameters.number('most', 400, PACKETS_MAX)),
-    (packet) => (!isLost || packet.lost !== '') && packet.text.toLowerCase().includes(text));
+    (packet) => (!isLost || packet.lost !== '') && packet.text.toLowerCase().includes(text),
+  );
   return { ...found, knownUntil: finite(found.knownUntil) };
 }
 
@@ -164,8 +260,10 @@ function nodeOf({ opened: { lab } }: ServedRun, parameters: Parameters): number 
   throw new HttpError(404, `no node ${node}: the run has ${lab.nodes.length}`);
 }
 
-const spanOf = ({ feed }: ServedRun, parameters: Parameters): [from: number, to: number] =>
-  [parameters.number('from', 0), parameters.number('to', feed.end)];
+const spanOf = ({ feed }: ServedRun, parameters: Parameters): [from: number, to: number] => [
+  parameters.number('from', 0),
+  parameters.number('to', feed.end),
+];
 
 /** A span at the very end of a live run moves back to the newest packets that are known. */
 function packetSpanOf(run: ServedRun, { knownUntil }: PacketList, parameters: Parameters): [from: number, to: number] {

@@ -1,8 +1,19 @@
 // The runs that pages have opened, each with what was read of it.
 
 import { once } from 'node:events';
-import { type JournalChoice, type LabState, type LabStatus, LineSearch, type OpenedRun, type Outcome, type Paths,
-  RunIndex, labsUp, openRun, queryControl } from '@netreel/lab';
+import {
+  type JournalChoice,
+  type LabState,
+  type LabStatus,
+  LineSearch,
+  type OpenedRun,
+  type Outcome,
+  type Paths,
+  RunIndex,
+  labsUp,
+  openRun,
+  queryControl,
+} from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { type LabClock, RunFeed } from './feed.js';
 import type { ReachMatrix, RunHead, RunList } from './api.js';
@@ -32,8 +43,12 @@ export class ServedRun {
   private source: PacketSource | undefined;
   private isOfLive = false;
 
-  private constructor(readonly opened: OpenedRun, readonly head: RunHead, readonly feed: RunFeed,
-    private readonly from: RunSource) {
+  private constructor(
+    readonly opened: OpenedRun,
+    readonly head: RunHead,
+    readonly feed: RunFeed,
+    private readonly from: RunSource,
+  ) {
     this.lines = new LineSearch(feed.index);
     feed.index.onRecord = (placed, kind) => this.crossings.take(placed, kind);
   }
@@ -43,10 +58,14 @@ export class ServedRun {
     if (run.includes('/')) throw new HttpError(404, `no run ${JSON.stringify(run)}`);
     const opened = await openRun(paths, journal, run);
     const lab = labsUp(paths).find((each) => each.run === run);
-    const outcome = lab === undefined ? await journal.summary(run) as Partial<Outcome> | undefined : undefined;
+    const outcome = lab === undefined ? ((await journal.summary(run)) as Partial<Outcome> | undefined) : undefined;
     const nodes = opened.lab.nodes.map(({ name, kind }) => ({ name, kind }));
-    return new ServedRun(opened, { run, nodes, checks: outcome?.checks ?? [] },
-      new RunFeed(await RunIndex.open(opened.seeker), outcome?.virtualNs ?? 0, lab && clockOf(lab)), source);
+    return new ServedRun(
+      opened,
+      { run, nodes, checks: outcome?.checks ?? [] },
+      new RunFeed(await RunIndex.open(opened.seeker), outcome?.virtualNs ?? 0, lab && clockOf(lab)),
+      source,
+    );
   }
 
   /** The list that has the packets of a span, or will have them. */
@@ -102,13 +121,15 @@ export class ServedRuns {
   async list(): Promise<RunList> {
     const { journal, paths } = this.source;
     const labs = [...labsUp(paths)].sort((a, b) => Number(b.name === paths.lab) - Number(a.name === paths.lab));
-    const runs = await Promise.all((await journal.runs()).map(async ({ run, createdAt }) => {
-      const summary = labs.some((lab) => lab.run === run) ? undefined
-        : await journal.summary(run) as { readonly verdict?: string } | undefined;
-      return { run, createdAt, verdict: summary?.verdict ?? 'unfinished' };
-    }));
-    return { runs, live: labs.map(({ run, name, hosts }) =>
-      ({ run, name: name ?? null, hosts: Object.keys(hosts) })) };
+    const runs = await Promise.all(
+      (await journal.runs()).map(async ({ run, createdAt }) => {
+        const summary = labs.some((lab) => lab.run === run)
+          ? undefined
+          : ((await journal.summary(run)) as { readonly verdict?: string } | undefined);
+        return { run, createdAt, verdict: summary?.verdict ?? 'unfinished' };
+      }),
+    );
+    return { runs, live: labs.map(({ run, name, hosts }) => ({ run, name: name ?? null, hosts: Object.keys(hosts) })) };
   }
 
   get(run: string): Promise<ServedRun> {
@@ -117,7 +138,12 @@ export class ServedRuns {
     this.open.set(run, served);
     served.catch(() => this.open.delete(run));
     for (const [name, old] of [...this.open].slice(0, -OPEN_MOST)) {
-      old.then(({ feed }) => { if (!feed.isFollowed) this.close(name); }, () => undefined);
+      old.then(
+        ({ feed }) => {
+          if (!feed.isFollowed) this.close(name);
+        },
+        () => undefined,
+      );
     }
     return served;
   }
@@ -128,14 +154,19 @@ export class ServedRuns {
   }
 
   private close(run: string): void {
-    void this.open.get(run)?.then((served) => served.close(), () => undefined);
+    void this.open.get(run)?.then(
+      (served) => served.close(),
+      () => undefined,
+    );
     this.open.delete(run);
   }
 }
 
 /** After `reset` the same lab records another run. */
-const clockOf = (lab: LabState): LabClock => async () =>
-  (await queryControl(lab.control, { do: 'state' }) === lab.run ? (await statusOf(lab))?.virtualNs : undefined);
+const clockOf =
+  (lab: LabState): LabClock =>
+  async () =>
+    (await queryControl(lab.control, { do: 'state' })) === lab.run ? (await statusOf(lab))?.virtualNs : undefined;
 
 /** Undefined once the lab is down. */
 export function statusOf({ control }: LabState): Promise<LabStatus | undefined> {

@@ -10,14 +10,23 @@ import { type ApiRequest, HttpError, type Route } from './route.js';
 const SEARCHES_MAX = 20;
 
 export const SEARCH_ROUTES: readonly Route[] = [
-  { method: 'GET', path: '/api/searches',
+  {
+    method: 'GET',
+    path: '/api/searches',
     about: `The ${SEARCHES_MAX} newest searches of \`netreel explore\`, newest first, running ones included.`,
-    returns: '`[{ id, name, state, runs, runsWanted, coverage, findings }]`; a finding is ' +
-      '`{ name, check, detail, at, bugs, scheduleLines, file, scenario, recordedRun }`',
-    answer: ({ source }) => listSearches(source.paths.home).slice(0, SEARCHES_MAX) },
-  { method: 'POST', path: '/api/searches/SEARCH/run', about: 'Runs and records the scenario of a finding.',
-    takes: { finding: 'its name' }, returns: 'the result of `netreel run --json`, as from `/api/command`',
-    answer: runFinding },
+    returns:
+      '`[{ id, name, state, runs, runsWanted, coverage, findings }]`; a finding is '
+      + '`{ name, check, detail, at, bugs, scheduleLines, file, scenario, recordedRun }`',
+    answer: ({ source }) => listSearches(source.paths.home).slice(0, SEARCHES_MAX),
+  },
+  {
+    method: 'POST',
+    path: '/api/searches/SEARCH/run',
+    about: 'Runs and records the scenario of a finding.',
+    takes: { finding: 'its name' },
+    returns: 'the result of `netreel run --json`, as from `/api/command`',
+    answer: runFinding,
+  },
 ];
 
 function runFinding({ source: { paths }, parameters, body, signal }: ApiRequest): Promise<CommandResult> {

@@ -29,8 +29,9 @@ const HEADERS = {
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',
   // The terminal writes style elements of its own.
-  'Content-Security-Policy': 'default-src \'self\'; img-src \'self\' data:; style-src \'self\' \'unsafe-inline\'; ' +
-    'base-uri \'none\'; form-action \'none\'; frame-ancestors \'none\'',
+  'Content-Security-Policy':
+    "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline'; "
+    + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 };
 
 export interface ConsoleOptions extends RunSource {
@@ -56,12 +57,14 @@ export class ConsoleServer {
     this.runs = new ServedRuns(options);
     this.files = new PageFiles(join(options.paths.root, 'dist', 'console'));
     this.guard = new Guard(tls?.cert, options.token);
-    this.server = tls === undefined ? createServer()
-      : createTlsServer({ ...tls, requestCert: true, rejectUnauthorized: true });
+    this.server =
+      tls === undefined ? createServer() : createTlsServer({ ...tls, requestCert: true, rejectUnauthorized: true });
     this.server.on('connection', (socket) => {
       this.connections.add(socket.on('close', () => this.connections.delete(socket)));
     });
-    this.server.on('request', (request, response) => { void this.respond(request, response); });
+    this.server.on('request', (request, response) => {
+      void this.respond(request, response);
+    });
     this.server.on('upgrade', (request, socket, head) => this.upgrade(request, socket, head));
   }
 
@@ -88,8 +91,10 @@ export class ConsoleServer {
 
   async close(): Promise<void> {
     this.server.close();
-    await Promise.race([Promise.allSettled([...this.responses].map((response) => once(response, 'close'))),
-      sleep(GRACE_MS, undefined, { ref: false })]);
+    await Promise.race([
+      Promise.allSettled([...this.responses].map((response) => once(response, 'close'))),
+      sleep(GRACE_MS, undefined, { ref: false }),
+    ]);
     for (const socket of this.connections) socket.destroy();
     this.runs.closeAll();
   }
@@ -107,8 +112,13 @@ export class ConsoleServer {
       if (route.method === 'WebSocket' || route.method !== request.method) {
         throw new HttpError(405, `${url.pathname} takes ${route.method}`);
       }
-      const answer = await route.answer({ runs: this.runs, source: this.options, parameters, signal: closing(response),
-        body: route.method === 'POST' ? await bodyOf(request) : {} });
+      const answer = await route.answer({
+        runs: this.runs,
+        source: this.options,
+        parameters,
+        signal: closing(response),
+        body: route.method === 'POST' ? await bodyOf(request) : {},
+      });
       await send(request, response, 200, 'application/json', Buffer.from(JSON.stringify(answer)));
     } catch (error) {
       const { message } = error as Error;
@@ -126,11 +136,20 @@ export class ConsoleServer {
       this.sockets.handleUpgrade(request, stream, head, async (socket) => {
         socket.on('error', () => socket.terminate());
         try {
-          await route.connect(socket,
-            { runs: this.runs, source: this.options, parameters, body: {}, signal: closing(socket) });
+          await route.connect(socket, {
+            runs: this.runs,
+            source: this.options,
+            parameters,
+            body: {},
+            signal: closing(socket),
+          });
         } catch (error) {
-          socket.close(statusOf(error) === 500 ? 1011 : 1008,
-            Buffer.from((error as Error).message).subarray(0, REASON_BYTES_MOST).toString());
+          socket.close(
+            statusOf(error) === 500 ? 1011 : 1008,
+            Buffer.from((error as Error).message)
+              .subarray(0, REASON_BYTES_MOST)
+              .toString(),
+          );
         }
       });
     } catch (error) {
@@ -140,7 +159,7 @@ export class ConsoleServer {
   }
 
   private checkedUrl({ headers, url = '/' }: IncomingMessage): URL {
-    if (!this.guard.isSameOrigin(headers)) throw new HttpError(403, 'the Host or Origin is not this console\'s');
+    if (!this.guard.isSameOrigin(headers)) throw new HttpError(403, "the Host or Origin is not this console's");
     if (!url.startsWith('/')) throw new HttpError(400, 'expected a path');
     return new URL(`http://localhost${url}`);
   }
@@ -177,11 +196,20 @@ async function bodyOf(request: IncomingMessage): Promise<ApiRequest['body']> {
   }
 }
 
-async function send(request: IncomingMessage, response: ServerResponse, status: number, type: string,
-  bytes: Buffer): Promise<void> {
+async function send(
+  request: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  type: string,
+  bytes: Buffer,
+): Promise<void> {
   const isPacked = bytes.length > WORTH_PACKING && /\bgzip\b/.test(String(request.headers['accept-encoding']));
   const body = isPacked ? await promisify(gzip)(bytes, { level: 1 }) : bytes;
-  response.writeHead(status, { ...HEADERS, 'Content-Type': type, 'Content-Length': body.length,
-    ...(isPacked ? { 'Content-Encoding': 'gzip' } : {}) });
+  response.writeHead(status, {
+    ...HEADERS,
+    'Content-Type': type,
+    'Content-Length': body.length,
+    ...(isPacked ? { 'Content-Encoding': 'gzip' } : {}),
+  });
   response.end(body);
 }

@@ -32,31 +32,52 @@ interface EmbedOptions {
   readonly hasTraffic?: boolean;
 }
 
-export async function embeddedConsole(paths: Paths, runs: readonly string[],
-  { mask, searches = [], hasTraffic = true }: EmbedOptions): Promise<EmbeddedConsole> {
+export async function embeddedConsole(
+  paths: Paths,
+  runs: readonly string[],
+  { mask, searches = [], hasTraffic = true }: EmbedOptions,
+): Promise<EmbeddedConsole> {
   const snapshots: RunSnapshot[] = [];
-  await withJournal(paths, {}, () => undefined, async (journal) => {
-    for (const run of runs) {
-      // A run that another machine recorded may not be here.
-      if (!await journal.manifest(run)) continue;
-      snapshots.push(await snapshotOf({ paths, journal, choice: {} }, run, hasTraffic));
-    }
-  });
+  await withJournal(
+    paths,
+    {},
+    () => undefined,
+    async (journal) => {
+      for (const run of runs) {
+        // A run that another machine recorded may not be here.
+        if (!(await journal.manifest(run))) continue;
+        snapshots.push(await snapshotOf({ paths, journal, choice: {} }, run, hasTraffic));
+      }
+    },
+  );
   const file = (name: string): string => readFileSync(join(paths.root, 'dist', 'console', name), 'utf8');
   const data = gzipSync(JSON.stringify(mask({ runs: snapshots, searches }))).toString('base64');
-  return { theme: file('theme.css'),
-    scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>` };
+  return {
+    theme: file('theme.css'),
+    scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>`,
+  };
 }
 
 async function snapshotOf(source: RunSource, run: string, hasTraffic: boolean): Promise<RunSnapshot> {
   const { head, feed, lines: search } = await ServedRun.open(source, run);
   await feed.update();
   const growth = feed.growth();
-  const { lines } = await search.around({ at: head.checks.find(({ held }) => !held)?.at ?? growth.end,
-    before: LINES_MAX, after: LINES_MAX, kinds: STORED_KINDS, text: '' });
-  return { head, growth, lines, density: feed.index.overview.density.read(0, growth.end, DENSITY_PARTS),
-    ...(!hasTraffic || growth.records > TRACED_RECORDS_MAX ? { traffic: [], trafficUntil: 0 }
-      : await trafficOf(source, run)) };
+  const { lines } = await search.around({
+    at: head.checks.find(({ held }) => !held)?.at ?? growth.end,
+    before: LINES_MAX,
+    after: LINES_MAX,
+    kinds: STORED_KINDS,
+    text: '',
+  });
+  return {
+    head,
+    growth,
+    lines,
+    density: feed.index.overview.density.read(0, growth.end, DENSITY_PARTS),
+    ...(!hasTraffic || growth.records > TRACED_RECORDS_MAX
+      ? { traffic: [], trafficUntil: 0 }
+      : await trafficOf(source, run)),
+  };
 }
 
 async function trafficOf({ journal }: RunSource, run: string): Promise<Pick<RunSnapshot, 'traffic' | 'trafficUntil'>> {

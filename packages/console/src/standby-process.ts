@@ -9,8 +9,7 @@ import type { RunSource } from './runs.js';
 
 /** `lab` is the name of the new lab, and `at` a moment as `fork --at` takes it. */
 export type StandbyOrder =
-  | { readonly do: 'approach'; readonly at: number }
-  | { readonly do: 'fork'; readonly at: string; readonly lab: string };
+  { readonly do: 'approach'; readonly at: number } | { readonly do: 'fork'; readonly at: string; readonly lab: string };
 
 /** `goal`: of the order that is carried out. `greeting`: the lab is up, and `fork --detach` would have printed this. */
 export type StandbyReport = { readonly reached: number; readonly goal?: number } | { readonly greeting: string };
@@ -28,10 +27,16 @@ export class StandbyProcess {
   constructor(source: RunSource, run: string, onChange: () => void) {
     const folder = newFolder(join(source.paths.seek, STANDBY_FOLDER));
     const log = openSync(join(folder, 'log'), 'w', 0o640);
-    const { words, env } = netreelCall(source.paths, '',
-      located(source, ['fork', run, '--at', 'end', '--live', '--standby', folder]));
-    const child = this.child = spawn(process.execPath, words,
-      { env, detached: true, stdio: ['ignore', log, log, 'ipc'] });
+    const { words, env } = netreelCall(
+      source.paths,
+      '',
+      located(source, ['fork', run, '--at', 'end', '--live', '--standby', folder]),
+    );
+    const child = (this.child = spawn(process.execPath, words, {
+      env,
+      detached: true,
+      stdio: ['ignore', log, log, 'ipc'],
+    }));
     closeSync(log);
     child.unref();
     this.greeting = new Promise((resolve) => {
@@ -41,12 +46,15 @@ export class StandbyProcess {
         resolve(undefined);
         onChange();
       };
-      child.on('exit', ended).on('error', ended).on('message', (report: StandbyReport) => {
-        if ('greeting' in report) return resolve(report.greeting);
-        this.reached = report.reached;
-        this.doneGoal = report.goal ?? this.doneGoal;
-        onChange();
-      });
+      child
+        .on('exit', ended)
+        .on('error', ended)
+        .on('message', (report: StandbyReport) => {
+          if ('greeting' in report) return resolve(report.greeting);
+          this.reached = report.reached;
+          this.doneGoal = report.goal ?? this.doneGoal;
+          onChange();
+        });
     });
   }
 

@@ -36,7 +36,8 @@ export class Standbys {
     if (command !== 'fork' || option !== '--at' || typeof at !== 'number' || rest.join(' ') !== '--live --detach') {
       return undefined;
     }
-    const [best] = [...this.pages].filter((page) => page.run === run)
+    const [best] = [...this.pages]
+      .filter((page) => page.run === run)
       .flatMap((page) => page.usable(at).map((standby) => ({ page, standby })))
       .sort((one, other) => other.standby.reached - one.standby.reached);
     const text = await best?.page.release(best.standby).fork(typed, lab);
@@ -56,8 +57,11 @@ class PageStandbys {
   /** After a fork nothing is prepared until the moment moves. */
   private isHeld = false;
 
-  constructor(private readonly source: RunSource, readonly run: string,
-    private readonly tell: (progress: ForkProgress) => void) {}
+  constructor(
+    private readonly source: RunSource,
+    readonly run: string,
+    private readonly tell: (progress: ForkProgress) => void,
+  ) {}
 
   show(moment: ShownMoment | undefined): void {
     this.moment = moment;
@@ -92,12 +96,16 @@ class PageStandbys {
       // A home folder that cannot be written has no room for a fork either, and `fork` says so.
     }
     const usable = this.usable(at);
-    this.tell({ reached: Math.max(0, ...usable.map(({ reached }) => reached)),
-      isBusy: usable.some(({ isBusy }) => isBusy) });
+    this.tell({
+      reached: Math.max(0, ...usable.map(({ reached }) => reached)),
+      isBusy: usable.some(({ isBusy }) => isBusy),
+    });
   }
 
   private start(): StandbyProcess {
-    return new StandbyProcess(this.source, this.run, () => { if (!this.isHeld) this.steer(); });
+    return new StandbyProcess(this.source, this.run, () => {
+      if (!this.isHeld) this.steer();
+    });
   }
 }
 

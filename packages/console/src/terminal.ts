@@ -21,8 +21,12 @@ function messageIn(text: string): TerminalMessage {
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash; exec sh'];
 
-export async function openTerminal(page: WebSocket, { hosts }: LabState, host: string,
-  container: string): Promise<void> {
+export async function openTerminal(
+  page: WebSocket,
+  { hosts }: LabState,
+  host: string,
+  container: string,
+): Promise<void> {
   const address = hosts[host];
   if (address === undefined) return page.close(1008, `there is no host ${host}`);
   const client = new DockerClient(address.replace('unix://', ''));
@@ -30,15 +34,22 @@ export async function openTerminal(page: WebSocket, { hosts }: LabState, host: s
     client.send({ method: 'POST', path, query, body: body as never }).answer;
   // What is typed before the shell is there waits for it.
   page.pause();
-  const made = await post(`/containers/${container}/exec`, { AttachStdin: true, AttachStdout: true,
-    AttachStderr: true, Tty: true, Cmd: SHELL }).finally(() => page.resume());
+  const made = await post(`/containers/${container}/exec`, {
+    AttachStdin: true,
+    AttachStdout: true,
+    AttachStderr: true,
+    Tty: true,
+    Cmd: SHELL,
+  }).finally(() => page.resume());
   const { Id: exec, message } = made.body as { readonly Id?: string; readonly message?: string };
   if (exec === undefined) {
     page.send(`${message ?? 'no shell there'}\r\n`);
     return page.close();
   }
-  const shell = client.send({ method: 'POST', path: `/exec/${exec}/start`, query: {},
-    body: { Detach: false, Tty: true } }, { bare: true, duplex: true, piece: ({ text }) => page.send(text) });
+  const shell = client.send(
+    { method: 'POST', path: `/exec/${exec}/start`, query: {}, body: { Detach: false, Tty: true } },
+    { bare: true, duplex: true, piece: ({ text }) => page.send(text) },
+  );
   page.on('message', (bytes) => {
     const { typed, size } = messageIn(String(bytes));
     if (typeof typed === 'string') shell.given(Buffer.from(typed));

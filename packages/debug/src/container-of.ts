@@ -11,8 +11,11 @@ export interface PlacedContainer {
 }
 
 /** `names` holds the name of each node, by index. */
-export function containerOf(hosts: Hosts, names: readonly string[], id: string | undefined):
-PlacedContainer | undefined {
+export function containerOf(
+  hosts: Hosts,
+  names: readonly string[],
+  id: string | undefined,
+): PlacedContainer | undefined {
   if (id === undefined) return undefined;
   for (const [index, node] of hosts) {
     const row = 'engine' in node ? node.engine.tables.containers.get(id) : undefined;

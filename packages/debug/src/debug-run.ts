@@ -57,20 +57,34 @@ export async function debugRun(open: OpenReplay, options: DebugOptions, observer
 function mustFail(replay: Replay, choice: Choice, from: SimTime): UncaughtError {
   const error = firstUncaught(replay, choice, from);
   if (error !== undefined) return error;
-  throw new UserError(EXIT.missing, `${choice.name} caught all of its errors${
-    from === 0 ? '' : ` from ${formatTime(from)} on`}`);
+  throw new UserError(
+    EXIT.missing,
+    `${choice.name} caught all of its errors${from === 0 ? '' : ` from ${formatTime(from)} on`}`,
+  );
 }
 
-function execute(replay: Replay, choice: Choice, stop: Stop, folder: string | undefined, inspector: Inspector,
-  observer: DebugObserver): void {
+function execute(
+  replay: Replay,
+  choice: Choice,
+  stop: Stop,
+  folder: string | undefined,
+  inspector: Inspector,
+  observer: DebugObserver,
+): void {
   const files = new RealFiles(replay.lab.sharedFolders ?? [], folder, (file) => observer.changed(file));
-  const programs = new DebuggedPrograms(replay.lab.nodes.map(({ name }) => name), choice, stop, files, {
-    printed: (text, isError) => {
-      observer.printed(text, isError);
-      inspector.printed(text, isError);
+  const programs = new DebuggedPrograms(
+    replay.lab.nodes.map(({ name }) => name),
+    choice,
+    stop,
+    files,
+    {
+      printed: (text, isError) => {
+        observer.printed(text, isError);
+        inspector.printed(text, isError);
+      },
+      paused: (at, place) => observer.paused(at, place),
     },
-    paused: (at, place) => observer.paused(at, place),
-  });
+  );
   const execution = replay.start(programs, (at) => observer.differs(at));
   programs.hosts = execution.hosts;
   execution.runUntil(Infinity);

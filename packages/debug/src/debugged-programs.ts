@@ -25,8 +25,13 @@ export class DebuggedPrograms implements Debugging {
   count = 0;
   private hasStopped = false;
 
-  constructor(private readonly names: readonly string[], private readonly choice: Choice, private readonly stop: Stop,
-    private readonly files: RealFiles, private readonly observer: ProgramObserver) {}
+  constructor(
+    private readonly names: readonly string[],
+    private readonly choice: Choice,
+    private readonly stop: Stop,
+    private readonly files: RealFiles,
+    private readonly observer: ProgramObserver,
+  ) {}
 
   programOf(sys: Beginning): DebuggedProgram | undefined {
     const place = containerOf(this.hosts, this.names, sys.container);
@@ -36,13 +41,15 @@ export class DebuggedPrograms implements Debugging {
     return {
       title: place.name,
       urlOf: (path) => this.files.urlOf(sys, path),
-      nextStop: () => (this.hasStopped || sys.now() < this.stop.at ? undefined
-        : this.stop.text === undefined ? 'line' : 'error'),
+      nextStop: () =>
+        this.hasStopped || sys.now() < this.stop.at ? undefined : this.stop.text === undefined ? 'line' : 'error',
       stopped: (at) => {
         this.hasStopped = true;
         this.observer.paused(sys.now(), at);
       },
-      uncaught: () => { this.hasStopped = true; },
+      uncaught: () => {
+        this.hasStopped = true;
+      },
     };
   }
 

@@ -17,8 +17,15 @@ interface Notification {
   readonly params: Record<string, unknown>;
 }
 
-interface CallFrame { readonly location: { readonly scriptId: string } }
-interface Context { readonly id: number; readonly name: string; readonly origin: string; readonly auxData?: object }
+interface CallFrame {
+  readonly location: { readonly scriptId: string };
+}
+interface Context {
+  readonly id: number;
+  readonly name: string;
+  readonly origin: string;
+  readonly auxData?: object;
+}
 
 export interface ClientOwner {
   /** Regular expressions for the URLs of scripts that are not the user's. */
@@ -39,7 +46,7 @@ const NOT_PAUSED = 'the program can be inspected only while it is paused, at a b
 function requestIn(text: string): Request | undefined {
   try {
     const request = JSON.parse(text) as Partial<Request> | null;
-    return typeof request?.id === 'number' && typeof request.method === 'string' ? request as Request : undefined;
+    return typeof request?.id === 'number' && typeof request.method === 'string' ? (request as Request) : undefined;
   } catch {
     return undefined;
   }
@@ -60,7 +67,10 @@ export class DebuggerClient {
   /** The debugger's own blackbox patterns. */
   private skipped: readonly string[] = [];
 
-  constructor(private readonly connection: WebSocket, private readonly owner: ClientOwner) {
+  constructor(
+    private readonly connection: WebSocket,
+    private readonly owner: ClientOwner,
+  ) {
     this.session.connectToMainThread();
     this.session.on('inspectorNotification', (notice) => this.onNotification(notice as unknown as Notification));
     this.session.post('Runtime.enable');
@@ -76,8 +86,12 @@ export class DebuggerClient {
   printed(text: string, isError: boolean): void {
     if (!this.wantsContexts) return;
     const [context] = [...this.contexts.keys()].slice(-1);
-    this.tell('Runtime.consoleAPICalled', { type: isError ? 'error' : 'log', timestamp: Date.now(),
-      args: [{ type: 'string', value: text.replace(/\n$/, '') }], executionContextId: context ?? 0 });
+    this.tell('Runtime.consoleAPICalled', {
+      type: isError ? 'error' : 'log',
+      timestamp: Date.now(),
+      args: [{ type: 'string', value: text.replace(/\n$/, '') }],
+      executionContextId: context ?? 0,
+    });
   }
 
   private tell(method: string, params: object): void {
@@ -122,8 +136,9 @@ export class DebuggerClient {
   }
 
   private skip(): void {
-    this.session.post('Debugger.setBlackboxPatterns',
-      { patterns: [...this.owner.skipped, ...this.skipped, ...this.hasStopped ? [] : [PACKAGES]] });
+    this.session.post('Debugger.setBlackboxPatterns', {
+      patterns: [...this.owner.skipped, ...this.skipped, ...(this.hasStopped ? [] : [PACKAGES])],
+    });
   }
 
   /** Evaluates only while the program is paused. At other times the simulator runs, and program code must not. */
@@ -195,8 +210,10 @@ export class DebuggerClient {
         this.hasStopped = true;
         this.skip();
       }
-      this.tell('Debugger.paused', { ...params,
-        callFrames: [top, ...below.filter(({ location }) => this.scripts.isProgram(location.scriptId))] });
+      this.tell('Debugger.paused', {
+        ...params,
+        callFrames: [top, ...below.filter(({ location }) => this.scripts.isProgram(location.scriptId))],
+      });
     } else if (this.owner.leads(this)) {
       this.session.post(continuation);
     }
@@ -210,7 +227,8 @@ export class DebuggerClient {
     if (/^(?:exception|promiseRejection)$/.test(String(reason))) {
       const { awaitedError } = this.owner;
       const { description, value } = data as { description?: string; value?: unknown };
-      return awaitedError === undefined || (description ?? String(value)).includes(awaitedError) ? undefined
+      return awaitedError === undefined || (description ?? String(value)).includes(awaitedError)
+        ? undefined
         : 'Debugger.resume';
     }
     return this.scripts.isProgram(script) ? undefined : 'Debugger.resume';

@@ -21,8 +21,15 @@ export function firstUncaught(replay: Replay, { fits }: Choice, from: SimTime): 
     programOf: (sys) => {
       const place = containerOf(execution.hosts, names, sys.container);
       if (place === undefined || !fits(place.host, place.name)) return undefined;
-      return { title: undefined, urlOf: () => undefined, nextStop: () => undefined, stopped: () => undefined,
-        uncaught: (text) => { if (sys.now() >= from) found ??= { at: sys.now(), text }; } };
+      return {
+        title: undefined,
+        urlOf: () => undefined,
+        nextStop: () => undefined,
+        stopped: () => undefined,
+        uncaught: (text) => {
+          if (sys.now() >= from) found ??= { at: sys.now(), text };
+        },
+      };
     },
   };
   const execution = replay.start(debugging);

@@ -16,10 +16,14 @@ export class InspectorServer {
   private port = 0;
 
   /** `title` appears in a debugger's list of targets. */
-  constructor(private readonly title: string, private readonly connected: (connection: WebSocket) => void) {
+  constructor(
+    private readonly title: string,
+    private readonly connected: (connection: WebSocket) => void,
+  ) {
     this.server = createServer((request, response) => this.answer(request, response));
     this.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) =>
-      this.upgrade(request, socket, head));
+      this.upgrade(request, socket, head),
+    );
   }
 
   /** Listens on the first free one of `ports`. Returns the URL for debuggers. */
@@ -44,18 +48,30 @@ export class InspectorServer {
 
   private answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse): void {
     const body = method === 'GET' && isLoopbackName(headers.host) ? this.page(url.replace(/[?/]*$/, '')) : undefined;
-    response.writeHead(body === undefined ? 404 : 200, { 'Content-Type': 'application/json; charset=UTF-8',
-      'Cache-Control': 'no-cache' });
+    response.writeHead(body === undefined ? 404 : 200, {
+      'Content-Type': 'application/json; charset=UTF-8',
+      'Cache-Control': 'no-cache',
+    });
     response.end(body === undefined ? '' : JSON.stringify(body, undefined, 2));
   }
 
   private page(path: string): object | undefined {
-    if (path === '/json/version') return { Browser: `node.js/${process.version}`, 'Protocol-Version': '1.1' };
+    if (path === '/json/version') return { 'Browser': `node.js/${process.version}`, 'Protocol-Version': '1.1' };
     if (path !== '/json' && path !== '/json/list') return undefined;
     const frontend = `devtools://devtools/bundled/js_app.html?experiments=true&v8only=true&ws=${this.url.slice(5)}`;
-    return [{ description: 'node.js instance', devtoolsFrontendUrl: frontend, devtoolsFrontendUrlCompat: frontend,
-      faviconUrl: 'https://nodejs.org/static/images/favicons/favicon.ico', id: this.id, title: this.title, type: 'node',
-      url: 'file://', webSocketDebuggerUrl: this.url }];
+    return [
+      {
+        description: 'node.js instance',
+        devtoolsFrontendUrl: frontend,
+        devtoolsFrontendUrlCompat: frontend,
+        faviconUrl: 'https://nodejs.org/static/images/favicons/favicon.ico',
+        id: this.id,
+        title: this.title,
+        type: 'node',
+        url: 'file://',
+        webSocketDebuggerUrl: this.url,
+      },
+    ];
   }
 
   private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {

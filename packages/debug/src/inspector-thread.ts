@@ -10,7 +10,9 @@ const tell = (message: FromThread): void => parentPort!.postMessage(message);
 
 const clients = new Set<DebuggerClient>();
 const owner: ClientOwner & { awaitedError: string | undefined } = {
-  skipped, awaitedError: undefined, ready: () => tell({ type: 'ready' }),
+  skipped,
+  awaitedError: undefined,
+  ready: () => tell({ type: 'ready' }),
   leads: (client) => [...clients][0] === client,
 };
 
@@ -37,5 +39,7 @@ parentPort!.on('message', (message: ToThread) => {
   }
 });
 
-server.listen(ports).then((url) => tell({ type: 'listening', url }),
-  (error: NodeJS.ErrnoException) => tell({ type: 'refused', code: error.code ?? error.message }));
+server.listen(ports).then(
+  (url) => tell({ type: 'listening', url }),
+  (error: NodeJS.ErrnoException) => tell({ type: 'refused', code: error.code ?? error.message }),
+);

@@ -12,23 +12,32 @@ import type { FromThread, ThreadSettings, ToThread } from './inspector-messages.
 const USUAL_PORT = 9229;
 
 /** Scripts that no debugger steps into. */
-export const SKIPPED = ['^node:',
-  `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
+export const SKIPPED = ['^node:', `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
 
 export class Inspector {
-  private constructor(private readonly thread: Worker, readonly url: string) {}
+  private constructor(
+    private readonly thread: Worker,
+    readonly url: string,
+  ) {}
 
   /** Without `port` it listens on `USUAL_PORT` if that is free, and on any port otherwise. */
   static async open(title: string, port?: number): Promise<Inspector> {
-    const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port],
-      skipped: SKIPPED };
+    const workerData: ThreadSettings = {
+      title,
+      ports: port === undefined ? [USUAL_PORT, 0] : [port],
+      skipped: SKIPPED,
+    };
     const thread = new Worker(join(__dirname, 'inspector-thread.js'), { workerData, execArgv: [], env: {} });
-    const [message] = await once(thread, 'message') as [FromThread];
+    const [message] = (await once(thread, 'message')) as [FromThread];
     if (message.type === 'listening') return new Inspector(thread, message.url);
     await thread.terminate();
     const code = message.type === 'refused' ? message.code : '';
-    throw new UserError(EXIT.unreachable, code === 'EADDRINUSE'
-      ? `port ${port} is taken; omit --port to get a free one` : `no debugger can connect: ${code}`);
+    throw new UserError(
+      EXIT.unreachable,
+      code === 'EADDRINUSE'
+        ? `port ${port} is taken; omit --port to get a free one`
+        : `no debugger can connect: ${code}`,
+    );
   }
 
   get port(): number {
@@ -38,7 +47,7 @@ export class Inspector {
   /** Resolves when a debugger has set its breakpoints. */
   async ready(): Promise<void> {
     for (;;) {
-      const [message] = await once(this.thread, 'message') as [FromThread];
+      const [message] = (await once(this.thread, 'message')) as [FromThread];
       if (message.type === 'ready') return;
     }
   }

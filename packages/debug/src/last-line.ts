@@ -44,12 +44,18 @@ function execute(replay: Replay, { fits }: Choice, from: SimTime): Execution {
     found.startedAt = sys.now();
     // A program that stops at its first line is not asked for another stop.
     let enteredAt: SimTime | undefined;
-    return { title: place.name, urlOf: () => void (enteredAt ??= sys.now()), uncaught: () => undefined,
-      stopped: () => { found.lineAt = sys.now(); },
+    return {
+      title: place.name,
+      urlOf: () => void (enteredAt ??= sys.now()),
+      uncaught: () => undefined,
+      stopped: () => {
+        found.lineAt = sys.now();
+      },
       nextStop: () => {
         if (found.moments.at(-1) !== sys.now()) found.moments.push(sys.now());
         return sys.now() >= from && sys.now() > (enteredAt ?? found.startedAt) ? 'line' : undefined;
-      } };
+      },
+    };
   };
   const execution = replay.start({ programOf });
   execution.runUntil(Infinity);
@@ -67,12 +73,19 @@ function steppingSession(): Session {
     if (context.origin === PROGRAM_ORIGIN) contexts.add(context.id);
   });
   session.on('Debugger.scriptParsed', ({ params }) => scripts.note(params, (context) => contexts.has(context)));
-  session.on('Debugger.paused', ({ params: { callFrames: [top] } }) => {
-    const { scriptId } = top!.location;
-    const mark = scripts.markOf(scriptId);
-    seeksLine = mark === undefined ? seeksLine && !scripts.isProgram(scriptId) : mark === 'begins';
-    session.post(seeksLine ? 'Debugger.stepInto' : 'Debugger.resume');
-  });
+  session.on(
+    'Debugger.paused',
+    ({
+      params: {
+        callFrames: [top],
+      },
+    }) => {
+      const { scriptId } = top!.location;
+      const mark = scripts.markOf(scriptId);
+      seeksLine = mark === undefined ? seeksLine && !scripts.isProgram(scriptId) : mark === 'begins';
+      session.post(seeksLine ? 'Debugger.stepInto' : 'Debugger.resume');
+    },
+  );
   session.post('Runtime.enable');
   session.post('Debugger.enable');
   session.post('Debugger.setBlackboxPatterns', { patterns: [...SKIPPED, PACKAGES] });

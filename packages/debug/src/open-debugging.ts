@@ -11,8 +11,11 @@ export class OpenDebugging implements Debugging {
   private readonly names: readonly string[];
 
   /** `isOpen` tells whether a debugger may be attached, as it may to a process started with `--inspect`. */
-  constructor({ sharedFolders = [], nodes }: LabSpec, private readonly hosts: () => Hosts,
-    private readonly isOpen = () => inspectorUrl() !== undefined) {
+  constructor(
+    { sharedFolders = [], nodes }: LabSpec,
+    private readonly hosts: () => Hosts,
+    private readonly isOpen = () => inspectorUrl() !== undefined,
+  ) {
     this.files = new RealFiles(sharedFolders, undefined, () => undefined);
     this.names = nodes.map(({ name }) => name);
   }
@@ -22,7 +25,9 @@ export class OpenDebugging implements Debugging {
     return {
       title: containerOf(this.hosts(), this.names, sys.container)?.name ?? 'node',
       urlOf: (path) => this.files.urlOf(sys, path),
-      nextStop: () => undefined, stopped: () => undefined, uncaught: () => undefined,
+      nextStop: () => undefined,
+      stopped: () => undefined,
+      uncaught: () => undefined,
     };
   }
 }

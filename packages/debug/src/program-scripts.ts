@@ -34,5 +34,4 @@ export class ProgramScripts {
   markOf(scriptId: string): 'begins' | 'ends' | undefined {
     return scriptId === this.stepBegins ? 'begins' : scriptId === this.stepEnds ? 'ends' : undefined;
   }
-
 }

@@ -13,8 +13,11 @@ export class RealFiles {
   private readonly found = new Map<string, string | undefined>();
 
   /** `folder` replaces the files' original place. `changed` is told of each file that differs from the lab's. */
-  constructor(private readonly folders: readonly SharedFolder[], private readonly folder: string | undefined,
-    private readonly changed: (file: string) => void) {}
+  constructor(
+    private readonly folders: readonly SharedFolder[],
+    private readonly folder: string | undefined,
+    private readonly changed: (file: string) => void,
+  ) {}
 
   /** The URL of the local file that a program sees at `path`. */
   urlOf({ files }: Pick<Beginning, 'files'>, path: string): string | undefined {
@@ -31,8 +34,9 @@ export class RealFiles {
   }
 
   private search(path: string, digest: string): string | undefined {
-    const places = [...(this.before ??= this.list()).get(digest) ?? []]
-      .sort((a, b) => commonSuffixLength(b, path) - commonSuffixLength(a, path));
+    const places = [...((this.before ??= this.list()).get(digest) ?? [])].sort(
+      (a, b) => commonSuffixLength(b, path) - commonSuffixLength(a, path),
+    );
     const same = places.find((place) => digestOf(place) === digest);
     if (same === undefined && places.length > 0) this.changed(places[0]!);
     return same;

@@ -51,30 +51,44 @@ export class RecordedPrograms {
     const programs = [...this.programs.values()];
     const known = [...new Set(programs.map(({ host, container }) => `${host}/${container}`))];
     if (name === undefined && known.length !== 1) {
-      throw new UserError(known.length === 0 ? EXIT.missing : EXIT.wrong, known.length === 0
-        ? 'no container of this run ran a Node.js program' : `choose a program with --program: ${this.listed()}`);
+      throw new UserError(
+        known.length === 0 ? EXIT.missing : EXIT.wrong,
+        known.length === 0
+          ? 'no container of this run ran a Node.js program'
+          : `choose a program with --program: ${this.listed()}`,
+      );
     }
     const fits = (host: string, container: string): boolean => matchesName(name ?? known[0]!, host, container);
     const chosen = programs.filter(({ host, container }) => fits(host, container));
-    if (chosen.length === 0 && ![...this.containers].some((each) => fits(...each.split('/') as [string, string]))) {
-      throw new UserError(EXIT.missing, `no container ${name} in this run${
-        didYouMean(name!, programs.map(({ container }) => container))}; ${this.listed()}`);
+    if (chosen.length === 0 && ![...this.containers].some((each) => fits(...(each.split('/') as [string, string])))) {
+      throw new UserError(
+        EXIT.missing,
+        `no container ${name} in this run${didYouMean(
+          name!,
+          programs.map(({ container }) => container),
+        )}; ${this.listed()}`,
+      );
     }
     const ends = chosen.map(({ endedAt }) => endedAt ?? Infinity);
     if (chosen.length > 0 && Math.max(...ends) < at) {
       const last = chosen[ends.indexOf(Math.max(...ends))]!;
-      throw new UserError(EXIT.missing, `${last.container}'s program ${last.program} had ended by then, at ` +
-        `${formatTime(last.endedAt!)}: choose an earlier moment`);
+      throw new UserError(
+        EXIT.missing,
+        `${last.container}'s program ${last.program} had ended by then, at `
+          + `${formatTime(last.endedAt!)}: choose an earlier moment`,
+      );
     }
     return { name: name ?? known[0]!, fits };
   }
 
   private listed(): string {
     const names = [...this.programs.values()].map(({ container }) => container);
-    const isClear = new Set([...this.programs.values()].map(({ host, container }) => `${host}/${container}`)).size
+    const isClear =
+      new Set([...this.programs.values()].map(({ host, container }) => `${host}/${container}`)).size
       === new Set(names).size;
-    const shown = new Set([...this.programs.values()].map(({ host, container }) =>
-      (isClear ? container : `${host}/${container}`)));
+    const shown = new Set(
+      [...this.programs.values()].map(({ host, container }) => (isClear ? container : `${host}/${container}`)),
+    );
     return shown.size === 0 ? 'none ran a Node.js program' : `Node.js programs ran in ${[...shown].join(', ')}`;
   }
 }

@@ -8,6 +8,8 @@ export function boolOf({ query }: ApiRequest, name: string): boolean | ApiAnswer
   const text = query[name] ?? '';
   if (/^(1|t|T|TRUE|true|True)$/.test(text)) return true;
   if (/^(|0|f|F|FALSE|false|False)$/.test(text)) return false;
-  return failure(400, `invalid value for ${name}: ${text}: strconv.ParseBool: parsing ${JSON.stringify(text)}: ` +
-    'invalid syntax');
+  return failure(
+    400,
+    `invalid value for ${name}: ${text}: strconv.ParseBool: parsing ${JSON.stringify(text)}: ` + 'invalid syntax',
+  );
 }

@@ -30,8 +30,11 @@ const USAGE = "\n\nUsage:  docker [OPTIONS] COMMAND [ARG...]\n\nRun 'docker --he
 const LEVELS = ['debug', 'info', 'warn', 'warning', 'error', 'fatal', 'panic', 'trace'];
 
 /** Carries out a command line, the words after `docker`, where only these commands exist. */
-export function* runAmong(commands: readonly Command[], words: readonly string[],
-  context: CliContext): Conversation<CliResult> {
+export function* runAmong(
+  commands: readonly Command[],
+  words: readonly string[],
+  context: CliContext,
+): Conversation<CliResult> {
   const output = new Output(context.write);
   const ended = yield* attempted(dispatch(commands, words, context, output));
   if (ended instanceof Refusal) output.complain(ended.text);
@@ -39,8 +42,12 @@ export function* runAmong(commands: readonly Command[], words: readonly string[]
   return { exit, stdout: output.text('stdout'), stderr: output.text('stderr'), chunks: output.chunks };
 }
 
-function* dispatch(commands: readonly Command[], line: readonly string[], context: CliContext,
-  output: Output): Conversation<number> {
+function* dispatch(
+  commands: readonly Command[],
+  line: readonly string[],
+  context: CliContext,
+  output: Output,
+): Conversation<number> {
   const env = context.env ?? new Map<string, string>();
   const global = readGlobal(line, env);
   const [noun = '', verb, ...rest] = global.words as [string?, string?, ...string[]];
@@ -48,15 +55,19 @@ function* dispatch(commands: readonly Command[], line: readonly string[], contex
     output.line(`Docker version ${CLIENT.version}, build ${CLIENT.commit}`);
     return 0;
   }
-  if (noun === '' || (noun === 'help' && verb === undefined)) return page(output, mainPage(commands),
-    global.help || noun === 'help');
+  if (noun === '' || (noun === 'help' && verb === undefined))
+    return page(output, mainPage(commands), global.help || noun === 'help');
   if (noun === 'help') return yield* dispatch(commands, [verb!, ...rest, '--help'], context, output);
   checkEndpoint(global.flags.list('host').at(-1) ?? '');
   if (NOUNS.has(noun)) {
-    if (verb === undefined || verb === '--help' || verb === '-h') return page(output, nounPage(commands, noun),
-      verb !== undefined);
-    return yield* runCommand(findCommand(commands, `${noun} ${verb}`) ?? unknownVerb(noun, [verb, ...rest], env), rest,
-      context, output);
+    if (verb === undefined || verb === '--help' || verb === '-h')
+      return page(output, nounPage(commands, noun), verb !== undefined);
+    return yield* runCommand(
+      findCommand(commands, `${noun} ${verb}`) ?? unknownVerb(noun, [verb, ...rest], env),
+      rest,
+      context,
+      output,
+    );
   }
   const words = global.words.slice(1);
   return yield* runCommand(findCommand(commands, noun) ?? unknownCommand(noun, words, env), words, context, output);
@@ -88,10 +99,14 @@ function readGlobal(line: readonly string[], env: ReadonlyMap<string, string>): 
 
 /** Commands of the real client that have no meaning against a simulated engine, and why. */
 const ELSEWHERE: ReadonlyMap<string, string> = new Map([
-  ...['login', 'logout', 'search', 'push', 'trust', 'manifest'].map((name): [string, string] =>
-    [name, 'no registry is in reach of a simulated host']),
-  ...['buildx', 'plugin', 'checkpoint'].map((name): [string, string] =>
-    [name, 'the built-in command line has no plugins; the real docker command brings its own']),
+  ...['login', 'logout', 'search', 'push', 'trust', 'manifest'].map((name): [string, string] => [
+    name,
+    'no registry is in reach of a simulated host',
+  ]),
+  ...['buildx', 'plugin', 'checkpoint'].map((name): [string, string] => [
+    name,
+    'the built-in command line has no plugins; the real docker command brings its own',
+  ]),
   ['context', 'this command line always talks to the host that it was given'],
 ]);
 
@@ -105,26 +120,32 @@ function unknownCommand(name: string, words: readonly string[], env: ReadonlyMap
 }
 
 function unknownVerb(noun: string, words: readonly string[], env: ReadonlyMap<string, string>): never {
-  const advice = `\n\nUsage:  docker ${noun}${noun === 'stack' ? ' [OPTIONS]' : ''}\n\nRun 'docker ${noun} --help' `
+  const advice =
+    `\n\nUsage:  docker ${noun}${noun === 'stack' ? ' [OPTIONS]' : ''}\n\nRun 'docker ${noun} --help' `
     + 'for more information';
   const flaw = attempt(() => parseFlags(GLOBAL_FLAGS, words, { endsAtFirstWord: false, env }));
-  if (flaw instanceof Refusal) refuse(`${flaw.text}${advice.replace(`docker ${noun}\n`, `docker ${noun} COMMAND\n`)}`,
-    125);
+  if (flaw instanceof Refusal)
+    refuse(`${flaw.text}${advice.replace(`docker ${noun}\n`, `docker ${noun} COMMAND\n`)}`, 125);
   return refuse(`docker: unknown command: docker ${noun} ${words[0]}${advice}`);
 }
 
 /** Parses the rest of the line for a command, and runs it. */
-export function* runCommand(found: { readonly command: Command; readonly title: string }, line: readonly string[],
-  context: CliContext, output: Output): Conversation<number> {
+export function* runCommand(
+  found: { readonly command: Command; readonly title: string },
+  line: readonly string[],
+  context: CliContext,
+  output: Output,
+): Conversation<number> {
   const { command, title } = found;
   const env = context.env ?? new Map<string, string>();
-  const parsed =
-    attempt(() => parseFlags(command.flags, line, { endsAtFirstWord: command.endsAtFirstWord === true, env }));
+  const parsed = attempt(() =>
+    parseFlags(command.flags, line, { endsAtFirstWord: command.endsAtFirstWord === true, env }),
+  );
   if (parsed instanceof Refusal) refuse(`${parsed.text}${usageAdvice(command, title)}`, 125);
   for (const notice of parsed.notices) output.line(notice);
   if (parsed.help) return page(output, helpPage(command, title, context), true);
-  const flaw = needsFlaw(command.flags, parsed.flags, context) ??
-    argumentFlaw(command.words, parsed.words.length, command, title);
+  const flaw =
+    needsFlaw(command.flags, parsed.flags, context) ?? argumentFlaw(command.words, parsed.words.length, command, title);
   if (flaw !== undefined) refuse(flaw);
   return yield* command.run({ title, flags: parsed.flags, words: parsed.words, context, output });
 }

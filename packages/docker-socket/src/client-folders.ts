@@ -11,11 +11,14 @@ type Fields = { readonly [key: string]: Json | undefined };
 export function withClientFolders(request: ApiRequest): ApiRequest {
   if (request.method !== 'POST' || request.path !== '/containers/create') return request;
   const { Binds, Mounts } = ((request.body as Fields | null)?.['HostConfig'] ?? {}) as Fields;
-  const sources = [...listOf(Binds).map((bind) => String(bind).split(':')[0]!),
-    ...listOf(Mounts).map((mount) => (mount as Fields | null)?.['Source'])];
-  const clientFolders = sources.filter((source): source is string => typeof source === 'string'
-    && source.startsWith('/') && existsSync(source));
+  const sources = [
+    ...listOf(Binds).map((bind) => String(bind).split(':')[0]!),
+    ...listOf(Mounts).map((mount) => (mount as Fields | null)?.['Source']),
+  ];
+  const clientFolders = sources.filter(
+    (source): source is string => typeof source === 'string' && source.startsWith('/') && existsSync(source),
+  );
   return clientFolders.length === 0 ? request : { ...request, clientFolders };
 }
 
-const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value as readonly Json[] : []);
+const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? (value as readonly Json[]) : []);

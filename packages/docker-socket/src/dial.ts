@@ -26,12 +26,15 @@ export type TlsChoice = string | ConnectionOptions | false | undefined;
 export function dialerOf(text: string, tls: TlsChoice): Dialer {
   const path = /^unix:\/\/(.+)$/.exec(text)?.[1] ?? (text.startsWith('/') ? text : undefined);
   if (path !== undefined) return { hostname: '', open: () => connect({ path }) };
-  if (/\/\/[^/]*:[^/]*@/.test(text)) throw new UserError(EXIT.wrong, 'an engine\'s URL cannot contain a password');
+  if (/\/\/[^/]*:[^/]*@/.test(text)) throw new UserError(EXIT.wrong, "an engine's URL cannot contain a password");
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const hostname = url?.hostname.replace(/^\[|\]$/g, '') ?? '';
   if (url === undefined || !/^[\w:][\w.:-]*$/.test(hostname) || !['tcp:', 'ssh:'].includes(url.protocol)) {
-    throw new UserError(EXIT.wrong, `${JSON.stringify(text)} is not the URL of an engine; expected unix:///PATH, `
-      + 'ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]');
+    throw new UserError(
+      EXIT.wrong,
+      `${JSON.stringify(text)} is not the URL of an engine; expected unix:///PATH, `
+        + 'ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]',
+    );
   }
   return { hostname, open: url.protocol === 'ssh:' ? () => overSsh(url, hostname) : overTcp(url, hostname, tls) };
 }
@@ -57,10 +60,21 @@ function tlsOptions(url: URL, choice: TlsChoice): ConnectionOptions | false {
 
 /** Like the docker client, so that the user's ssh configuration, agent and jump hosts apply. */
 function overSsh({ username, port, pathname }: URL, host: string): Duplex {
-  const child = spawn('ssh', ['-T', '-o', 'BatchMode=yes', '-o', 'ServerAliveInterval=30',
-    ...(username === '' ? [] : ['-l', username.replaceAll('%40', '@')]), ...(port === '' ? [] : ['-p', port]),
-    '--', host, 'docker', ...(pathname.length > 1 ? ['--host', shellWord(`unix://${pathname}`)] : []),
-    'system', 'dial-stdio']);
+  const child = spawn('ssh', [
+    '-T',
+    '-o',
+    'BatchMode=yes',
+    '-o',
+    'ServerAliveInterval=30',
+    ...(username === '' ? [] : ['-l', username.replaceAll('%40', '@')]),
+    ...(port === '' ? [] : ['-p', port]),
+    '--',
+    host,
+    'docker',
+    ...(pathname.length > 1 ? ['--host', shellWord(`unix://${pathname}`)] : []),
+    'system',
+    'dial-stdio',
+  ]);
   const stream = new Duplex({
     read: () => child.stdout.resume(),
     write: (bytes, _encoding, done) => child.stdin.write(bytes, () => done()),
@@ -70,13 +84,20 @@ function overSsh({ username, port, pathname }: URL, host: string): Duplex {
     },
   });
   let complaint = '';
-  child.stdout.on('data', (bytes) => { if (!stream.push(bytes)) child.stdout.pause(); });
-  child.stderr.on('data', (bytes) => { complaint = `${complaint}${bytes}`.slice(-500); });
+  child.stdout.on('data', (bytes) => {
+    if (!stream.push(bytes)) child.stdout.pause();
+  });
+  child.stderr.on('data', (bytes) => {
+    complaint = `${complaint}${bytes}`.slice(-500);
+  });
   // A broken pipe says less than the message that ssh ends with.
   child.stdin.on('error', () => undefined);
   child.on('error', ({ message }) => stream.destroy(new Error(`cannot run ssh: ${message}`)));
-  child.on('close', (status) => (status === 0 ? stream.push(null)
-    : stream.destroy(new Error(complaint.trim().split('\n').at(-1) || `ssh ended with status ${status}`))));
+  child.on('close', (status) =>
+    status === 0
+      ? stream.push(null)
+      : stream.destroy(new Error(complaint.trim().split('\n').at(-1) || `ssh ended with status ${status}`)),
+  );
   // The methods of a socket that Node's HTTP agent calls.
   const ignore = (): Duplex => stream;
   return Object.assign(stream, { setKeepAlive: ignore, setTimeout: ignore, ref: ignore, unref: ignore });

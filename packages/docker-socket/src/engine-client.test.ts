@@ -37,9 +37,13 @@ it.each([
   await expect(engine.json({ method: 'GET', path: '/info' })).rejects.toMatchObject(error);
 });
 
-it.each([['head', ''], ['chunk', answer(200, '{', 2)], ['all', answer(200, '{', 2)]] as const)(
-  'ends the wait for %s', async (part, text) => {
-    const engine = await engineWith(text);
-    await expect(engine.json({ method: 'GET', path: '/info', timeout: { ms: 50, for: part } }))
-      .rejects.toThrow('no answer within 0.05s');
-  });
+it.each([
+  ['head', ''],
+  ['chunk', answer(200, '{', 2)],
+  ['all', answer(200, '{', 2)],
+] as const)('ends the wait for %s', async (part, text) => {
+  const engine = await engineWith(text);
+  await expect(engine.json({ method: 'GET', path: '/info', timeout: { ms: 50, for: part } })).rejects.toThrow(
+    'no answer within 0.05s',
+  );
+});

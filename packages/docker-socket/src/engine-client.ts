@@ -17,14 +17,21 @@ export interface EngineRequest {
 
 /** The request got no complete answer. */
 export class EngineFailure extends Error {
-  constructor(message: string, readonly hasAnswered: boolean, readonly code = '') {
+  constructor(
+    message: string,
+    readonly hasAnswered: boolean,
+    readonly code = '',
+  ) {
     super(message);
   }
 }
 
 /** The engine answered with an error status. The message is the engine's own. */
 export class EngineRefusal extends Error {
-  constructor(message: string, readonly status: number) {
+  constructor(
+    message: string,
+    readonly status: number,
+  ) {
     super(message);
   }
 }
@@ -45,7 +52,8 @@ export class EngineClient {
     this.dialer = dialerOf(url, tls);
     this.hostname = this.dialer.hostname;
     this.agent = keepAlive
-      ? Object.assign(new Agent({ keepAlive }), { createConnection: this.dialer.open }) : undefined;
+      ? Object.assign(new Agent({ keepAlive }), { createConnection: this.dialer.open })
+      : undefined;
   }
 
   /** Undefined for an empty answer. */
@@ -63,8 +71,9 @@ export class EngineClient {
     const type = `application/${archive ? 'x-tar' : 'json'}`;
     const sent = this.open(method, path, (body ?? archive) ? { 'Content-Type': type } : {});
     let response: IncomingMessage | undefined;
-    const timer = timeout && setTimeout(() =>
-      (response ?? sent).destroy(new Error(`no answer within ${timeout.ms / 1000}s`)), timeout.ms);
+    const timer =
+      timeout
+      && setTimeout(() => (response ?? sent).destroy(new Error(`no answer within ${timeout.ms / 1000}s`)), timeout.ms);
     try {
       response = await new Promise<IncomingMessage>((resolve, reject) => {
         sent.on('response', resolve).on('error', reject);
@@ -110,7 +119,7 @@ export class EngineClient {
     }
   }
 
-  private async* chunksOf(response: IncomingMessage, timer?: NodeJS.Timeout): Chunks {
+  private async *chunksOf(response: IncomingMessage, timer?: NodeJS.Timeout): Chunks {
     const { socket } = response;
     try {
       for await (const chunk of response) {

@@ -4,13 +4,21 @@ import { Outflow } from './outflow.js';
 /** A client that reads, or does not. */
 function client(reads: boolean): { readonly socket: Writable; readonly heard: Buffer[] } {
   const heard: Buffer[] = [];
-  return { heard, socket: new Writable({ write: (bytes: Buffer, _encoding, done) => {
-    heard.push(bytes);
-    if (reads) done();
-  } }) };
+  return {
+    heard,
+    socket: new Writable({
+      write: (bytes: Buffer, _encoding, done) => {
+        heard.push(bytes);
+        if (reads) done();
+      },
+    }),
+  };
 }
 
-const turn = (): Promise<void> => new Promise((resolve) => { setImmediate(resolve); });
+const turn = (): Promise<void> =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 it('writes the stream and the length of a text in bytes before it', async () => {
   const { socket, heard } = client(true);

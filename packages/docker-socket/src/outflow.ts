@@ -17,7 +17,10 @@ export class Outflow {
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
-  constructor(private readonly client: Writable, private readonly unreadMax = UNREAD_BYTES_MAX) {}
+  constructor(
+    private readonly client: Writable,
+    private readonly unreadMax = UNREAD_BYTES_MAX,
+  ) {}
 
   write(chunk: OutputChunk): void {
     const piece = this.framed ? encodeFrame(chunk) : Buffer.from(chunk.text);

@@ -1,5 +1,4 @@
-export { type Control, STEADY_NS, controlOf, fittedTo, isWanted, warmupFor }
-  from './facts/control.js';
+export { type Control, STEADY_NS, controlOf, fittedTo, isWanted, warmupFor } from './facts/control.js';
 export { peersOf } from './facts/conversations.js';
 export { type CellFacts, type RunFacts, type Timing, describeCheck } from './facts/facts.js';
 export { acknowledgedOf, misreadingsOf, usualPagesOf } from './facts/read-back.js';
@@ -9,15 +8,20 @@ export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js
 export { SHOWN_WARMUP_NS, SLOT_NS } from './facts/requests.js';
 export { isRunning } from './facts/services.js';
 export { longestReplacementNs } from './facts/tasks.js';
-export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes }
-  from './judge/causes.js';
+export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes } from './judge/causes.js';
 export { withContrast } from './judge/contrast.js';
 export { drillCoverageOf } from './judge/coverage.js';
 export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from './judge/findings.js';
 export type { Rule } from './judge/rule.js';
 export { withOwnBlame } from './judge/shared-run.js';
-export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
-  from './judge/variants.js';
+export {
+  type JudgedVariant,
+  cellsOf,
+  judgeVariant,
+  skippedVariant,
+  unfinishedVariant,
+  worstOf,
+} from './judge/variants.js';
 export { type Census, censusOf } from './observe/census.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
@@ -26,24 +30,60 @@ export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.j
 export { faultOf } from './plan/columns/all.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
-export { hitsNothing, skipsShortRun, thinnedTooEarly, usualTimingOf, withSparseEnd }
-  from './plan/shortcuts.js';
+export { hitsNothing, skipsShortRun, thinnedTooEarly, usualTimingOf, withSparseEnd } from './plan/shortcuts.js';
 export { costOf, plannedCostOf, priorityOf } from './plan/order.js';
 export { PRESETS } from './plan/presets.js';
-export { type DrillFaultName, type DrillPlan, type DrillSettings, type Subject, type Written,
-  isOfService, rowOf, serviceOfRow, servicesOf } from './plan/subject.js';
+export {
+  type DrillFaultName,
+  type DrillPlan,
+  type DrillSettings,
+  type Subject,
+  type Written,
+  isOfService,
+  rowOf,
+  serviceOfRow,
+  servicesOf,
+} from './plan/subject.js';
 export { type TargetChoice, columnsOf, isNeeded, targetsOf } from './plan/targets.js';
 export { type Variant, faultMoment } from './plan/variant.js';
 export { type SavedCell, compareTables } from './report/compare.js';
-export { type CoveredService, type ServiceCoverage, coverageLines, coverageOf, describeCoverage,
-  nextStepLines, testsWrites } from './report/coverage.js';
+export {
+  type CoveredService,
+  type ServiceCoverage,
+  coverageLines,
+  coverageOf,
+  describeCoverage,
+  nextStepLines,
+  testsWrites,
+} from './report/coverage.js';
 export { findingParts, markOf } from './report/finding-words.js';
-export { type DrillReport, type WorkShare, changeOf, failsDrill, isOpenWarning, reportOf, testedNothing }
-  from './report/report.js';
+export {
+  type DrillReport,
+  type WorkShare,
+  changeOf,
+  failsDrill,
+  isOpenWarning,
+  reportOf,
+  testedNothing,
+} from './report/report.js';
 export { type Cell, type DrillTable, failsUnaccepted, hasFailed, shownRecoveryNs, roughly } from './report/table.js';
-export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
-  sectionsOf, storyOf, toneOf, unnoticedWords, untriedLines, verdictToneOf, verdictWords }
-  from './report/words.js';
+export {
+  LEGEND,
+  MARKS,
+  type Tone,
+  consoleLineOf,
+  counted,
+  harmOf,
+  headlineOf,
+  imitationWords,
+  sectionsOf,
+  storyOf,
+  toneOf,
+  unnoticedWords,
+  untriedLines,
+  verdictToneOf,
+  verdictWords,
+} from './report/words.js';
 export { RULES } from './rules/all.js';
 export { hasJobs } from './facts/trails.js';
 export { judgeRun } from './judge/cell.js';

@@ -9,44 +9,60 @@ const STATES = 'created, running, paused, restarting, removing, exited, dead';
 
 /** In the order of their releases: a later rewording sees the result of an earlier one. None matches its own result. */
 const REWORDINGS: readonly (readonly [TraitName, readonly Rewording[]])[] = [
-  ['texts-of-25', [
-    [/^Invalid filter /, 'invalid filter '],
-    [/^Cannot kill container: /, 'cannot kill container: '],
-    [/\bContainer (\w{64}) is not running$/, 'container $1 is not running'],
-    [/\bInvalid signal: /, 'invalid signal: '],
-    [/^Unrecognised filter/, 'unrecognized filter'],
-    [/^network with name {2}already exists$/, 'invalid name: '],
-    [/^No command specified$/, 'no command specified'],
-    [/^Unknown runtime specified /, 'unknown or invalid runtime name: '],
-    [/^invalid restart policy ('.*')$/, `invalid restart policy: unknown policy $1; ${POLICIES}`],
-    [/^maximum retry count cannot be used .*/,
-      "invalid restart policy: maximum retry count can only be used with 'on-failure'"],
-    [/^maximum retry count cannot be negative$/, 'invalid restart policy: $&'],
-    [/^no such image: .*: (No such image: )/, '$1'],
-    [/^no such container /, 'No such container: '],
-    [/^failed to check bridge interface existence: /, ''],
-    [/^-o parent interface does was/, '-o parent interface was'],
-    [/: No available addresses on this pool$/, ': no available addresses on this pool'],
-    [/(?<!container: )failed to create shim task: /, 'failed to create task for container: $&'],
-    [/^Cannot create a multi-host network from a worker node.*/, 'This node is not a swarm manager. Use "docker swarm '
-      + 'init" or "docker swarm join" to connect this node to swarm and try again.'],
-  ]],
-  ['texts-of-27', [
-    [/^Pool overlaps with other one/, 'invalid pool request: $&'],
-    [/^could not find an available, non-overlapping .*/, 'all predefined address pools have been fully subnetted'],
-    [/^Range of CPUs/, 'range of CPUs'],
-  ]],
-  ['texts-of-28', [
-    [/^Invalid network mode/, 'invalid network mode'],
-    [/^Invalid isolation: "(.*)" - /, 'invalid isolation ($1): '],
-    [/^invalid name: \s*$/, 'invalid name: name is empty'],
-    [/\bcannot join own network$/, '$& namespace'],
-    [/^invalid filter 'status=(.*)'$/, `$&: invalid value for state ($1): must be one of ${STATES}`],
-    [/^unrecognized filter value for health: (.*)$/,
-      "invalid filter 'health=$1': invalid value for health ($1): must be one of none, starting, healthy, unhealthy"],
-    // The containerd of these releases no longer appends its error code.
-    [/(OCI runtime .*): unknown$/, '$1'],
-  ]],
+  [
+    'texts-of-25',
+    [
+      [/^Invalid filter /, 'invalid filter '],
+      [/^Cannot kill container: /, 'cannot kill container: '],
+      [/\bContainer (\w{64}) is not running$/, 'container $1 is not running'],
+      [/\bInvalid signal: /, 'invalid signal: '],
+      [/^Unrecognised filter/, 'unrecognized filter'],
+      [/^network with name {2}already exists$/, 'invalid name: '],
+      [/^No command specified$/, 'no command specified'],
+      [/^Unknown runtime specified /, 'unknown or invalid runtime name: '],
+      [/^invalid restart policy ('.*')$/, `invalid restart policy: unknown policy $1; ${POLICIES}`],
+      [
+        /^maximum retry count cannot be used .*/,
+        "invalid restart policy: maximum retry count can only be used with 'on-failure'",
+      ],
+      [/^maximum retry count cannot be negative$/, 'invalid restart policy: $&'],
+      [/^no such image: .*: (No such image: )/, '$1'],
+      [/^no such container /, 'No such container: '],
+      [/^failed to check bridge interface existence: /, ''],
+      [/^-o parent interface does was/, '-o parent interface was'],
+      [/: No available addresses on this pool$/, ': no available addresses on this pool'],
+      [/(?<!container: )failed to create shim task: /, 'failed to create task for container: $&'],
+      [
+        /^Cannot create a multi-host network from a worker node.*/,
+        'This node is not a swarm manager. Use "docker swarm '
+          + 'init" or "docker swarm join" to connect this node to swarm and try again.',
+      ],
+    ],
+  ],
+  [
+    'texts-of-27',
+    [
+      [/^Pool overlaps with other one/, 'invalid pool request: $&'],
+      [/^could not find an available, non-overlapping .*/, 'all predefined address pools have been fully subnetted'],
+      [/^Range of CPUs/, 'range of CPUs'],
+    ],
+  ],
+  [
+    'texts-of-28',
+    [
+      [/^Invalid network mode/, 'invalid network mode'],
+      [/^Invalid isolation: "(.*)" - /, 'invalid isolation ($1): '],
+      [/^invalid name: \s*$/, 'invalid name: name is empty'],
+      [/\bcannot join own network$/, '$& namespace'],
+      [/^invalid filter 'status=(.*)'$/, `$&: invalid value for state ($1): must be one of ${STATES}`],
+      [
+        /^unrecognized filter value for health: (.*)$/,
+        "invalid filter 'health=$1': invalid value for health ($1): must be one of none, starting, healthy, unhealthy",
+      ],
+      // The containerd of these releases no longer appends its error code.
+      [/(OCI runtime .*): unknown$/, '$1'],
+    ],
+  ],
 ];
 
 /** A text of engine 20.10 as the engine of `profile` words it. */

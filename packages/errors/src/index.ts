@@ -1,4 +1,11 @@
 export { shellWord } from './shell-word.js';
 export { EXIT, UserError } from './user-error.js';
-export { mustBeHome, mustBeOwn, mustBeReadable, mustBeWritable, mustTakeRuns, pathError,
-  writeUserFile } from './user-file.js';
+export {
+  mustBeHome,
+  mustBeOwn,
+  mustBeReadable,
+  mustBeWritable,
+  mustTakeRuns,
+  pathError,
+  writeUserFile,
+} from './user-file.js';

@@ -3,5 +3,5 @@
 /** A word as sh, bash, zsh and fish read it. */
 export function shellWord(text: string): string {
   // A word that begins with = is the path of a program for zsh.
-  return /^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text) ? text : `'${text.replace(/'/g, '\'\\\'\'')}'`;
+  return /^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text) ? text : `'${text.replace(/'/g, "'\\''")}'`;
 }

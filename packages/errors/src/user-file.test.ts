@@ -1,6 +1,14 @@
 import { once } from 'node:events';
-import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync,
-  writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -41,8 +49,11 @@ it('a full disk is named when it shows', () => {
 
 it('asking leaves no trace', () => {
   for (const name of ['new', 'link', 'file']) mustBeWritable(at(name));
-  expect([existsSync(at('new')), existsSync(at('target')), readFileSync(at('file'), 'utf8')])
-    .toEqual([false, false, 'old']);
+  expect([existsSync(at('new')), existsSync(at('target')), readFileSync(at('file'), 'utf8')]).toEqual([
+    false,
+    false,
+    'old',
+  ]);
   expect(lstatSync(at('link')).isSymbolicLink()).toBe(true);
 });
 

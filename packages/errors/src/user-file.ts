@@ -1,8 +1,19 @@
 // Checks and writes files that a user names or that lie in the home folder. A failure becomes one sentence with its
 // cause.
 
-import { accessSync, closeSync, constants, lstatSync, mkdtempSync, openSync, realpathSync, rmSync,
-  rmdirSync, statSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  lstatSync,
+  mkdtempSync,
+  openSync,
+  realpathSync,
+  rmSync,
+  rmdirSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from './user-error.js';
 
@@ -72,8 +83,10 @@ export function mustBeOwn(home: string, environment: NodeJS.ProcessEnv, user = p
   const owner = lstatSync(home, { throwIfNoEntry: false })?.uid;
   const isSudo = user === 0 && environment['SUDO_UID'] === String(owner);
   if (user === undefined || owner === undefined || owner === user || isSudo) return;
-  throw new UserError(EXIT.wrong, `${home} belongs to another user (${owner}); set NETREEL_HOME to the ` +
-    'folder for runs, which may be this one');
+  throw new UserError(
+    EXIT.wrong,
+    `${home} belongs to another user (${owner}); set NETREEL_HOME to the ` + 'folder for runs, which may be this one',
+  );
 }
 
 /** Refuses an existing home folder that cannot be written. */

@@ -14,8 +14,18 @@ async function prepared(text: string, options: SearchOptions = {}, pool: WorkerP
   const source = new ScenarioText('app.yaml', `behaviour: fixed\n${text}`);
   const written = new WrittenScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
-  const search = new Search(written, { pool, cache: undefined, isOver: () => false, isInterrupted: () => false,
-    ran: () => undefined, shrinking: () => undefined }, options);
+  const search = new Search(
+    written,
+    {
+      pool,
+      cache: undefined,
+      isOver: () => false,
+      isInterrupted: () => false,
+      ran: () => undefined,
+      shrinking: () => undefined,
+    },
+    options,
+  );
   const notes: string[] = [];
   return { search, notes, budget: await search.prepare(source, (note) => notes.push(note)) };
 }
@@ -50,7 +60,8 @@ describe('a correct service is not blamed', () => {
   });
 
   it('when its replicas and its mode are changed', async () => {
-    const search = await searched(`
+    const search = await searched(
+      `
 hosts: 2
 steps:
   - host1: docker service create -d --no-resolve-image --name web --replicas 2 nginx
@@ -59,7 +70,10 @@ steps:
     expect: { stdout: 2 vip }
   - host1: docker service ls -q | wc -l
     expect: { stdout: /^\\s*1$/m }
-explore: { kinds: [], operations: [scale, endpoint-mode, another-service, remove-service] }`, 8, { asFound: true });
+explore: { kinds: [], operations: [scale, endpoint-mode, another-service, remove-service] }`,
+      8,
+      { asFound: true },
+    );
     expect(schedules(search)).toEqual([]);
   });
 });
@@ -91,12 +105,14 @@ steps:
   });
 
   it('keeps to targets that a label names, and to the bounds of clocks', async () => {
-    const { steps } =
-      await drawn('{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }');
-    const faults = steps.map(({ fault }) => fault as Record<string, unknown> | undefined ?? {});
+    const { steps } = await drawn(
+      '{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }',
+    );
+    const faults = steps.map(({ fault }) => (fault as Record<string, unknown> | undefined) ?? {});
     expect(JSON.stringify(steps.filter((_, place) => !('partition' in faults[place]!)))).not.toMatch(/api|host[23]/);
-    expect(new Set(faults.flatMap(({ date }) => date ?? []).map((date) => String(date).replace('-', ''))))
-      .toEqual(new Set(['1m', '15s', '3.75s']));
+    expect(new Set(faults.flatMap(({ date }) => date ?? []).map((date) => String(date).replace('-', '')))).toEqual(
+      new Set(['1m', '15s', '3.75s']),
+    );
   });
 
   it('lengthens the wait for faults that would outlast it', async () => {
@@ -123,8 +139,10 @@ steps:
   });
 
   it('is also that of the futures of a finding', async () => {
-    const source = new ScenarioText('found.yaml',
-      `${WEB}meanwhile: [{ at: 5s, host2: docker rm -f web }]\nexplore: { targets: [web] }`);
+    const source = new ScenarioText(
+      'found.yaml',
+      `${WEB}meanwhile: [{ at: 5s, host2: docker rm -f web }]\nexplore: { targets: [web] }`,
+    );
     const budget = await futuresBudget(source, scenarioOf(source).lab, localPool(), 30 * SECOND);
     expect(budget?.application?.targets).toEqual([{ name: 'web', host: 'host2' }]);
   });
@@ -159,26 +177,36 @@ describe('the sweep', () => {
   const swept = async (explore: string) => {
     const { budget } = await prepared(`${WEB}explore: { targets: [web, box], ${explore} }`);
     const plans = Array.from({ length: 10 }, (_, place) => sweepPlan(budget, place, place) ?? []);
-    return { budget, schedules: plans.filter(({ length }) => length > 0)
-      .map((plan) => plan.flatMap((action) => ('step' in action ? [action.step] : []))) };
+    return {
+      budget,
+      schedules: plans
+        .filter(({ length }) => length > 0)
+        .map((plan) => plan.flatMap((action) => ('step' in action ? [action.step] : []))),
+    };
   };
 
   it('has each kind on each target, alone and until the quiet phase', async () => {
     const { budget, schedules: all } = await swept('kinds: [freeze, kill]');
-    expect(all).toMatchObject([{ kill: 'box', restore: true }, { kill: 'web' }, { freeze: 'box' }, { freeze: 'web' }]
-      .map((fault) => [{ fault }]));
+    expect(all).toMatchObject(
+      [{ kill: 'box', restore: true }, { kill: 'web' }, { freeze: 'box' }, { freeze: 'web' }].map((fault) => [
+        { fault },
+      ]),
+    );
     expect(new Set(all.flat().map(endOf))).toEqual(new Set([budget.application?.healedAt]));
   });
 
   it('sets back the date of a target that hears nobody, within the stated bound', async () => {
-    expect((await swept('kinds: [cut-from-peers, date], clocks: { step: 1m }')).schedules[1])
-      .toMatchObject([{ fault: { isolate: 'web', from: ['box'] } }, { fault: { date: '-1m', from: ['host2'] } }]);
+    expect((await swept('kinds: [cut-from-peers, date], clocks: { step: 1m }')).schedules[1]).toMatchObject([
+      { fault: { isolate: 'web', from: ['box'] } },
+      { fault: { date: '-1m', from: ['host2'] } },
+    ]);
   });
 
   it('keeps to the stated number of faults', async () => {
     expect((await swept('kinds: [kill], faults: [2, 3]')).schedules).toEqual([]);
-    expect((await swept('kinds: [freeze, date], clocks: { step: 1m }, faults: [1, 1]')).schedules.flat())
-      .toHaveLength(4);
+    expect((await swept('kinds: [freeze, date], clocks: { step: 1m }, faults: [1, 1]')).schedules.flat()).toHaveLength(
+      4,
+    );
   });
 
   it('finds a failure that needs one fault to last', async () => {
@@ -195,21 +223,28 @@ explore: { targets: [job], kinds: [freeze], faults: [1, 1], between: [2s, 3s], l
 });
 
 it('two causes of one symptom are two findings', async () => {
-  const once = 'busybox sh -c \'echo started >> /starts; exec sleep 3600\'';
-  const search = await searched(`
+  const once = "busybox sh -c 'echo started >> /starts; exec sleep 3600'";
+  const search = await searched(
+    `
 hosts: 1
 steps:
   - host1: docker run -d --name api ${once}
   - host1: docker run -d --name db ${once}
   - wait: 10s
   - host1: test "$(docker exec api cat /starts; docker exec db cat /starts)" = "$(echo started; echo started)"
-explore: { kinds: [kill, freeze], quiet: 2s }`, 12);
-  expect(schedules(search).map((lines) => lines.map((line) => /kill: \w+/.exec(line)?.[0])).sort())
-    .toEqual([['kill: api'], ['kill: db']]);
+explore: { kinds: [kill, freeze], quiet: 2s }`,
+    12,
+  );
+  expect(
+    schedules(search)
+      .map((lines) => lines.map((line) => /kill: \w+/.exec(line)?.[0]))
+      .sort(),
+  ).toEqual([['kill: api'], ['kill: db']]);
 });
 
 it('an own operation is undone by its line', async () => {
-  const search = await searched(`
+  const search = await searched(
+    `
 hosts: 1
 steps:
   - host1: docker run -d --name db redis:7
@@ -221,7 +256,9 @@ explore:
   operations: []
   steps:
     - host1: docker exec db redis-cli replicaof 127.0.0.1 1
-      undo: docker exec db redis-cli replicaof no one`, 4);
+      undo: docker exec db redis-cli replicaof no one`,
+    4,
+  );
   expect(search.findings).toEqual([]);
 });
 
@@ -241,10 +278,15 @@ explore: { kinds: [kill], faults: [1, 2] }`;
 
   it('is found by a kill between the two calls, the same on one worker and on many', async () => {
     const search = await searched(TEXT, 20, { stopAtFirst: true });
-    expect(schedules(search))
-      .toEqual([[expect.stringMatching(/after-file-calls: 1.*# just after app called .*\/state/)]]);
-    const many = poolOf({ concurrency: 4, batchSize: 1, close: async () => {},
-      execute: async (batch) => JSON.parse(JSON.stringify(executeBatch(batch))) });
+    expect(schedules(search)).toEqual([
+      [expect.stringMatching(/after-file-calls: 1.*# just after app called .*\/state/)],
+    ]);
+    const many = poolOf({
+      concurrency: 4,
+      batchSize: 1,
+      close: async () => {},
+      execute: async (batch) => JSON.parse(JSON.stringify(executeBatch(batch))),
+    });
     const again = await searched(TEXT, 20, { stopAtFirst: true }, many);
     expect([again.runs, schedules(again)]).toEqual([search.runs, schedules(search)]);
   });
@@ -252,25 +294,33 @@ explore: { kinds: [kill], faults: [1, 2] }`;
 
 it('an assertion that fails without any fault is a finding', async () => {
   const line = JSON.stringify({ antithesis_assert: { assert_type: 'always', message: 'kept', condition: false } });
-  const search = await searched(`
+  const search = await searched(
+    `
 hosts: 1
 files:
   app/main.js: require('fs').appendFileSync(process.env.ANTITHESIS_SDK_LOCAL_OUTPUT, '${line}\\n');
     setInterval(() => {}, 1e6);
 steps:
   - host1: docker create --name app node:20 node /app/main.js && docker cp app app:/app && docker start app
-  - wait: 5s`, 1, { stopAtFirst: true });
+  - wait: 5s`,
+    1,
+    { stopAtFirst: true },
+  );
   expect(search.findings).toMatchObject([{ failure: { check: 'always "kept"' }, trial: { meanwhile: [] } }]);
 });
 
 it('a service that is bound to one host comes back after that host has lost power', async () => {
-  const search = await searched(`
+  const search = await searched(
+    `
 hosts: 2
 steps:
   - host1: docker service create -d --no-resolve-image --name web --constraint node.hostname==host2 nginx
   - wait: 60s
   - host1: docker service ls --format '{{.Replicas}}'; docker service ps web --format '{{.Error}}' | grep -c Conflict
     expect: { stdout: "/^1\\\\/1\\\\n0\\\\n$/", exit: 1 }
-explore: { kinds: [power-loss], targets: [web] }`, 4, { asFound: true });
+explore: { kinds: [power-loss], targets: [web] }`,
+    4,
+    { asFound: true },
+  );
   expect([schedules(search), search.lateLines()]).toEqual([[], []]);
 });

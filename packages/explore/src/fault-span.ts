@@ -17,10 +17,16 @@ type Span = readonly [SimTime, SimTime];
 /** The longest wait, as far as the longest workload runs in it. `results` are those of the steps. */
 export function faultSpanOf(results: readonly StepResult[]): FaultSpan {
   const wait = longestWait(results);
-  const load = longest(results.flatMap(({ step, startedAt }): Span[] =>
-    (step.kind === 'command' && step.workload !== undefined ? [[startedAt, startedAt + step.workload.lastsNs]] : [])));
-  const foreground = results.filter(({ step }) => (step.kind === 'check' && step.checks[0]?.reach !== undefined)
-    || (step.kind === 'command' && step.workload === undefined && (!step.background || step.abreast === true)));
+  const load = longest(
+    results.flatMap(({ step, startedAt }): Span[] =>
+      step.kind === 'command' && step.workload !== undefined ? [[startedAt, startedAt + step.workload.lastsNs]] : [],
+    ),
+  );
+  const foreground = results.filter(
+    ({ step }) =>
+      (step.kind === 'check' && step.checks[0]?.reach !== undefined)
+      || (step.kind === 'command' && step.workload === undefined && (!step.background || step.abreast === true)),
+  );
   if (load[1] > load[0] && load[0] >= wait[1]) {
     const from = Math.max(load[0], ...foreground.map(({ endedAt }) => endedAt).filter((at) => at < load[1]));
     return { from, to: load[1], hasFinalSteps: false };
@@ -33,8 +39,9 @@ export function faultSpanOf(results: readonly StepResult[]): FaultSpan {
 
 /** The start and the end of the longest wait; both 0 if there is none. */
 export function longestWait(results: readonly StepResult[]): Span {
-  return longest(results.flatMap(({ step, startedAt, endedAt }): Span[] =>
-    (step.kind === 'wait' ? [[startedAt, endedAt]] : [])));
+  return longest(
+    results.flatMap(({ step, startedAt, endedAt }): Span[] => (step.kind === 'wait' ? [[startedAt, endedAt]] : [])),
+  );
 }
 
 function longest(spans: readonly Span[]): Span {

@@ -18,12 +18,16 @@ export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, u
     `✗ ${check}: ${detail.slice(0, DETAIL_MAX).replaceAll('\n', '\n    ')}`,
     ...(anomaly === undefined ? [] : anomalyLines(anomaly)).map((line) => `    ${line}`),
     ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
-    ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
-      : causes.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    ...(unfinished === 'attribution'
+      ? ['  as found: there was no time to shrink it or to try it without known bugs']
+      : causes.length === 0
+        ? ['  no known bug explains it: it also fails with all of them fixed']
+        : []),
     ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),
     ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
     ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
-    steps.length > 0 ? `  found in run ${run}${shrunk}:`
+    steps.length > 0
+      ? `  found in run ${run}${shrunk}:`
       : `  it needs no fault${trial.meanwhile.length > 0 ? `, only the random numbers of run ${run}` : ''}`,
     ...steps.slice(0, STEPS_MAX).map((line) => `    ${line}`),
     ...(steps.length > STEPS_MAX ? [`    and ${steps.length - STEPS_MAX} more`] : []),
@@ -35,18 +39,22 @@ export const scheduleOf = ({ meanwhile }: Trial): WrittenStep[] => meanwhile.fil
 
 /** The same as one line each: `at 12s    host1: docker restart web`. */
 export function scheduleLines({ meanwhile }: Trial): string[] {
-  return meanwhile.filter((step) => !isSeed(step)).map((step) => {
-    const { at, title, ...rest } = bare(step);
-    const [[what, value] = ['', '']] = Object.entries(rest);
-    const [undo] = undoOf(step);
-    const remark = title ?? (undo && `undone at ${String(undo['at'])}`);
-    const line = `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
-    return remark === undefined ? line : `${line}   # ${String(remark)}`;
-  });
+  return meanwhile
+    .filter((step) => !isSeed(step))
+    .map((step) => {
+      const { at, title, ...rest } = bare(step);
+      const [[what, value] = ['', '']] = Object.entries(rest);
+      const [undo] = undoOf(step);
+      const remark = title ?? (undo && `undone at ${String(undo['at'])}`);
+      const line = `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
+      return remark === undefined ? line : `${line}   # ${String(remark)}`;
+    });
 }
 
 function unquoted(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(unquoted).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${Object.entries(value).map(([key, each]) => `${key}: ${unquoted(each)}`).join(', ')} }`;
+  return `{ ${Object.entries(value)
+    .map(([key, each]) => `${key}: ${unquoted(each)}`)
+    .join(', ')} }`;
 }

@@ -14,15 +14,25 @@ export const FINE_GENERATION_PART = 4;
  * The set-up of such runs takes another time, so their faults move with its end. `fine` is their verdict without
  * faults. Undefined if it fails before the wait in which the faults belong.
  */
-export function fineSeries(written: WrittenScenario, fine: Verdict, coarse: FaultSpan, budget: Budget):
-  Series | undefined {
+export function fineSeries(
+  written: WrittenScenario,
+  fine: Verdict,
+  coarse: FaultSpan,
+  budget: Budget,
+): Series | undefined {
   const span = fine.span!;
   const isCutShort = span.to <= span.from || waitNsOf(span) < waitNsOf(coarse);
   if (fine.failures.length > 0 && isCutShort) return undefined;
-  const { between: [from, to], application } = budget;
+  const {
+    between: [from, to],
+    application,
+  } = budget;
   const laterNs = Math.max(span.from - coarse.from, -from);
-  const moved: Budget = { ...budget, between: [from + laterNs, to + laterNs],
-    ...(application && { application: { ...application, healedAt: application.healedAt + laterNs } }) };
+  const moved: Budget = {
+    ...budget,
+    between: [from + laterNs, to + laterNs],
+    ...(application && { application: { ...application, healedAt: application.healedAt + laterNs } }),
+  };
   return new Series(written, moved, fine, 'fine');
 }
 

@@ -26,20 +26,35 @@ export interface Inventory extends Pick<Cluster, 'containers' | 'services'> {
 
 export function inventoryOf(fold: LabFold): Inventory {
   const hosts = fold.hosts().filter(({ node }) => isClusterHost(fold.lab.nodes[node]!));
-  const rows = hosts.flatMap(({ name: host, tables }) => [...tables.engine.containers.values()]
-    .map((row) => ({ host, row })));
-  const containers = rows.filter(({ row }) => row.status === 'running' && row.binding === 'open')
-    .map(({ host, row }) =>
-      ({ host, name: row.name, line: '', networks: [...row.attachments.keys()], joinOptions: joinOptionsOf(row) }));
+  const rows = hosts.flatMap(({ name: host, tables }) =>
+    [...tables.engine.containers.values()].map((row) => ({ host, row })),
+  );
+  const containers = rows
+    .filter(({ row }) => row.status === 'running' && row.binding === 'open')
+    .map(({ host, row }) => ({
+      host,
+      name: row.name,
+      line: '',
+      networks: [...row.attachments.keys()],
+      joinOptions: joinOptionsOf(row),
+    }));
   const client = hosts.find(({ tables }) => tables.swarm.store.services.size > 0) ?? hosts[0]!;
   const store = fold.stores(client.node).find(({ services }) => services.size > 0);
-  return { containers,
-    services: [...store?.services.values() ?? []].map(({ spec }) => serviceOf(client.name, spec as ServiceSpec)),
+  return {
+    containers,
+    services: [...(store?.services.values() ?? [])].map(({ spec }) => serviceOf(client.name, spec as ServiceSpec)),
     // A task that has ended was replaced.
-    residents: rows.filter(({ row }) => row.binding === 'open' || row.status === 'running').map(({ host, row }) => ({
-      host, reference: referenceOf(row), names: [row.name, ...serviceNamesOf(row.spec.labels)], labels: row.spec.labels,
-      isRunning: row.status === 'running' || row.status === 'restarting',
-      isRemovedAtExit: row.spec.host.autoRemove })) };
+    residents: rows
+      .filter(({ row }) => row.binding === 'open' || row.status === 'running')
+      .map(({ host, row }) => ({
+        host,
+        reference: referenceOf(row),
+        names: [row.name, ...serviceNamesOf(row.spec.labels)],
+        labels: row.spec.labels,
+        isRunning: row.status === 'running' || row.status === 'restarting',
+        isRemovedAtExit: row.spec.host.autoRemove,
+      })),
+  };
 }
 
 /** The name of a container in a fault. For a task it is its slot, which outlasts it. */
@@ -49,15 +64,20 @@ export function referenceOf({ name, spec }: Container): string {
 
 /** The cluster with all of the inventory that it lacks. */
 export function withInventory(cluster: Cluster, { containers, services }: Inventory): Cluster {
-  return { ...cluster, containers: merged(cluster.containers, containers, ({ host, name }) => `${host}/${name}`),
-    services: merged(cluster.services, services, ({ name }) => name) };
+  return {
+    ...cluster,
+    containers: merged(cluster.containers, containers, ({ host, name }) => `${host}/${name}`),
+    services: merged(cluster.services, services, ({ name }) => name),
+  };
 }
 
 function merged(written: readonly Subject[], found: readonly Subject[], keyOf: (each: Subject) => string): Subject[] {
   const byKey = new Map(found.map((each) => [keyOf(each), each]));
   const known = new Set(written.map(keyOf));
-  return [...found.filter((each) => !known.has(keyOf(each))),
-    ...written.map((each) => ({ ...byKey.get(keyOf(each)), ...each }))];
+  return [
+    ...found.filter((each) => !known.has(keyOf(each))),
+    ...written.map((each) => ({ ...byKey.get(keyOf(each)), ...each })),
+  ];
 }
 
 interface ServiceSpec {
@@ -67,8 +87,14 @@ interface ServiceSpec {
 }
 
 function serviceOf(host: string, { Name, Mode, EndpointSpec }: ServiceSpec): Subject {
-  return { host, name: String(Name), line: '', networks: [], replicas: Mode?.Replicated?.Replicas ?? 1,
-    endpointMode: EndpointSpec?.Mode ?? 'vip' };
+  return {
+    host,
+    name: String(Name),
+    line: '',
+    networks: [],
+    replicas: Mode?.Replicated?.Replicas ?? 1,
+    endpointMode: EndpointSpec?.Mode ?? 'vip',
+  };
 }
 
 function joinOptionsOf({ id, attachments }: Container): string {
@@ -76,6 +102,9 @@ function joinOptionsOf({ id, attachments }: Container): string {
   if (first === undefined) return '';
   // Engines add the short id themselves.
   const aliases = first.aliases.filter((alias) => /^[\w.-]+$/.test(alias) && alias !== id.slice(0, 12));
-  return [...aliases.map((alias) => `--alias ${alias} `), first.ipv4Address && `--ip ${first.ipv4Address} `,
-    first.ipv6Address && `--ip6 ${first.ipv6Address} `].join('');
+  return [
+    ...aliases.map((alias) => `--alias ${alias} `),
+    first.ipv4Address && `--ip ${first.ipv4Address} `,
+    first.ipv6Address && `--ip6 ${first.ipv6Address} `,
+  ].join('');
 }

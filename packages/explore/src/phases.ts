@@ -16,8 +16,11 @@ export class Phases {
   /** Whether the lab had recovered at the end of the last finished phase. */
   hasRecovered = true;
 
-  constructor(private readonly all: readonly Phase[], private readonly judge: Judge,
-    private readonly fold: LabFold) {}
+  constructor(
+    private readonly all: readonly Phase[],
+    private readonly judge: Judge,
+    private readonly fold: LabFold,
+  ) {}
 
   /** Whether the trial ends before its next work, which is due at `next`. */
   isOver(next: SimTime): boolean {
@@ -31,7 +34,9 @@ export class Phases {
   }
 
   private hasRecoveredAfter({ until, running }: Phase): boolean {
-    return this.judge.rest(until) && running.every(([host, name]) =>
-      this.fold.host(host)?.engine.containersByName.get(name)?.status === 'running');
+    return (
+      this.judge.rest(until)
+      && running.every(([host, name]) => this.fold.host(host)?.engine.containersByName.get(name)?.status === 'running')
+    );
   }
 }

@@ -22,24 +22,36 @@ export interface Preparation {
 const GRACE_NS = 2 * MINUTE;
 
 /** `first` is the verdict of the scenario as it is written; undefined if it did not end in time. */
-export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bugs: readonly string[],
-  first: Verdict | undefined, notice: (text: string) => void): Promise<Preparation> {
+export async function prepare(
+  source: ScenarioSource,
+  runner: ScheduleRunner,
+  bugs: readonly string[],
+  first: Verdict | undefined,
+  notice: (text: string) => void,
+): Promise<Preparation> {
   const { written } = runner;
   const baseline = passed(first, written.name, first?.ranPrograms);
   const [from, to] = baseline.quiet;
   const base = readBudget(source, [from, from + Math.floor((to - from) / 2)]);
   const span = baseline.span!;
   if (span.to <= span.from && base.between[1] === 0) {
-    throw new UserError(EXIT.wrong, `${written.name} leaves no time for faults: end it with a wait, such as wait: 60s, `
-      + 'or say explore: { between: [10s, 40s] }');
+    throw new UserError(
+      EXIT.wrong,
+      `${written.name} leaves no time for faults: end it with a wait, such as wait: 60s, `
+        + 'or say explore: { between: [10s, 40s] }',
+    );
   }
   const stated = exploreOf(source);
   const { steps, lab, never = [] } = scenarioOf(source);
-  const workloads = steps.flatMap((step) => (step.kind === 'command' ? step.workload ?? [] : []));
+  const workloads = steps.flatMap((step) => (step.kind === 'command' ? (step.workload ?? []) : []));
   const outside = lab.outside?.services.map(({ name }) => name) ?? [];
   // A scenario that names targets, a checker or a fault for programs is searched as one that runs programs.
-  const hasPrograms = baseline.ranPrograms === true || hasRealImages(lab.images) || stated.targets !== undefined
-    || workloads.some(({ check }) => check !== undefined) || base.kinds.some((kind) => 'drawFor' in kind)
+  const hasPrograms =
+    baseline.ranPrograms === true
+    || hasRealImages(lab.images)
+    || stated.targets !== undefined
+    || workloads.some(({ check }) => check !== undefined)
+    || base.kinds.some((kind) => 'drawFor' in kind)
     || outside.length > 0;
   // The commands of a scenario without a wait run beside the faults, and judge too.
   if (!hasPrograms && !span.hasFinalSteps && never.length + workloads.length === 0 && span.to > span.from) {
@@ -49,16 +61,26 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
     passed(await runner.verdictOf({ ...written.trial, bugs }, options), written.name, baseline.ranPrograms);
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
   const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
-  const { budget, longerWaitNs, notes } =
-    applicationBudget(base, { source, stated, steps, span: room, survey: survey!, hasPrograms, outside });
+  const { budget, longerWaitNs, notes } = applicationBudget(base, {
+    source,
+    stated,
+    steps,
+    span: room,
+    survey: survey!,
+    hasPrograms,
+    outside,
+  });
   notes.forEach(notice);
   if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
   if (longerWaitNs > 0) written.lengthenWait(longerWaitNs);
-  return { budget, baseline: longerWaitNs > 0 ? await undisturbed({}) : baseline,
+  return {
+    budget,
+    baseline: longerWaitNs > 0 ? await undisturbed({}) : baseline,
     moments: moments.filter(({ at }) => at >= budget.between[0] && at <= budget.between[1]),
-    graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0 };
+    graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0,
+  };
 }
 
 /** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */
@@ -66,8 +88,8 @@ function passed(verdict: Verdict | undefined, name: string, ranPrograms = false)
   if (verdict === undefined) {
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }
-  const isFinding = ({ check, isStep, isFinal }: Failure): boolean => isFinal !== true && check !== SIMULATOR_CHECK
-    && (isStep === true || check === 'no-crashes' || ranPrograms);
+  const isFinding = ({ check, isStep, isFinal }: Failure): boolean =>
+    isFinal !== true && check !== SIMULATOR_CHECK && (isStep === true || check === 'no-crashes' || ranPrograms);
   const failure = verdict.failures.find((each) => isTimedOut(verdict) || !isFinding(each));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);

@@ -19,9 +19,11 @@ export class SearchLog {
   private readonly startedAt = new Date().toISOString();
   private writtenMs = 0;
 
-  constructor(private readonly home: string,
+  constructor(
+    private readonly home: string,
     private readonly subject: Pick<SearchRecord, 'name' | 'file' | 'seed' | 'runsWanted'>,
-    private readonly progress: () => Progress) {}
+    private readonly progress: () => Progress,
+  ) {}
 
   add(finding: FindingRecord): void {
     this.findings.push(finding);
@@ -35,14 +37,26 @@ export class SearchLog {
   write(state: SearchRecord['state']): void {
     const { id, subject, startedAt, findings } = this;
     this.writtenMs = Date.now();
-    writeSearch(this.home, { format: 1, id, ...subject, file: resolve(subject.file), state, pid: process.pid, startedAt,
-      updatedAt: new Date().toISOString(), ...this.progress(), findings });
+    writeSearch(this.home, {
+      format: 1,
+      id,
+      ...subject,
+      file: resolve(subject.file),
+      state,
+      pid: process.pid,
+      startedAt,
+      updatedAt: new Date().toISOString(),
+      ...this.progress(),
+      findings,
+    });
   }
 }
 
 /** Records a run of the finding's file, unless that may never end. One that is not recorded is still a finding. */
-export async function withRecordedRun(context: { readonly paths: Paths; readonly notice: (text: string) => void },
-  finding: FindingRecord): Promise<FindingRecord> {
+export async function withRecordedRun(
+  context: { readonly paths: Paths; readonly notice: (text: string) => void },
+  finding: FindingRecord,
+): Promise<FindingRecord> {
   if (isSame(finding, TIMED_OUT)) return finding;
   try {
     const { scenario, text } = readScenarioFile(finding.file, undefined, sharing({ ...context, notice: () => {} }));

@@ -79,7 +79,8 @@ export function listSearches(home: string): SearchRecord[] {
   } catch {
     return [];
   }
-  return files.flatMap((file) => (file.endsWith('.json') ? readSearch(home, file.slice(0, -5)) ?? [] : []))
+  return files
+    .flatMap((file) => (file.endsWith('.json') ? (readSearch(home, file.slice(0, -5)) ?? []) : []))
     .sort((a, b) => Date.parse(b.startedAt) - Date.parse(a.startedAt));
 }
 

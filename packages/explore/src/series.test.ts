@@ -34,8 +34,9 @@ it('three schedules follow each other in one trial, each with its own seed, and 
     const [from, until] = [phases[place - 1]?.until ?? 10 * SECOND, phases[place]!.until];
     const own = trial.meanwhile.filter((step) => momentOf(step) >= from && momentOf(step) < until);
     // The schedule has the same steps as when it runs alone, followed by its repairs.
-    expect(own.slice(0, alone.meanwhile.length).map((step) => ({ ...step, at: '' })))
-      .toEqual(alone.meanwhile.map((step) => ({ ...step, at: '' })));
+    expect(own.slice(0, alone.meanwhile.length).map((step) => ({ ...step, at: '' }))).toEqual(
+      alone.meanwhile.map((step) => ({ ...step, at: '' })),
+    );
   }
   const job = { scenario: written.with(trial, written.seed), files: {}, phases };
   expect(runJob(job)).toMatchObject({ failures: [], series: { schedules: 3, hasRecovered: true } });
@@ -46,21 +47,35 @@ it('repairs wait for an engine that is still starting', () => {
   const { trial, phases } = series.build([], 1, 2);
   const repairedAt = momentOf(trial.meanwhile.at(-1)!) / SECOND;
   const late = { at: `${repairedAt - 3}s`, fault: { 'kill-engine': ['host1', 'host2', 'host3'], 'for': '2s' } };
-  const repair = repairs([late], clusterOf(trial.hosts, trial.steps))
-    .map((step) => ({ ...step, at: `${repairedAt}s` }));
+  const repair = repairs([late], clusterOf(trial.hosts, trial.steps)).map((step) => ({
+    ...step,
+    at: `${repairedAt}s`,
+  }));
   const scenario = written.with({ ...trial, meanwhile: [late, ...repair] }, written.seed);
-  const running = [['host1', 'aa'], ['host2', 'bb']] as const;
-  expect(runJob({ scenario, files: {}, phases: [{ ...phases[0]!, running }] }))
-    .toMatchObject({ series: { hasRecovered: true } });
+  const running = [
+    ['host1', 'aa'],
+    ['host2', 'bb'],
+  ] as const;
+  expect(runJob({ scenario, files: {}, phases: [{ ...phases[0]!, running }] })).toMatchObject({
+    series: { hasRecovered: true },
+  });
 });
 
 it('a trial ends when a container that ran before has stopped', () => {
   const { series, written } = seriesOf();
   const { trial, phases } = series.build([], 1, 3);
-  const stopped = { ...trial, meanwhile: [...trial.meanwhile.slice(0, 1), { at: '45s', host1: 'docker stop aa' },
-    { at: '45s', host2: 'docker stop bb' }] };
-  expect(runJob({ scenario: written.with(stopped, written.seed), files: {}, phases }))
-    .toMatchObject({ failures: [], series: { schedules: 1, hasRecovered: false } });
+  const stopped = {
+    ...trial,
+    meanwhile: [
+      ...trial.meanwhile.slice(0, 1),
+      { at: '45s', host1: 'docker stop aa' },
+      { at: '45s', host2: 'docker stop bb' },
+    ],
+  };
+  expect(runJob({ scenario: written.with(stopped, written.seed), files: {}, phases })).toMatchObject({
+    failures: [],
+    series: { schedules: 1, hasRecovered: false },
+  });
 });
 
 it('a trial has one schedule if a step or a final check follows the wait', () => {
@@ -71,7 +86,11 @@ it('a trial has one schedule if a step or a final check follows the wait', () =>
 
 it('trials get more schedules as fewer of them fail', () => {
   const length = new SeriesLength();
-  for (const [schedules, wasCutShort, count] of [[50, false, 24], [6, true, 6], [1, true, 1]] as const) {
+  for (const [schedules, wasCutShort, count] of [
+    [50, false, 24],
+    [6, true, 6],
+    [1, true, 1],
+  ] as const) {
     length.saw(schedules, wasCutShort);
     length.adapt();
     expect(length.count).toBe(count);

@@ -2,8 +2,22 @@
 // gets the recovery time that it would get alone, and switches to its own seed at its first fault.
 
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
-import { type Budget, type Cluster, type Plan, type Trial, type WrittenStep, clusterAfter, drawPlan, inOrderOfTime,
-  isSeed, momentOf, pinned, repairs, scheduleOf, shifted } from '@netreel/world';
+import {
+  type Budget,
+  type Cluster,
+  type Plan,
+  type Trial,
+  type WrittenStep,
+  clusterAfter,
+  drawPlan,
+  inOrderOfTime,
+  isSeed,
+  momentOf,
+  pinned,
+  repairs,
+  scheduleOf,
+  shifted,
+} from '@netreel/world';
 import type { Phase } from './phases.js';
 import type { Verdict } from './verdict.js';
 import { type WrittenScenario, waitOf } from './written.js';
@@ -39,21 +53,32 @@ export class Series {
   private readonly waitsAt: SimTime;
 
   /** `undisturbed` is the scenario's verdict without faults. */
-  constructor(private readonly written: WrittenScenario, readonly budget: Budget, undisturbed?: Verdict,
-    readonly interleaving?: Trial['interleaving']) {
+  constructor(
+    private readonly written: WrittenScenario,
+    readonly budget: Budget,
+    undisturbed?: Verdict,
+    readonly interleaving?: Trial['interleaving'],
+  ) {
     const { steps, meanwhile } = written.trial;
     const [from, to] = undisturbed?.quiet ?? [0, 0];
     const isLast = to > from && to - from === waitOf(steps.at(-1) ?? {});
     // Schedules can follow each other only if the set-up is over before the first fault, and no step or final check
     // follows the wait.
-    const hasRoom = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
+    const hasRoom =
+      isLast
+      && from <= budget.between[0]
+      && budget.between[1] < to
+      && meanwhile.length === 0
       && !written.hasFinalChecks;
     // A fault may be longer than the scenario's own wait.
     const settledAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
     this.waitsAt = from;
     // Programs cost CPU time for each virtual second. A simulated cluster idles for free, and settles.
-    this.lengthNs = !hasRoom ? undefined : budget.application === undefined
-      ? inSeconds(settledAt - budget.between[0]) + REPAIR_NS : inSeconds(to - budget.between[0]);
+    this.lengthNs = !hasRoom
+      ? undefined
+      : budget.application === undefined
+        ? inSeconds(settledAt - budget.between[0]) + REPAIR_NS
+        : inSeconds(to - budget.between[0]);
   }
 
   /** Whether a trial can have several schedules. */
@@ -62,8 +87,12 @@ export class Series {
   }
 
   /** Builds a trial with the schedules of the seeds `from` to `until - 1`. */
-  build(bugs: readonly string[], from: number, until: number,
-    planOf: (seed: number, isFirst: boolean) => Plan = (seed) => drawPlan(this.budget, seed)): SeriesTrial {
+  build(
+    bugs: readonly string[],
+    from: number,
+    until: number,
+    planOf: (seed: number, isFirst: boolean) => Plan = (seed) => drawPlan(this.budget, seed),
+  ): SeriesTrial {
     const { budget, lengthNs = 0 } = this;
     const schedules: Schedule[] = [];
     const phases: Phase[] = [];
@@ -88,10 +117,18 @@ export class Series {
       const alone = this.trial(bugs, own, budget.between[0] + lengthNs);
       const steps = all.length;
       const together = (): Trial | undefined =>
-        (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until));
+        steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until);
       // `together` is built lazily: only the last schedule and failed ones need it.
-      schedules.push({ seed, plan, steps: own, drawn: own.filter((step) => !isSeed(step)).length, alone,
-        get together() { return together(); } });
+      schedules.push({
+        seed,
+        plan,
+        steps: own,
+        drawn: own.filter((step) => !isSeed(step)).length,
+        alone,
+        get together() {
+          return together();
+        },
+      });
       phases.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }
     const { alone, together = alone } = schedules.at(-1)!;
@@ -101,10 +138,20 @@ export class Series {
   /** Builds a trial whose last wait ends at `until`. */
   private trial(bugs: readonly string[], meanwhile: readonly WrittenStep[], until: SimTime): Trial {
     const { trial } = this.written;
-    const steps = this.lengthNs === undefined ? trial.steps : [...trial.steps.slice(0, -1), { ...trial.steps.at(-1),
-      wait: writeDuration(inSeconds(until - this.waitsAt)) }];
-    return { ...trial, bugs, steps, meanwhile: inOrderOfTime([...trial.meanwhile, ...meanwhile]),
-      ...(this.interleaving && { interleaving: this.interleaving }) };
+    const steps =
+      this.lengthNs === undefined
+        ? trial.steps
+        : [
+            ...trial.steps.slice(0, -1),
+            { ...trial.steps.at(-1), wait: writeDuration(inSeconds(until - this.waitsAt)) },
+          ];
+    return {
+      ...trial,
+      bugs,
+      steps,
+      meanwhile: inOrderOfTime([...trial.meanwhile, ...meanwhile]),
+      ...(this.interleaving && { interleaving: this.interleaving }),
+    };
   }
 }
 

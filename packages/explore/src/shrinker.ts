@@ -1,7 +1,19 @@
 // Works on one failure: finds the known bugs that it needs, then the smallest trial that still has it.
 
-import { type Budget, type Shrinking, type Trial, aimOf, aimedAgain, endOf, inOrderOfTime, isSeed,
-  momentOf, shrunk, undoOf, withFewerBugs } from '@netreel/world';
+import {
+  type Budget,
+  type Shrinking,
+  type Trial,
+  aimOf,
+  aimedAgain,
+  endOf,
+  inOrderOfTime,
+  isSeed,
+  momentOf,
+  shrunk,
+  undoOf,
+  withFewerBugs,
+} from '@netreel/world';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { Failure } from './verdict.js';
 
@@ -24,8 +36,12 @@ export class Shrinker {
   /** Counted as if they ran one after the other, so the same for any number of workers. */
   runs = 0;
 
-  constructor(private readonly runner: ScheduleRunner, private readonly failure: Failure,
-    private readonly host: ShrinkHost, private readonly budget?: Budget) {}
+  constructor(
+    private readonly runner: ScheduleRunner,
+    private readonly failure: Failure,
+    private readonly host: ShrinkHost,
+    private readonly budget?: Budget,
+  ) {}
 
   /** The failing trial with only the bugs that the failure needs, possibly under another seed. */
   async attribute(trial: Trial): Promise<Trial> {
@@ -38,14 +54,16 @@ export class Shrinker {
 
   /** Whether it also fails under another seed. */
   async isRepeatable(trial: Trial): Promise<boolean> {
-    return await this.firstFailing(reseeded(trial)) !== undefined;
+    return (await this.firstFailing(reseeded(trial))) !== undefined;
   }
 
   /** A candidate has to pass with its bugs fixed; otherwise shrinking could slip to another cause. */
   async shrink(trial: Trial): Promise<Trial> {
     const isInBounds = this.boundsOf(trial);
-    const test = async (candidate: Trial): Promise<boolean> => isInBounds(candidate) && await this.fails(candidate)
-      && (trial.bugs.length === 0 || !await this.fails({ ...candidate, bugs: [] }));
+    const test = async (candidate: Trial): Promise<boolean> =>
+      isInBounds(candidate)
+      && (await this.fails(candidate))
+      && (trial.bugs.length === 0 || !(await this.fails({ ...candidate, bugs: [] })));
     const keepsSteps = this.failure.isStep === true || this.budget?.application !== undefined;
     let best = await this.follow(shrunk(trial, keepsSteps), test);
     for (;;) {
@@ -60,8 +78,11 @@ export class Shrinker {
     if (this.budget?.application === undefined) return () => true;
     const from = Math.min(this.budget.between[0], ...meanwhile.map(momentOf));
     const to = Math.max(this.budget.application.healedAt, ...meanwhile.map(endOf));
-    return (candidate) => candidate.meanwhile.every((step) => momentOf(step) >= from && endOf(step) <= to
-      && undoOf(step).every((undo) => momentOf(undo) > momentOf(step)));
+    return (candidate) =>
+      candidate.meanwhile.every(
+        (step) =>
+          momentOf(step) >= from && endOf(step) <= to && undoOf(step).every((undo) => momentOf(undo) > momentOf(step)),
+      );
   }
 
   /** An aimed fault misses once an earlier one is gone. So it is aimed again, in a run without the earlier one. */
@@ -75,10 +96,12 @@ export class Shrinker {
       const rest = trial.meanwhile.filter((each) => each !== earlier && each !== step);
       const past = rest.filter((each) => momentOf(each) < momentOf(step));
       const report = await this.runner.run({ ...trial, meanwhile: past }, { moments: budget.between });
-      const moments = report === undefined || 'refused' in report ? [] : report.moments ?? [];
+      const moments = report === undefined || 'refused' in report ? [] : (report.moments ?? []);
       const alike = moments.filter(({ label }) => label === aimOf(step)?.label).slice(0, AIMS_MAX);
-      const failing = await this.firstFailing(alike.map((moment) =>
-        ({ ...trial, meanwhile: inOrderOfTime([...rest, aimedAgain(step, moment, budget)]) })), test);
+      const failing = await this.firstFailing(
+        alike.map((moment) => ({ ...trial, meanwhile: inOrderOfTime([...rest, aimedAgain(step, moment, budget)]) })),
+        test,
+      );
       if (failing !== undefined) return failing;
     }
     return undefined;
@@ -110,6 +133,10 @@ export class Shrinker {
 }
 
 function reseeded(trial: Trial): Trial[] {
-  return Array.from({ length: OTHER_SEEDS }, (_, index) => ({ ...trial, meanwhile: trial.meanwhile.map((step) =>
-    (isSeed(step) ? { ...step, seed: Number(step['seed']) + (index + 1) * SEED_STEP } : step)) }));
+  return Array.from({ length: OTHER_SEEDS }, (_, index) => ({
+    ...trial,
+    meanwhile: trial.meanwhile.map((step) =>
+      isSeed(step) ? { ...step, seed: Number(step['seed']) + (index + 1) * SEED_STEP } : step,
+    ),
+  }));
 }

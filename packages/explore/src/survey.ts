@@ -20,8 +20,11 @@ export class Survey {
   private sampledAt: SimTime = 0;
   private inventory: Inventory | undefined;
 
-  constructor(private readonly span: readonly [SimTime, SimTime], private readonly fold: LabFold,
-    private readonly nodes: ReadonlyMap<number, LiveNode>) {
+  constructor(
+    private readonly span: readonly [SimTime, SimTime],
+    private readonly fold: LabFold,
+    private readonly nodes: ReadonlyMap<number, LiveNode>,
+  ) {
     [this.readyAt] = span;
   }
 
@@ -44,8 +47,9 @@ export class Survey {
     for (const { id, netns, health } of tables.engine.containers.values()) {
       if (netns === '' || this.ready.has(id) || health?.status === 'starting') continue;
       // A database that is being initialised may listen on the loopback.
-      const listens = [...kernel.stack(netns)?.listeners() ?? []].some((socket) => 'accept' in socket
-        && socket.localAddress !== EMBEDDED_DNS && socket.localAddress !== LOOPBACK);
+      const listens = [...(kernel.stack(netns)?.listeners() ?? [])].some(
+        (socket) => 'accept' in socket && socket.localAddress !== EMBEDDED_DNS && socket.localAddress !== LOOPBACK,
+      );
       if (listens || health?.status === 'healthy') this.ready.add(id);
     }
   }

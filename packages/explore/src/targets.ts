@@ -21,14 +21,21 @@ export interface TargetBounds {
 }
 
 /** Sorts the containers of a scenario with these steps. A name that fits none is a mistake in `source`. */
-export function chooseTargets(source: ScenarioSource, steps: readonly Step[], residents: readonly Resident[],
-  { named, hosts, outside = [] }: TargetBounds): TargetChoice {
+export function chooseTargets(
+  source: ScenarioSource,
+  steps: readonly Step[],
+  residents: readonly Resident[],
+  { named, hosts, outside = [] }: TargetBounds,
+): TargetChoice {
   const running = residents.filter(({ isRunning }) => isRunning);
   named?.forEach((name, place) => {
     if (outside.includes(name) || running.some((each) => isNamed(each, name))) return;
     const names = [...new Set(running.flatMap((each) => each.names.slice(each.names.length > 1 ? 1 : 0))), ...outside];
-    throw source.error(['explore', 'targets', place], `no container, service or label ${JSON.stringify(name)} runs `
-      + `until the faults are over; there are ${names.join(', ') || 'none'}${didYouMean(name, names)}`);
+    throw source.error(
+      ['explore', 'targets', place],
+      `no container, service or label ${JSON.stringify(name)} runs `
+        + `until the faults are over; there are ${names.join(', ') || 'none'}${didYouMean(name, names)}`,
+    );
   });
   const commands = steps.filter((step) => step.kind === 'command');
   const reasonOf = (resident: Resident): string | undefined => {
@@ -40,10 +47,12 @@ export function chooseTargets(source: ScenarioSource, steps: readonly Step[], re
     if (resident.isRemovedAtExit) return 'started with --rm';
     return commands.some((step) => addresses(step, 'wait', resident)) ? 'a step waits for its end' : undefined;
   };
-  const spared = new Map(residents.flatMap((each) => {
-    const reason = reasonOf(each);
-    return reason === undefined ? [] : [[each, reason] as const];
-  }));
+  const spared = new Map(
+    residents.flatMap((each) => {
+      const reason = reasonOf(each);
+      return reason === undefined ? [] : [[each, reason] as const];
+    }),
+  );
   const left = residents.filter((each) => !spared.has(each));
   const read = named !== undefined ? [] : left.filter((each) => commands.some((step) => addresses(step, 'logs', each)));
   if (read.length < left.length) for (const each of read) spared.set(each, 'a step reads its log');
@@ -61,10 +70,12 @@ const lasts = ({ background, abreast, brief }: CommandStep): boolean => backgrou
 
 /** Whether a command leaves a process in the container, which no restart would bring back. */
 function runsIn(step: CommandStep, resident: Resident): boolean {
-  if (step.workload !== undefined && resident.host === step.host
-    && resident.names.includes(step.workload.container)) return true;
-  return (lasts(step) || /\bexec\s+(?:-\S+\s+)*(?:-[it]*d[it]*|--detach)\s/.test(step.command))
-    && addresses(step, 'exec', resident);
+  if (step.workload !== undefined && resident.host === step.host && resident.names.includes(step.workload.container))
+    return true;
+  return (
+    (lasts(step) || /\bexec\s+(?:-\S+\s+)*(?:-[it]*d[it]*|--detach)\s/.test(step.command))
+    && addresses(step, 'exec', resident)
+  );
 }
 
 /** Whether a line has `docker VERB` for the container. Of `exec`, the words behind the container are its command. */
@@ -72,7 +83,10 @@ function addresses({ host, command }: CommandStep, verb: 'exec' | 'logs' | 'wait
   const pattern = new RegExp(`\\bdocker\\s+(?:(container|service|compose)\\s+)?${verb}\\s([^|;&)\\n]*)`, 'g');
   return [...command.matchAll(pattern)].some(([, noun = 'container', rest]) => {
     if (noun === 'container' && host !== resident.host) return false;
-    const words = rest!.replace(VALUED_OPTIONS, ' ').split(/\s+/).filter((word) => /^[^-]/.test(word));
+    const words = rest!
+      .replace(VALUED_OPTIONS, ' ')
+      .split(/\s+/)
+      .filter((word) => /^[^-]/.test(word));
     return (verb === 'exec' ? words.slice(0, 1) : words).some((word) => resident.names.includes(word));
   });
 }

@@ -7,12 +7,25 @@ import { WrittenScenario } from './written.js';
 
 /** Each schedule types `line`, and the last step fails once it has. */
 async function searched(line: string, options: SearchOptions, host: Partial<SearchHost> = {}) {
-  const source = new ScenarioText('a.yaml', `hosts: 1
+  const source = new ScenarioText(
+    'a.yaml',
+    `hosts: 1
 steps: [{ wait: 1000h }, { host1: test ! -e /hit }]
-explore: { faults: 3, between: [1s, 2s], kinds: [], operations: [], steps: [{ host1: "${line}" }] }`);
-  const search = new Search(new WrittenScenario(source, scenarioOf(source).lab), { pool: localPool(), cache: undefined,
-    isOver: () => false, isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined, ...host },
-  options);
+explore: { faults: 3, between: [1s, 2s], kinds: [], operations: [], steps: [{ host1: "${line}" }] }`,
+  );
+  const search = new Search(
+    new WrittenScenario(source, scenarioOf(source).lab),
+    {
+      pool: localPool(),
+      cache: undefined,
+      isOver: () => false,
+      isInterrupted: () => false,
+      ran: () => undefined,
+      shrinking: () => undefined,
+      ...host,
+    },
+    options,
+  );
   await search.run(readBudget(source, [0, 0]), { from: 1, count: 2 }, () => undefined);
   return search.findings;
 }
@@ -31,7 +44,9 @@ it('ends with its time although a run never answers', async () => {
 });
 
 it.each(['ran', 'shrinking'])('keeps a failure if the time is up when it has first told of "%s"', async (moment) => {
-  const timeIsUp = () => { jest.spyOn(Deadline.prototype, 'leftMs', 'get').mockReturnValue(0); };
+  const timeIsUp = () => {
+    jest.spyOn(Deadline.prototype, 'leftMs', 'get').mockReturnValue(0);
+  };
   const findings = await searched('touch /hit', {}, { [moment]: timeIsUp });
   expect(findings).toMatchObject([{ failure: { isStep: true }, unfinished: expect.any(String) }]);
   expect(findings[0]!.shrinkRuns).toBeLessThan(3);

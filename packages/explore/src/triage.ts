@@ -64,8 +64,12 @@ export class Triage {
   private found: Found = () => undefined;
   private runs = 0;
 
-  constructor(private readonly runner: ScheduleRunner, private readonly deadline: Deadline,
-    private readonly host: ShrinkHost, private readonly options: SearchOptions) {
+  constructor(
+    private readonly runner: ScheduleRunner,
+    private readonly deadline: Deadline,
+    private readonly host: ShrinkHost,
+    private readonly options: SearchOptions,
+  ) {
     this.bugs = runner.written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
   }
 
@@ -87,7 +91,8 @@ export class Triage {
   /** Explains the failures of a generation, those of short schedules first. `runs` have been made so far. */
   async examine(outcomes: readonly Outcome[], runs: number): Promise<void> {
     this.runs = runs;
-    const failed = outcomes.filter(({ verdict }) => verdict.failures.length > 0)
+    const failed = outcomes
+      .filter(({ verdict }) => verdict.failures.length > 0)
       .sort((a, b) => a.schedules.at(-1)!.drawn - b.schedules.at(-1)!.drawn);
     for (const each of failed) if (!this.isSatisfied) await this.explain(each);
   }
@@ -134,7 +139,7 @@ export class Triage {
       if (failure === undefined) break;
       seen.push(failure);
       if (isSame(failure, TIMED_OUT)) await this.reportAsFound(failure, run, trial);
-      if (this.isOpen(failure) && await this.lasts(trial, failure)) await this.investigate(trial, failure, run);
+      if (this.isOpen(failure) && (await this.lasts(trial, failure))) await this.investigate(trial, failure, run);
     }
     return seen;
   }
@@ -146,23 +151,29 @@ export class Triage {
   private async explainAgain(trial: Trial, failure: Failure, run: number): Promise<void> {
     const targets = this.budget?.application?.targets;
     if (targets === undefined || failure.isStep !== true || this.options.asFound === true || this.isStopped()) return;
-    const rolesOn = (host: string): string[] | undefined => (trial.hosts.includes(host)
-      ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name)) : undefined);
+    const rolesOn = (host: string): string[] | undefined =>
+      trial.hosts.includes(host)
+        ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name))
+        : undefined;
     const causes = (steps: readonly WrittenStep[]): string[] =>
       this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
-    const known = this.findings.filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
+    const known = this.findings
+      .filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
       .map((each) => causes(each.trial.meanwhile));
     if (known.length >= CAUSES_MAX || known.some(({ length }) => length === 0)) return;
-    const rest = { ...trial, bugs: this.bugs,
-      meanwhile: trial.meanwhile.filter((step) => !causes([step]).some((cause) => known.flat().includes(cause))) };
-    if (causes(rest.meanwhile).length === 0 || !await this.runner.fails(rest, failure)) return;
+    const rest = {
+      ...trial,
+      bugs: this.bugs,
+      meanwhile: trial.meanwhile.filter((step) => !causes([step]).some((cause) => known.flat().includes(cause))),
+    };
+    if (causes(rest.meanwhile).length === 0 || !(await this.runner.fails(rest, failure))) return;
     if (await this.lasts(rest, failure)) await this.investigate(rest, failure, run, true);
   }
 
   /** Whether a failure stays when the lab gets more time. One that does not is counted as late. */
   private async lasts(trial: Trial, failure: Failure): Promise<boolean> {
     const patient = this.patient(trial, failure);
-    if (patient === trial || await this.runner.fails(patient, failure)) return true;
+    if (patient === trial || (await this.runner.fails(patient, failure))) return true;
     if (!this.isStopped()) this.late.set(failure.check, (this.late.get(failure.check) ?? 0) + 1);
     return false;
   }
@@ -173,14 +184,18 @@ export class Triage {
   }
 
   private async investigate(failing: Trial, failure: Failure, run: number, isAnotherCause = false): Promise<void> {
-    const shrinker = new Shrinker(this.runner, failure, { isInterrupted: () => this.isStopped(),
-      shrinking: (...progress) => this.host.shrinking(...progress) }, this.budget);
+    const shrinker = new Shrinker(
+      this.runner,
+      failure,
+      { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) },
+      this.budget,
+    );
     const trial = await shrinker.attribute(failing);
     const { bugs } = trial;
     // An interrupted attribution has not ruled out all innocent bugs.
     if (bugs.length > 0 && this.isStopped()) return;
     const isRepeat = !isAnotherCause && this.isReported(failure);
-    if (isRepeat && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return;
+    if (isRepeat && (bugs.length === 0 || !(await shrinker.isRepeatable(trial)))) return;
     const suspect = { failure, run, trial, shrinker };
     if (bugs.length < 2 || this.combinations.has(bugs.join())) await this.report(suspect);
     else this.combinations.set(bugs.join(), suspect);
@@ -192,10 +207,17 @@ export class Triage {
     // Fixing one is enough to end this failure; the others may cause more.
     if (trial.bugs.length > 0) this.bugs = this.bugs.filter((bug) => bug !== trial.bugs[0]);
     else if (!this.isReported(failure)) this.unexplained.set(failure, 0);
-    await this.add({ failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
-      run, trial, seed: this.runner.written.seed, drawn: suspect.trial.meanwhile.filter((step) => !isSeed(step)).length,
-      after: this.runs, causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs,
-      ...(this.deadline.hasPassed && this.options.asFound !== true ? { unfinished: 'shrinking' } : {}) });
+    await this.add({
+      failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
+      run,
+      trial,
+      seed: this.runner.written.seed,
+      drawn: suspect.trial.meanwhile.filter((step) => !isSeed(step)).length,
+      after: this.runs,
+      causes: trial.bugs as readonly QuirkName[],
+      shrinkRuns: shrinker.runs,
+      ...(this.deadline.hasPassed && this.options.asFound !== true ? { unfinished: 'shrinking' } : {}),
+    });
   }
 
   /** Short runs shrink faster. Only if they have led to a mere delay is the long one shrunk. */
@@ -203,7 +225,8 @@ export class Triage {
     if (this.options.asFound === true) return this.patient(trial, failure);
     const shrunk = await shrinker.shrink(trial);
     const patient = this.patient(shrunk, failure);
-    return patient === shrunk || await this.runner.fails(patient, failure) ? patient
+    return patient === shrunk || (await this.runner.fails(patient, failure))
+      ? patient
       : shrinker.shrink(this.patient(trial, failure));
   }
 
@@ -212,8 +235,17 @@ export class Triage {
     if ([...this.findings, ...this.combinations.values()].some((each) => isSame(each.failure, failure))) return;
     if (this.isSatisfied || this.late.has(failure.check)) return;
     this.unexplained.set(failure, 0);
-    await this.add({ failure, run, trial, seed: this.runner.written.seed, after: this.runs, causes: [], shrinkRuns: 0,
-      drawn: trial.meanwhile.filter((step) => !isSeed(step)).length, unfinished: 'attribution' });
+    await this.add({
+      failure,
+      run,
+      trial,
+      seed: this.runner.written.seed,
+      after: this.runs,
+      causes: [],
+      shrinkRuns: 0,
+      drawn: trial.meanwhile.filter((step) => !isSeed(step)).length,
+      unfinished: 'attribution',
+    });
   }
 
   private async add(finding: Finding): Promise<void> {
@@ -236,12 +268,12 @@ export class Triage {
 
   /** Whether a failure needs explaining. A known bug may have the same symptom as a reported failure of a check. */
   private isOpen(failure: Failure): boolean {
-    const mayBeKnownBug = this.bugs.length > 0 && failure.isStep !== true
-      && this.budget?.application?.hasPrograms !== true;
+    const mayBeKnownBug =
+      this.bugs.length > 0 && failure.isStep !== true && this.budget?.application?.hasPrograms !== true;
     return !isSame(failure, TIMED_OUT) && (!this.isReported(failure) || mayBeKnownBug);
   }
 
   private async failuresOf(trial: Trial): Promise<Failure[]> {
-    return [...(await this.runner.verdictOf(trial))?.failures ?? []];
+    return [...((await this.runner.verdictOf(trial))?.failures ?? [])];
   }
 }

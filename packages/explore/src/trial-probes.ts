@@ -34,7 +34,10 @@ export class TrialProbes {
   private readonly survey: Survey | undefined;
   private ranPrograms = false;
 
-  constructor(private readonly lab: ProbedLab, private readonly options: ProbeOptions) {
+  constructor(
+    private readonly lab: ProbedLab,
+    private readonly options: ProbeOptions,
+  ) {
     const { fold, maker, firstStepAt } = lab;
     const { until, drill, survey, moments } = options;
     this.coveredFrom = (until === undefined && drill === undefined ? firstStepAt : undefined) ?? Infinity;
@@ -47,8 +50,11 @@ export class TrialProbes {
 
   /** Whether an event must be recorded for the probes. */
   watches({ type }: AnyRecord): boolean {
-    return this.coverage !== undefined || (this.moments !== undefined && MOMENT_EVENTS.has(type))
-      || (PROGRAM_EVENTS.has(type) && this.options.inventory === true);
+    return (
+      this.coverage !== undefined
+      || (this.moments !== undefined && MOMENT_EVENTS.has(type))
+      || (PROGRAM_EVENTS.has(type) && this.options.inventory === true)
+    );
   }
 
   see(node: number, { kind, body, at }: HistoryRecord): void {
@@ -80,9 +86,12 @@ export class TrialProbes {
   /** Their part of the verdict. */
   end(): Partial<Verdict> {
     const { coverage, features, moments, survey, ranPrograms } = this;
-    return { features: coverage === undefined ? features : [...features, coverage.take()],
-      ...(moments && { moments: moments.moments() }), ...(survey && { survey: survey.result() }),
-      ...(this.options.inventory && { inventory: inventoryOf(this.lab.fold), ranPrograms }) };
+    return {
+      features: coverage === undefined ? features : [...features, coverage.take()],
+      ...(moments && { moments: moments.moments() }),
+      ...(survey && { survey: survey.result() }),
+      ...(this.options.inventory && { inventory: inventoryOf(this.lab.fold), ranPrograms }),
+    };
   }
 
   /** `container` is an id or a name. */

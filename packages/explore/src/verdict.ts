@@ -80,25 +80,52 @@ export function isSame(one: FailureSignature, other: FailureSignature): boolean 
   return one.check === other.check && one.trouble === other.trouble;
 }
 
-export function verdictOf(scenario: Scenario, results: readonly StepResult[], ending: Ending,
-  judgements: readonly Judgement[], until: SimTime): Verdict {
+export function verdictOf(
+  scenario: Scenario,
+  results: readonly StepResult[],
+  ending: Ending,
+  judgements: readonly Judgement[],
+  until: SimTime,
+): Verdict {
   const isSometimes = ({ kind, isGoal }: Judgement): boolean => isGoal ?? kind === 'sometimes';
-  const steps = evaluateSteps(scenario, results, ending).filter(({ held }) => !held)
+  const steps = evaluateSteps(scenario, results, ending)
+    .filter(({ held }) => !held)
     .map(({ name, kind = 'step', step, detail, at = until, anomaly }): Failure => {
       const result = results.find(({ index }) => index + 1 === step);
-      return { check: name, kind, trouble: troubleOf(result) ?? kindOf(detail), detail, at, isStep: true,
-        ...(anomaly && { anomaly }) };
+      return {
+        check: name,
+        kind,
+        trouble: troubleOf(result) ?? kindOf(detail),
+        detail,
+        at,
+        isStep: true,
+        ...(anomaly && { anomaly }),
+      };
     });
-  const lab = judgements.filter((each) => !each.held && !isSometimes(each))
-    .map(({ name, kind, container, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
-      ({ check: name, kind: kind ?? 'always', trouble, detail, at, ...(container !== undefined && { container }),
-        ...(recoveredAt !== undefined && { recoveredAt }) }));
-  const failures = [...lab, ...steps].map((each) => ({ ...each, check: withoutStepNumber(each.check),
-    ...(LOOK_ONCE.has(each.kind) && { isFinal: true } as const) }));
+  const lab = judgements
+    .filter((each) => !each.held && !isSometimes(each))
+    .map(({ name, kind, container, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure => ({
+      check: name,
+      kind: kind ?? 'always',
+      trouble,
+      detail,
+      at,
+      ...(container !== undefined && { container }),
+      ...(recoveredAt !== undefined && { recoveredAt }),
+    }));
+  const failures = [...lab, ...steps].map((each) => ({
+    ...each,
+    check: withoutStepNumber(each.check),
+    ...(LOOK_ONCE.has(each.kind) && ({ isFinal: true } as const)),
+  }));
   const coverage = judgements.filter(isSometimes);
-  return { failures, reached: coverage.filter(({ held }) => held).map(({ name }) => name),
-    missed: coverage.filter(({ held }) => !held).map(({ name }) => name), virtualNs: until,
-    quiet: longestWait(results) };
+  return {
+    failures,
+    reached: coverage.filter(({ held }) => held).map(({ name }) => name),
+    missed: coverage.filter(({ held }) => !held).map(({ name }) => name),
+    virtualNs: until,
+    quiet: longestWait(results),
+  };
 }
 
 /** The kind of a failure: its message up to the colon, without numbers and ids. */
@@ -109,12 +136,14 @@ export function kindOf(detail: string): string {
 /** The kind of a step's failure: the unmet expectation and the last line of output. Earlier lines vary between runs. */
 function troubleOf(result: StepResult | undefined): string | undefined {
   if (result?.step.kind !== 'command') return undefined;
-  return mismatchesOf(result.step.expect, result).map(({ of, expected }) => {
-    const text = of === 'stdout' ? result.stdout : result.stderr;
-    const last = withoutNumbers(text.trim().slice(text.trim().lastIndexOf('\n') + 1));
-    const exit = of === 'exit' ? `exit ${result.exit}` : expected;
-    return last === '' ? exit : `${exit}, at last: ${last}`;
-  }).join('; ');
+  return mismatchesOf(result.step.expect, result)
+    .map(({ of, expected }) => {
+      const text = of === 'stdout' ? result.stdout : result.stderr;
+      const last = withoutNumbers(text.trim().slice(text.trim().lastIndexOf('\n') + 1));
+      const exit = of === 'exit' ? `exit ${result.exit}` : expected;
+      return last === '' ? exit : `${exit}, at last: ${last}`;
+    })
+    .join('; ');
 }
 
 /** The start of a text, without its numbers and ids. */

@@ -14,16 +14,28 @@ export { imageUploads, withPinnedImages } from '@netreel/images';
 export { machineFacts, whyGuestsCannotRun } from '@netreel/supervisor';
 
 /** The runtimes for one lab. `cutOffs` come from the recorded run that it re-executes, if any. */
-export function guestRuntimes(cutOffs = new CutOffs(), debugging?: Debugging, observer?: CallObserver):
-readonly GuestRuntime[] {
+export function guestRuntimes(
+  cutOffs = new CutOffs(),
+  debugging?: Debugging,
+  observer?: CallObserver,
+): readonly GuestRuntime[] {
   const nodejs = new NodejsRuntime(cutOffs, debugging);
-  return [nodejs, pythonRuntime(cutOffs), postgresRuntime(nodejs), gatewayRuntime(nodejs),
-    supervisorRuntime({ cutOffs, observer })];
+  return [
+    nodejs,
+    pythonRuntime(cutOffs),
+    postgresRuntime(nodejs),
+    gatewayRuntime(nodejs),
+    supervisorRuntime({ cutOffs, observer }),
+  ];
 }
 
 /** The runtimes and the real images of one lab. `home` is the folder for runs, where the environment names none. */
-export function labGuests(cutOffs = new CutOffs(), debugging?: Debugging, observer?: CallObserver, home?: string):
-  { readonly runtimes: readonly GuestRuntime[]; readonly images: LabImageStore } {
+export function labGuests(
+  cutOffs = new CutOffs(),
+  debugging?: Debugging,
+  observer?: CallObserver,
+  home?: string,
+): { readonly runtimes: readonly GuestRuntime[]; readonly images: LabImageStore } {
   return { runtimes: guestRuntimes(cutOffs, debugging, observer), images: labImageStore(cutOffs, home) };
 }
 

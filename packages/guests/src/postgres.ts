@@ -7,8 +7,12 @@ import { machineFolder } from './machine-folders.js';
 
 /** Takes no program where PGlite is not installed. */
 export function postgresRuntime(nodejs: NodejsRuntime): GuestRuntime {
-  return { programFor: (executable) => (executable.kind === 'named' && POSTGRES_PROGRAMS.includes(executable.name)
-    ? programNamed(executable.name, nodejs) : undefined) };
+  return {
+    programFor: (executable) =>
+      executable.kind === 'named' && POSTGRES_PROGRAMS.includes(executable.name)
+        ? programNamed(executable.name, nodejs)
+        : undefined,
+  };
 }
 
 function programNamed(name: string, nodejs: NodejsRuntime): Program | undefined {
@@ -16,7 +20,10 @@ function programNamed(name: string, nodejs: NodejsRuntime): Program | undefined 
   if (found === undefined) return undefined;
   return (sys, argv) => {
     for (const { path, folder } of found.folders) sys.files.mount(path, machineFolder(folder));
-    return nodejs.runBuiltIn(sys, ['node', found.programs.get(name)!, ...argv.slice(1)],
-      name === 'postgres' ? found.given((kind, detail) => sys.caveat(kind, detail)) : {});
+    return nodejs.runBuiltIn(
+      sys,
+      ['node', found.programs.get(name)!, ...argv.slice(1)],
+      name === 'postgres' ? found.given((kind, detail) => sys.caveat(kind, detail)) : {},
+    );
   };
 }

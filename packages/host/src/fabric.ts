@@ -2,8 +2,18 @@
 // straight to that host, not through the router's node, so faults and latencies between two hosts apply to it.
 
 import type { InterfaceSpec, LabSpec, NodeSpec } from '@netreel/sim';
-import { ETHERNET, ETHERTYPE, type Frame, IPV4, type Ipv4, type Mac, networkOf, read16, read32,
-  read48 } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  IPV4,
+  type Ipv4,
+  type Mac,
+  networkOf,
+  read16,
+  read32,
+  read48,
+} from '@netreel/wire';
 
 /** One NIC's connection to the switch. */
 export interface SwitchPort extends InterfaceSpec {
@@ -34,15 +44,24 @@ export class Fabric {
   /** All nodes of a process share one. */
   static of(lab: LabSpec): Fabric {
     let fabric = Fabric.known.get(lab);
-    if (fabric === undefined) Fabric.known.set(lab, fabric = new Fabric(lab));
+    if (fabric === undefined) Fabric.known.set(lab, (fabric = new Fabric(lab)));
     return fabric;
   }
 
   private constructor({ nodes, underlay }: LabSpec) {
-    this.ports = nodes.map(({ kind, address, mac, prefix, interfaces = [] }, node) => (kind === 'overlay' ? [] : [
-      this.plug(node, kind, { name: 'eth0', address, mac, prefix: prefix ?? underlay.prefix },
-        prefix === undefined ? underlay.subnet : undefined),
-      ...interfaces.map((nic) => this.plug(node, kind, nic))]));
+    this.ports = nodes.map(({ kind, address, mac, prefix, interfaces = [] }, node) =>
+      kind === 'overlay'
+        ? []
+        : [
+            this.plug(
+              node,
+              kind,
+              { name: 'eth0', address, mac, prefix: prefix ?? underlay.prefix },
+              prefix === undefined ? underlay.subnet : undefined,
+            ),
+            ...interfaces.map((nic) => this.plug(node, kind, nic)),
+          ],
+    );
     this.isFlat = this.segments.size === 1 && this.ports.every((ports) => ports.length <= 1);
   }
 
@@ -52,12 +71,16 @@ export class Fabric {
     const mac = read48(buffer, start + ETHERNET.TARGET);
     const place = buffer[start + ETHERNET.TARGET + 5]!;
     const recent = this.recent[place];
-    const port = recent !== undefined && recent.mac === mac ? recent : this.recent[place] = this.byMac.get(mac);
+    const port = recent !== undefined && recent.mac === mac ? recent : (this.recent[place] = this.byMac.get(mac));
     if (this.isFlat || port === undefined || port.mac !== port.segment.gatewayMac) return port;
     const packet = start + ETHERNET.LENGTH;
     // The router itself answers a packet whose TTL runs out.
-    if (read16(buffer, start + ETHERNET.TYPE) !== ETHERTYPE.ipv4 || end < packet + IPV4.TARGET + 4
-      || buffer[packet + IPV4.TTL]! <= 1) return port;
+    if (
+      read16(buffer, start + ETHERNET.TYPE) !== ETHERTYPE.ipv4
+      || end < packet + IPV4.TARGET + 4
+      || buffer[packet + IPV4.TTL]! <= 1
+    )
+      return port;
     return this.hostsByAddress.get(read32(buffer, packet + IPV4.TARGET)) ?? port;
   }
 
@@ -73,10 +96,14 @@ export class Fabric {
     return port?.node === sender ? [port.segment] : this.ports[sender]!.map(({ segment }) => segment);
   }
 
-  private plug(node: number, kind: NodeSpec['kind'], nic: InterfaceSpec,
-    subnet = networkOf(nic.address, nic.prefix)): SwitchPort {
+  private plug(
+    node: number,
+    kind: NodeSpec['kind'],
+    nic: InterfaceSpec,
+    subnet = networkOf(nic.address, nic.prefix),
+  ): SwitchPort {
     let segment = this.segments.get(subnet);
-    if (segment === undefined) this.segments.set(subnet, segment = { nodes: new Set(), gatewayMac: 0 });
+    if (segment === undefined) this.segments.set(subnet, (segment = { nodes: new Set(), gatewayMac: 0 }));
     const port = { ...nic, node, segment };
     segment.nodes.add(node);
     this.byMac.set(nic.mac, port);

@@ -7,8 +7,11 @@ import { HOST_NETNS } from './drivers/bridge.js';
 import { Fabric } from './fabric.js';
 
 /** The host behind `address`, and this host's own address on that link. If it is not known yet, a probe goes out. */
-export function findHost6(kernel: Kernel, lab: LabSpec,
-  address: Ipv6): { readonly node: number; readonly own: Ipv6 } | undefined {
+export function findHost6(
+  kernel: Kernel,
+  lab: LabSpec,
+  address: Ipv6,
+): { readonly node: number; readonly own: Ipv6 } | undefined {
   for (const index of kernel.tables.netns.get(HOST_NETNS)!.links) {
     const { neighbours6, addresses6 } = kernel.link(index)!;
     const mac = neighbours6.get(address)?.mac;

@@ -5,5 +5,9 @@ import { formerGossipMessages, gossipMessages } from '@netreel/networkdb/records
 import { defineRecords } from '@netreel/sim';
 import { swarmMessages } from '@netreel/swarm/records';
 
-export const overlayMessages = defineRecords({ ...swarmMessages, ...gossipMessages, ...formerGossipMessages,
-  ...pluginMessages });
+export const overlayMessages = defineRecords({
+  ...swarmMessages,
+  ...gossipMessages,
+  ...formerGossipMessages,
+  ...pluginMessages,
+});

@@ -9,16 +9,23 @@ import { HOST_NETNS } from './drivers/bridge.js';
 export const SANDBOXES = /^(1-|lb_|ingress_sbox$)/;
 
 /** Follows the tables as they change. */
-export function netnsDirectory({ kernel, engine }: { readonly kernel: KernelTables; readonly engine: EngineTables }):
-NetnsDirectory {
+export function netnsDirectory({
+  kernel,
+  engine,
+}: {
+  readonly kernel: KernelTables;
+  readonly engine: EngineTables;
+}): NetnsDirectory {
   const running = (): ContainerRow[] => [...engine.containers.values()].filter(isRunning);
   return {
     has: (netns) => kernel.netns.has(netns),
     ofPid: (pid) => (pid === 1 ? HOST_NETNS : running().find((row) => row.pid === pid)?.netns),
-    ofDocker: () => new Map([
-      ...[...kernel.netns.keys()].filter((netns) => SANDBOXES.test(netns)).map((netns) => [netns, netns] as const),
-      ...running().filter((row) => !row.sharesNetns || row.netns === HOST_NETNS).map((row) =>
-        [row.netns === HOST_NETNS ? 'default' : sandboxId(row).slice(0, 12), row.netns] as const),
-    ]),
+    ofDocker: () =>
+      new Map([
+        ...[...kernel.netns.keys()].filter((netns) => SANDBOXES.test(netns)).map((netns) => [netns, netns] as const),
+        ...running()
+          .filter((row) => !row.sharesNetns || row.netns === HOST_NETNS)
+          .map((row) => [row.netns === HOST_NETNS ? 'default' : sandboxId(row).slice(0, 12), row.netns] as const),
+      ]),
   };
 }

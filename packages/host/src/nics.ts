@@ -13,7 +13,11 @@ export class Nics {
   private readonly fabric: Fabric;
   private readonly links = new Map<SwitchPort, number>();
 
-  constructor(private readonly machine: Machine, private readonly kernel: Kernel, private readonly pool: FramePool) {
+  constructor(
+    private readonly machine: Machine,
+    private readonly kernel: Kernel,
+    private readonly pool: FramePool,
+  ) {
     this.fabric = Fabric.of(machine.lab);
   }
 

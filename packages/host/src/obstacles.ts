@@ -12,8 +12,18 @@ const CLIENT_PORT = 49_152;
 const REMINDER_NS = 30 * SECOND;
 
 /** What may put up an obstacle, or take the last one away. */
-const CHANGES: ReadonlySet<KernelEvent['type']> = new Set(['RuleAppended', 'RuleInserted', 'RuleDeleted', 'PolicySet',
-  'QdiscAdded', 'QdiscDeleted', 'PolicyRouteAdded', 'PolicyRouteDeleted', 'RoutingRuleAdded', 'RoutingRuleDeleted']);
+const CHANGES: ReadonlySet<KernelEvent['type']> = new Set([
+  'RuleAppended',
+  'RuleInserted',
+  'RuleDeleted',
+  'PolicySet',
+  'QdiscAdded',
+  'QdiscDeleted',
+  'PolicyRouteAdded',
+  'PolicyRouteDeleted',
+  'RoutingRuleAdded',
+  'RoutingRuleDeleted',
+]);
 
 const channels = new Map<string, Packet>();
 
@@ -27,7 +37,10 @@ export class Obstacles {
   private reminder: Ticket | undefined = undefined;
 
   /** `disturb` tells all nodes that messages are not sure to arrive. */
-  constructor(private readonly machine: Machine, private readonly disturb: () => void) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly disturb: () => void,
+  ) {}
 
   /** The host is up, with this link to all others. */
   begin(kernel: Kernel, nic: LinkRow): void {
@@ -71,22 +84,30 @@ export class Obstacles {
   }
 
   private headerOf(peer: number, body: AnyRecord, isSent: boolean): MessageHeader {
-    const { lab: { nodes }, index } = this.machine;
+    const {
+      lab: { nodes },
+      index,
+    } = this.machine;
     const { protocol, targetPort: port } = channelFor(body);
     const isAnswer = ANSWERS.has(body.type);
     const [source, target] = (isSent ? [index, peer] : [peer, index]).map((node) => nodes[node]!.address);
     // Gossip opens a connection for each exchange over TCP.
-    const isNew = !isAnswer && ((protocol === 'tcp' && port === GOSSIP_PORT)
-      || !this.known.has(connectionOf(peer, body, isSent)));
-    return { protocol: protocol === 'udp' ? 'udp' : 'tcp', source: source!, target: target!, isNew,
+    const isNew =
+      !isAnswer && ((protocol === 'tcp' && port === GOSSIP_PORT) || !this.known.has(connectionOf(peer, body, isSent)));
+    return {
+      protocol: protocol === 'udp' ? 'udp' : 'tcp',
+      source: source!,
+      target: target!,
+      isNew,
       sourcePort: protocol === 'udp' || isAnswer ? port : CLIENT_PORT,
-      targetPort: protocol === 'udp' || !isAnswer ? port : CLIENT_PORT };
+      targetPort: protocol === 'udp' || !isAnswer ? port : CLIENT_PORT,
+    };
   }
 }
 
 function channelFor({ type }: AnyRecord): Packet {
   let channel = channels.get(type);
-  if (channel === undefined) channels.set(type, channel = channelOf(type));
+  if (channel === undefined) channels.set(type, (channel = channelOf(type)));
   return channel;
 }
 

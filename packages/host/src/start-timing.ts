@@ -15,10 +15,9 @@ export function turnDelayNs(machine: Machine, rules: FaultRules, row: ContainerR
   for (const effect of effectsOn(machine, rules)) {
     const order = effect.kind === 'start-order' ? effect.containers : [];
     const rank = order.findIndex((name) => isNamed(row, name));
-    if (rank >= 0) return Math.floor(TOGETHER_NS * rank / Math.max(1, order.length - 1));
+    if (rank >= 0) return Math.floor((TOGETHER_NS * rank) / Math.max(1, order.length - 1));
   }
-  return hasSetting(machine.lab, 'random-restart-order')
-    ? machine.random('start order').below(TOGETHER_NS) : 0;
+  return hasSetting(machine.lab, 'random-restart-order') ? machine.random('start order').below(TOGETHER_NS) : 0;
 }
 
 /** Computing takes no virtual time, so a container's first process waits this long before its program begins. */

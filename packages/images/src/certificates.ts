@@ -14,8 +14,9 @@ const DER_START = [0x30, 0x82];
 export function certificateStarts(bytes: Buffer): number[] {
   if (DER_START.every((byte, at) => bytes[at] === byte)) return startOf(bytes);
   if (!bytes.includes(PEM_START)) return [];
-  return [...bytes.toString('latin1').matchAll(PEM_BODY)]
-    .flatMap(([, body]) => startOf(Buffer.from(body!.replace(/\\+[nr]/g, ''), 'base64')));
+  return [...bytes.toString('latin1').matchAll(PEM_BODY)].flatMap(([, body]) =>
+    startOf(Buffer.from(body!.replace(/\\+[nr]/g, ''), 'base64')),
+  );
 }
 
 function startOf(der: Buffer): number[] {

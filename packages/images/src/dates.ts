@@ -25,11 +25,16 @@ export function resolvedImageDates(name: string, images: LabImages, rules: Looku
 }
 
 /** Of the stored images that a text names, but for those in `skipped`. */
-export function mentionedImageDates(text: string, skipped: readonly string[], images: LabImages, home: string):
-ImageDates[] {
+export function mentionedImageDates(
+  text: string,
+  skipped: readonly string[],
+  images: LabImages,
+  home: string,
+): ImageDates[] {
   const store = openStoreOf(home);
   const words = new Set(text.match(/\w[\w./:@-]*/g)?.map(fullReference));
-  return store.names()
+  return store
+    .names()
     .filter(({ name, id }) => words.has(name) && !skipped.includes(name) && isRealName(name, images) && store.has(id))
     .map(({ name, id }) => ({ name, dates: datesOf(store, id) }));
 }

@@ -23,13 +23,15 @@ async function fetched([folder, action, name, rules]: readonly string[]): Promis
     isAnnounced = true;
     print(progress);
   };
-  const resolution = await resolveImage(store, name!, { ...JSON.parse(rules!) as LookupRules, onProgress });
+  const resolution = await resolveImage(store, name!, { ...(JSON.parse(rules!) as LookupRules), onProgress });
   for (const warning of resolution.warnings) process.stderr.write(`netreel: ${warning.replace(/\p{Cc}/gu, ' ')}\n`);
   return resolution;
 }
 
-void fetched(process.argv.slice(2)).catch((error: unknown) => {
-  const known = error instanceof UserError ? error : pathError(error);
-  if (known === undefined) throw error;
-  return known.message;
-}).then((answer) => process.stdout.write(JSON.stringify(answer), () => process.exit()));
+void fetched(process.argv.slice(2))
+  .catch((error: unknown) => {
+    const known = error instanceof UserError ? error : pathError(error);
+    if (known === undefined) throw error;
+    return known.message;
+  })
+  .then((answer) => process.stdout.write(JSON.stringify(answer), () => process.exit()));

@@ -20,8 +20,10 @@ const datesCode = () => require('./dates.js') as typeof import('./dates.js');
 /* eslint-enable @typescript-eslint/no-require-imports */
 
 /** How a lab with these images looks a full name up. */
-export const lookupRules = (name: string, images: LabImages | undefined): LookupRules =>
-  ({ order: images?.lookup ?? 'store-first', isLocal: images?.local?.includes(name) });
+export const lookupRules = (name: string, images: LabImages | undefined): LookupRules => ({
+  order: images?.lookup ?? 'store-first',
+  isLocal: images?.local?.includes(name),
+});
 
 /** Whether a lab can do without building the image of this full name. `home` is the folder for runs. */
 export const isAvailableImage = (name: string, images: LabImages | undefined, home: string): boolean =>
@@ -32,12 +34,17 @@ export const imageIdOf = (name: string, images: LabImages | undefined, home: str
   lookupCode().lookUp(lookupCode().openStoreOf(home), name, lookupRules(name, images)).id;
 
 /** The dates in the real images of these full names, and in other stored ones that `text` mentions. */
-export function imageDates(names: readonly string[], text: string, images: LabImages | undefined, home: string):
-Record<'resolved' | 'mentioned', readonly ImageDates[]> {
+export function imageDates(
+  names: readonly string[],
+  text: string,
+  images: LabImages | undefined,
+  home: string,
+): Record<'resolved' | 'mentioned', readonly ImageDates[]> {
   if (images === undefined || !hasRealImages(images)) return { resolved: [], mentioned: [] };
   const { resolvedImageDates, mentionedImageDates } = datesCode();
-  const resolved = [...new Set(names)]
-    .flatMap((name) => resolvedImageDates(name, images, lookupRules(name, images), home));
+  const resolved = [...new Set(names)].flatMap((name) =>
+    resolvedImageDates(name, images, lookupRules(name, images), home),
+  );
   return { resolved, mentioned: mentionedImageDates(text, names, images, home) };
 }
 
@@ -50,8 +57,8 @@ export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {
     answers,
     lookUp: (question, { images, isLive = false }) => {
       const { name } = question;
-      const known = recorded.imageAnswer(question)
-        ?? (isLive ? undefined : recorded.imageFound(name) ?? answers.get(name));
+      const known =
+        recorded.imageAnswer(question) ?? (isLive ? undefined : (recorded.imageFound(name) ?? answers.get(name)));
       const answer = known ?? lookupCode().lookUp(store(), name, lookupRules(name, images), isLive);
       answers.set(name, answer);
       return answer;

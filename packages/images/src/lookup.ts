@@ -8,8 +8,14 @@ import { foreignPlatform } from './read/document.js';
 import { remoteName } from './reference.js';
 import { Pin } from './resolve/pin.js';
 import { type LookupRules, type MissingImage, type Resolution, missingImageError } from './resolve/resolution.js';
-import { allowedRegistries, asksEngine, forbiddenText, imagePlatform, imageStoreFolder,
-  LOCAL_TEXT } from './settings.js';
+import {
+  allowedRegistries,
+  asksEngine,
+  forbiddenText,
+  imagePlatform,
+  imageStoreFolder,
+  LOCAL_TEXT,
+} from './settings.js';
 import { openImageStore } from './store/layers.js';
 import type { ImageStore } from './store/store.js';
 
@@ -32,8 +38,12 @@ function checkedSubmission(store: ImageStore, name: string, sent: ImageAnswer): 
   }
   const platform = foreignPlatform(store, sent.id);
   if (platform === undefined) return sent;
-  return { id: '', failure: `it is for ${platform}, and this worker runs ${imagePlatform()}; `
-    + `submit the job with NETREEL_PLATFORM=${imagePlatform()}` };
+  return {
+    id: '',
+    failure:
+      `it is for ${platform}, and this worker runs ${imagePlatform()}; `
+      + `submit the job with NETREEL_PLATFORM=${imagePlatform()}`,
+  };
 }
 
 /** Whether a lab will get the image from the engine or the store. Only a lab that asks an engine resolves it now. */
@@ -59,8 +69,16 @@ function withoutRequest(store: ImageStore, name: string, { order, isLocal }: Loo
   const id = store.idOf(name);
   if (id !== undefined) {
     if (foreignPlatform(store, id) !== undefined) return undefined;
-    return { isFound: true, name, id, source: 'store', address: store.folder, isCopied: false, passedOver: [],
-      warnings: [] };
+    return {
+      isFound: true,
+      name,
+      id,
+      source: 'store',
+      address: store.folder,
+      isCopied: false,
+      passedOver: [],
+      warnings: [],
+    };
   }
   if (isLocal === true) return missing(name, 'not-asked', LOCAL_TEXT);
   if (allowedRegistries()?.length === 0) return missing(name, 'not-asked', forbiddenText(remoteName(name).registry));
@@ -80,11 +98,16 @@ function missing(name: string, kind: 'not-asked' | 'invalid', message: string): 
 /** The fetcher's answer, or why it has none. */
 function runFetcher<T>(store: ImageStore, words: readonly string[], input?: Uint8Array): T | string {
   // Tests run this file from `src`.
-  const program = [__dirname, join(__dirname, '../dist')].map((folder) => join(folder, 'image-fetcher.js'))
+  const program = [__dirname, join(__dirname, '../dist')]
+    .map((folder) => join(folder, 'image-fetcher.js'))
     .find((file) => existsSync(file))!;
   // Under jest, `process.env` is a copy that children do not inherit by default.
-  const { status, signal, stdout } = spawnSync(process.execPath, [program, store.folder, ...words],
-    { input: input ?? '', stdio: ['pipe', 'pipe', 'inherit'], encoding: 'utf8', env: process.env });
+  const { status, signal, stdout } = spawnSync(process.execPath, [program, store.folder, ...words], {
+    input: input ?? '',
+    stdio: ['pipe', 'pipe', 'inherit'],
+    encoding: 'utf8',
+    env: process.env,
+  });
   if (status !== 0) return `the process that fetches images ended with ${signal ?? status}`;
   return JSON.parse(stdout) as T | string;
 }

@@ -9,9 +9,12 @@ import type { ImageStore } from './store/store.js';
 export function mustHaveImage(store: ImageStore, run: string, { name, id }: { name: string; id: string }): void {
   if (store.has(id)) return;
   const other = store.idOf(name);
-  throw new UserError(EXIT.missing, `run ${run} used ${name} with the id ${id}, and the image store ${store.folder} ${
-    other === undefined ? 'does not have it' : `has another image of that name, ${other}`
-  }; \`netreel image load FILE\` adds the one of the run`);
+  throw new UserError(
+    EXIT.missing,
+    `run ${run} used ${name} with the id ${id}, and the image store ${store.folder} ${
+      other === undefined ? 'does not have it' : `has another image of that name, ${other}`
+    }; \`netreel image load FILE\` adds the one of the run`,
+  );
 }
 
 /** Reads every file of an image, and refuses one whose content is not what was loaded. */

@@ -19,7 +19,7 @@ export function imagePlatform(): string {
 
 /** The address of the engine that the user has named for images; empty for none. */
 export function engineAddress(environment = process.env): string {
-  return isEngineOff(environment) ? '' : environment['NETREEL_FROM_ENGINE']?.trim() ?? '';
+  return isEngineOff(environment) ? '' : (environment['NETREEL_FROM_ENGINE']?.trim() ?? '');
 }
 
 /** Whether an engine is asked before the store. */

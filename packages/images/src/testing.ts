@@ -23,15 +23,22 @@ export function tarOf(members: readonly TestMember[]): Promise<Buffer> {
 }
 
 /** The text of a configuration for these plain layers. */
-export const configurationOf = (layers: readonly Buffer[], more: object = {}): string => JSON.stringify(
-  { os: 'linux', architecture: 'amd64', rootfs: { type: 'layers', diff_ids: layers.map(digestOf) }, ...more });
+export const configurationOf = (layers: readonly Buffer[], more: object = {}): string =>
+  JSON.stringify({
+    os: 'linux',
+    architecture: 'amd64',
+    rootfs: { type: 'layers', diff_ids: layers.map(digestOf) },
+    ...more,
+  });
 
 /** An archive as Docker wrote it before version 25. `stored` are the layers as it holds them. */
 export function savedArchive(name: string, configuration: string, stored: readonly Buffer[]): Promise<Buffer> {
   const paths = stored.map((_, place) => `${place}/layer.tar`);
-  return tarOf([...stored.map((text, place) => ({ name: paths[place]!, text })),
+  return tarOf([
+    ...stored.map((text, place) => ({ name: paths[place]!, text })),
     { name: 'c.json', text: configuration },
-    { name: 'manifest.json', text: JSON.stringify([{ Config: 'c.json', RepoTags: [name], Layers: paths }]) }]);
+    { name: 'manifest.json', text: JSON.stringify([{ Config: 'c.json', RepoTags: [name], Layers: paths }]) },
+  ]);
 }
 
 /** Loads an archive that lies in memory. */
@@ -41,14 +48,19 @@ export const loadBytes = (store: ImageStore, archive: Buffer, name?: string): Re
 /** Gives each test an empty store. */
 export function temporaryStore(): () => ImageStore {
   let folder = '';
-  beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'netreel-images-')); });
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'netreel-images-'));
+  });
   afterEach(() => rmSync(folder, { recursive: true }));
   return () => new ImageStore(join(folder, 'store'));
 }
 
 /** A machine whose root lies beside a store. `files` are by their paths from that root. */
-export function machineBeside(store: ImageStore, environment: NodeJS.ProcessEnv = {},
-  files: Readonly<Record<string, string | object>> = {}): UserMachine {
+export function machineBeside(
+  store: ImageStore,
+  environment: NodeJS.ProcessEnv = {},
+  files: Readonly<Record<string, string | object>> = {},
+): UserMachine {
   const root = dirname(store.folder);
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -74,7 +86,7 @@ export class TestEngine {
 
   async listen(path: string): Promise<string> {
     mkdirSync(dirname(path), { recursive: true });
-    await once(this.server = createServer(this.answer).listen(path), 'listening');
+    await once((this.server = createServer(this.answer).listen(path)), 'listening');
     return `unix://${path}`;
   }
 

@@ -14,13 +14,17 @@ async function load(store: ImageStore, name: string, text: string): Promise<stri
   return (await loadBytes(store, await savedArchive(name, configurationOf(layers), layers)))[0]!.id;
 }
 
-test('a job gets the mentioned images of its submitter once, and never the worker\'s own in their place', async () => {
+test("a job gets the mentioned images of its submitter once, and never the worker's own in their place", async () => {
   const id = await load(submitter(), 'shop/api:2', 'sent');
   await load(submitter(), 'db', 'not sent');
   const own = await load(worker(), 'shop/api:2', 'own');
   await load(worker(), 'db', 'own');
-  const { names, parcels } = await offerImages(submitter(), { any: false, described: {}, real: true },
-    { text: 'docker run $TEAM/api:2', files: [] }, () => undefined);
+  const { names, parcels } = await offerImages(
+    submitter(),
+    { any: false, described: {}, real: true },
+    { text: 'docker run $TEAM/api:2', files: [] },
+    () => undefined,
+  );
   const read = jest.fn(async (parcel: string) => packParcel(submitter(), parcel));
   await takeParcels(worker(), parcels, read);
   await takeParcels(worker(), parcels, read);
@@ -30,7 +34,9 @@ test('a job gets the mentioned images of its submitter once, and never the worke
   makeJobStore(worker(), job.folder, names);
   expect(lookUp(job, 'shop/api:2', { order: 'engine-first' }).id).toBe(id);
   mustBeIntact(job, { name: 'shop/api:2', id });
-  expect(lookUp(job, 'db:latest', { order: 'store-first' }))
-    .toEqual({ id: '', failure: expect.stringContaining('not sent to this worker') });
+  expect(lookUp(job, 'db:latest', { order: 'store-first' })).toEqual({
+    id: '',
+    failure: expect.stringContaining('not sent to this worker'),
+  });
   expect(worker().idOf('shop/api:2')).toBe(own);
 });

@@ -19,9 +19,15 @@ const LENGTH_BYTES = 6;
 const PARCEL = /^(files|layer|image)-([0-9a-f]{64})(?:-(\d+))?$/;
 
 export function parcelsOf(store: ImageStore, ids: readonly string[]): readonly string[] {
-  const parcels = [...new Set(ids)].flatMap((id) => [...store.layersOf(id).flatMap((layer) =>
-    [...groupsOf(store, layer).map((_, place) => `files-${digitsOf(layer)}-${place}`), `layer-${digitsOf(layer)}`]),
-  `image-${digitsOf(id)}`]);
+  const parcels = [...new Set(ids)].flatMap((id) => [
+    ...store
+      .layersOf(id)
+      .flatMap((layer) => [
+        ...groupsOf(store, layer).map((_, place) => `files-${digitsOf(layer)}-${place}`),
+        `layer-${digitsOf(layer)}`,
+      ]),
+    `image-${digitsOf(id)}`,
+  ]);
   return [...new Set(parcels)];
 }
 
@@ -29,23 +35,28 @@ export function parcelsOf(store: ImageStore, ids: readonly string[]): readonly s
 export function packParcel(store: ImageStore, parcel: string): Buffer {
   const { kind, digest, place } = partsOf(parcel);
   if (kind !== 'files') return readFileSync(store.pathOf(`${kind}s`, digest));
-  return Buffer.concat(groupsOf(store, digest)[place]!.flatMap((file) => {
-    const [length, content] = [Buffer.alloc(LENGTH_BYTES), readFileSync(store.fileOf(file.digest))];
-    length.writeUIntLE(content.length, 0, LENGTH_BYTES);
-    return [length, content];
-  }));
+  return Buffer.concat(
+    groupsOf(store, digest)[place]!.flatMap((file) => {
+      const [length, content] = [Buffer.alloc(LENGTH_BYTES), readFileSync(store.fileOf(file.digest))];
+      length.writeUIntLE(content.length, 0, LENGTH_BYTES);
+      return [length, content];
+    }),
+  );
 }
 
 /** Stores the parcels that the store lacks. */
-export async function takeParcels(store: ImageStore, parcels: readonly string[],
-  read: (parcel: string) => Promise<Buffer>): Promise<void> {
+export async function takeParcels(
+  store: ImageStore,
+  parcels: readonly string[],
+  read: (parcel: string) => Promise<Buffer>,
+): Promise<void> {
   for (const parcel of parcels) {
     const { kind, digest } = partsOf(parcel);
     if (kind === 'image' ? store.has(digest) : store.hasLayer(digest)) continue;
     const bytes = await read(parcel);
     if (kind !== 'files') store.write(store.pathOf(`${kind}s`, digest), bytes);
     for (let at = 0; kind === 'files' && at < bytes.length;) {
-      const content = bytes.subarray(at + LENGTH_BYTES, at += LENGTH_BYTES + bytes.readUIntLE(at, LENGTH_BYTES));
+      const content = bytes.subarray(at + LENGTH_BYTES, (at += LENGTH_BYTES + bytes.readUIntLE(at, LENGTH_BYTES)));
       store.write(store.fileOf(digitsOf(digestOf(content))), content, 0o555);
     }
   }

@@ -27,9 +27,12 @@ export function ownArchive(): string | undefined {
 /** Packs a launcher and its bundle. Source maps are left out: they would double the size. */
 export function packBuild(launcher: string, dist: string): Buffer {
   const bundled = readdirSync(dist, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.js$|^(postgres|console)\/.*\./.test(path)).sort();
-  const files = [['netreel', readFileSync(launcher)] as const,
-    ...bundled.map((path) => [`dist/${path}`, readFileSync(join(dist, path))] as const)];
+    .filter((path) => /\.js$|^(postgres|console)\/.*\./.test(path))
+    .sort();
+  const files = [
+    ['netreel', readFileSync(launcher)] as const,
+    ...bundled.map((path) => [`dist/${path}`, readFileSync(join(dist, path))] as const),
+  ];
   const listing: Listing = files.map(([path, content]) => [path, content.length]);
   return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(listing)}\n`), ...files.map(([, content]) => content)]));
 }
@@ -49,7 +52,7 @@ function filesOf(archive: string): (readonly [path: string, content: Buffer])[] 
     let at = bytes.indexOf('\n') + 1;
     return (JSON.parse(bytes.toString('utf8', 0, at)) as Listing).map(([path, sizeBytes]) => {
       if (!RELATIVE_PATH.test(path)) throw new Error(`it names the file ${JSON.stringify(path)}`);
-      return [path, bytes.subarray(at, at += sizeBytes)];
+      return [path, bytes.subarray(at, (at += sizeBytes))];
     });
   } catch (error) {
     throw new JournalFault('damaged', `the build ${archive} is damaged: ${(error as Error).message}`);

@@ -18,10 +18,15 @@ let builds: KeptBuilds;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netreel-builds-'));
   const installed = join(folder, 'project', 'node_modules');
-  for (const [file, text] of Object.entries({ 'netreel/netreel': 'launcher', 'netreel/dist/main.js': 'code',
-    'netreel/dist/main.js.map': 'map', 'netreel/dist/postgres/cluster.image': 'image',
+  for (const [file, text] of Object.entries({
+    'netreel/netreel': 'launcher',
+    'netreel/dist/main.js': 'code',
+    'netreel/dist/main.js.map': 'map',
+    'netreel/dist/postgres/cluster.image': 'image',
     'koffi/package.json': '{ "version": "1.0.0", "optionalDependencies": { "@k/linux": "1", "@k/darwin": "1" } }',
-    '@k/linux/package.json': '{ "version": "1.0.0" }', '@k/linux/addon.node': 'addon' })) {
+    '@k/linux/package.json': '{ "version": "1.0.0" }',
+    '@k/linux/addon.node': 'addon',
+  })) {
     mkdirSync(dirname(join(installed, file)), { recursive: true });
     writeFileSync(join(installed, file), text);
   }
@@ -73,17 +78,23 @@ it('a received archive never replaces a kept one, and is marked', async () => {
   expect([run(), other].map((each) => builds.find(each)!.isReceived)).toEqual([false, true]);
 });
 
-it.each([['is no gzip', Buffer.from('text')], ['names a file outside', gzipSync('[["../out",1]]\nx')]])(
-  'an archive that %s is damaged, and leaves nothing', (_, bytes) => {
-    const kept = builds.find(run())!;
-    writeFileSync(kept.archive, bytes);
-    expect(() => builds.unpack(kept, run())).toThrow(/is damaged/);
-    expect(readdirSync(builds.folder)).toEqual([`${BUILD}.build`, 'koffi@1.0.0']);
-  });
+it.each([
+  ['is no gzip', Buffer.from('text')],
+  ['names a file outside', gzipSync('[["../out",1]]\nx')],
+])('an archive that %s is damaged, and leaves nothing', (_, bytes) => {
+  const kept = builds.find(run())!;
+  writeFileSync(kept.archive, bytes);
+  expect(() => builds.unpack(kept, run())).toThrow(/is damaged/);
+  expect(readdirSync(builds.folder)).toEqual([`${BUILD}.build`, 'koffi@1.0.0']);
+});
 
 it('what no run needs is unneeded, unpacked copies too', () => {
   const { root } = builds.unpack(builds.find(run())!, run());
-  const unneeded = (...runs: RunManifest[]) => builds.unneeded(runs, Date.now()).map((path) => basename(path)).sort();
+  const unneeded = (...runs: RunManifest[]) =>
+    builds
+      .unneeded(runs, Date.now())
+      .map((path) => basename(path))
+      .sort();
   expect(unneeded(run())).toEqual([]);
   expect(unneeded(run({ packages: { koffi: '2.0.0' } }))).toEqual(['koffi@1.0.0']);
   expect(unneeded(run({ build: 'ffffffffffff' }))).toEqual([`${BUILD}.build`, basename(root)].sort());
@@ -97,8 +108,10 @@ it('every optional dependency of the package is kept', () => {
 it('the libraries of Node.js are named only if its version is the same', () => {
   const own = { nodeVersion: 'v20.1.0', nodeLibraries: { icu: '2', tz: 'a' }, packages: {} };
   expect(environmentChanges(own, own)).toEqual({ node: [], packages: [] });
-  expect(environmentChanges({ ...own, nodeLibraries: { icu: '1', tz: 'a' }, packages: { pyodide: '3' } }, own))
-    .toEqual({ node: ['icu 1, here 2'], packages: ['pyodide 3, here none'] });
-  expect(environmentChanges({ nodeVersion: 'v22.0.0', nodeLibraries: { icu: '1' } }, own).node)
-    .toEqual(['Node.js v22.0.0, here v20.1.0']);
+  expect(environmentChanges({ ...own, nodeLibraries: { icu: '1', tz: 'a' }, packages: { pyodide: '3' } }, own)).toEqual(
+    { node: ['icu 1, here 2'], packages: ['pyodide 3, here none'] },
+  );
+  expect(environmentChanges({ nodeVersion: 'v22.0.0', nodeLibraries: { icu: '1' } }, own).node).toEqual([
+    'Node.js v22.0.0, here v20.1.0',
+  ]);
 });

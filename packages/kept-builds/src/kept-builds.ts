@@ -6,13 +6,29 @@
 //   PACKAGE@VERSION/         an optional package
 
 import { createHash, randomUUID } from 'node:crypto';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, statfsSync, symlinkSync,
-  writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  statfsSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type RunManifest, buildHash } from '@netreel/runtime';
 import { archiveName, isBuildName, ownArchive, unpackBuild } from './archive.js';
-import { type InstalledPackage, OPTIONAL_PACKAGES, addonsOf, copyPackage, installedPackages, linkTree }
-  from './optional-packages.js';
+import {
+  type InstalledPackage,
+  OPTIONAL_PACKAGES,
+  addonsOf,
+  copyPackage,
+  installedPackages,
+  linkTree,
+} from './optional-packages.js';
 
 export interface KeptBuild {
   readonly archive: string;
@@ -84,15 +100,22 @@ export class KeptBuilds {
   /** The build that recorded a run. */
   find({ build }: Pick<RunManifest, 'build'>): KeptBuild | undefined {
     if (!isBuildName(build)) return undefined;
-    return [{ archive: join(this.folder, archiveName(build)), isReceived: false },
-      { archive: join(this.folder, `${build}.received`), isReceived: true }].find(({ archive }) => existsSync(archive));
+    return [
+      { archive: join(this.folder, archiveName(build)), isReceived: false },
+      { archive: join(this.folder, `${build}.received`), isReceived: true },
+    ].find(({ archive }) => existsSync(archive));
   }
 
   /** Returns the folder of an installation of the build, with the packages that recorded the run. */
-  unpack({ archive }: KeptBuild, manifest: RunManifest):
-  { readonly root: string; readonly missing: readonly MissingPackage[] } {
+  unpack(
+    { archive }: KeptBuild,
+    manifest: RunManifest,
+  ): { readonly root: string; readonly missing: readonly MissingPackage[] } {
     const { folders, missing } = this.packagesFor(manifest);
-    const key = createHash('sha256').update(JSON.stringify([archive, [...folders]])).digest('hex').slice(0, 16);
+    const key = createHash('sha256')
+      .update(JSON.stringify([archive, [...folders]]))
+      .digest('hex')
+      .slice(0, 16);
     const root = this.create(`${manifest.build!}.${key}`, (draft) => {
       unpackBuild(archive, draft);
       writeFileSync(join(draft, 'package.json'), JSON.stringify({ name: 'netreel', gitHead: manifest.commit }));
@@ -109,11 +132,13 @@ export class KeptBuilds {
     if (!existsSync(this.folder)) return [];
     const builds = new Set(runs.map(({ build }) => build));
     const packages = new Set(runs.flatMap(recordedPackages).map(([name, version]) => packageEntry(name, version)));
-    return readdirSync(this.folder).filter((entry) => {
-      if (entry.startsWith(DRAFT)) return nowMs - modifiedMs(join(this.folder, entry), nowMs) > DRAFT_AGE_MS_MAX;
-      const [build] = entry.split('.');
-      return isBuildName(build) ? !builds.has(build) : entry.includes('@') && !packages.has(entry);
-    }).map((entry) => join(this.folder, entry));
+    return readdirSync(this.folder)
+      .filter((entry) => {
+        if (entry.startsWith(DRAFT)) return nowMs - modifiedMs(join(this.folder, entry), nowMs) > DRAFT_AGE_MS_MAX;
+        const [build] = entry.split('.');
+        return isBuildName(build) ? !builds.has(build) : entry.includes('@') && !packages.has(entry);
+      })
+      .map((entry) => join(this.folder, entry));
   }
 
   /** Where the recorded version of a package is not to be had, the installed one takes its place. */

@@ -21,8 +21,9 @@ let installed: readonly InstalledPackage[] | undefined;
 
 /** Those that this process would load: from beside Netreel, or else from the project in the working folder. */
 export function installedPackages(): readonly InstalledPackage[] {
-  return installed ??= OPTIONAL_PACKAGES
-    .flatMap((name) => findPackage(name, __dirname) ?? findPackage(name, process.cwd()) ?? []);
+  return (installed ??= OPTIONAL_PACKAGES.flatMap(
+    (name) => findPackage(name, __dirname) ?? findPackage(name, process.cwd()) ?? [],
+  ));
 }
 
 /** Looks in the node_modules of `from` and of each folder above it, as Node.js does. */
@@ -30,8 +31,10 @@ export function findPackage(name: string, from: string): InstalledPackage | unde
   const folder = join(from, 'node_modules', name);
   const file = join(folder, 'package.json');
   if (!existsSync(file)) return dirname(from) === from ? undefined : findPackage(name, dirname(from));
-  const { version, optionalDependencies = {} } = JSON.parse(readFileSync(file, 'utf8')) as
-    { readonly version: string; readonly optionalDependencies?: object };
+  const { version, optionalDependencies = {} } = JSON.parse(readFileSync(file, 'utf8')) as {
+    readonly version: string;
+    readonly optionalDependencies?: object;
+  };
   return { name, version, folder: realpathSync(folder), addons: Object.keys(optionalDependencies) };
 }
 

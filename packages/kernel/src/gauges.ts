@@ -8,7 +8,10 @@ import type { QdiscCounters } from './qdisc/discipline.js';
 import type { LinkRow } from './tables.js';
 
 /** A path's MTU as a router has told it. */
-export interface LearntMtu { readonly mtu: number; readonly restNs: number }
+export interface LearntMtu {
+  readonly mtu: number;
+  readonly restNs: number;
+}
 
 /** A reading is undefined where nothing has been counted. */
 export interface Gauges {

@@ -25,8 +25,15 @@ interface LinkTraits {
 const USUAL = { isVirtual: true, isMovable: true, hasOperState: true, hasSpeed: true, queues: 1, tsoMaxBytes: 65_536 };
 
 const TABLE = {
-  loopback: { ...USUAL, carrier: 'always', driver: '', isVirtual: false, isMovable: false, hasOperState: false,
-    hasSpeed: false },
+  loopback: {
+    ...USUAL,
+    carrier: 'always',
+    driver: '',
+    isVirtual: false,
+    isMovable: false,
+    hasOperState: false,
+    hasSpeed: false,
+  },
   veth: { ...USUAL, carrier: 'peer', driver: 'veth', queues: 2, tsoMaxBytes: 524_280 },
   bridge: { ...USUAL, carrier: 'ports', driver: 'bridge', isMovable: false, tsoMaxBytes: 524_280 },
   vxlan: { ...USUAL, carrier: 'always', driver: 'vxlan', hasOperState: false },

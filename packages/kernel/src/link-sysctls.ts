@@ -31,11 +31,14 @@ const FOLDERS = {
 };
 
 /** By keys without `net.` and the interface, such as `ipv4.conf.rp_filter`. */
-export const LINK_SYSCTLS: ReadonlyMap<string, string> = new Map(Object.entries(FOLDERS).flatMap(([folder, list]) =>
-  list.split(/\s+/).map((entry) => {
-    const [name, value = '0'] = entry.split('=');
-    return [`${folder}.${name}`, value] as const;
-  })));
+export const LINK_SYSCTLS: ReadonlyMap<string, string> = new Map(
+  Object.entries(FOLDERS).flatMap(([folder, list]) =>
+    list.split(/\s+/).map((entry) => {
+      const [name, value = '0'] = entry.split('=');
+      return [`${folder}.${name}`, value] as const;
+    }),
+  ),
+);
 
 /** The parts of `net.ipv4.conf.eth0.rp_filter`; undefined for a sysctl that is not one of a single interface. */
 export function parseLinkSysctl(key: string): { readonly link: string; readonly setting: string } | undefined {
@@ -46,6 +49,12 @@ export function parseLinkSysctl(key: string): { readonly link: string; readonly 
 
 /** The value of one of {@link LINK_SYSCTLS}. `forwarding`: net.ipv4.ip_forward of the link's namespace. */
 export function linkSysctl(link: LinkRow, setting: string, forwarding: boolean): string | undefined {
-  return link.base.sysctls?.[setting] ?? (setting === 'ipv6.conf.mtu' ? String(link.mtu)
-    : setting === 'ipv4.conf.forwarding' ? String(Number(forwarding)) : LINK_SYSCTLS.get(setting));
+  return (
+    link.base.sysctls?.[setting]
+    ?? (setting === 'ipv6.conf.mtu'
+      ? String(link.mtu)
+      : setting === 'ipv4.conf.forwarding'
+        ? String(Number(forwarding))
+        : LINK_SYSCTLS.get(setting))
+  );
 }

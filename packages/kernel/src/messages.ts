@@ -1,8 +1,22 @@
 // Control messages between hosts are no frames, yet a user's rules, routes and qdiscs must act on them. While there are
 // any, each message is shown to them as a packet with its protocol, addresses and ports.
 
-import { ETHERNET, ETHERTYPE, type Frame, IPV4, IPV4_FRAGMENT, type Ipv4, PROTOCOL, TCP, TCP_FLAG, UDP_NO_CHECKSUM,
-  writeEthernetHeader, writeIpv4Header, writeTcpHeader, writeUdpHeader } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  IPV4,
+  IPV4_FRAGMENT,
+  type Ipv4,
+  PROTOCOL,
+  TCP,
+  TCP_FLAG,
+  UDP_NO_CHECKSUM,
+  writeEthernetHeader,
+  writeIpv4Header,
+  writeTcpHeader,
+  writeUdpHeader,
+} from '@netreel/wire';
 import type { Kernel } from './kernel.js';
 import { PACKET_HEADROOM } from './network/packet.js';
 import { lookUpRoute } from './policy/look-up.js';
@@ -11,8 +25,10 @@ import type { LinkRow } from './tables.js';
 /** The packet that a message stands for. `isNew`: it is the first of its connection. */
 export interface MessageHeader {
   readonly protocol: 'tcp' | 'udp';
-  readonly source: Ipv4; readonly sourcePort: number;
-  readonly target: Ipv4; readonly targetPort: number;
+  readonly source: Ipv4;
+  readonly sourcePort: number;
+  readonly target: Ipv4;
+  readonly targetPort: number;
   readonly isNew: boolean;
 }
 
@@ -24,17 +40,27 @@ const TTL = 64;
 export class MessagePath {
   private sent = 0;
 
-  constructor(private readonly kernel: Kernel, private readonly link: LinkRow) {}
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly link: LinkRow,
+  ) {}
 
   /** Whether a user has put anything in their way. */
   get isObstructed(): boolean {
-    const { kernel: { tables }, link: { netns, index } } = this;
+    const {
+      kernel: { tables },
+      link: { netns, index },
+    } = this;
     const { qdiscs, policy } = tables.netns.get(netns)!;
     const filter = tables.filters.get(netns);
     const chains = filter?.tables.get('filter');
-    return (filter?.typedRules[4] ?? 0) > 0 || ['INPUT', 'OUTPUT'].some((name) => chains?.get(name)?.policy === 'DROP')
-      || qdiscs.some(({ link }) => link === index) || policy.routes.some(({ kind }) => kind !== 'unicast')
-      || policy.rules.some(({ action }) => action !== 'lookup');
+    return (
+      (filter?.typedRules[4] ?? 0) > 0
+      || ['INPUT', 'OUTPUT'].some((name) => chains?.get(name)?.policy === 'DROP')
+      || qdiscs.some(({ link }) => link === index)
+      || policy.routes.some(({ kind }) => kind !== 'unicast')
+      || policy.rules.some(({ action }) => action !== 'lookup')
+    );
   }
 
   /** Calls `leave` when the message has passed them all, if it ever does. */
@@ -72,8 +98,17 @@ export class MessagePath {
     const { buffer, start } = frame;
     const at = start + IPV4.LENGTH;
     buffer.fill(0, start, frame.end);
-    writeIpv4Header(buffer, start, PACKET_BYTES, ++this.sent & 0xffff, IPV4_FRAGMENT.dontFragment, TTL,
-      PROTOCOL[protocol], source, target);
+    writeIpv4Header(
+      buffer,
+      start,
+      PACKET_BYTES,
+      ++this.sent & 0xffff,
+      IPV4_FRAGMENT.dontFragment,
+      TTL,
+      PROTOCOL[protocol],
+      source,
+      target,
+    );
     if (protocol === 'udp') writeUdpHeader(buffer, at, sourcePort, targetPort, frame.end - at, UDP_NO_CHECKSUM);
     else writeTcpHeader(buffer, at, sourcePort, targetPort, 0, 0, TCP.LENGTH, isNew ? TCP_FLAG.syn : TCP_FLAG.ack, 0);
     return frame;

@@ -7,8 +7,20 @@ import { type KernelTables, type LinkRow, type NetnsRow, emptyKernelTables } fro
 const EVENTS: readonly KernelEvent[] = [
   { type: 'NetnsAdded', netns: 'one' },
   { type: 'ForwardingSet', netns: 'one', enabled: true },
-  { type: 'LinkAdded', link: 5, netns: 'one', name: 'eth0', kind: 'veth', mac: 0x0242_0a00_0002, mtu: 1450, peer: 6,
-    parent: 0, vni: 0, local: 0, port: 0 },
+  {
+    type: 'LinkAdded',
+    link: 5,
+    netns: 'one',
+    name: 'eth0',
+    kind: 'veth',
+    mac: 0x0242_0a00_0002,
+    mtu: 1450,
+    peer: 6,
+    parent: 0,
+    vni: 0,
+    local: 0,
+    port: 0,
+  },
   { type: 'AddressAdded', link: 5, address: 0x0a00_0002, prefix: 24 },
   { type: 'RouteAdded', netns: 'one', destination: 0, prefix: 0, gateway: 0x0a00_0001, link: 5, source: 0, metric: 0 },
 ];
@@ -21,8 +33,14 @@ function tablesAfter(events: readonly KernelEvent[]): KernelTables {
 
 describe('the row of a link', () => {
   const row: LinkRow = tablesAfter(EVENTS).links.get(5)!;
-  const told = ({ name, kind, mac, mtu, peer, addresses }: LinkRow): object =>
-    ({ name, kind, mac, mtu, peer, addresses });
+  const told = ({ name, kind, mac, mtu, peer, addresses }: LinkRow): object => ({
+    name,
+    kind,
+    mac,
+    mtu,
+    peer,
+    addresses,
+  });
 
   it('is not copied by spread, and the compiler refuses it', () => {
     // @ts-expect-error: a spread has no getters.
@@ -35,8 +53,14 @@ describe('the row of a link', () => {
   });
 
   it('is whole again after it was kept as a plain object', () => {
-    expect(told(Link.revive(structuredClone(row)))).toEqual({ name: 'eth0', kind: 'veth', mac: 0x0242_0a00_0002,
-      mtu: 1450, peer: 6, addresses: [{ address: 0x0a00_0002, prefix: 24 }] });
+    expect(told(Link.revive(structuredClone(row)))).toEqual({
+      name: 'eth0',
+      kind: 'veth',
+      mac: 0x0242_0a00_0002,
+      mtu: 1450,
+      peer: 6,
+      addresses: [{ address: 0x0a00_0002, prefix: 24 }],
+    });
   });
 });
 
@@ -55,7 +79,10 @@ describe('the row of a namespace', () => {
 
   it('is whole again after it was kept as a plain object', () => {
     const { forwarding, links, routes } = Namespace.revive(structuredClone(row));
-    expect({ forwarding, links, routes }).toEqual({ forwarding: true, links: [5],
-      routes: [{ destination: 0, prefix: 0, gateway: 0x0a00_0001, link: 5, source: 0, metric: 0 }] });
+    expect({ forwarding, links, routes }).toEqual({
+      forwarding: true,
+      links: [5],
+      routes: [{ destination: 0, prefix: 0, gateway: 0x0a00_0001, link: 5, source: 0, metric: 0 }],
+    });
   });
 });

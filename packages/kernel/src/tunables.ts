@@ -2,8 +2,10 @@
 // (Documentation/networking/ip-sysctl.rst). A new namespace has the defaults, not the values of its host.
 
 /** The values of one namespace. */
-export type Tunables = { readonly [Key in TunableKey]: number }
-  & { readonly [PORT_RANGE]: PortRange; readonly [RESERVED_PORTS]?: readonly PortRange[] };
+export type Tunables = { readonly [Key in TunableKey]: number } & {
+  readonly [PORT_RANGE]: PortRange;
+  readonly [RESERVED_PORTS]?: readonly PortRange[];
+};
 /** The first and the last port. */
 export type PortRange = readonly [first: number, last: number];
 type TunableKey = keyof typeof INTEGERS;

@@ -31,7 +31,9 @@ export function cpuObserver(lab: () => LabFold, computed?: CpuListener): CallObs
     wants: () => false,
     called: () => undefined,
     computed(sample) {
-      const rows = lab().hosts().map(({ tables }) => tables.engine.containers.get(sample.container));
+      const rows = lab()
+        .hosts()
+        .map(({ tables }) => tables.engine.containers.get(sample.container));
       const name = rows.find((row) => row !== undefined)?.name ?? '';
       const line = busy.add(name, sample);
       if (line !== undefined) reportBusyProgram(line);

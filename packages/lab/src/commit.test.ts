@@ -7,8 +7,11 @@ import { checkedOut, checkoutOf } from './commit.js';
 const folder = mkdtempSync(join(tmpdir(), 'netreel-commit-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const root = join(folder, 'check out');
-const git = (...words: string[]): string => execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@localhost',
-  '-C', root, ...words], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
+const git = (...words: string[]): string =>
+  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@localhost', '-C', root, ...words], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
+  }).trim();
 
 describe('the commit of a checkout', () => {
   beforeAll(() => {
@@ -40,11 +43,15 @@ describe('the commit of a checkout', () => {
 it('an installed package is got from where it was installed from', () => {
   const modules = join(folder, 'project', 'node_modules');
   mkdirSync(join(modules, 'netreel'), { recursive: true });
-  const lock = (resolved: string): void => writeFileSync(join(modules, '.package-lock.json'),
-    JSON.stringify({ packages: { 'node_modules/netreel': { resolved } } }));
+  const lock = (resolved: string): void =>
+    writeFileSync(
+      join(modules, '.package-lock.json'),
+      JSON.stringify({ packages: { 'node_modules/netreel': { resolved } } }),
+    );
   lock('git+file:///src/netreel#1234');
-  expect(checkoutOf('abcd', join(modules, 'netreel')).command)
-    .toMatch(/^git clone file:\/\/\/src\/netreel (\S+-abcd) && git -C \1 checkout --detach abcd$/);
+  expect(checkoutOf('abcd', join(modules, 'netreel')).command).toMatch(
+    /^git clone file:\/\/\/src\/netreel (\S+-abcd) && git -C \1 checkout --detach abcd$/,
+  );
   lock('file:netreel.tgz');
   expect(checkoutOf('abcd', join(modules, 'netreel')).needsClone).toBe(true);
   writeFileSync(join(modules, 'netreel', 'package.json'), '{ "repository": { "url": "git+ssh://example.org/n.git" } }');

@@ -8,8 +8,14 @@ export { startDetached } from './live/detach.js';
 export { needsInventory, withNames } from './live/fault-names.js';
 export type { FaultRequest } from './live/fault-registry.js';
 export { addressOf, findLab, findOwnLab, mustFindLab, storeLiveRuns } from './live/find.js';
-export { type ListenAddress, certifies, checkedTlsFiles, isLoopback, listenAddress,
-  originOf } from './live/listen-address.js';
+export {
+  type ListenAddress,
+  certifies,
+  checkedTlsFiles,
+  isLoopback,
+  listenAddress,
+  originOf,
+} from './live/listen-address.js';
 export type { LivePacketNews } from './live/live-packets.js';
 export type { PreparedLab } from './live/embedded-lab.js';
 export type { LabPast } from './fork/lab-past.js';
@@ -68,8 +74,14 @@ export type { RunObserver } from './record/record-run.js';
 export { captureDevices } from './reexecute/capturing.js';
 export { Follower } from './live/follower.js';
 export { TracingObserver, namesOf } from './reexecute/packet-observer.js';
-export { OtherBuildError, isOfThisBuild, keptBuildOf, mustBeSameCode, mustHavePayloads,
-  otherBuildBehind } from './reexecute/other-build.js';
+export {
+  OtherBuildError,
+  isOfThisBuild,
+  keptBuildOf,
+  mustBeSameCode,
+  mustHavePayloads,
+  otherBuildBehind,
+} from './reexecute/other-build.js';
 export { readInputs, readReplayPlan } from './reexecute/recorded-inputs.js';
 export type { ReplayPlan } from './reexecute/recorded-inputs.js';
 export { reachAt } from './reexecute/reach.js';

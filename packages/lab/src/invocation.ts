@@ -32,7 +32,10 @@ export function netreelLine(...words: readonly string[]): string {
 const references = new Map<string, readonly string[]>();
 
 export function noteReference(run: string, words: readonly string[]): void {
-  references.set(run, words.map((word) => hidePasswords(word, words)));
+  references.set(
+    run,
+    words.map((word) => hidePasswords(word, words)),
+  );
 }
 
 /** `text` without the passwords of the Redis and NATS addresses among `words`, which need not be well-formed. */
@@ -83,7 +86,10 @@ function nearestPath(script: string, cwd: string): string {
 }
 
 function onPath(name: string, environment: NodeJS.ProcessEnv): string | undefined {
-  return (environment['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)).find(isProgram);
+  return (environment['PATH'] ?? '')
+    .split(delimiter)
+    .map((folder) => join(folder, name))
+    .find(isProgram);
 }
 
 function isProgram(path: string): boolean {

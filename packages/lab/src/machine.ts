@@ -12,8 +12,10 @@ type Machine = NonNullable<RunManifest['machine']>;
 export function realImagesObstacle(): string | undefined {
   const obstacle = whyGuestsCannotRun();
   if (obstacle !== undefined && process.env['NETREEL_OUTER_CALL'] !== undefined) {
-    return `real images cannot run in the container of --in-docker: ${obstacle.cause}. They need an image with glibc, `
-      + 'and an engine whose seccomp profile allows tracing: that of Docker 28 does, that of 20.10 does not';
+    return (
+      `real images cannot run in the container of --in-docker: ${obstacle.cause}. They need an image with glibc, `
+      + 'and an engine whose seccomp profile allows tracing: that of Docker 28 does, that of 20.10 does not'
+    );
   }
   return obstacle && `real images cannot run on this machine: ${obstacle.cause}. To run them, ${obstacle.remedy}`;
 }
@@ -25,27 +27,38 @@ export function machineFor({ images, processor }: LabSpec): Pick<RunManifest, 'm
   if (obstacle !== undefined) throw new UserError(EXIT.wrong, obstacle);
   const machine = machineFacts(processor);
   if (imagePlatform() !== `linux/${machine.architecture}`) {
-    throw new UserError(EXIT.wrong, `NETREEL_PLATFORM chooses images for ${imagePlatform()}, and this machine runs `
-      + `linux/${machine.architecture}. Unset it, or run on a worker of that platform with --on`);
+    throw new UserError(
+      EXIT.wrong,
+      `NETREEL_PLATFORM chooses images for ${imagePlatform()}, and this machine runs `
+        + `linux/${machine.architecture}. Unset it, or run on a worker of that platform with --on`,
+    );
   }
   if (processor !== undefined && machine.guestProcessor !== processor) {
     const lacking = machine.hidesProcessor ? 'some of its features' : 'CPUID faulting';
     const reason = machine.architecture === 'arm64' ? 'it is arm64' : `it lacks ${lacking}`;
-    throw new UserError(EXIT.wrong,
-      `processor: this machine cannot show ${processor}, since ${reason}. Leave the key out, or use another machine`);
+    throw new UserError(
+      EXIT.wrong,
+      `processor: this machine cannot show ${processor}, since ${reason}. Leave the key out, or use another machine`,
+    );
   }
   return { machine };
 }
 
 /** What differs here from where a run with real images was recorded, each as `NAME THEN, here NOW`. */
-export function machineChanges({ machine, lab }: RunManifest,
-  here = (): Machine => machineFacts((lab as unknown as LabSpec).processor)): readonly string[] {
+export function machineChanges(
+  { machine, lab }: RunManifest,
+  here = (): Machine => machineFacts((lab as unknown as LabSpec).processor),
+): readonly string[] {
   if (machine === undefined) return [];
-  const shown = ({ processor, kernel, hidesProcessor, guestProcessor }: Machine): Record<string, string> =>
-    ({ processor, kernel, 'CPUID faulting': hidesProcessor ? 'on' : 'off',
-      ...guestProcessor !== undefined && { 'processor of programs': guestProcessor } });
+  const shown = ({ processor, kernel, hidesProcessor, guestProcessor }: Machine): Record<string, string> => ({
+    processor,
+    kernel,
+    'CPUID faulting': hidesProcessor ? 'on' : 'off',
+    ...(guestProcessor !== undefined && { 'processor of programs': guestProcessor }),
+  });
   const now = shown(here());
-  return Object.entries(shown(machine)).filter(([name, then]) => now[name] !== then)
+  return Object.entries(shown(machine))
+    .filter(([name, then]) => now[name] !== then)
     .map(([name, then]) => `${name} ${then}, here ${now[name]!}`);
 }
 

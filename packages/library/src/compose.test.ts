@@ -13,7 +13,9 @@ beforeAll(() => {
   mkdirSync(folder);
   writeFileSync(join(folder, 'page.html'), 'hello');
 });
-afterEach(async () => { for (const lab of labs.splice(0)) await lab.end(); });
+afterEach(async () => {
+  for (const lab of labs.splice(0)) await lab.end();
+});
 afterAll(() => {
   if (before === undefined) delete process.env['NETREEL_HOME'];
   else process.env['NETREEL_HOME'] = before;
@@ -48,10 +50,14 @@ secrets: { word: { environment: WORD } }`;
 
 test.each(['20.10', '28'])('engine %s: a project works across hosts, and faults find services', async (engine) => {
   const lab = await deployed(SHOP, { engine });
-  expect([lab.hostOf('web'), lab.hostOf('web', 2), lab.hostOf('box')].map(({ name }) => name))
-    .toEqual(['host1', 'host2', 'host3']);
-  expect(await lab.hostOf('box').run('docker compose exec -T box cat /data/page /bound /run/secrets/word'))
-    .toBe('hellohelloa$b');
+  expect([lab.hostOf('web'), lab.hostOf('web', 2), lab.hostOf('box')].map(({ name }) => name)).toEqual([
+    'host1',
+    'host2',
+    'host3',
+  ]);
+  expect(await lab.hostOf('box').run('docker compose exec -T box cat /data/page /bound /run/secrets/word')).toBe(
+    'hellohelloa$b',
+  );
   expect((await lab.hostOf('box').try('docker compose exec web true')).stderr).toContain('web runs on host1, host2');
   await lab.fault({ kill: 'web.2' });
   await lab.wait('1s');
@@ -60,9 +66,11 @@ test.each(['20.10', '28'])('engine %s: a project works across hosts, and faults 
 });
 
 test.each<Fault>([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
-  'after %j a container has the address that a bridge would give it, and is reached there', async (fault) => {
-    const lab = await deployed('services: { a: { image: nginx }, b: { image: nginx, restart: always } }',
-      { engine: '28' });
+  'after %j a container has the address that a bridge would give it, and is reached there',
+  async (fault) => {
+    const lab = await deployed('services: { a: { image: nginx }, b: { image: nginx, restart: always } }', {
+      engine: '28',
+    });
     const fetch = (): Promise<string> => lab.hostOf('a').run('docker compose exec -T a wget -qO- -T 1 10.0.1.3');
     expect(await fetch()).toContain('nginx');
     await lab.fault(fault);
@@ -70,18 +78,21 @@ test.each<Fault>([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
     expect(await fetch()).toContain('nginx');
     await lab.wait('2m');
     expect(await fetch()).toContain('nginx');
-  });
+  },
+);
 
 test('a dependency that fails is named with its health check and its log', async () => {
-  await expect(deployed(`services:
+  await expect(
+    deployed(`services:
     db: { image: busybox, command: sh -c "echo no disk; sleep 99", healthcheck: { test: echo sick; false, retries: 1 } }
-    web: { image: nginx, depends_on: { db: { condition: service_healthy } } }`))
-    .rejects.toThrow(/container shop-db-1 is unhealthy[^]*sick[^]*no disk/);
+    web: { image: nginx, depends_on: { db: { condition: service_healthy } } }`),
+  ).rejects.toThrow(/container shop-db-1 is unhealthy[^]*sick[^]*no disk/);
 });
 
 test('a service that fails right after its start fails the deployment', async () => {
-  await expect(deployed('services: { a: { image: busybox, command: sh -c "sleep 0.3; exit 3" } }'))
-    .rejects.toThrow('container shop-a-1 exited (3)');
+  await expect(deployed('services: { a: { image: busybox, command: sh -c "sleep 0.3; exit 3" } }')).rejects.toThrow(
+    'container shop-a-1 exited (3)',
+  );
 });
 
 test('the built-in client brings a project up, recreates what has changed, and takes it down', async () => {
@@ -95,8 +106,9 @@ volumes: { data: }`;
   await typed('WORD=1 docker compose up -d');
   expect(await typed('docker compose up --wait')).toMatch(/app-a-1 {2}Recreated[^]*app-b-1 {2}Running/);
   expect(await typed('docker compose logs a; docker compose exec -T a cat /v/log')).toBe('a-1  | 2\n1\n2\n');
-  expect(await typed('docker compose run --rm -T --entrypoint ls b /d; docker compose ps -a --services'))
-    .toBe('hook\na\nb\n');
+  expect(await typed('docker compose run --rm -T --entrypoint ls b /d; docker compose ps -a --services')).toBe(
+    'hook\na\nb\n',
+  );
   expect(await typed('docker run --rm -v .:/here busybox ls /here')).toBe('compose.yaml\n');
   await typed('docker compose down -v');
   expect(await typed('docker ps -aq; docker volume ls -qf name=app; docker network ls -qf name=app')).toBe('');
@@ -133,12 +145,14 @@ test('pre_start runs once for all replicas, before each start but not at a resta
 });
 
 test('a failed step of pre_start keeps its service from starting', async () => {
-  await expect(deployed('services: { a: { image: busybox, pre_start: [{ command: ls /missing }] } }'))
-    .rejects.toThrow(/pre_start\[0\] exited with code 1[^]*\/missing/);
+  await expect(deployed('services: { a: { image: busybox, pre_start: [{ command: ls /missing }] } }')).rejects.toThrow(
+    /pre_start\[0\] exited with code 1[^]*\/missing/,
+  );
 });
 
 test('COMPOSE_COMPATIBILITY joins names by underscores', async () => {
-  const lab = await deployed('services: { a: { image: busybox, tty: true } }',
-    { compose: { files: folder, environment: { COMPOSE_COMPATIBILITY: 'true' } } });
+  const lab = await deployed('services: { a: { image: busybox, tty: true } }', {
+    compose: { files: folder, environment: { COMPOSE_COMPATIBILITY: 'true' } },
+  });
   expect(await lab.hostOf('a').run('docker ps --format {{.Names}}')).toBe('shop_a_1\n');
 });

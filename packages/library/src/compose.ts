@@ -43,6 +43,9 @@ export interface StackOptions extends Omit<ComposeOptions, 'profiles' | 'placeme
 export function composeKey(given: string | readonly string[] | ComposeOptions, key = 'compose'): unknown {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) return given;
   const { envFile, wait, ...rest } = given as ComposeOptions;
-  return { ...rest, 'env-file': envFile,
-    wait: wait === undefined || wait === false ? wait : `${nanosecondsOf(`${key}.wait`, wait)}ns` };
+  return {
+    ...rest,
+    'env-file': envFile,
+    'wait': wait === undefined || wait === false ? wait : `${nanosecondsOf(`${key}.wait`, wait)}ns`,
+  };
 }

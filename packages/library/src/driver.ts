@@ -22,7 +22,10 @@ const WINDOWS_A_BATCH = 256;
 /** Batches until others in this process get a turn: a runner ends tests that take too long. */
 const BATCHES_A_TURN = 16;
 
-const turn = (): Promise<void> => new Promise((resolve) => { setImmediate(resolve); });
+const turn = (): Promise<void> =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** The nodes of a lab, and who acts on them. */
 export interface Stage {
@@ -39,17 +42,29 @@ export interface Stage {
 /** A search makes the stage itself, to add its faults and checks. */
 export type StageMaker = (guests: Guests, sink: CommitSink) => Stage;
 
-const plainStage = ({ lab, files }: PlannedLab): StageMaker => (guests, sink) => {
-  const operator = new LabOperator(lab, files);
-  const maker = new NodeMaker(guests);
-  const assertions = new AssertionCheck(lab);
-  const world = new World(lab, { become: (machine) => maker.become(machine), sink(commit, node) {
-    sink(commit, node);
-    for (const record of commit.records) if (record.body.type === 'AssertionReported') assertions.see({ node, record });
-  } });
-  return { operator, maker, world, step: () => world.step(operator), close: () => maker.close(),
-    failedAssertions: assertions.failures };
-};
+const plainStage =
+  ({ lab, files }: PlannedLab): StageMaker =>
+  (guests, sink) => {
+    const operator = new LabOperator(lab, files);
+    const maker = new NodeMaker(guests);
+    const assertions = new AssertionCheck(lab);
+    const world = new World(lab, {
+      become: (machine) => maker.become(machine),
+      sink(commit, node) {
+        sink(commit, node);
+        for (const record of commit.records)
+          if (record.body.type === 'AssertionReported') assertions.see({ node, record });
+      },
+    });
+    return {
+      operator,
+      maker,
+      world,
+      step: () => world.step(operator),
+      close: () => maker.close(),
+      failedAssertions: assertions.failures,
+    };
+  };
 
 export class Driver {
   readonly operator: LabOperator;
@@ -66,13 +81,21 @@ export class Driver {
 
   private readonly lab: LabSpec;
 
-  private constructor(planned: PlannedLab, private readonly recorder: Recorder, private readonly stageOf?: StageMaker) {
+  private constructor(
+    planned: PlannedLab,
+    private readonly recorder: Recorder,
+    private readonly stageOf?: StageMaker,
+  ) {
     const { lab, images } = planned;
     this.lab = lab;
     const debugging = new OpenDebugging(lab, () => this.maker.nodes);
-    this.stage = (stageOf ?? plainStage(planned))({
-      ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
-      ...(images === undefined ? {} : { programs: images.programs }) }, recorder.sink);
+    this.stage = (stageOf ?? plainStage(planned))(
+      {
+        ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
+        ...(images === undefined ? {} : { programs: images.programs }),
+      },
+      recorder.sink,
+    );
     ({ operator: this.operator, maker: this.maker, world: this.world } = this.stage);
     this.maker.onFailure = failureLog();
     if (images !== undefined) this.operator.loadImages(images.archive);
@@ -114,8 +137,12 @@ export class Driver {
       throw new UserError(EXIT.wrong, 'a lab of explore has no Docker socket: a real client would not repeat its run');
     }
     if (this.sockets === undefined) {
-      this.sockets = new HostSockets(this.lab, this.operator, () => this.loop?.wake(),
-        (host, container) => (this.maker.nodes.get(host) as HostNode).runs(container));
+      this.sockets = new HostSockets(
+        this.lab,
+        this.operator,
+        () => this.loop?.wake(),
+        (host, container) => (this.maker.nodes.get(host) as HostNode).runs(container),
+      );
       await this.living;
       this.loop = new LiveLoop(this.liveWorld(this.sockets), 'max', () => wallClock.nowMs());
       this.operator.clock = () => this.loop!.now();
@@ -140,8 +167,13 @@ export class Driver {
     await this.recorder.flush();
     await this.recorder.close();
     const { recordCount, frameCount } = this.world;
-    return { until: this.operator.until, records: recordCount, frames: frameCount, history: this.recorder.history(),
-      caveats: this.recorder.caveats.groups() };
+    return {
+      until: this.operator.until,
+      records: recordCount,
+      frames: frameCount,
+      history: this.recorder.history(),
+      caveats: this.recorder.caveats.groups(),
+    };
   }
 
   private async live(): Promise<void> {

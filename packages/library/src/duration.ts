@@ -9,8 +9,12 @@ export type Duration = number | `${number}${'ns' | 'us' | 'ms' | 's' | 'm' | 'h'
 
 /** In nanoseconds; a mistake is told under `key`. */
 export function nanosecondsOf(key: string, given: Duration): number {
-  const read = typeof given === 'number' ? ofMilliseconds(given) : typeof given === 'string' ? readDuration(given)
-    : { problem: `expected milliseconds or a string such as '5s', not ${JSON.stringify(given)}` };
+  const read =
+    typeof given === 'number'
+      ? ofMilliseconds(given)
+      : typeof given === 'string'
+        ? readDuration(given)
+        : { problem: `expected milliseconds or a string such as '5s', not ${JSON.stringify(given)}` };
   if (typeof read === 'number') return read;
   throw new UserError(EXIT.wrong, `${key}: ${read.problem}`);
 }

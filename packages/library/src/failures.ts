@@ -44,7 +44,12 @@ export class CommandFailed extends Error {
   readonly seed: number;
 
   /** `host` and `line`: where the command ran, and its text. */
-  constructor(readonly host: string, readonly line: string, result: Result, place: FailurePlace) {
+  constructor(
+    readonly host: string,
+    readonly line: string,
+    result: Result,
+    place: FailurePlace,
+  ) {
     const said = lastLines(result.stderr === '' ? result.stdout : result.stderr);
     const end = result.exit === -1 ? 'did not end in time' : `exit status ${result.exit}`;
     super([`${host} $ ${line}`, ...said, `${end}, ${whereabouts(place)}`, ...wayBack(place)].join('\n  '));
@@ -65,7 +70,11 @@ export class CheckFailed extends Error {
   readonly seed: number;
 
   /** `check`: its name; `complaint`: what is wrong. */
-  constructor(readonly check: string, readonly complaint: string, place: FailurePlace) {
+  constructor(
+    readonly check: string,
+    readonly complaint: string,
+    place: FailurePlace,
+  ) {
     super([`${check}: ${complaint}`, whereabouts(place), ...wayBack(place)].join('\n  '));
     this.at = place.now / 1_000_000;
     this.seed = place.seed;
@@ -82,15 +91,18 @@ function lastLines(text: string): readonly string[] {
 }
 
 /** A line or two for each check that failed. */
-export const failedChecks = (checks: readonly { readonly name: string; readonly held: boolean;
-  readonly detail: string }[]): readonly string[] =>
+export const failedChecks = (
+  checks: readonly { readonly name: string; readonly held: boolean; readonly detail: string }[],
+): readonly string[] =>
   checks.filter(({ held }) => !held).flatMap(({ name, detail }) => lastLines(`${name}: ${detail}`));
 
 const whereabouts = ({ now, seed }: FailurePlace): string => `at ${formatTime(now)}, seed ${seed}`;
 
 function wayBack({ again, seed, run, since, now, isRepeatable }: FailurePlace): readonly string[] {
   const span = since < now ? ` --from ${formatTime(since)} --to ${formatTime(now)}` : '';
-  const looks = [...isRepeatable ? [`why-lost ${run}${span}`] : [], `map ${run} ${formatTime(now)}`];
-  return [`again    NETREEL_SEED=${seed} ${again}`,
-    ...looks.map((look, place) => `${place === 0 ? 'look' : '    '}     npx --no netreel ${look}`)];
+  const looks = [...(isRepeatable ? [`why-lost ${run}${span}`] : []), `map ${run} ${formatTime(now)}`];
+  return [
+    `again    NETREEL_SEED=${seed} ${again}`,
+    ...looks.map((look, place) => `${place === 0 ? 'look' : '    '}     npx --no netreel ${look}`),
+  ];
 }

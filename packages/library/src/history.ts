@@ -1,8 +1,13 @@
 // The checkers of workloads, for histories that a test keeps itself.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type Anomaly, type ClientOperation, findChangedSum, findLostWrites, findNonLinearizable }
-  from '@netreel/checkers';
+import {
+  type Anomaly,
+  type ClientOperation,
+  findChangedSum,
+  findLostWrites,
+  findNonLinearizable,
+} from '@netreel/checkers';
 import { anomalyLines } from '@netreel/views';
 
 /** One operation of one client. Times are numbers in any one unit, such as those of `lab.now`. */
@@ -38,8 +43,10 @@ export interface Model<State> {
    * The next state, and the result that the client must get; without `result` any will do. `step` may change `state` in
    * place. A list gives all that may happen. An operation named `read` must leave the state as it is.
    */
-  step(state: State, operation: HistoryOperation):
-    { state: State; result?: unknown } | readonly { state: State; result?: unknown }[];
+  step(
+    state: State,
+    operation: HistoryOperation,
+  ): { state: State; result?: unknown } | readonly { state: State; result?: unknown }[];
 }
 
 /** A history that did not pass its check. The message lists the operations that contradict each other. */
@@ -47,7 +54,10 @@ export class HistoryFailed extends Error {
   override readonly name = 'HistoryFailed';
 
   /** `kind`: such as `not linearizable` or `lost write`; `undecided` if the checker gave up. */
-  constructor(readonly kind: string, detail: string) {
+  constructor(
+    readonly kind: string,
+    detail: string,
+  ) {
     super(`${kind}: ${detail}`);
   }
 }
@@ -56,9 +66,11 @@ export class HistoryFailed extends Error {
  * Throws {@link HistoryFailed} unless the operations on each key can be put in one order that respects their times and
  * the model. The built-in models begin with `initial`, or else empty.
  */
-export function assertLinearizable<State>(history: readonly HistoryOperation[],
+export function assertLinearizable<State>(
+  history: readonly HistoryOperation[],
   model: 'register' | 'set' | 'list' | 'counter' | Model<State> = 'register',
-  { initial = null }: { readonly initial?: unknown } = {}): void {
+  { initial = null }: { readonly initial?: unknown } = {},
+): void {
   if (typeof model === 'string' && !Object.hasOwn(CHANGES_OF, model)) {
     throw new UserError(EXIT.wrong, `no model ${model}; there are ${Object.keys(CHANGES_OF).join(', ')}, or your own`);
   }
@@ -97,15 +109,23 @@ const CHANGES_OF = { register: ['write', 'cas'], set: ['add'], list: ['append'],
 function operationsOf(history: readonly HistoryOperation[], changes: readonly string[] | undefined): ClientOperation[] {
   const operations = history.map((operation, index) => {
     const { type, client = 1, start, end = Infinity, outcome = end === Infinity ? 'unknown' : 'ok' } = operation;
-    const problem = !Number.isFinite(start) || !(end >= start) ? 'start and end must be numbers, in that order'
-      : !['ok', 'failed', 'unknown'].includes(outcome) ? 'outcome must be ok, failed or unknown'
-        : changes?.includes(type) === false && type !== 'read' ? `type must be one of read, ${changes.join(', ')}` : '';
+    const problem =
+      !Number.isFinite(start) || !(end >= start)
+        ? 'start and end must be numbers, in that order'
+        : !['ok', 'failed', 'unknown'].includes(outcome)
+          ? 'outcome must be ok, failed or unknown'
+          : changes?.includes(type) === false && type !== 'read'
+            ? `type must be one of read, ${changes.join(', ')}`
+            : '';
     if (problem !== '') throw new UserError(EXIT.wrong, `history[${index}]: ${problem}`);
     return { ...operation, client, end, outcome } as ClientOperation;
   });
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok').map(({ type }) => type);
-  const lacking = !succeeded.some((type) => type !== 'read') ? 'no change was acknowledged'
-    : changes !== undefined && !succeeded.includes('read') ? 'no read was answered' : undefined;
+  const lacking = !succeeded.some((type) => type !== 'read')
+    ? 'no change was acknowledged'
+    : changes !== undefined && !succeeded.includes('read')
+      ? 'no read was answered'
+      : undefined;
   if (lacking !== undefined) throw new HistoryFailed('nothing succeeded', lacking);
   return operations;
 }

@@ -17,8 +17,12 @@ export class HostSockets {
   private readonly folder = mkdtempSync(join(tmpdir(), 'netreel-'));
 
   /** `wake`: told of each order; `runs`: whether the process of a host's container does. */
-  constructor(private readonly lab: LabSpec, private readonly operator: LabOperator, private readonly wake: () => void,
-    private readonly runs: (node: number, container: string) => boolean) {
+  constructor(
+    private readonly lab: LabSpec,
+    private readonly operator: LabOperator,
+    private readonly wake: () => void,
+    private readonly runs: (node: number, container: string) => boolean,
+  ) {
     operator.heard = [];
   }
 
@@ -26,13 +30,19 @@ export class HostSockets {
     const path = join(this.folder, `${this.lab.nodes[node]!.name}.sock`);
     let socket = this.sockets.get(node);
     if (socket === undefined) {
-      const desk = new CallDesk(() => this.operator.nextCall(), (body) => {
-        this.operator.admit(node, body);
-        this.wake();
-      }, (container) => this.runs(node, container));
+      const desk = new CallDesk(
+        () => this.operator.nextCall(),
+        (body) => {
+          this.operator.admit(node, body);
+          this.wake();
+        },
+        (container) => this.runs(node, container),
+      );
       this.desks.set(node, desk);
-      this.sockets.set(node, socket = DockerSocket.listen({ path }, withFreePorts(desk),
-        () => this.operator.engines.profileOf(node)));
+      this.sockets.set(
+        node,
+        (socket = DockerSocket.listen({ path }, withFreePorts(desk), () => this.operator.engines.profileOf(node))),
+      );
     }
     (await socket).storeImages = imageUploads(this.lab.images, nearestPlaces().home);
     return path;

@@ -20,21 +20,28 @@ export interface OwnImages {
 type DefinedImages = Readonly<Record<string, Exclude<Images[string], 'real'>>>;
 
 /** Parts the option into the value of the scenario key `images` and the images that the test defines. */
-export function splitImages(images: Images | 'any' | 'real' | undefined):
-  { readonly chosen?: string | object | undefined; readonly own?: DefinedImages | undefined } {
+export function splitImages(images: Images | 'any' | 'real' | undefined): {
+  readonly chosen?: string | object | undefined;
+  readonly own?: DefinedImages | undefined;
+} {
   if (images === undefined || images === 'any' || images === 'real') return { chosen: images };
   if (typeof images !== 'object' || images === null || Array.isArray(images)) {
-    throw new UserError(EXIT.wrong, 'images: expected images by name, { \'mycompany/app\': { … } }');
+    throw new UserError(EXIT.wrong, "images: expected images by name, { 'mycompany/app': { … } }");
   }
   const real = Object.entries(images).filter(([, image]) => image === 'real');
   const own = Object.entries(images).filter(([, image]) => image !== 'real');
-  return { chosen: real.length === 0 ? undefined : Object.fromEntries(real),
-    own: real.length > 0 && own.length === 0 ? undefined : Object.fromEntries(own) as DefinedImages };
+  return {
+    chosen: real.length === 0 ? undefined : Object.fromEntries(real),
+    own: real.length > 0 && own.length === 0 ? undefined : (Object.fromEntries(own) as DefinedImages),
+  };
 }
 
 export function readImages(images: DefinedImages): OwnImages {
   const read = Object.entries(images).map(([name, image]) => readImage(name, image));
   const programs = read.flatMap((each) => each.programs);
-  return { archive: base64Of(imageArchive(read.map(({ image }) => image))), own: programs.map(([name]) => name),
-    programs: new Map([...catalogue, ...programs]) };
+  return {
+    archive: base64Of(imageArchive(read.map(({ image }) => image))),
+    own: programs.map(([name]) => name),
+    programs: new Map([...catalogue, ...programs]),
+  };
 }

@@ -10,8 +10,19 @@ export { startLab } from './lab.js';
 export type { CheckName, HeldFault, Host, Lab, OwnCheck, Patience } from './lab.js';
 export type { LabOptions } from './options.js';
 export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
-export type { Address, Errno, Files, Operation, Program, RunOptions, Signal, Suspension, Sys, TcpSocket,
-  UdpSocket } from './program.js';
+export type {
+  Address,
+  Errno,
+  Files,
+  Operation,
+  Program,
+  RunOptions,
+  Signal,
+  Suspension,
+  Sys,
+  TcpSocket,
+  UdpSocket,
+} from './program.js';
 export { openRun } from './past.js';
 export type { HostThen, Moment, RecordedRun } from './past.js';
 export { ScenarioFailed, runScenario } from './scenario-run.js';

@@ -2,10 +2,30 @@
 // still while the program thinks.
 
 import { hostFileChange } from '@netreel/host';
-import { type AnyRecord, type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, Underlay,
-  hasRealImages, inCalendarOf } from '@netreel/sim';
-import { type CommandResult, type Heard, HostEngines, type Operator, type Order, type PendingCall, type Session,
-  TypistFiles, isLastAnswer, isOfHostFiles, openSession } from '@netreel/world';
+import {
+  type AnyRecord,
+  type HistoryRecord,
+  type LabSpec,
+  MILLISECOND,
+  NEVER,
+  type SimTime,
+  Underlay,
+  hasRealImages,
+  inCalendarOf,
+} from '@netreel/sim';
+import {
+  type CommandResult,
+  type Heard,
+  HostEngines,
+  type Operator,
+  type Order,
+  type PendingCall,
+  type Session,
+  TypistFiles,
+  isLastAnswer,
+  isOfHostFiles,
+  openSession,
+} from '@netreel/world';
 
 /** What somebody waits for: the end of a line, or a moment. */
 interface Task {
@@ -37,7 +57,10 @@ export class LabOperator implements Operator {
   private calls = 0;
   private lastAdmitted: SimTime = 0;
 
-  constructor(private readonly lab: LabSpec, files: { readonly [path: string]: string } | undefined) {
+  constructor(
+    private readonly lab: LabSpec,
+    files: { readonly [path: string]: string } | undefined,
+  ) {
     this.distanceNs = Underlay.of(lab).lookaheadNs;
     this.engines = new HostEngines(lab);
     this.files = new TypistFiles(files, lab.sharedFolders !== undefined);
@@ -72,8 +95,13 @@ export class LabOperator implements Operator {
   /** Types a line; `end` hears what came of it, or of nothing when it took longer than `limitNs`. */
   type(node: number, line: string, limitNs: number, end: Task['end']): void {
     const at = this.soonest;
-    const session = openSession(line, () => this.nextCall(), true, this.engines.profileOf(node).api,
-      this.files.on(node));
+    const session = openSession(
+      line,
+      () => this.nextCall(),
+      true,
+      this.engines.profileOf(node).api,
+      this.files.on(node),
+    );
     const task: Task = { endsAt: at + limitNs, session, node, end };
     this.tasks.add(task);
     inCalendarOf(this.lab, () => this.goOn(task, session.start(at), at));
@@ -81,10 +109,19 @@ export class LabOperator implements Operator {
 
   /** Gives every host the images of an archive, in base64, as `docker load` does. */
   loadImages(content: string): void {
-    const query = { quiet: '1', ...hasRealImages(this.lab.images) ? { simulated: '1' } : {} };
+    const query = { quiet: '1', ...(hasRealImages(this.lab.images) ? { simulated: '1' } : {}) };
     this.lab.nodes.forEach(({ kind }, node) => {
-      if (kind === 'host') this.order({ node, at: BOOT_NS, body: { type: 'ApiCalled', call: this.nextCall(), line: '',
-        request: { method: 'POST', path: '/images/load', query, body: null, content } } as AnyRecord });
+      if (kind === 'host')
+        this.order({
+          node,
+          at: BOOT_NS,
+          body: {
+            type: 'ApiCalled',
+            call: this.nextCall(),
+            line: '',
+            request: { method: 'POST', path: '/images/load', query, body: null, content },
+          } as AnyRecord,
+        });
     });
   }
 

@@ -10,8 +10,12 @@ const runs = join(home, 'runs');
 const before = process.env['NETREEL_HOME'];
 const labs: Lab[] = [];
 
-beforeAll(() => { process.env['NETREEL_HOME'] = home; });
-afterEach(async () => { for (const lab of labs.splice(0)) await lab.end(); });
+beforeAll(() => {
+  process.env['NETREEL_HOME'] = home;
+});
+afterEach(async () => {
+  for (const lab of labs.splice(0)) await lab.end();
+});
 afterAll(() => {
   if (before === undefined) delete process.env['NETREEL_HOME'];
   else process.env['NETREEL_HOME'] = before;
@@ -24,8 +28,13 @@ async function lab(options?: LabOptions): Promise<Lab> {
   return started;
 }
 
-const thrown = (work: Promise<unknown>): Promise<Error> => work.then(() => { throw new Error('nothing was thrown'); },
-  (error: Error) => error);
+const thrown = (work: Promise<unknown>): Promise<Error> =>
+  work.then(
+    () => {
+      throw new Error('nothing was thrown');
+    },
+    (error: Error) => error,
+  );
 
 const WGET = 'docker exec box wget -T 2 -qO- http://web';
 
@@ -56,15 +65,28 @@ describe('a lab in a test', () => {
   });
 
   it('does at once what is asked at once, and lets no time pass between', async () => {
-    const { hosts: [one, two], wait } = await lab({ hosts: 2 });
+    const {
+      hosts: [one, two],
+      wait,
+    } = await lab({ hosts: 2 });
     expect(wait).toBeInstanceOf(Function);
     const order: string[] = [];
-    const note = (name: string) => async (): Promise<void> => { order.push(name); };
-    await Promise.all([one!.run('sleep 3').then(note('three')), two!.run('sleep 1').then(note('one'))
-      .then(() => two!.run('sleep 1')).then(note('two'))]);
+    const note = (name: string) => async (): Promise<void> => {
+      order.push(name);
+    };
+    await Promise.all([
+      one!.run('sleep 3').then(note('three')),
+      two!
+        .run('sleep 1')
+        .then(note('one'))
+        .then(() => two!.run('sleep 1'))
+        .then(note('two')),
+    ]);
     expect(order).toEqual(['one', 'two', 'three']);
     expect(labs[0]!.now).toBeLessThan(3_200);
-    await new Promise((resolve) => { setTimeout(resolve, 20); });
+    await new Promise((resolve) => {
+      setTimeout(resolve, 20);
+    });
     const { now } = labs[0]!;
     await labs[0]!.wait(250);
     expect(labs[0]!.now - now).toBe(250);
@@ -79,7 +101,7 @@ describe('a lab in a test', () => {
       await recorded.end();
       const journal = fileJournal(runs);
       expect((await verifyRun(journal, recorded.run)).difference).toBeUndefined();
-      const summary = await journal.summary(recorded.run) as { history: string; verdict: string };
+      const summary = (await journal.summary(recorded.run)) as { history: string; verdict: string };
       expect(summary.verdict).toBe('held');
       histories.push(summary.history);
       await journal.close();
@@ -94,7 +116,9 @@ describe('a lab in a test', () => {
   });
 
   it('holds a fault as long as it says, or as its block lasts', async () => {
-    const { hosts: [one] } = await lab({ hosts: 2 });
+    const {
+      hosts: [one],
+    } = await lab({ hosts: 2 });
     const ping = async (): Promise<number> => (await one!.try('ping -c 1 -W 1 192.168.65.12')).exit;
     await labs[0]!.fault({ drop: 'all', for: 3_000 });
     expect(await ping()).toBe(1);
@@ -113,14 +137,16 @@ describe('a lab in a test', () => {
 describe('what fails', () => {
   it('is told with what it said, and with the way back', async () => {
     const failed = await lab({ hosts: 2, seed: 9 });
-    const error = await thrown(failed.host('host2').run('docker rm nobody')) as CommandFailed;
+    const error = (await thrown(failed.host('host2').run('docker rm nobody'))) as CommandFailed;
     expect(error).toBeInstanceOf(CommandFailed);
     expect(error).toMatchObject({ host: 'host2', line: 'docker rm nobody', exit: 1, stdout: '', seed: 9 });
     expect(error.stderr).toContain('No such container: nobody');
     expect(error.at).toBeCloseTo(failed.now);
     expect(error.message).toContain(error.stderr.trim());
-    expect(error.message).toContain(`NETREEL_SEED=9 npx jest ${relative(process.cwd(), __filename)} -t `
-      + '\'what fails is told with what it said, and with the way back\'');
+    expect(error.message).toContain(
+      `NETREEL_SEED=9 npx jest ${relative(process.cwd(), __filename)} -t `
+        + "'what fails is told with what it said, and with the way back'",
+    );
     expect(error.message).toContain(`npx --no netreel why-lost ${failed.run} --from `);
     expect(error.stack).toContain('lab.test.ts');
   });
@@ -136,7 +162,14 @@ describe('what fails', () => {
     const asked = await lab();
     let times = 0;
     expect(await asked.eventually(() => ++times > 3 && 'yes', { within: '5s' })).toBe('yes');
-    const error = await thrown(asked.eventually(() => { throw new Error(`${++times}`); }, { within: 2_500 }));
+    const error = await thrown(
+      asked.eventually(
+        () => {
+          throw new Error(`${++times}`);
+        },
+        { within: 2_500 },
+      ),
+    );
     expect(error.message).toBe('8');
     expect(asked.now).toBe(5_500);
   });
@@ -155,10 +188,14 @@ describe('what fails', () => {
     expect(warning).toHaveBeenCalledWith(expect.stringMatching(/had no effect.*container wbe/), 'NetreelWarning');
   });
 
-  it('is a check of one\'s own, too', async () => {
+  it("is a check of one's own, too", async () => {
     const checked = await lab({ hosts: 2 });
     await checked.check((tables) => (tables.host('host1') === undefined ? 'no host1' : undefined));
-    const error = await thrown(checked.check(function isEmpty() { return 'it is not'; }));
+    const error = await thrown(
+      checked.check(function isEmpty() {
+        return 'it is not';
+      }),
+    );
     expect(error).toBeInstanceOf(CheckFailed);
     expect(error).toMatchObject({ check: 'isEmpty', complaint: 'it is not' });
   });
@@ -170,14 +207,33 @@ describe('what fails', () => {
         return error.message.split(':')[0]!;
       });
     const { fault, check } = await lab({ hosts: 2 }).then((each) => ({
-      fault: (words: object) => each.fault(words), check: (name: string) => each.check(name as never) }));
-    expect(await messages(fault({ loss: 10 }), fault({ los: '10%' }), fault({ partition: [['host3'], ['host1']] }),
-      fault({ delay: -1 }), fault({ loss: '1%', for: '5' }), check('constructor'),
-      startLab({ hosts: 0 }), startLab({ host: 2 } as never), startLab({ underlay: { latency: 0 } })))
-      .toEqual(['fault.loss', 'fault.los', 'fault.partition.0.0', 'fault.delay', 'fault.for',
-        'no check "constructor"; there are unique-addresses, tables-agree, derived-state, plugins-agree, ' +
-          'containers-start, unique-names, no-leaks, or a function of your own',
-        'hosts', 'host', 'underlay.latency']);
+      fault: (words: object) => each.fault(words),
+      check: (name: string) => each.check(name as never),
+    }));
+    expect(
+      await messages(
+        fault({ loss: 10 }),
+        fault({ los: '10%' }),
+        fault({ partition: [['host3'], ['host1']] }),
+        fault({ delay: -1 }),
+        fault({ loss: '1%', for: '5' }),
+        check('constructor'),
+        startLab({ hosts: 0 }),
+        startLab({ host: 2 } as never),
+        startLab({ underlay: { latency: 0 } }),
+      ),
+    ).toEqual([
+      'fault.loss',
+      'fault.los',
+      'fault.partition.0.0',
+      'fault.delay',
+      'fault.for',
+      'no check "constructor"; there are unique-addresses, tables-agree, derived-state, plugins-agree, '
+        + 'containers-start, unique-names, no-leaks, or a function of your own',
+      'hosts',
+      'host',
+      'underlay.latency',
+    ]);
   });
 });
 
@@ -197,7 +253,8 @@ describe('the end of a lab', () => {
     const ended = await startLab({ images: 'any' });
     const line = JSON.stringify({ antithesis_assert: { assert_type: 'always', message: 'kept', condition: false } });
     await ended.hosts[0]!.run(
-      `docker run --name app busybox sh -c 'echo "$0" >> $ANTITHESIS_SDK_LOCAL_OUTPUT' '${line}'`);
+      `docker run --name app busybox sh -c 'echo "$0" >> $ANTITHESIS_SDK_LOCAL_OUTPUT' '${line}'`,
+    );
     const failure = await thrown(ended.end());
     expect(failure).toBeInstanceOf(CheckFailed);
     expect(failure.message).toMatch(/^always "kept": failed in app on host1/);

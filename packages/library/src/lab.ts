@@ -35,8 +35,14 @@ export interface Patience {
 }
 
 /** The name of a built-in check. */
-export type CheckName = 'tables-agree' | 'unique-addresses' | 'derived-state' | 'plugins-agree' | 'containers-start'
-  | 'unique-names' | 'no-leaks';
+export type CheckName =
+  | 'tables-agree'
+  | 'unique-addresses'
+  | 'derived-state'
+  | 'plugins-agree'
+  | 'containers-start'
+  | 'unique-names'
+  | 'no-leaks';
 /** A custom check: receives the tables of all nodes, and returns a failure message or undefined. */
 export type OwnCheck = (lab: Tables) => string | undefined;
 
@@ -53,7 +59,10 @@ interface Typist {
 /** A host of a lab: a machine with a Docker engine. */
 export class Host {
   /** @internal */
-  constructor(readonly name: string, private readonly typist: Typist) {}
+  constructor(
+    readonly name: string,
+    private readonly typist: Typist,
+  ) {}
 
   /**
    * Runs a shell line on the host, such as `docker ps -q | wc -l`, and returns its standard output. Throws
@@ -88,9 +97,12 @@ export class Host {
    * testcontainers. `Object.assign(process.env, await host.environment())`.
    */
   async environment(): Promise<{ readonly [name: string]: string }> {
-    return { DOCKER_HOST: `unix://${await this.typist.socket()}`,
+    return {
+      DOCKER_HOST: `unix://${await this.typist.socket()}`,
       // The lab ends with all its containers, and what watches over them would have to be reached from outside.
-      TESTCONTAINERS_RYUK_DISABLED: 'true', TESTCONTAINERS_HOST_OVERRIDE: '127.0.0.1' };
+      TESTCONTAINERS_RYUK_DISABLED: 'true',
+      TESTCONTAINERS_HOST_OVERRIDE: '127.0.0.1',
+    };
   }
 }
 
@@ -107,15 +119,26 @@ export class Lab implements AsyncDisposable {
   private ending: Promise<void> | undefined;
 
   /** @internal */
-  constructor(private readonly planned: PlannedLab, private readonly driver: Driver,
-    private readonly recording: Recording, private readonly test: RunningTest) {
-    this.allHosts = planned.lab.nodes.map((node, index) => ({ ...node, index })).filter(({ kind }) => kind === 'host')
+  constructor(
+    private readonly planned: PlannedLab,
+    private readonly driver: Driver,
+    private readonly recording: Recording,
+    private readonly test: RunningTest,
+  ) {
+    this.allHosts = planned.lab.nodes
+      .map((node, index) => ({ ...node, index }))
+      .filter(({ kind }) => kind === 'host')
       .sort((a, b) => a.address - b.address)
-      .map(({ name, index }) => new Host(name, {
-        type: (line, within) => this.type(index, line, within),
-        failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
-        watched: (work) => this.watched(work), now: () => this.driver.operator.until,
-        socket: () => this.socketOf(index) }));
+      .map(
+        ({ name, index }) =>
+          new Host(name, {
+            type: (line, within) => this.type(index, line, within),
+            failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
+            watched: (work) => this.watched(work),
+            now: () => this.driver.operator.until,
+            socket: () => this.socketOf(index),
+          }),
+      );
     const outsideHost = planned.lab.nodes.find(({ isOutside }) => isOutside)?.name;
     this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
   }
@@ -139,8 +162,10 @@ export class Lab implements AsyncDisposable {
   host(name: string): Host {
     const found = this.allHosts.find((host) => host.name === name);
     if (found !== undefined) return found;
-    throw new UserError(EXIT.missing,
-      `no host ${JSON.stringify(name)} in this lab; there are ${this.hosts.map((host) => host.name).join(', ')}`);
+    throw new UserError(
+      EXIT.missing,
+      `no host ${JSON.stringify(name)} in this lab; there are ${this.hosts.map((host) => host.name).join(', ')}`,
+    );
   }
 
   /** The host of a service of the project or stack; `number` chooses among replicas. Throws when there is none. */
@@ -149,12 +174,21 @@ export class Lab implements AsyncDisposable {
     const container = services.find(({ name }) => name === service)?.containers[number - 1];
     if (container !== undefined) return this.host(container.host);
     const slot = `${service}.${number}`;
-    const [newest] = this.driver.tables().hosts().flatMap(({ name, tables }) => [...tables.engine.containers.values()]
-      .filter(({ status, spec }) => status === 'running' && serviceNamesOf(spec.labels).includes(slot))
-      .map(({ startedAt = 0 }) => ({ name, startedAt }))).sort((a, b) => b.startedAt - a.startedAt);
+    const [newest] = this.driver
+      .tables()
+      .hosts()
+      .flatMap(({ name, tables }) =>
+        [...tables.engine.containers.values()]
+          .filter(({ status, spec }) => status === 'running' && serviceNamesOf(spec.labels).includes(slot))
+          .map(({ startedAt = 0 }) => ({ name, startedAt })),
+      )
+      .sort((a, b) => b.startedAt - a.startedAt);
     if (newest !== undefined) return this.host(newest.name);
-    throw new UserError(EXIT.missing, `no container ${number} of a service ${JSON.stringify(service)} in this lab; ` +
-      `the services are ${services.map(({ name }) => name).join(', ') || 'none'}`);
+    throw new UserError(
+      EXIT.missing,
+      `no container ${number} of a service ${JSON.stringify(service)} in this lab; `
+        + `the services are ${services.map(({ name }) => name).join(', ') || 'none'}`,
+    );
   }
 
   /** Lets virtual time pass. */
@@ -174,8 +208,9 @@ export class Lab implements AsyncDisposable {
     this.faultCount++;
     const until = forNs === undefined ? NEVER : operator.soonest + forNs;
     this.faults.set(id, until);
-    await this.orderEverybody(rules.map((rule) =>
-      ({ type: 'FaultOrdered', rule: { ...rule, until } }) as unknown as AnyRecord));
+    await this.orderEverybody(
+      rules.map((rule) => ({ type: 'FaultOrdered', rule: { ...rule, until } }) as unknown as AnyRecord),
+    );
     const lift = async (): Promise<void> => {
       if (this.ending !== undefined || !this.faults.delete(id)) return;
       await this.orderEverybody(rules.map((rule) => ({ type: 'FaultLifted', id: rule.id }) as AnyRecord));
@@ -212,17 +247,19 @@ export class Lab implements AsyncDisposable {
    */
   async check(check: CheckName | OwnCheck, { within = 0 }: { readonly within?: Duration } = {}): Promise<void> {
     this.mustLive();
-    const known = typeof check === 'function' ? undefined : Object.hasOwn(LAB_CHECKS, check) ? LAB_CHECKS[check]
-      : undefined;
+    const known =
+      typeof check === 'function' ? undefined : Object.hasOwn(LAB_CHECKS, check) ? LAB_CHECKS[check] : undefined;
     if (typeof check !== 'function' && known === undefined) {
-      throw new UserError(EXIT.wrong, `no check ${JSON.stringify(check)}; there are ${Object.keys(LAB_CHECKS).join(', ')
-      }, or a function of your own`);
+      throw new UserError(
+        EXIT.wrong,
+        `no check ${JSON.stringify(check)}; there are ${Object.keys(LAB_CHECKS).join(', ')}, or a function of your own`,
+      );
     }
     const ns = nanosecondsOf('within', within);
     if (ns > 0) await this.pass(ns);
     const tables = this.driver.tables();
-    const complaint = typeof check === 'function' ? check(tables)
-      : known!(0).complaint(tables, new Set(this.planned.lab.nodes.keys()));
+    const complaint =
+      typeof check === 'function' ? check(tables) : known!(0).complaint(tables, new Set(this.planned.lab.nodes.keys()));
     if (complaint === undefined || complaint === '') return;
     const name = typeof check === 'function' ? check.name || 'check' : check;
     throw this.noted(new CheckFailed(name, complaint, this.place()));
@@ -237,11 +274,16 @@ export class Lab implements AsyncDisposable {
     return this.watched(async () => {
       const { operator } = this.driver;
       const since = operator.until;
-      const { check, anomaly, history } = await runWorkload({
-        seed: this.seed, now: () => operator.until, pass: (ns) => this.pass(ns),
-        faultEnds: () => [...this.faults.values()].filter((end) => end > operator.until),
-        type: (host, line, lastsNs) => this.host(host).try(line, { within: `${lastsNs + this.planned.limitNs}ns` }),
-      }, options);
+      const { check, anomaly, history } = await runWorkload(
+        {
+          seed: this.seed,
+          now: () => operator.until,
+          pass: (ns) => this.pass(ns),
+          faultEnds: () => [...this.faults.values()].filter((end) => end > operator.until),
+          type: (host, line, lastsNs) => this.host(host).try(line, { within: `${lastsNs + this.planned.limitNs}ns` }),
+        },
+        options,
+      );
       if (anomaly === undefined) return history;
       const complaint = [`${anomaly.kind}: ${anomaly.detail}`, ...anomalyLines(anomaly)].join('\n    ');
       throw this.noted(new CheckFailed(check, complaint, this.place(since)));
@@ -267,7 +309,8 @@ export class Lab implements AsyncDisposable {
     for (const { promise } of this.pending) promise?.catch(() => undefined);
     const closed = await this.driver.close();
     const [failure] = this.driver.failedAssertions.map(({ name, detail, at = closed.until }) =>
-      this.noted(new CheckFailed(name, detail, { ...this.place(at), now: at })));
+      this.noted(new CheckFailed(name, detail, { ...this.place(at), now: at })),
+    );
     await this.recording.close(closed);
     if (failure !== undefined) throw failure;
   }
@@ -277,7 +320,8 @@ export class Lab implements AsyncDisposable {
     if (typeof line !== 'string') throw new UserError(EXIT.wrong, `expected a shell command, not ${typeof line}`);
     const limitNs = within === undefined ? this.planned.limitNs : nanosecondsOf('within', within);
     const result = await this.driver.ask<Omit<Result, 'at'> | undefined>((operator, end) =>
-      operator.type(node, line, limitNs, end));
+      operator.type(node, line, limitNs, end),
+    );
     if (result === undefined && this.ending !== undefined) {
       throw new UserError(EXIT.wrong, `the lab ended before this command did: ${line}`);
     }
@@ -296,7 +340,7 @@ export class Lab implements AsyncDisposable {
       }
     };
     this.pending.add(entry);
-    return entry.promise = watch();
+    return (entry.promise = watch());
   }
 
   private async socketOf(node: number): Promise<string> {
@@ -319,7 +363,8 @@ export class Lab implements AsyncDisposable {
   private async attempt<T>(ask: () => T | Promise<T>): Promise<{ readonly answer: T } | { readonly error: unknown }> {
     try {
       const answer = await ask();
-      return answer === false ? { error: this.noted(new CheckFailed('eventually', 'it was still false', this.place())) }
+      return answer === false
+        ? { error: this.noted(new CheckFailed('eventually', 'it was still false', this.place())) }
         : { answer };
     } catch (error) {
       return { error };
@@ -332,8 +377,14 @@ export class Lab implements AsyncDisposable {
   }
 
   private place(since = this.driver.operator.until): FailurePlace {
-    return { seed: this.seed, since, now: this.driver.operator.until, again: this.test.command, run: this.run,
-      isRepeatable: this.planned.lab.ownPrograms === undefined };
+    return {
+      seed: this.seed,
+      since,
+      now: this.driver.operator.until,
+      again: this.test.command,
+      run: this.run,
+      isRepeatable: this.planned.lab.ownPrograms === undefined,
+    };
   }
 
   private mustLive(): void {
@@ -355,8 +406,12 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
  * Starts a planned lab, and deploys its Compose project.
  * @internal
  */
-export async function openLab(planned: PlannedLab, recording: Recording, test: RunningTest, stage?: StageMaker):
-Promise<Lab> {
+export async function openLab(
+  planned: PlannedLab,
+  recording: Recording,
+  test: RunningTest,
+  stage?: StageMaker,
+): Promise<Lab> {
   const driver = await Driver.open(planned, recording.run, recording.journal, stage);
   const lab = new Lab(planned, driver, recording, test);
   try {

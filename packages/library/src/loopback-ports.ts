@@ -12,9 +12,16 @@ export class LoopbackPorts {
   /** `order` has a node take an input. */
   constructor(lab: LabSpec, maker: NodeMaker, order: (node: number, body: AnyRecord) => void) {
     // Time stands still for real clients whenever the test itself computes: that is no news to anybody.
-    this.outside = new Outside(lab, { ports: [], programs: [] }, order, () => 0,
-      (text) => process.emitWarning(`${lab.name}: ${text}`, 'NetreelWarning'));
-    maker.onOutside = (node, news) => { this.leaving.push([node, news]); };
+    this.outside = new Outside(
+      lab,
+      { ports: [], programs: [] },
+      order,
+      () => 0,
+      (text) => process.emitWarning(`${lab.name}: ${text}`, 'NetreelWarning'),
+    );
+    maker.onOutside = (node, news) => {
+      this.leaving.push([node, news]);
+    };
     maker.nodes.forEach((node, index) => {
       if (node instanceof HostNode) this.leaving.push([index, { kind: 'published', ports: node.ports.all() }]);
     });

@@ -3,8 +3,15 @@
 import { resolve } from 'node:path';
 import { liveSharing } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
-import { ScenarioData, composeFiles, defaultEngine, harReaders, hostNames, readShared,
-  scenarioOf } from '@netreel/scenario';
+import {
+  ScenarioData,
+  composeFiles,
+  defaultEngine,
+  harReaders,
+  hostNames,
+  readShared,
+  scenarioOf,
+} from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
 import type { Deployment, Step } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
@@ -71,8 +78,8 @@ export interface LabOptions {
     readonly links?: readonly { readonly between: readonly [string, string]; readonly latency: Duration }[];
   };
   /** The known Docker bugs to reproduce: those of the engine's version by default. */
-  readonly behaviour?: 'faithful' | 'fixed' | { readonly fixed: readonly string[] }
-    | { readonly faithful: readonly string[] };
+  readonly behaviour?:
+    'faithful' | 'fixed' | { readonly fixed: readonly string[] } | { readonly faithful: readonly string[] };
   /** Timeout of a command line: 10 minutes of virtual time by default. */
   readonly within?: Duration;
 }
@@ -88,8 +95,26 @@ export interface PlannedLab {
   readonly images: OwnImages | undefined;
 }
 
-const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'interleaving', 'outside', 'defaults']);
+const KEYS: ReadonlySet<string> = new Set([
+  'hosts',
+  'seed',
+  'name',
+  'files',
+  'images',
+  'share',
+  'underlay',
+  'behaviour',
+  'engine',
+  'within',
+  'compose',
+  'swarm',
+  'stack',
+  'imageLookup',
+  'processor',
+  'interleaving',
+  'outside',
+  'defaults',
+]);
 
 /**
  * The lab that options describe; a mistake is told under its key.
@@ -103,22 +128,36 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
   }
   const { chosen, own } = splitImages(given);
   const written = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
-  const value = { hosts: 1, ...written, name, seed: seedOf(options, environment),
+  const value = {
+    hosts: 1,
+    ...written,
+    name,
+    seed: seedOf(options, environment),
     ...enginesOf(engine, options.hosts, environment),
     ...(options.outside && { outside: outsideKey(options.outside) }),
     ...(chosen === undefined ? {} : { images: chosen }),
     ...(imageLookup === undefined ? {} : { 'image-lookup': imageLookup }),
     ...(compose === undefined ? {} : { compose: composeKey(compose) }),
     ...(stack === undefined ? {} : { stack: composeKey(stack, 'stack') }),
-    ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) };
+    ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }),
+  };
   const hars = Object.fromEntries([...harReaders(value, 'test')].map(([file, read]) => [file, read()]));
   const source = new ScenarioData(value, { ...hars, ...composeFiles(value, resolve('test'), environment) });
   const { lab, files, steps, compose: deployment } = scenarioOf(source);
   const sharedFolders = readShared(source, liveSharing({ paths: nearestPlaces(), notice: warn }), resolve('test'), '');
   const images = own === undefined ? undefined : readImages(own);
-  return { files, images, steps, deployment, limitNs: nanosecondsOf('within', within), lab: { ...lab,
-    ...(sharedFolders.length === 0 ? {} : { sharedFolders }),
-    ...(images === undefined || images.own.length === 0 ? {} : { ownPrograms: images.own }) } };
+  return {
+    files,
+    images,
+    steps,
+    deployment,
+    limitNs: nanosecondsOf('within', within),
+    lab: {
+      ...lab,
+      ...(sharedFolders.length === 0 ? {} : { sharedFolders }),
+      ...(images === undefined || images.own.length === 0 ? {} : { ownPrograms: images.own }),
+    },
+  };
 }
 
 /** Tests have no terminal of their own for notices. */
@@ -136,16 +175,29 @@ function enginesOf(engine: LabOptions['engine'], hosts: LabOptions['hosts'], env
   const names = hostNames(hosts ?? 1);
   const unknown = Object.keys(engine).find((name) => !names.includes(name));
   if (unknown !== undefined) throw new UserError(EXIT.wrong, `engine.${unknown}: the lab has no such host`);
-  return { engine: defaultEngine(environment), hosts: Object.fromEntries(names.map((name) =>
-    [name, Object.hasOwn(engine, name) ? { engine: String(engine[name]) } : {}])) };
+  return {
+    engine: defaultEngine(environment),
+    hosts: Object.fromEntries(
+      names.map((name) => [name, Object.hasOwn(engine, name) ? { engine: String(engine[name]) } : {}]),
+    ),
+  };
 }
 
 /** Numbers are milliseconds here, and need a unit in a scenario. */
 function withUnits(underlay: NonNullable<LabOptions['underlay']>): object {
   const { latency, links, ...rest } = underlay;
-  return { ...rest, ...(latency === undefined ? {} : { latency: spelled('underlay.latency', latency) }),
-    ...(links === undefined ? {} : { links: links.map((link, place) =>
-      ({ ...link, latency: spelled(`underlay.links.${place}.latency`, link.latency) })) }) };
+  return {
+    ...rest,
+    ...(latency === undefined ? {} : { latency: spelled('underlay.latency', latency) }),
+    ...(links === undefined
+      ? {}
+      : {
+          links: links.map((link, place) => ({
+            ...link,
+            latency: spelled(`underlay.links.${place}.latency`, link.latency),
+          })),
+        }),
+  };
 }
 
 const spelled = (key: string, time: Duration): string => `${nanosecondsOf(key, time)}ns`;

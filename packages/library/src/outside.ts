@@ -5,14 +5,16 @@ import { type Duration, nanosecondsOf } from './duration.js';
 /** A service outside the lab, such as a payment API. It needs `answers`, `har` or `container`. */
 export interface OutsideOptions {
   /** By method and path, such as `POST /v1/charges` or `GET /v1/*`. The first that matches is given. */
-  readonly answers?: { readonly [request: string]: {
-    /** 200 by default. */
-    readonly status?: number;
-    /** Header fields by name. */
-    readonly headers?: { readonly [name: string]: string };
-    /** An object is sent as JSON. */
-    readonly body?: string | object;
-  } };
+  readonly answers?: {
+    readonly [request: string]: {
+      /** 200 by default. */
+      readonly status?: number;
+      /** Header fields by name. */
+      readonly headers?: { readonly [name: string]: string };
+      /** An object is sent as JSON. */
+      readonly body?: string | object;
+    };
+  };
   /** A HAR file with answers of this name. */
   readonly har?: string;
   /** A container that plays the service, on `lab.host('internet')`. */
@@ -40,6 +42,12 @@ export interface OutsideOptions {
 
 /** @internal */
 export function outsideKey(services: { readonly [name: string]: OutsideOptions }): object {
-  return Object.fromEntries(Object.entries(services).map(([name, service]) => [name, service?.latency === undefined
-    ? service : { ...service, latency: `${nanosecondsOf(`outside.${name}.latency`, service.latency)}ns` }]));
+  return Object.fromEntries(
+    Object.entries(services).map(([name, service]) => [
+      name,
+      service?.latency === undefined
+        ? service
+        : { ...service, latency: `${nanosecondsOf(`outside.${name}.latency`, service.latency)}ns` },
+    ]),
+  );
 }

@@ -14,8 +14,11 @@ export function ownProgram(name: string, program: Program): RealProgram {
     try {
       const operation = program(sys, argv);
       if (typeof operation?.next !== 'function') {
-        throw new TypeError(`a program is a generator function, function* (sys, argv) { … }; this one returned ${
-          operation instanceof Promise ? 'a promise' : typeof operation}`);
+        throw new TypeError(
+          `a program is a generator function, function* (sys, argv) { … }; this one returned ${
+            operation instanceof Promise ? 'a promise' : typeof operation
+          }`,
+        );
       }
       const status = yield* operation;
       return typeof status === 'number' ? status : 0;
@@ -30,7 +33,7 @@ export function ownProgram(name: string, program: Program): RealProgram {
 }
 
 function show(name: string, error: unknown): void {
-  const stack = error instanceof Error ? error.stack ?? String(error) : String(error);
+  const stack = error instanceof Error ? (error.stack ?? String(error)) : String(error);
   if (shown.has(stack) || shown.size === SHOWN_MAX) return;
   shown.add(stack);
   process.stderr.write(`program ${name}: ${stack}\n`);

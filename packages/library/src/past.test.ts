@@ -5,7 +5,9 @@ import { ScenarioFailed, openRun, runScenario, startLab } from './index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-library-past-'));
 const before = process.env['NETREEL_HOME'];
-beforeAll(() => { process.env['NETREEL_HOME'] = home; });
+beforeAll(() => {
+  process.env['NETREEL_HOME'] = home;
+});
 afterAll(() => {
   if (before === undefined) delete process.env['NETREEL_HOME'];
   else process.env['NETREEL_HOME'] = before;
@@ -34,7 +36,7 @@ it('a scenario file is a test', async () => {
   writeFileSync(file, 'steps:\n  - host1: hostname\n    expect: { stdout: host1 }\nhosts: 1\n');
   expect(await runScenario(file, { seed: 4 })).toMatchObject({ verdict: 'held', seed: 4 });
   writeFileSync(file, 'hosts: 1\nsteps:\n  - host1: hostname\n    expect: { stdout: host2 }\n');
-  const error = await runScenario(file).catch((thrown: unknown) => thrown) as ScenarioFailed;
+  const error = (await runScenario(file).catch((thrown: unknown) => thrown)) as ScenarioFailed;
   expect(error).toBeInstanceOf(ScenarioFailed);
   expect(error.outcome.verdict).toBe('failed');
   expect(error.message).toContain('step 1: host1: hostname: ');

@@ -47,28 +47,44 @@ function momentIn(reference: string, at: number): Moment {
   const hosts = new Map<string | undefined, Promise<PastHost>>();
   const opened = <T>(work: (run: Awaited<ReturnType<typeof openRecorded>>) => Promise<T>): Promise<T> => {
     const paths = nearestPlaces();
-    return withRun(paths, {}, reference, () => undefined, async (journal, run) => {
-      const recorded = await openRecorded(paths, journal, run);
-      await mustHaveReached(journal, run, recorded.lab, at);
-      return work(recorded);
-    });
+    return withRun(
+      paths,
+      {},
+      reference,
+      () => undefined,
+      async (journal, run) => {
+        const recorded = await openRecorded(paths, journal, run);
+        await mustHaveReached(journal, run, recorded.lab, at);
+        return work(recorded);
+      },
+    );
   };
   const hostThen = (name: string | undefined): HostThen => {
     const ask = async (line: string): Promise<Result> => {
       let host = hosts.get(name);
-      if (host === undefined) hosts.set(name, host = opened((recorded) => pastHost(recorded, at, name)));
+      if (host === undefined) hosts.set(name, (host = opened((recorded) => pastHost(recorded, at, name))));
       const then = await host;
       const words = dockerWords(line);
-      const { exit, stdout, stderr } = words === undefined ? askShell(then, line)
-        : askDocker(then, words.map(({ text }) => text));
+      const { exit, stdout, stderr } =
+        words === undefined
+          ? askShell(then, line)
+          : askDocker(
+              then,
+              words.map(({ text }) => text),
+            );
       return { exit, stdout, stderr, at: millisecondsOf(then.at) };
     };
-    return { try: ask, run: async (line) => {
-      const { exit, stdout, stderr } = await ask(line);
-      if (exit !== 0) throw new UserError(EXIT.failed, `${line}: ${stderr.trim() || `exit status ${exit}`}`);
-      return stdout;
-    } };
+    return {
+      try: ask,
+      run: async (line) => {
+        const { exit, stdout, stderr } = await ask(line);
+        if (exit !== 0) throw new UserError(EXIT.failed, `${line}: ${stderr.trim() || `exit status ${exit}`}`);
+        return stdout;
+      },
+    };
   };
-  return { host: hostThen, tables: () => opened(async ({ lab, seeker }) =>
-    (await seeker.tablesAt(at, [...lab.nodes.keys()])).fold) };
+  return {
+    host: hostThen,
+    tables: () => opened(async ({ lab, seeker }) => (await seeker.tablesAt(at, [...lab.nodes.keys()])).fold),
+  };
 }

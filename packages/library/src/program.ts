@@ -97,8 +97,10 @@ export interface Sys {
   /** Waits for this many nanoseconds. */
   sleep(ns: number): Operation<void>;
   /** Waits until one of the sockets is readable, or until a deadline (`Infinity` for none). False on timeout. */
-  waitReadable(sockets: readonly { onReadable: (() => void) | undefined; readable(): boolean }[],
-    until: number): Operation<boolean>;
+  waitReadable(
+    sockets: readonly { onReadable: (() => void) | undefined; readable(): boolean }[],
+    until: number,
+  ): Operation<boolean>;
 
   tcpSocket(): TcpSocket;
   udpSocket(): UdpSocket;
@@ -108,7 +110,9 @@ export interface Sys {
   /** Runs another program, such as `['wget', '-qO-', 'http://db']`, and gives its exit status; 127 if there is none. */
   run(argv: readonly string[], options?: RunOptions): Operation<number>;
   /** Starts a program in the background; undefined if it does not exist. */
-  spawn(argv: readonly string[], options?: RunOptions):
-    { readonly pid: number; readonly exitCode: number | undefined; wait(): Operation<number> } | undefined;
+  spawn(
+    argv: readonly string[],
+    options?: RunOptions,
+  ): { readonly pid: number; readonly exitCode: number | undefined; wait(): Operation<number> } | undefined;
   kill(pid: number, signal: Signal): boolean;
 }

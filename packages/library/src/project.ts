@@ -5,8 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
 import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
-import { type ProjectContext, adviceOf, drillProject, initProject, serviceReports }
-  from '@netreel/project';
+import { type ProjectContext, adviceOf, drillProject, initProject, serviceReports } from '@netreel/project';
 import { MILLISECOND, MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
@@ -92,31 +91,78 @@ export interface DrillOutcome {
   /** `state` is `written`, `read`, `not-reached` or `unknown`. */
   readonly coverage: readonly { readonly service: string; readonly state: string; readonly nextStep?: string }[];
   /** One for each cause, the worst first. `accepted` is the reason under the scenario's `drill.accept`. */
-  readonly findings: readonly { readonly rule: string; readonly severity: 'failure' | 'warning';
-    readonly service: string; readonly title: string; readonly evidence: readonly string[];
-    readonly remedy?: string; readonly accepted?: string }[];
+  readonly findings: readonly {
+    readonly rule: string;
+    readonly severity: 'failure' | 'warning';
+    readonly service: string;
+    readonly title: string;
+    readonly evidence: readonly string[];
+    readonly remedy?: string;
+    readonly accepted?: string;
+  }[];
   /** One for each row and fault. `file` is the scenario that repeats it. */
-  readonly cells: readonly { readonly service: string; readonly fault: string; readonly state: string;
-    readonly recoveryNs?: number; readonly problems: readonly string[]; readonly file?: string }[];
+  readonly cells: readonly {
+    readonly service: string;
+    readonly fault: string;
+    readonly state: string;
+    readonly recoveryNs?: number;
+    readonly problems: readonly string[];
+    readonly file?: string;
+  }[];
 }
 
 /** A drill with a cell that failed. Thrown by {@link drill}. */
 export class DrillFailed extends Error {
   override readonly name = 'DrillFailed';
 
-  constructor(message: string, readonly outcome: DrillOutcome) {
+  constructor(
+    message: string,
+    readonly outcome: DrillOutcome,
+  ) {
     super(message);
   }
 }
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, har, ci,
-    openapi, requests, login, headers, visit, test, ...rest } = options;
+  const {
+    files = [],
+    images = 'real',
+    trial = true,
+    profiles,
+    envFiles,
+    hosts,
+    swarm,
+    har,
+    ci,
+    openapi,
+    requests,
+    login,
+    headers,
+    visit,
+    test,
+    ...rest
+  } = options;
   refuseUnknown(rest);
   const { written, inspection, notes } = await inNearestHome((context) =>
-    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, har, ci,
-      openapi, requests, login, headers, visit, test }));
+    initProject(context, {
+      files,
+      images,
+      trial,
+      profiles,
+      envFiles,
+      hosts,
+      swarm,
+      har,
+      ci,
+      openapi,
+      requests,
+      login,
+      headers,
+      visit,
+      test,
+    }),
+  );
   if (inspection === undefined) return { written, services: [], advice: notes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...notes] };
 }
@@ -127,28 +173,66 @@ export async function init(options: InitOptions = {}): Promise<InitOutcome> {
  */
 export async function drill(file?: string, options: DrillOptions = {}): Promise<DrillOutcome> {
   const startedMs = Date.now();
-  const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel,
-    services, faults, baseline, strict, seed, failed, time, cache, shortcuts, ...rest } = options;
+  const {
+    lasting = '10s',
+    within = '60s',
+    delay = '100ms',
+    exclude,
+    vars,
+    images,
+    parallel,
+    services,
+    faults,
+    baseline,
+    strict,
+    seed,
+    failed,
+    time,
+    cache,
+    shortcuts,
+    ...rest
+  } = options;
   refuseUnknown(rest);
-  const { report } = await inNearestHome((context) => drillProject(context, {
-    file, services, faults, baseline, strict, seed, excluded: exclude, vars: asTexts(vars), images: images && [images],
-    lastingNs: durationOf('lasting', lasting), withinNs: durationOf('within', within),
-    delayNs: durationOf('delay', delay), onlyFailed: failed, cache, shortcuts,
-    timeMs: time === undefined ? undefined : nanosecondsOf('time', time) / MILLISECOND,
-  }, {
-    isRemote: false,
-    openPool: (lab) => {
-      machineFor(lab);
-      return parallel === 0 ? localPool() : fastPool(lab, warn, parallel);
-    },
-  }));
+  const { report } = await inNearestHome((context) =>
+    drillProject(
+      context,
+      {
+        file,
+        services,
+        faults,
+        baseline,
+        strict,
+        seed,
+        excluded: exclude,
+        vars: asTexts(vars),
+        images: images && [images],
+        lastingNs: durationOf('lasting', lasting),
+        withinNs: durationOf('within', within),
+        delayNs: durationOf('delay', delay),
+        onlyFailed: failed,
+        cache,
+        shortcuts,
+        timeMs: time === undefined ? undefined : nanosecondsOf('time', time) / MILLISECOND,
+      },
+      {
+        isRemote: false,
+        openPool: (lab) => {
+          machineFor(lab);
+          return parallel === 0 ? localPool() : fastPool(lab, warn, parallel);
+        },
+      },
+    ),
+  );
   const outcome = { ...report, wallMs: Date.now() - startedMs };
   if (report.verdict === 'held') return outcome;
   const failures = [
-    ...(report.changes ?? []).filter(({ kind }) => kind === 'worse')
+    ...(report.changes ?? [])
+      .filter(({ kind }) => kind === 'worse')
       .map(({ service, fault, detail }) => `${service}, ${fault}: ${detail}`),
-    ...report.findings.flatMap((finding) =>
-      [finding.title, ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join('; ')}`)]),
+    ...report.findings.flatMap((finding) => [
+      finding.title,
+      ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join('; ')}`),
+    ]),
   ];
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
 }

@@ -1,7 +1,16 @@
 // Images of a test, checked key by key; a mistake is told under its key.
 
-import { type ArchivedImage, DEFAULT_PATH, type ImageConfig, PLAIN_CONFIG, fullReference, referenceFlaw,
-  describedConfig, exposedPort, registryImage } from '@netreel/engine';
+import {
+  type ArchivedImage,
+  DEFAULT_PATH,
+  type ImageConfig,
+  PLAIN_CONFIG,
+  fullReference,
+  referenceFlaw,
+  describedConfig,
+  exposedPort,
+  registryImage,
+} from '@netreel/engine';
 import { type Program as RealProgram, executableText } from '@netreel/process';
 import { EXIT, UserError } from '@netreel/errors';
 import { didYouMean } from '@netreel/scenario';
@@ -21,29 +30,40 @@ export interface ReadImage {
 type Form = (value: unknown) => string | undefined;
 
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isTable = (value: unknown): value is object => typeof value === 'object' && value !== null
-  && !Array.isArray(value);
+const isTable = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 const text: Form = (value) => (isText(value) ? undefined : 'expected a string');
-const words: Form = (value) => (isText(value) || (Array.isArray(value) && value.every(isText)) ? undefined
-  : 'expected a string or a list of strings');
-const paths: Form = (value) => (Array.isArray(value) && value.every((each) => isText(each) && each.startsWith('/'))
-  ? undefined : 'expected a list of absolute paths');
-const texts: Form = (value) => (isTable(value) && Object.values(value).every(isText) ? undefined
-  : 'expected strings by name, { name: \'text\' }');
+const words: Form = (value) =>
+  isText(value) || (Array.isArray(value) && value.every(isText)) ? undefined : 'expected a string or a list of strings';
+const paths: Form = (value) =>
+  Array.isArray(value) && value.every((each) => isText(each) && each.startsWith('/'))
+    ? undefined
+    : 'expected a list of absolute paths';
+const texts: Form = (value) =>
+  isTable(value) && Object.values(value).every(isText) ? undefined : "expected strings by name, { name: 'text' }";
 
 const FORMS: { readonly [key in keyof Image]-?: Form } = {
-  from: text, entrypoint: words, command: words, environment: texts, user: text, volumes: paths, labels: texts,
+  from: text,
+  entrypoint: words,
+  command: words,
+  environment: texts,
+  user: text,
+  volumes: paths,
+  labels: texts,
   workdir: (value) => (isText(value) && value.startsWith('/') ? undefined : 'expected an absolute path'),
-  stopSignal: (value) => (isText(value) && /^SIG[A-Z0-9+-]+$/.test(value) ? undefined
-    : 'expected the name of a signal, such as SIGQUIT'),
-  programs: (value) => (isTable(value) ? undefined
-    : 'expected programs by name, { name: function* (sys, argv) { … } }'),
-  files: (value) => texts(value) ?? (Object.keys(value as object).every((path) => path.startsWith('/')) ? undefined
-    : 'expected absolute paths'),
-  expose: (value) => (Array.isArray(value) && value.every((port) => exposedPort(port) !== undefined) ? undefined
-    : 'expected a list of ports, such as [80, \'53/udp\']'),
-  healthcheck: (value) => (isTable(value) ? words((value as { test?: unknown }).test)?.replace(/^/, 'test: ')
-    : 'expected { test: \'command\' }'),
+  stopSignal: (value) =>
+    isText(value) && /^SIG[A-Z0-9+-]+$/.test(value) ? undefined : 'expected the name of a signal, such as SIGQUIT',
+  programs: (value) =>
+    isTable(value) ? undefined : 'expected programs by name, { name: function* (sys, argv) { … } }',
+  files: (value) =>
+    texts(value)
+    ?? (Object.keys(value as object).every((path) => path.startsWith('/')) ? undefined : 'expected absolute paths'),
+  expose: (value) =>
+    Array.isArray(value) && value.every((port) => exposedPort(port) !== undefined)
+      ? undefined
+      : "expected a list of ports, such as [80, '53/udp']",
+  healthcheck: (value) =>
+    isTable(value) ? words((value as { test?: unknown }).test)?.replace(/^/, 'test: ') : "expected { test: 'command' }",
 };
 const HEALTH_KEYS = ['test', 'interval', 'timeout', 'startPeriod', 'retries'];
 
@@ -70,18 +90,30 @@ export function readImage(name: string, given: Image | Program): ReadImage {
     }
     if (!/^(\/.*)?[^/\s]+$/.test(each)) throw wrong(key, 'expected a plain name or an absolute path');
     const own = `${lastPart(each)}@${name.replaceAll('/', ':')}`;
-    return { path: each.startsWith('/') ? each : `/usr/local/bin/${each}`, own,
-      run: ownProgram(`${lastPart(each)} of ${name}`, program) };
+    return {
+      path: each.startsWith('/') ? each : `/usr/local/bin/${each}`,
+      own,
+      run: ownProgram(`${lastPart(each)} of ${name}`, program),
+    };
   });
-  const files = Object.entries(image.files ?? {}).map(([path, content]) =>
-    ({ path, text: content, isProgram: content.startsWith('#!') }));
+  const files = Object.entries(image.files ?? {}).map(([path, content]) => ({
+    path,
+    text: content,
+    isProgram: content.startsWith('#!'),
+  }));
   const { from = 'busybox' } = image;
   const base = from === 'scratch' ? undefined : registryImage(fullReference(from));
   if (from !== 'scratch' && base === undefined) throw wrong(`${name}.from`, `no image ${from} is known`);
   const only = programs.length === 1 && image.entrypoint === undefined ? [programs[0]!.path] : undefined;
-  return { programs: programs.map(({ own, run }) => [own, run]),
-    image: { name, base, config: configOf(name, base?.config ?? { ...PLAIN_CONFIG, Env: [DEFAULT_PATH] }, image, only),
-      files: [...files, ...programs.map(({ path, own }) => ({ path, text: executableText(own), isProgram: true }))] } };
+  return {
+    programs: programs.map(({ own, run }) => [own, run]),
+    image: {
+      name,
+      base,
+      config: configOf(name, base?.config ?? { ...PLAIN_CONFIG, Env: [DEFAULT_PATH] }, image, only),
+      files: [...files, ...programs.map(({ path, own }) => ({ path, text: executableText(own), isProgram: true }))],
+    },
+  };
 }
 
 const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1).replace(/:.*$/, '');
@@ -89,14 +121,19 @@ const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 /** `only`: the image's single program, which replaces entrypoint and command of the base. */
 function configOf(name: string, below: ImageConfig, image: Image, only: readonly string[] | undefined): ImageConfig {
   const { entrypoint = only && [], command = only, expose = [], healthcheck, ...rest } = image;
-  return describedConfig(below, { ...rest, expose: expose.map((port) => exposedPort(port)!),
+  return describedConfig(below, {
+    ...rest,
+    expose: expose.map((port) => exposedPort(port)!),
     ...(entrypoint === undefined ? {} : { entrypoint: wordsOf(entrypoint) }),
     ...(command === undefined ? {} : { command: wordsOf(command) }),
-    ...(healthcheck === undefined ? {} : { healthcheck: healthOf(name, healthcheck) }) });
+    ...(healthcheck === undefined ? {} : { healthcheck: healthOf(name, healthcheck) }),
+  });
 }
 
-function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>):
-  NonNullable<ImageDescription['healthcheck']> {
+function healthOf(
+  name: string,
+  healthcheck: NonNullable<Image['healthcheck']>,
+): NonNullable<ImageDescription['healthcheck']> {
   const key = Object.keys(healthcheck).find((each) => !HEALTH_KEYS.includes(each));
   if (key !== undefined) {
     throw wrong(`${name}.healthcheck.${key}`, `a health check has no such key${didYouMean(key, HEALTH_KEYS)}`);
@@ -105,11 +142,15 @@ function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>):
   if (retries !== undefined && !(Number.isInteger(retries) && retries > 0)) {
     throw wrong(`${name}.healthcheck.retries`, `expected a whole number of 1 or more, not ${JSON.stringify(retries)}`);
   }
-  const spans = Object.entries({ interval, timeout, startPeriod }).filter(([, span]) => span !== undefined)
+  const spans = Object.entries({ interval, timeout, startPeriod })
+    .filter(([, span]) => span !== undefined)
     .map(([each, span]) => [`${each}Ns`, nanosecondsOf(`images.${name}.healthcheck.${each}`, span!)]);
-  return { test: typeof test === 'string' ? ['CMD-SHELL', test] : ['CMD', ...test], ...Object.fromEntries(spans),
-    ...(retries === undefined ? {} : { retries }) };
+  return {
+    test: typeof test === 'string' ? ['CMD-SHELL', test] : ['CMD', ...test],
+    ...Object.fromEntries(spans),
+    ...(retries === undefined ? {} : { retries }),
+  };
 }
 
 const wordsOf = (given: CommandWords): readonly string[] =>
-  (typeof given === 'string' ? ['/bin/sh', '-c', given] : given);
+  typeof given === 'string' ? ['/bin/sh', '-c', given] : given;

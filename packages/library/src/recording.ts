@@ -22,8 +22,11 @@ export class Recording {
   /** What failed in the lab, and was not expected to. */
   private readonly failures = new Set<unknown>();
 
-  private constructor(private readonly paths: Paths | undefined, readonly journal: Journal,
-    private readonly manifest: RunManifest) {}
+  private constructor(
+    private readonly paths: Paths | undefined,
+    readonly journal: Journal,
+    private readonly manifest: RunManifest,
+  ) {}
 
   /** One that is not kept stays in memory, as those of a search's trials do. */
   static async begin(lab: LabSpec, isKept = true): Promise<Recording> {
@@ -54,8 +57,19 @@ export class Recording {
       const [name = '', ...detail] = (failure as Error).message.split('\n');
       return { name, held: false, detail: detail[0]?.trim() ?? '' };
     });
-    const outcome: Outcome = { run, seed, mode: 'embedded', verdict: checks.length === 0 ? 'held' : 'failed',
-      virtualNs: until, wallMs: Date.now() - Date.parse(createdAt), events: records, frames, history, checks, caveats };
+    const outcome: Outcome = {
+      run,
+      seed,
+      mode: 'embedded',
+      verdict: checks.length === 0 ? 'held' : 'failed',
+      virtualNs: until,
+      wallMs: Date.now() - Date.parse(createdAt),
+      events: records,
+      frames,
+      history,
+      checks,
+      caveats,
+    };
     await this.journal.finish(run, outcome as never);
     await this.journal.close();
     if (this.paths === undefined) return;

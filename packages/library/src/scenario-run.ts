@@ -23,12 +23,21 @@ export interface ScenarioOutcome {
   /** Nanoseconds of virtual time that it took. */
   readonly virtualNs: number;
   /** One for each step that can fail, and for each check; `at`: when it failed, in nanoseconds. */
-  readonly checks: readonly { readonly name: string; readonly held: boolean; readonly detail: string;
-    readonly at?: number; readonly kind?: string; readonly container?: string }[];
+  readonly checks: readonly {
+    readonly name: string;
+    readonly held: boolean;
+    readonly detail: string;
+    readonly at?: number;
+    readonly kind?: string;
+    readonly container?: string;
+  }[];
   /** What the verdict does not cover, such as stand-ins and settings without effect, with what each concerns. */
-  readonly caveats?: readonly { readonly kind: string; readonly detail: string;
+  readonly caveats?: readonly {
+    readonly kind: string;
+    readonly detail: string;
     readonly subjects: readonly string[];
-    readonly containers?: readonly { readonly host: string; readonly name: string }[] }[];
+    readonly containers?: readonly { readonly host: string; readonly name: string }[];
+  }[];
 }
 
 /** A scenario with a step or check that failed. Thrown by {@link runScenario}. */
@@ -36,12 +45,21 @@ export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 
   /** `outcome`: the result of the whole run; `vars`: the values that it was given. */
-  constructor(readonly file: string, readonly outcome: ScenarioOutcome, vars: Vars = {}) {
-    super([`${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
-      ...failedChecks(outcome.checks),
-      `again    npx --no netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${
-        Object.entries(vars).map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`).join('')}`,
-      `look     npx --no netreel log ${outcome.run}`].join('\n  '));
+  constructor(
+    readonly file: string,
+    readonly outcome: ScenarioOutcome,
+    vars: Vars = {},
+  ) {
+    super(
+      [
+        `${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
+        ...failedChecks(outcome.checks),
+        `again    npx --no netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${Object.entries(vars)
+          .map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`)
+          .join('')}`,
+        `look     npx --no netreel log ${outcome.run}`,
+      ].join('\n  '),
+    );
   }
 }
 
@@ -50,13 +68,19 @@ export class ScenarioFailed extends Error {
  * Throws {@link ScenarioFailed} when a step or a check failed, and a {@link UserError} with line and column when the
  * file is wrong.
  */
-export async function runScenario(file: string, { seed, vars }: { readonly seed?: number; readonly vars?: Vars } = {}):
-Promise<ScenarioOutcome> {
+export async function runScenario(
+  file: string,
+  { seed, vars }: { readonly seed?: number; readonly vars?: Vars } = {},
+): Promise<ScenarioOutcome> {
   const paths = nearestPlaces();
   const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }), { vars: asTexts(vars) });
   const redaction = new ReportRedaction(scenario);
-  const outcome = redaction.mask(await runAndRecord({ paths, notice: () => undefined }, scenario, text,
-    { result: () => undefined, notice: () => undefined }));
+  const outcome = redaction.mask(
+    await runAndRecord({ paths, notice: () => undefined }, scenario, text, {
+      result: () => undefined,
+      notice: () => undefined,
+    }),
+  );
   if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, redaction.mask(vars));
   keepNewest(paths, outcome.run);
   return outcome;

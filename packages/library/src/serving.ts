@@ -23,10 +23,16 @@ export interface Service {
 }
 
 /** Serves TCP connections until the program gets one of the signals. */
-export function* serve(sys: Sys, service: Service, stopSignals: readonly Signal[] = ['SIGTERM', 'SIGINT']):
-  Operation<number> {
-  return yield* serveText(sys as RealSys, { refused: (reason) => `port ${service.port}: ${reason}`, ...service },
-    stopSignals);
+export function* serve(
+  sys: Sys,
+  service: Service,
+  stopSignals: readonly Signal[] = ['SIGTERM', 'SIGINT'],
+): Operation<number> {
+  return yield* serveText(
+    sys as RealSys,
+    { refused: (reason) => `port ${service.port}: ${reason}`, ...service },
+    stopSignals,
+  );
 }
 
 export interface HttpRequest {
@@ -39,19 +45,28 @@ export interface HttpRequest {
 }
 
 /** A string is the body of a response with status 200. */
-export type HttpAnswer = string | {
-  readonly status?: number;
-  readonly headers?: { readonly [name: string]: string };
-  readonly body?: string;
-};
+export type HttpAnswer =
+  string | { readonly status?: number; readonly headers?: { readonly [name: string]: string }; readonly body?: string };
 
 /** Serves HTTP on a port until the program gets a stop signal: `(sys) => serveHttp(sys, 80, () => 'hello\n')`. */
 export function serveHttp(sys: Sys, port: number, answer: (request: HttpRequest) => HttpAnswer): Operation<number> {
-  return serve(sys, { port, answer: (text) => serveRequests(text, (request) => {
-    const given = answer(request);
-    const { status = 200, headers = {}, body = '' } = typeof given === 'string' ? { body: given } : given;
-    return { status, body, close: !wantsToStay(request),
-      fields: Object.entries({ 'Content-Length': String(Buffer.byteLength(body)), ...headers }) };
-  }, () => ({ status: 400, body: '', fields: [['Content-Length', '0']], close: true }),
-  (status) => `HTTP/1.1 ${status} ${REASONS[status] ?? ''}`) });
+  return serve(sys, {
+    port,
+    answer: (text) =>
+      serveRequests(
+        text,
+        (request) => {
+          const given = answer(request);
+          const { status = 200, headers = {}, body = '' } = typeof given === 'string' ? { body: given } : given;
+          return {
+            status,
+            body,
+            close: !wantsToStay(request),
+            fields: Object.entries({ 'Content-Length': String(Buffer.byteLength(body)), ...headers }),
+          };
+        },
+        () => ({ status: 400, body: '', fields: [['Content-Length', '0']], close: true }),
+        (status) => `HTTP/1.1 ${status} ${REASONS[status] ?? ''}`,
+      ),
+  });
 }

@@ -23,8 +23,9 @@ interface VitestTask {
 /** Both keep the state of `expect` where other copies of their libraries find it. */
 function stateOfExpect(): ExpectState {
   const known = globalThis as { readonly [key: symbol]: unknown; readonly expect?: unknown };
-  const expects = [known[Symbol.for('expect-global')], known.expect] as ({ getState?: () => ExpectState }
-    | undefined)[];
+  const expects = [known[Symbol.for('expect-global')], known.expect] as (
+    { getState?: () => ExpectState } | undefined
+  )[];
   for (const expect of expects) {
     const state = expect?.getState?.();
     if (state?.testPath !== undefined) return state;
@@ -49,9 +50,16 @@ export function runningTest(environment: NodeJS.ProcessEnv = process.env): Runni
   const test = environment['VITEST'] === undefined ? currentTestName : searchedByVitest(currentTestName);
   const pattern = test.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const only = test === '' ? [] : ['-t', shellWord(pattern)];
-  const runner = environment['VITEST'] !== undefined ? ['npx', 'vitest', 'run']
-    : environment['JEST_WORKER_ID'] !== undefined ? ['npx', 'jest']
-      : environment['NODE_TEST_CONTEXT'] !== undefined ? ['node', '--test'] : ['node'];
-  return { name: test === '' ? basename(file).replace(/\.\w+$/, '') : test,
-    command: [...runner, ...(file === '' ? [] : [shellWord(file)]), ...only].join(' ') };
+  const runner =
+    environment['VITEST'] !== undefined
+      ? ['npx', 'vitest', 'run']
+      : environment['JEST_WORKER_ID'] !== undefined
+        ? ['npx', 'jest']
+        : environment['NODE_TEST_CONTEXT'] !== undefined
+          ? ['node', '--test']
+          : ['node'];
+  return {
+    name: test === '' ? basename(file).replace(/\.\w+$/, '') : test,
+    command: [...runner, ...(file === '' ? [] : [shellWord(file)]), ...only].join(' '),
+  };
 }

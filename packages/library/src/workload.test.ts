@@ -1,12 +1,20 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CheckFailed, type HistoryOperation, assertConservedSum, assertLinearizable, assertNoLostWrites,
-  startLab } from './index.js';
+import {
+  CheckFailed,
+  type HistoryOperation,
+  assertConservedSum,
+  assertLinearizable,
+  assertNoLostWrites,
+  startLab,
+} from './index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-workload-'));
 
-beforeAll(() => { process.env['NETREEL_HOME'] = home; });
+beforeAll(() => {
+  process.env['NETREEL_HOME'] = home;
+});
 afterAll(() => rmSync(home, { recursive: true }));
 
 async function labWithRedis(options: string) {
@@ -26,8 +34,15 @@ describe('Lab.workload', () => {
     const histories = [];
     while (histories.length < 2) {
       const { lab, redis, crash } = await labWithRedis('--appendonly yes --appendfsync always');
-      const [history] = await Promise.all([lab.workload({ for: 2_000, keys: 2,
-        read: ({ key }) => redis(`get ${key}`), write: ({ key, value }) => redis(`set ${key} ${value}`) }), crash()]);
+      const [history] = await Promise.all([
+        lab.workload({
+          for: 2_000,
+          keys: 2,
+          read: ({ key }) => redis(`get ${key}`),
+          write: ({ key, value }) => redis(`set ${key} ${value}`),
+        }),
+        crash(),
+      ]);
       await lab.end();
       histories.push(history);
     }
@@ -37,8 +52,13 @@ describe('Lab.workload', () => {
 
   it('throws with the operations that contradict each other', async () => {
     const { lab, redis, crash } = await labWithRedis('--appendonly no');
-    const orders = lab.workload({ name: 'orders', for: '2s', recover: '1s',
-      read: () => redis('smembers s'), add: ({ value }) => redis(`sadd s ${value}`) });
+    const orders = lab.workload({
+      name: 'orders',
+      for: '2s',
+      recover: '1s',
+      read: () => redis('smembers s'),
+      add: ({ value }) => redis(`sadd s ${value}`),
+    });
     const failure = await Promise.all([orders, crash()]).catch((error: unknown) => error);
     await lab.end();
     expect(failure).toBeInstanceOf(CheckFailed);
@@ -47,8 +67,12 @@ describe('Lab.workload', () => {
 
   it('runs lines in a container, and takes a model as an object', async () => {
     const { lab } = await labWithRedis('');
-    const counter = (step: number) => ({ from: 'host1/db', for: 1_000, operations: { next: `redis-cli incr c${step}` },
-      model: { initial: 0, step: (state: number) => ({ state: state + step, result: state + step }) } });
+    const counter = (step: number) => ({
+      from: 'host1/db',
+      for: 1_000,
+      operations: { next: `redis-cli incr c${step}` },
+      model: { initial: 0, step: (state: number) => ({ state: state + step, result: state + step }) },
+    });
     await expect(lab.workload(counter(1))).resolves.toHaveLength(10);
     await expect(lab.workload(counter(2))).rejects.toThrow('not linearizable');
     await expect(lab.workload({ for: 1_000, read: () => 0, write: 'true $value' })).rejects.toThrow('all operations');
@@ -57,12 +81,19 @@ describe('Lab.workload', () => {
 });
 
 describe('histories that a test keeps itself', () => {
-  const done = (type: string, start: number, more: object): HistoryOperation =>
-    ({ type, start, end: start + 1, ...more });
+  const done = (type: string, start: number, more: object): HistoryOperation => ({
+    type,
+    start,
+    end: start + 1,
+    ...more,
+  });
 
   it('an operation without an end may take effect at any time', () => {
-    const history = [{ type: 'write', value: 'a', start: 0 }, done('write', 2, { value: 'b' }),
-      done('read', 4, { result: 'a' })];
+    const history = [
+      { type: 'write', value: 'a', start: 0 },
+      done('write', 2, { value: 'b' }),
+      done('read', 4, { result: 'a' }),
+    ];
     expect(() => assertLinearizable(history)).not.toThrow();
     expect(() => assertLinearizable([...history, done('read', 6, { result: 'b' })])).toThrow(/^not linearizable/);
   });
@@ -75,8 +106,9 @@ describe('histories that a test keeps itself', () => {
   });
 
   it('a sum is checked in every read', () => {
-    expect(() => assertConservedSum([done('transfer', 0, {}), done('read', 2, { result: [1, 2] })], 4))
-      .toThrow('found 3 in all, not 4');
+    expect(() => assertConservedSum([done('transfer', 0, {}), done('read', 2, { result: [1, 2] })], 4)).toThrow(
+      'found 3 in all, not 4',
+    );
   });
 
   it('an empty or malformed history does not pass', () => {

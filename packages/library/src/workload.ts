@@ -114,42 +114,59 @@ export async function runWorkload(lab: WorkloadLab, options: WorkloadOptions): P
   const written = { name, from: from ?? 'test', ...asWritten({ 'keep-alive': keepAlive, ...rest }, functions) };
   const { plan, check, command } = readCheckedWorkload(written, model !== undefined);
   if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {
-    throw new UserError(EXIT.wrong, 'workload: functions run in the test, so all operations must be functions, and ' +
-      'from has no place');
+    throw new UserError(
+      EXIT.wrong,
+      'workload: functions run in the test, so all operations must be functions, and ' + 'from has no place',
+    );
   }
   const history = functions.size > 0 ? await runInTest(lab, plan, functions) : await runInLab(lab, plan, command, from);
   const title = `${check.name} of ${name}`;
   if (typeof history === 'string') {
     return { check: title, anomaly: { kind: 'no history', detail: history, operations: [] }, history: [] };
   }
-  return { check: title, anomaly: judgeClientHistory(history, { check: check.name, model, total: check.total }),
-    history: history.operations.map((each) =>
-      ({ ...each, start: millisecondsOf(each.start), end: millisecondsOf(each.end) })) };
+  return {
+    check: title,
+    anomaly: judgeClientHistory(history, { check: check.name, model, total: check.total }),
+    history: history.operations.map((each) => ({
+      ...each,
+      start: millisecondsOf(each.start),
+      end: millisecondsOf(each.end),
+    })),
+  };
 }
 
 /** The options as a scenario has them. Functions move to `functions`, and leave a name in their place. */
 function asWritten(options: object, functions: Functions): object {
   const entries: [string, unknown][] = Object.entries(options);
-  return Object.fromEntries(entries.flatMap(([key, value]): [string, unknown][] => {
-    if (value === undefined) return [];
-    if (key === 'operations') return [[key, asWritten(value as object, functions)]];
-    if (typeof value === 'number' && ['for', 'timeout', 'recover'].includes(key)) {
-      return [[key, `${nanosecondsOf(`workload.${key}`, value)}ns`]];
-    }
-    const call = typeof value === 'function' ? value : (value as { call?: unknown } | null)?.call;
-    if (typeof call !== 'function') return [[key, value]];
-    functions.set(key, call as (call: OperationCall) => unknown);
-    return [[key, { ...(call === value ? {} : value as object), call: 'test.js' }]];
-  }));
+  return Object.fromEntries(
+    entries.flatMap(([key, value]): [string, unknown][] => {
+      if (value === undefined) return [];
+      if (key === 'operations') return [[key, asWritten(value as object, functions)]];
+      if (typeof value === 'number' && ['for', 'timeout', 'recover'].includes(key)) {
+        return [[key, `${nanosecondsOf(`workload.${key}`, value)}ns`]];
+      }
+      const call = typeof value === 'function' ? value : (value as { call?: unknown } | null)?.call;
+      if (typeof call !== 'function') return [[key, value]];
+      functions.set(key, call as (call: OperationCall) => unknown);
+      return [[key, { ...(call === value ? {} : (value as object)), call: 'test.js' }]];
+    }),
+  );
 }
 
 /** A string says why there is no history. */
-async function runInLab(lab: WorkloadLab, { forNs }: ClientsPlan, command: string,
-  from: string | undefined): Promise<ClientHistory | string> {
+async function runInLab(
+  lab: WorkloadLab,
+  { forNs }: ClientsPlan,
+  command: string,
+  from: string | undefined,
+): Promise<ClientHistory | string> {
   const [, host, container] = /^([^/]+)(?:\/([\w.-]+))?$/.exec(from ?? '') ?? [];
   if (host === undefined) throw new UserError(EXIT.wrong, 'workload.from: expected HOST or HOST/CONTAINER');
-  const { exit, stdout, stderr } = await lab.type(host,
-    container === undefined ? command : `docker exec ${container} ${command}`, forNs);
+  const { exit, stdout, stderr } = await lab.type(
+    host,
+    container === undefined ? command : `docker exec ${container} ${command}`,
+    forNs,
+  );
   return readClientHistory(stdout) ?? `the workload's clients ended with exit status ${exit} ${stderr}`.trim();
 }
 
@@ -176,8 +193,14 @@ async function runInTest(lab: WorkloadLab, plan: ClientsPlan, functions: Functio
 }
 
 async function replyOf(call: () => unknown): Promise<Reply> {
-  const plain = (_: string, value: unknown): unknown => (typeof value === 'bigint' ? String(value)
-    : value instanceof Set ? [...value] : value instanceof Map ? Object.fromEntries(value) : value);
+  const plain = (_: string, value: unknown): unknown =>
+    typeof value === 'bigint'
+      ? String(value)
+      : value instanceof Set
+        ? [...value]
+        : value instanceof Map
+          ? Object.fromEntries(value)
+          : value;
   try {
     return { status: 0, text: (JSON.stringify(await call(), plain) as string | undefined) ?? 'null', errorText: '' };
   } catch (error) {
@@ -188,11 +211,16 @@ async function replyOf(call: () => unknown): Promise<Reply> {
 
 function* awaited<T>(promise: Promise<T>): Operation<T> {
   const settled = yield* suspended<{ value: T } | { error: unknown }>((resume) => {
-    promise.then((value) => resume({ value }), (error: unknown) => resume({ error }));
+    promise.then(
+      (value) => resume({ value }),
+      (error: unknown) => resume({ error }),
+    );
   });
   if ('error' in settled) throw settled.error;
   return settled.value;
 }
 
 const promised = <T>(operation: Operation<T>): Promise<T> =>
-  new Promise((resolve, reject) => { startOperation(operation, resolve, reject); });
+  new Promise((resolve, reject) => {
+    startOperation(operation, resolve, reject);
+  });

@@ -20,7 +20,8 @@ export function loadKoffi(): Koffi {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const isMissing = code === 'MODULE_NOT_FOUND' && message.includes("'koffi'");
-    throw new Error(`the optional package koffi ${isMissing ? 'is not installed' : `cannot be loaded: ${message}`}`,
-      { cause: error });
+    throw new Error(`the optional package koffi ${isMissing ? 'is not installed' : `cannot be loaded: ${message}`}`, {
+      cause: error,
+    });
   }
 }

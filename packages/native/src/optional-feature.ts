@@ -27,9 +27,9 @@ export class OptionalFeature<T> {
 
   private loaded(): NonNullable<typeof this.outcome> {
     try {
-      return this.outcome ??= { value: this.load() };
+      return (this.outcome ??= { value: this.load() });
     } catch (error) {
-      return this.outcome = { reason: String((error as Error).message).split('\n')[0]! };
+      return (this.outcome = { reason: String((error as Error).message).split('\n')[0]! });
     }
   }
 }

@@ -77,10 +77,12 @@ function load(): TapCalls {
           readable();
         });
       });
-      return { stop: () => {
-        clearImmediate(soon);
-        handle.close();
-      } };
+      return {
+        stop: () => {
+          clearImmediate(soon);
+          handle.close();
+        },
+      };
     },
   };
 }

@@ -38,8 +38,10 @@ function load(): TraceCalls {
   const foreign = loadKoffi();
   const library = foreign.load('libc.so.6');
   const createFile = library.func('int memfd_create(const char *name, int flags)');
-  const spawn = library.func('int posix_spawn(_Out_ int *pid, const char *path, void *actions, void *attributes,'
-    + ' const char **arguments, const char **environment)');
+  const spawn = library.func(
+    'int posix_spawn(_Out_ int *pid, const char *path, void *actions, void *attributes,'
+      + ' const char **arguments, const char **environment)',
+  );
   const over = (buffer: ArrayBuffer): PinnedMemory => {
     const bytes = Buffer.from(buffer);
     return { address: Number(foreign.address(bytes)), bytes, words: new Int32Array(buffer) };

@@ -9,8 +9,19 @@ export type { LoadBalancer, AnnouncedRecord, ServiceRecord } from './load-balanc
 export { formerGossipMessages, gossipMessages } from './messages.js';
 export type { GossipMessage } from './messages.js';
 export { SYNC_MAX_BYTES } from './network/sync.js';
-export { TABLE_NAMES, emptyGossipTables, hasFailed, isLive, isOn, joinedPeers, liveNames, livePeers, livePeerEntries,
-  liveRecords, reviveGossipTables } from './tables.js';
+export {
+  TABLE_NAMES,
+  emptyGossipTables,
+  hasFailed,
+  isLive,
+  isOn,
+  joinedPeers,
+  liveNames,
+  livePeers,
+  livePeerEntries,
+  liveRecords,
+  reviveGossipTables,
+} from './tables.js';
 export type { GossipNetworkRow, GossipTables, Live, RecordValue, TableEntry, TableName } from './tables.js';
 export { VtepIndex, peerEntryOf } from './tunnel/vtep-index.js';
 export { derivedRows, tunnelEndOf } from './tunnel/rows.js';

@@ -5,8 +5,14 @@ import type { CutOffs, Executable, GuestRuntime, Program, Sys, TlsLibrary } from
 import type { Operation } from '@netreel/sim';
 import type { Debugging } from './debugging.js';
 
-export { type Beginning, type DebuggedProgram, type Debugging, PROGRAM_ORIGIN, STEP_BEGINS,
-  STEP_ENDS } from './debugging.js';
+export {
+  type Beginning,
+  type DebuggedProgram,
+  type Debugging,
+  PROGRAM_ORIGIN,
+  STEP_BEGINS,
+  STEP_ENDS,
+} from './debugging.js';
 export { LIBRARY_FILE, SIMULATOR } from './internals/place.js';
 
 // eslint-disable-next-line @typescript-eslint/no-require-imports -- by the program that needs it, and at once
@@ -19,7 +25,10 @@ const loadTls = (): TlsModule => require('./secure/tls-client.js') as TlsModule;
 /** The runtime of one lab. */
 export class NodejsRuntime implements GuestRuntime {
   /** `cutOffs`: of the recorded run that the lab re-executes. */
-  constructor(private readonly cutOffs: CutOffs, private readonly debugging?: Debugging) {}
+  constructor(
+    private readonly cutOffs: CutOffs,
+    private readonly debugging?: Debugging,
+  ) {}
 
   readonly tls: TlsLibrary = { client: (serverName, word) => loadTls().tlsClient(serverName, word) };
 

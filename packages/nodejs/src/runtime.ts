@@ -16,8 +16,13 @@ import { readCommandLine } from './process/options.js';
 const ROUNDS_NS = 10 * MILLISECOND;
 
 /** `given`: global values that the program finds. */
-export function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>,
-  settings: ProcessSettings, debugged?: DebuggedProgram): Operation<number> {
+export function* run(
+  sys: Sys,
+  argv: readonly string[],
+  given: Readonly<Record<string, unknown>>,
+  settings: ProcessSettings,
+  debugged?: DebuggedProgram,
+): Operation<number> {
   const machine = theMachine();
   if (typeof machine === 'string') {
     sys.stderr(`node: ${machine}\n`);
@@ -75,7 +80,10 @@ function* letPass(sys: Sys, { clock, budget, loop, threads }: NodeProcess): Oper
 
 /** Nothing is left to do, unless the program finds something now. */
 function end(node: NodeProcess): void {
-  const { loop, realm: { process } } = node;
+  const {
+    loop,
+    realm: { process },
+  } = node;
   const code = (): unknown => process['exitCode'] ?? 0;
   loop.call(() => process['emit']!('beforeExit', code()));
   if (node.hasEnded || loop.isAlive || loop.readable()) return;
@@ -106,8 +114,12 @@ function enter(machine: Machine, node: NodeProcess, action: () => void): void {
   const { limits } = node;
   if (!limits.beforeStep()) return;
   const { asyncHooks, callbacks, evalCache, frames, promiseHooks } = machine;
-  const outer = { callbacks: callbacks.current, frame: frames?.get(), hooks: promiseHooks.get(),
-    hookCounts: asyncHooks.suspend() };
+  const outer = {
+    callbacks: callbacks.current,
+    frame: frames?.get(),
+    hooks: promiseHooks.get(),
+    hookCounts: asyncHooks.suspend(),
+  };
   callbacks.install();
   callbacks.current = node.callbacks;
   evalCache.beginStep();
@@ -115,8 +127,11 @@ function enter(machine: Machine, node: NodeProcess, action: () => void): void {
   if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(node.promiseHooks);
   let isDone: boolean;
   try {
-    isDone = runGuest(() => (node.debugged === undefined
-      ? machine.node.confined(() => limits.account.owner.charge(action), limits) : debug(machine, node, action)));
+    isDone = runGuest(() =>
+      node.debugged === undefined
+        ? machine.node.confined(() => limits.account.owner.charge(action), limits)
+        : debug(machine, node, action),
+    );
   } finally {
     // Also when a bug of the simulator ended the step: the process goes on, and V8's callbacks are its own again.
     callbacks.current = outer.callbacks;

@@ -6,9 +6,20 @@ import type { Limits } from '../src/http2/limits.js';
 import type { Listener } from '../src/http2/listener.js';
 
 const silent: Listener = {
-  headers: () => {}, data: () => {}, ended: () => {}, closed: () => {}, wantsTrailers: () => {}, settings: () => {},
-  settingsAcknowledged: () => {}, ping: () => {}, pingAcknowledged: () => false, goaway: () => {},
-  alternative: () => {}, origins: () => {}, refused: () => {}, failed: () => {},
+  headers: () => {},
+  data: () => {},
+  ended: () => {},
+  closed: () => {},
+  wantsTrailers: () => {},
+  settings: () => {},
+  settingsAcknowledged: () => {},
+  ping: () => {},
+  pingAcknowledged: () => false,
+  goaway: () => {},
+  alternative: () => {},
+  origins: () => {},
+  refused: () => {},
+  failed: () => {},
 };
 
 export interface Driven {
@@ -17,8 +28,12 @@ export interface Driven {
   flush(): void;
 }
 
-export function drive(socket: Socket, role: Role, listener: (driven: Driven) => Partial<Listener>,
-  limits: Partial<Limits> = {}): Driven {
+export function drive(
+  socket: Socket,
+  role: Role,
+  listener: (driven: Driven) => Partial<Listener>,
+  limits: Partial<Limits> = {},
+): Driven {
   let scheduled = false;
   const heard = { ...silent };
   const connection = new Connection(role, heard, () => 0, limits);

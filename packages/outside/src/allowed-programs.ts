@@ -10,8 +10,7 @@ export function programsNamed(words: readonly string[]): readonly string[] {
   for (const file of words.flatMap(filesOf)) {
     const other = files.get(basename(file));
     if (other !== undefined && other !== file) {
-      throw new UserError(EXIT.wrong,
-        `--real: ${other} and ${file} have the same name; allow only one of them`);
+      throw new UserError(EXIT.wrong, `--real: ${other} and ${file} have the same name; allow only one of them`);
     }
     files.set(basename(file), file);
   }
@@ -20,7 +19,9 @@ export function programsNamed(words: readonly string[]): readonly string[] {
 
 function filesOf(word: string): readonly string[] {
   if (!word.includes('/')) {
-    const found = (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(resolve(folder), word))
+    const found = (process.env['PATH'] ?? '')
+      .split(delimiter)
+      .map((folder) => join(resolve(folder), word))
       .find(isProgram);
     if (found !== undefined) return [found];
     throw new UserError(EXIT.wrong, `--real ${word}: no program of that name is in PATH (a folder is ./${word})`);
@@ -29,10 +30,14 @@ function filesOf(word: string): readonly string[] {
   if (isProgram(path)) return [path];
   const kind = statSync(path, { throwIfNoEntry: false });
   if (kind?.isDirectory() !== true) {
-    throw new UserError(EXIT.wrong,
-      `--real ${word}: ${kind === undefined ? 'no such file or folder' : 'not an executable'}`);
+    throw new UserError(
+      EXIT.wrong,
+      `--real ${word}: ${kind === undefined ? 'no such file or folder' : 'not an executable'}`,
+    );
   }
-  const programs = readdirSync(path).map((name) => join(path, name)).filter(isProgram);
+  const programs = readdirSync(path)
+    .map((name) => join(path, name))
+    .filter(isProgram);
   if (programs.length === 0) throw new UserError(EXIT.wrong, `--real ${word}: there is no program in that folder`);
   return programs;
 }

@@ -25,8 +25,10 @@ export class RealConnections {
   private readonly connected = new Map<number, Connected>();
   private last = 0;
 
-  constructor(private readonly order: (node: number, body: AnyRecord) => void,
-    private readonly onOverload: () => void) {}
+  constructor(
+    private readonly order: (node: number, body: AnyRecord) => void,
+    private readonly onOverload: () => void,
+  ) {}
 
   get count(): number {
     return this.connected.size;
@@ -41,8 +43,12 @@ export class RealConnections {
 
   /** Registers the socket of a connection that the lab knows already. */
   adopt(connection: number, node: number, socket: Socket): RealStream {
-    const stream = new RealStream(connection, socket, (body) => this.order(node, body),
-      () => this.connected.delete(connection));
+    const stream = new RealStream(
+      connection,
+      socket,
+      (body) => this.order(node, body),
+      () => this.connected.delete(connection),
+    );
     this.connected.set(connection, { node, hear: (news) => stream.hear(news), reset: () => stream.reset() });
     socket.resume();
     return stream;

@@ -46,18 +46,47 @@ export async function enter(words: readonly string[], options: EnterOptions): Pr
   }
 }
 
-function started(words: readonly string[], { initPid, rootless, cwd, env, as, window }: EnterOptions,
-  stdio: StdioOptions, outputs: readonly Socket[]): NamespacedProcess {
-  return new NamespacedProcess(spawn('nsenter', ['--target', String(initPid), '--net', '--mount', '--uts', '--pid',
-    ...(rootless ? ['--user', '--preserve-credentials'] : []),
-    ...(as === undefined ? [] : ['--setgid', String(as.gid), '--setuid', String(as.uid)]), `--wd=${cwd}`, '--',
-    ...(window ? onTerminal(words, window) : words)], { stdio, ...(env === undefined ? {} : { env }) }), outputs);
+function started(
+  words: readonly string[],
+  { initPid, rootless, cwd, env, as, window }: EnterOptions,
+  stdio: StdioOptions,
+  outputs: readonly Socket[],
+): NamespacedProcess {
+  return new NamespacedProcess(
+    spawn(
+      'nsenter',
+      [
+        '--target',
+        String(initPid),
+        '--net',
+        '--mount',
+        '--uts',
+        '--pid',
+        ...(rootless ? ['--user', '--preserve-credentials'] : []),
+        ...(as === undefined ? [] : ['--setgid', String(as.gid), '--setuid', String(as.uid)]),
+        `--wd=${cwd}`,
+        '--',
+        ...(window ? onTerminal(words, window) : words),
+      ],
+      { stdio, ...(env === undefined ? {} : { env }) },
+    ),
+    outputs,
+  );
 }
 
 /** script(1) provides the terminal and relays its input and output. */
-function onTerminal(words: readonly string[], { rows, columns }: NonNullable<EnterOptions['window']>):
-readonly string[] {
+function onTerminal(
+  words: readonly string[],
+  { rows, columns }: NonNullable<EnterOptions['window']>,
+): readonly string[] {
   const line = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
-  return ['script', '--quiet', '--flush', '--return', '--command', `stty rows ${rows} cols ${columns}; exec ${line}`,
-    '/dev/null'];
+  return [
+    'script',
+    '--quiet',
+    '--flush',
+    '--return',
+    '--command',
+    `stty rows ${rows} cols ${columns}; exec ${line}`,
+    '/dev/null',
+  ];
 }

@@ -6,8 +6,11 @@ import { UdpForward } from './udp-forward.js';
 
 /** Returns `wanted` if that port of the loopback is free, and another free port otherwise. */
 export async function freePort(protocol: 'tcp' | 'udp', wanted = 0): Promise<number> {
-  const { port, listeners } = await bindLoopback([wanted], () => (protocol === 'tcp' ? new TcpForward(() => undefined)
-    : new UdpForward({ connect: () => undefined, send: () => undefined, close: () => undefined })));
+  const { port, listeners } = await bindLoopback([wanted], () =>
+    protocol === 'tcp'
+      ? new TcpForward(() => undefined)
+      : new UdpForward({ connect: () => undefined, send: () => undefined, close: () => undefined }),
+  );
   for (const listener of listeners) listener.close();
   return port;
 }

@@ -21,25 +21,35 @@ export type NextPorts = (address: string, protocol: Protocol, count: number) => 
  * them itself.
  */
 export function withFreePorts(door: EngineDoor, next?: NextPorts): EngineDoor {
-  return { call: (request, listener) => {
-    const bindings = bindingsOf(request);
-    if (!Object.values(bindings).some((list) => list?.some(isOpen))) return door.call(request, listener);
-    let opened: OpenedCall | undefined;
-    let isAbandoned = false;
-    void filled(bindings, next).then((ports) => withBindings(request, ports), () => request).then((whole) => {
-      if (!isAbandoned) opened = door.call(whole, listener);
-    });
-    return { given: (text) => opened?.given(text), inputEnded: () => opened?.inputEnded(),
-      abandon: () => {
-        isAbandoned = true;
-        opened?.abandon();
-      } };
-  } };
+  return {
+    call: (request, listener) => {
+      const bindings = bindingsOf(request);
+      if (!Object.values(bindings).some((list) => list?.some(isOpen))) return door.call(request, listener);
+      let opened: OpenedCall | undefined;
+      let isAbandoned = false;
+      void filled(bindings, next)
+        .then(
+          (ports) => withBindings(request, ports),
+          () => request,
+        )
+        .then((whole) => {
+          if (!isAbandoned) opened = door.call(whole, listener);
+        });
+      return {
+        given: (text) => opened?.given(text),
+        inputEnded: () => opened?.inputEnded(),
+        abandon: () => {
+          isAbandoned = true;
+          opened?.abandon();
+        },
+      };
+    },
+  };
 }
 
 /** Whether a binding lacks its host port. A malformed binding passes unchanged, and the engine reports it. */
-const isOpen = (binding: Binding | null): boolean => typeof binding === 'object' && binding !== null
-  && [undefined, '', '0'].includes(binding.HostPort);
+const isOpen = (binding: Binding | null): boolean =>
+  typeof binding === 'object' && binding !== null && [undefined, '', '0'].includes(binding.HostPort);
 
 function bindingsOf({ method, path, body }: Request): Bindings {
   if (method !== 'POST' || path !== '/containers/create') return {};
@@ -50,7 +60,8 @@ function bindingsOf({ method, path, body }: Request): Bindings {
 
 async function filled(bindings: Bindings, next: NextPorts | undefined): Promise<Bindings> {
   const open = Object.entries(bindings).flatMap(([port, list]) =>
-    list!.filter(isOpen).map((binding) => spaceOf(port, binding)));
+    list!.filter(isOpen).map((binding) => spaceOf(port, binding)),
+  );
   const left = new Set<string>();
   for (const space of next === undefined ? [] : new Set(open)) {
     const [address, protocol] = space.split(' ') as [string, Protocol];
@@ -59,8 +70,13 @@ async function filled(bindings: Bindings, next: NextPorts | undefined): Promise<
   }
   const ports: { [port: string]: readonly Binding[] } = {};
   for (const [port, list] of Object.entries(bindings)) {
-    ports[port] = await Promise.all(list!.map(async (binding) => (!isOpen(binding) || left.has(spaceOf(port, binding))
-      ? binding : { ...binding, HostPort: String(await newPort(protocolOf(port))) })));
+    ports[port] = await Promise.all(
+      list!.map(async (binding) =>
+        !isOpen(binding) || left.has(spaceOf(port, binding))
+          ? binding
+          : { ...binding, HostPort: String(await newPort(protocolOf(port))) },
+      ),
+    );
   }
   return ports;
 }
@@ -71,7 +87,7 @@ const spaceOf = (port: string, { HostIp }: Binding): string => `${HostIp || '0.0
 const protocolOf = (port: string): Protocol => (port.endsWith('/udp') ? 'udp' : 'tcp');
 
 async function areFree(protocol: Protocol, ports: readonly number[]): Promise<boolean> {
-  for (const port of ports) if (await freePort(protocol, port) !== port) return false;
+  for (const port of ports) if ((await freePort(protocol, port)) !== port) return false;
   return true;
 }
 
@@ -89,6 +105,11 @@ async function newPort(protocol: Protocol): Promise<number> {
 function withBindings(request: Request, ports: Bindings): Request {
   const body = request.body as { readonly HostConfig: { readonly PortBindings: object } };
   const { HostConfig } = body;
-  return { ...request, body: { ...body,
-    HostConfig: { ...HostConfig, PortBindings: { ...HostConfig.PortBindings, ...ports } } } as Request['body'] };
+  return {
+    ...request,
+    body: {
+      ...body,
+      HostConfig: { ...HostConfig, PortBindings: { ...HostConfig.PortBindings, ...ports } },
+    } as Request['body'],
+  };
 }

@@ -20,7 +20,7 @@ export async function bindLoopback<L extends Bindable>(wanted: readonly number[]
   let why: string | undefined;
   for (let attempt = 0; ; attempt++) {
     try {
-      return { ...await bindBoth(wanted[attempt] ?? 0, make), why };
+      return { ...(await bindBoth(wanted[attempt] ?? 0, make)), why };
     } catch (error) {
       const reason = reasonOf(error as NodeJS.ErrnoException, wanted[attempt] ?? 0);
       if (reason === undefined || attempt === ATTEMPTS) throw error;

@@ -25,12 +25,39 @@ function make(carrier: Carrier, { name, mac, mtu }: RealInterface, place: number
     return [file];
   }
   // A vxlan device needs privileges only within the namespace.
-  run('ip', 'link', 'add', name, 'address', mac, 'mtu', String(mtu), 'type', 'vxlan', 'id', String(place + 1),
-    'dstport', String(VXLAN_PORT), 'local', '127.0.0.1', 'nolearning');
+  run(
+    'ip',
+    'link',
+    'add',
+    name,
+    'address',
+    mac,
+    'mtu',
+    String(mtu),
+    'type',
+    'vxlan',
+    'id',
+    String(place + 1),
+    'dstport',
+    String(VXLAN_PORT),
+    'local',
+    '127.0.0.1',
+    'nolearning',
+  );
   // For a local address the kernel looks for a second vxlan device and drops the frame if there is none. It skips that
   // lookup for the loopback's broadcast address.
-  run('bridge', 'fdb', 'append', '00:00:00:00:00:00', 'dev', name, 'dst', '127.255.255.255', 'port',
-    String(FRAMES_PORT));
+  run(
+    'bridge',
+    'fdb',
+    'append',
+    '00:00:00:00:00:00',
+    'dev',
+    name,
+    'dst',
+    '127.255.255.255',
+    'port',
+    String(FRAMES_PORT),
+  );
   return [];
 }
 
@@ -69,10 +96,14 @@ function bound(port: number, address: string): Promise<Socket> {
 async function main(): Promise<void> {
   const carrier = process.env['NETREEL_CARRIER'] as Carrier;
   const ready = configure(carrier, JSON.parse(process.env['NETREEL_INIT'] ?? '') as InitSettings);
-  const sockets = { names: await bound(53, '127.0.0.11'),
-    ...(carrier === 'vxlan' && { frames: await bound(FRAMES_PORT, '0.0.0.0'), back: await bound(0, '127.0.0.1') }) };
+  const sockets = {
+    names: await bound(53, '127.0.0.11'),
+    ...(carrier === 'vxlan' && { frames: await bound(FRAMES_PORT, '0.0.0.0'), back: await bound(0, '127.0.0.1') }),
+  };
   for (const [name, socket] of Object.entries(sockets)) {
-    await new Promise<void>((resolve) => { process.send!(name, socket, {}, () => resolve()); });
+    await new Promise<void>((resolve) => {
+      process.send!(name, socket, {}, () => resolve());
+    });
     socket.close();
   }
   process.send!(ready);

@@ -19,15 +19,21 @@ export class NamespacedProcess {
   private isPaused = false;
 
   /** `outputs` holds standard output and standard error, and is empty if the program inherits them. */
-  constructor(private readonly child: ChildProcess, private readonly outputs: readonly Socket[]) {
+  constructor(
+    private readonly child: ChildProcess,
+    private readonly outputs: readonly Socket[],
+  ) {
     child.stdin?.on('error', () => undefined);
     this.ended = new Promise((resolve, reject) => {
-      child.on('error', ({ code, message }: NodeJS.ErrnoException) => reject(new UserError(EXIT.missing,
-        code === 'ENOENT' ? 'nsenter was not found: install util-linux' : message)));
-      child.on('exit', (code, signal) => this.whenSilent(() => {
-        for (const output of outputs) output.destroy();
-        resolve(code ?? (signal === 'SIGKILL' ? 137 : 143));
-      }));
+      child.on('error', ({ code, message }: NodeJS.ErrnoException) =>
+        reject(new UserError(EXIT.missing, code === 'ENOENT' ? 'nsenter was not found: install util-linux' : message)),
+      );
+      child.on('exit', (code, signal) =>
+        this.whenSilent(() => {
+          for (const output of outputs) output.destroy();
+          resolve(code ?? (signal === 'SIGKILL' ? 137 : 143));
+        }),
+      );
     });
   }
 
@@ -39,7 +45,9 @@ export class NamespacedProcess {
         this.hasNewOutput = true;
         listener(place === 0 ? 'stdout' : 'stderr', bytes, decoder.write(bytes));
       });
-      output.on('close', () => { this.openOutputs--; });
+      output.on('close', () => {
+        this.openOutputs--;
+      });
     });
   }
 

@@ -70,9 +70,13 @@ export class Outside {
   private readonly stoodBefore: number;
 
   /** `stoodNs` returns how long virtual time has paused in total because the lab could not keep up. */
-  constructor(private readonly lab: LabSpec, allowed: Allowed,
-    private readonly admit: (node: number, body: AnyRecord) => void, private readonly stoodNs: () => number,
-    private readonly notice: (text: string) => void) {
+  constructor(
+    private readonly lab: LabSpec,
+    allowed: Allowed,
+    private readonly admit: (node: number, body: AnyRecord) => void,
+    private readonly stoodNs: () => number,
+    private readonly notice: (text: string) => void,
+  ) {
     this.stoodBefore = stoodNs();
     const order = (node: number, body: AnyRecord): void => this.order(node, body);
     this.connections = new RealConnections(order, () => this.onOverload());
@@ -96,7 +100,8 @@ export class Outside {
         this.programs.restarted(node);
         this.processes.restarted(node);
         return;
-      case 'connected': return void this.userPorts.connected(node, news);
+      case 'connected':
+        return void this.userPorts.connected(node, news);
       default:
         if ('lease' in news) this.processes.hear(news);
         else if ('program' in news && this.machines.takes(node, news)) return;
@@ -112,12 +117,17 @@ export class Outside {
 
   ports(): readonly ForwardedPort[] {
     return [...this.forwards.values()].flatMap(({ node, open: { protocol, port }, bound }) =>
-      (bound === undefined ? [] : [{ host: this.nameOf(node), protocol, port, localPort: bound.port }]));
+      bound === undefined ? [] : [{ host: this.nameOf(node), protocol, port, localPort: bound.port }],
+    );
   }
 
   figures(): OutsideFigures {
-    return { connections: this.connections.count, programs: this.processes.count + this.programs.count,
-      sentBytes: this.sentBytes, stoodNs: this.waitedNs };
+    return {
+      connections: this.connections.count,
+      programs: this.processes.count + this.programs.count,
+      sentBytes: this.sentBytes,
+      stoodNs: this.waitedNs,
+    };
   }
 
   end(): void {
@@ -134,8 +144,10 @@ export class Outside {
     if (stood > 0) {
       if (this.waitedNs === 0) {
         const ms = Math.round(stood / MILLISECOND);
-        this.notice('the lab could not keep up with real programs, and virtual time paused for ' +
-          `${writeDuration(ms * MILLISECOND)}: latencies that they measure include this pause`);
+        this.notice(
+          'the lab could not keep up with real programs, and virtual time paused for '
+            + `${writeDuration(ms * MILLISECOND)}: latencies that they measure include this pause`,
+        );
       }
       this.waitedNs += stood;
       this.admit(node, { type: 'OutsideWaited', connection: 0, ns: stood } as AnyRecord);
@@ -148,17 +160,22 @@ export class Outside {
     if (this.forwards.has(key)) return;
     const forward: Forward = { node, open, bound: undefined, isClosed: false };
     this.forwards.set(key, forward);
-    this.turn = this.turn.then(() => this.bind(key, forward)).catch((error: Error) => {
-      this.notice(`${this.describe(forward)} cannot be reached from this machine: ${error.message}`);
-    });
+    this.turn = this.turn
+      .then(() => this.bind(key, forward))
+      .catch((error: Error) => {
+        this.notice(`${this.describe(forward)} cannot be reached from this machine: ${error.message}`);
+      });
   }
 
   private async bind(key: string, forward: Forward): Promise<void> {
     if (forward.isClosed) return;
-    const { open: { port } } = forward;
+    const {
+      open: { port },
+    } = forward;
     const substitute = this.substitutes.get(key);
-    const bound = await bindLoopback(substitute === undefined ? [port] : [port, substitute],
-      () => this.listener(forward));
+    const bound = await bindLoopback(substitute === undefined ? [port] : [port, substitute], () =>
+      this.listener(forward),
+    );
     if (forward.isClosed) {
       for (const listener of bound.listeners) listener.close();
       return;
@@ -173,9 +190,11 @@ export class Outside {
     const target = this.targetOf(node, open);
     const { connections } = this;
     if (open.protocol === 'tcp') return new TcpForward((socket) => connections.accept(socket, target));
-    return new UdpForward({ connect: (hear) => connections.connectUdp(target, hear),
+    return new UdpForward({
+      connect: (hear) => connections.connectUdp(target, hear),
       send: (connection, payload) => connections.send(connection, payload),
-      close: (connection) => connections.close(connection) });
+      close: (connection) => connections.close(connection),
+    });
   }
 
   /**

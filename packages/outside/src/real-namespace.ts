@@ -27,12 +27,20 @@ interface StartedInit {
 }
 
 export class RealNamespace {
-  private constructor(private readonly init: ChildProcess, readonly pid: number, private readonly names: Socket,
-    private readonly sendFrame: (place: number, frame: Uint8Array) => void) {}
+  private constructor(
+    private readonly init: ChildProcess,
+    readonly pid: number,
+    private readonly names: Socket,
+    private readonly sendFrame: (place: number, frame: Uint8Array) => void,
+  ) {}
 
   /** With `rootless`, the namespaces belong to a new user namespace, which needs no privileges on most machines. */
-  static async make(settings: InitSettings, rootless: boolean, events: NamespaceEvents,
-    notice: (text: string) => void): Promise<RealNamespace> {
+  static async make(
+    settings: InitSettings,
+    rootless: boolean,
+    events: NamespaceEvents,
+    notice: (text: string) => void,
+  ): Promise<RealNamespace> {
     let whyNoTap = tapCalls.whyUnavailable();
     if (whyNoTap === undefined) {
       try {
@@ -46,13 +54,32 @@ export class RealNamespace {
     return namespace;
   }
 
-  private static async with(carrier: Carrier, settings: InitSettings, rootless: boolean, events: NamespaceEvents):
-  Promise<RealNamespace> {
-    const init = spawn('unshare', [...(rootless ? ['--user', '--map-root-user'] : []), '--net', '--mount', '--uts',
-      '--pid', '--fork', '--kill-child', '--mount-proc', '--', process.execPath,
-      join(__dirname, 'namespace-init.js')],
-    { stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      env: { ...process.env, NETREEL_INIT: JSON.stringify(settings), NETREEL_CARRIER: carrier } });
+  private static async with(
+    carrier: Carrier,
+    settings: InitSettings,
+    rootless: boolean,
+    events: NamespaceEvents,
+  ): Promise<RealNamespace> {
+    const init = spawn(
+      'unshare',
+      [
+        ...(rootless ? ['--user', '--map-root-user'] : []),
+        '--net',
+        '--mount',
+        '--uts',
+        '--pid',
+        '--fork',
+        '--kill-child',
+        '--mount-proc',
+        '--',
+        process.execPath,
+        join(__dirname, 'namespace-init.js'),
+      ],
+      {
+        stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+        env: { ...process.env, NETREEL_INIT: JSON.stringify(settings), NETREEL_CARRIER: carrier },
+      },
+    );
     const { pid, sockets, ready } = await awaitInit(init);
     const names = sockets.get('names')!;
     const taps: TapInterface[] = [];
@@ -64,11 +91,13 @@ export class RealNamespace {
     try {
       if (carrier === 'tap') {
         ready.taps.forEach((file, place) =>
-          taps.push(new TapInterface(pid, file, (frame, segment) => events.frame(place, frame, segment))));
+          taps.push(new TapInterface(pid, file, (frame, segment) => events.frame(place, frame, segment))),
+        );
         send = (place, frame) => taps[place]?.send(frame);
       } else {
-        const vxlans = await VxlanInterfaces.open(sockets.get('frames')!, sockets.get('back')!,
-          (place, frame) => events.frame(place, frame, 0));
+        const vxlans = await VxlanInterfaces.open(sockets.get('frames')!, sockets.get('back')!, (place, frame) =>
+          events.frame(place, frame, 0),
+        );
         send = (place, frame) => vxlans.send(place, frame);
       }
     } catch (error) {
@@ -112,11 +141,13 @@ export function childOf(pid: number): number {
 function awaitInit(init: ChildProcess): Promise<StartedInit> {
   const sockets = new Map<InitSocket, Socket>();
   let stderr = '';
-  init.stderr!.on('data', (bytes: Buffer) => { stderr += bytes.toString(); });
+  init.stderr!.on('data', (bytes: Buffer) => {
+    stderr += bytes.toString();
+  });
   return new Promise((resolve, reject) => {
     init.on('error', ({ code, message }: NodeJS.ErrnoException) =>
-      reject(new UserError(EXIT.missing,
-        code === 'ENOENT' ? 'unshare was not found: install util-linux' : message)));
+      reject(new UserError(EXIT.missing, code === 'ENOENT' ? 'unshare was not found: install util-linux' : message)),
+    );
     init.on('close', () => reject(new UserError(EXIT.missing, explainFailure(stderr))));
     init.on('message', (message, handle) => {
       if (typeof message === 'string') sockets.set(message as InitSocket, handle as Socket);

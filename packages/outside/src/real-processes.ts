@@ -45,8 +45,10 @@ export class RealProcesses {
   private last = 0;
   private readonly notices = new Set<string>();
 
-  constructor(private readonly order: (node: number, body: AnyRecord) => void,
-    private readonly notice: (text: string) => void) {}
+  constructor(
+    private readonly order: (node: number, body: AnyRecord) => void,
+    private readonly notice: (text: string) => void,
+  ) {}
 
   /** The number of leases, without those of `RealPrograms`, which counts its programs itself. */
   get count(): number {
@@ -76,25 +78,43 @@ export class RealProcesses {
   lend<B extends Borrower>(node: number, container: string, make: Make<B>): Lease<B> {
     const number = ++this.last;
     let lent: Lease['lent'] = () => undefined;
-    const answered = new Promise<Lent | undefined>((resolve) => { lent = resolve; });
-    const lease: Lease<B> = { node, container, lent, borrower: undefined,
-      made: answered.then((news) => this.given(number, lease, news, make)) };
+    const answered = new Promise<Lent | undefined>((resolve) => {
+      lent = resolve;
+    });
+    const lease: Lease<B> = {
+      node,
+      container,
+      lent,
+      borrower: undefined,
+      made: answered.then((news) => this.given(number, lease, news, make)),
+    };
     this.leases.set(number, lease);
     this.order(node, { type: 'InterfacesLent', lease: number, container } as AnyRecord);
     return lease;
   }
 
-  private async given<B extends Borrower>(number: number, lease: Lease<B>, lent: Lent | undefined, make: Make<B>):
-  Promise<B> {
+  private async given<B extends Borrower>(
+    number: number,
+    lease: Lease<B>,
+    lent: Lent | undefined,
+    make: Make<B>,
+  ): Promise<B> {
     const { node, container } = lease;
     if (lent === undefined) throw new UserError(EXIT.missing, `container ${container} is not running`);
     try {
       const borrower = await make(lent, {
-        frame: (place, payload, segment) => this.order(node, { type: 'InterfaceSent', lease: number,
-          interface: place, payload, segment } as unknown as AnyRecord),
-        question: (port, payload) => this.order(node, { type: 'InterfaceAsked', lease: number, port,
-          payload } as unknown as AnyRecord),
-        ended: () => this.giveBack(lease) });
+        frame: (place, payload, segment) =>
+          this.order(node, {
+            type: 'InterfaceSent',
+            lease: number,
+            interface: place,
+            payload,
+            segment,
+          } as unknown as AnyRecord),
+        question: (port, payload) =>
+          this.order(node, { type: 'InterfaceAsked', lease: number, port, payload } as unknown as AnyRecord),
+        ended: () => this.giveBack(lease),
+      });
       if (this.leases.has(number)) lease.borrower = borrower;
       else borrower.end();
       return borrower;
@@ -106,9 +126,13 @@ export class RealProcesses {
 
   private createNamespaces(node: number, container: string, rootless: boolean, stay: boolean): Namespaces {
     const lease = this.lend(node, container, ({ interfaces, gateway, hostname, files }, events) =>
-      RealNamespace.make({ interfaces, gateway, hostname,
-        files: Object.fromEntries(FILES.map((path) => [path, files[path] ?? ''])) }, rootless, events,
-      (text) => this.noticeOnce(text)));
+      RealNamespace.make(
+        { interfaces, gateway, hostname, files: Object.fromEntries(FILES.map((path) => [path, files[path] ?? ''])) },
+        rootless,
+        events,
+        (text) => this.noticeOnce(text),
+      ),
+    );
     const namespaces = { lease, rootless, stay };
     this.namespaces.set(lease, namespaces);
     return namespaces;
@@ -127,9 +151,12 @@ export class RealProcesses {
   hear(news: LeaseNews): void {
     const known = this.leases.get(news.lease);
     switch (news.kind) {
-      case 'lent': return known?.lent(news);
-      case 'frame': return known?.borrower?.send(news.interface, news.payload);
-      case 'answer': return known?.borrower?.answer(news.port, news.payload);
+      case 'lent':
+        return known?.lent(news);
+      case 'frame':
+        return known?.borrower?.send(news.interface, news.payload);
+      case 'answer':
+        return known?.borrower?.answer(news.port, news.payload);
       case 'returned':
         this.leases.delete(news.lease);
         known?.lent(undefined);

@@ -20,8 +20,13 @@ export class RealProgram {
   private isOver = false;
 
   /** `over` is called once, when the program has ended or the container no longer waits for it. */
-  constructor(private readonly id: number, readonly node: number, readonly container: string,
-    private readonly order: (node: number, body: AnyRecord) => void, private readonly over: () => void) {}
+  constructor(
+    private readonly id: number,
+    readonly node: number,
+    readonly container: string,
+    private readonly order: (node: number, body: AnyRecord) => void,
+    private readonly over: () => void,
+  ) {}
 
   async run(child: NamespacedProcess): Promise<void> {
     this.child = child;

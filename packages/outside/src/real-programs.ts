@@ -22,8 +22,11 @@ export class RealPrograms {
   private readonly lastAsked = new Map<number, number>();
 
   /** `allowed` holds the paths of executables. */
-  constructor(private readonly allowed: readonly string[], private readonly processes: RealProcesses,
-    private readonly order: (node: number, body: AnyRecord) => void) {}
+  constructor(
+    private readonly allowed: readonly string[],
+    private readonly processes: RealProcesses,
+    private readonly order: (node: number, body: AnyRecord) => void,
+  ) {}
 
   get count(): number {
     return this.running.size;
@@ -39,10 +42,14 @@ export class RealPrograms {
     }
     const program = this.running.get(news.program);
     switch (news.kind) {
-      case 'typed': return program?.type(news);
-      case 'signalled': return program?.signal(news.signal);
-      case 'passed': return program?.passedOn(news.total);
-      case 'left': return program?.leave();
+      case 'typed':
+        return program?.type(news);
+      case 'signalled':
+        return program?.signal(news.signal);
+      case 'passed':
+        return program?.passedOn(news.total);
+      case 'left':
+        return program?.leave();
     }
   }
 
@@ -71,16 +78,25 @@ export class RealPrograms {
 
   private async run(program: RealProgram, { argv, env, cwd, uid, gid, window }: Wanted): Promise<void> {
     const [name = '', ...words] = argv;
-    const file = this.allowed.find((path) => path === name || basename(path) === name
-      || `/usr/local/bin/${basename(path)}` === name);
+    const file = this.allowed.find(
+      (path) => path === name || basename(path) === name || `/usr/local/bin/${basename(path)}` === name,
+    );
     if (file === undefined) throw new Error(`this lab may not run ${name}: allow it with \`netreel up --real\``);
     const bad = env.find((entry) => LOADER_VARIABLES.test(entry.slice(0, entry.indexOf('='))));
     if (bad !== undefined) throw new Error(`${bad} would make ${name} run other code than its own`);
     const isRoot = process.getuid?.() === 0;
     if (uid !== 0 && !isRoot) throw new Error(`only a lab of root can run ${name} as user ${uid}`);
     const namespaces = await this.processes.namespaceOf(program.node, program.container, !isRoot);
-    await program.run(await enter([file, ...words], { ...namespaces, window, cwd: cwd === '/' ? process.cwd() : cwd,
-      env: environment(env), ...(uid === 0 ? {} : { as: { uid, gid } }), input: 'pipe' }));
+    await program.run(
+      await enter([file, ...words], {
+        ...namespaces,
+        window,
+        cwd: cwd === '/' ? process.cwd() : cwd,
+        env: environment(env),
+        ...(uid === 0 ? {} : { as: { uid, gid } }),
+        input: 'pipe',
+      }),
+    );
   }
 }
 

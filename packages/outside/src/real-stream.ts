@@ -18,8 +18,12 @@ export class RealStream {
   private isOver = false;
 
   /** `order` submits an input to the lab. `over` is called once, when the socket has closed. */
-  constructor(private readonly connection: number, private readonly socket: Socket,
-    private readonly order: (body: AnyRecord) => void, over: () => void) {
+  constructor(
+    private readonly connection: number,
+    private readonly socket: Socket,
+    private readonly order: (body: AnyRecord) => void,
+    over: () => void,
+  ) {
     socket.setNoDelay(true);
     socket.on('data', (payload: Buffer) => this.give(payload));
     socket.on('end', () => this.close(false));
@@ -33,7 +37,8 @@ export class RealStream {
 
   hear(news: OutsideNews): void {
     switch (news.kind) {
-      case 'data': return this.write(news.payload, news.position);
+      case 'data':
+        return this.write(news.payload, news.position);
       case 'taken':
         this.acceptedBytes = Math.max(this.acceptedBytes, news.total);
         if (this.sentBytes - this.acceptedBytes < UNTAKEN_BYTES_MAX) this.socket.resume();
@@ -41,7 +46,8 @@ export class RealStream {
       case 'ended':
         this.socket.end();
         return;
-      case 'reset': return this.reset();
+      case 'reset':
+        return this.reset();
       default:
     }
   }

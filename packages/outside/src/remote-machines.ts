@@ -31,20 +31,26 @@ export class RemoteMachines {
   private readonly tunnels = new Tunnels();
   private last = 0;
 
-  constructor(private readonly processes: RealProcesses,
-    private readonly order: (node: number, body: AnyRecord) => void) {}
+  constructor(
+    private readonly processes: RealProcesses,
+    private readonly order: (node: number, body: AnyRecord) => void,
+  ) {}
 
   /** Registers a container, which has not started yet, as standing for the machine at `there`. */
   async expect(node: number, container: string, there: string, port: number): Promise<void> {
     const ends = { here: await addressTowards(there), there, port, number: ++this.last };
     let settle: Machine['settle'] = () => undefined;
-    const joined = new Promise<JoinedMachine>((resolve) => { settle = resolve; });
+    const joined = new Promise<JoinedMachine>((resolve) => {
+      settle = resolve;
+    });
     this.machines.set(`${node}/${container}`, { ends, joined, settle });
   }
 
   joined(node: number, container: string): Promise<JoinedMachine> {
-    return this.machines.get(`${node}/${container}`)?.joined
-      ?? Promise.reject(new UserError(EXIT.missing, `container ${container} stands for no machine`));
+    return (
+      this.machines.get(`${node}/${container}`)?.joined
+      ?? Promise.reject(new UserError(EXIT.missing, `container ${container} stands for no machine`))
+    );
   }
 
   /** Handles a message about a machine's program. Returns false for any other program. */
@@ -87,9 +93,14 @@ export class RemoteMachines {
     await this.processes.lend<Borrower>(node, container, async ({ interfaces }, { frame }) => {
       [first] = interfaces;
       await tunnels.open(ends, (bytes) => frame(0, finishChecksum(bytes), 0));
-      return { end: () => undefined, answer: () => undefined,
+      return {
+        end: () => undefined,
+        answer: () => undefined,
         // On an overlay, a container's second interface leads out of the lab. The machine has its own route for that.
-        send: (place, bytes) => { if (place === 0) tunnels.send(ends, bytes); } };
+        send: (place, bytes) => {
+          if (place === 0) tunnels.send(ends, bytes);
+        },
+      };
     }).made;
     if (first === undefined) throw new UserError(EXIT.wrong, 'its container is in no network');
     return { ends, interface: first };

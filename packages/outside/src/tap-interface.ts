@@ -29,7 +29,11 @@ export class TapInterface {
   private isOpen = true;
 
   /** `file` is the device's descriptor in the process `owner`. `frame` receives each frame and its segment size. */
-  constructor(owner: number, file: number, private readonly frame: (bytes: Uint8Array, segment: number) => void) {
+  constructor(
+    owner: number,
+    file: number,
+    private readonly frame: (bytes: Uint8Array, segment: number) => void,
+  ) {
     this.file = this.calls.fileOf(owner, file);
     this.watched = this.calls.watch(this.file, () => this.read());
   }

@@ -32,11 +32,17 @@ export class Tunnels {
     let shared = this.sockets.get(place);
     if (shared === undefined) {
       const tunnels = new Map<string, FrameListener>();
-      this.sockets.set(place, shared = { tunnels, bound: bound(ends, (bytes, address) => {
-        if (bytes.length > VXLAN.LENGTH) {
-          tunnels.get(`${address}/${readVni(bytes, 0)}`)?.(bytes.subarray(VXLAN.LENGTH));
-        }
-      }) });
+      this.sockets.set(
+        place,
+        (shared = {
+          tunnels,
+          bound: bound(ends, (bytes, address) => {
+            if (bytes.length > VXLAN.LENGTH) {
+              tunnels.get(`${address}/${readVni(bytes, 0)}`)?.(bytes.subarray(VXLAN.LENGTH));
+            }
+          }),
+        }),
+      );
     }
     shared.tunnels.set(farEnd(ends), listener);
     try {
@@ -69,8 +75,14 @@ const farEnd = ({ there, number }: TunnelEnds): string => `${there}/${number}`;
 function bound({ here, port }: TunnelEnds, message: (bytes: Buffer, address: string) => void): Promise<Socket> {
   const socket = createSocket('udp4');
   return new Promise((resolve, reject) => {
-    socket.on('error', ({ code, message: text }: NodeJS.ErrnoException) => reject(new UserError(EXIT.missing,
-      code === 'EADDRINUSE' ? `port ${port} of ${here} is taken: choose another with --port` : text)));
+    socket.on('error', ({ code, message: text }: NodeJS.ErrnoException) =>
+      reject(
+        new UserError(
+          EXIT.missing,
+          code === 'EADDRINUSE' ? `port ${port} of ${here} is taken: choose another with --port` : text,
+        ),
+      ),
+    );
     socket.on('message', (bytes, { address }) => message(bytes, address));
     socket.bind(port, here, () => resolve(socket));
   });

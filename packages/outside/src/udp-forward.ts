@@ -32,8 +32,9 @@ export class UdpForward implements Bindable {
   }
 
   bind(port: number, address: string): Promise<number> {
-    const socket = this.socket = createSocket(address.includes(':') ? { type: 'udp6', ipv6Only: true }
-      : { type: 'udp4' });
+    const socket = (this.socket = createSocket(
+      address.includes(':') ? { type: 'udp6', ipv6Only: true } : { type: 'udp4' },
+    ));
     return new Promise((resolve, reject) => {
       socket.once('error', reject);
       socket.bind(port, address, () => {

@@ -14,8 +14,11 @@ export class UserPorts {
   /** Messages for connections that the real server has not accepted yet. */
   private readonly early = new Map<number, OutsideNews[]>();
 
-  constructor(private readonly ports: ReadonlySet<number>, private readonly connections: RealConnections,
-    private readonly order: (node: number, body: AnyRecord) => void) {}
+  constructor(
+    private readonly ports: ReadonlySet<number>,
+    private readonly connections: RealConnections,
+    private readonly order: (node: number, body: AnyRecord) => void,
+  ) {}
 
   async connected(node: number, { connection, port }: Connected): Promise<void> {
     if (this.early.has(connection)) return;

@@ -11,10 +11,15 @@ const WAITING_BYTES = 4 * 1024 * 1024;
 export class VxlanInterfaces {
   private constructor(private readonly back: Socket) {}
 
-  static async open(frames: Socket, back: Socket, frame: (place: number, bytes: Uint8Array) => void):
-  Promise<VxlanInterfaces> {
+  static async open(
+    frames: Socket,
+    back: Socket,
+    frame: (place: number, bytes: Uint8Array) => void,
+  ): Promise<VxlanInterfaces> {
     // A connected socket sends twice as fast.
-    await new Promise<void>((resolve) => { back.connect(VXLAN_PORT, '127.0.0.1', resolve); });
+    await new Promise<void>((resolve) => {
+      back.connect(VXLAN_PORT, '127.0.0.1', resolve);
+    });
     // The kernel caps the size at its own limit.
     frames.setRecvBufferSize(WAITING_BYTES);
     frames.on('message', (bytes) => {

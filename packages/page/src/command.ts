@@ -23,15 +23,20 @@ export const forkProgress = signal<ForkProgress | undefined>(undefined);
 
 export const written = (words: readonly string[], lab = ''): string =>
   `${lab === '' ? '' : `NETREEL_LAB=${lab} `}netreel ${words.map(quoted).join(' ')}`;
-const quoted = (word: string): string =>
-  (/^[\w./:%=@,+-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`);
+const quoted = (word: string): string => (/^[\w./:%=@,+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** A recorded run stays as it is: only a fork of it can be started from here. */
-export const canRun = computed(() => command.value !== undefined && !backend.isReport
-  && (run.value?.isLive === true || ['fork', 'export'].includes(command.value[0]!)));
+export const canRun = computed(
+  () =>
+    command.value !== undefined
+    && !backend.isReport
+    && (run.value?.isLive === true || ['fork', 'export'].includes(command.value[0]!)),
+);
 
-export function propose(words: readonly string[] | undefined,
-  lab = runs.value.live.find((each) => each.run === runName.value)?.name ?? ''): void {
+export function propose(
+  words: readonly string[] | undefined,
+  lab = runs.value.live.find((each) => each.run === runName.value)?.name ?? '',
+): void {
   sides.value = undefined;
   printed.value = undefined;
   command.value = words;
@@ -50,8 +55,10 @@ export function proposeFork(): void {
 }
 
 /** The moment of the proposed fork, or of the one that would be proposed now. */
-export const forkAt = (): number => (isForkProposed.value ? Math.round(parseFloat(command.value![3]!) * 1e9)
-  : Math.max(1, Math.min(Math.round(at.value), run.value!.lastWindow)));
+export const forkAt = (): number =>
+  isForkProposed.value
+    ? Math.round(parseFloat(command.value![3]!) * 1e9)
+    : Math.max(1, Math.min(Math.round(at.value), run.value!.lastWindow));
 
 export function saveScenario(): void {
   propose(['export', runName.value!, '--scenario', `${runName.value!}.yaml`], '');
@@ -60,8 +67,9 @@ export function saveScenario(): void {
 
 export function partition(parted: readonly (readonly string[])[] | undefined): void {
   batch(() => {
-    propose(parted
-      && ['fault', 'add', '--partition', parted.map((names) => names.join(', ')).join(' | '), '--for', '10s']);
+    propose(
+      parted && ['fault', 'add', '--partition', parted.map((names) => names.join(', ')).join(' | '), '--for', '10s'],
+    );
     sides.value = parted;
   });
 }
@@ -74,8 +82,9 @@ export function dismiss(): void {
 export async function carryOut(): Promise<void> {
   const words = command.value!;
   isRunning.value = true;
-  printed.value = await (words[0] === 'export' ? exported(words) : ran(words, commandLab.value))
-    .catch(({ message }: Error) => ({ isOk: false, text: message }));
+  printed.value = await (words[0] === 'export' ? exported(words) : ran(words, commandLab.value)).catch(
+    ({ message }: Error) => ({ isOk: false, text: message }),
+  );
   isRunning.value = false;
   sides.value = undefined;
 }

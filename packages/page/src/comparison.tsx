@@ -7,8 +7,22 @@ import { Causes } from './events.js';
 import { faultText, faultsAt } from './faults.js';
 import { byName } from './layout.js';
 import { allOccupants, stateText } from './occupants.js';
-import { at, compareWith, compared, faults, go, hosts, nameOf, otherRun, refreshRuns, run, runName, runs,
-  selected, showTrouble } from './state.js';
+import {
+  at,
+  compareWith,
+  compared,
+  faults,
+  go,
+  hosts,
+  nameOf,
+  otherRun,
+  refreshRuns,
+  run,
+  runName,
+  runs,
+  selected,
+  showTrouble,
+} from './state.js';
 import { useAnswer } from './use-answer.js';
 import { count, seconds, t } from './words.js';
 
@@ -18,18 +32,31 @@ export const isComparing = computed(() => compared.value !== undefined || otherR
 
 /** The hosts that the shown ones are compared with. */
 export const baseline = computed(() =>
-  (compared.value === undefined ? otherRun.value?.history.at(at.value) : run.value?.history.at(compared.value)));
+  compared.value === undefined ? otherRun.value?.history.at(at.value) : run.value?.history.at(compared.value),
+);
 
 const baselineFaults = computed(() =>
-  faultsAt(otherRun.value?.faults ?? faults.value, compared.value ?? at.value).map(faultText).join('; '));
+  faultsAt(otherRun.value?.faults ?? faults.value, compared.value ?? at.value)
+    .map(faultText)
+    .join('; '),
+);
 const shownFaults = computed(() => faultsAt(faults.value, at.value).map(faultText).join('; '));
 
-const differences = computed(() => [...hosts.value].flatMap(([node, host]) => {
-  const [before, now] = [allOccupants(baseline.value?.get(node)), allOccupants(host)];
-  return [...new Set([...before.keys(), ...now.keys()])]
-    .map((container) => ({ node, container, was: stateText(before.get(container)), is: stateText(now.get(container)) }))
-    .filter(({ was, is }) => was !== is);
-}).sort((one, other) => byName.compare(nameOf(one.node), nameOf(other.node))));
+const differences = computed(() =>
+  [...hosts.value]
+    .flatMap(([node, host]) => {
+      const [before, now] = [allOccupants(baseline.value?.get(node)), allOccupants(host)];
+      return [...new Set([...before.keys(), ...now.keys()])]
+        .map((container) => ({
+          node,
+          container,
+          was: stateText(before.get(container)),
+          is: stateText(now.get(container)),
+        }))
+        .filter(({ was, is }) => was !== is);
+    })
+    .sort((one, other) => byName.compare(nameOf(one.node), nameOf(other.node))),
+);
 
 export function toggleComparison(): void {
   compareWith(isComparing.value ? undefined : at.value);
@@ -39,37 +66,82 @@ export function toggleComparison(): void {
 export function Comparison() {
   const found = differences.value;
   const haveSameFaults = baselineFaults.value === shownFaults.value;
-  return <div class="comparison">
-    <h2>{t('since')}</h2>
-    <select aria-label={t('since')} value={otherRun.value?.run ?? ''}
-      onChange={(event) => compareWith(event.currentTarget.value || at.value)}>
-      <option value="">{t('thisRun')}{compared.value === undefined ? '' : `, ${seconds(compared.value)}`}</option>
-      {runs.value.runs.filter((each) => each.run !== runName.value).reverse()
-        .map((each) => <option key={each.run} value={each.run}>{each.run}</option>)}
-    </select>
-    <ul>
-      {!haveSameFaults && <li>{t('faults')}
-        <Change was={baselineFaults.value || '–'} is={shownFaults.value || '–'} /></li>}
-      {found.slice(0, SHOWN_MAX).map(({ node, container, was, is }) => <li key={`${node}/${container}`}>
-        <button class="plain" onClick={() => { selected.value = { node, container }; }}>
-          {container} <span class="muted">{nameOf(node)}</span></button><Change was={was} is={is} /></li>)}
-      {found.length > SHOWN_MAX && <li class="muted">+ {count(found.length - SHOWN_MAX)}</li>}
-      {found.length === 0 && haveSameFaults && <li class="muted">{t('same')}</li>}
-    </ul>
-    {otherRun.value !== undefined && !backend.isReport && <FirstDifference key={otherRun.value.run} />}
-  </div>;
+  return (
+    <div class="comparison">
+      <h2>{t('since')}</h2>
+      <select
+        aria-label={t('since')}
+        value={otherRun.value?.run ?? ''}
+        onChange={(event) => compareWith(event.currentTarget.value || at.value)}
+      >
+        <option value="">
+          {t('thisRun')}
+          {compared.value === undefined ? '' : `, ${seconds(compared.value)}`}
+        </option>
+        {runs.value.runs
+          .filter((each) => each.run !== runName.value)
+          .reverse()
+          .map((each) => (
+            <option key={each.run} value={each.run}>
+              {each.run}
+            </option>
+          ))}
+      </select>
+      <ul>
+        {!haveSameFaults && (
+          <li>
+            {t('faults')}
+            <Change was={baselineFaults.value || '–'} is={shownFaults.value || '–'} />
+          </li>
+        )}
+        {found.slice(0, SHOWN_MAX).map(({ node, container, was, is }) => (
+          <li key={`${node}/${container}`}>
+            <button
+              class="plain"
+              onClick={() => {
+                selected.value = { node, container };
+              }}
+            >
+              {container} <span class="muted">{nameOf(node)}</span>
+            </button>
+            <Change was={was} is={is} />
+          </li>
+        ))}
+        {found.length > SHOWN_MAX && <li class="muted">+ {count(found.length - SHOWN_MAX)}</li>}
+        {found.length === 0 && haveSameFaults && <li class="muted">{t('same')}</li>}
+      </ul>
+      {otherRun.value !== undefined && !backend.isReport && <FirstDifference key={otherRun.value.run} />}
+    </div>
+  );
 }
 
-const Change = ({ was, is }: { readonly was: string; readonly is: string }) =>
-  <small>{was !== '–' && <del>{was}</del>}{is !== '–' && <ins>{is}</ins>}</small>;
+const Change = ({ was, is }: { readonly was: string; readonly is: string }) => (
+  <small>
+    {was !== '–' && <del>{was}</del>}
+    {is !== '–' && <ins>{is}</ins>}
+  </small>
+);
 
 function FirstDifference() {
-  const { value } = useAnswer(() => otherRun.value?.run,
-    (other, name) => askOf<Difference>(name, 'difference', { other }));
+  const { value } = useAnswer(
+    () => otherRun.value?.run,
+    (other, name) => askOf<Difference>(name, 'difference', { other }),
+  );
   if (value === undefined || value instanceof Error) return <p class="hint">{value?.message ?? t('reading')}</p>;
   const { first } = value;
   if (first === null) return <p class="hint">{t('equalHistories')}</p>;
-  return <><h2>{t('firstDifference')}</h2>
-    {first.sequence !== null ? <Causes node={first.node} sequence={first.sequence} />
-      : <p><button onClick={() => go(first.at)}>{seconds(first.at, 6)}, {nameOf(first.node)}</button></p>}</>;
+  return (
+    <>
+      <h2>{t('firstDifference')}</h2>
+      {first.sequence !== null ? (
+        <Causes node={first.node} sequence={first.sequence} />
+      ) : (
+        <p>
+          <button onClick={() => go(first.at)}>
+            {seconds(first.at, 6)}, {nameOf(first.node)}
+          </button>
+        </p>
+      )}
+    </>
+  );
 }

@@ -30,8 +30,13 @@ const ABSENT: Occupant = { status: '', address: '', ports: '' };
 const CARD_MARGIN = 3.5;
 
 /** `drawn`: what the canvas shows, in the same view and colours. Of many hosts only those that differ are drawn. */
-export function drawHosts(context: CanvasRenderingContext2D, view: View, colours: Colours, picture: Picture,
-  drawn?: Picture): void {
+export function drawHosts(
+  context: CanvasRenderingContext2D,
+  view: View,
+  colours: Colours,
+  picture: Picture,
+  drawn?: Picture,
+): void {
   const { layout } = picture;
   const isNear = view.scale > FAR[layout.detail];
   const painter = new HostPainter(context, view, colours, picture, isNear);
@@ -40,8 +45,12 @@ export function drawHosts(context: CanvasRenderingContext2D, view: View, colours
     for (const card of layout.cards) {
       if (picture.hosts.get(card.node) === drawn.hosts.get(card.node)) continue;
       context.fillStyle = colours.ground;
-      context.fillRect(card.x - CARD_MARGIN, card.y - CARD_MARGIN, card.width + 2 * CARD_MARGIN,
-        card.height + 2 * CARD_MARGIN);
+      context.fillRect(
+        card.x - CARD_MARGIN,
+        card.y - CARD_MARGIN,
+        card.width + 2 * CARD_MARGIN,
+        card.height + 2 * CARD_MARGIN,
+      );
       painter.draw(card);
     }
     return;
@@ -58,15 +67,23 @@ export function drawHosts(context: CanvasRenderingContext2D, view: View, colours
   const ratio = devicePixelRatio;
   for (const card of layout.cards) {
     const [left, top] = [card.x * view.scale + view.x, card.y * view.scale + view.y];
-    const isSeen = left < width / ratio && top < height / ratio && left + card.width * view.scale > 0
+    const isSeen =
+      left < width / ratio
+      && top < height / ratio
+      && left + card.width * view.scale > 0
       && top + card.height * view.scale > 0;
     if (isSeen) painter.draw(card);
   }
 }
 
 class HostPainter {
-  constructor(private readonly context: CanvasRenderingContext2D, private readonly view: View,
-    private readonly colours: Colours, private readonly picture: Picture, private readonly isNear: boolean) {}
+  constructor(
+    private readonly context: CanvasRenderingContext2D,
+    private readonly view: View,
+    private readonly colours: Colours,
+    private readonly picture: Picture,
+    private readonly isNear: boolean,
+  ) {}
 
   draw(card: Card): void {
     const host = this.picture.hosts.get(card.node);
@@ -78,7 +95,12 @@ class HostPainter {
   }
 
   private frame(card: Card, host: HostView | undefined, fault: string | undefined): void {
-    const { context, colours: c, picture: { selected, sides }, view } = this;
+    const {
+      context,
+      colours: c,
+      picture: { selected, sides },
+      view,
+    } = this;
     const isOff = host?.hasPower === false;
     const isChosen = selected?.node === card.node;
     const side = sides?.findIndex((names) => names.includes(card.name)) ?? -1;
@@ -94,42 +116,73 @@ class HostPainter {
     context.globalAlpha = 1;
     const width = isChosen && selected.container === '' ? 2.5 : fault === undefined || !this.isNear ? 1 : 1.8;
     context.lineWidth = width / Math.min(1, view.scale);
-    context.strokeStyle = side === 1 ? c.bad : side === 0 || isChosen ? c.accent : isOff ? c.bad
-      : fault === undefined ? c.line : c.warn;
+    context.strokeStyle =
+      side === 1 ? c.bad : side === 0 || isChosen ? c.accent : isOff ? c.bad : fault === undefined ? c.line : c.warn;
     context.setLineDash(isOff ? [6, 5] : []);
     context.stroke();
     context.setLineDash([]);
   }
 
   private title(card: Card, host: HostView | undefined, fault: string | undefined): void {
-    const { context, colours: c, picture: { layout } } = this;
+    const {
+      context,
+      colours: c,
+      picture: { layout },
+    } = this;
     const isOff = host?.hasPower === false;
-    const width = write(context, card.x + 12, card.y + 16,
-      { text: card.name, font: `600 14px ${FONT}`, colour: isOff ? c.muted : c.text });
-    write(context, card.x + 20 + width, card.y + 16.5, { font: `12px ${FONT}`, width: card.width - width - 34,
+    const width = write(context, card.x + 12, card.y + 16, {
+      text: card.name,
+      font: `600 14px ${FONT}`,
+      colour: isOff ? c.muted : c.text,
+    });
+    write(context, card.x + 20 + width, card.y + 16.5, {
+      font: `12px ${FONT}`,
+      width: card.width - width - 34,
       colour: isOff ? c.bad : fault === undefined ? c.muted : c.warn,
-      text: fault ?? (isOff ? t('noPower') : layout.detail === 'full' ? host?.address ?? '' : '') });
+      text: fault ?? (isOff ? t('noPower') : layout.detail === 'full' ? (host?.address ?? '') : ''),
+    });
   }
 
   /** From far away a host is its name, as large as its place allows, and the colours of its networks. */
   private name(card: Card, host: HostView | undefined, fault: string | undefined): void {
-    const { context, colours: c, picture: { layout: { head } }, view } = this;
+    const {
+      context,
+      colours: c,
+      picture: {
+        layout: { head },
+      },
+      view,
+    } = this;
     const text = card.width * view.scale > 70 ? card.name : card.name.replace(/^\D+(?=\d)/, '');
     const size = Math.min(13 / view.scale, head * 0.8, card.width * 0.32);
     if (size * view.scale < 6.5) return;
-    write(context, card.x + 4, card.y + head / 2 + 1, { text, font: `600 ${size}px ${FONT}`, width: card.width - 6,
-      colour: host?.hasPower === false ? c.bad : fault === undefined ? c.muted : c.warn });
+    write(context, card.x + 4, card.y + head / 2 + 1, {
+      text,
+      font: `600 ${size}px ${FONT}`,
+      width: card.width - 6,
+      colour: host?.hasPower === false ? c.bad : fault === undefined ? c.muted : c.warn,
+    });
   }
 
   private section(card: Card, section: Section, host: HostView | undefined): void {
-    const { context, colours: c, picture: { layout, before } } = this;
+    const {
+      context,
+      colours: c,
+      picture: { layout, before },
+    } = this;
     const { network, hue } = section;
     if (this.isNear && layout.detail === 'full') {
-      const width = write(context, section.x + 8, section.y + 10.5,
-        { text: network.name || t('noNetwork'), font: `600 11.5px ${FONT}`, colour: tint(hue, c, 1) });
-      write(context, section.x + 15 + width, section.y + 11, { font: `11px ${FONT}`, colour: c.muted,
+      const width = write(context, section.x + 8, section.y + 10.5, {
+        text: network.name || t('noNetwork'),
+        font: `600 11.5px ${FONT}`,
+        colour: tint(hue, c, 1),
+      });
+      write(context, section.x + 15 + width, section.y + 11, {
+        font: `11px ${FONT}`,
+        colour: c.muted,
         text: network.driver === APART ? '' : `${network.driver} ${network.subnet}`,
-        width: section.width - width - 24 });
+        width: section.width - width - 24,
+      });
     }
     const now = occupantsOf(host, network.key);
     const then = before === undefined ? undefined : occupantsOf(before.get(card.node), network.key);
@@ -138,9 +191,20 @@ class HostPainter {
     }
   }
 
-  private place(card: Card, { hue }: Section, name: string, place: Box, guest: Occupant | undefined,
-    before: Occupant | undefined | 'same'): void {
-    const { context, colours: c, picture: { selected, search, hosts }, view } = this;
+  private place(
+    card: Card,
+    { hue }: Section,
+    name: string,
+    place: Box,
+    guest: Occupant | undefined,
+    before: Occupant | undefined | 'same',
+  ): void {
+    const {
+      context,
+      colours: c,
+      picture: { selected, search, hosts },
+      view,
+    } = this;
     const isUp = guest?.status === 'running' && hosts.get(card.node)?.hasPower !== false;
     const isHidden = search !== '' && !name.includes(search) && !card.name.includes(search);
     const isChosen = selected?.node === card.node && selected.container === name;
@@ -149,8 +213,11 @@ class HostPainter {
     const isService = guest?.backends !== undefined;
     outline(context, place, isService ? place.height / 2 : this.isNear ? 5 : 3);
     if (isUp) {
-      context.fillStyle = isService ? tint(hue, c, this.isNear ? 0.16 : 0.4)
-        : this.isNear ? c.panel : tint(hue, c, 0.85);
+      context.fillStyle = isService
+        ? tint(hue, c, this.isNear ? 0.16 : 0.4)
+        : this.isNear
+          ? c.panel
+          : tint(hue, c, 0.85);
       context.fill();
     }
     if (this.isNear || isChosen || differs) {
@@ -170,14 +237,30 @@ class HostPainter {
     const middle = place.y + place.height / 2 + 0.5;
     context.font = `11px ${NUMBERS}`;
     const room = place.width > 150 && address !== '' ? context.measureText(address).width + 14 : 0;
-    if (room > 0) write(context, place.x + place.width - room + 6, middle,
-      { text: address, font: `11px ${NUMBERS}`, colour: c.muted });
+    if (room > 0)
+      write(context, place.x + place.width - room + 6, middle, {
+        text: address,
+        font: `11px ${NUMBERS}`,
+        colour: c.muted,
+      });
     const left = place.width - room - 12;
-    const used = write(context, place.x + 8, middle, { text: name, colour: isUp ? c.text : c.muted, width: left,
-      font: `${backends === undefined ? 400 : 600} 12.5px ${FONT}` });
-    const notes = [status === 'running' ? '' : status, backends === undefined ? '' : `×${backends}`, ports,
-      isReal === true ? t('real') : ''];
-    write(context, place.x + 14 + used, middle, { text: notes.filter((note) => note !== '').join('  '),
-      font: `600 11px ${FONT}`, colour: backends === 0 ? c.bad : isUp ? c.accent : c.muted, width: left - used - 4 });
+    const used = write(context, place.x + 8, middle, {
+      text: name,
+      colour: isUp ? c.text : c.muted,
+      width: left,
+      font: `${backends === undefined ? 400 : 600} 12.5px ${FONT}`,
+    });
+    const notes = [
+      status === 'running' ? '' : status,
+      backends === undefined ? '' : `×${backends}`,
+      ports,
+      isReal === true ? t('real') : '',
+    ];
+    write(context, place.x + 14 + used, middle, {
+      text: notes.filter((note) => note !== '').join('  '),
+      font: `600 11px ${FONT}`,
+      colour: backends === 0 ? c.bad : isUp ? c.accent : c.muted,
+      width: left - used - 4,
+    });
   }
 }

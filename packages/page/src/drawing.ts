@@ -27,9 +27,17 @@ export const NUMBERS = 'ui-monospace, "DejaVu Sans Mono", monospace';
 export function coloursOf(element: Element): Colours {
   const style = getComputedStyle(element);
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim();
-  return { panel: read('panel'), ground: read('ground'), line: read('line'), text: read('text'), muted: read('muted'),
-    accent: read('accent'), warn: read('warn'), bad: read('bad'),
-    isDark: document.documentElement.dataset['theme'] === 'dark' };
+  return {
+    panel: read('panel'),
+    ground: read('ground'),
+    line: read('line'),
+    text: read('text'),
+    muted: read('muted'),
+    accent: read('accent'),
+    warn: read('warn'),
+    bad: read('bad'),
+    isDark: document.documentElement.dataset['theme'] === 'dark',
+  };
 }
 
 /** The colour of a network. */
@@ -65,8 +73,12 @@ export interface Text {
 }
 
 /** How much room it took. */
-export function write(context: CanvasRenderingContext2D, x: number, y: number,
-  { text, font, colour, width = Infinity }: Text): number {
+export function write(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  { text, font, colour, width = Infinity }: Text,
+): number {
   context.font = font;
   context.fillStyle = colour;
   const shown = fitted(context, text, width);
@@ -77,7 +89,7 @@ export function write(context: CanvasRenderingContext2D, x: number, y: number,
 function fitted(context: CanvasRenderingContext2D, text: string, width: number): string {
   const whole = context.measureText(text).width;
   if (whole <= width) return text;
-  let end = Math.min(text.length - 1, Math.ceil(text.length * width / whole) + 2);
+  let end = Math.min(text.length - 1, Math.ceil((text.length * width) / whole) + 2);
   while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > width) end--;
   return end <= 1 ? '' : `${text.slice(0, end)}…`;
 }

@@ -18,7 +18,8 @@ const MAIN_GROUPS: readonly Group[] = [
   ['containers', ['container', 'service', 'swarm', 'network', 'store']],
   ['output', ['output']],
 ];
-const GROUPS: readonly Group[] = [...MAIN_GROUPS,
+const GROUPS: readonly Group[] = [
+  ...MAIN_GROUPS,
   ['gossip', ['gossip']],
   ['addresses', ['link', 'address', 'route', 'neighbour']],
   ['forwarding', ['forwarding', 'filter', 'socket', 'other']],
@@ -43,11 +44,20 @@ const isSame = (one: EventLine | undefined, other: EventLine): boolean =>
 
 export function Events() {
   const rows = useRef<HTMLDivElement>(null);
-  const answer = useAnswer(() => {
-    const count = playing.value ? REACH.playing : reach.value;
-    return { at: Math.round(at.value), before: count, after: count, text: text.value, node: selected.value?.node ?? '',
-      kinds: GROUPS.flatMap(([name, kinds]) => (groups.value.includes(name) ? kinds : [])).join() };
-  }, (query, run) => askOf<EventLines>(run, 'events', query));
+  const answer = useAnswer(
+    () => {
+      const count = playing.value ? REACH.playing : reach.value;
+      return {
+        at: Math.round(at.value),
+        before: count,
+        after: count,
+        text: text.value,
+        node: selected.value?.node ?? '',
+        kinds: GROUPS.flatMap(([name, kinds]) => (groups.value.includes(name) ? kinds : [])).join(),
+      };
+    },
+    (query, run) => askOf<EventLines>(run, 'events', query),
+  );
   const found = useComputed(() => (answer.value instanceof Error ? undefined : answer.value));
   const { lines = [], isFirst = true, isLast = true, from = 0, to = 0 } = found.value ?? {};
   const here = useComputed(() => placeAfter(found.value?.lines ?? [], at.value) - 1).value;
@@ -58,33 +68,75 @@ export function Events() {
     // Not scrollIntoView: in a narrow window that moves the whole page.
     if (box && line) box.scrollTop = line.offsetTop - box.clientHeight / 2;
   }, [current?.node, current?.sequence, here]);
-  return <section class="events" aria-label={t('events')}>
-    <div class="tools">
-      {eventGroups().map(([group]) => <button key={group} class="chip" aria-pressed={groups.value.includes(group)}
-        onClick={() => { groups.value = toggled(groups.value, group); }}>{t(group)}</button>)}
-      <input type="search" placeholder={t('filter')} aria-label={t('filter')} value={text.value}
-        onInput={(event) => { text.value = event.currentTarget.value; }} />
-    </div>
-    <div class="split">
-      <div class="rows" ref={rows}>
-        {!isFirst && <button class="chip" onClick={() => extend(here + 1, from)}>{t('more')}</button>}
-        {lines.length === 0
-          ? <p class="hint">{answer.value instanceof Error ? answer.value.message : answer.value && t('empty')}</p>
-          : <div role="listbox" aria-label={t('events')} onKeyDown={walk}>{lines.map((line, place) =>
-            <Line key={`${line.node}/${line.sequence}`} line={line} isHere={line === (current ?? lines[0])}
-              isLater={place > here} />)}</div>}
-        {!isLast && <button class="chip" onClick={() => extend(lines.length - here - 1, to)}>{t('more')}</button>}
+  return (
+    <section class="events" aria-label={t('events')}>
+      <div class="tools">
+        {eventGroups().map(([group]) => (
+          <button
+            key={group}
+            class="chip"
+            aria-pressed={groups.value.includes(group)}
+            onClick={() => {
+              groups.value = toggled(groups.value, group);
+            }}
+          >
+            {t(group)}
+          </button>
+        ))}
+        <input
+          type="search"
+          placeholder={t('filter')}
+          aria-label={t('filter')}
+          value={text.value}
+          onInput={(event) => {
+            text.value = event.currentTarget.value;
+          }}
+        />
       </div>
-      {!backend.isReport && <div class="trace" tabIndex={0} role="group" aria-label={t('because')}>
-        <h2>{t('because')}</h2>
-        {chosen.value === undefined ? <p>{t('chooseLine')}</p>
-          : <Causes node={chosen.value.node} sequence={chosen.value.sequence} />}</div>}
-    </div>
-  </section>;
+      <div class="split">
+        <div class="rows" ref={rows}>
+          {!isFirst && (
+            <button class="chip" onClick={() => extend(here + 1, from)}>
+              {t('more')}
+            </button>
+          )}
+          {lines.length === 0 ? (
+            <p class="hint">{answer.value instanceof Error ? answer.value.message : answer.value && t('empty')}</p>
+          ) : (
+            <div role="listbox" aria-label={t('events')} onKeyDown={walk}>
+              {lines.map((line, place) => (
+                <Line
+                  key={`${line.node}/${line.sequence}`}
+                  line={line}
+                  isHere={line === (current ?? lines[0])}
+                  isLater={place > here}
+                />
+              ))}
+            </div>
+          )}
+          {!isLast && (
+            <button class="chip" onClick={() => extend(lines.length - here - 1, to)}>
+              {t('more')}
+            </button>
+          )}
+        </div>
+        {!backend.isReport && (
+          <div class="trace" tabIndex={0} role="group" aria-label={t('because')}>
+            <h2>{t('because')}</h2>
+            {chosen.value === undefined ? (
+              <p>{t('chooseLine')}</p>
+            ) : (
+              <Causes node={chosen.value.node} sequence={chosen.value.sequence} />
+            )}
+          </div>
+        )}
+      </div>
+    </section>
+  );
 }
 
 const toggled = (list: readonly string[], name: string): readonly string[] =>
-  (list.includes(name) ? list.filter((each) => each !== name) : [...list, name]);
+  list.includes(name) ? list.filter((each) => each !== name) : [...list, name];
 
 /** Shows more lines; where the search stopped short or the list is at its limit, moves on to where it ended. */
 function extend(shown: number, bound: number): void {
@@ -100,11 +152,26 @@ interface LineProps {
 
 function Line({ line, isHere, isLater }: LineProps) {
   const classes = ['line', line.kind, isLater ? 'later' : '', isSame(chosen.value, line) ? 'chosen' : ''];
-  return <button role="option" aria-selected={isHere} tabIndex={isHere ? 0 : -1} class={classes.join(' ')}
-    onClick={() => { chosen.value = line; go(line.at); }}>
-    <time>{seconds(line.at, 6)}</time><b>{nameOf(line.node)}</b><i>{line.kind}</i>
-    <span title={line.text}>{line.text}{line.target === undefined ? '' : ` → ${nameOf(line.target)}`}</span>
-  </button>;
+  return (
+    <button
+      role="option"
+      aria-selected={isHere}
+      tabIndex={isHere ? 0 : -1}
+      class={classes.join(' ')}
+      onClick={() => {
+        chosen.value = line;
+        go(line.at);
+      }}
+    >
+      <time>{seconds(line.at, 6)}</time>
+      <b>{nameOf(line.node)}</b>
+      <i>{line.kind}</i>
+      <span title={line.text}>
+        {line.text}
+        {line.target === undefined ? '' : ` → ${nameOf(line.target)}`}
+      </span>
+    </button>
+  );
 }
 
 /** What led to a record, back to the line that was typed; each step is a moment to go to. */
@@ -112,12 +179,26 @@ export function Causes({ node, sequence }: { readonly node: number; readonly seq
   const chain = useSignal<readonly EventLine[]>([]);
   useEffect(() => {
     let isWanted = true;
-    askOf<EventLine[]>(runName.value!, 'causes', { node, sequence })
-      .then((lines) => { if (isWanted) chain.value = lines; }, () => undefined);
-    return () => { isWanted = false; };
+    askOf<EventLine[]>(runName.value!, 'causes', { node, sequence }).then(
+      (lines) => {
+        if (isWanted) chain.value = lines;
+      },
+      () => undefined,
+    );
+    return () => {
+      isWanted = false;
+    };
   }, [node, sequence]);
-  return <ol class="causes">{chain.value.map((line) => <li key={`${line.node}/${line.sequence}`}>
-    <button onClick={() => go(line.at)}><time>{seconds(line.at, 6)}</time><b>{nameOf(line.node)}</b>{' '}
-      {line.text}</button>
-  </li>)}</ol>;
+  return (
+    <ol class="causes">
+      {chain.value.map((line) => (
+        <li key={`${line.node}/${line.sequence}`}>
+          <button onClick={() => go(line.at)}>
+            <time>{seconds(line.at, 6)}</time>
+            <b>{nameOf(line.node)}</b> {line.text}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
 }

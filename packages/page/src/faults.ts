@@ -11,7 +11,11 @@ export const faultsAt = (spans: readonly FaultSpan[], moment: number): FaultSpan
   spans.filter(({ from, until }) => from <= moment && (until === null || moment < until));
 
 /** A text, so that what depends on it is not computed again with each frame. */
-const activeKey = computed(() => faultsAt(faults.value, at.value).map(({ name, from }) => `${name} ${from}`).join());
+const activeKey = computed(() =>
+  faultsAt(faults.value, at.value)
+    .map(({ name, from }) => `${name} ${from}`)
+    .join(),
+);
 
 export const activeFaults = computed(() => {
   void activeKey.value;
@@ -33,11 +37,13 @@ export const faultsByHost = computed<ReadonlyMap<string, string>>(() => {
 
 /** '' stands for all. */
 export const hostsStruckBy = ({ hosts, container }: FaultSpan): readonly string[] =>
-  (hosts.length > 0 ? hosts : container === undefined ? [''] : hostsOf(container));
+  hosts.length > 0 ? hosts : container === undefined ? [''] : hostsOf(container);
 
 /** The hosts that a container was ever on. */
-const hostsOf = (container: string): string[] => [...run.peek()!.history.ever].flatMap(([node, networks]) =>
-  ([...networks.values()].some(({ containers }) => containers.has(placeName(container))) ? [nameOf(node)] : []));
+const hostsOf = (container: string): string[] =>
+  [...run.peek()!.history.ever].flatMap(([node, networks]) =>
+    [...networks.values()].some(({ containers }) => containers.has(placeName(container))) ? [nameOf(node)] : [],
+  );
 
 /** `partition host1 | host2, host3 +997`. */
 export const faultText = ({ kind, where }: FaultSpan): string =>
@@ -53,7 +59,8 @@ export function lossText(reason: string): string {
   const name = /^fault ([^/]+)/.exec(reason)?.[1];
   // At a container's own link the kernel does not learn which fault it was.
   const isMeant = (fault: FaultSpan): boolean =>
-    (reason === 'fault' ? fault.container !== undefined && !fault.kind.startsWith('delay') : fault.name === name);
-  return faults.value.findLast((fault) => isMeant(fault) && fault.from <= at.peek())?.kind
-    ?? reason.replaceAll('-', ' ');
+    reason === 'fault' ? fault.container !== undefined && !fault.kind.startsWith('delay') : fault.name === name;
+  return (
+    faults.value.findLast((fault) => isMeant(fault) && fault.from <= at.peek())?.kind ?? reason.replaceAll('-', ' ')
+  );
 }

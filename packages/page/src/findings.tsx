@@ -29,19 +29,38 @@ export function Findings() {
       if (isShown && !backend.isReport) setTimeout(poll, POLL_MS);
     };
     void poll();
-    return () => { isShown = false; };
+    return () => {
+      isShown = false;
+    };
   }, []);
-  if (searches.value?.length === 0) return <p class="hint">{t('noSearches')} <code>netreel explore FILE</code></p>;
-  return <section class="findings" aria-label={t('findings')} tabIndex={0}>{searches.value?.map((search) =>
-    <div key={search.id}>
-      <div class="tools">
-        <h2>{search.name}</h2><span class="mode">{t(search.state)}</span>
-        <progress max={search.runsWanted} value={search.runs} aria-label={t('schedules')} />
-        <span class="muted">{t('schedules')} {count(search.runs)} / {count(search.runsWanted)}</span>
-        <span class="muted" role="status">{t('findings')} {search.findings.length}</span>
-      </div>
-      {search.findings.map((finding) => <Finding key={finding.name} search={search.id} finding={finding} />)}
-    </div>)}</section>;
+  if (searches.value?.length === 0)
+    return (
+      <p class="hint">
+        {t('noSearches')} <code>netreel explore FILE</code>
+      </p>
+    );
+  return (
+    <section class="findings" aria-label={t('findings')} tabIndex={0}>
+      {searches.value?.map((search) => (
+        <div key={search.id}>
+          <div class="tools">
+            <h2>{search.name}</h2>
+            <span class="mode">{t(search.state)}</span>
+            <progress max={search.runsWanted} value={search.runs} aria-label={t('schedules')} />
+            <span class="muted">
+              {t('schedules')} {count(search.runs)} / {count(search.runsWanted)}
+            </span>
+            <span class="muted" role="status">
+              {t('findings')} {search.findings.length}
+            </span>
+          </div>
+          {search.findings.map((finding) => (
+            <Finding key={finding.name} search={search.id} finding={finding} />
+          ))}
+        </div>
+      ))}
+    </section>
+  );
 }
 
 /** The object that a command with `--json` prints last. */
@@ -60,7 +79,11 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
   const act = (shown: readonly string[], work: () => Promise<void>) => (): void => {
     words.value = shown;
     isBusy.value = true;
-    void work().catch(showTrouble).finally(() => { isBusy.value = false; });
+    void work()
+      .catch(showTrouble)
+      .finally(() => {
+        isBusy.value = false;
+      });
   };
   const show = (moment: number, { currentTarget }: Event): void => {
     open(recorded.value!, moment);
@@ -73,30 +96,71 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
   });
   const estimate = act(['likely', recorded.value ?? '', '--moments', '8', '--futures', '10'], async () => {
     points.value = lastObject<{ points: Likelihood[] }>(
-      await ask('command', {}, { words: [...words.value, '--json'] })).points;
+      await ask('command', {}, { words: [...words.value, '--json'] }),
+    ).points;
   });
-  return <article class="finding" aria-busy={isBusy.value}>
-    <div><h3><span class="bad">✕ {check}</span> <time>{seconds(at)}</time></h3><p>{detail}</p></div>
-    <div><h4>{t('knownBug')}</h4>{bugs.length === 0 ? <p>{t('noKnownBug')}</p> : bugs.map((bug) =>
-      <p key={bug.name}><b>{bug.name}</b> <small>{bug.source}</small><br />{bug.description}</p>)}</div>
-    <div><h4>{t('enough')}</h4><pre>{scheduleLines.join('\n')}</pre></div>
-    {finding.anomaly !== undefined
-      && <Violation anomaly={finding.anomaly} show={isThere ? (moment) => open(recorded.value!, moment) : undefined} />}
-    <div class="acts">
-      <button class="main" disabled={!isThere} onClick={(event) => show(at, event)}>{t('open')}</button>
-      {!backend.isReport && <>
-        <button disabled={isBusy.value} onClick={runAgain}>{t('runIt')}</button>
-        <button disabled={isBusy.value || !isThere} onClick={estimate}>{t('whenLikely')}</button></>}
-      {scenario === '' ? <span class="muted">{t('scenarioLeftOut')}</span>
-        : <button onClick={() => download(`${name}.yaml`, scenario)}>{t('saveScenario')}</button>}
-      {isBusy.value && <progress aria-label={t('running')} />}
-      <code class="muted">{written(words.value)}</code>
-    </div>
-    {points.value.length > 0 && <div class="likelihood" role="group" aria-label={t('whenLikely')}>
-      <p class="muted">{t('likelyHint')}</p>
-      {points.value.map(({ at: moment, failing: { share } }) =>
-        <button key={moment} class="plain" onClick={(event) => show(moment, event)}>
-          {Math.round(share * 100)} %<i style={{ height: `${2 + share * 48}px` }} /><time>{seconds(moment, 1)}</time>
-        </button>)}</div>}
-  </article>;
+  return (
+    <article class="finding" aria-busy={isBusy.value}>
+      <div>
+        <h3>
+          <span class="bad">✕ {check}</span> <time>{seconds(at)}</time>
+        </h3>
+        <p>{detail}</p>
+      </div>
+      <div>
+        <h4>{t('knownBug')}</h4>
+        {bugs.length === 0 ? (
+          <p>{t('noKnownBug')}</p>
+        ) : (
+          bugs.map((bug) => (
+            <p key={bug.name}>
+              <b>{bug.name}</b> <small>{bug.source}</small>
+              <br />
+              {bug.description}
+            </p>
+          ))
+        )}
+      </div>
+      <div>
+        <h4>{t('enough')}</h4>
+        <pre>{scheduleLines.join('\n')}</pre>
+      </div>
+      {finding.anomaly !== undefined && (
+        <Violation anomaly={finding.anomaly} show={isThere ? (moment) => open(recorded.value!, moment) : undefined} />
+      )}
+      <div class="acts">
+        <button class="main" disabled={!isThere} onClick={(event) => show(at, event)}>
+          {t('open')}
+        </button>
+        {!backend.isReport && (
+          <>
+            <button disabled={isBusy.value} onClick={runAgain}>
+              {t('runIt')}
+            </button>
+            <button disabled={isBusy.value || !isThere} onClick={estimate}>
+              {t('whenLikely')}
+            </button>
+          </>
+        )}
+        {scenario === '' ? (
+          <span class="muted">{t('scenarioLeftOut')}</span>
+        ) : (
+          <button onClick={() => download(`${name}.yaml`, scenario)}>{t('saveScenario')}</button>
+        )}
+        {isBusy.value && <progress aria-label={t('running')} />}
+        <code class="muted">{written(words.value)}</code>
+      </div>
+      {points.value.length > 0 && (
+        <div class="likelihood" role="group" aria-label={t('whenLikely')}>
+          <p class="muted">{t('likelyHint')}</p>
+          {points.value.map(({ at: moment, failing: { share } }) => (
+            <button key={moment} class="plain" onClick={(event) => show(moment, event)}>
+              {Math.round(share * 100)} %<i style={{ height: `${2 + share * 48}px` }} />
+              <time>{seconds(moment, 1)}</time>
+            </button>
+          ))}
+        </div>
+      )}
+    </article>
+  );
 }

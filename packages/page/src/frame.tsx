@@ -18,13 +18,13 @@ export const panel = signal<Word>('events');
 
 const KEYS: Readonly<Record<string, () => void>> = {
   ' ': toggle,
-  ArrowRight: () => step(1),
-  ArrowLeft: () => step(-1),
-  w: () => zoomTime(0.7, at.value),
-  s: () => zoomTime(1.4, at.value),
-  c: toggleCut,
-  m: toggleComparison,
-  Escape: () => {
+  'ArrowRight': () => step(1),
+  'ArrowLeft': () => step(-1),
+  'w': () => zoomTime(0.7, at.value),
+  's': () => zoomTime(1.4, at.value),
+  'c': toggleCut,
+  'm': toggleComparison,
+  'Escape': () => {
     dismiss();
     selected.value = undefined;
   },
@@ -43,21 +43,63 @@ export function pressed(event: KeyboardEvent): void {
 
 export function Frame({ panels }: { readonly panels: Partial<Record<Word, ComponentType>> }) {
   const Panel = panels[panel.value]!;
-  return <>
-    <Header />
-    {isOffline.value && <p class="trouble" role="alert">{t('gone')} {t('reopen')}{' '}
-      <code>netreel console {runName.value}</code></p>}
-    {trouble.value !== '' && !isOffline.value && <p class="trouble" role="alert">{trouble.value}
-      <button class="plain" aria-label={t('close')} onClick={() => { trouble.value = ''; }}>✕</button></p>}
-    <Outline /><MapView /><Inspector />
-    <section class="time" aria-label={t('moment')}><Timeline /></section>
-    {backend.isReport ? <div class="dock"><Panel /></div> : <main class="dock">
-      <div role="tablist" onKeyDown={switchTab}>{(Object.keys(panels) as Word[]).map((name) =>
-        <button key={name} role="tab" aria-selected={panel.value === name} tabIndex={panel.value === name ? 0 : -1}
-          onMouseDown={keepFocus} onClick={() => { panel.value = name; }}>{t(name)}</button>)}</div>
-      <div role="tabpanel" aria-label={t(panel.value)}><Panel /></div>
-    </main>}
-  </>;
+  return (
+    <>
+      <Header />
+      {isOffline.value && (
+        <p class="trouble" role="alert">
+          {t('gone')} {t('reopen')} <code>netreel console {runName.value}</code>
+        </p>
+      )}
+      {trouble.value !== '' && !isOffline.value && (
+        <p class="trouble" role="alert">
+          {trouble.value}
+          <button
+            class="plain"
+            aria-label={t('close')}
+            onClick={() => {
+              trouble.value = '';
+            }}
+          >
+            ✕
+          </button>
+        </p>
+      )}
+      <Outline />
+      <MapView />
+      <Inspector />
+      <section class="time" aria-label={t('moment')}>
+        <Timeline />
+      </section>
+      {backend.isReport ? (
+        <div class="dock">
+          <Panel />
+        </div>
+      ) : (
+        <main class="dock">
+          <div role="tablist" onKeyDown={switchTab}>
+            {(Object.keys(panels) as Word[]).map((name) => (
+              <button
+                key={name}
+                role="tab"
+                aria-selected={panel.value === name}
+                tabIndex={panel.value === name ? 0 : -1}
+                onMouseDown={keepFocus}
+                onClick={() => {
+                  panel.value = name;
+                }}
+              >
+                {t(name)}
+              </button>
+            ))}
+          </div>
+          <div role="tabpanel" aria-label={t(panel.value)}>
+            <Panel />
+          </div>
+        </main>
+      )}
+    </>
+  );
 }
 
 /** After a click on a tab the arrow keys go on moving the moment. */
@@ -68,8 +110,12 @@ function keepFocus(event: MouseEvent): void {
 function switchTab(event: KeyboardEvent): void {
   const tab = event.target as HTMLElement;
   const list = tab.parentElement!;
-  const next = event.key === 'ArrowRight' ? tab.nextElementSibling ?? list.firstElementChild
-    : event.key === 'ArrowLeft' ? tab.previousElementSibling ?? list.lastElementChild : null;
+  const next =
+    event.key === 'ArrowRight'
+      ? (tab.nextElementSibling ?? list.firstElementChild)
+      : event.key === 'ArrowLeft'
+        ? (tab.previousElementSibling ?? list.lastElementChild)
+        : null;
   if (!(next instanceof HTMLElement)) return;
   event.stopPropagation();
   next.focus();

@@ -6,8 +6,7 @@ import { dismiss, isCutting, proposeFork, saveScenario } from './command.js';
 import { isComparing, toggleComparison } from './comparison.js';
 import { eventGroups } from './events.js';
 import { SPEEDS, speed, step, stepKind, toggle } from './player.js';
-import { at, follow, following, isDark, open, playing, refreshRuns, run, runName, runs,
-  showTrouble } from './state.js';
+import { at, follow, following, isDark, open, playing, refreshRuns, run, runName, runs, showTrouble } from './state.js';
 import { language, seconds, t } from './words.js';
 
 const ICONS = {
@@ -22,71 +21,161 @@ const ICONS = {
 /** Those of the player are areas, the others are lines. */
 const LINES: ReadonlySet<string> = new Set(['fork', 'cut']);
 
-const Icon = ({ name }: { readonly name: keyof typeof ICONS }) =>
-  <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true" fill={LINES.has(name) ? 'none' : 'currentColor'}
-    stroke={LINES.has(name) ? 'currentColor' : 'none'} stroke-width="1.6"><path d={ICONS[name]} /></svg>;
+const Icon = ({ name }: { readonly name: keyof typeof ICONS }) => (
+  <svg
+    viewBox="0 0 16 16"
+    width="14"
+    height="14"
+    aria-hidden="true"
+    fill={LINES.has(name) ? 'none' : 'currentColor'}
+    stroke={LINES.has(name) ? 'currentColor' : 'none'}
+    stroke-width="1.6"
+  >
+    <path d={ICONS[name]} />
+  </svg>
+);
 
 /** Alone in following the moment: what reads it is made anew with each frame. */
-const Clock = () => <output class="clock" aria-live="off">{seconds(at.value, 6)}</output>;
+const Clock = () => (
+  <output class="clock" aria-live="off">
+    {seconds(at.value, 6)}
+  </output>
+);
 
 export function toggleCut(): void {
   if (isCutting.value) dismiss();
   else isCutting.value = true;
 }
 
-const mode = computed(() => (isOffline.value ? 'offline'
-  : run.value?.isLive === true ? 'live' : run.value?.isRead === true ? 'recorded' : 'reading'));
+const mode = computed(() =>
+  isOffline.value
+    ? 'offline'
+    : run.value?.isLive === true
+      ? 'live'
+      : run.value?.isRead === true
+        ? 'recorded'
+        : 'reading',
+);
 
 export function Header() {
   const isEmpty = runName.value === undefined;
-  return <header>
-    {!backend.isReport && <h1>Netreel</h1>}
-    <RunChoice />
-    {mode.value !== 'live' ? !isEmpty && <span class="mode">{t(mode.value)}</span>
-      : <button class="chip" aria-pressed={following.value} onClick={follow}>● {t('live')}</button>}
-    <Player />
-    <button aria-pressed={isComparing.value} title="M" onClick={toggleComparison}>{t('compare')}</button>
-    {!backend.isReport && <>
-      <button aria-pressed={isCutting.value} title="C" onClick={toggleCut}><Icon name="cut" /> {t('cut')}</button>
-      <button disabled={isEmpty} onClick={proposeFork}><Icon name="fork" /> {t('fork')}</button>
-      <button disabled={isEmpty} title={t('exportHint')} onClick={saveScenario}>{t('export')}</button></>}
-    <span class="space" />
-    <button lang={language.value === 'en' ? 'ko' : 'en'} onClick={() => {
-      language.value = language.value === 'en' ? 'ko' : 'en';
-      localStorage.setItem('language', language.value);
-    }}>{language.value === 'en' ? '한국어' : 'English'}</button>
-    <button aria-label={t('theme')} title={t('theme')} onClick={() => {
-      isDark.value = !isDark.value;
-      localStorage.setItem('theme', isDark.value ? 'dark' : 'light');
-    }}>◐</button>
-  </header>;
+  return (
+    <header>
+      {!backend.isReport && <h1>Netreel</h1>}
+      <RunChoice />
+      {mode.value !== 'live' ? (
+        !isEmpty && <span class="mode">{t(mode.value)}</span>
+      ) : (
+        <button class="chip" aria-pressed={following.value} onClick={follow}>
+          ● {t('live')}
+        </button>
+      )}
+      <Player />
+      <button aria-pressed={isComparing.value} title="M" onClick={toggleComparison}>
+        {t('compare')}
+      </button>
+      {!backend.isReport && (
+        <>
+          <button aria-pressed={isCutting.value} title="C" onClick={toggleCut}>
+            <Icon name="cut" /> {t('cut')}
+          </button>
+          <button disabled={isEmpty} onClick={proposeFork}>
+            <Icon name="fork" /> {t('fork')}
+          </button>
+          <button disabled={isEmpty} title={t('exportHint')} onClick={saveScenario}>
+            {t('export')}
+          </button>
+        </>
+      )}
+      <span class="space" />
+      <button
+        lang={language.value === 'en' ? 'ko' : 'en'}
+        onClick={() => {
+          language.value = language.value === 'en' ? 'ko' : 'en';
+          localStorage.setItem('language', language.value);
+        }}
+      >
+        {language.value === 'en' ? '한국어' : 'English'}
+      </button>
+      <button
+        aria-label={t('theme')}
+        title={t('theme')}
+        onClick={() => {
+          isDark.value = !isDark.value;
+          localStorage.setItem('theme', isDark.value ? 'dark' : 'light');
+        }}
+      >
+        ◐
+      </button>
+    </header>
+  );
 }
 
 function RunChoice() {
   const { live, runs: recorded } = runs.value;
   const isLive = new Set(live.map((lab) => lab.run));
-  return <select aria-label={t('runs')} value={runName.value ?? ''} onFocus={() => refreshRuns().catch(showTrouble)}
-    onChange={(event) => open(event.currentTarget.value)}>
-    {[...recorded].reverse().map(({ run: name, verdict }) =>
-      <option key={name} value={name}>{isLive.has(name) ? '● ' : verdict === 'failed' ? '✗ ' : ''}{name}</option>)}
-  </select>;
+  return (
+    <select
+      aria-label={t('runs')}
+      value={runName.value ?? ''}
+      onFocus={() => refreshRuns().catch(showTrouble)}
+      onChange={(event) => open(event.currentTarget.value)}
+    >
+      {[...recorded].reverse().map(({ run: name, verdict }) => (
+        <option key={name} value={name}>
+          {isLive.has(name) ? '● ' : verdict === 'failed' ? '✗ ' : ''}
+          {name}
+        </option>
+      ))}
+    </select>
+  );
 }
 
 function Player() {
-  return <div class="player">
-    <button aria-label={t('earlier')} title={`${t('earlier')} (←)`} onClick={() => step(-1)}>
-      <Icon name="earlier" /></button>
-    <button class="main" aria-label={playing.value ? t('pause') : t('play')} title="Space" onClick={toggle}>
-      <Icon name={playing.value ? 'pause' : 'play'} /></button>
-    <button aria-label={t('later')} title={`${t('later')} (→)`} onClick={() => step(1)}><Icon name="later" /></button>
-    <select aria-label={t('stepTo')} title={t('stepTo')} value={stepKind.value}
-      onChange={(event) => { stepKind.value = event.currentTarget.value; }}>
-      <option value="">{t('map')}</option>
-      {eventGroups().map(([group, kinds]) => <optgroup key={group} label={t(group)}>
-        {kinds.map((kind) => <option key={kind} value={kind}>{kind}</option>)}</optgroup>)}</select>
-    <select aria-label={t('speed')} value={speed.value}
-      onChange={(event) => { speed.value = Number(event.currentTarget.value); }}>
-      {SPEEDS.map((value) => <option key={value} value={value}>{value}×</option>)}</select>
-    <Clock />
-  </div>;
+  return (
+    <div class="player">
+      <button aria-label={t('earlier')} title={`${t('earlier')} (←)`} onClick={() => step(-1)}>
+        <Icon name="earlier" />
+      </button>
+      <button class="main" aria-label={playing.value ? t('pause') : t('play')} title="Space" onClick={toggle}>
+        <Icon name={playing.value ? 'pause' : 'play'} />
+      </button>
+      <button aria-label={t('later')} title={`${t('later')} (→)`} onClick={() => step(1)}>
+        <Icon name="later" />
+      </button>
+      <select
+        aria-label={t('stepTo')}
+        title={t('stepTo')}
+        value={stepKind.value}
+        onChange={(event) => {
+          stepKind.value = event.currentTarget.value;
+        }}
+      >
+        <option value="">{t('map')}</option>
+        {eventGroups().map(([group, kinds]) => (
+          <optgroup key={group} label={t(group)}>
+            {kinds.map((kind) => (
+              <option key={kind} value={kind}>
+                {kind}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+      <select
+        aria-label={t('speed')}
+        value={speed.value}
+        onChange={(event) => {
+          speed.value = Number(event.currentTarget.value);
+        }}
+      >
+        {SPEEDS.map((value) => (
+          <option key={value} value={value}>
+            {value}×
+          </option>
+        ))}
+      </select>
+      <Clock />
+    </div>
+  );
 }

@@ -42,8 +42,10 @@ export class HostHistory {
 
   /** A network as it is after the last change, by its key or its id. */
   network(key: number | string): NetworkItem | undefined {
-    const item = typeof key === 'number' ? this.last.get(key)
-      : [...this.last.values()].find((each) => each.kind === 'network' && each.id === key);
+    const item =
+      typeof key === 'number'
+        ? this.last.get(key)
+        : [...this.last.values()].find((each) => each.kind === 'network' && each.id === key);
     return item?.kind === 'network' ? item : undefined;
   }
 

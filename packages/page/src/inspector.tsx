@@ -3,8 +3,22 @@
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { backend } from './backend.js';
-import { canRun, carryOut, command, commandLab, dismiss, forkAt, forkProgress, isCutting, isForkProposed, isRunning,
-  printed, propose, proposeFork, written } from './command.js';
+import {
+  canRun,
+  carryOut,
+  command,
+  commandLab,
+  dismiss,
+  forkAt,
+  forkProgress,
+  isCutting,
+  isForkProposed,
+  isRunning,
+  printed,
+  propose,
+  proposeFork,
+  written,
+} from './command.js';
 import { Comparison, isComparing } from './comparison.js';
 import { activeFaults, faultText, hostsStruckBy, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
@@ -19,20 +33,29 @@ import { count, t } from './words.js';
 const LOSSES_SHOWN = 8;
 
 const selectedHost = computed(() => (selected.value === undefined ? undefined : hosts.value.get(selected.value.node)));
-const noLossText = computed(() => losses.value.trouble
-  || t(isAwaited(losses.value.knownUntil, at.value) ? 'executing' : 'nothingLost'));
+const noLossText = computed(
+  () => losses.value.trouble || t(isAwaited(losses.value.knownUntil, at.value) ? 'executing' : 'nothingLost'),
+);
 
 export function Inspector() {
   const [host, place = ''] = [selectedHost.value, selected.value?.container];
   const [service, key] = [serviceOf(place), `${host?.name}/${place}`];
-  return <section class="inspector" aria-label={t('details')} tabIndex={0}>
-    {isComparing.value && <Comparison />}
-    {host === undefined ? <Now /> : place === '' ? <HostPanel host={host} />
-      : service === undefined ? <ContainerPanel key={key} host={host} place={place} />
-        : <ServicePanel key={key} host={host} name={service} />}
-    {isCutting.value && <p class="hint">{t('drawLine')}</p>}
-    {command.value !== undefined && <CommandPanel words={command.value} />}
-  </section>;
+  return (
+    <section class="inspector" aria-label={t('details')} tabIndex={0}>
+      {isComparing.value && <Comparison />}
+      {host === undefined ? (
+        <Now />
+      ) : place === '' ? (
+        <HostPanel host={host} />
+      ) : service === undefined ? (
+        <ContainerPanel key={key} host={host} place={place} />
+      ) : (
+        <ServicePanel key={key} host={host} name={service} />
+      )}
+      {isCutting.value && <p class="hint">{t('drawLine')}</p>}
+      {command.value !== undefined && <CommandPanel words={command.value} />}
+    </section>
+  );
 }
 
 /** The moment as a whole, before anything is selected. */
@@ -40,27 +63,62 @@ function Now() {
   const holding = activeFaults.value;
   const lost = flows.value.filter((flow) => flow.lost !== '').sort((one, other) => other.count - one.count);
   const failed = run.value?.checks.filter(({ held }) => !held) ?? [];
-  return <>
-    {failed.length > 0 && <><h2 class="bad">{t('failedChecks')}</h2><ul>{failed.map(({ name, detail, at: moment }) =>
-      <li key={name}><button class="plain" onClick={() => { if (moment !== undefined) go(moment); }}>{name}</button>
-        <small>{detail}</small></li>)}</ul></>}
-    <h2>{t('faults')}</h2>
-    {holding.length === 0 ? <p class="hint">{t('noFaults')}</p>
-      : <ul class="warn">{holding.map((fault) => <li key={fault.name}>{faultText(fault)}{' '}
-        {following.value && <Act label={t('lift')} words={['fault', 'rm', fault.name]} />}</li>)}</ul>}
-    <h2>{t('lost')}</h2>
-    {lost.length === 0 ? <p class="hint">{noLossText.value}</p>
-      : <ul>{lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count: times }) =>
-        <li key={`${from}${to}${reason}`}><b class="bad">{times} ×</b> {routeName(from, to)}{' '}
-          <small>{lossText(reason)}</small></li>)}
-      {lost.length > LOSSES_SHOWN && <li class="muted">
-        + {count(lost.slice(LOSSES_SHOWN).reduce((sum, flow) => sum + flow.count, 0))}</li>}</ul>}
-    {!backend.isReport && <p class="hint">{t('chooseOnMap')}</p>}
-  </>;
+  return (
+    <>
+      {failed.length > 0 && (
+        <>
+          <h2 class="bad">{t('failedChecks')}</h2>
+          <ul>
+            {failed.map(({ name, detail, at: moment }) => (
+              <li key={name}>
+                <button
+                  class="plain"
+                  onClick={() => {
+                    if (moment !== undefined) go(moment);
+                  }}
+                >
+                  {name}
+                </button>
+                <small>{detail}</small>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <h2>{t('faults')}</h2>
+      {holding.length === 0 ? (
+        <p class="hint">{t('noFaults')}</p>
+      ) : (
+        <ul class="warn">
+          {holding.map((fault) => (
+            <li key={fault.name}>
+              {faultText(fault)} {following.value && <Act label={t('lift')} words={['fault', 'rm', fault.name]} />}
+            </li>
+          ))}
+        </ul>
+      )}
+      <h2>{t('lost')}</h2>
+      {lost.length === 0 ? (
+        <p class="hint">{noLossText.value}</p>
+      ) : (
+        <ul>
+          {lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count: times }) => (
+            <li key={`${from}${to}${reason}`}>
+              <b class="bad">{times} ×</b> {routeName(from, to)} <small>{lossText(reason)}</small>
+            </li>
+          ))}
+          {lost.length > LOSSES_SHOWN && (
+            <li class="muted">+ {count(lost.slice(LOSSES_SHOWN).reduce((sum, flow) => sum + flow.count, 0))}</li>
+          )}
+        </ul>
+      )}
+      {!backend.isReport && <p class="hint">{t('chooseOnMap')}</p>}
+    </>
+  );
 }
 
 const Act = ({ label, words }: { readonly label: string; readonly words: readonly string[] }) =>
-  (backend.isReport ? null : <button onClick={() => propose(words)}>{label}</button>);
+  backend.isReport ? null : <button onClick={() => propose(words)}>{label}</button>;
 
 function HostPanel({ host }: { readonly host: HostView }) {
   const { name } = host;
@@ -68,81 +126,141 @@ function HostPanel({ host }: { readonly host: HostView }) {
   const struck = activeFaults.value.filter((each) => hostsStruckBy(each).some((one) => one === '' || one === name));
   const fault = (...words: string[]): string[] => ['fault', 'add', ...words];
   const networks = host.networks.filter(({ endpoints }) => endpoints.length > 0);
-  return <>
-    <h2>{name}<small>{host.address}</small></h2>
-    <dl>
-      <Fact name={t('status')}>{t(host.hasPower ? 'up' : 'noPower')}</Fact>
-      {struck.length > 0 && <Fact name={t('faults')}>
-        {struck.map((each) => <div key={each.name} class="warn">{faultText(each)}</div>)}</Fact>}
-      <Fact name={t('network')}>
-        {networks.map((each) => `${each.name} (${each.endpoints.length})`).join(', ') || '–'}</Fact>
-    </dl>
-    <div class="acts">
-      {others.length > 0 && <Act label={t('isolate')}
-        words={fault('--partition', `${name} | ${others.map((each) => each.name).join(', ')}`, '--for', '10s')} />}
-      <Act label={t('loss')} words={fault('--loss', '30%', '--from', name, '--for', '10s')} />
-      <Act label={t('delay')} words={fault('--delay', '50ms', '--from', name, '--for', '10s')} />
-      <Act label={t('power')} words={fault('--power-loss', name, '--for', '5s')} />
-      <Act label={t('freeze')} words={fault('--pause', name, '--for', '5s')} />
-    </div>
-  </>;
+  return (
+    <>
+      <h2>
+        {name}
+        <small>{host.address}</small>
+      </h2>
+      <dl>
+        <Fact name={t('status')}>{t(host.hasPower ? 'up' : 'noPower')}</Fact>
+        {struck.length > 0 && (
+          <Fact name={t('faults')}>
+            {struck.map((each) => (
+              <div key={each.name} class="warn">
+                {faultText(each)}
+              </div>
+            ))}
+          </Fact>
+        )}
+        <Fact name={t('network')}>
+          {networks.map((each) => `${each.name} (${each.endpoints.length})`).join(', ') || '–'}
+        </Fact>
+      </dl>
+      <div class="acts">
+        {others.length > 0 && (
+          <Act
+            label={t('isolate')}
+            words={fault('--partition', `${name} | ${others.map((each) => each.name).join(', ')}`, '--for', '10s')}
+          />
+        )}
+        <Act label={t('loss')} words={fault('--loss', '30%', '--from', name, '--for', '10s')} />
+        <Act label={t('delay')} words={fault('--delay', '50ms', '--from', name, '--for', '10s')} />
+        <Act label={t('power')} words={fault('--power-loss', name, '--for', '5s')} />
+        <Act label={t('freeze')} words={fault('--pause', name, '--for', '5s')} />
+      </div>
+    </>
+  );
 }
 
 function ContainerPanel({ host, place }: { readonly host: HostView; readonly place: string }) {
-  const rows = host.networks.flatMap((network) => network.endpoints
-    .filter(({ container }) => placeName(container) === place)
-    .map((endpoint) => ({ ...endpoint, networkName: network.name })));
+  const rows = host.networks.flatMap((network) =>
+    network.endpoints
+      .filter(({ container }) => placeName(container) === place)
+      .map((endpoint) => ({ ...endpoint, networkName: network.name })),
+  );
   const found = rows[0] ?? host.apart.find(({ container }) => placeName(container) === place);
   const name = found?.container ?? place;
   const ports = rows.flatMap((row) => row.ports);
   const docker = (...words: string[]): string[] => ['docker', host.name, ...words, name];
-  return <>
-    <h2>{place}<small>{host.name}</small></h2>
-    <dl>
-      <Fact name={t('status')}>{found?.status ?? '–'}</Fact>
-      <Fact name={t('image')}>{found?.image ?? '–'}{' '}
-        {isRealImage(found?.image ?? '') && <small>{t('real')}</small>}</Fact>
-      {rows.map((row) => <Fact key={row.interface} name={row.interface}>
-        {row.address} <small>{row.networkName}</small></Fact>)}
-      {ports.length > 0 && <Fact name={t('ports')}>{ports.join(', ')}</Fact>}
-    </dl>
-    <div class="acts">
-      <Act label={t('kill')} words={docker('kill')} />
-      <Act label={t('restart')} words={docker('restart')} />
-      <Act label={t(found?.status === 'paused' ? 'resume' : 'pauseContainer')}
-        words={docker(found?.status === 'paused' ? 'unpause' : 'pause')} />
-      <Act label={t('loss')} words={['fault', 'add', '--loss', '30%', '--container', name, '--for', '10s']} />
-      <Act label={t('delay')} words={['fault', 'add', '--delay', '50ms', '--container', name, '--for', '10s']} />
-    </div>
-    {name !== place && <Scale host={host} name={place.replace(/\.\d+$/, '')} />}
-  </>;
+  return (
+    <>
+      <h2>
+        {place}
+        <small>{host.name}</small>
+      </h2>
+      <dl>
+        <Fact name={t('status')}>{found?.status ?? '–'}</Fact>
+        <Fact name={t('image')}>
+          {found?.image ?? '–'} {isRealImage(found?.image ?? '') && <small>{t('real')}</small>}
+        </Fact>
+        {rows.map((row) => (
+          <Fact key={row.interface} name={row.interface}>
+            {row.address} <small>{row.networkName}</small>
+          </Fact>
+        ))}
+        {ports.length > 0 && <Fact name={t('ports')}>{ports.join(', ')}</Fact>}
+      </dl>
+      <div class="acts">
+        <Act label={t('kill')} words={docker('kill')} />
+        <Act label={t('restart')} words={docker('restart')} />
+        <Act
+          label={t(found?.status === 'paused' ? 'resume' : 'pauseContainer')}
+          words={docker(found?.status === 'paused' ? 'unpause' : 'pause')}
+        />
+        <Act label={t('loss')} words={['fault', 'add', '--loss', '30%', '--container', name, '--for', '10s']} />
+        <Act label={t('delay')} words={['fault', 'add', '--delay', '50ms', '--container', name, '--for', '10s']} />
+      </div>
+      {name !== place && <Scale host={host} name={place.replace(/\.\d+$/, '')} />}
+    </>
+  );
 }
 
-const Fact = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }) =>
-  <><dt>{name}</dt><dd>{children}</dd></>;
+const Fact = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }) => (
+  <>
+    <dt>{name}</dt>
+    <dd>{children}</dd>
+  </>
+);
 
 function CommandPanel({ words }: { readonly words: readonly string[] }) {
   const line = written(words, commandLab.value);
   const isForked = words[0] === 'fork' && printed.value?.isOk === true;
-  return <div class="command">
-    <code tabIndex={0}>{line.split(' ').map((word, place) => <>{place > 0 && ' '}<span>{word}</span></>)}</code>
-    {!canRun.value && <p>{t('forkFirst')}</p>}
-    {isForkProposed.value && <Preparation />}
-    <div class="acts">
-      {canRun.value
-        ? <button class="main" disabled={isRunning.value || isForked} onClick={() => void carryOut()}>
-          {t('run')}</button>
-        : <button onClick={proposeFork}>{t('fork')}</button>}
-      <button onClick={() => void navigator.clipboard.writeText(line)}>{t('copy')}</button>
-      <button aria-label={t('close')} onClick={dismiss}>✕</button>
+  return (
+    <div class="command">
+      <code tabIndex={0}>
+        {line.split(' ').map((word, place) => (
+          <>
+            {place > 0 && ' '}
+            <span>{word}</span>
+          </>
+        ))}
+      </code>
+      {!canRun.value && <p>{t('forkFirst')}</p>}
+      {isForkProposed.value && <Preparation />}
+      <div class="acts">
+        {canRun.value ? (
+          <button class="main" disabled={isRunning.value || isForked} onClick={() => void carryOut()}>
+            {t('run')}
+          </button>
+        ) : (
+          <button onClick={proposeFork}>{t('fork')}</button>
+        )}
+        <button onClick={() => void navigator.clipboard.writeText(line)}>{t('copy')}</button>
+        <button aria-label={t('close')} onClick={dismiss}>
+          ✕
+        </button>
+      </div>
+      {printed.value !== undefined && (
+        <pre class={printed.value.isOk ? '' : 'bad'} role="status" tabIndex={0}>
+          {printed.value.text}
+        </pre>
+      )}
     </div>
-    {printed.value !== undefined
-      && <pre class={printed.value.isOk ? '' : 'bad'} role="status" tabIndex={0}>{printed.value.text}</pre>}
-  </div>;
+  );
 }
 
 function Preparation() {
-  if (isRunning.value) return <p><progress aria-label={t('running')} /></p>;
-  return forkProgress.value?.isBusy !== true ? null : <p>{t('preparing')}
-    <progress aria-label={t('preparing')} max={forkAt()} value={forkProgress.value.reached || undefined} /></p>;
+  if (isRunning.value)
+    return (
+      <p>
+        <progress aria-label={t('running')} />
+      </p>
+    );
+  return forkProgress.value?.isBusy !== true ? null : (
+    <p>
+      {t('preparing')}
+      <progress aria-label={t('preparing')} max={forkAt()} value={forkProgress.value.reached || undefined} />
+    </p>
+  );
 }

@@ -10,7 +10,9 @@ export function latest(work: () => Promise<void>, pauseMs: number): () => void {
     while (isWanted) {
       isWanted = false;
       await work();
-      await new Promise((resolve) => { setTimeout(resolve, pauseMs); });
+      await new Promise((resolve) => {
+        setTimeout(resolve, pauseMs);
+      });
     }
     isBusy = false;
   };

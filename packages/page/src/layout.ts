@@ -52,12 +52,42 @@ interface Sizes {
 }
 
 const SIZES: Readonly<Record<Detail, Sizes>> = {
-  full: { width: 270, head: 30, gap: 44, inset: 8, sectionHead: 20, sectionGap: 8, place: 22, placeGap: 4, rows: 8,
-    foot: 6 },
-  names: { width: 150, head: 26, gap: 14, inset: 5, sectionHead: 0, sectionGap: 0, place: 19, placeGap: 3, rows: 5,
-    foot: 0 },
-  tiles: { width: 64, head: 18, gap: 7, inset: 3, sectionHead: 0, sectionGap: 0, place: 9, placeGap: 2, rows: 3,
-    foot: 0 },
+  full: {
+    width: 270,
+    head: 30,
+    gap: 44,
+    inset: 8,
+    sectionHead: 20,
+    sectionGap: 8,
+    place: 22,
+    placeGap: 4,
+    rows: 8,
+    foot: 6,
+  },
+  names: {
+    width: 150,
+    head: 26,
+    gap: 14,
+    inset: 5,
+    sectionHead: 0,
+    sectionGap: 0,
+    place: 19,
+    placeGap: 3,
+    rows: 5,
+    foot: 0,
+  },
+  tiles: {
+    width: 64,
+    head: 18,
+    gap: 7,
+    inset: 3,
+    sectionHead: 0,
+    sectionGap: 0,
+    place: 9,
+    placeGap: 2,
+    rows: 3,
+    foot: 0,
+  },
 };
 /** Below a single row of hosts runs the underlay. */
 export const UNDERLAY_HEIGHT = 80;
@@ -74,16 +104,25 @@ interface Room {
 }
 
 export const hostsInOrder = (nodes: RunHead['nodes']): { readonly node: number; readonly name: string }[] =>
-  nodes.flatMap(({ kind, name }, node) => (kind === 'host' ? [{ node, name }] : []))
+  nodes
+    .flatMap(({ kind, name }, node) => (kind === 'host' ? [{ node, name }] : []))
     .sort((one, other) => byName.compare(one.name, other.name));
 
 /** `histories`: of the shown run, and of one that it is compared with. */
-export function layoutOf(nodes: RunHead['nodes'], histories: readonly RunHistory[], showsInner: boolean,
-  room: Room): Layout {
+export function layoutOf(
+  nodes: RunHead['nodes'],
+  histories: readonly RunHistory[],
+  showsInner: boolean,
+  room: Room,
+): Layout {
   const hosts = hostsInOrder(nodes);
   const ever = new Map(hosts.map(({ node }) => [node, placesOn(node, histories, showsInner)]));
-  const detail = hosts.length <= FULL_MOST && room.width / hosts.length > WIDTH_FOR_FULL ? 'full'
-    : hosts.length <= NAMES_MOST ? 'names' : 'tiles';
+  const detail =
+    hosts.length <= FULL_MOST && room.width / hosts.length > WIDTH_FOR_FULL
+      ? 'full'
+      : hosts.length <= NAMES_MOST
+        ? 'names'
+        : 'tiles';
   const networks = shownNetworks(ever);
   const arranged = new Arrangement(SIZES[detail], networks, ever);
   const columns = detail === 'full' ? hosts.length : columnsFor(hosts.length, arranged, room);
@@ -97,19 +136,25 @@ export function layoutOf(nodes: RunHead['nodes'], histories: readonly RunHistory
     y += row.height + SIZES[detail].gap;
   }
   const { width, gap, head } = SIZES[detail];
-  return { detail, head, cards, bands, width: Math.min(columns, hosts.length) * (width + gap) - gap,
-    height: y - gap + (detail === 'full' ? UNDERLAY_HEIGHT : 0) };
+  return {
+    detail,
+    head,
+    cards,
+    bands,
+    width: Math.min(columns, hosts.length) * (width + gap) - gap,
+    height: y - gap + (detail === 'full' ? UNDERLAY_HEIGHT : 0),
+  };
 }
 
 /** Services stand first. Of Docker's own networks only what is found nowhere else is shown, unless all is wanted. */
 function placesOn(node: number, histories: readonly RunHistory[], showsInner: boolean): Map<string, EverNetwork> {
-  const all = histories.flatMap(({ ever }) => [...ever.get(node)?.values() ?? []]);
+  const all = histories.flatMap(({ ever }) => [...(ever.get(node)?.values() ?? [])]);
   const elsewhere = new Set(all.flatMap(({ name, containers }) => (INNER.has(name) ? [] : [...containers])));
   const isService = (place: string): number => Number(serviceOf(place) !== undefined);
   const found = new Map<string, EverNetwork>();
   for (const network of all) {
     const isWhole = showsInner || !INNER.has(network.name);
-    const places = [...found.get(network.key)?.containers ?? [], ...network.containers]
+    const places = [...(found.get(network.key)?.containers ?? []), ...network.containers]
       .filter((place) => isWhole || (network.name !== 'docker_gwbridge' && (isService(place) || !elsewhere.has(place))))
       .sort((one, other) => isService(other) - isService(one));
     if (isWhole || places.length > 0) found.set(network.key, { ...network, containers: new Set(places) });
@@ -129,24 +174,34 @@ function shownNetworks(ever: RunHistory['ever']): readonly EverNetwork[] {
 
 /** As many columns as bring the whole nearest to the shape of the window. */
 function columnsFor(hosts: number, { tallest, sizes }: Arrangement, { width, height }: Room): number {
-  const shape = (width / Math.max(1, height)) * (tallest + sizes.gap) / (sizes.width + sizes.gap);
+  const shape = ((width / Math.max(1, height)) * (tallest + sizes.gap)) / (sizes.width + sizes.gap);
   return Math.min(hosts, Math.max(1, Math.round(Math.sqrt(hosts * shape))));
 }
 
 class Arrangement {
   readonly tallest: number;
 
-  constructor(readonly sizes: Sizes, private readonly networks: readonly EverNetwork[],
-    private readonly ever: RunHistory['ever']) {
+  constructor(
+    readonly sizes: Sizes,
+    private readonly networks: readonly EverNetwork[],
+    private readonly ever: RunHistory['ever'],
+  ) {
     const heights = [...ever.keys()].map((node) => this.heightOf(node));
     this.tallest = Math.max(sizes.head + sizes.place, ...heights);
   }
 
-  row(hosts: readonly { readonly node: number; readonly name: string }[], y: number, isEven: boolean):
-  { readonly cards: readonly Card[]; readonly bands: Layout['bands']; readonly height: number } {
+  row(
+    hosts: readonly { readonly node: number; readonly name: string }[],
+    y: number,
+    isEven: boolean,
+  ): { readonly cards: readonly Card[]; readonly bands: Layout['bands']; readonly height: number } {
     const { sizes } = this;
-    const shared = new Map(this.networks.map((network) =>
-      [network.key, Math.max(...hosts.map(({ node }) => this.sectionHeight(node, network)))]));
+    const shared = new Map(
+      this.networks.map((network) => [
+        network.key,
+        Math.max(...hosts.map(({ node }) => this.sectionHeight(node, network))),
+      ]),
+    );
     let height = isEven ? this.tallest : sizes.head + sizes.inset;
     const cards = hosts.map(({ node, name }, column) => {
       const x = column * (sizes.width + sizes.gap);
@@ -154,8 +209,8 @@ class Arrangement {
       let top = y + sizes.head;
       for (const network of this.networks) {
         const own = this.ever.get(node)?.get(network.key);
-        const sectionHeight = network.driver === 'overlay' && !isEven ? shared.get(network.key)!
-          : this.sectionHeight(node, network);
+        const sectionHeight =
+          network.driver === 'overlay' && !isEven ? shared.get(network.key)! : this.sectionHeight(node, network);
         if (sectionHeight === 0) continue;
         if (own !== undefined) sections.push(this.section(own, network, x, top, sectionHeight));
         top += sectionHeight + sizes.sectionGap;
@@ -170,20 +225,38 @@ class Arrangement {
     const { sizes } = this;
     const { columns, rows } = this.grid(own.containers.size);
     const width = (sizes.width - 4 * sizes.inset + sizes.placeGap) / columns - sizes.placeGap;
-    const places = new Map([...own.containers].map((container, place) => [container, { width, height: sizes.place,
-      x: left + 2 * sizes.inset + Math.floor(place / rows) * (width + sizes.placeGap),
-      y: y + sizes.sectionHead + (place % rows) * (sizes.place + sizes.placeGap) }]));
-    return { network: own, hue: HUES[this.networks.indexOf(network) % HUES.length]!, places,
-      x: left + sizes.inset, y, width: sizes.width - 2 * sizes.inset, height };
+    const places = new Map(
+      [...own.containers].map((container, place) => [
+        container,
+        {
+          width,
+          height: sizes.place,
+          x: left + 2 * sizes.inset + Math.floor(place / rows) * (width + sizes.placeGap),
+          y: y + sizes.sectionHead + (place % rows) * (sizes.place + sizes.placeGap),
+        },
+      ]),
+    );
+    return {
+      network: own,
+      hue: HUES[this.networks.indexOf(network) % HUES.length]!,
+      places,
+      x: left + sizes.inset,
+      y,
+      width: sizes.width - 2 * sizes.inset,
+      height,
+    };
   }
 
   private bands(cards: readonly Omit<Card, 'height'>[]): (Box & { hue: number })[] {
-    return this.networks.filter(({ driver }) => driver === 'overlay').flatMap(({ key }) => {
-      const on = cards.flatMap(({ sections }) => sections.filter(({ network }) => network.key === key));
-      const [first, last] = [on[0], on.at(-1)];
-      return first === undefined || first === last ? []
-        : [{ x: first.x, y: first.y, height: first.height, hue: first.hue, width: last!.x + last!.width - first.x }];
-    });
+    return this.networks
+      .filter(({ driver }) => driver === 'overlay')
+      .flatMap(({ key }) => {
+        const on = cards.flatMap(({ sections }) => sections.filter(({ network }) => network.key === key));
+        const [first, last] = [on[0], on.at(-1)];
+        return first === undefined || first === last
+          ? []
+          : [{ x: first.x, y: first.y, height: first.height, hue: first.hue, width: last!.x + last!.width - first.x }];
+      });
   }
 
   private heightOf(node: number): number {

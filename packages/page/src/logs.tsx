@@ -12,14 +12,28 @@ const logsLine = (): string => `docker logs --timestamps --tail 1000 ${container
 
 export function Logs() {
   const box = useRef<HTMLPreElement>(null);
-  const { value } = useAnswer(() => containerName.value === undefined ? undefined
-    : { at: Math.round(at.value), host: hostName.value, line: `${logsLine()} 2>&1` },
-  (body, run) => askOf<Printed>(run, 'shell', {}, body));
+  const { value } = useAnswer(
+    () =>
+      containerName.value === undefined
+        ? undefined
+        : { at: Math.round(at.value), host: hostName.value, line: `${logsLine()} 2>&1` },
+    (body, run) => askOf<Printed>(run, 'shell', {}, body),
+  );
   const text = value instanceof Error ? value.message : value?.text;
-  useLayoutEffect(() => { box.current?.scrollTo(0, box.current.scrollHeight); }, [text]);
+  useLayoutEffect(() => {
+    box.current?.scrollTo(0, box.current.scrollHeight);
+  }, [text]);
   if (containerName.value === undefined) return <p class="hint">{t('chooseContainer')}</p>;
-  return <section class="tables" aria-label={t('logs')}>
-    <div class="tools"><code class="muted">{hostName.value} $ {logsLine()}</code></div>
-    <pre ref={box} tabIndex={0}>{text === '' ? t('empty') : text}</pre>
-  </section>;
+  return (
+    <section class="tables" aria-label={t('logs')}>
+      <div class="tools">
+        <code class="muted">
+          {hostName.value} $ {logsLine()}
+        </code>
+      </div>
+      <pre ref={box} tabIndex={0}>
+        {text === '' ? t('empty') : text}
+      </pre>
+    </section>
+  );
 }

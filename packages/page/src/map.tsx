@@ -9,8 +9,19 @@ import { type Colours, type View, begin, coloursOf } from './drawing.js';
 import { type Picture, drawHosts } from './draw-hosts.js';
 import { activeFaults, faultsByHost, lossText } from './faults.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
-import { type Selection, flows, hosts, isDark, nameOf, otherRun, playing, run, search, selected,
-  showsInner } from './state.js';
+import {
+  type Selection,
+  flows,
+  hosts,
+  isDark,
+  nameOf,
+  otherRun,
+  playing,
+  run,
+  search,
+  selected,
+  showsInner,
+} from './state.js';
 import { Traffic } from './traffic.js';
 import { language, t } from './words.js';
 
@@ -27,10 +38,14 @@ interface Stroke {
 
 /** Changes when something is there that never was: places are worked out anew. */
 const layoutKey = computed(() =>
-  [run.value, otherRun.value].map((each) => `${each?.run} ${each?.history.everVersion}`).join());
+  [run.value, otherRun.value].map((each) => `${each?.run} ${each?.history.everVersion}`).join(),
+);
 
-const summary = computed(() => `${t('hosts')}: ${hosts.value.size}, ${t('faults')}: ${activeFaults.value.length}, ` +
-  `${t('lost')}: ${flows.value.reduce((sum, flow) => sum + (flow.lost === '' ? 0 : flow.count), 0)}`);
+const summary = computed(
+  () =>
+    `${t('hosts')}: ${hosts.value.size}, ${t('faults')}: ${activeFaults.value.length}, `
+    + `${t('lost')}: ${flows.value.reduce((sum, flow) => sum + (flow.lost === '' ? 0 : flow.count), 0)}`,
+);
 
 export function MapView() {
   const box = useRef<HTMLElement>(null);
@@ -40,10 +55,12 @@ export function MapView() {
     const drawn = new DrawnMap(box.current!, still.current!, moving.current!);
     return () => drawn.end();
   }, []);
-  return <section class={isCutting.value ? 'map cutting' : 'map'} ref={box} aria-label={t('map')}>
-    <canvas ref={still} role="img" aria-label={summary.value} />
-    <canvas ref={moving} aria-hidden="true" />
-  </section>;
+  return (
+    <section class={isCutting.value ? 'map cutting' : 'map'} ref={box} aria-label={t('map')}>
+      <canvas ref={still} role="img" aria-label={summary.value} />
+      <canvas ref={moving} aria-hidden="true" />
+    </section>
+  );
 }
 
 class DrawnMap {
@@ -60,8 +77,11 @@ class DrawnMap {
   private readonly size = new ResizeObserver(() => this.arrange());
   private readonly effects: (() => void)[];
 
-  constructor(private readonly box: HTMLElement, private readonly still: HTMLCanvasElement,
-    private readonly moving: HTMLCanvasElement) {
+  constructor(
+    private readonly box: HTMLElement,
+    private readonly still: HTMLCanvasElement,
+    private readonly moving: HTMLCanvasElement,
+  ) {
     // Without a GPU, blending a transparent canvas costs more than drawing on it.
     this.ground = still.getContext('2d', { alpha: false })!;
     this.air = moving.getContext('2d')!;
@@ -69,15 +89,36 @@ class DrawnMap {
     this.size.observe(box);
     this.listen();
     this.effects = [
-      effect(() => { void [layoutKey.value, showsInner.value, language.value]; untracked(() => this.arrange()); }),
-      effect(() => { void isDark.value; queueMicrotask(() => { this.colours = coloursOf(box); this.draw(); }); }),
+      effect(() => {
+        void [layoutKey.value, showsInner.value, language.value];
+        untracked(() => this.arrange());
+      }),
+      effect(() => {
+        void isDark.value;
+        queueMicrotask(() => {
+          this.colours = coloursOf(box);
+          this.draw();
+        });
+      }),
       effect(() => {
         for (const each of [hosts, selected, search, baseline, sides, faultsByHost]) void each.value;
         untracked(() => this.drawStill());
       }),
-      effect(() => { void flows.value; void selected.value; untracked(() => this.setTraffic()); }),
-      effect(() => { if (playing.value) requestAnimationFrame((now) => this.tick(now)); else this.drawAir(); }),
-      effect(() => { if (sides.value === undefined) { this.stroke = undefined; this.drawAir(); } }),
+      effect(() => {
+        void flows.value;
+        void selected.value;
+        untracked(() => this.setTraffic());
+      }),
+      effect(() => {
+        if (playing.value) requestAnimationFrame((now) => this.tick(now));
+        else this.drawAir();
+      }),
+      effect(() => {
+        if (sides.value === undefined) {
+          this.stroke = undefined;
+          this.drawAir();
+        }
+      }),
     ];
   }
 
@@ -122,8 +163,15 @@ class DrawnMap {
 
   private drawStill(): void {
     if (this.layout === undefined) return begin(this.ground, this.view, this.colours.ground);
-    const picture = { layout: this.layout, hosts: hosts.value, search: search.value.trim(), before: baseline.value,
-      selected: selected.value, faults: faultsByHost.value, sides: sides.value };
+    const picture = {
+      layout: this.layout,
+      hosts: hosts.value,
+      search: search.value.trim(),
+      before: baseline.value,
+      selected: selected.value,
+      faults: faultsByHost.value,
+      sides: sides.value,
+    };
     drawHosts(this.ground, this.view, this.colours, picture, this.drawn);
     this.drawn = picture;
   }
@@ -155,12 +203,16 @@ class DrawnMap {
 
   private listen(): void {
     const { moving } = this;
-    moving.addEventListener('wheel', (event) => {
-      // In a report the wheel scrolls the page.
-      if (backend.isReport && !event.ctrlKey) return;
-      event.preventDefault();
-      this.zoom(Math.exp(-event.deltaY * 0.0016), this.pointOf(event));
-    }, { passive: false });
+    moving.addEventListener(
+      'wheel',
+      (event) => {
+        // In a report the wheel scrolls the page.
+        if (backend.isReport && !event.ctrlKey) return;
+        event.preventDefault();
+        this.zoom(Math.exp(-event.deltaY * 0.0016), this.pointOf(event));
+      },
+      { passive: false },
+    );
     moving.addEventListener('dblclick', () => {
       this.isFitted = true;
       this.fit();
@@ -231,8 +283,11 @@ function placeUnder({ cards }: Layout, x: number, y: number): Selection | undefi
 }
 
 /** Hosts on either side of a line; undefined when all are on one. */
-function hostsBeside({ cards }: Layout, view: View, { from: [x1, y1], to: [x2, y2] }: Stroke):
-  readonly (readonly string[])[] | undefined {
+function hostsBeside(
+  { cards }: Layout,
+  view: View,
+  { from: [x1, y1], to: [x2, y2] }: Stroke,
+): readonly (readonly string[])[] | undefined {
   const found: [string[], string[]] = [[], []];
   for (const { name, x, y, width, height } of cards) {
     const [centreX, centreY] = [(x + width / 2) * view.scale + view.x, (y + height / 2) * view.scale + view.y];

@@ -8,19 +8,21 @@ import { t } from './words.js';
 export const containerName = computed(() => {
   const chosen = selected.value;
   const host = chosen === undefined || chosen.container === '' ? undefined : hosts.value.get(chosen.node);
-  return [...host?.networks.flatMap(({ endpoints }) => endpoints) ?? [], ...host?.apart ?? []]
-    .find(({ container }) => placeName(container) === chosen!.container)?.container;
+  return [...(host?.networks.flatMap(({ endpoints }) => endpoints) ?? []), ...(host?.apart ?? [])].find(
+    ({ container }) => placeName(container) === chosen!.container,
+  )?.container;
 });
 
 /** `web → db`; one name for a packet that was lost where it was sent. */
 export const routeName = (from: Station, to: Station): string =>
-  (from.join('/') === to.join('/') ? stationName(from) : `${stationName(from)} → ${stationName(to)}`);
+  from.join('/') === to.join('/') ? stationName(from) : `${stationName(from)} → ${stationName(to)}`;
 
 /** A sender or receiver of packets. The balancers of a network go by that network's name. */
 export function stationName([node, name]: Station): string {
   if (name === '') return nameOf(node);
   const { networks = [] } = hosts.peek().get(node) ?? {};
-  const isBalancer = networks.some((network) => network.name === name && network.services.length > 0)
+  const isBalancer =
+    networks.some((network) => network.name === name && network.services.length > 0)
     && !networks.some(({ endpoints }) => endpoints.some(({ container }) => container === name));
   return isBalancer ? `${name} ${t('balancer')}` : placeName(name);
 }

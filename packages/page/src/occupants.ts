@@ -23,18 +23,34 @@ const portsText = (ports: readonly string[]): string =>
 export function occupantsOf(host: HostView | undefined, key: string): ReadonlyMap<string, Occupant> {
   if (host === undefined) return new Map();
   if (key === APART) {
-    return new Map(host.apart.map(({ container, status, image }) =>
-      [placeName(container), { status, address: '', ports: '', isReal: isRealImage(image) }]));
+    return new Map(
+      host.apart.map(({ container, status, image }) => [
+        placeName(container),
+        { status, address: '', ports: '', isReal: isRealImage(image) },
+      ]),
+    );
   }
   const { endpoints = [], services = [] } = host.networks.find((each) => networkKey(each) === key) ?? {};
   // A container on an overlay publishes its ports through docker_gwbridge, which is not drawn by default.
   const published = host.networks.flatMap((network) => network.endpoints).filter(({ ports }) => ports.length > 0);
   return new Map<string, Occupant>([
-    ...services.map(({ name, address, ports, backends }) =>
-      [servicePlace(name), { status: 'running', address, ports: portsText(ports), backends }] as const),
-    ...endpoints.map(({ container, status, address, image }) => [placeName(container), { status, address,
-      ports: portsText(published.flatMap((each) => (each.container === container ? each.ports : []))),
-      isReal: isRealImage(image) }] as const)]);
+    ...services.map(
+      ({ name, address, ports, backends }) =>
+        [servicePlace(name), { status: 'running', address, ports: portsText(ports), backends }] as const,
+    ),
+    ...endpoints.map(
+      ({ container, status, address, image }) =>
+        [
+          placeName(container),
+          {
+            status,
+            address,
+            ports: portsText(published.flatMap((each) => (each.container === container ? each.ports : []))),
+            isReal: isRealImage(image),
+          },
+        ] as const,
+    ),
+  ]);
 }
 
 /** Everything on a host; a place on several networks has all its addresses. */
@@ -42,7 +58,7 @@ export function allOccupants(host: HostView | undefined): ReadonlyMap<string, Oc
   const all = new Map<string, Occupant>();
   for (const key of host?.networks.map(networkKey) ?? []) {
     for (const [name, occupant] of occupantsOf(host, key)) {
-      const addresses = [occupant.address, ...all.get(name)?.address.split(' ') ?? []];
+      const addresses = [occupant.address, ...(all.get(name)?.address.split(' ') ?? [])];
       all.set(name, { ...occupant, address: addresses.sort().join(' ') });
     }
   }

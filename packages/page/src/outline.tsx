@@ -24,17 +24,39 @@ export function Outline() {
   const [shown, wanted, chosen] = [hosts.value, search.value.trim(), selected.value?.node];
   const found = order.value.filter(({ node }) => shown.has(node) && matches(shown.get(node)!, wanted));
   const listed = found.filter(({ node }, place) => place < LISTED_MAX || node === chosen);
-  return <nav class="outline" aria-label={t('outline')} onKeyDown={walk}>
-    <input type="search" placeholder={t('filter')} aria-label={t('filter')} value={search.value}
-      onInput={(event) => { search.value = event.currentTarget.value; }} />
-    <ul>
-      {listed.map(({ node }) =>
-        <HostEntry key={node} node={node} host={shown.get(node)!} isMany={order.value.length > OPEN_MOST} />)}
-      {found.length > listed.length && <li class="hint">+ {found.length - listed.length}. {t('useFilter')}</li>}
-    </ul>
-    <label><input type="checkbox" checked={showsInner.value}
-      onChange={(event) => { showsInner.value = event.currentTarget.checked; }} /> {t('inner')}</label>
-  </nav>;
+  return (
+    <nav class="outline" aria-label={t('outline')} onKeyDown={walk}>
+      <input
+        type="search"
+        placeholder={t('filter')}
+        aria-label={t('filter')}
+        value={search.value}
+        onInput={(event) => {
+          search.value = event.currentTarget.value;
+        }}
+      />
+      <ul>
+        {listed.map(({ node }) => (
+          <HostEntry key={node} node={node} host={shown.get(node)!} isMany={order.value.length > OPEN_MOST} />
+        ))}
+        {found.length > listed.length && (
+          <li class="hint">
+            + {found.length - listed.length}. {t('useFilter')}
+          </li>
+        )}
+      </ul>
+      <label>
+        <input
+          type="checkbox"
+          checked={showsInner.value}
+          onChange={(event) => {
+            showsInner.value = event.currentTarget.checked;
+          }}
+        />{' '}
+        {t('inner')}
+      </label>
+    </nav>
+  );
 }
 
 interface HostEntryProps {
@@ -46,23 +68,50 @@ interface HostEntryProps {
 function HostEntry({ node, host, isMany }: HostEntryProps) {
   const wanted = search.value.trim();
   const guests = allOccupants(host);
-  const shown = [...guests].filter(([name]) => host.name.includes(wanted) || name.includes(wanted))
+  const shown = [...guests]
+    .filter(([name]) => host.name.includes(wanted) || name.includes(wanted))
     .sort(([one], [other]) => byName.compare(one, other));
   const isHere = selected.value?.node === node;
   const isOpen = !isMany || isHere || wanted !== '';
-  const light = !host.hasPower ? 'bad' : faultsByHost.value.has(host.name) || faultsByHost.value.has('') ? 'warn'
-    : 'good';
-  return <li>
-    <button class="host" aria-current={isHere && selected.value?.container === ''} aria-expanded={isOpen}
-      onClick={() => { selected.value = { node, container: '' }; }}>
-      <i class={light} />{host.name}{light !== 'good' && <span class="unseen">{t('faults')}</span>}
-      <small>{[...guests.keys()].filter((name) => serviceOf(name) === undefined).length}</small></button>
-    {isOpen && <ul>{shown.map(([name, { status, isReal }]) => <li key={name}>
-      <button aria-current={isHere && selected.value?.container === name}
-        onClick={() => { selected.value = { node, container: name }; }}>
-        <span title={name}>{name}</span>
-        <small>{status !== 'running' ? status : isReal === true ? t('real') : ''}</small></button></li>)}</ul>}
-  </li>;
+  const light = !host.hasPower
+    ? 'bad'
+    : faultsByHost.value.has(host.name) || faultsByHost.value.has('')
+      ? 'warn'
+      : 'good';
+  return (
+    <li>
+      <button
+        class="host"
+        aria-current={isHere && selected.value?.container === ''}
+        aria-expanded={isOpen}
+        onClick={() => {
+          selected.value = { node, container: '' };
+        }}
+      >
+        <i class={light} />
+        {host.name}
+        {light !== 'good' && <span class="unseen">{t('faults')}</span>}
+        <small>{[...guests.keys()].filter((name) => serviceOf(name) === undefined).length}</small>
+      </button>
+      {isOpen && (
+        <ul>
+          {shown.map(([name, { status, isReal }]) => (
+            <li key={name}>
+              <button
+                aria-current={isHere && selected.value?.container === name}
+                onClick={() => {
+                  selected.value = { node, container: name };
+                }}
+              >
+                <span title={name}>{name}</span>
+                <small>{status !== 'running' ? status : isReal === true ? t('real') : ''}</small>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </li>
+  );
 }
 
 /** Moves the focus through the buttons of a list with the arrow keys. */

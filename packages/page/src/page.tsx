@@ -24,20 +24,33 @@ const loadedTerminal = signal<ComponentType | undefined>(undefined);
 
 /** It is larger than all the rest together, so it is loaded on demand. */
 function Terminal() {
-  useEffect(() => { void import('./terminal.js').then((module) => { loadedTerminal.value = module.Terminal; }); }, []);
+  useEffect(() => {
+    void import('./terminal.js').then((module) => {
+      loadedTerminal.value = module.Terminal;
+    });
+  }, []);
   const Loaded = loadedTerminal.value;
   return Loaded === undefined ? null : <Loaded />;
 }
 
-const PANELS = { events: Events, packets: Packets, tables: Tables, reach: Reach, logs: Logs, terminal: Terminal,
-  findings: Findings };
+const PANELS = {
+  events: Events,
+  packets: Packets,
+  tables: Tables,
+  reach: Reach,
+  logs: Logs,
+  terminal: Terminal,
+  findings: Findings,
+};
 const hasViolation = computed(() => run.value?.checks.some(({ anomaly }) => anomaly !== undefined) === true);
 const Console = () => <Frame panels={hasViolation.value ? { violation: Violations, ...PANELS } : PANELS} />;
 const query = new URLSearchParams(location.search);
 
 setBackend(server);
 addEventListener('keydown', pressed);
-effect(() => { document.documentElement.lang = language.value; });
+effect(() => {
+  document.documentElement.lang = language.value;
+});
 effect(() => {
   if (runName.value === undefined) return;
   document.title = `${runName.value} – Netreel`;

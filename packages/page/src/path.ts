@@ -9,12 +9,16 @@ export class Path {
   readonly middle: number;
 
   /** `isBent`: its corners are round; else the points are close enough together. */
-  constructor(private readonly points: readonly Point[], private readonly isBent: boolean) {
+  constructor(
+    private readonly points: readonly Point[],
+    private readonly isBent: boolean,
+  ) {
     this.lengths = points.slice(1).map(([x, y], place) => Math.hypot(x - points[place]![0], y - points[place]![1]));
     this.length = this.lengths.reduce((sum, each) => sum + each, 0);
     const half = this.lengths.length / 2;
     // Of the corners, not of the length: between hosts that is on the underlay, where no text is in the way.
-    this.middle = this.lengths.reduce((sum, each, place) => sum + each * Math.max(0, Math.min(1, half - place)), 0)
+    this.middle =
+      this.lengths.reduce((sum, each, place) => sum + each * Math.max(0, Math.min(1, half - place)), 0)
       / (this.length || 1);
   }
 
@@ -23,11 +27,16 @@ export class Path {
     const STEPS = 16;
     const BEND = 0.12;
     const [cx, cy] = [(x1 + x2) / 2 - (y2 - y1) * BEND, (y1 + y2) / 2 + (x2 - x1) * BEND];
-    return new Path(Array.from({ length: STEPS + 1 }, (_, step): Point => {
-      const [share, rest] = [step / STEPS, 1 - step / STEPS];
-      return [rest * rest * x1 + 2 * rest * share * cx + share * share * x2,
-        rest * rest * y1 + 2 * rest * share * cy + share * share * y2];
-    }), false);
+    return new Path(
+      Array.from({ length: STEPS + 1 }, (_, step): Point => {
+        const [share, rest] = [step / STEPS, 1 - step / STEPS];
+        return [
+          rest * rest * x1 + 2 * rest * share * cx + share * share * x2,
+          rest * rest * y1 + 2 * rest * share * cy + share * share * y2,
+        ];
+      }),
+      false,
+    );
   }
 
   /** The point at a share of its length. */

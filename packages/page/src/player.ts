@@ -23,8 +23,13 @@ export function step(direction: 1 | -1): void {
     if (next !== undefined) go(next.at);
     return;
   }
-  askOf<EventLines>(run.value.run, 'events', { at: from, before: Number(!isForward), after: Number(isForward),
-    kinds: stepKind.value, node: selected.value?.node ?? '' }).then((found) => {
+  askOf<EventLines>(run.value.run, 'events', {
+    at: from,
+    before: Number(!isForward),
+    after: Number(isForward),
+    kinds: stepKind.value,
+    node: selected.value?.node ?? '',
+  }).then((found) => {
     if (found.lines[0] !== undefined) go(found.lines[0].at);
     else if (!(isForward ? found.isLast : found.isFirst)) go(isForward ? found.to : found.from);
   }, showTrouble);

@@ -21,15 +21,22 @@ export const placeName = (container: string): string =>
 const SERVICE_MARK = '◆ ';
 export const servicePlace = (service: string): string => SERVICE_MARK + service;
 export const serviceOf = (place: string): string | undefined =>
-  (place.startsWith(SERVICE_MARK) ? place.slice(SERVICE_MARK.length) : undefined);
+  place.startsWith(SERVICE_MARK) ? place.slice(SERVICE_MARK.length) : undefined;
 
 /** Not the id: that differs between two runs that are compared. */
 export const networkKey = ({ driver, name }: Pick<NetworkItem, 'driver' | 'name'>): string => `${driver} ${name}`;
 
 /** Of containers without a network of their own. */
 export const APART = 'apart';
-const NO_NETWORK: NetworkItem = { kind: 'network', isQuiet: false, id: APART, name: '', driver: APART, subnet: '',
-  carrier: '' };
+const NO_NETWORK: NetworkItem = {
+  kind: 'network',
+  isQuiet: false,
+  id: APART,
+  name: '',
+  driver: APART,
+  subnet: '',
+  carrier: '',
+};
 
 export class RunHistory {
   /** Moments at which the picture changed, in order. */
@@ -46,7 +53,7 @@ export class RunHistory {
   add(change: PictureChange): void {
     const { at, node, changes } = change;
     let host = this.hosts.get(node);
-    if (host === undefined) this.hosts.set(node, host = new HostHistory());
+    if (host === undefined) this.hosts.set(node, (host = new HostHistory()));
     host.add(change);
     const place = placeAfter(this.moments, at);
     if (this.moments[place - 1]?.at !== at) this.moments.splice(place, 0, { at });
@@ -80,11 +87,11 @@ export class RunHistory {
     if (network === undefined) return;
     const key = networkKey(network);
     let networks = this.ever.get(node);
-    if (networks === undefined) this.ever.set(node, networks = new Map());
+    if (networks === undefined) this.ever.set(node, (networks = new Map()));
     let known = networks.get(key);
     if (known === undefined) {
       const { name, driver, subnet } = network;
-      networks.set(key, known = { key, name, driver, subnet, containers: new Set() });
+      networks.set(key, (known = { key, name, driver, subnet, containers: new Set() }));
       this.everVersion++;
     }
     if (container === undefined || known.containers.has(placeName(container))) return;

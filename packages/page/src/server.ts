@@ -21,10 +21,13 @@ export const server: Backend = {
   isReport: false,
 
   async ask(path, query, body) {
-    const response = await fetch(`/api/${path}?${searchOf(query)}`, { headers: { 'x-netreel-token': token },
-      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) })
-      .catch(() => { throw new Error(t('gone')); });
-    const answer = await response.json() as { readonly error?: string };
+    const response = await fetch(`/api/${path}?${searchOf(query)}`, {
+      headers: { 'x-netreel-token': token },
+      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
+    }).catch(() => {
+      throw new Error(t('gone'));
+    });
+    const answer = (await response.json()) as { readonly error?: string };
     if (!response.ok) throw new Error(answer.error);
     return answer;
   },

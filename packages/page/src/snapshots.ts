@@ -9,8 +9,14 @@ const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => objec
 
 export function snapshotBackend({ runs, searches }: ReportData): Backend {
   const named = (run: string): RunSnapshot => runs.find(({ head }) => head.run === run)!;
-  const list: RunList = { live: [], runs: runs.map(({ head: { run, checks } }) =>
-    ({ run, createdAt: '', verdict: checks.every(({ held }) => held) ? 'held' : 'failed' })) };
+  const list: RunList = {
+    live: [],
+    runs: runs.map(({ head: { run, checks } }) => ({
+      run,
+      createdAt: '',
+      verdict: checks.every(({ held }) => held) ? 'held' : 'failed',
+    })),
+  };
   return {
     isReport: true,
     async ask(path, query) {
@@ -30,24 +36,35 @@ export function snapshotBackend({ runs, searches }: ReportData): Backend {
 
 function density(run: RunSnapshot, query: Query): Density {
   const { from, to, parts } = query as Record<'from' | 'to' | 'parts', number>;
-  return Object.fromEntries(Object.entries(run.density).map(([lane, counts]) => {
-    const found = new Array<number>(parts).fill(0);
-    counts.forEach((count, part) => {
-      const place = Math.floor(((part + 0.5) / counts.length * run.growth.end - from) / (to - from) * parts);
-      if (place >= 0 && place < parts) found[place]! += count;
-    });
-    return [lane, found];
-  }));
+  return Object.fromEntries(
+    Object.entries(run.density).map(([lane, counts]) => {
+      const found = new Array<number>(parts).fill(0);
+      counts.forEach((count, part) => {
+        const place = Math.floor(((((part + 0.5) / counts.length) * run.growth.end - from) / (to - from)) * parts);
+        if (place >= 0 && place < parts) found[place]! += count;
+      });
+      return [lane, found];
+    }),
+  );
 }
 
 function events(run: RunSnapshot, { at, before, after, kinds, text = '', node = '' }: Query): EventLines {
   const [wanted, part] = [String(kinds).split(','), String(text).toLowerCase()];
-  const all = run.lines.filter((line) => wanted.includes(line.kind) && line.text.toLowerCase().includes(part)
-    && (node === '' || line.node === node || line.kind === 'fault'));
+  const all = run.lines.filter(
+    (line) =>
+      wanted.includes(line.kind)
+      && line.text.toLowerCase().includes(part)
+      && (node === '' || line.node === node || line.kind === 'fault'),
+  );
   const place = placeAfter(all, Number(at));
   const [start, end] = [Math.max(0, place - Number(before)), place + Number(after)];
-  return { lines: all.slice(start, end), isFirst: start === 0, isLast: end >= all.length,
-    from: all[start - 1]?.at ?? 0, to: all[end]?.at ?? run.growth.end };
+  return {
+    lines: all.slice(start, end),
+    isFirst: start === 0,
+    isLast: end >= all.length,
+    from: all[start - 1]?.at ?? 0,
+    to: all[end]?.at ?? run.growth.end,
+  };
 }
 
 function flows({ traffic, trafficUntil }: RunSnapshot, { from, to }: Query): Flows {
@@ -58,6 +75,9 @@ function flows({ traffic, trafficUntil }: RunSnapshot, { from, to }: Query): Flo
       sums.set(key, { ...flow, count: flow.count + (sums.get(key)?.count ?? 0) });
     }
   }
-  return { flows: [...sums.values()], knownUntil: trafficUntil,
-    trouble: Number(to) > trafficUntil ? t('notInReport') : '' };
+  return {
+    flows: [...sums.values()],
+    knownUntil: trafficUntil,
+    trouble: Number(to) > trafficUntil ? t('notInReport') : '',
+  };
 }

@@ -14,7 +14,9 @@ export function prepareForks(): void {
   effect(() => {
     if (runName.value === undefined) return undefined;
     const socket = connect(`standby/${encodeURIComponent(runName.value)}`);
-    socket.onmessage = ({ data }) => { forkProgress.value = JSON.parse(data as string) as ForkProgress; };
+    socket.onmessage = ({ data }) => {
+      forkProgress.value = JSON.parse(data as string) as ForkProgress;
+    };
     let [last, told, looks] = [-1, '', 0];
     const timer = setInterval(() => {
       if (socket.readyState !== WebSocket.OPEN || document.hidden) return;
@@ -24,7 +26,7 @@ export function prepareForks(): void {
       const isDue = isMoving ? looks % LOOKS_WHILE_MOVING === 0 : moment.at === last;
       looks = isMoving ? looks + 1 : 0;
       last = moment.at;
-      if (isDue && JSON.stringify(moment) !== told) socket.send(told = JSON.stringify(moment));
+      if (isDue && JSON.stringify(moment) !== told) socket.send((told = JSON.stringify(moment)));
     }, LOOK_EVERY_MS);
     return () => {
       clearInterval(timer);

@@ -44,14 +44,18 @@ export const search = signal('');
 /** Networks that Docker makes for itself are drawn too. */
 export const showsInner = signal(false);
 export const trouble = signal('');
-export const isDark = signal(localStorage.getItem('theme') === null
-  ? matchMedia('(prefers-color-scheme: dark)').matches : localStorage.getItem('theme') === 'dark');
+export const isDark = signal(
+  localStorage.getItem('theme') === null
+    ? matchMedia('(prefers-color-scheme: dark)').matches
+    : localStorage.getItem('theme') === 'dark',
+);
 
 export const hosts = computed<Hosts>(() => run.value?.history.at(at.value) ?? new Map());
 export const nameOf = (node: number): string => run.peek()?.nodes[node]?.name ?? '?';
 /** The selected host, or the first. */
 export const hostName = computed(() =>
-  nameOf(selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0));
+  nameOf(selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0),
+);
 
 /** Every host announces its new links by IPv6, and containers without IPv6 discard that. */
 export const isNoise = ({ from, lost }: Pick<Flow, 'from' | 'lost'>): boolean => lost === 'ipv6-off' && from[1] === '';
@@ -93,8 +97,12 @@ export function compareWith(baseline: number | string | undefined): void {
   stopOther?.();
   otherRun.value = undefined;
   compared.value = typeof baseline === 'number' ? baseline : undefined;
-  stopOther = typeof baseline !== 'string' ? undefined
-    : followRun(baseline, run.value?.nodes, (shown) => { otherRun.value = shown; });
+  stopOther =
+    typeof baseline !== 'string'
+      ? undefined
+      : followRun(baseline, run.value?.nodes, (shown) => {
+          otherRun.value = shown;
+        });
 }
 
 /** With `nodes`, the history numbers hosts as that list does, and leaves out those that it lacks. */
@@ -117,7 +125,9 @@ function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run
       if (growth.trouble !== '') trouble.value = growth.trouble;
       batch(() => show({ ...known, ...growth }));
     },
-    trouble: (text) => { trouble.value = text; },
+    trouble: (text) => {
+      trouble.value = text;
+    },
   });
 }
 
@@ -143,9 +153,10 @@ let retry: ReturnType<typeof setTimeout> | undefined;
 const askFlows = latest(async () => {
   const [{ run: name, isLive }, moment] = [run.value!, at.value];
   clearTimeout(retry);
-  const { flows: found, ...known } = await askOf<Flows>(name, 'flows',
-    { from: Math.max(0, Math.round(moment - GLANCE_NS)), to: Math.round(moment) })
-    .catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
+  const { flows: found, ...known } = await askOf<Flows>(name, 'flows', {
+    from: Math.max(0, Math.round(moment - GLANCE_NS)),
+    to: Math.round(moment),
+  }).catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
   const shown = found.filter((flow) => !isNoise(flow));
   if (shown.length + flows.value.length > 0) flows.value = shown;
   if (known.knownUntil !== losses.value.knownUntil || known.trouble !== losses.value.trouble) losses.value = known;
@@ -156,4 +167,6 @@ effect(() => {
   void at.value;
   if (run.value !== undefined) untracked(askFlows);
 });
-effect(() => { document.documentElement.dataset['theme'] = isDark.value ? 'dark' : 'light'; });
+effect(() => {
+  document.documentElement.dataset['theme'] = isDark.value ? 'dark' : 'light';
+});

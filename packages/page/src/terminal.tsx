@@ -27,8 +27,12 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
     const stopTheme = effect(() => {
       void isDark.value;
       queueMicrotask(() => {
-        screen.options.theme = { background: colour('panel'), foreground: colour('text'), cursor: colour('accent'),
-          selectionBackground: colour('here') };
+        screen.options.theme = {
+          background: colour('panel'),
+          foreground: colour('text'),
+          cursor: colour('accent'),
+          selectionBackground: colour('here'),
+        };
       });
     });
     // Tab belongs to the shell, so the keyboard needs another way out.
@@ -37,10 +41,13 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
     screen.loadAddon(fit);
     screen.open(place.current!);
     const page = connect(`terminal/${encodeURIComponent(run.value!.run)}`, { host, container });
-    const opened = new Promise((resolve) => { page.onopen = resolve; });
-    const send = (message: object): void => void opened.then(() => {
-      if (page.readyState === WebSocket.OPEN) page.send(JSON.stringify(message));
+    const opened = new Promise((resolve) => {
+      page.onopen = resolve;
     });
+    const send = (message: object): void =>
+      void opened.then(() => {
+        if (page.readyState === WebSocket.OPEN) page.send(JSON.stringify(message));
+      });
     page.onmessage = ({ data }) => screen.write(data as string);
     page.onclose = ({ reason }) => screen.write(`\r\n${reason || t('ended')}`);
     // The shell is there once it has printed its prompt.
@@ -70,7 +77,9 @@ const asked = signal<readonly Asked[]>([]);
 
 function PastShell() {
   const end = useRef<HTMLDivElement>(null);
-  useEffect(() => { end.current?.scrollIntoView({ block: 'nearest' }); }, [asked.value]);
+  useEffect(() => {
+    end.current?.scrollIntoView({ block: 'nearest' });
+  }, [asked.value]);
   const host = hostName.value;
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -79,20 +88,39 @@ function PastShell() {
     if (line === '') return;
     field.value = '';
     const moment = Math.round(at.value);
-    const answer = await askOf<Printed>(run.value!.run, 'shell', {}, { at: moment, host, line })
-      .catch(({ message }: Error): Printed => ({ isOk: false, text: message }));
+    const answer = await askOf<Printed>(run.value!.run, 'shell', {}, { at: moment, host, line }).catch(
+      ({ message }: Error): Printed => ({ isOk: false, text: message }),
+    );
     asked.value = [...asked.value, { ...answer, line, prompt: `${host} ${seconds(moment)} $` }];
   };
-  return <section class="past">
-    <div class="said" tabIndex={0} role="log" aria-label={t('terminal')}>
-      <p class="hint">{t('pastShell')} {t('noTerminal')}</p>
-      {asked.value.map(({ prompt, line, text, isOk }, place) => <pre key={place}><b>{prompt}</b> {line}{'\n'}
-        <span class={isOk ? '' : 'bad'}>{text}</span></pre>)}
-      <div ref={end} />
-    </div>
-    <form onSubmit={(event) => void enter(event)}><label><b>{host} $</b>
-      <input name="line" class="mono" autocomplete="off" spellcheck={false} placeholder="docker ps"
-        aria-label={t('commandLine')} />
-    </label></form>
-  </section>;
+  return (
+    <section class="past">
+      <div class="said" tabIndex={0} role="log" aria-label={t('terminal')}>
+        <p class="hint">
+          {t('pastShell')} {t('noTerminal')}
+        </p>
+        {asked.value.map(({ prompt, line, text, isOk }, place) => (
+          <pre key={place}>
+            <b>{prompt}</b> {line}
+            {'\n'}
+            <span class={isOk ? '' : 'bad'}>{text}</span>
+          </pre>
+        ))}
+        <div ref={end} />
+      </div>
+      <form onSubmit={(event) => void enter(event)}>
+        <label>
+          <b>{host} $</b>
+          <input
+            name="line"
+            class="mono"
+            autocomplete="off"
+            spellcheck={false}
+            placeholder="docker ps"
+            aria-label={t('commandLine')}
+          />
+        </label>
+      </form>
+    </section>
+  );
 }

@@ -53,26 +53,46 @@ export function Timeline() {
     Home: () => go(0),
     End: () => (run.value?.isLive === true ? follow() : go(run.value?.end ?? 0)),
   };
-  return <><canvas class="timeline" ref={canvas} tabIndex={0} role="slider" aria-label={t('moment')} aria-valuemin={0}
-    aria-valuemax={(run.value?.end ?? 0) / 1e9} aria-valuenow={at.value / 1e9} aria-valuetext={seconds(at.value)}
-    onKeyDown={(event) => {
-      const act = keys[event.key];
-      if (act === undefined) return;
-      event.preventDefault();
-      event.stopPropagation();
-      act(event);
-    }} />
-  {compared.value !== undefined && <Mark moment={compared.value} isBaseline />}<Mark moment={at.value} /></>;
+  return (
+    <>
+      <canvas
+        class="timeline"
+        ref={canvas}
+        tabIndex={0}
+        role="slider"
+        aria-label={t('moment')}
+        aria-valuemin={0}
+        aria-valuemax={(run.value?.end ?? 0) / 1e9}
+        aria-valuenow={at.value / 1e9}
+        aria-valuetext={seconds(at.value)}
+        onKeyDown={(event) => {
+          const act = keys[event.key];
+          if (act === undefined) return;
+          event.preventDefault();
+          event.stopPropagation();
+          act(event);
+        }}
+      />
+      {compared.value !== undefined && <Mark moment={compared.value} isBaseline />}
+      <Mark moment={at.value} />
+    </>
+  );
 }
 
 /** An element above the canvas, which is then not drawn again with each frame. */
 function Mark({ moment, isBaseline = false }: { readonly moment: number; readonly isBaseline?: boolean }) {
   const [from, to] = seen();
-  const percent = 100 * (moment - from) / (to - from);
+  const percent = (100 * (moment - from)) / (to - from);
   if (percent < 0 || percent > 100) return null;
-  return <div class={isBaseline ? 'mark baseline' : 'mark'} aria-hidden="true"
-    style={{ translate: `calc(${SIDE}px + (100cqw - ${SIDE + MARGIN}px) * ${percent / 100})` }}>
-    <b style={{ translate: `${percent > 94 ? -88 : -50}%` }}>{seconds(moment)}</b></div>;
+  return (
+    <div
+      class={isBaseline ? 'mark baseline' : 'mark'}
+      aria-hidden="true"
+      style={{ translate: `calc(${SIDE}px + (100cqw - ${SIDE + MARGIN}px) * ${percent / 100})` }}
+    >
+      <b style={{ translate: `${percent > 94 ? -88 : -50}%` }}>{seconds(moment)}</b>
+    </div>
+  );
 }
 
 class DrawnTimeline {
@@ -86,7 +106,10 @@ class DrawnTimeline {
 
   constructor(private readonly canvas: HTMLCanvasElement) {
     this.context = canvas.getContext('2d')!;
-    this.size = new ResizeObserver(() => { void this.load(); this.draw(); });
+    this.size = new ResizeObserver(() => {
+      void this.load();
+      this.draw();
+    });
     this.size.observe(canvas);
     this.effects = [
       effect(() => {
@@ -95,24 +118,37 @@ class DrawnTimeline {
           span.value = undefined;
         }
       }),
-      effect(() => { void run.value; void span.value; void this.load(); }),
+      effect(() => {
+        void run.value;
+        void span.value;
+        void this.load();
+      }),
       effect(() => {
         for (const each of [run, span, faults, language]) void each.value;
         this.draw();
       }),
-      effect(() => { void isDark.value; queueMicrotask(() => this.draw()); }),
+      effect(() => {
+        void isDark.value;
+        queueMicrotask(() => this.draw());
+      }),
     ];
     canvas.addEventListener('pointerdown', (event) => {
       canvas.setPointerCapture(event.pointerId);
       go(this.momentOf(event));
       canvas.onpointermove = (move) => go(this.momentOf(move));
-      canvas.onpointerup = () => { canvas.onpointermove = null; };
+      canvas.onpointerup = () => {
+        canvas.onpointermove = null;
+      };
     });
-    canvas.addEventListener('wheel', (event) => {
-      if (backend.isReport && !event.ctrlKey) return;
-      event.preventDefault();
-      zoomTime(Math.exp(event.deltaY * 0.002), this.momentOf(event));
-    }, { passive: false });
+    canvas.addEventListener(
+      'wheel',
+      (event) => {
+        if (backend.isReport && !event.ctrlKey) return;
+        event.preventDefault();
+        zoomTime(Math.exp(event.deltaY * 0.002), this.momentOf(event));
+      },
+      { passive: false },
+    );
   }
 
   end(): void {
@@ -143,8 +179,11 @@ class DrawnTimeline {
     if (question === this.asked) return;
     this.asked = question;
     try {
-      this.density = await askOf<Density>(run.value.run, 'density',
-        { from: Math.round(from), to: Math.round(to), parts });
+      this.density = await askOf<Density>(run.value.run, 'density', {
+        from: Math.round(from),
+        to: Math.round(to),
+        parts,
+      });
       this.draw();
     } catch {
       // The panels say what is wrong; here stays what was known.
@@ -169,14 +208,17 @@ class DrawnTimeline {
 
   private drawTicks({ line, muted }: Colours, height: number): void {
     const [from, to] = seen();
-    const each = tickLength((to - from) / this.width * 70);
+    const each = tickLength(((to - from) / this.width) * 70);
     for (let tick = Math.ceil(from / each) * each; tick <= to; tick += each) {
       const x = this.x(tick);
       this.context.fillStyle = line;
       this.context.fillRect(x, TOP - 4, 1, height);
       if (x > SIDE + this.width - TICK_TEXT) continue;
-      write(this.context, x + 4, 9, { text: `${Number((tick / 1e9).toFixed(6))} s`, font: `11px ${FONT}`,
-        colour: muted });
+      write(this.context, x + 4, 9, {
+        text: `${Number((tick / 1e9).toFixed(6))} s`,
+        font: `11px ${FONT}`,
+        colour: muted,
+      });
     }
   }
 
@@ -206,8 +248,12 @@ class DrawnTimeline {
     context.fill();
     context.globalAlpha = 1;
     context.fillRect(left, y, 2, FAULT - 3);
-    write(context, left + 7, y + 8.5, { text: faultText(fault), font: `11px ${FONT}`, colour: text,
-      width: Math.max(0, right - left - 10) });
+    write(context, left + 7, y + 8.5, {
+      text: faultText(fault),
+      font: `11px ${FONT}`,
+      colour: text,
+      width: Math.max(0, right - left - 10),
+    });
   }
 
   private drawLanes({ accent, muted }: Colours, top: number): void {

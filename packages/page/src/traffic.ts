@@ -50,7 +50,7 @@ export class Traffic {
       const path = router.path(line.from, line.to);
       if (path === undefined) return [];
       const why = reason(line.lost);
-      const total = layout.detail === 'full' ? line.count : totals.get(why) ?? 0;
+      const total = layout.detail === 'full' ? line.count : (totals.get(why) ?? 0);
       totals.delete(why);
       return [{ ...line, path, why, total }];
     });
@@ -73,7 +73,7 @@ function labelsOf(losses: readonly DrawnLine[], thick: number): readonly Label[]
   for (const { path, why, total } of losses.filter((line) => line.total > 0)) {
     const [x, y] = path.at(path.middle);
     let label = labels.find((each) => Math.abs(each.x - x) < 150 * thick && Math.abs(each.y - y) < 17 * thick);
-    if (label === undefined) labels.push(label = { x, y, totals: new Map() });
+    if (label === undefined) labels.push((label = { x, y, totals: new Map() }));
     label.totals.set(why, total + (label.totals.get(why) ?? 0));
   }
   return labels;
@@ -98,8 +98,8 @@ function merged(flows: readonly Flow[]): readonly Line[] {
 function chosen(lines: readonly Line[], focus: number | undefined): readonly Line[] {
   const rank = ({ from, to, lost, count }: Line): number =>
     (from[0] === focus || to[0] === focus ? 2e9 : 0) + (lost === '' ? 0 : 1e9) + Math.min(count, 1e8);
-  const shown = lines.length <= LINES_MOST ? lines
-    : [...lines].sort((one, other) => rank(other) - rank(one)).slice(0, LINES_MOST);
+  const shown =
+    lines.length <= LINES_MOST ? lines : [...lines].sort((one, other) => rank(other) - rank(one)).slice(0, LINES_MOST);
   // Losses are drawn last, above everything else.
   const order = (line: Line): number => (line.lost === '' ? 0 : 1e9) + line.from[0];
   return [...shown].sort((one, other) => order(one) - order(other));
@@ -124,13 +124,30 @@ class Router {
     }
     if (a === b) {
       const x = a.x + a.width - 12 + this.next(`in ${a.node}`, 4) * 3.4;
-      return new Path([[from.right, from.y], [x, from.y], [x, to.y], [to.right, to.y]], true);
+      return new Path(
+        [
+          [from.right, from.y],
+          [x, from.y],
+          [x, to.y],
+          [to.right, to.y],
+        ],
+        true,
+      );
     }
     const goesRight = b.x > a.x;
     const y = this.layout.height - UNDERLAY_HEIGHT + 16 + this.next('underlay', LANES - 1) * 18;
     const [leaves, enters] = [this.beside(a, goesRight), this.beside(b, !goesRight)];
-    return new Path([[goesRight ? from.right : from.left, from.y], [leaves, from.y], [leaves, y], [enters, y],
-      [enters, to.y], [goesRight ? to.left : to.right, to.y]], true);
+    return new Path(
+      [
+        [goesRight ? from.right : from.left, from.y],
+        [leaves, from.y],
+        [leaves, y],
+        [enters, y],
+        [enters, to.y],
+        [goesRight ? to.left : to.right, to.y],
+      ],
+      true,
+    );
   }
 
   /** A place for a line next to a card. */
@@ -157,8 +174,13 @@ function edgesOf(card: Card, container: string): { readonly left: number; readon
   return { left: card.x, right: card.x + card.width, y: card.y + 16 };
 }
 
-function drawLine(context: CanvasRenderingContext2D, { path, lost, count, isBoth }: DrawnLine, colours: Colours,
-  thick: number, nowMs: number | undefined): void {
+function drawLine(
+  context: CanvasRenderingContext2D,
+  { path, lost, count, isBoth }: DrawnLine,
+  colours: Colours,
+  thick: number,
+  nowMs: number | undefined,
+): void {
   const end = lost === '' ? 1 : path.middle;
   context.strokeStyle = context.fillStyle = lost === '' ? colours.accent : colours.bad;
   context.globalAlpha = lost === '' ? 0.55 : 0.9;
@@ -178,8 +200,13 @@ function drawLine(context: CanvasRenderingContext2D, { path, lost, count, isBoth
 }
 
 /** `right`: where the map ends. */
-function drawLabel(context: CanvasRenderingContext2D, { x: at, y, totals }: Label, right: number, colours: Colours,
-  thick: number): void {
+function drawLabel(
+  context: CanvasRenderingContext2D,
+  { x: at, y, totals }: Label,
+  right: number,
+  colours: Colours,
+  thick: number,
+): void {
   const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
   context.font = `600 ${11.5 * thick}px ${FONT}`;
   const width = context.measureText(label).width + 10 * thick;

@@ -9,13 +9,17 @@ const PAUSE_MS = 250;
  * Keeps the answer to a question current. `question` reads signals, and returns undefined to keep the last answer.
  * Both functions are those of the first render.
  */
-export function useAnswer<Q, A>(question: () => Q | undefined,
-  answer: (question: Q, run: string) => Promise<A>): ReadonlySignal<A | Error | undefined> {
+export function useAnswer<Q, A>(
+  question: () => Q | undefined,
+  answer: (question: Q, run: string) => Promise<A>,
+): ReadonlySignal<A | Error | undefined> {
   const found = useSignal<A | Error | undefined>(undefined);
   useEffect(() => {
     let key = '';
     let next: () => Promise<A>;
-    const load = latest(async () => { found.value = await next().catch((error: Error) => error); }, PAUSE_MS);
+    const load = latest(async () => {
+      found.value = await next().catch((error: Error) => error);
+    }, PAUSE_MS);
     return effect(() => {
       const [shown, asked] = [run.value, question()];
       if (shown === undefined || asked === undefined) return;

@@ -18,20 +18,37 @@ const LABEL_MAX = 48;
 
 /** The dock's panel: all violations of the run. */
 export function Violations() {
-  return <section class="violations" aria-label={t('violation')} tabIndex={0}>
-    {run.value?.checks.map(({ name, detail, anomaly }) => anomaly !== undefined && <div key={name}>
-      <p><b class="bad">{name}</b> {detail}</p><Violation anomaly={anomaly} show={go} /></div>)}
-  </section>;
+  return (
+    <section class="violations" aria-label={t('violation')} tabIndex={0}>
+      {run.value?.checks.map(
+        ({ name, detail, anomaly }) =>
+          anomaly !== undefined && (
+            <div key={name}>
+              <p>
+                <b class="bad">{name}</b> {detail}
+              </p>
+              <Violation anomaly={anomaly} show={go} />
+            </div>
+          ),
+      )}
+    </section>
+  );
 }
 
 /** `show` takes the console to a moment. */
-export function Violation({ anomaly, show }:
-{ readonly anomaly: Anomaly; readonly show?: ((moment: number) => void) | undefined }) {
+export function Violation({
+  anomaly,
+  show,
+}: {
+  readonly anomaly: Anomaly;
+  readonly show?: ((moment: number) => void) | undefined;
+}) {
   const { operations, faults = [] } = anomaly;
   const x = placesOf(anomaly);
   // Client 0 makes the final reads, and gets the last lane.
-  const clients = [...new Set(operations.map(({ client }) => client))]
-    .sort((a, b) => (a || Infinity) - (b || Infinity));
+  const clients = [...new Set(operations.map(({ client }) => client))].sort(
+    (a, b) => (a || Infinity) - (b || Infinity),
+  );
   const lanesTop = TOP + faults.length * FAULT_LANE;
   const height = lanesTop + clients.length * LANE + 4;
   const right = Math.max(...x.values());
@@ -39,54 +56,116 @@ export function Violation({ anomaly, show }:
   const middleOf = (row: number): number => lanesTop + (row + 0.5) * LANE;
   // The impossible answer comes last, and must be in sight.
   const chart = useRef<HTMLDivElement>(null);
-  useEffect(() => { chart.current!.scrollLeft = right + 32 - chart.current!.clientWidth; }, [right]);
-  return <figure class="violation">
-    <svg class="lanes" width={SIDE} height={height}>
-      {faults.length > 0 && <text y={TOP + FAULT_TEXT}>{t('faults')}</text>}
-      {clients.map((client, row) => <text key={client} y={middleOf(row) + 4}>
-        {client === 0 ? t('checker') : `${t('client')} ${client}`}</text>)}
-    </svg>
-    <div ref={chart} tabIndex={0} role="group" aria-label={t('violation')}><svg width={width} height={height}>
-      {ticksOf(x).map(({ left, text }) => <g key={left} class="tick">
-        <line x1={left} x2={left} y1={TOP - 5} y2={height} /><text x={left} y={TOP - 11}>{text}</text></g>)}
-      {faults.map(({ from, until, text }, row) => {
-        const [left, top] = [x.get(from)!, TOP + row * FAULT_LANE];
-        const long = Math.max(3, (x.get(until) ?? width) - left);
-        return <g key={row} class="fault">
-          <title>{text}</title>
-          <rect class="shade" x={left} y={top} width={long} height={height - top} />
-          <rect x={left} y={top} width={long} height={FAULT_LANE - 4} rx={3} />
-          <text x={left + PADDING} y={top + FAULT_TEXT}>{clipped(text)}</text></g>;
-      })}
-      {clients.map((client, row) => <g key={client}>
-        <line x2={width} y1={middleOf(row)} y2={middleOf(row)} />
-        {operations.filter((each) => each.client === client).map((each) =>
-          <Bar key={each.start} operation={each} x={x} middle={middleOf(row)} show={show} />)}</g>)}
-    </svg></div>
-    <figcaption>
-      <span><i class="wrong" />{t('impossible')}</span>
-      {(['ok', 'unknown', 'failed'] as const).map((outcome) =>
-        operations.some((each) => each.outcome === outcome && !each.isWrong)
-        && <span key={outcome}><i class={outcome} />{t(`${outcome}Operation`)}</span>)}
-      <span>{t('notToScale')}</span>
-    </figcaption>
-  </figure>;
+  useEffect(() => {
+    chart.current!.scrollLeft = right + 32 - chart.current!.clientWidth;
+  }, [right]);
+  return (
+    <figure class="violation">
+      <svg class="lanes" width={SIDE} height={height}>
+        {faults.length > 0 && <text y={TOP + FAULT_TEXT}>{t('faults')}</text>}
+        {clients.map((client, row) => (
+          <text key={client} y={middleOf(row) + 4}>
+            {client === 0 ? t('checker') : `${t('client')} ${client}`}
+          </text>
+        ))}
+      </svg>
+      <div ref={chart} tabIndex={0} role="group" aria-label={t('violation')}>
+        <svg width={width} height={height}>
+          {ticksOf(x).map(({ left, text }) => (
+            <g key={left} class="tick">
+              <line x1={left} x2={left} y1={TOP - 5} y2={height} />
+              <text x={left} y={TOP - 11}>
+                {text}
+              </text>
+            </g>
+          ))}
+          {faults.map(({ from, until, text }, row) => {
+            const [left, top] = [x.get(from)!, TOP + row * FAULT_LANE];
+            const long = Math.max(3, (x.get(until) ?? width) - left);
+            return (
+              <g key={row} class="fault">
+                <title>{text}</title>
+                <rect class="shade" x={left} y={top} width={long} height={height - top} />
+                <rect x={left} y={top} width={long} height={FAULT_LANE - 4} rx={3} />
+                <text x={left + PADDING} y={top + FAULT_TEXT}>
+                  {clipped(text)}
+                </text>
+              </g>
+            );
+          })}
+          {clients.map((client, row) => (
+            <g key={client}>
+              <line x2={width} y1={middleOf(row)} y2={middleOf(row)} />
+              {operations
+                .filter((each) => each.client === client)
+                .map((each) => (
+                  <Bar key={each.start} operation={each} x={x} middle={middleOf(row)} show={show} />
+                ))}
+            </g>
+          ))}
+        </svg>
+      </div>
+      <figcaption>
+        <span>
+          <i class="wrong" />
+          {t('impossible')}
+        </span>
+        {(['ok', 'unknown', 'failed'] as const).map(
+          (outcome) =>
+            operations.some((each) => each.outcome === outcome && !each.isWrong) && (
+              <span key={outcome}>
+                <i class={outcome} />
+                {t(`${outcome}Operation`)}
+              </span>
+            ),
+        )}
+        <span>{t('notToScale')}</span>
+      </figcaption>
+    </figure>
+  );
 }
 
-function Bar({ operation, x, middle, show }: { readonly operation: ShownOperation;
-  readonly x: ReadonlyMap<number, number>; readonly middle: number;
-  readonly show: ((moment: number) => void) | undefined }) {
+function Bar({
+  operation,
+  x,
+  middle,
+  show,
+}: {
+  readonly operation: ShownOperation;
+  readonly x: ReadonlyMap<number, number>;
+  readonly middle: number;
+  readonly show: ((moment: number) => void) | undefined;
+}) {
   const { start, end, outcome, isWrong, text, target, reason } = operation;
   const left = x.get(start)!;
   const title = `${labelOf(operation)}\n${(start / 1e9).toFixed(6)} – ${(end / 1e9).toFixed(6)} s\n${reason}`.trim();
-  const acts = show === undefined ? {} : { role: 'button' as const, tabindex: 0, onClick: () => show(end),
-    onKeyDown: ({ key }: KeyboardEvent) => { if (key === 'Enter') show(end); } };
-  return <g class={`bar ${isWrong ? 'wrong' : outcome}`} {...acts}>
-    <title>{title}</title>
-    <rect x={left} y={middle - 12} width={Math.max(x.get(end)! - left, widthOf(labelOf(operation)))} height={24}
-      rx={5} />
-    <text x={left + PADDING} y={middle + 4}>{text}{target !== '' && <tspan class="target"> @{target}</tspan>}</text>
-  </g>;
+  const acts =
+    show === undefined
+      ? {}
+      : {
+          role: 'button' as const,
+          tabindex: 0,
+          onClick: () => show(end),
+          onKeyDown: ({ key }: KeyboardEvent) => {
+            if (key === 'Enter') show(end);
+          },
+        };
+  return (
+    <g class={`bar ${isWrong ? 'wrong' : outcome}`} {...acts}>
+      <title>{title}</title>
+      <rect
+        x={left}
+        y={middle - 12}
+        width={Math.max(x.get(end)! - left, widthOf(labelOf(operation)))}
+        height={24}
+        rx={5}
+      />
+      <text x={left + PADDING} y={middle + 4}>
+        {text}
+        {target !== '' && <tspan class="target"> @{target}</tspan>}
+      </text>
+    </g>
+  );
 }
 
 const labelOf = ({ text, target }: ShownOperation): string => (target === '' ? text : `${text} @${target}`);
@@ -99,16 +178,21 @@ const clipped = (text: string): string => (text.length > LABEL_MAX ? `${text.sli
  */
 function placesOf({ operations, faults = [] }: Anomaly): Map<number, number> {
   const last = Math.max(...operations.map(({ end }) => end));
-  const moments = [...new Set([...operations.flatMap(({ start, end }) => [start, end]),
-    ...faults.flatMap(({ from, until }) => (until <= last ? [from, until] : [from]))])].sort((a, b) => a - b);
+  const moments = [
+    ...new Set([
+      ...operations.flatMap(({ start, end }) => [start, end]),
+      ...faults.flatMap(({ from, until }) => (until <= last ? [from, until] : [from])),
+    ]),
+  ].sort((a, b) => a - b);
   const places = new Map<number, number>();
   moments.forEach((moment, index) => {
     const before = moments[index - 1];
-    const afterGap = before === undefined ? 32
-      : places.get(before)! + 8 + 18 * Math.log10(1 + (moment - before) / 1e6);
-    const afterLabels = operations.filter(({ start, end }) => (start < end ? end === moment : end === before))
+    const afterGap = before === undefined ? 32 : places.get(before)! + 8 + 18 * Math.log10(1 + (moment - before) / 1e6);
+    const afterLabels = operations
+      .filter(({ start, end }) => (start < end ? end === moment : end === before))
       .map((operation) => places.get(operation.start)! + widthOf(labelOf(operation)));
-    const afterFaults = faults.filter(({ from, until }) => from < until && until === moment)
+    const afterFaults = faults
+      .filter(({ from, until }) => from < until && until === moment)
       .map(({ from, text }) => places.get(from)! + widthOf(clipped(text)));
     places.set(moment, Math.round(Math.max(afterGap, ...afterLabels, ...afterFaults)));
   });

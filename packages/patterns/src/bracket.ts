@@ -3,7 +3,10 @@
 import { CLASSES, type Range } from './character-set.js';
 
 /** What cannot be read, in regerror(3)'s words. */
-export type BracketFlaw = 'Unmatched [, [^, [:, [., or [=' | 'Invalid range end' | 'Invalid character class name'
+export type BracketFlaw =
+  | 'Unmatched [, [^, [:, [., or [='
+  | 'Invalid range end'
+  | 'Invalid character class name'
   | 'Invalid collation character';
 
 export interface Bracket {
@@ -55,8 +58,8 @@ export function readBracket(pattern: string, at: number, rules: BracketRules): B
   }
 }
 
-type Item = { readonly code: number; readonly end: number } | { readonly ranges: readonly Range[];
-  readonly end: number };
+type Item =
+  { readonly code: number; readonly end: number } | { readonly ranges: readonly Range[]; readonly end: number };
 
 function readItem(pattern: string, at: number, rules: BracketRules): Item | BracketFlaw {
   const mark = pattern[at + 1];

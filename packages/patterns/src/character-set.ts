@@ -12,7 +12,11 @@ export class CharacterSet {
   /** In order, and apart from each other. */
   private readonly ranges: readonly Range[];
 
-  constructor(ranges: readonly Range[], private readonly negated = false, private readonly ignoreCase = false) {
+  constructor(
+    ranges: readonly Range[],
+    private readonly negated = false,
+    private readonly ignoreCase = false,
+  ) {
     this.ranges = merged(ranges);
   }
 
@@ -57,15 +61,26 @@ function merged(ranges: readonly Range[]): readonly Range[] {
 
 /** Ranges of the characters of `text`, pair by pair: 'azAZ' is a to z and A to Z. */
 function pairs(text: string): readonly Range[] {
-  return Array.from({ length: text.length / 2 }, (_, place) =>
-    [text.charCodeAt(2 * place), text.charCodeAt(2 * place + 1)] as const);
+  return Array.from(
+    { length: text.length / 2 },
+    (_, place) => [text.charCodeAt(2 * place), text.charCodeAt(2 * place + 1)] as const,
+  );
 }
 
 /** Character classes of the POSIX locale, XBD 7.3.1. */
 export const CLASSES: ReadonlyMap<string, readonly Range[]> = new Map([
-  ['alpha', pairs('AZaz')], ['digit', pairs('09')], ['alnum', pairs('09AZaz')], ['upper', pairs('AZ')],
-  ['lower', pairs('az')], ['space', pairs('\t\r  ')], ['blank', pairs('\t\t  ')], ['punct', pairs('!/:@[`{~')],
-  ['print', pairs(' ~')], ['graph', pairs('!~')], ['cntrl', pairs('\0\x1f\x7f\x7f')], ['xdigit', pairs('09AFaf')],
+  ['alpha', pairs('AZaz')],
+  ['digit', pairs('09')],
+  ['alnum', pairs('09AZaz')],
+  ['upper', pairs('AZ')],
+  ['lower', pairs('az')],
+  ['space', pairs('\t\r  ')],
+  ['blank', pairs('\t\t  ')],
+  ['punct', pairs('!/:@[`{~')],
+  ['print', pairs(' ~')],
+  ['graph', pairs('!~')],
+  ['cntrl', pairs('\0\x1f\x7f\x7f')],
+  ['xdigit', pairs('09AFaf')],
 ]);
 
 export const WORD: readonly Range[] = pairs('09AZ__az');

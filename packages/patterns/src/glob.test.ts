@@ -5,17 +5,35 @@ const steps = (): Steps => new Steps(1_000_000);
 
 describe('globs', () => {
   it.each([
-    ['*', ''], ['a*c', 'abc'], ['?', '\u{1f600}'], ['[a-c]', 'b'], ['[!a-c]', 'd'], ['[^a]', 'b'], ['[]a]', ']'],
-    ['[a-]', '-'], ['[[:alpha:]_]*', '_x'], ['[[=a=]]', 'a'], ['[', '['], ['[a', '[a'], ['\\*', '*'], ['[\\]]', ']'],
+    ['*', ''],
+    ['a*c', 'abc'],
+    ['?', '\u{1f600}'],
+    ['[a-c]', 'b'],
+    ['[!a-c]', 'd'],
+    ['[^a]', 'b'],
+    ['[]a]', ']'],
+    ['[a-]', '-'],
+    ['[[:alpha:]_]*', '_x'],
+    ['[[=a=]]', 'a'],
+    ['[', '['],
+    ['[a', '[a'],
+    ['\\*', '*'],
+    ['[\\]]', ']'],
     ['*a*b*', 'xaybz'],
   ])('%s matches %s', (pattern, text) => {
     expect(new Glob(pattern).matches(text, steps())).toBe(true);
   });
 
-  it.each([['[a-Z]', 'b'], ['[z-a]*', 'x'], ['[[:nothing:]]', 'x'], ['?', ''], ['\\', '\\'], ['a', 'ab']])(
-    '%s does not match %s', (pattern, text) => {
-      expect(new Glob(pattern).matches(text, steps())).toBe(false);
-    });
+  it.each([
+    ['[a-Z]', 'b'],
+    ['[z-a]*', 'x'],
+    ['[[:nothing:]]', 'x'],
+    ['?', ''],
+    ['\\', '\\'],
+    ['a', 'ab'],
+  ])('%s does not match %s', (pattern, text) => {
+    expect(new Glob(pattern).matches(text, steps())).toBe(false);
+  });
 
   it('find the shortest and the longest beginning and end', () => {
     const glob = new Glob('*/');

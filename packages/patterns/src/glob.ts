@@ -13,7 +13,10 @@ export class Glob {
   /** Undefined for a pattern that matches nothing at all, such as one with an unknown class. */
   private readonly pieces: readonly Piece[] | undefined;
 
-  constructor(pattern: string, private readonly ignoreCase = false) {
+  constructor(
+    pattern: string,
+    private readonly ignoreCase = false,
+  ) {
     this.pieces = this.read(pattern);
   }
 
@@ -50,7 +53,8 @@ export class Glob {
 
   /** How much of the text's beginning the pattern matches, at the least or at the most; undefined when nothing. */
   beginning(text: string, longest: boolean, effort: Effort): number | undefined {
-    return this.pieces === undefined ? undefined
+    return this.pieces === undefined
+      ? undefined
       : span(this.pieces, text.length, (place) => text.codePointAt(place)!, longest, effort);
   }
 
@@ -62,7 +66,8 @@ export class Glob {
       const pair = isSecondHalf ? text.codePointAt(text.length - place - 2)! : 0;
       return pair > 0xffff ? pair : code;
     };
-    return this.pieces === undefined ? undefined
+    return this.pieces === undefined
+      ? undefined
       : span([...this.pieces].reverse(), text.length, before, longest, effort);
   }
 
@@ -111,8 +116,13 @@ function takes(piece: Exclude<Piece, string>, code: number): boolean {
 }
 
 /** Follows all ways through the pieces at once, and says after how many code units one of them is through. */
-function span(pieces: readonly Piece[], length: number, codeAt: (place: number) => number,
-  longest: boolean, effort: Effort): number | undefined {
+function span(
+  pieces: readonly Piece[],
+  length: number,
+  codeAt: (place: number) => number,
+  longest: boolean,
+  effort: Effort,
+): number | undefined {
   // The ways stand in the order of the pieces, so whatever is no higher than the last one is there already.
   const open = (ways: number[], at: number): void => {
     if (at > (ways.at(-1) ?? -1)) ways.push(at);

@@ -26,8 +26,9 @@ export function splitImageReference(text: string): ImageReference {
 
 /** A digest may be of any algorithm. */
 export function isValidReference({ repository, tag, digest }: ImageReference): boolean {
-  return REPOSITORY.test(repository) && (tag === undefined || TAG.test(tag))
-    && (digest === undefined || DIGEST.test(digest));
+  return (
+    REPOSITORY.test(repository) && (tag === undefined || TAG.test(tag)) && (digest === undefined || DIGEST.test(digest))
+  );
 }
 
 /** The first part is a registry if it looks like a host. A single name on Docker Hub lies in `library`. */
@@ -40,4 +41,4 @@ export function splitRegistry(repository: string): { readonly registry: string; 
 }
 
 const splitAt = (text: string, at: number): readonly [string, string | undefined] =>
-  (at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)]);
+  at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];

@@ -27,13 +27,19 @@ export const POSTGRES_PROGRAMS: readonly string[] = ['postgres', 'psql', 'create
 
 /** Undefined where PGlite is not installed. */
 export function postgresFiles(): PostgresFiles | undefined {
-  const own = [join(__dirname, 'postgres'), join(__dirname, '..', 'dist')]
-    .find((folder) => existsSync(join(folder, 'cluster.image')));
+  const own = [join(__dirname, 'postgres'), join(__dirname, '..', 'dist')].find((folder) =>
+    existsSync(join(folder, 'cluster.image')),
+  );
   const engine = engineFolder();
   if (own === undefined || engine === undefined) return undefined;
-  return { folders: [{ path: OWN_FOLDER, folder: own }, { path: PGLITE_FOLDER, folder: engine }],
+  return {
+    folders: [
+      { path: OWN_FOLDER, folder: own },
+      { path: PGLITE_FOLDER, folder: engine },
+    ],
     programs: new Map(POSTGRES_PROGRAMS.map((name) => [name, `${OWN_FOLDER}/${name}.js`])),
-    given: (reportCaveat) => ({ [GIVEN_PARTS]: engineParts(own), [GIVEN_CAVEAT]: reportCaveat }) };
+    given: (reportCaveat) => ({ [GIVEN_PARTS]: engineParts(own), [GIVEN_CAVEAT]: reportCaveat }),
+  };
 }
 
 function engineFolder(): string | undefined {

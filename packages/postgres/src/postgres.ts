@@ -37,16 +37,24 @@ async function main(words: readonly string[]): Promise<void> {
 
 /** An image names a version of its own. Clients are told the true one, as they ask by it what there is. */
 const otherVersion = (wanted: string | undefined): string =>
-  (wanted === undefined || wanted === MAJOR ? '' : `, which also stands in for version ${wanted}`);
+  wanted === undefined || wanted === MAJOR ? '' : `, which also stands in for version ${wanted}`;
 
 async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Promise<void> {
   const place = folder || wishes.folder;
   const databases = join(place, 'databases');
   const port = Number(settings.get('port') ?? process.env['PGPORT'] ?? DEFAULT_PORT);
   mkdirSync(databases, { recursive: true });
-  const server = new PostgresServer({ folder: databases, superuser: wishes.user, method: wishes.method, log, hear,
-    parts: engineParts(__dirname), settings: engineSettings(settings), syncs: !OFF.test(settings.get('fsync') ?? ''),
-    connectionsMax: Number(settings.get('max_connections') ?? DEFAULT_CONNECTIONS) });
+  const server = new PostgresServer({
+    folder: databases,
+    superuser: wishes.user,
+    method: wishes.method,
+    log,
+    hear,
+    parts: engineParts(__dirname),
+    settings: engineSettings(settings),
+    syncs: !OFF.test(settings.get('fsync') ?? ''),
+    connectionsMax: Number(settings.get('max_connections') ?? DEFAULT_CONNECTIONS),
+  });
   const { isNew } = server;
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGQUIT'] as const) process.on(signal, () => end(server));
   process.on('SIGHUP', () => server.reload());
@@ -58,7 +66,7 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
     await server.listen(port, true);
     log(process.pid, 'LOG', READY);
     process.stdout.write('\n');
-    if (!await runInitFiles(server, wishes)) process.exit(1);
+    if (!(await runInitFiles(server, wishes))) process.exit(1);
     process.stdout.write('\nPostgreSQL init process complete; ready for start up.\n\n');
   } else {
     await server.begin([wishes.database, wishes.user]);
@@ -90,8 +98,11 @@ process.on('uncaughtException', (error) => {
 main(process.argv.slice(2)).catch((error: NodeJS.ErrnoException) => {
   if (error.code === 'EADDRINUSE') {
     log(process.pid, 'LOG', 'could not bind IPv4 address "0.0.0.0": Address already in use');
-    log(process.pid, 'HINT', 'Is another postmaster already running on this port? '
-      + 'If not, wait a few seconds and retry.');
+    log(
+      process.pid,
+      'HINT',
+      'Is another postmaster already running on this port? ' + 'If not, wait a few seconds and retry.',
+    );
   }
   log(process.pid, 'FATAL', error.code === 'EADDRINUSE' ? 'could not create any TCP/IP sockets' : error.message);
   process.exit(1);

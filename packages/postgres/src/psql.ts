@@ -17,10 +17,16 @@ async function main(): Promise<number> {
   const { output } = options;
   if (output !== undefined) writeFileSync(output, '');
   const session = new Session(
-    { ...options, connect: (ports, database, user) => open({ ...options, database: database ?? options.database,
-      user: user ?? options.user }, ports) },
-    { out: (text) => void (output === undefined ? process.stdout.write(text) : appendFileSync(output, text)),
-      err: (text) => void process.stderr.write(text) });
+    {
+      ...options,
+      connect: (ports, database, user) =>
+        open({ ...options, database: database ?? options.database, user: user ?? options.user }, ports),
+    },
+    {
+      out: (text) => void (output === undefined ? process.stdout.write(text) : appendFileSync(output, text)),
+      err: (text) => void process.stderr.write(text),
+    },
+  );
   try {
     await session.connect();
     const code = await work(session, options);
@@ -44,9 +50,14 @@ async function work(session: Session, { work: given, isOneTransaction }: Options
     if (kind === 'file' && value !== '-' && !existsSync(value)) {
       return fail(`${value}: No such file or directory`, FAILED);
     }
-    const isWell = kind === 'file' ? await session.run(value === '-' ? new Script(readFileSync(0, 'utf8'))
-      : new Script(readFileSync(value, 'utf8'), value))
-      : value.trimStart().startsWith('\\') ? await session.run(new Script(value)) : await session.send(value);
+    const isWell =
+      kind === 'file'
+        ? await session.run(
+            value === '-' ? new Script(readFileSync(0, 'utf8')) : new Script(readFileSync(value, 'utf8'), value),
+          )
+        : value.trimStart().startsWith('\\')
+          ? await session.run(new Script(value))
+          : await session.send(value);
     code = isWell ? 0 : kind === 'text' ? FAILED : session.stopsOnError ? SCRIPT_FAILED : 0;
     if (!isWell && session.stopsOnError) break;
   }
@@ -54,4 +65,6 @@ async function work(session: Session, { work: given, isOneTransaction }: Options
   return code;
 }
 
-void main().then((code) => { process.exitCode = code; });
+void main().then((code) => {
+  process.exitCode = code;
+});

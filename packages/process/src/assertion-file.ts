@@ -10,8 +10,10 @@ const FOLDER = '/dev/shm';
 export const ASSERTION_FILE = `${FOLDER}/sdk.jsonl`;
 
 /** The variables that name the file: one for the SDKs, and one for programs that write the lines themselves. */
-export const ASSERTION_VARIABLES: ReadonlyMap<string, string> =
-  new Map([['ANTITHESIS_SDK_LOCAL_OUTPUT', ASSERTION_FILE], ['ANTITHESIS_OUTPUT_DIR', FOLDER]]);
+export const ASSERTION_VARIABLES: ReadonlyMap<string, string> = new Map([
+  ['ANTITHESIS_SDK_LOCAL_OUTPUT', ASSERTION_FILE],
+  ['ANTITHESIS_OUTPUT_DIR', FOLDER],
+]);
 
 const LINE_LENGTH_MAX = 1_048_576;
 

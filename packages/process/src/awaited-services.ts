@@ -5,12 +5,18 @@ import type { ServiceControl } from './contract.js';
 import type { Waiting } from './waiting.js';
 
 export function awaitedServices(services: ServiceControl, waiting: Waiting): ServiceControl {
-  const through = (operation: Operation<void>): Operation<void> => waiting.park<void>((wake) => {
-    const wakeup = waiting.once(() => wake());
-    startOperation(operation, wakeup.call);
-    return wakeup.cancel;
-  });
-  return { state: (name) => services.state(name), start: (name) => through(services.start(name)),
-    stop: (name) => through(services.stop(name)), command: (name, words) => services.command(name, words),
-    engineProfile: () => services.engineProfile(), installEngine: (version) => services.installEngine(version) };
+  const through = (operation: Operation<void>): Operation<void> =>
+    waiting.park<void>((wake) => {
+      const wakeup = waiting.once(() => wake());
+      startOperation(operation, wakeup.call);
+      return wakeup.cancel;
+    });
+  return {
+    state: (name) => services.state(name),
+    start: (name) => through(services.start(name)),
+    stop: (name) => through(services.stop(name)),
+    command: (name, words) => services.command(name, words),
+    engineProfile: () => services.engineProfile(),
+    installEngine: (version) => services.installEngine(version),
+  };
 }

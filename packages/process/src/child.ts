@@ -32,9 +32,15 @@ export function childOf(child: Started, waiting: Waiting, forget: () => void): C
   }
   return {
     pid: child.pid,
-    get exitCode() { return child.exitCode; },
-    get endedBy() { return child.endedBy; },
-    wait: function* () { return (yield* ending(false))!; },
+    get exitCode() {
+      return child.exitCode;
+    },
+    get endedBy() {
+      return child.endedBy;
+    },
+    wait: function* () {
+      return (yield* ending(false))!;
+    },
     waitOrSignal: () => ending(true),
   };
 }

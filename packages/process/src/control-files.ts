@@ -25,8 +25,13 @@ const FILES: ReadonlyMap<string, Made> = new Map<string, Made>([
   ['memory/memory.usage_in_bytes', () => 4_194_304],
   ['memory/memory.max_usage_in_bytes', () => 4_194_304],
   ['memory/memory.failcnt', () => 0],
-  ['memory/memory.stat', (confines) => `cache 0\nrss 2097152\nhierarchical_memory_limit ${
-    bytes(confines?.memoryBytes ?? 0)}\ntotal_cache 0\ntotal_rss 2097152`],
+  [
+    'memory/memory.stat',
+    (confines) =>
+      `cache 0\nrss 2097152\nhierarchical_memory_limit ${bytes(
+        confines?.memoryBytes ?? 0,
+      )}\ntotal_cache 0\ntotal_rss 2097152`,
+  ],
   ['pids/pids.max', (confines) => (confines !== undefined && confines.processes > 0 ? confines.processes : 'max')],
 ]);
 
@@ -40,15 +45,19 @@ export function listControls(path: string): readonly string[] | undefined {
   if (path === ROOT) return CONTROLLERS;
   const controller = path.startsWith(`${ROOT}/`) ? path.slice(ROOT.length + 1) : '';
   if (!CONTROLLERS.includes(controller)) return undefined;
-  return [...FILES.keys()].filter((name) => name.startsWith(`${controller}/`))
-    .map((name) => name.slice(controller.length + 1)).sort();
+  return [...FILES.keys()]
+    .filter((name) => name.startsWith(`${controller}/`))
+    .map((name) => name.slice(controller.length + 1))
+    .sort();
 }
 
 /** /proc/PID/cgroup. */
 export function groupsFile(confines: Confines | undefined): string {
   const path = confines === undefined ? '/' : `/docker/${confines.id}`;
-  return `${[...CONTROLLERS].reverse().map((name, place) => `${CONTROLLERS.length - place}:${
-    name === 'systemd' ? 'name=systemd' : name}:${path}\n`).join('')}0::${path}\n`;
+  return `${[...CONTROLLERS]
+    .reverse()
+    .map((name, place) => `${CONTROLLERS.length - place}:${name === 'systemd' ? 'name=systemd' : name}:${path}\n`)
+    .join('')}0::${path}\n`;
 }
 
 /** /proc/PID/mounts. */
@@ -58,36 +67,57 @@ export function mountsFile(confines: Confines | undefined): string {
     return `/dev/vda1 / ext4 rw,relatime 0 0\nproc /proc proc rw,${usual} 0 0\nsysfs /sys sysfs rw,${usual} 0 0\n`;
   }
   const sharedKb = Math.floor(confines.sharedMemoryBytes / 1024);
-  const lines = ['overlay / overlay rw,relatime 0 0', `proc /proc proc rw,${usual} 0 0`,
+  const lines = [
+    'overlay / overlay rw,relatime 0 0',
+    `proc /proc proc rw,${usual} 0 0`,
     'tmpfs /dev tmpfs rw,nosuid,size=65536k,mode=755 0 0',
     'devpts /dev/pts devpts rw,nosuid,noexec,relatime,gid=5,mode=620,ptmxmode=666 0 0',
-    `sysfs /sys sysfs ro,${usual} 0 0`, `tmpfs ${ROOT} tmpfs rw,${usual},mode=755 0 0`,
-    ...CONTROLLERS.map((name) => `cgroup ${ROOT}/${name} cgroup ro,${usual},${
-      name === 'systemd' ? 'name=systemd' : name} 0 0`),
-    `mqueue /dev/mqueue mqueue rw,${usual} 0 0`, `shm /dev/shm tmpfs rw,${usual},size=${sharedKb}k 0 0`,
-    ...[...confines.mounts, ...['resolv.conf', 'hostname', 'hosts'].map((name) =>
-      ({ target: `/etc/${name}`, readOnly: false }))].map(({ target, readOnly }) =>
-      `/dev/vda1 ${target.replaceAll(' ', '\\040')} ext4 ${readOnly ? 'ro' : 'rw'},relatime 0 0`),
-    ...['bus', 'fs', 'irq', 'sys'].map((name) => `proc /proc/${name} proc ro,${usual} 0 0`)];
+    `sysfs /sys sysfs ro,${usual} 0 0`,
+    `tmpfs ${ROOT} tmpfs rw,${usual},mode=755 0 0`,
+    ...CONTROLLERS.map(
+      (name) => `cgroup ${ROOT}/${name} cgroup ro,${usual},${name === 'systemd' ? 'name=systemd' : name} 0 0`,
+    ),
+    `mqueue /dev/mqueue mqueue rw,${usual} 0 0`,
+    `shm /dev/shm tmpfs rw,${usual},size=${sharedKb}k 0 0`,
+    ...[
+      ...confines.mounts,
+      ...['resolv.conf', 'hostname', 'hosts'].map((name) => ({ target: `/etc/${name}`, readOnly: false })),
+    ].map(
+      ({ target, readOnly }) =>
+        `/dev/vda1 ${target.replaceAll(' ', '\\040')} ext4 ${readOnly ? 'ro' : 'rw'},relatime 0 0`,
+    ),
+    ...['bus', 'fs', 'irq', 'sys'].map((name) => `proc /proc/${name} proc ro,${usual} 0 0`),
+  ];
   return lines.map((line) => `${line}\n`).join('');
 }
 
 /** /proc/PID/mountinfo. Programs find their container's id in the roots of its control groups and of /etc/hostname. */
 export function mountInfoFile(confines: Confines | undefined): string {
-  return mountsFile(confines).trimEnd().split('\n').map((line, place) => {
-    const [source, target = '', type, options] = line.split(' ');
-    const root = confines === undefined ? '/' : type === 'cgroup' ? `/docker/${confines.id}`
-      : /^\/etc\/(?:resolv\.conf|hostname|hosts)$/.test(target)
-        ? `/var/lib/docker/containers/${confines.id}${target.slice('/etc'.length)}` : '/';
-    const ids = `${place + 2} ${place === 0 ? 1 : 2} 0:${place + 1}`;
-    return `${ids} ${root} ${target} ${options!} - ${type!} ${source!} rw\n`;
-  }).join('');
+  return mountsFile(confines)
+    .trimEnd()
+    .split('\n')
+    .map((line, place) => {
+      const [source, target = '', type, options] = line.split(' ');
+      const root =
+        confines === undefined
+          ? '/'
+          : type === 'cgroup'
+            ? `/docker/${confines.id}`
+            : /^\/etc\/(?:resolv\.conf|hostname|hosts)$/.test(target)
+              ? `/var/lib/docker/containers/${confines.id}${target.slice('/etc'.length)}`
+              : '/';
+      const ids = `${place + 2} ${place === 0 ? 1 : 2} 0:${place + 1}`;
+      return `${ids} ${root} ${target} ${options!} - ${type!} ${source!} rw\n`;
+    })
+    .join('');
 }
 
 /** The files of /sys about processors and pages. */
 const SYSTEM_FILES: ReadonlyMap<string, string> = new Map([
-  ...['online', 'possible', 'present'].map((name): [string, string] =>
-    [`/sys/devices/system/cpu/${name}`, `0-${PROCESSORS - 1}`]),
+  ...['online', 'possible', 'present'].map((name): [string, string] => [
+    `/sys/devices/system/cpu/${name}`,
+    `0-${PROCESSORS - 1}`,
+  ]),
   ['/sys/kernel/mm/transparent_hugepage/enabled', 'always [madvise] never'],
   ['/sys/kernel/mm/transparent_hugepage/defrag', 'always defer defer+madvise [madvise] never'],
 ]);
@@ -96,4 +126,3 @@ export function systemFile(path: string): string | undefined {
   const text = SYSTEM_FILES.get(path);
   return text === undefined ? undefined : `${text}\n`;
 }
-

@@ -55,15 +55,18 @@ export class ControlGroup implements MemoryGroup {
 
   /** The memory account of one of the group's processes. */
   memoryOf(process: object): ProcessMemory {
-    const memories = this.memories ??= new Map<object, ProcessMemory>();
+    const memories = (this.memories ??= new Map<object, ProcessMemory>());
     let memory = memories.get(process);
-    if (memory === undefined) memories.set(process, memory = new ProcessMemory(this.memory));
+    if (memory === undefined) memories.set(process, (memory = new ProcessMemory(this.memory)));
     return memory;
   }
 
   private get memory(): MemoryPool {
-    return this.memoryPool ??= new MemoryPool(() => this.limits?.memoryBytes ?? CONTAINER_MEMORY_BYTES,
-      this.machine.memory, () => this.killsForMemory());
+    return (this.memoryPool ??= new MemoryPool(
+      () => this.limits?.memoryBytes ?? CONTAINER_MEMORY_BYTES,
+      this.machine.memory,
+      () => this.killsForMemory(),
+    ));
   }
 
   /** Charges work at this moment. Returns true if time must pass before more work is done. */
@@ -86,7 +89,7 @@ export class ControlGroup implements MemoryGroup {
   }
 
   private get usedProcessor(): Processor {
-    return this.processor ??= Processor.ofContainer(this.machine.processor);
+    return (this.processor ??= Processor.ofContainer(this.machine.processor));
   }
 
   /** Runs `action` with a fresh CPU budget, for a child that is killed if it waits. */
@@ -110,8 +113,10 @@ export class ControlGroup implements MemoryGroup {
 
   /** Whether the limit allows one more process. */
   get hasRoom(): boolean {
-    return this.processes < (this.limits?.processes ?? CONTAINER_PROCESSES_MAX)
-      && this.machine.processes < MACHINE_PROCESSES_MAX;
+    return (
+      this.processes < (this.limits?.processes ?? CONTAINER_PROCESSES_MAX)
+      && this.machine.processes < MACHINE_PROCESSES_MAX
+    );
   }
 
   processBegan(): void {

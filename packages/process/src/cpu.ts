@@ -35,8 +35,11 @@ export class Processor {
   /** The time at which all interpreters so far would have started, one after the other. */
   private queuedUntil: SimTime = 0;
 
-  private constructor(private readonly fullSteps: number, private readonly parent: Processor | undefined,
-    private readonly interpretersAtOnce = INTERPRETERS_AT_ONCE) {
+  private constructor(
+    private readonly fullSteps: number,
+    private readonly parent: Processor | undefined,
+    private readonly interpretersAtOnce = INTERPRETERS_AT_ONCE,
+  ) {
     this.most = fullSteps;
   }
 

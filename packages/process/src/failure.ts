@@ -8,7 +8,10 @@ import type { Signal } from './contract.js';
 export class ProgramFailure extends Error {
   override readonly name = 'ProgramFailure';
 
-  constructor(readonly text: string | undefined, readonly end: number | Signal) {
+  constructor(
+    readonly text: string | undefined,
+    readonly end: number | Signal,
+  ) {
     super(text ?? String(end));
   }
 }

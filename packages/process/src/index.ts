@@ -2,9 +2,31 @@ export type { Calendar } from './calendar.js';
 export { DAYS, MONTHS, calendarAt, calendarOf, clockText, httpDate, midnightOf, twoDigits } from './calendar.js';
 export type { Confines, StandInContext } from './confines.js';
 export { processorsIn } from './confines.js';
-export type { Child, Credentials, FileStat, FileTree, LinkRow, Memory, MemoryGroup, NetControl, NetView, ProcessIo,
-  ProcessOrigin, ProcessRow, ProcessSpec, ProcessTable, Program, ProgramMark, RunOptions, ServiceControl, Signal, Sys,
-  TerminalView, TextSink, TextSource } from './contract.js';
+export type {
+  Child,
+  Credentials,
+  FileStat,
+  FileTree,
+  LinkRow,
+  Memory,
+  MemoryGroup,
+  NetControl,
+  NetView,
+  ProcessIo,
+  ProcessOrigin,
+  ProcessRow,
+  ProcessSpec,
+  ProcessTable,
+  Program,
+  ProgramMark,
+  RunOptions,
+  ServiceControl,
+  Signal,
+  Sys,
+  TerminalView,
+  TextSink,
+  TextSource,
+} from './contract.js';
 export { DescriptionSocket } from './descriptor/description-socket.js';
 export type { DescriptionKind } from './descriptor/description.js';
 export { Description, POLL } from './descriptor/description.js';
@@ -13,8 +35,16 @@ export type { PollEntry } from './descriptor/poll.js';
 export { poll, pollNow } from './descriptor/poll.js';
 export { DatagramDescription } from './descriptor/socket/datagram.js';
 export { IcmpDescription } from './descriptor/socket/icmp.js';
-export type { InternetAddress, Received, Sending, SocketAddress, SocketCaller, SocketFamily, SocketOptions,
-  SocketSys } from './descriptor/socket/socket.js';
+export type {
+  InternetAddress,
+  Received,
+  Sending,
+  SocketAddress,
+  SocketCaller,
+  SocketFamily,
+  SocketOptions,
+  SocketSys,
+} from './descriptor/socket/socket.js';
 export { SocketDescription } from './descriptor/socket/socket.js';
 export { TcpDescription } from './descriptor/socket/tcp.js';
 export { UdpDescription } from './descriptor/socket/udp.js';
@@ -54,8 +84,16 @@ export { type NetnsDirectory, netnsAt, netnsFileText } from './netns-files.js';
 export { linkMtuTowards, listedRoutes, routeTowards } from './interface/routes.js';
 export type { ListedRoute6 } from './interface/routes6.js';
 export { leadsTo6, listedRoutes6, routeTowards6 } from './interface/routes6.js';
-export { busyboxLowerLink, isRunning, linkFlags, linkNumber, lowerLink, lowerNumber, operState,
-  queueLength } from './interface/state.js';
+export {
+  busyboxLowerLink,
+  isRunning,
+  linkFlags,
+  linkNumber,
+  lowerLink,
+  lowerNumber,
+  operState,
+  queueLength,
+} from './interface/state.js';
 export type { Catalogue } from './loader.js';
 export { DEFAULT_SEARCH_PATH, canRun, executableText, locate, programAt } from './loader.js';
 export { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';

@@ -37,7 +37,7 @@ export class LogOutlet implements Outlet {
 
   private settle(): void {
     const now = this.port.now();
-    const taken = Math.floor((now - this.at) / SECOND * OUTPUT_BYTES_A_SECOND);
+    const taken = Math.floor(((now - this.at) / SECOND) * OUTPUT_BYTES_A_SECOND);
     if (taken <= 0) return;
     this.backlogBytes = Math.max(0, this.backlogBytes - taken);
     this.at = now;
@@ -48,7 +48,7 @@ export class LogOutlet implements Outlet {
     if (this.isDue) return;
     this.isDue = true;
     const excess = this.backlogBytes - OUTPUT_BURST_BYTES + ROOM_BYTES;
-    this.port.schedule(this.port.now() + Math.ceil(excess / OUTPUT_BYTES_A_SECOND * SECOND), CALL, () => {
+    this.port.schedule(this.port.now() + Math.ceil((excess / OUTPUT_BYTES_A_SECOND) * SECOND), CALL, () => {
       this.isDue = false;
       this.settle();
       const wake = this.onRoom;

@@ -15,8 +15,11 @@ export class MemoryPool {
   private heldBytes = 0;
 
   /** With `kills`, a process that exceeds the limit is killed; otherwise its allocation fails. */
-  constructor(private readonly limitBytes: () => number, private readonly parent?: MemoryPool,
-    private readonly kills: () => boolean = () => false) {}
+  constructor(
+    private readonly limitBytes: () => number,
+    private readonly parent?: MemoryPool,
+    private readonly kills: () => boolean = () => false,
+  ) {}
 
   /** Throws unless `sizeBytes` more fit. */
   ask(sizeBytes: number): void {

@@ -1,7 +1,18 @@
 // What a process sees and may change of its network namespace.
 
-import type { BalancerRow, FilterRow, Gauges, Kernel, KernelEvent, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
-  RawSocket, SocketRow } from '@netreel/kernel';
+import type {
+  BalancerRow,
+  FilterRow,
+  Gauges,
+  Kernel,
+  KernelEvent,
+  LinkRow,
+  NeighbourRow,
+  NetnsRow,
+  SnmpCounters,
+  RawSocket,
+  SocketRow,
+} from '@netreel/kernel';
 import type { SimTime } from '@netreel/sim';
 import type { Ipv6 } from '@netreel/wire';
 import type { NetnsDirectory } from './netns-files.js';
@@ -11,12 +22,45 @@ import type { RealProgram, WantedProgram } from './real-programs.js';
  * The changes that root can make in its namespace. Each call returns a refusal with iproute2's message, or else
  * undefined or the new row.
  */
-export type NetControl = Pick<Kernel, 'addAddress' | 'deleteAddress' | 'addRoute' | 'deleteRoute' | 'addNeighbour'
-  | 'deleteNeighbour' | 'addFdb' | 'deleteFdb' | 'addVeth' | 'addBridge' | 'addVxlan' | 'addMacvlan' | 'addVlan'
-  | 'addDummy' | 'deleteLink' | 'setUp' | 'setDown' | 'setMaster' | 'noMaster' | 'setNetns' | 'setMac' | 'setMtu'
-  | 'addAddress6' | 'deleteAddress6' | 'addRoute6' | 'deleteRoute6' | 'addNeighbour6'
-  | 'addIpvlan' | 'createChain' | 'deleteChain' | 'setPolicy' | 'addNetns' | 'deleteNetns' | 'traffic' | 'typed'
-  | 'setBalancerTimeouts'>;
+export type NetControl = Pick<
+  Kernel,
+  | 'addAddress'
+  | 'deleteAddress'
+  | 'addRoute'
+  | 'deleteRoute'
+  | 'addNeighbour'
+  | 'deleteNeighbour'
+  | 'addFdb'
+  | 'deleteFdb'
+  | 'addVeth'
+  | 'addBridge'
+  | 'addVxlan'
+  | 'addMacvlan'
+  | 'addVlan'
+  | 'addDummy'
+  | 'deleteLink'
+  | 'setUp'
+  | 'setDown'
+  | 'setMaster'
+  | 'noMaster'
+  | 'setNetns'
+  | 'setMac'
+  | 'setMtu'
+  | 'addAddress6'
+  | 'deleteAddress6'
+  | 'addRoute6'
+  | 'deleteRoute6'
+  | 'addNeighbour6'
+  | 'addIpvlan'
+  | 'createChain'
+  | 'deleteChain'
+  | 'setPolicy'
+  | 'addNetns'
+  | 'deleteNetns'
+  | 'traffic'
+  | 'typed'
+  | 'setBalancerTimeouts'
+>;
 
 /** What `ip`, `ifconfig`, `route`, `arp`, `bridge` and /proc/net show of the process' namespace. */
 export interface NetView {
@@ -24,8 +68,14 @@ export interface NetView {
   links(): readonly LinkRow[];
   /** Any link of the host by index: a veth's peer, a port's master. */
   link(index: number): LinkRow | undefined;
-  counters(link: LinkRow): { readonly rxPackets: number; readonly rxBytes: number; readonly rxDropped: number;
-    readonly txPackets: number; readonly txBytes: number; readonly txDropped: number };
+  counters(link: LinkRow): {
+    readonly rxPackets: number;
+    readonly rxBytes: number;
+    readonly rxDropped: number;
+    readonly txPackets: number;
+    readonly txBytes: number;
+    readonly txDropped: number;
+  };
   namespace(): NetnsRow;
   /** The protocol counters of the namespace. */
   snmp(): SnmpCounters;

@@ -51,16 +51,26 @@ export function netnsAt(sys: Sys, typed: string): { readonly netns: string } | s
 }
 
 /** Docker's namespaces by their files, if `folder` is the host's folder for them, however it is mounted or linked. */
-export function dockerNamespacesIn(files: FileTree, folder: string, net: NetView, confines: Confines | undefined):
-ReadonlyMap<string, string> | undefined {
+export function dockerNamespacesIn(
+  files: FileTree,
+  folder: string,
+  net: NetView,
+  confines: Confines | undefined,
+): ReadonlyMap<string, string> | undefined {
   return hostPathOf(followedPath(files, folder), confines) === DOCKER_FOLDER ? net.others?.ofDocker() : undefined;
 }
 
 /** Where the host has what a path without links names; undefined for a container's own files. */
 function hostPathOf(path: string, confines: Confines | undefined): string | undefined {
   if (confines === undefined) return path;
-  const mount = confines.mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`))
+  const mount = confines.mounts
+    .filter(({ target }) => `${path}/`.startsWith(`${target}/`))
     .sort((a, b) => b.target.length - a.target.length)[0];
-  return mount && `${mount.source}/${path.slice(mount.target.length)}`.replace(/\/+/g, '/').replace(/\/$/, '')
-    .replace(/^\/var\/run(?=\/|$)/, '/run');
+  return (
+    mount
+    && `${mount.source}/${path.slice(mount.target.length)}`
+      .replace(/\/+/g, '/')
+      .replace(/\/$/, '')
+      .replace(/^\/var\/run(?=\/|$)/, '/run')
+  );
 }

@@ -22,7 +22,10 @@ export interface FinishedChild extends Pick<Child, 'pid' | 'exitCode' | 'endedBy
   readonly stopped: 'waited' | 'spun' | 'asked' | undefined;
 }
 
-interface Due { readonly ticket: Ticket; readonly fire: () => void }
+interface Due {
+  readonly ticket: Ticket;
+  readonly fire: () => void;
+}
 
 export class PresentMoment {
   /** The world of the child and its descendants. */
@@ -33,13 +36,27 @@ export class PresentMoment {
   /** Processes that outlive the child go on by the agenda. */
   private isOver = false;
 
-  constructor(outer: ProcessWorld, private readonly group: ControlGroup) {
+  constructor(
+    outer: ProcessWorld,
+    private readonly group: ControlGroup,
+  ) {
     const { port } = outer;
-    this.world = { ...outer, port: Object.create(port, {
-      schedule: { value: <A>(at: SimTime, handler: Handler<A>, argument: A): Ticket => (this.isOver || at > port.now()
-        ? port.schedule(at, handler, argument) : this.add(() => handler.fire(argument))) },
-      cancel: { value: (ticket: Ticket) => { if (!this.remove(ticket)) port.cancel(ticket); } },
-    }) as ProcessPort };
+    this.world = {
+      ...outer,
+      port: Object.create(port, {
+        schedule: {
+          value: <A>(at: SimTime, handler: Handler<A>, argument: A): Ticket =>
+            this.isOver || at > port.now()
+              ? port.schedule(at, handler, argument)
+              : this.add(() => handler.fire(argument)),
+        },
+        cancel: {
+          value: (ticket: Ticket) => {
+            if (!this.remove(ticket)) port.cancel(ticket);
+          },
+        },
+      }) as ProcessPort,
+    };
   }
 
   /** Runs `child`, which was started in {@link world}, to its end. */

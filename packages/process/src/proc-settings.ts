@@ -85,11 +85,14 @@ vm.swappiness 60
 vm.vfs_cache_pressure 100`;
 
 const VALUES: ReadonlyMap<string, string> = new Map([
-  ...USUAL.trim().split('\n').map((line): [string, string] => {
-    const [key = '', ...value] = line.split(' ');
-    return [key, value.join('\t')];
-  }),
-  ['kernel.osrelease', KERNEL_RELEASE], ['kernel.version', KERNEL_VERSION],
+  ...USUAL.trim()
+    .split('\n')
+    .map((line): [string, string] => {
+      const [key = '', ...value] = line.split(' ');
+      return [key, value.join('\t')];
+    }),
+  ['kernel.osrelease', KERNEL_RELEASE],
+  ['kernel.version', KERNEL_VERSION],
   ['vm.user_reserve_kbytes', String(Math.floor(MEMORY.totalKb / 32))],
 ]);
 
@@ -111,9 +114,12 @@ export function settingKey(path: string): string | undefined {
 /** The value of a setting, without a newline; undefined if it does not exist. */
 export function readSetting(key: string, view: SettingsView): string | undefined {
   switch (key) {
-    case 'kernel.hostname': return view.hostname;
-    case 'kernel.random.boot_id': return uuidOf(view.digits('boot'));
-    case 'kernel.random.uuid': return uuidOf(view.digits('new'));
+    case 'kernel.hostname':
+      return view.hostname;
+    case 'kernel.random.boot_id':
+      return uuidOf(view.digits('boot'));
+    case 'kernel.random.uuid':
+      return uuidOf(view.digits('new'));
     default: {
       const value = view.written?.get(key) ?? view.asked?.get(key);
       return value === undefined ? VALUES.get(key) : value.trim().split(/\s+/).join('\t');
@@ -137,6 +143,11 @@ export function listSettings(path: string): readonly string[] | undefined {
 }
 
 function uuidOf(digits: string): string {
-  return [digits.slice(0, 8), digits.slice(8, 12), `4${digits.slice(13, 16)}`, `8${digits.slice(17, 20)}`,
-    digits.slice(20, 32)].join('-');
+  return [
+    digits.slice(0, 8),
+    digits.slice(8, 12),
+    `4${digits.slice(13, 16)}`,
+    `8${digits.slice(17, 20)}`,
+    digits.slice(20, 32),
+  ].join('-');
 }

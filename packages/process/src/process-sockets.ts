@@ -1,13 +1,23 @@
 // The sockets of a process: it opens them in its network namespace, and they are closed when it ends.
 
-import type { Errno, IcmpSocket, PacketSocket, SocketFactory, TcpListener, TcpSocket,
-  UdpSocket, UnixListeners } from '@netreel/kernel';
+import type {
+  Errno,
+  IcmpSocket,
+  PacketSocket,
+  SocketFactory,
+  TcpListener,
+  TcpSocket,
+  UdpSocket,
+  UnixListeners,
+} from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
 import type { NetView, Sys } from './contract.js';
 import type { ProcessWorld } from './process-start.js';
 import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 
-interface Closable { close(): void }
+interface Closable {
+  close(): void;
+}
 
 export abstract class ProcessSockets {
   abstract readonly net: NetView;
@@ -17,35 +27,61 @@ export abstract class ProcessSockets {
 
   constructor(protected readonly world: ProcessWorld) {}
 
-  udpSocket(): UdpSocket { return this.own(this.factory.udp()); }
-  icmpSocket(): IcmpSocket { return this.own(this.factory.icmp()); }
-  icmp6Socket(): IcmpSocket<Ipv6> { return this.own(this.factory.icmp6()); }
-  tcpSocket(): TcpSocket { return this.own(this.factory.tcp()); }
-  tcpListener(): TcpListener { return this.own(this.factory.tcpListener()); }
-  packetSocket(link: number): PacketSocket { return this.own(this.world.port.packetSocket(this.net.netns, link)); }
-  unixSocket(path: string): UnixEnd { return connectedTo(path, this, this.world.port.unix, this.net.netns); }
+  udpSocket(): UdpSocket {
+    return this.own(this.factory.udp());
+  }
+  icmpSocket(): IcmpSocket {
+    return this.own(this.factory.icmp());
+  }
+  icmp6Socket(): IcmpSocket<Ipv6> {
+    return this.own(this.factory.icmp6());
+  }
+  tcpSocket(): TcpSocket {
+    return this.own(this.factory.tcp());
+  }
+  tcpListener(): TcpListener {
+    return this.own(this.factory.tcpListener());
+  }
+  packetSocket(link: number): PacketSocket {
+    return this.own(this.world.port.packetSocket(this.net.netns, link));
+  }
+  unixSocket(path: string): UnixEnd {
+    return connectedTo(path, this, this.world.port.unix, this.net.netns);
+  }
 
-  get tls(): ProcessWorld['tls'] { return this.world.tls; }
-  privateVariable(name: string): string | undefined { return this.world.port.privateVariable?.(name); }
+  get tls(): ProcessWorld['tls'] {
+    return this.world.tls;
+  }
+  privateVariable(name: string): string | undefined {
+    return this.world.port.privateVariable?.(name);
+  }
 
   unixListener(path: string): UnixListener | Errno {
     return UnixListener.at(path, this, this.world.port.unix, this.net.netns);
   }
 
-  get unixListeners(): UnixListeners | undefined { return this.world.port.unix; }
+  get unixListeners(): UnixListeners | undefined {
+    return this.world.port.unix;
+  }
 
   own<S extends Closable>(socket: S): S {
     (this.sockets ??= new Set()).add(socket);
     return socket;
   }
 
-  owns(socket: Closable): boolean { return this.sockets?.has(socket) === true; }
-  disown(socket: Closable): void { this.sockets?.delete(socket); }
+  owns(socket: Closable): boolean {
+    return this.sockets?.has(socket) === true;
+  }
+  disown(socket: Closable): void {
+    this.sockets?.delete(socket);
+  }
 
   /** Calls `end` if the present namespace is deleted while the process is in it. */
   protected endWithNetns(end: () => void): void {
     const { net } = this;
-    const watch = net.watch?.(() => { if (this.net === net) end(); });
+    const watch = net.watch?.(() => {
+      if (this.net === net) end();
+    });
     if (watch !== undefined) this.own(watch);
   }
 
@@ -54,5 +90,7 @@ export abstract class ProcessSockets {
     this.sockets = undefined;
   }
 
-  private get factory(): SocketFactory { return this.world.port.sockets(this.net.netns); }
+  private get factory(): SocketFactory {
+    return this.world.port.sockets(this.net.netns);
+  }
 }

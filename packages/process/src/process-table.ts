@@ -97,8 +97,9 @@ export interface ProcessTable {
   /** Stops all processes for good, but those that `spares`. Their sockets stay open, and nobody waits at them. */
   freeze(spares: (argv: readonly string[]) => boolean): void;
   /** The process that opened a socket. */
-  ownerOf(socket: { close(): void }): { readonly container?: string | undefined; readonly argv: readonly string[] }
-  | undefined;
+  ownerOf(socket: {
+    close(): void;
+  }): { readonly container?: string | undefined; readonly argv: readonly string[] } | undefined;
   /** `docker update` of the container that the process is in. */
   setLimits(pid: number, limits: Limits): void;
   /** Whether `name` (a bare name or a path) can be run, by an image with these packages. */

@@ -29,8 +29,15 @@ const NONE: ResourceLimit = { soft: undefined, hard: undefined };
 const both = (value: number): ResourceLimit => ({ soft: value, hard: value });
 const PROCESSES = 15_680;
 
-type Line = readonly [name: string, letter: string, label: string, unitBytes: number, long: string, counts: string,
-  usual: ResourceLimit];
+type Line = readonly [
+  name: string,
+  letter: string,
+  label: string,
+  unitBytes: number,
+  long: string,
+  counts: string,
+  usual: ResourceLimit,
+];
 
 /** In the order of `ulimit -a`, as Docker starts containers. */
 const LINES: readonly Line[] = [
@@ -51,25 +58,51 @@ const LINES: readonly Line[] = [
   ['locks', 'x', 'file locks', 1, 'Max file locks', 'locks', NONE],
 ];
 
-export const RESOURCES: readonly Resource[] = LINES.map(([name, letter, label, unitBytes, long, counts, usual]) =>
-  ({ name, letter, label, unitBytes, long, counts, usual }));
+export const RESOURCES: readonly Resource[] = LINES.map(([name, letter, label, unitBytes, long, counts, usual]) => ({
+  name,
+  letter,
+  label,
+  unitBytes,
+  long,
+  counts,
+  usual,
+}));
 
 export function limitOf(limits: ResourceLimits | undefined, { name, usual }: Resource): ResourceLimit {
   return limits?.get(name) ?? usual;
 }
 
 /** In the order of the kernel's own table. */
-const FILE_ORDER = ['cpu', 'fsize', 'data', 'stack', 'core', 'rss', 'nproc', 'nofile', 'memlock', 'as', 'locks',
-  'sigpending', 'msgqueue', 'nice', 'rtprio'];
+const FILE_ORDER = [
+  'cpu',
+  'fsize',
+  'data',
+  'stack',
+  'core',
+  'rss',
+  'nproc',
+  'nofile',
+  'memlock',
+  'as',
+  'locks',
+  'sigpending',
+  'msgqueue',
+  'nice',
+  'rtprio',
+];
 
 /** /proc/PID/limits. */
 export function limitsFile(limits: ResourceLimits | undefined): string {
   const line = (name: string, soft: string, hard: string, counts: string): string =>
     `${name.padEnd(26)}${soft.padEnd(21)}${hard.padEnd(21)}${counts.padEnd(10)}\n`;
   const text = (value: number | undefined): string => (value === undefined ? 'unlimited' : String(value));
-  return line('Limit', 'Soft Limit', 'Hard Limit', 'Units') + FILE_ORDER.map((name) => {
-    const resource = RESOURCES.find((each) => each.name === name)!;
-    const { soft, hard } = limitOf(limits, resource);
-    return line(resource.long, text(soft), text(hard), resource.counts);
-  }).join('') + line('Max realtime timeout', 'unlimited', 'unlimited', 'us');
+  return (
+    line('Limit', 'Soft Limit', 'Hard Limit', 'Units')
+    + FILE_ORDER.map((name) => {
+      const resource = RESOURCES.find((each) => each.name === name)!;
+      const { soft, hard } = limitOf(limits, resource);
+      return line(resource.long, text(soft), text(hard), resource.counts);
+    }).join('')
+    + line('Max realtime timeout', 'unlimited', 'unlimited', 'us')
+  );
 }

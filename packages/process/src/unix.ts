@@ -10,12 +10,14 @@ export type UnixEnd = StreamSocket | Errno;
 type Files = Pick<Sys, 'files' | 'own'>;
 
 /** What a host's `UnixListeners` call a socket. */
-export interface UnixName { readonly name: string }
+export interface UnixName {
+  readonly name: string;
+}
 
 /** Connects to the socket at a path. */
 export function connectedTo(path: string, sys: Files, listeners: UnixListeners | undefined, scope: string): UnixEnd {
   const found = findName(path, sys.files, scope);
-  const socket = typeof found === 'string' ? found : listeners?.connect(found.name) ?? 'ECONNREFUSED';
+  const socket = typeof found === 'string' ? found : (listeners?.connect(found.name) ?? 'ECONNREFUSED');
   return typeof socket === 'string' ? socket : sys.own(socket);
 }
 
@@ -32,8 +34,12 @@ export function findName(path: string, files: Sys['files'], scope: string): Unix
 }
 
 /** Creates the socket file at a path, which outlasts the socket, or finds an abstract name free. */
-export function createName(path: string, files: Sys['files'], listeners: UnixListeners,
-  scope: string): UnixName | Errno {
+export function createName(
+  path: string,
+  files: Sys['files'],
+  listeners: UnixListeners,
+  scope: string,
+): UnixName | Errno {
   const name = nameOf(scope, path);
   if (path.startsWith('\0')) return listeners.ownerOf(name) === undefined ? { name } : 'EADDRINUSE';
   if (files.stat(path) !== undefined) return 'EADDRINUSE';
@@ -47,7 +53,10 @@ export class UnixListener {
   onReadable: (() => void) | undefined = undefined;
   private readonly waiting: StreamSocket[] = [];
 
-  private constructor(private readonly listeners: UnixListeners, private readonly name: string) {}
+  private constructor(
+    private readonly listeners: UnixListeners,
+    private readonly name: string,
+  ) {}
 
   /** Creates the socket file, which remains after the listener is closed. */
   static at(path: string, sys: Files, listeners: UnixListeners | undefined, scope: string): UnixListener | Errno {

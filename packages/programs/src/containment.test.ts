@@ -35,12 +35,14 @@ describe('a program with a bug in it', () => {
   });
 
   it('lets go of its sockets and children, wherever it fails', () => {
-    const lab = labWith({ late: function* (sys) {
-      sys.udpSocket().bind(0, 4000);
-      sys.spawn(['sleep', '1000']);
-      yield* sys.sleep(SECOND);
-      throw new Error('late');
-    } });
+    const lab = labWith({
+      late: function* (sys) {
+        sys.udpSocket().bind(0, 4000);
+        sys.spawn(['sleep', '1000']);
+        yield* sys.sleep(SECOND);
+        throw new Error('late');
+      },
+    });
     const ran = lab.start('alone', ['late'], inContainer);
     lab.pass(SECOND / 2);
     expect([lab.kernel.tables.sockets.size, lab.processes.list('box').length]).toEqual([1, 2]);
@@ -50,16 +52,31 @@ describe('a program with a bug in it', () => {
 
   it('may fail while it waits, while it handles a signal, and while it ends', () => {
     const lab = labWith({
-      waits: function* (sys) { yield* sys.sleep(NaN); return 0; },
+      waits: function* (sys) {
+        yield* sys.sleep(NaN);
+        return 0;
+      },
       handles: function* (sys) {
-        sys.catchSignal('SIGTERM', () => { throw new Error('in a handler'); });
+        sys.catchSignal('SIGTERM', () => {
+          throw new Error('in a handler');
+        });
         yield* sys.sleep(NEVER);
         return 0;
       },
-      ends: function* (sys) { try { yield* sys.sleep(NEVER); return 0; } finally { broken().next(); } },
+      ends: function* (sys) {
+        try {
+          yield* sys.sleep(NEVER);
+          return 0;
+        } finally {
+          broken().next();
+        }
+      },
     });
-    const [waits, handles, ends] = ['waits', 'handles', 'ends'].map((name) => lab.start('alone', [name])) as
-      [Ran, Ran, Ran];
+    const [waits, handles, ends] = ['waits', 'handles', 'ends'].map((name) => lab.start('alone', [name])) as [
+      Ran,
+      Ran,
+      Ran,
+    ];
     for (const { pid } of [handles, ends]) lab.after(1, () => lab.processes.signal(pid, 'SIGTERM'));
     lab.pass(2);
     expect([waits.exitCode, handles.exitCode, ends.exitCode]).toEqual([139, 139, 143]);
@@ -80,8 +97,11 @@ describe('memory', () => {
   it('is refused to a program that wants more than a container has', () => {
     const lab = labWith({ hog });
     expect(lab.run('alone', ['hog', String(most)])).toMatchObject({ stdout: 'got it\n', exitCode: 0 });
-    expect(lab.run('alone', ['hog', String(most + 1)])).toMatchObject({ stdout: '', stderr: 'hog: out of memory\n',
-      exitCode: 1 });
+    expect(lab.run('alone', ['hog', String(most + 1)])).toMatchObject({
+      stdout: '',
+      stderr: 'hog: out of memory\n',
+      exitCode: 1,
+    });
   });
 
   it('is there again when a process has ended, and shared by those of a container', () => {
@@ -102,8 +122,11 @@ describe('memory', () => {
 describe('a program that never waits', () => {
   it.each([
     ['a loop', 'while :; do x=$((x+1)); done'],
-    ['loops in loops', 'w="1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20"; for a in $w; do for b in $w; do '
-      + 'for c in $w; do for d in $w; do for e in $w; do :; done; done; done; done; done'],
+    [
+      'loops in loops',
+      'w="1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20"; for a in $w; do for b in $w; do '
+        + 'for c in $w; do for d in $w; do for e in $w; do :; done; done; done; done; done',
+    ],
     ['a program that writes for ever', 'yes > /dev/null'],
     ['one that reads for ever', 'cat /dev/zero > /dev/null'],
     ['a script that becomes itself for ever', 'echo "exec sh /tmp/again" > /tmp/again; sh /tmp/again'],
@@ -127,22 +150,30 @@ describe('a program that never waits', () => {
   });
 
   it('is ended if it cannot let time pass in the midst of its work', () => {
-    const lab = labWith({ works: function* (sys) {
-      yield* [];
-      for (;;) sys.usesProcessor(1);
-    } });
+    const lab = labWith({
+      works: function* (sys) {
+        yield* [];
+        for (;;) sys.usesProcessor(1);
+      },
+    });
     expect(lab.run('alone', ['sh', '-c', 'works; echo $?'])).toMatchObject({ stdout: '152\n' });
   });
 });
 
 describe('a program that wakes again and again while no time passes', () => {
   const spinners: Record<string, Program> = {
-    'a deadline in the past': function* (sys) { for (;;) yield* sys.waitReadable([], 0); },
+    'a deadline in the past': function* (sys) {
+      for (;;) yield* sys.waitReadable([], 0);
+    },
     'a source that stays readable': function* (sys) {
       for (;;) yield* sys.waitReadable([{ onReadable: undefined, readable: () => true }], NEVER);
     },
-    'sleeps of a nanosecond': function* (sys) { for (;;) yield* sys.sleep(1); },
-    'deadlines nanoseconds ahead': function* (sys) { for (;;) yield* sys.waitReadable([], sys.now() + 20); },
+    'sleeps of a nanosecond': function* (sys) {
+      for (;;) yield* sys.sleep(1);
+    },
+    'deadlines nanoseconds ahead': function* (sys) {
+      for (;;) yield* sys.waitReadable([], sys.now() + 20);
+    },
   };
 
   it.each(Object.keys(spinners))('is ended alone and named: %s', (kind) => {
@@ -150,19 +181,25 @@ describe('a program that wakes again and again while no time passes', () => {
     const ran = lab.run('alone', ['sh', '-c', 'spins; echo $?']);
     expect(ran.stdout).toBe('152\n');
     expect(ran.stderr).toContain('spins: ended by Netreel: it woke 500000 times while no time passed');
-    expect(lab.machine.takeCommit(0, 1)?.records.map(({ body }) => body))
-      .toContainEqual(expect.objectContaining({ type: 'CaveatReported', kind: 'limit',
-        detail: 'program spins was ended: it woke 500000 times while no time passed' }));
+    expect(lab.machine.takeCommit(0, 1)?.records.map(({ body }) => body)).toContainEqual(
+      expect.objectContaining({
+        type: 'CaveatReported',
+        kind: 'limit',
+        detail: 'program spins was ended: it woke 500000 times while no time passed',
+      }),
+    );
   });
 
   it('is not one that works much and lets time pass when it is told to', () => {
-    const lab = labWith({ works: function* (sys) {
-      for (let round = 0; round < 600_000; round++) {
-        yield* sys.waitReadable([], 0);
-        if (sys.usesProcessor(1)) yield* sys.yieldProcessor();
-      }
-      return 0;
-    } });
+    const lab = labWith({
+      works: function* (sys) {
+        for (let round = 0; round < 600_000; round++) {
+          yield* sys.waitReadable([], 0);
+          if (sys.usesProcessor(1)) yield* sys.yieldProcessor();
+        }
+        return 0;
+      },
+    });
     expect(lab.run('alone', ['works']).exitCode).toBe(0);
   });
 });
@@ -170,10 +207,15 @@ describe('a program that wakes again and again while no time passes', () => {
 describe('processes', () => {
   it('are refused to who has too many', () => {
     const lab = alone();
-    const ran = lab.run('alone', ['sh', '-c', 'for i in 1 2 3 4 5; do sleep 1 & done; echo never'],
-      { ...inContainer, limits: { processes: 4 } });
-    expect([ran.stdout, ran.stderr, ran.exitCode]).toEqual(['',
-      "sh: can't fork: Resource temporarily unavailable\n", 2]);
+    const ran = lab.run('alone', ['sh', '-c', 'for i in 1 2 3 4 5; do sleep 1 & done; echo never'], {
+      ...inContainer,
+      limits: { processes: 4 },
+    });
+    expect([ran.stdout, ran.stderr, ran.exitCode]).toEqual([
+      '',
+      "sh: can't fork: Resource temporarily unavailable\n",
+      2,
+    ]);
   });
 });
 

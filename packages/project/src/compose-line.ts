@@ -8,8 +8,8 @@ import type { ProjectSummary } from '@netreel/scenario';
 export function composeLine(project: ProjectSummary, folder: string, words: readonly string[]): string {
   const { files, profiles = [], 'env-file': envFiles = [], environment = {} } = project.selection;
   // In its own folder Compose finds the files itself, also an override file that only this checkout has.
-  const isFound = !project.selection.isStack && typeof files === 'string'
-    && relative('.', resolve(folder, files)) === '';
+  const isFound =
+    !project.selection.isStack && typeof files === 'string' && relative('.', resolve(folder, files)) === '';
   const options = [
     ...(isFound ? [] : project.composeFiles).flatMap((file) => ['-f', relative('.', file)]),
     ...(project.isRenamed ? ['-p', project.name] : []),
@@ -18,5 +18,6 @@ export function composeLine(project: ProjectSummary, folder: string, words: read
   ];
   const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
   return [...(variables.length > 0 ? ['env', ...variables] : []), 'docker', 'compose', ...options, ...words]
-    .map(shellWord).join(' ');
+    .map(shellWord)
+    .join(' ');
 }

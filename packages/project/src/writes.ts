@@ -15,30 +15,20 @@ export function isWriting(workload: Workload): boolean {
   const requests = [workload['requests'] ?? []].flat() as (string | { readonly http: string })[];
   return (
     hasOperations(workload)
-    || requests.some((each) =>
-      /^\s*(POST|PUT|PATCH|DELETE)\s/.test(typeof each === 'string' ? each : each.http),
-    )
+    || requests.some((each) => /^\s*(POST|PUT|PATCH|DELETE)\s/.test(typeof each === 'string' ? each : each.http))
   );
 }
 
 /** A steady workload whose answers have a content. */
 export const asksForPages = (workload: Workload): boolean =>
-  !hasOperations(workload)
-  && workload['stream'] === undefined
-  && /^https?:/.test(String(workload['to']));
+  !hasOperations(workload) && workload['stream'] === undefined && /^https?:/.test(String(workload['to']));
 
 export function canReadBack(workload: Workload): boolean {
   if (!asksForPages(workload) || isOff(workload['read-back'])) return false;
   const requests = ([workload['requests'] ?? []].flat() as (string | Workload)[]).map((each) => {
-    const { http, body, form, multipart, upload }: Workload =
-      typeof each === 'string' ? { http: each } : each;
+    const { http, body, form, multipart, upload }: Workload = typeof each === 'string' ? { http: each } : each;
     const url = String(http).trim();
-    return {
-      method: url.split(/\s/)[0]!,
-      url,
-      headers: {},
-      body: JSON.stringify([body, form, multipart, upload]),
-    };
+    return { method: url.split(/\s/)[0]!, url, headers: {}, body: JSON.stringify([body, form, multipart, upload]) };
   });
   return writingRequestOf(requests) !== undefined;
 }
@@ -50,12 +40,8 @@ export function uniqueTextOf(workloads: readonly Workload[]): string {
   return workloads
     .filter(isWriting)
     .flatMap((workload) => {
-      const uses = (name: string): boolean =>
-        new RegExp(`\\$\\{?${name}\\b`).test(JSON.stringify(workload));
-      return [
-        ...(uses('id') ? [idPattern(String(workload['name']))] : []),
-        ...(uses('uuid') ? [UUID] : []),
-      ];
+      const uses = (name: string): boolean => new RegExp(`\\$\\{?${name}\\b`).test(JSON.stringify(workload));
+      return [...(uses('id') ? [idPattern(String(workload['name']))] : []), ...(uses('uuid') ? [UUID] : [])];
     })
     .join('|');
 }

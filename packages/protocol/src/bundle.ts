@@ -20,8 +20,8 @@ export function bundleHead(listed: Listed): { readonly digest: string; readonly 
 
 /** Why bytes are not the bundle of this name; undefined when they are. */
 export function bundleFlaw(digest: string, bundle: Uint8Array): string | undefined {
-  const length = bundle.length < HEAD_BYTES ? -1
-    : Buffer.from(bundle.buffer, bundle.byteOffset, HEAD_BYTES).readUInt32LE();
+  const length =
+    bundle.length < HEAD_BYTES ? -1 : Buffer.from(bundle.buffer, bundle.byteOffset, HEAD_BYTES).readUInt32LE();
   let at = HEAD_BYTES + length;
   if (length < 0 || at > bundle.length) return 'it is truncated';
   if (contentHash(bundle.subarray(HEAD_BYTES, at)) !== digest) return 'its listing does not match its digest';
@@ -29,7 +29,7 @@ export function bundleFlaw(digest: string, bundle: Uint8Array): string | undefin
   for (const [name, sizeBytes, expected] of filesIn(listingOf(bundle), '')) {
     if (seen.has(expected)) continue;
     seen.add(expected);
-    if (contentHash(bundle.subarray(at, at += sizeBytes)) !== expected) return `${name || 'the file'} was changed`;
+    if (contentHash(bundle.subarray(at, (at += sizeBytes))) !== expected) return `${name || 'the file'} was changed`;
   }
   return at === bundle.length ? undefined : 'its files differ from its listing';
 }

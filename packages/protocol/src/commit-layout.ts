@@ -3,7 +3,13 @@
 
 /** Protobuf tags. */
 export const COMMIT = {
-  node: 10, number: 16, from: 24, until: 32, firstSequence: 40, record: 50, payloads: 58,
+  node: 10,
+  number: 16,
+  from: 24,
+  until: 32,
+  firstSequence: 40,
+  record: 50,
+  payloads: 58,
 } as const;
 
 const LENGTH_DELIMITED = 2;

@@ -17,13 +17,17 @@ const CHARACTERS_BEFORE = 24;
 const CHARACTERS_SHOWN = 80;
 
 /** The first few differing fields; none if the records are equal. Of records of two types only the type is named. */
-export function recordDifferences(first: HistoryRecord, second: HistoryRecord, shapes: Shapes,
-  names: NodeNames): FieldDifference[] {
+export function recordDifferences(
+  first: HistoryRecord,
+  second: HistoryRecord,
+  shapes: Shapes,
+  names: NodeNames,
+): FieldDifference[] {
   const types = { first: first.body.type, second: second.body.type };
   if (types.first !== types.second) return [{ field: 'type', ...types }];
   const [one, other] = [first, second].map((record) => {
     const { body, ...head } = recordToJson(record, shapes, names);
-    return { ...body as object, record: head };
+    return { ...(body as object), record: head };
   });
   return fieldDifferences(one, other);
 }
@@ -51,11 +55,14 @@ const isCollection = (value: Json | undefined): value is Readonly<Record<string,
 /** Both values as they are shown to users. */
 export function excerpts(first: Json | undefined, second: Json | undefined): Omit<FieldDifference, 'field'> {
   const [one = '', other = ''] = [first, second].map((value) =>
-    (value === undefined ? '(absent)' : JSON.stringify(value)));
+    value === undefined ? '(absent)' : JSON.stringify(value),
+  );
   let same = 0;
   while (same < one.length && one[same] === other[same]) same++;
   const from = Math.max(one.length, other.length) <= CHARACTERS_SHOWN ? 0 : Math.max(0, same - CHARACTERS_BEFORE);
-  const excerpt = (text: string): string => `${from > 0 ? '…' : ''}${text.slice(from, from + CHARACTERS_SHOWN)}${
-    text.length > from + CHARACTERS_SHOWN ? '…' : ''}`;
+  const excerpt = (text: string): string =>
+    `${from > 0 ? '…' : ''}${text.slice(from, from + CHARACTERS_SHOWN)}${
+      text.length > from + CHARACTERS_SHOWN ? '…' : ''
+    }`;
   return { first: excerpt(one), second: excerpt(other) };
 }

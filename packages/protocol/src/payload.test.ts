@@ -4,23 +4,50 @@ import { historyCodec } from './rooms.js';
 import { xxh32 } from './xxh32.js';
 
 const bytesOf = (length: number): Buffer => Buffer.from(Array.from({ length }, (_, at) => at * 7));
-const frame = (buffer: Buffer): object =>
-  ({ type: 'FrameCrossed', frame: { buffer, start: 0, end: buffer.length }, segments: 0, segmentBytes: 0,
-    sender: '' });
-const commitOf = (...bodies: object[]): Commit => ({ node: 'host1', number: 1, from: 0, until: 10,
-  records: bodies.map((body, index) => ({ kind: 'envelope', sequence: index + 1, at: 1, causeNode: 0, causeSequence: 0,
-    target: 1, arrivesAt: 20, body: body as AnyRecord })) });
+const frame = (buffer: Buffer): object => ({
+  type: 'FrameCrossed',
+  frame: { buffer, start: 0, end: buffer.length },
+  segments: 0,
+  segmentBytes: 0,
+  sender: '',
+});
+const commitOf = (...bodies: object[]): Commit => ({
+  node: 'host1',
+  number: 1,
+  from: 0,
+  until: 10,
+  records: bodies.map((body, index) => ({
+    kind: 'envelope',
+    sequence: index + 1,
+    at: 1,
+    causeNode: 0,
+    causeSequence: 0,
+    target: 1,
+    arrivesAt: 20,
+    body: body as AnyRecord,
+  })),
+});
 const linkOf = (bytes: Uint8Array): string => chainHash(genesisHash('host1'), bytes);
 
 // Digests computed by libxxhash.
-it.each([[0, 0x02cc5d05], [3, 0x14744175], [15, 0x8807d6b2], [16, 0xb59b7e13], [39, 0x16bf45bb], [1514, 0xcd474596]])(
-  'XXH32 of %i bytes equals the reference', (length, digest) => {
-    expect(xxh32(new DataView(Uint8Array.of(1, ...bytesOf(length)).buffer), 1, 1 + length)).toBe(digest);
-  });
+it.each([
+  [0, 0x02cc5d05],
+  [3, 0x14744175],
+  [15, 0x8807d6b2],
+  [16, 0xb59b7e13],
+  [39, 0x16bf45bb],
+  [1514, 0xcd474596],
+])('XXH32 of %i bytes equals the reference', (length, digest) => {
+  expect(xxh32(new DataView(Uint8Array.of(1, ...bytesOf(length)).buffer), 1, 1 + length)).toBe(digest);
+});
 
 describe('a commit with payloads', () => {
-  const commit = commitOf(frame(bytesOf(1514)), { type: 'TableSyncReturned', tables: [] },
-    { type: 'TableSyncAnswered', sync: 3, tables: [{ network: 'ü'.repeat(40) }] }, frame(bytesOf(42)));
+  const commit = commitOf(
+    frame(bytesOf(1514)),
+    { type: 'TableSyncReturned', tables: [] },
+    { type: 'TableSyncAnswered', sync: 3, tables: [{ network: 'ü'.repeat(40) }] },
+    frame(bytesOf(42)),
+  );
   const whole = historyCodec.encodeCommit(commit);
   const bare = historyCodec.encodeCommit(commit, false);
 
@@ -35,8 +62,9 @@ describe('a commit with payloads', () => {
   });
 
   it('has another link when one byte of a frame differs', () => {
-    const [one, other] = [bytesOf(99), bytesOf(99).fill(0, 50, 51)]
-      .map((bytes) => linkOf(historyCodec.encodeCommit(commitOf(frame(bytes)))));
+    const [one, other] = [bytesOf(99), bytesOf(99).fill(0, 50, 51)].map((bytes) =>
+      linkOf(historyCodec.encodeCommit(commitOf(frame(bytes)))),
+    );
     expect(one).not.toBe(other);
   });
 
@@ -49,7 +77,9 @@ describe('a commit with payloads', () => {
   });
 
   it('is flawed when a payload is damaged', () => {
-    expect(historyCodec.decodeCommit(Buffer.from(whole).fill(0, whole.length - 1)))
-      .toEqual({ ok: false, flaw: 'the payload of record 4 does not match its digest' });
+    expect(historyCodec.decodeCommit(Buffer.from(whole).fill(0, whole.length - 1))).toEqual({
+      ok: false,
+      flaw: 'the payload of record 4 does not match its digest',
+    });
   });
 });

@@ -14,8 +14,10 @@ const NO_BYTES = new Uint8Array(0);
 export function payloadOf(body: AnyRecord, { payload: field, fields }: RecordShape): FrameBytes | undefined {
   if (field === undefined) return undefined;
   const value: unknown = body[field as keyof AnyRecord];
-  const bytes = value instanceof Frame || fields[field] === 'frame' ? value as FrameBytes
-    : rangeOf(Buffer.from(JSON.stringify(value)));
+  const bytes =
+    value instanceof Frame || fields[field] === 'frame'
+      ? (value as FrameBytes)
+      : rangeOf(Buffer.from(JSON.stringify(value)));
   return bytes.end - bytes.start < PAYLOAD_BYTES_MIN ? undefined : bytes;
 }
 
@@ -25,8 +27,11 @@ export function digestOf(bytes: FrameBytes): number {
 }
 
 /** A body that was read without its payload, as `EnvelopeRecord.omitted` describes it. */
-export function withPlaceholder(body: AnyRecord, { payload: field, fields }: RecordShape, sizeBytes: number):
-AnyRecord {
+export function withPlaceholder(
+  body: AnyRecord,
+  { payload: field, fields }: RecordShape,
+  sizeBytes: number,
+): AnyRecord {
   if (field === undefined) throw new Flaw(`${body.type} has no payload: written by a newer version?`);
   return fields[field] === 'frame' ? { ...body, [field]: { buffer: NO_BYTES, start: 0, end: sizeBytes } } : body;
 }
@@ -34,7 +39,7 @@ AnyRecord {
 /** The body with a copy of `bytes` as its payload. */
 export function withPayload(body: AnyRecord, { payload: field, fields }: RecordShape, bytes: FrameBytes): AnyRecord {
   const copy = Buffer.from(bytes.buffer.subarray(bytes.start, bytes.end));
-  return { ...body, [field!]: fields[field!] === 'frame' ? rangeOf(copy) : JSON.parse(copy.toString()) as unknown };
+  return { ...body, [field!]: fields[field!] === 'frame' ? rangeOf(copy) : (JSON.parse(copy.toString()) as unknown) };
 }
 
 function rangeOf(buffer: Uint8Array): FrameBytes {

@@ -14,7 +14,7 @@ export function pythonRuntime(cutOffs: CutOffs): GuestRuntime {
   };
   return {
     programFor: (executable) =>
-      (executable.kind === 'named' && executable.name === 'python' && findPyodide() !== undefined ? python : undefined),
+      executable.kind === 'named' && executable.name === 'python' && findPyodide() !== undefined ? python : undefined,
     canFork: () => loaded?.hasThreads() !== true,
   };
 }

@@ -14,7 +14,7 @@ export const hasThreads = (): boolean => ThreadHandle.count > 0;
 
 /** Needs the package `pyodide`. */
 export function* run(sys: Sys, argv: readonly string[], cutOffs: CutOffs): Operation<number> {
-  const interpreter = python ??= loadInterpreter(findPyodide()!);
+  const interpreter = (python ??= loadInterpreter(findPyodide()!));
   if (typeof interpreter === 'string') {
     sys.stderr(`python: ${interpreter}\n`);
     return 126;

@@ -9,25 +9,42 @@ import type { RunStore } from '@netreel/run-store';
 import { ProcessPool } from './process/process-pool.js';
 import type { ScenarioRunner } from './task.js';
 
-export function localRunner(paths: Paths, parallel: number, store: RunStore | undefined,
-  signal: AbortSignal): ScenarioRunner {
+export function localRunner(
+  paths: Paths,
+  parallel: number,
+  store: RunStore | undefined,
+  signal: AbortSignal,
+): ScenarioRunner {
   const pool = new ProcessPool(parallel, process.env);
   const waiting: (() => void)[] = [];
   let submitted = 0;
   const run: ScenarioRunner['run'] = async (task, progress) => {
     signal.throwIfAborted();
-    const { outcome, packed } = await pool.use('local', (child) => child.execute({ task, paths,
-      files: bundlesOf(task), filesFolder: join(paths.runs, 'files'), forStore: store !== undefined },
-    progress, signal));
+    const { outcome, packed } = await pool.use('local', (child) =>
+      child.execute(
+        { task, paths, files: bundlesOf(task), filesFolder: join(paths.runs, 'files'), forStore: store !== undefined },
+        progress,
+        signal,
+      ),
+    );
     if (store === undefined || packed === undefined) return { outcome };
-    return store.upload(packed).then(() => ({ outcome, store: store.location }), ({ message }: Error) => {
-      progress({ type: 'notice', text: `the run was not stored: ${message}` });
-      return { outcome };
-    }).finally(() => rm(packed.file));
+    return store
+      .upload(packed)
+      .then(
+        () => ({ outcome, store: store.location }),
+        ({ message }: Error) => {
+          progress({ type: 'notice', text: `the run was not stored: ${message}` });
+          return { outcome };
+        },
+      )
+      .finally(() => rm(packed.file));
   };
   return {
     async run(task, progress) {
-      if (submitted++ >= parallel) await new Promise<void>((resolve) => { waiting.push(resolve); });
+      if (submitted++ >= parallel)
+        await new Promise<void>((resolve) => {
+          waiting.push(resolve);
+        });
       try {
         return await run(task, progress);
       } catch (error) {

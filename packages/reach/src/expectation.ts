@@ -14,15 +14,23 @@ export const probesPorts = (step: Step): boolean => step.kind === 'check' && ste
  * Judges each such step by a survey of the moment at which it ended. `isDisturbed`: a search has added faults, which
  * may stop or remove a sender or a target. That opens no port, so `unreachable` holds for them.
  */
-export function judgeReach(results: readonly StepResult[], survey: (at: SimTime, filter: ReachFilter) => Surveyed,
-  isDisturbed = false): Judgement[] {
-  return results.flatMap(({ step, index, endedAt }) => (step.kind === 'check' ? step.checks : []).flatMap((check) => {
-    if (check.reach === undefined) return [];
-    const name = `step ${index + 1}: ${check.name}`;
-    const detail = complaintOf(survey(endedAt, check.reach), check.reach, isDisturbed && !check.reach.isReachable);
-    return [detail === undefined ? { name, held: true, detail: '' }
-      : { name, held: false, kind: 'step', detail, at: endedAt }];
-  }));
+export function judgeReach(
+  results: readonly StepResult[],
+  survey: (at: SimTime, filter: ReachFilter) => Surveyed,
+  isDisturbed = false,
+): Judgement[] {
+  return results.flatMap(({ step, index, endedAt }) =>
+    (step.kind === 'check' ? step.checks : []).flatMap((check) => {
+      if (check.reach === undefined) return [];
+      const name = `step ${index + 1}: ${check.name}`;
+      const detail = complaintOf(survey(endedAt, check.reach), check.reach, isDisturbed && !check.reach.isReachable);
+      return [
+        detail === undefined
+          ? { name, held: true, detail: '' }
+          : { name, held: false, kind: 'step', detail, at: endedAt },
+      ];
+    }),
+  );
 }
 
 function complaintOf(surveyed: Surveyed, expected: ReachExpectation, mayBeGone: boolean): string | undefined {
@@ -44,8 +52,9 @@ function complaintAbout(target: string, { parties, cells }: Surveyed, expected: 
   // A service may lead to any of its tasks, so to reach it proves nothing about one of several.
   const isOtherwiseReached = ({ kind, name, aliases }: Party): boolean =>
     isReachable && kind === 'service' && name !== target && aliases.length > 1;
-  const owners = new Set(parties.filter((party) => isSelected(party, [target]) && !isOtherwiseReached(party))
-    .map(({ name }) => name));
+  const owners = new Set(
+    parties.filter((party) => isSelected(party, [target]) && !isOtherwiseReached(party)).map(({ name }) => name),
+  );
   const probed = cells.filter((cell) => owners.has(cell.to));
   // A service sends by its tasks, which its name selects too.
   const senders = parties.filter((party) => party.kind !== 'service' && isSelected(party, from));
@@ -65,7 +74,11 @@ function complaintAbout(target: string, { parties, cells }: Surveyed, expected: 
 
 function describe(cell: ReachCell): string {
   const { address, decidedBy } = cell.probes[0]!;
-  const [kind, verb] = cell.state === 'open' ? ['port open', 'reaches']
-    : cell.state === 'closed' ? ['port closed', 'does not reach'] : ['every probe was lost by chance', 'may reach'];
+  const [kind, verb] =
+    cell.state === 'open'
+      ? ['port open', 'reaches']
+      : cell.state === 'closed'
+        ? ['port closed', 'does not reach']
+        : ['every probe was lost by chance', 'may reach'];
   return `${kind}: ${cell.from} ${verb} ${cell.to} ${portLabel(cell)} at ${address} (${decidedBy})`;
 }

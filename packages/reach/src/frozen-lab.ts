@@ -13,7 +13,10 @@ export class FrozenLab {
   private readonly nobody: Operator = new RecordedOperator([], 0);
 
   /** The world is of no other use afterwards. */
-  constructor(private readonly world: World, readonly allNodes: ReadonlyMap<number, LiveNode>) {
+  constructor(
+    private readonly world: World,
+    readonly allNodes: ReadonlyMap<number, LiveNode>,
+  ) {
     this.lab = world.lab;
     const fold = liveLab(this.lab, allNodes);
     this.names = this.lab.nodes.map((_, node) => new Names(fold, node));
@@ -62,10 +65,17 @@ export class FrozenLab {
   act(node: number, action: () => void, afterNs = 0): void {
     const at = this.now + afterNs;
     let isDone = false;
-    this.world.machines[node]!.schedule(at, { outside: true, fire: () => {
-      isDone = true;
-      action();
-    } }, undefined);
+    this.world.machines[node]!.schedule(
+      at,
+      {
+        outside: true,
+        fire: () => {
+          isDone = true;
+          action();
+        },
+      },
+      undefined,
+    );
     this.world.planner.expects(node, at);
     while (!isDone) this.world.step(this.nobody);
   }

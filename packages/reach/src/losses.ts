@@ -25,9 +25,23 @@ export interface Loss {
 }
 
 /** Losses that follow from tables alone. Any other may spare the next packet. */
-const FINAL: ReadonlySet<DropReason> = new Set<DropReason>(['filtered', 'no-route', 'not-forwarding', 'martian',
-  'port-unreachable', 'protocol-unreachable', 'link-down', 'no-carrier', 'ttl-exceeded', 'no-real-server',
-  'no-tunnel-row', 'unknown-vni', 'no-association', 'not-encrypted', 'ipvlan-private']);
+const FINAL: ReadonlySet<DropReason> = new Set<DropReason>([
+  'filtered',
+  'no-route',
+  'not-forwarding',
+  'martian',
+  'port-unreachable',
+  'protocol-unreachable',
+  'link-down',
+  'no-carrier',
+  'ttl-exceeded',
+  'no-real-server',
+  'no-tunnel-row',
+  'unknown-vni',
+  'no-association',
+  'not-encrypted',
+  'ipvlan-private',
+]);
 
 const CERTAIN_PPM = 1_000_000;
 
@@ -54,8 +68,12 @@ export function watchLosses(lab: FrozenLab, current: () => PacketWatcher | undef
       dropped: (where, reason, frame, by) => {
         // Multicasts of NDP also reach the links that have IPv6 off.
         if (FLOOD_ENDS.has(reason) || reason === 'ipv6-off') return;
-        report(frame, reason === 'fault' ? lossByFault([...rules.values()].filter(dropsInside))
-          : { kind: kindOf(reason), describe: () => `${lab.placeName(node, where)}: ${by === '' ? reason : by}` });
+        report(
+          frame,
+          reason === 'fault'
+            ? lossByFault([...rules.values()].filter(dropsInside))
+            : { kind: kindOf(reason), describe: () => `${lab.placeName(node, where)}: ${by === '' ? reason : by}` },
+        );
       },
     });
   }
@@ -75,8 +93,14 @@ const dropsInside = ({ inside, effect }: FaultRule): boolean =>
 /** `rules`: those that may have caused the loss. */
 function lossByFault(rules: readonly (FaultRule | undefined)[]): Loss {
   // A rule with a count is gone after its last strike.
-  const isFinal = rules.length > 0 && rules.every((rule) => rule !== undefined && (!isAboutTraffic(rule)
-    || (rule.chancePpm >= CERTAIN_PPM && rule.count === 0 && ['loss', 'reset'].includes(rule.effect.kind))));
+  const isFinal =
+    rules.length > 0
+    && rules.every(
+      (rule) =>
+        rule !== undefined
+        && (!isAboutTraffic(rule)
+          || (rule.chancePpm >= CERTAIN_PPM && rule.count === 0 && ['loss', 'reset'].includes(rule.effect.kind))),
+    );
   const nameOf = (rule: FaultRule | undefined): string => (rule ? `fault ${describeFault(rule)}` : 'a fault');
   return { kind: isFinal ? 'final' : 'chance', describe: () => rules.map(nameOf).join(' or ') };
 }

@@ -76,9 +76,13 @@ export function reachChanges(first: ReachMatrix, second: ReachMatrix): ReachChan
   const earlier = new Map(first.cells.map((cell) => [keyOf(cell), cell]));
   const later = new Set(second.cells.map(keyOf));
   const changes: ReachChange[] = [
-    ...second.cells.map((cell) => ({ before: earlier.get(keyOf(cell))?.state ?? 'absent' as const, after: cell.state,
-      cell })),
-    ...first.cells.filter((cell) => !later.has(keyOf(cell)))
+    ...second.cells.map((cell) => ({
+      before: earlier.get(keyOf(cell))?.state ?? ('absent' as const),
+      after: cell.state,
+      cell,
+    })),
+    ...first.cells
+      .filter((cell) => !later.has(keyOf(cell)))
       .map((cell) => ({ before: cell.state, after: 'absent' as const, cell })),
   ];
   const closedIfAbsent = (state: ReachChange['before']): ReachState => (state === 'absent' ? 'closed' : state);

@@ -4,8 +4,19 @@
 import { HOST_NETNS } from '@netreel/host';
 import type { Address6Row, Kernel, LinkRow } from '@netreel/kernel';
 import { SECOND } from '@netreel/sim';
-import { type Address, IPV6_UNSPECIFIED, type Ipv4, type Ipv6, broadcastOf, inSubnet, inSubnet6, inZone,
-  isLinkLocalIpv6, lastOf6, withoutZone } from '@netreel/wire';
+import {
+  type Address,
+  IPV6_UNSPECIFIED,
+  type Ipv4,
+  type Ipv6,
+  broadcastOf,
+  inSubnet,
+  inSubnet6,
+  inZone,
+  isLinkLocalIpv6,
+  lastOf6,
+  withoutZone,
+} from '@netreel/wire';
 import type { FrozenLab } from './frozen-lab.js';
 import type { Destination } from './ports.js';
 
@@ -25,11 +36,16 @@ export class Neighbour {
   private readonly kernel: Kernel;
   private readonly nics: readonly LinkRow[];
 
-  constructor(private readonly lab: FrozenLab, router: number) {
+  constructor(
+    private readonly lab: FrozenLab,
+    router: number,
+  ) {
     const { kernel } = lab.nodes.get(router)!;
     this.kernel = kernel;
     this.nics = nicsOf(kernel);
-    lab.act(router, () => { for (const nic of this.nics) kernel.setLinkIpv6(nic, true); });
+    lab.act(router, () => {
+      for (const nic of this.nics) kernel.setLinkIpv6(nic, true);
+    });
     lab.act(router, NOTHING, DUPLICATE_DETECTION_NS);
   }
 
@@ -60,20 +76,27 @@ export class Neighbour {
 
   private throughHost({ index: link }: LinkRow, address: Ipv4, gateway: Ipv4): Approach {
     const route = { netns: HOST_NETNS, destination: address, prefix: 32, gateway, link };
-    return { address, via: gateway, setUp: () =>
-      (this.kernel.addRoute(route) === undefined ? () => this.kernel.deleteRoute(route) : NOTHING) };
+    return {
+      address,
+      via: gateway,
+      setUp: () => (this.kernel.addRoute(route) === undefined ? () => this.kernel.deleteRoute(route) : NOTHING),
+    };
   }
 
   private throughHost6(nic: LinkRow, address: Ipv6, { address: gateway, prefix }: Address6Row): Approach {
     const route = { netns: HOST_NETNS, destination: address, prefix: 128, gateway, link: nic.index };
-    return { address, via: gateway, setUp: () => {
-      const leave = this.join6(nic, gateway, prefix);
-      const isAdded = this.kernel.addRoute6(route) === undefined;
-      return () => {
-        if (isAdded) this.kernel.deleteRoute6({ ...route, gateway: IPV6_UNSPECIFIED });
-        leave();
-      };
-    } };
+    return {
+      address,
+      via: gateway,
+      setUp: () => {
+        const leave = this.join6(nic, gateway, prefix);
+        const isAdded = this.kernel.addRoute6(route) === undefined;
+        return () => {
+          if (isAdded) this.kernel.deleteRoute6({ ...route, gateway: IPV6_UNSPECIFIED });
+          leave();
+        };
+      },
+    };
   }
 
   /** Takes the last address of the subnet, which engines give out last. */
@@ -100,6 +123,7 @@ function isInSubnetOf({ addresses }: LinkRow, address: Ipv4): boolean {
 }
 
 function nicsOf(kernel: Kernel): LinkRow[] {
-  return (kernel.tables.netns.get(HOST_NETNS)?.links ?? []).map((index) => kernel.link(index)!)
+  return (kernel.tables.netns.get(HOST_NETNS)?.links ?? [])
+    .map((index) => kernel.link(index)!)
     .filter(({ kind }) => kind === 'nic');
 }

@@ -1,8 +1,19 @@
 // The ports of a packet, by which the packets of a probe are recognised wherever they are dropped.
 
 import type { FrameBytes } from '@netreel/sim';
-import { ETHERNET, ETHERTYPE, IPV4, IPV6, PROTOCOL, UDP, VXLAN, checkIpv4, checkIpv6, ipv4HeaderBytes,
-  read16 } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  IPV4,
+  IPV6,
+  PROTOCOL,
+  UDP,
+  VXLAN,
+  checkIpv4,
+  checkIpv6,
+  ipv4HeaderBytes,
+  read16,
+} from '@netreel/wire';
 
 /** The source and target port of the TCP or UDP packet in a frame or a bare datagram, inside any VXLAN tunnel. */
 export function portsOf({ buffer, start, end }: FrameBytes): readonly [number, number] | undefined {

@@ -28,7 +28,7 @@ export function residentsOf(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>):
     }
   }
   const router = [...nodes].find(([, live]) => live instanceof RouterNode)?.[0];
-  for (const kind of router === undefined ? [] : ['neighbour', 'outside'] as const) {
+  for (const kind of router === undefined ? [] : (['neighbour', 'outside'] as const)) {
     machines.push({ name: kind, kind, aliases: [], node: router!, netns: HOST_NETNS });
   }
   return [...withUniqueNames(containers, machines, lab), ...machines];
@@ -51,7 +51,11 @@ export function stoppedNames(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>,
 export const serviceOf = ({ container }: Resident): string | undefined => container?.spec.labels[SWARM_SERVICE];
 
 function containerResident(container: ContainerRow, node: number, host: string): Resident {
-  const { name: fullName, netns, spec: { labels } } = container;
+  const {
+    name: fullName,
+    netns,
+    spec: { labels },
+  } = container;
   const service = labels[SWARM_SERVICE];
   // A task is called SERVICE.SLOT.ID, or SERVICE.NODE.ID in a global service. The ids differ between runs.
   const slot = /\.(\d+)\.[^.]+$/.exec(fullName)?.[1];
@@ -64,17 +68,20 @@ function containerResident(container: ContainerRow, node: number, host: string):
 /** A container whose name is taken elsewhere is called `HOST/NAME`, or by its full name on one host. */
 function withUniqueNames(containers: readonly Resident[], machines: readonly Resident[], lab: LabSpec): Resident[] {
   const namesakes = new Map<string, Resident[]>();
-  for (const each of [...containers, ...machines]) namesakes.set(each.name, [...namesakes.get(each.name) ?? [], each]);
+  for (const each of [...containers, ...machines])
+    namesakes.set(each.name, [...(namesakes.get(each.name) ?? []), each]);
   const services = new Set(containers.map(serviceOf));
-  return containers.map((each) => {
-    const others = namesakes.get(each.name)!.filter((other) => other !== each);
-    if (others.length === 0 && !services.has(each.name)) return each;
-    const isTwin = others.some(({ kind, node }) => kind === 'container' && node === each.node);
-    const name = `${lab.nodes[each.node]!.name}/${isTwin ? each.container!.name : each.name}`;
-    const isMachineName = machines.some((machine) => machine.name === each.name);
-    const aliases = each.aliases.filter((alias) => alias !== name);
-    return { ...each, name, aliases: isMachineName ? aliases : [each.name, ...aliases] };
-  }).sort((a, b) => compareNames(a.name, b.name));
+  return containers
+    .map((each) => {
+      const others = namesakes.get(each.name)!.filter((other) => other !== each);
+      if (others.length === 0 && !services.has(each.name)) return each;
+      const isTwin = others.some(({ kind, node }) => kind === 'container' && node === each.node);
+      const name = `${lab.nodes[each.node]!.name}/${isTwin ? each.container!.name : each.name}`;
+      const isMachineName = machines.some((machine) => machine.name === each.name);
+      const aliases = each.aliases.filter((alias) => alias !== name);
+      return { ...each, name, aliases: isMachineName ? aliases : [each.name, ...aliases] };
+    })
+    .sort((a, b) => compareNames(a.name, b.name));
 }
 
 /** Orders `web.2` before `web.10`. */

@@ -1,7 +1,14 @@
 // The listening ports of a lab, and the addresses at which each of them might answer.
 
-import { EMBEDDED_DNS, HOST_NETNS, type HostNode, OUTSIDE_ADDRESS, type RouterNode, isProxy,
-  meshPorts } from '@netreel/host';
+import {
+  EMBEDDED_DNS,
+  HOST_NETNS,
+  type HostNode,
+  OUTSIDE_ADDRESS,
+  type RouterNode,
+  isProxy,
+  meshPorts,
+} from '@netreel/host';
 import type { Kernel, LinkRow, ListeningSocket, RuleRow } from '@netreel/kernel';
 import { liveNames, serviceRecordOf } from '@netreel/networkdb';
 import { type Address, isLinkLocalIpv6 } from '@netreel/wire';
@@ -39,30 +46,43 @@ export function listeningPorts(residents: readonly Resident[], nodes: ProbedNode
   const services = servicePorts(ports, nodes);
   for (const each of ports) each.destinations.push(...publishedAs(each, nodes));
   // The engine holds each port of the routing mesh with a socket at which it never accepts.
-  const mesh = new Set(services.flatMap(({ protocol, destinations }) =>
-    destinations.filter(({ link }) => link !== undefined).map(({ port }) => `${port}/${protocol}`)));
-  return [...services,
-    ...ports.filter(({ owner, port, protocol }) => owner.kind !== 'host' || !mesh.has(`${port}/${protocol}`))];
+  const mesh = new Set(
+    services.flatMap(({ protocol, destinations }) =>
+      destinations.filter(({ link }) => link !== undefined).map(({ port }) => `${port}/${protocol}`),
+    ),
+  );
+  return [
+    ...services,
+    ...ports.filter(({ owner, port, protocol }) => owner.kind !== 'host' || !mesh.has(`${port}/${protocol}`)),
+  ];
 }
 
 /** Where the user's DNAT and REDIRECT rules take packets on. Only a probe can tell to which of `ports` they lead. */
-export function translatedPorts(nodes: ProbedNodes, ports: readonly ListeningPort[]):
-(Destination & Pick<ListeningPort, 'protocol'>)[] {
+export function translatedPorts(
+  nodes: ProbedNodes,
+  ports: readonly ListeningPort[],
+): (Destination & Pick<ListeningPort, 'protocol'>)[] {
   const listening = [...new Set(ports.map(({ port }) => port))];
-  return [...nodes].flatMap(([node, { kernel }]) => [...kernel.tables.filters].flatMap(([netns, { tables }]) => {
-    const rules = [...tables.values()].flatMap((chains) => [...chains.values()]).flatMap((chain) => chain.rules)
-      .filter(({ typed, jump }) => typed && (jump === 'DNAT' || jump === 'REDIRECT'));
-    return [...new Set(rules.flatMap((rule) => portsToTry(rule, listening)))]
-      .flatMap((port) => addressesOf(kernel, node, netns, port))
-      .flatMap((destination) => (['tcp', 'udp'] as const).map((protocol) => ({ ...destination, protocol })));
-  }));
+  return [...nodes].flatMap(([node, { kernel }]) =>
+    [...kernel.tables.filters].flatMap(([netns, { tables }]) => {
+      const rules = [...tables.values()]
+        .flatMap((chains) => [...chains.values()])
+        .flatMap((chain) => chain.rules)
+        .filter(({ typed, jump }) => typed && (jump === 'DNAT' || jump === 'REDIRECT'));
+      return [...new Set(rules.flatMap((rule) => portsToTry(rule, listening)))]
+        .flatMap((port) => addressesOf(kernel, node, netns, port))
+        .flatMap((destination) => (['tcp', 'udp'] as const).map((protocol) => ({ ...destination, protocol })));
+    }),
+  );
 }
 
 /** A rule for several ports either keeps the packet's port, or takes them all to the same one. */
 function portsToTry({ matches }: RuleRow, listening: readonly number[]): number[] {
   const ranges = matches.flatMap(({ test, not }) =>
-    (test.kind === 'ports' && test.side !== 'source' && !not ? test.ranges : []));
-  return ranges.length === 0 ? [...listening]
+    test.kind === 'ports' && test.side !== 'source' && !not ? test.ranges : [],
+  );
+  return ranges.length === 0
+    ? [...listening]
     : ranges.flatMap(([first, last]) => [first, ...listening.filter((port) => port >= first && port <= last)]);
 }
 
@@ -86,8 +106,11 @@ function portsOf(resident: Resident, residents: readonly Resident[], live: HostN
 }
 
 /** Which of the residents of one namespace owns a socket; none if it is a proxy's. */
-function ownerAmong(mates: readonly Resident[], live: HostNode | RouterNode, socket: ListeningSocket):
-Resident | undefined {
+function ownerAmong(
+  mates: readonly Resident[],
+  live: HostNode | RouterNode,
+  socket: ListeningSocket,
+): Resident | undefined {
   if (mates.length === 1 && mates[0]!.kind === 'container') return mates[0];
   const owner = live.processes.ownerOf(socket);
   if (owner !== undefined && isProxy(owner.argv)) return undefined;
@@ -97,11 +120,15 @@ Resident | undefined {
 function addressesOf(kernel: Kernel, node: number, netns: string, port: number): Destination[] {
   const links = (kernel.tables.netns.get(netns)?.links ?? []).map((index) => kernel.link(index)!);
   // A container's link-local address reaches nobody whom its other addresses do not.
-  const addresses = links.flatMap((link) => [...link.addresses, ...link.addresses6]
-    .filter(({ address }) => typeof address === 'number' || !isLinkLocalIpv6(address) || link.kind === 'nic')
-    .map(({ address, prefix }) => ({ address, prefix, port, node, link, backends: 1 })));
-  return [...addresses.filter(({ link }) => link.kind !== 'loopback'),
-    ...addresses.filter(({ link }) => link.kind === 'loopback')];
+  const addresses = links.flatMap((link) =>
+    [...link.addresses, ...link.addresses6]
+      .filter(({ address }) => typeof address === 'number' || !isLinkLocalIpv6(address) || link.kind === 'nic')
+      .map(({ address, prefix }) => ({ address, prefix, port, node, link, backends: 1 })),
+  );
+  return [
+    ...addresses.filter(({ link }) => link.kind !== 'loopback'),
+    ...addresses.filter(({ link }) => link.kind === 'loopback'),
+  ];
 }
 
 /** The host's addresses of a binding's family, at each host port that is published for a container's port. */
@@ -110,11 +137,16 @@ function publishedAs({ owner, protocol, port }: ListeningPort, nodes: ProbedNode
   const live = nodes.get(node)!;
   if (container === undefined || !('dockerd' in live)) return [];
   // With `--network container:NAME` the ports are published by the other container.
-  const bindings = [...live.tables.engine.containers.values()].filter((row) => row.netns === netns)
-    .flatMap(({ endpoints }) => endpoints).flatMap(({ published }) => published)
+  const bindings = [...live.tables.engine.containers.values()]
+    .filter((row) => row.netns === netns)
+    .flatMap(({ endpoints }) => endpoints)
+    .flatMap(({ published }) => published)
     .filter((each) => each.port === port && each.protocol === protocol && each.hostPort > 0);
-  return bindings.flatMap(({ hostAddress, hostPort }) => addressesOf(live.kernel, node, HOST_NETNS, hostPort)
-    .filter(({ address }) => (typeof address === 'string') === hostAddress.includes(':')));
+  return bindings.flatMap(({ hostAddress, hostPort }) =>
+    addressesOf(live.kernel, node, HOST_NETNS, hostPort).filter(
+      ({ address }) => (typeof address === 'string') === hostAddress.includes(':'),
+    ),
+  );
 }
 
 /** One port of a service for each port at which a task listens, with the service's virtual addresses and mesh ports. */
@@ -123,7 +155,7 @@ function servicePorts(ports: readonly ListeningPort[], nodes: ProbedNodes): List
   for (const each of ports) {
     const service = serviceOf(each.owner as Resident);
     const key = `${service} ${each.port}/${each.protocol}`;
-    if (service !== undefined) byService.set(key, [...byService.get(key) ?? [], each]);
+    if (service !== undefined) byService.set(key, [...(byService.get(key) ?? []), each]);
   }
   const parties = new Map<string, Party>();
   return [...byService.values()].flatMap((tasks) => {
@@ -159,7 +191,8 @@ function balancedAddresses(tasks: readonly ListeningPort[], nodes: ProbedNodes):
       }
     }
   }
-  const mesh = [...nodes].filter(([, live]) => 'dockerd' in live).flatMap(([node, { kernel }]) =>
-    [...published].flatMap((each) => addressesOf(kernel, node, HOST_NETNS, each)));
+  const mesh = [...nodes]
+    .filter(([, live]) => 'dockerd' in live)
+    .flatMap(([node, { kernel }]) => [...published].flatMap((each) => addressesOf(kernel, node, HOST_NETNS, each)));
   return [...virtual.values(), ...mesh].map((destination) => ({ ...destination, backends }));
 }

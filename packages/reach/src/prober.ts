@@ -1,8 +1,17 @@
 // Sends one probe at a time through a frozen lab. A probe is a TCP connection or a UDP datagram that carries a token;
 // it has reached a port when that port's socket reads the token.
 
-import { type Errno, type ListeningSocket, type Path, ROUTE_TABLES, type SocketFactory, type StreamSocket,
-  type TcpSocket, type UdpSocket, formatTable } from '@netreel/kernel';
+import {
+  type Errno,
+  type ListeningSocket,
+  type Path,
+  ROUTE_TABLES,
+  type SocketFactory,
+  type StreamSocket,
+  type TcpSocket,
+  type UdpSocket,
+  formatTable,
+} from '@netreel/kernel';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import { type Address, formatAddress, isUnspecified, read32, write32 } from '@netreel/wire';
 import type { FrozenLab } from './frozen-lab.js';
@@ -39,8 +48,12 @@ const MAGIC = 0x4e52_5042;
 const TOKEN_BYTES = 8;
 
 const ERRORS: Partial<Record<Errno, string>> = {
-  ECONNREFUSED: 'connection refused', ECONNRESET: 'connection reset', ENETUNREACH: 'no route to the network',
-  EHOSTUNREACH: 'no route to the host', ETIMEDOUT: 'no answer', EADDRNOTAVAIL: 'no address to send from',
+  ECONNREFUSED: 'connection refused',
+  ECONNRESET: 'connection reset',
+  ENETUNREACH: 'no route to the network',
+  EHOSTUNREACH: 'no route to the host',
+  ETIMEDOUT: 'no answer',
+  EADDRNOTAVAIL: 'no address to send from',
 };
 
 export class Prober {
@@ -48,7 +61,10 @@ export class Prober {
   private attempts = 0;
 
   /** Reads at `sockets` in place of their programs. */
-  constructor(private readonly lab: FrozenLab, sockets: Iterable<ListeningSocket>) {
+  constructor(
+    private readonly lab: FrozenLab,
+    sockets: Iterable<ListeningSocket>,
+  ) {
     watchLosses(lab, () => this.attempt);
     for (const socket of sockets) socket.onReadable = () => this.serve(socket);
   }
@@ -65,10 +81,14 @@ export class Prober {
     const { lab } = this;
     const attempt = new Attempt(lab, ++this.attempts);
     const at = lab.now + afterNs;
-    lab.act(probe.node, () => {
-      this.attempt = attempt;
-      attempt.start(lab.nodes.get(probe.node)!.kernel.sockets(probe.netns), probe, at);
-    }, afterNs);
+    lab.act(
+      probe.node,
+      () => {
+        this.attempt = attempt;
+        attempt.start(lab.nodes.get(probe.node)!.kernel.sockets(probe.netns), probe, at);
+      },
+      afterNs,
+    );
     while (!attempt.isOver && lab.step(attempt.deadline));
     this.attempt = undefined;
     lab.act(probe.node, () => attempt.close());
@@ -116,7 +136,10 @@ class Attempt implements PacketWatcher {
   private lastLoss: Loss | undefined = undefined;
   private chanceLoss: Loss | undefined = undefined;
 
-  constructor(private readonly lab: FrozenLab, readonly number: number) {}
+  constructor(
+    private readonly lab: FrozenLab,
+    readonly number: number,
+  ) {}
 
   get port(): number {
     return this.socket?.localPort ?? 0;
@@ -132,7 +155,7 @@ class Attempt implements PacketWatcher {
     const token = new Uint8Array(TOKEN_BYTES);
     write32(token, 0, MAGIC);
     write32(token, 4, this.number);
-    const socket = this.socket = protocol === 'tcp' ? sockets.tcp() : sockets.udp();
+    const socket = (this.socket = protocol === 'tcp' ? sockets.tcp() : sockets.udp());
     const refusal = (source === undefined ? undefined : socket.bind(source, 0)) ?? socket.connect(address, port);
     if (refusal !== undefined) this.fail(refusal);
     else if ('sendTo' in socket) this.fail(socket.sendTo(address, port, token));
@@ -184,7 +207,7 @@ class Attempt implements PacketWatcher {
     if (ownLoss?.kind === 'final') return { state: 'closed', decidedBy: ownLoss.describe() };
     if (chanceLoss !== undefined) return { state: 'unknown', decidedBy: chanceLoss.describe() };
     // An address stays unresolved because its ARP requests were dropped, or because nobody has it.
-    const loss = ownLoss !== undefined || error === undefined ? lastLoss ?? ownLoss : undefined;
+    const loss = ownLoss !== undefined || error === undefined ? (lastLoss ?? ownLoss) : undefined;
     return { state: 'closed', decidedBy: loss?.describe() ?? error ?? 'no answer' };
   }
 }
@@ -193,7 +216,12 @@ class Attempt implements PacketWatcher {
 function describePath(path: Path<Address> | undefined): string {
   if (path?.route === undefined) return path?.kind === 'local' ? 'local address' : 'on the link';
   const { route, link } = path;
-  return ['route', route.prefix === 0 ? 'default' : `${formatAddress(route.destination)}/${route.prefix}`,
-    ...isUnspecified(route.gateway) ? [] : ['via', formatAddress(route.gateway)], 'dev', link!.name,
-    ...'table' in route && route.table !== ROUTE_TABLES.main ? ['table', formatTable(route.table)] : []].join(' ');
+  return [
+    'route',
+    route.prefix === 0 ? 'default' : `${formatAddress(route.destination)}/${route.prefix}`,
+    ...(isUnspecified(route.gateway) ? [] : ['via', formatAddress(route.gateway)]),
+    'dev',
+    link!.name,
+    ...('table' in route && route.table !== ROUTE_TABLES.main ? ['table', formatTable(route.table)] : []),
+  ].join(' ');
 }

@@ -3,12 +3,26 @@
 
 import { HOST_NETNS, type LiveNode, OUTSIDE_ADDRESS } from '@netreel/host';
 import type { ListeningSocket } from '@netreel/kernel';
-import { type Address, IPV6_LOOPBACK, formatAddress, inSubnet, isLinkLocalIpv6, isLoopbackIpv4,
-  withoutZone } from '@netreel/wire';
+import {
+  type Address,
+  IPV6_LOOPBACK,
+  formatAddress,
+  inSubnet,
+  isLinkLocalIpv6,
+  isLoopbackIpv4,
+  withoutZone,
+} from '@netreel/wire';
 import type { World } from '@netreel/world';
 import { FrozenLab } from './frozen-lab.js';
-import { type Party, type ProbeResult, type ReachCell, type ReachFilter, type ReachMatrix, type ReachState,
-  isSelected } from './matrix.js';
+import {
+  type Party,
+  type ProbeResult,
+  type ReachCell,
+  type ReachFilter,
+  type ReachMatrix,
+  type ReachState,
+  isSelected,
+} from './matrix.js';
 import { type Approach, Neighbour } from './neighbour.js';
 import { type Resident, residentsOf, stoppedNames } from './parties.js';
 import { type Destination, type ListeningPort, listeningPorts, translatedPorts } from './ports.js';
@@ -23,20 +37,32 @@ type Results = Record<Family, ProbeResult[]>;
 const RANK: Record<ReachState, number> = { open: 0, unknown: 1, closed: 2 };
 
 /** Surveys the lab as it is now. The world is of no other use afterwards. */
-export function surveyReach(world: World, nodes: ReadonlyMap<number, LiveNode>, filter: ReachFilter = {}):
-Omit<ReachMatrix, 'at'> {
+export function surveyReach(
+  world: World,
+  nodes: ReadonlyMap<number, LiveNode>,
+  filter: ReachFilter = {},
+): Omit<ReachMatrix, 'at'> {
   const lab = new FrozenLab(world, nodes);
   const survey = new Survey(lab, filter);
   lab.renewNeighbours();
   // The neighbour changes the router, which the probes of all others cross.
   const senders = survey.residents.filter((each) => isSelected(each, filter.from));
-  const cells = new Map([...senders].sort((a, b) => Number(a.kind === 'neighbour') - Number(b.kind === 'neighbour'))
-    .map((sender) => [sender, survey.cellsOf(sender)]));
+  const cells = new Map(
+    [...senders]
+      .sort((a, b) => Number(a.kind === 'neighbour') - Number(b.kind === 'neighbour'))
+      .map((sender) => [sender, survey.cellsOf(sender)]),
+  );
   const services = survey.ports.map(({ owner }) => owner).filter(({ kind }) => kind === 'service');
-  const parties = [...new Set<Party>([...services, ...survey.residents])]
-    .map(({ name, kind, aliases }) => ({ name, kind, aliases }));
-  return { parties, cells: senders.flatMap((sender) => cells.get(sender)!),
-    stopped: stoppedNames(lab.lab, nodes, parties) };
+  const parties = [...new Set<Party>([...services, ...survey.residents])].map(({ name, kind, aliases }) => ({
+    name,
+    kind,
+    aliases,
+  }));
+  return {
+    parties,
+    cells: senders.flatMap((sender) => cells.get(sender)!),
+    stopped: stoppedNames(lab.lab, nodes, parties),
+  };
 }
 
 class Survey {
@@ -51,18 +77,27 @@ class Survey {
   /** The present sender's probes, by protocol, address, port and gateway. */
   private readonly outcomes = new Map<string, ProbeOutcome>();
 
-  constructor(private readonly lab: FrozenLab, { to, port, protocol }: ReachFilter) {
+  constructor(
+    private readonly lab: FrozenLab,
+    { to, port, protocol }: ReachFilter,
+  ) {
     this.residents = residentsOf(lab.lab, lab.nodes);
     this.ports = listeningPorts(this.residents, lab.nodes);
-    this.wanted = this.ports.filter((each) => isSelected(each.owner, to) && (port ?? each.port) === each.port
-      && (protocol ?? each.protocol) === each.protocol);
+    this.wanted = this.ports.filter(
+      (each) =>
+        isSelected(each.owner, to)
+        && (port ?? each.port) === each.port
+        && (protocol ?? each.protocol) === each.protocol,
+    );
     this.translated = translatedPorts(lab.nodes, this.ports);
     const own = this.ports.filter(({ owner }) => owner.kind !== 'service');
     for (const each of own) for (const socket of each.sockets) this.bySocket.set(socket, each);
     this.prober = new Prober(lab, this.bySocket.keys());
     for (const { owner, sockets } of own) {
       if (sockets.some((socket) => socket.readable())) {
-        lab.act((owner as Resident).node, () => { for (const socket of sockets) this.prober.serve(socket); });
+        lab.act((owner as Resident).node, () => {
+          for (const socket of sockets) this.prober.serve(socket);
+        });
       }
     }
   }
@@ -83,11 +118,14 @@ class Survey {
     for (const [target, { ipv4, ipv6 }] of results) {
       if (ipv4.length + ipv6.length === 0) ipv4.push(withoutAddress(target));
     }
-    return [...results].flatMap(([{ owner, protocol, port }, byFamily]) => (['ipv4', 'ipv6'] as const)
-      .filter((family) => byFamily[family].length > 0).map((family) => {
-        const probes = byFamily[family].sort((a, b) => RANK[a.state] - RANK[b.state]);
-        return { from: sender.name, to: owner.name, protocol, port, family, state: probes[0]!.state, probes };
-      }));
+    return [...results].flatMap(([{ owner, protocol, port }, byFamily]) =>
+      (['ipv4', 'ipv6'] as const)
+        .filter((family) => byFamily[family].length > 0)
+        .map((family) => {
+          const probes = byFamily[family].sort((a, b) => RANK[a.state] - RANK[b.state]);
+          return { from: sender.name, to: owner.name, protocol, port, family, state: probes[0]!.state, probes };
+        }),
+    );
   }
 
   /** Tries the port's destinations until one of each family is open. */
@@ -99,8 +137,10 @@ class Survey {
       for (const [address, { state, reached, decidedBy }] of this.probe(sender, target.protocol, destination)) {
         // Hosts use the same private addresses, so a probe may arrive at somebody else.
         const other = reached !== undefined && !target.sockets.includes(reached) && this.bySocket.get(reached)!;
-        const result: ProbeResult = other === false ? { address, state, decidedBy }
-          : { address, state: 'closed', decidedBy: `the address leads to ${other.owner.name}` };
+        const result: ProbeResult =
+          other === false
+            ? { address, state, decidedBy }
+            : { address, state: 'closed', decidedBy: `the address leads to ${other.owner.name}` };
         if (!known.some((each) => each.address === address && each.decidedBy === result.decidedBy)) known.push(result);
       }
     }
@@ -110,8 +150,10 @@ class Survey {
   /** A container's address on a network of the sender's says most about why a port is closed. */
   private nearestFirst({ node, netns }: Resident, destinations: readonly Destination[]): readonly Destination[] {
     const { routes } = this.lab.nodes.get(node)!.kernel.tables.netns.get(netns)!;
-    const isNear = ({ address, link }: Destination): boolean => typeof address === 'number'
-      && link?.netns !== HOST_NETNS && link?.kind !== 'loopback'
+    const isNear = ({ address, link }: Destination): boolean =>
+      typeof address === 'number'
+      && link?.netns !== HOST_NETNS
+      && link?.kind !== 'loopback'
       && routes.some(({ destination, prefix, gateway }) => gateway === 0 && inSubnet(address, destination, prefix));
     return [...destinations.filter(isNear), ...destinations.filter((each) => !isNear(each))];
   }
@@ -126,7 +168,8 @@ class Survey {
     }
     if (kind === 'neighbour') {
       return this.neighbour!.approaches(destination).map((approach) =>
-        this.send({ ...probe, address: approach.address }, destination, approach));
+        this.send({ ...probe, address: approach.address }, destination, approach),
+      );
     }
     if (typeof address === 'number') {
       return [this.send(kind === 'outside' ? { ...probe, source: OUTSIDE_ADDRESS } : probe, destination)];
@@ -140,7 +183,10 @@ class Survey {
     let outcome = this.outcomes.get(key);
     if (outcome === undefined) {
       let undo: (() => void) | undefined;
-      if (approach !== undefined) this.lab.act(probe.node, () => { undo = approach.setUp(); });
+      if (approach !== undefined)
+        this.lab.act(probe.node, () => {
+          undo = approach.setUp();
+        });
       outcome = this.prober.send(probe);
       // A load balancer takes its tasks in turn, and some may be cut off.
       for (let turn = 1; turn < backends && outcome.state !== 'open'; turn++) {
@@ -156,8 +202,11 @@ class Survey {
 
 /** The result for a port that has no address for the sender to try, as in a container on network `none`. */
 function withoutAddress({ destinations: [first], port }: ListeningPort): ProbeResult {
-  return { address: formatEndpoint(first?.address ?? 0, port), state: 'closed',
-    decidedBy: 'it has no address that the sender can use' };
+  return {
+    address: formatEndpoint(first?.address ?? 0, port),
+    state: 'closed',
+    decidedBy: 'it has no address that the sender can use',
+  };
 }
 
 const isNotOpen = ({ state }: ProbeResult): boolean => state !== 'open';

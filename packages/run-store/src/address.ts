@@ -22,16 +22,27 @@ export function storeAddress(text: string, environment = process.env): S3Address
   if (text.includes('@')) throw wrong('credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY');
   const [, bucket, path = '', query] = /^s3:\/\/([\w.-]+)(\/[^?]*)?(\?.*)?$/i.exec(text) ?? [];
   if (bucket === undefined) throw wrong(FORMS);
-  const { endpoint = environment['AWS_ENDPOINT_URL_S3'] || environment['AWS_ENDPOINT_URL'] || undefined, region,
-    ...others } = Object.fromEntries(new URLSearchParams(query));
+  const {
+    endpoint = environment['AWS_ENDPOINT_URL_S3'] || environment['AWS_ENDPOINT_URL'] || undefined,
+    region,
+    ...others
+  } = Object.fromEntries(new URLSearchParams(query));
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw wrong(`unknown parameter ${JSON.stringify(unknown)}; ${FORMS}`);
   if (endpoint !== undefined && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
     throw wrong('the endpoint must be an http:// or https:// URL');
   }
-  const prefix = path.split('/').filter((part) => part !== '').map((part) => `${part}/`).join('');
-  return { bucket, prefix, endpoint,
-    region: region || environment['AWS_REGION'] || environment['AWS_DEFAULT_REGION'] || undefined };
+  const prefix = path
+    .split('/')
+    .filter((part) => part !== '')
+    .map((part) => `${part}/`)
+    .join('');
+  return {
+    bucket,
+    prefix,
+    endpoint,
+    region: region || environment['AWS_REGION'] || environment['AWS_DEFAULT_REGION'] || undefined,
+  };
 }
 
 const wrong = (reason: string): UserError => new UserError(EXIT.wrong, `--store: ${reason}`);

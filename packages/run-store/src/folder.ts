@@ -10,13 +10,15 @@ import type { ObjectStore } from './object-store.js';
 export function folderStore(folder: string): ObjectStore {
   return {
     async list() {
-      const entries = await Promise.all((await readdir(folder)).map(async (name) => {
-        const file = await stat(join(folder, name)).catch(ignoreMissing);
-        return file?.isFile() === true ? [{ name, bytes: file.size, modifiedMs: file.mtimeMs }] : [];
-      }));
+      const entries = await Promise.all(
+        (await readdir(folder)).map(async (name) => {
+          const file = await stat(join(folder, name)).catch(ignoreMissing);
+          return file?.isFile() === true ? [{ name, bytes: file.size, modifiedMs: file.mtimeMs }] : [];
+        }),
+      );
       return entries.flat();
     },
-    has: async (name) => await stat(join(folder, name)).catch(ignoreMissing) !== undefined,
+    has: async (name) => (await stat(join(folder, name)).catch(ignoreMissing)) !== undefined,
     async write(name, content) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       // A store that Netreel makes is private. In one that the user made, whoever may list the files may read them.

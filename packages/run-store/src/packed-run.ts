@@ -34,7 +34,7 @@ export async function unpackRun(file: string, run: string, runsFolder: string, s
   try {
     const [manifest] = await reel.runs();
     if (manifest?.run !== run) throw new JournalFault('damaged', `${run}.reel does not hold the run ${run}`);
-    if (await reel.summary(run) === undefined) throw new JournalFault('damaged', `${run}.reel is truncated`);
+    if ((await reel.summary(run)) === undefined) throw new JournalFault('damaged', `${run}.reel is truncated`);
     await copyRun(reel, draft, run);
     await copyBundles(draft, journal, manifest);
   } finally {

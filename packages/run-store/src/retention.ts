@@ -18,8 +18,8 @@ export function expiredRuns<T extends RunEntry>(runs: readonly T[], retention: R
   const { maxAgeMs = Infinity, maxRuns = Infinity, maxBytes = Infinity } = retention;
   let remainingBytes = runs.reduce((sum, { bytes }) => sum + bytes, 0);
   return runs.filter(({ createdAt, bytes }, index) => {
-    const isExpired = nowMs - Date.parse(createdAt) >= maxAgeMs || runs.length - index > maxRuns
-      || remainingBytes > maxBytes;
+    const isExpired =
+      nowMs - Date.parse(createdAt) >= maxAgeMs || runs.length - index > maxRuns || remainingBytes > maxBytes;
     if (isExpired) remainingBytes -= bytes;
     return isExpired;
   });

@@ -15,8 +15,18 @@ describe('a store', () => {
     store = await RunStore.openForWriting(folder);
     const journal = fileJournal(join(folder, 'from'));
     for (const run of ['a', 'b']) {
-      await journal.create({ run, name: run, createdAt: '2024-01-01T00:00:00Z', codeVersion: '1', schemaVersion: '1',
-        nodeVersion: 'v20', lab: {}, scenario: '', seed: 1, mode: 'embedded' });
+      await journal.create({
+        run,
+        name: run,
+        createdAt: '2024-01-01T00:00:00Z',
+        codeVersion: '1',
+        schemaVersion: '1',
+        nodeVersion: 'v20',
+        lab: {},
+        scenario: '',
+        seed: 1,
+        mode: 'embedded',
+      });
       await journal.finish(run, { verdict: 'held' });
       await store.upload(await packRun(join(folder, 'from'), run, join(folder, 'from', run)));
     }
@@ -61,21 +71,40 @@ describe('a store', () => {
   });
 });
 
-it.each([[{}, ''], [{ maxAgeMs: 9 }, 'ab'], [{ maxRuns: 3 }, 'a'], [{ maxBytes: 20 }, 'ab'], [{ maxBytes: 19 }, 'abc'],
-  [{ maxRuns: 3, maxBytes: 20, maxAgeMs: 99 }, 'ab']])('retention %j expires "%s"', (retention, expired) => {
+it.each([
+  [{}, ''],
+  [{ maxAgeMs: 9 }, 'ab'],
+  [{ maxRuns: 3 }, 'a'],
+  [{ maxBytes: 20 }, 'ab'],
+  [{ maxBytes: 19 }, 'abc'],
+  [{ maxRuns: 3, maxBytes: 20, maxAgeMs: 99 }, 'ab'],
+])('retention %j expires "%s"', (retention, expired) => {
   const runs = [...'abcd'].map((run, ms) => ({ run, bytes: 10, createdAt: new Date(ms).toISOString() }));
-  expect(expiredRuns(runs, retention, 10).map(({ run }) => run).join('')).toBe(expired);
+  expect(
+    expiredRuns(runs, retention, 10)
+      .map(({ run }) => run)
+      .join(''),
+  ).toBe(expired);
 });
 
 describe('the address of a store', () => {
   it('takes what the URL leaves open from the environment', () => {
-    expect(storeAddress('s3://b/x//y/?region=r', { AWS_ENDPOINT_URL: 'http://s3.test', AWS_REGION: 'other' }))
-      .toEqual({ bucket: 'b', prefix: 'x/y/', endpoint: 'http://s3.test', region: 'r' });
+    expect(storeAddress('s3://b/x//y/?region=r', { AWS_ENDPOINT_URL: 'http://s3.test', AWS_REGION: 'other' })).toEqual({
+      bucket: 'b',
+      prefix: 'x/y/',
+      endpoint: 'http://s3.test',
+      region: 'r',
+    });
   });
 
-  it.each([['', /empty/], ['gs://b', /expected a folder/], ['s3:/b', /expected a folder/],
-    ['s3://id:hidden@b', /^(?!.*hidden).*AWS_ACCESS_KEY_ID/], ['s3://b?endpont=x', /unknown parameter "endpont"/],
-    ['s3://b?endpoint=s3.test:9000', /http:/]])('refuses "%s"', (text, message) => {
+  it.each([
+    ['', /empty/],
+    ['gs://b', /expected a folder/],
+    ['s3:/b', /expected a folder/],
+    ['s3://id:hidden@b', /^(?!.*hidden).*AWS_ACCESS_KEY_ID/],
+    ['s3://b?endpont=x', /unknown parameter "endpont"/],
+    ['s3://b?endpoint=s3.test:9000', /http:/],
+  ])('refuses "%s"', (text, message) => {
     expect(() => storeAddress(text, {})).toThrow(message);
   });
 });

@@ -24,16 +24,29 @@ const PARALLEL_REQUESTS = 16;
 const UPLOAD_MS_MAX = 6 * 3_600_000;
 const DRAFT = /^\.(probe-[0-9a-f-]{36}|[0-9a-f-]{36}\.part)$/;
 
-const listingShape = z.object({ run: z.string(), name: z.string(), createdAt: z.string(), seed: z.number(),
-  mode: z.string(), verdict: z.string(), virtualNs: z.number(), events: z.number(), history: z.string() });
+const listingShape = z.object({
+  run: z.string(),
+  name: z.string(),
+  createdAt: z.string(),
+  seed: z.number(),
+  mode: z.string(),
+  verdict: z.string(),
+  virtualNs: z.number(),
+  events: z.number(),
+  history: z.string(),
+});
 
 /** Every method rejects with a `UserError` that names the store and the cause. */
 export class RunStore {
-  private constructor(readonly location: string, private readonly objects: ObjectStore) {}
+  private constructor(
+    readonly location: string,
+    private readonly objects: ObjectStore,
+  ) {}
 
   static async open(location: string): Promise<RunStore> {
     const address = storeAddress(location);
-    return 'folder' in address ? new RunStore(address.folder, folderStore(address.folder))
+    return 'folder' in address
+      ? new RunStore(address.folder, folderStore(address.folder))
       : new RunStore(location, (await import('./s3.js')).s3Store(address));
   }
 
@@ -42,8 +55,11 @@ export class RunStore {
   static async openForWriting(location: string, { mayBeFull = false } = {}): Promise<RunStore> {
     const store = await RunStore.open(location);
     const probe = `.probe-${randomUUID()}`;
-    await store.explained(() => store.objects.write(probe, Readable.from([Buffer.from('\n')]))
-      .catch((error: StoreError) => { if (!mayBeFull || !isFull(error)) throw error; }));
+    await store.explained(() =>
+      store.objects.write(probe, Readable.from([Buffer.from('\n')])).catch((error: StoreError) => {
+        if (!mayBeFull || !isFull(error)) throw error;
+      }),
+    );
     // An account that only uploads needs no right to delete.
     await store.objects.remove(probe).catch(() => undefined);
     return store;
@@ -53,10 +69,12 @@ export class RunStore {
   async runs(): Promise<RunEntry[]> {
     const objects = await this.explained(() => this.objects.list());
     const names = new Set(objects.map(({ name }) => name));
-    return [...objects].sort((a, b) => a.modifiedMs - b.modifiedMs || (a.name < b.name ? -1 : 1))
+    return [...objects]
+      .sort((a, b) => a.modifiedMs - b.modifiedMs || (a.name < b.name ? -1 : 1))
       .flatMap(({ name, bytes, modifiedMs }) => {
         const run = /^([\w-]+)\.reel$/.exec(name)?.[1];
-        return run === undefined || !names.has(`${run}.run.json`) ? []
+        return run === undefined || !names.has(`${run}.run.json`)
+          ? []
           : [{ run, bytes, createdAt: new Date(modifiedMs).toISOString() }];
       });
   }
@@ -89,7 +107,7 @@ export class RunStore {
 
   private async uploadBuild(build: string | undefined): Promise<void> {
     const archive = ownArchive();
-    if (archive === undefined || build !== buildHash() || await this.objects.has(archiveName(build))) return;
+    if (archive === undefined || build !== buildHash() || (await this.objects.has(archiveName(build)))) return;
     await this.objects.write(archiveName(build), createReadStream(archive));
   }
 
@@ -105,15 +123,17 @@ export class RunStore {
   /** The builds that no run but `deleted` needs. `spared` is not looked for, which can save reading every listing. */
   async unneededBuilds(deleted: readonly RunEntry[] = [], spared?: string): Promise<ObjectInfo[]> {
     const objects = await this.explained(() => this.objects.list());
-    const unneeded = new Map(objects.flatMap((object) => {
-      const [build] = object.name.split('.');
-      return isBuildName(build) && object.name === archiveName(build) && build !== spared ? [[build, object]] : [];
-    }));
+    const unneeded = new Map(
+      objects.flatMap((object) => {
+        const [build] = object.name.split('.');
+        return isBuildName(build) && object.name === archiveName(build) && build !== spared ? [[build, object]] : [];
+      }),
+    );
     const gone = new Set(deleted.map(({ run }) => `${run}.run.json`));
     const listings = objects.filter(({ name }) => name.endsWith('.run.json') && !gone.has(name));
     await this.forEach(listings, async ({ name }) => {
       const content = unneeded.size === 0 ? undefined : await this.objects.read(name);
-      const listing = content && await json(content).catch(() => undefined);
+      const listing = content && (await json(content).catch(() => undefined));
       unneeded.delete((listing as { build?: string } | null | undefined)?.build ?? '');
     });
     return [...unneeded.values()];
@@ -124,13 +144,15 @@ export class RunStore {
   }
 
   download(run: string, runsFolder: string): Promise<void> {
-    return withScratch(runsFolder, (scratch) => this.explained(async () => {
-      const content = await this.objects.read(`${run}.reel`);
-      if (content === undefined) throw new UserError(EXIT.missing, `no run ${run}`);
-      const file = join(scratch, run);
-      await pipeline(content, createWriteStream(file));
-      await unpackRun(file, run, runsFolder, scratch);
-    }));
+    return withScratch(runsFolder, (scratch) =>
+      this.explained(async () => {
+        const content = await this.objects.read(`${run}.reel`);
+        if (content === undefined) throw new UserError(EXIT.missing, `no run ${run}`);
+        const file = join(scratch, run);
+        await pipeline(content, createWriteStream(file));
+        await unpackRun(file, run, runsFolder, scratch);
+      }),
+    );
   }
 
   async remove(runs: readonly RunEntry[]): Promise<void> {
@@ -156,7 +178,7 @@ export class RunStore {
   private async forEach<E, T>(all: readonly E[], request: (entry: E) => Promise<T>): Promise<T[]> {
     const results: T[] = [];
     for (let at = 0; at < all.length; at += PARALLEL_REQUESTS) {
-      results.push(...await this.explained(() => Promise.all(all.slice(at, at + PARALLEL_REQUESTS).map(request))));
+      results.push(...(await this.explained(() => Promise.all(all.slice(at, at + PARALLEL_REQUESTS).map(request)))));
     }
     return results;
   }

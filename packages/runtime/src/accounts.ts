@@ -31,8 +31,9 @@ export interface AccountsPlan {
 const CONNECT = '+ping +info +select +asking +cluster|slots +cluster|info';
 const ALL_NODES = nodeKeys('*', '*');
 /** Redis checks each command inside a script, so scripts give no right to write. */
-const READ = `~netreel:runs ~netreel:summaries ~netreel:nodes:* ~netreel:{files/*} ~${ALL_NODES.commits} ` +
-  `~${ALL_NODES.head} ${CONNECT} +hget +hmget +hgetall +hexists +smembers +xrange +eval +evalsha`;
+const READ =
+  `~netreel:runs ~netreel:summaries ~netreel:nodes:* ~netreel:{files/*} ~${ALL_NODES.commits} `
+  + `~${ALL_NODES.head} ${CONNECT} +hget +hmget +hgetall +hexists +smembers +xrange +eval +evalsha`;
 
 function writes(nodes: readonly string[]): string {
   const keys = nodes.map((node) => nodeKeys('*', node)).map(({ commits, head }) => `~${commits} ~${head}`);
@@ -41,34 +42,61 @@ function writes(nodes: readonly string[]): string {
 
 /** BullMQ's keys. Those beside them are listed in packages/queue/src/redis/keys.ts. */
 const QUEUE = `~{netreel}:queue:* +@read +@write -@dangerous +eval +evalsha +script|load +time +multi +exec +quit ${
-  CONNECT} +client|setname`;
+  CONNECT
+} +client|setname`;
 
 const ROLES: readonly Account[] = [
   { name: 'admin', rules: '~* &* +@all' },
   { name: 'operator', rules: `~netreel:* ~{netreel}:* +@all -@admin -@dangerous ${CONNECT}` },
   { name: 'reader', rules: READ },
-  { name: 'worker', isQueueOnly: true, rules: `${QUEUE} ~{netreel}:worker:* %R~{netreel}:submit:* ` +
-    '(~{netreel}:reply:* +xadd +hset +expire)' },
-  { name: 'submitter', isQueueOnly: true, rules: `${QUEUE} ~{netreel}:submit:* %R~{netreel}:worker:* ` +
-    '(~{netreel}:reply:* +xread +xlen +xdel +hget +del)' },
-  { name: 'conductor', rules: `${READ} ${writes(['conductor'])} (~netreel:summaries +hset)`,
-    subjects: CONDUCTOR_SUBJECTS },
+  {
+    name: 'worker',
+    isQueueOnly: true,
+    rules: `${QUEUE} ~{netreel}:worker:* %R~{netreel}:submit:* ` + '(~{netreel}:reply:* +xadd +hset +expire)',
+  },
+  {
+    name: 'submitter',
+    isQueueOnly: true,
+    rules: `${QUEUE} ~{netreel}:submit:* %R~{netreel}:worker:* ` + '(~{netreel}:reply:* +xread +xlen +xdel +hget +del)',
+  },
+  {
+    name: 'conductor',
+    rules: `${READ} ${writes(['conductor'])} (~netreel:summaries +hset)`,
+    subjects: CONDUCTOR_SUBJECTS,
+  },
 ];
 
 /** What clients may ask a Sentinel: where the master is, and when that changes. */
-const DISCOVERY: Account = { name: 'discovery',
-  rules: '&+switch-master +ping +subscribe +sentinel|get-master-addr-by-name +sentinel|sentinels' };
+const DISCOVERY: Account = {
+  name: 'discovery',
+  rules: '&+switch-master +ping +subscribe +sentinel|get-master-addr-by-name +sentinel|sentinels',
+};
 
 /** The contents of all files, by name. Throws `WrongSetting` or `WrongAddress`. */
 export function accountFiles(plan: AccountsPlan): ReadonlyMap<string, string> {
   checkPlan(plan);
   const { passwordOf } = plan;
-  const accounts = [...ROLES, ...plan.agents.map((nodes): Account =>
-    ({ name: nodes[0]!, nodes, rules: `${READ} ${writes(nodes)}`, subjects: agentSubjects(nodes) }))];
-  const acl = (users: readonly Account[]): string[] => ['user default off', ...users.map(({ name, rules }) =>
-    `user ${name} on #${createHash('sha256').update(passwordOf(name)).digest('hex')} resetchannels ${rules}`)];
-  const natsUsers = accounts.flatMap(({ name, subjects }) => (subjects === undefined ? []
-    : `    ${JSON.stringify({ user: name, password: passwordOf(name), permissions: subjects })}`));
+  const accounts = [
+    ...ROLES,
+    ...plan.agents.map((nodes): Account => ({
+      name: nodes[0]!,
+      nodes,
+      rules: `${READ} ${writes(nodes)}`,
+      subjects: agentSubjects(nodes),
+    })),
+  ];
+  const acl = (users: readonly Account[]): string[] => [
+    'user default off',
+    ...users.map(
+      ({ name, rules }) =>
+        `user ${name} on #${createHash('sha256').update(passwordOf(name)).digest('hex')} resetchannels ${rules}`,
+    ),
+  ];
+  const natsUsers = accounts.flatMap(({ name, subjects }) =>
+    subjects === undefined
+      ? []
+      : `    ${JSON.stringify({ user: name, password: passwordOf(name), permissions: subjects })}`,
+  );
   const files = new Map([
     ['redis-users.conf', [...acl(accounts), 'masteruser admin', `masterauth ${passwordOf('admin')}`]],
     ['nats-users.conf', ['authorization {', '  users: [', ...natsUsers, '  ]', '}']],
@@ -76,28 +104,42 @@ export function accountFiles(plan: AccountsPlan): ReadonlyMap<string, string> {
   ]);
   const { sentinel } = redisAddress(plan.redisUrl);
   if (sentinel !== undefined) {
-    files.set('sentinel-users.conf', [...acl([ROLES[0]!, DISCOVERY]),
-      'sentinel sentinel-user admin', `sentinel sentinel-pass ${passwordOf('admin')}`,
-      `sentinel auth-user ${sentinel.master} admin`, `sentinel auth-pass ${sentinel.master} ${passwordOf('admin')}`]);
+    files.set('sentinel-users.conf', [
+      ...acl([ROLES[0]!, DISCOVERY]),
+      'sentinel sentinel-user admin',
+      `sentinel sentinel-pass ${passwordOf('admin')}`,
+      `sentinel auth-user ${sentinel.master} admin`,
+      `sentinel auth-pass ${sentinel.master} ${passwordOf('admin')}`,
+    ]);
   }
   return new Map([...files].map(([name, lines]) => [name, `${lines.join('\n')}\n`]));
 }
 
 /** Quoted so that shells, systemd and Compose read the same values. */
-function settingsOf({ name, subjects, nodes, isQueueOnly }: Account,
-  { redisUrl, natsUrl, passwordOf }: AccountsPlan): string[] {
+function settingsOf(
+  { name, subjects, nodes, isQueueOnly }: Account,
+  { redisUrl, natsUrl, passwordOf }: AccountsPlan,
+): string[] {
   const signedIn = (url: string): string => url.replace('://', `://${name}:${passwordOf(name)}@`);
-  const redis = signedIn(redisUrl) + (redisAddress(redisUrl).sentinel === undefined ? ''
-    : `?sentinelUsername=${DISCOVERY.name}&sentinelPassword=${passwordOf(DISCOVERY.name)}`);
-  return [`NETREEL_REDIS='${redis}'`,
+  const redis =
+    signedIn(redisUrl)
+    + (redisAddress(redisUrl).sentinel === undefined
+      ? ''
+      : `?sentinelUsername=${DISCOVERY.name}&sentinelPassword=${passwordOf(DISCOVERY.name)}`);
+  return [
+    `NETREEL_REDIS='${redis}'`,
     ...(subjects !== undefined || isQueueOnly === true ? [] : [`NETREEL_JOURNAL='${redis}'`]),
     ...(subjects === undefined || natsUrl === undefined ? [] : [`NETREEL_NATS='${signedIn(natsUrl)}'`]),
-    ...(nodes === undefined ? [] : [`NETREEL_NODES='${nodes.join(',')}'`])];
+    ...(nodes === undefined ? [] : [`NETREEL_NODES='${nodes.join(',')}'`]),
+  ];
 }
 
 function checkPlan({ agents, redisUrl, natsUrl }: AccountsPlan): void {
   if (natsUrl === undefined && agents.length > 0) throw new WrongSetting('accounts of agents need --nats');
-  for (const [url, parse] of [[redisUrl, redisAddress], [natsUrl, natsAddress]] as const) {
+  for (const [url, parse] of [
+    [redisUrl, redisAddress],
+    [natsUrl, natsAddress],
+  ] as const) {
     if (url === undefined) continue;
     const { shown } = parse(url);
     if (!/^[a-z+]+:\/\/[^@?'\n]+$/i.test(url)) {

@@ -8,8 +8,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 function nameWith(files: Record<string, string>) {
   const root = mkdtempSync(join(folder, 'checkout-'));
-  const base = { 'packages/sim/src/a.ts': 'a', 'services/overlay/src/main.ts': 'b', 'deploy/bootstrap/bundle.mjs': 'c',
-    'pnpm-lock.yaml': 'd' };
+  const base = {
+    'packages/sim/src/a.ts': 'a',
+    'services/overlay/src/main.ts': 'b',
+    'deploy/bootstrap/bundle.mjs': 'c',
+    'pnpm-lock.yaml': 'd',
+  };
   for (const [file, text] of Object.entries({ ...base, ...files })) {
     mkdirSync(dirname(join(root, file)), { recursive: true });
     writeFileSync(join(root, file), text);
@@ -17,12 +21,24 @@ function nameWith(files: Record<string, string>) {
   return hashSources(root);
 }
 
-it.each(['packages/sim/src/a.ts', 'packages/new/src/deep/code.ts', 'packages/sim/src/table.json',
-  'services/overlay/src/main.ts', 'deploy/bootstrap/bundle.mjs', 'pnpm-lock.yaml'])('%s is in the name', (file) => {
+it.each([
+  'packages/sim/src/a.ts',
+  'packages/new/src/deep/code.ts',
+  'packages/sim/src/table.json',
+  'services/overlay/src/main.ts',
+  'deploy/bootstrap/bundle.mjs',
+  'pnpm-lock.yaml',
+])('%s is in the name', (file) => {
   expect(nameWith({ [file]: 'changed' })).not.toBe(nameWith({}));
 });
 
-it.each(['packages/sim/src/a.test.ts', 'packages/testkit/src/lab.ts', 'packages/sim/dist/a.js', 'docs/guide.md',
-  'packages/sim/src/.a.ts.swp', 'packages/.DS_Store'])('%s is not in the name', (file) => {
+it.each([
+  'packages/sim/src/a.test.ts',
+  'packages/testkit/src/lab.ts',
+  'packages/sim/dist/a.js',
+  'docs/guide.md',
+  'packages/sim/src/.a.ts.swp',
+  'packages/.DS_Store',
+])('%s is not in the name', (file) => {
   expect(nameWith({ [file]: 'changed' })).toBe(nameWith({}));
 });

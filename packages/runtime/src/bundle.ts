@@ -12,5 +12,7 @@ export interface Bundle {
   readonly commit: string;
 }
 
-export const bundle: Bundle | undefined = typeof NETREEL_BUNDLE === 'undefined' ? undefined
-  : { folder: __dirname, build: NETREEL_BUNDLE, commit: NETREEL_COMMIT };
+export const bundle: Bundle | undefined =
+  typeof NETREEL_BUNDLE === 'undefined'
+    ? undefined
+    : { folder: __dirname, build: NETREEL_BUNDLE, commit: NETREEL_COMMIT };

@@ -8,14 +8,19 @@ import { sourceTrace } from './source-trace.js';
 export const FAILURE_MARK = 'netreel: a bug ended ';
 const DIFFERENT_MAX = 100;
 
-export function failureLog(write = (text: string): void => { process.stderr.write(text); }):
-  (failure: ContainedFailure) => void {
+export function failureLog(
+  write = (text: string): void => {
+    process.stderr.write(text);
+  },
+): (failure: ContainedFailure) => void {
   const known = new Set<string>();
   return ({ node, at, what, error }) => {
-    const stack = error instanceof Error ? error.stack ?? error.message : String(error);
+    const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
     if (known.has(stack) || known.size === DIFFERENT_MAX) return;
     known.add(stack);
-    write(`${FAILURE_MARK}${what} on ${node} at ${formatTime(at)}; the lab continues. Please report it:\n`
-      + `${sourceTrace(stack)}\n`);
+    write(
+      `${FAILURE_MARK}${what} on ${node} at ${formatTime(at)}; the lab continues. Please report it:\n`
+        + `${sourceTrace(stack)}\n`,
+    );
   };
 }

@@ -3,8 +3,14 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Counter, CounterConfiguration, Gauge, GaugeConfiguration, Histogram,
-  HistogramConfiguration } from 'prom-client';
+import type {
+  Counter,
+  CounterConfiguration,
+  Gauge,
+  GaugeConfiguration,
+  Histogram,
+  HistogramConfiguration,
+} from 'prom-client';
 import { WrongAddress } from './server-address.js';
 
 /** The JSON body of /healthz and /readyz. */
@@ -47,7 +53,8 @@ export async function startMonitoring({ listen, labels = {}, health }: Monitorin
     return [state.ready || path === '/healthz' ? 200 : 503, 'application/json', `${JSON.stringify(state)}\n`];
   };
   const server = createServer(({ url = '' }, response) => {
-    void answer(url.split('?')[0]!).catch((error: Error) => [500, 'text/plain', `${error.message}\n`] as const)
+    void answer(url.split('?')[0]!)
+      .catch((error: Error) => [500, 'text/plain', `${error.message}\n`] as const)
       .then(([status, type, body]) => response.writeHead(status, { 'content-type': type }).end(body));
   });
   await once(server.listen(Number(port), host.replace(/[[\]]/g, '')), 'listening').catch((error: Error) => {

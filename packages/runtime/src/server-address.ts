@@ -35,10 +35,15 @@ interface Scheme {
 
 type Schemes = Readonly<Record<string, Scheme>>;
 
-const REDIS: Schemes = { redis: { tls: false, port: 6379 }, rediss: { tls: true, port: 6379 },
-  unix: { tls: false, port: 0 } };
-const SENTINEL: Schemes = { 'redis+sentinel': { tls: false, port: 26379 },
-  'rediss+sentinel': { tls: true, port: 26379 } };
+const REDIS: Schemes = {
+  redis: { tls: false, port: 6379 },
+  rediss: { tls: true, port: 6379 },
+  unix: { tls: false, port: 0 },
+};
+const SENTINEL: Schemes = {
+  'redis+sentinel': { tls: false, port: 26379 },
+  'rediss+sentinel': { tls: true, port: 26379 },
+};
 const NATS: Schemes = { nats: { tls: false, port: 4222 }, tls: { tls: true, port: 4222 } };
 
 /** An address that is none; its message repeats nothing that could be a password. */
@@ -51,7 +56,7 @@ export class WrongAddress extends Error {
  * `redis+sentinel://` and `rediss+sentinel://` name Sentinels and their master.
  */
 export const redisAddress = (text: string): ServerAddress =>
-  (/^\s*rediss?\+sentinel:/i.test(text) ? sentinelAddress(text.trim()) : addressOf(text, REDIS, 'redis://HOST:PORT'));
+  /^\s*rediss?\+sentinel:/i.test(text) ? sentinelAddress(text.trim()) : addressOf(text, REDIS, 'redis://HOST:PORT');
 
 function sentinelAddress(text: string): ServerAddress {
   const shape = 'redis+sentinel://HOST:PORT,HOST:PORT/MASTER';
@@ -60,8 +65,16 @@ function sentinelAddress(text: string): ServerAddress {
   if (servers === undefined || master === undefined) throw new WrongAddress(`expected ${shape}`);
   const address = addressOf(servers, SENTINEL, shape);
   const parameters = new URLSearchParams(query.replaceAll('+', '%2B'));
-  return { ...address, database: Number(database), shown: `${address.shown}/${master}`, sentinel: { master,
-    user: parameters.get('sentinelUsername') ?? '', password: parameters.get('sentinelPassword') ?? '' } };
+  return {
+    ...address,
+    database: Number(database),
+    shown: `${address.shown}/${master}`,
+    sentinel: {
+      master,
+      user: parameters.get('sentinelUsername') ?? '',
+      password: parameters.get('sentinelPassword') ?? '',
+    },
+  };
 }
 
 /** `nats://` or `tls://`; several are servers of one cluster. */
@@ -69,17 +82,28 @@ export const natsAddress = (text: string): ServerAddress => addressOf(text, NATS
 
 function addressOf(text: string, schemes: Schemes, shape: string): ServerAddress {
   // A comma may stand in a password, but not before the next address.
-  const parts = text.trim().split(/[\s,]+(?=[a-z+]+:\/\/)|\s*,\s*(?=[^@]*$)|\s+/i).filter((part) => part !== '');
+  const parts = text
+    .trim()
+    .split(/[\s,]+(?=[a-z+]+:\/\/)|\s*,\s*(?=[^@]*$)|\s+/i)
+    .filter((part) => part !== '');
   let address: ServerAddress | undefined;
   for (const part of parts) {
     const next = readOne(part, address, schemes, shape);
     if (address !== undefined && (next.tls !== address.tls || next.database !== address.database)) {
-      throw new WrongAddress(`${address.shown} and ${next.shown} differ: several ` +
-        'addresses need one scheme and one database');
+      throw new WrongAddress(
+        `${address.shown} and ${next.shown} differ: several ` + 'addresses need one scheme and one database',
+      );
     }
-    address = address === undefined ? next : { ...address, user: address.user || next.user,
-      password: address.password || next.password, places: [...address.places, ...next.places],
-      shown: `${address.shown}, ${next.shown}` };
+    address =
+      address === undefined
+        ? next
+        : {
+            ...address,
+            user: address.user || next.user,
+            password: address.password || next.password,
+            places: [...address.places, ...next.places],
+            shown: `${address.shown}, ${next.shown}`,
+          };
   }
   if (address === undefined) throw new WrongAddress(`expected ${shape}`);
   return address;
@@ -111,8 +135,13 @@ function readOne(text: string, before: ServerAddress | undefined, schemes: Schem
     throw new WrongAddress(`expected ${shape} behind ${name}://`);
   }
   const place = { host, port: Number(port ?? scheme.port), path: '' };
-  return { places: [place], tls: scheme.tls, ...who, database: databaseOf(path.slice(1)),
-    shown: `${name}://${bracketed === undefined ? host : `[${host}]`}:${place.port}` };
+  return {
+    places: [place],
+    tls: scheme.tls,
+    ...who,
+    database: databaseOf(path.slice(1)),
+    shown: `${name}://${bracketed === undefined ? host : `[${host}]`}:${place.port}`,
+  };
 }
 
 /** A word alone is a password, or a token: so do Redis' and NATS' own tools take it. */
@@ -139,8 +168,13 @@ function databaseOf(text: string): number {
  * Options for TLS: a certificate has to be for one of the servers that were named. With `discovers` it may also be for
  * the server that one of those referred the client to.
  */
-export function tlsOptions({ places }: ServerAddress, discovers = false): { readonly servername?: string;
-  readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined } {
+export function tlsOptions(
+  { places }: ServerAddress,
+  discovers = false,
+): {
+  readonly servername?: string;
+  readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
+} {
   const names = [...new Set(places.map(({ host }) => host))];
   const [name = ''] = names;
   return {
@@ -160,8 +194,7 @@ export function tlsTrouble(error: unknown): string | undefined {
   const { code = '', message = '' } = error as { code?: string; message?: string };
   const said = `${code} ${message}`;
   if (UNTRUSTED.test(said) || /self.signed|unable to (verify|get)/i.test(message)) {
-    return 'its certificate is not signed by a trusted CA: name the CA\'s file in ' +
-      'NODE_EXTRA_CA_CERTS';
+    return "its certificate is not signed by a trusted CA: name the CA's file in " + 'NODE_EXTRA_CA_CERTS';
   }
   if (said.includes('CERT_HAS_EXPIRED')) return 'its certificate has expired: renew it';
   if (said.includes('ALTNAME_INVALID')) {

@@ -14,12 +14,29 @@ export interface Certificates {
 
 export function makeCertificates(folder: string): Certificates {
   const file = (name: string): string => join(folder, name);
-  const openssl = (...words: string[]): void => { execFileSync('openssl', words, { stdio: 'pipe' }); };
+  const openssl = (...words: string[]): void => {
+    execFileSync('openssl', words, { stdio: 'pipe' });
+  };
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
   openssl('req', '-x509', ...key, '-keyout', file('ca.key'), '-out', file('ca.pem'), '-days', '2', '-subj', '/CN=test');
   openssl('req', ...key, '-keyout', file('server.key'), '-out', file('server.csr'), '-subj', '/CN=server');
   writeFileSync(file('names'), 'subjectAltName=DNS:localhost,IP:127.0.0.1\n');
-  openssl('x509', '-req', '-in', file('server.csr'), '-CA', file('ca.pem'), '-CAkey', file('ca.key'), '-CAcreateserial',
-    '-days', '2', '-extfile', file('names'), '-out', file('server.pem'));
+  openssl(
+    'x509',
+    '-req',
+    '-in',
+    file('server.csr'),
+    '-CA',
+    file('ca.pem'),
+    '-CAkey',
+    file('ca.key'),
+    '-CAcreateserial',
+    '-days',
+    '2',
+    '-extfile',
+    file('names'),
+    '-out',
+    file('server.pem'),
+  );
   return { authority: file('ca.pem'), certificate: file('server.pem'), key: file('server.key') };
 }

@@ -22,8 +22,9 @@ describe('a long run in a file', () => {
   it('is compressed after its first megabyte, and read from any commit on', async () => {
     expect(statSync(join(folder, 'a.reel')).size).toBeLessThan(1_500_000);
     const read = await readAll(fileJournal(folder), 'a', 'host2', { afterNumber: 1_050 });
-    expect(read.map(({ bytes }) => bytes.toString()))
-      .toEqual(commits(1_051, 1_200, content).map(({ bytes }) => bytes.toString()));
+    expect(read.map(({ bytes }) => bytes.toString())).toEqual(
+      commits(1_051, 1_200, content).map(({ bytes }) => bytes.toString()),
+    );
   });
 
   it('loses only its last batch when its end is torn', async () => {
@@ -37,7 +38,10 @@ describe('a long run in a file', () => {
 it('dense batches leave out links, and are read back with the same ones', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'netreel-test-'));
   try {
-    for (const [run, dense] of [['plain', false], ['dense', true]] as const) {
+    for (const [run, dense] of [
+      ['plain', false],
+      ['dense', true],
+    ] as const) {
       const journal = fileJournal(folder, { dense });
       await journal.create(manifest(run));
       const writer = await journal.writer(run, 'host1');

@@ -25,13 +25,24 @@ class Orders implements LiveWorld {
     return true;
   }
 
-  dueAt(): number { return this.due; }
-  until(): number { return 0; }
-  deliver(): boolean { return false; }
-  waitedFor(): boolean { return false; }
+  dueAt(): number {
+    return this.due;
+  }
+  until(): number {
+    return 0;
+  }
+  deliver(): boolean {
+    return false;
+  }
+  waitedFor(): boolean {
+    return false;
+  }
 }
 
-const turn = (): Promise<void> => new Promise((resolve) => { setImmediate(resolve); });
+const turn = (): Promise<void> =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** Counts turns of the event loop, not wall time: a loop that was woken needs no timer. */
 async function expectOneWindow(world: Orders): Promise<void> {
@@ -46,11 +57,12 @@ describe('the loop of a live lab', () => {
     let woken = false;
     const world: Orders = new Orders((idle) => {
       // As a client's request does: behind the sleep that begins in this turn, before its end comes.
-      if (idle === 1) setImmediate(() => {
-        woken = true;
-        world.order(NEVER);
-        loop.wake();
-      });
+      if (idle === 1)
+        setImmediate(() => {
+          woken = true;
+          world.order(NEVER);
+          loop.wake();
+        });
     });
     world.order(MILLISECOND / 2);
     const loop = new LiveLoop(world, '1x', () => nowMs);

@@ -20,7 +20,13 @@ describe('the monitoring server', () => {
   it('serves labelled metrics, and survives a collector that throws', async () => {
     monitoring.counter({ name: 'things_total', help: 'Things.' }).inc(3);
     expect(await (await get('/metrics')).text()).toMatch(/process_cpu_seconds_total.*things_total\{run="r"\} 3/s);
-    monitoring.gauge({ name: 'broken', help: 'Broken.', collect: () => { throw new Error('no value'); } });
+    monitoring.gauge({
+      name: 'broken',
+      help: 'Broken.',
+      collect: () => {
+        throw new Error('no value');
+      },
+    });
     expect((await get('/metrics')).status).toBe(500);
   });
 

@@ -26,10 +26,13 @@ async function server(extraArguments: readonly string[]): Promise<(who: string, 
 }
 
 const refusal = (url: string): Promise<string> =>
-  natsBus(url, { patienceMs: 300 }).then(async (bus) => {
-    await bus.close();
-    return 'let in';
-  }, ({ message }: Error) => message);
+  natsBus(url, { patienceMs: 300 }).then(
+    async (bus) => {
+      await bus.close();
+      return 'let in';
+    },
+    ({ message }: Error) => message,
+  );
 
 describeWith('nats', 'a NATS server', () => {
   it('that wants a user and a password gets those of the address', async () => {
@@ -38,7 +41,8 @@ describeWith('nats', 'a NATS server', () => {
     expect(await refusal(at('ann:p@ss/w%rd@'))).toBe('let in');
     const shown = at('');
     expect(await refusal(at('ann:secret@'))).toBe(
-      `NATS at ${shown}: it rejects this user and password: check its configuration`);
+      `NATS at ${shown}: it rejects this user and password: check its configuration`,
+    );
     expect(await refusal(shown)).toMatch(/it requires credentials: write nats:\/\/USER:PASSWORD@HOST:PORT/);
   });
 
@@ -56,14 +60,18 @@ describeWith('nats', 'a NATS server', () => {
   it('of several is found behind those that are away', async () => {
     const at = await server([]);
     expect(await refusal(`nats://127.0.0.1:1, ${at('')}`)).toBe('let in');
-    expect(await refusal(`nats://127.0.0.1:1 127.0.0.1:2`)).toBe('no answer from NATS at nats://127.0.0.1:1, ' +
-      'nats://127.0.0.1:2: CONNECTION_REFUSED');
+    expect(await refusal(`nats://127.0.0.1:1 127.0.0.1:2`)).toBe(
+      'no answer from NATS at nats://127.0.0.1:1, ' + 'nats://127.0.0.1:2: CONNECTION_REFUSED',
+    );
   });
 
   it('that forbids the subjects of a run tells so, once a run speaks or listens', async () => {
     const settings = join(folder, 'nats.conf');
-    writeFileSync(settings, 'authorization { users = [ { user: ann, password: pass, permissions: ' +
-      '{ publish: "other.>", subscribe: "other.>" } } ] }\n');
+    writeFileSync(
+      settings,
+      'authorization { users = [ { user: ann, password: pass, permissions: '
+        + '{ publish: "other.>", subscribe: "other.>" } } ] }\n',
+    );
     const at = await server(['--config', settings]);
     const refused: BusRefused[] = [];
     const bus = await natsBus(at('ann:pass@'), { refused: (error) => refused.push(error) });
@@ -90,18 +98,24 @@ describeWith('nats', 'a NATS server', () => {
     expect(await refusal(tiny(''))).toMatch(/limits messages to 1024 bytes: set its max_payload to 4096 or more/);
   });
 
-  (hasOpenssl ? it : it.skip)('with TLS is spoken to over TLS, by name and by address, whether it was asked for or not',
+  (hasOpenssl ? it : it.skip)(
+    'with TLS is spoken to over TLS, by name and by address, whether it was asked for or not',
     async () => {
-    const { authority, certificate, key } = makeCertificates(folder);
-    const at = await server(['--tls', '--tlscert', certificate, '--tlskey', key]);
-    expect(await refusal(at('', 'tls'))).toMatch(/not signed by a trusted CA: name the CA/);
-    const dial = join(folder, 'dial.cjs');
-    writeFileSync(dial, `const { natsBus } = require(${JSON.stringify(join(__dirname, '..', 'dist', 'index.js'))});
+      const { authority, certificate, key } = makeCertificates(folder);
+      const at = await server(['--tls', '--tlscert', certificate, '--tlskey', key]);
+      expect(await refusal(at('', 'tls'))).toMatch(/not signed by a trusted CA: name the CA/);
+      const dial = join(folder, 'dial.cjs');
+      writeFileSync(
+        dial,
+        `const { natsBus } = require(${JSON.stringify(join(__dirname, '..', 'dist', 'index.js'))});
       Promise.all(process.argv.slice(2).map((url) => natsBus(url, { patienceMs: 300 }).then((bus) => bus.close())))
-        .then(() => console.log('let in'), (error) => console.log(error.message));`);
-    const urls = [at('', 'tls'), at(''), at('', 'tls').replace('127.0.0.1', 'localhost')];
-    const { stdout } = await run(process.execPath, [dial, ...urls],
-      { env: { ...process.env, NODE_EXTRA_CA_CERTS: authority } });
-    expect(stdout).toBe('let in\n');
-  });
+        .then(() => console.log('let in'), (error) => console.log(error.message));`,
+      );
+      const urls = [at('', 'tls'), at(''), at('', 'tls').replace('127.0.0.1', 'localhost')];
+      const { stdout } = await run(process.execPath, [dial, ...urls], {
+        env: { ...process.env, NODE_EXTRA_CA_CERTS: authority },
+      });
+      expect(stdout).toBe('let in\n');
+    },
+  );
 });

@@ -13,8 +13,10 @@ const IMPATIENT: RedisJournalOptions = { patienceMs: 300, callMs: 60_000, refuse
 /** What is said when a run is to be kept there; `url` may hold a password, and what is said may not. */
 async function refusal(url: string): Promise<string> {
   const journal = redisJournal(url, IMPATIENT);
-  const said = await journal.create(manifest(`r${Math.floor(performance.now() * 1000)}`))
-    .then(() => 'taken', (error: Error & { code?: string }) => `${error.code}: ${error.message}`);
+  const said = await journal.create(manifest(`r${Math.floor(performance.now() * 1000)}`)).then(
+    () => 'taken',
+    (error: Error & { code?: string }) => `${error.code}: ${error.message}`,
+  );
   await journal.close();
   return said;
 }
@@ -37,8 +39,9 @@ describeWith('redis', 'a Redis server', () => {
     expect(await refusal(join(test.dataDir, 'redis.sock'))).toBe('taken');
     expect(await refusal(`${at('')}/3`)).toBe('taken');
     expect(await admin.config('GET', 'databases')).toEqual(['databases', '16']);
-    expect(await refusal(`${at('')}/16`)).toBe(`refused: Redis at ${at('')}: it has no such database: omit the ` +
-      'number after the port');
+    expect(await refusal(`${at('')}/16`)).toBe(
+      `refused: Redis at ${at('')}: it has no such database: omit the ` + 'number after the port',
+    );
   });
 
   it('that wants a password gets the one of the address', async () => {
@@ -47,9 +50,11 @@ describeWith('redis', 'a Redis server', () => {
       expect(await refusal(at(':p%40ss%2Fw%25rd@'))).toBe('taken');
       expect(await refusal(at('p@ss/w%rd@'))).toBe('taken');
       expect(await refusal(at(''))).toBe(
-        `refused: Redis at ${at('')}: it requires a password: write redis://USER:PASSWORD@HOST:PORT`);
+        `refused: Redis at ${at('')}: it requires a password: write redis://USER:PASSWORD@HOST:PORT`,
+      );
       expect(await refusal(at(':secret@'))).toBe(
-        `refused: Redis at ${at('')}: it rejects this user and password: check its configuration`);
+        `refused: Redis at ${at('')}: it rejects this user and password: check its configuration`,
+      );
     } finally {
       await admin.config('SET', 'requirepass', '');
     }
@@ -65,8 +70,10 @@ describeWith('redis', 'a Redis server', () => {
     await journal.close();
     const other = redisJournal(at('bob:pass@'), IMPATIENT);
     const writer = await other.writer('allowed', 'host1');
-    await expect(writer.append(commits(6, 7))).rejects.toMatchObject({ code: 'refused',
-      message: expect.stringMatching(/^Redis at \S+: its access rules \(ACL\) deny this user/) as string });
+    await expect(writer.append(commits(6, 7))).rejects.toMatchObject({
+      code: 'refused',
+      message: expect.stringMatching(/^Redis at \S+: its access rules \(ACL\) deny this user/) as string,
+    });
     await other.close();
   });
 
@@ -87,7 +94,8 @@ describeWith('redis', 'a Redis server', () => {
     await admin.config('SET', 'maxmemory', '1');
     try {
       expect(await refusal(at(''))).toBe(
-        `not-now: Redis at ${at('')}: its memory is full: delete data, or raise its maxmemory`);
+        `not-now: Redis at ${at('')}: its memory is full: delete data, or raise its maxmemory`,
+      );
     } finally {
       await admin.config('SET', 'maxmemory', '0');
     }
@@ -96,16 +104,27 @@ describeWith('redis', 'a Redis server', () => {
 
 /** What answers `line` to whatever it hears, and hangs up. */
 async function answering(line: string, work: (url: string) => Promise<void>): Promise<void> {
-  const server = createServer((socket) => { socket.on('error', () => undefined).resume().end(`${line}\r\n`); });
-  await new Promise<void>((resolve) => { server.listen(0, '127.0.0.1', resolve); });
+  const server = createServer((socket) => {
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .end(`${line}\r\n`);
+  });
+  await new Promise<void>((resolve) => {
+    server.listen(0, '127.0.0.1', resolve);
+  });
   await work(`redis://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  await new Promise((resolve) => { server.close(resolve); });
+  await new Promise((resolve) => {
+    server.close(resolve);
+  });
 }
 
 it('a Redis in protected mode is told by what it says before it hangs up', () =>
   answering('-DENIED Redis is running in protected mode because protected mode is enabled', async (url) => {
-    expect(await refusal(url)).toBe(`refused: Redis at ${url}: it is in protected mode and answers only its own ` +
-      'machine: set a password (requirepass) and put it into the URL');
+    expect(await refusal(url)).toBe(
+      `refused: Redis at ${url}: it is in protected mode and answers only its own `
+        + 'machine: set a password (requirepass) and put it into the URL',
+    );
   }));
 
 it('a Redis that is too old is told by its version; a fork of Redis by the version that it is like', () => {
@@ -117,8 +136,10 @@ it('a Redis that is too old is told by its version; a fork of Redis by the versi
 
 describeWith('redis', 'an address that follows the master', () => {
   it('is dialled again when the old master became a replica and keeps its clients', async () => {
-    const servers = [await testServer('redis', { extraArguments: ['--repl-diskless-sync-delay', '0'] }),
-      await testServer('redis')] as const;
+    const servers = [
+      await testServer('redis', { extraArguments: ['--repl-diskless-sync-delay', '0'] }),
+      await testServer('redis'),
+    ] as const;
     const admins = servers.map(({ server }) => new Redis(server.url));
     const lines: Socket[] = [];
     let master = 0;
@@ -129,11 +150,15 @@ describeWith('redis', 'an address that follows the master', () => {
       for (const each of [line, real]) each.on('error', () => undefined);
       line.pipe(real).pipe(line);
     });
-    await new Promise<void>((resolve) => { address.listen(0, '127.0.0.1', resolve); });
+    await new Promise<void>((resolve) => {
+      address.listen(0, '127.0.0.1', resolve);
+    });
     let journal: Journal | undefined;
     try {
-      journal = redisJournal(`redis://127.0.0.1:${(address.address() as AddressInfo).port}`,
-        { patienceMs: 120_000, refusedMs: 120_000 });
+      journal = redisJournal(`redis://127.0.0.1:${(address.address() as AddressInfo).port}`, {
+        patienceMs: 120_000,
+        refusedMs: 120_000,
+      });
       await journal.create(manifest('moves'));
       const writer = await journal.writer('moves', 'host1');
       await writer.append(commits(1, 3));

@@ -17,8 +17,11 @@ describeWith('redis', 'the journal in a Redis Cluster', () => {
 
   beforeAll(async () => {
     const ports = [await freePort(), await freePort(), await freePort()];
-    nodes = await Promise.all(ports.map((port) => testServer('redis',
-      { extraArguments: ['--cluster-enabled', 'yes', '--cluster-port', String(port)] })));
+    nodes = await Promise.all(
+      ports.map((port) =>
+        testServer('redis', { extraArguments: ['--cluster-enabled', 'yes', '--cluster-port', String(port)] }),
+      ),
+    );
     admins = nodes.map(({ server }) => new Redis(server.url));
     url = nodes[1]!.server.url;
     const share = Math.ceil(SLOTS / nodes.length);
@@ -31,7 +34,9 @@ describeWith('redis', 'the journal in a Redis Cluster', () => {
     }
     for (const admin of admins) {
       while (!String(await admin.call('CLUSTER', 'INFO')).includes('cluster_state:ok')) {
-        await new Promise((resolve) => { setTimeout(resolve, 50); });
+        await new Promise((resolve) => {
+          setTimeout(resolve, 50);
+        });
       }
     }
   });
@@ -61,7 +66,7 @@ describeWith('redis', 'the journal in a Redis Cluster', () => {
     await admins[from]!.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', ids[to]!);
     const appended = writer.append(commits(51, 100));
     for (;;) {
-      const keys = await admins[from]!.call('CLUSTER', 'GETKEYSINSLOT', slot, 100) as string[];
+      const keys = (await admins[from]!.call('CLUSTER', 'GETKEYSINSLOT', slot, 100)) as string[];
       if (keys.length === 0) break;
       await admins[from]!.call('MIGRATE', '127.0.0.1', nodes[to]!.server.port, '', 0, 5_000, 'KEYS', ...keys);
     }

@@ -37,10 +37,12 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
   it('names the mistake in an address', async () => {
     await expect(connectRedis(at('other'))).rejects.toThrow('monitor no master of this name');
     await expect(connectRedis(sentinel.server.url)).rejects.toThrow('it is a Sentinel');
-    await expect(connectRedis(`redis+sentinel://127.0.0.1:${master.server.port}/main`)).rejects
-      .toThrow('it is not a Sentinel');
-    await expect(connectRedis(at('main?sentinelUsername=ann&sentinelPassword=wrong'))).rejects
-      .toThrow('need their own credentials');
+    await expect(connectRedis(`redis+sentinel://127.0.0.1:${master.server.port}/main`)).rejects.toThrow(
+      'it is not a Sentinel',
+    );
+    await expect(connectRedis(at('main?sentinelUsername=ann&sentinelPassword=wrong'))).rejects.toThrow(
+      'need their own credentials',
+    );
   });
 
   it('picks the master from a list of servers', async () => {
@@ -53,7 +55,7 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
     await admin.call('ACL', 'SETUSER', 'ann', 'on', '>pass', '+@all', '&*');
     const url = at('main?sentinelUsername=ann&sentinelPassword=pass');
     const journal = redisJournal(url, { patienceMs: 120_000 });
-    const client = await connectRedis(url) as Redis;
+    const client = (await connectRedis(url)) as Redis;
     await journal.create(manifest('moves'));
     const writer = await journal.writer('moves', 'host1');
     await writer.append(commits(1, 3));
@@ -64,19 +66,24 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
     let heard = '';
     const relay = createServer((near) => {
       const far = connect(sentinel.server.port, '127.0.0.1').on('error', () => undefined);
-      far.on('data', (bytes) => { heard += bytes.toString(); }).pipe(near.on('error', () => undefined));
+      far
+        .on('data', (bytes) => {
+          heard += bytes.toString();
+        })
+        .pipe(near.on('error', () => undefined));
       near.on('close', () => far.destroy());
       if (held === undefined) near.pipe(far);
       else held.push(() => near.pipe(far));
     }).listen(0, '127.0.0.1');
     await once(relay, 'listening');
-    const asking = await connectRedis(
-      url.replace(`:${sentinel.server.port}/`, `:${(relay.address() as AddressInfo).port}/`)) as Redis;
+    const asking = (await connectRedis(
+      url.replace(`:${sentinel.server.port}/`, `:${(relay.address() as AddressInfo).port}/`),
+    )) as Redis;
     await until(() => heard.includes('+switch-master'));
     held = [];
     await master.server.kill();
     await until(() => held!.length > 0);
-    while (await admin.call('SENTINEL', 'FAILOVER', 'main').catch(() => 'not yet') !== 'OK') await sleep(50);
+    while ((await admin.call('SENTINEL', 'FAILOVER', 'main').catch(() => 'not yet')) !== 'OK') await sleep(50);
     expect((await writer.append(commits(4, 6))).kind).toBe('appended');
     expect(await numbers(journal, 'moves', 'host1')).toHaveLength(6);
     expect(await client.incr('count')).toBe(2);

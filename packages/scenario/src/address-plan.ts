@@ -46,17 +46,20 @@ export class AddressPlan {
   }
 
   reserve(path: Path, subnet: Subnet, address: number, owner: string): number {
-    const problem = !inSubnet(address, subnet.address, subnet.prefix) ? `is not in ${shown(subnet)}`
+    const problem = !inSubnet(address, subnet.address, subnet.prefix)
+      ? `is not in ${shown(subnet)}`
       : address === subnet.address || address === broadcastOf(subnet.address, subnet.prefix)
         ? `is the network or broadcast address of ${shown(subnet)}`
-        : this.owners.has(address) ? `already belongs to ${this.owners.get(address)}` : undefined;
+        : this.owners.has(address)
+          ? `already belongs to ${this.owners.get(address)}`
+          : undefined;
     if (problem !== undefined) throw this.source.error(path, `${formatIpv4(address)} ${problem}`);
     this.owners.set(address, owner);
     return address;
   }
 
   gatewayOf(subnet: Subnet): number {
-    return subnet.gateway ??= this.assignLowest(['hosts'], subnet, 'the router');
+    return (subnet.gateway ??= this.assignLowest(['hosts'], subnet, 'the router'));
   }
 
   assignLowest(path: Path, subnet: Subnet, owner: string): number {

@@ -19,19 +19,25 @@ export const address = text.transform((given, context): WrittenAddress => {
   const bare = parseIpv4(plain);
   const read: WrittenAddress | undefined = bare === undefined ? parseCidr(plain) : { address: bare };
   const { prefix = 24 } = read ?? {};
-  const problem = read === undefined ? 'is not an IPv4 address; expected for example 10.1.2.3 or 10.1.2.3/24'
-    : read.address < FIRST_UNICAST || read.address >= FIRST_MULTICAST || isLoopbackIpv4(read.address)
-      ? 'is a loopback, multicast or reserved address'
-      : prefix < 8 || prefix > 30 ? 'needs a prefix length from 8 to 30' : undefined;
+  const problem =
+    read === undefined
+      ? 'is not an IPv4 address; expected for example 10.1.2.3 or 10.1.2.3/24'
+      : read.address < FIRST_UNICAST || read.address >= FIRST_MULTICAST || isLoopbackIpv4(read.address)
+        ? 'is a loopback, multicast or reserved address'
+        : prefix < 8 || prefix > 30
+          ? 'needs a prefix length from 8 to 30'
+          : undefined;
   if (problem === undefined) return read!;
   context.addIssue({ code: 'custom', message: `${JSON.stringify(given)} ${problem}` });
   return z.NEVER;
 });
 
-export const bareAddress = address.refine(({ prefix }) => prefix === undefined, 'write the address without a /')
+export const bareAddress = address
+  .refine(({ prefix }) => prefix === undefined, 'write the address without a /')
   .transform((read) => read.address);
 
-export const addressWithPrefix = address.refine(({ prefix }) => prefix !== undefined, 'add a prefix length: /24')
+export const addressWithPrefix = address
+  .refine(({ prefix }) => prefix !== undefined, 'add a prefix length: /24')
   .transform((read) => ({ address: read.address, prefix: read.prefix! }));
 
 export const subnet = addressWithPrefix.superRefine((read, context) => {

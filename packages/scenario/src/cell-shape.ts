@@ -5,18 +5,7 @@ import { duration, word } from './values.js';
 
 const failure = z.strictObject({
   kind: z
-    .enum([
-      'down',
-      'requests',
-      'silence',
-      'answer',
-      'lost',
-      'damaged',
-      'doubled',
-      'folder',
-      'check',
-      'other',
-    ])
+    .enum(['down', 'requests', 'silence', 'answer', 'lost', 'damaged', 'doubled', 'folder', 'check', 'other'])
     .describe('The way in which the system failed'),
   service: word.optional().describe('The service that is down or silent, or has lost a folder'),
   peer: word.optional().describe('The service to which it no longer talks'),
@@ -24,11 +13,11 @@ const failure = z.strictObject({
 });
 
 export const cellShape = z.strictObject({
-  action: z.string().describe('The fault, in words'),
+  'action': z.string().describe('The fault, in words'),
   'wait-at': duration.describe('When the wait with the fault began'),
-  after: duration.describe('For how long requests come after the fault'),
-  within: duration.describe('The time to recover'),
-  failures: z.array(failure).describe('What failed in the lab, the likely cause first'),
+  'after': duration.describe('For how long requests come after the fault'),
+  'within': duration.describe('The time to recover'),
+  'failures': z.array(failure).describe('What failed in the lab, the likely cause first'),
 });
 
 export type CellRecord = z.output<typeof cellShape>;

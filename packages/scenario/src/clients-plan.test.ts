@@ -3,8 +3,9 @@ import { readScenario } from './read.js';
 const READ = "read: 'GET http://db/$key'";
 
 function workloadOf(keys: string) {
-  const { steps: [step] } = readScenario('lab.yaml',
-    `hosts: 1\nsteps:\n  - workload: { name: w, from: host1, for: 1s, ${keys} }\n`);
+  const {
+    steps: [step],
+  } = readScenario('lab.yaml', `hosts: 1\nsteps:\n  - workload: { name: w, from: host1, for: 1s, ${keys} }\n`);
   return step?.kind === 'command' ? step.workload : undefined;
 }
 

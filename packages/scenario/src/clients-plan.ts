@@ -28,15 +28,20 @@ export const clientsKeys = {
   append: operation('Appends $value to the list $key'),
   increment: operation('Adds 1 to the counter $key'),
   transfer: operation('Moves $amount from the account $from to the account $to'),
-  group: groupShape.optional()
+  group: groupShape
+    .optional()
     .describe('The targets are the members of one replicated server, between which clients fail over'),
   leader: operation('With group: succeeds only if $target is the leader (default: the member that takes the writes)'),
-  operations: z.record(z.string().regex(/^[a-z][\w-]*$/i, 'expected a name such as enqueue'), operationShape).optional()
+  operations: z
+    .record(z.string().regex(/^[a-z][\w-]*$/i, 'expected a name such as enqueue'), operationShape)
+    .optional()
     .describe('Further operations by name, for a model'),
   model: word.optional().describe('FILE.js or FILE.ts#EXPORT beside the scenario, with initial and step'),
   check: oneOf(WORKLOAD_CHECKS).optional().describe('What the history must be (default: follows from the operations)'),
   total: z.number().optional().describe('For conserved-sum: the sum of all balances (default: that of the first read)'),
-  keys: whole(1, KEYS_MAX).or(z.array(keyName).min(1).max(KEYS_MAX)).optional()
+  keys: whole(1, KEYS_MAX)
+    .or(z.array(keyName).min(1).max(KEYS_MAX))
+    .optional()
     .describe('How many keys or accounts there are, numbered from 1, or their names (default: 1)'),
   clients: whole(1, CLIENTS_MAX).optional().describe('How many clients work at the same time (default: 5)'),
   failed: patterns.optional().describe('For all operations: answers which mean that it certainly had no effect'),
@@ -44,16 +49,25 @@ export const clientsKeys = {
   recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
 };
 
-type Written = z.output<z.ZodObject<typeof clientsKeys>> & WrittenSession & { readonly name: string;
-  readonly for: number; readonly timeout: number; readonly to?: readonly string[] | undefined;
-  readonly pause?: { readonly after: number; readonly for: number } | undefined;
-  readonly via?: readonly string[] | undefined; readonly 'keep-alive'?: boolean | undefined };
+type Written = z.output<z.ZodObject<typeof clientsKeys>>
+  & WrittenSession & {
+    readonly 'name': string;
+    readonly 'for': number;
+    readonly 'timeout': number;
+    readonly 'to'?: readonly string[] | undefined;
+    readonly 'pause'?: { readonly after: number; readonly for: number } | undefined;
+    readonly 'via'?: readonly string[] | undefined;
+    readonly 'keep-alive'?: boolean | undefined;
+  };
 
 /** What each built-in operation works on, and the placeholders without which it cannot do its job. */
 const CHANGES = {
-  write: { data: 'register', needs: ['value'] }, cas: { data: 'register', needs: ['old', 'value'] },
-  add: { data: 'set', needs: ['value'] }, append: { data: 'list', needs: ['value'] },
-  increment: { data: 'counter', needs: [] }, transfer: { data: 'accounts', needs: ['from', 'to', 'amount'] },
+  write: { data: 'register', needs: ['value'] },
+  cas: { data: 'register', needs: ['old', 'value'] },
+  add: { data: 'set', needs: ['value'] },
+  append: { data: 'list', needs: ['value'] },
+  increment: { data: 'counter', needs: [] },
+  transfer: { data: 'accounts', needs: ['from', 'to', 'amount'] },
 } as const;
 type Change = keyof typeof CHANGES;
 
@@ -62,8 +76,11 @@ export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES
 
 /** The checks that fit each data type, the default first. */
 const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
-  register: ['linearizable'], custom: ['linearizable'], accounts: ['conserved-sum'],
-  set: ['no-lost-writes', 'linearizable', 'liveness'], list: ['no-lost-writes', 'linearizable', 'liveness'],
+  register: ['linearizable'],
+  custom: ['linearizable'],
+  accounts: ['conserved-sum'],
+  set: ['no-lost-writes', 'linearizable', 'liveness'],
+  list: ['no-lost-writes', 'linearizable', 'liveness'],
   counter: ['no-lost-writes', 'linearizable', 'liveness'],
 };
 
@@ -71,16 +88,28 @@ const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = 
 export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
   const data = dataTypeOf(written, mistake);
   const { name, group, keys: given = 1, clients = group ? 1 : 5, to: targets = [] } = written;
-  const keys = typeof given === 'number' ? Array.from({ length: given }, (_, index) => String(index + 1))
-    : [...new Set(given)];
+  const keys =
+    typeof given === 'number' ? Array.from({ length: given }, (_, index) => String(index + 1)) : [...new Set(given)];
   if (data === 'accounts' && keys.length < 2) {
     throw mistake(['transfer'], 'transfer needs two or more accounts: keys: 4, or keys: [alice, bob]');
   }
-  const plan = { name, data, targets, keys, clients, roundNs: Math.max(1, intervalNs) * clients, forNs: written.for,
-    timeoutNs: written.timeout, recoverNs: written.recover ?? 30 * SECOND, isBase64: written.encoding === 'base64' };
-  const hasSessions = SESSION_KEYS.some((key) => written[key] !== undefined)
-    || operationsOf(written).some(({ given: { before, form, multipart, upload } }) =>
-      (before ?? form ?? multipart ?? upload) !== undefined);
+  const plan = {
+    name,
+    data,
+    targets,
+    keys,
+    clients,
+    roundNs: Math.max(1, intervalNs) * clients,
+    forNs: written.for,
+    timeoutNs: written.timeout,
+    recoverNs: written.recover ?? 30 * SECOND,
+    isBase64: written.encoding === 'base64',
+  };
+  const hasSessions =
+    SESSION_KEYS.some((key) => written[key] !== undefined)
+    || operationsOf(written).some(
+      ({ given: { before, form, multipart, upload } }) => (before ?? form ?? multipart ?? upload) !== undefined,
+    );
   const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
   const operations = operationsOf(written).map(({ path, type, given: each }) => {
     let found = operationPlanOf(type, each, written, data);
@@ -100,20 +129,31 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   }
   const { via, pause, 'keep-alive': keepsAlive } = written;
   const hasCommand = operations.some(({ transport }) => ['command', 'protocol'].includes(transport.kind));
-  const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const)
-    .find((key) => written[key] !== undefined && !(key === 'secrets' && hasCommand));
+  const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const).find(
+    (key) => written[key] !== undefined && !(key === 'secrets' && hasCommand),
+  );
   if (unused !== undefined && !operations.some(({ transport }) => transport.kind === 'http')) {
     throw mistake([unused], `${unused} belongs to HTTP requests, and no operation is one`);
   }
-  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }), ...(group && { group }),
+  return {
+    ...plan,
+    operations,
+    ...(via && { via }),
+    ...(keepsAlive && { keepsAlive }),
+    ...(group && { group }),
     ...(pause && { pause: { afterNs: pause.after, forNs: pause.for } }),
     ...(written.check === 'liveness' && { mayForget: true }),
-    ...(sessions && { session: sessions.plan }) };
+    ...(sessions && { session: sessions.plan }),
+  };
 }
 
 /** The check of a workload. `modelSource` is the text of its model's file. */
-export function workloadCheckOf({ check, total, model }: Written, data: DataType, modelSource: string | undefined,
-  mistake: Mistake): WorkloadCheck {
+export function workloadCheckOf(
+  { check, total, model }: Written,
+  data: DataType,
+  modelSource: string | undefined,
+  mistake: Mistake,
+): WorkloadCheck {
   const fitting = CHECKS_OF[data];
   const name = check ?? fitting[0]!;
   if (!fitting.includes(name)) throw mistake(['check'], `these operations can be checked by ${fitting.join(' or ')}`);
@@ -121,20 +161,27 @@ export function workloadCheckOf({ check, total, model }: Written, data: DataType
   if (model !== undefined && modelSource === undefined) {
     throw mistake(['model'], `no JavaScript or TypeScript file ${JSON.stringify(model)} beside the scenario`);
   }
-  return { name, ...(total === undefined ? {} : { total }),
-    ...(model === undefined ? {} : { model: { name: model, source: modelSource! } }) };
+  return {
+    name,
+    ...(total === undefined ? {} : { total }),
+    ...(model === undefined ? {} : { model: { name: model, source: modelSource! } }),
+  };
 }
 
 function operationsOf(written: Written): { path: readonly string[]; type: string; given: WrittenOperation }[] {
-  const builtIn = (OPERATION_KEYS as readonly ('read' | Change)[])
-    .flatMap((type) => (written[type] === undefined ? [] : [{ path: [type], type, given: written[type] }]));
-  return [...builtIn, ...Object.entries(written.operations ?? {})
-    .map(([type, given]) => ({ path: ['operations', type], type, given }))];
+  const builtIn = (OPERATION_KEYS as readonly ('read' | Change)[]).flatMap((type) =>
+    written[type] === undefined ? [] : [{ path: [type], type, given: written[type] }],
+  );
+  return [
+    ...builtIn,
+    ...Object.entries(written.operations ?? {}).map(([type, given]) => ({ path: ['operations', type], type, given })),
+  ];
 }
 
 function dataTypeOf(written: Written, mistake: Mistake): DataType {
-  const twice = operationsOf(written)
-    .find(({ type }, index, all) => all.findIndex((each) => each.type === type) < index);
+  const twice = operationsOf(written).find(
+    ({ type }, index, all) => all.findIndex((each) => each.type === type) < index,
+  );
   if (twice !== undefined) throw mistake(twice.path, `${twice.type} is given twice`);
   if (written.model !== undefined && operationsOf(written).some(({ type }) => type !== 'read')) return 'custom';
   if (written.operations !== undefined) throw mistake(['operations'], 'operations of your own need a model');
@@ -147,8 +194,12 @@ function dataTypeOf(written: Written, mistake: Mistake): DataType {
   return CHANGES[first].data;
 }
 
-function operationPlanOf(type: string, given: WrittenOperation, written: Written,
-  data: DataType): OperationPlan | string {
+function operationPlanOf(
+  type: string,
+  given: WrittenOperation,
+  written: Written,
+  data: DataType,
+): OperationPlan | string {
   const transport = transportOf(type, given, written);
   if (typeof transport === 'string') return transport;
   const isRead = type === 'read';
@@ -158,10 +209,16 @@ function operationPlanOf(type: string, given: WrittenOperation, written: Written
   const returnsFalse = transport.kind === 'function' && data !== 'custom' && (type === 'cas' || type === 'transfer');
   // A read of a collection grows with the history, and says little before the end.
   const weight = given.weight ?? (!isRead && (data === 'set' || data === 'list') ? 4 : 1);
-  return { type, transport, weight, ...(given.value === undefined ? {} : { value: given.value }), ok: given.ok ?? [],
-    failed: [...given.failed ?? [], ...written.failed ?? []],
+  return {
+    type,
+    transport,
+    weight,
+    ...(given.value === undefined ? {} : { value: given.value }),
+    ok: given.ok ?? [],
+    failed: [...(given.failed ?? []), ...(written.failed ?? [])],
     declined: given.declined ?? (returnsFalse ? [{ expression: '^false$', flags: '' }] : []),
-    absent: given.absent ?? (isRead && transport.kind === 'http' && data !== 'accounts' ? [{ status: 404 }] : []) };
+    absent: given.absent ?? (isRead && transport.kind === 'http' && data !== 'accounts' ? [{ status: 404 }] : []),
+  };
 }
 
 /** A slip that would make a correct system look broken. */
@@ -177,5 +234,6 @@ function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPla
   const missing = CHANGES[type as Change].needs.find((name) => !uses(name));
   if (missing !== undefined) return `${type} must use $${missing}`;
   return type === 'cas' && ok.length + declined.length === 0
-    ? 'cas needs ok or declined, to tell whether it has set the value' : undefined;
+    ? 'cas needs ok or declined, to tell whether it has set the value'
+    : undefined;
 }

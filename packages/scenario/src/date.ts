@@ -17,7 +17,8 @@ export function readDate(text: string, zone: 'Z' | ''): number | undefined {
 /** A date, or the occurrence of a time of day that is nearest to `nearMs`. Local time unless a zone is given. */
 export function readClockTime(text: string, nearMs: number): number | undefined {
   if (!TIME.test(text)) return readDate(text, '');
-  return [-1, 0, 1].map((days) => new Date(nearMs + days * DAY_MS).toISOString().slice(0, 10))
+  return [-1, 0, 1]
+    .map((days) => new Date(nearMs + days * DAY_MS).toISOString().slice(0, 10))
     .flatMap((day) => readDate(`${day}T${text}`, '') ?? [])
     .sort((a, b) => Math.abs(a - nearMs) - Math.abs(b - nearMs))[0];
 }

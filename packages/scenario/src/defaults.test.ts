@@ -2,8 +2,12 @@ import { type LabSetting, settingsOf } from '@netreel/sim';
 import { NEWEST_GENERATION, drillPresetOf, labSettingsOf } from './defaults.js';
 import { readScenario } from './read.js';
 
-const SECOND_GENERATION: LabSetting[] = ['rising-source-ports', 'random-restart-order',
-  'runtime-start-delay', 'task-stop-delay'];
+const SECOND_GENERATION: LabSetting[] = [
+  'rising-source-ports',
+  'random-restart-order',
+  'runtime-start-delay',
+  'task-stop-delay',
+];
 const labWith = (keys: string) => readScenario('lab.yaml', `hosts: 1\n${keys}`).lab;
 
 it.each([

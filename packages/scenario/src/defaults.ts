@@ -17,11 +17,16 @@ interface Defaults {
 /** A released row never changes. A new default needs a new row. */
 const GENERATIONS: Readonly<Record<number, Defaults>> = {
   1: { drill: 'basic', failsUntested: false, lab: [] },
-  2: { drill: 'full', failsUntested: true,
-    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
-  3: { drill: 'deep', failsUntested: true,
-    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay',
-      'ext4-journal'] },
+  2: {
+    drill: 'full',
+    failsUntested: true,
+    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'],
+  },
+  3: {
+    drill: 'deep',
+    failsUntested: true,
+    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay', 'ext4-journal'],
+  },
 };
 
 export const NEWEST_GENERATION = Math.max(...Object.keys(GENERATIONS).map(Number));
@@ -31,23 +36,30 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'rising-source-ports': 'TCP clients take rising source ports, not random ones',
   'random-restart-order': 'Containers that restart together do so in a random order',
   'runtime-start-delay': 'The start of a container takes 250ms on every network, not only on overlays',
-  'task-stop-delay': 'A swarm\'s task gets its stop signal 2s after it has left the load balancers, '
-    + 'also under engine 20.10',
-  'ext4-journal': 'A power loss treats all files of a host as one ext4 does, '
-    + 'not each volume as a disk of its own',
+  'task-stop-delay':
+    "A swarm's task gets its stop signal 2s after it has left the load balancers, " + 'also under engine 20.10',
+  'ext4-journal': 'A power loss treats all files of a host as one ext4 does, ' + 'not each volume as a disk of its own',
 };
 
-const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, { error: ({ input }) =>
-  `generation ${String(input)} needs a newer Netreel; this one knows up to ${NEWEST_GENERATION}` });
+const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, {
+  error: ({ input }) => `generation ${String(input)} needs a newer Netreel; this one knows up to ${NEWEST_GENERATION}`,
+});
 
 const settingShape = (name: LabSetting) =>
   flag.optional().describe(`${SETTING_EFFECTS[name]} (default: as the key defaults says)`);
 
 export const defaultsKeys = {
-  defaults: generation.optional().describe(`Generation of the default settings, from 1 to ${
-    NEWEST_GENERATION}. netreel init --update moves a file to the newest`),
-  ...Object.fromEntries(LAB_SETTINGS.map((name) => [name, settingShape(name)])) as
-    Record<LabSetting, ReturnType<typeof settingShape>>,
+  defaults: generation
+    .optional()
+    .describe(
+      `Generation of the default settings, from 1 to ${
+        NEWEST_GENERATION
+      }. netreel init --update moves a file to the newest`,
+    ),
+  ...(Object.fromEntries(LAB_SETTINGS.map((name) => [name, settingShape(name)])) as Record<
+    LabSetting,
+    ReturnType<typeof settingShape>
+  >),
 };
 
 /** The keys that decide a scenario's settings. */
@@ -80,6 +92,9 @@ function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
   // Accepting a finding must not change the drill that found it.
   const drill = Object.keys(keys.drill ?? {}).join() === 'accept' ? undefined : keys.drill;
-  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(drill).drill,
-    failsUntested: GENERATIONS[keys.defaults ?? 1]!.failsUntested };
+  return {
+    lab: impliedBy(keys['start-times'] ?? keys.stack).lab,
+    drill: impliedBy(drill).drill,
+    failsUntested: GENERATIONS[keys.defaults ?? 1]!.failsUntested,
+  };
 }

@@ -6,35 +6,71 @@ import { cellShape } from './cell-shape.js';
 import { duration, flag, names } from './values.js';
 
 /** In the order of a table's columns. */
-export const DRILL_FAULT_NAMES = ['kill', 'freeze', 'partition', 'delay', 'dns', 'redeploy', 'restarts', 'disk',
-  'power-loss', 'lost', 'link', 'drain', 'leader', 'quorum', 'vxlan', 'gossip', 'mtu', 'idle',
-  'hang', 'refuse', 'slow', '503', '429', 'lose-answer'] as const;
+export const DRILL_FAULT_NAMES = [
+  'kill',
+  'freeze',
+  'partition',
+  'delay',
+  'dns',
+  'redeploy',
+  'restarts',
+  'disk',
+  'power-loss',
+  'lost',
+  'link',
+  'drain',
+  'leader',
+  'quorum',
+  'vxlan',
+  'gossip',
+  'mtu',
+  'idle',
+  'hang',
+  'refuse',
+  'slow',
+  '503',
+  '429',
+  'lose-answer',
+] as const;
 
 const faults = names.pipe(z.array(z.enum(DRILL_FAULT_NAMES)).min(1)).optional();
 
 const acceptance = z.strictObject({
   rule: z.string().describe('The rule that the finding names'),
   service: z.string().describe('The service that the finding names'),
-  reason: z.string().trim().min(1, 'expected the reason why the finding is accepted')
+  reason: z
+    .string()
+    .trim()
+    .min(1, 'expected the reason why the finding is accepted')
     .describe('Why your team accepts it; every report shows this'),
   faults: faults.describe('Accepts it only in these columns (default: in all)'),
 });
 
 export const drillShape = z.strictObject({
-  preset: z.enum(['basic', 'full', 'deep']).optional()
-    .describe('With full, there are all columns, variants, and rows for hosts. With deep, the drill also looks for '
-      + 'lasting harm, in more variants (default: as the key defaults says)'),
-  faults: faults.describe(`The columns, of ${DRILL_FAULT_NAMES.join(', ')} (default: those of the preset)`),
-  idle: duration.refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
-    .default(11 * MINUTE).describe('The long time without requests, unless the preset is basic (default: 11m)'),
-  redelivery: duration.refine((ns) => ns <= 24 * HOUR, 'expected a time of at most 24h').default(65 * MINUTE)
+  'preset': z
+    .enum(['basic', 'full', 'deep'])
+    .optional()
+    .describe(
+      'With full, there are all columns, variants, and rows for hosts. With deep, the drill also looks for '
+        + 'lasting harm, in more variants (default: as the key defaults says)',
+    ),
+  'faults': faults.describe(`The columns, of ${DRILL_FAULT_NAMES.join(', ')} (default: those of the preset)`),
+  'idle': duration
+    .refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
+    .default(11 * MINUTE)
+    .describe('The long time without requests, unless the preset is basic (default: 11m)'),
+  'redelivery': duration
+    .refine((ns) => ns <= 24 * HOUR, 'expected a time of at most 24h')
+    .default(65 * MINUTE)
     .describe('How long a missing job is waited for, with the preset deep (default: 65m)'),
-  remedies: flag.optional()
+  'remedies': flag
+    .optional()
     .describe('Whether changes of the Compose file are tried (default: true, unless the preset is basic)'),
-  'fail-untested': flag.optional()
+  'fail-untested': flag
+    .optional()
     .describe('Whether a drill fails in which no cell tested anything (default: as the key defaults says)'),
-  accept: z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
-  cell: cellShape.optional().describe('What a drill notes in the file of a cell, for netreel confirm'),
+  'accept': z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
+  'cell': cellShape.optional().describe('What a drill notes in the file of a cell, for netreel confirm'),
 });
 
 export type Acceptance = z.output<typeof acceptance>;

@@ -8,8 +8,10 @@ import { type FileChoices, readScenario, readScenarioFile } from './read.js';
 const folder = mkdtempSync(join(tmpdir(), 'engine-shape-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const enginesOf = ({ lab }: Scenario): string[] => lab.nodes.flatMap(({ kind }, node) =>
-  (kind === 'host' ? `${hostProfile(lab, node).version} ${hostProfile(lab, node).api}` : []));
+const enginesOf = ({ lab }: Scenario): string[] =>
+  lab.nodes.flatMap(({ kind }, node) =>
+    kind === 'host' ? `${hostProfile(lab, node).version} ${hostProfile(lab, node).api}` : [],
+  );
 
 /** Engine and API of each host. The text that a run keeps must give the same. */
 function read(written: string, choice: FileChoices = {}): string[] {
@@ -26,15 +28,22 @@ describe('the engine version of a scenario', () => {
   it('is 20.10 unless the file, a host or the user names another', () => {
     expect(read('hosts: 1')).toEqual(['20.10 1.41']);
     expect(read(MIXED)).toEqual(['20.10 1.41', '26 1.45']);
-    expect(read('hosts: { a: { engine: 28.5.2 }, b: {} }', { environment: { NETREEL_ENGINE: '29' } }))
-      .toEqual(['28 1.51', '29 1.55']);
+    expect(read('hosts: { a: { engine: 28.5.2 }, b: {} }', { environment: { NETREEL_ENGINE: '29' } })).toEqual([
+      '28 1.51',
+      '29 1.55',
+    ]);
     expect(read(MIXED, { environment: { NETREEL_ENGINE: '29' } })).toEqual(['20.10 1.41', '26 1.45']);
   });
 
-  it.each([['1.43', '20.10'], ['1.44', '26'], ['1.47', '27'], ['1.51', '28'], ['1.52', '29']])(
-    'follows from api: %s alone', (api, engine) => {
-      expect(read(`hosts: 1\napi: ${api}`, { environment: { NETREEL_ENGINE: '28' } })).toEqual([`${engine} ${api}`]);
-    });
+  it.each([
+    ['1.43', '20.10'],
+    ['1.44', '26'],
+    ['1.47', '27'],
+    ['1.51', '28'],
+    ['1.52', '29'],
+  ])('follows from api: %s alone', (api, engine) => {
+    expect(read(`hosts: 1\napi: ${api}`, { environment: { NETREEL_ENGINE: '28' } })).toEqual([`${engine} ${api}`]);
+  });
 
   it('is overridden on every host', () => {
     expect(read(`${MIXED}\napi: 1.44`, { override: '28' })).toEqual(['28 1.51', '28 1.51']);
@@ -45,17 +54,19 @@ describe('the engine version of a scenario', () => {
     expect(() => read('hosts: 1', { environment: { NETREEL_ENGINE: 'new' } })).toThrow(/^NETREEL_ENGINE: no engine/);
   });
 
-  it('must know the daemon\'s settings', () => {
+  it("must know the daemon's settings", () => {
     const text = 'hosts: 1\ndaemon: { default-network-opts: { bridge: { com.docker.network.driver.mtu: 1400 } } }';
-    expect(readScenario('lab', `${text}\nengine: 26`).lab.nodes[0]!.daemon)
-      .toEqual({ networkOptions: { bridge: { 'com.docker.network.driver.mtu': '1400' } } });
+    expect(readScenario('lab', `${text}\nengine: 26`).lab.nodes[0]!.daemon).toEqual({
+      networkOptions: { bridge: { 'com.docker.network.driver.mtu': '1400' } },
+    });
     expect(() => read(text)).toThrow(/host1: engine 20.10.24 has no setting default-network-opts; it came with 24.0/);
   });
 
   it('is upgraded by a step, one host after the other', () => {
     expect(readScenario('lab', 'hosts: 2\nsteps:\n- upgrade: { host2: 28, host1: 29 }').steps).toMatchObject([
       { host: 'host2', command: 'apt-get install -y docker-ce=28', background: false },
-      { host: 'host1', command: 'apt-get install -y docker-ce=29' }]);
+      { host: 'host1', command: 'apt-get install -y docker-ce=29' },
+    ]);
     expect(() => readScenario('lab', 'hosts: 1\nsteps:\n- upgrade: { host2: 28 }')).toThrow(/no host "host2"/);
     expect(() => readScenario('lab', 'hosts: 1\nsteps:\n- upgrade: 28')).toThrow(/expected hosts and versions/);
   });

@@ -32,21 +32,32 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const drawStep = (step: WrittenStep, stream: RandomStream): WrittenStep =>
     withDraws(step, stream, hosts) as WrittenStep;
   const steps = explore.steps as readonly WrittenStep[];
-  steps.forEach((step, place) => checkOwnStep(source, place, drawStep(step, new RandomStream(1, '')),
-    knownOf(hosts, shape.outside)));
+  steps.forEach((step, place) =>
+    checkOwnStep(source, place, drawStep(step, new RandomStream(1, '')), knownOf(hosts, shape.outside)),
+  );
   const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
-  const drivers = explore.drivers
+  const drivers =
+    explore.drivers
     ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
   const { lab } = scenarioOf(source);
   const addresses = Object.fromEntries(lab.nodes.map((node) => [node.name, formatIpv4(node.address)]));
-  return { count: explore.faults, between: explore.between ?? between,
-    lastingNs: explore.lasting ?? [SECOND, 20 * SECOND], hosts: explore.hosts ?? hosts, kinds,
-    operations: explore.operations ?? OPERATION_KINDS, cluster, drivers, addresses, steps, drawStep,
-    hasRealImages: hasRealImages(lab.images) };
+  return {
+    count: explore.faults,
+    between: explore.between ?? between,
+    lastingNs: explore.lasting ?? [SECOND, 20 * SECOND],
+    hosts: explore.hosts ?? hosts,
+    kinds,
+    operations: explore.operations ?? OPERATION_KINDS,
+    cluster,
+    drivers,
+    addresses,
+    steps,
+    drawStep,
+    hasRealImages: hasRealImages(lab.images),
+  };
 }
 
-function checkOwnStep(source: ScenarioSource, place: number, { undo, ...step }: WrittenStep, known: KnownNodes):
-void {
+function checkOwnStep(source: ScenarioSource, place: number, { undo, ...step }: WrittenStep, known: KnownNodes): void {
   const path = ['explore', 'steps', place];
   const reader = new StepReader(source, known);
   reader.readMeanwhile(path, { ...step, at: '1s' });

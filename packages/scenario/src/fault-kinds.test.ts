@@ -14,14 +14,23 @@ const written = (text: string) => faultShape.parse(parse(`{ ${text} }`));
 it.each(Object.entries(FAULT_TABLE))('the example of %s is valid, and nodes agree on its scope', (name, row) => {
   const fault = written(`${name}: ${row.example}${row.needsContainer ? ', container: web' : ''}`);
   expect(faultError(fault, known)).toBeUndefined();
-  expect([...new Set(rulesOf(fault, 'f', known).map(isAboutTraffic))])
-    .toEqual([['underlay', 'traffic', 'veth'].includes(row.scope)]);
+  expect([...new Set(rulesOf(fault, 'f', known).map(isAboutTraffic))]).toEqual([
+    ['underlay', 'traffic', 'veth'].includes(row.scope),
+  ]);
 });
 
 it('orders the rules of a combined fault by scope, then by container, then by kind', () => {
   const fault = written('dns: slow, pause: host3, delay: 1s, loss: 1%, container: [a, b], partition: [host1, host2]');
-  expect(rulesOf(fault, 'f', known).map(({ id }) => id))
-    .toEqual(['f/0-1', 'f/1-0', 'f/loss', 'f/delay', 'f/loss-2', 'f/delay-2', 'f/pause', 'f/dns']);
+  expect(rulesOf(fault, 'f', known).map(({ id }) => id)).toEqual([
+    'f/0-1',
+    'f/1-0',
+    'f/loss',
+    'f/delay',
+    'f/loss-2',
+    'f/delay-2',
+    'f/pause',
+    'f/dns',
+  ]);
 });
 
 it.each([
@@ -39,17 +48,20 @@ describe('the faults that a search draws', () => {
   function drawn(hosts: number, keys = ''): { readonly [key: string]: string[] }[] {
     const text = `hosts: ${hosts}\nexplore: { faults: 10, operations: [], ${keys} }\n`;
     const budget = readBudget(new ScenarioText('drawn.yaml', text), [0, 30e9]);
-    return Array.from({ length: 20 }, (_, seed) => drawSchedule(budget, seed)).flat()
+    return Array.from({ length: 20 }, (_, seed) => drawSchedule(budget, seed))
+      .flat()
       .map(({ fault }) => fault as Record<string, string[]>);
   }
 
   it.each(Object.entries(FAULT_TABLE).flatMap(([kind, row]) => (row.drawn ?? []).map(({ name }) => [name, kind])))(
-    '%s is a valid fault of the kind %s', (name, kind) => {
+    '%s is a valid fault of the kind %s',
+    (name, kind) => {
       for (const fault of drawn(3, `kinds: [${name}]`)) {
         expect(fault).toHaveProperty(kind);
         expect(faultError(faultShape.parse(fault), known)).toBeUndefined();
       }
-    });
+    },
+  );
 
   it('have ranks without gaps or twins', () => {
     expect(FAULT_PATTERNS.map(({ rank }) => rank)).toEqual(FAULT_PATTERNS.map((_, place) => place + 1));

@@ -15,46 +15,82 @@ const SLOW_START_NS = 2 * SECOND;
 const each = (kind: string, containers: readonly string[], effect: (container: string) => FaultEffect): PartialRule[] =>
   containers.map((container, index) => ({ id: `${kind}-${index + 1}`, effect: effect(container) }));
 
-const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, example: string,
-  description: string) => row({
-  scope: 'host', description, value, example, needsContainer: true,
-  selectors: ['from', 'container', 'port', ...action === 'cut' ? ['direction', 'times'] as const : []],
-  rules: (amount, { container: containers = [], port: ports = [], direction = 'both' }: FaultOptions) =>
-    each(action, containers, (container) => ({ kind: 'stream', container, action, amount, ports, direction })),
-});
+const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, example: string, description: string) =>
+  row({
+    scope: 'host',
+    description,
+    value,
+    example,
+    needsContainer: true,
+    selectors: ['from', 'container', 'port', ...(action === 'cut' ? (['direction', 'times'] as const) : [])],
+    rules: (amount, { container: containers = [], port: ports = [], direction = 'both' }: FaultOptions) =>
+      each(action, containers, (container) => ({ kind: 'stream', container, action, amount, ports, direction })),
+  });
 
 /** By their keys. */
 export const PROGRAM_FAULTS = {
-  reset: row({
-    scope: 'host', description: 'Reset the open TCP connections of these containers or services; port narrows it',
-    value: names, example: 'web', parameters: ['every'], selectors: ['from', 'port'],
-    rules: (containers, { every = 0, port: ports = [] }) => each('reset', containers,
-      (container) => ({ kind: 'container', container, action: 'reset', everyNs: every, ports })),
+  'reset': row({
+    scope: 'host',
+    description: 'Reset the open TCP connections of these containers or services; port narrows it',
+    value: names,
+    example: 'web',
+    parameters: ['every'],
+    selectors: ['from', 'port'],
+    rules: (containers, { every = 0, port: ports = [] }) =>
+      each('reset', containers, (container) => ({
+        kind: 'container',
+        container,
+        action: 'reset',
+        everyNs: every,
+        ports,
+      })),
   }),
-  cut: onStreams('cut', count, '100',
-    'Reset each TCP connection of container when more than so many bytes would pass in one direction'),
-  slice: onStreams('slice', count, '1', 'Let the TCP reads of container return at most so many bytes'),
-  join: onStreams('join', faultDuration.refine((ns) => ns > 0, 'the time must be above zero'), '50ms',
-    'Hold back what container receives by TCP for this long, so that one read returns all of it'),
-  slow: row({
-    scope: 'host', description: 'Let the programs of these containers or services wait before each millisecond of work',
-    value: names, example: 'web', parameters: ['by'], selectors: ['from'],
+  'cut': onStreams(
+    'cut',
+    count,
+    '100',
+    'Reset each TCP connection of container when more than so many bytes would pass in one direction',
+  ),
+  'slice': onStreams('slice', count, '1', 'Let the TCP reads of container return at most so many bytes'),
+  'join': onStreams(
+    'join',
+    faultDuration.refine((ns) => ns > 0, 'the time must be above zero'),
+    '50ms',
+    'Hold back what container receives by TCP for this long, so that one read returns all of it',
+  ),
+  'slow': row({
+    scope: 'host',
+    description: 'Let the programs of these containers or services wait before each millisecond of work',
+    value: names,
+    example: 'web',
+    parameters: ['by'],
+    selectors: ['from'],
     rules: (containers, { by = SLOW_PROGRAM_NS }) =>
       each('slow', containers, (container) => ({ kind: 'slow', container, delayNs: by })),
   }),
   'slow-start': row({
-    scope: 'host', description: 'Let the programs of these containers or services need longer at each start',
-    value: names, example: 'web', parameters: ['by'], selectors: ['from'],
+    scope: 'host',
+    description: 'Let the programs of these containers or services need longer at each start',
+    value: names,
+    example: 'web',
+    parameters: ['by'],
+    selectors: ['from'],
     rules: (containers, { by = SLOW_START_NS }) =>
       each('slow-start', containers, (container) => ({ kind: 'slow-start', container, delayNs: by })),
   }),
   'start-order': row({
-    scope: 'host', value: names, example: '[web, db]', selectors: ['from'],
+    scope: 'host',
+    value: names,
+    example: '[web, db]',
+    selectors: ['from'],
     description: 'Start these containers or services in this order when a boot or restart policy starts them together',
     rules: (containers) => [{ effect: { kind: 'start-order', containers } }],
   }),
-  disk: row({
-    scope: 'host', value: oneOf(['full', 'error', 'slow']), example: 'full', parameters: ['by'],
+  'disk': row({
+    scope: 'host',
+    value: oneOf(['full', 'error', 'slow']),
+    example: 'full',
+    parameters: ['by'],
     description: 'Break the disk for container, or for all: full (ENOSPC), error (EIO) or slow (fsync waits)',
     selectors: ['from', 'container'],
     rules: (mode, { container: containers = [''], by = SLOW_SYNC_NS }) =>

@@ -5,16 +5,7 @@ import { z } from 'zod';
 import type { Mistake } from './session-plan.js';
 import { names, oneOf } from './values.js';
 
-const SERVERS = [
-  'redis',
-  'postgresql',
-  'mysql',
-  'mongodb',
-  'etcd',
-  'zookeeper',
-  'rabbitmq',
-  'nats',
-] as const;
+const SERVERS = ['redis', 'postgresql', 'mysql', 'mongodb', 'etcd', 'zookeeper', 'rabbitmq', 'nats'] as const;
 export type GroupServer = (typeof SERVERS)[number];
 
 export const groupShape = z.strictObject({
@@ -37,17 +28,12 @@ export function checkGroup(
     if (hasLeader) throw mistake(['leader'], 'leader needs the key group');
     return;
   }
-  if (data !== 'set' || keys.length > 1)
-    throw mistake(['group'], 'a group needs add and read, on one key');
+  if (data !== 'set' || keys.length > 1) throw mistake(['group'], 'a group needs add and read, on one key');
   if (clients !== undefined) throw mistake(['clients'], 'a group always has two clients');
   const counts = [group.members, targets].flatMap((list) => [list.length, new Set(list).size]);
   if (counts.some((count) => count < 2 || count !== counts[0])) {
-    throw mistake(
-      ['group', 'members'],
-      'expected two or more members, each with its own value of to',
-    );
+    throw mistake(['group', 'members'], 'expected two or more members, each with its own value of to');
   }
   const fixed = operations.find((each) => !usesPlaceholder(each, 'target'));
-  if (fixed !== undefined)
-    throw mistake([fixed.type], `in a group, ${fixed.type} must use $target`);
+  if (fixed !== undefined) throw mistake([fixed.type], `in a group, ${fixed.type} must use $target`);
 }

@@ -8,16 +8,24 @@ import { hostNames } from './expand.js';
 import { HOSTS_MAX } from './hosts-max.js';
 import { bandwidth, duration, text, whole, word } from './values.js';
 
-const gateway = bareAddress.optional().describe('The router\'s address in the subnet; default: the first free one');
+const gateway = bareAddress.optional().describe("The router's address in the subnet; default: the first free one");
 
 const hostShape = z.strictObject({
-  address: address.optional().describe('Address of eth0, such as 10.1.2.3 or 10.1.2.3/16. An address outside every '
-    + 'declared subnet adds a network, a /24 unless it has a prefix length'),
+  address: address
+    .optional()
+    .describe(
+      'Address of eth0, such as 10.1.2.3 or 10.1.2.3/16. An address outside every '
+        + 'declared subnet adds a network, a /24 unless it has a prefix length',
+    ),
   network: word.optional().describe('The entry of underlay.networks that eth0 is in'),
-  interfaces: z.record(z.string(), address)
-    .refine((given) => Object.keys(given).every(isInterfaceName),
-      'an interface name has up to 15 letters, digits, dots and dashes, and is not eth0, lo or docker0')
-    .refine((given) => Object.keys(given).length <= 16, 'a host has at most 16 further interfaces').optional()
+  interfaces: z
+    .record(z.string(), address)
+    .refine(
+      (given) => Object.keys(given).every(isInterfaceName),
+      'an interface name has up to 15 letters, digits, dots and dashes, and is not eth0, lo or docker0',
+    )
+    .refine((given) => Object.keys(given).length <= 16, 'a host has at most 16 further interfaces')
+    .optional()
     .describe('Further network interfaces and their addresses, such as { eth1: 172.16.0.5/24 }'),
   engine: engineShape.optional().describe('Version of Docker Engine on this host; overrides the top-level one'),
   daemon: daemonShape.optional().describe('Daemon settings of this host; each overrides the top-level one'),
@@ -30,32 +38,48 @@ const isInterfaceName = (name: string): boolean => /^(?!(eth0|lo|docker0)$)[a-z]
 export const isHostName = (name: string): boolean => /^(?!(router|overlay)$)[a-z][a-z0-9-]{0,30}$/.test(name);
 
 /** `host1: ~`, or nothing after the colon. */
-const nothing = z.null().or(z.enum(['~', 'null', 'Null', 'NULL'])).transform((): HostShape => ({}));
+const nothing = z
+  .null()
+  .or(z.enum(['~', 'null', 'Null', 'NULL']))
+  .transform((): HostShape => ({}));
 
 const plainHosts = (names: readonly string[]): Record<string, HostShape> =>
   Object.fromEntries(names.map((name) => [name, {}]));
 
-export const hostsShape = whole(1, HOSTS_MAX).transform((count) => plainHosts(hostNames(count)))
+export const hostsShape = whole(1, HOSTS_MAX)
+  .transform((count) => plainHosts(hostNames(count)))
   .or(z.record(z.string(), z.union([nothing, hostShape])))
   .or(z.array(word).transform(plainHosts))
   .refine((hosts) => Object.keys(hosts).length > 0, 'a scenario needs a host, for example hosts: { host1: {} }')
   .refine((hosts) => Object.keys(hosts).length <= HOSTS_MAX, `a lab has at most ${HOSTS_MAX} hosts`)
-  .refine((hosts) => Object.keys(hosts).every(isHostName),
-    'a host name consists of lower-case letters, digits and dashes, and is not router or overlay')
+  .refine(
+    (hosts) => Object.keys(hosts).every(isHostName),
+    'a host name consists of lower-case letters, digits and dashes, and is not router or overlay',
+  )
   .describe('A number (host1, host2 …), a list of names, or a mapping from names to settings');
 
 const latency = duration.refine((ns) => ns > 0, 'a latency must be more than 0');
 
-export const underlayShape = z.strictObject({
-  latency: latency.default(200_000).describe('One-way delay between any two hosts (default: 200us)'),
-  bandwidth: bandwidth.default(10_000_000_000).describe('Speed of every host\'s network interface (default: 10Gbit)'),
-  mtu: whole(576, 9000).default(1500).describe('MTU of every host\'s network interface (default: 1500)'),
-  subnet: subnet.optional().describe('Subnet of hosts without an address or a network; default: 192.168.65.0/24'),
-  gateway,
-  networks: z.record(z.string(), z.strictObject({ subnet: subnet.describe('Such as 10.2.0.0/24'), gateway }))
-    .default({}).describe('Further subnets by name. Each is a broadcast domain; traffic between them is routed'),
-  links: z.array(z.strictObject({
-    between: z.tuple([text, text]).describe('Two hosts or underlay networks'),
-    latency: latency.describe('One-way delay, in both directions'),
-  })).default([]).describe('Pairs with a latency of their own; a later entry overrides an earlier one'),
-}).prefault({}).describe('The physical network between the hosts');
+export const underlayShape = z
+  .strictObject({
+    latency: latency.default(200_000).describe('One-way delay between any two hosts (default: 200us)'),
+    bandwidth: bandwidth.default(10_000_000_000).describe("Speed of every host's network interface (default: 10Gbit)"),
+    mtu: whole(576, 9000).default(1500).describe("MTU of every host's network interface (default: 1500)"),
+    subnet: subnet.optional().describe('Subnet of hosts without an address or a network; default: 192.168.65.0/24'),
+    gateway,
+    networks: z
+      .record(z.string(), z.strictObject({ subnet: subnet.describe('Such as 10.2.0.0/24'), gateway }))
+      .default({})
+      .describe('Further subnets by name. Each is a broadcast domain; traffic between them is routed'),
+    links: z
+      .array(
+        z.strictObject({
+          between: z.tuple([text, text]).describe('Two hosts or underlay networks'),
+          latency: latency.describe('One-way delay, in both directions'),
+        }),
+      )
+      .default([])
+      .describe('Pairs with a latency of their own; a later entry overrides an earlier one'),
+  })
+  .prefault({})
+  .describe('The physical network between the hosts');

@@ -1,7 +1,13 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
-export { type DrillPreset, NEWEST_GENERATION, SETTING_EFFECTS, drillPresetOf, failsUntested, labSettingsOf }
-  from './defaults.js';
+export {
+  type DrillPreset,
+  NEWEST_GENERATION,
+  SETTING_EFFECTS,
+  drillPresetOf,
+  failsUntested,
+  labSettingsOf,
+} from './defaults.js';
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';
@@ -34,8 +40,14 @@ export { type ProjectSummary, type ServiceSummary, summariseProject } from './co
 export { OUTSIDE_HOST } from './outside/containers.js';
 export { hasOperations, readCheckedWorkload } from './workload-shape.js';
 export { type Acceptance, DRILL_FAULT_NAMES, drillShape } from './drill-shape.js';
-export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
-  headerOf } from './har/entry.js';
+export {
+  type HarBody,
+  type HarEntry,
+  type HarHeader,
+  type HarRequest,
+  type HarResponse,
+  headerOf,
+} from './har/entry.js';
 export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';
 export { SECRETS_FILE, SECRET_PREFIX, readSecrets } from './secrets.js';
 export { readHar, readHarFile } from './har/read.js';

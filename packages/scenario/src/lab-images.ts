@@ -12,7 +12,7 @@ import type { ScenarioShape } from './shape.js';
 export function labImagesOf(source: ScenarioSource, shape: ScenarioShape): LabImages | undefined {
   const { images, 'image-lookup': lookup } = shape;
   if (lookup !== 'engine-first') return images === undefined ? undefined : readImages(source, images);
-  return { ...readImages(source, images ?? []), lookup, ...(shape.compose ?? shape.stack) && projectImages(source) };
+  return { ...readImages(source, images ?? []), lookup, ...((shape.compose ?? shape.stack) && projectImages(source)) };
 }
 
 export function projectImages(source: ScenarioSource): Pick<LabImages, 'deployed' | 'local'> {

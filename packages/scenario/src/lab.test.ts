@@ -1,18 +1,25 @@
 import { formatIpv4 } from '@netreel/wire';
 import { readScenario } from './read.js';
 
-const addresses = (text: string): Record<string, string> => Object.fromEntries(
-  readScenario('lab.yaml', text).lab.nodes.map(({ name, address }) => [name, formatIpv4(address)]));
+const addresses = (text: string): Record<string, string> =>
+  Object.fromEntries(readScenario('lab.yaml', text).lab.nodes.map(({ name, address }) => [name, formatIpv4(address)]));
 
 it('numbers 244 hosts in each default subnet', () => {
-  expect(addresses('hosts: 10000\ncoordinator: false')).toMatchObject({ router: '192.168.65.1',
-    host1: '192.168.65.11', host244: '192.168.65.254', host245: '192.168.66.11', host10000: '192.168.105.250' });
+  expect(addresses('hosts: 10000\ncoordinator: false')).toMatchObject({
+    router: '192.168.65.1',
+    host1: '192.168.65.11',
+    host244: '192.168.65.254',
+    host245: '192.168.66.11',
+    host10000: '192.168.105.250',
+  });
 });
 
 it('assigns only addresses that the file does not use', () => {
-  expect(addresses('underlay: { subnet: 10.1.0.0/16 }\nhosts: { a: ~, b: { address: 10.1.0.11 }, '
-    + 'c: { address: 10.1.0.1 } }'))
-    .toEqual({ a: '10.1.0.12', b: '10.1.0.11', c: '10.1.0.1', router: '10.1.0.2', overlay: '10.1.0.3' });
+  expect(
+    addresses(
+      'underlay: { subnet: 10.1.0.0/16 }\nhosts: { a: ~, b: { address: 10.1.0.11 }, ' + 'c: { address: 10.1.0.1 } }',
+    ),
+  ).toEqual({ a: '10.1.0.12', b: '10.1.0.11', c: '10.1.0.1', router: '10.1.0.2', overlay: '10.1.0.3' });
 });
 
 it.each([

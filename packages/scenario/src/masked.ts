@@ -8,11 +8,13 @@ export function maskedScenario(text: string, mask: (value: string) => string): s
   if (documents.some(({ errors }) => errors.length > 0)) return text;
   let isChanged = false;
   for (const document of documents) {
-    visit(document, { Scalar: (_, scalar) => {
-      const masked = typeof scalar.value === 'string' ? mask(scalar.value) : scalar.value;
-      isChanged ||= !Object.is(masked, scalar.value);
-      scalar.value = masked;
-    } });
+    visit(document, {
+      Scalar: (_, scalar) => {
+        const masked = typeof scalar.value === 'string' ? mask(scalar.value) : scalar.value;
+        isChanged ||= !Object.is(masked, scalar.value);
+        scalar.value = masked;
+      },
+    });
   }
   return isChanged ? documents.join('') : text;
 }

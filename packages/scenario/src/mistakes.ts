@@ -34,13 +34,14 @@ export class Mistakes {
     // What was written out several times is wrong in one place.
     const lines = [...new Set((sure.length > 0 ? sure : this.found).flatMap(({ message }) => message.split('\n')))]
       .map((line) => ({ line, place: /^(.*?):(\d+):(\d+): /.exec(line) }))
-      .sort(({ place: a }, { place: b }) => (a === null || b === null || a[1] !== b[1] ? 0
-        : Number(a[2]) - Number(b[2]) || Number(a[3]) - Number(b[3])))
+      .sort(({ place: a }, { place: b }) =>
+        a === null || b === null || a[1] !== b[1] ? 0 : Number(a[2]) - Number(b[2]) || Number(a[3]) - Number(b[3]),
+      )
       .map(({ line }) => line);
     if (lines.length === 0) return;
     const shown = lines.slice(0, SHOWN_MAX);
     while (shown.length > 1 && shown.join('\n').length > SHOWN_CHARACTERS_MAX) shown.pop();
     const rest = lines.length - shown.length;
-    throw new UserError(EXIT.wrong, [...shown, ...rest > 0 ? [`… and ${rest} more`] : []].join('\n'));
+    throw new UserError(EXIT.wrong, [...shown, ...(rest > 0 ? [`… and ${rest} more`] : [])].join('\n'));
   }
 }

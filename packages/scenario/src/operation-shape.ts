@@ -13,7 +13,7 @@ const CLIENT_URL = /^(amqp|nats|redis|zookeeper):\/\/(?:([^:]*):(.*)@)?([^\s/@]+
 const longForm = z.strictObject({
   http: word.optional().describe('METHOD and URL of a request'),
   ...requestKeys,
-  before: requestsShape.optional().describe('Requests that come first each time, such as one for a form\'s token'),
+  before: requestsShape.optional().describe("Requests that come first each time, such as one for a form's token"),
   run: word.optional().describe('A shell line, which runs where the workload does'),
   call: word.optional().describe('FILE.js#EXPORT, with the path that the file has in the container'),
   client: word.optional().describe('An amqp://, nats://, redis:// or zookeeper:// URL for a built-in client'),
@@ -29,10 +29,15 @@ const longForm = z.strictObject({
 export type WrittenOperation = z.output<typeof longForm>;
 
 /** One line, whose form says what it is, or the long form. */
-export const operationShape = z.string().trim().min(1).transform((line): WrittenOperation => {
-  if (REQUEST.test(line) || /^https?:\/\//.test(line)) return { http: line };
-  return FUNCTION.test(line) ? { call: line } : { run: line };
-}).or(longForm);
+export const operationShape = z
+  .string()
+  .trim()
+  .min(1)
+  .transform((line): WrittenOperation => {
+    if (REQUEST.test(line) || /^https?:\/\//.test(line)) return { http: line };
+    return FUNCTION.test(line) ? { call: line } : { run: line };
+  })
+  .or(longForm);
 
 /** How the operation `type` is carried out; a string says what is wrong. */
 export function transportOf(type: string, written: WrittenOperation, defaults: RequestDefaults): Transport | string {
@@ -41,8 +46,9 @@ export function transportOf(type: string, written: WrittenOperation, defaults: R
     return 'give one of http, run and call, or client';
   }
   if (http === undefined && (body ?? written.headers) !== undefined) return 'body and headers belong to http';
-  const stray = (['form', 'multipart', 'upload', 'redirects', 'before'] as const)
-    .find((key) => written[key] !== undefined);
+  const stray = (['form', 'multipart', 'upload', 'redirects', 'before'] as const).find(
+    (key) => written[key] !== undefined,
+  );
   if (http === undefined && stray !== undefined) return `${stray} belongs to http`;
   if (run !== undefined) return { kind: 'command', line: run };
   if (client !== undefined) return builtInClientOf(type, client);

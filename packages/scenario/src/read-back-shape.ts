@@ -6,16 +6,12 @@ import { requestsShape } from './request-shape.js';
 import { duration, flag } from './values.js';
 
 const longForm = z.strictObject({
-  requests: requestsShape
-    .optional()
-    .describe('GET requests that show a write, beside the pages that are found'),
+  requests: requestsShape.optional().describe('GET requests that show a write, beside the pages that are found'),
   for: duration
     .refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
     .default(30 * SECOND)
     .describe('How long it reads after the last request (default: 30s)'),
-  check: flag
-    .default(true)
-    .describe('Whether a missing or doubled write fails the run (default: true)'),
+  check: flag.default(true).describe('Whether a missing or doubled write fails the run (default: true)'),
 });
 
 export const contentKeys = {
@@ -23,12 +19,8 @@ export const contentKeys = {
     .transform((isOn) => (isOn ? longForm.parse({}) : undefined))
     .or(longForm)
     .optional()
-    .describe(
-      'Looks for the $uuid or $id of each write after the last request; false keeps a drill from it',
-    ),
+    .describe('Looks for the $uuid or $id of each write after the last request; false keeps a drill from it'),
   'describe-answers': flag
     .optional()
-    .describe(
-      'Adds the words and fields of answers to the result; false keeps a drill from comparing them',
-    ),
+    .describe('Adds the words and fields of answers to the result; false keeps a drill from comparing them'),
 };

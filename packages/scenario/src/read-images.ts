@@ -14,8 +14,11 @@ import { SourceFile, placeOf, plain, wrongAt } from './written.js';
 const NONE: LabImages = { any: false, described: {} };
 /** Takes back all earlier choices of real images. */
 const SIMULATED: LabImages = { ...NONE, any: true };
-const WORDS: ReadonlyMap<string, LabImages> =
-  new Map([['any', { ...NONE, any: true }], ['real', { ...NONE, real: true }], ['simulated', SIMULATED]]);
+const WORDS: ReadonlyMap<string, LabImages> = new Map([
+  ['any', { ...NONE, any: true }],
+  ['real', { ...NONE, real: true }],
+  ['simulated', SIMULATED],
+]);
 
 const CHOICE = /^(.*)=(real|simulated)$/;
 
@@ -23,26 +26,33 @@ type Choice = NonNullable<LabImages['chosen']>[string];
 
 /** The key `images`. Its files are carried with the scenario, as included files are. */
 export function readImages(source: ScenarioSource, given: z.output<typeof imagesShape>): LabImages {
-  return [given].flat().map((each, place) => {
-    const path = Array.isArray(given) ? ['images', place] : ['images'];
-    if (typeof each !== 'string') return named(source, path, each);
-    if (WORDS.has(each)) return WORDS.get(each)!;
-    const text = source.textOf(each);
-    if (text === undefined) {
-      throw source.error(path, `expected any, real or a file of images; there is no file ${each}`);
-    }
-    return imageFile(each, text);
-  }).reduce(merged, NONE);
+  return [given]
+    .flat()
+    .map((each, place) => {
+      const path = Array.isArray(given) ? ['images', place] : ['images'];
+      if (typeof each !== 'string') return named(source, path, each);
+      if (WORDS.has(each)) return WORDS.get(each)!;
+      const text = source.textOf(each);
+      if (text === undefined) {
+        throw source.error(path, `expected any, real or a file of images; there is no file ${each}`);
+      }
+      return imageFile(each, text);
+    })
+    .reduce(merged, NONE);
 }
 
 /** Adds the values of `--images` to the images of a lab. */
 export function withImageOptions(images: LabImages | undefined, options: readonly string[]): LabImages {
   const source = { error: (_: Path, message: string) => new UserError(EXIT.wrong, `--images ${message}`) };
-  return options.map((each) => {
-    const [, name, choice] = CHOICE.exec(each) ?? [];
-    return WORDS.get(each)
-      ?? (name === undefined ? imageFile(each, readTextFile(each)) : named(source, [], { [name]: choice as Choice }));
-  }).reduce(merged, images ?? NONE);
+  return options
+    .map((each) => {
+      const [, name, choice] = CHOICE.exec(each) ?? [];
+      return (
+        WORDS.get(each)
+        ?? (name === undefined ? imageFile(each, readTextFile(each)) : named(source, [], { [name]: choice as Choice }))
+      );
+    })
+    .reduce(merged, images ?? NONE);
 }
 
 /** The values of `--images` as entries of the key `images`. A mistake is reported as one of the option. */
@@ -59,27 +69,40 @@ function merged(earlier: LabImages, later: LabImages): LabImages {
   const { chosen: before = {}, ...rest } = earlier;
   const kept = Object.entries(before).filter(([name]) => !Object.hasOwn(later.described, name));
   const chosen = { ...Object.fromEntries(kept), ...later.chosen };
-  return { ...rest, any: earlier.any || later.any, described: { ...earlier.described, ...later.described },
+  return {
+    ...rest,
+    any: earlier.any || later.any,
+    described: { ...earlier.described, ...later.described },
     ...(earlier.real === true || later.real === true ? { real: true } : {}),
-    ...(Object.keys(chosen).length === 0 ? {} : { chosen }) };
+    ...(Object.keys(chosen).length === 0 ? {} : { chosen }),
+  };
 }
 
 /** Descriptions by name, or the list that `docker image inspect` prints. */
 function imageFile(name: string, text: string): LabImages {
   const root = new SourceFile(name, text).read();
   const source = { error: (path: Path, message: string) => wrongAt(placeOf(root, path), message) };
-  return named(source, [], root.kind === 'list' ? checked(source, [], inspectedShape, withNulls(plain(root)))
-    : checked(source, [], describedShape, plain(root)));
+  return named(
+    source,
+    [],
+    root.kind === 'list'
+      ? checked(source, [], inspectedShape, withNulls(plain(root)))
+      : checked(source, [], describedShape, plain(root)),
+  );
 }
 
 /** The reader keeps `null` as a text. Under Docker's keys it stands for an absent value. */
 function withNulls(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), (key, each: unknown) =>
-    (each === 'null' && /^[A-Z]/.test(key) ? null : each));
+    each === 'null' && /^[A-Z]/.test(key) ? null : each,
+  );
 }
 
-function named(source: Pick<ScenarioSource, 'error'>, path: Path,
-  given: Readonly<Record<string, ImageDescription | Choice | null>>): LabImages {
+function named(
+  source: Pick<ScenarioSource, 'error'>,
+  path: Path,
+  given: Readonly<Record<string, ImageDescription | Choice | null>>,
+): LabImages {
   const entries = Object.entries(given).map(([name, value]) => {
     const flaw = referenceFlaw(name);
     if (flaw !== undefined) throw source.error([...path, name], `${name}: ${flaw}`);

@@ -1,7 +1,14 @@
 // An HTTP request as a workload writes it, and the plan that follows from it.
 
-import { type AnswerPattern, PLACEHOLDER, type RequestPlan, type RequestTemplate, type ValuePlace, type ValueSource,
-  formEncoded } from '@netreel/views';
+import {
+  type AnswerPattern,
+  PLACEHOLDER,
+  type RequestPlan,
+  type RequestTemplate,
+  type ValuePlace,
+  type ValueSource,
+  formEncoded,
+} from '@netreel/views';
 import { z } from 'zod';
 import { type ReadFile, uploadKeys, uploadsOf } from './upload-shape.js';
 import { flag, text, word } from './values.js';
@@ -31,19 +38,27 @@ function expressionOf(given: string, context: z.RefinementCtx): { expression: st
 
 const pattern = z.union([z.string().min(1), z.number(), z.boolean()]).transform((given, context): AnswerPattern => {
   if (typeof given === 'number') {
-    return Number.isInteger(given) && given >= 100 && given <= 599 ? { status: given } : refused(context,
-      `${given} is no HTTP status; write exit ${given} for an exit status, or /^${given}$/ for that output`);
+    return Number.isInteger(given) && given >= 100 && given <= 599
+      ? { status: given }
+      : refused(
+          context,
+          `${given} is no HTTP status; write exit ${given} for an exit status, or /^${given}$/ for that output`,
+        );
   }
   const exit = /^exit (\d{1,3})$/.exec(String(given));
-  return exit === null ? expressionOf(String(given), context) ?? { text: String(given) } : { status: Number(exit[1]) };
+  return exit === null
+    ? (expressionOf(String(given), context) ?? { text: String(given) })
+    : { status: Number(exit[1]) };
 });
 
 /** HTTP statuses, `exit 3`, texts that occur in an answer, or regular expressions. */
 export const patterns = pattern.transform((one) => [one]).or(z.array(pattern));
 
 /** HTTP header fields. */
-export const headers = z.record(z.string().regex(/^[\w-]+$/, 'expected the name of a header field'),
-  text.refine((value) => !/[\r\n]/.test(value), 'one line, without a line break'));
+export const headers = z.record(
+  z.string().regex(/^[\w-]+$/, 'expected the name of a header field'),
+  text.refine((value) => !/[\r\n]/.test(value), 'one line, without a line break'),
+);
 
 export const place = z.string().transform(placeOf);
 
@@ -54,22 +69,35 @@ function placeOf(given: string, context: z.RefinementCtx): ValuePlace {
   return refused(context, 'expected a path such as .items[0].value, or a /regular expression/');
 }
 
-const source = z.string().trim().transform((given, context): ValueSource => {
-  const [, field, form, number] = CHOSEN_FIELD.exec(given) ?? [];
-  if (field !== undefined) {
-    return { part: 'field', name: field, ...(form && { form }), ...(number && { number: Number(number) }) };
-  }
-  const [, part = 'body', name = '', within = part === 'body' ? given : undefined] = NAMED_PART.exec(given) ?? [];
-  return { part: part as ValueSource['part'], name, ...(within !== undefined && { place: placeOf(within, context) }) };
-});
+const source = z
+  .string()
+  .trim()
+  .transform((given, context): ValueSource => {
+    const [, field, form, number] = CHOSEN_FIELD.exec(given) ?? [];
+    if (field !== undefined) {
+      return { part: 'field', name: field, ...(form && { form }), ...(number && { number: Number(number) }) };
+    }
+    const [, part = 'body', name = '', within = part === 'body' ? given : undefined] = NAMED_PART.exec(given) ?? [];
+    return {
+      part: part as ValueSource['part'],
+      name,
+      ...(within !== undefined && { place: placeOf(within, context) }),
+    };
+  });
 
 export const valueName = z.string().regex(/^[A-Za-z_]\w*$/, 'a name consists of letters, digits and underscores');
 
 /** The keys that requests and operations share. */
 export const requestKeys = {
-  body: text.or(z.record(z.string(), z.unknown())).or(z.array(z.unknown())).optional()
+  body: text
+    .or(z.record(z.string(), z.unknown()))
+    .or(z.array(z.unknown()))
+    .optional()
     .describe('The body of the request: a text, or a mapping that is sent as JSON'),
-  form: z.record(z.string(), text.or(z.array(text))).optional().describe('The fields of a form, in place of body'),
+  form: z
+    .record(z.string(), text.or(z.array(text)))
+    .optional()
+    .describe('The fields of a form, in place of body'),
   ...uploadKeys,
   headers: headers.optional().describe('Header fields of the request'),
   redirects: flag.optional().describe('Whether redirects are followed'),
@@ -79,19 +107,29 @@ const longForm = z.strictObject({
   http: word.describe('METHOD and URL, or a path below the URL in to'),
   ...requestKeys,
   ok: patterns.optional().describe('Statuses and texts of a success (default: a status below 400)'),
-  save: z.record(valueName, source).optional()
-    .describe('Values for later requests: .json.path, /an (expression)/, field NAME [in /PATH] [number N], '
-      + 'header NAME or cookie NAME'),
+  save: z
+    .record(valueName, source)
+    .optional()
+    .describe(
+      'Values for later requests: .json.path, /an (expression)/, field NAME [in /PATH] [number N], '
+        + 'header NAME or cookie NAME',
+    ),
 });
 
 export type WrittenRequest = z.output<typeof longForm>;
 
 export const REQUESTS_IN_SEQUENCE_MAX = 100;
 
-const request = z.string().trim().min(1).transform((http): WrittenRequest => ({ http })).or(longForm);
+const request = z
+  .string()
+  .trim()
+  .min(1)
+  .transform((http): WrittenRequest => ({ http }))
+  .or(longForm);
 
 /** One request, or several in their order. */
-export const requestsShape = request.transform((one) => [one])
+export const requestsShape = request
+  .transform((one) => [one])
   .or(z.array(request).min(1).max(REQUESTS_IN_SEQUENCE_MAX));
 
 /** What a workload sets for all its requests. */
@@ -120,7 +158,7 @@ export function templateOf(written: WrittenRequest, defaults: RequestDefaults): 
     return 'only http:// and https:// are built in; use a command or a function for other addresses';
   }
   if (inLine !== undefined && body !== undefined) return 'the body is given twice: after the URL, and as body';
-  const given = typeof body === 'object' ? jsonOf(body, defaults.encoding === 'base64') : body ?? inLine;
+  const given = typeof body === 'object' ? jsonOf(body, defaults.encoding === 'base64') : (body ?? inLine);
   if (given !== undefined && form !== undefined) return 'give one of body and form';
   const content = form === undefined ? given : formOf(form);
   const bodies = [content, written.multipart, written.upload].filter((each) => each !== undefined);
@@ -133,15 +171,22 @@ export function templateOf(written: WrittenRequest, defaults: RequestDefaults): 
     .flatMap((each) => Object.entries(each ?? {}))
     // The type of a multipart form names its boundary, which the client chooses.
     .filter(([name]) => !uploads.multipart || name.toLowerCase() !== 'content-type');
-  return { method: method ?? 'GET', url, ...uploads,
+  return {
+    method: method ?? 'GET',
+    url,
+    ...uploads,
     headers: Object.fromEntries(new Map(fields.map((field) => [field[0].toLowerCase(), field])).values()),
-    ...(content !== undefined && { body: content }), ...(redirects !== undefined && { redirects }) };
+    ...(content !== undefined && { body: content }),
+    ...(redirects !== undefined && { redirects }),
+  };
 }
 
 /** A placeholder that is a whole value and stands for a number becomes a JSON number. */
 function jsonOf(body: object, isBase64: boolean): string {
-  return JSON.stringify(body)
-    .replace(isBase64 ? /"(\$(?:amount|client))"/g : /"(\$(?:value|old|amount|client))"/g, '$1');
+  return JSON.stringify(body).replace(
+    isBase64 ? /"(\$(?:amount|client))"/g : /"(\$(?:value|old|amount|client))"/g,
+    '$1',
+  );
 }
 
 function formOf(form: NonNullable<WrittenRequest['form']>): string {
@@ -149,5 +194,6 @@ function formOf(form: NonNullable<WrittenRequest['form']>): string {
   const encoded = (given: string): string =>
     given.replace(pieces, (piece, placeholder?: string) => placeholder ?? formEncoded(piece));
   return Object.entries(form)
-    .flatMap(([name, values]) => [values].flat().map((value) => `${encoded(name)}=${encoded(value)}`)).join('&');
+    .flatMap(([name, values]) => [values].flat().map((value) => `${encoded(name)}=${encoded(value)}`))
+    .join('&');
 }

@@ -1,8 +1,12 @@
 import { readScenario } from './read.js';
 
-const read = (keys: string) => readScenario('lab.yaml',
-  `hosts: 1\nsteps:\n  - workload: { name: w, from: router, for: 1s, ${keys} }`, undefined,
-  (name) => (name === 'secret:KEY' ? { name, text: 'hunter2' } : undefined));
+const read = (keys: string) =>
+  readScenario(
+    'lab.yaml',
+    `hosts: 1\nsteps:\n  - workload: { name: w, from: router, for: 1s, ${keys} }`,
+    undefined,
+    (name) => (name === 'secret:KEY' ? { name, text: 'hunter2' } : undefined),
+  );
 
 test('a secret becomes a private variable, and stands in no step', () => {
   const { lab, steps } = read('to: "https://web/", secrets: KEY, headers: { X-Key: $KEY }');
@@ -12,8 +16,10 @@ test('a secret becomes a private variable, and stands in no step', () => {
 
 test.each([
   ['to: "http://web/", secrets: OTHER', 'OTHER is neither set in the environment nor in .netreel/secrets.yaml'],
-  ['to: "http://web/", requests: [GET /$token, { http: GET /, save: { token: .t } }]',
-    'no earlier request saves $token'],
+  [
+    'to: "http://web/", requests: [GET /$token, { http: GET /, save: { token: .t } }]',
+    'no earlier request saves $token',
+  ],
   ['to: "http://web/", login: { http: GET /, save: { id: .id } }', '$id is built in'],
   ['to: "http://web/", requests: { http: POST /, body: a, form: { a: 1 } }', 'give one of body and form'],
   ['to: "http://web/", requests: fetch it', 'expected a method and a URL'],

@@ -1,10 +1,21 @@
 // The keys of a workload that say how its HTTP requests are sent, and the plans that follow from them.
 
-import { PLACEHOLDER, type RequestPlan, type RequestTemplate, type SessionPlan, OPERATION_PLACEHOLDERS }
-  from '@netreel/views';
+import {
+  PLACEHOLDER,
+  type RequestPlan,
+  type RequestTemplate,
+  type SessionPlan,
+  OPERATION_PLACEHOLDERS,
+} from '@netreel/views';
 import { z } from 'zod';
-import { type RequestDefaults, type WrittenRequest, headers, requestPlanOf, requestsShape, valueName }
-  from './request-shape.js';
+import {
+  type RequestDefaults,
+  type WrittenRequest,
+  headers,
+  requestPlanOf,
+  requestsShape,
+  valueName,
+} from './request-shape.js';
 import { didYouMean } from './similar.js';
 import { flag, names } from './values.js';
 
@@ -14,8 +25,11 @@ const isHost = (given: string): boolean => HOST.test(given) && Number(given.spli
 const hosts = names.refine((all) => all.every(isHost), 'expected hosts, such as [host1, host2:8080]');
 
 /** Hosts for single URLs become `NAME:PORT=HOST`, as `load --via` takes them. */
-export const viaShape = hosts.or(z.record(z.string().refine(isHost, 'expected the host of a URL'), hosts)
-  .transform((byName) => Object.entries(byName).flatMap(([name, all]) => all.map((host) => `${name}=${host}`))));
+export const viaShape = hosts.or(
+  z
+    .record(z.string().refine(isHost, 'expected the host of a URL'), hosts)
+    .transform((byName) => Object.entries(byName).flatMap(([name, all]) => all.map((host) => `${name}=${host}`))),
+);
 
 export const sessionKeys = {
   headers: headers.optional().describe('Header fields of all HTTP requests'),
@@ -23,7 +37,10 @@ export const sessionKeys = {
   setup: requestsShape.optional().describe('Requests that are sent once, before all others, such as a sign-up'),
   login: requestsShape.optional().describe('Requests that begin each session'),
   cookies: flag.optional().describe('Whether sessions keep cookies (default: true with requests, login or setup)'),
-  secrets: valueName.transform((name) => [name]).or(z.array(valueName)).optional()
+  secrets: valueName
+    .transform((name) => [name])
+    .or(z.array(valueName))
+    .optional()
     .describe('Placeholders whose values come from the environment or from .netreel/secrets.yaml'),
 };
 
@@ -39,13 +56,20 @@ export class SessionReader {
   readonly plan: SessionPlan;
   private readonly known: Set<string>;
 
-  constructor(private readonly written: WrittenSession, private readonly kind: 'steady' | 'operations',
-    private readonly mistake: Mistake) {
+  constructor(
+    private readonly written: WrittenSession,
+    private readonly kind: 'steady' | 'operations',
+    private readonly mistake: Mistake,
+  ) {
     const { setup = [], login = [], cookies = true, secrets = [] } = written;
     this.known = new Set(kind === 'steady' ? ['id', 'uuid'] : RESERVED);
     for (const name of secrets) this.define(['secrets'], name, this.known);
-    this.plan = { setup: this.read(['setup'], setup, this.known), login: this.read(['login'], login, this.known),
-      hasCookies: cookies, secrets };
+    this.plan = {
+      setup: this.read(['setup'], setup, this.known),
+      login: this.read(['login'], login, this.known),
+      hasCookies: cookies,
+      secrets,
+    };
   }
 
   /** Requests after the login. `last` follows them, and may use their values. */
@@ -83,8 +107,11 @@ export class SessionReader {
   /** A field such as `Authorization: Bearer $token` is left out until the login has saved its value. */
   private headersFor(key: string, known: ReadonlySet<string>): Record<string, string> {
     const isEarly = key === 'setup' || key === 'login';
-    return Object.fromEntries(Object.entries(this.written.headers ?? {})
-      .filter(([, value]) => !isEarly || placeholdersIn(value).every((name) => known.has(name))));
+    return Object.fromEntries(
+      Object.entries(this.written.headers ?? {}).filter(
+        ([, value]) => !isEarly || placeholdersIn(value).every((name) => known.has(name)),
+      ),
+    );
   }
 
   private check(path: readonly PropertyKey[], request: RequestTemplate, known: ReadonlySet<string>): void {
@@ -97,8 +124,11 @@ export class SessionReader {
   private checkPlaceholders(path: readonly PropertyKey[], texts: readonly string[], known: ReadonlySet<string>): void {
     const unknown = texts.flatMap(placeholdersIn).find((name) => !known.has(name));
     if (unknown === undefined) return;
-    throw this.mistake(path, `no earlier request saves $${unknown}, and it is not among the secrets; `
-      + `$$ is a dollar sign${didYouMean(unknown, [...known])}`);
+    throw this.mistake(
+      path,
+      `no earlier request saves $${unknown}, and it is not among the secrets; `
+        + `$$ is a dollar sign${didYouMean(unknown, [...known])}`,
+    );
   }
 
   private define(path: readonly PropertyKey[], name: string, known: Set<string>): void {

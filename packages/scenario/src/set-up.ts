@@ -12,17 +12,23 @@ import { swarmShape } from './swarm/shape.js';
 /** A stack implies a swarm, and a swarm implies that there is no coordinator. */
 export function withImpliedKeys(source: ScenarioSource, shape: ScenarioShape): ScenarioShape {
   if ((shape.swarm ?? shape.stack) === undefined) return shape;
-  return { ...(shape.stack && { swarm: swarmShape.parse({}) }), ...shape,
-    coordinator: 'coordinator' in (source.value as object) && shape.coordinator };
+  return {
+    ...(shape.stack && { swarm: swarmShape.parse({}) }),
+    ...shape,
+    coordinator: 'coordinator' in (source.value as object) && shape.coordinator,
+  };
 }
 
-export function setUpOf(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined):
-  Partial<Deployed> {
+export function setUpOf(
+  source: ScenarioSource,
+  shape: ScenarioShape,
+  images: LabImages | undefined,
+): Partial<Deployed> {
   const { swarm, stack, hosts } = shape;
   if (swarm === undefined) return deploy(source, shape, images) ?? {};
   const managers = votersOf(source, swarm, Object.keys(hosts));
   const forming = swarmSteps(labOf(source, shape), managers, swarm.labels, source.lineOf(['swarm']));
   const deployed = stack === undefined ? deploy(source, shape, images) : deployStack(source, shape, managers[0]!);
-  const steps = [...forming, ...deployed?.steps ?? []];
+  const steps = [...forming, ...(deployed?.steps ?? [])];
   return { ...deployed, steps, ...(deployed && { deployment: { ...deployed.deployment, stepCount: steps.length } }) };
 }

@@ -45,9 +45,14 @@ const place = word.refine((path) => path.startsWith('/'), PLACES).transform((pat
 
 const beside = word.transform((source): WantedFolder => ({ source }));
 
-export const shareShape = beside.transform((folder) => [folder]).or(z.array(beside))
-  .or(z.record(z.string(), place).transform((places) => Object.entries(places)
-    .map(([source, at]): WantedFolder => ({ source, place: at }))));
+export const shareShape = beside
+  .transform((folder) => [folder])
+  .or(z.array(beside))
+  .or(
+    z
+      .record(z.string(), place)
+      .transform((places) => Object.entries(places).map(([source, at]): WantedFolder => ({ source, place: at }))),
+  );
 
 const pattern = word.superRefine((line, context) => {
   const rules = readIgnore(line);
@@ -59,8 +64,10 @@ export const ignoreShape = pattern.transform((one) => [one]).or(z.array(pattern)
 const ID_MAX = 2 ** 31 - 1;
 
 export const ownerShape = text
-  .refine((given) => /^\d+(?::\d+)?$/.test(given) && given.split(':').every((id) => Number(id) <= ID_MAX),
-    `expected UID or UID:GID, each from 0 to ${ID_MAX}, such as 1000:1000`)
+  .refine(
+    (given) => /^\d+(?::\d+)?$/.test(given) && given.split(':').every((id) => Number(id) <= ID_MAX),
+    `expected UID or UID:GID, each from 0 to ${ID_MAX}, such as 1000:1000`,
+  )
   .transform((given) => {
     const [uid = 0, gid = uid] = given.split(':').map(Number);
     return { uid, gid };
@@ -69,5 +76,6 @@ export const ownerShape = text
 const digest = z.string().regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits');
 
 /** What was read. */
-export const sharedShape = z.array(z.strictObject({ path: place, source: z.string().exactOptional(), digest,
-  parts: z.array(digest) }));
+export const sharedShape = z.array(
+  z.strictObject({ path: place, source: z.string().exactOptional(), digest, parts: z.array(digest) }),
+);

@@ -9,15 +9,20 @@ export type Spelled = number | { readonly problem: string };
 /** The same text in plain letters: without full-width forms, with one kind of space and one micro sign. */
 export function plainSpelling(text: string): string {
   // NFKC makes the micro sign U+00B5 a Greek mu.
-  return text.normalize('NFKC').replace(/[\s\u200b]+/g, ' ').trim().replaceAll('μ', 'u').replace(/[\u2212\u2013]/g,
-    '-');
+  return text
+    .normalize('NFKC')
+    .replace(/[\s\u200b]+/g, ' ')
+    .trim()
+    .replaceAll('μ', 'u')
+    .replace(/[\u2212\u2013]/g, '-');
 }
 
 const NUMBER = String.raw`\d[\d_]*(?:\.\d+)?|\.\d+`;
 
 /** `1,5` is one and a half to some and fifteen to others. */
 function commaProblem(text: string): string | undefined {
-  return /\d,\d/.test(text) ? `${JSON.stringify(text)} has a comma; write a decimal point, and no thousands separator`
+  return /\d,\d/.test(text)
+    ? `${JSON.stringify(text)} has a comma; write a decimal point, and no thousands separator`
     : undefined;
 }
 
@@ -28,11 +33,19 @@ function scaled(digits: string, unit: number): number {
   return Number(whole) * unit + Math.floor((Number(places.padEnd(9, '0')) * unit) / 1_000_000_000);
 }
 
-const DURATIONS: ReadonlyMap<string, number> = new Map(([
-  ['ns nsec nanosecond nanoseconds', 1], ['us usec microsecond microseconds', MICROSECOND],
-  ['ms msec millisecond milliseconds', MILLISECOND], ['s sec secs second seconds', SECOND],
-  ['m min mins minute minutes', MINUTE], ['h hr hrs hour hours', HOUR], ['d day days', 24 * HOUR],
-] as const).flatMap(([names, ns]) => names.split(' ').map((name) => [name, ns] as const)));
+const DURATIONS: ReadonlyMap<string, number> = new Map(
+  (
+    [
+      ['ns nsec nanosecond nanoseconds', 1],
+      ['us usec microsecond microseconds', MICROSECOND],
+      ['ms msec millisecond milliseconds', MILLISECOND],
+      ['s sec secs second seconds', SECOND],
+      ['m min mins minute minutes', MINUTE],
+      ['h hr hrs hour hours', HOUR],
+      ['d day days', 24 * HOUR],
+    ] as const
+  ).flatMap(([names, ns]) => names.split(' ').map((name) => [name, ns] as const)),
+);
 
 /** In nanoseconds. */
 export function readDuration(given: string | number): Spelled {
@@ -68,12 +81,21 @@ export function readShare(given: string | number, mostPercent = 100): Spelled {
   if (ppm <= mostPercent * 10_000) return ppm;
   if (ppm > 0) return { problem: `${shown} is more than ${mostPercent}%` };
   const bare = Number(text === '' ? NaN : text);
-  const meant = bare > 0 && bare < 1 ? `; write ${Number((bare * 100).toFixed(4))}%`
-    : bare >= 1 && bare <= mostPercent ? `; write ${text}%` : '; expected for example 10% or 0.5%';
+  const meant =
+    bare > 0 && bare < 1
+      ? `; write ${Number((bare * 100).toFixed(4))}%`
+      : bare >= 1 && bare <= mostPercent
+        ? `; write ${text}%`
+        : '; expected for example 10% or 0.5%';
   return { problem: `${shown} is not a percentage${meant}` };
 }
 
-const BITS: ReadonlyMap<string, number> = new Map([['', 1], ['k', 1_000], ['m', 1_000_000], ['g', 1_000_000_000]]);
+const BITS: ReadonlyMap<string, number> = new Map([
+  ['', 1],
+  ['k', 1_000],
+  ['m', 1_000_000],
+  ['g', 1_000_000_000],
+]);
 
 /** `100Mbit`, `1 Gbit/s`, `10Gbps` in bits a second. */
 export function readBandwidth(given: string | number): Spelled {
@@ -88,12 +110,20 @@ export function readBandwidth(given: string | number): Spelled {
     return { problem: `${shown} counts bytes; a bandwidth counts bits: write ${bits}` };
   }
   const bits = digits === undefined ? 0 : scaled(digits, BITS.get(factor.toLowerCase())!);
-  return Number.isSafeInteger(bits) && bits > 0 ? bits
+  return Number.isSafeInteger(bits) && bits > 0
+    ? bits
     : { problem: `${shown} is not a bandwidth; expected for example 100Mbit or 10Gbit` };
 }
 
-const BYTES: ReadonlyMap<string, number> = new Map([['', 1], ['k', 1_000], ['m', 1_000_000], ['g', 1_000_000_000],
-  ['ki', 1024], ['mi', 1024 * 1024], ['gi', 1024 * 1024 * 1024]]);
+const BYTES: ReadonlyMap<string, number> = new Map([
+  ['', 1],
+  ['k', 1_000],
+  ['m', 1_000_000],
+  ['g', 1_000_000_000],
+  ['ki', 1024],
+  ['mi', 1024 * 1024],
+  ['gi', 1024 * 1024 * 1024],
+]);
 
 /** `40kB`, `20 MB`, `1MiB` in bytes. */
 export function readSize(given: string | number): Spelled {
@@ -102,7 +132,8 @@ export function readSize(given: string | number): Spelled {
   if (comma !== undefined) return { problem: comma };
   const [, digits, factor = ''] = new RegExp(`^(${NUMBER}) ?((?:[kmg]i?)?)(?:b|bytes?)$`, 'i').exec(text) ?? [];
   const bytes = digits === undefined ? NaN : scaled(digits, BYTES.get(factor.toLowerCase())!);
-  return Number.isSafeInteger(bytes) ? bytes
+  return Number.isSafeInteger(bytes)
+    ? bytes
     : { problem: `${JSON.stringify(given)} is not a size; expected for example 40kB or 20MB` };
 }
 
@@ -119,7 +150,8 @@ export function readWhole(given: string | number): Spelled {
   const comma = commaProblem(text);
   if (comma !== undefined) return { problem: comma };
   const digits = /^[-+]?\d[\d_]*(?:\.0*)?(?:e\+?\d{1,2})?$|^0x[\da-f_]+$|^0o[0-7_]+$/.test(text)
-    ? Number(text.replaceAll('_', '')) : NaN;
+    ? Number(text.replaceAll('_', ''))
+    : NaN;
   return Number.isSafeInteger(digits) ? digits : { problem: `expected a whole number, not ${JSON.stringify(given)}` };
 }
 

@@ -25,17 +25,15 @@ const turn = z.strictObject({
 });
 
 export const streamShape = turn.extend({
-  websocket: word
-    .optional()
-    .describe('The path or URL of a WebSocket (default: to, if it has ws:// or wss://)'),
-  events: word.optional().describe('The path or URL of server-sent events, in place of websocket'),
-  headers: headers.optional().describe('More header fields, such as Sec-WebSocket-Protocol'),
-  subscribe: z
+  'websocket': word.optional().describe('The path or URL of a WebSocket (default: to, if it has ws:// or wss://)'),
+  'events': word.optional().describe('The path or URL of server-sent events, in place of websocket'),
+  'headers': headers.optional().describe('More header fields, such as Sec-WebSocket-Protocol'),
+  'subscribe': z
     .array(turn)
     .max(TURNS_MAX)
     .optional()
     .describe('What is sent and expected at the start of each connection'),
-  replies: z
+  'replies': z
     .record(z.string(), text)
     .optional()
     .describe("The answers to the server's heartbeats, by their whole texts"),
@@ -58,23 +56,13 @@ export function streamPlanOf(
   saved: readonly string[],
   mistake: Mistake,
 ): StreamPlan {
-  const {
-    events,
-    websocket = isWebSocketUrl(to) ? to : undefined,
-    send,
-    expect,
-    subscribe = [],
-  } = written;
+  const { events, websocket = isWebSocketUrl(to) ? to : undefined, send, expect, subscribe = [] } = written;
   const replies = Object.entries(written.replies ?? {});
   const url = httpUrlOf(events ?? websocket ?? '');
   if ((events !== undefined && websocket !== undefined) || !/^(?:https?:\/\/|[/$])\S*$/.test(url)) {
-    throw mistake(
-      ['stream'],
-      'give one of websocket and events, with a path such as /live or a URL',
-    );
+    throw mistake(['stream'], 'give one of websocket and events, with a path such as /live or a URL');
   }
-  const sends =
-    replies.length > 0 || [written, ...subscribe].some((each) => each.send !== undefined);
+  const sends = replies.length > 0 || [written, ...subscribe].some((each) => each.send !== undefined);
   if (events !== undefined && sends) {
     throw mistake(['stream'], 'only the server sends on an event stream; use requests');
   }

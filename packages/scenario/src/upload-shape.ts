@@ -17,10 +17,7 @@ const MEGABYTES_MAX = 2;
 const content = z.strictObject({
   file: word.optional().describe(`A file beside the scenario, of up to ${MEGABYTES_MAX} MB`),
   text: text.optional().describe('The content, with placeholders, in place of file'),
-  base64: z
-    .base64('expected base64, on one line')
-    .optional()
-    .describe('The content in base64, in place of file'),
+  base64: z.base64('expected base64, on one line').optional().describe('The content in base64, in place of file'),
   type: z
     .string()
     .regex(/^[\w.+-]+\/.+$/, 'expected a media type, such as image/png')
@@ -53,9 +50,7 @@ export function uploadsOf(
 ): Pick<RequestTemplate, 'multipart' | 'upload'> | string {
   if (upload !== undefined) {
     const plan = planOf(typeof upload === 'string' ? { file: upload } : upload, readFile);
-    return typeof plan === 'string'
-      ? plan
-      : { upload: { ...plan, type: plan.type ?? mediaTypeOf('') } };
+    return typeof plan === 'string' ? plan : { upload: { ...plan, type: plan.type ?? mediaTypeOf('') } };
   }
   if (multipart === undefined) return {};
   const parts = [];
@@ -78,9 +73,7 @@ function planOf(written: WrittenFile, readFile: ReadFile | undefined): Upload | 
   if (path === undefined) return { ...written, name, type };
   if (readFile === undefined) return 'only a scenario can name a file; give text or base64';
   const base64 = readFile(UPLOAD_PREFIX + path);
-  return base64 === undefined
-    ? `no file ${JSON.stringify(path)} beside the scenario`
-    : { name, type, base64 };
+  return base64 === undefined ? `no file ${JSON.stringify(path)} beside the scenario` : { name, type, base64 };
 }
 
 /** In base64; undefined if there is no such file. */
@@ -93,8 +86,5 @@ export function readUpload(path: string, scenarioFile: string): string | undefin
   } catch (error) {
     throw pathError(error, 'read') ?? error;
   }
-  throw new UserError(
-    EXIT.wrong,
-    `${path} is too large for an upload; the limit is ${MEGABYTES_MAX} MB`,
-  );
+  throw new UserError(EXIT.wrong, `${path} is too large for an upload; the limit is ${MEGABYTES_MAX} MB`);
 }

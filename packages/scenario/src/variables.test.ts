@@ -27,17 +27,24 @@ it('a given value stays text', () => {
 });
 
 it('a value for a variable that is not declared is refused', () => {
-  expect(() => readScenarioFile(file, undefined, undefined, { vars: { cuont: '3' } }))
-    .toThrow(/"cuont" was given a value, but vars has word, line, count/);
+  expect(() => readScenarioFile(file, undefined, undefined, { vars: { cuont: '3' } })).toThrow(
+    /"cuont" was given a value, but vars has word, line, count/,
+  );
 });
 
 it('a search draws the random values of an own operation for each use', () => {
-  const budget = readBudget(new ScenarioText('own.yaml', `hosts: 1
+  const budget = readBudget(
+    new ScenarioText(
+      'own.yaml',
+      `hosts: 1
 explore:
   kinds: []
   operations: []
   faults: 20
-  steps: [{ fault: { kill: { random: "1 of [a1, a2]" }, for: { random: 1s to 3s } } }]`), [0, 30e9]);
+  steps: [{ fault: { kill: { random: "1 of [a1, a2]" }, for: { random: 1s to 3s } } }]`,
+    ),
+    [0, 30e9],
+  );
   const faults = drawSchedule(budget, 1).map(({ fault }) => fault as { kill: string; for: string });
   expect(new Set(faults.map(({ kill }) => kill))).toEqual(new Set(['a1', 'a2']));
   expect(new Set(faults.map((fault) => fault.for)).size).toBeGreaterThan(10);

@@ -15,7 +15,7 @@ it.each([
   [{ ...post({ headers: { Key: '$uuid' } }), 'read-back': true }, 'with $uuid or $id in its URL or body'],
   [{ ...post({ body: '$id' }), 'read-back': { requests: 'DELETE /' } }, 'expected GET requests'],
   [{ ...post({ body: '$id' }), 'read-back': { requests: '/$who' } }, 'no earlier request saves $who'],
-  [{ to: 'ws://a/', 'describe-answers': true }, 'belongs to HTTP without a stream'],
+  [{ 'to': 'ws://a/', 'describe-answers': true }, 'belongs to HTTP without a stream'],
   [{ test: 'e2e' }, 'to does not belong to a workload with test'],
   [{ test: 'e2e', from: 'router' }, 'tests run on a host'],
 ])('refuses a workload with %j', (keys, problem) => {

@@ -33,8 +33,8 @@ function problemOfLine(text: string, offset: number): YamlProblem | undefined {
   // What is missing at the end of a line is told at the beginning of the next one.
   const lines = [lineAround(text, at), lineAround(text, Math.max(0, lineAround(text, at).start - 1))];
   for (const line of lines) {
-    const found = strangeSpace(line) ?? markdownFence(line) ?? tabInFront(line) ?? wantsQuotes(line)
-      ?? wantsSpace(line);
+    const found =
+      strangeSpace(line) ?? markdownFence(line) ?? tabInFront(line) ?? wantsQuotes(line) ?? wantsSpace(line);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -52,10 +52,15 @@ function lineAround(text: string, offset: number): Line {
 }
 
 /** Editors and web pages put in spaces that only look like one. */
-const STRANGE_SPACES: ReadonlyMap<string, string> = new Map([['\u00a0', 'a no-break space (U+00A0)'],
-  ['\u202f', 'a narrow no-break space (U+202F)'], ['\u3000', 'a full-width space (U+3000)'],
-  ['\u2003', 'an em space (U+2003)'], ['\u2009', 'a thin space (U+2009)'],
-  ['\u200b', 'a zero-width space (U+200B)'], ['\uff1a', 'a full-width colon (U+FF1A)']]);
+const STRANGE_SPACES: ReadonlyMap<string, string> = new Map([
+  ['\u00a0', 'a no-break space (U+00A0)'],
+  ['\u202f', 'a narrow no-break space (U+202F)'],
+  ['\u3000', 'a full-width space (U+3000)'],
+  ['\u2003', 'an em space (U+2003)'],
+  ['\u2009', 'a thin space (U+2009)'],
+  ['\u200b', 'a zero-width space (U+200B)'],
+  ['\uff1a', 'a full-width colon (U+FF1A)'],
+]);
 
 /** The first of them in a text, by its place and its name. */
 export function strangeSpaceIn(text: string): readonly [at: number, name: string] | undefined {
@@ -74,7 +79,7 @@ function strangeSpace({ start, text }: Line): YamlProblem | undefined {
 function markdownFence({ start, text }: Line): YamlProblem | undefined {
   return /^\s*(```|~~~)/.test(text)
     ? { offset: start, problem: 'this line is Markdown, not YAML; remove it' }
-      : undefined;
+    : undefined;
 }
 
 function tabInFront({ start, text }: Line): YamlProblem | undefined {
@@ -91,7 +96,7 @@ const isRead = (text: string): boolean => {
 const PAIR = /^(\s*(?:- +)*)([\w${}.-]+|"[^"]*"|'[^']*'):[ \t]+(\S.*)$/;
 
 function wantsQuotes({ start, text }: Line): YamlProblem | undefined {
-  const [, indent = '', key = '', value = ''] = text.length > LINE_MAX ? [] : PAIR.exec(text) ?? [];
+  const [, indent = '', key = '', value = ''] = text.length > LINE_MAX ? [] : (PAIR.exec(text) ?? []);
   const bare = value.trimEnd();
   if (bare === '' || /^[|>][-+\d]*$/.test(bare)) return undefined;
   const head = `${indent.trimStart()}${key}: `;
@@ -101,9 +106,11 @@ function wantsQuotes({ start, text }: Line): YamlProblem | undefined {
   if (/^['"]/.test(bare) && !bare.slice(1).includes(bare[0]!)) return undefined;
   const [, quote, inner] = /^(['"])(.*)\1$/.exec(bare) ?? [];
   if (quote !== undefined) {
-    const [escape] = quote === '"' ? /\\[^0abt\tnvfre "/\\N_LPxuU]/.exec(bare) ?? [] : [];
-    const reason = escape === undefined ? `the text ends at its second ${quote}`
-      : `${escape} is not a valid escape in double quotes`;
+    const [escape] = quote === '"' ? (/\\[^0abt\tnvfre "/\\N_LPxuU]/.exec(bare) ?? []) : [];
+    const reason =
+      escape === undefined
+        ? `the text ends at its second ${quote}`
+        : `${escape} is not a valid escape in double quotes`;
     return { offset: from, problem: `${reason}; write ${key}: ${quoted(inner!)}` };
   }
   const closing = { '[': ']', '{': '}' }[bare[0]!];
@@ -115,14 +122,19 @@ function wantsQuotes({ start, text }: Line): YamlProblem | undefined {
 }
 
 const OPENERS: Readonly<Record<string, string>> = {
-  '[': 'a value that begins with [ is a list', '{': 'a value that begins with { is a mapping',
-  '*': 'a value that begins with * is an alias', '&': 'a value that begins with & is an anchor',
-  '!': 'a value that begins with ! is a tag', '|': 'a value that begins with | is a block of text on the next lines',
-  '>': 'a value that begins with > is a block of text on the next lines', '%': 'a plain value cannot begin with %',
-  '@': 'a plain value cannot begin with @', '`': 'a plain value cannot begin with `',
+  '[': 'a value that begins with [ is a list',
+  '{': 'a value that begins with { is a mapping',
+  '*': 'a value that begins with * is an alias',
+  '&': 'a value that begins with & is an anchor',
+  '!': 'a value that begins with ! is a tag',
+  '|': 'a value that begins with | is a block of text on the next lines',
+  '>': 'a value that begins with > is a block of text on the next lines',
+  '%': 'a plain value cannot begin with %',
+  '@': 'a plain value cannot begin with @',
+  '`': 'a plain value cannot begin with `',
   ',': 'a plain value cannot begin with a comma',
   "'": 'the text ends at its closing quote, and more follows',
-    '"': 'the text ends at its closing quote, and more follows',
+  '"': 'the text ends at its closing quote, and more follows',
 };
 
 /** Why a value without quotes is not read as it stands. */
@@ -130,7 +142,8 @@ function reasonFor(value: string): { readonly offset: number; readonly reason: s
   const opener = OPENERS[value[0]!];
   if (opener !== undefined) return { offset: 0, reason: opener };
   const colon = value.search(/:(\s|$)/);
-  return colon < 0 ? { offset: 0, reason: 'this value contains YAML syntax' }
+  return colon < 0
+    ? { offset: 0, reason: 'this value contains YAML syntax' }
     : { offset: colon, reason: 'a colon followed by a space begins another value' };
 }
 
@@ -149,21 +162,31 @@ function openingOf(quote: string, text: string): number {
 
 function inOwnWords({ code, message }: YAMLParseError): string {
   switch (code) {
-    case 'BLOCK_AS_IMPLICIT_KEY': return 'the next line is indented, so it belongs to this value; the keys of one ' +
-      'mapping begin at the same column';
-    case 'MULTILINE_IMPLICIT_KEY': return 'expected KEY: VALUE; this line has no colon followed by a space';
-    case 'BAD_INDENT': return /end with a/.test(message)
-      ? `the list or mapping that began before lacks its closing ${message.slice(-1)}`
-      : 'this line is indented differently from the others of its list or mapping';
-    case 'BAD_DQ_ESCAPE': return `${message.replace('Invalid escape sequence ', '')} is not a valid escape in double ` +
-      'quotes; write single quotes around the text, or two backslashes';
-    case 'BAD_ALIAS': return 'a value that begins with * is an alias; put a text in quotes';
+    case 'BLOCK_AS_IMPLICIT_KEY':
+      return (
+        'the next line is indented, so it belongs to this value; the keys of one ' + 'mapping begin at the same column'
+      );
+    case 'MULTILINE_IMPLICIT_KEY':
+      return 'expected KEY: VALUE; this line has no colon followed by a space';
+    case 'BAD_INDENT':
+      return /end with a/.test(message)
+        ? `the list or mapping that began before lacks its closing ${message.slice(-1)}`
+        : 'this line is indented differently from the others of its list or mapping';
+    case 'BAD_DQ_ESCAPE':
+      return (
+        `${message.replace('Invalid escape sequence ', '')} is not a valid escape in double `
+        + 'quotes; write single quotes around the text, or two backslashes'
+      );
+    case 'BAD_ALIAS':
+      return 'a value that begins with * is an alias; put a text in quotes';
     case 'MISSING_CHAR':
-      if (/closing/.test(message)) return `a text that began with ${message.includes('"') ? '"' : "'"} lacks its ` +
-        'closing quote';
+      if (/closing/.test(message))
+        return `a text that began with ${message.includes('"') ? '"' : "'"} lacks its ` + 'closing quote';
       if (/map keys need/.test(message)) return 'expected KEY: VALUE; this line has no colon followed by a space';
-      if (/- indicator/.test(message)) return 'this line has no dash, and does not begin below the first letter of ' +
-        'the item that it would belong to';
+      if (/- indicator/.test(message))
+        return (
+          'this line has no dash, and does not begin below the first letter of ' + 'the item that it would belong to'
+        );
       break;
     default:
   }

@@ -12,8 +12,14 @@ import { traefik } from './traefik/traefik.js';
 
 /** The programs that this package adds to `basePrograms`. */
 export const serverPrograms: readonly (readonly [string, Program])[] = [
-  ['haproxy', haproxy], ['nginx', nginx], ['traefik', traefik],
-  ['mosquitto', mosquitto], ['mosquitto_passwd', mosquittoPasswd], ['mosquitto_pub', mosquittoPub],
-  ['mosquitto_sub', mosquittoSub], ['nats-server', natsServer],
-  ['redis-cli', redisCli], ['redis-server', redisServer],
+  ['haproxy', haproxy],
+  ['nginx', nginx],
+  ['traefik', traefik],
+  ['mosquitto', mosquitto],
+  ['mosquitto_passwd', mosquittoPasswd],
+  ['mosquitto_pub', mosquittoPub],
+  ['mosquitto_sub', mosquittoSub],
+  ['nats-server', natsServer],
+  ['redis-cli', redisCli],
+  ['redis-server', redisServer],
 ];

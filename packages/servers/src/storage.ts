@@ -33,7 +33,10 @@ export class AppendLog {
   /** When the sync that another thread has begun is done. */
   private syncEndsAt: SimTime | undefined = undefined;
 
-  constructor(private readonly sys: Sys, private readonly path: string) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly path: string,
+  ) {
     this.syncedAt = sys.now();
   }
 
@@ -54,7 +57,7 @@ export class AppendLog {
   private nextSyncAt(syncEveryNs: number): SimTime {
     const [now, beginsAt] = [this.sys.now(), this.syncedAt + syncEveryNs];
     if (syncEveryNs === 0 || now < beginsAt) return beginsAt;
-    return this.syncEndsAt ??= now + new FileSystem(this.sys).syncDelayNs(this.path);
+    return (this.syncEndsAt ??= now + new FileSystem(this.sys).syncDelayNs(this.path));
   }
 
   private write(): string | undefined {

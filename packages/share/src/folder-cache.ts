@@ -19,7 +19,10 @@ export class FolderCache {
   private readonly file: string;
   private lastDigests: DigestCache | undefined = undefined;
 
-  constructor(private readonly directory: string, folder: Path) {
+  constructor(
+    private readonly directory: string,
+    folder: Path,
+  ) {
     this.file = join(directory, contentHash(Buffer.from(folder)).slice(0, 32));
   }
 
@@ -34,7 +37,7 @@ export class FolderCache {
 
   /** The digests of its files, loaded only if the folder has changed. */
   get digests(): DigestCache {
-    return this.lastDigests ??= new DigestCache(`${this.file}.files`);
+    return (this.lastDigests ??= new DigestCache(`${this.file}.files`));
   }
 
   keep({ hash, isSettled }: Signature, digest: string): void {

@@ -17,7 +17,10 @@ export class FolderListing {
   private readonly folders = new Map<string, readonly Entry[]>();
 
   /** `leavesOut` gets the path relative to the shared folder. */
-  constructor(private readonly leavesOut: (name: string, path: Path) => boolean, private readonly limits: SizeLimits) {}
+  constructor(
+    private readonly leavesOut: (name: string, path: Path) => boolean,
+    private readonly limits: SizeLimits,
+  ) {}
 
   /** Throws for a folder that may not be read. */
   entriesOf(folder: Path, folderName: string): readonly Entry[] {

@@ -49,8 +49,12 @@ export class FolderReader {
   private readonly done = new Map<string, string>();
 
   /** `cacheOf` returns a folder's cache. `isThere` tells whether a bundle is stored. */
-  constructor(private readonly listing: FolderListing, private readonly limits: SizeLimits,
-    private readonly cacheOf: (folder: Path) => FolderCache, private readonly isThere: (digest: string) => boolean) {}
+  constructor(
+    private readonly listing: FolderListing,
+    private readonly limits: SizeLimits,
+    private readonly cacheOf: (folder: Path) => FolderCache,
+    private readonly isThere: (digest: string) => boolean,
+  ) {}
 
   /** Reads a folder and returns the digest of its bundle. `state` comes from `stat`, which follows links. */
   read(path: Path, state: Stats, name = ''): string {
@@ -63,7 +67,12 @@ export class FolderReader {
     const signature = this.signatureOf(path, name, state);
     if (before?.signature === signature.hash && this.isThere(before.digest)) {
       digest = before.digest;
-      this.bundles.push({ digest, bytes: () => { throw new FolderChanged(); } });
+      this.bundles.push({
+        digest,
+        bytes: () => {
+          throw new FolderChanged();
+        },
+      });
     } else {
       digest = this.readAnew(path, name, state, cache, signature);
     }
@@ -85,7 +94,8 @@ export class FolderReader {
 
   private signatureOf(folder: Path, folderName: string, folderState: Stats): Signature {
     return signatureOf(folder, folderName, folderState, this.listing, (entry) =>
-      (isPackages(entry) ? this.read(entry.path, entry.state, entry.name) : undefined));
+      isPackages(entry) ? this.read(entry.path, entry.state, entry.name) : undefined,
+    );
   }
 
   private listed(path: Path, name: string, state: Stats, draft: Draft): Listed | undefined {
@@ -107,8 +117,10 @@ export class FolderReader {
     const { buffer, placed, unread, digests } = draft;
     const start = buffer.length;
     const known = digests.of(found);
-    const { state, bytes } = known === undefined ? readStable(path, found, (size) => buffer.at(start, size))
-      : { state: found, bytes: undefined };
+    const { state, bytes } =
+      known === undefined
+        ? readStable(path, found, (size) => buffer.at(start, size))
+        : { state: found, bytes: undefined };
     const digest = known ?? contentHash(bytes!);
     if (known === undefined) digests.note(state, digest);
     if (!placed.has(digest)) {

@@ -24,19 +24,23 @@ export function chooseLabDate(question: DateQuestion, home: string, notice: (tex
   const written = lab.epochSeconds ?? DEFAULT_EPOCH_SECONDS;
   const files = [...smallFilesOf(lab)];
   const certificates = [{ path: 'the scenario', bytes: Buffer.from(text) }, ...files].flatMap(({ path, bytes }) =>
-    certificateStarts(bytes).map((seconds) => ({ subject: `a certificate in ${path}`, seconds })));
+    certificateStarts(bytes).map((seconds) => ({ subject: `a certificate in ${path}`, seconds })),
+  );
   const texts = files.filter(({ path }) => NAMES_IMAGES.test(path)).map(({ bytes }) => bytes.toString());
   const { resolved, mentioned } = imageDates(projectImages, [text, ...texts].join('\n'), lab.images, home);
   const [ofProject, ofSteps] = [resolved, mentioned].map((images) =>
-    images.flatMap(({ name, dates }) => dates.map((seconds) => ({ subject: `the image ${name}`, seconds }))));
+    images.flatMap(({ name, dates }) => dates.map((seconds) => ({ subject: `the image ${name}`, seconds }))),
+  );
   // Whether the store has the image of a step yet differs between machines, so that one cannot move the date.
   const contents = [...ofProject!, ...certificates];
   const newest = newestOf(contents.filter(({ seconds }) => seconds <= written + ADVANCE_SECONDS_MAX));
   const chosen = mayAdvance && newest !== undefined ? Math.max(written, newest.seconds + MARGIN_SECONDS) : written;
   const late = newestOf([...contents, ...ofSteps!]);
   if (late !== undefined && late.seconds > chosen) {
-    notice(`${late.subject} is newer than the lab's date, ${dateText(chosen)}, so certificates may be not yet valid; `
-      + `\`began: { earliest: ${dateText(late.seconds + MARGIN_SECONDS)} }\` starts the lab after it`);
+    notice(
+      `${late.subject} is newer than the lab's date, ${dateText(chosen)}, so certificates may be not yet valid; `
+        + `\`began: { earliest: ${dateText(late.seconds + MARGIN_SECONDS)} }\` starts the lab after it`,
+    );
   }
   return chosen;
 }

@@ -4,8 +4,11 @@ const PASSWORD_NAME = /(?<!by|proxy_)pass(word|wd|phrase)?(?![a-z])|_pwd?$|secre
 /** These also name harmless words, as in `ROUTING_KEY=orders`. */
 const KEY_NAME = /(key|token|salt|pepper|credential)s?(?![a-z])|(auth|erlang_cookie)$/i;
 /** Such a setting is about a secret, and does not hold it. */
-const ABOUT = new RegExp('[_.-](file|path|dir|ur[il]|host|port|user(name)?|name|type|method|header|'
-  + 'prefix|length|size|ttl|timeout|expiry|lifetime|enabled|required|encryption|algorithm)$', 'i');
+const ABOUT = new RegExp(
+  '[_.-](file|path|dir|ur[il]|host|port|user(name)?|name|type|method|header|'
+    + 'prefix|length|size|ttl|timeout|expiry|lifetime|enabled|required|encryption|algorithm)$',
+  'i',
+);
 
 export const URL_PASSWORD = /:\/\/[^\s:/@]*:([^\s/]+)@/dg;
 
@@ -36,5 +39,4 @@ export function passwordsIn(text: string): { readonly value: string; readonly st
 
 /** Whether a password is likely to follow this text, as in JSON, YAML or SQL. */
 export const leadsToPassword = (before: string): boolean =>
-  /(pass(word|wd)?|pwd|secret|token|[_-]key)(\\*["']? ?[=:] ?\\*["']?| \\*["'])$|\bauth ["']?$/i
-    .test(before);
+  /(pass(word|wd)?|pwd|secret|token|[_-]key)(\\*["']? ?[=:] ?\\*["']?| \\*["'])$|\bauth ["']?$/i.test(before);

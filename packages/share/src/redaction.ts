@@ -25,7 +25,9 @@ export class Redaction {
       this.replacements.set(digest, contentHash(masks.get(digest)!));
     }
     for (const { digest } of folders) this.rebundle(digest, masks);
-    for (const value of labSecrets(lab).flatMap(spellingsOf).sort((a, b) => b.length - a.length)) {
+    for (const value of labSecrets(lab)
+      .flatMap(spellingsOf)
+      .sort((a, b) => b.length - a.length)) {
       this.replacements.set(value, '*'.repeat(Buffer.byteLength(value)));
     }
   }

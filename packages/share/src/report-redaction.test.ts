@@ -37,20 +37,38 @@ beforeAll(() => {
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
     const home = join(folder, '.netreel');
     const share = sharing({ paths: { home, runs: home }, notice: () => undefined });
-    redaction = new ReportRedaction(readScenarioFile(join(folder, 'netreel.yaml'), undefined, share,
-      { environment: { ODD, TAG: 'v1.2', PIN: '471108' } }).scenario);
+    redaction = new ReportRedaction(
+      readScenarioFile(join(folder, 'netreel.yaml'), undefined, share, {
+        environment: { ODD, TAG: 'v1.2', PIN: '471108' },
+      }).scenario,
+    );
   } finally {
     rmSync(folder, { recursive: true });
   }
 });
 
-it.each(['typed-in-step', '471108', 'interpolated-only', 'hunter2', 'from a file!', 'written-inline',
-  'in-health-check', 'in/the/url', ODD])('knows the secret %s', (value) => {
+it.each([
+  'typed-in-step',
+  '471108',
+  'interpolated-only',
+  'hunter2',
+  'from a file!',
+  'written-inline',
+  'in-health-check',
+  'in/the/url',
+  ODD,
+])('knows the secret %s', (value) => {
   expect(redaction.mask(`got ${value}.`)).toBe('got ***.');
 });
 
-it.each(['production v1.2 orders /run/secrets/mounted', 'miniflux cannot reach postgres', 'ab hunter22',
-  'written in haste', 'Basic settings', '{"url":"http://web:80","to":"a@b"}'])('leaves %s', (text) => {
+it.each([
+  'production v1.2 orders /run/secrets/mounted',
+  'miniflux cannot reach postgres',
+  'ab hunter22',
+  'written in haste',
+  'Basic settings',
+  '{"url":"http://web:80","to":"a@b"}',
+])('leaves %s', (text) => {
   expect(redaction.mask(text)).toBe(text);
 });
 
@@ -63,7 +81,7 @@ it.each([
   ['cut writte… and …nline', 'cut ***… and …***'],
   ['postgres://postgres:postgres@postgres', 'postgres://postgres:***@postgres'],
   ['redis-cli -h miniflux -a miniflux ping', 'redis-cli -h miniflux -a *** ping'],
-  ['{ user: \'ab\', password: \'ab\' }', '{ user: \'ab\', password: \'***\' }'],
+  ["{ user: 'ab', password: 'ab' }", "{ user: 'ab', password: '***' }"],
   [`Basic ${btoa('me:ab')}`, 'Basic ***'],
 ])('masks %s, and once only', (text, masked) => {
   expect(redaction.mask([text, masked])).toEqual([masked, masked]);
@@ -76,7 +94,16 @@ it.each(['', 'a', 'ab'])('masks base64 that begins with %j', (start) => {
 });
 
 it('keeps structural fields, and masks all others and keys', () => {
-  expect(redaction.mask({ verdict: 'failed', own: ['failed'], other: 'failed', run: 'echo hunter2',
-    reasons: { 'no hunter2': 1, 'no 471108': 2 } }, ['own']))
-    .toEqual({ verdict: 'failed', own: ['failed'], other: '***', run: 'echo ***', reasons: { 'no ***': 3 } });
+  expect(
+    redaction.mask(
+      {
+        verdict: 'failed',
+        own: ['failed'],
+        other: 'failed',
+        run: 'echo hunter2',
+        reasons: { 'no hunter2': 1, 'no 471108': 2 },
+      },
+      ['own'],
+    ),
+  ).toEqual({ verdict: 'failed', own: ['failed'], other: '***', run: 'echo ***', reasons: { 'no ***': 3 } });
 });

@@ -7,8 +7,24 @@ import { type SecretSource, commandsOf, scenarioSecrets } from './secret-values.
 const MASK = '***';
 
 /** In every report, these fields hold the keywords, names and paths by which its parts are found. */
-const STRUCTURAL_FIELDS = ['kind', 'state', 'status', 'verdict', 'mode', 'outcome', 'id', 'run',
-  'recordedRun', 'history', 'file', 'host', 'hosts', 'container', 'service', 'missedTarget'];
+const STRUCTURAL_FIELDS = [
+  'kind',
+  'state',
+  'status',
+  'verdict',
+  'mode',
+  'outcome',
+  'id',
+  'run',
+  'recordedRun',
+  'history',
+  'file',
+  'host',
+  'hosts',
+  'container',
+  'service',
+  'missedTarget',
+];
 
 /** Usual default passwords and values of switches, which are also words of logs and reports. */
 const ORDINARY_WORDS = `password pass secret admin root user guest test example default local
@@ -81,11 +97,15 @@ export class ReportRedaction {
 /** The names that a report shows anyway, and the words in them. */
 function namesOf(source: SecretSource): string[] {
   const { name = '', lab, compose } = source;
-  const services = (compose?.services ?? []).flatMap((service) => [service.name,
-    service.image.replace(/^.*\/|[:@].*$/g, ''), ...service.containers.map((each) => each.name)]);
+  const services = (compose?.services ?? []).flatMap((service) => [
+    service.name,
+    service.image.replace(/^.*\/|[:@].*$/g, ''),
+    ...service.containers.map((each) => each.name),
+  ]);
   const containers = commandsOf(source).flatMap((line) => line.match(/(?<=--name[ =])\S+/g) ?? []);
-  return [name, compose?.project ?? '', ...lab.nodes.map((node) => node.name), ...services,
-    ...containers].flatMap((each) => [each, ...each.split(/[\s_.-]/)]);
+  return [name, compose?.project ?? '', ...lab.nodes.map((node) => node.name), ...services, ...containers].flatMap(
+    (each) => [each, ...each.split(/[\s_.-]/)],
+  );
 }
 
 function flagsOf(spans: readonly Span[], length: number): Uint8Array {

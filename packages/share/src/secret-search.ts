@@ -52,7 +52,7 @@ export class SecretSearch {
     }
   }
 
-  private* distinctIn(text: string): Generator<Span> {
+  private *distinctIn(text: string): Generator<Span> {
     if (this.anchors.size === 0) return;
     for (let at = 0; at + ANCHOR <= text.length; at++) {
       for (const anchor of this.anchors.get(text.slice(at, at + ANCHOR)) ?? []) {
@@ -62,7 +62,7 @@ export class SecretSearch {
     }
   }
 
-  private* ordinaryIn(text: string): Generator<Span> {
+  private *ordinaryIn(text: string): Generator<Span> {
     let places: ReadonlySet<number> | undefined;
     for (const value of this.ordinary) {
       for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
@@ -76,8 +76,7 @@ export class SecretSearch {
 
 /** The longest part of a spelling that the text has around its anchor. */
 function matchAround(text: string, at: number, { spelling, offset }: Anchor): Span {
-  const agrees = (place: number): boolean =>
-    text[place] !== undefined && text[place] === spelling[place - at + offset];
+  const agrees = (place: number): boolean => text[place] !== undefined && text[place] === spelling[place - at + offset];
   let [start, end] = [at, at + ANCHOR];
   while (agrees(start - 1)) start--;
   while (agrees(end)) end++;
@@ -86,19 +85,19 @@ function matchAround(text: string, at: number, { spelling, offset }: Anchor): Sp
 
 function isSecret(text: string, [start, end]: Span, { spelling, offset }: Anchor): boolean {
   if (end - start === spelling.length) {
-    return spelling.length >= VALUE_LENGTH_MIN
-      || (BEFORE_WORD.test(before(text, start)) && endsWord(text, end));
+    return spelling.length >= VALUE_LENGTH_MIN || (BEFORE_WORD.test(before(text, start)) && endsWord(text, end));
   }
-  const isCut = offset === 0 ? /^\\?(…|\.{3})/.test(text.slice(end, end + ANCHOR))
-    : /(…|\.{3})$/.test(before(text, start));
+  const isCut =
+    offset === 0 ? /^\\?(…|\.{3})/.test(text.slice(end, end + ANCHOR)) : /(…|\.{3})$/.test(before(text, start));
   // A URL or a path shares its ends with harmless ones.
   return isCut || (end - start >= FRAGMENT_MIN && !/^\/|:\/\//.test(spelling));
 }
 
 /** The password of a URL and the value of Basic authentication are secret, known or not. */
 function credentialsIn(text: string): Span[] {
-  const logins = [...text.matchAll(BASIC_AUTH)]
-    .filter(([, data]) => /^[ -~]*:\P{Cc}*$/u.test(Buffer.from(data!, 'base64').toString()));
+  const logins = [...text.matchAll(BASIC_AUTH)].filter(([, data]) =>
+    /^[ -~]*:\P{Cc}*$/u.test(Buffer.from(data!, 'base64').toString()),
+  );
   // In JSON, a URL with a port can be followed by another field with an @.
   const urls = [...text.matchAll(URL_PASSWORD)].filter(([, found]) => !/^\d+\\*["',?]/.test(found!));
   return [...urls, ...logins].map(({ indices }) => indices![1]!);

@@ -33,21 +33,34 @@ export function scenarioSecrets(source: SecretSource): string[] {
   const contents = [...secrets, ...secretFiles(lab.sharedFolders ?? [], paths).map(textOf)];
   // A private variable that the project does not use is one of a workload's `secrets`.
   const ofWorkloads = Object.entries(lab.privateVariables ?? {})
-    .filter(([name]) => !values.some(([used]) => used === name)).map(([, value]) => value);
+    .filter(([name]) => !values.some(([used]) => used === name))
+    .map(([, value]) => value);
   const named = [...values, ...contents.flatMap(settingsIn)]
-    .filter(([name, value]) => isPasswordName(name, value)).map(([, value]) => value);
-  const texts = [...values.map(([, value]) => value), ...contents, ...commandsOf(source),
-    ...Object.values(files)];
+    .filter(([name, value]) => isPasswordName(name, value))
+    .map(([, value]) => value);
+  const texts = [...values.map(([, value]) => value), ...contents, ...commandsOf(source), ...Object.values(files)];
   // A shell or a template puts the real value in the place of `$NAME`.
-  const placed = texts.flatMap(passwordsIn).map(({ value }) => value)
+  const placed = texts
+    .flatMap(passwordsIn)
+    .map(({ value }) => value)
     .filter((value) => !/^\\*[$`{<%]/.test(value));
   const decoded = placed.map((value) => unescape(value));
-  const all = [...labSecrets(lab), ...ofWorkloads, ...named, ...placed, ...decoded,
-    ...secrets, ...contents.filter(isOneValue), ...contents.flatMap(valuesIn).filter(isLong)];
+  const all = [
+    ...labSecrets(lab),
+    ...ofWorkloads,
+    ...named,
+    ...placed,
+    ...decoded,
+    ...secrets,
+    ...contents.filter(isOneValue),
+    ...contents.flatMap(valuesIn).filter(isLong),
+  ];
   // Logs are shown line by line, and an export without secrets has asterisks for values.
-  const lines = all.flatMap((value) => value.split('\n')).map((line) => line.trim()).filter(isLong);
-  return [...new Set([...all.map((value) => value.trim()), ...lines])]
-    .filter((value) => /[^*]/.test(value));
+  const lines = all
+    .flatMap((value) => value.split('\n'))
+    .map((line) => line.trim())
+    .filter(isLong);
+  return [...new Set([...all.map((value) => value.trim()), ...lines])].filter((value) => /[^*]/.test(value));
 }
 
 export function commandsOf({ steps = [], meanwhile = [] }: SecretSource): string[] {
@@ -56,20 +69,21 @@ export function commandsOf({ steps = [], meanwhile = [] }: SecretSource): string
 
 const isLong = (value: string): boolean => value.length >= VALUE_LENGTH_MIN;
 
-const textOf = ({ digest }: { readonly digest: string }): string =>
-  Buffer.from(keptBytes(digest)).toString();
+const textOf = ({ digest }: { readonly digest: string }): string => Buffer.from(keptBytes(digest)).toString();
 
 /** A file of one line that is neither a variable nor a comment, as a Compose secret usually is. */
-const isOneValue = (text: string): boolean =>
-  text.length <= ONE_VALUE_MAX && !/\n|^# |^[A-Z_]+=[^=]/.test(text.trim());
+const isOneValue = (text: string): boolean => text.length <= ONE_VALUE_MAX && !/\n|^# |^[A-Z_]+=[^=]/.test(text.trim());
 
 function valuesIn(text: string): string[] {
-  return [...settingsIn(text).filter(([name]) => SECRET_NAME.test(name)).map(([, value]) => value),
+  return [
+    ...settingsIn(text)
+      .filter(([name]) => SECRET_NAME.test(name))
+      .map(([, value]) => value),
     ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
-    ...text.match(BARE_VALUE) ?? []];
+    ...(text.match(BARE_VALUE) ?? []),
+  ];
 }
 
 function settingsIn(text: string): (readonly [name: string, value: string])[] {
-  return [...text.matchAll(SETTING)]
-    .map(([, name, double, single, plain]) => [name!, double ?? single ?? plain!]);
+  return [...text.matchAll(SETTING)].map(([, name, double, single, plain]) => [name!, double ?? single ?? plain!]);
 }

@@ -32,15 +32,17 @@ const NAMED_MAX = 10;
  * Packages in `node_modules` are public, and are not looked at. The folders' bundles must be in memory.
  * `declared`: paths on the hosts that are secret however they look.
  */
-export function secretFiles(folders: readonly SharedFolder[], declared: readonly string[] = []):
-  readonly SecretFile[] {
+export function secretFiles(folders: readonly SharedFolder[], declared: readonly string[] = []): readonly SecretFile[] {
   // A folder can have several paths on the hosts.
-  const distinct = folders.filter(({ digest, path }, place) =>
-    declared.some((each) => each.startsWith(path)) || folders.findIndex((each) => each.digest === digest) === place);
+  const distinct = folders.filter(
+    ({ digest, path }, place) =>
+      declared.some((each) => each.startsWith(path)) || folders.findIndex((each) => each.digest === digest) === place,
+  );
   return distinct.flatMap(({ path, source = path, digest }) =>
     [...filesOf(listingOf(keptBundle(digest)!), '')]
       .filter(([name, content]) => declared.includes(posix.join(path, name)) || looksSecret(source + name, content))
-      .map(([name, content]) => ({ path: posix.join(path, name), digest: content })));
+      .map(([name, content]) => ({ path: posix.join(path, name), digest: content })),
+  );
 }
 
 /** The secret files and the private variables of a lab, in words; undefined for none. */
@@ -55,8 +57,9 @@ export function describeSecretFiles(folders: readonly SharedFolder[] = []): stri
   const paths = secretFiles(folders).map(({ path }) => path);
   if (paths.length === 0) return undefined;
   const more = paths.length > NAMED_MAX ? ` and ${paths.length - NAMED_MAX} more` : '';
-  return `${paths.length === 1 ? 'a shared file that looks' : `${paths.length} shared files that look`} secret (${
-    paths.slice(0, NAMED_MAX).join(', ')}${more})`;
+  return `${paths.length === 1 ? 'a shared file that looks' : `${paths.length} shared files that look`} secret (${paths
+    .slice(0, NAMED_MAX)
+    .join(', ')}${more})`;
 }
 
 export function* filesOf(listed: Listed, name: string): Generator<readonly [name: string, digest: string]> {

@@ -45,13 +45,17 @@ export interface Sharer {
 
 /** Reads the folders of a scenario file. A folder whose absolute path the file mentions also appears at that path. */
 export function sharing(sharer: Sharer): ShareFolders {
-  const share: ShareFolders = (wanted, file, text) => shareFolders(sharer,
-    placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])));
+  const share: ShareFolders = (wanted, file, text) =>
+    shareFolders(
+      sharer,
+      placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])),
+    );
   const told = new Set<string>();
-  share.chooseDate = (question) => chooseLabDate(question, sharer.paths.home, (text) => {
-    if (!told.has(text)) sharer.notice(text);
-    told.add(text);
-  });
+  share.chooseDate = (question) =>
+    chooseLabDate(question, sharer.paths.home, (text) => {
+      if (!told.has(text)) sharer.notice(text);
+      told.add(text);
+    });
   return share;
 }
 
@@ -61,40 +65,50 @@ export function liveSharing(sharer: Sharer): ShareFolders {
     shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
   // Without `began`, a live lab has the date of its start.
   share.chooseDate = (question) =>
-    (question.lab.epochSeconds === undefined ? undefined : chooseLabDate(question, sharer.paths.home, sharer.notice));
+    question.lab.epochSeconds === undefined ? undefined : chooseLabDate(question, sharer.paths.home, sharer.notice);
   return share;
 }
 
 /** The folders without those that a Compose project implies and a run does not need. */
 function needed({ paths }: Sharer, wanted: readonly WantedFolder[]): readonly WantedFolder[] {
-  const used = wanted.filter(({ isImplied, image, images }) =>
-    isImplied && !(image && isAvailableImage(image, images, paths.home)));
+  const used = wanted.filter(
+    ({ isImplied, image, images }) => isImplied && !(image && isAvailableImage(image, images, paths.home)),
+  );
   const implied = [...new Map(used.map((folder) => [folder.source, folder])).values()];
   const isOutermost = ({ source }: WantedFolder): boolean =>
     !implied.some((other) => source.startsWith(`${other.source}/`));
   return [...wanted.filter(({ isImplied }) => !isImplied), ...implied.filter(isOutermost)];
 }
 
-function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: string) => readonly string[]):
-  readonly PlacedFolder[] {
+function placed(
+  wanted: readonly WantedFolder[],
+  file: string,
+  more: (absolute: string) => readonly string[],
+): readonly PlacedFolder[] {
   const taken = new Map<string, string>();
   return wanted.map(({ source, place, ignored = [], isImplied }) => {
     const absolute = resolve(dirname(file), source);
     const first = place ?? placeOf(source, absolute);
     const other = taken.get(first);
     if (other !== undefined && other !== absolute) {
-      throw new UserError(EXIT.wrong, `${other} and ${absolute} would both be ${first}; give their paths, such as ` +
-        `{ ${source}: ${first}-2 }`);
+      throw new UserError(
+        EXIT.wrong,
+        `${other} and ${absolute} would both be ${first}; give their paths, such as ` + `{ ${source}: ${first}-2 }`,
+      );
     }
     taken.set(first, absolute);
-    return { source: absolute, places: [...new Set([first, ...isImplied ? [] : more(absolute)])], ignored };
+    return { source: absolute, places: [...new Set([first, ...(isImplied ? [] : more(absolute))])], ignored };
   });
 }
 
 /** Rewrites a scenario's `share` for a copy of the file in another folder. */
 export function shareElsewhere(share: unknown, file: string, copy: string): { readonly [source: string]: string } {
-  return Object.fromEntries(placed(shareShape.parse(share), file, () => [])
-    .map(({ source, places }) => [relative(resolve(dirname(copy)), source), places[0]!]));
+  return Object.fromEntries(
+    placed(shareShape.parse(share), file, () => []).map(({ source, places }) => [
+      relative(resolve(dirname(copy)), source),
+      places[0]!,
+    ]),
+  );
 }
 
 /**
@@ -114,8 +128,10 @@ export const presentFolders: ShareFolders = (wanted, file) => {
 
 /** Reads the folders that a command line names. */
 export function shareNamed(sharer: Sharer, sources: readonly string[]): readonly SharedFolder[] {
-  return shareFolders(sharer, sources.map((each) => resolve(each))
-    .map((source) => ({ source, places: absolutePaths(source) })));
+  return shareFolders(
+    sharer,
+    sources.map((each) => resolve(each)).map((source) => ({ source, places: absolutePaths(source) })),
+  );
 }
 
 /** The path, and its spelling through the shell's PWD if that leads over symbolic links. */
@@ -141,13 +157,22 @@ function shareFolders({ paths, notice }: Sharer, wanted: readonly PlacedFolder[]
   return folders;
 }
 
-function readFolder(folder: string, ignored: readonly string[], paths: Paths, bundles: DiskBundles,
-  notice: (text: string) => void): Omit<SharedFolder, 'path'> {
+function readFolder(
+  folder: string,
+  ignored: readonly string[],
+  paths: Paths,
+  bundles: DiskBundles,
+  notice: (text: string) => void,
+): Omit<SharedFolder, 'path'> {
   for (let attempt = 1; ; attempt++) {
     try {
       const limits = new SizeLimits(folder);
-      const reader = new FolderReader(new FolderListing(exclusionsOf(folder, ignored, paths.home), limits), limits,
-        (path) => new FolderCache(join(bundles.folder, 'read'), path), (digest) => bundles.holds(digest));
+      const reader = new FolderReader(
+        new FolderListing(exclusionsOf(folder, ignored, paths.home), limits),
+        limits,
+        (path) => new FolderCache(join(bundles.folder, 'read'), path),
+        (digest) => bundles.holds(digest),
+      );
       const digest = reader.read(folder, stateOf(folder));
       for (const bundle of reader.bundles) {
         if (isKept(bundle.digest)) continue;
@@ -160,8 +185,11 @@ function readFolder(folder: string, ignored: readonly string[], paths: Paths, bu
     } catch (error) {
       if (error instanceof FolderChanged && attempt < ATTEMPTS) continue;
       if (!(error instanceof FolderChanged)) throw pathError(error, 'read') ?? error;
-      throw new UserError(EXIT.wrong, `${folder} changes while it is read; end what writes there, or leave it out by ` +
-        `a line in ${join(folder, IGNORE_FILE)}`);
+      throw new UserError(
+        EXIT.wrong,
+        `${folder} changes while it is read; end what writes there, or leave it out by `
+          + `a line in ${join(folder, IGNORE_FILE)}`,
+      );
     }
   }
 }
@@ -176,10 +204,9 @@ function stateOf(folder: string): Stats {
 /** The rules that hold everywhere, then those of the folder's own file, then the scenario's. */
 function exclusionsOf(folder: string, ignored: readonly string[], home: string): (name: string, path: Path) => boolean {
   const file = join(folder, IGNORE_FILE);
-  const lines = [...existsSync(file) ? [readTextFile(file)] : [], ...ignored];
+  const lines = [...(existsSync(file) ? [readTextFile(file)] : []), ...ignored];
   if (lines.length === 0) {
-    return (name, path) =>
-      path === home || USUALLY_LEFT_OUT.some((each) => name === each || name.endsWith(`/${each}`));
+    return (name, path) => path === home || USUALLY_LEFT_OUT.some((each) => name === each || name.endsWith(`/${each}`));
   }
   const rules = readIgnore([...USUALLY_LEFT_OUT.map((name) => `**/${name}`), ...lines].join('\n'));
   if (typeof rules === 'string') throw new UserError(EXIT.wrong, `${file}: ${rules}`);
@@ -187,7 +214,10 @@ function exclusionsOf(folder: string, ignored: readonly string[], home: string):
 }
 
 function omitted(omissions: readonly Omission[]): string {
-  const named = omissions.slice(0, NAMED_MOST).map(({ path, reason }) => `${path} (${reason})`).join(', ');
+  const named = omissions
+    .slice(0, NAMED_MOST)
+    .map(({ path, reason }) => `${path} (${reason})`)
+    .join(', ');
   const more = omissions.length - NAMED_MOST;
   return `not shared: ${named}${more > 0 ? ` and ${more} more` : ''}`;
 }

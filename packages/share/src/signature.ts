@@ -22,8 +22,13 @@ export const isSettled = ({ mtimeMs, ctimeMs }: Stats, nowMs = Date.now()): bool
   nowMs - Math.max(mtimeMs, ctimeMs) >= SETTLED_MS;
 
 /** `visit` returns the hash of an entry that has its own, or undefined for one that this signature must cover. */
-export function signatureOf(folder: Path, name: string, state: Stats, listing: FolderListing,
-  visit: (entry: Entry) => string | undefined): Signature {
+export function signatureOf(
+  folder: Path,
+  name: string,
+  state: Stats,
+  listing: FolderListing,
+  visit: (entry: Entry) => string | undefined,
+): Signature {
   const hash = createHash('sha256');
   const nowMs = Date.now();
   let settled = true;

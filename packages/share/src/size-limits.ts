@@ -33,8 +33,11 @@ export class SizeLimits {
   file(name: string, bytes: number): void {
     if (bytes > FILE_MIB_MAX * MIB) {
       const file = name === '' ? this.folder : `${this.folder}/${name}`;
-      throw new UserError(EXIT.wrong, `${file} has ${Math.ceil(bytes / MIB)} MiB, and a shared file ${FILE_MIB_MAX} ` +
-        `at most${name === '' ? '' : `; ${this.remedy(name)}`}`);
+      throw new UserError(
+        EXIT.wrong,
+        `${file} has ${Math.ceil(bytes / MIB)} MiB, and a shared file ${FILE_MIB_MAX} `
+          + `at most${name === '' ? '' : `; ${this.remedy(name)}`}`,
+      );
     }
     this.partOf(name).bytes += bytes;
     this.all.bytes += bytes;
@@ -45,14 +48,17 @@ export class SizeLimits {
     const slash = name.indexOf('/');
     const first = slash < 0 ? name : name.slice(0, slash);
     let part = this.parts.get(first);
-    if (part === undefined) this.parts.set(first, part = { entries: 0, bytes: 0 });
+    if (part === undefined) this.parts.set(first, (part = { entries: 0, bytes: 0 }));
     return part;
   }
 
   private refuse(what: string, by: keyof Part): never {
     const [largest] = [...this.parts].sort(([, a], [, b]) => b[by] - a[by]);
-    throw new UserError(EXIT.wrong, `${this.folder} holds ${what}, which is too much to share; most of it is in ` +
-      `${largest![0]}: ${this.remedy(largest![0])}`);
+    throw new UserError(
+      EXIT.wrong,
+      `${this.folder} holds ${what}, which is too much to share; most of it is in `
+        + `${largest![0]}: ${this.remedy(largest![0])}`,
+    );
   }
 
   private remedy(name: string): string {

@@ -30,9 +30,12 @@ export function readStable(path: Path, expected: Stats, room: (size: number) => 
   } finally {
     closeSync(file);
   }
-  throw new UserError(EXIT.wrong, `${shown(path)} changes while it is read; end the program that writes it, or leave ` +
-    `it out by a line in ${IGNORE_FILE}`);
+  throw new UserError(
+    EXIT.wrong,
+    `${shown(path)} changes while it is read; end the program that writes it, or leave `
+      + `it out by a line in ${IGNORE_FILE}`,
+  );
 }
 
-export const isSame = (a: Stats, b: Stats): boolean => a.size === b.size && a.mtimeMs === b.mtimeMs
-  && a.ctimeMs === b.ctimeMs && a.ino === b.ino;
+export const isSame = (a: Stats, b: Stats): boolean =>
+  a.size === b.size && a.mtimeMs === b.mtimeMs && a.ctimeMs === b.ctimeMs && a.ino === b.ino;

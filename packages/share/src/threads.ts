@@ -5,11 +5,13 @@ import { keepBundle, keptBundles } from '@netreel/protocol';
 export type HandedFiles = readonly (readonly [digest: string, bytes: Uint8Array])[];
 
 export function filesForThreads(except?: ReadonlySet<string>): HandedFiles {
-  return [...keptBundles()].filter(([digest]) => !except?.has(digest)).map(([digest, bytes]) => {
-    const common = new Uint8Array(new SharedArrayBuffer(bytes.length));
-    common.set(bytes);
-    return [digest, common];
-  });
+  return [...keptBundles()]
+    .filter(([digest]) => !except?.has(digest))
+    .map(([digest, bytes]) => {
+      const common = new Uint8Array(new SharedArrayBuffer(bytes.length));
+      common.set(bytes);
+      return [digest, common];
+    });
 }
 
 export function takeFiles(files: HandedFiles): void {

@@ -6,8 +6,18 @@ export const assertionEvents = defineRecords({
   /** A program of the container with this name reported an assertion. `kind`: always, always-or-unreachable, sometimes,
    * reachable or unreachable. `outcome`: true, false, or declared for an entry of the program's catalogue. `line`: 0 if
    * unknown. `details`: JSON, which may be cut off. */
-  AssertionReported: { number: 2930, fields: { container: 'text', kind: 'text', outcome: 'text', message: 'text',
-    file: 'text', line: 'int', details: 'text' } },
+  AssertionReported: {
+    number: 2930,
+    fields: {
+      container: 'text',
+      kind: 'text',
+      outcome: 'text',
+      message: 'text',
+      file: 'text',
+      line: 'int',
+      details: 'text',
+    },
+  },
 });
 
 export type AssertionEvent = RecordOf<typeof assertionEvents>;

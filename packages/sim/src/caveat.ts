@@ -34,8 +34,12 @@ const TEXT_LENGTH_MAX = 300;
 
 const CONTAINER_PREFIX = 'container ';
 
-const TOO_MANY = { kind: 'limit', subject: '', container: '',
-  detail: `caveats beyond the first ${CAVEATS_PER_NODE_MAX} are not recorded` };
+const TOO_MANY = {
+  kind: 'limit',
+  subject: '',
+  container: '',
+  detail: `caveats beyond the first ${CAVEATS_PER_NODE_MAX} are not recorded`,
+};
 
 /** The caveats of one node. Each is recorded once. */
 export class CaveatLog {

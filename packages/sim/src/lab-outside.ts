@@ -54,8 +54,10 @@ export interface RecordedAnswer extends OutsideAnswer {
 }
 
 /** The service that answers for a host name: that of this name, else a wildcard. */
-export function serviceNamed<Service extends { readonly name: string }>(services: readonly Service[],
-  host: string): Service | undefined {
+export function serviceNamed<Service extends { readonly name: string }>(
+  services: readonly Service[],
+  host: string,
+): Service | undefined {
   const wildcard = host.replace(/^[^.]+/, '*');
   return services.find(({ name }) => name === host) ?? services.find(({ name }) => name === wildcard);
 }

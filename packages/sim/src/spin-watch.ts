@@ -14,7 +14,9 @@ const ROUND_STEPS = 10_000;
 const CHAINED_STEPS_MIN = 0.9 * ROUND_STEPS;
 
 /** One agenda entry, and all that follow from it after less than the gap. */
-interface Chain { steps: number }
+interface Chain {
+  steps: number;
+}
 
 /** What to do with an entry: `end` is the first of a chain that is dropped. */
 export type SpinVerdict = 'fire' | 'end' | 'drop';

@@ -14,7 +14,12 @@ let loaded: typeof import('./run.js') | undefined;
 /** The runtime of one lab. It takes the executables for this machine's architecture. */
 export function supervisorRuntime(given: SupervisorSettings): GuestRuntime {
   let isCoarse = false;
-  const settings = { ...given, onCoarseProgram: () => { isCoarse = true; } };
+  const settings = {
+    ...given,
+    onCoarseProgram: () => {
+      isCoarse = true;
+    },
+  };
   return {
     needsRealImages: true,
     programFor(executable) {
@@ -41,5 +46,5 @@ export function machineFacts(wanted?: ProcessorName): MachineFacts {
 
 function supervisor(): NonNullable<typeof loaded> {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- a program cannot wait for `import()`
-  return loaded ??= require('./run.js') as NonNullable<typeof loaded>;
+  return (loaded ??= require('./run.js') as NonNullable<typeof loaded>);
 }

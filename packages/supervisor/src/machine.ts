@@ -43,7 +43,8 @@ const tracing = new OptionalFeature(() => {
 export function whyGuestsCannotRun(): Obstacle | undefined {
   const missing = traceCalls.whyUnavailable();
   if (missing !== undefined) {
-    const install = missing.includes('koffi') ? 'install Netreel with its optional dependencies'
+    const install = missing.includes('koffi')
+      ? 'install Netreel with its optional dependencies'
       : 'add --in-docker, use a virtual machine with Linux and glibc on x86-64 or arm64';
     return { cause: missing, remedy: `${install}, or ${WORKER}` };
   }
@@ -52,16 +53,27 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
     return { cause: ofKernel, remedy: `use another kernel, as in a virtual machine with Debian 12, or ${WORKER}` };
   }
   const cause = tracing.whyUnavailable();
-  return cause === undefined ? undefined : { cause, remedy: 'allow ptrace (kernel.yama.ptrace_scope at most 1, no '
-    + 'seccomp profile that denies it, in Docker --cap-add SYS_PTRACE, no debugger or emulator around Netreel) and '
-    + `executable memfds (vm.memfd_noexec at most 1), or ${WORKER}` };
+  return cause === undefined
+    ? undefined
+    : {
+        cause,
+        remedy:
+          'allow ptrace (kernel.yama.ptrace_scope at most 1, no '
+          + 'seccomp profile that denies it, in Docker --cap-add SYS_PTRACE, no debugger or emulator around Netreel) and '
+          + `executable memfds (vm.memfd_noexec at most 1), or ${WORKER}`,
+      };
 }
 
 /** The facts of this machine. */
 export function machineFacts(wanted?: ProcessorName): MachineFacts {
-  return { processor: cpus()[0]?.model.trim() ?? 'unknown', kernel: release(),
-    hidesProcessor: tracing.get()?.traps.cpuid ?? false, guestProcessor: guestProcessor(wanted),
-    architecture: IS_ARM64 ? 'arm64' : 'amd64', hidesCounter: tracing.get()?.traps.counter ?? false };
+  return {
+    processor: cpus()[0]?.model.trim() ?? 'unknown',
+    kernel: release(),
+    hidesProcessor: tracing.get()?.traps.cpuid ?? false,
+    guestProcessor: guestProcessor(wanted),
+    architecture: IS_ARM64 ? 'arm64' : 'amd64',
+    hidesCounter: tracing.get()?.traps.counter ?? false,
+  };
 }
 
 /** The processor that guests see: `native` where this machine cannot show the wanted one. */

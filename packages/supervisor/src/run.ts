@@ -25,8 +25,12 @@ const CANNOT_EXECUTE = 126;
 const NOT_FOUND = 127;
 
 /** Runs the file at `path` in a process that the engine or a simulated program has started. */
-export function* run(sys: ProcessControl, path: string, argv: readonly string[], settings: SupervisorSettings):
-Operation<number> {
+export function* run(
+  sys: ProcessControl,
+  path: string,
+  argv: readonly string[],
+  settings: SupervisorSettings,
+): Operation<number> {
   const obstacle = whyGuestsCannotRun();
   if (obstacle !== undefined) {
     sys.stderr(`netreel: cannot run ${path}: ${obstacle.cause}; ${obstacle.remedy}\n`);
@@ -36,15 +40,23 @@ Operation<number> {
   const container = GuestContainer.of(sys, settings, HANDLERS);
   const { confines } = container;
   sys.limits ??= confines?.limits;
-  const process = new GuestProcess(sys, container,
-    Ids.of(sys.credentials, confines?.capabilities, confines?.noNewPrivileges ?? false));
+  const process = new GuestProcess(
+    sys,
+    container,
+    Ids.of(sys.credentials, confines?.capabilities, confines?.noNewPrivileges ?? false),
+  );
   ownStreams(sys);
   SIGNAL_NAMES.forEach((name, signal) => {
     if (sys.ignores(`SIG${name}` as Signal)) process.signals.setAction(signal, IGNORED);
   });
   container.clock.advance(container.draws.below(START_DELAY_NS_MAX));
-  const error = execute(new GuestThread(process, sys.pid, '', new Registers()), { folder: AT_FDCWD, flags: 0, path,
-    argv: argv.map(bufferOf), env: [...sys.env].map(([name, value]) => bufferOf(`${name}=${value}`)) });
+  const error = execute(new GuestThread(process, sys.pid, '', new Registers()), {
+    folder: AT_FDCWD,
+    flags: 0,
+    path,
+    argv: argv.map(bufferOf),
+    env: [...sys.env].map(([name, value]) => bufferOf(`${name}=${value}`)),
+  });
   if (error === undefined) return yield* process.run();
   sys.stderr(`exec ${path}: ${errnoText(error).toLowerCase()}\n`);
   return error === 'ENOENT' ? NOT_FOUND : CANNOT_EXECUTE;

@@ -15,14 +15,33 @@ export { evolveStore } from './store/evolve.js';
 export { overlayNetworks } from './store/network.js';
 export { nodeAt } from './store/node/node.js';
 export { isTerminal } from './store/swarm-objects.js';
-export type { AssignedTask, JsonTable, NetworkKey, ReportedStatus, ServicePort, TaskAttachment, TaskState,
-  TaskStatus } from './store/swarm-objects.js';
+export type {
+  AssignedTask,
+  JsonTable,
+  NetworkKey,
+  ReportedStatus,
+  ServicePort,
+  TaskAttachment,
+  TaskState,
+  TaskStatus,
+} from './store/swarm-objects.js';
 export { emptyStoreTables, heldBy, reviveStoreTables } from './store/tables.js';
 export type { StoreTables } from './store/tables.js';
 export { type DataPath, dataPathOf } from './member/tables.js';
 export { type Constraint, nodeLabelOf, parseConstraint } from './control/constraint.js';
 export { LOG_DRIVERS } from './control/node-filters.js';
-export { type Placement, type RestartRule, type UpdateRule, listAt, placementOf, replicasOf,
-  restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf } from './store/service/spec.js';
+export {
+  type Placement,
+  type RestartRule,
+  type UpdateRule,
+  listAt,
+  placementOf,
+  replicasOf,
+  restartRuleOf,
+  tableAt,
+  taskTemplate,
+  textAt,
+  updateRuleOf,
+} from './store/service/spec.js';
 export { isWanted } from './store/service/task.js';
 export type { ServiceRow } from './store/swarm-objects.js';

@@ -47,11 +47,20 @@ export class ControlBench {
   private ids = 0;
 
   /** `controllers`: those under test, in the order in which they see changes. */
-  constructor(controllers: (host: ControllerHost, index: TaskIndex) => readonly LeaderController[],
-    { fixed = [], cluster = {} }: BenchSettings = {}) {
+  constructor(
+    controllers: (host: ControllerHost, index: TaskIndex) => readonly LeaderController[],
+    { fixed = [], cluster = {} }: BenchSettings = {},
+  ) {
     const host = this.host(fixed);
-    this.given(...foundCluster(this.tables, 'lab', cluster, { now: 0, host: 0, request: 0, newId: host.newId,
-      raftStatus: { voters: [0], leader: 0, unreachable: [] } }));
+    this.given(
+      ...foundCluster(this.tables, 'lab', cluster, {
+        now: 0,
+        host: 0,
+        request: 0,
+        newId: host.newId,
+        raftStatus: { voters: [0], leader: 0, unreachable: [] },
+      }),
+    );
     this.controllers = controllers(host, this.index);
   }
 
@@ -74,7 +83,7 @@ export class ControlBench {
 
   private stream(purpose: string): RandomStream {
     let stream = this.streams.get(purpose);
-    if (stream === undefined) this.streams.set(purpose, stream = new RandomStream(SEED, purpose));
+    if (stream === undefined) this.streams.set(purpose, (stream = new RandomStream(SEED, purpose)));
     return stream;
   }
 
@@ -110,10 +119,12 @@ export class ControlBench {
 
   /** A user, an agent or another controller changes something. */
   when(...events: readonly StoreEvent[]): string[] {
-    return this.decisionsAfter(() => this.queue.submit(() => {
-      this.ordered = events;
-      return events;
-    }));
+    return this.decisionsAfter(() =>
+      this.queue.submit(() => {
+        this.ordered = events;
+        return events;
+      }),
+    );
   }
 
   whenTask(name: string, task: GivenTask = {}): string[] {
@@ -123,9 +134,11 @@ export class ControlBench {
   /** A task gets its addresses and a node, and runs. */
   run(name: string, on: string): string[] {
     const { id, node } = this.task(name);
-    return this.when({ type: 'StoreTaskAllocated', id, attachments: [], at: this.now },
+    return this.when(
+      { type: 'StoreTaskAllocated', id, attachments: [], at: this.now },
       { type: 'StoreTaskAssigned', id, node: node === '' ? on : node, message: '', at: this.now },
-      reported(this.task(name), 'running', this.now));
+      reported(this.task(name), 'running', this.now),
+    );
   }
 
   /** The node of a task says how it stands. */

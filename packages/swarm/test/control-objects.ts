@@ -4,8 +4,14 @@ import type { Json } from '@netreel/sim';
 import type { StoreEvent } from '../src/events.js';
 import { tableAt, taskTemplate } from '../src/store/service/spec.js';
 import { statusEvent, withState } from '../src/store/service/task.js';
-import { isBefore, type JsonTable, type NodeState, type SwarmNodeSpec, type TaskRow,
-  type TaskState } from '../src/store/swarm-objects.js';
+import {
+  isBefore,
+  type JsonTable,
+  type NodeState,
+  type SwarmNodeSpec,
+  type TaskRow,
+  type TaskState,
+} from '../src/store/swarm-objects.js';
 import type { StoreTables } from '../src/store/tables.js';
 
 const UNDERLAY = 0xc0a8410b;
@@ -17,8 +23,18 @@ export interface GivenNode extends Partial<Omit<SwarmNodeSpec, 'Name'>> {
 /** `name` is the node's id too; its last letter says which host of the lab it is: `a` is 0. */
 export function node(name: string, { state = 'ready', ...spec }: GivenNode = {}): StoreEvent[] {
   const index = name.charCodeAt(name.length - 1) - 'a'.charCodeAt(0);
-  return [{ type: 'StoreNodeCreated', id: name, index, hostname: name, address: UNDERLAY + index, spec: nodeSpec(spec),
-    at: 0 }, nodeState(name, state)];
+  return [
+    {
+      type: 'StoreNodeCreated',
+      id: name,
+      index,
+      hostname: name,
+      address: UNDERLAY + index,
+      spec: nodeSpec(spec),
+      at: 0,
+    },
+    nodeState(name, state),
+  ];
 }
 
 export function nodeState(id: string, state: NodeState): StoreEvent {
@@ -55,9 +71,16 @@ export function service(name: string, given: GivenService = {}): StoreEvent {
 
 /** `docker service update`, as the store decides it. */
 export function serviceUpdate(tables: StoreTables, name: string, given: GivenService): StoreEvent[] {
-  return [{ type: 'StoreServiceUpdated', id: name, spec: serviceSpec(name, given),
-    previous: tables.services.get(name)!.spec as Json, at: 0 },
-  { type: 'StoreServiceProgressed', id: name, status: null, at: 0 }];
+  return [
+    {
+      type: 'StoreServiceUpdated',
+      id: name,
+      spec: serviceSpec(name, given),
+      previous: tables.services.get(name)!.spec as Json,
+      at: 0,
+    },
+    { type: 'StoreServiceProgressed', id: name, status: null, at: 0 },
+  ];
 }
 
 export interface GivenTask {
@@ -72,16 +95,37 @@ export function taskEvents(tables: StoreTables, name: string, given: GivenTask, 
   const [, owner, slot, place] = /^([^.@]+)(?:\.(\d+)|@(\w+))/.exec(name)!;
   const { node: chosen = '', state = 'running', desired = 'running' } = given;
   const row = tables.services.get(owner!)!;
-  const events: StoreEvent[] = [{ type: 'StoreTaskCreated', id: name, service: owner!, slot: Number(slot ?? 0),
-    node: place ?? '', spec: taskTemplate(row.spec) as Json, specVersion: row.specVersion, desired,
-    endpoint: tableAt(row.spec, 'EndpointSpec') as Json, at }];
+  const events: StoreEvent[] = [
+    {
+      type: 'StoreTaskCreated',
+      id: name,
+      service: owner!,
+      slot: Number(slot ?? 0),
+      node: place ?? '',
+      spec: taskTemplate(row.spec) as Json,
+      specVersion: row.specVersion,
+      desired,
+      endpoint: tableAt(row.spec, 'EndpointSpec') as Json,
+      at,
+    },
+  ];
   if (isBefore('new', state)) events.push({ type: 'StoreTaskAllocated', id: name, attachments: [], at });
   if (isBefore('pending', state)) {
     events.push({ type: 'StoreTaskAssigned', id: name, node: place ?? chosen, message: '', at });
   }
   if (isBefore('assigned', state)) {
-    events.push({ type: 'StoreTaskStatusChanged', id: name, state, message: '', error: '', container: '', pid: 0,
-      exitCode: 0, ports: [], at });
+    events.push({
+      type: 'StoreTaskStatusChanged',
+      id: name,
+      state,
+      message: '',
+      error: '',
+      container: '',
+      pid: 0,
+      exitCode: 0,
+      ports: [],
+      at,
+    });
   }
   return events;
 }

@@ -13,8 +13,10 @@ export function dispatching(isLazy = false, b: GivenNode = {}): ControlBench {
 }
 
 export function lastSent<T extends SwarmMessage['type']>(bench: ControlBench, type: T): Sent<T> {
-  return bench.sent.map(({ message }) => message).filter((message): message is Sent<T> =>
-    message.type === type).at(-1)!;
+  return bench.sent
+    .map(({ message }) => message)
+    .filter((message): message is Sent<T> => message.type === type)
+    .at(-1)!;
 }
 
 /** Host and type of each message from a place on. */

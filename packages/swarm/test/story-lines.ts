@@ -11,8 +11,8 @@ export class StoryLines {
   /** A new task gets its name. */
   note(event: StoreEvent): void {
     if (event.type !== 'StoreTaskCreated') return;
-    const place = event.slot === 0 && event.node !== '' ? `${event.service}@${event.node}`
-      : `${event.service}.${event.slot}`;
+    const place =
+      event.slot === 0 && event.node !== '' ? `${event.service}@${event.node}` : `${event.service}.${event.slot}`;
     let name = place;
     for (let count = 2; this.ids.has(name); count++) name = `${place}#${count}`;
     this.names.set(event.id, name);
@@ -28,19 +28,28 @@ export class StoryLines {
 
   of(event: StoreEvent): string {
     switch (event.type) {
-      case 'StoreTaskCreated': return `create ${this.nameOf(event.id)}, desired ${event.desired}`;
-      case 'StoreTaskAllocated': return `allocate ${this.nameOf(event.id)}`;
-      case 'StoreTaskAssigned': return `assign ${this.nameOf(event.id)} to ${event.node}`;
-      case 'StoreTaskDesired': return `${this.nameOf(event.id)}: desired ${event.desired}`;
+      case 'StoreTaskCreated':
+        return `create ${this.nameOf(event.id)}, desired ${event.desired}`;
+      case 'StoreTaskAllocated':
+        return `allocate ${this.nameOf(event.id)}`;
+      case 'StoreTaskAssigned':
+        return `assign ${this.nameOf(event.id)} to ${event.node}`;
+      case 'StoreTaskDesired':
+        return `${this.nameOf(event.id)}: desired ${event.desired}`;
       case 'StoreTaskStatusChanged':
         return `${this.nameOf(event.id)}: ${event.state}${event.error === '' ? '' : `, ${event.error}`}`;
-      case 'StoreTaskRemoved': return `remove ${this.nameOf(event.id)}`;
-      case 'StoreServiceAllocated': return `allocate ${event.id}`;
-      case 'StoreServiceUpdated': return `update ${event.id}`;
-      case 'StoreServiceProgressed': return `${event.id}: ${textAt((event.status ?? {}) as JsonTable, 'State')}`;
+      case 'StoreTaskRemoved':
+        return `remove ${this.nameOf(event.id)}`;
+      case 'StoreServiceAllocated':
+        return `allocate ${event.id}`;
+      case 'StoreServiceUpdated':
+        return `update ${event.id}`;
+      case 'StoreServiceProgressed':
+        return `${event.id}: ${textAt((event.status ?? {}) as JsonTable, 'State')}`;
       case 'StoreNodeStatusChanged':
         return `${event.id}: ${event.state}${event.message === '' ? '' : `, ${event.message}`}`;
-      default: return event.type;
+      default:
+        return event.type;
     }
   }
 

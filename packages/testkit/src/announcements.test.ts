@@ -14,7 +14,8 @@ function dualStack(options = ''): (line: string) => string {
   return shell;
 }
 
-const pingAcrossRestart = (address: string): string => `docker exec client ping -c 1 ${address} >/dev/null; `
+const pingAcrossRestart = (address: string): string =>
+  `docker exec client ping -c 1 ${address} >/dev/null; `
   + `docker restart -t 0 server >/dev/null; docker exec client ping -q -c 3 ${address}`;
 
 describe('a container that restarts with a new MAC', () => {
@@ -23,19 +24,23 @@ describe('a container that restarts with a new MAC', () => {
   });
 
   it('is not reached where the network has switched announcements off', () => {
-    expect(dualStack('-o com.docker.network.advertise_addr_nmsgs=0')(pingAcrossRestart('10.1.0.3')))
-      .toContain('0 packets received');
+    expect(dualStack('-o com.docker.network.advertise_addr_nmsgs=0')(pingAcrossRestart('10.1.0.3'))).toContain(
+      '0 packets received',
+    );
   });
 
   it('is announced three times, a second apart', () => {
-    const seen = dualStack()('docker run -d --name tap --network container:client nicolaka/netshoot tcpdump -lntt arp'
-      + ' >/dev/null 2>&1; sleep 1; docker restart -t 0 server; sleep 5; docker logs tap');
+    const seen = dualStack()(
+      'docker run -d --name tap --network container:client nicolaka/netshoot tcpdump -lntt arp'
+        + ' >/dev/null 2>&1; sleep 1; docker restart -t 0 server; sleep 5; docker logs tap',
+    );
     const times = [...seen.matchAll(/^([\d.]+) ARP, Request who-has 10.1.0.3 .*tell 10.1.0.3/gm)].map(([, at]) => +at!);
     expect(times.map((at) => Math.round(at - times[0]!))).toEqual([0, 1, 2]);
   });
 });
 
 test('options of announcements are checked', () => {
-  expect(dualStack()('docker network create -o com.docker.network.advertise_addr_ms=5 odd'))
-    .toContain('com.docker.network.advertise_addr_ms must be in the range 100 to 2000');
+  expect(dualStack()('docker network create -o com.docker.network.advertise_addr_ms=5 odd')).toContain(
+    'com.docker.network.advertise_addr_ms must be in the range 100 to 2000',
+  );
 });

@@ -8,7 +8,9 @@ const TASK = { ContainerSpec: { Image: 'alpine', Command: ['sleep', '600'] } };
 type Member = 'Architecture' | 'Config' | 'DataPathPort' | 'HostConfig' | 'NetworkSettings' | 'Spec' | 'Version';
 
 let lab: TestLab;
-beforeEach(() => { lab = new TestLab(labOf(1, 1, false)); });
+beforeEach(() => {
+  lab = new TestLab(labOf(1, 1, false));
+});
 
 const post = (path: string, body: Json = null, query = {}) => lab.api('host1', 'POST', path, body, query);
 const get = (path: string) => lab.api('host1', 'GET', path).body as Record<Member, Record<string, Json>>;
@@ -18,14 +20,21 @@ describe('keys in another letter case', () => {
   beforeEach(() => post('/swarm/init', { listenaddr: '0.0.0.0:2377', advertiseaddr: '192.168.65.11' }));
 
   it('set the replicas of a service, and scale it', () => {
-    post('/services/create', { name: 'worker', tasktemplate: TASK, Mode: { replicated: { replicas: 3 }, global: null },
-      RollbackConfig: { order: 'start-first' } });
+    post('/services/create', {
+      name: 'worker',
+      tasktemplate: TASK,
+      Mode: { replicated: { replicas: 3 }, global: null },
+      RollbackConfig: { order: 'start-first' },
+    });
     lab.wait(SECOND);
     const { Version, Spec } = get('/services/worker');
     expect(get('/tasks')).toHaveLength(3);
     expect(Spec.RollbackConfig).toMatchObject({ Order: 'start-first' });
-    post('/services/worker/update', { ...Spec, Mode: { replicated: { Replicas: 4 } } },
-      { version: JSON.stringify(Version.Index) });
+    post(
+      '/services/worker/update',
+      { ...Spec, Mode: { replicated: { Replicas: 4 } } },
+      { version: JSON.stringify(Version.Index) },
+    );
     expect(get('/services/worker').Spec.Mode).toEqual({ Replicated: { Replicas: 4 } });
   });
 
@@ -36,8 +45,11 @@ describe('keys in another letter case', () => {
 
   it('make networks and containers, and are subject to the rules of the API version', () => {
     post('/networks/create', { name: 'back', internal: true, labels: { name: 'x' } });
-    post('/containers/create', { image: 'alpine', hostconfig: { networkmode: 'back', annotations: { a: 'b' } } },
-      { name: 'web' });
+    post(
+      '/containers/create',
+      { image: 'alpine', hostconfig: { networkmode: 'back', annotations: { a: 'b' } } },
+      { name: 'web' },
+    );
     expect(get('/networks/back')).toMatchObject({ Internal: true, Labels: { name: 'x' } });
     const { HostConfig } = get('/containers/web/json');
     expect([HostConfig.NetworkMode, HostConfig.Annotations]).toEqual(['back', undefined]);
@@ -81,14 +93,16 @@ describe('containers', () => {
 
   it('are not killed by a stop if their timeout is negative', () => {
     shell('docker run -d --name patient --stop-timeout -1 alpine sleep 60');
-    expect(shell('docker stop patient; docker inspect -f "{{.State.ExitCode}} {{.Config.StopTimeout}}" patient').stdout)
-      .toBe('patient\n0 -1\n');
+    expect(
+      shell('docker stop patient; docker inspect -f "{{.State.ExitCode}} {{.Config.StopTimeout}}" patient').stdout,
+    ).toBe('patient\n0 -1\n');
   });
 
   it('let only a privileged exec change their network', () => {
     lab.run('host1', 'box', 'bridge');
-    expect(['', '--privileged'].map((flag) => shell(`docker exec ${flag} box ip link set eth0 down`).exitCode))
-      .toEqual([2, 0]);
+    expect(['', '--privileged'].map((flag) => shell(`docker exec ${flag} box ip link set eth0 down`).exitCode)).toEqual(
+      [2, 0],
+    );
   });
 
   it("get the engine's socket by --use-api-socket", () => {
@@ -108,17 +122,21 @@ describe('containers', () => {
 });
 
 test('a swarm keeps its data path port, and refuses one out of range', () => {
-  expect(post('/swarm/init', { ListenAddr: '0.0.0.0:2377', DataPathPort: 80 }).body)
-    .toEqual({ message: 'Datapath port number is not in valid range (1024-49151) : 80' });
+  expect(post('/swarm/init', { ListenAddr: '0.0.0.0:2377', DataPathPort: 80 }).body).toEqual({
+    message: 'Datapath port number is not in valid range (1024-49151) : 80',
+  });
   post('/swarm/init', { ListenAddr: '0.0.0.0:2377', DataPathPort: 7789 });
   expect(get('/swarm').DataPathPort).toBe(7789);
 });
 
 test('a network is found only in its own scope', () => {
   shell('docker swarm init; docker network create near; docker network create -d overlay far');
-  const statuses = (name: string) => ['local', 'swarm', 'global']
-    .map((scope) => lab.api('host1', 'GET', `/networks/${name}`, null, { scope }).status);
-  expect([statuses('near'), statuses('far')]).toEqual([[200, 404, 404], [404, 200, 404]]);
+  const statuses = (name: string) =>
+    ['local', 'swarm', 'global'].map((scope) => lab.api('host1', 'GET', `/networks/${name}`, null, { scope }).status);
+  expect([statuses('near'), statuses('far')]).toEqual([
+    [200, 404, 404],
+    [404, 200, 404],
+  ]);
 });
 
 describe('images', () => {
@@ -131,8 +149,9 @@ describe('images', () => {
   });
 
   it('are built with --add-host', () => {
-    expect(build('FROM alpine\\nRUN cat /etc/hosts', '--add-host one.lab:127.0.0.9 --add-host two.lab=127.0.0.8'))
-      .toContain('127.0.0.9\tone.lab\n127.0.0.8\ttwo.lab\n');
+    expect(
+      build('FROM alpine\\nRUN cat /etc/hosts', '--add-host one.lab:127.0.0.9 --add-host two.lab=127.0.0.8'),
+    ).toContain('127.0.0.9\tone.lab\n127.0.0.8\ttwo.lab\n');
   });
 
   it('use no other cache than that of --cache-from', () => {
@@ -148,8 +167,11 @@ describe('images', () => {
     build(file, '-t other --platform linux/aarch64');
     shell('docker save -o /other.tar other; docker rmi other; docker load -i /other.tar');
     expect(['native', 'other'].map((name) => get(`/images/${name}/json`).Architecture)).toEqual(['amd64', 'arm64']);
-    expect(['linux/arm64', 'linux/amd64', 'nonsense']
-      .map((platform) => post('/containers/create', { Image: 'other' }, { platform }).status)).toEqual([201, 404, 400]);
+    expect(
+      ['linux/arm64', 'linux/amd64', 'nonsense'].map(
+        (platform) => post('/containers/create', { Image: 'other' }, { platform }).status,
+      ),
+    ).toEqual([201, 404, 400]);
   });
 
   it("keep the start interval of a health check, where BuildKit's syntax is accepted", () => {
@@ -160,8 +182,10 @@ describe('images', () => {
 
   it('that cannot be loaded fail in the stream', () => {
     const { status, output } = post('/images/load', null, { quiet: '0' });
-    expect([status, JSON.parse(output![0]!.text)]).toEqual([200, expect.objectContaining({ errorDetail: {
-      message: expect.any(String) } })]);
+    expect([status, JSON.parse(output![0]!.text)]).toEqual([
+      200,
+      expect.objectContaining({ errorDetail: { message: expect.any(String) } }),
+    ]);
     expect(shell('echo x | docker load')).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('tar file') });
   });
 });

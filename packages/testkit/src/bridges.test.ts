@@ -8,12 +8,17 @@ const MODE = '-o com.docker.network.bridge.gateway_mode_ipv4';
 
 function hosts(engine: EngineVersion, daemon: DaemonSettings = {}) {
   const spec = labOf(2, 1, false);
-  const lab = new TestLab({ ...spec, engine,
-    nodes: spec.nodes.map((node) => (node.name === 'host1' ? { ...node, daemon } : node)) });
-  const on = (host: string) => (line: string): string => {
-    const { stdout, stderr } = lab.shell(host, line);
-    return (stdout + stderr).trim();
-  };
+  const lab = new TestLab({
+    ...spec,
+    engine,
+    nodes: spec.nodes.map((node) => (node.name === 'host1' ? { ...node, daemon } : node)),
+  });
+  const on =
+    (host: string) =>
+    (line: string): string => {
+      const { stdout, stderr } = lab.shell(host, line);
+      return (stdout + stderr).trim();
+    };
   return { lab, kernel: lab.host('host1').kernel, shell: on('host1'), neighbour: on('host2') };
 }
 
@@ -23,7 +28,10 @@ const onHost = (line: string): string => `docker run --rm --net host busybox sh 
 
 describe('a neighbour with a route to docker0', () => {
   it.each([
-    ['27', {}, '1'], ['28', {}, '0'], ['28', { allowDirectRouting: true }, '1'], ['29', {}, '0'],
+    ['27', {}, '1'],
+    ['28', {}, '0'],
+    ['28', { allowDirectRouting: true }, '1'],
+    ['29', {}, '0'],
   ] as const)('on %s with %j reaches a published port %s times', (engine, daemon, times) => {
     const { shell, neighbour } = hosts(engine, daemon);
     shell('docker run -d -p 127.0.0.1:3306:3306 mysql:5.7.8');
@@ -40,8 +48,9 @@ describe('engine 27', () => {
     neighbour('ip route add 10.20.0.0/24 via 192.168.65.11');
     expect(neighbour(onHost(asks('10.20.0.2')))).toBe('1');
     expect(neighbour('ping -c 1 -W 1 10.20.0.2')).toContain('100% packet loss');
-    expect(shell('docker run -d --network routed -p 127.0.0.1:80:80 nginx'))
-      .toContain('host port must not be specified in mapping 127.0.0.1:80:80/tcp because NAT is disabled');
+    expect(shell('docker run -d --network routed -p 127.0.0.1:80:80 nginx')).toContain(
+      'host port must not be specified in mapping 127.0.0.1:80:80/tcp because NAT is disabled',
+    );
     expect(shell(`docker network create ${MODE}=isolated wrong`)).toContain('unknown gateway mode isolated');
   });
 });
@@ -52,14 +61,24 @@ describe('engine 29', () => {
     shell(`docker network create --subnet 10.20.0.0/24 ${MODE}=nat-unprotected open`);
     shell('docker network create --subnet 10.21.0.0/24 closed');
     shell('docker run -d --network open mysql:5.7.8; docker run -d --network closed -p 3307:3306 mysql:5.7.8');
-    expect([asks('10.20.0.2'), asks('10.21.0.2'), asks('192.168.65.11', 3307)].map(inBox).map(shell))
-      .toEqual(['1', '0', '1']);
-    expect(shell('iptables -S DOCKER-FORWARD').split('\n').slice(1, 4).map((rule) => rule.split(' ').at(-1)))
-      .toEqual(['DOCKER-CT', 'DOCKER-INTERNAL', 'DOCKER-BRIDGE']);
+    expect([asks('10.20.0.2'), asks('10.21.0.2'), asks('192.168.65.11', 3307)].map(inBox).map(shell)).toEqual([
+      '1',
+      '0',
+      '1',
+    ]);
+    expect(
+      shell('iptables -S DOCKER-FORWARD')
+        .split('\n')
+        .slice(1, 4)
+        .map((rule) => rule.split(' ').at(-1)),
+    ).toEqual(['DOCKER-CT', 'DOCKER-INTERNAL', 'DOCKER-BRIDGE']);
     expect(shell('iptables -S; iptables -t nat -S')).not.toMatch(/ISOLATION|RETURN/);
   });
 
-  it.each([['28', '0'], ['29', '1']] as const)('%s: a routed network that is not the gateway', (engine, times) => {
+  it.each([
+    ['28', '0'],
+    ['29', '1'],
+  ] as const)('%s: a routed network that is not the gateway', (engine, times) => {
     const { shell } = hosts(engine);
     shell(`docker network create --subnet 10.20.0.0/24 ${MODE}=routed routed`);
     shell('docker run -d --name db -p 3306 mysql:5.7.8; docker network connect routed db');
@@ -70,8 +89,9 @@ describe('engine 29', () => {
     const { shell } = hosts('29');
     shell('docker network create --subnet 10.4.0.0/24 four; docker network create --ipv6 --subnet fd00:1::/64 both');
     shell('docker run -d --name box --network both --network name=four,gw-priority=1 busybox sleep 60');
-    expect(shell('docker exec box sh -c "ip route; ip -6 route"'))
-      .toMatch(/default via 10\.4\.0\.1 .*default via fd00:1::1 /s);
+    expect(shell('docker exec box sh -c "ip route; ip -6 route"')).toMatch(
+      /default via 10\.4\.0\.1 .*default via fd00:1::1 /s,
+    );
   });
 
   it('accepts a marked packet at a port that is not published', () => {
@@ -86,7 +106,8 @@ describe('engine 29', () => {
 
 describe('a published UDP port', () => {
   it.each([
-    ['27', '172.17.0.1'], ['28', '192.168.65.11'],
+    ['27', '172.17.0.1'],
+    ['28', '192.168.65.11'],
   ] as const)('on %s answers another bridge from %s', (engine, from) => {
     const { lab, shell, kernel } = hosts(engine);
     shell('docker network create app; docker run -d --name server --network app -p 5000:5000/udp busybox sleep 60');
@@ -105,11 +126,12 @@ describe('a published UDP port', () => {
   });
 });
 
-describe('the daemon\'s IPv6', () => {
-  it('takes docker0\'s subnet from the default pools, and host-gateway has both families', () => {
+describe("the daemon's IPv6", () => {
+  it("takes docker0's subnet from the default pools, and host-gateway has both families", () => {
     const { shell } = hosts('28', { ipv6: true, addressPools6: [{ network: 'fd00:9::', prefix: 62, size: 64 }] });
-    expect(shell('docker run --rm --add-host up:host-gateway busybox grep -w up /etc/hosts'))
-      .toBe('172.17.0.1\tup\nfd00:9::1\tup');
+    expect(shell('docker run --rm --add-host up:host-gateway busybox grep -w up /etc/hosts')).toBe(
+      '172.17.0.1\tup\nfd00:9::1\tup',
+    );
     shell('docker network create --ipv6 --subnet fd00:9:0:2::/63 wide; docker network create --ipv6 next');
     expect(shell('docker network inspect -f "{{(index .IPAM.Config 1).Subnet}}" next')).toBe('fd00:9:0:1::/64');
     expect(shell('docker network create --ipv6 last')).toContain('Error response');
@@ -124,8 +146,10 @@ describe('the daemon\'s IPv6', () => {
   it('is set on a host by iproute2', () => {
     const { shell } = hosts('28');
     shell('ip addr add fd00:65::11/64 dev eth0 nodad; ip route add fd00:7::/48 via fd00:65::12');
-    expect(shell('ip -6 route | grep fd00')).toBe('fd00:7::/48 via fd00:65::12 dev eth0 metric 1024 pref medium\n'
-      + 'fd00:65::/64 dev eth0 proto kernel metric 256 pref medium');
+    expect(shell('ip -6 route | grep fd00')).toBe(
+      'fd00:7::/48 via fd00:65::12 dev eth0 metric 1024 pref medium\n'
+        + 'fd00:65::/64 dev eth0 proto kernel metric 256 pref medium',
+    );
     shell('ip -6 route del fd00:7::/48');
     expect(shell('ip route get fd00:7::1')).toBe('RTNETLINK answers: Network is unreachable');
   });
@@ -133,10 +157,10 @@ describe('the daemon\'s IPv6', () => {
 
 describe('a daemon that starts', () => {
   const RULES = 'iptables -S; iptables -t nat -S; iptables -t raw -S';
-  const SET_UP = 'docker network create -o com.docker.network.bridge.name=app0 app;'
-    + 'docker run -d --network app -p 80:80 nginx';
+  const SET_UP =
+    'docker network create -o com.docker.network.bridge.name=app0 app;' + 'docker run -d --network app -p 80:80 nginx';
 
-  it('writes flushed rules and deleted chains anew, and keeps the user\'s', () => {
+  it("writes flushed rules and deleted chains anew, and keeps the user's", () => {
     const { shell, kernel } = hosts('28', { liveRestore: true });
     shell(SET_UP);
     kernel.appendRule('host', 'filter', 'DOCKER-USER', '-s 10.9.9.9 -j DROP');

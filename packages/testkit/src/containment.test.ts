@@ -19,8 +19,10 @@ describe('a bug', () => {
   it('in a request is answered with 500 and a message, and the next request is served', () => {
     const lab = brokenLab();
     const broken = jest.spyOn(lab.host('host1').engine, 'createContainer').mockImplementation(fails);
-    expect(lab.api('host1', 'POST', '/containers/create', { Image: 'busybox' }, { name: 'box' }))
-      .toMatchObject({ status: 500, body: { message: 'internal error: TypeError' } });
+    expect(lab.api('host1', 'POST', '/containers/create', { Image: 'busybox' }, { name: 'box' })).toMatchObject({
+      status: 500,
+      body: { message: 'internal error: TypeError' },
+    });
     broken.mockRestore();
     expect(lab.run('host1', 'box', 'bridge')).toMatch(/^[0-9a-f]{64}$/);
     expect(lab.failures).toEqual(['host1: POST /containers/create: TypeError: injected']);
@@ -54,13 +56,15 @@ describe('a bug', () => {
 
   it('in a health check is a failed check', () => {
     const lab = brokenLab();
-    const id = lab.run('host1', 'box', 'bridge', { Healthcheck: { Test: ['CMD', 'true'], Interval: SECOND,
-      Retries: 1 } });
+    const id = lab.run('host1', 'box', 'bridge', {
+      Healthcheck: { Test: ['CMD', 'true'], Interval: SECOND, Retries: 1 },
+    });
     const broken = jest.spyOn(lab.host('host1').engine.tables.execs, 'get').mockImplementation(fails);
     lab.wait(1.5 * SECOND);
     broken.mockRestore();
-    const health = (): unknown => (lab.api('host1', 'GET', `/containers/${id}/json`).body as
-      { State: { Health: { Status: string } } }).State.Health.Status;
+    const health = (): unknown =>
+      (lab.api('host1', 'GET', `/containers/${id}/json`).body as { State: { Health: { Status: string } } }).State.Health
+        .Status;
     expect(health()).toBe('unhealthy');
     lab.wait(2 * SECOND);
     expect(health()).toBe('healthy');
@@ -69,15 +73,19 @@ describe('a bug', () => {
 
 describe('two labs in one process', () => {
   it('each have their own dates, whichever was made or lived last', () => {
-    const [old, young] = [1_750_000_000, 1_900_000_000].map((epochSeconds) =>
-      new TestLab({ ...labOf(1, 1, false), epochSeconds })) as [TestLab, TestLab];
+    const [old, young] = [1_750_000_000, 1_900_000_000].map(
+      (epochSeconds) => new TestLab({ ...labOf(1, 1, false), epochSeconds }),
+    ) as [TestLab, TestLab];
     const created = (lab: TestLab): string =>
       (lab.api('host1', 'GET', '/containers/box/json').body as { Created: string }).Created.slice(0, 13);
     const seen = [old, young].map((lab) => {
       lab.run('host1', 'box', 'bridge');
       return [created(lab), lab.shell('host1', 'date +%Y').stdout];
     });
-    expect(seen).toEqual([['2025-06-15T15', '2025\n'], ['2030-03-17T17', '2030\n']]);
+    expect(seen).toEqual([
+      ['2025-06-15T15', '2025\n'],
+      ['2030-03-17T17', '2030\n'],
+    ]);
     expect([created(old), created(young)]).toEqual(seen.map(([date]) => date));
     expect(old.command('host1', 'docker ps --format {{.CreatedAt}}', 10 * SECOND)!.stdout).toMatch(/^2025-06-15 15:/);
     expect(old.command('host1', 'docker ps --format {{.RunningFor}}', 10 * SECOND)!.stdout).toMatch(/second/);

@@ -25,12 +25,16 @@ function swarm(engine: EngineVersion, init: string, manager: string, network = '
   on('host1', `docker network create -d overlay --attachable ${network} wide`);
   const started = on('host1', 'docker run -d --name one --network wide busybox sleep 900');
   on('host2', 'docker run -d --name two --network wide nginx');
-  return { on, started,
+  return {
+    on,
+    started,
     /** host2 drops what comes to that UDP port. */
     block: (port: number, table: 'filter' | 'ip6 filter' = 'filter'): void =>
-      expect(lab.host('host2').kernel.appendRule('host', table, 'INPUT', `-p udp -m udp --dport ${port} -j DROP`))
-        .toBeUndefined(),
-    reaches: (): boolean => on('host1', 'sleep 2; docker exec one ping -c 1 -W 1 two').includes(' 0% packet loss') };
+      expect(
+        lab.host('host2').kernel.appendRule('host', table, 'INPUT', `-p udp -m udp --dport ${port} -j DROP`),
+      ).toBeUndefined(),
+    reaches: (): boolean => on('host1', 'sleep 2; docker exec one ping -c 1 -W 1 two').includes(' 0% packet loss'),
+  };
 }
 
 const MANAGER = '192.168.65.11:2377';
@@ -43,18 +47,22 @@ it('overlays use the data path port on every host', () => {
   expect(reaches()).toBe(false);
 });
 
-it.each([['20.10', false], ['26', true]] as const)('in engine %s, encryption on another port works: %s',
-  (engine, works) => {
-    expect(swarm(engine, '--data-path-port 7789', MANAGER, '-o encrypted').reaches()).toBe(works);
-  });
+it.each([
+  ['20.10', false],
+  ['26', true],
+] as const)('in engine %s, encryption on another port works: %s', (engine, works) => {
+  expect(swarm(engine, '--data-path-port 7789', MANAGER, '-o encrypted').reaches()).toBe(works);
+});
 
-it.each([['20.10', true], ['26', false]] as const)('in engine %s, decrypted VXLAN bypasses a DROP in INPUT: %s',
-  (engine, bypasses) => {
-    const { block, reaches } = swarm(engine, '', MANAGER, '-o encrypted');
-    expect(reaches()).toBe(true);
-    block(4789);
-    expect(reaches()).toBe(bypasses);
-  });
+it.each([
+  ['20.10', true],
+  ['26', false],
+] as const)('in engine %s, decrypted VXLAN bypasses a DROP in INPUT: %s', (engine, bypasses) => {
+  const { block, reaches } = swarm(engine, '', MANAGER, '-o encrypted');
+  expect(reaches()).toBe(true);
+  block(4789);
+  expect(reaches()).toBe(bypasses);
+});
 
 describe('over an IPv6 underlay', () => {
   it('an overlay carries full packets, in IPv6 alone', () => {
@@ -68,8 +76,9 @@ describe('over an IPv6 underlay', () => {
   });
 
   it('encryption is refused', () => {
-    expect(swarm('28', '--advertise-addr fd00::1', '[fd00::1]:2377', '-o encrypted').started)
-      .toContain('encrypted overlays over IPv6 are not simulated');
+    expect(swarm('28', '--advertise-addr fd00::1', '[fd00::1]:2377', '-o encrypted').started).toContain(
+      'encrypted overlays over IPv6 are not simulated',
+    );
   });
 });
 

@@ -12,7 +12,9 @@ function text(line: string): string {
   return stdout;
 }
 
-afterEach(() => { shell('docker ps -aq | xargs docker rm -f'); });
+afterEach(() => {
+  shell('docker ps -aq | xargs docker rm -f');
+});
 
 it('prints into pipes, and takes what a substitution printed', () => {
   text('docker run -d --name one nginx && docker run -d --name two nginx');
@@ -23,8 +25,11 @@ it('prints into pipes, and takes what a substitution printed', () => {
 });
 
 it('has the exit status and the words of the real client', () => {
-  expect(shell('docker inspect nobody'))
-    .toMatchObject({ exitCode: 1, stdout: '[]\n', stderr: 'Error: No such object: nobody\n' });
+  expect(shell('docker inspect nobody')).toMatchObject({
+    exitCode: 1,
+    stdout: '[]\n',
+    stderr: 'Error: No such object: nobody\n',
+  });
   expect(text('if docker inspect nobody >/dev/null 2>&1; then echo there; else echo gone; fi')).toBe('gone\n');
   expect(text('docker run --rm busybox sh -c "exit 7"; echo $?')).toBe('7\n');
 });
@@ -37,8 +42,11 @@ it('takes standard input where a command wants it', () => {
 });
 
 it('refuses a terminal that is not there, and no other', () => {
-  expect(shell('echo a | docker run -it --rm busybox cat'))
-    .toMatchObject({ exitCode: 1, stdout: '', stderr: 'the input device is not a TTY\n' });
+  expect(shell('echo a | docker run -it --rm busybox cat')).toMatchObject({
+    exitCode: 1,
+    stdout: '',
+    stderr: 'the input device is not a TTY\n',
+  });
   expect(text('docker run -it --rm busybox echo hi && echo done')).toBe('hi\r\ndone\n');
 });
 
@@ -48,13 +56,18 @@ it('ends with whoever reads what it follows, and when its time is over', () => {
   expect(text('docker logs -f talker | head -n 3 | wc -l')).toBe('3\n');
   expect(text('sleep 1; docker logs -f once | head -n 1')).toBe('said\n');
   expect(shell('timeout 5 docker logs -f once').exitCode).toBe(143);
-  expect(text('timeout 2 docker events & docker kill once >/dev/null; wait 2>/dev/null'))
-    .toMatch(/container kill .*\(.*name=once/);
+  expect(text('timeout 2 docker events & docker kill once >/dev/null; wait 2>/dev/null')).toMatch(
+    /container kill .*\(.*name=once/,
+  );
 });
 
 it('passes signals on to the container that it stays with', () => {
-  expect(text('docker run --rm busybox sh -c "trap \'echo told; exit 3\' TERM; while :; do sleep 1; done" & sleep 2; '
-    + 'kill $!; wait $!; echo $?')).toBe('told\n3\n');
+  expect(
+    text(
+      'docker run --rm busybox sh -c "trap \'echo told; exit 3\' TERM; while :; do sleep 1; done" & sleep 2; '
+        + 'kill $!; wait $!; echo $?',
+    ),
+  ).toBe('told\n3\n');
 });
 
 it('has the files of the host', () => {
@@ -65,8 +78,12 @@ it('has the files of the host', () => {
 });
 
 it('takes its time, so that a loop that waits ends', () => {
-  expect(text('(sleep 3; docker run -d --name late busybox sleep 99) >/dev/null & '
-    + 'until docker inspect late >/dev/null 2>&1; do :; done; echo there')).toBe('there\n');
+  expect(
+    text(
+      '(sleep 3; docker run -d --name late busybox sleep 99) >/dev/null & '
+        + 'until docker inspect late >/dev/null 2>&1; do :; done; echo there',
+    ),
+  ).toBe('there\n');
 });
 
 it('says so when there is no engine, and goes when the engine does', () => {
@@ -78,7 +95,9 @@ it('says so when there is no engine, and goes when the engine does', () => {
 });
 
 it('is no program of containers', () => {
-  expect(shell('docker run --rm busybox sh -c "docker ps"'))
-    .toMatchObject({ exitCode: 127, stderr: 'sh: docker: not found\n' });
+  expect(shell('docker run --rm busybox sh -c "docker ps"')).toMatchObject({
+    exitCode: 127,
+    stderr: 'sh: docker: not found\n',
+  });
   expect(shell('docker run --rm busybox busybox docker ps').exitCode).toBe(127);
 });

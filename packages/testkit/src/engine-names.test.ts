@@ -19,12 +19,13 @@ function hostWith(engine: EngineVersion, resolvConf?: string): (line: string) =>
 
 const fileOn = (network: string): string => `docker run --rm --network ${network} busybox tail -n +5 /etc/resolv.conf`;
 
-describe('the host\'s resolv.conf', () => {
+describe("the host's resolv.conf", () => {
   const MIXED = 'search corp.test\\nnameserver 127.0.0.1\\nnameserver fd00::53\\nnameserver 192.168.65.1\\n';
 
-  it.each([['26', 'host(127.0.0.1) host(fd00::53) 192.168.65.1'],
-    ['28', 'host(127.0.0.1) host(fd00::53) host(192.168.65.1)']] as const)('stands behind 127.0.0.11 in %s',
-  (engine, servers) => {
+  it.each([
+    ['26', 'host(127.0.0.1) host(fd00::53) 192.168.65.1'],
+    ['28', 'host(127.0.0.1) host(fd00::53) host(192.168.65.1)'],
+  ] as const)('stands behind 127.0.0.11 in %s', (engine, servers) => {
     const typed = hostWith(engine, MIXED);
     expect(typed(fileOn('app'))).toContain('nameserver 127.0.0.11\nsearch corp.test\noptions ndots:0\n');
     expect(typed(fileOn('app'))).toContain(`# ExtServers: [${servers}]\n`);
@@ -48,16 +49,25 @@ describe('the host\'s resolv.conf', () => {
   });
 });
 
-it.each([['28', true], ['29', false]] as const)('--link in engine %s sets variables: %s', (engine, sets) => {
+it.each([
+  ['28', true],
+  ['29', false],
+] as const)('--link in engine %s sets variables: %s', (engine, sets) => {
   const typed = hostWith(engine);
   typed('docker run -d --name db busybox sleep 900');
   const printed = typed('docker run --rm --link db busybox sh -c "env; cat /etc/hosts"');
   expect([printed.includes('DB_NAME='), printed.includes('172.17.0.2\tdb ')]).toEqual([sets, true]);
 });
 
-it('engine 27 moves a --sysctl of eth0 into the endpoint\'s options', () => {
-  expect(hostWith('27')('docker run --rm --sysctl net.ipv4.conf.eth0.log_martians=1 busybox '
-    + 'cat /proc/sys/net/ipv4/conf/eth0/log_martians')).toBe('1\nWARNING: Migrated sysctl '
-    + '"net.ipv4.conf.eth0.log_martians" to DriverOpts{"com.docker.network.endpoint.sysctls":'
-    + '"net.ipv4.conf.IFNAME.log_martians=1"}.\n');
+it("engine 27 moves a --sysctl of eth0 into the endpoint's options", () => {
+  expect(
+    hostWith('27')(
+      'docker run --rm --sysctl net.ipv4.conf.eth0.log_martians=1 busybox '
+        + 'cat /proc/sys/net/ipv4/conf/eth0/log_martians',
+    ),
+  ).toBe(
+    '1\nWARNING: Migrated sysctl '
+      + '"net.ipv4.conf.eth0.log_martians" to DriverOpts{"com.docker.network.endpoint.sysctls":'
+      + '"net.ipv4.conf.IFNAME.log_martians=1"}.\n',
+  );
 });

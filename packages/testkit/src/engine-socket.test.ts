@@ -20,10 +20,15 @@ describe("the engine's socket of a host", () => {
     expect(listed).toMatchObject([{ Names: ['/proxy'] }]);
   });
 
-  it.each([`${MOUNT}`, '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock',
-    '-v /run/docker.sock:/var/run/docker.sock', '-v /var/run:/var/run'])('is a socket behind %s', (mount) => {
-    expect(typed(labWith(), `docker run --rm ${mount} busybox sh -c "test -S /var/run/docker.sock && echo socket"`))
-      .toBe('socket\n');
+  it.each([
+    `${MOUNT}`,
+    '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock',
+    '-v /run/docker.sock:/var/run/docker.sock',
+    '-v /var/run:/var/run',
+  ])('is a socket behind %s', (mount) => {
+    expect(
+      typed(labWith(), `docker run --rm ${mount} busybox sh -c "test -S /var/run/docker.sock && echo socket"`),
+    ).toBe('socket\n');
   });
 
   it('carries out what is asked of it', () => {
@@ -36,32 +41,43 @@ describe("the engine's socket of a host", () => {
   });
 
   it('streams events until its client leaves', () => {
-    const lab = labWith(`docker run -d --name proxy ${MOUNT} nginx`,
+    const lab = labWith(
+      `docker run -d --name proxy ${MOUNT} nginx`,
       `docker run -d --name watch ${MOUNT} nginx curl -sN -m 3 --unix-socket /var/run/docker.sock http://d/events`,
-      'docker rename proxy other');
+      'docker rename proxy other',
+    );
     lab.wait(5e9);
     expect(typed(lab, 'docker logs watch')).toContain('"Action":"rename"');
     expect(typed(lab, 'docker inspect -f "{{.State.ExitCode}}" watch')).toBe('28\n');
   });
 
-  it.each([[true, false, '\x01\0\0\0\0\0\0\x05out\r\n\x01\0\0\0\0\0\0\x05err\r\n'], [false, true, 'out\n']])(
-    'sends the head of an exec alone, and frames as its start says (%s, %s)', (terminal, Tty, output) => {
-      const lab = labWith('docker run -d --name box busybox sleep 900');
-      const { Id } = lab.api('host1', 'POST', '/containers/box/exec', { Cmd: ['sh', '-c', 'echo out; echo err >&2'],
-        AttachStdout: true, AttachStderr: true, Tty: terminal }).body as { Id: string };
-      const body = JSON.stringify({ Tty });
-      const request = `POST /exec/${Id}/start HTTP/1.1\r\nHost: d\r\nContent-Type: application/json\r\n`
-        + `Connection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
-      const program = `const reads = []; require("net").connect("/var/run/docker.sock")
+  it.each([
+    [true, false, '\x01\0\0\0\0\0\0\x05out\r\n\x01\0\0\0\0\0\0\x05err\r\n'],
+    [false, true, 'out\n'],
+  ])('sends the head of an exec alone, and frames as its start says (%s, %s)', (terminal, Tty, output) => {
+    const lab = labWith('docker run -d --name box busybox sleep 900');
+    const { Id } = lab.api('host1', 'POST', '/containers/box/exec', {
+      Cmd: ['sh', '-c', 'echo out; echo err >&2'],
+      AttachStdout: true,
+      AttachStderr: true,
+      Tty: terminal,
+    }).body as { Id: string };
+    const body = JSON.stringify({ Tty });
+    const request =
+      `POST /exec/${Id}/start HTTP/1.1\r\nHost: d\r\nContent-Type: application/json\r\n`
+      + `Connection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
+    const program = `const reads = []; require("net").connect("/var/run/docker.sock")
         .on("data", (bytes) => reads.push(String(bytes)))
         .on("end", () => require("fs").writeSync(1, JSON.stringify(reads))).write(${JSON.stringify(request)})`;
-      const [head, ...rest] = JSON.parse(lab.shell('host1', `docker run ${MOUNT} node:20 node -e '${program}'`).stdout);
-      expect([head.slice(-4), rest.join('')]).toEqual(['\r\n\r\n', output]);
-    });
+    const [head, ...rest] = JSON.parse(lab.shell('host1', `docker run ${MOUNT} node:20 node -e '${program}'`).stdout);
+    expect([head.slice(-4), rest.join('')]).toEqual(['\r\n\r\n', output]);
+  });
 
   it('serves tasks of a stack', () => {
-    const lab = labWith('docker swarm init', `docker service create -q --no-resolve-image --name dash ${
-      '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock'} busybox sleep 900`);
+    const lab = labWith(
+      'docker swarm init',
+      `docker service create -q --no-resolve-image --name dash ${'--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock'} busybox sleep 900`,
+    );
     expect(typed(lab, 'docker service ls --format "{{.Replicas}}"')).toBe('1/1\n');
   });
 

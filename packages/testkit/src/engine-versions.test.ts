@@ -1,7 +1,14 @@
 // What no recording covers: engine 29, the daemon's settings, and the known bugs of each version.
 
-import { type DaemonSettings, type EngineVersion, engineProfile, engineVersions, isCaveatEvent, isFixed,
-  quirkNames } from '@netreel/sim';
+import {
+  type DaemonSettings,
+  type EngineVersion,
+  engineProfile,
+  engineVersions,
+  isCaveatEvent,
+  isFixed,
+  quirkNames,
+} from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';
 
 function hostOf(engine: EngineVersion, daemon: DaemonSettings = {}, hasCoordinator = false) {
@@ -17,11 +24,16 @@ function hostOf(engine: EngineVersion, daemon: DaemonSettings = {}, hasCoordinat
 describe('engine 29', () => {
   it('cuts subnets of a wanted size from the default pools', () => {
     const { docker } = hostOf('29');
-    for (const [name, size] of [['a', 24], ['b', 23], ['c', 24]]) {
+    for (const [name, size] of [
+      ['a', 24],
+      ['b', 23],
+      ['c', 24],
+    ]) {
       docker(`network create --subnet 0.0.0.0/${size} ${name}`);
     }
-    expect(docker('network inspect -f "{{(index .IPAM.Config 0).Subnet}}" a b c'))
-      .toBe('172.18.0.0/24\n172.18.2.0/23\n172.18.1.0/24');
+    expect(docker('network inspect -f "{{(index .IPAM.Config 0).Subnet}}" a b c')).toBe(
+      '172.18.0.0/24\n172.18.2.0/23\n172.18.1.0/24',
+    );
     expect(docker('network create --subnet 0.0.0.0/8 d')).toContain('have been fully subnetted');
   });
 
@@ -35,12 +47,13 @@ describe('engine 29', () => {
     expect(after).toBe('172.18.0.9');
   });
 
-  it('counts a subnet\'s addresses, and shows a container\'s under its networks alone', () => {
+  it("counts a subnet's addresses, and shows a container's under its networks alone", () => {
     const { docker, get } = hostOf('29');
     docker('network create --subnet 10.1.0.0/24 app');
     docker('run -d --name web --network app nginx');
-    expect(get('/networks/app')).toMatchObject(
-      { Status: { IPAM: { Subnets: { '10.1.0.0/24': { IPsInUse: 4, DynamicIPsAvailable: 252 } } } } });
+    expect(get('/networks/app')).toMatchObject({
+      Status: { IPAM: { Subnets: { '10.1.0.0/24': { IPsInUse: 4, DynamicIPsAvailable: 252 } } } },
+    });
     expect(get('/containers/web/json')).not.toHaveProperty('NetworkSettings.IPAddress');
     expect(get('/containers/web/json')).toHaveProperty('NetworkSettings.Networks.app.IPAddress', '10.1.0.2');
     expect(get('/system/df')).toMatchObject({ ContainerUsage: { ActiveCount: 1, TotalCount: 1 } });
@@ -48,20 +61,22 @@ describe('engine 29', () => {
   });
 });
 
-it.each([['28', [40_000, 40_001]], ['29', [40_003, 40_005]]] as const)(
-  'engine %s takes random ports from the sysctls that it read at its start', (engine, ports) => {
-    const { lab, docker } = hostOf(engine);
-    const publish = (name: string): number => {
-      docker(`run -d --name ${name} -p 127.0.0.1::80 nginx`);
-      return Number(docker(`port ${name} 80`).split(':')[1]);
-    };
-    lab.shell('host1', 'sysctl -w net.ipv4.ip_local_port_range="40000 40100"');
-    lab.shell('host1', 'sysctl -w net.ipv4.ip_local_reserved_ports=40004,40002,40000-40001');
-    expect(lab.shell('host1', 'sysctl -n net.ipv4.ip_local_reserved_ports').stdout).toBe('40000-40002,40004\n');
-    expect(publish('early')).toBe(32_768);
-    lab.shell('host1', 'systemctl restart docker');
-    expect([publish('first'), publish('second')]).toEqual(ports);
-  });
+it.each([
+  ['28', [40_000, 40_001]],
+  ['29', [40_003, 40_005]],
+] as const)('engine %s takes random ports from the sysctls that it read at its start', (engine, ports) => {
+  const { lab, docker } = hostOf(engine);
+  const publish = (name: string): number => {
+    docker(`run -d --name ${name} -p 127.0.0.1::80 nginx`);
+    return Number(docker(`port ${name} 80`).split(':')[1]);
+  };
+  lab.shell('host1', 'sysctl -w net.ipv4.ip_local_port_range="40000 40100"');
+  lab.shell('host1', 'sysctl -w net.ipv4.ip_local_reserved_ports=40004,40002,40000-40001');
+  expect(lab.shell('host1', 'sysctl -n net.ipv4.ip_local_reserved_ports').stdout).toBe('40000-40002,40004\n');
+  expect(publish('early')).toBe(32_768);
+  lab.shell('host1', 'systemctl restart docker');
+  expect([publish('first'), publish('second')]).toEqual(ports);
+});
 
 describe('the API from 1.48 on', () => {
   const { lab, docker } = hostOf('29');
@@ -92,13 +107,18 @@ describe('the API from 1.48 on', () => {
   it('counts the containers of an image, and drops the old fields of events', () => {
     docker('create redis');
     const filter = encodeURIComponent('{"reference":["redis:latest"]}');
-    expect(['1.50', '1.51'].map((api) => JSON.parse(ask(`http://d/v${api}/images/json?filters=${filter}`)) as unknown))
-      .toMatchObject([[{ Containers: -1 }], [{ Containers: 1 }]]);
-    expect(['1.51', '1.52'].map((api) => ask(`-m 1 http://d/v${api}/events?since=1`).includes('"from":"redis"')))
-      .toEqual([true, false]);
+    expect(
+      ['1.50', '1.51'].map((api) => JSON.parse(ask(`http://d/v${api}/images/json?filters=${filter}`)) as unknown),
+    ).toMatchObject([[{ Containers: -1 }], [{ Containers: 1 }]]);
+    expect(
+      ['1.51', '1.52'].map((api) => ask(`-m 1 http://d/v${api}/events?since=1`).includes('"from":"redis"')),
+    ).toEqual([true, false]);
   });
 
-  it.each([['1.53', false], ['1.54', true]])('connect of API %s uses the MAC: %s', (api, isUsed) => {
+  it.each([
+    ['1.53', false],
+    ['1.54', true],
+  ])('connect of API %s uses the MAC: %s', (api, isUsed) => {
     const [name, mac] = [`box${api}`, '02:00:00:00:00:07'];
     docker(`network create ${name}`);
     docker(`run -d --name ${name} busybox sleep 1d`);
@@ -112,20 +132,36 @@ it('default-network-opts hold where a network does not set the option', () => {
   const { docker } = hostOf('28', { networkOptions: { bridge: { 'com.docker.network.driver.mtu': '1400' } } });
   docker('network create plain');
   docker('network create -o com.docker.network.driver.mtu=1300 own');
-  expect(['plain', 'own', 'bridge'].map((network) =>
-    docker(`run --rm --network ${network} busybox cat /sys/class/net/eth0/mtu`))).toEqual(['1400', '1300', '1500']);
+  expect(
+    ['plain', 'own', 'bridge'].map((network) =>
+      docker(`run --rm --network ${network} busybox cat /sys/class/net/eth0/mtu`),
+    ),
+  ).toEqual(['1400', '1300', '1500']);
 });
 
-it.each([['20.10', 0], ['28', 1]] as const)('an overlay without a swarm on %s has %i caveats', (engine, count) => {
+it.each([
+  ['20.10', 0],
+  ['28', 1],
+] as const)('an overlay without a swarm on %s has %i caveats', (engine, count) => {
   const { lab, docker } = hostOf(engine, {}, true);
   expect(docker('network create -d overlay ov')).toMatch(/^\w{25}$/);
-  expect(lab.commits.flat().flatMap(({ records }) => records).filter(({ body }) => isCaveatEvent(body)))
-    .toHaveLength(count);
+  expect(
+    lab.commits
+      .flat()
+      .flatMap(({ records }) => records)
+      .filter(({ body }) => isCaveatEvent(body)),
+  ).toHaveLength(count);
 });
 
 it('each version has the known bugs of its release', () => {
-  const older = ['forged-tombstones', 'large-syncs-refused', 'leaves-race-entries', 'old-service-names-stay',
-    'unknown-deletes-forgotten'];
-  expect(engineVersions.map((version) => quirkNames.filter((name) => !isFixed({}, name, engineProfile(version)))))
-    .toEqual([older, older, older, older, ['failed-hosts-lose-names', 'large-syncs-refused']]);
+  const older = [
+    'forged-tombstones',
+    'large-syncs-refused',
+    'leaves-race-entries',
+    'old-service-names-stay',
+    'unknown-deletes-forgotten',
+  ];
+  expect(
+    engineVersions.map((version) => quirkNames.filter((name) => !isFixed({}, name, engineProfile(version)))),
+  ).toEqual([older, older, older, older, ['failed-hosts-lose-names', 'large-syncs-refused']]);
 });

@@ -16,29 +16,52 @@ describe('official images', () => {
     ['redis:7', '', 'redis-server --port 6380', 'redis-cli -p 6380 ping', 'PONG\n'],
     ['redis:7', '', 'docker-entrypoint.sh --port 6380', 'redis-cli -p 6380 ping', 'PONG\n'],
     ['mysql:8', '-e MYSQL_ROOT_PASSWORD=x', '--port=3307', 'mysqladmin -P 3307 ping', 'mysqld is alive\n'],
-    ['mariadb:11', '-e MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1', '--port 3307', 'mariadb-admin -P 3307 ping',
-      'mysqld is alive\n'],
-    ['postgres:14', '-e POSTGRES_PASSWORD=x', '-c port=5433', 'pg_isready -p 5433',
-      '127.0.0.1:5433 - accepting connections\n'],
-    ['postgres:14', '-e POSTGRES_HOST_AUTH_METHOD=trust', '-c max_connections=50', 'pg_isready',
-      '127.0.0.1:5432 - accepting connections\n'],
+    [
+      'mariadb:11',
+      '-e MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1',
+      '--port 3307',
+      'mariadb-admin -P 3307 ping',
+      'mysqld is alive\n',
+    ],
+    [
+      'postgres:14',
+      '-e POSTGRES_PASSWORD=x',
+      '-c port=5433',
+      'pg_isready -p 5433',
+      '127.0.0.1:5433 - accepting connections\n',
+    ],
+    [
+      'postgres:14',
+      '-e POSTGRES_HOST_AUTH_METHOD=trust',
+      '-c max_connections=50',
+      'pg_isready',
+      '127.0.0.1:5432 - accepting connections\n',
+    ],
   ])('%s %s takes the command %s', (image, variables, command, question, answer) => {
     const lab = labWith([image], `docker run -d --name server ${variables} ${image} ${command}`);
     expect(typed(lab, `docker exec server ${question}`)).toBe(answer);
   });
 
   it.each([
-    ['mysql:8', 'MYSQL_ROOT_PASSWORD'], ['mariadb:11', 'MARIADB_ROOT_PASSWORD'], ['postgres:14', 'POSTGRES_PASSWORD'],
+    ['mysql:8', 'MYSQL_ROOT_PASSWORD'],
+    ['mariadb:11', 'MARIADB_ROOT_PASSWORD'],
+    ['postgres:14', 'POSTGRES_PASSWORD'],
   ])('%s wants a password before its first start, and says %s', (image, variable) => {
     const lab = labWith([image]);
-    expect(lab.command('host1', `docker run --name server ${image}`, 60e9)).toMatchObject({ exit: 1,
-      stderr: expect.stringContaining(variable) as string });
+    expect(lab.command('host1', `docker run --name server ${image}`, 60e9)).toMatchObject({
+      exit: 1,
+      stderr: expect.stringContaining(variable) as string,
+    });
     expect(lab.command('host1', `docker run --rm ${image} sh -c "echo no server"`, 60e9)).toMatchObject({ exit: 0 });
   });
 
   it('a database that is there needs no password any more', () => {
-    const lab = labWith(['mysql:8'], 'docker run -d --name one -e MYSQL_ROOT_PASSWORD=x -v data:/var/lib/mysql mysql:8',
-      'docker rm -f one', 'docker run -d --name two -v data:/var/lib/mysql mysql:8');
+    const lab = labWith(
+      ['mysql:8'],
+      'docker run -d --name one -e MYSQL_ROOT_PASSWORD=x -v data:/var/lib/mysql mysql:8',
+      'docker rm -f one',
+      'docker run -d --name two -v data:/var/lib/mysql mysql:8',
+    );
     lab.wait(1e9);
     expect(typed(lab, 'docker ps --format "{{.Names}}"')).toBe('two\n');
   });
@@ -55,18 +78,26 @@ describe('redis-server', () => {
   it('answers nobody who does not say its password', () => {
     const lab = labWith([], 'docker run -d --name cache redis --requirepass word');
     const cli = 'docker exec cache redis-cli --no-auth-warning';
-    expect([typed(lab, `${cli} ping`), typed(lab, `${cli} -a word ping`), typed(lab, `${cli} -a wrong ping`)])
-      .toEqual(['NOAUTH Authentication required.\n\n', 'PONG\n', 'NOAUTH Authentication required.\n\n']);
+    expect([typed(lab, `${cli} ping`), typed(lab, `${cli} -a word ping`), typed(lab, `${cli} -a wrong ping`)]).toEqual([
+      'NOAUTH Authentication required.\n\n',
+      'PONG\n',
+      'NOAUTH Authentication required.\n\n',
+    ]);
   });
 
-  it.each([['--appendonly yes', 'kept\n'], ['', 'kept\n'], ["--save ''", '\n']])('with %s has after a restart: %j',
-    (option, value) => {
+  it.each([
+    ['--appendonly yes', 'kept\n'],
+    ['', 'kept\n'],
+    ["--save ''", '\n'],
+  ])('with %s has after a restart: %j', (option, value) => {
     const lab = labWith([], `docker run -d --name cache redis ${option}`);
     typed(lab, 'docker exec cache redis-cli set key kept');
     typed(lab, 'docker exec cache redis-cli set brief gone EX 5');
     typed(lab, 'docker restart cache');
     lab.wait(6e9);
-    expect([typed(lab, 'docker exec cache redis-cli get key'), typed(lab, 'docker exec cache redis-cli get brief')])
-      .toEqual([value, '\n']);
+    expect([
+      typed(lab, 'docker exec cache redis-cli get key'),
+      typed(lab, 'docker exec cache redis-cli get brief'),
+    ]).toEqual([value, '\n']);
   });
 });

@@ -14,8 +14,10 @@ function labWithGuests() {
   };
   const runtime: GuestRuntime = {
     programFor: (executable) => {
-      const isOurs = executable.kind === 'named' ? executable.name === 'python'
-        : executable.kind === 'binary' && executable.files.read(executable.path) === 'GUEST\n';
+      const isOurs =
+        executable.kind === 'named'
+          ? executable.name === 'python'
+          : executable.kind === 'binary' && executable.files.read(executable.path) === 'GUEST\n';
       return isOurs ? guest : undefined;
     },
     close: () => heard.push('closed'),
@@ -46,8 +48,19 @@ it('tells a guest once that its container has ended', () => {
 
 it('tells a guest that its host has lost power', () => {
   const { lab, heard } = labWithGuests();
-  lab.order('host1', { type: 'FaultOrdered', rule: { id: 'x', from: ['host1'], to: [], traffic: {},
-    effect: { kind: 'power-loss' }, chancePpm: 1_000_000, count: 0, until: NEVER } } as AnyRecord);
+  lab.order('host1', {
+    type: 'FaultOrdered',
+    rule: {
+      id: 'x',
+      from: ['host1'],
+      to: [],
+      traffic: {},
+      effect: { kind: 'power-loss' },
+      chancePpm: 1_000_000,
+      count: 0,
+      until: NEVER,
+    },
+  } as AnyRecord);
   lab.wait(SECOND);
   expect(heard).toEqual(['power-loss']);
 });

@@ -44,17 +44,30 @@ it('checks that are told what changed complain of the same as checks that read a
   const differences: (string | undefined)[][] = [];
   const compared = (checkOf: (withinNs: number) => LabCheck): LabCheck => {
     const [check, reading] = [checkOf(0), checkOf(0)];
-    return { ...check, complaint: (fold, changed, events) => {
-      const [told, read] = [check.complaint(fold, changed, events), reading.complaint(fold, changed)];
-      if (told !== read) differences.push([told, read]);
-      kinds.add(read?.split(':')[0]);
-      return undefined;
-    } };
+    return {
+      ...check,
+      complaint: (fold, changed, events) => {
+        const [told, read] = [check.complaint(fold, changed, events), reading.complaint(fold, changed)];
+        if (told !== read) differences.push([told, read]);
+        kinds.add(read?.split(':')[0]);
+        return undefined;
+      },
+    };
   };
   checkHistory(lab.lab, lab.commits, [compared(tablesAgree), compared(derivedState)], lab.now);
   expect(differences).toEqual([]);
-  expect([...kinds]).toEqual(expect.arrayContaining([undefined, 'hosts differ about names', 'missing name',
-    'phantom name', 'missing forwarding row', 'stale forwarding row', 'missing neighbour row',
-    'stale neighbour row', 'forwarding rows do not follow from gossip',
-    'neighbour rows do not follow from gossip']));
+  expect([...kinds]).toEqual(
+    expect.arrayContaining([
+      undefined,
+      'hosts differ about names',
+      'missing name',
+      'phantom name',
+      'missing forwarding row',
+      'stale forwarding row',
+      'missing neighbour row',
+      'stale neighbour row',
+      'forwarding rows do not follow from gossip',
+      'neighbour rows do not follow from gossip',
+    ]),
+  );
 });

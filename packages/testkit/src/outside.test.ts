@@ -11,7 +11,9 @@ class LabWithOutside extends TestLab {
 
   constructor(lab: LabSpec) {
     super(lab);
-    this.maker.onOutside = (_, news) => { this.news.push(news); };
+    this.maker.onOutside = (_, news) => {
+      this.news.push(news);
+    };
   }
 
   connect(connection: number, port: number, protocol = 'tcp'): void {
@@ -19,14 +21,20 @@ class LabWithOutside extends TestLab {
   }
 
   say(connection: number, text: string): void {
-    this.order('router',
-      { type: 'OutsideSent', connection, payload: new TextEncoder().encode(text) } as unknown as AnyRecord);
+    this.order('router', {
+      type: 'OutsideSent',
+      connection,
+      payload: new TextEncoder().encode(text),
+    } as unknown as AnyRecord);
     this.wait(SECOND);
   }
 
   heard(connection: number): string {
-    return this.news.map((news) => (news.kind === 'data' && news.connection === connection
-      ? new TextDecoder().decode(news.payload) : '')).join('');
+    return this.news
+      .map((news) =>
+        news.kind === 'data' && news.connection === connection ? new TextDecoder().decode(news.payload) : '',
+      )
+      .join('');
   }
 
   kinds(connection: number): string[] {
@@ -48,15 +56,34 @@ describe('a published port', () => {
     lab.typed('host1', 'docker run -d --name web -p 8080:80 -p 127.0.0.1:53:53/udp --restart always nginx');
     lab.typed('host1', 'docker run -d --name other -p 9090:90 nginx');
     lab.typed('host1', 'docker rm -f other');
-    lab.order('host1', { type: 'FaultOrdered', rule: { id: 'dark', from: ['host1'], to: [], traffic: {},
-      effect: { kind: 'power-loss' }, until: lab.now + SECOND } } as unknown as AnyRecord);
+    lab.order('host1', {
+      type: 'FaultOrdered',
+      rule: {
+        id: 'dark',
+        from: ['host1'],
+        to: [],
+        traffic: {},
+        effect: { kind: 'power-loss' },
+        until: lab.now + SECOND,
+      },
+    } as unknown as AnyRecord);
     lab.wait(2 * SECOND);
-    const ports = [{ protocol: 'udp', address: 0x7f00_0001, port: 53 }, { protocol: 'tcp', address: 0, port: 8080 }];
+    const ports = [
+      { protocol: 'udp', address: 0x7f00_0001, port: 53 },
+      { protocol: 'tcp', address: 0, port: 8080 },
+    ];
     const other = [{ protocol: 'tcp', address: 0, port: 9090 }];
-    expect(lab.news.map((news) => ('ports' in news
-      ? { ...news, ports: [...news.ports].sort((a, b) => a.port - b.port) } : news))).toEqual([
-      { kind: 'published', ports }, { kind: 'published', ports: other }, { kind: 'withdrawn', ports: other },
-      { kind: 'restarted' }, { kind: 'published', ports }]);
+    expect(
+      lab.news.map((news) =>
+        'ports' in news ? { ...news, ports: [...news.ports].sort((a, b) => a.port - b.port) } : news,
+      ),
+    ).toEqual([
+      { kind: 'published', ports },
+      { kind: 'published', ports: other },
+      { kind: 'withdrawn', ports: other },
+      { kind: 'restarted' },
+      { kind: 'published', ports },
+    ]);
   });
 
   it('answers a real client, until either side has finished', () => {
@@ -90,13 +117,15 @@ describe('a published port', () => {
   });
 });
 
-describe('a port of the user\'s machine', () => {
+describe("a port of the user's machine", () => {
   const lab = new LabWithOutside({ ...labOf(1, 1, false), userPorts: [80, 5432] });
 
   it.each(['host.docker.internal', 'machine'])('is reached by containers at %s', (name) => {
     lab.news.length = 0;
-    lab.typed('host1', 'docker run --rm --add-host machine:host-gateway busybox ' +
-      `sh -c "echo hello | timeout 1 nc ${name} 5432"`);
+    lab.typed(
+      'host1',
+      'docker run --rm --add-host machine:host-gateway busybox ' + `sh -c "echo hello | timeout 1 nc ${name} 5432"`,
+    );
     const [connected] = lab.news;
     expect(connected).toMatchObject({ kind: 'connected', port: 5432 });
     expect(lab.heard((connected as { connection: number }).connection)).toBe('hello\n');
@@ -110,7 +139,7 @@ describe('a port of the user\'s machine', () => {
   });
 });
 
-describe('a program of the user\'s machine in a container', () => {
+describe("a program of the user's machine in a container", () => {
   const lab = new LabWithOutside({ ...labOf(1, 1, false), realPrograms: ['/opt/tools/psql'] });
   const program = (): number =>
     (lab.news.filter(({ kind }) => kind === 'program').pop() as { program: number }).program;
@@ -122,8 +151,13 @@ describe('a program of the user\'s machine in a container', () => {
   it('is asked for with its words and variables, and writes and ends there', () => {
     lab.typed('host1', 'docker pull -q netreel/real');
     lab.typed('host1', 'docker run -d --name list -e PGHOST=db -w /data netreel/real psql -l');
-    expect(lab.news.at(-2)).toMatchObject({ kind: 'program', argv: ['psql', '-l'], cwd: '/data',
-      env: expect.arrayContaining(['PGHOST=db']) as unknown, window: null });
+    expect(lab.news.at(-2)).toMatchObject({
+      kind: 'program',
+      argv: ['psql', '-l'],
+      cwd: '/data',
+      env: expect.arrayContaining(['PGHOST=db']) as unknown,
+      window: null,
+    });
     does('ProgramWrote', { stream: 'stderr', text: 'no server\n' });
     does('ProgramEnded', { status: 2 });
     expect(lab.typed('host1', 'docker inspect -f {{.State.ExitCode}} list; docker logs list')).toBe('2\nno server\n');
@@ -134,16 +168,19 @@ describe('a program of the user\'s machine in a container', () => {
     const { length } = lab.news;
     lab.typed('host1', 'docker pause two; docker unpause two; docker rm -f two');
     expect(lab.news.slice(length).map(({ kind }) => kind)).toEqual(['paused', 'paused', 'left']);
-    expect(lab.news.flatMap((news) => (news.kind === 'typed' && news.program === program() ? [news.text] : [])))
-      .toEqual(['x\n', null]);
+    expect(
+      lab.news.flatMap((news) => (news.kind === 'typed' && news.program === program() ? [news.text] : [])),
+    ).toEqual(['x\n', null]);
   });
 
-  it.each([['createdb', '`netreel up --real createdb` starts a lab that may'],
-    ['-v /a:/b psql', 'leave out bind /b'], ['--network host psql', 'cannot have the network of a simulated host']])(
-    'is refused: %s', (words, why) => {
-      const [, options = '', command = ''] = /^((?:-\S+ \S+ )?)(.*)$/.exec(words) ?? [];
-      expect(lab.typed('host1', `docker run ${options}netreel/real ${command}`)).toContain(why);
-    });
+  it.each([
+    ['createdb', '`netreel up --real createdb` starts a lab that may'],
+    ['-v /a:/b psql', 'leave out bind /b'],
+    ['--network host psql', 'cannot have the network of a simulated host'],
+  ])('is refused: %s', (words, why) => {
+    const [, options = '', command = ''] = /^((?:-\S+ \S+ )?)(.*)$/.exec(words) ?? [];
+    expect(lab.typed('host1', `docker run ${options}netreel/real ${command}`)).toContain(why);
+  });
 
   it('is refused in a lab that may run none', () => {
     const other = new LabWithOutside(labOf(1, 1, false));

@@ -11,8 +11,11 @@ function silentPeerLab() {
     return `${result?.stdout}${result?.stderr}`.trim();
   };
   expect(type('ip neigh add 192.168.65.99 lladdr 02:00:00:00:00:99 dev eth0')).toBe('');
-  const caveats = () => lab.commits.flat().flatMap(({ records }) => records)
-    .flatMap(({ body }) => (isCaveatEvent(body) ? [`${body.subject}: ${body.detail}`] : []));
+  const caveats = () =>
+    lab.commits
+      .flat()
+      .flatMap(({ records }) => records)
+      .flatMap(({ body }) => (isCaveatEvent(body) ? [`${body.subject}: ${body.detail}`] : []));
   return { lab, type, caveats };
 }
 
@@ -20,8 +23,9 @@ describe('sysctls', () => {
   it('take effect from --sysctl, sysctl -w and /proc/sys, each in its own namespace', () => {
     const { type, caveats } = silentPeerLab();
     expect(type(`docker run --rm --sysctl net.ipv4.tcp_syn_retries=2 busybox sh -c '${CONNECT}'`)).toBe('7');
-    expect(type(`docker run --rm --privileged busybox sh -c 'echo 1 > /proc/sys/net/ipv4/tcp_syn_retries; ${CONNECT}'`))
-      .toBe('3');
+    expect(
+      type(`docker run --rm --privileged busybox sh -c 'echo 1 > /proc/sys/net/ipv4/tcp_syn_retries; ${CONNECT}'`),
+    ).toBe('3');
     expect(type(`sysctl -qw net.ipv4.tcp_syn_retries=3; ${CONNECT}`)).toBe('15');
     expect(type(`docker run --rm --network host busybox sh -c '${CONNECT}'`)).toBe('15');
     expect(type(`docker run --rm busybox sh -c '${CONNECT}'`)).toBe('127');
@@ -40,8 +44,19 @@ describe('sysctls', () => {
     const { lab, type } = silentPeerLab();
     type('sysctl -w net.ipv4.tcp_retries2=5');
     expect(type('sysctl -a | grep retries2')).toBe('net.ipv4.tcp_retries2 = 5');
-    lab.order('host1', { type: 'FaultOrdered', rule: { id: 'x', from: ['host1'], to: [], traffic: {},
-      effect: { kind: 'power-loss' }, chancePpm: 1_000_000, count: 0, until: NEVER } } as never);
+    lab.order('host1', {
+      type: 'FaultOrdered',
+      rule: {
+        id: 'x',
+        from: ['host1'],
+        to: [],
+        traffic: {},
+        effect: { kind: 'power-loss' },
+        chancePpm: 1_000_000,
+        count: 0,
+        until: NEVER,
+      },
+    } as never);
     lab.wait(SECOND);
     lab.order('host1', { type: 'FaultLifted', id: 'x' } as never);
     lab.wait(SECOND);
@@ -49,15 +64,18 @@ describe('sysctls', () => {
   });
 
   it('keep a container from starting if the kernel refuses the value', () => {
-    expect(silentPeerLab().type('docker run --sysctl net.ipv4.tcp_retries2=many busybox true'))
-      .toContain('write /proc/sys/net/ipv4/tcp_retries2: invalid argument');
+    expect(silentPeerLab().type('docker run --sysctl net.ipv4.tcp_retries2=many busybox true')).toContain(
+      'write /proc/sys/net/ipv4/tcp_retries2: invalid argument',
+    );
   });
 
   it('are reported if they have no effect, unless they keep their value', () => {
     const { type, caveats } = silentPeerLab();
     type('docker run --name web --sysctl net.ipv4.tcp_sack=0 --sysctl net.ipv4.tcp_timestamps=1 busybox true');
     type('sysctl -w vm.swappiness=1');
-    expect(caveats()).toEqual(['container web: sysctl net.ipv4.tcp_sack has no effect',
-      expect.stringContaining('sysctl vm.swappiness has no effect')]);
+    expect(caveats()).toEqual([
+      'container web: sysctl net.ipv4.tcp_sack has no effect',
+      expect.stringContaining('sysctl vm.swappiness has no effect'),
+    ]);
   });
 });

@@ -3,10 +3,13 @@ import { TestLab, labOf } from './lab.js';
 
 function host(): { lab: TestLab; shell: (line: string) => string } {
   const lab = new TestLab(labOf(1, 1, false));
-  return { lab, shell: (line) => {
-    const { stdout, stderr } = lab.shell('host1', line);
-    return (stdout + stderr).trim();
-  } };
+  return {
+    lab,
+    shell: (line) => {
+      const { stdout, stderr } = lab.shell('host1', line);
+      return (stdout + stderr).trim();
+    },
+  };
 }
 
 describe('an upgrade of the engine', () => {

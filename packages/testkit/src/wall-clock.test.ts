@@ -10,21 +10,43 @@ const run = (line: string, host = 'host1') => {
   const { stdout, stderr } = lab.command(host, line, 600 * SECOND)!;
   return `${stdout}${stderr}`.trim();
 };
-const step = (id: string, stepNs: number) => lab.order('host1', { type: 'FaultOrdered', rule: { id, from: ['host1'],
-  to: [], traffic: {}, effect: { kind: 'date', stepNs }, chancePpm: 1_000_000, count: 0, until: NEVER } } as AnyRecord);
+const step = (id: string, stepNs: number) =>
+  lab.order('host1', {
+    type: 'FaultOrdered',
+    rule: {
+      id,
+      from: ['host1'],
+      to: [],
+      traffic: {},
+      effect: { kind: 'date', stepNs },
+      chancePpm: 1_000_000,
+      count: 0,
+      until: NEVER,
+    },
+  } as AnyRecord);
 const lift = (id: string) => lab.order('host1', { type: 'FaultLifted', id } as AnyRecord);
 
-beforeAll(() => { for (const image of ['busybox', 'node:20', 'redis']) run(`docker pull ${image}`); });
+beforeAll(() => {
+  for (const image of ['busybox', 'node:20', 'redis']) run(`docker pull ${image}`);
+});
 
 it('dates what happens after a step back, also to before the lab began, and keeps earlier dates', () => {
   run('docker run -d --name early busybox sh -c "touch /early; echo one; sleep 1000"');
   step('back', -DAY_NS);
   run('docker run -d --name late busybox sh -c "touch /late; echo two; sleep 1000"');
-  const datesOf = (name: string) => [`docker exec ${name} stat -c %y /${name}`, `docker logs -t ${name}`,
-    `docker inspect -f {{.Created}} ${name}`, `docker inspect -f {{.State.StartedAt}} ${name}`];
-  const stepped = [...datesOf('late'), 'date "+%F %T"', 'docker exec early date "+%F %T"',
+  const datesOf = (name: string) => [
+    `docker exec ${name} stat -c %y /${name}`,
+    `docker logs -t ${name}`,
+    `docker inspect -f {{.Created}} ${name}`,
+    `docker inspect -f {{.State.StartedAt}} ${name}`,
+  ];
+  const stepped = [
+    ...datesOf('late'),
+    'date "+%F %T"',
+    'docker exec early date "+%F %T"',
     'docker run node:20 node -p "new Date().toISOString()"',
-    `docker run node:20 node -p "fs.writeFileSync('/f', ''), fs.statSync('/f').mtime.toISOString()"`];
+    `docker run node:20 node -p "fs.writeFileSync('/f', ''), fs.statSync('/f').mtime.toISOString()"`,
+  ];
   const unlike = (lines: string[], date: RegExp) =>
     lines.map((line) => [line, run(line)]).filter(([, printed]) => !date.test(printed!));
   expect(unlike(stepped, /^2023-12-31[T ]00:0\d:\d\d(?:\.\d+)?(?:$|[Z ])/)).toEqual([]);
@@ -39,9 +61,11 @@ it('dates what happens after a step back, also to before the lab began, and keep
 });
 
 it('moves no timer', () => {
-  run('docker run -d --name timed node:20 node -e "const [date, uptime] = [Date.now(), process.uptime()];'
-    + 'setTimeout(() => fs.writeSync(1, [(Date.now() - date) / 1000, process.uptime() - uptime]'
-    + '.map(Math.round).join()), 10000)"');
+  run(
+    'docker run -d --name timed node:20 node -e "const [date, uptime] = [Date.now(), process.uptime()];'
+      + 'setTimeout(() => fs.writeSync(1, [(Date.now() - date) / 1000, process.uptime() - uptime]'
+      + '.map(Math.round).join()), 10000)"',
+  );
   run('docker run -d --name sleeper busybox sleep 10');
   step('ahead', DAY_NS);
   lab.wait(8 * SECOND);

@@ -38,10 +38,16 @@ test('a server answers http and fetch from another host, a minute later, and the
 test('a file of the container runs, with its arguments and the modules beside it', () => {
   const lab = new TestLab(labOf(1, 1, false));
   output(lab, 'host1', 'docker pull node:24');
-  expect(output(lab, 'host1', `docker run node:24 sh -c "mkdir /app; cd /app
+  expect(
+    output(
+      lab,
+      'host1',
+      `docker run node:24 sh -c "mkdir /app; cd /app
     echo 'module.exports = (a) => a.join();' > joined.js
     echo 'console.log(require(\\"./joined\\")(process.argv.slice(2)))' > main.js
-    node main.js a b; node main.js"`)).toBe('a,b\n\n');
+    node main.js a b; node main.js"`,
+    ),
+  ).toBe('a,b\n\n');
 });
 
 test('an error that nobody catches ends the program with status 1, and names the line', () => {
@@ -56,7 +62,9 @@ describe('a program that goes wrong ends alone', () => {
   const lab = new TestLab(labOf(1, 1, false));
   const run = (program: string): { exit: number; stdout: string; stderr: string } =>
     lab.command('host1', `docker run node:24 node -e "${program}"`, 600 * SECOND)!;
-  beforeAll(() => { output(lab, 'host1', 'docker pull node:24'); });
+  beforeAll(() => {
+    output(lab, 'host1', 'docker pull node:24');
+  });
 
   test.each([
     ['watches the clock for ever', 'for (;;) Date.now()', 152],
@@ -73,8 +81,9 @@ describe('a program that goes wrong ends alone', () => {
 
   test('a loop that waits for the clock ends at its time', () => {
     const began = lab.now;
-    expect(run('const from = Date.now(); while (Date.now() - from < 5000); console.log(Date.now() - from)').stdout)
-      .toMatch(/^500\d\n$/);
+    expect(
+      run('const from = Date.now(); while (Date.now() - from < 5000); console.log(Date.now() - from)').stdout,
+    ).toMatch(/^500\d\n$/);
     expect(lab.now - began).toBeGreaterThan(5 * SECOND);
   });
 });
@@ -84,8 +93,14 @@ test('a program that stands still does so in virtual time, and alone', () => {
   output(lab, 'host1', 'docker pull node:24');
   const wait = (ms: string): string => `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0${ms})`;
   const began = lab.now;
-  expect(output(lab, 'host1', `docker run node:24 node -e "const from = Date.now();
-    console.log(${wait(', 60000')}, Date.now() - from)"`)).toBe('timed-out 60000\n');
+  expect(
+    output(
+      lab,
+      'host1',
+      `docker run node:24 node -e "const from = Date.now();
+    console.log(${wait(', 60000')}, Date.now() - from)"`,
+    ),
+  ).toBe('timed-out 60000\n');
   expect(lab.now - began).toBeGreaterThan(60 * SECOND);
   expect(lab.command('host1', `docker run node:24 node -e "${wait('')}"`, 60 * SECOND)?.exit).toBe(152);
 });
@@ -93,23 +108,33 @@ test('a program that stands still does so in virtual time, and alone', () => {
 test('timers go on after an error that the program catches as a whole', () => {
   const lab = new TestLab(labOf(1, 1, false));
   output(lab, 'host1', 'docker pull node:24');
-  expect(output(lab, 'host1', `docker run node:24 node -e "process.on('uncaughtException', (e) => console.log(e));
-    setTimeout(() => { throw 1 }, 5); setTimeout(() => console.log(2), 5); setTimeout(() => console.log(3), 9)"`))
-    .toBe('1\n2\n3\n');
+  expect(
+    output(
+      lab,
+      'host1',
+      `docker run node:24 node -e "process.on('uncaughtException', (e) => console.log(e));
+    setTimeout(() => { throw 1 }, 5); setTimeout(() => console.log(2), 5); setTimeout(() => console.log(3), 9)"`,
+    ),
+  ).toBe('1\n2\n3\n');
 });
 
 test('the REPL answers what it is given', () => {
   const lab = new TestLab(labOf(1, 1, false));
   output(lab, 'host1', 'docker pull node:24');
-  expect(lab.shell('host1', `printf 'const a = 5\\na * 2\\n' | docker run -i node:24 node -i`).stdout)
-    .toContain('> undefined\n> 10\n');
+  expect(lab.shell('host1', `printf 'const a = 5\\na * 2\\n' | docker run -i node:24 node -i`).stdout).toContain(
+    '> undefined\n> 10\n',
+  );
 });
 
 test('a program that looks into its sockets finds nothing of the simulator', () => {
   const lab = new TestLab(labOf(1, 1, false));
   output(lab, 'host1', 'docker pull node:24');
-  const said = output(lab, 'host1', `docker run node:24 node -e "const server = require('net').createServer();
-    server.listen(80, () => { console.log(require('util').inspect(server, { depth: null })); server.close(); })"`);
+  const said = output(
+    lab,
+    'host1',
+    `docker run node:24 node -e "const server = require('net').createServer();
+    server.listen(80, () => { console.log(require('util').inspect(server, { depth: null })); server.close(); })"`,
+  );
   expect(said).toContain('_handle: TCP {');
   expect(said.length).toBeLessThan(2000);
 });
@@ -152,7 +177,8 @@ test('npm runs scripts of workspaces, with programs of the folders above; node r
 
 test('a program is not given the compiled code of V8, which is never the same twice', () => {
   const lab = new TestLab(labOf(1, 1, true));
-  const script = "const s = new (require('vm').Script)('1 + 1', { produceCachedData: true }); "
+  const script =
+    "const s = new (require('vm').Script)('1 + 1', { produceCachedData: true }); "
     + 'console.log(s.cachedData, s.createCachedData().length, s.runInThisContext())';
   expect(output(lab, 'host1', `docker run node:24 node -e "${script}"`)).toContain('undefined 0 2\n');
 });

@@ -21,8 +21,13 @@ const FORMS: readonly RegExp[] = [
   /^()(\S+)( is not simulated, and did nothing)$/,
   /^()(.+)( is outside the project, so the hosts lack its files)$/,
 ];
-const PLURALS: Readonly<Record<string, string>> =
-  { has: 'have', is: 'are', its: 'their', setting: 'settings', command: 'commands' };
+const PLURALS: Readonly<Record<string, string>> = {
+  has: 'have',
+  is: 'are',
+  its: 'their',
+  setting: 'settings',
+  command: 'commands',
+};
 
 /** Each line names at most `most` subjects. */
 export function summariseCaveats(caveats: readonly CaveatGroup[], most?: number): string[] {
@@ -31,17 +36,23 @@ export function summariseCaveats(caveats: readonly CaveatGroup[], most?: number)
   for (const caveat of shown) {
     const [before, , after] = partsOf(caveat);
     const key = [caveat.kind, before, after].join('\n');
-    alike.set(key, [...alike.get(key) ?? [], caveat]);
+    alike.set(key, [...(alike.get(key) ?? []), caveat]);
   }
   const lines = [...alike.values()].map((groups) => describeCaveat(combined(groups), most));
   const hidden = caveats.length - shown.length;
   if (hidden === 0) return lines;
-  return [...lines, `${hidden} low-level detail${hidden === 1 ? '' : 's'} of the simulation; `
-    + 'a report\'s page and --json list all'];
+  return [
+    ...lines,
+    `${hidden} low-level detail${hidden === 1 ? '' : 's'} of the simulation; ` + "a report's page and --json list all",
+  ];
 }
 
 function partsOf({ detail }: CaveatGroup): readonly string[] {
-  return FORMS.find((form) => form.test(detail))?.exec(detail)!.slice(1) ?? [detail, '', ''];
+  return (
+    FORMS.find((form) => form.test(detail))
+      ?.exec(detail)!
+      .slice(1) ?? [detail, '', '']
+  );
 }
 
 function combined(groups: readonly CaveatGroup[]): CaveatGroup {
@@ -50,10 +61,8 @@ function combined(groups: readonly CaveatGroup[]): CaveatGroup {
   const [before, , after] = partsOf(first);
   const things = new Set(groups.map((group) => partsOf(group)[1]));
   const subjects = [...new Set(groups.flatMap((group) => group.subjects))];
-  const detail = things.size === 1 ? first.detail
-    : plural(before!) + [...things].join(', ') + plural(after!);
-  return { kind: first.kind, detail, subjects,
-    count: Math.max(subjects.length, ...groups.map(({ count }) => count)) };
+  const detail = things.size === 1 ? first.detail : plural(before!) + [...things].join(', ') + plural(after!);
+  return { kind: first.kind, detail, subjects, count: Math.max(subjects.length, ...groups.map(({ count }) => count)) };
 }
 
 const plural = (words: string): string => words.replace(/\w+/g, (word) => PLURALS[word] ?? word);

@@ -52,19 +52,31 @@ export class CaveatCollector {
   }
 
   groups(): readonly CaveatGroup[] {
-    const missed = [...this.named].filter((target) => !this.found.has(target)).map((target): CaveatGroup => {
-      const state = (['awaited', 'stopped'] as const).find((each) => this.found.has(`${each} ${target}`)) ?? 'absent';
-      return { kind: 'no-effect', subjects: [target], count: 1, missedTarget: state,
-        detail: `a fault had no effect, as ${MISSES[state]}` };
-    });
+    const missed = [...this.named]
+      .filter((target) => !this.found.has(target))
+      .map((target): CaveatGroup => {
+        const state = (['awaited', 'stopped'] as const).find((each) => this.found.has(`${each} ${target}`)) ?? 'absent';
+        return {
+          kind: 'no-effect',
+          subjects: [target],
+          count: 1,
+          missedTarget: state,
+          detail: `a fault had no effect, as ${MISSES[state]}`,
+        };
+      });
     return mergeCaveats([...this.reported, ...missed]);
   }
 
   private take(body: AnyRecord, node: string): void {
     if (isCaveatEvent(body)) {
       const subject = body.subject === '' ? node : `${body.subject} on ${node}`;
-      this.reported.push({ kind: body.kind as CaveatKind, detail: body.detail, subjects: [subject], count: 1,
-        ...(body.container && { containers: [{ host: node, name: body.container }] }) });
+      this.reported.push({
+        kind: body.kind as CaveatKind,
+        detail: body.detail,
+        subjects: [subject],
+        count: 1,
+        ...(body.container && { containers: [{ host: node, name: body.container }] }),
+      });
     } else if ('rule' in body && body.type === 'FaultAdded') {
       const rule = body.rule as FaultRule;
       for (const target of targetsOf(rule)) this.named.add(missKey(rule.id, describeTarget(target)));
@@ -85,24 +97,42 @@ export function mergeCaveats(groups: readonly CaveatGroup[]): readonly CaveatGro
     if (!equal.has(key)) equal.set(key, []);
     equal.get(key)!.push(group);
   }
-  return [...equal.keys()].sort().slice(0, GROUPS_MAX).map((key) => joined(equal.get(key)!));
+  return [...equal.keys()]
+    .sort()
+    .slice(0, GROUPS_MAX)
+    .map((key) => joined(equal.get(key)!));
 }
 
 function joined(groups: readonly CaveatGroup[]): CaveatGroup {
   const { kind, detail, missedTarget } = groups[0]!;
   const subjects = [...new Set(groups.flatMap((group) => group.subjects))].sort();
   const count = groups.reduce((most, group) => Math.max(most, group.count), subjects.length);
-  const byName = new Map(groups.flatMap(({ containers = [] }) => containers)
-    .map((container) => [`${container.name} ${container.host}`, container]));
-  const containers = [...byName.keys()].sort().slice(0, SUBJECTS_MAX).map((key) => byName.get(key)!);
-  return { kind, detail, subjects: subjects.slice(0, SUBJECTS_MAX), count,
-    ...(containers.length > 0 && { containers }), ...(missedTarget && { missedTarget }) };
+  const byName = new Map(
+    groups
+      .flatMap(({ containers = [] }) => containers)
+      .map((container) => [`${container.name} ${container.host}`, container]),
+  );
+  const containers = [...byName.keys()]
+    .sort()
+    .slice(0, SUBJECTS_MAX)
+    .map((key) => byName.get(key)!);
+  return {
+    kind,
+    detail,
+    subjects: subjects.slice(0, SUBJECTS_MAX),
+    count,
+    ...(containers.length > 0 && { containers }),
+    ...(missedTarget && { missedTarget }),
+  };
 }
 
 /** The caveats that say that a stand-in ran in one of these containers. */
 export function standInsOf(caveats: readonly CaveatGroup[], wanted: readonly ContainerOnHost[]): CaveatGroup[] {
-  return caveats.filter(({ kind, containers = [] }) => kind === 'stand-in'
-    && containers.some(({ host, name }) => wanted.some((each) => each.host === host && each.name === name)));
+  return caveats.filter(
+    ({ kind, containers = [] }) =>
+      kind === 'stand-in'
+      && containers.some(({ host, name }) => wanted.some((each) => each.host === host && each.name === name)),
+  );
 }
 
 /** One line, such as `a stand-in ran for mongo:7 (container db on host1)`, that names at most `most` subjects. */

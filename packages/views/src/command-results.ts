@@ -36,8 +36,12 @@ interface Body extends Omit<ApiAnswer, 'body'>, OutputChunk {
   readonly call: number;
   readonly line: string;
   readonly request: ApiRequest;
-  readonly body: { readonly Id?: string; readonly message?: string; readonly ExitCode?: number;
-    readonly StatusCode?: number } | null;
+  readonly body: {
+    readonly Id?: string;
+    readonly message?: string;
+    readonly ExitCode?: number;
+    readonly StatusCode?: number;
+  } | null;
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -54,7 +58,10 @@ export class CommandResults {
   private readonly turnNs: number;
 
   /** Of each command's output, about `outputLengthMax` characters are kept. */
-  constructor(lab: LabSpec, private readonly outputLengthMax = OUTPUT_LENGTH_MAX) {
+  constructor(
+    lab: LabSpec,
+    private readonly outputLengthMax = OUTPUT_LENGTH_MAX,
+  ) {
     this.turnNs = Underlay.of(lab).lookaheadNs + MICROSECOND;
   }
 
@@ -124,5 +131,14 @@ export class CommandResults {
   }
 }
 
-const newCommand = (line: string, at: SimTime, firstRequest: string): Command =>
-  ({ line, at, firstRequest, endedAt: undefined, unanswered: 0, exit: 0, stdout: '', stderr: '', answer: null });
+const newCommand = (line: string, at: SimTime, firstRequest: string): Command => ({
+  line,
+  at,
+  firstRequest,
+  endedAt: undefined,
+  unanswered: 0,
+  exit: 0,
+  stdout: '',
+  stderr: '',
+  answer: null,
+});

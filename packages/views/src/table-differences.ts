@@ -9,7 +9,10 @@ export function tableDifferences(fold: LabFold): ReadonlySet<string> {
   const hosts = fold.hosts();
   const lastOn = new Map<string, GossipTables>();
   hosts.forEach((host, index) => {
-    const { node, tables: { gossip } } = host;
+    const {
+      node,
+      tables: { gossip },
+    } = host;
     compareMembers(host, hosts[(index + 1) % hosts.length]!, kinds);
     for (const [network, { digest }] of gossip.networks) {
       if (!isOn(gossip, network, node)) continue;
@@ -42,8 +45,10 @@ function compareEntries(one: GossipTables, other: GossipTables, network: string,
     for (const { key, value, lamport, node, print } of one.networks.get(network)!.entries[table].values()) {
       const known = theirs.get(key);
       if (value === null || known?.print === print) continue;
-      const has = known === undefined ? 'nothing'
-        : `${known.value === null ? 'tombstone' : 'version'} ${Math.sign(known.lamport - lamport)}`;
+      const has =
+        known === undefined
+          ? 'nothing'
+          : `${known.value === null ? 'tombstone' : 'version'} ${Math.sign(known.lamport - lamport)}`;
       kinds.add(`${table} ${has}, owner ${stateOf(other, node)}/${isOn(other, network, node)}`);
     }
   }

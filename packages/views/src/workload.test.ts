@@ -1,13 +1,20 @@
 import { type ClientOperation, findNonLinearizable } from '@netreel/checkers';
 import { anomalyLines, loadOf } from './workload.js';
 
-const operation = (type: string, start: number, end: number, more: Partial<ClientOperation>): ClientOperation =>
-  ({ client: 1, type, start, end, outcome: 'ok', ...more });
+const operation = (type: string, start: number, end: number, more: Partial<ClientOperation>): ClientOperation => ({
+  client: 1,
+  type,
+  start,
+  end,
+  outcome: 'ok',
+  ...more,
+});
 
 it('an anomaly shows only the operations that contradict each other', () => {
-  const history = Array.from({ length: 300 }, (_, index) => index * 10)
-    .flatMap((at) => [operation('write', at, at + 1, { value: at }),
-      operation('read', at + 2, at + 3, { result: at === 2000 ? 1980 : at, target: 'n2' })]);
+  const history = Array.from({ length: 300 }, (_, index) => index * 10).flatMap((at) => [
+    operation('write', at, at + 1, { value: at }),
+    operation('read', at + 2, at + 3, { result: at === 2000 ? 1980 : at, target: 'n2' }),
+  ]);
   const anomaly = findNonLinearizable(history, 'register')!;
   expect(anomalyLines({ ...anomaly, faults: [{ text: 'a partition', from: 1985, until: 2010 }] }, String)).toEqual([
     '1980 – 1981  client 1  write 1980',
@@ -24,5 +31,8 @@ it('availability counts each round that a client waited in vain', () => {
     operation('read', 3000, 3001, { result: 1, phase: 'final' }),
   ];
   const { requests, sentAt } = loadOf({ data: 'register', name: '', keys: [], roundNs: 10, timeoutNs: 30, operations });
-  expect([requests, sentAt]).toEqual([[-1, 2, -1, -1], [0, 5, 10, 20]]);
+  expect([requests, sentAt]).toEqual([
+    [-1, 2, -1, -1],
+    [0, 5, 10, 20],
+  ]);
 });

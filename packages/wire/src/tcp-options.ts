@@ -9,7 +9,10 @@ const TCP_OPTION = { end: 0, nop: 1, mss: 2, windowScale: 3, sackPermitted: 4, s
 const OPTIONS_BYTES_MAX = 40;
 
 /** Bytes from `left` up to, but without, `right` have arrived. */
-export interface SackBlock { readonly left: number; readonly right: number }
+export interface SackBlock {
+  readonly left: number;
+  readonly right: number;
+}
 
 /** One option, as it stands in the header. */
 export type TcpOption =
@@ -66,13 +69,20 @@ export function tcpOptionBytes(options: readonly TcpOption[]): number {
 
 function optionLength(option: TcpOption): number {
   switch (option.kind) {
-    case 'nop': return 1;
-    case 'mss': return 4;
-    case 'windowScale': return 3;
-    case 'sackPermitted': return 2;
-    case 'sack': return 2 + 8 * option.blocks.length;
-    case 'timestamps': return 10;
-    case 'unknown': return 2 + option.data.length;
+    case 'nop':
+      return 1;
+    case 'mss':
+      return 4;
+    case 'windowScale':
+      return 3;
+    case 'sackPermitted':
+      return 2;
+    case 'sack':
+      return 2 + 8 * option.blocks.length;
+    case 'timestamps':
+      return 10;
+    case 'unknown':
+      return 2 + option.data.length;
   }
 }
 
@@ -91,9 +101,14 @@ function encodeOption(bytes: Uint8Array, at: number, option: TcpOption): number 
   bytes[at] = option.kind === 'unknown' ? option.number : TCP_OPTION[option.kind];
   bytes[at + 1] = optionLength(option);
   switch (option.kind) {
-    case 'mss': write16(bytes, at + 2, option.sizeBytes); break;
-    case 'windowScale': bytes[at + 2] = option.shift; break;
-    case 'sackPermitted': break;
+    case 'mss':
+      write16(bytes, at + 2, option.sizeBytes);
+      break;
+    case 'windowScale':
+      bytes[at + 2] = option.shift;
+      break;
+    case 'sackPermitted':
+      break;
     case 'sack':
       option.blocks.forEach(({ left, right }, place) => {
         write32(bytes, at + 2 + 8 * place, left);
@@ -104,7 +119,8 @@ function encodeOption(bytes: Uint8Array, at: number, option: TcpOption): number 
       write32(bytes, at + 2, option.value);
       write32(bytes, at + 6, option.echo);
       break;
-    case 'unknown': bytes.set(option.data, at + 2);
+    case 'unknown':
+      bytes.set(option.data, at + 2);
   }
   return at + optionLength(option);
 }
@@ -112,13 +128,19 @@ function encodeOption(bytes: Uint8Array, at: number, option: TcpOption): number 
 /** As tcpdump prints it. */
 export function formatTcpOption(option: TcpOption): string {
   switch (option.kind) {
-    case 'nop': return 'nop';
-    case 'mss': return `mss ${option.sizeBytes}`;
-    case 'windowScale': return `wscale ${option.shift}`;
-    case 'sackPermitted': return 'sackOK';
-    case 'sack': return `sack ${option.blocks.length} ` +
-      option.blocks.map(({ left, right }) => `{${left}:${right}}`).join('');
-    case 'timestamps': return `TS val ${option.value} ecr ${option.echo}`;
-    case 'unknown': return `unknown-${option.number}`;
+    case 'nop':
+      return 'nop';
+    case 'mss':
+      return `mss ${option.sizeBytes}`;
+    case 'windowScale':
+      return `wscale ${option.shift}`;
+    case 'sackPermitted':
+      return 'sackOK';
+    case 'sack':
+      return `sack ${option.blocks.length} ` + option.blocks.map(({ left, right }) => `{${left}:${right}}`).join('');
+    case 'timestamps':
+      return `TS val ${option.value} ecr ${option.echo}`;
+    case 'unknown':
+      return `unknown-${option.number}`;
   }
 }

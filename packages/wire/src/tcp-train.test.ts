@@ -7,11 +7,37 @@ import { TcpTrain, cutTrain } from './tcp-train.js';
 const addresses = { source: 0x0a000002, target: 0x0a000003 };
 
 function frameOf(payload: Uint8Array, sequence = 0xffff_fff0, flags: number = TCP_FLAG.ack | TCP_FLAG.psh): Uint8Array {
-  const tcp = encodeTcp({ sourcePort: 1, targetPort: 2, sequence, acknowledgment: 9, flags, window: 7, urgent: 0,
-    options: [{ kind: 'nop' }, { kind: 'nop' }, { kind: 'timestamps', value: 5, echo: 6 }], payload }, addresses);
-  return encodeEthernet({ target: 1, source: 2, type: 0x0800, payload: encodeIpv4({ tos: 0, identification: 0xffff,
-    dontFragment: true, moreFragments: false, fragmentOffset: 0, ttl: 64, protocol: 6, ...addresses,
-    options: new Uint8Array(0), payload: tcp }) });
+  const tcp = encodeTcp(
+    {
+      sourcePort: 1,
+      targetPort: 2,
+      sequence,
+      acknowledgment: 9,
+      flags,
+      window: 7,
+      urgent: 0,
+      options: [{ kind: 'nop' }, { kind: 'nop' }, { kind: 'timestamps', value: 5, echo: 6 }],
+      payload,
+    },
+    addresses,
+  );
+  return encodeEthernet({
+    target: 1,
+    source: 2,
+    type: 0x0800,
+    payload: encodeIpv4({
+      tos: 0,
+      identification: 0xffff,
+      dontFragment: true,
+      moreFragments: false,
+      fragmentOffset: 0,
+      ttl: 64,
+      protocol: 6,
+      ...addresses,
+      options: new Uint8Array(0),
+      payload: tcp,
+    }),
+  });
 }
 
 const payload = Uint8Array.from({ length: 5001 }, (_, at) => at % 251);

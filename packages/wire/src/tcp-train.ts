@@ -19,9 +19,14 @@ const LAST_FLAGS = TCP_FLAG.fin | TCP_FLAG.psh;
 
 /** How long the headers are of a frame that can be cut or joined; 0 for any other. */
 function headersOf(bytes: Uint8Array): number {
-  if (bytes.length < TRANSPORT + TCP.LENGTH || read16(bytes, ETHERNET.TYPE) !== ETHERTYPE.ipv4
-    || bytes[NETWORK] !== PLAIN_HEADER || bytes[NETWORK + IPV4.PROTOCOL] !== PROTOCOL.tcp
-    || (read16(bytes, NETWORK + IPV4.FRAGMENT) & ~IPV4_FRAGMENT.dontFragment) !== 0) return 0;
+  if (
+    bytes.length < TRANSPORT + TCP.LENGTH
+    || read16(bytes, ETHERNET.TYPE) !== ETHERTYPE.ipv4
+    || bytes[NETWORK] !== PLAIN_HEADER
+    || bytes[NETWORK + IPV4.PROTOCOL] !== PROTOCOL.tcp
+    || (read16(bytes, NETWORK + IPV4.FRAGMENT) & ~IPV4_FRAGMENT.dontFragment) !== 0
+  )
+    return 0;
   const headers = TRANSPORT + tcpHeaderBytes(bytes, TRANSPORT);
   return headers < TRANSPORT + TCP.LENGTH || headers > bytes.length ? 0 : headers;
 }
@@ -128,8 +133,12 @@ export class TcpTrain {
     if (this.count > 1) {
       write16(buffer, NETWORK + IPV4.TOTAL_LENGTH, end - NETWORK);
       sealIpv4Header(buffer, NETWORK);
-      const sum = pseudoHeaderSum(read32(buffer, NETWORK + IPV4.SOURCE), read32(buffer, NETWORK + IPV4.TARGET),
-        PROTOCOL.tcp, end - TRANSPORT);
+      const sum = pseudoHeaderSum(
+        read32(buffer, NETWORK + IPV4.SOURCE),
+        read32(buffer, NETWORK + IPV4.TARGET),
+        PROTOCOL.tcp,
+        end - TRANSPORT,
+      );
       const folded = (sum >>> 16) + (sum & 0xffff);
       write16(buffer, TRANSPORT + TCP.CHECKSUM, (folded >>> 16) + folded);
     }
@@ -155,8 +164,15 @@ export class TcpTrain {
   private append(frame: Uint8Array): boolean {
     const { buffer, headers, end, segment } = this;
     const sizeBytes = frame.length - headers;
-    if (this.isComplete || sizeBytes <= 0 || sizeBytes > segment || end + sizeBytes > buffer.length
-      || !this.continues(frame) || !isWhole(frame)) return false;
+    if (
+      this.isComplete
+      || sizeBytes <= 0
+      || sizeBytes > segment
+      || end + sizeBytes > buffer.length
+      || !this.continues(frame)
+      || !isWhole(frame)
+    )
+      return false;
     buffer.set(frame.subarray(headers), end);
     this.end = end + sizeBytes;
     const flags = frame[TRANSPORT + TCP.FLAGS]!;
@@ -170,17 +186,29 @@ export class TcpTrain {
   private continues(frame: Uint8Array): boolean {
     const { buffer, headers, end } = this;
     const next = read32(buffer, TRANSPORT + TCP.SEQUENCE) + end - headers;
-    if (read32(frame, TRANSPORT + TCP.SEQUENCE) !== next >>> 0
-      || (frame[TRANSPORT + TCP.FLAGS]! & ~LAST_FLAGS) !== buffer[TRANSPORT + TCP.FLAGS]) return false;
+    if (
+      read32(frame, TRANSPORT + TCP.SEQUENCE) !== next >>> 0
+      || (frame[TRANSPORT + TCP.FLAGS]! & ~LAST_FLAGS) !== buffer[TRANSPORT + TCP.FLAGS]
+    )
+      return false;
     for (let at = 0; at < headers; at++) if (frame[at] !== buffer[at] && !DIFFERS.has(at)) return false;
     return true;
   }
 }
 
 /** Places in the headers that may differ, or are compared by themselves. */
-const DIFFERS: ReadonlySet<number> = new Set([NETWORK + IPV4.TOTAL_LENGTH, NETWORK + IPV4.IDENTIFICATION,
-  NETWORK + IPV4.CHECKSUM, TRANSPORT + TCP.SEQUENCE, TRANSPORT + TCP.SEQUENCE + 2, TRANSPORT + TCP.CHECKSUM]
-  .flatMap((at) => [at, at + 1]).concat(TRANSPORT + TCP.FLAGS));
+const DIFFERS: ReadonlySet<number> = new Set(
+  [
+    NETWORK + IPV4.TOTAL_LENGTH,
+    NETWORK + IPV4.IDENTIFICATION,
+    NETWORK + IPV4.CHECKSUM,
+    TRANSPORT + TCP.SEQUENCE,
+    TRANSPORT + TCP.SEQUENCE + 2,
+    TRANSPORT + TCP.CHECKSUM,
+  ]
+    .flatMap((at) => [at, at + 1])
+    .concat(TRANSPORT + TCP.FLAGS),
+);
 
 /** Nothing but data, after which more may come. */
 function isMiddle(frame: Uint8Array): boolean {
@@ -189,8 +217,16 @@ function isMiddle(frame: Uint8Array): boolean {
 
 /** A damaged frame has to reach the stack that finds it out by itself. */
 function isWhole(frame: Uint8Array): boolean {
-  return headersOf(frame) > 0 && read16(frame, NETWORK + IPV4.TOTAL_LENGTH) === frame.length - NETWORK
+  return (
+    headersOf(frame) > 0
+    && read16(frame, NETWORK + IPV4.TOTAL_LENGTH) === frame.length - NETWORK
     && checkIpv4(frame, NETWORK, frame.length) === undefined
-    && tcpChecksum(frame, TRANSPORT, frame.length, read32(frame, NETWORK + IPV4.SOURCE),
-      read32(frame, NETWORK + IPV4.TARGET)) === 0;
+    && tcpChecksum(
+      frame,
+      TRANSPORT,
+      frame.length,
+      read32(frame, NETWORK + IPV4.SOURCE),
+      read32(frame, NETWORK + IPV4.TARGET),
+    ) === 0
+  );
 }

@@ -4,7 +4,10 @@ import { type HistoryRecord, type LabSpec, type SimTime, inCalendarOf } from '@n
 import type { Operator, Order } from './operator.js';
 
 export class DatedOperator implements Operator {
-  constructor(private readonly lab: LabSpec, private readonly operator: Operator) {}
+  constructor(
+    private readonly lab: LabSpec,
+    private readonly operator: Operator,
+  ) {}
 
   nextAt(): SimTime {
     return this.operator.nextAt();

@@ -16,7 +16,9 @@ it.each([1, 2, 7, 8, 100])('a planner of %i nodes knows the earliest, and all th
       due[node] = at;
     }
     const until = chance.below(110);
-    expect([planner.earliest(), planner.participants({ from: 0, until })])
-      .toEqual([Math.min(...due), [...due.keys()].filter((each) => due[each]! < until)]);
+    expect([planner.earliest(), planner.participants({ from: 0, until })]).toEqual([
+      Math.min(...due),
+      [...due.keys()].filter((each) => due[each]! < until),
+    ]);
   }
 });

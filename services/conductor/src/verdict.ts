@@ -9,13 +9,18 @@ import { UserError } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 import type { ScenarioOperator } from '@netreel/world';
 
-export async function storeVerdict({ journal, manifest, log }: ServiceContext, { scenario, results }: ScenarioOperator,
-  conducted: Conducted): Promise<Json> {
+export async function storeVerdict(
+  { journal, manifest, log }: ServiceContext,
+  { scenario, results }: ScenarioOperator,
+  conducted: Conducted,
+): Promise<Json> {
   // Tracing the causes of a failed check writes a seek cache.
   const home = mkdtempSync(join(tmpdir(), 'netreel-conductor-'));
   try {
-    const outcome = await concludeRun(pathsOf(home, { NETREEL_HOME: home }), journal, manifest, scenario, results,
-      { ...conducted, wallMs: Math.max(0, Date.now() - Date.parse(manifest.createdAt)) });
+    const outcome = await concludeRun(pathsOf(home, { NETREEL_HOME: home }), journal, manifest, scenario, results, {
+      ...conducted,
+      wallMs: Math.max(0, Date.now() - Date.parse(manifest.createdAt)),
+    });
     const { verdict, history, checks } = outcome;
     for (const { name, held, detail } of checks) if (!held) log.error({ check: name, detail }, 'check failed');
     log.info({ verdict, history }, 'the run is over');

@@ -10,7 +10,8 @@ import { CASES } from './cases.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const NETREEL = join(HERE, '..', '..', '..', 'netreel');
-const USAGE = 'usage: pnpm bench:bugs [--only BUG|GROUP,…] [--seeds N] [--first-seed N] [--runs N] [--correct] '
+const USAGE =
+  'usage: pnpm bench:bugs [--only BUG|GROUP,…] [--seeds N] [--first-seed N] [--runs N] [--correct] '
   + '[-- OPTIONS OF EXPLORE]';
 /** A search uses the seeds from its own on, so those of two searches must lie far apart. */
 const SEED_DISTANCE = 1_000_000;
@@ -21,8 +22,11 @@ function main() {
   const options = readOptions();
   const cases = options.correct ? correctVersions(options.cases) : options.cases;
   for (const each of cases) installPackages(dirname(join(HERE, each.file)));
-  const env = { ...process.env, NETREEL_FROM_ENGINE: 'none',
-    ...imageStore(cases.flatMap(({ images = [] }) => images)) };
+  const env = {
+    ...process.env,
+    NETREEL_FROM_ENGINE: 'none',
+    ...imageStore(cases.flatMap(({ images = [] }) => images)),
+  };
   // The command builds itself if need be, which must not count as the time of a search.
   execFileSync(NETREEL, ['--version'], { stdio: ['ignore', 'ignore', 'inherit'] });
   const rows = cases.map((each) => {
@@ -41,8 +45,16 @@ function main() {
 function readOptions() {
   try {
     const text = { type: 'string' };
-    const { values, positionals } = parseArgs({ allowPositionals: true, options: { 'only': { ...text, multiple: true },
-      'seeds': text, 'first-seed': text, 'runs': text, 'correct': { type: 'boolean', default: false } } });
+    const { values, positionals } = parseArgs({
+      allowPositionals: true,
+      options: {
+        'only': { ...text, multiple: true },
+        'seeds': text,
+        'first-seed': text,
+        'runs': text,
+        'correct': { type: 'boolean', default: false },
+      },
+    });
     const count = (name, otherwise) => {
       if (!/^[1-9]\d{0,5}$/.test(values[name] ?? '1')) throw new Error(`--${name} takes a number from 1 to 999999`);
       return Number(values[name] ?? otherwise);
@@ -52,9 +64,13 @@ function readOptions() {
     const unknown = only?.find((name) => !known.includes(name));
     if (unknown !== undefined) throw new Error(`no bug or group ${unknown}; there are ${known.join(', ')}`);
     const { correct } = values;
-    return { correct, runs: count('runs', correct ? 1000 : 200), forExplore: positionals,
+    return {
+      correct,
+      runs: count('runs', correct ? 1000 : 200),
+      forExplore: positionals,
       seeds: Array.from({ length: count('seeds', correct ? 1 : 4) }, (_, place) => count('first-seed', 1) + place),
-      cases: CASES.filter(({ name, group }) => only?.some((each) => each === name || each === group) ?? true) };
+      cases: CASES.filter(({ name, group }) => only?.some((each) => each === name || each === group) ?? true),
+    };
   } catch (error) {
     process.stderr.write(`${error.message}\n${USAGE}\n`);
     return process.exit(2);
@@ -63,23 +79,29 @@ function readOptions() {
 
 /** The bugs of one system have one correct version. */
 function correctVersions(cases) {
-  const nameOf = ({ file, shared = {} }) => [file.replace(/(\/scenario)?\.yaml$/, ''), ...Object.values(shared)]
-    .join(' on ');
+  const nameOf = ({ file, shared = {} }) =>
+    [file.replace(/(\/scenario)?\.yaml$/, ''), ...Object.values(shared)].join(' on ');
   const fixable = cases.filter(({ broken }) => broken !== undefined);
   return [...new Map(fixable.map((each) => [nameOf(each), { ...each, name: nameOf(each), broken: {} }])).values()];
 }
 
 function installPackages(folder) {
   if (!existsSync(join(folder, 'package-lock.json')) || existsSync(join(folder, 'node_modules'))) return;
-  execFileSync('npm', ['ci', '--ignore-scripts', '--omit=optional', '--no-audit', '--no-fund'],
-    { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  execFileSync('npm', ['ci', '--ignore-scripts', '--omit=optional', '--no-audit', '--no-fund'], {
+    cwd: folder,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
 }
 
 /** Makes the test images, and returns the variable that names a store which has them. */
 function imageStore(names) {
   if (names.length === 0) return {};
-  const layouts = execFileSync(process.execPath, [join(HERE, '../../support/images/make.mjs'), ...new Set(names)],
-    { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split('\n');
+  const layouts = execFileSync(process.execPath, [join(HERE, '../../support/images/make.mjs'), ...new Set(names)], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+    .trim()
+    .split('\n');
   const store = { NETREEL_IMAGE_STORE: join(dirname(layouts[0]), 'store') };
   for (const layout of layouts) execFileSync(NETREEL, ['image', 'load', layout], { env: { ...process.env, ...store } });
   return store;
@@ -89,45 +111,89 @@ function imageStore(names) {
 function search({ file, images = [], shared, broken }, seed, { runs, correct, forExplore }, env) {
   const from = (seed - 1) * SEED_DISTANCE + 1;
   const home = mkdtempSync(join(tmpdir(), 'netreel-bugs-'));
-  const words = ['explore', join(HERE, file), '--seed', from, '--runs', runs, '--json', '--no-record',
-    ...correct ? [] : ['--first'], ...images.flatMap((name) => ['--images', `test/${name}=real`]),
+  const words = [
+    'explore',
+    join(HERE, file),
+    '--seed',
+    from,
+    '--runs',
+    runs,
+    '--json',
+    '--no-record',
+    ...(correct ? [] : ['--first']),
+    ...images.flatMap((name) => ['--images', `test/${name}=real`]),
     ...Object.entries({ ...shared, ...broken }).flatMap(([name, value]) => ['--var', `${name}=${value}`]),
-    ...forExplore];
+    ...forExplore,
+  ];
   const started = performance.now();
-  const { stdout, stderr } = spawnSync(NETREEL, words.map(String),
-    { encoding: 'utf8', env: { ...env, NETREEL_HOME: home }, maxBuffer: 1 << 28 });
+  const { stdout, stderr } = spawnSync(NETREEL, words.map(String), {
+    encoding: 'utf8',
+    env: { ...env, NETREEL_HOME: home },
+    maxBuffer: 1 << 28,
+  });
   const seconds = Math.round((performance.now() - started) / 1000);
   rmSync(home, { recursive: true, force: true });
   const json = stdout.split('\n').findLast((line) => line.startsWith('{'));
   if (json === undefined) return { runs: 0, seconds, findings: [], error: stderr.trim().split('\n').at(-1) };
   const result = JSON.parse(json);
-  const findings = result.failures.map(({ check, detail, run, schedule }) => ({ check, detail, schedule,
-    runsUntilFound: Math.max(run - from + 1, 0), steps: schedule.filter((step) => !('seed' in step)).length }));
-  return { runs: result.runs, seconds, findings: findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check)),
-    error: findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))?.detail };
+  const findings = result.failures.map(({ check, detail, run, schedule }) => ({
+    check,
+    detail,
+    schedule,
+    runsUntilFound: Math.max(run - from + 1, 0),
+    steps: schedule.filter((step) => !('seed' in step)).length,
+  }));
+  return {
+    runs: result.runs,
+    seconds,
+    findings: findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check)),
+    error: findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))?.detail,
+  };
 }
 
 function brokenTable(rows) {
-  return table(['Bug', 'Seeds that found it', 'Runs until found', 'Steps after shrinking', 'Seconds', 'Found by'],
+  return table(
+    ['Bug', 'Seeds that found it', 'Runs until found', 'Steps after shrinking', 'Seconds', 'Found by'],
     rows.map(({ name, searches }) => {
       const firsts = searches.map(({ findings }) => findings[0]);
       const each = (field) => firsts.map((finding) => finding?.[field] ?? '-').join(', ');
-      return [name, `${firsts.filter(Boolean).length} of ${searches.length}`, each('runsUntilFound'), each('steps'),
-        searches.map(({ seconds }) => seconds).join(', '), checksOf(searches)];
-    }));
+      return [
+        name,
+        `${firsts.filter(Boolean).length} of ${searches.length}`,
+        each('runsUntilFound'),
+        each('steps'),
+        searches.map(({ seconds }) => seconds).join(', '),
+        checksOf(searches),
+      ];
+    }),
+  );
 }
 
 function correctTable(rows) {
-  return table(['Correct version', 'Runs', 'Findings', 'Seconds', 'Found by'], rows.map(({ name, searches }) => {
-    const sum = (valueOf) => searches.reduce((total, each) => total + valueOf(each), 0);
-    return [name, sum(({ runs }) => runs), sum(({ findings }) => findings.length), sum(({ seconds }) => seconds),
-      checksOf(searches)];
-  }));
+  return table(
+    ['Correct version', 'Runs', 'Findings', 'Seconds', 'Found by'],
+    rows.map(({ name, searches }) => {
+      const sum = (valueOf) => searches.reduce((total, each) => total + valueOf(each), 0);
+      return [
+        name,
+        sum(({ runs }) => runs),
+        sum(({ findings }) => findings.length),
+        sum(({ seconds }) => seconds),
+        checksOf(searches),
+      ];
+    }),
+  );
 }
 
 function checksOf(searches) {
-  return [...new Set(searches.flatMap(({ findings, error }) =>
-    [...findings.map(({ check }) => check), ...error === undefined ? [] : [`error: ${error}`]]))].join('; ');
+  return [
+    ...new Set(
+      searches.flatMap(({ findings, error }) => [
+        ...findings.map(({ check }) => check),
+        ...(error === undefined ? [] : [`error: ${error}`]),
+      ]),
+    ),
+  ].join('; ');
 }
 
 function table(head, rows) {

@@ -24,7 +24,7 @@ export const variants = Object.keys(CASES);
 export const notes = {
   '10,000,000 records': 'the history of the seek bench; open: from a new server to the timeline and the last events',
   '1,000 hosts': 'at 1440 x 900 without a GPU, while containers start, ping and lose packets; CPU: of a frame at 60 Hz',
-  fork: 'a swarm after an hour of 3 requests a second; fork: from the click until the new run can be shown',
+  'fork': 'a swarm after an hour of 3 requests a second; fork: from the click until the new run can be shown',
 };
 
 const scenario = (hosts) => `name: large
@@ -49,8 +49,11 @@ steps:
   - wait: ${seconds}s
 `;
 
-const netreel = ({ home }, ...words) => execFileSync(join(ROOT, 'netreel'), words,
-  { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'ignore', 'inherit'] });
+const netreel = ({ home }, ...words) =>
+  execFileSync(join(ROOT, 'netreel'), words, {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
 
 function record(paths, text) {
   writeFileSync(join(paths.home, 'bench.yaml'), text);
@@ -58,16 +61,23 @@ function record(paths, text) {
 }
 
 async function withServer(paths, work) {
-  const server = await ConsoleServer.start({ paths, journal: fileJournal(paths.runs), choice: {},
-    address: { host: '127.0.0.1', port: 0 }, report: console.error });
+  const server = await ConsoleServer.start({
+    paths,
+    journal: fileJournal(paths.runs),
+    choice: {},
+    address: { host: '127.0.0.1', port: 0 },
+    report: console.error,
+  });
   const url = new URL(server.addressFor());
   return work(getterOf(url), url).finally(() => server.close());
 }
 
 /** The command's own server: only the build that wrote an index reads it. */
 async function withCommand({ home }, work) {
-  const server = spawn(join(ROOT, 'netreel'), ['console'],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(join(ROOT, 'netreel'), ['console'], {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const url = new URL(String(await once(server.stdout, 'data')).trim());
   return work(getterOf(url), url).finally(() => {
     server.kill();
@@ -77,8 +87,10 @@ async function withCommand({ home }, work) {
 
 function getterOf(url) {
   return async (path, body) => {
-    const response = await fetch(`${url.origin}/api/${path}`, { headers: { 'x-netreel-token': url.hash.slice(1) },
-      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) });
+    const response = await fetch(`${url.origin}/api/${path}`, {
+      headers: { 'x-netreel-token': url.hash.slice(1) },
+      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
+    });
     if (!response.ok) throw new Error(await response.text());
     return response.json();
   };
@@ -99,11 +111,19 @@ async function openLongRun(paths, quick) {
   });
   const end = churnAt(count, EVENTS_A_COMMIT);
   return withServer(paths, async (get) => {
-    const open = await measureAsync(() => Promise.all(['runs', `runs/${name}/density`,
-      `runs/${name}/events?at=${end}&kinds=neighbour`].map((path) => get(path))));
+    const open = await measureAsync(() =>
+      Promise.all(
+        ['runs', `runs/${name}/density`, `runs/${name}/events?at=${end}&kinds=neighbour`].map((path) => get(path)),
+      ),
+    );
     const table = await measureAsync(() => get(`runs/${name}/table?at=${end / 3}&host=host1&name=neighbours`));
-    return { openMs: open.wallUs / 1000, openCpuMs: open.cpuUs / 1000, tableCpuMs: table.cpuUs / 1000,
-      indexedPerCpuSecond: count / indexing.cpuUs * 1e6, indexBytes: folderBytes(paths.seek) };
+    return {
+      openMs: open.wallUs / 1000,
+      openCpuMs: open.cpuUs / 1000,
+      tableCpuMs: table.cpuUs / 1000,
+      indexedPerCpuSecond: (count / indexing.cpuUs) * 1e6,
+      indexBytes: folderBytes(paths.seek),
+    };
   });
 }
 
@@ -121,7 +141,9 @@ async function fork(paths, quick) {
   const cold = await measureAsync(() => netreel(paths, 'fork', 'last', '--at', `${seconds}s`, '--live', '--detach'));
   netreel(paths, 'down');
   return withCommand(paths, async (get, url) => {
-    const { runs: [{ run: name }] } = await get('runs');
+    const {
+      runs: [{ run: name }],
+    } = await get('runs');
     const socket = new WebSocket(`ws://${url.host}/standby/${name}`, ['netreel', url.hash.slice(1)]);
     await once(socket, 'open');
     socket.send(JSON.stringify({ at: seconds * 1e9, isMoving: false }));
@@ -134,13 +156,17 @@ async function fork(paths, quick) {
       netreel(paths, 'down');
       return wallUs / 1000;
     };
-    return { commandMs: cold.wallUs / 1000, forkMs: await forkAt(seconds),
-      tenSecondsBackMs: await forkAt(seconds - 10) };
+    return {
+      commandMs: cold.wallUs / 1000,
+      forkMs: await forkAt(seconds),
+      tenSecondsBackMs: await forkAt(seconds - 10),
+    };
   });
 }
 
 export async function run(variant, { quick }) {
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
-  return CASES[variant](pathsOf(ROOT, { NETREEL_HOME: home }), quick)
-    .finally(() => rmSync(home, { recursive: true, force: true }));
+  return CASES[variant](pathsOf(ROOT, { NETREEL_HOME: home }), quick).finally(() =>
+    rmSync(home, { recursive: true, force: true }),
+  );
 }

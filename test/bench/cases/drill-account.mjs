@@ -12,10 +12,9 @@ const { NETREEL_BENCH_BASELINE: BASELINE, NETREEL_BENCH_PROJECT: PROJECT } = pro
 
 export const variants = ['stack', 'twenty services', 'project'];
 export const notes = {
-  stack: 'examples/stack as imitations, on one worker',
-  'twenty services':
-    'an imitated nginx that balances over 19 others, beside one with a single server',
-  project: 'the Compose project in NETREEL_BENCH_PROJECT, with the images of NETREEL_IMAGE_STORE',
+  'stack': 'examples/stack as imitations, on one worker',
+  'twenty services': 'an imitated nginx that balances over 19 others, beside one with a single server',
+  'project': 'the Compose project in NETREEL_BENCH_PROJECT, with the images of NETREEL_IMAGE_STORE',
 };
 export const needs = { limitMs: 3_600_000 };
 
@@ -25,14 +24,10 @@ export function run(variant, { quick }) {
     const [two, twenty] = [2, 20].map((count) => drill(ROOT, services(count), IMITATED, cells));
     return { ...twenty, timesTwoServices: twenty.cpuS / two.cpuS };
   }
-  const [source, images] =
-    variant === 'stack' ? [join(ROOT, 'examples/stack'), IMITATED] : [PROJECT, []];
+  const [source, images] = variant === 'stack' ? [join(ROOT, 'examples/stack'), IMITATED] : [PROJECT, []];
   if (source === undefined) return { skipped: 'NETREEL_BENCH_PROJECT is not set' };
   const copy = (folder) =>
-    cpSync(source, folder, {
-      recursive: true,
-      filter: (path) => !/\/(netreel\.yaml|\.netreel)$/.test(path),
-    });
+    cpSync(source, folder, { recursive: true, filter: (path) => !/\/(netreel\.yaml|\.netreel)$/.test(path) });
   const own = drill(ROOT, copy, images, [...cells, '--profile']);
   if (BASELINE === undefined) return own;
   const baselineCpuS = drill(BASELINE, copy, images, cells).cpuS;
@@ -79,16 +74,10 @@ function drill(root, fill, initWords, words) {
     fill(cwd);
     netreel('init', ...initWords);
     const sinceUs = familyCpuUs();
-    const { cells, profile = [] } = JSON.parse(
-      netreel('drill', '--parallel', '1', '--json', ...words),
-    );
+    const { cells, profile = [] } = JSON.parse(netreel('drill', '--parallel', '1', '--json', ...words));
     const allMs = profile.reduce((sum, { busyMs }) => sum + busyMs, 0);
     const shares = profile.map(({ part, busyMs }) => [`${part} %`, (100 * busyMs) / allMs]);
-    return {
-      cpuS: (familyCpuUs() - sinceUs) / 1e6,
-      cells: cells.length,
-      ...Object.fromEntries(shares),
-    };
+    return { cpuS: (familyCpuUs() - sinceUs) / 1e6, cells: cells.length, ...Object.fromEntries(shares) };
   } finally {
     rmSync(cwd, { recursive: true });
   }

@@ -12,7 +12,8 @@ const PROJECT = fileURLToPath(new URL('../lab/five-services', import.meta.url));
 
 export const variants = ['five services', 'everything', 'stack', 'real stack'];
 export const notes = {
-  'five services': 'test/bench/lab/five-services on all cores: real nginx, Node.js, Python, Redis and PostgreSQL under '
+  'five services':
+    'test/bench/lab/five-services on all cores: real nginx, Node.js, Python, Redis and PostgreSQL under '
     + 'six faults each, five requests a second',
   'everything': 'the same with the keys that init writes: all faults, their variants and the remedies',
   'stack': 'six services on a swarm of five nodes, as imitations, with all faults',
@@ -29,10 +30,17 @@ export async function run(variant, { quick }) {
     const scenario = join(folder, 'five-services', variant.endsWith('stack') ? 'swarm.yaml' : 'netreel.yaml');
     cpSync(PROJECT, dirname(scenario), { recursive: true });
     if (variant === 'everything') appendFileSync(scenario, 'start-times: {}\ndrill: {}\n');
-    const words = ['drill', scenario, ...(quick ? ['--fault', 'kill', '--service', 'proxy'] : []),
-      ...(variant === 'real stack' ? ['--images', 'real'] : [])];
-    return besideBaseline(words, ({ cells }) => ({ cells: cells.length }),
-      { NETREEL_REGISTRIES: 'none', NETREEL_FROM_ENGINE: 'none', REPOSITORY: variant === 'stack' ? '' : 'test/' });
+    const words = [
+      'drill',
+      scenario,
+      ...(quick ? ['--fault', 'kill', '--service', 'proxy'] : []),
+      ...(variant === 'real stack' ? ['--images', 'real'] : []),
+    ];
+    return besideBaseline(words, ({ cells }) => ({ cells: cells.length }), {
+      NETREEL_REGISTRIES: 'none',
+      NETREEL_FROM_ENGINE: 'none',
+      REPOSITORY: variant === 'stack' ? '' : 'test/',
+    });
   } finally {
     rmSync(folder, { recursive: true });
   }

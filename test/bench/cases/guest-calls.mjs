@@ -23,8 +23,8 @@ export function run(variant, { quick }) {
     const obstacle = whyGuestsCannotRun();
     if (obstacle !== undefined) return { skipped: obstacle.cause };
     if (spawnSync('gcc', ['-O2', '-static', '-o', binary, SOURCE]).status !== 0) return { skipped: 'needs gcc' };
-    const makeCalls = variant === 'supervisor' ? inLab(binary)
-      : (calls) => spawnSync(binary, ['trace', String(calls)]).status;
+    const makeCalls =
+      variant === 'supervisor' ? inLab(binary) : (calls) => spawnSync(binary, ['trace', String(calls)]).status;
     makeCalls(count / 5);
     const before = familyCpuUs();
     if (makeCalls(count) !== 0) throw new Error('the program failed');

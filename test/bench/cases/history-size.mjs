@@ -9,15 +9,20 @@ export const notes = { [variants[0]]: '2,000 times `docker run --rm` of one ping
 
 export function run(_variant, { quick }) {
   const count = quick ? 100 : 2_000;
-  const pings = Array.from({ length: count }, (_, index) =>
-    `  - host${1 + index % 3}: docker run --rm --network ov busybox ping -c 1 web`);
-  const scenario = readScenario('short', `name: short
+  const pings = Array.from(
+    { length: count },
+    (_, index) => `  - host${1 + (index % 3)}: docker run --rm --network ov busybox ping -c 1 web`,
+  );
+  const scenario = readScenario(
+    'short',
+    `name: short
 hosts: [host1, host2, host3]
 steps:
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -d --name web --network ov nginx
 ${pings.join('\n')}
-`);
+`,
+  );
   return withReel(scenario.lab, async (journal, name, sizeBytes) => {
     const { ending, records } = await runEmbedded(scenario, name, journal, () => undefined);
     if (ending !== 'done') throw new Error(`the run ended as ${ending}`);

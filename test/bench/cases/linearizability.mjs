@@ -11,8 +11,12 @@ const SHAPES = {
 };
 
 export const variants = Object.keys(SHAPES);
-export const notes = Object.fromEntries(variants.map((variant) =>
-  [variant, '50,000 operations; all clients overlap in each round, and 5 % of the writes stay unanswered']));
+export const notes = Object.fromEntries(
+  variants.map((variant) => [
+    variant,
+    '50,000 operations; all clients overlap in each round, and 5 % of the writes stay unanswered',
+  ]),
+);
 
 export function run(variant, { quick }) {
   const { clients, isStale } = SHAPES[variant];
@@ -32,8 +36,11 @@ function historyOf(clients, length) {
   let state = null;
   return Array.from({ length }, (_, index) => {
     const round = 1000 * Math.floor(index / clients);
-    const operation = { client: 1 + index % clients, start: round + draws.below(400),
-      end: round + 500 + draws.below(400) };
+    const operation = {
+      client: 1 + (index % clients),
+      start: round + draws.below(400),
+      end: round + 500 + draws.below(400),
+    };
     if (draws.chance(1, 2)) return { ...operation, type: 'read', result: state, outcome: 'ok' };
     const outcome = draws.chance(1, 20) ? 'unknown' : 'ok';
     if (outcome === 'ok' || draws.chance(1, 2)) state = index;

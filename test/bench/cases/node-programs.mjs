@@ -31,22 +31,27 @@ const WORKS = {
 };
 export const variants = Object.keys(WORKS);
 export const notes = {
-  'plain server': 'a container in which http.createServer listens: CPU time of the first one in a process, and of '
+  'plain server':
+    'a container in which http.createServer listens: CPU time of the first one in a process, and of '
     + 'each further one with the heap that it keeps',
   'express': 'the same with express and the 65 packages that it needs',
-  'a request': 'one after the other. nodeUs: node asks node; realUs: the same programs in real Node.js over '
+  'a request':
+    'one after the other. nodeUs: node asks node; realUs: the same programs in real Node.js over '
     + 'loopback; loadNginxUs: the built-in load asks the built-in nginx, with a connection each; loadNodeUs: '
     + 'load asks node. The four take turns, and each turn starts a new client',
   'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
-  'appended lines': '100,000 lines to a log, with a write for each. nodeMs: in a container, with its start; realMs: '
+  'appended lines':
+    '100,000 lines to a log, with a write for each. nodeMs: in a container, with its start; realMs: '
     + 'the same code in real Node.js, in the temporary folder',
-  'shared packages': 'node_modules of test/full/node-packages, 220 MB in 36,000 entries: read for the first time, and '
+  'shared packages':
+    'node_modules of test/full/node-packages, 220 MB in 36,000 entries: read for the first time, and '
     + 'found unchanged',
   '100 idle servers': 'an hour in which nobody asks them anything; againMs: the next hour',
-  '100 idle services': 'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '
+  '100 idle services':
+    'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '
     + '5 s, and looks after a pool every second',
-  'PostgreSQL': 'until it takes connections: the first one in a process, and a further one; then INSERTs of one '
-    + 'session',
+  'PostgreSQL':
+    'until it takes connections: the first one in a process, and a further one; then INSERTs of one ' + 'session',
 };
 
 const cpuMs = async (work) => (await measureAsync(work)).cpuUs / 1000;
@@ -54,15 +59,20 @@ const cpuMs = async (work) => (await measureAsync(work)).cpuUs / 1000;
 /** A host with a network and the images; `run` types a line there, `node` starts a program. */
 async function open(...images) {
   cpSync(PROGRAMS, INSTALLED, { recursive: true });
-  const { status, stderr } = spawnSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error'],
-    { cwd: INSTALLED, encoding: 'utf8' });
+  const { status, stderr } = spawnSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error'], {
+    cwd: INSTALLED,
+    encoding: 'utf8',
+  });
   if (status !== 0) throw new Error(`npm install ended with ${status}: ${stderr}`);
   const lab = await startLab({ share: { [INSTALLED]: '/programs' } });
   const run = (line) => lab.hosts[0].run(line);
   await run('docker network create net');
   for (const image of images) await run(`docker pull ${image}`);
-  return { lab, run,
-    node: (options, words) => run(`docker run --network net -v /programs:/app ${options} node:20 node /app/${words}`) };
+  return {
+    lab,
+    run,
+    node: (options, words) => run(`docker run --network net -v /programs:/app ${options} node:20 node /app/${words}`),
+  };
 }
 
 function heapMb() {
@@ -77,9 +87,10 @@ async function starts(file, count) {
   const firstMs = await cpuMs(() => node('-d --name first', file));
   await node('-d --name second', file);
   const before = heapMb();
-  const furtherMs = await cpuMs(async () => {
-    for (let each = 0; each < count; each++) await node(`-d --name web${each}`, file);
-  }) / count;
+  const furtherMs =
+    (await cpuMs(async () => {
+      for (let each = 0; each < count; each++) await node(`-d --name web${each}`, file);
+    })) / count;
   const heapMbEach = (heapMb() - before) / count;
   await lab.end();
   return { firstMs, furtherMs, heapMbEach };
@@ -141,16 +152,20 @@ async function idle(file, count, seconds) {
 
 async function database(count) {
   const { lab, run } = await open('postgres:16');
-  const started = (name) => cpuMs(async () => {
-    await run(`docker run -d --name ${name} --network net -e POSTGRES_PASSWORD=secret postgres:16`);
-    await lab.eventually(() => run(`docker exec ${name} pg_isready`), { within: '1m' });
-  });
+  const started = (name) =>
+    cpuMs(async () => {
+      await run(`docker run -d --name ${name} --network net -e POSTGRES_PASSWORD=secret postgres:16`);
+      await lab.eventually(() => run(`docker exec ${name} pg_isready`), { within: '1m' });
+    });
   const firstMs = await started('first');
   const furtherMs = await started('second');
-  const insert = (times) => run(`docker exec first psql -U postgres -qc 'CREATE TABLE IF NOT EXISTS t (n int)' `
-    + '-c "INSERT INTO t VALUES (1)" '.repeat(times));
+  const insert = (times) =>
+    run(
+      `docker exec first psql -U postgres -qc 'CREATE TABLE IF NOT EXISTS t (n int)' `
+        + '-c "INSERT INTO t VALUES (1)" '.repeat(times),
+    );
   await insert(count);
-  const queryUs = await cpuMs(() => insert(count)) * 1000 / count;
+  const queryUs = ((await cpuMs(() => insert(count))) * 1000) / count;
   await lab.end();
   return { firstMs, furtherMs, queryUs };
 }

@@ -19,12 +19,16 @@ const NOBODY = 65_534;
 const MEMBERS = [1, 2, 3];
 const MEMBER_NAMES = MEMBERS.map((member) => `etcd${member}`);
 const RUN = 'docker run -d --network net';
-const PAGE = 'exec 3<>/dev/tcp/localhost/80 && '
-  + 'printf "GET /wp-admin/install.php HTTP/1.0\\r\\nHost: web\\r\\n\\r\\n" >&3';
+const PAGE =
+  'exec 3<>/dev/tcp/localhost/80 && ' + 'printf "GET /wp-admin/install.php HTTP/1.0\\r\\nHost: web\\r\\n\\r\\n" >&3';
 const retried = (line) => `for try in $(seq 120); do ${line} && exit; sleep 1; done; exit 1`;
-const WORDPRESS = ['docker network create net', `${RUN} --name db test/mariadb`,
-  retried('docker exec db mariadb -h db -e "create database wordpress"'), `${RUN} --name web test/wordpress`,
-  retried(`docker exec web bash -c '${PAGE} && grep -c Installation <&3'`)];
+const WORDPRESS = [
+  'docker network create net',
+  `${RUN} --name db test/mariadb`,
+  retried('docker exec db mariadb -h db -e "create database wordpress"'),
+  `${RUN} --name web test/wordpress`,
+  retried(`docker exec web bash -c '${PAGE} && grep -c Installation <&3'`),
+];
 
 const WORKS = {
   'initdb': { images: ['postgres'], work: initdb },
@@ -36,11 +40,14 @@ const WORKS = {
 };
 export const variants = Object.keys(WORKS);
 export const notes = {
-  'initdb': 'CPU time of supervisor and guests: the first one in a process, and further ones; nativeMs: Debian\'s own '
+  'initdb':
+    "CPU time of supervisor and guests: the first one in a process, and further ones; nativeMs: Debian's own "
     + 'initdb on a tmpfs',
-  'idle etcd': 'CPU time of a minute of three members on an overlay: the first minute, and the third; dockerMs: the '
+  'idle etcd':
+    'CPU time of a minute of three members on an overlay: the first minute, and the third; dockerMs: the '
     + 'same members on a bridge of the engine that NETREEL_BENCH_DOCKER names',
-  'failover': 'wall time of five minutes in which three etcd members are killed in turn and take a write each time; '
+  'failover':
+    'wall time of five minutes in which three etcd members are killed in turn and take a write each time; '
     + 'dockerMs: the same commands on the engine that NETREEL_BENCH_DOCKER names, which must have test/etcd',
   'wordpress': 'CPU time of netreel run until WordPress answers from a new MariaDB; dockerMs: of the containers alone',
   'large file': 'peak resident memory of netreel run, while a container writes 500 MB of random bytes',
@@ -60,7 +67,9 @@ export async function useImages(...names) {
   process.env.NETREEL_REGISTRIES = 'none';
   process.env.NETREEL_FROM_ENGINE = 'none';
   if (process.env.NETREEL_IMAGE_STORE !== undefined) return;
-  const folders = execFileSync(process.execPath, [MAKE, ...names], { encoding: 'utf8' }).trim().split('\n');
+  const folders = execFileSync(process.execPath, [MAKE, ...names], { encoding: 'utf8' })
+    .trim()
+    .split('\n');
   const store = new ImageStore(join(dirname(folders[0]), 'store'));
   for (const folder of folders) await loadPath(store, folder);
   process.env.NETREEL_IMAGE_STORE = store.folder;
@@ -82,16 +91,22 @@ async function initdb({ quick }) {
     if (existsSync(INITDB)) native.push(await cpuMs(nativeInitdb));
   }
   await lab.end();
-  return { firstMs: inLab[0], furtherMs: spread(inLab.slice(1)).median,
-    ...native.length === 0 ? {} : { nativeMs: spread(native).median } };
+  return {
+    firstMs: inLab[0],
+    furtherMs: spread(inLab.slice(1)).median,
+    ...(native.length === 0 ? {} : { nativeMs: spread(native).median }),
+  };
 }
 
 function nativeInitdb() {
   const folder = mkdtempSync('/dev/shm/netreel-bench-');
   chmodSync(folder, 0o777);
   // It refuses to run as root.
-  const { status } = spawnSync(INITDB, ['--auth=trust', 'data'],
-    { cwd: folder, env: { TZ: 'UTC', LANG: 'C.UTF-8' }, ...process.getuid() === 0 ? { uid: NOBODY } : {} });
+  const { status } = spawnSync(INITDB, ['--auth=trust', 'data'], {
+    cwd: folder,
+    env: { TZ: 'UTC', LANG: 'C.UTF-8' },
+    ...(process.getuid() === 0 ? { uid: NOBODY } : {}),
+  });
   rmSync(folder, { recursive: true });
   if (status !== 0) throw new Error(`initdb ended with ${status}`);
 }
@@ -101,14 +116,18 @@ async function startEtcd(type) {
   const cluster = MEMBERS.map((member) => `etcd${member}=http://etcd${member}:2380`).join();
   for (const member of MEMBERS) {
     const name = `etcd${member}`;
-    await type(member, `${RUN} --name ${name} test/etcd etcd --name ${name} `
-      + `--initial-cluster ${cluster} --listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379 `
-      + `--initial-advertise-peer-urls http://${name}:2380 --advertise-client-urls http://${name}:2379`);
+    await type(
+      member,
+      `${RUN} --name ${name} test/etcd etcd --name ${name} `
+        + `--initial-cluster ${cluster} --listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379 `
+        + `--initial-advertise-peer-urls http://${name}:2380 --advertise-client-urls http://${name}:2379`,
+    );
   }
   await type(1, putAt(1, 'first'));
 }
 
-const putAt = (member, value) => 'for try in 1 2 3 4 5 6 7 8 9; do '
+const putAt = (member, value) =>
+  'for try in 1 2 3 4 5 6 7 8 9; do '
   + `docker exec etcd${member} etcdctl put owner ${value} && break; sleep 1; done; `
   + `docker exec etcd${member} etcdctl get owner | grep ${value}`;
 
@@ -116,16 +135,20 @@ async function idleEtcd(seconds) {
   const lab = await startLab({ hosts: 3, images: 'real' });
   await lab.hosts[0].run('docker network create -d overlay --attachable net');
   await startEtcd((member, line) => lab.hosts[member - 1].run(line));
-  const minute = async () => (await cpuMs(() => lab.wait(seconds * 1000))) * 60 / seconds;
+  const minute = async () => ((await cpuMs(() => lab.wait(seconds * 1000))) * 60) / seconds;
   const [firstMs, , thirdMs] = [await minute(), await minute(), await minute()];
   await lab.end();
-  return { firstMs, thirdMs, ...await onEngine(['etcd'], MEMBER_NAMES, async (engine) => {
-    await engine.type('docker network create net');
-    await startEtcd((_, line) => engine.type(line));
-    const before = await engine.cpuMs(MEMBER_NAMES);
-    await sleep(seconds * 1000);
-    return (await engine.cpuMs(MEMBER_NAMES) - before) * 60 / seconds;
-  }) };
+  return {
+    firstMs,
+    thirdMs,
+    ...(await onEngine(['etcd'], MEMBER_NAMES, async (engine) => {
+      await engine.type('docker network create net');
+      await startEtcd((_, line) => engine.type(line));
+      const before = await engine.cpuMs(MEMBER_NAMES);
+      await sleep(seconds * 1000);
+      return (((await engine.cpuMs(MEMBER_NAMES)) - before) * 60) / seconds;
+    })),
+  };
 }
 
 /** Measures on the real engine, if there is one, and removes the containers `names`. It never pulls an image. */
@@ -142,17 +165,22 @@ async function onEngine(images, names, work) {
 
 async function wordpress() {
   const labMs = await cpuMs(() => runLines(WORDPRESS));
-  return { labMs, ...await onEngine(['mariadb', 'wordpress'], ['db', 'web'], async (engine) => {
-    for (const line of WORDPRESS) await engine.type(line);
-    return engine.cpuMs(['db', 'web']);
-  }) };
+  return {
+    labMs,
+    ...(await onEngine(['mariadb', 'wordpress'], ['db', 'web'], async (engine) => {
+      for (const line of WORDPRESS) await engine.type(line);
+      return engine.cpuMs(['db', 'web']);
+    })),
+  };
 }
 
 const largeFile = (megabytes) =>
   runLines([`docker run test/busybox dd if=/dev/urandom of=/large bs=1000000 count=${megabytes}`]);
 
-const explore = (count) => besideBaseline(['explore', join(ROOT, 'test/bench/lab/etcd.yaml'), '--runs', String(count)],
-  ({ runs }) => ({ runs }));
+const explore = (count) =>
+  besideBaseline(['explore', join(ROOT, 'test/bench/lab/etcd.yaml'), '--runs', String(count)], ({ runs }) => ({
+    runs,
+  }));
 
 /** `netreel run` of these commands on one host. */
 function runLines(lines) {
@@ -160,31 +188,44 @@ function runLines(lines) {
   try {
     const steps = lines.map((line) => ({ host1: line }));
     writeFileSync(join(home, 'lab.yaml'), JSON.stringify({ hosts: 1, images: 'real', began: '2026-01-01', steps }));
-    writeFileSync(join(home, 'peak.cjs'),
-      'process.on("exit", () => require("fs").writeFileSync("peak", String(process.resourceUsage().maxRSS)));');
-    execFileSync(join(ROOT, 'netreel'), ['run', 'lab.yaml'],
-      { cwd: home, env: { ...process.env, NETREEL_HOME: home, NODE_OPTIONS: '--require ./peak.cjs' } });
-    return { peakMb: readFileSync(join(home, 'peak'), 'utf8') * 1024 / 1e6 };
+    writeFileSync(
+      join(home, 'peak.cjs'),
+      'process.on("exit", () => require("fs").writeFileSync("peak", String(process.resourceUsage().maxRSS)));',
+    );
+    execFileSync(join(ROOT, 'netreel'), ['run', 'lab.yaml'], {
+      cwd: home,
+      env: { ...process.env, NETREEL_HOME: home, NODE_OPTIONS: '--require ./peak.cjs' },
+    });
+    return { peakMb: (readFileSync(join(home, 'peak'), 'utf8') * 1024) / 1e6 };
   } finally {
     rmSync(home, { recursive: true });
   }
 }
 
 async function failover(seconds) {
-  const { wallUs, result: labCpuMs } = await measureAsync(() => cpuMs(async () => {
-    const lab = await startLab({ images: 'real' });
-    await killInTurn(seconds, (line) => lab.hosts[0].run(line));
-    await lab.end();
-  }));
-  return { labMs: wallUs / 1000, labCpuMs, ...await onEngine(['etcd'], MEMBER_NAMES,
-    async ({ type }) => (await measureAsync(() => killInTurn(seconds, type))).wallUs / 1000) };
+  const { wallUs, result: labCpuMs } = await measureAsync(() =>
+    cpuMs(async () => {
+      const lab = await startLab({ images: 'real' });
+      await killInTurn(seconds, (line) => lab.hosts[0].run(line));
+      await lab.end();
+    }),
+  );
+  return {
+    labMs: wallUs / 1000,
+    labCpuMs,
+    ...(await onEngine(
+      ['etcd'],
+      MEMBER_NAMES,
+      async ({ type }) => (await measureAsync(() => killInTurn(seconds, type))).wallUs / 1000,
+    )),
+  };
 }
 
 async function killInTurn(seconds, type) {
   await type('docker network create net');
   await startEtcd((_, line) => type(line));
   for (const member of MEMBERS) {
-    await type(`docker kill etcd${member}; ${putAt(member % 3 + 1, `without${member}`)}`);
+    await type(`docker kill etcd${member}; ${putAt((member % 3) + 1, `without${member}`)}`);
     await type(`sleep ${seconds / 6}; docker start etcd${member}; sleep ${seconds / 6}`);
     await type(`docker exec etcd${member} etcdctl get owner | grep without${member}`);
   }

@@ -45,20 +45,36 @@ async function simulated(env, children) {
   };
   call('up', '--detach');
   call('docker', 'host1', 'network', 'create', 'net');
-  const server = spawn(NETREEL, ['attach', 'net', '--name', 'server', '--', process.execPath, PEER, 'server'],
-    { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(NETREEL, ['attach', 'net', '--name', 'server', '--', process.execPath, PEER, 'server'], {
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   children.push(server);
   await new Promise((resolve, reject) => {
     server.stdout.once('data', resolve);
     server.once('exit', () => reject(new Error('the attached server ended')));
   });
   const { pid } = JSON.parse(readFileSync(join(env.NETREEL_HOME, 'live.json'), 'utf8'));
-  return { client: (...words) => [NETREEL, 'attach', 'net', '--rm', '--', process.execPath, PEER, words[0], 'server',
-    ...words.slice(1)],
-  cpuUs: () => {
-    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /, '').split(' ');
-    return (Number(fields[11]) + Number(fields[12])) * TICK_US;
-  } };
+  return {
+    client: (...words) => [
+      NETREEL,
+      'attach',
+      'net',
+      '--rm',
+      '--',
+      process.execPath,
+      PEER,
+      words[0],
+      'server',
+      ...words.slice(1),
+    ],
+    cpuUs: () => {
+      const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
+        .replace(/^.*\) /, '')
+        .split(' ');
+      return (Number(fields[11]) + Number(fields[12])) * TICK_US;
+    },
+  };
 }
 
 function measured(words, env) {
@@ -94,13 +110,20 @@ export async function run(variant, { quick }) {
   }
   const median = (of) => spread(rounds.map(of)).median;
   if (variant === 'exchange') {
-    return { leastUs: median(({ real }) => real.leastUs), medianUs: median(({ real }) => real.medianUs),
-      vethLeastUs: median(({ beside }) => beside.leastUs), vethMedianUs: median(({ beside }) => beside.medianUs),
+    return {
+      leastUs: median(({ real }) => real.leastUs),
+      medianUs: median(({ real }) => real.medianUs),
+      vethLeastUs: median(({ beside }) => beside.leastUs),
+      vethMedianUs: median(({ beside }) => beside.medianUs),
       timesLeast: median(({ real, beside }) => real.leastUs / beside.leastUs),
-      timesMedian: median(({ real, beside }) => real.medianUs / beside.medianUs) };
+      timesMedian: median(({ real, beside }) => real.medianUs / beside.medianUs),
+    };
   }
-  return { megabitsASecond: median(({ real }) => real.megabitsASecond), sentAgain: median(({ real }) => real.sentAgain),
+  return {
+    megabitsASecond: median(({ real }) => real.megabitsASecond),
+    sentAgain: median(({ real }) => real.sentAgain),
     vethMegabitsASecond: median(({ beside }) => beside.megabitsASecond),
     // With what it takes to attach the client.
-    cpuUsAFrame: median(({ cpuUs }) => cpuUs / (Number(amount) / SEGMENT_BYTES)) };
+    cpuUsAFrame: median(({ cpuUs }) => cpuUs / (Number(amount) / SEGMENT_BYTES)),
+  };
 }

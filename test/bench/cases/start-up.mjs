@@ -15,8 +15,12 @@ const TOUR = join(ROOT, 'tour.yaml');
 const COMMANDS = {
   nodeMs: [process.execPath, '-e', '0'],
   // What any client of a Docker socket in Node.js pays: one request, and its answer printed.
-  nodeHttpMs: [process.execPath, '-e', `require('node:http').get({ socketPath: process.env.DOCKER_HOST.slice(7),
-    path: '/containers/json' }, (answer) => answer.pipe(process.stdout))`],
+  nodeHttpMs: [
+    process.execPath,
+    '-e',
+    `require('node:http').get({ socketPath: process.env.DOCKER_HOST.slice(7),
+    path: '/containers/json' }, (answer) => answer.pipe(process.stdout))`,
+  ],
   helpMs: [NETREEL, '--help'],
   lsMs: [NETREEL, 'ls'],
   dockerPsMs: [NETREEL, 'docker', 'host1', 'ps'],
@@ -26,36 +30,64 @@ const COMMANDS = {
 const HEAP = 'heap flags of the launcher';
 export const variants = ['from the shell', HEAP];
 export const notes = {
-  [HEAP]: '`netreel run` with its flags, and as `node netreel run` without: the tour, and 100 short containers' };
+  [HEAP]: '`netreel run` with its flags, and as `node netreel run` without: the tour, and 100 short containers',
+};
 
 /** The shell counts what its children took, in steps of 10 ms: so several at once. */
 const STARTS = 5;
 
 function cpuMs(words, env, starts = STARTS) {
-  const { status, stdout } = spawnSync('sh', ['-c',
-    `for i in ${'. '.repeat(starts)}; do "$@" > /dev/null || exit; done; times`, 'sh', ...words],
-  { env, encoding: 'utf8' });
+  const { status, stdout } = spawnSync(
+    'sh',
+    ['-c', `for i in ${'. '.repeat(starts)}; do "$@" > /dev/null || exit; done; times`, 'sh', ...words],
+    { env, encoding: 'utf8' },
+  );
   if (status !== 0) throw new Error(`${words.join(' ')} ended with ${status}`);
-  const [user, system] = stdout.trim().split('\n').at(-1).split(' ')
-    .map((time) => { const [minutes, seconds] = time.split(/[ms]/); return 60 * minutes + Number(seconds); });
-  return 1_000 * (user + system) / starts;
+  const [user, system] = stdout
+    .trim()
+    .split('\n')
+    .at(-1)
+    .split(' ')
+    .map((time) => {
+      const [minutes, seconds] = time.split(/[ms]/);
+      return 60 * minutes + Number(seconds);
+    });
+  return (1_000 * (user + system)) / starts;
 }
 
 function heapFlags(quick) {
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const env = { ...process.env, NETREEL_HOME: home };
   const long = join(home, 'long.yaml');
-  writeFileSync(long, ['name: long', 'hosts: 3', 'steps:',
-    '  - host1: docker network create -d overlay --attachable ov',
-    '  - host1: docker run -d --name web --network ov nginx', ...Array.from({ length: quick ? 20 : 100 },
-      (_, index) => `  - host${1 + index % 3}: docker run --rm --network ov busybox ping -c 1 web`)].join('\n'));
+  writeFileSync(
+    long,
+    [
+      'name: long',
+      'hosts: 3',
+      'steps:',
+      '  - host1: docker network create -d overlay --attachable ov',
+      '  - host1: docker run -d --name web --network ov nginx',
+      ...Array.from(
+        { length: quick ? 20 : 100 },
+        (_, index) => `  - host${1 + (index % 3)}: docker run --rm --network ov busybox ping -c 1 web`,
+      ),
+    ].join('\n'),
+  );
   try {
-    return Object.fromEntries([['WithMs', []], ['WithoutMs', [process.execPath]]].flatMap(([suffix, launcher]) => {
-      const runMs = (file) => cpuMs([...launcher, NETREEL, 'run', file], env, 1);
-      // V8 keeps compiled code for each set of flags, so the first start does not count.
-      runMs(TOUR);
-      return [[`tour${suffix}`, runMs(TOUR)], [`long${suffix}`, runMs(long)]];
-    }));
+    return Object.fromEntries(
+      [
+        ['WithMs', []],
+        ['WithoutMs', [process.execPath]],
+      ].flatMap(([suffix, launcher]) => {
+        const runMs = (file) => cpuMs([...launcher, NETREEL, 'run', file], env, 1);
+        // V8 keeps compiled code for each set of flags, so the first start does not count.
+        runMs(TOUR);
+        return [
+          [`tour${suffix}`, runMs(TOUR)],
+          [`long${suffix}`, runMs(long)],
+        ];
+      }),
+    );
   } finally {
     rmSync(home, { recursive: true, force: true });
   }

@@ -27,15 +27,28 @@ class NoStack {
   constructor(lab, { machine, pool }) {
     const payloads = new Payloads();
     Object.assign(this, { machine, pool });
-    this.arrival = { fire: (frame) => {
-      this.last = payloads.copy(frame.buffer, frame.start + HEADER_BYTES, frame.end);
-      pool.release(frame);
-      lab.delivered++;
-    } };
-    this.departure = { fire: lab.hosts.length === 1 ? (frame) => this.crossVeth(this.arrival, frame) : (frame) => {
-      frame.start -= TUNNEL_BYTES;
-      machine.send(1 - machine.index, { type: 'FrameCrossed', frame, segments: 0, segmentBytes: 0, sender: '' });
-    } };
+    this.arrival = {
+      fire: (frame) => {
+        this.last = payloads.copy(frame.buffer, frame.start + HEADER_BYTES, frame.end);
+        pool.release(frame);
+        lab.delivered++;
+      },
+    };
+    this.departure = {
+      fire:
+        lab.hosts.length === 1
+          ? (frame) => this.crossVeth(this.arrival, frame)
+          : (frame) => {
+              frame.start -= TUNNEL_BYTES;
+              machine.send(1 - machine.index, {
+                type: 'FrameCrossed',
+                frame,
+                segments: 0,
+                segmentBytes: 0,
+                sender: '',
+              });
+            },
+    };
   }
 
   sockets() {
@@ -71,6 +84,10 @@ export function run(variant, { quick }) {
     host.onEnvelope = ({ body }) => stack.deliver(body.frame);
     return Array.from({ length: senders }, () => ({ host: bare, netns: '', partners: [0] }));
   });
-  return measurePackets(lab, containers,
-    { payloadBytes, intervalNs: 20_000, warmUp: quick ? 150_000 : 1_000_000, count: quick ? 100_000 : 1_000_000 });
+  return measurePackets(lab, containers, {
+    payloadBytes,
+    intervalNs: 20_000,
+    warmUp: quick ? 150_000 : 1_000_000,
+    count: quick ? 100_000 : 1_000_000,
+  });
 }

@@ -11,7 +11,8 @@ const command = (...words) => `*${words.length}\r\n${words.map((word) => `$${wor
 const message = (target, payload) => `PUB node.${target} ${payload.length}\r\n${payload}\r\n`;
 const APPEND = command('XADD', `commits:${self}`, '*', 'commit', 'c'.repeat(200));
 const others = Array.from({ length: count }, (_, index) => index).filter((index) => index !== self);
-const MESSAGES = message((self + 1) % count, 'e'.repeat(130))
+const MESSAGES =
+  message((self + 1) % count, 'e'.repeat(130))
   + others.map((target) => message(target, 'r'.repeat(24) + String.fromCharCode(REPORT_END))).join('');
 
 let window = 0;
@@ -21,8 +22,12 @@ let isAppending = false;
 
 function socketTo(port, onRead) {
   const buffer = Buffer.allocUnsafeSlow(65_536);
-  return connect({ host: '127.0.0.1', port, noDelay: true,
-    onread: { buffer, callback: (size) => onRead(buffer.subarray(0, size)) } });
+  return connect({
+    host: '127.0.0.1',
+    port,
+    noDelay: true,
+    onread: { buffer, callback: (size) => onRead(buffer.subarray(0, size)) },
+  });
 }
 
 function goOn() {
@@ -48,7 +53,9 @@ const nats = socketTo(natsPort, (bytes) => {
   goOn();
 });
 nats.write(`CONNECT {"verbose":false}\r\nSUB node.${self} 1\r\nPING\r\n`);
-process.on('disconnect', () => process.exit()).on('message', (last) => {
-  until = last;
-  goOn();
-});
+process
+  .on('disconnect', () => process.exit())
+  .on('message', (last) => {
+    until = last;
+    goOn();
+  });

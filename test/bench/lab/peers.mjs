@@ -20,8 +20,9 @@ export function realEngine() {
     type: (line) => promisify(exec)(line, { env: { PATH: process.env.PATH, DOCKER_HOST } }),
     /** The CPU time of these containers so far, without the engine's own. */
     async cpuMs(names) {
-      const all = await Promise.all(names.map((name) =>
-        client.getContainer(name).stats({ 'stream': false, 'one-shot': true })));
+      const all = await Promise.all(
+        names.map((name) => client.getContainer(name).stats({ 'stream': false, 'one-shot': true })),
+      );
       return all.reduce((sum, stats) => sum + stats.cpu_stats.cpu_usage.total_usage / 1e6, 0);
     },
   };
@@ -42,8 +43,13 @@ export function besideBaseline(words, factsOf, environment = {}) {
 function timed(root, words, environment) {
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   try {
-    const { result, wallUs } = measure(() => spawnSync(join(root, 'netreel'), [...words, '--json'],
-      { env: { ...process.env, ...environment, NETREEL_HOME: home }, encoding: 'utf8', maxBuffer: 2 ** 28 }));
+    const { result, wallUs } = measure(() =>
+      spawnSync(join(root, 'netreel'), [...words, '--json'], {
+        env: { ...process.env, ...environment, NETREEL_HOME: home },
+        encoding: 'utf8',
+        maxBuffer: 2 ** 28,
+      }),
+    );
     if (result.stdout === '') throw new Error(`${words[0]} gave no result: ${result.stderr}`);
     return { wallS: wallUs / 1e6, output: JSON.parse(result.stdout.trim().split('\n').at(-1)) };
   } finally {

@@ -33,13 +33,25 @@ const PLAY = `(async () => {
 })()`;
 
 export async function measurePlaying(executablePath, address) {
-  const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic', '--no-first-run',
-    '--disable-background-networking', '--disable-component-update', '--disable-sync'] });
+  const browser = await chromium.launch({
+    executablePath,
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--no-first-run',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+    ],
+  });
   try {
     const { frames, wallMs } = await play(browser, address, '');
     const paced = await play(browser, address, FRAME_CLOCK);
-    return { framesPerSecond: frames / wallMs * 1000, mainThreadCpuMs: paced.mainMs / paced.frames,
-      allProcessesCpuMs: paced.allMs / paced.frames };
+    return {
+      framesPerSecond: (frames / wallMs) * 1000,
+      mainThreadCpuMs: paced.mainMs / paced.frames,
+      allProcessesCpuMs: paced.allMs / paced.frames,
+    };
   } finally {
     await browser.close();
   }
@@ -53,9 +65,11 @@ async function play(browser, address, script) {
   await page.locator('.inspector li b').first().waitFor();
   const [system, session] = [await browser.newBrowserCDPSession(), await page.context().newCDPSession(page)];
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const clocks = async () => [performance.now(),
+  const clocks = async () => [
+    performance.now(),
     (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value * 1000,
-    (await system.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0)];
+    (await system.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0),
+  ];
   await page.keyboard.press('Space');
   const before = await clocks();
   const frames = await page.evaluate(PLAY);

@@ -15,14 +15,18 @@ const nowUs = () => Number(process.hrtime.bigint()) / 1_000;
 
 /** How many segments this network namespace has sent again. */
 function sentAgain() {
-  const [names, values] = readFileSync('/proc/net/snmp', 'utf8').split('\n').filter((line) => line.startsWith('Tcp:'))
+  const [names, values] = readFileSync('/proc/net/snmp', 'utf8')
+    .split('\n')
+    .filter((line) => line.startsWith('Tcp:'))
     .map((line) => line.split(' '));
   return Number(values[names.indexOf('RetransSegs')]);
 }
 
 function opened(port) {
   const socket = connect(port, host).setNoDelay(true);
-  return new Promise((resolve, reject) => { socket.once('connect', () => resolve(socket)).once('error', reject); });
+  return new Promise((resolve, reject) => {
+    socket.once('connect', () => resolve(socket)).once('error', reject);
+  });
 }
 
 async function exchange(count) {
@@ -32,7 +36,11 @@ async function exchange(count) {
     const begun = nowUs();
     socket.write(MESSAGE);
     for (let got = 0; got < MESSAGE.length;) {
-      got += (await new Promise((resolve) => { socket.once('data', resolve); })).length;
+      got += (
+        await new Promise((resolve) => {
+          socket.once('data', resolve);
+        })
+      ).length;
     }
     takenUs.push(nowUs() - begun);
   }
@@ -46,17 +54,27 @@ async function bulk(bytes) {
   const before = sentAgain();
   const begun = nowUs();
   for (let left = bytes; left > 0; left -= CHUNK.length) {
-    if (!socket.write(CHUNK.subarray(0, left))) await new Promise((resolve) => { socket.once('drain', resolve); });
+    if (!socket.write(CHUNK.subarray(0, left)))
+      await new Promise((resolve) => {
+        socket.once('drain', resolve);
+      });
   }
   // The other end closes once it has everything.
   socket.end();
   socket.resume();
-  await new Promise((resolve) => { socket.once('close', resolve); });
-  return { megabitsASecond: 8 * bytes / (nowUs() - begun), sentAgain: sentAgain() - before };
+  await new Promise((resolve) => {
+    socket.once('close', resolve);
+  });
+  return { megabitsASecond: (8 * bytes) / (nowUs() - begun), sentAgain: sentAgain() - before };
 }
 
 if (role === 'server') {
-  createServer((socket) => socket.setNoDelay(true).on('error', () => undefined).pipe(socket)).listen(ECHO_PORT);
+  createServer((socket) =>
+    socket
+      .setNoDelay(true)
+      .on('error', () => undefined)
+      .pipe(socket),
+  ).listen(ECHO_PORT);
   createServer((socket) => socket.on('error', () => undefined).resume()).listen(SINK_PORT, () => console.log('ready'));
 } else {
   console.log(JSON.stringify(await (role === 'exchange' ? exchange : bulk)(Number(amount))));

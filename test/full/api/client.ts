@@ -22,22 +22,34 @@ export function ask(socketPath: string, method: string, path: string, said: Said
   const { body, endless = false } = said;
   const content = body === undefined ? undefined : typeof body === 'string' ? body : JSON.stringify(body);
   return new Promise((resolve, reject) => {
-    const sent = request({ socketPath, method, path, agent: false, headers: {
-      ...(content === undefined ? {} : { 'Content-Type': 'application/json',
-        'Content-Length': String(Buffer.byteLength(content)) }), ...said.headers } }, (response) => {
-      let text = '';
-      const done = (): void => {
-        resolve({ status: response.statusCode!, headers: response.headers, text, body: documentOf(text) });
-        if (endless) sent.destroy();
-      };
-      response.setEncoding('utf8');
-      response.on('data', (piece: string) => {
-        text += piece;
-        if (endless) done();
-      });
-      response.on('end', done);
-      response.on('error', done);
-    });
+    const sent = request(
+      {
+        socketPath,
+        method,
+        path,
+        agent: false,
+        headers: {
+          ...(content === undefined
+            ? {}
+            : { 'Content-Type': 'application/json', 'Content-Length': String(Buffer.byteLength(content)) }),
+          ...said.headers,
+        },
+      },
+      (response) => {
+        let text = '';
+        const done = (): void => {
+          resolve({ status: response.statusCode!, headers: response.headers, text, body: documentOf(text) });
+          if (endless) sent.destroy();
+        };
+        response.setEncoding('utf8');
+        response.on('data', (piece: string) => {
+          text += piece;
+          if (endless) done();
+        });
+        response.on('end', done);
+        response.on('error', done);
+      },
+    );
     sent.on('error', reject);
     sent.end(content);
   });

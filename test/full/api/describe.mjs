@@ -19,9 +19,15 @@ const SHARED_LINES = 4;
 const NEW_IN_25 = [
   ['containers/create', 'AutoRemove Mounts NanoCPUs NanoCpus CpuCount Init StopTimeout'],
   ['containers/{}/json', 'AutoRemove Mounts NanoCPUs NanoCpus CpuCount Init StopTimeout'],
-  ['containers/{}/update', 'NanoCPUs NanoCpus CpuCount Init'], ['containers/{}/exec', 'Env'], ['exec/{}/json', 'Pid'],
-  ['version', 'MinAPIVersion'], ['info', 'Isolation'], ['nodes', 'Addr'], ['volumes', 'Options'],
-  ['networks', 'Created Peers'], ['services', 'Warnings ForceUpdate TTY DNSConfig Monitor MaxFailureRatio'],
+  ['containers/{}/update', 'NanoCPUs NanoCpus CpuCount Init'],
+  ['containers/{}/exec', 'Env'],
+  ['exec/{}/json', 'Pid'],
+  ['version', 'MinAPIVersion'],
+  ['info', 'Isolation'],
+  ['nodes', 'Addr'],
+  ['volumes', 'Options'],
+  ['networks', 'Created Peers'],
+  ['services', 'Warnings ForceUpdate TTY DNSConfig Monitor MaxFailureRatio'],
 ].map(([path, fields]) => ({ path: `/${path}`, fields: fields.split(' ') }));
 
 /** Route, then place, then what each version says of it: "answer/State/Status" -> Map(24 -> "string"). */
@@ -36,8 +42,10 @@ function note(route, place, version, text) {
 
 for (let version = FIRST + 1; version <= LAST; version++) {
   // Descriptions are not needed, and some break YAML's rules of indentation.
-  const text = readFileSync(join(folder, `v1.${version}.yaml`), 'utf8')
-    .replace(/^( *description:) *"(?:[^"\\]|\\.)*"/gm, '$1 ""');
+  const text = readFileSync(join(folder, `v1.${version}.yaml`), 'utf8').replace(
+    /^( *description:) *"(?:[^"\\]|\\.)*"/gm,
+    '$1 ""',
+  );
   const document = parse(text, { merge: true });
   for (const [path, methods] of Object.entries(document.paths)) {
     for (const [method, operation] of Object.entries(methods)) {
@@ -54,7 +62,15 @@ function placeholders(path) {
 }
 
 function readOperation(document, route, operation, version) {
-  note(route, '', version, Object.keys(operation.responses).filter((status) => /^\d/.test(status)).sort().join(' '));
+  note(
+    route,
+    '',
+    version,
+    Object.keys(operation.responses)
+      .filter((status) => /^\d/.test(status))
+      .sort()
+      .join(' '),
+  );
   for (const parameter of operation.parameters ?? []) {
     const { name, in: place, schema, type } = parameter;
     if (place === 'query') note(route, `?${name}`, version, type);
@@ -67,8 +83,10 @@ function readOperation(document, route, operation, version) {
 
 function resolve(document, schema) {
   if (schema.$ref === undefined) return schema;
-  return { ...resolve(document, document.definitions[schema.$ref.replace('#/definitions/', '')]),
-    ...(schema['x-nullable'] === undefined ? {} : { 'x-nullable': schema['x-nullable'] }) };
+  return {
+    ...resolve(document, document.definitions[schema.$ref.replace('#/definitions/', '')]),
+    ...(schema['x-nullable'] === undefined ? {} : { 'x-nullable': schema['x-nullable'] }),
+  };
 }
 
 /** All members, those of the parts that it is made of as well. */
@@ -77,9 +95,17 @@ function merged(document, schema) {
   if (whole.allOf === undefined) return whole;
   const parts = [whole, ...whole.allOf.map((part) => merged(document, part))];
   const lists = parts.filter((part) => part.properties !== undefined);
-  return Object.assign({}, ...parts, lists.length === 0 ? {} : { type: 'object',
-    properties: Object.assign({}, ...lists.map((part) => part.properties)),
-    required: parts.flatMap((part) => part.required ?? []) });
+  return Object.assign(
+    {},
+    ...parts,
+    lists.length === 0
+      ? {}
+      : {
+          type: 'object',
+          properties: Object.assign({}, ...lists.map((part) => part.properties)),
+          required: parts.flatMap((part) => part.required ?? []),
+        },
+  );
 }
 
 function readSchema(document, route, place, given, version, required, depth) {
@@ -110,13 +136,22 @@ function readExamples(text) {
     const [, parameters = ''] =
       /\*\*Query parameters\*\*:?\n+((?:(?!\*\*(?:Status|JSON|Request)).*\n)*)/.exec(chapter) ?? [];
     for (const [, name] of parameters.matchAll(/^- +\*\*(\w[\w-]*)\*\*/gm)) {
-      note(route, `?${name}`, FIRST, routes.get(route).get(`?${name}`)?.get(FIRST + 1) ?? 'string');
+      note(
+        route,
+        `?${name}`,
+        FIRST,
+        routes
+          .get(route)
+          .get(`?${name}`)
+          ?.get(FIRST + 1) ?? 'string',
+      );
     }
     for (const [place, versions] of routes.get(route)) {
       const next = versions.get(FIRST + 1);
       if (!/^[<>]/.test(place) || next === undefined) continue;
-      const isNew = NEW_IN_25.some(({ path, fields }) => route.includes(path)
-        && fields.some((field) => `${place}/`.includes(`/${field}/`)));
+      const isNew = NEW_IN_25.some(
+        ({ path, fields }) => route.includes(path) && fields.some((field) => `${place}/`.includes(`/${field}/`)),
+      );
       if (!isNew) versions.set(FIRST, next);
     }
   }
@@ -136,7 +171,8 @@ function spans(versions, from, to) {
 }
 
 function written() {
-  const trees = [...routes].sort(([a], [b]) => (order(a) < order(b) ? -1 : 1))
+  const trees = [...routes]
+    .sort(([a], [b]) => (order(a) < order(b) ? -1 : 1))
     .map(([route, places]) => ({ route, places, tree: treeOf(places) }));
   const counts = new Map();
   const count = (node) => {
@@ -157,18 +193,21 @@ function written() {
     }
     return names.get(text);
   };
-  const write = (node, indent, context) => [...node.children].flatMap(([name, child]) => {
-    const line = `${indent}${name} ${child.text}`;
-    const text = linesOf(child, '').join('\n');
-    if (child.children.size === 0) return [line];
-    if ((counts.get(text) ?? 0) < 2) return [line, ...write(child, `${indent} `, /\w/.test(name) ? name : context)];
-    const known = names.has(text);
-    const shape = nameOf(text, /\w/.test(name) ? name : context);
-    if (!known) shapes.push(`@${shape}`, ...write(child, ' ', shape));
-    return [`${line} @${shape}`];
-  });
-  const lines = trees.flatMap(({ route, places, tree }) =>
-    [`${route} ${spans(places.get(''), FIRST, LAST)}`, ...write(tree, ' ', route.split('/')[1])]);
+  const write = (node, indent, context) =>
+    [...node.children].flatMap(([name, child]) => {
+      const line = `${indent}${name} ${child.text}`;
+      const text = linesOf(child, '').join('\n');
+      if (child.children.size === 0) return [line];
+      if ((counts.get(text) ?? 0) < 2) return [line, ...write(child, `${indent} `, /\w/.test(name) ? name : context)];
+      const known = names.has(text);
+      const shape = nameOf(text, /\w/.test(name) ? name : context);
+      if (!known) shapes.push(`@${shape}`, ...write(child, ' ', shape));
+      return [`${line} @${shape}`];
+    });
+  const lines = trees.flatMap(({ route, places, tree }) => [
+    `${route} ${spans(places.get(''), FIRST, LAST)}`,
+    ...write(tree, ' ', route.split('/')[1]),
+  ]);
   return `${[...lines, ...shapes].join('\n')}\n`;
 }
 
@@ -198,8 +237,10 @@ function treeOf(places) {
 }
 
 function linesOf(node, indent) {
-  return [...node.children].flatMap(([name, child]) =>
-    [`${indent}${name} ${child.text}`, ...linesOf(child, `${indent} `)]);
+  return [...node.children].flatMap(([name, child]) => [
+    `${indent}${name} ${child.text}`,
+    ...linesOf(child, `${indent} `),
+  ]);
 }
 
 function head() {

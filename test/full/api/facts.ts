@@ -42,8 +42,10 @@ function readLines(): { readonly routes: readonly Line[]; readonly shapes: Reado
     (open.at(-1)?.below ?? top).push(line);
     open.push(line);
   }
-  return { routes: top.filter(({ name }) => !name.startsWith('@')),
-    shapes: new Map(top.filter(({ name }) => name.startsWith('@')).map((line) => [line.name, line])) };
+  return {
+    routes: top.filter(({ name }) => !name.startsWith('@')),
+    shapes: new Map(top.filter(({ name }) => name.startsWith('@')).map((line) => [line.name, line])),
+  };
 }
 
 /** What a line says of a version; undefined when it has none of it. */
@@ -65,8 +67,12 @@ function fieldOf({ text, below }: Line, minor: number): Field | undefined {
     const member = fieldOf(line, minor);
     return member === undefined ? [] : [[line.name, member] as const];
   });
-  return { type: said.replace(/[?!]+$/, ''), required: said.includes('!'), nullable: said.includes('?'),
-    members: new Map(members) };
+  return {
+    type: said.replace(/[?!]+$/, ''),
+    required: said.includes('!'),
+    nullable: said.includes('?'),
+    members: new Map(members),
+  };
 }
 
 const read = new Map<string, readonly RouteFacts[]>();
@@ -88,12 +94,25 @@ function readFacts(version: string): readonly RouteFacts[] {
       const line = below.find((each) => each.name === place);
       return line === undefined ? undefined : fieldOf(line, minor);
     };
-    const query = below.filter((line) => line.name.startsWith('?')).flatMap((line) => {
-      const type = saidOf(line.text, minor);
-      return type === undefined ? [] : [[line.name.slice(1), type] as const];
-    });
-    return [{ method, path, statuses: statuses.split(' ').filter((each) => each !== '').map(Number),
-      query: new Map(query), body: fieldAt('>'), answer: fieldAt('<') }];
+    const query = below
+      .filter((line) => line.name.startsWith('?'))
+      .flatMap((line) => {
+        const type = saidOf(line.text, minor);
+        return type === undefined ? [] : [[line.name.slice(1), type] as const];
+      });
+    return [
+      {
+        method,
+        path,
+        statuses: statuses
+          .split(' ')
+          .filter((each) => each !== '')
+          .map(Number),
+        query: new Map(query),
+        body: fieldAt('>'),
+        answer: fieldAt('<'),
+      },
+    ];
   });
 }
 
@@ -110,22 +129,32 @@ export function differences(field: Field, value: unknown, place = ''): readonly 
   const any = field.members.get('{}');
   if (any !== undefined) return Object.values(document).flatMap((each) => differences(any, each, `${place}{}`));
   if (field.members.size === 0) return [];
-  const missing = [...field.members].filter(([name, member]) => member.required && !Object.hasOwn(document, name))
+  const missing = [...field.members]
+    .filter(([name, member]) => member.required && !Object.hasOwn(document, name))
     .map(([name]) => `${place}.${name} is missing`);
-  return [...missing, ...Object.entries(document).flatMap(([name, each]) => {
-    const member = field.members.get(name);
-    return member === undefined ? [`${place}.${name} is unknown`] : differences(member, each, `${place}.${name}`);
-  })];
+  return [
+    ...missing,
+    ...Object.entries(document).flatMap(([name, each]) => {
+      const member = field.members.get(name);
+      return member === undefined ? [`${place}.${name} is unknown`] : differences(member, each, `${place}.${name}`);
+    }),
+  ];
 }
 
 function fits(type: string, value: unknown): boolean {
   return type.split('|').some((each) => {
     switch (each) {
-      case 'any': return true;
-      case 'array': return Array.isArray(value);
-      case 'object': case 'map': return typeof value === 'object' && !Array.isArray(value);
-      case 'integer': return Number.isInteger(value);
-      default: return typeof value === each;
+      case 'any':
+        return true;
+      case 'array':
+        return Array.isArray(value);
+      case 'object':
+      case 'map':
+        return typeof value === 'object' && !Array.isArray(value);
+      case 'integer':
+        return Number.isInteger(value);
+      default:
+        return typeof value === each;
     }
   });
 }

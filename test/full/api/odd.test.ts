@@ -17,8 +17,13 @@ let service: LiveService;
 let socket = '';
 
 beforeAll(async () => {
-  service = await LiveService.start(pathsOf(home, {}), testBed(1), '', { mode: 'embedded', pace: 'max' },
-    () => undefined);
+  service = await LiveService.start(
+    pathsOf(home, {}),
+    testBed(1),
+    '',
+    { mode: 'embedded', pace: 'max' },
+    () => undefined,
+  );
   socket = service.state.hosts['host1']!.replace('unix://', '');
   const say = (path: string, body?: object) => ask(socket, 'POST', path, body === undefined ? {} : { body });
   await say('/swarm/init', { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '192.168.65.11' });
@@ -50,7 +55,9 @@ function send(text: string): Promise<string> {
   return new Promise((resolve) => {
     const connection = connect(socket, () => connection.write(text));
     let heard = '';
-    connection.on('data', (bytes) => { heard += String(bytes); });
+    connection.on('data', (bytes) => {
+      heard += String(bytes);
+    });
     connection.on('close', () => resolve(heard));
     connection.on('error', () => resolve(heard));
   });
@@ -58,23 +65,31 @@ function send(text: string): Promise<string> {
 
 it('may offer another protocol, which is left aside', async () => {
   const body = '{"Name":"offered"}';
-  const heard = await send('POST /v1.41/networks/create HTTP/1.1\r\nHost: d\r\n' +
-    'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n' +
-    'Content-Type: application/json\r\n' +
-    `Content-Length: ${body.length}\r\n\r\n${body}GET /_ping HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n`);
+  const heard = await send(
+    'POST /v1.41/networks/create HTTP/1.1\r\nHost: d\r\n'
+      + 'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n'
+      + 'Content-Type: application/json\r\n'
+      + `Content-Length: ${body.length}\r\n\r\n${body}GET /_ping HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n`,
+  );
   expect(heard).toMatch(/^HTTP\/1\.1 201 Created[^]*HTTP\/1\.1 200 OK[^]*OK$/);
   expect(await ask(socket, 'GET', '/networks/offered')).toMatchObject({ status: 200 });
 });
 
 it('may end in the middle, or before the answer', async () => {
-  for (const text of ['GET /v1.41/eve',
-    'POST /v1.41/networks/create HTTP/1.1\r\nHost: d\r\nContent-Length: 9\r\n\r\n{']) {
+  for (const text of [
+    'GET /v1.41/eve',
+    'POST /v1.41/networks/create HTTP/1.1\r\nHost: d\r\nContent-Length: 9\r\n\r\n{',
+  ]) {
     const connection = connect(socket, () => connection.end(text));
-    await new Promise((resolve) => { connection.on('close', resolve).on('error', resolve).resume(); });
+    await new Promise((resolve) => {
+      connection.on('close', resolve).on('error', resolve).resume();
+    });
   }
   const gone = connect(socket, () => {
     gone.write('GET /v1.41/events HTTP/1.1\r\nHost: d\r\n\r\n', () => gone.destroy());
   });
-  await new Promise((resolve) => { gone.on('close', resolve); });
+  await new Promise((resolve) => {
+    gone.on('close', resolve);
+  });
   expect(await ask(socket, 'GET', '/_ping')).toMatchObject({ status: 200, text: 'OK' });
 });

@@ -14,12 +14,19 @@ import { type Things, furnish, questionOf } from './furnish.js';
 const OBSERVED = join(__dirname, 'observed.txt');
 const REAL = process.env['API_SOCKET'];
 /** What no host of a lab has, with the status of its refusal: docs/reference/docker-api.md says why. */
-const REFUSED: { readonly [route: string]: number } = { 'GET /images/search': 500, 'GET /distribution/{}/json': 500,
-  'GET /plugins/{}/json': 404, 'GET /plugins/{}': 404, 'GET /containers/{}/attach/ws': 400 };
+const REFUSED: { readonly [route: string]: number } = {
+  'GET /images/search': 500,
+  'GET /distribution/{}/json': 500,
+  'GET /plugins/{}/json': 404,
+  'GET /plugins/{}': 404,
+  'GET /containers/{}/attach/ws': 400,
+};
 
 /** No engine of these versions runs here: what their source leaves null, as Go prints lists that nobody made. */
-const LEFT_NULL = ['GET /containers/json [].NetworkSettings.Networks{}.DNSNames is null',
-  'GET /containers/{}/json .NetworkSettings.Networks{}.Aliases is null'];
+const LEFT_NULL = [
+  'GET /containers/json [].NetworkSettings.Networks{}.DNSNames is null',
+  'GET /containers/{}/json .NetworkSettings.Networks{}.Aliases is null',
+];
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-api-'));
 let service: LiveService | undefined;
@@ -28,8 +35,13 @@ let things: Things;
 
 beforeAll(async () => {
   if (REAL === undefined) {
-    service = await LiveService.start(pathsOf(home, {}), testBed(1), '', { mode: 'embedded', pace: 'max' },
-      () => undefined);
+    service = await LiveService.start(
+      pathsOf(home, {}),
+      testBed(1),
+      '',
+      { mode: 'embedded', pace: 'max' },
+      () => undefined,
+    );
   }
   socket = REAL ?? service!.state.hosts['host1']!.replace('unix://', '');
   things = await furnish(socket);
@@ -44,11 +56,16 @@ afterAll(async () => {
  * Complaints but for members that a version does not have yet: those are told all the same, as by any engine that is
  * newer than its client.
  */
-function settled(found: readonly string[], { method, path }: RouteFacts, body: unknown,
-  later: readonly string[]): readonly string[] {
+function settled(
+  found: readonly string[],
+  { method, path }: RouteFacts,
+  body: unknown,
+  later: readonly string[],
+): readonly string[] {
   if (!found.some((complaint) => complaint.endsWith(' is unknown'))) return found;
-  const answers = later.flatMap((version) =>
-    factsOf(version).find((route) => route.method === method && route.path === path)?.answer ?? []);
+  const answers = later.flatMap(
+    (version) => factsOf(version).find((route) => route.method === method && route.path === path)?.answer ?? [],
+  );
   const known = answers.map((answer) => new Set(differences(answer, body)));
   return found.filter((complaint) => !complaint.endsWith(' is unknown') || known.every((each) => each.has(complaint)));
 }
@@ -77,8 +94,14 @@ if (REAL !== undefined) {
     for (const version of VERSIONS.slice(0, VERSIONS.indexOf('1.41') + 1)) {
       for (const complaint of await complaintsOf(version)) found.add(complaint);
     }
-    writeFileSync(OBSERVED, `${[...found].filter((line) => / is (null|unknown)$| is no /.test(line))
-      .map((line) => line.replace(/: .*$/, '')).sort().join('\n')}\n`);
+    writeFileSync(
+      OBSERVED,
+      `${[...found]
+        .filter((line) => / is (null|unknown)$| is no /.test(line))
+        .map((line) => line.replace(/: .*$/, ''))
+        .sort()
+        .join('\n')}\n`,
+    );
   });
 } else {
   const observed = new Set([...readFileSync(OBSERVED, 'utf8').split('\n'), ...LEFT_NULL]);

@@ -10,7 +10,9 @@ import { startLab } from '@netreel/library';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-library-sockets-'));
 const before = process.env['NETREEL_HOME'];
-beforeAll(() => { process.env['NETREEL_HOME'] = home; });
+beforeAll(() => {
+  process.env['NETREEL_HOME'] = home;
+});
 afterAll(() => {
   if (before === undefined) delete process.env['NETREEL_HOME'];
   else process.env['NETREEL_HOME'] = before;
@@ -49,7 +51,9 @@ it('a client that watches sees what happens next', async () => {
   const docker = new Docker(await host.dockerode());
   await host.run('docker run -d --name ticker busybox sh -c "while true; do sleep 0.05; echo tick; done"');
   const logs = await docker.getContainer('ticker').logs({ follow: true, stdout: true });
-  const first = await new Promise<Buffer>((resolve) => { logs.once('data', resolve); });
+  const first = await new Promise<Buffer>((resolve) => {
+    logs.once('data', resolve);
+  });
   expect(first.toString()).toContain('tick');
   logs.destroy();
 });
@@ -65,10 +69,13 @@ it('clients find the lab by the environment, and see which ports its containers 
   await (await docker.createContainer({ Image: 'nginx', name: 'web' })).start();
   // As testcontainers looks for a port from inside.
   const listens = async (port: string): Promise<number> => {
-    const exec = await docker.getContainer('web').exec({ AttachStdout: true,
-      Cmd: ['/bin/sh', '-c', `cat /proc/net/tcp* | awk '{print $2}' | grep -i :${port}`] });
+    const exec = await docker
+      .getContainer('web')
+      .exec({ AttachStdout: true, Cmd: ['/bin/sh', '-c', `cat /proc/net/tcp* | awk '{print $2}' | grep -i :${port}`] });
     const output = await exec.start({});
-    await new Promise((resolve) => { output.on('end', resolve).resume(); });
+    await new Promise((resolve) => {
+      output.on('end', resolve).resume();
+    });
     return (await exec.inspect()).ExitCode!;
   };
   expect([await listens('0050'), await listens('0051')]).toEqual([0, 1]);
@@ -78,10 +85,11 @@ describe('a published port of a lab with a Docker socket', () => {
   const page = async (host: string, port: number | string): Promise<string> =>
     (await fetch(`http://${host}:${port}`, { headers: { Connection: 'close' } })).text();
 
-  const isFree = (port: number): Promise<boolean> => new Promise((resolve) => {
-    const server = createServer().once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-  });
+  const isFree = (port: number): Promise<boolean> =>
+    new Promise((resolve) => {
+      const server = createServer().once('error', () => resolve(false));
+      server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
+    });
 
   it('is open on the loopback until the lab ends', async () => {
     await using lab = await startLab();
@@ -107,16 +115,22 @@ describe('a published port of a lab with a Docker socket', () => {
   it('has the number that its client is told, in labs side by side', async () => {
     await using first = await startLab({ hosts: ['first'] });
     await using second = await startLab({ hosts: ['second'] });
-    const ports = await Promise.all([first, second].map(async ({ hosts: [host] }) => {
-      const docker = new Docker(await host!.dockerode());
-      const web = await docker.createContainer({ Image: 'busybox', Hostname: host!.name,
-        Cmd: ['sh', '-c', 'hostname > index.html; httpd -f'], ExposedPorts: { '80/tcp': {}, '53/udp': {} },
-        HostConfig: { PortBindings: { '80/tcp': [{ HostPort: '0' }], '53/udp': [{}] } } });
-      await web.start();
-      const { Ports } = (await web.inspect()).NetworkSettings;
-      expect(Number(Ports['53/udp'][0].HostPort)).toBeGreaterThan(0);
-      return Ports['80/tcp'][0].HostPort as string;
-    }));
+    const ports = await Promise.all(
+      [first, second].map(async ({ hosts: [host] }) => {
+        const docker = new Docker(await host!.dockerode());
+        const web = await docker.createContainer({
+          Image: 'busybox',
+          Hostname: host!.name,
+          Cmd: ['sh', '-c', 'hostname > index.html; httpd -f'],
+          ExposedPorts: { '80/tcp': {}, '53/udp': {} },
+          HostConfig: { PortBindings: { '80/tcp': [{ HostPort: '0' }], '53/udp': [{}] } },
+        });
+        await web.start();
+        const { Ports } = (await web.inspect()).NetworkSettings;
+        expect(Number(Ports['53/udp'][0].HostPort)).toBeGreaterThan(0);
+        return Ports['80/tcp'][0].HostPort as string;
+      }),
+    );
     expect(await Promise.all(ports.map((port) => page('127.0.0.1', port)))).toEqual(['first\n', 'second\n']);
   });
 });

@@ -2,8 +2,14 @@
 
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CloneOptions, type Generated, agreementMetrics, checkAgreement, cloneCluster,
-  replayRecording } from '@netreel/clone';
+import {
+  type CloneOptions,
+  type Generated,
+  agreementMetrics,
+  checkAgreement,
+  cloneCluster,
+  replayRecording,
+} from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
 import { DEFAULT_EPOCH_SECONDS, NEVER, SECOND } from '@netreel/sim';
 import { compare } from '../../../packages/clone/src/compare.js';
@@ -34,23 +40,37 @@ async function faithfulClone(engines: readonly EngineApi[], options?: CloneOptio
 }
 
 let shop: EngineApi[];
-beforeAll(async () => { shop = await enginesOf(SHOP); });
+beforeAll(async () => {
+  shop = await enginesOf(SHOP);
+});
 
 describe('clone', () => {
   let clone: Generated;
-  beforeAll(async () => { clone = await faithfulClone(shop); });
+  beforeAll(async () => {
+    clone = await faithfulClone(shop);
+  });
 
   it('lets no planted secret through, and names what it hid or left out', () => {
     expect(JSON.stringify(clone)).not.toMatch(SECRET);
-    expect(clone.report.hidden['container acme1/billing'])
-      .toEqual(['env GREETING', 'env PIN', 'env CACHE', 'label users']);
+    expect(clone.report.hidden['container acme1/billing']).toEqual([
+      'env GREETING',
+      'env PIN',
+      'env CACHE',
+      'label users',
+    ]);
     expect(clone.report.notCloned['bind mounts']).toEqual(['container acme1/billing']);
     expect(clone.report.standIns).toContain('registry.example/acme/billing:4.2');
   });
 
   it('turns addresses in the configuration into workloads that are answered', () => {
-    expect(clone.report.traffic).toEqual(['acme1/billing to tcp://cache:6379', 'acme1/billing to http://www:80/',
-      'acme1/legacy to http://site:80/', 'api to http://tool:80/'].map((flow) => `${flow} at 1/s: 100% answered`));
+    expect(clone.report.traffic).toEqual(
+      [
+        'acme1/billing to tcp://cache:6379',
+        'acme1/billing to http://www:80/',
+        'acme1/legacy to http://site:80/',
+        'api to http://tool:80/',
+      ].map((flow) => `${flow} at 1/s: 100% answered`),
+    );
   });
 
   it('clones or lists the settings of newer engines', async () => {
@@ -62,22 +82,35 @@ steps:
   - one: docker run -d --name plain --network back nginx
   - one: docker run -d --name web --stop-timeout 0 --health-cmd true --health-start-interval 1s nginx
   - one: docker network connect back web`);
-    const newer = engines.map((engine): EngineApi => ({ url: engine.url, name: engine.name,
+    const newer = engines.map((engine): EngineApi => ({
+      url: engine.url,
+      name: engine.name,
       async get(path, query) {
         const text = JSON.stringify(await engine.get(path, query)).replace('"Name":"back"', '$&,"Zone":"a"');
-        return JSON.parse(!text.includes('"Name":"/web"') ? text
-          : text.replace('"back":{', '$&"Weight":100,').replace('"Healthcheck":{', '$&"Jitter":5,')
-            .replace('"ExposedPorts":{', '$&"80":{},'));
-      } }));
+        return JSON.parse(
+          !text.includes('"Name":"/web"')
+            ? text
+            : text
+                .replace('"back":{', '$&"Weight":100,')
+                .replace('"Healthcheck":{', '$&"Jitter":5,')
+                .replace('"ExposedPorts":{', '$&"80":{},'),
+        );
+      },
+    }));
     const { scenario, report } = await faithfulClone(newer);
     expect(scenario).toMatch(/--stop-timeout 0 .*--health-start-interval 1s/);
-    expect(report.notCloned).toEqual({ 'Zone': ['network one/back'], 'Weight': ['container one/web'],
-      'Healthcheck.Jitter': ['container one/web'], 'host address (the engine does not report one)': ['host one'] });
+    expect(report.notCloned).toEqual({
+      'Zone': ['network one/back'],
+      'Weight': ['container one/web'],
+      'Healthcheck.Jitter': ['container one/web'],
+      'host address (the engine does not report one)': ['host one'],
+    });
   });
 
   it('keeps the settings that decide who reaches whom', async () => {
     const bridge = '-o com.docker.network.bridge';
-    const { scenario, report } = await faithfulClone(await enginesOf(`engine: 28
+    const { scenario, report } = await faithfulClone(
+      await enginesOf(`engine: 28
 hosts: [one]
 coordinator: false
 steps:
@@ -86,9 +119,16 @@ steps:
   - one: docker network create --ipv6 --ipv4=false --subnet fd00:1::/64 six
   - one: docker run -d --name web --network name=trusting,gw-priority=5,alias=www nginx
   - one: docker network connect --gw-priority -1 open web
-  - one: docker network connect six web`));
-    for (const words of ['gateway_mode_ipv4=nat-unprotected', 'trusted_host_interfaces=eth0', '--ipv4=false',
-      'name=trusting,gw-priority=5', '--gw-priority -1']) expect(scenario).toContain(words);
+  - one: docker network connect six web`),
+    );
+    for (const words of [
+      'gateway_mode_ipv4=nat-unprotected',
+      'trusted_host_interfaces=eth0',
+      '--ipv4=false',
+      'name=trusting,gw-priority=5',
+      '--gw-priority -1',
+    ])
+      expect(scenario).toContain(words);
     expect(report.notCloned['trusted interfaces (simulated as eth0)']).toEqual(['network one/trusting']);
   });
 
@@ -101,8 +141,10 @@ steps:
   - new: docker swarm join --token \${token} 192.168.65.11:2377`);
     for (const read of [engines, engines.filter(({ name }) => name === 'old')]) {
       const { hosts } = await readCluster(read);
-      expect(Object.fromEntries(hosts.map(({ name, release }) => [name, release])))
-        .toEqual({ old: '26.1.5', new: '28.5.2' });
+      expect(Object.fromEntries(hosts.map(({ name, release }) => [name, release]))).toEqual({
+        old: '26.1.5',
+        new: '28.5.2',
+      });
     }
     const { hosts } = await readCluster(await enginesOf((await faithfulClone(engines)).scenario));
     expect(hosts.map(({ release }) => release).sort()).toEqual(['26.1.5', '28.5.2']);
@@ -122,8 +164,10 @@ steps:
     expect(renamed.report.traffic.filter((line) => line.endsWith('100% answered'))).toHaveLength(4);
   });
 
-  it.each([[0, 'no URL given'], [1, 'no manager']])('says what is missing if only engine %i is read',
-    async (place, why) => {
+  it.each([
+    [0, 'no URL given'],
+    [1, 'no manager'],
+  ])('says what is missing if only engine %i is read', async (place, why) => {
     const { report } = await faithfulClone([shop[place]!], { workloads: false });
     expect(Object.keys(report.notCloned).join()).toContain(why);
   });
@@ -131,12 +175,14 @@ steps:
   it('notices a difference', async () => {
     const other = await enginesOf(`${SHOP}  - acme1: docker restart web\n`);
     expect(compare(await readCluster(shop), await readCluster(other)).differences).toMatchObject([
-      { subject: 'container acme1/web', aspect: 'address on acme_front', real: '10.200.0.3', clone: '10.200.0.2' }]);
+      { subject: 'container acme1/web', aspect: 'address on acme_front', real: '10.200.0.3', clone: '10.200.0.2' },
+    ]);
   });
 });
 
 describe('agree', () => {
-  const PARTED = `behaviour: { faithful: [failed-hosts-lose-names] }\n${SHOP}`
+  const PARTED =
+    `behaviour: { faithful: [failed-hosts-lose-names] }\n${SHOP}`
     + '  - fault: { partition: [[acme1], [acme2]], for: 12s }\n  - wait: 60s\n';
 
   it('finds nothing in a healthy swarm', async () => {
@@ -145,13 +191,19 @@ describe('agree', () => {
 
   it('names the bug behind lost names, and its commands fix them', async () => {
     const result = await checkAgreement(await enginesOf(PARTED), 1);
-    expect(result.findings).toContainEqual(expect.objectContaining({ kind: 'missing-entry', host: 'acme1',
-      bugs: expect.arrayContaining([{ name: 'failed-hosts-lose-names', source: 'moby/moby#53141' }]),
-      fix: { host: 'acme2', command: 'docker restart tool' } }));
+    expect(result.findings).toContainEqual(
+      expect.objectContaining({
+        kind: 'missing-entry',
+        host: 'acme1',
+        bugs: expect.arrayContaining([{ name: 'failed-hosts-lose-names', source: 'moby/moby#53141' }]),
+        fix: { host: 'acme2', command: 'docker restart tool' },
+      }),
+    );
     expect(agreementMetrics(result, 0)).toContain('netreel_agree_success 0');
     const fixes = new Set(result.findings.map(({ fix }) => `  - ${fix.host}: ${fix.command}\n`));
-    expect((await checkAgreement(await enginesOf(`${PARTED}${[...fixes].join('')}  - wait: 30s`), 0)).findings)
-      .toEqual([]);
+    expect((await checkAgreement(await enginesOf(`${PARTED}${[...fixes].join('')}  - wait: 30s`), 0)).findings).toEqual(
+      [],
+    );
   });
 
   it('reports a partition as missing peers and a node that is down', async () => {
@@ -173,24 +225,30 @@ describe('record', () => {
   - { at: 189s, fault: { power-loss: acme2, for: 40s } }
   - wait: 100s`;
 
-  beforeAll(() => simulate(INCIDENT, async ({ enginesAt }) => {
-    let engines = await enginesAt(100 * SECOND);
-    const clock = jest.spyOn(Date, 'now').mockReturnValue(ms(100));
-    const reader = await ClusterReader.open(engines.map((engine, place): EngineApi =>
-      ({ ...engine, get: (path, query) => engines[place]!.get(path, query) })));
-    const writer = new SegmentWriter(recording, 400_000);
-    for (let second = 100; second <= 280; second += 5) {
-      clock.mockReturnValue(ms(second));
-      engines = await enginesAt(second * SECOND);
-      for (const engine of reader.engines) {
-        engine.invalidate();
-        if (engine.host === 'acme2' && second > 189 && second < 229) reader.lose(engine);
-        else await reader.refresh(engine);
+  beforeAll(() =>
+    simulate(INCIDENT, async ({ enginesAt }) => {
+      let engines = await enginesAt(100 * SECOND);
+      const clock = jest.spyOn(Date, 'now').mockReturnValue(ms(100));
+      const reader = await ClusterReader.open(
+        engines.map((engine, place): EngineApi => ({
+          ...engine,
+          get: (path, query) => engines[place]!.get(path, query),
+        })),
+      );
+      const writer = new SegmentWriter(recording, 400_000);
+      for (let second = 100; second <= 280; second += 5) {
+        clock.mockReturnValue(ms(second));
+        engines = await enginesAt(second * SECOND);
+        for (const engine of reader.engines) {
+          engine.invalidate();
+          if (engine.host === 'acme2' && second > 189 && second < 229) reader.lose(engine);
+          else await reader.refresh(engine);
+        }
+        writer.write(ms(second), redact(reader.cluster()));
       }
-      writer.write(ms(second), redact(reader.cluster()));
-    }
-    clock.mockRestore();
-  }));
+      clock.mockRestore();
+    }),
+  );
 
   it('replays an incident, and stores no secret', async () => {
     const { scenario, report } = await replayRecording(context, { folder: recording, fromMs: 0, toMs: Infinity });
@@ -213,7 +271,10 @@ describe('record', () => {
     appendFileSync(segmentsIn(ring)[4]!.file, '{"atMs":17');
     writeFileSync(segmentsIn(ring)[1]!.file, 'nonsense\n');
     new SegmentWriter(ring).write(ms(205), cluster);
-    expect(readStretch(ring, ms(0), Infinity).gaps).toEqual(['before 2024-01-01T00:02:00Z', 'damaged from line 1',
-      'from 2024-01-01T00:03:20Z to'].map((text) => expect.stringContaining(text)));
+    expect(readStretch(ring, ms(0), Infinity).gaps).toEqual(
+      ['before 2024-01-01T00:02:00Z', 'damaged from line 1', 'from 2024-01-01T00:03:20Z to'].map((text) =>
+        expect.stringContaining(text),
+      ),
+    );
   });
 });

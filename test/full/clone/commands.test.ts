@@ -19,7 +19,9 @@ let port: number;
 const engines = (): Record<string, string> => ({ [HOSTS]: sockets.join(' ') });
 
 beforeAll(async () => {
-  writeFileSync(join(cluster.folder, 'real.yaml'), `hosts: 2
+  writeFileSync(
+    join(cluster.folder, 'real.yaml'),
+    `hosts: 2
 coordinator: false
 steps:
   - host1: docker swarm init && docker network create -d overlay --attachable net
@@ -29,42 +31,53 @@ steps:
   - host2: docker run -dit --name box --network net busybox
   - fault: { delay: 1ms, id: slow }
   - workload: { name: visits, from: box, to: 'http://web/', rate: 5/s, for: 20s }
-`);
+`,
+  );
   port = await freePort('tcp');
-  expect(await cluster.type(`openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout key.pem -out cert.pem \\
+  expect(
+    await cluster.type(`openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout key.pem -out cert.pem \\
       -addext subjectAltName=IP:127.0.0.1 && cp cert.pem ca.pem
     netreel up real.yaml --detach --no-console --tcp ${port} --tls .
     netreel fault rm slow
-    netreel export last --pcapng ${folder}/host1.pcap`)).toContain('ran 7 steps');
+    netreel export last --pcapng ${folder}/host1.pcap`),
+  ).toContain('ran 7 steps');
   sockets = (await cluster.type('netreel env host1; netreel env host2')).match(/unix:\/\/[^\s']+/g)!;
 });
 
 it('clones, explores and checks as docs/clone.md says', async () => {
   const [clone, capture, agree] = blocksOf('docs/clone.md', 'sh');
-  expect(await type(clone!, { ...engines(), '--runs 100': '--runs 1 || [ $? = 1 ]' }))
-    .toMatch(/equal +(\d+) of \1 [^]* web\n/);
+  expect(await type(clone!, { ...engines(), '--runs 100': '--runs 1 || [ $? = 1 ]' })).toMatch(
+    /equal +(\d+) of \1 [^]* web\n/,
+  );
   expect(await type(capture!, engines())).toMatch(/to http:\/\/n\d+:80\/ at [45]\/s: 100% answered/);
   expect(await type(agree!, engines())).toContain('the hosts agree');
   expect(readFileSync(join(folder, 'netreel.prom'), 'utf8')).toContain('netreel_agree_success 1\n');
 });
 
 it('starts a clone that was read over TLS, and forks it at its end', async () => {
-  expect(await type(`netreel clone tcp://127.0.0.1:${port} --tls ${cluster.folder} --up
+  expect(
+    await type(`netreel clone tcp://127.0.0.1:${port} --tls ${cluster.folder} --up
     netreel docker host1 rename web site; netreel down
-    netreel fork last --at end --add 'host1: docker exec site wget -qO- localhost'`)).toContain('Welcome');
+    netreel fork last --at end --add 'host1: docker exec site wget -qO- localhost'`),
+  ).toContain('Welcome');
 });
 
 it('runs the steps of a file in a lab over processes', async () => {
-  expect(await type(`echo '{ hosts: 1, steps: [host1: docker volume create kept] }' > one.yaml
-    netreel up one.yaml --mode processes --detach --no-console; netreel docker host1 volume ls -q; netreel down`))
-    .toMatch(/ran 1 steps\n {2}eval.*\nkept\n/);
+  expect(
+    await type(`echo '{ hosts: 1, steps: [host1: docker volume create kept] }' > one.yaml
+    netreel up one.yaml --mode processes --detach --no-console; netreel docker host1 volume ls -q; netreel down`),
+  ).toMatch(/ran 1 steps\n {2}eval.*\nkept\n/);
 });
 
 it('names the cause when engines cannot be read', async () => {
-  const ended = await netreel(['agree', `tcp://127.0.0.1:${port}`, `unix://${folder}/none`, '--json'],
-    { home, environment: { DOCKER_TLS_VERIFY: '' } });
-  expect([ended.status, lastObject(ended)['unreachable']]).toMatchObject([5,
-    [{ error: expect.stringContaining('needs --tls') }, { error: expect.stringContaining('no such socket') }]]);
+  const ended = await netreel(['agree', `tcp://127.0.0.1:${port}`, `unix://${folder}/none`, '--json'], {
+    home,
+    environment: { DOCKER_TLS_VERIFY: '' },
+  });
+  expect([ended.status, lastObject(ended)['unreachable']]).toMatchObject([
+    5,
+    [{ error: expect.stringContaining('needs --tls') }, { error: expect.stringContaining('no such socket') }],
+  ]);
 });
 
 // As root, sshd needs its folder for privilege separation.
@@ -76,31 +89,48 @@ if (!hasSsh) console.warn('ssh, sshd or docker is missing: ssh:// is not tested'
   const where = (name: string): string => execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim();
   const key = join(folder, 'key');
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]);
-  writeFileSync(join(folder, 'sshd_config'), `HostKey ${key}\nAuthorizedKeysFile ${key}.pub\nStrictModes no\n`
-    + `SetEnv DOCKER_HOST=${sockets[0]}\n`);
-  writeFileSync(join(folder, 'ssh_config'), `IdentityFile ${key}\nIdentitiesOnly yes\nStrictHostKeyChecking no\n`
-    + `UserKnownHostsFile /dev/null\nProxyCommand ${where('sshd')} -i -f ${folder}/sshd_config\n`);
-  writeFileSync(join(folder, 'node_modules/.bin/ssh'), `#!/bin/sh\nexec ${where('ssh')} -F ${folder}/ssh_config "$@"\n`,
-    { mode: 0o755 });
-  expect(await type(`netreel agree ssh://localhost ssh://localhost${sockets[1]!.slice('unix://'.length)} --json`))
-    .toContain('"agree":true,"hosts":["host1","host2"]');
+  writeFileSync(
+    join(folder, 'sshd_config'),
+    `HostKey ${key}\nAuthorizedKeysFile ${key}.pub\nStrictModes no\n` + `SetEnv DOCKER_HOST=${sockets[0]}\n`,
+  );
+  writeFileSync(
+    join(folder, 'ssh_config'),
+    `IdentityFile ${key}\nIdentitiesOnly yes\nStrictHostKeyChecking no\n`
+      + `UserKnownHostsFile /dev/null\nProxyCommand ${where('sshd')} -i -f ${folder}/sshd_config\n`,
+  );
+  writeFileSync(
+    join(folder, 'node_modules/.bin/ssh'),
+    `#!/bin/sh\nexec ${where('ssh')} -F ${folder}/ssh_config "$@"\n`,
+    { mode: 0o755 },
+  );
+  expect(
+    await type(`netreel agree ssh://localhost ssh://localhost${sockets[1]!.slice('unix://'.length)} --json`),
+  ).toContain('"agree":true,"hosts":["host1","host2"]');
 });
 
 /** What the recorder may need beyond a Node.js that has loaded its HTTP client. It needs about 10 MB. */
 const RECORDER_KB = 16_000;
 const residentIn = (status: string): number => Number(/VmRSS:\s*(\d+)/.exec(status)![1]);
 const residentKb = (pid: number): number => residentIn(readFileSync(`/proc/${pid}/status`, 'utf8'));
-const idleKb = (): number => residentIn(execFileSync('node',
-  ['-p', 'require("node:http"), fs.readFileSync("/proc/self/status", "utf8")'], { encoding: 'utf8' }));
+const idleKb = (): number =>
+  residentIn(
+    execFileSync('node', ['-p', 'require("node:http"), fs.readFileSync("/proc/self/status", "utf8")'], {
+      encoding: 'utf8',
+    }),
+  );
 
 it('replays an incident as docs/clone.md says', async () => {
   const [record, replay, look, fork] = blocksOf('docs/clone.md', 'sh').slice(-4);
-  const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`],
-    { cwd: folder, env: { ...process.env, NETREEL_HOME: home } });
+  const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`], {
+    cwd: folder,
+    env: { ...process.env, NETREEL_HOME: home },
+  });
   const ended = once(recorder, 'exit');
   const now = (): string => new Date().toISOString().slice(11);
-  const recorded = (): string => readdirSync(join(home, 'recording'))
-    .map((name) => readFileSync(join(home, 'recording', name), 'utf8')).join();
+  const recorded = (): string =>
+    readdirSync(join(home, 'recording'))
+      .map((name) => readFileSync(join(home, 'recording', name), 'utf8'))
+      .join();
   await once(recorder.stderr, 'data');
   const before = now();
   try {
@@ -119,7 +149,8 @@ it('replays an incident as docs/clone.md says', async () => {
 
 it('drills a clone in its own shape', async () => {
   await cluster.type('netreel docker host1 service create -q --name site --replicas 2 -p 80 nginx');
-  expect(await type(`netreel clone ${sockets.join(' ')} -o drilled.yaml; netreel init drilled.yaml
-    netreel drill --service site --fault kill,leader --record none || [ $? = 1 ]`))
-    .toMatch(/site\.1 +✓ no errors[^]*the swarm depends on its only manager/);
+  expect(
+    await type(`netreel clone ${sockets.join(' ')} -o drilled.yaml; netreel init drilled.yaml
+    netreel drill --service site --fault kill,leader --record none || [ $? = 1 ]`),
+  ).toMatch(/site\.1 +✓ no errors[^]*the swarm depends on its only manager/);
 });

@@ -32,7 +32,7 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
     const user = account === undefined ? {} : { user: account, pass: deployment.passwordOf(account) };
     tls.write(`CONNECT ${JSON.stringify({ verbose: false, ...user })}\r\n${line}\r\nPING\r\n`);
     let reply = '';
-    for await (const chunk of tls) if (/PONG|-ERR/.test(reply += chunk)) break;
+    for await (const chunk of tls) if (/PONG|-ERR/.test((reply += chunk))) break;
     return reply;
   }
 
@@ -40,8 +40,12 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
     symlinkSync(join(ROOT, 'deploy'), join(shell.folder, 'deploy'));
     ports[6379] = await freePort();
     ports[4222] = await freePort();
-    await shell.type(setUp!, { ':6379': `:${ports[6379]}`, ':4222': `:${ports[4222]}`, '10.0.0.1': '127.0.0.1',
-      ...etc });
+    await shell.type(setUp!, {
+      ':6379': `:${ports[6379]}`,
+      ':4222': `:${ports[4222]}`,
+      '10.0.0.1': '127.0.0.1',
+      ...etc,
+    });
     await deployment.redis(deployment.redisConfig('redis', ['bind 127.0.0.1', `tls-port ${ports[6379]}`]));
     await deployment.nats('nats.conf', ['--addr', '127.0.0.1', '--port', String(ports[4222])]);
   });
@@ -79,8 +83,11 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
     const last = deployment.service('conductor', 'lost');
     await first.exits(3);
     for (const agent of [...others, deployment.service('host2', 'lost')]) await agent.exits(0);
-    expect(outcomeOf(await last.exits(1))).toMatchObject({ verdict: 'failed', history: (await golden(file)).history,
-      checks: expect.arrayContaining([expect.objectContaining({ held: false, because: expect.any(Array) })]) });
+    expect(outcomeOf(await last.exits(1))).toMatchObject({
+      verdict: 'failed',
+      history: (await golden(file)).history,
+      checks: expect.arrayContaining([expect.objectContaining({ held: false, because: expect.any(Array) })]),
+    });
     for (const line of others[0]!.log) expect(line).toMatchObject({ run: 'lost', node: 'host1' });
     expect(first.stderr).not.toContain(deployment.passwordOf('conductor'));
   });
@@ -93,8 +100,11 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
 
   it('exits 2 for a wrong setting, node or account', async () => {
     await deployment.netreel('operator', ['cluster', 'prepare', 'new', TOUR]).exits(0);
-    for (const [settings, message] of [[{ NETREEL_PATIENCE: '60' }, 'a duration such as'],
-      [{ NETREEL_NODES: 'host9' }, 'has no node host9'], [{ NETREEL_NODES: 'host2' }, 'access rules']] as const) {
+    for (const [settings, message] of [
+      [{ NETREEL_PATIENCE: '60' }, 'a duration such as'],
+      [{ NETREEL_NODES: 'host9' }, 'has no node host9'],
+      [{ NETREEL_NODES: 'host2' }, 'access rules'],
+    ] as const) {
       expect((await deployment.service('host1', 'new', settings).exits(2)).log.at(-1)!['msg']).toContain(message);
     }
   });
@@ -110,10 +120,15 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
 
   it.each([undefined, 'reader', 'host1', 'conductor'])('cannot be submitted, cut or changed by %s', async (account) => {
     const length = await redis('admin', 'XLEN', stream);
-    for (const command of [['HSET', 'netreel:runs', 'mine', '{}'], ['XTRIM', stream, 'MAXLEN', '3'], ['DEL', stream],
-      ['XADD', stream, '*', 'a', 'b'], ['HINCRBY', 'netreel:{tour/host2}:head', 'epoch', '1'],
+    for (const command of [
+      ['HSET', 'netreel:runs', 'mine', '{}'],
+      ['XTRIM', stream, 'MAXLEN', '3'],
+      ['DEL', stream],
+      ['XADD', stream, '*', 'a', 'b'],
+      ['HINCRBY', 'netreel:{tour/host2}:head', 'epoch', '1'],
       ['EVAL', 'return redis.call("XADD", KEYS[1], "*", "a", "b")', '1', stream],
-      ...(account === 'conductor' ? [] : [['HSET', 'netreel:summaries', 'new', '{}']])]) {
+      ...(account === 'conductor' ? [] : [['HSET', 'netreel:summaries', 'new', '{}']]),
+    ]) {
       expect(await redis(account, ...command)).toMatch(/NOAUTH|NOPERM|ACL|user executing the script/);
     }
     expect(await redis('admin', 'XLEN', stream)).toBe(length);
@@ -121,17 +136,31 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
 
   it('lets an agent speak and listen for its own node only', async () => {
     expect(await nats('host1', 'PUB netreel.new.control.conductor.host1 0\r\n')).not.toContain('-ERR');
-    for (const line of ['PUB netreel.new.control.host2 0\r\n', 'PUB netreel.new.control.conductor.host2 0\r\n',
-      'PUB netreel.new.node.host3.host2.FrameCrossed 0\r\n', 'SUB netreel.new.node.host2.> 1', 'SUB > 1']) {
+    for (const line of [
+      'PUB netreel.new.control.host2 0\r\n',
+      'PUB netreel.new.control.conductor.host2 0\r\n',
+      'PUB netreel.new.node.host3.host2.FrameCrossed 0\r\n',
+      'SUB netreel.new.node.host2.> 1',
+      'SUB > 1',
+    ]) {
       expect(await nats('host1', line)).toContain('Permissions Violation');
     }
   });
 
   it('keeps passwords when an agent is added, and refuses a node with two agents', async () => {
     const before = deployment.settingsOf('host1');
-    const accounts = (...agents: string[]): Started => deployment.netreel('admin', ['cluster', 'accounts', ...agents,
-      '--redis', `rediss://127.0.0.1:${ports[6379]}`, '--nats', `tls://127.0.0.1:${ports[4222]}`,
-      '--out', deployment.folder]);
+    const accounts = (...agents: string[]): Started =>
+      deployment.netreel('admin', [
+        'cluster',
+        'accounts',
+        ...agents,
+        '--redis',
+        `rediss://127.0.0.1:${ports[6379]}`,
+        '--nats',
+        `tls://127.0.0.1:${ports[4222]}`,
+        '--out',
+        deployment.folder,
+      ]);
     await accounts('host1', 'host4').exits(0);
     expect(deployment.settingsOf('host1')).toEqual(before);
     expect((await accounts('host1', 'host2,host1').exits(2)).stderr).toContain('host1 is named twice');

@@ -19,7 +19,10 @@ export type Machine = readonly string[];
 const redis = findServer('redis');
 const nats = findServer('nats');
 
-export const canDeploy = redis !== undefined && nats !== undefined && isInstalled('openssl')
+export const canDeploy =
+  redis !== undefined
+  && nats !== undefined
+  && isInstalled('openssl')
   && !/v=[1-6]\./.test(spawnSync(redis.file, ['--version'], { env: redis.environment, encoding: 'utf8' }).stdout);
 
 export class Started {
@@ -29,8 +32,12 @@ export class Started {
   isRunning = true;
 
   constructor(readonly child: ChildProcessWithoutNullStreams) {
-    child.stdout.on('data', (chunk) => { this.stdout += chunk; });
-    child.stderr.on('data', (chunk) => { this.stderr += chunk; });
+    child.stdout.on('data', (chunk) => {
+      this.stdout += chunk;
+    });
+    child.stderr.on('data', (chunk) => {
+      this.stderr += chunk;
+    });
     this.status = once(child, 'close').then(([code]) => {
       this.isRunning = false;
       return code as number | null;
@@ -39,7 +46,10 @@ export class Started {
 
   /** Throws if a line is not JSON. */
   get log(): readonly Readonly<Record<string, unknown>>[] {
-    return this.stderr.split('\n').slice(0, -1).map((line) => JSON.parse(line));
+    return this.stderr
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => JSON.parse(line));
   }
 
   async says(text: string): Promise<void> {
@@ -49,7 +59,7 @@ export class Started {
   }
 
   async exits(status: number): Promise<this> {
-    if (await this.status !== status) throw new Error(`exit ${await this.status}, not ${status}:\n${this.stderr}`);
+    if ((await this.status) !== status) throw new Error(`exit ${await this.status}, not ${status}:\n${this.stderr}`);
     return this;
   }
 
@@ -66,8 +76,10 @@ export class Started {
   }
 }
 
-export const pausing = (...steps: number[]): Strings => ({ PAUSE_AFTER: JSON.stringify(steps),
-  NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'pause-after-steps.cjs'))}` });
+export const pausing = (...steps: number[]): Strings => ({
+  PAUSE_AFTER: JSON.stringify(steps),
+  NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'pause-after-steps.cjs'))}`,
+});
 
 export class Deployment {
   private readonly started: Started[] = [];
@@ -91,9 +103,14 @@ export class Deployment {
   }
 
   netreel(account: string, words: readonly string[], more: Strings = {}, machine: Machine = []): Started {
-    return this.start([...machine, join(ROOT, 'netreel'), ...words], { ...this.settingsOf(account), NETREEL_LOG: 'info',
-      NETREEL_PATIENCE: 'forever', NETREEL_HOME: join(this.folder, 'home'),
-      NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.pem'), ...more });
+    return this.start([...machine, join(ROOT, 'netreel'), ...words], {
+      ...this.settingsOf(account),
+      NETREEL_LOG: 'info',
+      NETREEL_PATIENCE: 'forever',
+      NETREEL_HOME: join(this.folder, 'home'),
+      NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.pem'),
+      ...more,
+    });
   }
 
   /** The conductor, or the agent that `account` belongs to. */
@@ -106,15 +123,21 @@ export class Deployment {
   redisConfig(kind: 'redis' | 'sentinel', lines: readonly string[] = []): string {
     const data = mkdtempSync(join(this.folder, `${kind}-`));
     const path = join(data, `${kind}.conf`);
-    writeFileSync(path, this.shipped(`${kind}.conf`).replace('/var/lib/redis', data)
-      + readFileSync(join(this.folder, `${kind}-users.conf`), 'utf8') + [...lines, ''].join('\n'));
+    writeFileSync(
+      path,
+      this.shipped(`${kind}.conf`).replace('/var/lib/redis', data)
+        + readFileSync(join(this.folder, `${kind}-users.conf`), 'utf8')
+        + [...lines, ''].join('\n'),
+    );
     return path;
   }
 
   async redis(config: string, machine: Machine = []): Promise<Started> {
     const isSentinel = config.endsWith('sentinel.conf');
-    const server = this.start([...machine, redis!.file, config, ...(isSentinel ? ['--sentinel'] : [])],
-      redis!.environment);
+    const server = this.start(
+      [...machine, redis!.file, config, ...(isSentinel ? ['--sentinel'] : [])],
+      redis!.environment,
+    );
     await server.says(isSentinel ? '+monitor' : 'Ready to accept');
     return server;
   }
@@ -129,8 +152,18 @@ export class Deployment {
   /** What redis-cli prints. Without an account it does not sign in. */
   async redisCli(account: string | undefined, words: readonly string[], machine: Machine = []): Promise<string> {
     const user = account === undefined ? [] : ['--user', account, '--pass', this.passwordOf(account)];
-    const client = this.start([...machine, join(dirname(redis!.file), 'redis-cli'), '--tls', '--cacert',
-      join(this.folder, 'ca.pem'), ...user, ...words], redis!.environment);
+    const client = this.start(
+      [
+        ...machine,
+        join(dirname(redis!.file), 'redis-cli'),
+        '--tls',
+        '--cacert',
+        join(this.folder, 'ca.pem'),
+        ...user,
+        ...words,
+      ],
+      redis!.environment,
+    );
     await client.status;
     return client.stdout;
   }

@@ -20,7 +20,13 @@ type Failure = () => Promise<() => Promise<unknown>>;
 function permutation<T>(items: readonly T[], number: number): T[] {
   if (items.length === 0) return [];
   const first = items[number % items.length]!;
-  return [first, ...permutation(items.filter((item) => item !== first), Math.floor(number / items.length))];
+  return [
+    first,
+    ...permutation(
+      items.filter((item) => item !== first),
+      Math.floor(number / items.length),
+    ),
+  ];
 }
 
 const describeHere = canDeploy && canMakeMachines ? describe : describe.skip;
@@ -37,8 +43,22 @@ describeHere.each(topologies)('five machines with Redis %s (needs root, for name
 
   beforeAll(async () => {
     const servers = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-    await deployment.start([join(ROOT, 'netreel'), 'cluster', 'accounts', 'host1', 'host2', 'overlay,router',
-      '--redis', topology.url, '--nats', `tls://${servers.join(',')}`, '--out', deployment.folder]).exits(0);
+    await deployment
+      .start([
+        join(ROOT, 'netreel'),
+        'cluster',
+        'accounts',
+        'host1',
+        'host2',
+        'overlay,router',
+        '--redis',
+        topology.url,
+        '--nats',
+        `tls://${servers.join(',')}`,
+        '--out',
+        deployment.folder,
+      ])
+      .exits(0);
     await deployment.start([join(ROOT, 'deploy/servers/make-certificates.sh'), deployment.folder, ...servers]).exits(0);
     machines = await makeMachines(deployment, 5);
     for (const number of [1, 2, 3]) await startBus(number);
@@ -55,7 +75,9 @@ describeHere.each(topologies)('five machines with Redis %s (needs root, for name
     const failures: readonly Failure[] = [
       async () => {
         await agents.host1.kill();
-        return async () => { agents.host1 = start('host1'); };
+        return async () => {
+          agents.host1 = start('host1');
+        };
       },
       async () => {
         await machines.cut(5, true);
@@ -73,7 +95,9 @@ describeHere.each(topologies)('five machines with Redis %s (needs root, for name
     ];
     for (const [index, fail] of permutation(failures, round).entries()) {
       let repair: Awaited<ReturnType<Failure>>;
-      await conductor.atStep(index + 1, async () => { repair = await fail(); });
+      await conductor.atStep(index + 1, async () => {
+        repair = await fail();
+      });
       await repair!();
     }
     await conductor.says('paused after step 6.');

@@ -4,8 +4,14 @@
 import { spawnSync } from 'node:child_process';
 import type { Deployment, Machine } from './deployment.js';
 
-export const canMakeMachines = spawnSync('unshare', ['--net', '--uts', 'sh', '-c',
-  'ip link add br0 type bridge && ip link add type veth && hostname m0 && command -v nsenter']).status === 0;
+export const canMakeMachines =
+  spawnSync('unshare', [
+    '--net',
+    '--uts',
+    'sh',
+    '-c',
+    'ip link add br0 type bridge && ip link add type veth && hostname m0 && command -v nsenter',
+  ]).status === 0;
 
 export interface Machines {
   /** Counted from 1. */
@@ -21,8 +27,14 @@ export async function makeMachines(deployment: Deployment, count: number): Promi
     deployment.start([...at(number), 'sh', '-ec', script]).exits(0);
   // Number 0 is the switch.
   for (let number = 0; number <= count; number++) {
-    const holder = deployment.start(['unshare', '--net', '--uts', 'sh', '-ec',
-      `hostname m${number}; ip link set lo up; echo ready; exec cat`]);
+    const holder = deployment.start([
+      'unshare',
+      '--net',
+      '--uts',
+      'sh',
+      '-ec',
+      `hostname m${number}; ip link set lo up; echo ready; exec cat`,
+    ]);
     await holder.says('ready');
     pids.push(holder.child.pid!);
   }

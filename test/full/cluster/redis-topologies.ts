@@ -22,15 +22,27 @@ interface Server {
   restart(): Promise<void>;
 }
 
-async function startServer(deployment: Deployment, machines: Machines, number: number, port: number,
-  lines: readonly string[]): Promise<Server> {
-  const config = port === 26379 ? deployment.redisConfig('sentinel', lines)
-    : deployment.redisConfig('redis', [`tls-port ${port}`, 'repl-diskless-sync-delay 0', ...lines]);
+async function startServer(
+  deployment: Deployment,
+  machines: Machines,
+  number: number,
+  port: number,
+  lines: readonly string[],
+): Promise<Server> {
+  const config =
+    port === 26379
+      ? deployment.redisConfig('sentinel', lines)
+      : deployment.redisConfig('redis', [`tls-port ${port}`, 'repl-diskless-sync-delay 0', ...lines]);
   const machine = machines.at(number);
   let started = await deployment.redis(config, machine);
-  return { address: `10.0.0.${number}:${port}`,
+  return {
+    address: `10.0.0.${number}:${port}`,
     ask: (...words) => deployment.redisCli('admin', ['-h', '127.0.0.1', '-p', String(port), ...words], machine),
-    kill: () => started.kill(), restart: async () => { started = await deployment.redis(config, machine); } };
+    kill: () => started.kill(),
+    restart: async () => {
+      started = await deployment.redis(config, machine);
+    },
+  };
 }
 
 const askAll = (servers: readonly Server[], ...words: string[]): Promise<string[]> =>
@@ -46,11 +58,16 @@ const replicated = (servers: readonly Server[]): Promise<void> =>
 export const SENTINEL: Topology = {
   url: 'rediss+sentinel://10.0.0.1,10.0.0.2,10.0.0.3/netreel',
   async start(deployment, machines) {
-    const servers = [await startServer(deployment, machines, 1, 6379, []),
-      await startServer(deployment, machines, 2, 6379, ['replicaof 10.0.0.1 6379'])];
+    const servers = [
+      await startServer(deployment, machines, 1, 6379, []),
+      await startServer(deployment, machines, 2, 6379, ['replicaof 10.0.0.1 6379']),
+    ];
     await replicated(servers);
-    const sentinels = await Promise.all([1, 2, 3].map((number) =>
-      startServer(deployment, machines, number, 26379, [`sentinel down-after-milliseconds netreel ${SLOW_MS}`])));
+    const sentinels = await Promise.all(
+      [1, 2, 3].map((number) =>
+        startServer(deployment, machines, number, 26379, [`sentinel down-after-milliseconds netreel ${SLOW_MS}`]),
+      ),
+    );
     const detect = (ms: string) => askAll(sentinels, 'SENTINEL', 'SET', 'netreel', 'down-after-milliseconds', ms);
     return async () => {
       await replicated(servers);
@@ -71,12 +88,25 @@ export const CLUSTER: Topology = {
   url: 'rediss://10.0.0.1,10.0.0.2,10.0.0.3',
   async start(deployment, machines) {
     // A replica stands for election only once it has received something; the master's pings see to that.
-    const lines = ['cluster-enabled yes', `cluster-node-timeout ${SLOW_MS}`, 'repl-ping-replica-period 1',
-      'cluster-replica-validity-factor 0'];
-    const servers = await Promise.all([6379, 6380].flatMap((port) =>
-      [1, 2, 3].map((number) => startServer(deployment, machines, number, port, lines))));
-    expect(await servers[0]!.ask('--cluster', 'create', ...servers.map(({ address }) => address),
-      '--cluster-replicas', '1', '--cluster-yes')).toContain('All 16384 slots covered');
+    const lines = [
+      'cluster-enabled yes',
+      `cluster-node-timeout ${SLOW_MS}`,
+      'repl-ping-replica-period 1',
+      'cluster-replica-validity-factor 0',
+    ];
+    const servers = await Promise.all(
+      [6379, 6380].flatMap((port) => [1, 2, 3].map((number) => startServer(deployment, machines, number, port, lines))),
+    );
+    expect(
+      await servers[0]!.ask(
+        '--cluster',
+        'create',
+        ...servers.map(({ address }) => address),
+        '--cluster-replicas',
+        '1',
+        '--cluster-yes',
+      ),
+    ).toContain('All 16384 slots covered');
     await untilCount(6, /cluster_state:ok/, servers, 'CLUSTER', 'INFO');
     return async (key) => {
       await replicated(servers);

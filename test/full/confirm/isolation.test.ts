@@ -18,23 +18,14 @@ const PROBE = `const own = require('os').networkInterfaces().eth0[0].address;
 /** A project that names, in each way, what the running one uses. */
 const sharingWith = (outer: string): Changes => ({
   project: {
-    volumes: {
-      data: { name: 'data' },
-      device: { driver_opts: { type: 'none', o: 'bind', device: outer } },
-    },
+    volumes: { data: { name: 'data' }, device: { driver_opts: { type: 'none', o: 'bind', device: outer } } },
     networks: { default: { name: 'net' } },
   },
   store: {
     image: 'shop/store',
     container_name: 'store',
     labels: { 'traefik.enable': 'true' },
-    volumes: [
-      './app:/app',
-      'data:/data',
-      'device:/device',
-      './app/link:/linked',
-      `${outer}:/outer`,
-    ],
+    volumes: ['./app:/app', 'data:/data', 'device:/device', './app/link:/linked', `${outer}:/outer`],
   },
   scenario: { compose: { owners: { store: { '/outer': '33:33' } } } },
   steps: [
@@ -54,9 +45,7 @@ jest.setTimeout(300_000);
   const { address, docker } = testEngine();
   const top = temporaryFolder();
   const inventory = (): string[] =>
-    ['ps -aq', 'network ls -q', 'volume ls -q', 'images -q'].map((line) =>
-      docker(...line.split(' ')),
-    );
+    ['ps -aq', 'network ls -q', 'volume ls -q', 'images -q'].map((line) => docker(...line.split(' ')));
 
   it('leaves the running project and its data alone, and has no way out', async () => {
     const outer = join(top, 'outer');
@@ -67,18 +56,7 @@ jest.setTimeout(300_000);
     const app = join(shop.path, 'app');
     symlinkSync(outer, join(app, 'link'));
     writeFileSync(join(app, 'probe.cjs'), PROBE);
-    docker(
-      'run',
-      '-d',
-      '--name',
-      'host-server',
-      '--network',
-      'host',
-      BASE_IMAGE,
-      'node',
-      '-e',
-      HOST_SERVER,
-    );
+    docker('run', '-d', '--name', 'host-server', '--network', 'host', BASE_IMAGE, 'node', '-e', HOST_SERVER);
     docker('network', 'create', '--subnet', '10.77.0.0/24', 'net');
     const labels = ['project=shop', 'service=store', 'oneoff=False'].map(
       (each) => `--label=com.docker.compose.${each}`,
@@ -116,9 +94,7 @@ jest.setTimeout(300_000);
     expect(state()).toEqual(before);
     expect(docker('logs', 'host-server')).toBe('');
     docker('exec', 'store', 'node', '/app/probe.cjs');
-    expect(docker('logs', 'host-server').split('\n')).toEqual(
-      expect.arrayContaining(['mail', 'lookup']),
-    );
+    expect(docker('logs', 'host-server').split('\n')).toEqual(expect.arrayContaining(['mail', 'lookup']));
   });
 
   it('is removed after Ctrl-C, and after a kill at the next start', async () => {
@@ -151,19 +127,13 @@ jest.setTimeout(300_000);
     const before = inventory();
     const shop = new Shop(top, address, { faults: [{ fault: { kill: 'web', for: '1ms' } }] });
     shop.env['DOCKER_HOST'] = address;
-    expect((await shop.run('confirm cell.yaml --yes')).stderr).toContain(
-      "required option '--docker",
-    );
+    expect((await shop.run('confirm cell.yaml --yes')).stderr).toContain("required option '--docker");
     expect((await shop.run('confirm cell.yaml --docker URL')).stderr).toMatch(
       /store, web.*CAP_KILL.*agree with --yes/s,
     );
     const line = `${join(ROOT, 'netreel')} confirm cell.yaml --docker ${address}`;
     expect(
-      execFileSync('script', ['-qc', line, '/dev/null'], {
-        cwd: shop.path,
-        input: 'n\n',
-        encoding: 'utf8',
-      }),
+      execFileSync('script', ['-qc', line, '/dev/null'], { cwd: shop.path, input: 'n\n', encoding: 'utf8' }),
     ).toMatch(/go on\?.*nothing was created/s);
     expect(inventory()).toEqual(before);
   });
@@ -185,10 +155,7 @@ jest.setTimeout(300_000);
         },
       },
     ],
-    [
-      /lacks the images shop\/absent; confirm pulls and builds nothing/,
-      { web: { image: 'shop/absent' } },
-    ],
+    [/lacks the images shop\/absent; confirm pulls and builds nothing/, { web: { image: 'shop/absent' } }],
     [/so run `docker compose build web` there/, { web: { image: 'shop/absent', build: 'app' } }],
     [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
     [/cannot play .* several hosts/, { scenario: { hosts: 2 }, store: { volumes: [] } }],
@@ -196,10 +163,7 @@ jest.setTimeout(300_000);
       /cannot repeat the fault .*disk.*no acquittal/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },
     ],
-    [
-      /would act beyond the copy, by POST \/volumes\/prune/,
-      { steps: [{ host1: 'docker volume prune -f' }] },
-    ],
+    [/would act beyond the copy, by POST \/volumes\/prune/, { steps: [{ host1: 'docker volume prune -f' }] }],
   ])('is refused with %s', async (words, changes) => {
     const before = inventory();
     expect((await new Shop(top, address, changes).run()).stderr).toMatch(words);

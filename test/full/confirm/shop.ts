@@ -22,25 +22,12 @@ export interface Changes {
 }
 
 export const READY = { router: 'curl -fsS -m 5 http://host1:8080/', within: '1m' };
-export const VISITS = {
-  name: 'visits',
-  from: 'router',
-  to: 'http://host1:8080/',
-  rate: '3/s',
-  timeout: '3s',
-};
-export const WRITES = {
-  requests: { http: 'POST /', body: { note: '$uuid' } },
-  'read-back': { for: '1s' },
-};
+export const VISITS = { name: 'visits', from: 'router', to: 'http://host1:8080/', rate: '3/s', timeout: '3s' };
+export const WRITES = { 'requests': { http: 'POST /', body: { note: '$uuid' } }, 'read-back': { for: '1s' } };
 
 export class Shop {
   readonly path: string;
-  readonly env: NodeJS.ProcessEnv = {
-    ...process.env,
-    NETREEL_HOME: undefined,
-    NETREEL_DOCKER_IMAGE: BASE_IMAGE,
-  };
+  readonly env: NodeJS.ProcessEnv = { ...process.env, NETREEL_HOME: undefined, NETREEL_DOCKER_IMAGE: BASE_IMAGE };
 
   constructor(
     top: string,
@@ -76,14 +63,7 @@ export class Shop {
       ],
       meanwhile: faults.map((step) => ({ at: '12s', ...step })),
       drill: {
-        cell: {
-          action: 'a fault',
-          'wait-at': '10s',
-          after: '4s',
-          within: '4s',
-          failures: [],
-          ...cell,
-        },
+        cell: { 'action': 'a fault', 'wait-at': '10s', 'after': '4s', 'within': '4s', 'failures': [], ...cell },
       },
     });
   }
@@ -93,11 +73,10 @@ export class Shop {
   }
 
   start(line: string) {
-    const child = spawn(
-      process.execPath,
-      [join(ROOT, 'netreel'), ...line.replace('URL', this.address).split(' ')],
-      { cwd: this.path, env: this.env },
-    );
+    const child = spawn(process.execPath, [join(ROOT, 'netreel'), ...line.replace('URL', this.address).split(' ')], {
+      cwd: this.path,
+      env: this.env,
+    });
     const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]).then(
       ([stdout, stderr]): Ended => ({ stdout, stderr, status: child.exitCode }),
     );

@@ -15,22 +15,33 @@ export const browserPath: string | undefined = NAMES.flatMap((name) => {
 })[0];
 
 /** It asks nothing of the network by itself. */
-export const startBrowser = (): Promise<Browser> => chromium.launch({ executablePath: browserPath!,
-  args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-    '--disable-component-update', '--disable-sync'] });
+export const startBrowser = (): Promise<Browser> =>
+  chromium.launch({
+    executablePath: browserPath!,
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--no-first-run',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+    ],
+  });
 
 /** What went wrong on the page; nothing may. */
 export function troublesOf(page: Page): readonly string[] {
   const troubles: string[] = [];
   page.on('pageerror', ({ message }) => troubles.push(message));
-  page.on('console', (said) => { if (said.type() === 'error') troubles.push(said.text()); });
+  page.on('console', (said) => {
+    if (said.type() === 'error') troubles.push(said.text());
+  });
   return troubles;
 }
 
 /** What axe-core finds in the page as it is. */
 export async function violationsOf(page: Page): Promise<unknown> {
   // As a script of the page it would be refused by its security policy.
-  if (await page.evaluate('typeof axe') === 'undefined') {
+  if ((await page.evaluate('typeof axe')) === 'undefined') {
     await page.evaluate(`${readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')}; 0`);
   }
   return page.evaluate(`axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) =>

@@ -60,8 +60,12 @@ let troubles: readonly string[];
 async function visit(url: string, colorScheme: 'light' | 'dark' = 'light'): Promise<void> {
   browser ??= await startBrowser();
   await page?.close();
-  page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', locale: 'en-US',
-    colorScheme });
+  page = await browser.newPage({
+    viewport: { width: 1280, height: 800 },
+    reducedMotion: 'reduce',
+    locale: 'en-US',
+    colorScheme,
+  });
   page.setDefaultTimeout(120_000);
   troubles = troublesOf(page);
   await page.goto(url);
@@ -83,8 +87,10 @@ beforeAll(async () => {
   const ended = await call('run', written('cut.yaml', SCENARIO), '--json', '--html', join(folder, 'run.html'));
   expect(ended).toMatchObject({ status: 0 });
   ({ run } = lastObject<{ run: string }>(ended));
-  server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run],
-    { env: { ...process.env, NETREEL_HOME: folder }, stdio: ['ignore', 'pipe', 'inherit'] });
+  server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
+    env: { ...process.env, NETREEL_HOME: folder },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   address = new URL(String(await once(server.stdout!, 'data')).trim());
   address.searchParams.set('at', '3.5');
 });
@@ -96,11 +102,20 @@ afterAll(async () => {
 describe('the API', () => {
   const statusOf = (headers: Record<string, string>, path = '/api/runs'): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      request(address.origin + path, { headers: { 'x-netreel-token': address.hash.slice(1), ...headers } },
-        (response) => resolve(response.resume().statusCode)).on('error', reject).end();
+      request(
+        address.origin + path,
+        { headers: { 'x-netreel-token': address.hash.slice(1), ...headers } },
+        (response) => resolve(response.resume().statusCode),
+      )
+        .on('error', reject)
+        .end();
     });
-  const get = async <T>(path: string): Promise<T> => (await fetch(`${address.origin}/api/runs/${run}/${path}`,
-    { headers: { 'x-netreel-token': address.hash.slice(1) } })).json() as Promise<T>;
+  const get = async <T>(path: string): Promise<T> =>
+    (
+      await fetch(`${address.origin}/api/runs/${run}/${path}`, {
+        headers: { 'x-netreel-token': address.hash.slice(1) },
+      })
+    ).json() as Promise<T>;
 
   it('answers its own origin with its token, and refuses mistakes', async () => {
     expect(await statusOf({})).toBe(200);
@@ -113,8 +128,11 @@ describe('the API', () => {
 
   it('names the fault behind a suspect', async () => {
     const { node, sequence } = (await get<EventLines>('events?kinds=gossip&text=suspect')).lines[0]!;
-    expect((await get<EventLine[]>(`causes?node=${node}&sequence=${sequence}`)).at(-1))
-      .toMatchObject({ kind: 'fault', at: 2.5e9, text: expect.stringContaining('fault-1') });
+    expect((await get<EventLine[]>(`causes?node=${node}&sequence=${sequence}`)).at(-1)).toMatchObject({
+      kind: 'fault',
+      at: 2.5e9,
+      text: expect.stringContaining('fault-1'),
+    });
   });
 });
 
@@ -137,7 +155,7 @@ inBrowser('a recorded run', () => {
     expect(bytes.includes(Buffer.from('12b5', 'hex'))).toBe(true);
   });
 
-  it('shows a service with its backends, and the tables of its balancer\'s namespace', async () => {
+  it("shows a service with its backends, and the tables of its balancer's namespace", async () => {
     await select('◆ api');
     await see('.inspector dl', /Virtual IP10\.9\.0\.\d+ frontBackends2 10\.9\.0\.\d+, 10\.9/);
     await button('Scale').click();
@@ -172,7 +190,8 @@ inBrowser('a recorded run', () => {
 
   it('is compared with another run', async () => {
     const fork = lastObject<{ run: string }>(
-      await call('fork', run, '--at', '5s', '--add', 'host1: docker kill web', '--json')).run;
+      await call('fork', run, '--at', '5s', '--add', 'host1: docker kill web', '--json'),
+    ).run;
     await button('Compare').click();
     await page.getByLabel('Compared with').selectOption(fork);
     await see('.comparison li', /web host1exitedrunning 10\.9/);
@@ -183,8 +202,16 @@ inBrowser('a recorded run', () => {
   it('shows findings as they come, runs one, and tells when it became likely', async () => {
     await showTab('Findings');
     await see('.hint', 'No search yet');
-    await call('explore', written('fragile.yaml', FRAGILE), '--runs', '4', '--parallel', '0', '--html',
-      join(folder, 'search.html'));
+    await call(
+      'explore',
+      written('fragile.yaml', FRAGILE),
+      '--runs',
+      '4',
+      '--parallel',
+      '0',
+      '--html',
+      join(folder, 'search.html'),
+    );
     await see('.finding pre', 'partition');
     await button('Run it').click();
     await see('.inspector', /Failed checks.*ping/);
@@ -215,7 +242,8 @@ inBrowser('a report', () => {
   it('draws the operations that contradict each other beside the faults, as the console does', async () => {
     const file = join(folder, 'forgetful.html');
     const failed = lastObject<{ run: string }>(
-      await call('run', written('forgetful.yaml', FORGETFUL), '--json', '--html', file));
+      await call('run', written('forgetful.yaml', FORGETFUL), '--json', '--html', file),
+    );
     for (const url of [pathToFileURL(file).href, `${address.origin}/?run=${failed.run}${address.hash}`]) {
       await visit(url);
       await see('.violation .fault', 'loses 1%');
@@ -232,8 +260,21 @@ inBrowser('a live lab', () => {
 
   it('is cut by a drawn line; the ping fails, answered before, and goes on in a fork', async () => {
     const { stdout } = await call('up', '--hosts', '2', '--detach', '--name', 'mine');
-    await call('docker', '--name', 'mine', 'host1', 'run', '-d', '--name', 'box', 'busybox', 'ping', '-i', '0.4',
-      '192.168.65.12');
+    await call(
+      'docker',
+      '--name',
+      'mine',
+      'host1',
+      'run',
+      '-d',
+      '--name',
+      'box',
+      'busybox',
+      'ping',
+      '-i',
+      '0.4',
+      '192.168.65.12',
+    );
     await visit(/http:\S+/.exec(stdout)![0], 'dark');
     await showTab('Packets');
     await see('.arrow', 'echo reply');
@@ -243,7 +284,7 @@ inBrowser('a live lab', () => {
     await page.mouse.down();
     await page.mouse.move(x + width / 2, y + height - 4);
     await page.mouse.up();
-    await see('.command', 'NETREEL_LAB=mine netreel fault add --partition \'host1 | host2\' --for 10s');
+    await see('.command', "NETREEL_LAB=mine netreel fault add --partition 'host1 | host2' --for 10s");
     await button('Run').click();
     await see('.command pre', 'SINCE');
     // Back to the start of the cut, however long the browser took.
@@ -255,11 +296,14 @@ inBrowser('a live lab', () => {
       await slider.press('Home');
       await page.waitForTimeout(1000);
       await slider.press('ArrowRight');
-      isShown = await cut.waitFor({ timeout: 5000 }).then(() => true, () => false);
+      isShown = await cut.waitFor({ timeout: 5000 }).then(
+        () => true,
+        () => false,
+      );
     }
     await see('.inspector li', 'partition host1 | host2');
     const seconds = async (name: string): Promise<number> => Number(await slider.getAttribute(`aria-value${name}`));
-    while (await seconds('max') < await seconds('now') + 2) await page.waitForTimeout(200);
+    while ((await seconds('max')) < (await seconds('now')) + 2) await page.waitForTimeout(200);
     await slider.press('Shift+ArrowRight');
     await see('.inspector li', 'box → host2');
     await slider.press('Shift+ArrowLeft');

@@ -15,14 +15,19 @@ let table: DrillTable;
 
 beforeAll(async () => {
   const file = join(home, 'web.yaml');
-  writeFileSync(file, `name: <i>shop</i>
+  writeFileSync(
+    file,
+    `name: <i>shop</i>
 hosts: 1
 steps:
   - host1: docker run -d --name web -p 8080:80 nginx
   - workload: { name: visitors, from: router, to: "http://host1:8080/", rate: 2/s, for: 1m }
-`);
-  const ended = await netreel(['drill', file, '--fault', 'kill,partition', '--lasting', '3s', '--parallel', '1',
-    '--html', page, '--json'], { home });
+`,
+  );
+  const ended = await netreel(
+    ['drill', file, '--fault', 'kill,partition', '--lasting', '3s', '--parallel', '1', '--html', page, '--json'],
+    { home },
+  );
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining('1 of 2 cells failed') });
   table = lastObject<DrillTable>(ended);
 });
@@ -52,8 +57,10 @@ steps:
 it('opens a cell that was not recorded', async () => {
   const { file, run } = table.cells[1]!;
   expect(run).toBeUndefined();
-  const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', file!],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'ignore'] });
+  const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', file!], {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
   const ended = once(served, 'close');
   try {
     expect(String(await Promise.race([once(served.stdout, 'data'), ended]))).toMatch(/^http:.*run=.*shop/);

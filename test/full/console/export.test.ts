@@ -10,7 +10,9 @@ const { type, folder } = terminal();
 const [up, session, api] = blocksOf('docs/console.md', 'sh') as [string, string, string];
 let greeting: string;
 
-beforeAll(async () => { greeting = await type(up, { '--swarm': '--swarm --no-ports' }); });
+beforeAll(async () => {
+  greeting = await type(up, { '--swarm': '--swarm --no-ports' });
+});
 
 if (!isInstalled('curl')) process.stderr.write('no curl on the path: the examples of the HTTP API are skipped\n');
 (isInstalled('curl') ? it : it.skip)('the examples of the HTTP API work', async () => {
@@ -40,7 +42,7 @@ it('an exported session does the same again', async () => {
   expect(state).toMatch(/^typed\n.*A=it's \$x\n.*:81\n.*scratch.* running\n.*zone:b.*api .* 0\/0.*web .*\/3/s);
 });
 
-it('the export of a library\'s lab, which has no scenario, keeps its settings', async () => {
+it("the export of a library's lab, which has no scenario, keeps its settings", async () => {
   await type(`export NETREEL_HOME=$PWD/of-library
     node -e 'require(process.argv[1]).startLab({ defaults: 2 })
       .then((lab) => lab.wait("1s").then(() => lab.end()))' '${ROOT}/dist/library.js'

@@ -6,12 +6,30 @@ import { layoutOf } from '../../../packages/page/src/layout.js';
 import { RunHistory, placeName } from '../../../packages/page/src/run-history.js';
 
 const host = (name: string): MapItem => ({ kind: 'host', name, address: '10.0.0.1', hasPower: true, faults: [] });
-const network = (name: string, driver: string): MapItem =>
-  ({ kind: 'network', isQuiet: false, id: `${name}-id`, name, driver, subnet: '10.1.0.0/24', carrier: '' });
-const endpoint = (container: string, of: number): MapItem => ({ kind: 'endpoint', network: of, container,
-  image: 'nginx', status: 'running', interface: 'eth0', address: `10.1.0.${of + 1}`, ports: [] });
-const change = (at: number, node: number, ...changes: [number, MapItem | null][]): PictureChange => ({ at, node,
-  changes });
+const network = (name: string, driver: string): MapItem => ({
+  kind: 'network',
+  isQuiet: false,
+  id: `${name}-id`,
+  name,
+  driver,
+  subnet: '10.1.0.0/24',
+  carrier: '',
+});
+const endpoint = (container: string, of: number): MapItem => ({
+  kind: 'endpoint',
+  network: of,
+  container,
+  image: 'nginx',
+  status: 'running',
+  interface: 'eth0',
+  address: `10.1.0.${of + 1}`,
+  ports: [],
+});
+const change = (at: number, node: number, ...changes: [number, MapItem | null][]): PictureChange => ({
+  at,
+  node,
+  changes,
+});
 
 const NODES = ['host1', 'host2', 'host10'].map((name) => ({ name, kind: 'host' }));
 

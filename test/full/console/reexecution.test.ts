@@ -10,8 +10,10 @@ import type { CommandResult, ForkProgress, LabInfo, Packet, Packets } from '@net
 import { findServer } from '@netreel/runtime';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
-const WebSocket = createRequire(join(ROOT, 'packages/console/package.json'))('ws') as
-  new (url: string, protocols: string[]) => EventEmitter & { send(text: string): void; close(): void };
+const WebSocket = createRequire(join(ROOT, 'packages/console/package.json'))('ws') as new (
+  url: string,
+  protocols: string[],
+) => EventEmitter & { send(text: string): void; close(): void };
 
 const home = temporaryFolder();
 const FILE = join(home, 'lossy.yaml');
@@ -27,17 +29,21 @@ steps:
 const call = (...words: string[]): ReturnType<typeof netreel> => netreel(words, { home });
 
 async function ask<T>({ origin, hash }: URL, path: string, body?: object): Promise<T> {
-  const response = await fetch(`${origin}/api/${path}`, { headers: { 'x-netreel-token': hash.slice(1) },
-    ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) });
-  return await response.json() as T;
+  const response = await fetch(`${origin}/api/${path}`, {
+    headers: { 'x-netreel-token': hash.slice(1) },
+    ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
+  });
+  return (await response.json()) as T;
 }
 
 beforeAll(() => writeFileSync(FILE, SCENARIO));
 
 it('forks from standbys, at the shown moment and ten seconds before it, and leaves none behind', async () => {
   const { run } = lastObject<{ run: string }>(await call('run', FILE, '--json'));
-  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const address = new URL(String(await once(server.stdout, 'data')).trim());
   const socket = new WebSocket(`ws://${address.host}/standby/${run}`, ['netreel', address.hash.slice(1)]);
   const prepare = async (at: number): Promise<number> => {
@@ -52,8 +58,9 @@ it('forks from standbys, at the shown moment and ten seconds before it, and leav
     const words = ['fork', run, '--at', at, '--live', '--detach'];
     expect(await ask<CommandResult>(address, 'command', { words, lab })).toMatchObject({ isOk: true });
     const state = JSON.parse(readFileSync(join(home, `live-${lab}.json`), 'utf8')) as { pid: number; run: string };
-    expect(execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(state.pid)], { encoding: 'utf8' }))
-      .toContain('--standby');
+    expect(execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(state.pid)], { encoding: 'utf8' })).toContain(
+      '--standby',
+    );
     return state.run;
   };
   try {
@@ -79,22 +86,24 @@ it('forks from standbys, at the shown moment and ten seconds before it, and leav
 const hasServers = findServer('redis') !== undefined && findServer('nats') !== undefined;
 if (!hasServers) process.stderr.write('no redis-server or nats-server: a lab over processes is skipped\n');
 
-it.each(['embedded', ...(hasServers ? ['processes'] : [])])('shows live losses, and packets from before anybody ' +
-  'looked, in mode %s', async (mode) => {
-  const address = new URL(/http:\S+/.exec((await call('up', FILE, '--mode', mode, '--detach')).stdout)![0]);
-  try {
-    const { run, virtualNs } = await ask<LabInfo>(address, 'lab');
-    const firstReply = async (span: string): Promise<Packet> => {
-      for (;; await sleep(100)) {
-        const { packets, trouble } = await ask<Packets>(address, `runs/${run}/packets?text=echo+reply&${span}`);
-        expect(trouble).toBe('');
-        if (packets[0] !== undefined) return packets[0];
-      }
-    };
-    expect(await firstReply(`from=${virtualNs}`)).toMatchObject({ lost: expect.stringContaining('fault replies') });
-    const { lost, to, hops } = await firstReply('from=1e9&to=2e9');
-    expect([lost, to[1], new Set(hops.map(({ node }) => node)).size]).toEqual(['', 'box', 2]);
-  } finally {
-    await call('down');
-  }
-});
+it.each(['embedded', ...(hasServers ? ['processes'] : [])])(
+  'shows live losses, and packets from before anybody ' + 'looked, in mode %s',
+  async (mode) => {
+    const address = new URL(/http:\S+/.exec((await call('up', FILE, '--mode', mode, '--detach')).stdout)![0]);
+    try {
+      const { run, virtualNs } = await ask<LabInfo>(address, 'lab');
+      const firstReply = async (span: string): Promise<Packet> => {
+        for (; ; await sleep(100)) {
+          const { packets, trouble } = await ask<Packets>(address, `runs/${run}/packets?text=echo+reply&${span}`);
+          expect(trouble).toBe('');
+          if (packets[0] !== undefined) return packets[0];
+        }
+      };
+      expect(await firstReply(`from=${virtualNs}`)).toMatchObject({ lost: expect.stringContaining('fault replies') });
+      const { lost, to, hops } = await firstReply('from=1e9&to=2e9');
+      expect([lost, to[1], new Set(hops.map(({ node }) => node)).size]).toEqual(['', 'box', 2]);
+    } finally {
+      await call('down');
+    }
+  },
+);

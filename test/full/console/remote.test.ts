@@ -21,19 +21,46 @@ function tlsFolder(name: string, { certificate, key }: ReturnType<typeof issue>)
   return folder;
 }
 
-const remote = (line: string, input = '', url = address.href): Promise<Ended> => netreel(line.split(' '),
-  { home: join(home, 'laptop'), input, environment: { NETREEL_URL: url, NETREEL_CERT_PATH: tlsFolder('me', client) } });
+const remote = (line: string, input = '', url = address.href): Promise<Ended> =>
+  netreel(line.split(' '), {
+    home: join(home, 'laptop'),
+    input,
+    environment: { NETREEL_URL: url, NETREEL_CERT_PATH: tlsFolder('me', client) },
+  });
 
 const statusOf = (headers: object, options: RequestOptions = { cert: client.certificate, key: client.key }) =>
   new Promise((resolve, reject) => {
-    request(`${address.origin}/api/lab`, { ca, agent: false, servername: 'lab.test', ...options,
-      headers: { 'x-netreel-token': address.hash.slice(1), ...headers } },
-    (response) => resolve(response.resume().statusCode)).on('error', reject).end();
+    request(
+      `${address.origin}/api/lab`,
+      {
+        ca,
+        agent: false,
+        servername: 'lab.test',
+        ...options,
+        headers: { 'x-netreel-token': address.hash.slice(1), ...headers },
+      },
+      (response) => resolve(response.resume().statusCode),
+    )
+      .on('error', reject)
+      .end();
   });
 
 beforeAll(async () => {
-  const up = await netreel(['up', '--name', 'far', '--hosts', '2', '--detach', '--console-listen', '0', '--tls',
-    tlsFolder('server', issue(['lab.test', '127.0.0.1']))], { home });
+  const up = await netreel(
+    [
+      'up',
+      '--name',
+      'far',
+      '--hosts',
+      '2',
+      '--detach',
+      '--console-listen',
+      '0',
+      '--tls',
+      tlsFolder('server', issue(['lab.test', '127.0.0.1'])),
+    ],
+    { home },
+  );
   expect(up).toMatchObject({ status: 0, stderr: '' });
   address = new URL(/https:\S+/.exec(up.stdout)![0]);
 });
@@ -53,8 +80,10 @@ it('refuses to listen beyond loopback without TLS, or with the key of another ce
 });
 
 it('runs docker with local input, and passes on output and exit statuses', async () => {
-  expect(await remote('docker host2 run -i --rm busybox wc -c', 'x'.repeat(200_000)))
-    .toMatchObject({ status: 0, stdout: '200000\n' });
+  expect(await remote('docker host2 run -i --rm busybox wc -c', 'x'.repeat(200_000))).toMatchObject({
+    status: 0,
+    stdout: '200000\n',
+  });
   expect((await remote('fault add --loss 10% --from host1')).stdout).toContain('10%');
   expect(await remote('fault rm other')).toEqual(await netreel(['fault', 'rm', 'other', '--name', 'far'], { home }));
   expect((await remote('status', '', `${address.origin}/#old`)).stderr).toContain('the token is missing or old');

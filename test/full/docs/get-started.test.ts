@@ -56,8 +56,14 @@ it('confirms the fix', async () => {
 
 it('stages a workflow with all that it needs', async () => {
   await type(addToCi!);
-  expect((await type('git ls-files')).trim().split('\n'))
-    .toEqual(['.github/netreel.tgz', '.github/workflows/netreel.yml', 'api/Dockerfile', 'api/server.cjs',
-      'compose.yaml', 'netreel.yaml', 'nginx.conf']);
+  expect((await type('git ls-files')).trim().split('\n')).toEqual([
+    '.github/netreel.tgz',
+    '.github/workflows/netreel.yml',
+    'api/Dockerfile',
+    'api/server.cjs',
+    'compose.yaml',
+    'netreel.yaml',
+    'nginx.conf',
+  ]);
   expect(readFileSync(join(site, '.github/workflows/netreel.yml'), 'utf8')).toContain('run: netreel drill');
 });

@@ -30,10 +30,13 @@ it('finds, explains and fixes the missing deadline', async () => {
 });
 
 describe('the recording of that run', () => {
-  const transcript = blocksOf(PAGE, 'console')[0]!.split(/^\$ /m).slice(1).map((part) => {
-    const [command, ...shown] = part.split('\n');
-    return [command!, shown.join('\n')];
-  });
+  const transcript = blocksOf(PAGE, 'console')[0]!
+    .split(/^\$ /m)
+    .slice(1)
+    .map((part) => {
+      const [command, ...shown] = part.split('\n');
+      return [command!, shown.join('\n')];
+    });
 
   it.each(transcript)('%s prints what the page shows', async (command, shown) => {
     expectShown(await type(command), shown);

@@ -27,20 +27,23 @@ describe('a recorded tour', () => {
 
 describe('a live lab', () => {
   itWith('docker', 'curl')('README.md', async () => {
-    expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() }))
-      .toMatch(/Welcome to nginx[^]*time=100\./);
+    expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() })).toMatch(
+      /Welcome to nginx[^]*time=100\./,
+    );
     expect(await type(blockWith('README.md', 'netreel verify'))).toMatch(/ web\n[^]*every one equal/);
   });
 
   itWith('curl')('docs/live-labs.md publishes a port', async () => {
-    expect(await type(blockWith('docs/live-labs.md', 'localhost:8080'), { 8080: await freePort() }))
-      .toContain('Welcome to nginx');
+    expect(await type(blockWith('docs/live-labs.md', 'localhost:8080'), { 8080: await freePort() })).toContain(
+      'Welcome to nginx',
+    );
   });
 
   it('docs/live-labs.md opens a port of this machine', async () => {
     const { port, close } = await greetingServer();
-    expect(await type(blockWith('docs/live-labs.md', '--open'), { 5432: port }).finally(close))
-      .toContain('from this machine');
+    expect(await type(blockWith('docs/live-labs.md', '--open'), { 5432: port }).finally(close)).toContain(
+      'from this machine',
+    );
   });
 
   const hasNamespaces = spawnSync('unshare', ['-rnm', 'true']).status === 0;
@@ -51,23 +54,35 @@ describe('a live lab', () => {
   (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/live-labs.md mixes images', async () => {
     const port = await freePort();
     writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
-    writeFileSync(join(folder, 'compose.yaml'), blocksOf('docs/live-labs.md', 'yaml compose.yaml')[0]!
-      .replace(/nginx -c .*/, 'node web.js').replace('8080', String(port)));
-    expect(await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
+    writeFileSync(
+      join(folder, 'compose.yaml'),
+      blocksOf('docs/live-labs.md', 'yaml compose.yaml')[0]!
+        .replace(/nginx -c .*/, 'node web.js')
+        .replace('8080', String(port)),
+    );
+    expect(
+      await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
       eval "$(./netreel env)"; docker-compose up -d
       curl -sS --retry 60 --retry-delay 1 --retry-all-errors http://localhost:${port}
-      ./netreel docker host1 ps --format '{{.Image}}'`)).toMatch(/real web[^]*nginx/);
+      ./netreel docker host1 ps --format '{{.Image}}'`),
+    ).toMatch(/real web[^]*nginx/);
   });
 
   // test/full/e2e/joined-machine.test.ts runs the script on another kernel namespace.
   it('docs/live-labs.md prints the script for another machine', async () => {
-    expect(await type(blockWith('docs/live-labs.md', 'netreel join'),
-      { '| ssh root@10.0.0.7 sh': `--port ${await freePort()}`, '10.0.0.7': '127.0.0.1' })).toContain('type vxlan');
+    expect(
+      await type(blockWith('docs/live-labs.md', 'netreel join'), {
+        '| ssh root@10.0.0.7 sh': `--port ${await freePort()}`,
+        '10.0.0.7': '127.0.0.1',
+      }),
+    ).toContain('type vxlan');
   });
 
   itWith('docker')('docs/library.md prepares it for testcontainers', async () => {
-    expect(await type(blockWith('docs/library.md', 'TESTCONTAINERS'),
-      { 'npx vitest run': 'docker run --rm busybox echo "at $TESTCONTAINERS_HOST_OVERRIDE"' }))
-      .toContain('at 127.0.0.1');
+    expect(
+      await type(blockWith('docs/library.md', 'TESTCONTAINERS'), {
+        'npx vitest run': 'docker run --rm busybox echo "at $TESTCONTAINERS_HOST_OVERRIDE"',
+      }),
+    ).toContain('at 127.0.0.1');
   });
 });

@@ -15,8 +15,7 @@ const ids = readdirSync(join(ROOT, SOURCES))
   .filter((name) => name !== 'all')
   .sort();
 
-const load = async (id: string): Promise<Rule> =>
-  (await import(join(ROOT, SOURCES, `${id}.ts`))).rule;
+const load = async (id: string): Promise<Rule> => (await import(join(ROOT, SOURCES, `${id}.ts`))).rule;
 const link = (id: string) => `[${code(id)}](./${id}.md)`;
 const wrapped = (text: string) => text.replace(/(.{1,100})(?: |$)/g, '$1\n').trimEnd();
 const block = (language: string, text: string) => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
@@ -28,15 +27,7 @@ function expectFile(path: string, parts: readonly string[]): void {
 }
 
 function changeOf(cwd: string, name: string): string {
-  const words = [
-    'diff',
-    '--no-index',
-    '--no-color',
-    '--no-ext-diff',
-    '-U3',
-    name,
-    `mended/${name}`,
-  ];
+  const words = ['diff', '--no-index', '--no-color', '--no-ext-diff', '-U3', name, `mended/${name}`];
   const { stdout } = spawnSync('git', words, { cwd, encoding: 'utf8' });
   return stdout
     .split(/^@@.*\n/m)
@@ -61,10 +52,7 @@ it('the overview has every rule', async () => {
     docs.summary,
     explains.length === 0 ? 'no' : 'yes',
   ]);
-  expectGenerated(
-    'docs/rules/README.md',
-    table(['Rule', 'What happens', 'Can be a failure'], rows),
-  );
+  expectGenerated('docs/rules/README.md', table(['Rule', 'What happens', 'Can be a failure'], rows));
 });
 
 it.each(ids)('the page of %s is current', async (id) => {
@@ -89,15 +77,9 @@ it.each(ids)('the page of %s is current', async (id) => {
     `Try it in a copy of [its folder](../../examples/rules/${id}):`,
     block('sh', command),
     '## The mended project',
-    ...Object.keys(changed).flatMap((name) => [
-      `${code(name)}:`,
-      block('diff', changeOf(folder, name)),
-    ]),
+    ...Object.keys(changed).flatMap((name) => [`${code(name)}:`, block('diff', changeOf(folder, name))]),
     '## Accept it',
     'With this in `netreel.yaml`, the finding stays visible and fails nothing:',
-    block(
-      'yaml',
-      `drill:\n  accept:\n    - { rule: ${id}, service: ${service}, reason: YOUR REASON }`,
-    ),
+    block('yaml', `drill:\n  accept:\n    - { rule: ${id}, service: ${service}, reason: YOUR REASON }`),
   ]);
 });

@@ -14,21 +14,30 @@ it.each([
   ['docs/reference/checks.md', checkReference],
   ['docs/reference/library.md', libraryReference],
   ['docs/reference/system-calls.md', systemCallReference],
-])('%s is current, and describes every entry', (page, generate) => {
-  const generated = generate();
-  expectGenerated(page, generated);
-  expect(generated.split('\n').filter((line) => line.includes('|  |'))).toEqual([]);
-}, 120_000);
+])(
+  '%s is current, and describes every entry',
+  (page, generate) => {
+    const generated = generate();
+    expectGenerated(page, generated);
+    expect(generated.split('\n').filter((line) => line.includes('|  |'))).toEqual([]);
+  },
+  120_000,
+);
 
 it('every option has a description', () => {
-  expect(allCommands().flatMap((command) => command.options
-    .filter(({ description, hidden }) => description === '' && !hidden)
-    .map(({ flags }) => `${command.name()} ${flags}`))).toEqual([]);
+  expect(
+    allCommands().flatMap((command) =>
+      command.options
+        .filter(({ description, hidden }) => description === '' && !hidden)
+        .map(({ flags }) => `${command.name()} ${flags}`),
+    ),
+  ).toEqual([]);
 });
 
 it('docs/reference/settings.md names exactly the variables that the sources use', () => {
   const variablesIn = (text: string) => [...new Set(text.match(/\bNETREEL_[A-Z0-9_]+/g))].sort();
-  const sources = files.filter((path) => /^((packages|services)\/[^/]+\/src\/|deploy\/bootstrap\/|netreel$)/.test(path)
-    && !isTest(path));
+  const sources = files.filter(
+    (path) => /^((packages|services)\/[^/]+\/src\/|deploy\/bootstrap\/|netreel$)/.test(path) && !isTest(path),
+  );
   expect(variablesIn(pageText('docs/reference/settings.md'))).toEqual(variablesIn(sources.map(read).join('\n')));
 });

@@ -19,40 +19,67 @@ interface Schema {
 const schema = scenarioSchema() as unknown as Schema & { definitions: Record<'step' | 'fault' | 'operation', Schema> };
 
 /** Every key below a schema by its dotted path, with its description. */
-function keysOf({ properties = {}, additionalProperties: named, items, anyOf = [] }: Schema, path = ''):
-  Map<string, string> {
+function keysOf(
+  { properties = {}, additionalProperties: named, items, anyOf = [] }: Schema,
+  path = '',
+): Map<string, string> {
   // `{ random: … }` may replace any value, and the page says that once.
   const own = Object.entries(properties).filter(([key]) => key !== 'random');
   return new Map([
-    ...own.flatMap(([key, value]) =>
-      [[path + key, value.description ?? ''] as const, ...keysOf(value, `${path}${key}.`)]),
+    ...own.flatMap(([key, value]) => [
+      [path + key, value.description ?? ''] as const,
+      ...keysOf(value, `${path}${key}.`),
+    ]),
     ...[...anyOf, ...(items === undefined ? [] : [items])].flatMap((each) => [...keysOf(each, path)]),
     ...(typeof named === 'object' ? keysOf(named, `${path}NAME.`) : []),
   ]);
 }
 
 const keyTable = (keys: Iterable<readonly [string, string]>): string =>
-  table(['Key', 'Meaning'], [...keys].map(([key, description]) => [code(key), escaped(description)]));
+  table(
+    ['Key', 'Meaning'],
+    [...keys].map(([key, description]) => [code(key), escaped(description)]),
+  );
 
 export const keyReference = (): string =>
-  ['## Top level', keyTable(keysOf(schema)), '## Steps', keyTable(keysOf(schema.definitions.step)),
-    '## An operation of a workload', keyTable(keysOf(schema.definitions.operation))].join('\n\n');
+  [
+    '## Top level',
+    keyTable(keysOf(schema)),
+    '## Steps',
+    keyTable(keysOf(schema.definitions.step)),
+    '## An operation of a workload',
+    keyTable(keysOf(schema.definitions.operation)),
+  ].join('\n\n');
 
 export function faultReference(): string {
   const others = [...keysOf(schema.definitions.fault)].filter(([key]) => !(key in FAULT_TABLE));
   const isParameter = (key: string): boolean => key in FAULT_PARAMETERS || key.includes('.');
-  const kinds = Object.entries(FAULT_TABLE).map(([name, { example, description, parameters = [] }]) =>
-    [code(`${name}: ${example}`), description, parameters.map(code).join(', ') || 'none']);
-  const patterns = FAULT_PATTERNS.map(({ name, description, needsTwoHosts }) =>
-    [code(name), `${description}${needsTwoHosts ? '. Needs two hosts' : ''}`]);
-  const forPrograms = PROGRAM_PATTERNS.map(({ name, description, needs, isOptional }) =>
-    [code(name), `${description}${needs ? `. Needs ${needs[0]}` : ''}${isOptional ? '. Only if it is named' : ''}`]);
-  return ['## Kinds', table(['Example', 'Effect', 'Parameters'], kinds),
-    '## Parameters', keyTable(others.filter(([key]) => isParameter(key))),
-    '## Selectors and duration', keyTable(others.filter(([key]) => !isParameter(key))),
-    '## What a search draws', 'For hosts:', table(['Name in `explore.kinds`', 'Fault'], patterns),
+  const kinds = Object.entries(FAULT_TABLE).map(([name, { example, description, parameters = [] }]) => [
+    code(`${name}: ${example}`),
+    description,
+    parameters.map(code).join(', ') || 'none',
+  ]);
+  const patterns = FAULT_PATTERNS.map(({ name, description, needsTwoHosts }) => [
+    code(name),
+    `${description}${needsTwoHosts ? '. Needs two hosts' : ''}`,
+  ]);
+  const forPrograms = PROGRAM_PATTERNS.map(({ name, description, needs, isOptional }) => [
+    code(name),
+    `${description}${needs ? `. Needs ${needs[0]}` : ''}${isOptional ? '. Only if it is named' : ''}`,
+  ]);
+  return [
+    '## Kinds',
+    table(['Example', 'Effect', 'Parameters'], kinds),
+    '## Parameters',
+    keyTable(others.filter(([key]) => isParameter(key))),
+    '## Selectors and duration',
+    keyTable(others.filter(([key]) => !isParameter(key))),
+    '## What a search draws',
+    'For hosts:',
+    table(['Name in `explore.kinds`', 'Fault'], patterns),
     `For programs, beside ${Object.keys(HOST_PATTERNS_FOR_PROGRAMS).map(code).join(', ')}:`,
-    table(['Name in `explore.kinds`', 'Fault'], forPrograms)].join('\n\n');
+    table(['Name in `explore.kinds`', 'Fault'], forPrograms),
+  ].join('\n\n');
 }
 
 export function checkReference(): string {

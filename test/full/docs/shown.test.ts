@@ -7,7 +7,12 @@ it.each([
   expect(() => expectShown(output, shown)).not.toThrow();
 });
 
-it.each([['a\nx\nc', 'a\nc'], ['a\nx\nc', 'a\n…\nd'], ['a', 'a\nb'], ['a\nb', 'a'], ['axb', 'a.b']])(
-  '%j may not be shown as %j', (output, shown) => {
-    expect(() => expectShown(output, shown)).toThrow();
-  });
+it.each([
+  ['a\nx\nc', 'a\nc'],
+  ['a\nx\nc', 'a\n…\nd'],
+  ['a', 'a\nb'],
+  ['a\nb', 'a'],
+  ['axb', 'a.b'],
+])('%j may not be shown as %j', (output, shown) => {
+  expect(() => expectShown(output, shown)).toThrow();
+});

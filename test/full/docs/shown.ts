@@ -1,16 +1,20 @@
 // Compares what a command printed with what a page shows.
 
 /** Numbers, ids, dates and the widths of columns differ between runs and builds. */
-const normalised = (text: string): string => text.trim()
-  .replace(/\b(?=[a-z]*\d)[0-9a-z]{8,}\b/g, '#')
-  .replace(/\d+/g, '#')
-  .replace(/ +/g, ' ')
-  .replace(/ ?\n ?/g, '\n');
+const normalised = (text: string): string =>
+  text
+    .trim()
+    .replace(/\b(?=[a-z]*\d)[0-9a-z]{8,}\b/g, '#')
+    .replace(/\d+/g, '#')
+    .replace(/ +/g, ' ')
+    .replace(/ ?\n ?/g, '\n');
 
 const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** Expects the whole output to be as shown, where `…` stands for any text. */
 export function expectShown(output: string, shown: string): void {
-  const parts = normalised(shown).split(/\s*…\s*/).map(literal);
+  const parts = normalised(shown)
+    .split(/\s*…\s*/)
+    .map(literal);
   expect(normalised(output)).toMatch(new RegExp(`^${parts.join('[^]*')}$`));
 }

@@ -9,8 +9,11 @@ type Level = 'simulated' | 'partial' | 'no effect' | 'refused' | 'absent' | 'mis
 type Note = readonly [level: Level, text: string, calls: readonly CallName[]];
 
 const NOTES: readonly Note[] = [
-  ['partial', 'see [sockets](../real-images.md#sockets-and-terminals)',
-    ['socket', 'bind', 'getsockopt', 'setsockopt', 'sendto', 'sendmsg', 'sendmmsg', 'ioctl']],
+  [
+    'partial',
+    'see [sockets](../real-images.md#sockets-and-terminals)',
+    ['socket', 'bind', 'getsockopt', 'setsockopt', 'sendto', 'sendmsg', 'sendmmsg', 'ioctl'],
+  ],
   ['partial', 'no urgent data', ['recvfrom', 'recvmsg', 'recvmmsg']],
   ['partial', 'see [files](../real-images.md#files)', ['setxattr', 'lsetxattr', 'fsetxattr', 'statfs', 'fstatfs']],
   ['partial', 'no `O_TMPFILE`', ['open', 'openat']],
@@ -31,12 +34,15 @@ const NOTES: readonly Note[] = [
   ['partial', 'not on clocks of CPU time', ['setitimer', 'timer_settime', 'clock_nanosleep']],
   ['partial', 'only reads', ['adjtimex', 'clock_adjtime']],
   ['partial', 'only the limits of descriptors and the stack act', ['setrlimit', 'prlimit64']],
-  ['partial', 'names, capabilities, subreapers, the parent\'s death and `no_new_privs`', ['prctl']],
+  ['partial', "names, capabilities, subreapers, the parent's death and `no_new_privs`", ['prctl']],
   ['partial', 'only FS and GS', ['arch_prctl']],
   ['partial', 'memory and load are constants', ['sysinfo']],
   ['partial', 'always processor 0', ['getcpu']],
-  ['no effect', 'the seed chooses the next thread',
-    ['sched_setaffinity', 'sched_setscheduler', 'sched_setparam', 'setpriority']],
+  [
+    'no effect',
+    'the seed chooses the next thread',
+    ['sched_setaffinity', 'sched_setscheduler', 'sched_setparam', 'setpriority'],
+  ],
   ['no effect', 'nothing is swapped', ['mlock', 'mlock2', 'munlock', 'mlockall', 'munlockall']],
   ['no effect', '', ['personality', 'ioprio_get', 'ioprio_set', 'fadvise64', 'readahead', 'sync_file_range']],
   ['missing', 'fails with `EINVAL`', ['seccomp']],
@@ -44,7 +50,10 @@ const NOTES: readonly Note[] = [
 
 export function systemCallReference(): string {
   const names = (Object.keys(CALL) as CallName[]).sort();
-  return table(['Call', 'Support'], names.map((name) => [code(name), supportOf(name)]));
+  return table(
+    ['Call', 'Support'],
+    names.map((name) => [code(name), supportOf(name)]),
+  );
 }
 
 function supportOf(name: CallName): string {

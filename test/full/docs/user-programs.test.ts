@@ -18,9 +18,12 @@ const { folder, type } = terminal();
 (isInstalled('docker') ? it : it.skip)('Node.js, TLS, PostgreSQL and Python (needs the docker client)', async () => {
   mkdirSync(join(folder, 'app'));
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, 'app', name), text);
-  const [start, issue, ...others] = [...blocksOf('docs/node-programs.md', 'sh'),
+  const [start, issue, ...others] = [
+    ...blocksOf('docs/node-programs.md', 'sh'),
     ...blocksOf('docs/servers.md', 'sh').filter((block) => block.includes('postgres')),
-    ...blocksOf('docs/python-programs.md', 'sh')];
-  expect(await type([issue, start, ...others].join(''), { '--detach': '--detach --pace max' }))
-    .toMatch(/over TLS[^]*PostgreSQL 19[^]*Python says 42/);
+    ...blocksOf('docs/python-programs.md', 'sh'),
+  ];
+  expect(await type([issue, start, ...others].join(''), { '--detach': '--detach --pace max' })).toMatch(
+    /over TLS[^]*PostgreSQL 19[^]*Python says 42/,
+  );
 });

@@ -15,8 +15,10 @@ function run(file, code) {
   const program = `import * as it from './deploy/bootstrap/${file}';
     import { Rewrite, checkRewrites } from './deploy/bootstrap/rewrites.mjs';
     try { ${code} } catch (error) { console.log(error.message); }`;
-  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program],
-    { cwd: ROOT, encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  });
   return (stdout + stderr).trim();
 }
 
@@ -33,7 +35,10 @@ it('split modules run as scripts, and load a module of Node.js only when they us
         console.log(shared, effect, other, late, isLoaded(), deflateSync('').length, isLoaded()));`,
   };
   for (const [name, text] of Object.entries(sources)) writeFileSync(join(folder, name), text);
-  expect(run('scripts.mjs', `const { buildSync, transformSync } = await import('esbuild');
+  expect(
+    run(
+      'scripts.mjs',
+      `const { buildSync, transformSync } = await import('esbuild');
     const { writeFileSync } = await import('node:fs');
     const { outputFiles } = buildSync({ absWorkingDir: ${JSON.stringify(folder)}, entryPoints: { start: 'main.js' },
       outdir: '.', bundle: true, splitting: true, format: 'esm', platform: 'node', write: false });
@@ -41,22 +46,34 @@ it('split modules run as scripts, and load a module of Node.js only when they us
       const { code } = transformSync(it.toScript(text), { format: 'cjs', platform: 'node', minifyWhitespace: true });
       writeFileSync(path, it.withLateBuiltins(code));
     }
-    checkRewrites();`)).toBe('');
-  expect(spawnSync(process.execPath, [join(folder, 'start.js')], { encoding: 'utf8', env: {} }).stdout)
-    .toBe('1 2 3 4 false 8 true\n');
+    checkRewrites();`,
+    ),
+  ).toBe('');
+  expect(spawnSync(process.execPath, [join(folder, 'start.js')], { encoding: 'utf8', env: {} }).stdout).toBe(
+    '1 2 3 4 false 8 true\n',
+  );
 });
 
 it('an import from a package names the files behind its index, and keeps the line numbers', () => {
-  const text = "import { type Mac, read16,\n  Frame as F } from '@netreel/wire';\n" +
-    "import { EXIT } from '@netreel/errors';\nimport { unknown } from '@netreel/errors';";
+  const text =
+    "import { type Mac, read16,\n  Frame as F } from '@netreel/wire';\n"
+    + "import { EXIT } from '@netreel/errors';\nimport { unknown } from '@netreel/errors';";
   expect(run('origins.mjs', `console.log(it.withoutIndexes(${JSON.stringify(text)}));`).split('\n')).toEqual([
-    "import { read16 } from '@netreel/wire/bytes'; import { Frame as F } from '@netreel/wire/frame';", '',
-    "import { EXIT } from '@netreel/errors/user-error';", "import { unknown } from '@netreel/errors/index';"]);
+    "import { read16 } from '@netreel/wire/bytes'; import { Frame as F } from '@netreel/wire/frame';",
+    '',
+    "import { EXIT } from '@netreel/errors/user-error';",
+    "import { unknown } from '@netreel/errors/index';",
+  ]);
 });
 
 it('the build fails if a rewrite matches nothing, and names it', () => {
-  expect(run('rewrites.mjs', `new Rewrite('cat').replace('dog', /cat/, ''); new Rewrite('dog').replace('dog', /o/, '');
-    checkRewrites();`)).toMatch(/^the bundler found no cat;/);
+  expect(
+    run(
+      'rewrites.mjs',
+      `new Rewrite('cat').replace('dog', /cat/, ''); new Rewrite('dog').replace('dog', /o/, '');
+    checkRewrites();`,
+    ),
+  ).toMatch(/^the bundler found no cat;/);
 });
 
 it.each(['import * as all from "./chunk-A1.js";', '$atOnce(Promise.resolve())'])('the build fails on %s', (text) => {
@@ -64,9 +81,13 @@ it.each(['import * as all from "./chunk-A1.js";', '$atOnce(Promise.resolve())'])
 });
 
 it('regular expressions keep their meaning in Latin-1, and a tagged template is refused', () => {
-  const asLoaded = (text: string) => run('scripts.mjs', `const { transform } = await import('esbuild');
+  const asLoaded = (text: string) =>
+    run(
+      'scripts.mjs',
+      `const { transform } = await import('esbuild');
     const script = await it.toAscii(${JSON.stringify(text)}, transform);
-    console.log(eval(Buffer.from(script).latin1Slice()).every((each) => each.test('µ😀')));`);
+    console.log(eval(Buffer.from(script).latin1Slice()).every((each) => each.test('µ😀')));`,
+    );
   expect(asLoaded('[/^µ/, /^\\µ/, /^[\\\\µ]/, /^.[😀]$/u]')).toBe('true');
   expect(asLoaded('String.raw`µ`')).toMatch(/^a tagged template must be ASCII/);
 });

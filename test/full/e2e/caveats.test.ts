@@ -11,16 +11,30 @@ const file = join(home, 'stand-ins.yaml');
 const call = (...words: string[]) => netreel(words, { home });
 
 const CAVEATS = [
-  { kind: 'stand-in', detail: 'a stand-in ran for mongo:7', count: 2,
+  {
+    kind: 'stand-in',
+    detail: 'a stand-in ran for mongo:7',
+    count: 2,
     subjects: ['container db1 on host1', 'container db2 on host2'],
-    containers: [{ host: 'host1', name: 'db1' }, { host: 'host2', name: 'db2' }] },
-  { kind: 'no-effect', detail: 'a fault had no effect, as nothing had this name', count: 1,
-    subjects: ['container db3 of typo'], missedTarget: 'absent' },
+    containers: [
+      { host: 'host1', name: 'db1' },
+      { host: 'host2', name: 'db2' },
+    ],
+  },
+  {
+    kind: 'no-effect',
+    detail: 'a fault had no effect, as nothing had this name',
+    count: 1,
+    subjects: ['container db3 of typo'],
+    missedTarget: 'absent',
+  },
 ];
 const LINE = 'a stand-in ran for mongo:7 (container db1 on host1, container db2 on host2)';
 
 beforeAll(() => {
-  writeFileSync(file, `hosts: 2
+  writeFileSync(
+    file,
+    `hosts: 2
 steps:
   - host1: docker run -d --name db1 mongo:7
   - host2: docker run -d --name db2 mongo:7
@@ -29,7 +43,8 @@ steps:
   - wait: 10s
 always: [unique-names]
 explore: { faults: 1, kinds: [delay], operations: [] }
-`);
+`,
+  );
 });
 
 it('a run lists its caveats in the summary, as JSON, JUnit and HTML, and holds', async () => {

@@ -25,8 +25,13 @@ async function help(nodeFlags: readonly string[] = []): Promise<void> {
 
 /** What is kept, by path. */
 function files(): ReadonlyMap<string, Buffer> {
-  return new Map(readdirSync(kept).flatMap((flags) => readdirSync(join(kept, flags))
-    .map((name) => [join(kept, flags, name), readFileSync(join(kept, flags, name))] as const)));
+  return new Map(
+    readdirSync(kept).flatMap((flags) =>
+      readdirSync(join(kept, flags)).map(
+        (name) => [join(kept, flags, name), readFileSync(join(kept, flags, name))] as const,
+      ),
+    ),
+  );
 }
 
 it('keeps it at the first start and leaves it alone from then on', async () => {
@@ -41,11 +46,14 @@ it.each<[string, (bytes: Buffer) => Buffer]>([
   ['cut off', (bytes) => bytes.subarray(0, bytes.length >> 1)],
   ['empty', () => Buffer.alloc(0)],
   ['zeros from the middle on', (bytes) => Buffer.from(bytes).fill(0, bytes.length >> 1)],
-  ['with one bit that changed', (bytes) => {
-    const other = Buffer.from(bytes);
-    other[(bytes.length * 2) / 3 | 0]! ^= 4;
-    return other;
-  }],
+  [
+    'with one bit that changed',
+    (bytes) => {
+      const other = Buffer.from(bytes);
+      other[((bytes.length * 2) / 3) | 0]! ^= 4;
+      return other;
+    },
+  ],
 ])('starts with what is %s, and keeps it anew', async (_, damage) => {
   await help();
   for (const [path, bytes] of files()) writeFileSync(path, damage(bytes));
@@ -62,12 +70,15 @@ it('starts where nothing can be kept', async () => {
 
 it('is compiled anew when a file has changed, also to one of the same length', async () => {
   await help();
-  const changed = readdirSync(join(root, 'dist')).filter((name) => name.endsWith('.js'))
-    .map((name) => join(root, 'dist', name)).filter((path) => readFileSync(path, 'utf8').includes('rewind and replay'));
+  const changed = readdirSync(join(root, 'dist'))
+    .filter((name) => name.endsWith('.js'))
+    .map((name) => join(root, 'dist', name))
+    .filter((path) => readFileSync(path, 'utf8').includes('rewind and replay'));
   expect(changed.length).toBeGreaterThan(0);
   const before = changed.map((path) => readFileSync(path, 'utf8'));
   changed.forEach((path, index) =>
-    writeFileSync(path, before[index]!.replace('rewind and replay', 'REWIND AND REPLAY')));
+    writeFileSync(path, before[index]!.replace('rewind and replay', 'REWIND AND REPLAY')),
+  );
   const { stdout } = await netreel(['--help'], { home: join(folder, 'home'), root });
   changed.forEach((path, index) => writeFileSync(path, before[index]!));
   expect(stdout).toContain('REWIND AND REPLAY');

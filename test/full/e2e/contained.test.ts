@@ -58,8 +58,10 @@ beforeAll(async () => {
 describe('a lab in which much fails', () => {
   it('goes on, and tells of each bug once', () => {
     expect([embedded.status, result().verdict]).toEqual([0, 'held']);
-    expect(embedded.stderr.match(/a bug ended [^;]*(?= on host\d at)/g)).toEqual(['a bug ended program /tmp/crash',
-      'a bug ended plugin cilium: Join']);
+    expect(embedded.stderr.match(/a bug ended [^;]*(?= on host\d at)/g)).toEqual([
+      'a bug ended program /tmp/crash',
+      'a bug ended plugin cilium: Join',
+    ]);
   });
 
   it('verifies', async () => {
@@ -83,14 +85,16 @@ describeWithServers('the same lab over processes', () => {
     await cluster.stop();
   });
 
-  it.each([['undisturbed', []], ['with hosts that are killed', [4, 7]]])('has the same history, %s',
-    async (_how, kills: readonly number[]) => {
-      const { run, ending } = await runProcesses(file, folder, cluster, {
-        onStep: (index, lab) => {
-          const { pid } = lab.byName.get(index === 4 ? 'host1' : 'host2')!;
-          if (kills.includes(index) && pid !== undefined) process.kill(pid, 'SIGKILL');
-        },
-      });
-      expect([ending, run.history]).toEqual(['done', result().history]);
+  it.each([
+    ['undisturbed', []],
+    ['with hosts that are killed', [4, 7]],
+  ])('has the same history, %s', async (_how, kills: readonly number[]) => {
+    const { run, ending } = await runProcesses(file, folder, cluster, {
+      onStep: (index, lab) => {
+        const { pid } = lab.byName.get(index === 4 ? 'host1' : 'host2')!;
+        if (kills.includes(index) && pid !== undefined) process.kill(pid, 'SIGKILL');
+      },
     });
+    expect([ending, run.history]).toEqual(['done', result().history]);
+  });
 });

@@ -56,11 +56,15 @@ interface Debugged {
 
 /** Starts `netreel debug last WORDS`, and connects. */
 async function debug(...words: string[]): Promise<Debugged> {
-  const child = spawn(process.execPath, [join(ROOT, 'netreel'), 'debug', 'last', ...words, '--port', '0'],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [join(ROOT, 'netreel'), 'debug', 'last', ...words, '--port', '0'], {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   let stdout = '';
   let stderr = '';
-  child.stdout.on('data', (bytes: Buffer) => { stdout += bytes.toString(); });
+  child.stdout.on('data', (bytes: Buffer) => {
+    stdout += bytes.toString();
+  });
   const ended = new Promise<Ended>((resolve) => {
     child.once('close', (status) => resolve({ status, stdout, stderr }));
   });
@@ -85,8 +89,10 @@ beforeAll(async () => {
   mkdirSync(shop, { recursive: true });
   writeFileSync(join(shop, 'api.mjs'), API);
   writeFileSync(join(shop, 'price.js'), 'exports.price = (what) => what.length * 10;\n');
-  const { outputText, sourceMapText } = ts.transpileModule(CLIENT, { fileName: 'client.ts',
-    compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022, sourceMap: true } });
+  const { outputText, sourceMapText } = ts.transpileModule(CLIENT, {
+    fileName: 'client.ts',
+    compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022, sourceMap: true },
+  });
   writeFileSync(join(shop, 'client.ts'), CLIENT);
   writeFileSync(join(shop, 'client.js'), outputText);
   writeFileSync(join(shop, 'client.js.map'), sourceMapText!);
@@ -113,8 +119,10 @@ it('stops at a moment, steps, and goes on to the recorded end', async () => {
   expect(await client.value('order.cents')).toBe(70);
   // A breakpoint in another file of the program, and the way back out of it.
   await client.post('Debugger.setBreakpointByUrl', { url: urlOf('price.js'), lineNumber: 0, columnNumber: 27 });
-  expect(await client.until('Debugger.resume')).toEqual([`exports.price ${urlOf('price.js')}:1`,
-    `${urlOf('api.mjs')}:5`]);
+  expect(await client.until('Debugger.resume')).toEqual([
+    `exports.price ${urlOf('price.js')}:1`,
+    `${urlOf('api.mjs')}:5`,
+  ]);
   expect(await client.until('Debugger.resume')).toEqual(['closed']);
   const { status, stdout, stderr } = await ended;
   expect(stdout).toBe('order 1 40\norder 2 70\norder 3 50\n');

@@ -13,11 +13,18 @@ export interface Notice {
 
 interface Paused {
   readonly reason: string;
-  readonly callFrames: readonly { callFrameId: string; functionName: string;
-    location: { scriptId: string; lineNumber: number } }[];
+  readonly callFrames: readonly {
+    callFrameId: string;
+    functionName: string;
+    location: { scriptId: string; lineNumber: number };
+  }[];
 }
 
-interface Answer { readonly id: number; readonly result?: object; readonly error?: { readonly message: string } }
+interface Answer {
+  readonly id: number;
+  readonly result?: object;
+  readonly error?: { readonly message: string };
+}
 
 export class Debugger {
   readonly notices: Notice[] = [];
@@ -28,19 +35,29 @@ export class Debugger {
 
   private constructor(private readonly socket: Socket) {
     socket.on('data', (bytes: Buffer) => this.take(bytes));
-    socket.on('close', () => { for (const each of [...this.listeners]) each({ method: 'closed', params: {} }); });
+    socket.on('close', () => {
+      for (const each of [...this.listeners]) each({ method: 'closed', params: {} });
+    });
   }
 
   static async connect(url: string): Promise<Debugger> {
-    const request = get(url.replace('ws:', 'http:'), { headers: { Connection: 'Upgrade', Upgrade: 'websocket',
-      'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': randomBytes(16).toString('base64') } });
-    const [, socket] = await once(request, 'upgrade') as [unknown, Socket];
+    const request = get(url.replace('ws:', 'http:'), {
+      headers: {
+        'Connection': 'Upgrade',
+        'Upgrade': 'websocket',
+        'Sec-WebSocket-Version': '13',
+        'Sec-WebSocket-Key': randomBytes(16).toString('base64'),
+      },
+    });
+    const [, socket] = (await once(request, 'upgrade')) as [unknown, Socket];
     return new Debugger(socket);
   }
 
   async post<T = object>(method: string, params: object = {}): Promise<T> {
     const id = ++this.asked;
-    const answer = new Promise<Answer>((resolve) => { this.answers.set(id, resolve); });
+    const answer = new Promise<Answer>((resolve) => {
+      this.answers.set(id, resolve);
+    });
     this.send(JSON.stringify({ id, method, params }));
     const { result, error } = await answer;
     if (error !== undefined) throw new Error(error.message);
@@ -63,15 +80,19 @@ export class Debugger {
     const { callFrames } = notice.params as unknown as Paused;
     this.frame = callFrames[0]!.callFrameId;
     return callFrames.map(({ functionName, location }) =>
-      `${functionName} ${this.urlOf(location.scriptId)}:${location.lineNumber + 1}`.trim());
+      `${functionName} ${this.urlOf(location.scriptId)}:${location.lineNumber + 1}`.trim(),
+    );
   }
 
   private frame = '';
 
   /** What an expression is where the program stands. */
   async value(expression: string): Promise<unknown> {
-    const { result } = await this.post<{ result: { value: unknown } }>('Debugger.evaluateOnCallFrame',
-      { callFrameId: this.frame, expression, returnByValue: true });
+    const { result } = await this.post<{ result: { value: unknown } }>('Debugger.evaluateOnCallFrame', {
+      callFrameId: this.frame,
+      expression,
+      returnByValue: true,
+    });
     return result.value;
   }
 
@@ -102,8 +123,8 @@ export class Debugger {
       const short = this.received[1]!;
       const start = short < 126 ? 2 : short === 126 ? 4 : 10;
       if (this.received.length < start) return;
-      const length = short < 126 ? short : short === 126 ? this.received.readUInt16BE(2)
-        : Number(this.received.readBigUInt64BE(2));
+      const length =
+        short < 126 ? short : short === 126 ? this.received.readUInt16BE(2) : Number(this.received.readBigUInt64BE(2));
       if (this.received.length < start + length) return;
       const text = this.received.toString('utf8', start, start + length);
       const isText = (this.received[0]! & 15) === 1;

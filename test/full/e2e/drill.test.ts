@@ -20,8 +20,9 @@ afterAll(() => rmSync(home, { recursive: true }));
 const VISITORS = 'workload: { name: visitors, from: router, to: "http://host1:8080/", rate: 2/s, for: 1m }';
 const web = (options = '--restart always'): string => `host1: docker run -d --name web -p 8080:80 ${options} nginx`;
 /** A server of the shell that sleeps first, by `pause` seconds. The variable `starts` counts its starts. */
-const sleepy = (pause: string): string => 'host1: docker run -d --name web --restart always -p 8080:80 busybox sh -c ' +
-  `'echo >> /starts; starts=$(wc -l < /starts); echo start $starts; sleep ${pause}; echo hi > /index.html; httpd -f'`;
+const sleepy = (pause: string): string =>
+  'host1: docker run -d --name web --restart always -p 8080:80 busybox sh -c '
+  + `'echo >> /starts; starts=$(wc -l < /starts); echo start $starts; sleep ${pause}; echo hi > /index.html; httpd -f'`;
 
 interface Drilled extends DrillReport {
   readonly status: number;
@@ -35,13 +36,27 @@ async function drill(steps: readonly string[], options = '', more = 'hosts: 1'):
   const [file, junit] = [join(home, 'system.yaml'), join(home, 'junit.xml')];
   writeFileSync(file, `${more}\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`);
   const ended = { json: '', printed: '', status: 0 };
-  const raw = { out: (text: string) => { ended.json += text; }, err: (text: string) => { ended.printed += text; } };
-  const words = `--lasting 3s --within 20s --parallel 0 --record none --no-cache --json ${options}`
-    .trim().split(' ');
-  await programOf({ paths: pathsOf(ROOT, { NETREEL_HOME: home }), ...raw, raw, notice: raw.err, colour: false,
-    taken: () => Promise.resolve(), exit: (status) => { ended.status = status; } })
-    .parseAsync(['drill', file, '--junit', junit, ...words], { from: 'user' });
-  return { ...JSON.parse(ended.json) as DrillReport, ...ended, junit: readFileSync(junit, 'utf8') };
+  const raw = {
+    out: (text: string) => {
+      ended.json += text;
+    },
+    err: (text: string) => {
+      ended.printed += text;
+    },
+  };
+  const words = `--lasting 3s --within 20s --parallel 0 --record none --no-cache --json ${options}`.trim().split(' ');
+  await programOf({
+    paths: pathsOf(ROOT, { NETREEL_HOME: home }),
+    ...raw,
+    raw,
+    notice: raw.err,
+    colour: false,
+    taken: () => Promise.resolve(),
+    exit: (status) => {
+      ended.status = status;
+    },
+  }).parseAsync(['drill', file, '--junit', junit, ...words], { from: 'user' });
+  return { ...(JSON.parse(ended.json) as DrillReport), ...ended, junit: readFileSync(junit, 'utf8') };
 }
 
 const cellOf = ({ cells }: DrillReport, service: string, fault: string): Cell =>
@@ -58,15 +73,18 @@ describe('a proxy, its server, and a service that nobody uses', () => {
   ];
   const more = 'hosts: 2\nfiles: { proxy.conf: "server { location / { proxy_pass http://api; } }" }';
   let report: Drilled;
-  beforeAll(async () => { report = await drill(steps, '', more); });
+  beforeAll(async () => {
+    report = await drill(steps, '', more);
+  });
 
   it('has a cell for each running service and each fault, and fails as one does not recover', () => {
-    expect(report.services.map((service) => report.faults.map((fault) => cellOf(report, service, fault).state)))
-      .toEqual([
-        ['not-recovered', 'recovered', 'recovered', 'unaffected', 'unaffected', 'not-recovered'],
-        ['not-recovered', 'unnoticed', 'unnoticed', 'unnoticed', 'unnoticed', 'not-recovered'],
-        ['recovered', 'recovered', 'recovered', 'unaffected', 'unaffected', 'recovered'],
-      ]);
+    expect(
+      report.services.map((service) => report.faults.map((fault) => cellOf(report, service, fault).state)),
+    ).toEqual([
+      ['not-recovered', 'recovered', 'recovered', 'unaffected', 'unaffected', 'not-recovered'],
+      ['not-recovered', 'unnoticed', 'unnoticed', 'unnoticed', 'unnoticed', 'not-recovered'],
+      ['recovered', 'recovered', 'recovered', 'unaffected', 'unaffected', 'recovered'],
+    ]);
     expect(report).toMatchObject({ status: 1, verdict: 'failed', services: ['api', 'idle', 'web'] });
   });
 
@@ -86,15 +104,18 @@ describe('a proxy, its server, and a service that nobody uses', () => {
   });
 
   it('tells errors from hangs and from slow answers', () => {
-    expect(cellOf(report, 'web', 'kill').requests[0])
-      .toMatchObject({ errors: 1, reasons: { 'Connection refused': 1 } });
+    expect(cellOf(report, 'web', 'kill').requests[0]).toMatchObject({
+      errors: 1,
+      reasons: { 'Connection refused': 1 },
+    });
     expect(cellOf(report, 'api', 'partition').requests[0]).toMatchObject({ errors: 0, hangs: 6, outageNs: 3 * SECOND });
     expect(cellOf(report, 'api', 'delay').requests[0]).toMatchObject({ errors: 0, hangs: 0, slow: 6 });
   });
 
   it('says why a cell does not recover, and what else a power loss hit', () => {
-    expect(cellOf(report, 'idle', 'kill').problems)
-      .toEqual(['idle stays down: it exited with status 137, and it has no restart policy']);
+    expect(cellOf(report, 'idle', 'kill').problems).toEqual([
+      'idle stays down: it exited with status 137, and it has no restart policy',
+    ]);
     expect(cellOf(report, 'api', 'kill').notes).toEqual(['api came back with another address']);
     expect(cellOf(report, 'api', 'power-loss').notes).toContain('the power loss of host2 hit api, idle together');
     expect(report.printed).toMatch(/^api +✗ still fails +~ back .*✓ no errors +\? not tested +✗ idle down$/m);
@@ -110,7 +131,8 @@ describe('a proxy, its server, and a service that nobody uses', () => {
   it('keeps the lost packets, and not the usual log lines', () => {
     expect(cellOf(report, 'api', 'delay').logs).toEqual([]);
     expect(cellOf(report, 'api', 'partition').losses).toMatchObject([
-      { host: 'host2', reason: expect.stringContaining('api isolated'), packet: expect.stringContaining('[S]') }]);
+      { host: 'host2', reason: expect.stringContaining('api isolated'), packet: expect.stringContaining('[S]') },
+    ]);
   });
 
   it('writes a scenario for each cell, in which the same requests fail', async () => {
@@ -134,7 +156,10 @@ describe('a proxy, its server, and a service that nobody uses', () => {
 
 describe('recovery', () => {
   it('waits for a slow start, and runs longer for a slow recovery', async () => {
-    const { cells: [cell], status } = await drill([sleepy('16'), VISITORS], '--fault kill');
+    const {
+      cells: [cell],
+      status,
+    } = await drill([sleepy('16'), VISITORS], '--fault kill');
     expect(cell).toMatchObject({ state: 'recovered', logs: [{ text: 'start 2' }] });
     // The first request after the restart and the sleep.
     expect(cell!.recoveryNs).toBe(16.5 * SECOND);
@@ -142,42 +167,76 @@ describe('recovery', () => {
   });
 
   it('fails a service that runs again and does not answer in time', async () => {
-    const { cells: [cell] } = await drill([sleepy('$((starts * 22 - 22))'), VISITORS], '--fault kill');
+    const {
+      cells: [cell],
+    } = await drill([sleepy('$((starts * 22 - 22))'), VISITORS], '--fault kill');
     expect(cell).toMatchObject({ state: 'not-recovered', isStillFailing: true, troubled: [] });
   });
 
   it('fails a service that answers and stays unhealthy', async () => {
-    const { cells: [cell] } = await drill([
-      web('--restart always --tmpfs /state --health-interval 2s --health-cmd "cat /state/ready"'),
-      'host1: docker exec web touch /state/ready', VISITORS], '--fault kill');
+    const {
+      cells: [cell],
+    } = await drill(
+      [
+        web('--restart always --tmpfs /state --health-interval 2s --health-cmd "cat /state/ready"'),
+        'host1: docker exec web touch /state/ready',
+        VISITORS,
+      ],
+      '--fault kill',
+    );
     expect(cell).toMatchObject({ state: 'not-recovered', isStillFailing: false });
     expect(cell!.problems).toEqual([expect.stringContaining('web fails its health check')]);
   });
 
   it('names first the service that stays down, and a health check by its last line', async () => {
-    const compose = (name: string): string => `--name ${name} -l com.docker.compose.service=${name} `
+    const compose = (name: string): string =>
+      `--name ${name} -l com.docker.compose.service=${name} `
       + '-l com.docker.compose.project=shop -l com.docker.compose.container-number=1';
-    const { cells: [cell], notes } = await drill([web(''), `host1: docker run ${compose('migrate')} busybox true`,
-      'host1: docker run -d --name api --health-interval 2s --health-cmd "echo asking; wget -qO- -T 1 172.17.0.2 2>&1 '
-        + '|| { echo no web; false; }" busybox sleep 999', VISITORS], '--fault kill --exclude api');
-    expect(cell!.problems.slice(0, 2))
-      .toEqual([expect.stringContaining('web stays down'), 'api fails its health check: no web']);
+    const {
+      cells: [cell],
+      notes,
+    } = await drill(
+      [
+        web(''),
+        `host1: docker run ${compose('migrate')} busybox true`,
+        'host1: docker run -d --name api --health-interval 2s --health-cmd "echo asking; wget -qO- -T 1 172.17.0.2 2>&1 '
+          + '|| { echo no web; false; }" busybox sleep 999',
+        VISITORS,
+      ],
+      '--fault kill --exclude api',
+    );
+    expect(cell!.problems.slice(0, 2)).toEqual([
+      expect.stringContaining('web stays down'),
+      'api fails its health check: no web',
+    ]);
     expect(notes).toEqual(['migrate has exited with status 0 before the fault, and is left out']);
   });
 
   it('counts a step after the wait', async () => {
-    const { cells, status, printed } = await drill([web('--restart always --tmpfs /state'),
-      'host1: docker exec web touch /state/order', VISITORS, 'wait: 1m', 'host1: docker exec web cat /state/order'],
-    '--fault kill --fault freeze');
+    const { cells, status, printed } = await drill(
+      [
+        web('--restart always --tmpfs /state'),
+        'host1: docker exec web touch /state/order',
+        VISITORS,
+        'wait: 1m',
+        'host1: docker exec web cat /state/order',
+      ],
+      '--fault kill --fault freeze',
+    );
     expect(cells.map(({ state }) => state)).toEqual(['check-failed', 'recovered']);
     expect(printed).toMatch(/^ +output +cat: .*order.*No such file/m);
     expect(status).toBe(1);
   });
 
   it('lets a swarm replace its tasks, and hits one slot if asked', async () => {
-    const { cells } = await drill(['host1: docker swarm init',
-      'host1: docker service create -d --no-resolve-image --name web --replicas 2 -p 8080:80 nginx', VISITORS],
-    '--service web,web.1 --fault kill');
+    const { cells } = await drill(
+      [
+        'host1: docker swarm init',
+        'host1: docker service create -d --no-resolve-image --name web --replicas 2 -p 8080:80 nginx',
+        VISITORS,
+      ],
+      '--service web,web.1 --fault kill',
+    );
     const [all, one] = cells.map(({ requests }) => requests[0]!.outageNs);
     expect(cells.map(({ problems }) => problems)).toEqual([[], []]);
     expect(all).toBeGreaterThan(4 * SECOND);
@@ -200,18 +259,28 @@ describe('what is not drilled', () => {
   });
 
   it('spares the sender and its host, and says when a service is a stand-in', async () => {
-    const steps = ['host1: docker network create net', 'host1: docker run -dit --name box --network net busybox',
+    const steps = [
+      'host1: docker network create net',
+      'host1: docker run -dit --name box --network net busybox',
       'host1: docker run -d --name db --network net --restart always mongo:7',
-      'workload: { name: reads, from: box, to: "tcp://db:27017", send: hi, rate: 2/s, for: 1m }'];
+      'workload: { name: reads, from: box, to: "tcp://db:27017", send: hi, rate: 2/s, for: 1m }',
+    ];
     const report = await drill(steps, '--fault freeze,power-loss --strict');
-    expect(report).toMatchObject({ status: 1, notes: ['box sends the requests, and is spared'], cells: [
-      { state: 'recovered', doubts: [expect.stringContaining('a stand-in ran for mongo:7')] },
-      { state: 'skipped', problems: [expect.stringContaining('are sent on host1')] }] });
+    expect(report).toMatchObject({
+      status: 1,
+      notes: ['box sends the requests, and is spared'],
+      cells: [
+        { state: 'recovered', doubts: [expect.stringContaining('a stand-in ran for mongo:7')] },
+        { state: 'skipped', problems: [expect.stringContaining('are sent on host1')] },
+      ],
+    });
   });
 
   it('passes --strict although a service looks up no name', async () => {
-    expect(await drill([web(), VISITORS], '--fault dns,freeze --strict'))
-      .toMatchObject({ status: 0, cells: [{ state: 'recovered' }, { doubts: [expect.stringContaining('no name')] }] });
+    expect(await drill([web(), VISITORS], '--fault dns,freeze --strict')).toMatchObject({
+      status: 0,
+      cells: [{ state: 'recovered' }, { doubts: [expect.stringContaining('no name')] }],
+    });
   });
 
   it('keeps the cells that are done at Ctrl-C', async () => {
@@ -246,12 +315,19 @@ describe('with a baseline', () => {
   });
 
   it('fails a slower recovery, and a new cell that fails', async () => {
-    expect(await changesOf([sleepy('$((starts * 5))'), other('dead'), other('new')]))
-      .toEqual([1, 'new worse', 'web worse']);
+    expect(await changesOf([sleepy('$((starts * 5))'), other('dead'), other('new')])).toEqual([
+      1,
+      'new worse',
+      'web worse',
+    ]);
   });
 
   it('names what is better, new and gone', async () => {
-    expect(await changesOf([sleepy('0'), other('new', '--restart always')]))
-      .toEqual([0, 'new new', 'web better', 'dead vanished']);
+    expect(await changesOf([sleepy('0'), other('new', '--restart always')])).toEqual([
+      0,
+      'new new',
+      'web better',
+      'dead vanished',
+    ]);
   });
 });

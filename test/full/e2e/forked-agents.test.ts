@@ -25,14 +25,16 @@ meanwhile:
     const file = join(folder, 'six.yaml');
     writeFileSync(file, TEXT);
     cluster = await Cluster.start(folder);
-    const { run, results, notices } = await runProcesses(file, folder, cluster, { sleepersMs: 20,
+    const { run, results, notices } = await runProcesses(file, folder, cluster, {
+      sleepersMs: 20,
       onStep: async (index, { byName }) => {
         if (index !== 1) return;
         const agent = byName.get('host1')!;
         expect(readFileSync(`/proc/${agent.pid}/cmdline`, 'utf8')).toMatch(/^netreel host-agent host1/);
         await until(() => agent.sleeping.length > 0);
         process.kill(agent.pid!, 'SIGKILL');
-      } });
+      },
+    });
     expect(notices).toContain('host1 died (SIGKILL); a standby copy takes over');
     expect(run.history).toBe((await golden(file)).history);
     expect(results.map(({ step }) => step.kind)).toEqual(Array(4).fill('command'));

@@ -22,7 +22,9 @@ const ip = (...words: string[]): string => {
 const there = async (...words: string[]): Promise<string> =>
   (await promisify(execFile)('ip', ['netns', 'exec', MACHINE, ...words])).stdout;
 
-const takeAway = (): void => { spawnSync('ip', ['netns', 'del', MACHINE]); };
+const takeAway = (): void => {
+  spawnSync('ip', ['netns', 'del', MACHINE]);
+};
 
 /** Why this machine cannot have another one beside it; empty when it can. */
 function missing(): string {
@@ -77,10 +79,19 @@ if (why !== '') process.stderr.write(`machines that join a lab are not tested he
   });
 
   it('is found by its own name, and serves more than a frame holds', async () => {
-    const server = spawn('ip', ['netns', 'exec', MACHINE, process.execPath, '-e', `
+    const server = spawn('ip', [
+      'netns',
+      'exec',
+      MACHINE,
+      process.execPath,
+      '-e',
+      `
       require('http').createServer((_, response) => response.end('0123456789'.repeat(50_000)))
-        .listen(80, () => console.log('ready'))`]);
-    await new Promise((resolve) => { server.stdout.once('data', resolve); });
+        .listen(80, () => console.log('ready'))`,
+    ]);
+    await new Promise((resolve) => {
+      server.stdout.once('data', resolve);
+    });
     const { stdout } = await docker('host1', 'exec', 'web', 'curl', '-s', 'http://laptop');
     server.kill();
     expect(stdout === '0123456789'.repeat(50_000)).toBe(true);

@@ -39,17 +39,30 @@ beforeAll(async () => {
 
 async function run(more: (bus: Bus, journal: Journal) => Partial<Surroundings> = () => ({})): Promise<InProcess> {
   const [bus, journal] = [memoryBus(), memoryJournal()];
-  const result = await runInProcess(file, 'joint',
-    { journal, busOf: () => bus, revives: (error) => error instanceof Crash, ...more(bus, journal) });
+  const result = await runInProcess(file, 'joint', {
+    journal,
+    busOf: () => bus,
+    revives: (error) => error instanceof Crash,
+    ...more(bus, journal),
+  });
   expect(result).toMatchObject({ ending: 'done', history: expected.history, commits: expected.commits });
   return result;
 }
 
 /** host1 and host2 crash at `count` places each. */
 function crashing(journal: Journal, count: number, where: CrashPoint['where']): Partial<Surroundings> {
-  const journals = new Map(['host1', 'host2'].map((node, index) => [node, crashingJournal(journal,
-    Array.from({ length: count }, (_, place) =>
-      ({ commit: Math.floor(expected.commits[index]! * (place + 0.7) / count), where })))]));
+  const journals = new Map(
+    ['host1', 'host2'].map((node, index) => [
+      node,
+      crashingJournal(
+        journal,
+        Array.from({ length: count }, (_, place) => ({
+          commit: Math.floor((expected.commits[index]! * (place + 0.7)) / count),
+          where,
+        })),
+      ),
+    ]),
+  );
   return { journalOf: (node) => journals.get(node) ?? journal };
 }
 
@@ -65,8 +78,14 @@ it('need one round trip to the conductor for many windows', async () => {
 });
 
 it('serve nodes that share a process', async () => {
-  expect(await run(() => ({ groups: [['host1', 'host2'], ['host3', 'host4', 'overlay', 'router']] })))
-    .toMatchObject({ windows });
+  expect(
+    await run(() => ({
+      groups: [
+        ['host1', 'host2'],
+        ['host3', 'host4', 'overlay', 'router'],
+      ],
+    })),
+  ).toMatchObject({ windows });
 });
 
 it('are the same on a bus that loses, repeats and delays', async () => {
@@ -82,15 +101,20 @@ it.each(['before', 'after'] as const)('are replayed by members that crash %s app
 });
 
 it('survive crashes and losses together', async () => {
-  expect(await run((bus, journal) => ({ ...lossy(bus), ...crashing(journal, 4, 'after') })))
-    .toMatchObject({ windows, records: expected.records, restarts: 0 });
+  expect(await run((bus, journal) => ({ ...lossy(bus), ...crashing(journal, 4, 'after') }))).toMatchObject({
+    windows,
+    records: expected.records,
+    restarts: 0,
+  });
 });
 
-it.each(['before', 'after'] as const)('are taken up by a conductor whose predecessor died %s an append',
+it.each(['before', 'after'] as const)(
+  'are taken up by a conductor whose predecessor died %s an append',
   async (where) => {
     const { crashes } = await run((_, journal) => ({ ...crashing(journal, 3, where), crashesConductor: true }));
     expect(crashes).toBeGreaterThan(2);
-  });
+  },
+);
 
 it('leave the conductor to name the member that is gone, and not those that wait for it', async () => {
   const [bus, journal] = [memoryBus(), memoryJournal()];
@@ -100,15 +124,32 @@ it('leave the conductor to name the member that is gone, and not those that wait
   const dying = crashingJournal(journal, [{ commit: Math.floor(expected.commits[1]! / 2), where: 'before' }]);
   const agents = lab.nodes.map(({ name: node }) => {
     const maker = new NodeMaker();
-    return runNodes({ run: name, lab, nodes: [node], bus, codec: historyCodec,
+    return runNodes({
+      run: name,
+      lab,
+      nodes: [node],
+      bus,
+      codec: historyCodec,
       journal: node === 'host2' ? dying : journal,
-      factory: { become: (machine) => maker.become(machine), release: (envelope) => maker.release(envelope) } })
-      .catch((error: unknown) => error);
+      factory: { become: (machine) => maker.become(machine), release: (envelope) => maker.release(envelope) },
+    }).catch((error: unknown) => error);
   });
-  const conductor: Conductor = new Conductor({ run: name, lab, bus, codec: controlCodec,
-    onWait: (wait) => { if (/^no answer from host2 on [^,]+$/.test(wait?.reason ?? '')) conductor.abandon(); } });
-  await expect(conductor.runToEnd(() => new ScenarioOperator(scenario), journal, () => undefined))
-    .rejects.toThrow('abandoned');
+  const conductor: Conductor = new Conductor({
+    run: name,
+    lab,
+    bus,
+    codec: controlCodec,
+    onWait: (wait) => {
+      if (/^no answer from host2 on [^,]+$/.test(wait?.reason ?? '')) conductor.abandon();
+    },
+  });
+  await expect(
+    conductor.runToEnd(
+      () => new ScenarioOperator(scenario),
+      journal,
+      () => undefined,
+    ),
+  ).rejects.toThrow('abandoned');
   await conductor.stop('the test is over');
   expect((await Promise.all(agents)).filter((end) => end instanceof Crash)).toHaveLength(1);
 });

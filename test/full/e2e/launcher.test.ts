@@ -23,13 +23,16 @@ beforeEach(() => {
   put('node_modules/.keep');
   put('packages/one.ts');
   put('packages/two.ts');
-  put('dist/main.js', "exports.main = (words) => process.stdout.write(`started ${words}\\n`);");
+  put('dist/main.js', 'exports.main = (words) => process.stdout.write(`started ${words}\\n`);');
   put('dist/sources/all', 'packages/one.ts\npackages/two.ts');
   put('dist/sources/ls', 'packages/one.ts');
   put('dist/sources/--help', 'packages/one.ts');
   put('.netreel/compiled.stamp');
-  put('deploy/bootstrap/packages.mjs', 'export const checkNode = () => undefined;\n'
-    + "export const preparePackages = async () => { process.stdout.write('compiled\\n'); };");
+  put(
+    'deploy/bootstrap/packages.mjs',
+    'export const checkNode = () => undefined;\n'
+      + "export const preparePackages = async () => { process.stdout.write('compiled\\n'); };",
+  );
   cpSync(join(ROOT, 'netreel'), join(root, 'netreel'));
   for (const path of ['packages/one.ts', 'packages/two.ts']) changed(path, -10);
   changed('.netreel/compiled.stamp', 0);
@@ -44,11 +47,13 @@ it('starts at once when no source is newer', async () => {
   expect(await start('run', 'tour.yaml')).toEqual(['started run,tour.yaml\n', '']);
 });
 
-it.each(['ls', 'run', '--help'])('compiles before %s when one of its sources is newer, and says so beside the answer',
+it.each(['ls', 'run', '--help'])(
+  'compiles before %s when one of its sources is newer, and says so beside the answer',
   async (word) => {
     changed('packages/one.ts', 5);
     expect(await start(word)).toEqual([`started ${word}\n`, 'compiled\n']);
-  });
+  },
+);
 
 it('starts a short command at once when only sources of others are newer', async () => {
   changed('packages/two.ts', 5);
@@ -58,12 +63,17 @@ it('starts a short command at once when only sources of others are newer', async
 });
 
 it.each(['packages/one.ts', '.netreel/compiled.stamp', 'dist/main.js', 'dist/sources', 'node_modules'])(
-  'compiles when %s is gone', async (path) => {
+  'compiles when %s is gone',
+  async (path) => {
     const main = join(root, 'dist', 'main.js');
     rmSync(join(root, path), { recursive: true });
-    put('deploy/bootstrap/packages.mjs', "import { writeFileSync } from 'node:fs';\n"
-      + 'export const checkNode = () => undefined;\n'
-      + `export const preparePackages = async () => writeFileSync(${JSON.stringify(main)}, 'exports.main = () => '
-        + 'process.stdout.write("anew")');`);
+    put(
+      'deploy/bootstrap/packages.mjs',
+      "import { writeFileSync } from 'node:fs';\n"
+        + 'export const checkNode = () => undefined;\n'
+        + `export const preparePackages = async () => writeFileSync(${JSON.stringify(main)}, 'exports.main = () => '
+        + 'process.stdout.write("anew")');`,
+    );
     expect(await start('ls')).toEqual(['anew', '']);
-  });
+  },
+);

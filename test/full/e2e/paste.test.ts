@@ -12,7 +12,7 @@ const folder = join(base, 'it\'s $HOME, für "alle"');
 /** Short enough for sockets to lie in it. */
 const home = join(tmpdir(), `it's $HOME ü ${process.pid}`);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
-const FILE = '-a b\'s $1 ü.yaml';
+const FILE = "-a b's $1 ü.yaml";
 const FAILS = 'name: fails\nhosts: 1\nsteps:\n  - host1: docker network rm none\n';
 
 /** As typed at a prompt in `folder`. */
@@ -31,20 +31,24 @@ beforeAll(() => {
 });
 
 it('again: the run, from the terminal, from JUnit and from the page', () => {
-  const first = type(`./net\\ reel run --junit j.xml --html p.html -- '${FILE.replace(/'/g, '\'\\\'\'')}'`);
+  const first = type(`./net\\ reel run --junit j.xml --html p.html -- '${FILE.replace(/'/g, "'\\''")}'`);
   expect(first.status).toBe(1);
   const again = /^again +(.*)$/m.exec(first.stdout)![1]!;
   expect(again).toMatch(/^'\.\/net reel' run /);
   const second = type(again);
   expect([second.status, second.stderr]).toEqual([1, '']);
   expect(second.stdout).toContain(/^history .*$/m.exec(first.stdout)![0]);
-  const unescaped = (file: string): string => readFileSync(join(folder, file), 'utf8').replace(/&quot;/g, '"')
-    .replace(/&lt;/g, '<').replace(/&gt;/g, '>').replace(/&amp;/g, '&');
+  const unescaped = (file: string): string =>
+    readFileSync(join(folder, file), 'utf8')
+      .replace(/&quot;/g, '"')
+      .replace(/&lt;/g, '<')
+      .replace(/&gt;/g, '>')
+      .replace(/&amp;/g, '&');
   for (const file of ['j.xml', 'p.html']) expect(unescaped(file)).toContain(again);
 });
 
 it('hints in messages', () => {
-  const wrong = type('\'./net reel\' events nosuch');
+  const wrong = type("'./net reel' events nosuch");
   expect(wrong.status).toBe(3);
   expect(type(hinted(wrong.stderr)).stdout).toMatch(/^RUN .*\nfails-/);
 });

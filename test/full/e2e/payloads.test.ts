@@ -10,8 +10,7 @@ const home = temporaryFolder();
 const file = (name: string): string => join(home, name);
 const type = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const record = (megabytes: string): Promise<Ended> =>
-  netreel(['run', join(SCENARIOS, 'bulk.yaml'), '--json'],
-    { home, environment: { NETREEL_PAYLOAD_MB: megabytes } });
+  netreel(['run', join(SCENARIOS, 'bulk.yaml'), '--json'], { home, environment: { NETREEL_PAYLOAD_MB: megabytes } });
 let whole: { run: string; history: string; frames: number };
 let partial: typeof whole;
 
@@ -53,14 +52,17 @@ it('says why frames are missing where it cannot be re-executed', async () => {
   expect(events.stdout).toContain('"omitted":{"sizeBytes":');
 });
 
-it('a run of format 1 does not differ from its copy in today\'s format', async () => {
+it("a run of format 1 does not differ from its copy in today's format", async () => {
   const old = join(ROOT, 'test/recordings/0.1.0/partition.reel');
   const [source, target] = [reelFile(old), reelFile(file('copy.reel'))];
   const { run } = (await source.runs())[0]!;
-  await copyRun(source, target, run, run, true, { manifest: {}, commit: (bytes) => {
-    const decoded = historyCodec.decodeCommit(bytes);
-    return decoded.ok ? historyCodec.encodeCommit(decoded.commit, false) : bytes;
-  } });
+  await copyRun(source, target, run, run, true, {
+    manifest: {},
+    commit: (bytes) => {
+      const decoded = historyCodec.decodeCommit(bytes);
+      return decoded.ok ? historyCodec.encodeCommit(decoded.commit, false) : bytes;
+    },
+  });
   expect(await target.last(run, 'host1')).not.toEqual(await source.last(run, 'host1'));
   await target.close();
   expect(await type('diff', old, file('copy.reel'))).toMatchObject({ status: 0 });

@@ -23,7 +23,10 @@ copy.end();
 `;
 
 (forkCalls.get() === undefined ? it.skip : it)('a copy in a search survives hot WebAssembly', () => {
-  const { stdout } = spawnSync(process.execPath, ['--single-threaded', '-e', SCRIPT],
-    { encoding: 'utf8', timeout: 25_000, killSignal: 'SIGKILL' });
+  const { stdout } = spawnSync(process.execPath, ['--single-threaded', '-e', SCRIPT], {
+    encoding: 'utf8',
+    timeout: 25_000,
+    killSignal: 'SIGKILL',
+  });
   expect(stdout).toBe('done');
 });

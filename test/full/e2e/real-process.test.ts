@@ -11,10 +11,32 @@ const docker = (host: string, ...words: string[]): Promise<Ended> => call('docke
 
 /** Why this machine cannot do that; empty when it can. */
 function missing(): string {
-  const { status, stderr, error } = spawnSync('unshare', ['--user', '--map-root-user', '--net', '--pid', '--fork',
-    '--mount-proc', 'ip', 'link', 'add', 'x', 'type', 'vxlan', 'id', '1', 'dstport', '4789', 'local', '127.0.0.1',
-    'nolearning'], { encoding: 'utf8' });
-  return status === 0 ? '' : error?.message ?? stderr;
+  const { status, stderr, error } = spawnSync(
+    'unshare',
+    [
+      '--user',
+      '--map-root-user',
+      '--net',
+      '--pid',
+      '--fork',
+      '--mount-proc',
+      'ip',
+      'link',
+      'add',
+      'x',
+      'type',
+      'vxlan',
+      'id',
+      '1',
+      'dstport',
+      '4789',
+      'local',
+      '127.0.0.1',
+      'nolearning',
+    ],
+    { encoding: 'utf8' },
+  );
+  return status === 0 ? '' : (error?.message ?? stderr);
 }
 
 const why = missing();
@@ -33,8 +55,11 @@ const GET = (url: string): string => `require('http').get('${url}', (response) =
 
 /** Starts a real program in a network, and comes back once it has said so. */
 function attached(network: string, ...options: string[]): Promise<ChildProcess> {
-  const child = spawn(process.execPath, [join(ROOT, 'netreel'), 'attach', network, ...options, '--', process.execPath,
-    '-e', SERVER], { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(
+    process.execPath,
+    [join(ROOT, 'netreel'), 'attach', network, ...options, '--', process.execPath, '-e', SERVER],
+    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] },
+  );
   return new Promise((resolve, reject) => {
     child.stdout.once('data', () => resolve(child));
     child.once('exit', () => reject(new Error('it ended')));
@@ -42,7 +67,9 @@ function attached(network: string, ...options: string[]): Promise<ChildProcess> 
 }
 
 const exited = (child: ChildProcess): Promise<number | null> =>
-  new Promise((resolve) => { child.once('exit', resolve); });
+  new Promise((resolve) => {
+    child.once('exit', resolve);
+  });
 
 const ask = (network: string, url: string, ...options: string[]): Promise<Ended> =>
   call('attach', network, '--rm', ...options, '--', process.execPath, '-e', GET(url));
@@ -51,13 +78,16 @@ const modes = (mode: string) => (): void => {
   let server: ChildProcess;
 
   beforeAll(async () => {
-    expect(await call('up', '--hosts', '2', '--swarm', '--mode', mode, '--real', process.execPath, '--detach'))
-      .toMatchObject({ status: 0 });
+    expect(
+      await call('up', '--hosts', '2', '--swarm', '--mode', mode, '--real', process.execPath, '--detach'),
+    ).toMatchObject({ status: 0 });
     await docker('host1', 'network', 'create', '-d', 'overlay', '--attachable', 'net');
     await docker('host2', 'run', '-d', '--name', 'web', '--network', 'net', 'nginx');
     server = await attached('net', '--name', 'real', '--rootless');
   });
-  afterAll(async () => { await call('down'); });
+  afterAll(async () => {
+    await call('down');
+  });
 
   it('is found by its name, by simulated programs and by real ones of another host', async () => {
     expect((await docker('host2', 'exec', 'web', 'curl', '-s', 'http://real:8000')).stdout).toBe('from a real program');
@@ -68,9 +98,19 @@ const modes = (mode: string) => (): void => {
 
   it('feels the faults of the lab', async () => {
     expect(await call('fault', 'add', '--delay', '300ms', '--from', 'host1')).toMatchObject({ status: 0 });
-    const { stdout } = await call('attach', 'net', '--rm', '--host', 'host2', '--', process.execPath, '-e', `
+    const { stdout } = await call(
+      'attach',
+      'net',
+      '--rm',
+      '--host',
+      'host2',
+      '--',
+      process.execPath,
+      '-e',
+      `
       const begun = Date.now();
-      require('net').connect(8000, 'real', () => { console.log(Date.now() - begun); process.exit(); });`);
+      require('net').connect(8000, 'real', () => { console.log(Date.now() - begun); process.exit(); });`,
+    );
     expect(Number(stdout)).toBeGreaterThanOrEqual(300);
     expect(await call('fault', 'clear')).toMatchObject({ status: 0 });
   });
@@ -86,13 +126,26 @@ const modes = (mode: string) => (): void => {
 
   it('is what a container of netreel/real runs, which docker starts, asks, feeds and starts again', async () => {
     const run = (...words: string[]): Promise<Ended> => docker('host2', 'run', '--network', 'net', ...words);
-    await run('-d', '--name', 'fragile', '--restart', 'always', '-e', 'WORD=hello', '-w', __dirname, 'netreel/real',
-      'node', '-e', `require('http').createServer((request, response) => {
+    await run(
+      '-d',
+      '--name',
+      'fragile',
+      '--restart',
+      'always',
+      '-e',
+      'WORD=hello',
+      '-w',
+      __dirname,
+      'netreel/real',
+      'node',
+      '-e',
+      `require('http').createServer((request, response) => {
         if (request.url === '/crash') process.exit(3);
         response.end([process.env.WORD, process.cwd(), process.pid].join());
-      }).listen(80, () => console.log('ready'));`);
-    const get = (path: string): Promise<Ended> => docker('host2', 'exec', 'web', 'sh', '-c',
-      `until curl -s http://fragile/${path}; do sleep 0.2; done`);
+      }).listen(80, () => console.log('ready'));`,
+    );
+    const get = (path: string): Promise<Ended> =>
+      docker('host2', 'exec', 'web', 'sh', '-c', `until curl -s http://fragile/${path}; do sleep 0.2; done`);
     const [word, folder] = (await get('')).stdout.split(',');
     expect([word, folder]).toEqual(['hello', __dirname]);
     await docker('host2', 'exec', 'web', 'curl', '-s', 'http://fragile/crash');
@@ -132,14 +185,26 @@ const WITHOUT_TAP = 'mount --bind /dev/null /dev/net/tun && exec "$@"';
 const canHide = why === '' && spawnSync('unshare', ['--mount', 'sh', '-c', WITHOUT_TAP, 'sh', 'true']).status === 0;
 
 describe('attach', () => {
-  afterEach(async () => { await call('down'); });
+  afterEach(async () => {
+    await call('down');
+  });
 
   (canHide ? it : it.skip)('makes do with a vxlan device where there are no TAP devices', async () => {
-    spawnSync('unshare', ['--mount', 'sh', '-c', WITHOUT_TAP, 'sh', process.execPath, join(ROOT, 'netreel'), 'up',
-      '--detach'], { env: { ...process.env, NETREEL_HOME: home } });
+    spawnSync(
+      'unshare',
+      ['--mount', 'sh', '-c', WITHOUT_TAP, 'sh', process.execPath, join(ROOT, 'netreel'), 'up', '--detach'],
+      { env: { ...process.env, NETREEL_HOME: home } },
+    );
     await docker('host1', 'run', '-d', '--name', 'web', 'nginx');
-    const { stdout } = await call('attach', 'bridge', '--rm', '--', 'sh', '-c',
-      `ip -details link show eth0; ${process.execPath} -e "${GET('http://172.17.0.2')}"`);
+    const { stdout } = await call(
+      'attach',
+      'bridge',
+      '--rm',
+      '--',
+      'sh',
+      '-c',
+      `ip -details link show eth0; ${process.execPath} -e "${GET('http://172.17.0.2')}"`,
+    );
     expect(stdout).toMatch(/vxlan id 1 [^]*Welcome to nginx!/);
   });
 

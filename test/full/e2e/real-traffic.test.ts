@@ -20,8 +20,9 @@ const ECHO = `
 /** Where a published port of the lab is on this machine. */
 async function localPort(host: string, port: string): Promise<number> {
   for (;;) {
-    const { lab } = JSON.parse((await call('status', '--json')).stdout) as
-      { lab: { ports: readonly { host: string; protocol: string; port: number; localPort: number }[] } };
+    const { lab } = JSON.parse((await call('status', '--json')).stdout) as {
+      lab: { ports: readonly { host: string; protocol: string; port: number; localPort: number }[] };
+    };
     const found = lab.ports.find((each) => each.host === host && `${each.port}/${each.protocol}` === port);
     if (found !== undefined) return found.localPort;
   }
@@ -31,7 +32,9 @@ function page(port: number, host = '127.0.0.1'): Promise<string> {
   return new Promise((resolve, reject) => {
     get({ port, host, agent: false }, (response) => {
       let text = '';
-      response.on('data', (bytes) => { text += String(bytes); });
+      response.on('data', (bytes) => {
+        text += String(bytes);
+      });
       response.on('end', () => resolve(text));
     }).on('error', (error: NodeJS.ErrnoException) => reject(new Error(error.code)));
   });
@@ -42,7 +45,9 @@ function conversation(port: number, sent: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true }, () => socket.end(sent));
-    socket.on('data', (bytes: Buffer) => parts.push(bytes)).on('end', () => resolve(Buffer.concat(parts)))
+    socket
+      .on('data', (bytes: Buffer) => parts.push(bytes))
+      .on('end', () => resolve(Buffer.concat(parts)))
       .on('error', reject);
   });
 }
@@ -61,9 +66,14 @@ function datagram(port: number, text: string): Promise<string> {
 /** A server of this test at a free port of the loopback. */
 async function server(answer: string): Promise<{ readonly port: number; readonly server: Server }> {
   const listening = createServer({ allowHalfOpen: true }, (socket) => {
-    socket.on('error', () => undefined).resume().on('end', () => socket.end(answer));
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .on('end', () => socket.end(answer));
   });
-  await new Promise<void>((resolve) => { listening.listen(0, '127.0.0.1', resolve); });
+  await new Promise<void>((resolve) => {
+    listening.listen(0, '127.0.0.1', resolve);
+  });
   return { port: (listening.address() as AddressInfo).port, server: listening };
 }
 
@@ -76,11 +86,25 @@ const modes = (mode: string) => (): void => {
     const [real, other] = [await server('from this machine\n'), await server('nobody named this port\n')];
     opened.push(real.server, other.server);
     [open, closed] = [real.port, other.port];
-    expect(await call('up', '--hosts', '2', '--mode', mode, '--open', String(open), '--detach'))
-      .toMatchObject({ status: 0 });
+    expect(await call('up', '--hosts', '2', '--mode', mode, '--open', String(open), '--detach')).toMatchObject({
+      status: 0,
+    });
     await docker('host1', 'run', '-d', '--name', 'web', '-p', `${closed}:80`, 'nginx');
-    await docker('host1', 'run', '-d', '--name', 'echo', '-p', '127.0.0.1::7', '-p', '7/udp', 'node:20', 'node', '-e',
-      ECHO);
+    await docker(
+      'host1',
+      'run',
+      '-d',
+      '--name',
+      'echo',
+      '-p',
+      '127.0.0.1::7',
+      '-p',
+      '7/udp',
+      'node:20',
+      'node',
+      '-e',
+      ECHO,
+    );
   });
   afterAll(async () => {
     await call('down');
@@ -92,7 +116,8 @@ const modes = (mode: string) => (): void => {
     expect(port).not.toBe(closed);
     expect(await page(port)).toContain('Welcome to nginx!');
     expect(readFileSync(join(home, 'live.log'), 'utf8')).toContain(
-      `netreel: host1:${closed}/tcp is at localhost:${port}: port ${closed} is taken\n`);
+      `netreel: host1:${closed}/tcp is at localhost:${port}: port ${closed} is taken\n`,
+    );
   });
 
   it('is answered a hundred at a time', async () => {
@@ -115,8 +140,18 @@ const modes = (mode: string) => (): void => {
   });
 
   it('is a server for containers, at ports that were named and at no other', async () => {
-    const ask = (port: number): Promise<Ended> => docker('host2', 'run', '--rm', '--add-host', 'me:host-gateway',
-      'busybox', 'sh', '-c', `echo hello | nc me ${port}; echo hello | nc -w 1 host.docker.internal ${port}`);
+    const ask = (port: number): Promise<Ended> =>
+      docker(
+        'host2',
+        'run',
+        '--rm',
+        '--add-host',
+        'me:host-gateway',
+        'busybox',
+        'sh',
+        '-c',
+        `echo hello | nc me ${port}; echo hello | nc -w 1 host.docker.internal ${port}`,
+      );
     expect((await ask(open)).stdout).toBe('from this machine\nfrom this machine\n');
     expect((await ask(closed)).stdout).toBe('');
   });
@@ -148,14 +183,27 @@ describe('a real program beside a lab in one process', modes('embedded'));
 describeWithServers('a real program beside a lab over processes', modes('processes'));
 
 describe('hosts that publish ports whose numbers nobody chose', () => {
-  afterAll(async () => { await call('down'); });
+  afterAll(async () => {
+    await call('down');
+  });
 
   it('give each a number that is its own on this machine, too', async () => {
     await call('up', '--hosts', '2', '--detach');
     const ports: number[] = [];
     for (const host of ['host1', 'host2']) {
-      await docker(host, 'run', '-d', '--name', 'web', '-p', '80', 'node:20', 'node', '-e',
-        `require('http').createServer((_, answer) => answer.end('${host}')).listen(80)`);
+      await docker(
+        host,
+        'run',
+        '-d',
+        '--name',
+        'web',
+        '-p',
+        '80',
+        'node:20',
+        'node',
+        '-e',
+        `require('http').createServer((_, answer) => answer.end('${host}')).listen(80)`,
+      );
       ports.push(Number(/:(\d+)\n/.exec((await docker(host, 'port', 'web', '80')).stdout)![1]));
     }
     expect(await Promise.all(ports.map((port) => page(port)))).toEqual(['host1', 'host2']);
@@ -163,21 +211,28 @@ describe('hosts that publish ports whose numbers nobody chose', () => {
 });
 
 describe('a lab without real programs', () => {
-  afterEach(async () => { await call('down'); });
+  afterEach(async () => {
+    await call('down');
+  });
 
   it.each(['--no-ports', '--pace=max'])('opens no port of this machine: %s', async (option) => {
     await call('up', '--detach', option);
     const { port, server: held } = await server('');
-    await new Promise((resolve) => { held.close(resolve); });
+    await new Promise((resolve) => {
+      held.close(resolve);
+    });
     await docker('host1', 'run', '-d', '--name', 'web', '-p', `${port}:80`, 'nginx');
     expect((await docker('host1', 'port', 'web')).stdout).toContain(`0.0.0.0:${port}`);
     await expect(page(port)).rejects.toThrow('ECONNREFUSED');
-    expect(readFileSync(join(home, 'live.log'), 'utf8').includes('at pace max virtual time runs ahead'))
-      .toBe(option === '--pace=max');
+    expect(readFileSync(join(home, 'live.log'), 'utf8').includes('at pace max virtual time runs ahead')).toBe(
+      option === '--pace=max',
+    );
   });
 
   it('takes no --open at pace max', async () => {
-    expect(await call('up', '--pace', 'max', '--open', '5432')).toMatchObject({ status: 2,
-      stderr: 'netreel: --open needs --pace 1x: at pace max the lab does not wait for real programs\n' });
+    expect(await call('up', '--pace', 'max', '--open', '5432')).toMatchObject({
+      status: 2,
+      stderr: 'netreel: --open needs --pace 1x: at pace max the lab does not wait for real programs\n',
+    });
   });
 });

@@ -55,8 +55,11 @@ async function reported(words: readonly string[], ...formats: string[]) {
   const options = formats.flatMap((format) => [`--${format}`, at(format)]);
   for (const format of formats) rmSync(at(format), { force: true });
   const ended = await netreel([...words, ...options], { home: at('.netreel') });
-  const files = formats.map((format) => readFileSync(at(format), 'utf8')
-    .replace(/(?<=id="data">)H4sI[^<]+/, (data) => String(gunzipSync(Buffer.from(data, 'base64')))));
+  const files = formats.map((format) =>
+    readFileSync(at(format), 'utf8').replace(/(?<=id="data">)H4sI[^<]+/, (data) =>
+      String(gunzipSync(Buffer.from(data, 'base64'))),
+    ),
+  );
   for (const text of [ended.stdout + ended.stderr, ...files]) {
     expect(text.match(/.{0,80}(madeup|horse7|staple)/g)).toBeNull();
     expect(text).toContain('***');
@@ -67,8 +70,13 @@ async function reported(words: readonly string[], ...formats: string[]) {
 it('a drill keeps its names, and accepts a baseline that holds the secret', async () => {
   const ended = await reported(['drill', at('sound.yaml'), ...DRILL], 'html', 'junit', 'markdown');
   expect(ended.page).toContain('prints [left out: ');
-  expect(lastObject<DrillReport>(ended).cells).toMatchObject([{ service: 'postgres',
-    action: expect.stringContaining('postgres'), failedChecks: [{ check: expect.stringContaining('***') }] }]);
+  expect(lastObject<DrillReport>(ended).cells).toMatchObject([
+    {
+      service: 'postgres',
+      action: expect.stringContaining('postgres'),
+      failedChecks: [{ check: expect.stringContaining('***') }],
+    },
+  ]);
   writeFileSync(at('old.json'), ended.stdout.replaceAll('***', SECRET));
   const again = await reported(['drill', at('sound.yaml'), ...DRILL, '--baseline', at('old.json')]);
   expect([again.status, lastObject<DrillReport>(again).changes]).toEqual([0, []]);
@@ -86,7 +94,6 @@ it('a run, what repeats it, and a batch', async () => {
 });
 
 it('a search, whose page leaves out a scenario with the secret', async () => {
-  const words = ['explore', at('sound.yaml'), '--runs', '5', '--first', '--no-shrink',
-    '--parallel', '0', '--json'];
+  const words = ['explore', at('sound.yaml'), '--runs', '5', '--first', '--no-shrink', '--parallel', '0', '--json'];
   expect((await reported(words, 'html')).page).toContain('"scenario":""');
 });

@@ -27,8 +27,12 @@ beforeAll(() => writeFileSync(file, TEXT));
 async function run(points: readonly CrashPoint[]): Promise<InProcess> {
   const [bus, journal] = [memoryBus(), memoryJournal()];
   const crashing = crashingJournal(journal, points);
-  const result = await runInProcess(file, 'alone', { journal, busOf: () => bus,
-    journalOf: (node) => (node === 'host1' ? crashing : journal), revives: (error) => error instanceof Crash });
+  const result = await runInProcess(file, 'alone', {
+    journal,
+    busOf: () => bus,
+    journalOf: (node) => (node === 'host1' ? crashing : journal),
+    revives: (error) => error instanceof Crash,
+  });
   const { history, commits, records } = await golden(file);
   expect(result).toMatchObject({ ending: 'done', history, commits, records, restarts: 0 });
   return result;

@@ -43,8 +43,8 @@ it('names them when they are recorded and when they go to a store, and keeps bot
   const { status, stderr } = await call('run', scenario, '--store', join(folder, 'store'));
   expect([status, stderr]).toEqual([0, expect.stringContaining(`the recording holds ${NAMED}`)]);
   expect(stderr).toContain(`--store passes on ${NAMED}`);
-  const stored = [join(home, 'runs'), join(folder, 'store')].flatMap((top) =>
-    [top, ...readdirSync(top, { recursive: true }).map((name) => join(top, String(name)))])
+  const stored = [join(home, 'runs'), join(folder, 'store')]
+    .flatMap((top) => [top, ...readdirSync(top, { recursive: true }).map((name) => join(top, String(name)))])
     .filter((path) => !path.includes('/read/'));
   expect(stored.filter((path) => (statSync(path).mode & 0o077) !== 0)).toEqual([]);
 });
@@ -57,8 +57,9 @@ it('an export without secrets has their values nowhere, and still shows the rest
   const [reel, json] = [join(folder, 'masked.reel'), join(folder, 'masked.json')];
   expect((await call('export', 'last', '--reel', reel, '--without-secrets')).status).toBe(0);
   const shown = async (...words: string[]) => (await call('at', reel, 'end', '--', ...words)).stdout;
-  expect(await shown('cat', '/shop/.env', '/shop/Dockerfile'))
-    .toBe('*'.repeat(FILES['.env'].length) + FILES.Dockerfile);
+  expect(await shown('cat', '/shop/.env', '/shop/Dockerfile')).toBe(
+    '*'.repeat(FILES['.env'].length) + FILES.Dockerfile,
+  );
   expect(await shown('docker', 'exec', 'app', 'cat', '/app/.env', '/copied')).not.toMatch(/^$|made-up/);
   expect(await shown('docker', 'inspect', 'app')).toMatch(/MODE=production[^]*PAYMENT_KEY=\*{14}"/);
   await call('export', reel, '--json', json);
@@ -72,12 +73,15 @@ it('masks what a Compose project took from the environment, however it is quoted
   const reel = join(folder, 'project.reel');
   mkdirSync(dirname(file));
   writeFileSync(file, 'hosts: 2\nengine: 28\ncompose: .');
-  writeFileSync(join(dirname(file), 'compose.yaml'),
-    'services: { a: { image: nginx, environment: { A: $WORDS, B: $URL } }, b: { image: nginx } }');
+  writeFileSync(
+    join(dirname(file), 'compose.yaml'),
+    'services: { a: { image: nginx, environment: { A: $WORDS, B: $URL } }, b: { image: nginx } }',
+  );
   const environment = { WORDS: 'made-up "a" \'b\' $c\\ '.repeat(9), URL: 'redis://:made-up-password@b' };
   expect((await netreel(['run', file, '--strict'], { home, environment })).status).toBe(0);
-  expect((await call('export', 'last', '--reel', reel, '--without-secrets')).stderr)
-    .toContain('masked URL, WORDS from your environment');
+  expect((await call('export', 'last', '--reel', reel, '--without-secrets')).stderr).toContain(
+    'masked URL, WORDS from your environment',
+  );
   const journal = reelFile(reel);
   const manifests = JSON.stringify(await journal.runs());
   await journal.close();

@@ -4,15 +4,23 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createRun, runEmbedded, verifyRun } from '@netreel/lab';
 import { type ControlMessage, controlCodec, historyCodec } from '@netreel/protocol';
-import { type Bus, type Journal, type NodeWriter, type RunManifest, type StoredCommit, memoryBus, memoryJournal,
-  reelFile } from '@netreel/runtime';
+import {
+  type Bus,
+  type Journal,
+  type NodeWriter,
+  type RunManifest,
+  type StoredCommit,
+  memoryBus,
+  memoryJournal,
+  reelFile,
+} from '@netreel/runtime';
 import { readScenarioFile } from '@netreel/scenario';
 import { type Golden, golden } from '../../support/cluster.js';
 import { netreel, temporaryFolder } from '../../support/command.js';
 import { Crash, crashingJournal } from './crash-points.js';
 import { runInProcess } from './in-process.js';
 
-const TICKS = 'docker run -d busybox sh -c \'while true; do sleep 0.001; echo tick; done\'';
+const TICKS = "docker run -d busybox sh -c 'while true; do sleep 0.001; echo tick; done'";
 const TEXT = `name: busy
 hosts: 2
 steps:
@@ -30,50 +38,54 @@ beforeAll(async () => {
 });
 
 /** `original`, with some methods replaced. */
-const overriding = <T extends object>(original: T, methods: Partial<T>): T => new Proxy(original, {
-  get(_target, name) {
-    const value = methods[name as keyof T] ?? original[name as keyof T];
-    return typeof value === 'function' ? value.bind(original) : value;
-  },
-});
+const overriding = <T extends object>(original: T, methods: Partial<T>): T =>
+  new Proxy(original, {
+    get(_target, name) {
+      const value = methods[name as keyof T] ?? original[name as keyof T];
+      return typeof value === 'function' ? value.bind(original) : value;
+    },
+  });
 
 it('reports a window before it is stored, but sends envelopes and answers only after', async () => {
   const [bus, journal] = [memoryBus(), memoryJournal()];
   const stored = new Map<string, { commits: number; sequence: number }>();
   const seen = { early: 0, envelopes: 0, answers: 0 };
-  const slow = (node: string, writer: NodeWriter): NodeWriter => overriding(writer, {
-    async append(commits) {
-      await new Promise(setImmediate);
-      const result = await writer.append(commits);
-      const decoded = historyCodec.decodeCommit(commits.at(-1)!.bytes);
-      if (!decoded.ok) throw new Error(decoded.flaw);
-      const { number, records } = decoded.commit;
-      stored.set(node, { commits: number, sequence: records.at(-1)!.sequence });
-      return result;
-    } });
+  const slow = (node: string, writer: NodeWriter): NodeWriter =>
+    overriding(writer, {
+      async append(commits) {
+        await new Promise(setImmediate);
+        const result = await writer.append(commits);
+        const decoded = historyCodec.decodeCommit(commits.at(-1)!.bytes);
+        if (!decoded.ok) throw new Error(decoded.flaw);
+        const { number, records } = decoded.commit;
+        stored.set(node, { commits: number, sequence: records.at(-1)!.sequence });
+        return result;
+      },
+    });
   const journalOf = (node: string): Journal =>
     overriding(journal, { writer: async (run) => slow(node, await journal.writer(run, node)) });
-  const watched = (node: string): Bus => overriding(bus, {
-    publish(subject, bytes) {
-      const mustBeStored = (kind: keyof typeof seen, records: readonly { sequence: number }[]): void => {
-        seen[kind] += records.length;
-        for (const { sequence } of records) expect(stored.get(node)!.sequence).toBeGreaterThanOrEqual(sequence);
-      };
-      if (subject.includes('.node.') && !subject.endsWith('.windows')) {
-        const decoded = historyCodec.decodeEnvelopes(bytes);
-        if (decoded.ok) mustBeStored('envelopes', decoded.batch.envelopes);
-      } else {
-        const decoded = controlCodec.decodeRecord(bytes);
-        const message = (decoded.ok ? decoded.record : {}) as ControlMessage;
-        if (message.type === 'Done') mustBeStored('answers', message.answers as { sequence: number }[]);
-        const isReport = message.type === 'Done' || message.type === 'WindowEnded';
-        if (isReport && message.commits > (stored.get(node)?.commits ?? 0)) seen.early++;
-      }
-      bus.publish(subject, bytes);
-    } });
+  const watched = (node: string): Bus =>
+    overriding(bus, {
+      publish(subject, bytes) {
+        const mustBeStored = (kind: keyof typeof seen, records: readonly { sequence: number }[]): void => {
+          seen[kind] += records.length;
+          for (const { sequence } of records) expect(stored.get(node)!.sequence).toBeGreaterThanOrEqual(sequence);
+        };
+        if (subject.includes('.node.') && !subject.endsWith('.windows')) {
+          const decoded = historyCodec.decodeEnvelopes(bytes);
+          if (decoded.ok) mustBeStored('envelopes', decoded.batch.envelopes);
+        } else {
+          const decoded = controlCodec.decodeRecord(bytes);
+          const message = (decoded.ok ? decoded.record : {}) as ControlMessage;
+          if (message.type === 'Done') mustBeStored('answers', message.answers as { sequence: number }[]);
+          const isReport = message.type === 'Done' || message.type === 'WindowEnded';
+          if (isReport && message.commits > (stored.get(node)?.commits ?? 0)) seen.early++;
+        }
+        bus.publish(subject, bytes);
+      },
+    });
   const { history, commits } = expected;
-  expect(await runInProcess(file, 'busy', { journal, journalOf, busOf: watched }))
-    .toMatchObject({ history, commits });
+  expect(await runInProcess(file, 'busy', { journal, journalOf, busOf: watched })).toMatchObject({ history, commits });
   expect(Math.min(seen.envelopes, seen.answers)).toBeGreaterThan(0);
   expect(seen.early).toBeGreaterThan(commits[0]! / 2);
 });
@@ -81,12 +93,19 @@ it('reports a window before it is stored, but sends envelopes and answers only a
 it('a node that dies with windows that it has not stored executes them again', async () => {
   const [bus, journal] = [memoryBus(), memoryJournal()];
   const { history, commits, records } = expected;
-  const points = [0.2, 0.5, 0.9, 1]
-    .map((share) => ({ commit: Math.floor(share * commits[0]!), where: 'before' as const }));
+  const points = [0.2, 0.5, 0.9, 1].map((share) => ({
+    commit: Math.floor(share * commits[0]!),
+    where: 'before' as const,
+  }));
   const crashing = crashingJournal(journal, points);
-  expect(await runInProcess(file, 'busy', { journal, busOf: () => bus, revives: (error) => error instanceof Crash,
-    journalOf: (node) => (node === 'host1' ? crashing : journal) }))
-    .toMatchObject({ history, commits, records, crashes: points.length, restarts: 0 });
+  expect(
+    await runInProcess(file, 'busy', {
+      journal,
+      busOf: () => bus,
+      revives: (error) => error instanceof Crash,
+      journalOf: (node) => (node === 'host1' ? crashing : journal),
+    }),
+  ).toMatchObject({ history, commits, records, crashes: points.length, restarts: 0 });
 });
 
 it('a run is re-executed from its inputs if the conductor dies with that node', async () => {
@@ -94,9 +113,15 @@ it('a run is re-executed from its inputs if the conductor dies with that node', 
   const { history, commits } = expected;
   // host2 then has windows that host1 lacks.
   const crashing = crashingJournal(journal, [{ commit: Math.floor(commits[0]! / 2), where: 'before' }]);
-  expect(await runInProcess(file, 'busy', { journal, busOf: () => bus, revives: (error) => error instanceof Crash,
-    journalOf: (node) => (node === 'host1' ? crashing : journal), crashesConductor: true }))
-    .toMatchObject({ history, commits, crashes: 1, restarts: 1 });
+  expect(
+    await runInProcess(file, 'busy', {
+      journal,
+      busOf: () => bus,
+      revives: (error) => error instanceof Crash,
+      journalOf: (node) => (node === 'host1' ? crashing : journal),
+      crashesConductor: true,
+    }),
+  ).toMatchObject({ history, commits, crashes: 1, restarts: 1 });
 });
 
 describe('verify of an unfinished run', () => {
@@ -124,17 +149,21 @@ describe('verify of an unfinished run', () => {
   }
 
   /** The places of host1's commits that hold an envelope. */
-  const sending = (): number[] => commitsOf.get('host1')!.flatMap(({ bytes }, place) => {
-    const decoded = historyCodec.decodeCommit(bytes);
-    return decoded.ok && decoded.commit.records.some(({ kind }) => kind === 'envelope') ? [place] : [];
-  });
+  const sending = (): number[] =>
+    commitsOf.get('host1')!.flatMap(({ bytes }, place) => {
+      const decoded = historyCodec.decodeCommit(bytes);
+      return decoded.ok && decoded.commit.records.some(({ kind }) => kind === 'envelope') ? [place] : [];
+    });
   const sinceLastEnvelope = (): number => commitsOf.get('host1')!.length - sending().at(-1)!;
 
   it('accepts that one node lacks its last windows, and names them', async () => {
     const { run } = manifest;
     const cut = await cutCopy(10);
-    expect(await verifyRun(cut, run)).toMatchObject({ difference: undefined, isTruncated: false,
-      missing: [{ node: 'host1', commits: 10, from: commitsOf.get('host1')!.at(-10)!.from }] });
+    expect(await verifyRun(cut, run)).toMatchObject({
+      difference: undefined,
+      isTruncated: false,
+      missing: [{ node: 'host1', commits: 10, from: commitsOf.get('host1')!.at(-10)!.from }],
+    });
     await cut.finish(run, {});
     expect((await verifyRun(cut, run)).difference).toMatchObject({ node: 'host1', recorded: '' });
   });
@@ -144,22 +173,27 @@ describe('verify of an unfinished run', () => {
     const ping = sending().find((place, index, all) => place - (all[index - 1] ?? 0) > 150)!;
     const { from } = commitsOf.get('host1')![ping - 5]!;
     expect(await verifyRun(await cutCopy(128, from), manifest.run)).toMatchObject({ difference: undefined });
-    expect(await verifyRun(await cutCopy(130, from), manifest.run))
-      .toMatchObject({ difference: { node: 'host1', recorded: '' }, isTruncated: true });
+    expect(await verifyRun(await cutCopy(130, from), manifest.run)).toMatchObject({
+      difference: { node: 'host1', recorded: '' },
+      isTruncated: true,
+    });
   });
 
   it('accepts no missing commit whose envelope has left the node', async () => {
     const path = join(dirname(file), 'truncated.reel');
     await (await cutCopy(sinceLastEnvelope(), Infinity, reelFile(path))).close();
-    expect(await netreel(['verify', path, '--anyway'], { home: dirname(file) })).toMatchObject({ status: 1,
-      stdout: expect.stringContaining('the history of host1 is cut short by more than a crash can lose') });
+    expect(await netreel(['verify', path, '--anyway'], { home: dirname(file) })).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('the history of host1 is cut short by more than a crash can lose'),
+    });
   });
 
   it('ends without a difference where a run is still being recorded', async () => {
     const cut = await cutCopy(sinceLastEnvelope());
     let looks = 0;
-    const growing = overriding(cut,
-      { last: (run, node) => (node === 'host1' && ++looks > 1 ? journal : cut).last(run, node) });
+    const growing = overriding(cut, {
+      last: (run, node) => (node === 'host1' && ++looks > 1 ? journal : cut).last(run, node),
+    });
     expect(await verifyRun(growing, manifest.run)).toMatchObject({ difference: undefined, isTruncated: false });
   });
 

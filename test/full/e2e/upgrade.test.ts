@@ -2,8 +2,17 @@
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, readdirSync, realpathSync, renameSync, rmSync, symlinkSync,
-  writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -52,7 +61,9 @@ function install() {
 /** The new simulator has another name, another nginx, and none of the optional packages. */
 function upgrade() {
   const dist = join(root, 'dist');
-  for (const file of readdirSync(dist).filter((name) => name.endsWith('.js')).map((name) => join(dist, name))) {
+  for (const file of readdirSync(dist)
+    .filter((name) => name.endsWith('.js'))
+    .map((name) => join(dist, name))) {
     const code = readFileSync(file, 'latin1');
     const changed = code.replaceAll(oldBuild, NEW_BUILD).replaceAll('<h1>Welcome to nginx', '<h1>Welcome to NGINX');
     if (changed !== code) writeFileSync(file, changed, 'latin1');
@@ -64,14 +75,20 @@ function upgrade() {
 
 async function record(name: string, text: string, ...options: string[]) {
   writeFileSync(join(folder, name), text);
-  return lastObject<Outcome>(await netreel(['run', join(folder, name), '--json', ...options],
-    { home, root, environment: { NETREEL_PAYLOAD_MB: '0' } }));
+  return lastObject<Outcome>(
+    await netreel(['run', join(folder, name), '--json', ...options], {
+      home,
+      root,
+      environment: { NETREEL_PAYLOAD_MB: '0' },
+    }),
+  );
 }
 
 /** Starts a command that stays, and returns the first URL that it prints. */
 async function urlOf(words: string[], stream: 'stdout' | 'stderr') {
-  const child = spawn(process.execPath, [join(root, 'netreel'), ...words],
-    { env: { ...process.env, NETREEL_HOME: home } });
+  const child = spawn(process.execPath, [join(root, 'netreel'), ...words], {
+    env: { ...process.env, NETREEL_HOME: home },
+  });
   children.push(child);
   for await (const line of createInterface({ input: child[stream] })) {
     const [url] = /\w+:\/\/\S+/.exec(line) ?? [];
@@ -85,12 +102,25 @@ beforeAll(async () => {
   oldBuild = /build (\w+)/.exec((await call(['--version'])).stdout)![1]!;
   web = await record('web.yaml', WEB, '--store', store);
   expect(await record('guests.yaml', GUESTS)).toMatchObject({ verdict: 'held' });
-  execFileSync(process.execPath, ['-e', `require('netreel').startLab({ hosts: 1 })
-    .then((lab) => lab.hosts[0].run('docker run -d nginx').then(() => lab.end()))`],
-  { cwd: folder, env: { ...process.env, NETREEL_HOME: join(folder, 'of-library') } });
+  execFileSync(
+    process.execPath,
+    [
+      '-e',
+      `require('netreel').startLab({ hosts: 1 })
+    .then((lab) => lab.hosts[0].run('docker run -d nginx').then(() => lab.end()))`,
+    ],
+    { cwd: folder, env: { ...process.env, NETREEL_HOME: join(folder, 'of-library') } },
+  );
   upgrade();
 });
-afterEach(() => Promise.all(children.splice(0).filter((child) => child.kill()).map((child) => once(child, 'exit'))));
+afterEach(() =>
+  Promise.all(
+    children
+      .splice(0)
+      .filter((child) => child.kill())
+      .map((child) => once(child, 'exit')),
+  ),
+);
 
 describe('the kept build', () => {
   it('verifies what the new one cannot', async () => {
@@ -106,8 +136,10 @@ describe('the kept build', () => {
   });
 
   it('verifies a run of the library', async () => {
-    expect(await call(['verify', 'last'], join(folder, 'of-library')))
-      .toMatchObject({ status: 0, stderr: expect.stringContaining(HANDED_OVER) });
+    expect(await call(['verify', 'last'], join(folder, 'of-library'))).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining(HANDED_OVER),
+    });
   });
 
   it('forks, and verifies the fork', async () => {
@@ -121,8 +153,10 @@ describe('the kept build', () => {
   it('answers likely and why-lost', async () => {
     const likely = await call(['likely', web.run, '--moments', '1', '--futures', '1', '--parallel', '1', '--json']);
     expect(lastObject(likely)).toMatchObject({ points: [{ failing: expect.anything() }] });
-    expect(await call(['why-lost', web.run, 'icmp']))
-      .toMatchObject({ status: 0, stdout: expect.stringContaining('echo request') });
+    expect(await call(['why-lost', web.run, 'icmp'])).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('echo request'),
+    });
   });
 
   it('serves a debugger', async () => {
@@ -133,8 +167,10 @@ describe('the kept build', () => {
 
   it('gives the console its packets and captures', async () => {
     const { origin, hash } = await urlOf(['console', web.run], 'stdout');
-    const ask = async (route: string) => (await fetch(`${origin}/api/runs/${web.run}/${route}`,
-      { headers: { 'X-Netreel-Token': hash.slice(1) } })).json() as Promise<Record<string, string | unknown[]>>;
+    const ask = async (route: string) =>
+      (
+        await fetch(`${origin}/api/runs/${web.run}/${route}`, { headers: { 'X-Netreel-Token': hash.slice(1) } })
+      ).json() as Promise<Record<string, string | unknown[]>>;
     let answer = await ask('packets?lost=1');
     while (answer['packets']!.length === 0 && answer['trouble'] === '') {
       await sleep(50);
@@ -147,8 +183,9 @@ describe('the kept build', () => {
 
 it('rerun plays the run on the new build, and diff tells what changed', async () => {
   const { run } = lastObject<Outcome>(await call(['rerun', web.run, '--json']));
-  expect((await call(['diff', web.run, run])).stdout)
-    .toMatch(/host2: wget -qO- \S+\n +output, line \d+: ".*to nginx.*" → ".*to NGINX.*"/);
+  expect((await call(['diff', web.run, run])).stdout).toMatch(
+    /host2: wget -qO- \S+\n +output, line \d+: ".*to nginx.*" → ".*to NGINX.*"/,
+  );
   await call(['rm', run]);
 });
 
@@ -164,11 +201,15 @@ it('the build from a store runs only with --trust', async () => {
 it('without the build, the message names its commit, and --with uses it', async () => {
   const [bare, reel] = [join(folder, 'bare'), join(home, 'runs', `${web.run}.reel`)];
   mkdirSync(bare);
-  expect(await call(['why-lost', reel], bare))
-    .toMatchObject({ status: 4, stderr: expect.stringMatching(`recorded by netreel .*build ${oldBuild}`) });
+  expect(await call(['why-lost', reel], bare)).toMatchObject({
+    status: 4,
+    stderr: expect.stringMatching(`recorded by netreel .*build ${oldBuild}`),
+  });
   expect((await call(['verify', reel, '--with', ROOT], bare)).status).toBe(0);
-  expect(await call(['verify', reel, '--with', bare], bare))
-    .toMatchObject({ status: 2, stderr: expect.stringContaining('neither a checkout nor an installation') });
+  expect(await call(['verify', reel, '--with', bare], bare)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('neither a checkout nor an installation'),
+  });
 });
 
 it('prune deletes a build with the last run that needs it', async () => {

@@ -21,13 +21,21 @@ describe('a shop > its stock', () => {
 
 it('finds tests with > in their names', () => {
   const folder = mkdtempSync(join(tmpdir(), 'netreel-vitest-'));
-  const run = (words: string): string => spawnSync(`"${process.execPath}" "${vitest}" run --globals ${words}`,
-    { encoding: 'utf8', cwd: folder, shell: true, env: { ...process.env, NO_COLOR: '1' } }).stdout;
+  const run = (words: string): string =>
+    spawnSync(`"${process.execPath}" "${vitest}" run --globals ${words}`, {
+      encoding: 'utf8',
+      cwd: folder,
+      shell: true,
+      env: { ...process.env, NO_COLOR: '1' },
+    }).stdout;
   try {
     writeFileSync(join(folder, 'names.test.js'), SUITE);
     const commands = [...run('').matchAll(/^again: npx vitest run (.*)$/gm)].map(([, words]) => words!);
-    expect(commands).toEqual(['from a > b', 'a shop > its stock is there', 'a shop > its stock goes a > b']
-      .map((name) => `names.test.js -t '${name}'`));
+    expect(commands).toEqual(
+      ['from a > b', 'a shop > its stock is there', 'a shop > its stock goes a > b'].map(
+        (name) => `names.test.js -t '${name}'`,
+      ),
+    );
     expect(run(commands[2]!)).toMatch(/Tests +1 passed \| 2 skipped/);
   } finally {
     rmSync(folder, { recursive: true });

@@ -31,8 +31,11 @@ function setUp(seed = 1, settings?: readonly LabSetting[]) {
   const lab = new FaultLab(1, seed, PROGRAMS, settings);
   const inVolume = (line: string): string => lab.type(`docker run --rm -v data:/data busybox sh -c '${line}'`);
   inVolume('printf old > /data/state; printf synced, > /data/log; sync');
-  const run = (guest: string): void => void lab.type('docker rm -f app; docker run -d --name app -v data:/data '
-    + `-v /save.js:/save.js -v /save.py:/save.py ${guest}; sleep 0.1`);
+  const run = (guest: string): void =>
+    void lab.type(
+      'docker rm -f app; docker run -d --name app -v data:/data '
+        + `-v /save.js:/save.js -v /save.py:/save.py ${guest}; sleep 0.1`,
+    );
   const files = (): string => inVolume('cd /data; for f in *; do echo $f=$(cat $f); done').replaceAll('\n', ' ');
   const losePower = (keys: string): void => {
     lab.fault(`power-loss: host1, for: 1s, ${keys}`);
@@ -61,8 +64,11 @@ describe.each(GUESTS)('%s', (guest) => {
       lift();
       return `${lab.type('docker wait app; docker logs app 2>&1')} ${files()}`;
     });
-    expect(outcomes)
-      .toEqual(['137 log=synced, new= state=old', '137 log=synced, state=new', '137 log=synced, state=new']);
+    expect(outcomes).toEqual([
+      '137 log=synced, new= state=old',
+      '137 log=synced, state=new',
+      '137 log=synced, state=new',
+    ]);
     expect(lab.caveats()).toEqual([]);
   });
 
@@ -117,9 +123,9 @@ it('a torn append is a prefix, and files of Docker and of images stay whole', ()
 it('O_SYNC, fdatasync and conv=fsync make data safe', () => {
   const { lab, files, losePower } = setUp();
   const run = (line: string): string => lab.type(`docker run -v data:/data -w /data ${line}`);
-  run('node:20 node -e "fs.writeFileSync(\'a\', \'1\', { flag: \'as\' })"');
-  run('node:20 node -e "fs.promises.open(\'b\', \'w\').then((f) => f.write(\'2\').then(() => f.datasync()))"');
-  run('python:3 python -c "import os; os.write(os.open(\'c\', os.O_CREAT | os.O_WRONLY | os.O_SYNC), b\'3\')"');
+  run("node:20 node -e \"fs.writeFileSync('a', '1', { flag: 'as' })\"");
+  run("node:20 node -e \"fs.promises.open('b', 'w').then((f) => f.write('2').then(() => f.datasync()))\"");
+  run("python:3 python -c \"import os; os.write(os.open('c', os.O_CREAT | os.O_WRONLY | os.O_SYNC), b'3')\"");
   run('busybox sh -c "echo 4 | dd of=d conv=fsync; echo 5 > e"');
   losePower('unsynced: lost');
   expect(files()).toBe('a=1 b=2 c=3 d=4 log=synced, state=old');
@@ -128,13 +134,23 @@ it('O_SYNC, fdatasync and conv=fsync make data safe', () => {
 it('a slow disk delays a sync, and blocks only a caller that waits', () => {
   const lab = new FaultLab(1);
   lab.fault('disk: slow, by: 2s');
-  expect(lab.type('docker run node:20 node -e "const at = () => Math.round(process.uptime());'
-    + 'setTimeout(() => console.log(at()), 1000); const file = fs.openSync(\'/f\', \'w\');'
-    + 'fs.fsync(file, () => { console.log(at()); fs.fsyncSync(file); console.log(at()); })"')).toBe('1\n2\n4');
-  expect(lab.type('docker run python:3 python -c "import os, time; at = time.time(); os.fsync(os.open(\'/\', 0));'
-    + 'print(round(time.time() - at))"')).toBe('2');
-  lab.type('docker run -d --name web node:20 node -e "http.createServer((_, answer) => {'
-    + 'fs.fsyncSync(fs.openSync(\'/\')); answer.end(); }).listen(80)"');
+  expect(
+    lab.type(
+      'docker run node:20 node -e "const at = () => Math.round(process.uptime());'
+        + "setTimeout(() => console.log(at()), 1000); const file = fs.openSync('/f', 'w');"
+        + 'fs.fsync(file, () => { console.log(at()); fs.fsyncSync(file); console.log(at()); })"',
+    ),
+  ).toBe('1\n2\n4');
+  expect(
+    lab.type(
+      "docker run python:3 python -c \"import os, time; at = time.time(); os.fsync(os.open('/', 0));"
+        + 'print(round(time.time() - at))"',
+    ),
+  ).toBe('2');
+  lab.type(
+    'docker run -d --name web node:20 node -e "http.createServer((_, answer) => {'
+      + "fs.fsyncSync(fs.openSync('/')); answer.end(); }).listen(80)\"",
+  );
   expect(lab.type('sleep 1; curl -s -w %{time_total} 172.17.0.2')).toMatch(/^2\.00/);
 });
 
@@ -151,8 +167,14 @@ it('an observer hears of file calls and sends, and changes no history', () => {
   expect(histories[1]).toEqual(histories[0]);
   const labels = (name: string): string[] =>
     heard.flatMap(({ container, label }) => (container === name ? [label] : []));
-  expect(labels('app')).toEqual(['create /data/new', 'write /data/new', 'fsync /data/new', 'rename /data/state',
-    'fsync /data', 'write /data/log']);
+  expect(labels('app')).toEqual([
+    'create /data/new',
+    'write /data/new',
+    'fsync /data/new',
+    'rename /data/state',
+    'fsync /data',
+    'write /data/log',
+  ]);
   expect(labels('client')).toEqual([expect.stringMatching(/^80 GET \/ HTTP\/1.1\.\.Host/)]);
 });
 
@@ -169,12 +191,14 @@ describe('on ext4', () => {
     expect(files()).toBe('log=synced,unsynced state=new');
   });
 
-  it.each([['fsync', 'log=Synced,'], ['fdatasync', 'log=Synced, state=old']])(
-    'a removal and then %s of an overwritten file leave %s', (call, left) => {
-      const { run, files, losePower } = setUp(1, ['ext4-journal']);
-      run(`node:20 node -e "fs.rmSync('/data/state'); const log = fs.openSync('/data/log', 'r+');
+  it.each([
+    ['fsync', 'log=Synced,'],
+    ['fdatasync', 'log=Synced, state=old'],
+  ])('a removal and then %s of an overwritten file leave %s', (call, left) => {
+    const { run, files, losePower } = setUp(1, ['ext4-journal']);
+    run(`node:20 node -e "fs.rmSync('/data/state'); const log = fs.openSync('/data/log', 'r+');
         fs.writeSync(log, 'S'); fs.${call}Sync(log); setTimeout(() => {}, 60000)"`);
-      losePower('unsynced: lost');
-      expect(files()).toBe(left);
-    });
+    losePower('unsynced: lost');
+    expect(files()).toBe(left);
+  });
 });

@@ -10,8 +10,12 @@ export class FaultLab extends TestLab {
   private faults = 0;
 
   /** `given`: what typed lines can mount and copy. */
-  constructor(hosts: number, seed = 1, private readonly given: Readonly<Record<string, string>> = {},
-    settings?: readonly LabSetting[]) {
+  constructor(
+    hosts: number,
+    seed = 1,
+    private readonly given: Readonly<Record<string, string>> = {},
+    settings?: readonly LabSetting[],
+  ) {
     super({ ...labOf(hosts, seed, false), ...(settings && { settings }) });
   }
 
@@ -55,7 +59,9 @@ export class FaultLab extends TestLab {
 /** Starts a fault in any lab, and returns the function that lifts it. */
 export function startFault(lab: TestLab, id: string, text: string): () => void {
   const { nodes } = lab.lab;
-  const orderAll = (body: object): void => { for (const { name } of nodes) lab.order(name, body as AnyRecord); };
+  const orderAll = (body: object): void => {
+    for (const { name } of nodes) lab.order(name, body as AnyRecord);
+  };
   const hosts = nodes.filter(({ kind }) => kind === 'host').length;
   const { steps } = readScenario('fault.yaml', `hosts: ${hosts}\nsteps:\n  - fault: { ${text}, id: ${id} }`);
   const step = steps.find((each) => each.kind === 'fault')!;

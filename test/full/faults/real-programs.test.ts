@@ -15,7 +15,10 @@ function setUp() {
 
 const SAVE = 'printf new | dd of=new conv=fsync status=none; mv new state; echo saved';
 
-it.each([['kept', 'state:new\n'], ['lost', 'new:new\nstate:old\n']])('unsynced: %s leaves %j', (fate, left) => {
+it.each([
+  ['kept', 'state:new\n'],
+  ['lost', 'new:new\nstate:old\n'],
+])('unsynced: %s leaves %j', (fate, left) => {
   const { lab, real, files, fault } = setUp();
   real(SAVE);
   fault(`power-loss: host1, unsynced: ${fate}, restore: true, for: 1s`);
@@ -35,8 +38,9 @@ it('a blocking read learns that its connection was cut', () => {
   const { real, fault } = setUp();
   fault('cut: 3, container: guest');
   real('httpd -p 80');
-  expect(real('/app/bash -c "exec 3<> /dev/tcp/127.0.0.1/80; echo too long >&3; read <&3"').stderr)
-    .toContain('Connection reset by peer');
+  expect(real('/app/bash -c "exec 3<> /dev/tcp/127.0.0.1/80; echo too long >&3; read <&3"').stderr).toContain(
+    'Connection reset by peer',
+  );
 });
 
 it('the disk is full, fails, or syncs slowly', () => {

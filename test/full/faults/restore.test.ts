@@ -11,7 +11,8 @@ function labWith(...names: readonly string[]) {
 }
 
 it.each(['kill: [web, ended, stopped]', 'power-loss: hosts', 'kill-engine: host1'])(
-  '%s starts what it stopped, and nothing else', (fault) => {
+  '%s starts what it stopped, and nothing else',
+  (fault) => {
     const { lab, running } = labWith('web', 'stopped');
     lab.type('docker run --name ended busybox true; docker stop stopped');
     lab.fault(`${fault}, for: 2s, restore: true`);
@@ -20,7 +21,8 @@ it.each(['kill: [web, ended, stopped]', 'power-loss: hosts', 'kill-engine: host1
     lab.fault(`${fault}, for: 2s`);
     lab.seconds(15);
     expect(running()).toBe('');
-  });
+  },
+);
 
 it('restart stops gracefully, and keeps a container down whatever its policy', () => {
   const { lab, running } = labWith();
@@ -31,8 +33,9 @@ it('restart stops gracefully, and keeps a container down whatever its policy', (
   expect([running(), lab.type('docker logs web')]).toEqual(['deaf', 'bye']);
   lab.seconds(12);
   expect(running()).toBe('deaf web');
-  expect(lab.type('docker events --since 0 --until 0s -f container=deaf --format {{.Action}} | tail -3'))
-    .toBe('die\nstop\nstart');
+  expect(lab.type('docker events --since 0 --until 0s -f container=deaf --format {{.Action}} | tail -3')).toBe(
+    'die\nstop\nstart',
+  );
 });
 
 it.each([
@@ -77,9 +80,11 @@ it('reports a container that cannot come back', () => {
   lab.type('docker run --name job busybox true');
   lab.fault('kill: [web, wbe, job], for: 1s, restore: true');
   lab.seconds(2);
-  expect(lab.caveats()).toEqual([expect.stringContaining('it was removed (container web on host1)'),
+  expect(lab.caveats()).toEqual([
+    expect.stringContaining('it was removed (container web on host1)'),
     expect.stringContaining('nothing had this name (container wbe of fault-1)'),
-    expect.stringContaining('the container was not running (container job of fault-1)')]);
+    expect.stringContaining('the container was not running (container job of fault-1)'),
+  ]);
 });
 
 it('brings back containers on an overlay after all managers have lost power, and no old task', () => {

@@ -4,8 +4,8 @@ import { FaultLab } from './lab.js';
 
 const FILES = {
   'nats-always.conf': 'jetstream { store_dir: "/data", sync_interval: always }',
-  'mosquitto.conf': 'listener 1883\nallow_anonymous true\n'
-    + 'persistence true\nautosave_interval 1\nautosave_on_changes true',
+  'mosquitto.conf':
+    'listener 1883\nallow_anonymous true\n' + 'persistence true\nautosave_interval 1\nautosave_on_changes true',
   'nats.js': `const [subject, body] = process.argv.slice(2);
     const socket = require('net').connect(4222, '172.17.0.2');
     socket.write(\`CONNECT {}\\r\\nSUB in 1\\r\\nPUB \${subject} in \${body.length}\\r\\n\${body}\\r\\n\`);
@@ -23,17 +23,24 @@ function labWith(server: string, seed = 1) {
 }
 
 describe('redis', () => {
-  it.each([['always', 0, '1'], ['everysec', 0, ''], ['everysec', 1, '1'], ['no', 5, '']])(
-    'with appendfsync %s, a write that is %i s old leaves %j', (policy, seconds, left) => {
-      const { lab, losePower, exec } = labWith(`redis --appendonly yes --appendfsync ${policy}`);
-      exec('sh -c "redis-cli set first 1; redis-cli set key 1"');
-      lab.seconds(seconds);
-      losePower('unsynced: lost');
-      expect(exec('redis-cli get key')).toBe(left);
-      expect(lab.caveats()).toEqual([]);
-    });
+  it.each([
+    ['always', 0, '1'],
+    ['everysec', 0, ''],
+    ['everysec', 1, '1'],
+    ['no', 5, ''],
+  ])('with appendfsync %s, a write that is %i s old leaves %j', (policy, seconds, left) => {
+    const { lab, losePower, exec } = labWith(`redis --appendonly yes --appendfsync ${policy}`);
+    exec('sh -c "redis-cli set first 1; redis-cli set key 1"');
+    lab.seconds(seconds);
+    losePower('unsynced: lost');
+    expect(exec('redis-cli get key')).toBe(left);
+    expect(lab.caveats()).toEqual([]);
+  });
 
-  it.each([[1, ''], [4, '1']])('after %i s, a sync of 3 s in the background leaves %j', (seconds, left) => {
+  it.each([
+    [1, ''],
+    [4, '1'],
+  ])('after %i s, a sync of 3 s in the background leaves %j', (seconds, left) => {
     const { lab, losePower, exec } = labWith('redis --appendonly yes');
     lab.seconds(2);
     lab.fault('disk: slow, by: 3s');
@@ -73,8 +80,10 @@ describe('redis', () => {
   it('refuses writes while its log cannot be written, and catches up', () => {
     const { lab, losePower, exec } = labWith('redis --appendonly yes');
     const lift = lab.fault('disk: full');
-    expect([exec('redis-cli incr key'), exec('sh -c "redis-cli incr key; true"')])
-      .toEqual(['1', expect.stringContaining('MISCONF Errors writing to the AOF file: No space')]);
+    expect([exec('redis-cli incr key'), exec('sh -c "redis-cli incr key; true"')]).toEqual([
+      '1',
+      expect.stringContaining('MISCONF Errors writing to the AOF file: No space'),
+    ]);
     lift();
     lab.seconds(2);
     losePower('unsynced: lost');
@@ -92,7 +101,7 @@ describe('JetStream', () => {
     for (const body of ['a', 'b', 'c']) ask(`s ${body}`);
     lab.fault(`${fault}, restore: true, for: 1s`);
     lab.seconds(3);
-    return /"messages":(\d+).*"last_seq":(\d+)/.exec(ask('\'$JS.API.STREAM.INFO.s\' {}'))?.slice(1).join(' to ');
+    return /"messages":(\d+).*"last_seq":(\d+)/.exec(ask("'$JS.API.STREAM.INFO.s' {}"))?.slice(1).join(' to ');
   };
 
   it('keeps acknowledged messages when it is killed, and at a power loss if it always syncs', () => {

@@ -30,7 +30,7 @@ describe.each(['node:20 node /read.js', 'python:3 python -u /read.py'])('%s', (g
     lab.seconds(1);
     lift();
     const lines = lab.type('docker logs reader').split('\n');
-    return lines.slice(linesBefore, linesBefore = lines.length).join(' ');
+    return lines.slice(linesBefore, (linesBefore = lines.length)).join(' ');
   }
 
   beforeAll(() => {

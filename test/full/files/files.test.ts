@@ -16,42 +16,69 @@ afterAll(() => lab.end());
 
 describe('an open file', () => {
   it('takes writes after another container has rotated it', async () => {
-    await node('-d --name writer -v logs:/logs', `node -e 'const log = fs.openSync("/logs/app", "a");
-      fs.writeSync(log, "one "); setTimeout(() => fs.writeSync(log, "two"), 2000)'`);
+    await node(
+      '-d --name writer -v logs:/logs',
+      `node -e 'const log = fs.openSync("/logs/app", "a");
+      fs.writeSync(log, "one "); setTimeout(() => fs.writeSync(log, "two"), 2000)'`,
+    );
     await run('sleep 1; docker run --rm -v logs:/logs busybox mv /logs/app /logs/app.1; docker wait writer');
     expect(await run('docker run --rm -v logs:/logs busybox sh -c "ls /logs; cat /logs/app.1"')).toBe('app.1\none two');
   });
 
   it('keeps its content when the shell replaces it', async () => {
-    expect(await node('--rm -w /tmp', `sh -c 'echo old > f; (sleep 1; echo new > g; mv g f) &
-      node -e "const f = fs.openSync(\\"f\\"); setTimeout(() => console.log(fs.readFileSync(f, \\"utf8\\")), 2000)"'`))
-      .toBe('old\n\n');
+    expect(
+      await node(
+        '--rm -w /tmp',
+        `sh -c 'echo old > f; (sleep 1; echo new > g; mv g f) &
+      node -e "const f = fs.openSync(\\"f\\"); setTimeout(() => console.log(fs.readFileSync(f, \\"utf8\\")), 2000)"'`,
+      ),
+    ).toBe('old\n\n');
   });
 
   it('counts against the limit of open files', async () => {
-    expect(await node('--rm --ulimit nofile=64', `node -e 'try { for (;;) fs.openSync("/etc/passwd"); }
-      catch (error) { console.log(error.code); }'`)).toBe('EMFILE\n');
+    expect(
+      await node(
+        '--rm --ulimit nofile=64',
+        `node -e 'try { for (;;) fs.openSync("/etc/passwd"); }
+      catch (error) { console.log(error.code); }'`,
+      ),
+    ).toBe('EMFILE\n');
   });
 });
 
 describe('a write', () => {
   it('goes to the offset of the file if its position is no place in it', async () => {
-    expect(await node('--rm -w /tmp', `node -e 'const file = fs.openSync("a", "w");
+    expect(
+      await node(
+        '--rm -w /tmp',
+        `node -e 'const file = fs.openSync("a", "w");
       for (const position of [null, -1, NaN]) fs.writeSync(file, Buffer.from("ab"), 0, 2, position);
-      console.log(fs.readFileSync("a", "utf8"))'`)).toBe('ababab\n');
+      console.log(fs.readFileSync("a", "utf8"))'`,
+      ),
+    ).toBe('ababab\n');
   });
 
   it('of a stream is repeated after EAGAIN', async () => {
-    expect(await node('--rm -w /tmp', `node -e 'let calls = 0;
+    expect(
+      await node(
+        '--rm -w /tmp',
+        `node -e 'let calls = 0;
       const write = (...given) => (calls++ > 0 ? fs.write(...given) : given.at(-1)({ code: "EAGAIN" }, 0, given[1]));
       fs.createWriteStream("a", { fs: { ...fs, write } }).end("whole")
-        .on("close", () => console.log(calls, fs.readFileSync("a", "utf8")))'`)).toBe('2 whole\n');
+        .on("close", () => console.log(calls, fs.readFileSync("a", "utf8")))'`,
+      ),
+    ).toBe('2 whole\n');
   });
 
   it('can be one of very many to the same log', async () => {
-    expect(await node('--rm -w /tmp', `node -e 'const log = fs.openSync("log", "a");
+    expect(
+      await node(
+        '--rm -w /tmp',
+        `node -e 'const log = fs.openSync("log", "a");
       for (let line = 0; line < 20000; line++) fs.writeSync(log, "a line of thirty-two characters\\n");
-      console.log(fs.fstatSync(log).size)'`)).toBe('640000\n');
+      console.log(fs.fstatSync(log).size)'`,
+      ),
+    ).toBe('640000\n');
   });
 });
 
@@ -77,8 +104,13 @@ describe('a watcher', () => {
   });
 
   it('tells new, renamed and removed names from changes', async () => {
-    expect(await seen('folder', 'cd $DATA; mkdir new; mv config old; chmod 600 old; rm old'))
-      .toEqual(['rename new', 'rename config', 'rename old', 'change old', 'rename old']);
+    expect(await seen('folder', 'cd $DATA; mkdir new; mv config old; chmod 600 old; rm old')).toEqual([
+      'rename new',
+      'rename config',
+      'rename old',
+      'change old',
+      'rename old',
+    ]);
   });
 
   it('looks into folders if it is recursive', async () => {
@@ -90,13 +122,16 @@ describe('a watcher', () => {
   });
 
   it('can be iterated', async () => {
-    expect(await seen('promises', 'echo 2 >> $DATA/config; sleep 1; mv $DATA/config $DATA/old'))
-      .toEqual(['change config', 'rename config']);
+    expect(await seen('promises', 'echo 2 >> $DATA/config; sleep 1; mv $DATA/config $DATA/old')).toEqual([
+      'change config',
+      'rename config',
+    ]);
   });
 
   it('can poll a name, also while no file has it', async () => {
-    expect(await seen('polling', 'cd $DATA; echo 2 >> config; sleep 1; rm config; sleep 1; echo 12345 > config'))
-      .toEqual(['2 4', '4 0', '4 6']);
+    expect(
+      await seen('polling', 'cd $DATA; echo 2 >> config; sleep 1; rm config; sleep 1; echo 12345 > config'),
+    ).toEqual(['2 4', '4 0', '4 6']);
   });
 });
 

@@ -9,7 +9,11 @@ export class Failures {
   /** `input`: what brings it back. Two errors are of one kind when they come from the same lines. */
   add(input: string, error: unknown): void {
     const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
-    const frames = stack.split('\n').filter((line) => /^\s+at /.test(line)).slice(0, FRAMES_SHOWN).join('\n');
+    const frames = stack
+      .split('\n')
+      .filter((line) => /^\s+at /.test(line))
+      .slice(0, FRAMES_SHOWN)
+      .join('\n');
     const known = this.kinds.get(frames);
     if (known !== undefined) known.count++;
     else this.kinds.set(frames, { input: input.slice(0, INPUT_SHOWN), error: `${message}\n${frames}`, count: 1 });
@@ -17,7 +21,8 @@ export class Failures {
 
   /** For a person; empty when nothing failed. */
   told(): string {
-    return [...this.kinds.values()].map(({ input, error, count }) => `${count} times, first by ${input}\n${error}`)
+    return [...this.kinds.values()]
+      .map(({ input, error, count }) => `${count} times, first by ${input}\n${error}`)
       .join('\n\n');
   }
 }

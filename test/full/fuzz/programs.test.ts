@@ -31,8 +31,12 @@ it(`${CALLS} calls of seed ${SEED} end without a fault`, () => {
     const described = (): string => `call ${place} of seed ${SEED}: ${JSON.stringify(call)}`;
     if (lab === undefined || place % CALLS_A_MACHINE === 0) lab = machineWith(failures, described);
     try {
-      const ran = lab.run('alone', call.argv, { stdin: { text: call.input }, pidns: `box${place}`,
-        privileged: place % 2 === 0 }, SECONDS);
+      const ran = lab.run(
+        'alone',
+        call.argv,
+        { stdin: { text: call.input }, pidns: `box${place}`, privileged: place % 2 === 0 },
+        SECONDS,
+      );
       if (ran.exitCode !== undefined) ended++;
       lab.processes.signal(ran.pid, 'SIGKILL');
     } catch (error) {

@@ -30,9 +30,12 @@ function send(lab: TestLab, call: number, request: ApiRequest): void {
 
 /** The statuses that were answered. */
 function statusesOf(lab: TestLab): number[] {
-  return lab.commits.flat().flatMap(({ records }) => records).map(({ body }) =>
-    body as unknown as { type: string; call: number; status: number })
-    .filter(({ type, call }) => type === 'ApiAnswered' && call >= FIRST_CALL).map(({ status }) => status);
+  return lab.commits
+    .flat()
+    .flatMap(({ records }) => records)
+    .map(({ body }) => body as unknown as { type: string; call: number; status: number })
+    .filter(({ type, call }) => type === 'ApiAnswered' && call >= FIRST_CALL)
+    .map(({ status }) => status);
 }
 
 it(`${REQUESTS} requests of seed ${SEED} are answered, and the host goes on`, () => {

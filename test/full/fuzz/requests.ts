@@ -1,22 +1,32 @@
 // Requests to the Docker API as clients send them, right ones and spoilt ones, for every route there is.
 
-import { type ApiRequest, type ArchiveEntry, base64Of, bytesOf,
-  writeArchive } from '../../../packages/docker-api/src/index.js';
+import {
+  type ApiRequest,
+  type ArchiveEntry,
+  base64Of,
+  bytesOf,
+  writeArchive,
+} from '../../../packages/docker-api/src/index.js';
 import { READERS } from '../../../packages/docker-api/src/read.js';
 import { ACTION_ROUTES } from '../../../packages/docker-api/src/routes.js';
 import type { Json, RandomStream } from '../../../packages/sim/src/index.js';
 import { ODD_TEXTS, changed, pick, spoiltText } from './odd-values.js';
 import seeds from './request-seeds.json';
 
-export const ROUTES: readonly Pick<ApiRequest, 'method' | 'path'>[] =
-  [...READERS, ...ACTION_ROUTES, { method: 'GET', path: '/info' }, { method: 'GET', path: '/system/df' }];
+export const ROUTES: readonly Pick<ApiRequest, 'method' | 'path'>[] = [
+  ...READERS,
+  ...ACTION_ROUTES,
+  { method: 'GET', path: '/info' },
+  { method: 'GET', path: '/system/df' },
+];
 
 /** What there is, by its kind, so that most requests are about something. */
 const NAMES: Readonly<Record<string, readonly string[]>> = seeds.names;
 const QUERY: Readonly<Record<string, readonly string[]>> = seeds.query;
 /** By the end of a route's path; of several that fit, the longest counts. */
-const BODIES: readonly (readonly [string, readonly Json[]])[] =
-  Object.entries(seeds.bodies as Record<string, readonly Json[]>).sort(([a], [b]) => b.length - a.length);
+const BODIES: readonly (readonly [string, readonly Json[]])[] = Object.entries(
+  seeds.bodies as Record<string, readonly Json[]>,
+).sort(([a], [b]) => b.length - a.length);
 const TAKES_ARCHIVE = /^\/(build|images\/load|images\/create|containers\/\{id\}\/archive)$/;
 
 /** The next request: about any route, right in every fourth case. */
@@ -25,17 +35,26 @@ export function anyRequest(random: RandomStream): ApiRequest {
   const changes = random.chance(1, 4) ? 0 : 1 + random.below(3);
   const content = TAKES_ARCHIVE.test(path) ? archive(random, changes) : undefined;
   const body = content !== undefined ? null : pick(random, BODIES.find(([end]) => path.endsWith(end))?.[1] ?? [null]);
-  return { method, path: pathOf(random, path), query: queryOf(random, changes),
+  return {
+    method,
+    path: pathOf(random, path),
+    query: queryOf(random, changes),
     body: modest(changed(random, body, changes)),
     ...(content === undefined ? {} : { content }),
-    ...(random.chance(1, 5) ? { version: `1.${24 + random.below(24)}` } : {}) };
+    ...(random.chance(1, 5) ? { version: `1.${24 + random.below(24)}` } : {}),
+  };
 }
 
 /** A service of 65,536 tasks is carried out, and takes its time. */
 function modest(body: Json): Json {
   return JSON.parse(JSON.stringify(body), (key, value: unknown) =>
-    (/^(Replicas|MaxConcurrent|TotalCompletions)$/.test(key) && typeof value === 'number' && value > 100
-      && value <= 1_000_000 ? 100 : value)) as Json;
+    /^(Replicas|MaxConcurrent|TotalCompletions)$/.test(key)
+    && typeof value === 'number'
+    && value > 100
+    && value <= 1_000_000
+      ? 100
+      : value,
+  ) as Json;
 }
 
 function pathOf(random: RandomStream, path: string): string {
@@ -65,11 +84,21 @@ function filters(random: RandomStream, changes: number): string {
 /** An archive with a Dockerfile, as `docker build` sends it; now and then a damaged one. */
 function archive(random: RandomStream, changes: number): string {
   const dockerfile = pick(random, seeds.dockerfiles);
-  const packed = base64Of(writeArchive([
-    entry('Dockerfile', changes === 0 ? dockerfile : spoiltText(random, dockerfile)),
-    entry('a.txt', 'hi\n'), entry('.dockerignore', random.chance(1, 3) ? pick(random, ODD_TEXTS) : '*.md\n')]));
+  const packed = base64Of(
+    writeArchive([
+      entry('Dockerfile', changes === 0 ? dockerfile : spoiltText(random, dockerfile)),
+      entry('a.txt', 'hi\n'),
+      entry('.dockerignore', random.chance(1, 3) ? pick(random, ODD_TEXTS) : '*.md\n'),
+    ]),
+  );
   return changes > 0 && random.chance(1, 8) ? spoiltText(random, packed) : packed;
 }
 
-const entry = (name: string, text: string): ArchiveEntry =>
-  ({ name, kind: 'file', mode: 0o644, seconds: 0, bytes: bytesOf(text), target: '' });
+const entry = (name: string, text: string): ArchiveEntry => ({
+  name,
+  kind: 'file',
+  mode: 0o644,
+  seconds: 0,
+  bytes: bytesOf(text),
+  target: '',
+});

@@ -30,5 +30,5 @@ it(`${TEXTS} texts of seed ${SEED} are read, or refused with place and cause`, (
   expect(failures.told()).toBe('');
   // Some mistakes change nothing, most do: else the texts are of no use.
   expect(read).toBeGreaterThan(TEXTS / 10);
-  expect(read).toBeLessThan(TEXTS * 9 / 10);
+  expect(read).toBeLessThan((TEXTS * 9) / 10);
 });

@@ -34,21 +34,21 @@ beforeAll(async () => {
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
 });
 
-it.each([
-  'run shop.yaml',
-  'init',
-  'drill shop.yaml --parallel 1',
-  'explore shop.yaml --runs 1 --parallel 0',
-])('%s names a busy program', async (line) => {
-  const env = { ...process.env, NETREEL_HOME: join(folder, 'home'), NETREEL_IMAGE_STORE: store };
-  const child = spawn(process.execPath,
-    ['--require', './terminal.cjs', join(ROOT, 'netreel'), ...line.split(' ')],
-    { cwd: folder, env, stdio: ['ignore', 'ignore', 'pipe'] });
-  let output = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    output += text;
-    if (BUSY_LINE.test(output)) child.kill('SIGKILL');
-  });
-  await once(child, 'close');
-  expect(output).toMatch(BUSY_LINE);
-});
+it.each(['run shop.yaml', 'init', 'drill shop.yaml --parallel 1', 'explore shop.yaml --runs 1 --parallel 0'])(
+  '%s names a busy program',
+  async (line) => {
+    const env = { ...process.env, NETREEL_HOME: join(folder, 'home'), NETREEL_IMAGE_STORE: store };
+    const child = spawn(process.execPath, ['--require', './terminal.cjs', join(ROOT, 'netreel'), ...line.split(' ')], {
+      cwd: folder,
+      env,
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    let output = '';
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      output += text;
+      if (BUSY_LINE.test(output)) child.kill('SIGKILL');
+    });
+    await once(child, 'close');
+    expect(output).toMatch(BUSY_LINE);
+  },
+);

@@ -23,8 +23,16 @@ async function scenarioFor(version: string, keys: object = {}): Promise<string> 
   await engine.build('app:1', version);
   const steps = ['host1', 'host2'].map((host) => ({ [host]: READ_VERSION, expect: { stdout: version } }));
   const file = join(folder, 'app.yaml');
-  writeFileSync(file, JSON.stringify(
-    { 'hosts': 2, 'images': 'real', 'image-lookup': 'engine-first', 'steps': [...steps, { wait: '9s' }], ...keys }));
+  writeFileSync(
+    file,
+    JSON.stringify({
+      'hosts': 2,
+      'images': 'real',
+      'image-lookup': 'engine-first',
+      'steps': [...steps, { wait: '9s' }],
+      ...keys,
+    }),
+  );
   return file;
 }
 
@@ -42,8 +50,13 @@ test('a project has one history, whether its image is copied or the engine has s
   await engine.build('shop-api:latest', 'built');
   mkdirSync(join(folder, 'api'));
   writeFileSync(join(folder, 'api/Dockerfile'), 'FROM scratch\n');
-  writeFileSync(join(folder, 'compose.yaml'), JSON.stringify({ name: 'shop', services: {
-    api: { build: 'api', deploy: { replicas: 0 } }, web: { image: 'netreel/simulated/nginx' } } }));
+  writeFileSync(
+    join(folder, 'compose.yaml'),
+    JSON.stringify({
+      name: 'shop',
+      services: { api: { build: 'api', deploy: { replicas: 0 } }, web: { image: 'netreel/simulated/nginx' } },
+    }),
+  );
   const file = await scenarioFor('any', { compose: 'compose.yaml', steps: [{ host1: 'docker pull shop-api' }] });
   const copied = await command('run', file, '--json');
   const stopped = await command('run', file, '--json', '--from-engine', `unix://${folder}/stopped.sock`);
@@ -60,8 +73,11 @@ test.each(['run --mode processes', 'explore --runs 4 --parallel 2'])('%s asks th
 });
 
 test('a drill runs anew once its image is rebuilt', async () => {
-  const steps = [{ host1: READ_VERSION }, { host1: 'docker run -d --name web -p 80:80 netreel/simulated/nginx' },
-    { workload: { name: 'web', from: 'router', to: 'http://host1/', rate: '1/s', for: '9s' } }];
+  const steps = [
+    { host1: READ_VERSION },
+    { host1: 'docker run -d --name web -p 80:80 netreel/simulated/nginx' },
+    { workload: { name: 'web', from: 'router', to: 'http://host1/', rate: '1/s', for: '9s' } },
+  ];
   const file = await scenarioFor('drilled', { steps });
   const drill = async () => (await command('drill', file, '--fault', 'freeze', '--parallel', '0')).stderr;
   await drill();
@@ -72,13 +88,21 @@ test('a drill runs anew once its image is rebuilt', async () => {
 
 test('the library sees a rebuilt image in its next lab', async () => {
   await engine.build('app:1', 'before');
-  const running = promisify(execFile)(process.execPath, ['--input-type=module', '-e', `
+  const running = promisify(execFile)(
+    process.execPath,
+    [
+      '--input-type=module',
+      '-e',
+      `
     import { startLab } from '${ROOT}/dist/library.mjs';
     for await (const _ of process.stdin) {
       const lab = await startLab({ images: 'real', imageLookup: 'engine-first' });
       console.log(await lab.host('host1').run('${READ_VERSION}'));
       await lab.end();
-    }`], { env: { ...process.env, ...environment, NETREEL_HOME: home } });
+    }`,
+    ],
+    { env: { ...process.env, ...environment, NETREEL_HOME: home } },
+  );
   const { stdin, stdout } = running.child;
   stdin!.write('\n');
   stdout!.once('data', () => void engine.build('app:1', 'after').then(() => stdin!.end('\n')));
@@ -86,7 +110,7 @@ test('the library sees a rebuilt image in its next lab', async () => {
 });
 
 describeWith('redis', 'a worker', () => {
-  test('gets the image that the submitter\'s engine has now', async () => {
+  test("gets the image that the submitter's engine has now", async () => {
     const redis = await testServer('redis');
     const url = `redis://127.0.0.1:${redis.server.port}`;
     try {

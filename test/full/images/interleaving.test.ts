@@ -8,7 +8,9 @@ const SCHEDULER = 'docker run test/go-scheduler scheduler';
 const folder = temporaryFolder();
 const environment = { NETREEL_IMAGE_STORE: '' };
 
-beforeAll(async () => { environment.NETREEL_IMAGE_STORE = await testImageStore('go-scheduler'); }, 600_000);
+beforeAll(async () => {
+  environment.NETREEL_IMAGE_STORE = await testImageStore('go-scheduler');
+}, 600_000);
 afterEach(() => jest.restoreAllMocks());
 
 const typed = (...words: string[]) => netreel(words, { home: join(folder, 'home'), environment });
@@ -19,18 +21,25 @@ function scenario(name: string, keys: object): string {
   return file;
 }
 
-it.each([['coarse', 1, '0'], ['fine', 2, '0-1']])('with %s a Go program has %i cores, and others have two',
-  async (interleaving, cores, list) => {
-    const steps = [
-      { host1: `${SCHEDULER} cores | grep -e ^cores -e Cpus_allowed_list`,
-        expect: { stdout: `/^cores ${cores}\\sCpus_allowed_list:\\s${list}\\s*$/` } },
-      { host1: 'docker run test/go-scheduler nproc', expect: { stdout: '2' } }];
-    expect(await typed('run', scenario('cores', { interleaving, steps }))).toMatchObject({ status: 0 });
-  });
+it.each([
+  ['coarse', 1, '0'],
+  ['fine', 2, '0-1'],
+])('with %s a Go program has %i cores, and others have two', async (interleaving, cores, list) => {
+  const steps = [
+    {
+      host1: `${SCHEDULER} cores | grep -e ^cores -e Cpus_allowed_list`,
+      expect: { stdout: `/^cores ${cores}\\sCpus_allowed_list:\\s${list}\\s*$/` },
+    },
+    { host1: 'docker run test/go-scheduler nproc', expect: { stdout: '2' } },
+  ];
+  expect(await typed('run', scenario('cores', { interleaving, steps }))).toMatchObject({ status: 0 });
+});
 
 it('a timer fires within 100 ms while another goroutine holds the only processor, and the run repeats', async () => {
-  const steps = ['read', 'futex', 'epoll', 'libc-epoll', 'spin', 'clock']
-    .map((holder) => ({ host1: `${SCHEDULER} ${holder}`, expect: { stdout: '/^\\d\\d?\\s*$/' } }));
+  const steps = ['read', 'futex', 'epoll', 'libc-epoll', 'spin', 'clock'].map((holder) => ({
+    host1: `${SCHEDULER} ${holder}`,
+    expect: { stdout: '/^\\d\\d?\\s*$/' },
+  }));
   const run = await typed('run', scenario('holders', { steps }));
   expect(run.stdout).not.toContain('✗');
   expect(run.status).toBe(0);
@@ -43,28 +52,40 @@ it('the monitor of an idle Go program hardly runs', async () => {
     await typed('run', scenario('idle', { interleaving, steps }));
     return (await typed('strace', 'last', 'idle')).stdout.match(/ nanosleep\(/g)?.length ?? 0;
   };
-  expect(await sleeps('coarse')).toBeLessThan(await sleeps('fine') / 5);
+  expect(await sleeps('coarse')).toBeLessThan((await sleeps('fine')) / 5);
 });
 
 describe('a search', () => {
-  const keys = { explore: { kinds: ['delay'], quiet: '1s' }, hosts: 2, steps: [
-    { host1: 'docker run -d --name box test/go-scheduler sleep 1000' },
-    { wait: '10s' },
-    { host1: 'docker exec box scheduler cores', expect: { stdout: '/cores 1/' } }] };
+  const keys = {
+    explore: { kinds: ['delay'], quiet: '1s' },
+    hosts: 2,
+    steps: [
+      { host1: 'docker run -d --name box test/go-scheduler sleep 1000' },
+      { wait: '10s' },
+      { host1: 'docker exec box scheduler cores', expect: { stdout: '/cores 1/' } },
+    ],
+  };
   const searched = (file: string, ...words: string[]) =>
     typed('explore', file, '--runs', '21', '--parallel', '1', '--no-record', '--out', join(folder, 'found'), ...words);
 
   it('finds what needs two cores, and writes a scenario that fails', async () => {
     const { status, stdout } = await searched(scenario('varied', keys));
     expect({ status, stdout }).toEqual({ status: 1, stdout: expect.stringContaining('has interleaving: fine') });
-    const file = join(folder, 'found', readdirSync(join(folder, 'found')).find((name) => name.endsWith('.yaml'))!);
+    const file = join(
+      folder,
+      'found',
+      readdirSync(join(folder, 'found')).find((name) => name.endsWith('.yaml'))!,
+    );
     expect(readFileSync(file, 'utf8')).toContain('\ninterleaving: fine\n');
     expect(await typed('run', file)).toMatchObject({ status: 1 });
   });
 
   it('gives two cores also to a program that runs only after a drawn step', async () => {
-    const steps = [{ host1: 'docker run -d --name box test/go-scheduler sleep 1000' }, { wait: '10s' },
-      { host1: 'docker exec box sh -c "test ! -e /hit || scheduler cores | grep -x \'cores 1\'"' }];
+    const steps = [
+      { host1: 'docker run -d --name box test/go-scheduler sleep 1000' },
+      { wait: '10s' },
+      { host1: 'docker exec box sh -c "test ! -e /hit || scheduler cores | grep -x \'cores 1\'"' },
+    ];
     const drawn = { kinds: [], quiet: '1s', steps: [{ host1: 'docker exec box touch /hit' }] };
     const search = await searched(scenario('both', { ...keys, explore: drawn, steps }), '--json');
     expect(lastObject(search)).toMatchObject({ failures: [{ run: 21, schedule: [expect.anything()] }] });
@@ -79,11 +100,14 @@ describe('a search', () => {
 
   it('of a function finds what needs two cores, and says so in the schedule to repeat', async () => {
     jest.replaceProperty(process, 'env', { ...process.env, ...environment, NETREEL_HOME: join(folder, 'home') });
-    const failed = await explore(async (lab) => {
-      await lab.hosts[0]!.run('docker run -d --name box test/go-scheduler sleep 1000');
-      await lab.wait('10s');
-      await lab.hosts[0]!.run('docker exec box scheduler cores | grep "cores 1"');
-    }, { runs: 21, lab: { hosts: 2, images: 'real' }, explore: keys.explore }).catch((error: unknown) => error);
+    const failed = await explore(
+      async (lab) => {
+        await lab.hosts[0]!.run('docker run -d --name box test/go-scheduler sleep 1000');
+        await lab.wait('10s');
+        await lab.hosts[0]!.run('docker exec box scheduler cores | grep "cores 1"');
+      },
+      { runs: 21, lab: { hosts: 2, images: 'real' }, explore: keys.explore },
+    ).catch((error: unknown) => error);
     expect((failed as ExploreFailed).findings).toMatchObject([{ again: expect.stringContaining('"fine"') }]);
   });
 

@@ -38,11 +38,19 @@ test('a real service has one history in one process and in many', async () => {
 });
 
 test('a server that is not stored is refused, and a tool falls back with a caveat', async () => {
-  const file = written('missing.yaml', { hosts: 1, steps: [{ host1: 'docker run --rm alpine true' },
-    { host1: 'docker run redis', expect: { exit: 125, stderr: 'NETREEL_REGISTRIES does not allow docker.io' } },
-    { host1: 'docker run -d nginx' }, { host1: 'docker run -d netreel/simulated/redis' }] });
-  expect(await command('run', file, '--images', 'real', '--images', 'nginx=simulated'))
-    .toMatchObject({ status: 0, stdout: expect.stringContaining('simulated, since no real image was found') });
+  const file = written('missing.yaml', {
+    hosts: 1,
+    steps: [
+      { host1: 'docker run --rm alpine true' },
+      { host1: 'docker run redis', expect: { exit: 125, stderr: 'NETREEL_REGISTRIES does not allow docker.io' } },
+      { host1: 'docker run -d nginx' },
+      { host1: 'docker run -d netreel/simulated/redis' },
+    ],
+  });
+  expect(await command('run', file, '--images', 'real', '--images', 'nginx=simulated')).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('simulated, since no real image was found'),
+  });
 });
 
 test('verify takes the recorded image after its name has moved, and refuses another', async () => {
@@ -52,16 +60,25 @@ test('verify takes the recorded image after its name has moved, and refuses anot
     return lastObject<{ id: string }[]>(await command('image', 'ls', '--json'))[0]!.id;
   };
   const first = await load('1');
-  expect(await command('run', written('app.yaml', { hosts: 1, images: 'real', steps: [
-    { host1: 'docker create --name box app x && docker cp box:/version .' }] }))).toMatchObject(HELD);
+  expect(
+    await command(
+      'run',
+      written('app.yaml', {
+        hosts: 1,
+        images: 'real',
+        steps: [{ host1: 'docker create --name box app x && docker cp box:/version .' }],
+      }),
+    ),
+  ).toMatchObject(HELD);
   const second = await load('2');
   expect(await command('verify', 'last')).toMatchObject(HELD);
   await command('image', 'rm', first);
   const refused = { status: 3, stderr: expect.stringMatching(`used app:latest with the id ${first}.*${second}`) };
   expect(await command('verify', 'last')).toMatchObject(refused);
   expect(await command('at', 'last', 'end', '--', 'docker', 'ps', '-a')).toMatchObject(HELD);
-  expect((await command('at', 'last', 'end', '--', 'docker', 'exec', 'box', 'ls')).stderr)
-    .toContain('the programs of a real image do not run in it');
+  expect((await command('at', 'last', 'end', '--', 'docker', 'exec', 'box', 'ls')).stderr).toContain(
+    'the programs of a real image do not run in it',
+  );
 });
 
 test('docker load at a live lab records the id of the image, and not its files', async () => {
@@ -72,7 +89,8 @@ test('docker load at a live lab records the id of the image, and not its files',
   try {
     const socketPath = /unix:\/\/([^\s'"]+)/.exec((await live('env', 'host1')).stdout)![1]!;
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      request({ socketPath, method: 'POST', path: '/images/load', agent: false }, resolve).on('error', reject)
+      request({ socketPath, method: 'POST', path: '/images/load', agent: false }, resolve)
+        .on('error', reject)
         .end(execFileSync('tar', ['-cz', '-C', layout, '.'], { maxBuffer: 2 ** 26 }));
     });
     expect(await text(answer)).toContain('Loaded image: test/busybox:latest');

@@ -8,8 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { temporaryFolder } from '../../support/command.js';
 import { isInstalled } from '../../support/terminal.js';
 
-export const canStartEngine = process.getuid?.() === 0
-  && ['dockerd', 'docker', 'docker-init', 'ip'].every(isInstalled);
+export const canStartEngine = process.getuid?.() === 0 && ['dockerd', 'docker', 'docker-init', 'ip'].every(isInstalled);
 
 /** It holds this machine's Node.js and nothing else. */
 export const BASE_IMAGE = 'test/bare-node';
@@ -48,7 +47,9 @@ export function testEngine(): TestEngine {
     engine = spawn('unshare', ['--net', '--pid', '--mount-proc', '--kill-child', 'sh', '-c', START, folder]);
     ended = once(engine, 'close');
     let log = '';
-    engine.stderr!.on('data', (text) => { log += text; });
+    engine.stderr!.on('data', (text) => {
+      log += text;
+    });
     while (spawnSync('docker', ['--host', address, 'version']).status !== 0) {
       if (engine.exitCode !== null) throw new Error(`the engine ended: ${log}`);
       await sleep(200);
@@ -61,7 +62,15 @@ export function testEngine(): TestEngine {
 function packNode(folder: string): string {
   const archive = join(folder, 'node.tar');
   const libraries = execFileSync('ldd', [process.execPath], { encoding: 'utf8' }).match(/\/\S+/g)!;
-  execFileSync('tar', ['--create', '--file', archive, '--dereference', '--no-recursion', '--directory', '/',
-    ...[process.execPath, ...libraries, '/var/tmp'].map((path) => join('.', path))]);
+  execFileSync('tar', [
+    '--create',
+    '--file',
+    archive,
+    '--dereference',
+    '--no-recursion',
+    '--directory',
+    '/',
+    ...[process.execPath, ...libraries, '/var/tmp'].map((path) => join('.', path)),
+  ]);
   return archive;
 }

@@ -37,11 +37,21 @@ jest.setTimeout(180_000);
   const launcher = join(folder, 'installed/netreel');
   const containers = (): string => docker('ps', '--all', '--quiet');
 
-  const start = (line: readonly string[], more: NodeJS.ProcessEnv = {}) => spawn(line[0]!, line.slice(1), {
-    cwd: project, uid: USER, gid: ENGINE_GROUP,
-    env: { PATH: process.env['PATH'], HOME: folder, DOCKER_HOST: address, NETREEL_REGISTRIES: 'none',
-      NETREEL_DOCKER_IMAGE: BASE_IMAGE, PORT: '81', ...more },
-  });
+  const start = (line: readonly string[], more: NodeJS.ProcessEnv = {}) =>
+    spawn(line[0]!, line.slice(1), {
+      cwd: project,
+      uid: USER,
+      gid: ENGINE_GROUP,
+      env: {
+        PATH: process.env['PATH'],
+        HOME: folder,
+        DOCKER_HOST: address,
+        NETREEL_REGISTRIES: 'none',
+        NETREEL_DOCKER_IMAGE: BASE_IMAGE,
+        PORT: '81',
+        ...more,
+      },
+    });
 
   async function run(line: readonly string[], more?: NodeJS.ProcessEnv, input = ''): Promise<Ended> {
     const child = start(line, more);
@@ -95,8 +105,11 @@ jest.setTimeout(180_000);
       rmSync(join(project, 'netreel.yaml'), { force: true });
       const init = await netreel('init', more);
       expect(init).toMatchObject({ status: 0, stdout: expect.stringContaining('8080') });
-      const drill = await netreel('drill --fault kill --lasting 1s --within 5s --parallel 1 --json --record none'
-        + ` --junit ../reports/${setting}.xml`, more);
+      const drill = await netreel(
+        'drill --fault kill --lasting 1s --within 5s --parallel 1 --json --record none'
+          + ` --junit ../reports/${setting}.xml`,
+        more,
+      );
       const { cells } = lastObject<{ cells: unknown[] }>(drill);
       expect(cells.length).toBeGreaterThan(0);
       results.push([init.stdout, drill.status, JSON.stringify(cells).replaceAll(`reports/${setting}`, '')]);
@@ -114,16 +127,19 @@ jest.setTimeout(180_000);
     expect(await netreel('run edition.yaml --in-docker')).toMatchObject({ status: 0 });
     expect(copiedFiles()).toBe(copied);
     buildImage('second');
-    expect(await netreel('--in-docker run edition.yaml'))
-      .toMatchObject({ status: 1, stdout: expect.stringContaining('EDITION=second') });
+    expect(await netreel('--in-docker run edition.yaml')).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('EDITION=second'),
+    });
   });
 
   it('serves the console from a container without privileges, until Ctrl-C', async () => {
     const { child, url } = await startConsole();
     try {
       expect(await (await fetch(url)).text()).toContain('<html');
-      const [{ HostConfig, Mounts }] = JSON.parse(docker('inspect', containers())) as
-        [{ HostConfig: object; Mounts: { Destination: string }[] }];
+      const [{ HostConfig, Mounts }] = JSON.parse(docker('inspect', containers())) as [
+        { HostConfig: object; Mounts: { Destination: string }[] },
+      ];
       expect(HostConfig).toMatchObject({ Privileged: false, CapAdd: null, CapDrop: ['ALL'], NetworkMode: 'none' });
       expect(Mounts.map(({ Destination }) => Destination).sort()).toEqual([project, '/var/tmp'].sort());
     } finally {
@@ -142,8 +158,11 @@ jest.setTimeout(180_000);
 
   it('is offered once by init where real images cannot run', async () => {
     const preload = join(folder, 'darwin.cjs');
-    writeFileSync(preload, 'Object.defineProperty(process, "platform", { value: "darwin" });'
-      + `process.execArgv = []; require(${JSON.stringify(launcher)});`);
+    writeFileSync(
+      preload,
+      'Object.defineProperty(process, "platform", { value: "darwin" });'
+        + `process.execArgv = []; require(${JSON.stringify(launcher)});`,
+    );
     const more = { XDG_CONFIG_HOME: join(folder, 'config') };
     const line = ['node', preload, 'init', '--no-trial'];
     const init = async (answer?: string): Promise<string> => {
@@ -169,7 +188,9 @@ jest.setTimeout(180_000);
     ['doctor', { NETREEL_DOCKER_IMAGE: 'shop/web' }, 5, 'could not start in a container of shop/web'],
     ['doctor', { NETREEL_DOCKER_MOUNTS: join(folder, '..') }, 2, 'holds the socket'],
   ])('names the cause when %s fails (%#)', async (words, more, status, cause) => {
-    expect(await netreel(`${words} --in-docker`, more))
-      .toMatchObject({ status, stderr: expect.stringContaining(cause) });
+    expect(await netreel(`${words} --in-docker`, more)).toMatchObject({
+      status,
+      stderr: expect.stringContaining(cause),
+    });
   });
 });

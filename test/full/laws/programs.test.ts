@@ -11,9 +11,12 @@ async function recorded(name: string, program: string, nodeOptions = ''): Promis
   const file = join(folder, `${name}.yaml`);
   mkdirSync(join(folder, name));
   writeFileSync(join(folder, name, 'server.js'), program);
-  writeFileSync(file, `name: ${name}\nhosts: 1\nshare: ./${name}\nsteps:\n` +
-    `  - host1: docker run -d --name web -v /${name}:/app node:20 node /app/server.js\n` +
-    '  - wait: 20s\n  - host1: docker ps\n');
+  writeFileSync(
+    file,
+    `name: ${name}\nhosts: 1\nshare: ./${name}\nsteps:\n`
+      + `  - host1: docker run -d --name web -v /${name}:/app node:20 node /app/server.js\n`
+      + '  - wait: 20s\n  - host1: docker ps\n',
+  );
   const ran = await netreel(['run', file, '--json'], { home, environment: { NODE_OPTIONS: nodeOptions } });
   return lastObject<{ run: string }>(ran).run;
 }
@@ -32,9 +35,12 @@ it('a program whose file is another one', async () => {
 });
 
 it('a program that the machine had no memory for ends again at the same place, where there is enough', async () => {
-  const run = await recorded('heap', `const held = [];
+  const run = await recorded(
+    'heap',
+    `const held = [];
     setTimeout(() => { for (let i = 0; i < 30; i++) held.push(Array(1e6).fill(i + 0.5)); }, 1000);`,
-  '--max-old-space-size=220');
+    '--max-old-space-size=220',
+  );
   const marksOf = async (which: string): Promise<readonly string[]> =>
     (await netreel(['tail', which], { home })).stdout.split('\n').filter((line) => line.includes('"memory"'));
   expect(await marksOf(run)).toHaveLength(1);

@@ -6,8 +6,10 @@ import { release } from 'node:os';
 import { Namespaces, PYTHON, beside, run, whatLacks } from './namespaces.mjs';
 
 const [READER, WRITER] = ['10.9.0.1', '10.9.0.2'];
-const CASES = [...[1000, 10_000, 40_000, 100_000, 1_000_000].map((sizeBytes) => ({ writes: 1, sizeBytes })),
-  { writes: 10, sizeBytes: 100 }];
+const CASES = [
+  ...[1000, 10_000, 40_000, 100_000, 1_000_000].map((sizeBytes) => ({ writes: 1, sizeBytes })),
+  { writes: 10, sizeBytes: 100 },
+];
 
 /** Each function joins two namespaces by devices that are called eth0. */
 const PATHS = {
@@ -15,8 +17,25 @@ const PATHS = {
     const middle = namespaces.add('m');
     run('ip', '-n', middle, 'link', 'add', 'name', 'br0', 'up', 'type', 'bridge');
     ends.forEach((netns, place) => {
-      run('ip', '-n', middle, 'link', 'add', 'name', `port${place}`, 'up', 'master', 'br0', 'type', 'veth',
-        'peer', 'name', 'eth0', 'netns', netns);
+      run(
+        'ip',
+        '-n',
+        middle,
+        'link',
+        'add',
+        'name',
+        `port${place}`,
+        'up',
+        'master',
+        'br0',
+        'type',
+        'veth',
+        'peer',
+        'name',
+        'eth0',
+        'netns',
+        netns,
+      );
     });
   },
   'hosts': (_, ends) => cable(ends, 'eth0'),
@@ -24,8 +43,25 @@ const PATHS = {
     cable(ends, 'nic');
     ends.forEach((netns, place) => {
       run('ip', '-n', netns, 'addr', 'add', `10.9.1.${place + 1}/24`, 'dev', 'nic');
-      run('ip', '-n', netns, 'link', 'add', 'name', 'eth0', 'mtu', '1450', 'type', 'vxlan', 'id', '4096',
-        'remote', `10.9.1.${2 - place}`, 'dstport', '4789');
+      run(
+        'ip',
+        '-n',
+        netns,
+        'link',
+        'add',
+        'name',
+        'eth0',
+        'mtu',
+        '1450',
+        'type',
+        'vxlan',
+        'id',
+        '4096',
+        'remote',
+        `10.9.1.${2 - place}`,
+        'dstport',
+        '4789',
+      );
     });
   },
   'far': async (namespaces, ends) => {
@@ -40,8 +76,12 @@ const PATHS = {
   'lossy': (_, ends) => {
     cable(ends, 'eth0');
     inside(ends[1], 'ip', 'link', 'set', 'eth0', 'gso_max_segs', '1');
-    inside(ends[1], 'nft', 'add table ip path; add chain ip path out { type filter hook postrouting priority 0; }; '
-      + 'add rule ip path out meta length gt 1000 numgen random mod 100 lt 1 drop');
+    inside(
+      ends[1],
+      'nft',
+      'add table ip path; add chain ip path out { type filter hook postrouting priority 0; }; '
+        + 'add rule ip path out meta length gt 1000 numgen random mod 100 lt 1 drop',
+    );
   },
 };
 
@@ -73,8 +113,19 @@ async function measure(path, cores) {
       run('ip', '-n', netns, 'link', 'set', 'eth0', 'up');
       inside(netns, 'sysctl', '-qw', 'net.ipv4.tcp_no_metrics_save=1');
     });
-    const start = (end, ...words) => namespaces.start(ends[end], 'taskset', '-c', String(end % cores),
-      'chrt', '-f', '40', process.execPath, beside('read-peer.mjs'), ...words);
+    const start = (end, ...words) =>
+      namespaces.start(
+        ends[end],
+        'taskset',
+        '-c',
+        String(end % cores),
+        'chrt',
+        '-f',
+        '40',
+        process.execPath,
+        beside('read-peer.mjs'),
+        ...words,
+      );
     await start(1, 'write');
     const reader = await start(0, 'read', WRITER, JSON.stringify(CASES));
     await reader.ended;
@@ -87,7 +138,7 @@ async function measure(path, cores) {
 const lacks = whatLacks();
 if (lacks === undefined) {
   const rows = [];
-  for (const path of Object.keys(PATHS)) rows.push(...await measure(path, 1), ...await measure(path, 2));
+  for (const path of Object.keys(PATHS)) rows.push(...(await measure(path, 1)), ...(await measure(path, 2)));
   const lines = rows.map((row) => `  ${JSON.stringify(row)}`).join(',\n');
   const text = `{\n "kernel": "${release()}",\n "rows": [\n${lines}\n ]\n}\n`;
   if (process.argv.includes('--record')) writeFileSync(beside('reads.json'), text);

@@ -13,10 +13,14 @@ if (process.argv[2] === 'write') serve();
 else await measure(process.argv[3], JSON.parse(process.argv[4]));
 
 function serve() {
-  createServer({ noDelay: true }, (socket) => socket.on('error', () => undefined).on('data', (request) => {
-    const { writes, sizeBytes } = JSON.parse(request);
-    for (let left = writes; left > 0; left--) socket.write(CONTENT.subarray(0, sizeBytes));
-  })).listen(PORT, () => console.log('ready'));
+  createServer({ noDelay: true }, (socket) =>
+    socket
+      .on('error', () => undefined)
+      .on('data', (request) => {
+        const { writes, sizeBytes } = JSON.parse(request);
+        for (let left = writes; left > 0; left--) socket.write(CONTENT.subarray(0, sizeBytes));
+      }),
+  ).listen(PORT, () => console.log('ready'));
 }
 
 async function measure(address, cases) {

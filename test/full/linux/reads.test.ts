@@ -7,7 +7,12 @@ import { addressOfHost, done, linkOf } from '../../../packages/kernel/src/testin
 import { MILLISECOND, SECOND } from '../../../packages/sim/src/index.js';
 import { splitTrain } from '../../../packages/wire/src/index.js';
 
-interface Row { readonly path: string; readonly writes: number; readonly sizeBytes: number; readonly reads: number[] }
+interface Row {
+  readonly path: string;
+  readonly writes: number;
+  readonly sizeBytes: number;
+  readonly reads: number[];
+}
 
 const { rows } = JSON.parse(readFileSync(join(__dirname, 'reads.json'), 'utf8')) as { rows: Row[] };
 const GBIT = 1e9;
@@ -66,9 +71,18 @@ function readSizes(path: keyof typeof PATHS, writes: number, sizeBytes: number):
 
 describe('the reads of a program', () => {
   const cases = Object.entries(PATHS).flatMap(([path, { linux }]) =>
-    rows.filter((row) => row.path === path).slice(0, 6).map(({ writes, sizeBytes }) => ({ path, writes, sizeBytes,
-      counts: rows.filter((row) => linux.includes(row.path) && row.writes === writes && row.sizeBytes === sizeBytes)
-        .flatMap(({ reads }) => reads) })));
+    rows
+      .filter((row) => row.path === path)
+      .slice(0, 6)
+      .map(({ writes, sizeBytes }) => ({
+        path,
+        writes,
+        sizeBytes,
+        counts: rows
+          .filter((row) => linux.includes(row.path) && row.writes === writes && row.sizeBytes === sizeBytes)
+          .flatMap(({ reads }) => reads),
+      })),
+  );
 
   it.each(cases)('are as on Linux: $path, $writes × $sizeBytes bytes', ({ path, writes, sizeBytes, counts }) => {
     const { length } = readSizes(path as keyof typeof PATHS, writes, sizeBytes);

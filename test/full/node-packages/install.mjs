@@ -21,9 +21,22 @@ export function installPackages(isAll) {
   }
   if (isThere) return folder;
   // Files, and no links into a store.
-  execFileSync(process.execPath, [tool, 'install', '--dir', folder, '--ignore-workspace', '--ignore-scripts',
-    '--frozen-lockfile', '--node-linker=hoisted', '--config.engine-strict=false', ...isAll ? [] : ['--prod']],
-  { stdio: ['ignore', 'ignore', 'pipe'], encoding: 'utf8', env: { ...process.env, CI: 'true' } });
+  execFileSync(
+    process.execPath,
+    [
+      tool,
+      'install',
+      '--dir',
+      folder,
+      '--ignore-workspace',
+      '--ignore-scripts',
+      '--frozen-lockfile',
+      '--node-linker=hoisted',
+      '--config.engine-strict=false',
+      ...(isAll ? [] : ['--prod']),
+    ],
+    { stdio: ['ignore', 'ignore', 'pipe'], encoding: 'utf8', env: { ...process.env, CI: 'true' } },
+  );
   writeFileSync(stampFile, stamp);
   return folder;
 }

@@ -13,10 +13,19 @@ whenFetched('packages of npm do their work in containers', async () => {
   const [host] = lab.hosts;
   await host!.run('docker network create net');
   await host!.run('docker run -d --name redis --network net redis');
-  await host!.run('docker run -d --name db --network net -e POSTGRES_USER=app -e POSTGRES_PASSWORD=secret '
-    + '-e POSTGRES_DB=shop postgres');
+  await host!.run(
+    'docker run -d --name db --network net -e POSTGRES_USER=app -e POSTGRES_PASSWORD=secret '
+      + '-e POSTGRES_DB=shop postgres',
+  );
   await host!.run('docker pull node:24');
-  const said = await host!.run('docker run --rm --network net -v /packages:/packages node:24 '
-    + 'node /packages/programs/shop.cjs', { within: '3m' });
-  expect(said.trim().split('\n').map((line) => line.slice(0, 1))).toEqual(Array(6).fill('✓'));
+  const said = await host!.run(
+    'docker run --rm --network net -v /packages:/packages node:24 ' + 'node /packages/programs/shop.cjs',
+    { within: '3m' },
+  );
+  expect(
+    said
+      .trim()
+      .split('\n')
+      .map((line) => line.slice(0, 1)),
+  ).toEqual(Array(6).fill('✓'));
 });

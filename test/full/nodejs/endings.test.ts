@@ -13,7 +13,9 @@ import type { NodeProcess } from '../../../packages/nodejs/src/process/node-proc
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
 
-beforeAll(() => { expect(docker('pull node:20').exit).toBe(0); });
+beforeAll(() => {
+  expect(docker('pull node:20').exit).toBe(0);
+});
 
 it('an error that nobody caught is shown with the traces of real Node.js', () => {
   const { exit, stderr } = docker('run node:20 node -e "setTimeout(() => { null.x; }, 10)"');
@@ -38,14 +40,17 @@ it('inner objects of Node.js throw where real ones end the process', () => {
 });
 
 it('process.exit within vm.runInThisContext ends the program at once', () => {
-  expect(docker(`run node:20 node -e "try { vm.runInThisContext('process.exit(3)') } finally { console.log(1) }"`))
-    .toMatchObject({ exit: 3, stdout: '' });
+  expect(
+    docker(`run node:20 node -e "try { vm.runInThisContext('process.exit(3)') } finally { console.log(1) }"`),
+  ).toMatchObject({ exit: 3, stdout: '' });
 });
 
-it('a bug of the simulator within a step ends that program only, and restores V8\'s callbacks', () => {
+it("a bug of the simulator within a step ends that program only, and restores V8's callbacks", () => {
   lab.expectsFailures = true;
   const run = (code: string) => docker(`run node:20 node -e "${code}"`);
-  const turn = jest.spyOn(Loop.prototype, 'turn').mockImplementationOnce(() => { throw new TypeError('injected'); });
+  const turn = jest.spyOn(Loop.prototype, 'turn').mockImplementationOnce(() => {
+    throw new TypeError('injected');
+  });
   expect(run('setTimeout(() => console.log(1), 5)').exit).toBe(139);
   turn.mockRestore();
   expect(lab.failures).toEqual([expect.stringMatching(/^host1: program node .*TypeError: injected$/)]);
@@ -59,8 +64,9 @@ it('a value that no history can hold ends its program, though that catches the e
   const unchecked = jest.spyOn(Udp.prototype, 'bind').mockImplementation(function (this: Udp, socket, address, port) {
     return bind.call(this, socket, address, port === 999 ? -1 : port);
   });
-  const { exit, stderr } = docker('run node:20 node -e '
-    + `"process.on('uncaughtException', () => {}); dgram.createSocket('udp4').bind(999)"`);
+  const { exit, stderr } = docker(
+    'run node:20 node -e ' + `"process.on('uncaughtException', () => {}); dgram.createSocket('udp4').bind(999)"`,
+  );
   unchecked.mockRestore();
   expect({ exit, stderr }).toEqual({ exit: 139, stderr: 'node: internal error: SocketBound.port cannot be -1\n' });
   expect(docker('run node:20 node -p 1').stdout).toBe('1\n');
@@ -85,8 +91,11 @@ it('long texts with small results are parsed, matched and split', () => {
 });
 
 it.each([
-  ['cluster', `node -e "cluster.setupPrimary({ exec: '/app/crash.js', execArgv: [] });
-    cluster.on('exit', () => cluster.fork()).fork()"`],
+  [
+    'cluster',
+    `node -e "cluster.setupPrimary({ exec: '/app/crash.js', execArgv: [] });
+    cluster.on('exit', () => cluster.fork()).fork()"`,
+  ],
   ['shell', "sh -c 'while true; do node /app/crash.js; done'"],
   ['worker', `node -e "(function start() { new worker_threads.Worker('/app/crash.js').on('exit', start); })()"`],
 ])('time passes while a program that crashes is started again and again: %s', (name, command) => {
@@ -107,7 +116,11 @@ it('children that are waited for start at once, however busy the processor is', 
 
 it('a paused program runs no timers, and finds that time has passed', () => {
   docker('run -d --name paused node:20 node -e "setInterval(() => console.log(process.uptime() | 0), 2000)"');
-  for (const [seconds, command] of [[3, 'pause'], [10, 'unpause'], [1, 'kill']] as const) {
+  for (const [seconds, command] of [
+    [3, 'pause'],
+    [10, 'unpause'],
+    [1, 'kill'],
+  ] as const) {
     lab.wait(seconds * SECOND);
     docker(`${command} paused`);
   }
@@ -117,15 +130,19 @@ it('a paused program runs no timers, and finds that time has passed', () => {
 it('a script that is waited for starts more interpreters than a container does at once', () => {
   const code = "require('child_process').execSync('for n in $(seq 55); do node -p $n; done', { stdio: 'inherit' })";
   lab.shell('host1', `mkdir -p /app; cat > /app/many.js <<'END'\n${code}\nEND`);
-  expect(docker('run -v /app:/app node:20 node /app/many.js'))
-    .toMatchObject({ exit: 0, stdout: expect.stringMatching(/\n55\n$/) });
+  expect(docker('run -v /app:/app node:20 node /app/many.js')).toMatchObject({
+    exit: 0,
+    stdout: expect.stringMatching(/\n55\n$/),
+  });
 });
 
 it('a script that is waited for and starts interpreters without end times out', () => {
   const code = "require('child_process').execSync('for n in $(seq 20000); do node -e 0; done')";
   lab.shell('host1', `mkdir -p /app; cat > /app/endless.js <<'END'\n${code}\nEND`);
-  expect(docker('run -v /app:/app node:20 node /app/endless.js'))
-    .toMatchObject({ exit: 1, stderr: expect.stringContaining('ETIMEDOUT') });
+  expect(docker('run -v /app:/app node:20 node /app/endless.js')).toMatchObject({
+    exit: 1,
+    stderr: expect.stringContaining('ETIMEDOUT'),
+  });
 });
 
 it('a program that for ever waits for children which the CPU limit ends is ended after the third', () => {
@@ -151,14 +168,19 @@ it('a program that is overdue while it waits for a script is ended after the scr
       return action();
     });
   });
-  const { exit, stdout } = docker('run -v /app:/app node:20 node -e '
-    + `"child_process.execSync('touch /app/first; touch /app/second'); console.log('goes on')"`);
+  const { exit, stdout } = docker(
+    'run -v /app:/app node:20 node -e '
+      + `"child_process.execSync('touch /app/first; touch /app/second'); console.log('goes on')"`,
+  );
   overdue.mockRestore();
   expect({ isTerminated, exit, stdout }).toEqual({ isTerminated: false, exit: 152, stdout: '' });
   expect(lab.shell('host1', 'ls /app/second').stdout).toBe('/app/second\n');
 });
 
-it.each([[1, 0], [201, 152]])('in a recorded past, a program that is overdue %i times exits with %i', (times, exit) => {
+it.each([
+  [1, 0],
+  [201, 152],
+])('in a recorded past, a program that is overdue %i times exits with %i', (times, exit) => {
   const { deferred } = Limits.prototype;
   const past = jest.spyOn(CutOffs.prototype, 'covers').mockReturnValue(true);
   const overdue = jest.spyOn(Limits.prototype, 'deferred').mockImplementation(function (this: Limits, action) {
@@ -173,15 +195,29 @@ it.each([[1, 0], [201, 152]])('in a recorded past, a program that is overdue %i 
 it('reports the options that have no effect, and no others', () => {
   const code = `const socket = dgram.createSocket('udp4').bind(0, () => {
     socket.setRecvBufferSize(9000); socket.setSendBufferSize(9000); socket.close(); })`;
-  expect(docker('run --name options -e NODE_OPTIONS=--inspect node:20 node --stack-size=900 --no-warnings --expose-gc '
-    + `--enable-source-maps --max-old-space-size=512 --unhandled-rejections=strict -e "${code}"`).exit).toBe(0);
-  const caveats = lab.commits.flat().flatMap(({ records }) => records.map(({ body }) => body)).filter(isCaveatEvent)
+  expect(
+    docker(
+      'run --name options -e NODE_OPTIONS=--inspect node:20 node --stack-size=900 --no-warnings --expose-gc '
+        + `--enable-source-maps --max-old-space-size=512 --unhandled-rejections=strict -e "${code}"`,
+    ).exit,
+  ).toBe(0);
+  const caveats = lab.commits
+    .flat()
+    .flatMap(({ records }) => records.map(({ body }) => body))
+    .filter(isCaveatEvent)
     .filter(({ subject }) => subject === 'container options');
-  expect(caveats.map(({ detail }) => detail)).toEqual(['node --inspect has no effect',
-    'node --stack-size has no effect', 'sendBufferSize of a UDP socket has no effect']);
+  expect(caveats.map(({ detail }) => detail)).toEqual([
+    'node --inspect has no effect',
+    'node --stack-size has no effect',
+    'sendBufferSize of a UDP socket has no effect',
+  ]);
 });
 
 it('takes the limits of traces and headers from its own options', () => {
-  expect(docker('run -e NODE_OPTIONS=--stack-trace-limit=50 node:20 node --max-http-header-size=999 '
-    + '-p "[Error.stackTraceLimit, http.maxHeaderSize].join()"').stdout).toBe('50,999\n');
+  expect(
+    docker(
+      'run -e NODE_OPTIONS=--stack-trace-limit=50 node:20 node --max-http-header-size=999 '
+        + '-p "[Error.stackTraceLimit, http.maxHeaderSize].join()"',
+    ).stdout,
+  ).toBe('50,999\n');
 });

@@ -8,8 +8,14 @@ import { TestLab, labOf } from '@netreel/testkit';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 
 const home = temporaryFolder();
-const node = async (...words: string[]) => (await promisify(execFile)(process.execPath, words,
-  { cwd: home, env: { ...process.env, NETREEL_HOME: home }, timeout: 120_000 })).stdout;
+const node = async (...words: string[]) =>
+  (
+    await promisify(execFile)(process.execPath, words, {
+      cwd: home,
+      env: { ...process.env, NETREEL_HOME: home },
+      timeout: 120_000,
+    })
+  ).stdout;
 
 describe('in one lab', () => {
   const lab = new TestLab(labOf(1, 1, false));
@@ -20,34 +26,55 @@ describe('in one lab', () => {
   it.each(['cjs', 'mjs'])('code from a string imports from the %s file that compiled it', (ending) => {
     for (const name of ['a', 'b']) {
       write(`/app/${name}`, 'name.mjs', `export default '${name}';`);
-      write(`/app/${name}`, `main.${ending}`, `const indirect = eval;
+      write(
+        `/app/${name}`,
+        `main.${ending}`,
+        `const indirect = eval;
         setTimeout(async () => {
           const loaders = [new Function('${ending}', 'return import(${ending})'),
             indirect('(${ending}) => import(${ending})')];
           for (const load of loaders) console.log((await load('./name.mjs')).default);
-        }, 1);`);
+        }, 1);`,
+      );
     }
-    expect([...'aabbab'].map((name) => run(`/app/${name}/main.${ending}`).stdout.replaceAll('\n', '')))
-      .toEqual(['aa', 'aa', 'bb', 'bb', 'aa', 'bb']);
+    expect([...'aabbab'].map((name) => run(`/app/${name}/main.${ending}`).stdout.replaceAll('\n', ''))).toEqual([
+      'aa',
+      'aa',
+      'bb',
+      'bb',
+      'aa',
+      'bb',
+    ]);
   });
 
   it('an error in a file with a source map begins with its line, once', () => {
     write('/app', 'empty.mjs', '');
     write('/app', 'wrong.mjs', "import { missing } from './empty.mjs';\n//# sourceMappingURL=wrong.mjs.map");
-    expect(run('/app/wrong.mjs').stderr)
-      .toMatch(/^file:\/\/\/app\/wrong.mjs:1\nimport \{ missing \}.*\n +\^+\nSyntaxError/);
+    expect(run('/app/wrong.mjs').stderr).toMatch(
+      /^file:\/\/\/app\/wrong.mjs:1\nimport \{ missing \}.*\n +\^+\nSyntaxError/,
+    );
   });
 });
 
-it('the options of the lab\'s own process, and its paths, do not reach programs', async () => {
+it("the options of the lab's own process, and its paths, do not reach programs", async () => {
   const script = `require(${JSON.stringify(join(ROOT, 'dist', 'library.js'))})
     .startLab({ seed: 1, share: { ${JSON.stringify(join(__dirname, 'programs'))}: '/programs' } }).then(async (lab) => {
       console.log(await lab.hosts[0].run('docker run -v /programs:/programs node:20 node /programs/surroundings.cjs'));
       await lab.end();
     })`;
-  const [plain, other] = await Promise.all([node('-e', script),
-    node('--expose-gc', '--enable-source-maps', '--pending-deprecation', '--max-http-header-size=999',
-      '--stack-trace-limit=33', '--secure-heap=16384', '-e', `setTimeout(() => { ${script} }, 20)`)]);
+  const [plain, other] = await Promise.all([
+    node('-e', script),
+    node(
+      '--expose-gc',
+      '--enable-source-maps',
+      '--pending-deprecation',
+      '--max-http-header-size=999',
+      '--stack-trace-limit=33',
+      '--secure-heap=16384',
+      '-e',
+      `setTimeout(() => { ${script} }, 20)`,
+    ),
+  ]);
   expect(other).toBe(plain);
   expect(plain).toContain('headers: [200,431]\n');
   for (const refused of ['profiler', 'measured heap', 'FIPS', 'engine']) {
@@ -59,7 +86,10 @@ it('the options of the lab\'s own process, and its paths, do not reach programs'
 });
 
 it('copies of the package take turns in one thread, and those of one build share a watchdog', async () => {
-  expect(JSON.parse(await node(join(__dirname, 'copies.cjs')))).toEqual({ imported: Array(7).fill('0 1\n'),
-    moreThreads: 0, rejected: expect.stringMatching(/^1 [^]*Error: unheeded/),
-    endless: expect.stringMatching(/^137 .*limit.* 64 MiB/) });
+  expect(JSON.parse(await node(join(__dirname, 'copies.cjs')))).toEqual({
+    imported: Array(7).fill('0 1\n'),
+    moreThreads: 0,
+    rejected: expect.stringMatching(/^1 [^]*Error: unheeded/),
+    endless: expect.stringMatching(/^137 .*limit.* 64 MiB/),
+  });
 });

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { Cluster, describeWithServers, runProcesses, until } from '../../support/cluster.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
-interface Result { readonly run: string; readonly virtualNs: number; readonly checks: { held: boolean }[] }
+interface Result {
+  readonly run: string;
+  readonly virtualNs: number;
+  readonly checks: { held: boolean }[];
+}
 
 const SCENARIO = join(__dirname, 'memory.yaml');
 const home = temporaryFolder();
@@ -33,7 +37,9 @@ it('measures again from the moment of a fork', async () => {
 describeWithServers('over processes', () => {
   const folder = temporaryFolder();
   let cluster: Cluster;
-  beforeAll(async () => { cluster = await Cluster.start(folder); });
+  beforeAll(async () => {
+    cluster = await Cluster.start(folder);
+  });
   afterAll(() => cluster.stop());
 
   it('a host that is killed repeats the recorded kills, and then measures again', async () => {

@@ -42,14 +42,23 @@ it.each(['true', 'docker kill app'])('frees programs with open parsers, ports an
 });
 
 const trial = (line: string): void => {
-  expect(runJob({ files: {}, scenario: { name: 'trial', hosts: 1,
-    steps: [{ host1: `docker run -d --name app ${line}` },
-      { wait: '1s' },
-      { host1: 'docker run --network container:app busybox wget -qO- 127.0.0.1:8000', expect: { exit: 0 } }] } }))
-    .toMatchObject({ failures: [] });
+  expect(
+    runJob({
+      files: {},
+      scenario: {
+        name: 'trial',
+        hosts: 1,
+        steps: [
+          { host1: `docker run -d --name app ${line}` },
+          { wait: '1s' },
+          { host1: 'docker run --network container:app busybox wget -qO- 127.0.0.1:8000', expect: { exit: 0 } },
+        ],
+      },
+    }),
+  ).toMatchObject({ failures: [] });
 };
 
-it('frees the Node.js programs of a search\'s trials', async () => {
+it("frees the Node.js programs of a search's trials", async () => {
   const server = 'node:20 node -e "http.createServer((_, response) => response.end()).listen(8000)"';
   trial(server);
   const before = await contexts();

@@ -2,14 +2,34 @@ import { authorityCertificate } from '../../../packages/scenario/src/certificate
 import { SideBySide } from './side-by-side.js';
 
 let side: SideBySide;
-beforeAll(async () => { side = await SideBySide.start(); });
+beforeAll(async () => {
+  side = await SideBySide.start();
+});
 afterAll(() => side.end());
 
 describe('a program in a container', () => {
-  const programs = ['tls.cjs', 'http2.cjs', 'http2-secure.cjs', 'crypto.cjs', 'context.cjs',
-    'duplex.cjs', 'onread.cjs', 'threads.cjs', 'cluster.cjs', 'cluster.cjs shared', 'dates.cjs', 'everyday.cjs',
-    'quirks.cjs', 'modern.mjs', 'hello.cjs', 'deflate.cjs', 'sockets.cjs', 'resolver.cjs', 'http2-endings.cjs',
-    'lifetime.cjs'];
+  const programs = [
+    'tls.cjs',
+    'http2.cjs',
+    'http2-secure.cjs',
+    'crypto.cjs',
+    'context.cjs',
+    'duplex.cjs',
+    'onread.cjs',
+    'threads.cjs',
+    'cluster.cjs',
+    'cluster.cjs shared',
+    'dates.cjs',
+    'everyday.cjs',
+    'quirks.cjs',
+    'modern.mjs',
+    'hello.cjs',
+    'deflate.cjs',
+    'sockets.cjs',
+    'resolver.cjs',
+    'http2-endings.cjs',
+    'lifetime.cjs',
+  ];
   it.each(programs)('prints what real Node.js prints: %s', async (program) => {
     const [real, simulated] = await Promise.all([side.real(program), side.simulated(program)]);
     expect(simulated).toBe(real);
@@ -55,7 +75,11 @@ describe('a program in a container', () => {
 describe('what a program draws', () => {
   const keysOf = async (seed: number): Promise<string> => {
     const own = await SideBySide.start(seed);
-    try { return await own.simulated('keys.cjs'); } finally { await own.end(); }
+    try {
+      return await own.simulated('keys.cjs');
+    } finally {
+      await own.end();
+    }
   };
 
   it('follows from the seed', async () => {

@@ -21,10 +21,16 @@ const CERTIFICATES: Readonly<Record<string, Issued>> = {
   short: issue(['short'], year(2024), year(2024) + 3600),
 };
 
-interface Ending { readonly exit: number | null; readonly stderr: string }
+interface Ending {
+  readonly exit: number | null;
+  readonly stderr: string;
+}
 
 export class SideBySide {
-  private constructor(private readonly folder: string, readonly lab: Lab) {}
+  private constructor(
+    private readonly folder: string,
+    readonly lab: Lab,
+  ) {}
 
   static async start(seed = 1): Promise<SideBySide> {
     const folder = mkdtempSync(join(tmpdir(), 'netreel-programs-'));
@@ -47,21 +53,27 @@ export class SideBySide {
   /** What a program prints in real life, where it trusts the same authority. */
   async real(line: string): Promise<string> {
     const [program, ...words] = line.split(' ');
-    const { stdout } = await promisify(execFile)(process.execPath, [join(this.folder, program!), ...words],
-      { env: { PATH: process.env['PATH'], NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.crt') } });
+    const { stdout } = await promisify(execFile)(process.execPath, [join(this.folder, program!), ...words], {
+      env: { PATH: process.env['PATH'], NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.crt') },
+    });
     return withoutThread(stdout);
   }
 
   /** The status and the standard error of a program that may fail, in real life. `words`: the arguments of `node`. */
   realEnd(words: readonly string[]): Ending {
-    const { status, stderr } = spawnSync(process.execPath, words,
-      { cwd: this.folder, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
+    const { status, stderr } = spawnSync(process.execPath, words, {
+      cwd: this.folder,
+      env: { PATH: process.env['PATH'] },
+      encoding: 'utf8',
+    });
     return { exit: status, stderr: stderr.replaceAll(realpathSync(this.folder), '/programs') };
   }
 
   async simulatedEnd(words: readonly string[]): Promise<Ending> {
-    const { exit, stderr } = await this.lab.hosts[0]!.try('docker run --rm -v /programs:/programs -w /programs node:20 '
-      + `node ${words.map((word) => `'${word}'`).join(' ')}`);
+    const { exit, stderr } = await this.lab.hosts[0]!.try(
+      'docker run --rm -v /programs:/programs -w /programs node:20 '
+        + `node ${words.map((word) => `'${word}'`).join(' ')}`,
+    );
     return { exit, stderr };
   }
 
@@ -80,5 +92,4 @@ export class SideBySide {
 }
 
 /** OpenSSL begins its lines with the number of a thread. */
-const withoutThread = (text: string): string =>
-  text.replace(/\b[0-9A-F]{8,16}:(?=error:)/g, '0000000000000000:');
+const withoutThread = (text: string): string => text.replace(/\b[0-9A-F]{8,16}:(?=error:)/g, '0000000000000000:');

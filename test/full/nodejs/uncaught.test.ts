@@ -3,7 +3,9 @@
 import { SideBySide } from './side-by-side.js';
 
 let side: SideBySide;
-beforeAll(async () => { side = await SideBySide.start(); });
+beforeAll(async () => {
+  side = await SideBySide.start();
+});
 afterAll(() => side.end());
 
 /** The simulator's own frames count towards `Error.stackTraceLimit`, so its traces can be shorter. */
@@ -41,10 +43,17 @@ describe('the log of an uncaught error', () => {
 });
 
 describe('a program ends alone within a callback from C++', () => {
-  it.each([['throw', /^[01]$/], ['exit', /^3$/], ['limit', /^137$/]])('by %s', async (way, status) => {
+  it.each([
+    ['throw', /^[01]$/],
+    ['exit', /^3$/],
+    ['limit', /^137$/],
+  ])('by %s', async (way, status) => {
     const lines = await side.run(`sh -c 'cd /programs; for place in $(node callbacks.cjs); do
       node callbacks.cjs $place ${way} 2> /dev/null; echo $place $?; done'`);
-    const ends = lines.trim().split('\n').map((line) => line.split(' '));
+    const ends = lines
+      .trim()
+      .split('\n')
+      .map((line) => line.split(' '));
     expect(ends.length).toBeGreaterThan(20);
     expect(ends.filter(([, exit]) => !status.test(exit!))).toEqual([]);
     // Recent releases of Node.js turn the exceptions of these into errors of the socket.

@@ -29,10 +29,22 @@ NodeProcess.prototype.write = function (descriptor, text) {
 /** Open files and sockets, the folder, variables: all that a program could have reached. */
 function machine() {
   const open = readdirSync('/proc/self/fd').flatMap((number) => {
-    try { return [`${number} ${readlinkSync(`/proc/self/fd/${number}`)}`]; } catch { return []; }
+    try {
+      return [`${number} ${readlinkSync(`/proc/self/fd/${number}`)}`];
+    } catch {
+      return [];
+    }
   });
-  return [...open, process.cwd(), ...readdirSync('.'), JSON.stringify(process.env), process.title, process.umask(),
-    process.listenerCount('exit'), Object.keys(globalThis).join()].map(String);
+  return [
+    ...open,
+    process.cwd(),
+    ...readdirSync('.'),
+    JSON.stringify(process.env),
+    process.title,
+    process.umask(),
+    process.listenerCount('exit'),
+    Object.keys(globalThis).join(),
+  ].map(String);
 }
 
 const lab = new TestLab(labOf(1, 1, false));

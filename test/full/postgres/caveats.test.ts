@@ -4,8 +4,11 @@ import { TestLab, labOf } from '../../../packages/testkit/src/index.js';
 it('a run has caveats for settings that PostgreSQL ignores, and for a wait that only PGlite causes', () => {
   const lab = new TestLab(labOf(1));
   const type = (line) => expect(lab.command('host1', line, 60 * SECOND)?.exit).toBe(0);
-  const caveats = () => lab.commits.flat().flatMap(({ records }) => records)
-    .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
+  const caveats = () =>
+    lab.commits
+      .flat()
+      .flatMap(({ records }) => records)
+      .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
   const selectBeside = (sql) => {
     type(`docker exec -d db psql -U postgres -c begin -c '${sql}' -c 'select pg_sleep(2)' -c commit`);
     lab.wait(SECOND);
@@ -18,5 +21,6 @@ it('a run has caveats for settings that PostgreSQL ignores, and for a wait that 
   expect(caveats()).toEqual(['postgres setting tcp_keepalives_idle has no effect']);
   selectBeside('create table jobs (n int)');
   expect(caveats().slice(1)).toEqual([
-    'a statement of postgres waited for the transaction of another connection, because PGlite has one session']);
+    'a statement of postgres waited for the transaction of another connection, because PGlite has one session',
+  ]);
 });

@@ -5,7 +5,10 @@ import { Client, type ClientConfig, Pool } from 'pg';
 
 type Conversation = (connect: () => Promise<Client>, config: ClientConfig) => Promise<unknown>;
 
-const asleep = (ms: number): Promise<void> => new Promise((done) => { setTimeout(done, ms); });
+const asleep = (ms: number): Promise<void> =>
+  new Promise((done) => {
+    setTimeout(done, ms);
+  });
 const refusal = async (action: Promise<unknown>): Promise<string> => {
   try {
     await action;
@@ -20,29 +23,52 @@ const refusal = async (action: Promise<unknown>): Promise<string> => {
 const value = async (client: Client, sql: string): Promise<unknown> =>
   Object.values((await client.query(sql)).rows[0] ?? {})[0];
 const until = async (client: Client, sql: string, wanted: string): Promise<void> => {
-  for (let tries = 0; tries < 500 && await value(client, sql) !== wanted; tries++) await asleep(20);
+  for (let tries = 0; tries < 500 && (await value(client, sql)) !== wanted; tries++) await asleep(20);
 };
 /** The code with which the server ends a connection. */
 const farewell = (client: Client): Promise<unknown> =>
-  new Promise((done) => { client.on('error', (error) => done((error as { code?: string }).code)); });
+  new Promise((done) => {
+    client.on('error', (error) => done((error as { code?: string }).code));
+  });
 
 export const conversations: Readonly<Record<string, Conversation>> = {
   async 'types come back as they were sent'(connect) {
     const client = await connect();
     await client.query(`create table kinds (id serial primary key, big bigint, part numeric(8,2), word varchar(5),
       at timestamptz, day date, is_so boolean, things jsonb, many int[], raw bytea, unique (word))`);
-    await client.query(`insert into kinds (big, part, word, at, day, is_so, things, many, raw)
-      values ($1, $2, $3, $4, $5, $6, $7, $8, $9)`, ['9007199254740993', '12.50', 'ab\'c', '2024-02-29T12:00:00Z',
-      '2024-02-29', true, { a: [1, null] }, [1, 2], Buffer.from([0, 255])]);
-    const { rows: [row], fields } = await client.query<Record<string, unknown>>(`select big, part, word, at, day::text,
+    await client.query(
+      `insert into kinds (big, part, word, at, day, is_so, things, many, raw)
+      values ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+      [
+        '9007199254740993',
+        '12.50',
+        "ab'c",
+        '2024-02-29T12:00:00Z',
+        '2024-02-29',
+        true,
+        { a: [1, null] },
+        [1, 2],
+        Buffer.from([0, 255]),
+      ],
+    );
+    const {
+      rows: [row],
+      fields,
+    } = await client.query<Record<string, unknown>>(`select big, part, word, at, day::text,
       is_so, things, many, encode(raw, 'hex') as raw from kinds`);
     return [row, fields.map(({ dataTypeID }) => dataTypeID)];
   },
   async 'errors have their codes'(connect) {
     const client = await connect();
     const answers: string[] = [];
-    const texts = ['select * from nowhere', 'select 1/0', 'selec', "insert into kinds (word) values ('ab''c')",
-      "insert into kinds (word) values ('too long')", 'select nothing()'];
+    const texts = [
+      'select * from nowhere',
+      'select 1/0',
+      'selec',
+      "insert into kinds (word) values ('ab''c')",
+      "insert into kinds (word) values ('too long')",
+      'select nothing()',
+    ];
     for (const sql of texts) answers.push(await refusal(client.query(sql)));
     return [answers, (await client.query('select 1 as alive')).rows];
   },
@@ -52,8 +78,10 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await client.query('begin');
     await client.query("insert into kinds (word) values ('one')");
     await client.query('savepoint here');
-    const inside = [await refusal(client.query("insert into kinds (word) values ('one')")),
-      await refusal(client.query('select 1'))];
+    const inside = [
+      await refusal(client.query("insert into kinds (word) values ('one')")),
+      await refusal(client.query('select 1')),
+    ];
     await client.query('rollback to here');
     await client.query("insert into kinds (word) values ('two')");
     const before = await count();
@@ -62,17 +90,31 @@ export const conversations: Readonly<Record<string, Conversation>> = {
   },
   async 'an advisory lock belongs to its connection'(connect) {
     const [one, other] = [await connect(), await connect()];
-    const ask = async (client: Client, calls: string): Promise<unknown> => (await client.query(
-      { text: `select ${calls.replaceAll(/(try_)?(\w*lock\w*\()/g, 'pg_$1advisory_$2')}`, rowMode: 'array' })).rows[0];
+    const ask = async (client: Client, calls: string): Promise<unknown> =>
+      (
+        await client.query({
+          text: `select ${calls.replaceAll(/(try_)?(\w*lock\w*\()/g, 'pg_$1advisory_$2')}`,
+          rowMode: 'array',
+        })
+      ).rows[0];
     const warnings: unknown[] = [];
     other.on('notice', ({ code, message }) => warnings.push(code, message));
-    const held = async (): Promise<unknown> => (await one.query(`select distinct classid, objid, objsubid, mode
-      from pg_locks where locktype = 'advisory' order by 1, 2, 3`)).rows;
+    const held = async (): Promise<unknown> =>
+      (
+        await one.query(`select distinct classid, objid, objsubid, mode
+      from pg_locks where locktype = 'advisory' order by 1, 2, 3`)
+      ).rows;
     await one.query('begin');
     const answers = [await ask(one, 'try_lock(-5), try_lock(-5), try_lock(1, -2), try_lock_shared(7)')];
     await one.query('rollback');
-    answers.push(await held(), await ask(other, 'try_lock(-5), try_lock(1, -2), try_lock(1, 2), try_lock_shared(7), '
-      + 'try_lock(7), try_xact_lock(-5), try_xact_lock_shared(7), unlock(-5), unlock_shared(9)'));
+    answers.push(
+      await held(),
+      await ask(
+        other,
+        'try_lock(-5), try_lock(1, -2), try_lock(1, 2), try_lock_shared(7), '
+          + 'try_lock(7), try_xact_lock(-5), try_xact_lock_shared(7), unlock(-5), unlock_shared(9)',
+      ),
+    );
     for (let round = 0; round < 2; round++) {
       answers.push(await ask(one, 'unlock(-5)'), await ask(other, 'try_lock(-5)'));
     }
@@ -86,12 +128,19 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await leader.query('create table terms (n int); select pg_advisory_lock(3)');
     await second.query('create sequence arrivals');
     const text = "select pg_advisory_lock($1) where nextval('arrivals') > 0";
-    const waits = [second.query({ name: 'lock', text, values: [3] })
-      .then(() => order.push('second')).then(() => second.query('select pg_advisory_unlock(3)'))];
+    const waits = [
+      second
+        .query({ name: 'lock', text, values: [3] })
+        .then(() => order.push('second'))
+        .then(() => second.query('select pg_advisory_unlock(3)')),
+    ];
     // No rollback resets a sequence, so it tells that the statement has begun.
     while ((await other.query('select from arrivals where is_called')).rowCount === 0) await asleep(10);
-    waits.push(third.query('begin; insert into terms values (1); select pg_advisory_xact_lock(3); commit')
-      .finally(() => order.push('third')));
+    waits.push(
+      third
+        .query('begin; insert into terms values (1); select pg_advisory_xact_lock(3); commit')
+        .finally(() => order.push('third')),
+    );
     for (const setting of ['lock_timeout = 50', 'lock_timeout = 0; set statement_timeout = 300']) {
       await other.query(`set ${setting}`);
       order.push(await refusal(other.query('select pg_advisory_lock(3)')));
@@ -104,11 +153,15 @@ export const conversations: Readonly<Record<string, Conversation>> = {
   async 'a deadlock of advisory locks fails one statement'(connect) {
     const clients = [await connect(), await connect()];
     for (const [index, client] of clients.entries()) await client.query('select pg_advisory_lock(4, $1)', [index]);
-    return (await Promise.all(clients.map(async (client, index) => {
-      const answer = await refusal(client.query('select pg_advisory_lock(4, $1)', [1 - index]));
-      await client.query('select pg_advisory_unlock_all()');
-      return answer;
-    }))).sort();
+    return (
+      await Promise.all(
+        clients.map(async (client, index) => {
+          const answer = await refusal(client.query('select pg_advisory_lock(4, $1)', [1 - index]));
+          await client.query('select pg_advisory_unlock_all()');
+          return answer;
+        }),
+      )
+    ).sort();
   },
   async 'a connection that breaks takes its transaction along'(connect) {
     const [broken, other] = [await connect(), await connect()];
@@ -124,10 +177,15 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await one.query('set search_path to pg_catalog');
     const ask = async (client: Client, text: string): Promise<unknown> =>
       (await client.query({ name: 'same', text, values: [1] })).rows[0];
-    return [await ask(one, 'select 1 as x, $1::int as y'), await ask(two, 'select 2 as x, $1::int as y'),
-      await ask(one, 'select 1 as x, $1::int as y'), (await one.query('show timezone')).rows,
+    return [
+      await ask(one, 'select 1 as x, $1::int as y'),
+      await ask(two, 'select 2 as x, $1::int as y'),
+      await ask(one, 'select 1 as x, $1::int as y'),
+      (await one.query('show timezone')).rows,
       (await two.query('show timezone')).rows,
-      (await two.query('show search_path')).rows, await refusal(two.query('execute nothing'))];
+      (await two.query('show search_path')).rows,
+      await refusal(two.query('execute nothing')),
+    ];
   },
   async 'who listens is told'(connect) {
     const [hears, deaf, says] = [await connect(), await connect(), await connect()];
@@ -170,7 +228,7 @@ export const conversations: Readonly<Record<string, Conversation>> = {
       await asleep(20);
     }
     const read = await value(other, 'select n from counter');
-    const keepsItsTime = await value(one, 'select now()::text') === began[0];
+    const keepsItsTime = (await value(one, 'select now()::text')) === began[0];
     await one.query('update counter set n = n + 1');
     await one.query('commit');
     const seen = await value(other, 'select n from counter');
@@ -181,12 +239,16 @@ export const conversations: Readonly<Record<string, Conversation>> = {
   async 'a transaction keeps what is its own while others go on'(connect) {
     const [one, other] = [await connect(), await connect()];
     const answers: unknown[] = [];
-    for (const [first, later] of [['begin read only', 'update counter set n = 0'], ['begin; select 1/0', 'select 1'],
+    for (const [first, later] of [
+      ['begin read only', 'update counter set n = 0'],
+      ['begin; select 1/0', 'select 1'],
       ['begin isolation level serializable', 'show transaction_isolation'],
       ['begin isolation level repeatable read; select n from counter', 'select n from counter'],
       ["begin; select set_config('work_mem', '5MB', true)", 'show work_mem'],
-      ['begin; savepoint here', 'rollback to here'], ['begin; declare rows cursor for select 7', 'fetch rows'],
-      ['begin; select pg_advisory_xact_lock(9)', "select count(*) from pg_locks where locktype = 'advisory'"]]) {
+      ['begin; savepoint here', 'rollback to here'],
+      ['begin; declare rows cursor for select 7', 'fetch rows'],
+      ['begin; select pg_advisory_xact_lock(9)', "select count(*) from pg_locks where locktype = 'advisory'"],
+    ]) {
       await refusal(one.query(first!));
       const beside = other.query('update counter set n = n + 1');
       await asleep(20);
@@ -205,16 +267,27 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await until(admin, `select wait_event from pg_stat_activity where pid = ${pids[0]}`, 'PgSleep');
     await writer.query('begin; update counter set n = -1');
     await asleep(50);
-    const { rows } = await admin.query(`select datname, usename, application_name, state, wait_event, query,
+    const { rows } = await admin.query(
+      `select datname, usename, application_name, state, wait_event, query,
       xact_start < now() - interval '40 ms' as is_old from pg_stat_activity where pid = any($1) order by backend_start`,
-    [pids]);
+      [pids],
+    );
     const ended = [writer, idle].map(farewell);
-    return [rows, await value(admin, `select pg_cancel_backend(${pids[0]})`), await sleeping,
-      await value(admin, `select count(pg_terminate_backend(pid)) from pg_stat_activity
-        where state = 'idle in transaction' or application_name = 'idle one'`), await Promise.all(ended),
-      await value(sleeper, 'select n > 0 from counter'), await value(admin, 'select pg_terminate_backend(999999)'),
+    return [
+      rows,
+      await value(admin, `select pg_cancel_backend(${pids[0]})`),
+      await sleeping,
+      await value(
+        admin,
+        `select count(pg_terminate_backend(pid)) from pg_stat_activity
+        where state = 'idle in transaction' or application_name = 'idle one'`,
+      ),
+      await Promise.all(ended),
+      await value(sleeper, 'select n > 0 from counter'),
+      await value(admin, 'select pg_terminate_backend(999999)'),
       await refusal(sleeper.query('select pg_cancel_backend(pg_backend_pid())')),
-      await refusal(admin.on('error', () => undefined).query('select pg_terminate_backend(pg_backend_pid())'))];
+      await refusal(admin.on('error', () => undefined).query('select pg_terminate_backend(pg_backend_pid())')),
+    ];
   },
   async 'idle connections are ended in time'(connect, config) {
     const inTransaction = await connect();
@@ -239,8 +312,12 @@ export const conversations: Readonly<Record<string, Conversation>> = {
   },
   async 'a pool serves many at once'(_connect, config) {
     const pool = new Pool({ ...config, max: 5 });
-    const answers = await Promise.all(Array.from({ length: 40 }, async (_, n) =>
-      (await pool.query<{ n: number }>('select $1::int as n', [n])).rows[0]!.n));
+    const answers = await Promise.all(
+      Array.from(
+        { length: 40 },
+        async (_, n) => (await pool.query<{ n: number }>('select $1::int as n', [n])).rows[0]!.n,
+      ),
+    );
     await pool.end();
     return answers.reduce((sum, n) => sum + n, 0);
   },
@@ -257,13 +334,18 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await client.query("create user visitor password 'word'");
     const visitor = new Client({ ...config, database: 'other', user: 'visitor', password: 'word' });
     await visitor.connect();
-    const answers = [await refusal(visitor.query('select * from kinds')),
+    const answers = [
+      await refusal(visitor.query('select * from kinds')),
       await refusal(visitor.query('create database third')),
-      (await visitor.query('select current_database(), current_user')).rows];
+      (await visitor.query('select current_database(), current_user')).rows,
+    ];
     await visitor.end();
     await client.query('drop database other');
-    return [answers, await refusal(new Client({ ...config, database: 'other' }).connect()),
-      await refusal(client.query('create database postgres'))];
+    return [
+      answers,
+      await refusal(new Client({ ...config, database: 'other' }).connect()),
+      await refusal(client.query('create database postgres')),
+    ];
   },
 };
 
@@ -274,7 +356,9 @@ async function cancel({ host, port }: ClientConfig, processID: number, secretKey
   [16, 80_877_102, processID, secretKey].forEach((value, place) => request.writeInt32BE(value, 4 * place));
   const socket = connect(port!, host!);
   socket.end(request);
-  await new Promise((done) => { socket.on('close', done); });
+  await new Promise((done) => {
+    socket.on('close', done);
+  });
 }
 
 /** Has all conversations, one after the other. */

@@ -12,13 +12,20 @@ import { realPrograms, startOurs, startReal } from './servers.js';
 
 const RECORDED = join(__dirname, 'answers.json');
 const recorded = JSON.parse(readFileSync(RECORDED, 'utf8')) as Record<string, unknown>;
-const configFor = (port: number): { host: string; port: number; user: string; password: string; database: string } =>
-  ({ host: '127.0.0.1', port, user: 'postgres', password: 'secret', database: 'postgres' });
+const configFor = (port: number): { host: string; port: number; user: string; password: string; database: string } => ({
+  host: '127.0.0.1',
+  port,
+  user: 'postgres',
+  password: 'secret',
+  database: 'postgres',
+});
 const plain = (answers: unknown): unknown => JSON.parse(JSON.stringify(answers));
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-postgres-'));
 const before = process.env['NETREEL_HOME'];
-beforeAll(() => { process.env['NETREEL_HOME'] = home; });
+beforeAll(() => {
+  process.env['NETREEL_HOME'] = home;
+});
 afterAll(() => {
   if (before === undefined) delete process.env['NETREEL_HOME'];
   else process.env['NETREEL_HOME'] = before;
@@ -26,15 +33,19 @@ afterAll(() => {
 });
 
 const programs = realPrograms();
-(programs === undefined ? it.skip : it)('a real PostgreSQL answers as recorded', async () => {
-  const server = await startReal(programs!);
-  const answers = plain(await converse(configFor(server.port)));
-  await server.stop();
-  if (process.env['RECORD'] !== undefined) writeFileSync(RECORDED, `${JSON.stringify(answers, undefined, 1)}\n`);
-  else expect(answers).toEqual(recorded);
-}, 60_000);
+(programs === undefined ? it.skip : it)(
+  'a real PostgreSQL answers as recorded',
+  async () => {
+    const server = await startReal(programs!);
+    const answers = plain(await converse(configFor(server.port)));
+    await server.stop();
+    if (process.env['RECORD'] !== undefined) writeFileSync(RECORDED, `${JSON.stringify(answers, undefined, 1)}\n`);
+    else expect(answers).toEqual(recorded);
+  },
+  60_000,
+);
 
-it('Netreel\'s answers alike, and what was committed survives when it is killed', async () => {
+it("Netreel's answers alike, and what was committed survives when it is killed", async () => {
   const folder = join(home, 'data');
   mkdirSync(folder);
   const first = await startOurs(folder);
@@ -56,24 +67,38 @@ it('Netreel\'s answers alike, and what was committed survives when it is killed'
 
 it('a container answers alike, by the time and chance of the lab', async () => {
   const app = join(home, 'app');
-  buildSync({ entryPoints: ['told.ts', 'waiting.ts'].map((name) => join(__dirname, name)), bundle: true,
-    platform: 'node', outdir: app, external: ['pg-native'], logLevel: 'error' });
+  buildSync({
+    entryPoints: ['told.ts', 'waiting.ts'].map((name) => join(__dirname, name)),
+    bundle: true,
+    platform: 'node',
+    outdir: app,
+    external: ['pg-native'],
+    logLevel: 'error',
+  });
   await using lab = await startLab({ share: app });
   const [host] = lab.hosts;
   await host!.run('docker network create net1');
   const setUp = 'psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" <<-EOF\n\tcreate role made login;\nEOF\n';
   await host!.run(`mkdir /srv/init; printf '%s' '${setUp}' > /srv/init/1.sh`);
   await host!.run("echo 'alter role made connection limit 7;' > /srv/init/2.sql");
-  await host!.run('docker run -d --name db --network net1 -e POSTGRES_PASSWORD=secret '
-    + '-v /srv/init:/docker-entrypoint-initdb.d postgres:16');
+  await host!.run(
+    'docker run -d --name db --network net1 -e POSTGRES_PASSWORD=secret '
+      + '-v /srv/init:/docker-entrypoint-initdb.d postgres:16',
+  );
   await lab.wait('2s');
-  expect(JSON.parse(await host!.run('docker run --rm --network net1 -v /app:/app node:20 node /app/told.js db')))
-    .toEqual(recorded);
-  expect(await host!.run('docker exec db psql -U made -d postgres -Atc "select rolconnlimit from pg_roles '
-    + 'where rolname = current_user"')).toBe('7\n');
+  expect(
+    JSON.parse(await host!.run('docker run --rm --network net1 -v /app:/app node:20 node /app/told.js db')),
+  ).toEqual(recorded);
+  expect(
+    await host!.run(
+      'docker exec db psql -U made -d postgres -Atc "select rolconnlimit from pg_roles '
+        + 'where rolname = current_user"',
+    ),
+  ).toBe('7\n');
 
-  const waited = JSON.parse(await host!.run('docker run --rm --network net1 -v /app:/app node:20 '
-    + 'node /app/waiting.js db')) as Record<string, unknown[]>;
+  const waited = JSON.parse(
+    await host!.run('docker run --rm --network net1 -v /app:/app node:20 ' + 'node /app/waiting.js db'),
+  ) as Record<string, unknown[]>;
   expect(waited['waits']).toEqual([4, { n: 1 }]);
   expect(waited['waitsForItself']!.slice(0, 2)).toEqual([10, '55P03']);
   expect(waited['waitsForItself']!.join()).toMatch(/connection \d+ .* has kept a transaction open .* one transaction/);
@@ -82,25 +107,33 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
   expect(waited['waitsAfterCommit']!.join()).toMatch(/^0,55P03,cannot wait after a commit in the same query/);
   expect(waited['doneOnce']).toEqual([0, { n: 1 }]);
-  expect([waited['takesTooLong']!.slice(0, 2), waited['goesOn']]).toEqual([[2, '25P04'], [0, { n: 1 }]]);
+  expect([waited['takesTooLong']!.slice(0, 2), waited['goesOn']]).toEqual([
+    [2, '25P04'],
+    [0, { n: 1 }],
+  ]);
   // Statements that waited for a lock and ran again left no error.
   expect((await host!.run('docker logs db 2>&1')).match(/cannot wait within/g)).toHaveLength(1);
 
   const client = 'docker exec db';
   await host!.run(`${client} createdb -U postgres --owner made shop 'All that is sold'`);
   expect(await host!.run(`${client} psql -U made -Atc 'select current_database()' shop`)).toBe('shop\n');
-  expect(await host!.try(`${client} createdb -U postgres shop`)).toMatchObject({ exit: 1,
-    stderr: 'createdb: error: database creation failed: ERROR:  database "shop" already exists\n' });
+  expect(await host!.try(`${client} createdb -U postgres shop`)).toMatchObject({
+    exit: 1,
+    stderr: 'createdb: error: database creation failed: ERROR:  database "shop" already exists\n',
+  });
   await host!.run(`${client} dropdb -U postgres shop`);
-  expect((await host!.try(`${client} dropdb -U postgres --if-exists shop`)).stderr)
-    .toBe('NOTICE:  database "shop" does not exist, skipping\n');
-  const wrong = await host!.try('docker run --rm --network net1 -e PGPASSWORD=wrong postgres:16 '
-    + 'psql -h db -U postgres -c "select 1"');
+  expect((await host!.try(`${client} dropdb -U postgres --if-exists shop`)).stderr).toBe(
+    'NOTICE:  database "shop" does not exist, skipping\n',
+  );
+  const wrong = await host!.try(
+    'docker run --rm --network net1 -e PGPASSWORD=wrong postgres:16 ' + 'psql -h db -U postgres -c "select 1"',
+  );
   expect(wrong.stderr).toContain('password authentication failed for user "postgres"');
   await host!.run('docker kill db');
   await host!.run('docker start db');
   await lab.wait('1s');
   const questions = 'select count(*) from kinds; select gen_random_uuid(); select now()';
-  expect(await host!.run(`docker exec db psql -U postgres -Atc "${questions}"`))
-    .toMatch(/^1\n[0-9a-f-]{36}\n2024-01-01 00:01:/);
+  expect(await host!.run(`docker exec db psql -U postgres -Atc "${questions}"`)).toMatch(
+    /^1\n[0-9a-f-]{36}\n2024-01-01 00:01:/,
+  );
 });

@@ -18,7 +18,8 @@ const program = join(__dirname, '../../../packages/postgres/dist/postgres.js');
 /** Where `initdb` and `postgres` lie; undefined when PostgreSQL's server is not installed. */
 export function realPrograms(): string | undefined {
   const versions = '/usr/lib/postgresql';
-  return (existsSync(versions) ? readdirSync(versions) : []).map((version) => join(versions, version, 'bin'))
+  return (existsSync(versions) ? readdirSync(versions) : [])
+    .map((version) => join(versions, version, 'bin'))
     .find((folder) => existsSync(join(folder, 'initdb')));
 }
 
@@ -37,24 +38,41 @@ export async function startReal(programs: string): Promise<Server> {
   chmodSync(folder, 0o777);
   const data = join(folder, 'data');
   const who = process.getuid?.() === 0 ? NOBODY : {};
-  execFileSync(join(programs, 'initdb'), ['-D', data, '-U', 'postgres', '--auth=trust', '-E', 'UTF8',
-    '--locale=C.UTF-8', '--no-sync'],
-    { ...who, env: { ...process.env, TZ: 'Etc/UTC' }, stdio: 'ignore' });
+  execFileSync(
+    join(programs, 'initdb'),
+    ['-D', data, '-U', 'postgres', '--auth=trust', '-E', 'UTF8', '--locale=C.UTF-8', '--no-sync'],
+    { ...who, env: { ...process.env, TZ: 'Etc/UTC' }, stdio: 'ignore' },
+  );
   const port = await freePort();
-  return started(spawn(join(programs, 'postgres'), ['-D', data, '-p', String(port), '-k', folder,
-    '-c', 'listen_addresses=127.0.0.1'], { ...who, stdio: ['ignore', 'ignore', 'pipe'] }), port, folder);
+  return started(
+    spawn(
+      join(programs, 'postgres'),
+      ['-D', data, '-p', String(port), '-k', folder, '-c', 'listen_addresses=127.0.0.1'],
+      { ...who, stdio: ['ignore', 'ignore', 'pipe'] },
+    ),
+    port,
+    folder,
+  );
 }
 
 export async function startOurs(folder: string): Promise<Server> {
   const port = await freePort();
   // Optimising the WebAssembly costs more than so short a run gains.
   const words = ['--liftoff-only', program, '-p', String(port)];
-  return started(spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...process.env, PGDATA: folder, POSTGRES_PASSWORD: 'secret' } }), port, undefined);
+  return started(
+    spawn(process.execPath, words, {
+      stdio: ['ignore', 'ignore', 'pipe'],
+      env: { ...process.env, PGDATA: folder, POSTGRES_PASSWORD: 'secret' },
+    }),
+    port,
+    undefined,
+  );
 }
 
 async function started(child: ChildProcess, port: number, folder: string | undefined): Promise<Server> {
-  const ended = new Promise<void>((done) => { child.on('close', () => done()); });
+  const ended = new Promise<void>((done) => {
+    child.on('close', () => done());
+  });
   let log = '';
   await new Promise<void>((done, failed) => {
     child.stderr!.on('data', (text: Buffer) => {
@@ -63,9 +81,12 @@ async function started(child: ChildProcess, port: number, folder: string | undef
     });
     child.on('close', () => failed(new Error(log)));
   });
-  return { port, stop: async (signal = 'SIGINT') => {
-    child.kill(signal);
-    await ended;
-    if (folder !== undefined) rmSync(folder, { recursive: true });
-  } };
+  return {
+    port,
+    stop: async (signal = 'SIGINT') => {
+      child.kill(signal);
+      await ended;
+      if (folder !== undefined) rmSync(folder, { recursive: true });
+    },
+  };
 }

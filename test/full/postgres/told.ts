@@ -2,7 +2,7 @@
 
 import { converse } from './conversations.js';
 
-const [,, host = 'localhost'] = process.argv;
+const [, , host = 'localhost'] = process.argv;
 void converse({ host, port: 5432, user: 'postgres', password: 'secret', database: 'postgres' }).then((answers) => {
   process.stdout.write(`${JSON.stringify(answers)}\n`);
   process.exit();

@@ -2,17 +2,22 @@
 
 import { Client, Pool } from 'pg';
 
-const [,, host = 'localhost'] = process.argv;
+const [, , host = 'localhost'] = process.argv;
 const config = { host, user: 'postgres', password: 'secret', database: 'postgres' };
 /** A transaction that has written keeps the session. */
 const WRITING = 'begin; update counter set n = 2';
-const asleep = (ms: number): Promise<void> => new Promise((done) => { setTimeout(done, ms); });
+const asleep = (ms: number): Promise<void> =>
+  new Promise((done) => {
+    setTimeout(done, ms);
+  });
 
 /** The answer or the refusal, and after how many seconds it came. */
 async function timed(action: Promise<{ rows: unknown[] }>): Promise<unknown[]> {
   const from = Date.now();
-  const answer = await action.then(({ rows }) => rows, ({ code, message, detail }: Record<string, unknown>) =>
-    [code, message, detail]);
+  const answer = await action.then(
+    ({ rows }) => rows,
+    ({ code, message, detail }: Record<string, unknown>) => [code, message, detail],
+  );
   return [Math.round((Date.now() - from) / 1000), ...answer];
 }
 
@@ -33,8 +38,9 @@ async function main(): Promise<void> {
   answers.waitsInTransaction = await timed(second.query('select pg_advisory_lock(1)'));
   await second.query('rollback');
   await second.query('create table done (n int)');
-  answers.waitsAfterCommit = await timed(second.query(
-    'do $$ begin insert into done values (1); commit; perform pg_advisory_lock(1); end $$'));
+  answers.waitsAfterCommit = await timed(
+    second.query('do $$ begin insert into done values (1); commit; perform pg_advisory_lock(1); end $$'),
+  );
   answers.doneOnce = await timed(second.query('select n from done'));
   second.release();
   first.release();

@@ -16,11 +16,7 @@ export async function drillFolder(
   runner: Partial<Parameters<typeof drillProject>[2]> = {},
 ) {
   const lines: string[] = [];
-  const context = {
-    paths: pathsOf(ROOT, env),
-    notice: () => {},
-    progress: (line: string) => lines.push(line),
-  };
+  const context = { paths: pathsOf(ROOT, env), notice: () => {}, progress: (line: string) => lines.push(line) };
   const { report, facts, profile } = await drillProject(
     context,
     { ...SETTINGS, file: join(path, 'netreel.yaml'), ...request },

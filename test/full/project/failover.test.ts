@@ -14,8 +14,7 @@ const FOLLOW = '--replicaof db2 6379';
 const projectOf = (services: object) =>
   new ProjectFolder(top, {
     'compose.yaml': JSON.stringify({ services }),
-    'redis.conf':
-      '# requirepass old\nrequirepass sesame\nmasterauth sesame\nappendonly yes\nappendfsync always\n',
+    'redis.conf': '# requirepass old\nrequirepass sesame\nmasterauth sesame\nappendonly yes\nappendfsync always\n',
   });
 const redis = (options = '', more = {}) => ({
   image: 'redis:7',
@@ -62,9 +61,7 @@ it(
   'takes the replicas of one service for members, and no pause for an outage',
   async () => {
     const folder = projectOf({ db2: redis(), copy: redis(FOLLOW, { deploy: { replicas: 2 } }) });
-    expect((await folder.netreel('init --images simulated')).stdout).toContain(
-      'db2, copy.1, copy.2 are the group',
-    );
+    expect((await folder.netreel('init --images simulated')).stdout).toContain('db2, copy.1, copy.2 are the group');
     const { cells } = await drillFolder(folder, { services: ['redis'], faults: ['lost', 'idle'] });
     expect(cells.slice(1, 3)).toMatchObject([
       { fault: 'idle', state: 'unaffected', groups: [{ noWritesNs: 0 }] },
@@ -78,9 +75,7 @@ it(
   'says why a group gets no writes',
   async () => {
     const folder = projectOf({ db1: redis(FOLLOW), db2: redis('--min-replicas-to-write 2') });
-    expect((await folder.netreel('init --images simulated')).stdout).toMatch(
-      /failover is not tested: .*NOREPLICAS/,
-    );
+    expect((await folder.netreel('init --images simulated')).stdout).toMatch(/failover is not tested: .*NOREPLICAS/);
     expect(folder.read('netreel.yaml')).not.toContain('group:');
   },
   TIME_MS,
@@ -94,24 +89,14 @@ it(
     const cluster = `--cluster_name c --cluster nats://0.0.0.0:6222 --routes ${routes}`;
     const folder = projectOf(
       Object.fromEntries(
-        names.map((name) => [
-          name,
-          { image: 'test/nats', command: `-js -n ${name} --auth sesame ${cluster}` },
-        ]),
+        names.map((name) => [name, { image: 'test/nats', command: `-js -n ${name} --auth sesame ${cluster}` }]),
       ),
     );
-    folder.env['NETREEL_IMAGE_STORE'] = process.env['NETREEL_IMAGE_STORE'] =
-      await testImageStore('nats');
+    folder.env['NETREEL_IMAGE_STORE'] = process.env['NETREEL_IMAGE_STORE'] = await testImageStore('nats');
     await folder.netreel('init');
-    const { cells, findings } = await drillFolder(folder, {
-      faults: ['lost'],
-      lastingNs: 10 * SECOND,
-    });
+    const { cells, findings } = await drillFolder(folder, { faults: ['lost'], lastingNs: 10 * SECOND });
     expect(findings).toEqual([]);
-    expect(cells.map(({ groups }) => groups![0])).toMatchObject([
-      { hasFailedOver: true, lost: 0 },
-      { noWritesNs: 0 },
-    ]);
+    expect(cells.map(({ groups }) => groups![0])).toMatchObject([{ hasFailedOver: true, lost: 0 }, { noWritesNs: 0 }]);
     expect(cells[0]!.groups![0]!.noWritesNs).toBeGreaterThan(3 * SECOND);
   },
   TIME_MS,
@@ -123,9 +108,7 @@ it(
     const inode = '$(ls -l /proc/$!/fd | grep -o "socket:.*" | tr -dc 0-9)';
     const line = `nc -l -p 4444 & sleep 1; grep " 0A .* ${inode} 1 " /proc/net/tcp /proc/net/tcp6`;
     const steps = [{ host1: `docker run test/busybox sh -c '${line}'` }];
-    const folder = new ProjectFolder(top, {
-      'run.yaml': JSON.stringify({ hosts: 1, images: 'real', steps }),
-    });
+    const folder = new ProjectFolder(top, { 'run.yaml': JSON.stringify({ hosts: 1, images: 'real', steps }) });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox');
     expect(await folder.netreel('run run.yaml')).toMatchObject({ status: 0 });
   },

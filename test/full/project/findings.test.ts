@@ -17,8 +17,11 @@ steps: [{ workload: { name: web, from: router, to: "http://host1:8080/", rate: 2
 const KEYS = 'start-times: {}\ndrill: { idle: 1m }';
 
 function projectOf({ services, files }: { services?: object; files?: object }, keys = KEYS) {
-  return new ProjectFolder(top,
-    { 'compose.yaml': JSON.stringify({ services }, null, 1), ...files, 'netreel.yaml': SCENARIO + keys });
+  return new ProjectFolder(top, {
+    'compose.yaml': JSON.stringify({ services }, null, 1),
+    ...files,
+    'netreel.yaml': SCENARIO + keys,
+  });
 }
 
 /** The failing project of a rule, with these services merged into it. */
@@ -63,17 +66,29 @@ describe('a whole drill', () => {
 
   it('is its own baseline', async () => {
     folder.write({ 'saved.json': JSON.stringify(report) });
-    const again = await drill(folder,
-      { baseline: join(folder.path, 'saved.json'), services: ['api'], faults: ['redeploy', 'power-loss'] });
+    const again = await drill(folder, {
+      baseline: join(folder.path, 'saved.json'),
+      services: ['api'],
+      faults: ['redeploy', 'power-loss'],
+    });
     expect(again).toMatchObject({ verdict: 'held', changes: [] });
   });
 });
 
 test('a shell that keeps the stop signal from its server gets an exec', async () => {
-  const web = { image: 'node:22', ports: ['8080:80'], volumes: ['./app.js:/app.js'],
-    command: ['sh', '-c', 'trap "echo $$HOME" EXIT; node /app.js'] };
-  const folder = projectOf({ services: { web }, files: { 'app.js': `process.on('SIGTERM', () => server.close());
-    const server = require('http').createServer((_, out) => out.end()).listen(80);` } });
+  const web = {
+    image: 'node:22',
+    ports: ['8080:80'],
+    volumes: ['./app.js:/app.js'],
+    command: ['sh', '-c', 'trap "echo $$HOME" EXIT; node /app.js'],
+  };
+  const folder = projectOf({
+    services: { web },
+    files: {
+      'app.js': `process.on('SIGTERM', () => server.close());
+    const server = require('http').createServer((_, out) => out.end()).listen(80);`,
+    },
+  });
   const { findings, overrideFile } = await drill(folder, { faults: ['redeploy'] });
   expect(findings).toMatchObject([{ evidence: [expect.stringContaining('is a shell')], trial: { helps: true } }]);
   expect(folder.read(resolve(overrideFile!))).toContain('trap "echo $$HOME" EXIT; exec node /app.js');
@@ -89,8 +104,13 @@ test('cells that continue a copy of the set-up equal those that run from the sta
 test('on-failure survives a power loss, and not an orderly restart of Docker', async () => {
   const folder = projectOf({ services: { web: { image: 'nginx', restart: 'on-failure', ports: ['8080:80'] } } });
   const { findings } = await drill(folder, { faults: ['restarts', 'power-loss'] });
-  expect(findings).toMatchObject([{ title: expect.stringContaining('on-failure ignores an exit with status 0'),
-    cells: [{ service: 'host1', fault: 'restarts' }], trial: { passed: 1 } }]);
+  expect(findings).toMatchObject([
+    {
+      title: expect.stringContaining('on-failure ignores an exit with status 0'),
+      cells: [{ service: 'host1', fault: 'restarts' }],
+      trial: { passed: 1 },
+    },
+  ]);
 });
 
 test('a sidecar survives a boot, and a redeploy of the owner of its network', async () => {
@@ -101,13 +121,18 @@ test('a sidecar survives a boot, and a redeploy of the owner of its network', as
 test('a remedy names what it uncovers', async () => {
   const folder = projectOf(example('leftover-file', { web: { restart: 'no' } }));
   const { findings } = await drill(folder, { faults: ['kill'] });
-  expect(findings).toMatchObject([{ rule: 'no-restart-policy',
-    trial: { helps: true, passed: 0, uncovered: [{ rule: 'leftover-file' }] } }]);
+  expect(findings).toMatchObject([
+    { rule: 'no-restart-policy', trial: { helps: true, passed: 0, uncovered: [{ rule: 'leftover-file' }] } },
+  ]);
 });
 
 test('a failure that no rule knows has evidence and no remedy', async () => {
-  const command = ['sh', '-c', 'echo hi > /index.html; httpd; while date > /now; do sleep 1; done; killall httpd; '
-    + 'echo error: giving up; sleep 1d'];
+  const command = [
+    'sh',
+    '-c',
+    'echo hi > /index.html; httpd; while date > /now; do sleep 1; done; killall httpd; '
+      + 'echo error: giving up; sleep 1d',
+  ];
   const services = { web: { image: 'busybox', ports: ['8080:80'], command } };
   const { findings } = await drill(projectOf({ services }), { faults: ['disk'] });
   expect(findings).toMatchObject([{ rule: 'unexplained', location: undefined }]);
@@ -118,7 +143,10 @@ test('a failure that no rule knows has evidence and no remedy', async () => {
 test('failing DNS meets a client that keeps its connection', async () => {
   const files = exampleOf('stale-connections').mended;
   const { cells } = await drill(projectOf({ files }), { faults: ['dns'] });
-  expect(cells).toMatchObject([{ service: 'db', isNeedless: true }, { state: 'recovered', doubts: [] }]);
+  expect(cells).toMatchObject([
+    { service: 'db', isNeedless: true },
+    { state: 'recovered', doubts: [] },
+  ]);
 });
 
 test('a client that fails over is no dead consumer', async () => {
@@ -130,8 +158,9 @@ test('a client that fails over is no dead consumer', async () => {
 test('a scenario without the key keeps its columns and results, and is told of the rest', async () => {
   const folder = projectOf(example('dead-consumer'), '');
   const { rows, cells, verdict, lines } = await drill(folder, { services: ['db'] });
-  expect(rows).toEqual([{ name: 'db', kind: 'service',
-    faults: ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'] }]);
+  expect(rows).toEqual([
+    { name: 'db', kind: 'service', faults: ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'] },
+  ]);
   expect([verdict, cells.filter(({ variants }) => variants)]).toEqual(['held', []]);
   expect(lines).toEqual([expect.stringContaining('preset: full')]);
 });
@@ -143,8 +172,11 @@ test('a restart_policy that replaces restart is mended itself', async () => {
 });
 
 describe('drill.accept', () => {
-  const accept = (...services: string[]) => `defaults: 2\ndrill: ${JSON.stringify({ faults: ['power-loss'],
-    accept: services.map((service) => ({ rule: 'no-restart-policy', service, reason: 'started by hand' })) })}`;
+  const accept = (...services: string[]) =>
+    `defaults: 2\ndrill: ${JSON.stringify({
+      faults: ['power-loss'],
+      accept: services.map((service) => ({ rule: 'no-restart-policy', service, reason: 'started by hand' })),
+    })}`;
 
   it('keeps a finding in every report, fails nothing, and names an entry without effect', async () => {
     const folder = projectOf(example('no-restart-policy'), accept('web', 'wbe'));
@@ -159,8 +191,10 @@ describe('drill.accept', () => {
 
   it('goes on to the variants in which another service fails', async () => {
     const folder = projectOf(example('start-race', { tool: { image: 'nginx' } }), accept('tool'));
-    expect(await drill(folder)).toMatchObject({ verdict: 'failed',
-      findings: [{ rule: 'start-race' }, { service: 'tool', accepted: 'started by hand' }] });
+    expect(await drill(folder)).toMatchObject({
+      verdict: 'failed',
+      findings: [{ rule: 'start-race' }, { service: 'tool', accepted: 'started by hand' }],
+    });
   });
 
   it.each([
@@ -174,8 +208,9 @@ describe('drill.accept', () => {
 
 test('explain prints the page of a rule, and lists the rules', async () => {
   const folder = projectOf({});
-  expect((await folder.netreel('explain restart-limit')).stdout)
-    .toMatch(/^restart-limit\n[^]*^ {4}\+ +restart: unless-stopped$/m);
+  expect((await folder.netreel('explain restart-limit')).stdout).toMatch(
+    /^restart-limit\n[^]*^ {4}\+ +restart: unless-stopped$/m,
+  );
   expect((await folder.netreel('explain')).stdout).toMatch(/^crash-loop +A service fails/m);
   expect(await folder.netreel('explain ../drill')).toMatchObject({ status: 2, stdout: '' });
 });

@@ -29,8 +29,9 @@ export class ProjectFolder {
 
   run(program: string, words: readonly string[]): Promise<{ status: unknown; stdout: string; stderr: string }> {
     return new Promise((done) => {
-      execFile(program, words, { cwd: this.path, env: this.env, maxBuffer: 2 ** 26 },
-        (error, stdout, stderr) => done({ status: error === null ? 0 : error.code, stdout, stderr }));
+      execFile(program, words, { cwd: this.path, env: this.env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+        done({ status: error === null ? 0 : error.code, stdout, stderr }),
+      );
     });
   }
 

@@ -24,11 +24,15 @@ const web = (start: string, answer = '', more = {}) => ({
   restart: 'always',
   init: true,
   ports: ['8080:80'],
-  command: ['node', '-e', `const get = (url) => fetch(url).then((each) => each.text()); ${start};
+  command: [
+    'node',
+    '-e',
+    `const get = (url) => fetch(url).then((each) => each.text()); ${start};
     http.createServer(async (_, out) => {
       try { ${answer}; } catch { out.statusCode = 500; }
       out.end();
-    }).listen(80);`],
+    }).listen(80);`,
+  ],
   ...more,
 });
 
@@ -73,8 +77,10 @@ test('an outside service that no start calls stays untested', async () => {
 });
 
 test('a cache service comes back empty while an outside service hangs', async () => {
-  const cache = web('let kept', "if (_.url === '/set') kept = true; if (kept) out.write('1')",
-    { ports: [], volumes: ['/data'] });
+  const cache = web('let kept', "if (_.url === '/set') kept = true; if (kept) out.write('1')", {
+    ports: [],
+    volumes: ['/data'],
+  });
   const answer = `if (!await get('http://cache/')) {
     await fetch('https://api.test/', { signal: AbortSignal.timeout(5000) }); await get('http://cache/set'); }`;
   const services = { cache, web: web('', answer, { depends_on: ['cache'] }) };
@@ -94,21 +100,32 @@ test('a long stop outlasts a limit on retries', async () => {
 test("Docker's back-off after a long stop fails no cell, and does not show in it", async () => {
   const command = ['sh', '-c', 'echo > index.html; httpd; while wget -qO /dev/null api; do sleep 1; done; exit 1'];
   const client = { image: 'busybox', restart: 'always', ports: ['8080:80'], depends_on: ['api'], command };
-  const { cells: [cell], findings } = await drill({ services: { api, web: client } }, ['api'], 'kill');
+  const {
+    cells: [cell],
+    findings,
+  } = await drill({ services: { api, web: client } }, ['api'], 'kill');
   expect(findings).toEqual([]);
   expect(cell!.variants!.find(({ name }) => name === 'stopped')!.recoveryNs).toBeGreaterThan(20e9);
   expect(cell!.recoveryNs).toBeLessThan(5e9);
 });
 
-const saving = (...files: string[]) => files.map((file) =>
-  `fs.mkdirSync(path.dirname('${file}'), { recursive: true });
-  { const fd = fs.openSync('${file}', 'a'); fs.writeSync(fd, 'x'); fs.fsyncSync(fd); fs.closeSync(fd); }`).join('');
+const saving = (...files: string[]) =>
+  files
+    .map(
+      (file) =>
+        `fs.mkdirSync(path.dirname('${file}'), { recursive: true });
+  { const fd = fs.openSync('${file}', 'a'); fs.writeSync(fd, 'x'); fs.fsyncSync(fd); fs.closeSync(fd); }`,
+    )
+    .join('');
 
 test('down and up is one run, and fails only the row that loses its data', async () => {
   const db = web('', saving('/data/rows'), { ports: [], volumes: ['/data'] });
   const services = { db, web: web('', "await get('http://db/')") };
   const { cells, findings, folder } = await drill({ services }, ['db', 'web'], 'redeploy');
-  expect(cells).toMatchObject([{ service: 'db', lostFolder: '/data' }, { service: 'web', failedChecks: [] }]);
+  expect(cells).toMatchObject([
+    { service: 'db', lostFolder: '/data' },
+    { service: 'web', failedChecks: [] },
+  ]);
   expect(cells[1]!.notes).toContain('the variant down-up fails because of db');
   expect(folder.read(resolve(cells[0]!.file!))).toContain('docker compose down');
   expect(findings).toMatchObject([
@@ -144,8 +161,11 @@ test.each([
 });
 
 test('a remedy that did not help is not advised', async () => {
-  const command = ['sh', '-c', 'if [ -f /mark ]; then echo "error: /run/a.pid exists"; '
-    + 'else touch /mark index.html; httpd; fi; sleep 1d'];
+  const command = [
+    'sh',
+    '-c',
+    'if [ -f /mark ]; then echo "error: /run/a.pid exists"; ' + 'else touch /mark index.html; httpd; fi; sleep 1d',
+  ];
   const services = { web: { image: 'busybox', restart: 'always', ports: ['8080:80'], command } };
   const { findings } = await drill({ services }, ['web'], 'kill');
   expect(findings).toMatchObject([

@@ -35,18 +35,16 @@ function shop(habits: string, keys = {}) {
     'app/shop.cjs': readFileSync(join(__dirname, 'harm/shop.cjs'), 'utf8'),
     'compose.yaml': JSON.stringify({ services, volumes: { data: {} } }),
     'netreel.yaml': JSON.stringify({
-      defaults: 3,
-      hosts: 1,
-      engine: 28,
-      images: 'any',
-      compose: '.',
+      'defaults': 3,
+      'hosts': 1,
+      'engine': 28,
+      'images': 'any',
+      'compose': '.',
       // A drill has ext4 all the same.
       'ext4-journal': false,
-      drill: { redelivery: '4m' },
-      ...(habits.includes('mail') && {
-        outside: { 'mail.test': { answers: { 'POST /send': {} } } },
-      }),
-      steps: [{ wait: '1s' }, { workload }],
+      'drill': { redelivery: '4m' },
+      ...(habits.includes('mail') && { outside: { 'mail.test': { answers: { 'POST /send': {} } } } }),
+      'steps': [{ wait: '1s' }, { workload }],
     }),
   });
 }
@@ -57,12 +55,7 @@ function drill(folder: ProjectFolder, cell: string) {
 }
 
 test.each([
-  [
-    'memory paging own-pages',
-    'store kill',
-    'failure lost-write store',
-    /\/items\/\* lacks it.*only in memory/,
-  ],
+  ['memory paging own-pages', 'store kill', 'failure lost-write store', /\/items\/\* lacks it.*only in memory/],
   ['rewrite', 'store kill', 'failure lost-write store', /has emptied items.*each write truncates/],
   ['rewrite copies', 'store kill', 'failure lost-write store', /has emptied items/],
   ['lock copies', 'store kill', 'failure interrupted-write store', /left .data.items.lock behind/],
@@ -70,39 +63,17 @@ test.each([
   ['background-sync', 'host1 power-loss', 'failure lost-write store', /while store syncs items/],
   ['no-folder-sync', 'host1 power-loss', 'failure lost-write store', /items, but not the folder/],
   ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
-  [
-    'no-sync no-volume',
-    'store redeploy',
-    'failure lost-write store',
-    /volume at \/var\/lib\/shop.*"helps":true/,
-  ],
+  ['no-sync no-volume', 'store redeploy', 'failure lost-write store', /volume at \/var\/lib\/shop.*"helps":true/],
   ['swallow', 'store partition', 'failure lost-job web', /reports a success although/],
-  [
-    'retry',
-    'store partition',
-    'failure duplicate-write web',
-    /its answer is lost.*shows it 2 times/,
-  ],
+  ['retry', 'store partition', 'failure duplicate-write web', /its answer is lost.*shows it 2 times/],
   ['jobs', 'worker kill', 'failure lost-job worker', /has .status taken for done/],
-  [
-    'jobs mail redeliver',
-    'worker kill',
-    'failure duplicate-write worker',
-    /POST \/send was carried out, .*came again/,
-  ],
-  [
-    'jobs mail key give-up',
-    'store freeze',
-    'failure lost-job worker',
-    /gives up its jobs for good/,
-  ],
+  ['jobs mail redeliver', 'worker kill', 'failure duplicate-write worker', /POST \/send was carried out, .*came again/],
+  ['jobs mail key give-up', 'store freeze', 'failure lost-job worker', /gives up its jobs for good/],
   ['append', 'web kill', 'failure crash-loop web', /write \/etc\/shop.conf anew/],
   ['first-start', 'web kill', 'warning lasting-change web', /no longer runs tail.*no scheduler/],
 ])('a shop with %s is harmed by %s', async (habits, cell, finding, words) => {
   const { findings } = await drill(shop(habits), cell);
-  expect(findings.map(({ severity, rule, service }) => `${severity} ${rule} ${service}`)).toEqual([
-    finding,
-  ]);
+  expect(findings.map(({ severity, rule, service }) => `${severity} ${rule} ${service}`)).toEqual([finding]);
   const { action, title, evidence, remedy, trial } = findings[0]!;
   expect(JSON.stringify([action, title, evidence, remedy, trial])).toMatch(words);
 });
@@ -204,7 +175,5 @@ test('the loss of a checked workload gets its cause and a remedy', async () => {
     }),
   });
   const { findings } = await drill(folder, 'redis kill');
-  expect(findings).toMatchObject([
-    { rule: 'lost-write', service: 'redis', trial: { helps: true } },
-  ]);
+  expect(findings).toMatchObject([{ rule: 'lost-write', service: 'redis', trial: { helps: true } }]);
 });

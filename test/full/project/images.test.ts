@@ -11,8 +11,10 @@ withRealImages('a project whose images cannot be had', () => {
   let folder: ProjectFolder;
   let printed: string;
   beforeAll(async () => {
-    folder = new ProjectFolder(top, { 'Dockerfile': 'ARG V=1.23\nFROM golang:$V\nRUN go build\nCMD ["/api"]',
-      'compose.yaml': `services: { ${WEB}, api: { build: . }, tool: { image: alpine, command: sleep 999 } }` });
+    folder = new ProjectFolder(top, {
+      'Dockerfile': 'ARG V=1.23\nFROM golang:$V\nRUN go build\nCMD ["/api"]',
+      'compose.yaml': `services: { ${WEB}, api: { build: . }, tool: { image: alpine, command: sleep 999 } }`,
+    });
     printed = (await folder.netreel('init')).stdout;
   });
 
@@ -31,8 +33,14 @@ withRealImages('a project whose images cannot be had', () => {
   it('is drilled on imitations by the command that init offers', async () => {
     const [offer] = /drill --images.*/.exec(printed)!;
     const { stdout } = await folder.netreel(`${offer} --service web --fault freeze --json`);
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'held', images: [{ service: 'api', kind: 'stand-in' },
-      { service: 'tool', kind: 'imitation' }, { service: 'web', kind: 'imitation' }] });
+    expect(JSON.parse(stdout)).toMatchObject({
+      verdict: 'held',
+      images: [
+        { service: 'api', kind: 'stand-in' },
+        { service: 'tool', kind: 'imitation' },
+        { service: 'web', kind: 'imitation' },
+      ],
+    });
   });
 });
 
@@ -41,23 +49,31 @@ test.each([
   ['exited', '{ image: busybox, command: "false" }'],
   ['unhealthy', '{ image: nginx, healthcheck: { test: "false", interval: 1s } }'],
 ])('a deployment that fails has the kind %s and its container', async (kind, service) => {
-  const folder = new ProjectFolder(top, { 'netreel.yaml': 'hosts: 2\ncompose: .',
-    'compose.yaml': `services: { web: { image: nginx, depends_on: [db] }, db: ${service} }` });
+  const folder = new ProjectFolder(top, {
+    'netreel.yaml': 'hosts: 2\ncompose: .',
+    'compose.yaml': `services: { web: { image: nginx, depends_on: [db] }, db: ${service} }`,
+  });
   const { checks } = JSON.parse((await folder.netreel('run netreel.yaml --json')).stdout.trim().split('\n').at(-1)!);
   expect(checks.find(({ held }: { held: boolean }) => !held)).toMatchObject({ kind, container: 'shop-db-1' });
 });
 
 test('a drill whose image the lab cannot build names the command that does', async () => {
-  const folder = new ProjectFolder(top, { 'Dockerfile': 'FROM busybox\nRUN false',
-    'compose.yaml': 'services: { api: { build: . } }', 'netreel.yaml': `hosts: 1\ncompose: .
-steps: [{ workload: { name: web, from: router, to: "http://host1/", for: 9s } }]` });
-  expect(await folder.netreel('drill --parallel 0'))
-    .toMatchObject({ status: 1, stderr: expect.stringContaining('docker compose build api') });
+  const folder = new ProjectFolder(top, {
+    'Dockerfile': 'FROM busybox\nRUN false',
+    'compose.yaml': 'services: { api: { build: . } }',
+    'netreel.yaml': `hosts: 1\ncompose: .
+steps: [{ workload: { name: web, from: router, to: "http://host1/", for: 9s } }]`,
+  });
+  expect(await folder.netreel('drill --parallel 0')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('docker compose build api'),
+  });
 });
 
 test('init keeps a project on one host, and publishes there what the router cannot reach', async () => {
-  const files = { 'compose.yaml':
-    'services: { web: { image: nginx, ports: ["127.0.0.1:80:80"] }, db: { image: redis } }' };
+  const files = {
+    'compose.yaml': 'services: { web: { image: nginx, ports: ["127.0.0.1:80:80"] }, db: { image: redis } }',
+  };
   const [one, spread] = [new ProjectFolder(top, files), new ProjectFolder(top, files)];
   expect((await one.netreel('init --images simulated')).stdout).toContain('http://host1:18001/');
   expect(one.read('netreel.yaml')).toMatch(/hosts: 1\n[^]*publish: \{ web: \[ "?18001:80/);
@@ -66,14 +82,22 @@ test('init keeps a project on one host, and publishes there what the router cann
 });
 
 test('the library has init and the drill', async () => {
-  const folder = new ProjectFolder(top, { 'compose.yaml': `services: { ${WEB} }`, 'test.mjs': `
+  const folder = new ProjectFolder(top, {
+    'compose.yaml': `services: { ${WEB} }`,
+    'test.mjs': `
     import { DrillFailed, drill, init } from ${JSON.stringify(join(ROOT, 'dist/library.mjs'))};
     const { services } = await init({ images: 'simulated' });
     const { verdict } = await drill('netreel.yaml', { faults: ['freeze'] });
     const error = await drill(undefined, { faults: ['kill'], parallel: 0 }).catch((thrown) => thrown);
     const refusal = await drill(undefined, { fault: 'kill' }).catch(({ message }) => message);
-    console.log(JSON.stringify([services, verdict, error instanceof DrillFailed, error.message, refusal]));` });
+    console.log(JSON.stringify([services, verdict, error instanceof DrillFailed, error.message, refusal]));`,
+  });
   const { stdout } = await folder.run(process.execPath, ['test.mjs']);
-  expect(JSON.parse(stdout)).toMatchObject([[{ name: 'web', kind: 'imitation', urls: ['http://host1:8080/'] }],
-    'held', true, expect.stringContaining('web stays down'), 'fault: there is no such option']);
+  expect(JSON.parse(stdout)).toMatchObject([
+    [{ name: 'web', kind: 'imitation', urls: ['http://host1:8080/'] }],
+    'held',
+    true,
+    expect.stringContaining('web stays down'),
+    'fault: there is no such option',
+  ]);
 });

@@ -130,9 +130,7 @@ describe('the cache', () => {
       'netreel.yaml': `${FILES['netreel.yaml']}drill: { remedies: false }`,
     });
     const drill = async () => {
-      const { stdout } = await folder.netreel(
-        'drill --service api --fault kill --profile --json --parallel 0',
-      );
+      const { stdout } = await folder.netreel('drill --service api --fault kill --profile --json --parallel 0');
       const { cells, profile } = JSON.parse(stdout);
       return { run: cells[0].run, parts: profile.map(({ part }) => part) };
     };
@@ -163,9 +161,7 @@ describe('a drill that ends early', () => {
       { services: ['api'], faults: ['kill'] },
       interruptedAfter(4),
     );
-    expect(findings).toMatchObject([
-      { rule: 'no-restart-policy', trial: { obstacle: 'interrupted' } },
-    ]);
+    expect(findings).toMatchObject([{ rule: 'no-restart-policy', trial: { obstacle: 'interrupted' } }]);
   });
 
   it('does not wait for a run when its time is up', async () => {
@@ -182,10 +178,7 @@ describe('a drill that ends early', () => {
   it('exits with 1 for lack of time, and says what is left', async () => {
     const folder = new ProjectFolder(top, FILES);
     const hurried = () => folder.netreel('drill --service web --fault freeze,delay --time 1ms');
-    expect(await hurried()).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining('nothing was tried'),
-    });
+    expect(await hurried()).toMatchObject({ status: 1, stderr: expect.stringContaining('nothing was tried') });
     await folder.netreel('drill --service web --fault freeze --parallel 0');
     const { status, stdout } = await hurried();
     expect(stdout).toMatch(/Not tried: web \(delay\)[^]*out of time with 1 to go/);

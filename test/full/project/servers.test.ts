@@ -21,17 +21,11 @@ const redis = (port: number, command: string) => ({
 it(
   'checks writes where a server promises to keep them, and nowhere else',
   async () => {
-    const folder = projectOf({
-      db: redis(7001, DURABLE),
-      cache: redis(7002, '--requirepass sesame'),
-    });
+    const folder = projectOf({ db: redis(7001, DURABLE), cache: redis(7002, '--requirepass sesame') });
     const { stdout } = await folder.netreel('init --images simulated');
     expect(stdout.match(/\w+ may lose writes/g)).toEqual(['cache may lose writes']);
     expect(folder.read('netreel.yaml')).not.toContain('sesame');
-    const { cells } = await drillFolder(folder, {
-      services: ['host1'],
-      faults: ['power-loss', 'idle'],
-    });
+    const { cells } = await drillFolder(folder, { services: ['host1'], faults: ['power-loss', 'idle'] });
     expect(cells.map(({ state }) => state)).toEqual(['recovered', 'unaffected']);
     expect(Math.max(...cells[1]!.requests.map(({ sent }) => sent))).toBeLessThan(60);
     expect(Math.min(...cells[1]!.requests.map(({ sent }) => sent))).toBeGreaterThan(0);
@@ -54,10 +48,7 @@ it(
       healthcheck: { test, interval: '1s' },
       init: true,
     });
-    const real = (port: number, command: string) => ({
-      ...redis(port, command),
-      image: 'test/redis',
-    });
+    const real = (port: number, command: string) => ({ ...redis(port, command), image: 'test/redis' });
     const folder = projectOf(
       {
         copy: real(7001, '--replicaof main 6379'),
@@ -77,7 +68,7 @@ it(
     );
     folder.write({
       'key.txt': 'sesame\n',
-      Dockerfile: 'FROM test/busybox\nHEALTHCHECK --interval=1s CMD nc localhost 7 | grep ready\n',
+      'Dockerfile': 'FROM test/busybox\nHEALTHCHECK --interval=1s CMD nc localhost 7 | grep ready\n',
     });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox', 'redis', 'nats');
     const { stdout } = await folder.netreel('init');
@@ -102,12 +93,7 @@ it(
   async () => {
     const image = 'eclipse-mosquitto';
     const folder = projectOf({
-      broker: {
-        image,
-        restart: 'always',
-        ports: ['1883:1883'],
-        command: 'mosquitto -c /mosquitto-no-auth.conf',
-      },
+      broker: { image, restart: 'always', ports: ['1883:1883'], command: 'mosquitto -c /mosquitto-no-auth.conf' },
     });
     const { stdout } = await folder.netreel('init --images simulated');
     expect(stdout).toContain('broker may lose writes');
@@ -139,9 +125,7 @@ it(
         vhosts: [{ name: 'shop' }],
         users: [{ name: 'ann', password: 'sesame', tags: 'administrator' }],
         permissions: [{ user: 'ann', vhost: 'shop', configure: '.*', write: '.*', read: '.*' }],
-        policies: [
-          { name: 'short', vhost: 'shop', pattern: '.*', definition: { 'max-length': 5 } },
-        ],
+        policies: [{ name: 'short', vhost: 'shop', pattern: '.*', definition: { 'max-length': 5 } }],
       }),
     });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('rabbitmq');

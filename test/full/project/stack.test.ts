@@ -27,13 +27,16 @@ configs: { motd: { file: ./motd } }
 
 test('startLab forms a swarm, and deploys a stack with all that is external to it', async () => {
   const { path } = new ProjectFolder(top, { 'stack.yml': STACK, 'motd': 'hello\n' });
-  await using lab = await startLab({ hosts: 3,
+  await using lab = await startLab({
+    hosts: 3,
     swarm: { managers: ['host2'], labels: { host3: { 'tier': 'web', 'engine.labels.disk': 'ssd' } } },
-    stack: { files: path, environment: { WHO: 'a$b' }, secrets: { key: 'it\'s $(x)\n' } } });
-  expect(await lab.host('host1').run('curl -s http://host1:8080/')).toBe('it\'s $(x)\nhello\na$b\n');
+    stack: { files: path, environment: { WHO: 'a$b' }, secrets: { key: "it's $(x)\n" } },
+  });
+  expect(await lab.host('host1').run('curl -s http://host1:8080/')).toBe("it's $(x)\nhello\na$b\n");
   expect(lab.hostOf('web').name).toBe('host3');
-  expect(await lab.host('host2').run('docker node ls --format "{{.Hostname}} {{.ManagerStatus}}"'))
-    .toBe('host1 \nhost2 Leader\nhost3 \n');
+  expect(await lab.host('host2').run('docker node ls --format "{{.Hostname}} {{.ManagerStatus}}"')).toBe(
+    'host1 \nhost2 Leader\nhost3 \n',
+  );
 });
 
 test.each([
@@ -63,11 +66,14 @@ test.each([
 });
 
 test('the example has its findings, and a cell has one history over NATS and Redis', async () => {
-  const folder = new ProjectFolder(top, Object.fromEntries(['docker-stack.yml', 'server.mjs']
-    .map((name) => [name, textOf(`examples/stack/${name}`)])));
+  const folder = new ProjectFolder(
+    top,
+    Object.fromEntries(['docker-stack.yml', 'server.mjs'].map((name) => [name, textOf(`examples/stack/${name}`)])),
+  );
   await folder.netreel('init --images simulated');
-  const { cells, findings } = jsonOf(await folder.netreel('drill --fault kill,redeploy,lost --record none --json '
-    + '--html drill.html'));
+  const { cells, findings } = jsonOf(
+    await folder.netreel('drill --fault kill,redeploy,lost --record none --json ' + '--html drill.html'),
+  );
   expect(findings).toMatchObject([
     { rule: 'moved-from-volume', service: 'redis', trial: { uncovered: [{ rule: 'nowhere-to-go' }] } },
     { rule: 'traffic-before-ready', service: 'web' },
@@ -77,8 +83,10 @@ test('the example has its findings, and a cell has one history over NATS and Red
   const { state, file } = cells.find(({ service }: { service: string }) => service === 'web.1');
   expect(state).toBe('unaffected');
   const embedded = jsonOf(await folder.netreel(`run ${file} --mode embedded --json`));
-  expect(jsonOf(await folder.netreel(`run ${file} --mode processes --json`)))
-    .toMatchObject({ verdict: 'held', history: embedded.history });
+  expect(jsonOf(await folder.netreel(`run ${file} --mode processes --json`))).toMatchObject({
+    verdict: 'held',
+    history: embedded.history,
+  });
 });
 
 test('a rolling update of a healthy service loses none of many connections', async () => {
@@ -92,6 +100,7 @@ steps:
   - wait: 8s
   - host1: docker service update --force shop_web
 availability: { of: web }
-` });
+`,
+  });
   expect(jsonOf(await folder.netreel('run lab.yaml --mode embedded --json')).verdict).toBe('held');
 });

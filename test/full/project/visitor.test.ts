@@ -13,16 +13,9 @@ function project(services: object, options: string[] = []) {
   const cwd = mkdtempSync(join(top, 'project-'));
   const env = { ...process.env, NETREEL_HOME: join(cwd, 'home') };
   const netreel = (line: string, more: string[] = []) =>
-    spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' '), ...more], {
-      cwd,
-      env,
-      encoding: 'utf8',
-    });
+    spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' '), ...more], { cwd, env, encoding: 'utf8' });
   cpSync(join(__dirname, 'board'), join(cwd, 'app'), { recursive: true });
-  writeFileSync(
-    join(cwd, 'compose.yaml'),
-    JSON.stringify({ name: 'board', services, volumes: { data: {} } }),
-  );
+  writeFileSync(join(cwd, 'compose.yaml'), JSON.stringify({ name: 'board', services, volumes: { data: {} } }));
   const { stdout, stderr } = netreel('init --images simulated', options);
   const file = join(cwd, 'netreel.yaml');
   return { netreel, file, said: stderr + stdout, scenario: () => readFileSync(file, 'utf8') };
@@ -39,10 +32,7 @@ const board = (environment: object, ...options: string[]) =>
         volumes: ['./app:/app', 'data:/data'],
         environment,
       },
-      worker: {
-        image: 'busybox',
-        command: 'sh -c "while :; do wget -qO- web:81 || sleep 1; done"',
-      },
+      worker: { image: 'busybox', command: 'sh -c "while :; do wget -qO- web:81 || sleep 1; done"' },
       cache: { image: 'redis' },
     },
     options,
@@ -50,9 +40,7 @@ const board = (environment: object, ...options: string[]) =>
 
 test('it passes an installer and a login, and its write works again after a crash', () => {
   const { said, scenario, netreel } = board({ ALLOWED_HOSTS: 'board.test' });
-  expect(said).toMatch(
-    /web .* written +http:..board.test.*\nworker .* written\ncache .* not reached/,
-  );
+  expect(said).toMatch(/web .* written +http:..board.test.*\nworker .* written\ncache .* not reached/);
   expect(scenario()).toMatch(/- visit:[^]*POST \/install[^]*login:[^]*q: \$id[^]*ok: .*\$id/);
   expect(scenario()).not.toMatch(/Made-up|reset/);
   expect(netreel('verify last').status).toBe(0);
@@ -73,9 +61,7 @@ test('it writes to an API with the key of the environment, and chooses the same 
       .scenario()
       .replace(/^began.*/m, ''),
   );
-  expect(first).toMatch(
-    /x-key: \$VISITOR[^]*"title":"\$id","kind":"offer"[^]*GET \/v1\/notices\/\$/,
-  );
+  expect(first).toMatch(/x-key: \$VISITOR[^]*"title":"\$id","kind":"offer"[^]*GET \/v1\/notices\/\$/);
   expect(first).not.toContain(KEY);
   expect(second).toBe(first);
 });
@@ -84,13 +70,7 @@ test('it names the option that lets it in', () => {
   expect(board({ FRONT: 'api' }).said).toMatch(
     /GET \/v1\/notices \(status 401\) needs credentials.*--header[^]*It tests no write/,
   );
-  const { said, scenario } = board(
-    { FRONT: 'api' },
-    '--header',
-    `X-Key: ${KEY}`,
-    '--openapi',
-    'app/openapi.yaml',
-  );
+  const { said, scenario } = board({ FRONT: 'api' }, '--header', `X-Key: ${KEY}`, '--openapi', 'app/openapi.yaml');
   expect(said).toMatch(/worker .* written/);
   expect(said + scenario()).not.toContain(KEY);
 });

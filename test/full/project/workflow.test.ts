@@ -30,8 +30,11 @@ test.each([
 });
 
 test.each(['file:../netreel.tgz', 'file:ignored.tgz'])('takes a copy where a runner lacks %s', async (specifier) => {
-  const folder = await repository({ 'package-lock.json': '{ "packages": { "node_modules/netreel": {} } }',
-    'package.json': dependingOn(specifier), '.gitignore': '*.tgz' });
+  const folder = await repository({
+    'package-lock.json': '{ "packages": { "node_modules/netreel": {} } }',
+    'package.json': dependingOn(specifier),
+    '.gitignore': '*.tgz',
+  });
   expect((await folder.netreel('init --no-trial --ci github')).stdout).toContain('git add --force .github/netreel.tgz');
   expect(folder.read(WORKFLOW)).not.toMatch(/npx|npm ci/);
 });
@@ -40,8 +43,12 @@ describe('a project without package.json, whose scenario is there already', () =
   let folder: ProjectFolder;
   let printed: string;
   beforeAll(async () => {
-    folder = await repository({ '.gitignore': '.env', '.env': 'TAG=1', 'Dockerfile': 'FROM busybox\nCMD true',
-      'more.yaml': 'services: { job: { build: ., profiles: [app], environment: [TAG, SECRET] } }' });
+    folder = await repository({
+      '.gitignore': '.env',
+      '.env': 'TAG=1',
+      'Dockerfile': 'FROM busybox\nCMD true',
+      'more.yaml': 'services: { job: { build: ., profiles: [app], environment: [TAG, SECRET] } }',
+    });
     folder.env['SECRET'] = 'sesame';
     await folder.netreel('init compose.yaml more.yaml --profile app --images simulated --no-trial');
     printed = (await folder.netreel('init --ci github')).stdout;
@@ -83,17 +90,27 @@ describe('for GitLab', () => {
     const text = folder.read('.gitlab-ci.yml');
     expect(text).not.toContain('dind');
     const script = /script:\n((?: {4}- .*\n)+)/.exec(text)![1]!.replaceAll('    - ', '');
-    Object.assign(folder.env, { HOME: folder.path, CI_PROJECT_DIR: '.', CI_REGISTRY: 'registry.test',
-      CI_REGISTRY_USER: 'ann', CI_REGISTRY_PASSWORD: 'x'.repeat(99) });
-    expect((await folder.run('sh', ['-ec', `npm() { ls $3; }; netreel() { echo $*; }; ${script}`])).stdout)
-      .toBe('./.gitlab/netreel.tgz\ndrill --junit drill.xml --html drill.html\n');
-    expect(JSON.parse(folder.read('.docker/config.json')))
-      .toEqual({ auths: { 'registry.test': { auth: btoa(`ann:${'x'.repeat(99)}`) } } });
+    Object.assign(folder.env, {
+      HOME: folder.path,
+      CI_PROJECT_DIR: '.',
+      CI_REGISTRY: 'registry.test',
+      CI_REGISTRY_USER: 'ann',
+      CI_REGISTRY_PASSWORD: 'x'.repeat(99),
+    });
+    expect((await folder.run('sh', ['-ec', `npm() { ls $3; }; netreel() { echo $*; }; ${script}`])).stdout).toBe(
+      './.gitlab/netreel.tgz\ndrill --junit drill.xml --html drill.html\n',
+    );
+    expect(JSON.parse(folder.read('.docker/config.json'))).toEqual({
+      auths: { 'registry.test': { auth: btoa(`ann:${'x'.repeat(99)}`) } },
+    });
   });
 
   it('leaves an existing pipeline alone, and builds in Docker', async () => {
-    const folder = await repository({ '.gitlab-ci.yml': 'mine', 'Dockerfile': 'FROM nginx',
-      'compose.yaml': COMPOSE.replace('image: nginx', 'build: .') });
+    const folder = await repository({
+      '.gitlab-ci.yml': 'mine',
+      'Dockerfile': 'FROM nginx',
+      'compose.yaml': COMPOSE.replace('image: nginx', 'build: .'),
+    });
     expect((await folder.netreel('init --no-trial --ci gitlab')).stdout).toContain('local: .gitlab/netreel.yml');
     expect(folder.read('.gitlab-ci.yml')).toBe('mine');
     expect(folder.read('.gitlab/netreel.yml')).toMatch(/dind.*docker compose build.*netreel drill/s);

@@ -52,27 +52,37 @@ const line = (program: string, options = ''): string =>
   it('serves others by threads, asks them, and heeds signals', async () => {
     const host = lab.host('host1');
     await host.run(line('server.py', '-d --name web'));
-    expect(await host.run(line('client.py', '--rm'))).toBe([
-      ...[0, 1, 2].map((number) => `{"path": "/${number}", "text": "TEA ${number}", "from": "172.18.0.3"}`),
-      'all at once: True', 'ConnectionRefusedError', 'gaierror', ''].join('\n'));
+    expect(await host.run(line('client.py', '--rm'))).toBe(
+      [
+        ...[0, 1, 2].map((number) => `{"path": "/${number}", "text": "TEA ${number}", "from": "172.18.0.3"}`),
+        'all at once: True',
+        'ConnectionRefusedError',
+        'gaierror',
+        '',
+      ].join('\n'),
+    );
     await host.run('docker stop web');
     expect(await host.run('docker logs web')).toBe('ends by SIGTERM\n');
     expect(await host.run('docker inspect -f {{.State.ExitCode}} web')).toBe('3\n');
   });
 
   it('finds arguments, variables, input and files, and ends with a traceback', async () => {
-    const { exit, stdout, stderr } = await lab.host('host1').try(
-      `printf 'first\\nsecond third' | ${line('system.py a b', '-i -e COLOUR=red')}`);
-    expect(stdout).toBe('[\'a\', \'b\'] red 1 linux first [\'second\', \'third\']\ntwo []\n'
-      + 'TEA 3\nos.fork and multiprocessing cannot run in a simulated container\n');
+    const { exit, stdout, stderr } = await lab
+      .host('host1')
+      .try(`printf 'first\\nsecond third' | ${line('system.py a b', '-i -e COLOUR=red')}`);
+    expect(stdout).toBe(
+      "['a', 'b'] red 1 linux first ['second', 'third']\ntwo []\n"
+        + 'TEA 3\nos.fork and multiprocessing cannot run in a simulated container\n',
+    );
     expect(stderr).toMatch(/^drawn 0\.\d+ [0-9a-f]{8}\nTraceback \(most recent call last\):\n {2}File "\/programs\//);
     expect(stderr).toMatch(/\nKeyError: 'missing'\n$/);
     expect(exit).toBe(1);
   });
 
   it('imports the modules that need its build settings, and refuses ctypes as a Python without it does', async () => {
-    expect(await lab.host('host1').run(line('imports.py', '--rm')))
-      .toBe('3.14 /usr/share/zoneinfo\nModuleNotFoundError\n');
+    expect(await lab.host('host1').run(line('imports.py', '--rm'))).toBe(
+      '3.14 /usr/share/zoneinfo\nModuleNotFoundError\n',
+    );
   });
 
   it('waits in virtual time, and is ended alone when it never waits', async () => {

@@ -13,12 +13,15 @@ const runs: Record<string, { run: string; checks: { name: string; held: boolean 
 
 beforeAll(async () => {
   const file = join(home, 'db.yaml');
-  writeFileSync(file, `hosts: 1
+  writeFileSync(
+    file,
+    `hosts: 1
 steps:
   - { at: 1s, host1: docker run -d --name db -p 127.0.0.1:6379:6379 redis }
   - wait: 1s
   - unreachable: { from: neighbour, to: db }
-`);
+`,
+  );
   for (const engine of ['20.10', '28']) {
     runs[engine] = lastObject(await call('run', file, '--engine', engine, '--json'));
   }
@@ -34,8 +37,9 @@ it('lists open ports, and closed ones for a chosen target', async () => {
   const { stdout } = await call('reach');
   expect(stdout).toMatch(/^host1 +db +6379\/tcp +open +172.17.0.2:6379 /m);
   expect(stdout).toMatch(/: \d+ open, 2 closed; --all lists the closed ones too\n$/);
-  expect((await call('reach', 'last', '--to', 'db', '--port', '6379/tcp')).stdout)
-    .toMatch(/^neighbour +db +6379\/tcp +closed +172.17.0.2:6379 +host1: .*raw.* -j DROP/m);
+  expect((await call('reach', 'last', '--to', 'db', '--port', '6379/tcp')).stdout).toMatch(
+    /^neighbour +db +6379\/tcp +closed +172.17.0.2:6379 +host1: .*raw.* -j DROP/m,
+  );
 });
 
 it('answers for an earlier moment', async () => {
@@ -44,25 +48,31 @@ it('answers for an earlier moment', async () => {
 });
 
 it('compares two runs', async () => {
-  expect(await call('reach', runs['20.10']!.run, runs['28']!.run))
-    .toMatchObject({ status: 1, stdout: expect.stringMatching(/\nneighbour +db +6379\/tcp +open +closed .*\n✗ 1 of/) });
+  expect(await call('reach', runs['20.10']!.run, runs['28']!.run)).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/\nneighbour +db +6379\/tcp +open +closed .*\n✗ 1 of/),
+  });
   expect(await call('reach', 'last', 'last')).toMatchObject({ status: 0 });
 });
 
 it('refuses unknown names and ports', async () => {
-  expect(await call('reach', 'last', '--from', 'neighbor'))
-    .toMatchObject({ stderr: expect.stringMatching(/is called "neighbor".*neighbour/) });
+  expect(await call('reach', 'last', '--from', 'neighbor')).toMatchObject({
+    stderr: expect.stringMatching(/is called "neighbor".*neighbour/),
+  });
   expect(await call('reach', 'last', '--port', 'http')).toMatchObject({ status: 2 });
 });
 
 it('the console answers with the same matrix', async () => {
   const { run, ...matrix } = lastObject<ReachMatrix & { run: string }>(await call('reach', '--json'));
-  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
+    env: { ...process.env, NETREEL_HOME: home },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   try {
     const { origin, hash } = new URL(String(await once(server.stdout, 'data')).trim());
-    const response = await fetch(`${origin}/api/runs/${run}/reach?at=${matrix.at}`,
-      { headers: { 'x-netreel-token': hash.slice(1) } });
+    const response = await fetch(`${origin}/api/runs/${run}/reach?at=${matrix.at}`, {
+      headers: { 'x-netreel-token': hash.slice(1) },
+    });
     expect(await response.json()).toEqual(matrix);
   } finally {
     server.kill();

@@ -9,7 +9,9 @@ import { ScenarioOperator, World } from '@netreel/world';
 function survey(text: string, filter: ReachFilter = {}): ReachMatrix {
   const scenario = readScenario('reach.yaml', text);
   const maker = new NodeMaker();
-  maker.onFailure = ({ error }) => { throw error; };
+  maker.onFailure = ({ error }) => {
+    throw error;
+  };
   const world = new World(scenario.lab, { become: (machine) => maker.become(machine) });
   const operator = new ScenarioOperator(scenario);
   world.run(operator);
@@ -20,7 +22,9 @@ function survey(text: string, filter: ReachFilter = {}): ReachMatrix {
 const cellsAt = ({ cells }: ReachMatrix, port: string) =>
   cells.filter((cell) => `${cell.to} ${portLabel(cell)}` === port);
 const sendersOf = (matrix: ReachMatrix, port: string, state = 'open') =>
-  cellsAt(matrix, port).filter((cell) => cell.state === state).map(({ from }) => from);
+  cellsAt(matrix, port)
+    .filter((cell) => cell.state === state)
+    .map(({ from }) => from);
 const probeOf = (matrix: ReachMatrix, from: string, port: string) =>
   cellsAt(matrix, port).find((cell) => cell.from === from)?.probes[0];
 
@@ -43,8 +47,10 @@ describe('bridges', () => {
 
   it('a published port is open to all, through the rules that translate and accept it', () => {
     expect(sendersOf(matrix, 'web 80/tcp')).toEqual(['api', 'db', 'other', 'host1', 'host2', 'neighbour', 'outside']);
-    expect(probeOf(matrix, 'outside', 'web 80/tcp'))
-      .toMatchObject({ address: '192.168.65.11:8080', decidedBy: expect.stringMatching(/-j DNAT.*-j ACCEPT/) });
+    expect(probeOf(matrix, 'outside', 'web 80/tcp')).toMatchObject({
+      address: '192.168.65.11:8080',
+      decidedBy: expect.stringMatching(/-j DNAT.*-j ACCEPT/),
+    });
   });
 
   it('a port on 127.0.0.1 is open to its network, its host and a neighbour with a route', () => {
@@ -54,13 +60,16 @@ describe('bridges', () => {
   });
 
   it('the neighbour reaches the proxy of a published port at the link-local address of its host', () => {
-    expect(probeOf(matrix, 'neighbour', 'web 80/tcp6'))
-      .toMatchObject({ state: 'open', address: expect.stringMatching(/^\[fe80::.*\]:8080$/) });
+    expect(probeOf(matrix, 'neighbour', 'web 80/tcp6')).toMatchObject({
+      state: 'open',
+      address: expect.stringMatching(/^\[fe80::.*\]:8080$/),
+    });
   });
 
   it('engine 28 closes the direct route, and nothing else', () => {
-    expect(reachChanges(matrix, survey(shop('28'))).map(({ cell, after }) => [cell.from, cell.to, after]))
-      .toEqual([['neighbour', 'db', 'closed']]);
+    expect(reachChanges(matrix, survey(shop('28'))).map(({ cell, after }) => [cell.from, cell.to, after])).toEqual([
+      ['neighbour', 'db', 'closed'],
+    ]);
   });
 });
 
@@ -85,11 +94,14 @@ steps:
   - wait: 1s
 `);
   expect(sendersOf(matrix, 'host2/web 80/tcp')).toEqual(['client', 'host2']);
-  expect(probeOf(matrix, 'client', 'host1/web 80/tcp'))
-    .toEqual({ address: '172.17.0.2:80', state: 'closed', decidedBy: 'the address leads to host2/web' });
+  expect(probeOf(matrix, 'client', 'host1/web 80/tcp')).toEqual({
+    address: '172.17.0.2:80',
+    state: 'closed',
+    decidedBy: 'the address leads to host2/web',
+  });
 });
 
-it('each container on the host\'s network has its own ports, and a port on loopback stays in its namespace', () => {
+it("each container on the host's network has its own ports, and a port on loopback stays in its namespace", () => {
   const matrix = survey(`
 hosts: 1
 steps:
@@ -196,7 +208,8 @@ describe('a swarm', () => {
 
   it('a partition holds for all probes, however soon it would end', () => {
     const matrix = survey(swarm('{ partition: [[host1], [host2]], for: 300ms }'));
-    const [near, far] = ['web.1', 'web.2'].map((task) => probeOf(matrix, 'near', `${task} 80/tcp`)!)
+    const [near, far] = ['web.1', 'web.2']
+      .map((task) => probeOf(matrix, 'near', `${task} 80/tcp`)!)
       .sort((a, b) => b.state.localeCompare(a.state));
     expect(near!.state).toBe('open');
     expect(far).toMatchObject({ state: 'closed', decidedBy: expect.stringMatching(/^fault host1 to host2/) });
@@ -206,13 +219,15 @@ describe('a swarm', () => {
   it('a task is not reachable because its service is', () => {
     const steps = ['web', 'web.1', 'web.2'].map((to) => `  - reachable: { from: near, to: ${to}, port: 80 }\n`);
     const text = `${swarm('{ partition: [[host1], [host2]], for: 1s }')}\n${steps.join('')}`;
-    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail))
-      .toEqual([expect.stringMatching(/^port closed: near does not reach web\.[12] 80\/tcp/)]);
+    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail)).toEqual([
+      expect.stringMatching(/^port closed: near does not reach web\.[12] 80\/tcp/),
+    ]);
   });
 
   it('loss closes no port', () => {
-    expect(reachChanges(survey(swarm()), survey(swarm('{ loss: 30% }'))).filter(({ before }) => before === 'open'))
-      .toEqual([]);
+    expect(
+      reachChanges(survey(swarm()), survey(swarm('{ loss: 30% }'))).filter(({ before }) => before === 'open'),
+    ).toEqual([]);
   });
 });
 
@@ -222,55 +237,90 @@ it('a host without power neither sends nor listens', () => {
 });
 
 describe('the steps reachable and unreachable', () => {
-  const failuresOf = (...steps: string[]) => runTrial(readScenario('reach.yaml',
-    shop('20.10') + steps.map((step) => `  - ${step}\n`).join(''))).failures.map(({ detail }) => detail);
+  const failuresOf = (...steps: string[]) =>
+    runTrial(readScenario('reach.yaml', shop('20.10') + steps.map((step) => `  - ${step}\n`).join(''))).failures.map(
+      ({ detail }) => detail,
+    );
 
   it('probe ports without changing the run', () => {
-    expect(failuresOf('unreachable: { from: outside, to: db }', 'reachable: { from: api, to: db, port: 6379 }',
-      'unreachable: { from: [web, other], to: db, port: any }', 'host1: docker exec db redis-cli ping')).toEqual([]);
+    expect(
+      failuresOf(
+        'unreachable: { from: outside, to: db }',
+        'reachable: { from: api, to: db, port: 6379 }',
+        'unreachable: { from: [web, other], to: db, port: any }',
+        'host1: docker exec db redis-cli ping',
+      ),
+    ).toEqual([]);
   });
 
   it('name the open or the closed way', () => {
     const steps = ['unreachable: { from: neighbour, to: db }', 'reachable: { from: web, to: db, port: any }'];
     expect(failuresOf(...steps)).toEqual([
       expect.stringMatching(/^port open: neighbour reaches db 6379\/tcp at 172.19.0.2:6379 \(host1: .* -j ACCEPT\)/),
-      expect.stringMatching(/^port closed: web does not reach db 6379\/tcp at 172.19.0.2:6379 \(.* -j DROP\)/)]);
+      expect.stringMatching(/^port closed: web does not reach db 6379\/tcp at 172.19.0.2:6379 \(.* -j DROP\)/),
+    ]);
   });
 
   it('fail where there is nothing to probe', () => {
-    expect(failuresOf('unreachable: { from: outside, to: dv }', 'unreachable: { from: outside, to: db, port: 22 }',
-      'unreachable: { from: outside, to: api }')).toEqual([
+    expect(
+      failuresOf(
+        'unreachable: { from: outside, to: dv }',
+        'unreachable: { from: outside, to: db, port: 22 }',
+        'unreachable: { from: outside, to: api }',
+      ),
+    ).toEqual([
       'nothing to probe: no running container, service or host is called dv',
-      'nothing to probe: db does not listen on port 22', 'nothing to probe: api does not listen on any port']);
+      'nothing to probe: db does not listen on port 22',
+      'nothing to probe: api does not listen on any port',
+    ]);
   });
 
   it('fail for a sender that has no probe, although another has', () => {
-    expect(failuresOf('reachable: { from: [api, neighbour], to: outside }',
-      'host1: iptables -I DOCKER-USER -d 203.0.113.10 -j DROP', 'unreachable: { from: [api, neighbour], to: outside }',
-      'reachable: { from: [api, db], to: db, port: 6379 }', 'unreachable: { from: db, to: db, port: any }'))
-      .toEqual([...Array<string>(2).fill('nothing to probe: one router plays both neighbour and outside'),
-        'nothing to probe: db is the only sender']);
+    expect(
+      failuresOf(
+        'reachable: { from: [api, neighbour], to: outside }',
+        'host1: iptables -I DOCKER-USER -d 203.0.113.10 -j DROP',
+        'unreachable: { from: [api, neighbour], to: outside }',
+        'reachable: { from: [api, db], to: db, port: 6379 }',
+        'unreachable: { from: db, to: db, port: any }',
+      ),
+    ).toEqual([
+      ...Array<string>(2).fill('nothing to probe: one router plays both neighbour and outside'),
+      'nothing to probe: db is the only sender',
+    ]);
   });
 
   it('excuse a stopped party only in unreachable, and only under the faults of a search', () => {
-    const steps = ['unreachable: { from: outside, to: db }', 'unreachable: { from: outside, to: [db, web] }',
-      'reachable: { from: api, to: db, port: 6379 }'];
+    const steps = [
+      'unreachable: { from: outside, to: db }',
+      'unreachable: { from: outside, to: [db, web] }',
+      'reachable: { from: api, to: db, port: 6379 }',
+    ];
     expect(failuresOf('host1: docker stop db', steps[0]!)).toEqual(['not running: db']);
-    const text = `${shop('20.10')}${steps.map((step) => `  - ${step}\n`).join('')}`
+    const text =
+      `${shop('20.10')}${steps.map((step) => `  - ${step}\n`).join('')}`
       + 'meanwhile:\n  - { at: 2s, fault: { kill: db } }\n';
-    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail.split(':')[0]))
-      .toEqual(['port open', 'not running']);
+    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail.split(':')[0])).toEqual([
+      'port open',
+      'not running',
+    ]);
   });
 
   it('take a port without an address for closed', () => {
-    expect(failuresOf('host1: docker run -d --name lone --network none nginx', 'wait: 1s',
-      'unreachable: { from: [outside, api], to: lone }', 'reachable: { from: [lone, api], to: lone, port: 80 }'))
-      .toEqual([expect.stringMatching(/^port closed: api does not reach lone 80\/tcp .*no address that the sender/)]);
+    expect(
+      failuresOf(
+        'host1: docker run -d --name lone --network none nginx',
+        'wait: 1s',
+        'unreachable: { from: [outside, api], to: lone }',
+        'reachable: { from: [lone, api], to: lone, port: 80 }',
+      ),
+    ).toEqual([expect.stringMatching(/^port closed: api does not reach lone 80\/tcp .*no address that the sender/)]);
   });
 
   it('do not take probes that were lost by chance for a closed port', () => {
-    expect(failuresOf('fault: { loss: 99.99% }', 'unreachable: { from: outside, to: web }'))
-      .toEqual([expect.stringMatching(/^every probe was lost by chance: outside may reach web 80\/tcp/)]);
+    expect(failuresOf('fault: { loss: 99.99% }', 'unreachable: { from: outside, to: web }')).toEqual([
+      expect.stringMatching(/^every probe was lost by chance: outside may reach web 80\/tcp/),
+    ]);
   });
 
   it('refuse a port that is none', () => {

@@ -4,12 +4,21 @@ import { runTrial } from '@netreel/explore';
 import { readScenario } from '@netreel/scenario';
 
 it.each(['-v /app:/in:ro', '--volume=/app/a.txt:/in/a.txt', '--mount type=bind,source=/app,target=/in'])(
-  'docker run %s', (option) => {
-    expect(runTrial(readScenario('bind.yaml', `
+  'docker run %s',
+  (option) => {
+    expect(
+      runTrial(
+        readScenario(
+          'bind.yaml',
+          `
 hosts: 1
 files: { /app/a.txt: hello }
 steps:
   - host1: docker run --rm ${option} busybox cat /in/a.txt
     expect: { stdout: hello }
-`)).failures).toEqual([]);
-  });
+`,
+        ),
+      ).failures,
+    ).toEqual([]);
+  },
+);

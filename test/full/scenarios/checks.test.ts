@@ -21,13 +21,18 @@ it.each([
   ['F23', 'plugins-agree', '30s', 'stale name'],
   ['F24', 'plugins-agree', '30s', 'unknown tunnel end'],
   ['F25', 'plugins-agree', '30s', 'unmapped address'],
-])('%s breaks %s within %s: %s', (number, check, within, trouble) => {
-  const file = readdirSync(LIBRARY).find((name) => name.startsWith(`${number}-`))!;
-  const text = `${readFileSync(join(LIBRARY, file), 'utf8')}always: [{ ${check}: { within: ${within} } }]\n`;
-  expect(failuresOf(text).filter((each) => each.check === check)).toMatchObject([{ trouble }]);
-  expect(failuresOf(text.replace(/^behaviour: .*/m, 'behaviour: fixed')).filter((each) => each.check === check))
-    .toEqual([]);
-}, 60_000);
+])(
+  '%s breaks %s within %s: %s',
+  (number, check, within, trouble) => {
+    const file = readdirSync(LIBRARY).find((name) => name.startsWith(`${number}-`))!;
+    const text = `${readFileSync(join(LIBRARY, file), 'utf8')}always: [{ ${check}: { within: ${within} } }]\n`;
+    expect(failuresOf(text).filter((each) => each.check === check)).toMatchObject([{ trouble }]);
+    expect(
+      failuresOf(text.replace(/^behaviour: .*/m, 'behaviour: fixed')).filter((each) => each.check === check),
+    ).toEqual([]);
+  },
+  60_000,
+);
 
 const PAIR = `
 hosts: 2
@@ -43,15 +48,18 @@ always: [{ tables-agree: { within: 1s } }]
 `;
 
 it('a partition that outlasts the broadcasts but not the suspicion is repaired only by the next bulk sync', () => {
-  const [{ at, recoveredAt }] = failuresOf(PAIR.replace('FAULT', '{ partition: [[host1], [host2]], for: 1500ms }')) as
-    [Failure];
+  const [{ at, recoveredAt }] = failuresOf(PAIR.replace('FAULT', '{ partition: [[host1], [host2]], for: 1500ms }')) as [
+    Failure,
+  ];
   expect(recoveredAt! - at).toBeLessThan(32e9);
   expect(failuresOf(PAIR.replace('FAULT', '{ partition: [[host1], [host2]], for: 300ms }'))).toEqual([]);
 });
 
 it('a neighbour limit keeps permanent rows out only on kernels that count them', () => {
-  const text = PAIR.replace('FAULT', '{ neighbours: 1, from: host1, for: 5s }')
-    .replace('rename two second', 'run -dit --network ov busybox');
+  const text = PAIR.replace('FAULT', '{ neighbours: 1, from: host1, for: 5s }').replace(
+    'rename two second',
+    'run -dit --network ov busybox',
+  );
   expect(failuresOf(text)).toEqual([]);
   expect(failuresOf(text.replace('fixed', '{ faithful: [permanent-neighbours-count] }'))).toHaveLength(1);
 });

@@ -13,8 +13,12 @@ afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const FILES = {
   '.dockerignore': 'node_modules\npackages\n',
-  'package.json': JSON.stringify({ name: 'app', dependencies: { greeter: '1' }, devDependencies: { bundler: '1' },
-    scripts: { start: 'node index.js', build: 'mkdir -p dist && cp index.js dist', broken: 'exit 1' } }),
+  'package.json': JSON.stringify({
+    name: 'app',
+    dependencies: { greeter: '1' },
+    devDependencies: { bundler: '1' },
+    scripts: { start: 'node index.js', build: 'mkdir -p dist && cp index.js dist', broken: 'exit 1' },
+  }),
   'index.js': 'console.log(require("greeter"))',
   'node_modules/greeter/package.json': '{ "dependencies": { "word": "1" } }',
   'node_modules/greeter/index.js': 'module.exports = require("word")',
@@ -26,8 +30,8 @@ const FILES = {
   'base.txt': 'Greeter[loud]==1.0 \\\n  --hash=sha256:00\n',
   'pyproject.toml': '[project]\ndependencies = [\n  "greeter[loud]>=1", # the only one\n]\n',
   'packages/greeter.py': 'from a_word import WORD\ndef main(): print(WORD)',
-  'packages/greeter-1.0.dist-info/METADATA': 'Name: greeter\nVersion: 1.0\nRequires-Dist: the.word>=2\n'
-    + 'Requires-Dist: pytest; extra == "test"\n',
+  'packages/greeter-1.0.dist-info/METADATA':
+    'Name: greeter\nVersion: 1.0\nRequires-Dist: the.word>=2\n' + 'Requires-Dist: pytest; extra == "test"\n',
   'packages/greeter-1.0.dist-info/entry_points.txt': '[console_scripts]\ngreet = greeter:main\n',
   'packages/a_word/__init__.py': 'WORD = "hello"',
   'packages/the_word-2.dist-info/METADATA': 'Name: the.word\nVersion: 2\n',
@@ -40,17 +44,25 @@ for (const [name, text] of Object.entries(FILES)) {
 }
 
 function builder(any: boolean) {
-  const sharedFolders = shareNamed({ paths: { home: join(home, 'lab'), runs: join(home, 'lab') }, notice: () => {} },
-    [project]);
+  const sharedFolders = shareNamed({ paths: { home: join(home, 'lab'), runs: join(home, 'lab') }, notice: () => {} }, [
+    project,
+  ]);
   const lab = new TestLab({ ...labOf(1, 1, false), sharedFolders, images: { any, described: {} } });
-  const caveats = (): string[] => lab.commits.flat().flatMap(({ records }) => records)
-    .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
+  const caveats = (): string[] =>
+    lab.commits
+      .flat()
+      .flatMap(({ records }) => records)
+      .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
   /** The log of a container of the image, and the caveats that came with it. */
   return (...lines: string[]) => {
     const before = caveats().length;
-    const { stdout, stderr } = lab.command('host1', `cat > ${project}/Dockerfile <<'END'\n${lines.join('\n')}\nEND
+    const { stdout, stderr } = lab.command(
+      'host1',
+      `cat > ${project}/Dockerfile <<'END'\n${lines.join('\n')}\nEND
       docker build -q -t app ${project} > /dev/null && docker run -d --name app app > /dev/null && sleep 2 &&
-      docker logs app; docker rm -f app > /dev/null 2>&1`, 120 * SECOND)!;
+      docker logs app; docker rm -f app > /dev/null 2>&1`,
+      120 * SECOND,
+    )!;
     return { log: stdout + stderr, caveats: caveats().slice(before) };
   };
 }
@@ -82,29 +94,48 @@ describe('Node.js', () => {
     ['apt-get update && apt-get install -y python3 make && useradd app && npm ci', 'apt did not install python3, make'],
     ['npm ci && npm run broken', 'RUN npm ci && npm run broken failed'],
   ])('runs after RUN %s, which the run reports', (line, caveat) => {
-    expect(buildAny(...NODE, `RUN ${line}`, ...NODE_END))
-      .toEqual({ log: 'hello\n', caveats: expect.arrayContaining([caveat]) });
+    expect(buildAny(...NODE, `RUN ${line}`, ...NODE_END)).toEqual({
+      log: 'hello\n',
+      caveats: expect.arrayContaining([caveat]),
+    });
   });
 
   test('a lab that accepts no stand-ins goes on without a global tool too', () => {
-    expect(build(...NODE, 'RUN npm install -g nodemon && npm ci', ...NODE_END))
-      .toEqual({ log: 'hello\n', caveats: ['npm did not install nodemon'] });
+    expect(build(...NODE, 'RUN npm install -g nodemon && npm ci', ...NODE_END)).toEqual({
+      log: 'hello\n',
+      caveats: ['npm did not install nodemon'],
+    });
   });
 
   test('runs from stages with bind mounts', () => {
     const mount = 'RUN --mount=type=bind,source=package.json,target=package.json --mount=type=cache,target=/cache';
-    expect(buildAny('FROM node:20-alpine AS base', 'WORKDIR /app', 'FROM base AS deps', `${mount} npm ci --omit=dev`,
-      'RUN test ! -e package.json', 'FROM deps AS build', `${mount} npm ci`, 'COPY . .',
-      'RUN test -d node_modules/bundler && npm run build', 'FROM base', 'USER node',
-      'COPY --from=deps /app/node_modules node_modules', 'COPY --from=build /app/dist dist', 'CMD ["node", "dist"]'))
-      .toEqual({ log: 'hello\n', caveats: [] });
+    expect(
+      buildAny(
+        'FROM node:20-alpine AS base',
+        'WORKDIR /app',
+        'FROM base AS deps',
+        `${mount} npm ci --omit=dev`,
+        'RUN test ! -e package.json',
+        'FROM deps AS build',
+        `${mount} npm ci`,
+        'COPY . .',
+        'RUN test -d node_modules/bundler && npm run build',
+        'FROM base',
+        'USER node',
+        'COPY --from=deps /app/node_modules node_modules',
+        'COPY --from=build /app/dist dist',
+        'CMD ["node", "dist"]',
+      ),
+    ).toEqual({ log: 'hello\n', caveats: [] });
   });
 
-  test.each(['RUN npm ci --only=production', 'ENV NODE_ENV=production\nRUN npm ci',
-    'RUN npm ci; npm prune --omit dev'])(
-    'lacks the packages for development after %j', (lines) => {
-      expect(build(...NODE, lines, 'CMD ["ls", "node_modules"]').log).toBe('greeter\nword\n');
-    });
+  test.each([
+    'RUN npm ci --only=production',
+    'ENV NODE_ENV=production\nRUN npm ci',
+    'RUN npm ci; npm prune --omit dev',
+  ])('lacks the packages for development after %j', (lines) => {
+    expect(build(...NODE, lines, 'CMD ["ls", "node_modules"]').log).toBe('greeter\nword\n');
+  });
 
   test.each([
     [['RUN npm install express', ...NODE_END], 'express could not be installed'],
@@ -119,12 +150,31 @@ describe('Python', () => {
   test.each([
     [['RUN pip install --no-cache-dir --upgrade pip && pip install --no-cache-dir -r requirements.txt', ...PYTHON_END]],
     [['RUN python -m pip install --user greeter', 'CMD ~/.local/bin/greet']],
-    [['RUN python -m venv /venv && . /venv/bin/activate && pip install -r requirements.txt',
-      'FROM python:3.12-slim', 'COPY --from=0 /venv /venv', 'ENV PATH=/venv/bin:$PATH', 'CMD ["greet"]']],
-    [['RUN pip wheel -w /wheels -r requirements.txt && pip install /wheels/*', 'FROM python:3.12-slim',
-      'COPY --from=0 /usr/local/lib/python3.12/site-packages /usr/local/lib/python3.12/site-packages', ...PYTHON_END]],
-    [['RUN pip install --prefix=/install greeter', 'FROM python:3.12', 'COPY --from=0 /install /usr/local',
-      ...PYTHON_END]],
+    [
+      [
+        'RUN python -m venv /venv && . /venv/bin/activate && pip install -r requirements.txt',
+        'FROM python:3.12-slim',
+        'COPY --from=0 /venv /venv',
+        'ENV PATH=/venv/bin:$PATH',
+        'CMD ["greet"]',
+      ],
+    ],
+    [
+      [
+        'RUN pip wheel -w /wheels -r requirements.txt && pip install /wheels/*',
+        'FROM python:3.12-slim',
+        'COPY --from=0 /usr/local/lib/python3.12/site-packages /usr/local/lib/python3.12/site-packages',
+        ...PYTHON_END,
+      ],
+    ],
+    [
+      [
+        'RUN pip install --prefix=/install greeter',
+        'FROM python:3.12',
+        'COPY --from=0 /install /usr/local',
+        ...PYTHON_END,
+      ],
+    ],
   ])('runs after %j', (lines) => {
     expect(build(...PYTHON, ...lines)).toEqual({ log: 'hello\n', caveats: [] });
   });
@@ -138,14 +188,23 @@ describe('Python', () => {
   });
 
   test('runs if a package comes into the image after pip has missed it', () => {
-    expect(buildAny(...PYTHON, 'RUN pip install late', 'RUN mkdir -p /late/late-1.dist-info', 'ENV PYTHONPATH=/late',
-      'CMD python -c "print(1)"')).toMatchObject({ log: '1\n' });
+    expect(
+      buildAny(
+        ...PYTHON,
+        'RUN pip install late',
+        'RUN mkdir -p /late/late-1.dist-info',
+        'ENV PYTHONPATH=/late',
+        'CMD python -c "print(1)"',
+      ),
+    ).toMatchObject({ log: '1\n' });
   });
 
-  test.each([['pip install fast', 'fast'], ['pip install poetry && poetry install', 'the packages']])(
-    'gives way to the stand-in after RUN %s', (line, missing) => {
-      expect(buildAny(...PYTHON, `RUN ${line}`, ...PYTHON_END).log).toContain(`${missing} could not be installed`);
-    });
+  test.each([
+    ['pip install fast', 'fast'],
+    ['pip install poetry && poetry install', 'the packages'],
+  ])('gives way to the stand-in after RUN %s', (line, missing) => {
+    expect(buildAny(...PYTHON, `RUN ${line}`, ...PYTHON_END).log).toContain(`${missing} could not be installed`);
+  });
 
   test('a lab that accepts no stand-ins names what is missing', () => {
     expect(build(...PYTHON, 'CMD pip install flask').log).toContain('cannot install flask');
@@ -154,11 +213,16 @@ describe('Python', () => {
 
 describe('start scripts', () => {
   test.each([['RUN mkdir /app/data && chown node:node /app/data'], ['COPY --chown=node index.js data/']])(
-    'a user may write after %s', (line) => {
+    'a user may write after %s',
+    (line) => {
       expect(build(...NODE, line, 'USER node', 'CMD echo kept > data/file && cat data/file').log).toBe('kept\n');
-    });
+    },
+  );
 
-  test.each([['debian', 124], ['alpine', 143]])('timeout of %s ends with %d', (image, status) => {
+  test.each([
+    ['debian', 124],
+    ['alpine', 143],
+  ])('timeout of %s ends with %d', (image, status) => {
     expect(build(`FROM ${image}`, 'CMD timeout 1 sleep 5 2>/dev/null; echo $?').log).toBe(`${status}\n`);
   });
 

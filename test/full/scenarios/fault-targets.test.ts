@@ -16,11 +16,21 @@ async function played(steps: string) {
   return { output: results.at(-1)!.stdout, missed: caveats.flatMap(({ subjects }) => subjects) };
 }
 
-it.each([['web', 'web.1 web.2'], ['web.2', 'web.2'], ['web2', 'web2.1']])('kill: %s ends %s', async (name, ended) => {
+it.each([
+  ['web', 'web.1 web.2'],
+  ['web.2', 'web.2'],
+  ['web2', 'web2.1'],
+])('kill: %s ends %s', async (name, ended) => {
   const { output, missed } = await played(`  - fault: { kill: ${name}, for: 1s }
   - wait: 20s
   - host1: docker service ps web web2 --filter desired-state=shutdown --format '{{.Name}}'\n`);
-  expect([output.match(/web\S*/g)!.sort().join(' '), missed]).toEqual([ended, []]);
+  expect([
+    output
+      .match(/web\S*/g)!
+      .sort()
+      .join(' '),
+    missed,
+  ]).toEqual([ended, []]);
 });
 
 it('freeze pauses every container of a Compose service, until the fault ends', async () => {

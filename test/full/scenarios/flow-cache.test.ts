@@ -11,9 +11,13 @@ import { ROOT } from '../../support/command.js';
 
 // Those with npm packages are verified where these are installed, and verification takes the slow path.
 const FILES = ['scenarios', 'test/full/scenarios', 'test/bench/lab']
-  .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.yaml')).map((name) => join(folder, name)))
-  .filter((file) => /^steps:/m.test(readFileSync(join(ROOT, file), 'utf8'))).concat('tour.yaml');
+  .flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.yaml'))
+      .map((name) => join(folder, name)),
+  )
+  .filter((file) => /^steps:/m.test(readFileSync(join(ROOT, file), 'utf8')))
+  .concat('tour.yaml');
 
 async function simulate(scenario: Scenario, flowCache: FlowCacheMode): Promise<{ history: string; hits: number }> {
   const lab = { ...scenario.lab, flowCache };

@@ -4,7 +4,8 @@ import { readScenario } from '@netreel/scenario';
 const failuresOf = (text: string): unknown => runTrial(readScenario('hosts.yaml', text)).failures;
 
 it('routes between underlay networks, with the latencies and faults of the two hosts', () => {
-  expect(failuresOf(`
+  expect(
+    failuresOf(`
 coordinator: false
 hosts:
   db1: { address: 10.1.2.3, interfaces: { eth1: 172.16.0.5/28 } }
@@ -28,11 +29,13 @@ steps:
   - lift: all
   - db1: ip route add 10.9.0.11/32 dev eth0
   - { title: ARP stays in its subnet, db1: ping -c 1 -W 1 10.9.0.11, expect: { exit: 1 } }
-`)).toEqual([]);
+`),
+  ).toEqual([]);
 });
 
 it('applies daemon settings, per host and for all', () => {
-  expect(failuresOf(`
+  expect(
+    failuresOf(`
 began: 2026-03-01 14:00+01:00
 daemon: { default-address-pools: [{ base: 10.200.0.0/16, size: 24 }] }
 hosts: { a: { daemon: { bip: 10.9.0.5/24, icc: false, mtu: 1400 } }, b: { daemon: { live-restore: true } } }
@@ -49,16 +52,22 @@ steps:
   - { b: docker exec web wget -qO- http://web && wget -qO- http://127.0.0.1, expect: { stdout: nginx } }
   - { b: docker ps -a, expect: { stdout: '/Exited \\(0\\).*Up 1\\d seconds \\(healthy/s' } }
   - { b: docker swarm init, expect: { exit: 1, stderr: incompatible with swarm mode } }
-`)).toEqual([]);
+`),
+  ).toEqual([]);
 });
 
-it('reads the daemon\'s settings for IPv6 and the firewall', () => {
+it("reads the daemon's settings for IPv6 and the firewall", () => {
   const read = (daemon: string, engine = 29) =>
     readScenario('hosts.yaml', `hosts: 1\nengine: ${engine}\ndaemon: { ${daemon} }\nsteps: [{ wait: 1s }]`);
-  expect(read(`ipv6: true, fixed-cidr-v6: 'fd00:1:0::5/64', bridge-accept-fwmark: 16/0xff,
-    default-address-pools: [{ base: 'fd00:2::/48', size: 64 }]`).lab.nodes.find(({ daemon }) => daemon)?.daemon)
-    .toEqual({ ipv6: true, fixedCidr6: 'fd00:1::/64', acceptedMark: '0x10/0xff',
-      addressPools6: [{ network: 'fd00:2::', prefix: 48, size: 64 }] });
+  expect(
+    read(`ipv6: true, fixed-cidr-v6: 'fd00:1:0::5/64', bridge-accept-fwmark: 16/0xff,
+    default-address-pools: [{ base: 'fd00:2::/48', size: 64 }]`).lab.nodes.find(({ daemon }) => daemon)?.daemon,
+  ).toEqual({
+    ipv6: true,
+    fixedCidr6: 'fd00:1::/64',
+    acceptedMark: '0x10/0xff',
+    addressPools6: [{ network: 'fd00:2::', prefix: 48, size: 64 }],
+  });
   expect(() => read('allow-direct-routing: true', 27)).toThrow('it came with 28.2');
   expect(() => read('ipv6: true', 26)).toThrow('give fixed-cidr-v6');
   expect(() => read('firewall-backend: nftables')).toThrow('hosts have no nftables');

@@ -11,35 +11,60 @@ function start(hosts = 1) {
     return (stdout + stderr).trim();
   };
   run(`echo '${ECHO}' > /echo.conf; docker network create net`);
-  const backend = (name: string, options = ''): string => run(`docker run -d --name ${name} -h ${name} --network net `
-    + `-v /echo.conf:/etc/nginx/conf.d/default.conf ${options} nginx`);
+  const backend = (name: string, options = ''): string =>
+    run(
+      `docker run -d --name ${name} -h ${name} --network net `
+        + `-v /echo.conf:/etc/nginx/conf.d/default.conf ${options} nginx`,
+    );
   const status = (target: string): string => run(`curl -s -o /dev/null -w '%{http_code}' ${target}`);
   return { run, backend, status };
 }
 
 const labels = (...texts: string[]): string => texts.map((text) => `-l 'traefik.${text}'`).join(' ');
-const routed = (name: string, rule: string, ...more: string[]): string => labels('enable=true',
-  `http.routers.${name}.rule=${rule}`, `http.services.${name}.loadbalancer.server.port=81`, ...more);
+const routed = (name: string, rule: string, ...more: string[]): string =>
+  labels(
+    'enable=true',
+    `http.routers.${name}.rule=${rule}`,
+    `http.services.${name}.loadbalancer.server.port=81`,
+    ...more,
+  );
 
 describe('traefik with the Docker provider', () => {
   const { run, backend, status } = start();
   backend('one', routed('app', 'Host(`app.test`)'));
-  backend('api', routed('api', 'Host(`app.test`) && PathPrefix(`/api`)', 'http.routers.api.middlewares=strip',
-    'http.middlewares.strip.stripprefix.prefixes=/api'));
+  backend(
+    'api',
+    routed(
+      'api',
+      'Host(`app.test`) && PathPrefix(`/api`)',
+      'http.routers.api.middlewares=strip',
+      'http.middlewares.strip.stripprefix.prefixes=/api',
+    ),
+  );
   backend('admin', routed('admin', 'PathPrefix(`/`)', 'http.routers.admin.entrypoints=inner'));
   backend('hidden', labels('http.routers.hidden.rule=Host(`hidden.test`)'));
   backend('wrong', routed('wrong', 'Host(wrong.test)'));
   run(`docker run -d --name apart ${routed('apart', 'Host(`apart.test`)')} nginx`);
-  run(`docker run -d --network net --name cache ${labels('enable=true', 'tcp.routers.db.rule=HostSNI(`*`)',
-    'tcp.routers.db.entrypoints=redis')} redis`);
-  run(`docker run -d --name proxy --network net -p 80:80 -p 82:82 -p 8080:8080 ${SOCKET} traefik:v3.1 --api.insecure `
-    + '--ping --providers.docker --providers.docker.exposedByDefault=false --entrypoints.web.address=:80 '
-    + '--entryPoints.inner.address :82 --entrypoints.redis.address=:6379; sleep 1');
+  run(
+    `docker run -d --network net --name cache ${labels(
+      'enable=true',
+      'tcp.routers.db.rule=HostSNI(`*`)',
+      'tcp.routers.db.entrypoints=redis',
+    )} redis`,
+  );
+  run(
+    `docker run -d --name proxy --network net -p 80:80 -p 82:82 -p 8080:8080 ${SOCKET} traefik:v3.1 --api.insecure `
+      + '--ping --providers.docker --providers.docker.exposedByDefault=false --entrypoints.web.address=:80 '
+      + '--entryPoints.inner.address :82 --entrypoints.redis.address=:6379; sleep 1',
+  );
   const app = (path = '/'): string => run(`curl -s -H 'Host: app.test' localhost${path}`);
 
   test('routes by host, path and entry point', () => {
-    expect([app('/x?y'), app('/api/users'), run('curl -s localhost:82/z')])
-      .toEqual(['one /x?y', 'api /users /api', 'admin /z']);
+    expect([app('/x?y'), app('/api/users'), run('curl -s localhost:82/z')]).toEqual([
+      'one /x?y',
+      'api /users /api',
+      'admin /z',
+    ]);
     expect(run('curl -s -H "Host: hidden.test" localhost')).toBe('404 page not found');
     expect(run('docker exec cache redis-cli -h proxy ping')).toBe('PONG');
   });
@@ -59,7 +84,12 @@ describe('traefik with the Docker provider', () => {
     run('sleep 3');
     expect([app(), app()]).toEqual(['one /', 'one /']);
     run('docker exec two touch /ready; sleep 4');
-    expect(app('/ localhost/').split(' / ').map((text) => text.slice(0, 3)).sort()).toEqual(['one', 'two']);
+    expect(
+      app('/ localhost/')
+        .split(' / ')
+        .map((text) => text.slice(0, 3))
+        .sort(),
+    ).toEqual(['one', 'two']);
     run('docker stop one; sleep 3');
     expect([app(), app()]).toEqual(['two /', 'two /']);
   });
@@ -67,17 +97,20 @@ describe('traefik with the Docker provider', () => {
 
 test('a proxy passes on chunked requests, answers of unknown length, and upgraded connections', () => {
   const { run } = start();
-  const server = 'while read line && [ ${#line} -gt 1 ]; do case $line in Upgrade*) up=1;; esac; done; '
+  const server =
+    'while read line && [ ${#line} -gt 1 ]; do case $line in Upgrade*) up=1;; esac; done; '
     + 'if [ "$up" ]; then printf "HTTP/1.1 101 OK\\r\\nUpgrade: echo\\r\\n\\r\\nhello "; cat; '
     + 'else read body; printf "HTTP/1.0 200 OK\\r\\n\\r\\ngot $body"; fi';
   run(`docker run -d --name app --network net --expose 81 busybox nc -ll -p 81 -e sh -c '${server}'
     docker run -d --network net -p 80:80 ${SOCKET} traefik --providers.docker; sleep 1`);
   const send = (rest: string): string =>
     run(`(printf 'POST / HTTP/1.1\\r\\nHost: app\\r\\n${rest}'; sleep 1) | nc localhost 80`).replaceAll('\r\n', '|');
-  expect(send('Transfer-Encoding: chunked\\r\\n\\r\\n1\\r\\na\\r\\n2\\r\\nb\\n\\r\\n0\\r\\n\\r\\n'))
-    .toBe('HTTP/1.1 200 OK|Transfer-Encoding: chunked|Connection: keep-alive||6|got ab|0');
-  expect(send('Upgrade: echo\\r\\nConnection: Upgrade\\r\\n\\r\\nworld'))
-    .toBe('HTTP/1.1 101 OK|Upgrade: echo|Connection: Upgrade||hello world');
+  expect(send('Transfer-Encoding: chunked\\r\\n\\r\\n1\\r\\na\\r\\n2\\r\\nb\\n\\r\\n0\\r\\n\\r\\n')).toBe(
+    'HTTP/1.1 200 OK|Transfer-Encoding: chunked|Connection: keep-alive||6|got ab|0',
+  );
+  expect(send('Upgrade: echo\\r\\nConnection: Upgrade\\r\\n\\r\\nworld')).toBe(
+    'HTTP/1.1 101 OK|Upgrade: echo|Connection: Upgrade||hello world',
+  );
 });
 
 test('traefik takes its file instead of its options, and routers from files', () => {
@@ -107,8 +140,8 @@ test.each(['--providers.swarm', '--providers.docker.swarmMode'])('traefik %s fin
       ${labels('http.services.app.loadbalancer.server.port=80')} traefik/whoami
     docker service create -q --name proxy --network mesh -p 80:80 --constraint node.role==manager \\
       --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik ${option}`);
-  const names = (): number => new Set(run('for n in 1 2 3; do curl -s -H "Host: app" 192.168.65.12; done')
-    .match(/"hostname":"\w+"/g)).size;
+  const names = (): number =>
+    new Set(run('for n in 1 2 3; do curl -s -H "Host: app" 192.168.65.12; done').match(/"hostname":"\w+"/g)).size;
   expect(names()).toBe(2);
   run('docker service scale app=3; sleep 15');
   expect(names()).toBe(3);
@@ -139,14 +172,20 @@ describe('haproxy', () => {
       mode tcp
       bind :6379
       server cache cache:6379`;
-  const proxy = (options: string): string => run(`docker run ${options} --network net -e SECOND=two `
-    + '-v /haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg haproxy:2.8');
+  const proxy = (options: string): string =>
+    run(
+      `docker run ${options} --network net -e SECOND=two `
+        + '-v /haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg haproxy:2.8',
+    );
   for (const name of ['one', 'two', 'api']) backend(name);
   run(`echo '${CONFIGURATION}' > /haproxy.cfg`);
-  const three = (): string[] => run('curl -s localhost localhost localhost').match(/[a-z]+/g)!.sort();
+  const three = (): string[] =>
+    run('curl -s localhost localhost localhost')
+      .match(/[a-z]+/g)!
+      .sort();
 
   test('does not start while the name of a server is unknown', () => {
-    expect(proxy('--rm')).toContain('haproxy.cfg:23] : \'server redis/cache\' : could not resolve address \'cache\'');
+    expect(proxy('--rm')).toContain("haproxy.cfg:23] : 'server redis/cache' : could not resolve address 'cache'");
     run('docker run -d --name cache --network net redis');
     proxy('-d --name proxy -p 80:80');
     expect(run('docker exec cache redis-cli -h proxy ping')).toBe('PONG');

@@ -52,15 +52,25 @@ test('start-order decides who gets which address', async () => {
 });
 
 test.each(['--link db', '--network container:db'])('a boot starts a container with %s after db', async (option) => {
-  const { words } = await run(TIMED, [THREE[0]!, `host1: docker run -dit --restart always --name api ${option} busybox`,
-    'fault: { start-order: [api, db] }', ...BOOT, 'host1: docker inspect -f "{{.State.Status}}" api']);
+  const { words } = await run(TIMED, [
+    THREE[0]!,
+    `host1: docker run -dit --restart always --name api ${option} busybox`,
+    'fault: { start-order: [api, db] }',
+    ...BOOT,
+    'host1: docker inspect -f "{{.State.Status}}" api',
+  ]);
   expect(words).toEqual(['running']);
 });
 
 // Linux sends them after 1, 2, 3, 4, 5 and 7 s since 6.5, and after 1 and 3 s before.
-test.each([['20.10', '', 7], ['28', '', 11], ['28', '--sysctl net.ipv4.tcp_syn_linear_timeouts=0', 7]])(
-  'engine %s %s repeats SYNs for %d s', async (engine, option, seconds) => {
-    const ran = await run(`engine: "${engine}"`, ['fault: { drop: all, port: 80 }',
-      `host1: docker run --sysctl net.ipv4.tcp_syn_retries=2 ${option} busybox sh -c '! nc 192.168.65.1 80'`]);
-    expect(ran.seconds).toBeCloseTo(seconds, 0);
-  });
+test.each([
+  ['20.10', '', 7],
+  ['28', '', 11],
+  ['28', '--sysctl net.ipv4.tcp_syn_linear_timeouts=0', 7],
+])('engine %s %s repeats SYNs for %d s', async (engine, option, seconds) => {
+  const ran = await run(`engine: "${engine}"`, [
+    'fault: { drop: all, port: 80 }',
+    `host1: docker run --sysctl net.ipv4.tcp_syn_retries=2 ${option} busybox sh -c '! nc 192.168.65.1 80'`,
+  ]);
+  expect(ran.seconds).toBeCloseTo(seconds, 0);
+});

@@ -8,8 +8,11 @@ function run(kind: string, cutOffs = new CutOffs()) {
   const { stdout, exit } = guests.run(`/app/clocks ${kind}`);
   expect(exit).toBe(0);
   const commits = guests.lab.commits.flat();
-  const bodies = (type: string) => commits.flatMap(({ records }) => records)
-    .filter(({ body }) => body.type === type).map(({ body }) => body as { calls?: number; type: string });
+  const bodies = (type: string) =>
+    commits
+      .flatMap(({ records }) => records)
+      .filter(({ body }) => body.type === type)
+      .map(({ body }) => body as { calls?: number; type: string });
   return { stdout, commits, marks: bodies('ProgramMarked'), caveats: JSON.stringify(bodies('CaveatReported')) };
 }
 

@@ -15,7 +15,9 @@ const folder = mkdtempSync(join(tmpdir(), 'netreel-guest-'));
 const binaries = new Set<string>();
 const labs: GuestLab[] = [];
 
-afterEach(() => { for (const { lab } of labs.splice(0)) lab.maker.close(); });
+afterEach(() => {
+  for (const { lab } of labs.splice(0)) lab.maker.close();
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Compiles a file of `programs/` once, and returns the executable's path. */
@@ -23,8 +25,16 @@ export function compiled(source: string, linking: 'static' | 'dynamic' = 'static
   const binary = join(folder, linking, basename(source, '.c'));
   if (!binaries.has(binary)) {
     mkdirSync(join(folder, linking), { recursive: true });
-    execFileSync('gcc', ['-D_GNU_SOURCE', '-pthread', '-w', ...linking === 'static' ? ['-static'] : [], '-o', binary,
-      join(__dirname, 'programs', source), '-lm']);
+    execFileSync('gcc', [
+      '-D_GNU_SOURCE',
+      '-pthread',
+      '-w',
+      ...(linking === 'static' ? ['-static'] : []),
+      '-o',
+      binary,
+      join(__dirname, 'programs', source),
+      '-lm',
+    ]);
     binaries.add(binary);
   }
   return binary;
@@ -36,8 +46,10 @@ export class GuestLab {
   private readonly files = new MemoryFiles();
 
   /** `executables` come with the libraries that they need. */
-  constructor(executables: readonly string[], { seed = 1, hosts = 1, real = true, runtimes = guestRuntimes(),
-    spec = {} as Partial<LabSpec> } = {}) {
+  constructor(
+    executables: readonly string[],
+    { seed = 1, hosts = 1, real = true, runtimes = guestRuntimes(), spec = {} as Partial<LabSpec> } = {},
+  ) {
     const images = { any: false, described: {}, real, chosen: { busybox: 'simulated' } } as const;
     this.lab = new TestLab({ ...labOf(hosts, seed, hosts > 1), images, ...spec }, undefined, runtimes);
     labs.push(this);
@@ -76,8 +88,12 @@ export class GuestLab {
  * output. */
 export function sameAsNative(source: string, words: readonly string[] = [], linking?: 'static' | 'dynamic'): string {
   const binary = compiled(source, linking);
-  const native = spawnSync(binary, words,
-    { encoding: 'utf8', cwd: mkdtempSync(join(folder, 'run-')), env: {}, timeout: NATIVE_TIMEOUT_MS });
+  const native = spawnSync(binary, words, {
+    encoding: 'utf8',
+    cwd: mkdtempSync(join(folder, 'run-')),
+    env: {},
+    timeout: NATIVE_TIMEOUT_MS,
+  });
   const { stdout, stderr, exit } = new GuestLab([binary]).run([`/app/${basename(binary)}`, ...words].join(' '));
   expect({ stderr: native.stderr, exit: native.status }).toEqual({ stderr: '', exit: 0 });
   expect({ stdout, stderr, exit }).toEqual({ stdout: native.stdout, stderr: '', exit: 0 });

@@ -9,10 +9,16 @@ import { GuestLab, compiled } from './guest.js';
 const labWith = (options?: ConstructorParameters<typeof GuestLab>[1]) => new GuestLab([compiled('unruly.c')], options);
 
 const recordsOf = ({ lab }: GuestLab, type: string) =>
-  lab.commits.flat().flatMap(({ records }) => records).filter(({ body }) => body.type === type);
+  lab.commits
+    .flat()
+    .flatMap(({ records }) => records)
+    .filter(({ body }) => body.type === type);
 
-const fault = ({ lab }: GuestLab, effect: object) => lab.order('host1', { type: 'FaultOrdered', rule: { id: 'x',
-  from: ['host1'], to: [], traffic: {}, effect, chancePpm: 1_000_000, count: 0, until: NEVER } } as AnyRecord);
+const fault = ({ lab }: GuestLab, effect: object) =>
+  lab.order('host1', {
+    type: 'FaultOrdered',
+    rule: { id: 'x', from: ['host1'], to: [], traffic: {}, effect, chancePpm: 1_000_000, count: 0, until: NEVER },
+  } as AnyRecord);
 
 /** The real processes of this process's guests. */
 function realProcesses(): string[] {
@@ -66,8 +72,9 @@ it('ends a thread that never makes a call, and ends it at the same call in a re-
   const cutOffs = new CutOffs();
   for (const commit of recorded.lab.commits.flat()) cutOffs.learn(commit);
   const again = labWith({ runtimes: [supervisorRuntime({ cutOffs })] });
-  expect(again.run('/app/unruly count').stderr)
-    .toMatch(/was ended: it computes without any system call, at \/app\/unruly\+0x/);
+  expect(again.run('/app/unruly count').stderr).toMatch(
+    /was ended: it computes without any system call, at \/app\/unruly\+0x/,
+  );
   expect(recordsOf(again, 'ProgramMarked')).toEqual(recordsOf(recorded, 'ProgramMarked'));
 });
 
@@ -103,7 +110,11 @@ it('steps the date and not the monotonic clock, and holds a paused container sti
   guests.lab.wait(10 * SECOND);
   guests.docker('unpause guest');
   guests.lab.wait(SECOND / 2);
-  const ticks = guests.docker('logs guest').stdout.trim().split('\n').map((line) => line.split(' ').map(Number));
+  const ticks = guests
+    .docker('logs guest')
+    .stdout.trim()
+    .split('\n')
+    .map((line) => line.split(' ').map(Number));
   const [[dateBefore, before], [date, after]] = ticks.slice(-2) as [[number, number], [number, number]];
   expect(after - before).toBeGreaterThanOrEqual(10);
   expect(date - after).toBe(dateBefore - before - 3600);

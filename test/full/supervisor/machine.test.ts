@@ -14,10 +14,15 @@ const PACKAGES = join(__dirname, '../../../packages');
 const folder = temporaryFolder();
 
 it.each(['ptrace', 'process_vm_writev', 'setitimer'] as const)('names the cause where seccomp denies %s', (name) => {
-  const { stdout } = spawnSync(compiled('deny.c'), [String(CALL[name]), process.execPath, '-p',
-    'JSON.stringify(require("./supervisor/dist").whyGuestsCannotRun())'], { cwd: PACKAGES, encoding: 'utf8' });
-  expect(JSON.parse(stdout))
-    .toEqual({ cause: `${name} is not allowed`, remedy: expect.stringMatching(/seccomp.*--on/) });
+  const { stdout } = spawnSync(
+    compiled('deny.c'),
+    [String(CALL[name]), process.execPath, '-p', 'JSON.stringify(require("./supervisor/dist").whyGuestsCannotRun())'],
+    { cwd: PACKAGES, encoding: 'utf8' },
+  );
+  expect(JSON.parse(stdout)).toEqual({
+    cause: `${name} is not allowed`,
+    remedy: expect.stringMatching(/seccomp.*--on/),
+  });
 });
 
 it('gives the same history under a seccomp filter that refuses a call of the guest', async () => {
@@ -32,7 +37,9 @@ it('gives the same history under a seccomp filter that refuses a call of the gue
 /** Starts a process in whose lab `suspended.c` sleeps, and which then runs `rest`. */
 function supervising(rest: string, wrapper: readonly string[] = []) {
   const script = join(folder, 'script.cjs');
-  writeFileSync(script, `
+  writeFileSync(
+    script,
+    `
     const from = (name) => require(${JSON.stringify(PACKAGES)} + '/' + name);
     const { TestLab, labOf } = from('testkit/dist');
     const images = { any: false, described: {}, real: true, chosen: { busybox: 'simulated' } };
@@ -42,9 +49,11 @@ function supervising(rest: string, wrapper: readonly string[] = []) {
     files.put('program', 'file', 0o755, require('node:fs').readFileSync(process.argv[2]));
     ['create --name guest busybox /program', 'cp program guest:/', 'start guest'].forEach(docker);
     lab.wait(1e9);
-    ${rest}`);
-  return spawn('env', [...wrapper, process.execPath, '--single-threaded', script, compiled('suspended.c')],
-    { stdio: ['pipe', 'pipe', 'inherit'] });
+    ${rest}`,
+  );
+  return spawn('env', [...wrapper, process.execPath, '--single-threaded', script, compiled('suspended.c')], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
 }
 
 it('gives each fork its own copy of the guests, and leaves no guest behind after SIGKILL', async () => {
@@ -62,7 +71,7 @@ it('gives each fork its own copy of the guests, and leaves no guest behind after
     console.log(JSON.stringify(answers));
     process.stdin.resume();`);
   try {
-    const [answers] = await once(child.stdout, 'data') as [Buffer];
+    const [answers] = (await once(child.stdout, 'data')) as [Buffer];
     expect(JSON.parse(answers.toString())).toEqual(Array<string>(3).fill('0\n2 3 4 8, 15 16 17, 11 12, signal 11\n'));
     const guests = readFileSync(`/proc/${child.pid!}/task/${child.pid!}/children`, 'latin1').trim().split(' ');
     expect(guests.every(isAlive)).toBe(true);

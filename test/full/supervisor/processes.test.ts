@@ -6,8 +6,9 @@ it.each(['static', 'dynamic'] as const)('runs a %s program', (linking) => {
   expect(sameAsNative('hello.c', ['world'], linking)).toBe('hello, world\n');
 });
 
-it.each([
-  'children.c', 'ipc.c', 'memory.c', 'own-process.c', 'signals.c', 'threads.c',
-])('behaves as Linux does in %s', (source) => {
-  expect(sameAsNative(source)).not.toBe('');
-});
+it.each(['children.c', 'ipc.c', 'memory.c', 'own-process.c', 'signals.c', 'threads.c'])(
+  'behaves as Linux does in %s',
+  (source) => {
+    expect(sameAsNative(source)).not.toBe('');
+  },
+);

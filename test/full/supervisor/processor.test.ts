@@ -7,7 +7,10 @@ import { labOf } from '@netreel/testkit';
 import { cpuid } from '../../../packages/supervisor/src/arch/x86-64/cpuid.js';
 import { GuestLab, compiled } from './guest.js';
 
-it.each([['x86-64-v2', 0], ['x86-64-v3', 1]] as const)('shows %s, or refuses the lab', (processor, isV3) => {
+it.each([
+  ['x86-64-v2', 0],
+  ['x86-64-v3', 1],
+] as const)('shows %s, or refuses the lab', (processor, isV3) => {
   const guests = new GuestLab([compiled('processor.c', 'dynamic')], { spec: { processor } });
   const { stdout } = guests.run('/app/processor');
   expect(guests.docker('exec guest grep -c avx2 /proc/cpuinfo').stdout).toBe(`${2 * isV3}\n`);
@@ -20,16 +23,20 @@ it.each([['x86-64-v2', 0], ['x86-64-v3', 1]] as const)('shows %s, or refuses the
   }
 });
 
-it('shows the machine\'s own processor on request', () => {
+it("shows the machine's own processor on request", () => {
   const program = compiled('processor.c', 'dynamic');
-  expect(new GuestLab([program], { spec: { processor: 'native' } }).run('/app/processor').stdout)
-    .toBe(execFileSync(program, { encoding: 'utf8' }));
+  expect(new GuestLab([program], { spec: { processor: 'native' } }).run('/app/processor').stdout).toBe(
+    execFileSync(program, { encoding: 'utf8' }),
+  );
 });
 
 it('sets the bits of x86-64-v3 where gcc expects them, and none for random numbers, on any machine', () => {
   const header = execFileSync('gcc', ['-dM', '-E', '-'], { input: '#include <cpuid.h>', encoding: 'utf8' });
-  const namesIn = (word: number, names: string): string => names.split(' ')
-    .filter((name) => word >>> Number(new RegExp(`bit_${name} \\(1 << (\\d+)`).exec(header)![1]) & 1).join(' ');
+  const namesIn = (word: number, names: string): string =>
+    names
+      .split(' ')
+      .filter((name) => (word >>> Number(new RegExp(`bit_${name} \\(1 << (\\d+)`).exec(header)![1])) & 1)
+      .join(' ');
   const leaf = (number: number) => cpuid(processorOf('x86-64-v3'), number, 0);
   const basic = 'SSE3 SSSE3 SSE4_1 SSE4_2 POPCNT CMPXCHG16B AVX F16C FMA MOVBE OSXSAVE';
   expect(namesIn(leaf(1)[2], `${basic} RDRND`)).toBe(basic);

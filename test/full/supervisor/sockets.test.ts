@@ -9,15 +9,27 @@ it.each(['tcp.c', 'udp.c', 'unix.c', 'events.c', 'pty.c'])('behaves as Linux doe
 });
 
 it('shows the interfaces of the container, and speaks ICMP and both families', () => {
-  expect(new GuestLab([compiled('interfaces.c')]).run('/app/interfaces')).toMatchObject({ exit: 0, stdout: [
-    'lo 127.0.0.1 255.0.0.0 10049', 'eth0 172.17.0.2 255.255.0.0 11043', 'mtu 1500, lo is 1',
-    '8 bytes of type 0', '28 bytes of type 8', '28 bytes of type 0', 'peer ::ffff:127.0.0.1', ''].join('\n') });
+  expect(new GuestLab([compiled('interfaces.c')]).run('/app/interfaces')).toMatchObject({
+    exit: 0,
+    stdout: [
+      'lo 127.0.0.1 255.0.0.0 10049',
+      'eth0 172.17.0.2 255.255.0.0 11043',
+      'mtu 1500, lo is 1',
+      '8 bytes of type 0',
+      '28 bytes of type 8',
+      '28 bytes of type 0',
+      'peer ::ffff:127.0.0.1',
+      '',
+    ].join('\n'),
+  });
 });
 
 // net-admin.txt is the program's output on Linux, as root under `unshare --net`.
 it('changes the network and has packet and raw sockets as Linux does', () => {
-  expect(new GuestLab([compiled('net-admin.c')]).run('/app/net-admin', '--cap-add NET_ADMIN'))
-    .toMatchObject({ exit: 0, stdout: readFileSync(join(__dirname, 'programs/net-admin.txt'), 'utf8') });
+  expect(new GuestLab([compiled('net-admin.c')]).run('/app/net-admin', '--cap-add NET_ADMIN')).toMatchObject({
+    exit: 0,
+    stdout: readFileSync(join(__dirname, 'programs/net-admin.txt'), 'utf8'),
+  });
 });
 
 it('refuses all three without the capabilities', () => {

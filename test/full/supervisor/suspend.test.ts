@@ -11,8 +11,10 @@ function lived(meanwhile: () => void) {
   guests.lab.wait(SECOND);
   meanwhile();
   guests.docker('wait guest');
-  return { log: guests.docker('logs guest').stdout,
-    records: guests.lab.commits.flat().flatMap((each) => each.records) };
+  return {
+    log: guests.docker('logs guest').stdout,
+    records: guests.lab.commits.flat().flatMap((each) => each.records),
+  };
 }
 
 it('keeps memory, its protection, what is shared and the vector registers, and leaves no trace in the history', () => {

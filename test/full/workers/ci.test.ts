@@ -17,8 +17,10 @@ const commandsOf = (pipeline: string): string => pipeline.match(/netreel (run|ex
 
 beforeAll(() => {
   mkdirSync(join(folder, 'checks'));
-  writeFileSync(join(folder, 'checks/web.yaml'),
-    'hosts: 2\nsteps: [host1: docker run -d --name web nginx, wait: 9s]\n');
+  writeFileSync(
+    join(folder, 'checks/web.yaml'),
+    'hosts: 2\nsteps: [host1: docker run -d --name web nginx, wait: 9s]\n',
+  );
 });
 
 it('the pipelines leave artifacts that another machine opens', async () => {
@@ -33,8 +35,13 @@ it('a batch reports held, failed and invalid files, and exits with the highest s
   writeFileSync(join(folder, 'checks/typo.yaml'), 'hosts: 1\nstepz: []\n');
   const output = await type(`${batch!.trim()} --parallel 1 --json || echo "status $?"`);
   expect(output).toMatch(/again .* run 'checks\/a <b>.yml' --seed[^]*status 2/);
-  expect(JSON.parse(/^\{.*/m.exec(output)![0])).toMatchObject({ verdict: 'failed', held: 1, failed: 1, errors: 1,
-    runs: [{ verdict: 'failed' }, { error: expect.stringContaining('stepz') }, { file: 'checks/web.yaml' }] });
+  expect(JSON.parse(/^\{.*/m.exec(output)![0])).toMatchObject({
+    verdict: 'failed',
+    held: 1,
+    failed: 1,
+    errors: 1,
+    runs: [{ verdict: 'failed' }, { error: expect.stringContaining('stepz') }, { file: 'checks/web.yaml' }],
+  });
   expect(readFileSync(join(folder, 'results.xml'), 'utf8')).toMatch(/tests="3" failures="1" errors="1"[^]*a &lt;b&gt;/);
 });
 

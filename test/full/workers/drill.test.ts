@@ -25,15 +25,11 @@ describeWith('redis', 'a worker', () => {
     const folder = new ProjectFolder(top, { 'netreel.yaml': SCENARIO });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox');
     const drill = async (options: string) =>
-      JSON.parse(
-        (await folder.netreel(`drill --fault kill,freeze --profile --json ${options}`)).stdout,
-      );
+      JSON.parse((await folder.netreel(`drill --fault kill,freeze --profile --json ${options}`)).stdout);
     const redis = await testServer('redis');
     const url = `redis://127.0.0.1:${redis.server.port}`;
     try {
-      await new Started(['worker', '--redis', url, '--parallel', '1'], join(top, 'w')).prints(
-        'worker ready',
-      );
+      await new Started(['worker', '--redis', url, '--parallel', '1'], join(top, 'w')).prints('worker ready');
       const { cells, profile } = await drill(`--on ${url}`);
       expect(cells).toEqual((await drill('--parallel 0')).cells);
       const runs = Object.fromEntries(profile.map((each) => [each.part, each.runs]));

@@ -25,9 +25,25 @@ describeWith('redis', 'workers', () => {
   });
   const local = (...words: string[]): Started => new Started(words, join(folder, 'laptop'));
   const submit = (...words: string[]): Started => local(...words, '--on', urlOf(folder, 'submitter'));
-  const startWorker = (name: string, ...words: string[]): Promise<Started> => new Started(['worker', '--name', name,
-    '--redis', urlOf(folder, 'worker'), '--parallel', '1', '--grace', '1s', '--stall-timeout', '6s', ...words],
-  join(folder, name), { AWS_SECRET_ACCESS_KEY: 'of-the-worker' }).prints('worker ready');
+  const startWorker = (name: string, ...words: string[]): Promise<Started> =>
+    new Started(
+      [
+        'worker',
+        '--name',
+        name,
+        '--redis',
+        urlOf(folder, 'worker'),
+        '--parallel',
+        '1',
+        '--grace',
+        '1s',
+        '--stall-timeout',
+        '6s',
+        ...words,
+      ],
+      join(folder, name),
+      { AWS_SECRET_ACCESS_KEY: 'of-the-worker' },
+    ).prints('worker ready');
 
   it('a job waits for the first worker, and brings its includes, own checks and shared folders', async () => {
     const project = join(folder, 'project');
@@ -37,10 +53,12 @@ describeWith('redis', 'workers', () => {
       'steps.yaml': '- include: site/all.yaml\n',
       'site/all.yaml': '- include: steps.yaml\n',
       'site/steps.yaml': '- host1: docker run -v /site:/s busybox cat /s/page\n  expect: { stdout: /^grü/ }\n',
-      'own.ts': 'export default () => { process.stdout.write("from the check");\n' +
-        'return `leak: ${process.env.AWS_SECRET_ACCESS_KEY === "of-the-worker"}`; };',
+      'own.ts':
+        'export default () => { process.stdout.write("from the check");\n'
+        + 'return `leak: ${process.env.AWS_SECRET_ACCESS_KEY === "of-the-worker"}`; };',
       'main.yaml': 'hosts: 1\nshare: site\nsteps: [include: steps.yaml]\neventually: [own.ts]\n',
-    })) writeFileSync(join(project, name), text);
+    }))
+      writeFileSync(join(project, name), text);
     const words = ['run', join(project, 'main.yaml'), '--seed', '9', '--json'];
     const { history, checks } = JSON.parse((await local(...words).ended).stdout.replace(/^[^{]*/, ''));
     expect(checks).toMatchObject([{ held: true }, { detail: expect.stringContaining('leak: false') }]);
@@ -50,15 +68,22 @@ describeWith('redis', 'workers', () => {
     const ended = await submitter.ended;
     expect(ended).toMatchObject({ status: 1, stderr: expect.stringMatching(/grüße[^]*from the check/) });
     expect(lastObject(ended)).toMatchObject({ history, checks, worker: 'first' });
-    expect(worker.stderr.trim().split('\n').map((line) => JSON.parse(line)))
-      .toContainEqual(expect.objectContaining({ node: 'first', run: lastObject(ended)['run'], verdict: 'failed' }));
+    expect(
+      worker.stderr
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line)),
+    ).toContainEqual(expect.objectContaining({ node: 'first', run: lastObject(ended)['run'], verdict: 'failed' }));
   });
 
   it('a mistyped line does not repeat its password', async () => {
     const url = urlOf(folder, 'submitter');
     const { status, stdout, stderr } = await local('run', 'a.yaml', url).ended;
-    expect({ status, stdout, stderr }).toEqual({ status: 2, stdout: '',
-      stderr: `netreel: ${url.replace(/:\w+@/, ':***@')}: the URL of a queue needs --on\n` });
+    expect({ status, stdout, stderr }).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: `netreel: ${url.replace(/:\w+@/, ':***@')}: the URL of a queue needs --on\n`,
+    });
   });
 
   it('Ctrl-C kills the running job, drops the waiting one, and still writes the report', async () => {
@@ -86,7 +111,7 @@ describeWith('redis', 'workers', () => {
     const before = await refusals();
     gate.open();
     // The worker tries to leave the history.
-    await until(async () => await refusals() !== before);
+    await until(async () => (await refusals()) !== before);
     await limit(0);
     admin.disconnect();
     const ended = await submitter.ended;
@@ -142,8 +167,10 @@ describeWith('redis', 'workers', () => {
     await worker.signal('SIGTERM');
     const store = join(folder, 'first', 'store');
     worker = await startWorker('fourth', '--job-timeout', '1s', '--store', store, '--max-size', '1B');
-    expect(await submit('run', gatedScenario(folder, 'endless').file).ended)
-      .toMatchObject({ status: 5, stderr: expect.stringContaining('--job-timeout') });
+    expect(await submit('run', gatedScenario(folder, 'endless').file).ended).toMatchObject({
+      status: 5,
+      stderr: expect.stringContaining('--job-timeout'),
+    });
     await worker.prints('run expired');
     expect(readdirSync(store)).toEqual([]);
   });

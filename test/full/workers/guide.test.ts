@@ -40,12 +40,28 @@ describeWith('redis', PAGE, () => {
       writeFileSync(join(folder, file), blocksOf(PAGE, `yaml ${file}`)[0]!);
     }
     const { file, environment } = findServer('redis')!;
-    const settings = Object.entries(environment).map(([name, value]) => `${name}='${value}'`).join(' ');
-    await serve(queue!, { '10.0.0.5': '127.0.0.1', 6379: await freePort('tcp'),
-      'redis-server': `${settings} exec '${file}'` }, 'redis.log', 'Ready to accept');
+    const settings = Object.entries(environment)
+      .map(([name, value]) => `${name}='${value}'`)
+      .join(' ');
+    await serve(
+      queue!,
+      { '10.0.0.5': '127.0.0.1', 6379: await freePort('tcp'), 'redis-server': `${settings} exec '${file}'` },
+      'redis.log',
+      'Ready to accept',
+    );
     metricsPort = await freePort('tcp');
-    await serve(worker!, { ...STORE, '10.0.0.11': '127.0.0.1', 9464: metricsPort, '--labs 2': '--labs 1 --parallel 2',
-      'netreel worker': 'NETREEL_HOME=worker exec netreel worker' }, 'worker.log', 'worker ready');
+    await serve(
+      worker!,
+      {
+        ...STORE,
+        '10.0.0.11': '127.0.0.1',
+        9464: metricsPort,
+        '--labs 2': '--labs 1 --parallel 2',
+        'netreel worker': 'NETREEL_HOME=worker exec netreel worker',
+      },
+      'worker.log',
+      'worker ready',
+    );
   });
 
   it('has no block that is not typed', () => expect(more).toEqual([]));
@@ -60,8 +76,10 @@ describeWith('redis', PAGE, () => {
 
   it('a search finds the same here and on workers', async () => {
     const findings = async (replaced: Record<string, string>): Promise<unknown[]> => {
-      const output = await type(`${SIGN_IN}rm -rf .netreel/explore\n${explore}`,
-        { 1000: '8 --json --no-record', ...replaced });
+      const output = await type(`${SIGN_IN}rm -rf .netreel/explore\n${explore}`, {
+        1000: '8 --json --no-record',
+        ...replaced,
+      });
       expect(output).toContain('exit status 1');
       return JSON.parse(/^\{.*/m.exec(output)![0], (key, value) => (key === 'file' ? undefined : value)).failures;
     };
@@ -69,26 +87,31 @@ describeWith('redis', PAGE, () => {
   });
 
   it('another machine reads and prunes the store', async () => {
-    expect(await type(`export NETREEL_HOME=other\n${stored}`, STORE))
-      .toMatch(/ping-.* held[^]* web\n[^]*2 runs deleted/);
+    expect(await type(`export NETREEL_HOME=other\n${stored}`, STORE)).toMatch(
+      /ping-.* held[^]* web\n[^]*2 runs deleted/,
+    );
   });
 
-  (isInstalled('docker') && isInstalled('openssl') ? it : it.skip)('a lab serves only its own client (needs docker)',
+  (isInstalled('docker') && isInstalled('openssl') ? it : it.skip)(
+    'a lab serves only its own client (needs docker)',
     async () => {
       await type(`${SIGN_IN}netreel up checks/ping.yaml --for 1s --on "$NETREEL_REDIS"
         cp -r .netreel/remote/* earlier`);
       await until(() => read('worker.log').includes('lab ended'));
       expect(await type('netreel events last --store bucket')).toContain('ContainerStarted');
-      const output = await type(SIGN_IN + lab + browser, { 'netreel down': `
+      const output = await type(SIGN_IN + lab + browser, {
+        'netreel down': `
         echo 'input and output' | docker run -i --rm busybox cat
         docker --tlscert earlier/cert.pem --tlskey earlier/key.pem ps || echo 'other certificate refused'
         netreel up --wait 5s --on "$NETREEL_REDIS" || true
-        netreel down` });
+        netreel down`,
+      });
       expect(output).toContain('input and output');
       expect(output).toMatch(/host2 +tcp:[^]* web\n[^]*other certificate refused[^]*slots .* are taken; gave up/);
       await until(() => read('worker.log').match(/lab ended/g)!.length === 2);
       expect(await type('netreel at last end --store bucket -- docker ps')).toMatch(/ web\n/);
-    });
+    },
+  );
 
   it('the worker serves what the page, the dashboard and the autoscaler name', async () => {
     const output = await type(monitor!, { 9464: metricsPort });
@@ -98,16 +121,24 @@ describeWith('redis', PAGE, () => {
     for (const name of ['windows', 'trials']) expect(output).toMatch(new RegExp(`netreel_${name}_total.* [1-9]`));
     const dashboard = JSON.stringify(JSON.parse(pageText('deploy/workers/grafana.json')));
     for (const name of (dashboard + pageText(PAGE)).match(/netreel_\w+/g)!) expect(output).toContain(name);
-    expect(JSON.parse(output.split('\n')[0]!))
-      .toHaveProperty(/valueLocation: (.*)/.exec(pageText('deploy/workers/keda.yaml'))![1]!, expect.any(Number));
+    expect(JSON.parse(output.split('\n')[0]!)).toHaveProperty(
+      /valueLocation: (.*)/.exec(pageText('deploy/workers/keda.yaml'))![1]!,
+      expect.any(Number),
+    );
   });
 
-  it.each([['submitter', 'worker'], ['submitter', 'reply'], ['worker', 'submit']])(
-    'the %s account can neither write %s keys nor read the journal', async (account, keys) => {
-      const redis = await connectRedis(urlOf(join(folder, 'accounts'), account));
-      const answers = await Promise.all([redis.hset(`{netreel}:${keys}:x`, 'a', 1), redis.hget('netreel:runs', 'x'),
-        redis.flushall()].map((answer) => answer.catch(String)));
-      redis.disconnect();
-      for (const answer of answers) expect(answer).toMatch(/NOPERM/);
-    });
+  it.each([
+    ['submitter', 'worker'],
+    ['submitter', 'reply'],
+    ['worker', 'submit'],
+  ])('the %s account can neither write %s keys nor read the journal', async (account, keys) => {
+    const redis = await connectRedis(urlOf(join(folder, 'accounts'), account));
+    const answers = await Promise.all(
+      [redis.hset(`{netreel}:${keys}:x`, 'a', 1), redis.hget('netreel:runs', 'x'), redis.flushall()].map((answer) =>
+        answer.catch(String),
+      ),
+    );
+    redis.disconnect();
+    for (const answer of answers) expect(answer).toMatch(/NOPERM/);
+  });
 });

@@ -23,26 +23,49 @@ const [REDIS, LAPTOP] = [1, 4];
     onLaptop([...words, '--on', deployment.settingsOf('submitter')['NETREEL_REDIS']!]);
 
   beforeAll(async () => {
-    await Promise.all([
-      deployment.start([join(ROOT, 'netreel'), 'cluster', 'accounts', '--redis', 'rediss://10.0.0.1', '--out', folder]),
-      deployment.start([join(ROOT, 'deploy/servers/make-certificates.sh'), folder, '10.0.0.1']),
-    ].map((each) => each.exits(0)));
+    await Promise.all(
+      [
+        deployment.start([
+          join(ROOT, 'netreel'),
+          'cluster',
+          'accounts',
+          '--redis',
+          'rediss://10.0.0.1',
+          '--out',
+          folder,
+        ]),
+        deployment.start([join(ROOT, 'deploy/servers/make-certificates.sh'), folder, '10.0.0.1']),
+      ].map((each) => each.exits(0)),
+    );
     machines = await makeMachines(deployment, LAPTOP);
     await deployment.redis(deployment.redisConfig('redis'), machines.at(REDIS));
-    workers = [[2, '--stall-timeout', '3s'], [3, '--labs', '1', '--lab-host', '10.0.0.3']].map(([number, ...words]) =>
-      deployment.netreel('worker', ['worker', '--parallel', '1', ...words as string[]],
-        { NETREEL_HOME: join(folder, `m${number}`) }, machines.at(number as number)));
+    workers = [
+      [2, '--stall-timeout', '3s'],
+      [3, '--labs', '1', '--lab-host', '10.0.0.3'],
+    ].map(([number, ...words]) =>
+      deployment.netreel(
+        'worker',
+        ['worker', '--parallel', '1', ...(words as string[])],
+        { NETREEL_HOME: join(folder, `m${number}`) },
+        machines.at(number as number),
+      ),
+    );
     for (const worker of workers) await worker.says('worker ready');
   });
 
   it('a search finds the same as on one machine, though one worker dies in the middle of its trials', async () => {
-    const gate = gatedScenario(folder, 'search', { passing: 2, text: `hosts: 2
+    const gate = gatedScenario(folder, 'search', {
+      passing: 2,
+      text: `hosts: 2
 steps: [host1: docker run -d --name web -v /search.txt:/page nginx, wait: 20s]
 never: [ContainerDied]
-explore: { faults: [1, 1], operations: [restart] }` });
+explore: { faults: [1, 1], operations: [restart] }`,
+    });
     const words = ['explore', gate.file, '--runs', '16', '--json', '--no-record'];
-    const findings = async (search: Started): Promise<unknown[]> => JSON.parse((await search.exits(1)).stdout
-      .trimEnd().split('\n').at(-1)!, (key, value) => (key === 'file' ? undefined : value)).failures;
+    const findings = async (search: Started): Promise<unknown[]> =>
+      JSON.parse((await search.exits(1)).stdout.trimEnd().split('\n').at(-1)!, (key, value) =>
+        key === 'file' ? undefined : value,
+      ).failures;
     const search = submit(...words);
     // The two runs without faults pass. Each worker has one slot, so both are inside a trial then.
     await gate.reached(4);
@@ -55,12 +78,13 @@ explore: { faults: [1, 1], operations: [restart] }` });
     expect(found).toEqual(await findings(onLaptop([...words, '--parallel', '0'], { NETREEL_HOME: join(folder, 'b') })));
   });
 
-  it('a lab is reached from another machine, with the submitter\'s shared files', async () => {
+  it("a lab is reached from another machine, with the submitter's shared files", async () => {
     writeFileSync(join(folder, 'page'), 'shared');
     writeFileSync(join(folder, 'lab.yaml'), 'hosts: 1\nshare: page\nsteps: []\n');
     const { stdout } = await submit('up', join(folder, 'lab.yaml')).exits(0);
-    const settings = Object.fromEntries([...stdout.matchAll(/^export (\w+)=(.*)$/gm)]
-      .map(([, name, value]) => [name, value!.replace(/^'|'$/g, '')]));
+    const settings = Object.fromEntries(
+      [...stdout.matchAll(/^export (\w+)=(.*)$/gm)].map(([, name, value]) => [name, value!.replace(/^'|'$/g, '')]),
+    );
     expect(settings['DOCKER_HOST']).toMatch(/^tcp:\/\/10\.0\.0\.3:/);
     const cat = ['docker', 'host1', 'run', '-v', '/page:/page', 'busybox', 'cat', '/page'];
     expect((await onLaptop(cat, settings).exits(0)).stdout).toBe('shared');

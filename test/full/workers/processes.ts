@@ -10,7 +10,7 @@ export const PATIENCE_MS = 300_000;
 
 export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
   const deadlineMs = Date.now() + PATIENCE_MS;
-  while (!await holds()) {
+  while (!(await holds())) {
     if (Date.now() > deadlineMs) throw new Error(`timed out waiting for ${holds}`);
     await sleep(100);
   }
@@ -40,15 +40,23 @@ export class Started {
 
   /** Runs `netreel WORDS` with the home folder `home`. */
   constructor(words: readonly string[], home: string, environment: NodeJS.ProcessEnv = {}) {
-    this.child = spawn(process.execPath, [join(ROOT, 'netreel'), ...words],
-      { env: { ...process.env, ...environment, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'pipe'] });
-    this.child.stdout!.setEncoding('utf8').on('data', (text: string) => { this.stdout += text; });
-    this.child.stderr!.setEncoding('utf8').on('data', (text: string) => { this.stderr += text; });
+    this.child = spawn(process.execPath, [join(ROOT, 'netreel'), ...words], {
+      env: { ...process.env, ...environment, NETREEL_HOME: home },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    this.child.stdout!.setEncoding('utf8').on('data', (text: string) => {
+      this.stdout += text;
+    });
+    this.child.stderr!.setEncoding('utf8').on('data', (text: string) => {
+      this.stderr += text;
+    });
     running.add(this);
-    this.ended = new Promise((resolve) => this.child.on('close', (status) => {
-      running.delete(this);
-      resolve({ status, stdout: this.stdout, stderr: this.stderr });
-    }));
+    this.ended = new Promise((resolve) =>
+      this.child.on('close', (status) => {
+        running.delete(this);
+        resolve({ status, stdout: this.stdout, stderr: this.stderr });
+      }),
+    );
   }
 
   async prints(text: string): Promise<this> {
@@ -68,24 +76,31 @@ export async function stopAll(): Promise<void> {
 }
 
 /** A scenario whose own check, after `passing` calls, blocks until the test opens the gate or deletes the folder. */
-export function gatedScenario(folder: string, name: string, { text = 'hosts: 1\nsteps: [host1: docker ps]',
-  passing = 0 } = {}) {
+export function gatedScenario(
+  folder: string,
+  name: string,
+  { text = 'hosts: 1\nsteps: [host1: docker ps]', passing = 0 } = {},
+) {
   const path = (ending: string): string => join(folder, `${name}.${ending}`);
   writeFileSync(path('closed'), '');
   writeFileSync(path('pids'), '');
   writeFileSync(path('txt'), name);
-  writeFileSync(path('ts'), `import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+  writeFileSync(
+    path('ts'),
+    `import { appendFileSync, existsSync, readFileSync } from 'node:fs';
     export default () => {
       appendFileSync(${JSON.stringify(path('pids'))}, process.pid + ' ');
       if (readFileSync(${JSON.stringify(path('pids'))}, 'utf8').split(' ').length <= ${passing + 1}) return;
       while (existsSync(${JSON.stringify(path('closed'))})) {
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
       }
-    };`);
+    };`,
+  );
   writeFileSync(path('yaml'), `${text}\nshare: ${name}.txt\neventually: [${name}.ts]\n`);
   const pids = (): number[] => readFileSync(path('pids'), 'utf8').split(' ').slice(0, -1).map(Number);
   return {
-    file: path('yaml'), pids,
+    file: path('yaml'),
+    pids,
     open: () => rmSync(path('closed')),
     /** The process of that attempt, once it waits at the gate. */
     async reached(attempt = 1): Promise<number> {

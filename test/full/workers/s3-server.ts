@@ -11,23 +11,56 @@ import { until } from './processes.js';
 
 const credentials = { accessKeyId: 'test', secretAccessKey: 'test-secret' };
 
-export const S3_ENVIRONMENT = { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_PROFILE: '', AWS_SESSION_TOKEN: '',
-  AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey, AWS_EC2_METADATA_DISABLED: 'true' };
+export const S3_ENVIRONMENT = {
+  AWS_ACCESS_KEY_ID: credentials.accessKeyId,
+  AWS_PROFILE: '',
+  AWS_SESSION_TOKEN: '',
+  AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
+  AWS_EC2_METADATA_DISABLED: 'true',
+};
 
 /** The server has the bucket `netreel`. */
 export async function startS3(folder: string): Promise<{ readonly endpoint: string; stop(): Promise<unknown> }> {
   const config = join(folder, 's3.json');
-  writeFileSync(config, JSON.stringify({ identities: [{ name: 'test', actions: ['Admin', 'Read', 'Write', 'List'],
-    credentials: [{ accessKey: credentials.accessKeyId, secretKey: credentials.secretAccessKey }] }] }));
+  writeFileSync(
+    config,
+    JSON.stringify({
+      identities: [
+        {
+          name: 'test',
+          actions: ['Admin', 'Read', 'Write', 'List'],
+          credentials: [{ accessKey: credentials.accessKeyId, secretKey: credentials.secretAccessKey }],
+        },
+      ],
+    }),
+  );
   const free = new Set<number>();
   while (free.size < 8) free.add(await freePort('tcp'));
   const ports = [...free];
-  const flags = ['s3', 'master', 'volume', 'filer'].flatMap((part, index) =>
-    [`-${part}.port=${ports[2 * index]}`, `-${part}.port.grpc=${ports[2 * index + 1]}`]);
-  const server = spawn('weed', [`-logdir=${folder}`, 'server', `-dir=${folder}`, '-ip=127.0.0.1', '-ip.bind=127.0.0.1',
-    '-s3', `-s3.config=${config}`, ...flags, '-master.volumeSizeLimitMB=64', '-volume.max=30',
-    `-filer.localSocket=${folder}/f`, `-s3.localSocket=${folder}/s`, '-s3.port.iceberg=0', '-master.telemetry=false'],
-  { cwd: folder, stdio: 'ignore' });
+  const flags = ['s3', 'master', 'volume', 'filer'].flatMap((part, index) => [
+    `-${part}.port=${ports[2 * index]}`,
+    `-${part}.port.grpc=${ports[2 * index + 1]}`,
+  ]);
+  const server = spawn(
+    'weed',
+    [
+      `-logdir=${folder}`,
+      'server',
+      `-dir=${folder}`,
+      '-ip=127.0.0.1',
+      '-ip.bind=127.0.0.1',
+      '-s3',
+      `-s3.config=${config}`,
+      ...flags,
+      '-master.volumeSizeLimitMB=64',
+      '-volume.max=30',
+      `-filer.localSocket=${folder}/f`,
+      `-s3.localSocket=${folder}/s`,
+      '-s3.port.iceberg=0',
+      '-master.telemetry=false',
+    ],
+    { cwd: folder, stdio: 'ignore' },
+  );
   const ended = once(server, 'exit');
   const endpoint = `http://127.0.0.1:${ports[0]}`;
   const { S3 } = createRequire(join(ROOT, 'packages/run-store/package.json'))('@aws-sdk/client-s3');
@@ -36,8 +69,11 @@ export async function startS3(folder: string): Promise<{ readonly endpoint: stri
   await until(() => server.exitCode !== null || client.createBucket({ Bucket: 'netreel' }).then(Boolean, () => false));
   client.destroy();
   expect(server.exitCode).toBeNull();
-  return { endpoint, stop: () => {
-    server.kill('SIGKILL');
-    return ended;
-  } };
+  return {
+    endpoint,
+    stop: () => {
+      server.kill('SIGKILL');
+      return ended;
+    },
+  };
 }

@@ -57,18 +57,25 @@ describe('without the name of a run', () => {
   it('serve takes the newest run, and says so', async () => {
     for (const name of ['old', 'new']) {
       writeFileSync(join(folder, `${name}.yaml`), 'hosts: 1\nsteps: [host1: docker ps]\n');
-      newest = lastObject<{ run: string }>(await netreel(
-        ['run', join(folder, `${name}.yaml`), '--json', '--store', store], { home: join(folder, 'writer') })).run;
+      newest = lastObject<{ run: string }>(
+        await netreel(['run', join(folder, `${name}.yaml`), '--json', '--store', store], {
+          home: join(folder, 'writer'),
+        }),
+      ).run;
     }
-    expect(await read('serve', '--at', 'end', '--detach')).toMatchObject({ status: 0,
+    expect(await read('serve', '--at', 'end', '--detach')).toMatchObject({
+      status: 0,
       stdout: expect.stringContaining(`# ${newest} at `),
-      stderr: expect.stringContaining(`${newest} is the newest of 2 stored runs`) });
+      stderr: expect.stringContaining(`${newest} is the newest of 2 stored runs`),
+    });
     expect(await read('serve', '--end')).toMatchObject({ status: 0, stderr: '' });
   });
 
   it('the console opens it', async () => {
-    const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', '--store', store],
-      { env: { ...process.env, NETREEL_HOME: join(folder, 'viewer') }, stdio: ['ignore', 'pipe', 'ignore'] });
+    const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', '--store', store], {
+      env: { ...process.env, NETREEL_HOME: join(folder, 'viewer') },
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
     const exited = once(served, 'exit');
     const [address] = await Promise.race([once(served.stdout, 'data'), exited]);
     served.kill();
@@ -81,16 +88,23 @@ describe('without the name of a run', () => {
   let server: Awaited<ReturnType<typeof startS3>>;
   afterAll(() => server.stop());
   const folder = temporaryFolder();
-  beforeAll(async () => { server = await startS3(folder); });
+  beforeAll(async () => {
+    server = await startS3(folder);
+  });
   // Large enough for a multipart upload.
   storeSuite(folder, () => `s3://netreel/team a/runs?endpoint=${server.endpoint}`, 6_000_000);
 
   it('names a missing bucket, a wrong key and a server that is down', async () => {
-    const list = (bucket: string, more = {}) => netreel(['ls', '--store', `s3://${bucket}?endpoint=${server.endpoint}`],
-      { home: folder, environment: { ...S3_ENVIRONMENT, ...more } });
+    const list = (bucket: string, more = {}) =>
+      netreel(['ls', '--store', `s3://${bucket}?endpoint=${server.endpoint}`], {
+        home: folder,
+        environment: { ...S3_ENVIRONMENT, ...more },
+      });
     expect(await list('other')).toMatchObject({ status: 3, stderr: expect.stringContaining('bucket does not exist') });
-    expect(await list('netreel', { AWS_SECRET_ACCESS_KEY: 'typo' }))
-      .toMatchObject({ status: 2, stderr: expect.stringContaining('signature') });
+    expect(await list('netreel', { AWS_SECRET_ACCESS_KEY: 'typo' })).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('signature'),
+    });
     await server.stop();
     expect(await list('netreel')).toMatchObject({ status: 5, stderr: expect.stringContaining('ECONNREFUSED') });
   });

@@ -21,23 +21,14 @@ async function serve(request, response) {
     const [photo, note] = form.getAll('files');
     const bytes = Buffer.from(await photo.arrayBuffer());
     return response.end(
-      [
-        form.get('title'),
-        photo.name,
-        photo.type,
-        digestOf(bytes),
-        note.name,
-        await note.text(),
-      ].join(),
+      [form.get('title'), photo.name, photo.type, digestOf(bytes), note.name, await note.text()].join(),
     );
   }
   if (url === '/events') {
     // It ends at once, so only a client that names its last event gets the next ones.
     const missed = events.slice(headers['last-event-id'] ?? events.length);
     response.writeHead(200, { 'content-type': 'text/event-stream' });
-    return response.end(
-      `${missed.map((text) => `data: ${text}\r\n\r\n`).join('')}id: ${events.length}\n\n`,
-    );
+    return response.end(`${missed.map((text) => `data: ${text}\r\n\r\n`).join('')}id: ${events.length}\n\n`);
   }
   if (url === '/forget') listeners.clear();
   events.push(String(body));

@@ -13,26 +13,18 @@ const replies = { beat: 'alive' };
 const POST = { http: 'POST /posts', body: '$id', save: { number: '.number' } };
 const PUSHED = {
   requests: POST,
-  stream: {
-    websocket: '/',
-    replies,
-    expect: '$number: $id',
-    subscribe: [{ send: { join: 1 }, expect: 'join' }],
-  },
+  stream: { websocket: '/', replies, expect: '$number: $id', subscribe: [{ send: { join: 1 }, expect: 'join' }] },
 };
 
 const folder = temporaryFolder();
-const write = (file: string, content: object) =>
-  writeFileSync(join(folder, file), JSON.stringify(content));
+const write = (file: string, content: object) => writeFileSync(join(folder, file), JSON.stringify(content));
 const netreel = (line: string) =>
   spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' ')], {
     cwd: folder,
     encoding: 'utf8',
     env: { ...process.env, NETREEL_HOME: join(folder, 'home') },
   });
-const workload = (name: string, keys: object) => ({
-  workload: { name, ...CLIENT, rate: '2/s', for: '8s', ...keys },
-});
+const workload = (name: string, keys: object) => ({ workload: { name, ...CLIENT, rate: '2/s', for: '8s', ...keys } });
 
 /** What the checks that failed say. */
 function failuresOf(steps: object[], availability: object[]): string[] {
@@ -45,9 +37,7 @@ function failuresOf(steps: object[], availability: object[]): string[] {
 
 beforeAll(() => {
   cpSync(join(__dirname, 'live-server.cjs'), join(folder, 'app/server.cjs'));
-  cpSync(realpathSync(join(ROOT, 'packages/console/node_modules/ws')), join(folder, 'app/ws'), {
-    recursive: true,
-  });
+  cpSync(realpathSync(join(ROOT, 'packages/console/node_modules/ws')), join(folder, 'app/ws'), { recursive: true });
   write('compose.yaml', {
     services: {
       web: {
@@ -92,15 +82,8 @@ test(
   () => {
     const all = {
       pushed: PUSHED,
-      echo: {
-        to: 'wss://live.test/',
-        stream: { replies, send: `${'ä'.repeat(70_000)}$id`, expect: 'ä$id' },
-      },
-      listener: {
-        to: 'ws://live.test/',
-        stream: { expect: 'beat', 'reconnect-after': '1s' },
-        timeout: '1500ms',
-      },
+      echo: { to: 'wss://live.test/', stream: { replies, send: `${'ä'.repeat(70_000)}$id`, expect: 'ä$id' } },
+      listener: { to: 'ws://live.test/', stream: { 'expect': 'beat', 'reconnect-after': '1s' }, timeout: '1500ms' },
     };
     const steps = [
       ...Object.entries(all).map(([name, keys]) => workload(name, { ...keys, for: '20s' })),
@@ -108,17 +91,13 @@ test(
       { wait: '2s' },
       { phase: 'down' },
       { wait: '2s' },
-      { fault: { 'power-loss': 'host1', for: '3s' } },
+      { fault: { 'power-loss': 'host1', 'for': '3s' } },
       { wait: '13s' },
       { phase: 'after' },
       { wait: '3s' },
     ];
-    const demands = Object.keys(all).flatMap((of) =>
-      ['before', 'down', 'after'].map((during) => ({ of, during })),
-    );
-    expect(failuresOf(steps, demands)).toEqual(
-      Array(3).fill(expect.stringContaining('too few answers')),
-    );
+    const demands = Object.keys(all).flatMap((of) => ['before', 'down', 'after'].map((during) => ({ of, during })));
+    expect(failuresOf(steps, demands)).toEqual(Array(3).fill(expect.stringContaining('too few answers')));
     expect(netreel('verify last').status).toBe(0);
   },
   SLOW_MS,
@@ -127,11 +106,7 @@ test(
 test(
   'an event stream goes on from its last id',
   () => {
-    const feed = workload('feed', {
-      requests: POST,
-      timeout: '2s',
-      stream: { events: '/events', expect: '$id' },
-    });
+    const feed = workload('feed', { requests: POST, timeout: '2s', stream: { events: '/events', expect: '$id' } });
     expect(failuresOf([feed], [{ of: 'feed' }])).toEqual([]);
   },
   SLOW_MS,

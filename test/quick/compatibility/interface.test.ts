@@ -15,12 +15,14 @@ beforeAll(async () => {
   const program = programOf({ out, err: out } as CommandContext);
   // This command loads its options when it is called.
   await expect(program.parseAsync(['fault', 'add', '--help'], { from: 'user' })).rejects.toMatchObject({ exitCode: 0 });
-  current = new Set([
-    ...commandLines(program),
-    ...scenarioLines(scenarioSchema()),
-    ...exportLines('netreel', join(ROOT, 'packages/library/src/index.ts')),
-    ...exportLines('netreel/assert', join(ROOT, 'assert/index.d.cts')),
-  ].sort());
+  current = new Set(
+    [
+      ...commandLines(program),
+      ...scenarioLines(scenarioSchema()),
+      ...exportLines('netreel', join(ROOT, 'packages/library/src/index.ts')),
+      ...exportLines('netreel/assert', join(ROOT, 'assert/index.d.cts')),
+    ].sort(),
+  );
   const version = process.env['NEW_RELEASE'];
   if (version) writeFileSync(join(RELEASES, `${version}.txt`), `${[...current].join('\n')}\n`, { flag: 'wx' });
 });

@@ -12,7 +12,8 @@ export function commandLines(parent: Command, path = 'netreel'): string[] {
     ...callForms(parent).map((words) => [path, ...words].join(' ')),
     ...parent.options.flatMap(optionForms).map((form) => `${path} ${form}`),
     ...parent.commands.flatMap((command) =>
-      [command.name(), ...command.aliases()].flatMap((name) => commandLines(command, `${path} ${name}`))),
+      [command.name(), ...command.aliases()].flatMap((name) => commandLines(command, `${path} ${name}`)),
+    ),
   ];
 }
 
@@ -80,7 +81,9 @@ export function exportLines(moduleName: string, file: string): string[] {
   const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
   return checker.getExportsOfModule(module).flatMap((exported) => {
     const isType = exported.declarations!.some(ts.isTypeOnlyExportDeclaration);
-    const members = checker.getDeclaredTypeOfSymbol(exported).getProperties()
+    const members = checker
+      .getDeclaredTypeOfSymbol(exported)
+      .getProperties()
       .filter(({ name, declarations = [] }) => /^[a-z]/i.test(name) && declarations.every(isPublic));
     return [
       `import ${moduleName}: ${isType ? 'type ' : ''}${exported.name}`,

@@ -5,8 +5,11 @@ import { join } from 'node:path';
 
 /** Paths by file name. */
 export function casesIn(folder: string): Map<string, string> {
-  return new Map(readdirSync(folder).filter((name) => name.endsWith('.case'))
-    .map((name) => [name, join(folder, name)]));
+  return new Map(
+    readdirSync(folder)
+      .filter((name) => name.endsWith('.case'))
+      .map((name) => [name, join(folder, name)]),
+  );
 }
 
 /**

@@ -13,18 +13,21 @@ export function applyFault(lab: TestLab, words: readonly string[]): void {
 function inputOf([verb, first = '', ...pair]: readonly string[]): AnyRecord {
   const between = { id: 'switch', from: pair, to: pair };
   switch (verb) {
-    case 'off': return ordered({ id: first, from: [first], effect: { kind: 'power-loss' } });
-    case 'on': return lifted(first);
+    case 'off':
+      return ordered({ id: first, from: [first], effect: { kind: 'power-loss' } });
+    case 'on':
+      return lifted(first);
     case 'block':
       return ordered({ ...between, traffic: { ports: [Number(first)] }, effect: { kind: 'loss' } });
     case 'mtu':
       return ordered({ ...between, effect: { kind: 'mtu', mtu: Number(first), answers: false } });
-    case 'lift': return lifted(between.id);
-    default: throw new Error(`a case has no fault "${verb}"`);
+    case 'lift':
+      return lifted(between.id);
+    default:
+      throw new Error(`a case has no fault "${verb}"`);
   }
 }
 
-const ordered = (rule: Partial<FaultRule>) =>
-  ({ type: 'FaultOrdered', rule: { ...ALWAYS, ...rule } });
+const ordered = (rule: Partial<FaultRule>) => ({ type: 'FaultOrdered', rule: { ...ALWAYS, ...rule } });
 
 const lifted = (id: string) => ({ type: 'FaultLifted', id });

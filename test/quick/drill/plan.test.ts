@@ -31,10 +31,6 @@ it('the row of a host needs healthy services', () => {
 });
 
 it('a wrong name is answered with the rows of the preset', () => {
-  expect(() => rowsOf('stale-address', { services: ['host'] })).toThrow(
-    'there are api, web, host1',
-  );
-  expect(() => rowsOf('stale-address', { services: ['host1'] }, PRESETS.basic)).toThrow(
-    /api, web$/,
-  );
+  expect(() => rowsOf('stale-address', { services: ['host'] })).toThrow('there are api, web, host1');
+  expect(() => rowsOf('stale-address', { services: ['host1'] }, PRESETS.basic)).toThrow(/api, web$/);
 });

@@ -1,35 +1,22 @@
 // The drill's judges and rules, on saved facts. test/full/project/rules.test.ts keeps those true.
 
-import {
-  type CellFacts,
-  RULES,
-  findingsOf,
-  hasFailed,
-  judgeVariant,
-  supersedes,
-} from '@netreel/drill';
+import { type CellFacts, RULES, findingsOf, hasFailed, judgeVariant, supersedes } from '@netreel/drill';
 import { EXAMPLE_IDS, exampleOf, savedFacts } from '../../support/drill/examples.js';
 
 const rulesOf = (facts: CellFacts) => judgeVariant(facts).causes.map(({ rule }) => rule);
-const failedFacts = (id: string) =>
-  savedFacts(id).failing.find((facts) => rulesOf(facts).includes(id))!;
+const failedFacts = (id: string) => savedFacts(id).failing.find((facts) => rulesOf(facts).includes(id))!;
 const withRun = (facts: CellFacts, change: Partial<CellFacts['run']>) => ({
   ...facts,
   run: { ...facts.run, ...change },
 });
 
 function accepting(facts: CellFacts, rule: string, service: string, more = {}): CellFacts {
-  return {
-    ...facts,
-    plan: { ...facts.plan, accepted: [{ rule, service, reason: 'known', ...more }] },
-  };
+  return { ...facts, plan: { ...facts.plan, accepted: [{ rule, service, reason: 'known', ...more }] } };
 }
 
 function withContainer(facts: CellFacts, service: string, change: object): CellFacts {
   return withRun(facts, {
-    containers: facts.run.containers.map((each) =>
-      each.service === service ? { ...each, ...change } : each,
-    ),
+    containers: facts.run.containers.map((each) => (each.service === service ? { ...each, ...change } : each)),
   });
 }
 
@@ -46,9 +33,7 @@ const EXITED = { status: 'exited', exitCode: 1, restartPolicy: 'no' };
 
 it('every rule has a pair of projects, and supersedes only other rules', () => {
   expect(RULES.map(({ id }) => id)).toEqual(EXAMPLE_IDS);
-  expect(EXAMPLE_IDS).toEqual(
-    expect.arrayContaining(RULES.flatMap((each) => each.supersedes ?? [])),
-  );
+  expect(EXAMPLE_IDS).toEqual(expect.arrayContaining(RULES.flatMap((each) => each.supersedes ?? [])));
   expect(EXAMPLE_IDS.filter((id) => supersedes(id, id))).toEqual([]);
 });
 
@@ -70,9 +55,7 @@ describe.each(EXAMPLE_IDS)('%s', (rule) => {
   });
 
   it('can be accepted', () => {
-    const judged = savedFacts(rule).failing.map((facts) =>
-      judgeVariant(accepting(facts, rule, service)),
-    );
+    const judged = savedFacts(rule).failing.map((facts) => judgeVariant(accepting(facts, rule, service)));
     expect(findingsOf(judged)).toMatchObject([{ rule, accepted: 'known' }]);
     expect(judged.filter(({ cell }) => hasFailed(cell) && !cell.isAccepted)).toEqual([]);
   });
@@ -95,15 +78,11 @@ it('a rule warns in a cell that passes, and its finding is a failure if another 
 });
 
 it('a sidecar is not blamed while the owner of its network is down', () => {
-  expect(rulesOf(withContainer(failedFacts('lost-namespace'), 'vpn', EXITED))).toEqual([
-    'no-restart-policy',
-  ]);
+  expect(rulesOf(withContainer(failedFacts('lost-namespace'), 'vpn', EXITED))).toEqual(['no-restart-policy']);
 });
 
 it.each(['data-outside-volume', 'duplicate-write'])('%s does not explain an outage', (rule) => {
-  expect(rulesOf(withFailingRequests(failedFacts(rule)))).toEqual(
-    expect.arrayContaining(['unexplained', rule]),
-  );
+  expect(rulesOf(withFailingRequests(failedFacts(rule)))).toEqual(expect.arrayContaining(['unexplained', rule]));
 });
 
 describe('an accepted finding', () => {

@@ -35,17 +35,41 @@ interface Found {
 it('a search finds the same in copies of a process as in whole runs', async () => {
   writeFileSync(join(folder, 'vanish.yaml'), SCENARIO);
   mkdirSync(join(folder, 'programs'));
-  writeFileSync(join(folder, 'programs', 'answers.js'),
-    'let count = 0;\nrequire("http").createServer((_, answer) => answer.end(`answer ${++count}`)).listen(8080);\n');
-  const found = await Promise.all(['0', '1'].map(async (parallel) => lastObject<Found>(await netreel(['explore',
-    join(folder, 'vanish.yaml'), '--runs', '10', '--parallel', parallel, '--json', '--out', join(folder, parallel)],
-  { home: join(folder, `home${parallel}`) }))));
-  const [whole, copied] = found.map(({ runs, failures }) =>
-    ({ runs, failures: failures.map((each) => ({ ...each, file: '', recordedRun: '' })) }));
+  writeFileSync(
+    join(folder, 'programs', 'answers.js'),
+    'let count = 0;\nrequire("http").createServer((_, answer) => answer.end(`answer ${++count}`)).listen(8080);\n',
+  );
+  const found = await Promise.all(
+    ['0', '1'].map(async (parallel) =>
+      lastObject<Found>(
+        await netreel(
+          [
+            'explore',
+            join(folder, 'vanish.yaml'),
+            '--runs',
+            '10',
+            '--parallel',
+            parallel,
+            '--json',
+            '--out',
+            join(folder, parallel),
+          ],
+          { home: join(folder, `home${parallel}`) },
+        ),
+      ),
+    ),
+  );
+  const [whole, copied] = found.map(({ runs, failures }) => ({
+    runs,
+    failures: failures.map((each) => ({ ...each, file: '', recordedRun: '' })),
+  }));
   expect(whole!.failures.length).toBeGreaterThan(0);
   expect(copied).toEqual(whole);
   const [search] = listSearches(join(folder, 'home0'));
-  expect(search).toMatchObject({ state: 'finished', runs: 10,
-    findings: whole!.failures.map(({ check, trouble }) => ({ check, trouble })) });
+  expect(search).toMatchObject({
+    state: 'finished',
+    runs: 10,
+    findings: whole!.failures.map(({ check, trouble }) => ({ check, trouble })),
+  });
   expect(existsSync(join(folder, 'home0', 'runs', `${search!.findings[0]!.recordedRun}.reel`))).toBe(true);
 });

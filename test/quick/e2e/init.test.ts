@@ -7,16 +7,20 @@ const top = temporaryFolder();
 const folder = join(top, 'guestbook');
 
 const netreel = (...words: readonly string[]): SpawnSyncReturns<string> =>
-  spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words],
-    { cwd: folder, encoding: 'utf8', env: { ...process.env, NETREEL_HOME: join(top, 'home') } });
+  spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, NETREEL_HOME: join(top, 'home') },
+  });
 
 test('init leads from the example to a drill that finds its flaw, whose cell shows the fix', () => {
   cpSync(join(ROOT, 'examples/guestbook'), folder, { recursive: true });
   writeFileSync(join(folder, 'package-lock.json'), '{ "packages": { "node_modules/netreel": {} } }');
   const { stdout } = netreel('init', '--images', 'simulated', '--ci', 'github');
   expect(stdout).toMatch(/web +host1 +imitation .*http:\/\/host1:8080\/\napi +host1 +your code/);
-  expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8'))
-    .toMatch(/npm ci\n.*npx --no netreel drill --junit/);
+  expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8')).toMatch(
+    /npm ci\n.*npx --no netreel drill --junit/,
+  );
   const scenario = readFileSync(join(folder, 'netreel.yaml'), 'utf8');
   expect(scenario).toContain('project: guestbook');
   expect(netreel('init')).toMatchObject({ status: 2, stderr: expect.stringContaining('netreel.yaml exists') });
@@ -27,7 +31,9 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
 
   const drill = netreel(...'drill --service redis --fault kill --within 10s --parallel 0 --json'.split(' '));
   expect(drill.status).toBe(1);
-  const { cells: [cell] } = JSON.parse(drill.stdout) as { cells: [{ file: string; run: string }] };
+  const {
+    cells: [cell],
+  } = JSON.parse(drill.stdout) as { cells: [{ file: string; run: string }] };
 
   expect(netreel('run', cell.file).status).toBe(1);
   writeFileSync(join(folder, 'compose.override.yaml'), 'services: {redis: {command: redis-server --appendonly yes}}');

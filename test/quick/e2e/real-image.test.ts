@@ -37,7 +37,9 @@ if (obstacle !== undefined) process.stderr.write(`the test of a real image is sk
   writeFileSync(join(folder, 'shell.tar'), await shellImage());
   writeFileSync(join(folder, 'shell.yaml'), SCENARIO);
   expect(await call('image', 'load', join(folder, 'shell.tar'))).toMatchObject({ status: 0 });
-  expect(await call('run', join(folder, 'shell.yaml')))
-    .toMatchObject({ status: 0, stdout: expect.stringMatching(/\d+ HTTP\/1.1 200 OK/) });
+  expect(await call('run', join(folder, 'shell.yaml'))).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/\d+ HTTP\/1.1 200 OK/),
+  });
   expect(await call('verify', 'last')).toMatchObject({ status: 0 });
 });

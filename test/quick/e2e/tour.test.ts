@@ -27,19 +27,25 @@ describeWithServers('a run over processes', () => {
   it('has the history of one process, can be listed and verified, and leaves no process behind', async () => {
     const result = await call('run', TOUR, '--mode', 'processes', '--json');
     const { history } = await golden(TOUR);
-    expect([result.status, lastObject(result)]).toEqual([0, expect.objectContaining({ mode: 'processes',
-      verdict: 'held', history })]);
+    expect([result.status, lastObject(result)]).toEqual([
+      0,
+      expect.objectContaining({ mode: 'processes', verdict: 'held', history }),
+    ]);
     expect((await call('verify', 'last')).status).toBe(0);
     expect((await call('verify', 'last', '--redis')).status).toBe(0);
     const entries = existsSync('/proc') ? readdirSync('/proc') : [];
-    const left = entries.filter((pid) => /^\d+$/.test(pid)).filter((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/environ`, 'latin1').includes(`NETREEL_HOME=${home}\0`)
-          && pid !== String(process.pid);
-      } catch {
-        return false;
-      }
-    });
+    const left = entries
+      .filter((pid) => /^\d+$/.test(pid))
+      .filter((pid) => {
+        try {
+          return (
+            readFileSync(`/proc/${pid}/environ`, 'latin1').includes(`NETREEL_HOME=${home}\0`)
+            && pid !== String(process.pid)
+          );
+        } catch {
+          return false;
+        }
+      });
     expect(left).toEqual([]);
   });
 });

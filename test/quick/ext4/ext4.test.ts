@@ -8,26 +8,16 @@ test.each(Object.entries(outcomes))('a power loss leaves what ext4 left: %s', (l
 
 test('a commit at any moment keeps the order of changes across volumes', () => {
   const line = 'mkdir b/dir; write a/new 5; rename a/new a/old';
-  const after = (kept: number) =>
-    new LabDisk().run(line).losePower({ changesKept: () => kept, data: () => 'keep' });
-  expect([0, 1, 2, 3, 4].map(after)).toEqual([
-    '',
-    'b/dir/',
-    'a/new= b/dir/',
-    'a/new=B5 b/dir/',
-    'a/old=B5 b/dir/',
-  ]);
+  const after = (kept: number) => new LabDisk().run(line).losePower({ changesKept: () => kept, data: () => 'keep' });
+  expect([0, 1, 2, 3, 4].map(after)).toEqual(['', 'b/dir/', 'a/new= b/dir/', 'a/new=B5 b/dir/', 'a/old=B5 b/dir/']);
 });
 
 test('unsynced data may be kept, or torn by sectors', () => {
   const disk = new LabDisk().run('patch a/db 0 1024; write a/new 5');
   const torn = { sizeBytes: 8192, isWritten: (sector: number) => sector > 0 };
-  expect(
-    disk.losePower({
-      changesKept: (count) => count,
-      data: ({ path }) => (path === '/db' ? torn : 'keep'),
-    }),
-  ).toBe('a/db=d512A512d7168 a/new=B5');
+  expect(disk.losePower({ changesKept: (count) => count, data: ({ path }) => (path === '/db' ? torn : 'keep') })).toBe(
+    'a/db=d512A512d7168 a/new=B5',
+  );
 });
 
 test('by default, what a simulated program wrote stays', () => {

@@ -28,9 +28,7 @@ const trials = Object.keys(cases)
 shell('sync');
 await Promise.all(trials.map(run));
 for (const trial of trials) cases[trial.line].push(outcomeOf(trial));
-const rows = Object.entries(cases).map(
-  ([line, outcomes]) => `  "${line}": ${JSON.stringify([...new Set(outcomes)])}`,
-);
+const rows = Object.entries(cases).map(([line, outcomes]) => `  "${line}": ${JSON.stringify([...new Set(outcomes)])}`);
 fs.writeFileSync(file, `{\n${rows.join(',\n')}\n}\n`);
 
 function prepare(index) {

@@ -15,9 +15,7 @@ const stepsOf = (line) =>
 /** What differs from the start. `read` gives a file's text, or a folder's names. */
 function changesIn(read) {
   const start = new Map(
-    FOLDERS.flatMap((folder) =>
-      Object.entries(FILES).map(([name, text]) => [`${folder}/${name}`, text]),
-    ),
+    FOLDERS.flatMap((folder) => Object.entries(FILES).map(([name, text]) => [`${folder}/${name}`, text])),
   );
   const describe = (path) => {
     const [found, before] = [read(path), start.get(path)];
@@ -29,7 +27,6 @@ function changesIn(read) {
   return [...changed, ...[...start.keys()].map((path) => `-${path}`)].join(' ');
 }
 
-const runsIn = (text) =>
-  text.replaceAll('\0', '_').replace(/(.)\1*/g, (run, letter) => `${letter}${run.length}`);
+const runsIn = (text) => text.replaceAll('\0', '_').replace(/(.)\1*/g, (run, letter) => `${letter}${run.length}`);
 
 module.exports = { FILES, FOLDERS, changesIn, stepsOf };

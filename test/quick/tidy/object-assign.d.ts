@@ -10,7 +10,10 @@ type UnlessAny<T> = 0 extends 1 & T ? never : unknown;
 declare global {
   interface ObjectConstructor {
     /** Of a row, no more is known to arrive than what the target was before, and what comes from `more`. */
-    assign<T extends object, R extends Row, More extends object = object>(target: T, row: R & UnlessAny<R>,
-      more?: More): T & More;
+    assign<T extends object, R extends Row, More extends object = object>(
+      target: T,
+      row: R & UnlessAny<R>,
+      more?: More,
+    ): T & More;
   }
 }

@@ -9,8 +9,10 @@ const SAMPLES = /^examples\/|\/programs\/(?!src\/|test\/)/;
 
 function listTests(...projects: string[]): string[] {
   const jest = join(root, 'node_modules/jest/bin/jest.js');
-  const json = execFileSync(process.execPath, [jest, '--listTests', '--json', '--selectProjects', ...projects],
-    { cwd: root, stdio: 'pipe' });
+  const json = execFileSync(process.execPath, [jest, '--listTests', '--json', '--selectProjects', ...projects], {
+    cwd: root,
+    stdio: 'pipe',
+  });
   return (JSON.parse(String(json)) as string[]).map((path) => relative(root, path));
 }
 

@@ -8,24 +8,30 @@ import { ROOT, emptyProject, folder, lastLine, packageOf, project, run, tarball 
 
 function historyOf(place: string, args: readonly string[], more?: Readonly<Record<string, string>>): string {
   const tour = join('node_modules', 'netreel', 'tour.yaml');
-  const outcome = JSON.parse(lastLine(run(place, 'npx', ['netreel', 'run', tour, '--json', ...args], more))) as
-    { verdict: string; history: string };
+  const outcome = JSON.parse(lastLine(run(place, 'npx', ['netreel', 'run', tour, '--json', ...args], more))) as {
+    verdict: string;
+    history: string;
+  };
   expect(outcome.verdict).toBe('held');
   return outcome.history;
 }
 
 /** The library, asked for by either kind of module. */
 function expectLibrary(place: string): void {
-  const test = 'startLab({ hosts: 1, seed: 3 }).then(async (lab) => { '
+  const test =
+    'startLab({ hosts: 1, seed: 3 }).then(async (lab) => { '
     + 'process.stdout.write(await lab.hosts[0].run("echo made | tr a-z A-Z")); await lab.end(); })';
   expect(run(place, 'node', ['-e', `const { startLab } = require('netreel'); ${test}`])).toBe('MADE\n');
-  expect(run(place, 'node', ['--input-type=module', '-e', `import { startLab } from 'netreel'; ${test}`]))
-    .toBe('MADE\n');
+  expect(run(place, 'node', ['--input-type=module', '-e', `import { startLab } from 'netreel'; ${test}`])).toBe(
+    'MADE\n',
+  );
 }
 
 describe('from a tarball', () => {
   let place: string;
-  beforeAll(() => { place = project('tarball', tarball()); });
+  beforeAll(() => {
+    place = project('tarball', tarball());
+  });
 
   let history: string;
 
@@ -39,21 +45,30 @@ describe('from a tarball', () => {
 
   const [redis, nats] = [findServer('redis'), findServer('nats')];
   (redis === undefined || nats === undefined ? it.skip : it)('plays it alike over several processes', () => {
-    expect(historyOf(place, ['--mode', 'processes'], { ...redis!.environment, NETREEL_REDIS_SERVER: redis!.file,
-      NETREEL_NATS_SERVER: nats!.file })).toBe(history);
+    expect(
+      historyOf(place, ['--mode', 'processes'], {
+        ...redis!.environment,
+        NETREEL_REDIS_SERVER: redis!.file,
+        NETREEL_NATS_SERVER: nats!.file,
+      }),
+    ).toBe(history);
   });
 
   it('has the library', () => expectLibrary(place));
 
   it.each(['yaml', 'commander', 'preact', '@xterm/xterm'])('has the version and the notice of %s', (name) => {
     const notices = readFileSync(join(place, 'node_modules/netreel/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
-    expect(notices.split(/^={80}\n/m).find((notice) => notice.startsWith(`${name}@`)))
-      .toMatch(/@\d+\.\d+\.\d+ [^]*Copyright[^]*Permission/);
+    expect(notices.split(/^={80}\n/m).find((notice) => notice.startsWith(`${name}@`))).toMatch(
+      /@\d+\.\d+\.\d+ [^]*Copyright[^]*Permission/,
+    );
   });
 
-  it('compiles checks of one\'s own, and gives them what they import', () => {
-    writeFileSync(join(place, 'checks.ts'), "import { LabFold } from '@netreel/views';\n"
-      + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n");
+  it("compiles checks of one's own, and gives them what they import", () => {
+    writeFileSync(
+      join(place, 'checks.ts'),
+      "import { LabFold } from '@netreel/views';\n"
+        + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n",
+    );
     writeFileSync(join(place, 'own.yaml'), 'hosts: 1\nalways: [checks.ts#known]\nsteps: [{ host1: date }]\n');
     expect(run(place, 'npx', ['netreel', 'run', 'own.yaml'])).toContain('2 checks held, 0 failed');
   });
@@ -105,12 +120,24 @@ it('installs from git, without pnpm, and has types for both kinds of module', ()
   const place = project('git', `git+file://${source}`);
   expect(historyOf(place, [])).toMatch(/^sha256:/);
   expect(readFileSync(join(place, 'node_modules/netreel/dist/index.d.ts'), 'utf8')).not.toContain('@netreel/');
-  const test = "import { type Lab, startLab } from 'netreel';\n"
-    + 'export const started: Promise<Lab> = startLab({ hosts: 2, images: { app: (sys) => sys.run([\'date\']) } });\n';
+  const test =
+    "import { type Lab, startLab } from 'netreel';\n"
+    + "export const started: Promise<Lab> = startLab({ hosts: 2, images: { app: (sys) => sys.run(['date']) } });\n";
   for (const name of ['module.mts', 'script.cts']) writeFileSync(join(place, name), test);
-  writeFileSync(join(place, 'tsconfig.json'), JSON.stringify({ compilerOptions: { noEmit: true, strict: true,
-    skipLibCheck: false, target: 'es2022', module: 'node16', types: ['node'],
-    typeRoots: [join(ROOT, 'node_modules/@types')] } }));
+  writeFileSync(
+    join(place, 'tsconfig.json'),
+    JSON.stringify({
+      compilerOptions: {
+        noEmit: true,
+        strict: true,
+        skipLibCheck: false,
+        target: 'es2022',
+        module: 'node16',
+        types: ['node'],
+        typeRoots: [join(ROOT, 'node_modules/@types')],
+      },
+    }),
+  );
   expect(run(place, 'node', [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', '.', '--pretty', 'false'])).toBe('');
 });
 

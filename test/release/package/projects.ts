@@ -11,15 +11,30 @@ export const folder = mkdtempSync(join(tmpdir(), 'netreel-package-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** What the checkout's own tests and their runner are told of it must not reach an installed one. */
-const environment = { NO_COLOR: '1', ...Object.fromEntries(Object.entries(process.env).filter(([name]) =>
-  !/^(NETREEL_|npm_|INIT_CWD|NODE_PATH|JEST_|NODE_ENV$|NODE_TEST|VITEST|FORCE_COLOR)/.test(name))) };
+const environment = {
+  NO_COLOR: '1',
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(NETREEL_|npm_|INIT_CWD|NODE_PATH|JEST_|NODE_ENV$|NODE_TEST|VITEST|FORCE_COLOR)/.test(name),
+    ),
+  ),
+};
 
 /** What a command writes to standard output; throws all that it wrote when it fails. */
-export function run(cwd: string, command: string, args: readonly string[],
-  more: Readonly<Record<string, string>> = {}): string {
+export function run(
+  cwd: string,
+  command: string,
+  args: readonly string[],
+  more: Readonly<Record<string, string>> = {},
+): string {
   try {
-    return execFileSync(command, args, { cwd, encoding: 'utf8', env: { ...environment, ...more },
-      stdio: ['ignore', 'pipe', 'pipe'], maxBuffer: 64 * 1024 * 1024 });
+    return execFileSync(command, args, {
+      cwd,
+      encoding: 'utf8',
+      env: { ...environment, ...more },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      maxBuffer: 64 * 1024 * 1024,
+    });
   } catch (error) {
     const { stdout, stderr } = error as { stdout?: string; stderr?: string };
     throw new Error(`${command} ${args.join(' ')}\n${stdout ?? ''}${stderr ?? ''}`, { cause: error });

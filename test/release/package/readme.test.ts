@@ -6,8 +6,10 @@ import { checkLinks, withFolders } from '../../quick/tidy/links.js';
 import { ROOT, folder, lastLine, run } from './projects.js';
 
 const SCRIPT = 'deploy/bootstrap/readme.mjs';
-const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as
-  { files: string[]; scripts: Record<string, string> };
+const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
+  files: string[];
+  scripts: Record<string, string>;
+};
 const README = '[a](docs/a.md#b) ![c](docs/c.png) [d](#e) [f](https://example.org) `[g](h)`\n```\nx[0](y)\n```\n';
 
 function project(name: string, keys: object): string {
@@ -16,8 +18,10 @@ function project(name: string, keys: object): string {
   cpSync(join(ROOT, SCRIPT), join(place, SCRIPT));
   writeFileSync(join(place, 'README.md'), README);
   const { prepack, postpack } = manifest.scripts;
-  writeFileSync(join(place, 'package.json'),
-    JSON.stringify({ name: 'lab', version: '1.0.0', scripts: { prepack, postpack }, ...keys }));
+  writeFileSync(
+    join(place, 'package.json'),
+    JSON.stringify({ name: 'lab', version: '1.0.0', scripts: { prepack, postpack }, ...keys }),
+  );
   return place;
 }
 
@@ -36,17 +40,23 @@ it('every page that README.md links to is in the package', () => {
 it('npm pack makes links absolute in the tarball and restores the checkout', () => {
   const place = project('packed', { repository: 'github:someone/lab' });
   const tarball = lastLine(run(place, 'npm', ['pack']));
-  expect(run(place, 'tar', ['-xOf', tarball, 'package/README.md'])).toBe(README
-    .replace('docs/a.md', 'https://github.com/someone/lab/blob/HEAD/$&')
-    .replace('docs/c.png', 'https://github.com/someone/lab/raw/HEAD/$&'));
+  expect(run(place, 'tar', ['-xOf', tarball, 'package/README.md'])).toBe(
+    README.replace('docs/a.md', 'https://github.com/someone/lab/blob/HEAD/$&').replace(
+      'docs/c.png',
+      'https://github.com/someone/lab/raw/HEAD/$&',
+    ),
+  );
   expect(readmeIn(place)).toBe(README);
 });
 
 it.each([
   ['short', 'someone/lab', 'https://github.com/someone/lab/blob/HEAD/'],
   ['ssh', 'git@gitlab.example.org:a/b/lab.git', 'https://gitlab.example.org/a/b/lab/-/blob/HEAD/'],
-  ['folder', { url: 'git+https://git.example.org:8443/a/all.git', directory: 'lab' },
-    'https://git.example.org:8443/a/all/blob/HEAD/lab/'],
+  [
+    'folder',
+    { url: 'git+https://git.example.org:8443/a/all.git', directory: 'lab' },
+    'https://git.example.org:8443/a/all/blob/HEAD/lab/',
+  ],
 ])('a repository in the form %s, also after a failed attempt', (name, repository, base) => {
   const place = project(name, { repository });
   for (let attempt = 0; attempt < 2; attempt++) run(place, 'node', [SCRIPT, 'pack']);

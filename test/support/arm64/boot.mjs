@@ -17,11 +17,17 @@ const HERE = dirname(fileURLToPath(import.meta.url));
 const ROOT = join(HERE, '../../..');
 const OUT = '@out ';
 
-const { values: { kernel, cpu, image: images }, positionals: [folder] } = parseArgs({ allowPositionals: true, options: {
-  kernel: { type: 'string', default: '6.12' },
-  cpu: { type: 'string', default: 'neoverse-n1' },
-  image: { type: 'string', multiple: true, default: [] },
-} });
+const {
+  values: { kernel, cpu, image: images },
+  positionals: [folder],
+} = parseArgs({
+  allowPositionals: true,
+  options: {
+    kernel: { type: 'string', default: '6.12' },
+    cpu: { type: 'string', default: 'neoverse-n1' },
+    image: { type: 'string', multiple: true, default: [] },
+  },
+});
 
 const node = (words, env) =>
   execFileSync(process.execPath, words, { encoding: 'utf8', env: { ...process.env, ...env } }).trim();
@@ -30,8 +36,10 @@ function fillRoot(root) {
   fs.cpSync(folder, join(root, 'job'), { recursive: true });
   if (images.length > 0) {
     const layouts = node([join(HERE, '../images/make.mjs'), '--arm64', ...images]).split('\n');
-    node([join(ROOT, 'netreel'), 'image', 'load', ...layouts],
-      { NETREEL_PLATFORM: 'linux/arm64', NETREEL_IMAGE_STORE: join(root, 'job/store') });
+    node([join(ROOT, 'netreel'), 'image', 'load', ...layouts], {
+      NETREEL_PLATFORM: 'linux/arm64',
+      NETREEL_IMAGE_STORE: join(root, 'job/store'),
+    });
   }
   const bundle = fs.readdirSync(join(ROOT, 'dist')).filter((name) => /\.(?:m?js|map|build)$/.test(name));
   for (const path of ['netreel', 'package.json', ...bundle.map((name) => `dist/${name}`)]) {
@@ -42,10 +50,31 @@ function fillRoot(root) {
 
 /** Returns the archive of `out`. setpriv ends QEMU when this script is killed. */
 async function boot(kernelFile, initrd) {
-  const qemu = spawn('setpriv', ['--pdeathsig', 'KILL', 'qemu-system-aarch64', '-M', 'virt', '-cpu', cpu, '-m', '4096',
-    '-nographic', '-nic', 'none', '-no-reboot', '-kernel', kernelFile, '-initrd', initrd,
-    '-append', 'console=ttyAMA0 quiet panic=-1 mitigations=off cryptomgr.notests'],
-  { stdio: ['ignore', 'pipe', 'inherit'] });
+  const qemu = spawn(
+    'setpriv',
+    [
+      '--pdeathsig',
+      'KILL',
+      'qemu-system-aarch64',
+      '-M',
+      'virt',
+      '-cpu',
+      cpu,
+      '-m',
+      '4096',
+      '-nographic',
+      '-nic',
+      'none',
+      '-no-reboot',
+      '-kernel',
+      kernelFile,
+      '-initrd',
+      initrd,
+      '-append',
+      'console=ttyAMA0 quiet panic=-1 mitigations=off cryptomgr.notests',
+    ],
+    { stdio: ['ignore', 'pipe', 'inherit'] },
+  );
   let archive = '';
   for await (const line of createInterface({ input: qemu.stdout, crlfDelay: Infinity })) {
     if (line.startsWith(OUT)) archive += line.slice(OUT.length);

@@ -13,14 +13,17 @@ const SCRIPT = fileURLToPath(import.meta.url);
 const ROOT = join(dirname(SCRIPT), '../../..');
 const CACHE = resolve(process.env.NETREEL_TEST_IMAGES || join(ROOT, '.netreel/test-images'), 'arm64');
 /** The suite of Debian that has each version of Linux. */
-const KERNELS = { '6.1': 'bookworm', '6.12': 'trixie' };
+const KERNELS = { 6.1: 'bookworm', 6.12: 'trixie' };
 const KOFFI = createRequire(join(ROOT, 'packages/native/package.json'))('koffi').version;
 
 const run = (program, words, cwd) => execFileSync(program, words, { cwd, stdio: ['ignore', 'ignore', 2] });
 
 function makeKernel(aptOptions, work, target) {
-  const [, image] = closureOf(['linux-image-cloud-arm64'], ['kmod', 'linux-base', 'initramfs-tools'], aptOptions)
-    .filter((name) => name.startsWith('linux-image'));
+  const [, image] = closureOf(
+    ['linux-image-cloud-arm64'],
+    ['kmod', 'linux-base', 'initramfs-tools'],
+    aptOptions,
+  ).filter((name) => name.startsWith('linux-image'));
   unpackPackages([image], join(work, image), join(work, 'downloads'), aptOptions);
   fs.renameSync(join(work, image, 'boot', image.replace('linux-image', 'vmlinuz')), target);
 }
@@ -33,8 +36,20 @@ function makeSystem(aptOptions, work, target) {
     fs.rmSync(join(root, path), { recursive: true });
   }
   for (const name of ['bin', 'lib']) fs.symlinkSync(`usr/${name}`, join(root, name));
-  run('npm', ['install', '--prefix', root, '--cpu', 'arm64', '--os', 'linux', '--no-save', '--ignore-scripts',
-    '--no-audit', '--no-fund', `koffi@${KOFFI}`]);
+  run('npm', [
+    'install',
+    '--prefix',
+    root,
+    '--cpu',
+    'arm64',
+    '--os',
+    'linux',
+    '--no-save',
+    '--ignore-scripts',
+    '--no-audit',
+    '--no-fund',
+    `koffi@${KOFFI}`,
+  ]);
   run('sh', ['-c', 'find . | cpio --quiet --create --format newc > "$0"', target], root);
 }
 

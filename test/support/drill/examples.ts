@@ -20,22 +20,12 @@ export function exampleOf(id: string) {
   const failing = filesIn(folder);
   const [, command = '', service = '', evidence = ''] = HEAD.exec(failing['netreel.yaml']!)!;
   const changed = filesIn(join(folder, 'mended'));
-  return {
-    folder,
-    command,
-    service,
-    evidence,
-    failing,
-    changed,
-    mended: { ...failing, ...changed },
-  };
+  return { folder, command, service, evidence, failing, changed, mended: { ...failing, ...changed } };
 }
 
 function filesIn(folder: string): Files {
   const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
-  return Object.fromEntries(
-    files.map(({ name }) => [name, readFileSync(join(folder, name), 'utf8')]),
-  );
+  return Object.fromEntries(files.map(({ name }) => [name, readFileSync(join(folder, name), 'utf8')]));
 }
 
 const factsFile = (id: string) => join(ROOT, `test/quick/drill/facts/${id}.json.br`);

@@ -14,13 +14,20 @@ export function arm64Packages(suite, folder) {
   if (mirror === '') throw new Error('apt knows no mirror of Debian; run apt-get update');
   mkdirSync(join(folder, 'lists/partial'), { recursive: true });
   writeFileSync(join(folder, 'status'), '');
-  writeFileSync(join(folder, 'sources.list'),
-    `deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg target=Packages] ${mirror} ${suite} main\n`);
+  writeFileSync(
+    join(folder, 'sources.list'),
+    `deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg target=Packages] ${mirror} ${suite} main\n`,
+  );
   const options = Object.entries({
-    'APT::Architecture': 'arm64', 'APT::Architectures': 'arm64', 'Acquire::GzipIndexes': 'false',
-    'Dir::State::lists': join(folder, 'lists'), 'Dir::State::status': join(folder, 'status'),
-    'Dir::Cache': folder, 'Dir::Cache::pkgcache': 'packages.bin',
-    'Dir::Etc::sourcelist': join(folder, 'sources.list'), 'Dir::Etc::sourceparts': '-',
+    'APT::Architecture': 'arm64',
+    'APT::Architectures': 'arm64',
+    'Acquire::GzipIndexes': 'false',
+    'Dir::State::lists': join(folder, 'lists'),
+    'Dir::State::status': join(folder, 'status'),
+    'Dir::Cache': folder,
+    'Dir::Cache::pkgcache': 'packages.bin',
+    'Dir::Etc::sourcelist': join(folder, 'sources.list'),
+    'Dir::Etc::sourceparts': '-',
   }).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
   run('apt-get', [...options, '-qq', 'update']);
   return options;

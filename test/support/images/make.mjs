@@ -16,12 +16,24 @@ import { NEVER, RECIPES } from './recipes.mjs';
 const HERE = dirname(fileURLToPath(import.meta.url));
 const ARCHITECTURE = process.argv.includes('--arm64') ? 'arm64' : 'amd64';
 const IS_FOREIGN = ARCHITECTURE !== 'amd64';
-const CACHE = resolve(process.env.NETREEL_TEST_IMAGES || join(HERE, '../../../.netreel/test-images'),
-  IS_FOREIGN ? ARCHITECTURE : '');
+const CACHE = resolve(
+  process.env.NETREEL_TEST_IMAGES || join(HERE, '../../../.netreel/test-images'),
+  IS_FOREIGN ? ARCHITECTURE : '',
+);
 const CREATED = '2024-01-01T00:00:00Z';
-const UNUSED = ['usr/share/doc', 'usr/share/man', 'usr/share/info', 'usr/share/locale', 'usr/share/lintian',
-  'usr/lib/x86_64-linux-gnu/gconv', 'opt/conda/include', 'opt/conda/conda-meta', 'opt/conda/share/doc',
-  'opt/conda/share/man', 'usr/lib/aarch64-linux-gnu/gconv'];
+const UNUSED = [
+  'usr/share/doc',
+  'usr/share/man',
+  'usr/share/info',
+  'usr/share/locale',
+  'usr/share/lintian',
+  'usr/lib/x86_64-linux-gnu/gconv',
+  'opt/conda/include',
+  'opt/conda/conda-meta',
+  'opt/conda/share/doc',
+  'opt/conda/share/man',
+  'usr/lib/aarch64-linux-gnu/gconv',
+];
 const ROOT_FILES = {
   '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n',
   '/etc/group': 'root:x:0:\nnogroup:x:65534:\n',
@@ -47,7 +59,7 @@ let foreignOptions;
 /** Debian's container images turn apt's index off, and each call then parses all lists again. */
 const OWN_OPTIONS = ['-o', `Dir::Cache::pkgcache=${join(CACHE, 'packages.bin')}`];
 const aptOptions = () =>
-  (IS_FOREIGN ? foreignOptions ??= arm64Packages('bookworm', join(CACHE, 'bookworm')) : OWN_OPTIONS);
+  IS_FOREIGN ? (foreignOptions ??= arm64Packages('bookworm', join(CACHE, 'bookworm'))) : OWN_OPTIONS;
 
 /** The image's folder, and what an image on top of it needs to know. */
 function made(name) {
@@ -74,7 +86,7 @@ function build(name, below, work) {
   const [root, layout] = [join(work, 'root'), join(work, 'layout')];
   const blobs = join(layout, 'blobs/sha256');
   for (const folder of [root, blobs]) fs.mkdirSync(folder, { recursive: true });
-  const without = [...NEVER, ...recipe.without ?? [], ...below.packages];
+  const without = [...NEVER, ...(recipe.without ?? []), ...below.packages];
   const packages = closureOf(recipe.debian ?? [], without, aptOptions());
   unpackPackages(packages, root, join(CACHE, 'debian'), aptOptions());
   if (recipe.conda) {
@@ -86,8 +98,11 @@ function build(name, below, work) {
   for (const { digest } of below.layers) {
     fs.linkSync(join(below.folder, 'blobs/sha256', digest.slice(7)), join(blobs, digest.slice(7)));
   }
-  const image = { layers: [...below.layers, writeLayer(recipe, root, blobs)], packages: [...without, ...packages],
-    config: { ...below.config, ...recipe.config } };
+  const image = {
+    layers: [...below.layers, writeLayer(recipe, root, blobs)],
+    packages: [...without, ...packages],
+    config: { ...below.config, ...recipe.config },
+  };
   writeLayout(name, image, layout);
   fs.writeFileSync(join(layout, 'made.json'), JSON.stringify(image));
 }
@@ -138,8 +153,18 @@ function addFiles(recipe, root, work) {
 /** Links statically, as most images of Go services do. */
 function compileGo(source, target, work) {
   installConda(join(work, 'go'), 'go-nocgo');
-  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(CACHE, 'go-cache')}`, `GOARCH=${ARCHITECTURE}`,
-    join(work, 'go/bin/go'), 'build', '-trimpath', '-o', target, source]);
+  run('env', [
+    'CGO_ENABLED=0',
+    'GOTOOLCHAIN=local',
+    `GOCACHE=${join(CACHE, 'go-cache')}`,
+    `GOARCH=${ARCHITECTURE}`,
+    join(work, 'go/bin/go'),
+    'build',
+    '-trimpath',
+    '-o',
+    target,
+    source,
+  ]);
 }
 
 /** Calls the compiler itself, since `dotnet build` would ask NuGet. */
@@ -147,24 +172,53 @@ function compileCSharp(source, target, work) {
   installConda(join(work, 'sdk'), 'dotnet-sdk=10');
   const home = join(work, 'sdk/lib/dotnet');
   const found = (pattern) => run('find', [home, '-path', pattern]).trim().split('\n').sort();
-  run(join(home, 'dotnet'), [found('*/bincore/csc.dll')[0], '-nologo', '-deterministic', `-out:${target}`, source,
-    ...found('*/packs/*/ref/*.dll').map((library) => `-reference:${library}`)]);
+  run(join(home, 'dotnet'), [
+    found('*/bincore/csc.dll')[0],
+    '-nologo',
+    '-deterministic',
+    `-out:${target}`,
+    source,
+    ...found('*/packs/*/ref/*.dll').map((library) => `-reference:${library}`),
+  ]);
 }
 
 function compileForMusl(source, target, work) {
   unpackPackages(['musl', 'musl-dev'], join(work, 'musl'), join(CACHE, 'debian'), aptOptions());
   const machine = IS_FOREIGN ? 'aarch64' : 'x86_64';
   const folder = (path) => join(work, 'musl', path, `${machine}-linux-musl`);
-  run(`${machine}-linux-gnu-gcc`, ['-O1', '-nostdinc', '-isystem', folder('usr/include'), '-nostdlib',
-    `-Wl,-dynamic-linker,/lib/ld-musl-${machine}.so.1`, join(folder('usr/lib'), 'Scrt1.o'), source,
-    `-L${folder('lib')}`, `-L${folder('usr/lib')}`, '-lc', '-o', target]);
+  run(`${machine}-linux-gnu-gcc`, [
+    '-O1',
+    '-nostdinc',
+    '-isystem',
+    folder('usr/include'),
+    '-nostdlib',
+    `-Wl,-dynamic-linker,/lib/ld-musl-${machine}.so.1`,
+    join(folder('usr/lib'), 'Scrt1.o'),
+    source,
+    `-L${folder('lib')}`,
+    `-L${folder('usr/lib')}`,
+    '-lc',
+    '-o',
+    target,
+  ]);
 }
 
 /** The account's folders are appended with their owner, so no privilege is needed. */
 function writeLayer({ account, owned = [] }, root, blobs) {
   const file = join(blobs, 'layer');
-  const tar = (id, ...words) => run('tar', ['--file', file, '--directory', root, '--sort=name', `--mtime=${CREATED}`,
-    '--numeric-owner', `--owner=${id}`, `--group=${id}`, ...words]);
+  const tar = (id, ...words) =>
+    run('tar', [
+      '--file',
+      file,
+      '--directory',
+      root,
+      '--sort=name',
+      `--mtime=${CREATED}`,
+      '--numeric-owner',
+      `--owner=${id}`,
+      `--group=${id}`,
+      ...words,
+    ]);
   tar(0, '--create', '.');
   if (owned.length > 0) {
     const folders = ['--no-recursion', ...owned.map((path) => `.${path}`)];
@@ -183,14 +237,25 @@ function writeLayout(name, { layers, config }, layout) {
     fs.writeFileSync(join(layout, 'blobs/sha256', sha256(text)), text);
     return { mediaType: `${MEDIA}.${kind}.v1+json`, digest: `sha256:${sha256(text)}`, size: Buffer.byteLength(text) };
   };
-  const manifest = blob('manifest', { schemaVersion: 2, mediaType: `${MEDIA}.manifest.v1+json`, layers,
-    config: blob('config', { created: CREATED, architecture: ARCHITECTURE, os: 'linux', config,
+  const manifest = blob('manifest', {
+    schemaVersion: 2,
+    mediaType: `${MEDIA}.manifest.v1+json`,
+    layers,
+    config: blob('config', {
+      created: CREATED,
+      architecture: ARCHITECTURE,
+      os: 'linux',
+      config,
       rootfs: { type: 'layers', diff_ids: layers.map(({ digest }) => digest) },
-      history: layers.map(() => ({ created: CREATED, created_by: 'test/support/images/make.mjs' })) }) });
+      history: layers.map(() => ({ created: CREATED, created_by: 'test/support/images/make.mjs' })),
+    }),
+  });
   const annotations = { 'io.containerd.image.name': `docker.io/test/${name}:latest` };
   fs.writeFileSync(join(layout, 'oci-layout'), '{"imageLayoutVersion":"1.0.0"}');
-  fs.writeFileSync(join(layout, 'index.json'),
-    JSON.stringify({ schemaVersion: 2, manifests: [{ ...manifest, annotations }] }));
+  fs.writeFileSync(
+    join(layout, 'index.json'),
+    JSON.stringify({ schemaVersion: 2, manifests: [{ ...manifest, annotations }] }),
+  );
 }
 
 const wanted = process.argv.slice(2).filter((word) => word !== '--arm64');

@@ -10,166 +10,314 @@ const names = (...list) => Object.fromEntries(list.map((name) => [name, {}]));
 const JVM = '/usr/lib/jvm/java-17-openjdk-amd64';
 
 /** Needed only to install and to start services on a whole system. */
-export const NEVER = ['adduser', 'debconf', 'dpkg', 'init-system-helpers', 'logrotate', 'lsb-base', 'passwd', 'perl',
-  'perl-base', 'systemd', 'sysvinit-utils', 'ucf', 'libpam-modules', 'libpam-runtime', 'ca-certificates', 'ssl-cert'];
+export const NEVER = [
+  'adduser',
+  'debconf',
+  'dpkg',
+  'init-system-helpers',
+  'logrotate',
+  'lsb-base',
+  'passwd',
+  'perl',
+  'perl-base',
+  'systemd',
+  'sysvinit-utils',
+  'ucf',
+  'libpam-modules',
+  'libpam-runtime',
+  'ca-certificates',
+  'ssl-cert',
+];
 
 /** One release of a server, for a bug that only some releases have. */
-const release = (name, version) =>
-  ({ from: 'base', conda: [`${name}==${version}`], config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: [name] } });
+const release = (name, version) => ({
+  from: 'base',
+  conda: [`${name}==${version}`],
+  config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: [name] },
+});
 
 export const RECIPES = {
-  busybox: {
-    debian: ['busybox-static'], applets: '/bin/busybox',
-    config: { Env: [`PATH=${PATH}`], Cmd: ['sh'] },
-  },
-  musl: {
-    from: 'busybox', debian: ['musl'], compiled: { '/usr/local/bin/musl-echo': 'musl-echo.c' },
+  'busybox': { debian: ['busybox-static'], applets: '/bin/busybox', config: { Env: [`PATH=${PATH}`], Cmd: ['sh'] } },
+  'musl': {
+    from: 'busybox',
+    debian: ['musl'],
+    compiled: { '/usr/local/bin/musl-echo': 'musl-echo.c' },
     config: { ExposedPorts: names('7/tcp'), Cmd: ['musl-echo', 'serve'] },
   },
-  base: {
-    debian: ['bash', 'dash', 'coreutils', 'findutils', 'grep', 'sed', 'mawk', 'hostname', 'libc-bin', 'netbase',
-      'gosu'],
+  'base': {
+    debian: [
+      'bash',
+      'dash',
+      'coreutils',
+      'findutils',
+      'grep',
+      'sed',
+      'mawk',
+      'hostname',
+      'libc-bin',
+      'netbase',
+      'gosu',
+    ],
     links: { '/usr/bin/awk': 'mawk' },
     config: { Env: [`PATH=${PATH}`], Cmd: ['bash'] },
   },
-  rights: { from: 'base', debian: ['acl', 'libcap2-bin'] },
-  redis: {
-    from: 'base', debian: ['redis-server', 'redis-sentinel'], account: ['redis', 999, '/data'], owned: ['/data'],
+  'rights': { from: 'base', debian: ['acl', 'libcap2-bin'] },
+  'redis': {
+    from: 'base',
+    debian: ['redis-server', 'redis-sentinel'],
+    account: ['redis', 999, '/data'],
+    owned: ['/data'],
     scripts: { '/usr/local/bin/docker-entrypoint.sh': 'redis.sh' },
-    config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['redis-server'], WorkingDir: '/data',
-      Volumes: names('/data'), ExposedPorts: names('6379/tcp') },
+    config: {
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['redis-server'],
+      WorkingDir: '/data',
+      Volumes: names('/data'),
+      ExposedPorts: names('6379/tcp'),
+    },
   },
-  etcd: {
-    from: 'base', debian: ['etcd-server', 'etcd-client'],
+  'etcd': {
+    from: 'base',
+    debian: ['etcd-server', 'etcd-client'],
     config: { Cmd: ['etcd'], ExposedPorts: names('2379/tcp', '2380/tcp') },
   },
   'etcd-3.4.16': release('etcd', '3.4.16'),
   'redis-7.4.0': release('redis-server', '7.4.0'),
   'redis-8.6.2': release('redis-server', '8.6.2'),
-  postgres: {
-    from: 'base', debian: ['postgresql-15', 'postgresql-client-15'],
+  'postgres': {
+    from: 'base',
+    debian: ['postgresql-15', 'postgresql-client-15'],
     without: ['libllvm14', 'locales', 'postgresql-common', 'postgresql-client-common', 'sensible-utils'],
     account: ['postgres', 999, '/var/lib/postgresql'],
     owned: ['/var/lib/postgresql', '/var/lib/postgresql/data', '/run/postgresql'],
-    folders: ['/docker-entrypoint-initdb.d'], scripts: { '/usr/local/bin/docker-entrypoint.sh': 'postgres.sh' },
+    folders: ['/docker-entrypoint-initdb.d'],
+    scripts: { '/usr/local/bin/docker-entrypoint.sh': 'postgres.sh' },
     // Without it, initdb compares every time zone with the system's.
     links: { '/etc/localtime': '/usr/share/zoneinfo/Etc/UTC' },
     // The official image listens everywhere; the compiler for queries is left out.
-    appended: { '/usr/share/postgresql/15/postgresql.conf.sample': 'listen_addresses = \'*\'\njit = off\n' },
-    config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['postgres'], StopSignal: 'SIGINT',
-      Env: [`PATH=${PATH}:/usr/lib/postgresql/15/bin`, 'PGDATA=/var/lib/postgresql/data', 'PG_MAJOR=15',
-        'LANG=C.UTF-8'],
-      Volumes: names('/var/lib/postgresql/data'), ExposedPorts: names('5432/tcp') },
+    appended: { '/usr/share/postgresql/15/postgresql.conf.sample': "listen_addresses = '*'\njit = off\n" },
+    config: {
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['postgres'],
+      StopSignal: 'SIGINT',
+      Env: [
+        `PATH=${PATH}:/usr/lib/postgresql/15/bin`,
+        'PGDATA=/var/lib/postgresql/data',
+        'PG_MAJOR=15',
+        'LANG=C.UTF-8',
+      ],
+      Volumes: names('/var/lib/postgresql/data'),
+      ExposedPorts: names('5432/tcp'),
+    },
   },
-  keepalived: {
-    from: 'base', debian: ['keepalived', 'iproute2', 'iputils-arping', 'tcpdump'],
+  'keepalived': {
+    from: 'base',
+    debian: ['keepalived', 'iproute2', 'iputils-arping', 'tcpdump'],
     account: ['tcpdump', 999, '/nonexistent'],
     config: { Cmd: ['keepalived', '--dont-fork', '--log-console'] },
   },
-  nats: {
-    from: 'base', debian: ['nats-server'],
+  'nats': {
+    from: 'base',
+    debian: ['nats-server'],
     config: { Entrypoint: ['nats-server'], Cmd: [], ExposedPorts: names('4222/tcp', '6222/tcp', '8222/tcp') },
   },
-  nginx: {
-    from: 'base', debian: ['nginx', 'curl'], without: ['iproute2'], account: ['www-data', 33, '/var/www'],
-    owned: ['/var/www/html'], folders: ['/var/lib/nginx', '/var/log/nginx', '/docker-entrypoint.d'],
+  'nginx': {
+    from: 'base',
+    debian: ['nginx', 'curl'],
+    without: ['iproute2'],
+    account: ['www-data', 33, '/var/www'],
+    owned: ['/var/www/html'],
+    folders: ['/var/lib/nginx', '/var/log/nginx', '/docker-entrypoint.d'],
     links: { '/var/log/nginx/access.log': '/dev/stdout', '/var/log/nginx/error.log': '/dev/stderr' },
-    scripts: { '/etc/nginx/conf.d/default.conf': 'nginx.conf' }, appended: { '/var/www/html/index.html': 'nginx\n' },
+    scripts: { '/etc/nginx/conf.d/default.conf': 'nginx.conf' },
+    appended: { '/var/www/html/index.html': 'nginx\n' },
     config: { Cmd: ['nginx', '-g', 'daemon off;'], StopSignal: 'SIGQUIT', ExposedPorts: names('80/tcp') },
   },
-  php: {
-    from: 'base', debian: ['php8.2-fpm'], without: ['php-common', 'procps', 'php8.2-cli', 'libmagic1'],
-    account: ['www-data', 33, '/var/www'], owned: ['/var/www/html'],
+  'php': {
+    from: 'base',
+    debian: ['php8.2-fpm'],
+    without: ['php-common', 'procps', 'php8.2-cli', 'libmagic1'],
+    account: ['www-data', 33, '/var/www'],
+    owned: ['/var/www/html'],
     scripts: { '/etc/php-fpm.conf': 'php-fpm.conf', '/var/www/html/index.php': 'index.php' },
-    config: { Cmd: ['php-fpm8.2', '--nodaemonize', '--fpm-config', '/etc/php-fpm.conf'], StopSignal: 'SIGQUIT',
-      WorkingDir: '/var/www/html', ExposedPorts: names('9000/tcp') },
+    config: {
+      Cmd: ['php-fpm8.2', '--nodaemonize', '--fpm-config', '/etc/php-fpm.conf'],
+      StopSignal: 'SIGQUIT',
+      WorkingDir: '/var/www/html',
+      ExposedPorts: names('9000/tcp'),
+    },
   },
-  caddy: {
-    from: 'base', debian: ['caddy'],
-    config: { Env: [`PATH=${PATH}`, 'XDG_DATA_HOME=/data', 'XDG_CONFIG_HOME=/config'],
-      Cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile'], ExposedPorts: names('80/tcp', '443/tcp') },
+  'caddy': {
+    from: 'base',
+    debian: ['caddy'],
+    config: {
+      Env: [`PATH=${PATH}`, 'XDG_DATA_HOME=/data', 'XDG_CONFIG_HOME=/config'],
+      Cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile'],
+      ExposedPorts: names('80/tcp', '443/tcp'),
+    },
   },
-  wordpress: {
-    from: 'base', debian: ['wordpress', 'wordpress-theme-twentytwentythree', 'libapache2-mod-php8.2', 'php8.2-mysql'],
+  'wordpress': {
+    from: 'base',
+    debian: ['wordpress', 'wordpress-theme-twentytwentythree', 'libapache2-mod-php8.2', 'php8.2-mysql'],
     without: ['apache2', 'php-common', 'php-gd', 'php8.2-cli', 'libmagic1', 'default-mysql-client', 'procps'],
     account: ['www-data', 33, '/var/www'],
     scripts: { '/etc/httpd.conf': 'wordpress-httpd.conf', '/etc/wordpress/config-default.php': 'wordpress-config.php' },
-    appended: { '/etc/php/8.2/apache2/php.ini': 'zend_extension=opcache\nmax_execution_time=0\n'
-      + ['mysqlnd', 'mysqli', 'ctype'].map((name) => `extension=${name}\n`).join('') },
+    appended: {
+      '/etc/php/8.2/apache2/php.ini':
+        'zend_extension=opcache\nmax_execution_time=0\n'
+        + ['mysqlnd', 'mysqli', 'ctype'].map((name) => `extension=${name}\n`).join(''),
+    },
     config: { Cmd: ['apache2', '-f', '/etc/httpd.conf', '-DFOREGROUND'], ExposedPorts: names('80/tcp') },
   },
-  python: {
-    from: 'base', debian: ['python3', 'gunicorn'], links: { '/usr/local/bin/python': '/usr/bin/python3' },
+  'python': {
+    from: 'base',
+    debian: ['python3', 'gunicorn'],
+    links: { '/usr/local/bin/python': '/usr/bin/python3' },
     config: { Cmd: ['python3'] },
   },
-  mariadb: {
-    from: 'base', debian: ['mariadb-server', 'pwgen', 'tzdata'], account: ['mysql', 999, '/var/lib/mysql'],
-    without: ['galera-4', 'gawk', 'iproute2', 'libdbi-perl', 'libconfig-inifiles-perl', 'lsof', 'procps', 'psmisc',
-      'rsync', 'socat'],
-    owned: ['/var/lib/mysql', '/run/mysqld'], folders: ['/docker-entrypoint-initdb.d'],
+  'mariadb': {
+    from: 'base',
+    debian: ['mariadb-server', 'pwgen', 'tzdata'],
+    account: ['mysql', 999, '/var/lib/mysql'],
+    without: [
+      'galera-4',
+      'gawk',
+      'iproute2',
+      'libdbi-perl',
+      'libconfig-inifiles-perl',
+      'lsof',
+      'procps',
+      'psmisc',
+      'rsync',
+      'socat',
+    ],
+    owned: ['/var/lib/mysql', '/run/mysqld'],
+    folders: ['/docker-entrypoint-initdb.d'],
     scripts: { '/usr/local/bin/docker-entrypoint.sh': 'mariadb.sh' },
-    appended: { '/etc/mysql/my.cnf': '[client-server]\nsocket = /run/mysqld/mysqld.sock\n'
-      + '[mariadbd]\nskip-name-resolve\n!includedir /etc/mysql/conf.d/\n' },
-    config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['mariadbd'], Volumes: names('/var/lib/mysql'),
-      ExposedPorts: names('3306/tcp') },
+    appended: {
+      '/etc/mysql/my.cnf':
+        '[client-server]\nsocket = /run/mysqld/mysqld.sock\n'
+        + '[mariadbd]\nskip-name-resolve\n!includedir /etc/mysql/conf.d/\n',
+    },
+    config: {
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['mariadbd'],
+      Volumes: names('/var/lib/mysql'),
+      ExposedPorts: names('3306/tcp'),
+    },
   },
-  node: {
-    from: 'base', conda: ['nodejs=22'], compiled: { '/opt/answer.node': 'answer-addon.c' },
+  'node': {
+    from: 'base',
+    conda: ['nodejs=22'],
+    compiled: { '/opt/answer.node': 'answer-addon.c' },
     config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: ['node'] },
   },
-  playwright: {
-    from: 'node', debian: ['chromium', 'fonts-dejavu-core'], npm: ['@playwright/test@1.66.1'],
+  'playwright': {
+    from: 'node',
+    debian: ['chromium', 'fonts-dejavu-core'],
+    npm: ['@playwright/test@1.66.1'],
     without: ['libgtk-3-0', 'libgl1-mesa-dri', 'x11-utils', 'xdg-utils'],
     config: { Env: [`PATH=/node_modules/.bin:/opt/conda/bin:${PATH}`], Cmd: ['playwright', 'test'] },
   },
-  mysql: {
-    from: 'base', conda: ['mysql-server', 'mysql-client'], account: ['mysql', 999, '/var/lib/mysql'],
-    owned: ['/var/lib/mysql'], scripts: { '/usr/local/bin/docker-entrypoint.sh': 'mysql.sh' },
+  'mysql': {
+    from: 'base',
+    conda: ['mysql-server', 'mysql-client'],
+    account: ['mysql', 999, '/var/lib/mysql'],
+    owned: ['/var/lib/mysql'],
+    scripts: { '/usr/local/bin/docker-entrypoint.sh': 'mysql.sh' },
     appended: { '/etc/my.cnf': '[mysqld]\ndatadir = /var/lib/mysql\nskip-name-resolve\n' },
-    config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Entrypoint: ['docker-entrypoint.sh'], Cmd: ['mysqld'],
-      User: 'mysql', Volumes: names('/var/lib/mysql'), ExposedPorts: names('3306/tcp') },
+    config: {
+      Env: [`PATH=/opt/conda/bin:${PATH}`],
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['mysqld'],
+      User: 'mysql',
+      Volumes: names('/var/lib/mysql'),
+      ExposedPorts: names('3306/tcp'),
+    },
   },
-  dotnet: {
-    from: 'base', debian: ['libicu72', 'libssl3'], conda: ['dotnet-aspnetcore=10'],
+  'dotnet': {
+    from: 'base',
+    debian: ['libicu72', 'libssl3'],
+    conda: ['dotnet-aspnetcore=10'],
     compiled: { '/app/Relay.dll': 'Relay.cs' },
-    appended: { '/app/Relay.runtimeconfig.json':
-      JSON.stringify({ runtimeOptions: { framework: { name: 'Microsoft.AspNetCore.App', version: '10.0.0' } } }) },
+    appended: {
+      '/app/Relay.runtimeconfig.json': JSON.stringify({
+        runtimeOptions: { framework: { name: 'Microsoft.AspNetCore.App', version: '10.0.0' } },
+      }),
+    },
     config: { Cmd: ['/opt/conda/lib/dotnet/dotnet', 'Relay.dll'], WorkingDir: '/app', ExposedPorts: names('80/tcp') },
   },
   'go-counter': {
-    from: 'busybox', compiled: { '/usr/local/bin/counter': 'counter.go' }, folders: ['/data'],
+    from: 'busybox',
+    compiled: { '/usr/local/bin/counter': 'counter.go' },
+    folders: ['/data'],
     config: { Cmd: ['counter'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
   },
   'go-caller': { from: 'busybox', compiled: { '/usr/local/bin/caller': 'caller.go' }, config: { Cmd: ['caller'] } },
   'go-scheduler': { from: 'busybox', compiled: { '/usr/local/bin/scheduler': 'scheduler.go' } },
   'python-requests': { from: 'python', debian: ['python3-requests'], config: { Cmd: ['python3'] } },
-  java: {
-    from: 'base', debian: ['openjdk-17-jre-headless'], links: { '/usr/bin/java': `${JVM}/bin/java` },
-    without: ['ca-certificates-java', 'libcups2', 'libfontconfig1', 'libfreetype6', 'libharfbuzz0b', 'libasound2',
-      'util-linux', 'libnss3', 'libpcsclite1'],
+  'java': {
+    from: 'base',
+    debian: ['openjdk-17-jre-headless'],
+    links: { '/usr/bin/java': `${JVM}/bin/java` },
+    without: [
+      'ca-certificates-java',
+      'libcups2',
+      'libfontconfig1',
+      'libfreetype6',
+      'libharfbuzz0b',
+      'libasound2',
+      'util-linux',
+      'libnss3',
+      'libpcsclite1',
+    ],
     config: { Env: [`PATH=${PATH}`, `JAVA_HOME=${JVM}`], Cmd: ['java', '-version'] },
   },
   'java-counter': {
-    from: 'java', scripts: { '/opt/Counter.java': 'Counter.java' }, folders: ['/data'],
+    from: 'java',
+    scripts: { '/opt/Counter.java': 'Counter.java' },
+    folders: ['/data'],
     config: { Cmd: ['java', '/opt/Counter.java'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
   },
-  zookeeper: {
-    from: 'java', debian: ['libzookeeper-java'], account: ['zookeeper', 1000, '/data'], owned: ['/data', '/conf'],
+  'zookeeper': {
+    from: 'java',
+    debian: ['libzookeeper-java'],
+    account: ['zookeeper', 1000, '/data'],
+    owned: ['/data', '/conf'],
     scripts: { '/usr/local/bin/zookeeper': 'zookeeper.sh' },
-    config: { Cmd: ['zookeeper', 'server'], User: 'zookeeper', Volumes: names('/data'),
-      ExposedPorts: names('2181/tcp', '2888/tcp', '3888/tcp') },
+    config: {
+      Cmd: ['zookeeper', 'server'],
+      User: 'zookeeper',
+      Volumes: names('/data'),
+      ExposedPorts: names('2181/tcp', '2888/tcp', '3888/tcp'),
+    },
   },
-  mongo: {
-    from: 'base', conda: ['mongodb', 'pymongo'], account: ['mongodb', 999, '/data/db'], owned: ['/data/db'],
-    config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: ['mongod', '--bind_ip_all'], User: 'mongodb',
-      Volumes: names('/data/db'), ExposedPorts: names('27017/tcp') },
+  'mongo': {
+    from: 'base',
+    conda: ['mongodb', 'pymongo'],
+    account: ['mongodb', 999, '/data/db'],
+    owned: ['/data/db'],
+    config: {
+      Env: [`PATH=/opt/conda/bin:${PATH}`],
+      Cmd: ['mongod', '--bind_ip_all'],
+      User: 'mongodb',
+      Volumes: names('/data/db'),
+      ExposedPorts: names('27017/tcp'),
+    },
   },
-  rabbitmq: {
-    from: 'python', debian: ['rabbitmq-server', 'python3-pika'], without: ['locales', 'socat', 'procps'],
+  'rabbitmq': {
+    from: 'python',
+    debian: ['rabbitmq-server', 'python3-pika'],
+    without: ['locales', 'socat', 'procps'],
     account: ['rabbitmq', 999, '/var/lib/rabbitmq'],
     owned: ['/var/lib/rabbitmq', '/var/lib/rabbitmq/mnesia', '/var/log/rabbitmq', '/etc/rabbitmq'],
     appended: { '/etc/rabbitmq/rabbitmq.conf': 'loopback_users.guest = false\nlog.console = true\n' },
-    config: { Env: [`PATH=/usr/lib/rabbitmq/bin:${PATH}`, 'HOME=/var/lib/rabbitmq', 'LANG=C.UTF-8'], User: 'rabbitmq',
-      Cmd: ['rabbitmq-server'], Volumes: names('/var/lib/rabbitmq'), ExposedPorts: names('5672/tcp') },
+    config: {
+      Env: [`PATH=/usr/lib/rabbitmq/bin:${PATH}`, 'HOME=/var/lib/rabbitmq', 'LANG=C.UTF-8'],
+      User: 'rabbitmq',
+      Cmd: ['rabbitmq-server'],
+      Volumes: names('/var/lib/rabbitmq'),
+      ExposedPorts: names('5672/tcp'),
+    },
   },
 };

@@ -8,7 +8,8 @@ import { ImageStore } from '../../../packages/images/src/store/store.js';
 /** The OCI layouts of `test/NAME`, made if need be. */
 export function testImageFolders(...names: readonly string[]): string[] {
   return execFileSync(process.execPath, [join(__dirname, 'make.mjs'), ...names], { encoding: 'utf8', env: process.env })
-    .trim().split('\n');
+    .trim()
+    .split('\n');
 }
 
 /** The folder of a store that has these images, for NETREEL_IMAGE_STORE. Tests share it, and must not change it. */

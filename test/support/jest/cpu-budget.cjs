@@ -32,7 +32,8 @@ function saveAsUsual(measurements) {
   const measured = measurements.map(({ file, seconds }) => [file, Math.round(seconds)]);
   const rows = [...new Map([...Object.entries(USUAL_SECONDS), ...measured])]
     .filter(([file, seconds]) => mayBeDear(file) || seconds >= LISTED_SECONDS_MIN)
-    .filter(([file]) => existsSync(join(ROOT, file))).sort();
+    .filter(([file]) => existsSync(join(ROOT, file)))
+    .sort();
   const text = JSON.stringify(Object.fromEntries(rows), undefined, 2);
   writeFileSync(join(__dirname, 'cpu-seconds.json'), `${text}\n`);
 }

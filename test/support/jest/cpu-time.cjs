@@ -16,7 +16,9 @@ function cpuSeconds() {
   const { user, system } = process.cpuUsage();
   const ownSeconds = (user + system) / 1e6;
   if (process.platform !== 'linux') return ownSeconds;
-  const fields = readFileSync('/proc/self/stat', 'latin1').replace(/^.*\) /s, '').split(' ');
+  const fields = readFileSync('/proc/self/stat', 'latin1')
+    .replace(/^.*\) /s, '')
+    .split(' ');
   const [cutime, cstime] = fields.slice(13, 15).map(Number);
   return ownSeconds + (cutime + cstime) / TICKS_PER_SECOND;
 }
@@ -32,7 +34,9 @@ function startMeasurement(testPath) {
 /** The measurements in a log, the longest first. */
 function readMeasurements(log) {
   if (!existsSync(log)) return [];
-  return readFileSync(log, 'utf8').trim().split('\n')
+  return readFileSync(log, 'utf8')
+    .trim()
+    .split('\n')
     .map((line) => JSON.parse(line))
     .sort((one, other) => other.seconds - one.seconds);
 }

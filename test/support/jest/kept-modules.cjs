@@ -79,7 +79,8 @@ module.exports = class extends Runtime {
   /** A kept module that imports late still asks the loader of the file that it was first loaded for. */
   requireModuleOrMock(from, name) {
     return this.environment.isShared && this !== current.loader
-      ? current.loader.requireModuleOrMock(from, name) : super.requireModuleOrMock(from, name);
+      ? current.loader.requireModuleOrMock(from, name)
+      : super.requireModuleOrMock(from, name);
   }
 
   teardown() {

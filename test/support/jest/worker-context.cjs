@@ -68,9 +68,10 @@ class WorkerContext extends TestEnvironment {
 
 /** Called with `new`. A file that replaces modules or timers has a context of its own, as all have for coverage. */
 module.exports = function environmentOf(config, context) {
-  const isAlone = config.globalConfig.collectCoverage
+  const isAlone =
+    config.globalConfig.collectCoverage
     || /\bjest\.(mock|doMock|setMock|resetModules|useFakeTimers)\b/.test(readFileSync(context.testPath, 'utf8'));
-  const environment = isAlone ? new WorkerContext(config, context) : shared ??= new WorkerContext(config, context);
+  const environment = isAlone ? new WorkerContext(config, context) : (shared ??= new WorkerContext(config, context));
   environment.endMeasurement = startMeasurement(context.testPath);
   return environment;
 };

@@ -11,11 +11,18 @@ export interface AgreeOptions extends ConnectionOptions {
   readonly prometheus?: boolean;
 }
 
-export async function agreeCommand(context: CommandContext, urls: readonly string[], options: AgreeOptions):
-  Promise<void> {
+export async function agreeCommand(
+  context: CommandContext,
+  urls: readonly string[],
+  options: AgreeOptions,
+): Promise<void> {
   const result = await withEngines(urls, options, (engines) => checkAgreement(engines, options.settle ?? 10_000));
-  const lines = options.json === true ? [JSON.stringify(result)]
-    : options.prometheus === true ? agreementMetrics(result, Date.now()) : agreementLines(result);
+  const lines =
+    options.json === true
+      ? [JSON.stringify(result)]
+      : options.prometheus === true
+        ? agreementMetrics(result, Date.now())
+        : agreementLines(result);
   context.out(`${lines.join('\n')}\n`);
   context.exit(result.agree ? EXIT.held : result.findings.length > 0 ? EXIT.failed : EXIT.unreachable);
 }

@@ -21,8 +21,12 @@ export interface AttachOptions {
 /** Its container runs a program that repeats what the real one writes. */
 const IMAGE = 'netreel/attached';
 
-export async function attachCommand(context: CommandContext, network: string, words: readonly string[],
-  options: AttachOptions): Promise<void> {
+export async function attachCommand(
+  context: CommandContext,
+  network: string,
+  words: readonly string[],
+  options: AttachOptions,
+): Promise<void> {
   if (words.length === 0) {
     throw new UserError(EXIT.wrong, 'give the command after --: netreel attach web -- curl http://db');
   }
@@ -42,8 +46,13 @@ export async function attachCommand(context: CommandContext, network: string, wo
 }
 
 /** Runs the program in the namespaces that a process keeps; its exit status. */
-async function runIn(initPid: number, words: readonly string[], rootless: boolean, tty: boolean,
-  container: StandIn): Promise<number> {
+async function runIn(
+  initPid: number,
+  words: readonly string[],
+  rootless: boolean,
+  tty: boolean,
+  container: StandIn,
+): Promise<number> {
   const program = await enter(words, { initPid, rootless, cwd: process.cwd(), input: tty ? 'terminal' : 'inherit' });
   program.onOutput((stream, bytes, text) => {
     process[stream].write(bytes);
@@ -64,21 +73,37 @@ class StandIn {
   onPause: (isPaused: boolean) => void = () => undefined;
   private readonly calls: SentCall[] = [];
 
-  private constructor(private readonly client: DockerClient, readonly id: string, private readonly input: SentCall) {}
+  private constructor(
+    private readonly client: DockerClient,
+    readonly id: string,
+    private readonly input: SentCall,
+  ) {}
 
-  static async start(client: DockerClient, network: string, words: readonly string[],
-    { name, publish = [], alias = [] }: AttachOptions): Promise<StandIn> {
+  static async start(
+    client: DockerClient,
+    network: string,
+    words: readonly string[],
+    { name, publish = [], alias = [] }: AttachOptions,
+  ): Promise<StandIn> {
     await askEngine(client, 'POST', '/images/create', { fromImage: IMAGE, tag: 'latest' });
     const ports = publish.map(readPublished);
-    const { Id: id } = await askEngine(client, 'POST', '/containers/create', name === undefined ? {} : { name }, {
-      Image: IMAGE, Cmd: words, OpenStdin: true, StdinOnce: true, AttachStdin: true,
+    const { Id: id } = (await askEngine(client, 'POST', '/containers/create', name === undefined ? {} : { name }, {
+      Image: IMAGE,
+      Cmd: words,
+      OpenStdin: true,
+      StdinOnce: true,
+      AttachStdin: true,
       ExposedPorts: Object.fromEntries(ports.map(({ inside }) => [inside, {}])),
-      HostConfig: { NetworkMode: network, PortBindings: Object.fromEntries(ports.map(({ inside, HostIp, HostPort }) =>
-        [inside, [{ HostIp, HostPort }]])) },
+      HostConfig: {
+        NetworkMode: network,
+        PortBindings: Object.fromEntries(ports.map(({ inside, HostIp, HostPort }) => [inside, [{ HostIp, HostPort }]])),
+      },
       NetworkingConfig: { EndpointsConfig: { [network]: { Aliases: alias } } },
-    }) as { Id: string };
-    const input = client.send({ method: 'POST', path: `/containers/${id}/attach`, query: { stream: '1', stdin: '1' },
-      body: null }, { bare: false, duplex: true, piece: () => undefined });
+    })) as { Id: string };
+    const input = client.send(
+      { method: 'POST', path: `/containers/${id}/attach`, query: { stream: '1', stdin: '1' }, body: null },
+      { bare: false, duplex: true, piece: () => undefined },
+    );
     await input.begun;
     const container = new StandIn(client, id, input);
     container.watch();
@@ -111,15 +136,29 @@ class StandIn {
   private watch(): void {
     const filters = JSON.stringify({ container: [this.id], event: ['kill', 'pause', 'unpause'] });
     let text = '';
-    this.calls.push(this.client.send({ method: 'GET', path: '/events', query: { filters }, body: null },
-      { bare: true, duplex: false, piece: (piece) => {
-        const lines = (text + piece.text).split('\n');
-        text = lines.pop()!;
-        for (const line of lines.filter((each) => each.trim() !== '')) this.heard(JSON.parse(line) as ContainerEvent);
-      } }));
+    this.calls.push(
+      this.client.send(
+        { method: 'GET', path: '/events', query: { filters }, body: null },
+        {
+          bare: true,
+          duplex: false,
+          piece: (piece) => {
+            const lines = (text + piece.text).split('\n');
+            text = lines.pop()!;
+            for (const line of lines.filter((each) => each.trim() !== ''))
+              this.heard(JSON.parse(line) as ContainerEvent);
+          },
+        },
+      ),
+    );
   }
 
-  private heard({ Action: action, Actor: { Attributes: { signal } } }: ContainerEvent): void {
+  private heard({
+    Action: action,
+    Actor: {
+      Attributes: { signal },
+    },
+  }: ContainerEvent): void {
     if (action === 'kill') this.onSignal(Number(signal));
     else this.onPause(action === 'pause');
   }

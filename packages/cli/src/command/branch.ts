@@ -1,7 +1,20 @@
 // Records a new run from the scenario or the inputs of a recorded one: what `fork` and `rerun` share.
 
-import { BackgroundIndex, type Outcome, type ReplayPlan, createRun, evaluate, forkedOperator, keepBuild, outcomeOf,
-  sharedPast, simulate, untrustedChecks, withCauses, withoutChecks } from '@netreel/lab';
+import {
+  BackgroundIndex,
+  type Outcome,
+  type ReplayPlan,
+  createRun,
+  evaluate,
+  forkedOperator,
+  keepBuild,
+  outcomeOf,
+  sharedPast,
+  simulate,
+  untrustedChecks,
+  withCauses,
+  withoutChecks,
+} from '@netreel/lab';
 import { type RunFork, threadedJournal } from '@netreel/runtime';
 import { ReportRedaction } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
@@ -15,14 +28,19 @@ export interface BranchOptions extends TrustOptions {
 }
 
 /** With `fork`, the past up to its moment must come out as recorded. Prints the steps and the outcome. */
-export async function recordBranch(context: CommandContext, plan: ReplayPlan, options: BranchOptions,
-  fork?: RunFork): Promise<Outcome> {
+export async function recordBranch(
+  context: CommandContext,
+  plan: ReplayPlan,
+  options: BranchOptions,
+  fork?: RunFork,
+): Promise<Outcome> {
   const { paths } = context;
   const { lab, manifest } = plan;
-  const forks = [...manifest.forks ?? [], ...(fork === undefined ? [] : [fork])];
+  const forks = [...(manifest.forks ?? []), ...(fork === undefined ? [] : [fork])];
   const write = options.json === true ? context.err : context.out;
-  const { operator, results, scenario, abandon } = forkedOperator(plan, forks,
-    (result) => { if (result.endedAt >= (fork?.at ?? 0)) printer.result(maskedResult(result, redaction)); });
+  const { operator, results, scenario, abandon } = forkedOperator(plan, forks, (result) => {
+    if (result.endedAt >= (fork?.at ?? 0)) printer.result(maskedResult(result, redaction));
+  });
   const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab });
   const skipped = scenario === undefined ? new Map<string, string>() : await refusedChecks(context, plan, options);
   const steps = (scenario ? stepCountOf(scenario) : 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
@@ -30,17 +48,37 @@ export async function recordBranch(context: CommandContext, plan: ReplayPlan, op
   const startedMs = Date.now();
   const files = threadedJournal({ kind: 'files', directory: paths.runs }, { report: context.notice });
   try {
-    const made = await createRun(files, { name: manifest.name, lab }, manifest.scenario, 'embedded', new Date(),
-      forks.length === 0 ? undefined : forks);
+    const made = await createRun(
+      files,
+      { name: manifest.name, lab },
+      manifest.scenario,
+      'embedded',
+      new Date(),
+      forks.length === 0 ? undefined : forks,
+    );
     keepBuild(paths);
     const index = new BackgroundIndex({ paths, run: made.run });
-    const lived = await simulate(lab, operator, made.run, files, fork && sharedPast(plan, fork),
-      fork && plan.cutOffs.forkedAt(fork.at));
+    const lived = await simulate(
+      lab,
+      operator,
+      made.run,
+      files,
+      fork && sharedPast(plan, fork),
+      fork && plan.cutOffs.forkedAt(fork.at),
+    );
     abandon(lived.until);
-    const judged = scenario && withoutChecks(skipped,
-      forks.some(({ alone }) => alone) ? { ...scenario, steps: [] } : scenario, results);
-    const checks = judged === undefined ? [] : await withCauses(paths, files, made.run,
-      await evaluate(judged.scenario, judged.results, lived.ending, lived.until, files, made.run));
+    const judged =
+      scenario
+      && withoutChecks(skipped, forks.some(({ alone }) => alone) ? { ...scenario, steps: [] } : scenario, results);
+    const checks =
+      judged === undefined
+        ? []
+        : await withCauses(
+            paths,
+            files,
+            made.run,
+            await evaluate(judged.scenario, judged.results, lived.ending, lived.until, files, made.run),
+          );
     const caveats = [...lived.caveats, ...[...skipped.keys()].map(skippedCaveat)];
     const outcome = outcomeOf(made, 'embedded', checks, { ...lived, caveats, wallMs: Date.now() - startedMs });
     await files.finish(made.run, outcome as never);
@@ -53,13 +91,20 @@ export async function recordBranch(context: CommandContext, plan: ReplayPlan, op
   }
 }
 
-async function refusedChecks({ paths, notice }: CommandContext, { manifest }: ReplayPlan,
-  options: TrustOptions): Promise<ReadonlyMap<string, string>> {
+async function refusedChecks(
+  { paths, notice }: CommandContext,
+  { manifest }: ReplayPlan,
+  options: TrustOptions,
+): Promise<ReadonlyMap<string, string>> {
   const files = untrustedChecks(paths, manifest);
-  if (files.size === 0 || await isTrusted(checksText(manifest.run, files), options)) return new Map();
+  if (files.size === 0 || (await isTrusted(checksText(manifest.run, files), options))) return new Map();
   notice(`${checksText(manifest.run, files)} are left out; --trust runs them on this machine with your rights`);
   return files;
 }
 
-const skippedCaveat = (file: string): CaveatGroup =>
-  ({ kind: 'no-effect', detail: 'own checks were not run without --trust', subjects: [file], count: 1 });
+const skippedCaveat = (file: string): CaveatGroup => ({
+  kind: 'no-effect',
+  detail: 'own checks were not run without --trust',
+  subjects: [file],
+  count: 1,
+});

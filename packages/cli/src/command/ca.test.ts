@@ -9,9 +9,15 @@ import { caCommand, issueCommand } from './ca.js';
 import type { CommandContext } from './context.js';
 
 let printed = '';
-const context = { out: (text: string) => { printed += text; } } as CommandContext;
+const context = {
+  out: (text: string) => {
+    printed += text;
+  },
+} as CommandContext;
 const folder = mkdtempSync(join(tmpdir(), 'netreel-ca-'));
-beforeEach(() => { printed = ''; });
+beforeEach(() => {
+  printed = '';
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const authority = new X509Certificate(authorityCertificate());
@@ -31,8 +37,9 @@ describe('the authority of labs', () => {
     expect(printed).toBe(`${join(folder, 'web.shop.crt')}\n${join(folder, 'web.shop.key')}\n`);
     const certificate = new X509Certificate(read('web.shop.crt'));
     expect(certificate.verify(authority.publicKey) && certificate.checkIssued(authority)).toBe(true);
-    expect(certificate.subjectAltName)
-      .toBe('DNS:web.shop, DNS:*.shop, IP Address:10.0.1.2, IP Address:FD00:0:0:0:0:0:1:2');
+    expect(certificate.subjectAltName).toBe(
+      'DNS:web.shop, DNS:*.shop, IP Address:10.0.1.2, IP Address:FD00:0:0:0:0:0:1:2',
+    );
     expect(issue(names)).toEqual({ certificate: read('web.shop.crt'), key: read('web.shop.key') });
     expect(statSync(join(folder, 'web.shop.key')).mode & 0o777).toBe(0o600);
     issueCommand(context, names, { out: folder });
@@ -47,7 +54,9 @@ describe('the authority of labs', () => {
   it('is good for real servers and clients', async () => {
     const { certificate, key } = issue(['localhost']);
     const server = createServer({ cert: certificate, key }, (_, response) => response.end());
-    await new Promise<void>((done) => { server.listen(0, '127.0.0.1', done); });
+    await new Promise<void>((done) => {
+      server.listen(0, '127.0.0.1', done);
+    });
     const { port } = server.address() as AddressInfo;
     const status = await new Promise((done, fail) => {
       get({ port, host: 'localhost', ca: authorityCertificate(), agent: false }, (response) => {
@@ -56,14 +65,16 @@ describe('the authority of labs', () => {
       }).on('error', fail);
     });
     expect(status).toBe(200);
-    await new Promise((done) => { server.close(done); });
+    await new Promise((done) => {
+      server.close(done);
+    });
   });
 
   it.each(['a b', '', '-x', 'web..shop', 'a.*', 'https://web'])('refuses %j as a name', (name) => {
     expect(() => issueCommand(context, [name], { out: folder })).toThrow('is neither a host name nor an address');
   });
 
-  it('overwrites nobody\'s file, and says where it cannot write', () => {
+  it("overwrites nobody's file, and says where it cannot write", () => {
     writeFileSync(join(folder, 'mine.key'), 'precious');
     expect(() => issueCommand(context, ['mine'], { out: folder })).toThrow('holds something else');
     expect(read('mine.key')).toBe('precious');

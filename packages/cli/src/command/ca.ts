@@ -31,15 +31,19 @@ export function issueCommand(context: CommandContext, names: readonly string[], 
       throw new UserError(EXIT.wrong, `${JSON.stringify(name)} is neither a host name nor an address`);
     }
   }
-  const [from, until] = [options.from, options.until]
-    .map((ms) => (ms === undefined ? undefined : Math.floor(ms / 1000)));
+  const [from, until] = [options.from, options.until].map((ms) =>
+    ms === undefined ? undefined : Math.floor(ms / 1000),
+  );
   if (from !== undefined && until !== undefined && from >= until) {
     throw new UserError(EXIT.wrong, '--until must come after --from');
   }
   const { certificate, key } = issue(names, from, until);
   // A star is a pattern to shells, a colon a drive to Windows.
   const file = join(options.out ?? '.', names[0]!.replace('*', '_').replaceAll(':', '-'));
-  const files = [[`${file}.crt`, certificate, 0o644], [`${file}.key`, key, 0o600]] as const;
+  const files = [
+    [`${file}.crt`, certificate, 0o644],
+    [`${file}.key`, key, 0o600],
+  ] as const;
   for (const [path, text] of files) spare(path, text);
   for (const [path, text, mode] of files) write(path, text, mode);
   context.out(`${file}.crt\n${file}.key\n`);
@@ -48,8 +52,10 @@ export function issueCommand(context: CommandContext, names: readonly string[], 
 /** The same certificate may be written again; no other file is lost for one. */
 function spare(path: string, text: string): void {
   if (existsSync(path) && readFileSync(path, 'utf8') !== text) {
-    throw new UserError(EXIT.wrong,
-      `${path} holds something else; delete it first, or choose another place with --out`);
+    throw new UserError(
+      EXIT.wrong,
+      `${path} holds something else; delete it first, or choose another place with --out`,
+    );
   }
 }
 

@@ -6,11 +6,15 @@ import { type OutputOptions, writeGenerated } from '../report/generated.js';
 import type { CommandContext } from './context.js';
 import { detach, mustBeDown } from './up.js';
 
-export async function cloneCommand(context: CommandContext, urls: readonly string[],
-  options: CloneOptions & ConnectionOptions & OutputOptions & { readonly up?: boolean }): Promise<void> {
+export async function cloneCommand(
+  context: CommandContext,
+  urls: readonly string[],
+  options: CloneOptions & ConnectionOptions & OutputOptions & { readonly up?: boolean },
+): Promise<void> {
   if (options.up === true) await mustBeDown(context);
   const file = await writeGenerated(context, 'clone', options, () =>
-    withEngines(urls, options, (engines) => cloneCluster(context, engines, options)));
+    withEngines(urls, options, (engines) => cloneCluster(context, engines, options)),
+  );
   // On one of the cloned hosts, an open port could take the place of a real container's.
   if (options.up === true) await detach(context, ['up', fileWord(file), '--no-ports']);
 }

@@ -16,8 +16,12 @@ export interface PrepareOptions {
 }
 
 /** Idempotent, because supervisors repeat it: a run that exists is left alone. */
-export async function prepareCommand(context: CommandContext, run: string, file: string, options: PrepareOptions):
-  Promise<void> {
+export async function prepareCommand(
+  context: CommandContext,
+  run: string,
+  file: string,
+  options: PrepareOptions,
+): Promise<void> {
   checkName('run', run);
   const { scenario, text } = readScenarioFile(file, options.seed, sharing(context));
   missedFolders(file, scenario).forEach(context.notice);
@@ -50,8 +54,12 @@ export function accountsCommand(context: CommandContext, agents: readonly string
     throw new UserError(EXIT.wrong, `${keyFile} is damaged; delete it to give every account a new password`);
   }
   try {
-    const files = accountFiles({ agents: agents.map((nodes) => nodes.split(',')), redisUrl: options.redis,
-      natsUrl: options.nats, passwordOf: (account) => createHmac('sha256', key).update(account).digest('hex') });
+    const files = accountFiles({
+      agents: agents.map((nodes) => nodes.split(',')),
+      redisUrl: options.redis,
+      natsUrl: options.nats,
+      passwordOf: (account) => createHmac('sha256', key).update(account).digest('hex'),
+    });
     mkdirSync(options.out, { recursive: true });
     for (const [name, text] of new Map([[KEY_FILE, `${key}\n`], ...files])) {
       writeFileSync(join(options.out, name), text, { mode: 0o600 });

@@ -4,8 +4,17 @@ import { mkdirSync } from 'node:fs';
 import type { Server, Socket } from 'node:net';
 import { ConsoleServer } from '@netreel/console';
 import { listSearches } from '@netreel/explore';
-import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, listenAddress, pathsOfLab,
-  runAndRecord, withJournal, withRun } from '@netreel/lab';
+import {
+  CONSOLE_TOKEN,
+  type JournalChoice,
+  type LabState,
+  labsUp,
+  listenAddress,
+  pathsOfLab,
+  runAndRecord,
+  withJournal,
+  withRun,
+} from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
@@ -20,8 +29,11 @@ export interface ConsoleCommandOptions extends JournalChoice {
   readonly trust?: boolean;
 }
 
-export async function consoleCommand(context: CommandContext, given: string | undefined,
-  { port = 0, listen, tls, redis, trust, name = context.paths.lab }: ConsoleCommandOptions): Promise<void> {
+export async function consoleCommand(
+  context: CommandContext,
+  given: string | undefined,
+  { port = 0, listen, tls, redis, trust, name = context.paths.lab }: ConsoleCommandOptions,
+): Promise<void> {
   const { notice } = context;
   const address = listenAddress(listen === undefined ? '--port' : '--listen', listen ?? String(port), tls);
   const reference = given !== undefined && /\.ya?ml$/.test(given) ? await recordedRunOf(context, given) : given;
@@ -30,17 +42,27 @@ export async function consoleCommand(context: CommandContext, given: string | un
   const paths = name === undefined ? context.paths : pathsOfLab(context.paths, name);
   const live = reference === undefined ? liveLab(context, name) : undefined;
   // A lab over processes writes into its Redis.
-  const choice: JournalChoice = redis !== undefined ? { redis }
-    : live?.redisUrl === undefined ? {} : { redis: true };
+  const choice: JournalChoice = redis !== undefined ? { redis } : live?.redisUrl === undefined ? {} : { redis: true };
   // A run that is being written ends in the middle of an entry: that is no trouble.
   const tell = live === undefined ? notice : (): void => undefined;
   const serve = async (journal: Journal, run?: string): Promise<void> => {
     const isFile = reference?.endsWith('.reel') === true || reference?.includes('/') === true;
-    const server = await ConsoleServer.start({ paths, journal, choice, report: notice, address, token, trust,
-      socket: await handed?.server, ...(isFile ? { reference } : {}) }).catch((error: NodeJS.ErrnoException) => {
+    const server = await ConsoleServer.start({
+      paths,
+      journal,
+      choice,
+      report: notice,
+      address,
+      token,
+      trust,
+      socket: await handed?.server,
+      ...(isFile ? { reference } : {}),
+    }).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall !== 'listen') throw error;
-      throw new UserError(EXIT.unreachable, error.code === 'EADDRINUSE'
-        ? `port ${address.port} is taken; port 0 picks a free one` : error.message);
+      throw new UserError(
+        EXIT.unreachable,
+        error.code === 'EADDRINUSE' ? `port ${address.port} is taken; port 0 picks a free one` : error.message,
+      );
     });
     // Before the address is printed: a script may end the console as soon as it has read that.
     const stopped = new Promise<void>((resolve) => {

@@ -20,27 +20,37 @@ export async function debugCommand(context: CommandContext, reference: string, o
     const at = momentOf(options.at ?? '0', (await manifestOf(journal, run)).lab as unknown as LabSpec);
     let isDifferent = false;
     const changed = new Set<string>();
-    await debugRun(replayOf(journal, run), { program: options.program, at, untilError: options.error === true,
-      folder: options.files, port: options.port }, {
-      listening: (url) => {
-        const { host, port } = new URL(url);
-        context.err(`Debugger listening on ${url}\n` +
-          `VS Code: attach to port ${port}. Chrome: chrome://inspect. Here: node inspect ${host}\n`);
+    await debugRun(
+      replayOf(journal, run),
+      { program: options.program, at, untilError: options.error === true, folder: options.files, port: options.port },
+      {
+        listening: (url) => {
+          const { host, port } = new URL(url);
+          context.err(
+            `Debugger listening on ${url}\n`
+              + `VS Code: attach to port ${port}. Chrome: chrome://inspect. Here: node inspect ${host}\n`,
+          );
+        },
+        attached: () => context.err('Debugger attached.\n'),
+        printed: (text, isError) => (isError ? context.err : context.out)(text),
+        paused: (moment, place) => context.err(`${formatTime(moment)} paused at ${shown(place)}\n`),
+        changed: (file) => {
+          if (!file.includes('/node_modules/') && !changed.has(file))
+            notice(
+              `${shown(file)} differs from the file in `
+                + 'this run: breakpoints have to be set in the text that the debugger shows',
+            );
+          changed.add(file);
+        },
+        differs: (moment) => {
+          isDifferent = true;
+          notice(
+            `from ${formatTime(moment)} on this is no longer the recorded run, because the debugger changed it; `
+              + 'the recording stays as it is',
+          );
+        },
       },
-      attached: () => context.err('Debugger attached.\n'),
-      printed: (text, isError) => (isError ? context.err : context.out)(text),
-      paused: (moment, place) => context.err(`${formatTime(moment)} paused at ${shown(place)}\n`),
-      changed: (file) => {
-        if (!file.includes('/node_modules/') && !changed.has(file)) notice(`${shown(file)} differs from the file in ` +
-          'this run: breakpoints have to be set in the text that the debugger shows');
-        changed.add(file);
-      },
-      differs: (moment) => {
-        isDifferent = true;
-        notice(`from ${formatTime(moment)} on this is no longer the recorded run, because the debugger changed it; ` +
-          'the recording stays as it is');
-      },
-    });
+    );
     notice(isDifferent ? 'the run has ended; this session was not recorded' : 'the end, as recorded');
   });
 }

@@ -55,8 +55,11 @@ const SHOWN_RUNS_MAX = 12;
 /** The share of `--time` that is kept for the reports, within these bounds. */
 const REPORTING = { share: 0.05, leastMs: 500, mostMs: 10_000 } as const;
 
-export async function drillCommand(context: CommandContext, file: string | undefined,
-  options: DrillCommandOptions): Promise<void> {
+export async function drillCommand(
+  context: CommandContext,
+  file: string | undefined,
+  options: DrillCommandOptions,
+): Promise<void> {
   const startedMs = Date.now();
   for (const report of [options.html, options.junit, options.markdown]) {
     if (report !== undefined) mustBeWritable(report);
@@ -70,8 +73,11 @@ export async function drillCommand(context: CommandContext, file: string | undef
     (options.json === true ? context.raw.err : context.raw.out)(`${[...headLines(report), ...table].join('\n')}\n`);
     const { cells, work } = await withRuns(context, drill, options, control.signal, timeLeftMs(options));
     const profile = options.profile === true && { profile: [...drill.profile, ...work] };
-    await conclude(context,
-      { ...drill, report: { ...report, cells, ...profile, wallMs: Date.now() - startedMs } }, options);
+    await conclude(
+      context,
+      { ...drill, report: { ...report, cells, ...profile, wallMs: Date.now() - startedMs } },
+      options,
+    );
   } finally {
     process.off('SIGINT', interrupt);
   }
@@ -85,25 +91,48 @@ function timeLeftMs({ time = Infinity }: DrillCommandOptions): number {
 
 function requestOf(file: string | undefined, options: DrillCommandOptions): DrillRequest {
   const { baseline, strict, seed, engine, images, runTime, cache, shortcuts } = options;
-  return { file, baseline, strict, seed, engine, images, vars: options.var,
-    cache, shortcuts, onlyFailed: options.failed, timeMs: timeLeftMs(options),
-    services: options.service, excluded: options.exclude, faults: options.fault,
-    lastingNs: options.lasting, withinNs: options.within, delayNs: options.delay,
-    runTimeMs: runTime && runTime * 1000 };
+  return {
+    file,
+    baseline,
+    strict,
+    seed,
+    engine,
+    images,
+    vars: options.var,
+    cache,
+    shortcuts,
+    onlyFailed: options.failed,
+    timeMs: timeLeftMs(options),
+    services: options.service,
+    excluded: options.exclude,
+    faults: options.fault,
+    lastingNs: options.lasting,
+    withinNs: options.within,
+    delayNs: options.delay,
+    runTimeMs: runTime && runTime * 1000,
+  };
 }
 
 /** `onStart` is called when the images are there, before the first run. */
-async function runDrill(context: CommandContext, file: string | undefined, options: DrillCommandOptions,
-  signal: AbortSignal, onStart: () => void): Promise<FinishedDrill> {
+async function runDrill(
+  context: CommandContext,
+  file: string | undefined,
+  options: DrillCommandOptions,
+  signal: AbortSignal,
+  onStart: () => void,
+): Promise<FinishedDrill> {
   const progress = ProgressLine.withBusyPrograms(context);
   let line = (): string => '';
   let hasFound = false;
   let timer: NodeJS.Timeout | undefined;
   try {
     const drill = await drillProject(await projectContext(context), requestOf(file, options), {
-      signal, isRemote: options.on !== undefined,
+      signal,
+      isRemote: options.on !== undefined,
       openPool: (lab) => poolFor(context, lab, options),
-      planned: (progressOf) => { line = () => progressWords(progressOf(), hasFound, timeLeftMs(options)); },
+      planned: (progressOf) => {
+        line = () => progressWords(progressOf(), hasFound, timeLeftMs(options));
+      },
       found: (cause) => {
         hasFound = true;
         progress.tell(`Found: ${markOf(cause)} ${cause.title}`);
@@ -125,11 +154,14 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
 }
 
 /** Prints what follows the table, and writes the reports. */
-async function conclude(context: CommandContext, { report, folder, redaction, cache }: FinishedDrill,
-  options: DrillCommandOptions): Promise<void> {
+async function conclude(
+  context: CommandContext,
+  { report, folder, redaction, cache }: FinishedDrill,
+  options: DrillCommandOptions,
+): Promise<void> {
   const write = options.json === true ? context.err : context.out;
-  const status = report.interrupted && !report.isOutOfTime ? EXIT.interrupted
-    : report.verdict === 'held' ? EXIT.held : EXIT.failed;
+  const status =
+    report.interrupted && !report.isOutOfTime ? EXIT.interrupted : report.verdict === 'held' ? EXIT.held : EXIT.failed;
   const inFolder = (name: string): string => relative(process.cwd(), join(folder, name));
   const [page, table] = [options.html ?? inFolder('index.html'), inFolder('table.json')];
   const json = `${JSON.stringify(report)}\n`;
@@ -147,12 +179,16 @@ async function conclude(context: CommandContext, { report, folder, redaction, ca
 }
 
 async function pageOf({ paths }: CommandContext, report: DrillReport, redaction: ReportRedaction): Promise<string> {
-  const [{ embeddedConsole }, { drillPage }] =
-    await Promise.all([import('@netreel/console'), import('../report/drill/page.js')]);
+  const [{ embeddedConsole }, { drillPage }] = await Promise.all([
+    import('@netreel/console'),
+    import('../report/drill/page.js'),
+  ]);
   const failedFirst = [...report.cells.filter((cell) => failsDrill(report, cell)), ...report.cells];
   const runs = [...new Set(failedFirst.flatMap(({ run }) => run ?? []))].slice(0, SHOWN_RUNS_MAX);
   // Traffic on the map would cost one more execution of each run.
-  const embedded = await embeddedConsole(paths, runs,
-    { hasTraffic: false, mask: (data) => maskedConsole(data, redaction) });
+  const embedded = await embeddedConsole(paths, runs, {
+    hasTraffic: false,
+    mask: (data) => maskedConsole(data, redaction),
+  });
   return drillPage(report, embedded, runs);
 }

@@ -8,8 +8,13 @@ import { type ClientHistory, elleHistoryOf } from '@netreel/checkers';
 import { CommandResults, type RecordedCommand, readClientHistory } from '@netreel/views';
 
 /** Writes the history of the workload `name`, or of the only one. Returns the options with which elle-cli checks it. */
-export async function exportElle(journal: Journal, run: string, lab: LabSpec, file: string,
-  name: string | undefined): Promise<string> {
+export async function exportElle(
+  journal: Journal,
+  run: string,
+  lab: LabSpec,
+  file: string,
+  name: string | undefined,
+): Promise<string> {
   const histories = await recordedHistories(journal, run, lab);
   const names = histories.map((history) => history.name).join(', ');
   const chosen = histories.filter((history) => name === undefined || history.name === name);

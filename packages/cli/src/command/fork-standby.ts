@@ -5,8 +5,16 @@ import { once } from 'node:events';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StandbyOrder, StandbyReport } from '@netreel/console';
-import { type JournalChoice, type LiveService, Standby, logOf, manifestOf, mustBeSameCode, pathsOfLab,
-  withRun } from '@netreel/lab';
+import {
+  type JournalChoice,
+  type LiveService,
+  Standby,
+  logOf,
+  manifestOf,
+  mustBeSameCode,
+  pathsOfLab,
+  withRun,
+} from '@netreel/lab';
 import type { CommandContext } from './context.js';
 import { startFork } from './fork-live.js';
 import { greeting, mustBeDown, stayUp } from './up.js';
@@ -18,11 +26,17 @@ const FREE_BYTES_MIN = 512 * 1024 * 1024;
 const REPORT_EVERY_MS = 250;
 
 const report = (message: StandbyReport): Promise<unknown> =>
-  new Promise((resolve) => { process.send!(message, resolve); });
+  new Promise((resolve) => {
+    process.send!(message, resolve);
+  });
 
 /** `folder` is this process's own, and holds its log. */
-export async function forkStandby(context: CommandContext, reference: string, folder: string,
-  choice: JournalChoice): Promise<void> {
+export async function forkStandby(
+  context: CommandContext,
+  reference: string,
+  folder: string,
+  choice: JournalChoice,
+): Promise<void> {
   // Before anything listens to the console: its orders wait for the build that takes over.
   mustBeSameCode(await withRun(context.paths, choice, reference, () => undefined, manifestOf));
   const clean = (): void => rmSync(folder, { recursive: true, force: true });
@@ -35,18 +49,24 @@ export async function forkStandby(context: CommandContext, reference: string, fo
   if (!process.connected) leave();
   let service: LiveService;
   try {
-    service = await withRun(context.paths, choice, reference, () => undefined, async (journal, run) => {
-      const standby = await Standby.open(journal, run, folder);
-      const { at, lab } = await approachUntilFork(standby, orders);
-      // A lab outlives its console.
-      process.off('disconnect', leave);
-      process.env['NETREEL_LAB'] = lab;
-      const forked = lab === '' ? context : { ...context, paths: pathsOfLab(context.paths, lab) };
-      await mustBeDown(forked);
-      const { past, prepared } = await standby.fork(forked.paths, at);
-      renameSync(join(folder, 'log'), logOf(forked.paths, 'live'));
-      return startFork(forked, past, '1x', prepared);
-    });
+    service = await withRun(
+      context.paths,
+      choice,
+      reference,
+      () => undefined,
+      async (journal, run) => {
+        const standby = await Standby.open(journal, run, folder);
+        const { at, lab } = await approachUntilFork(standby, orders);
+        // A lab outlives its console.
+        process.off('disconnect', leave);
+        process.env['NETREEL_LAB'] = lab;
+        const forked = lab === '' ? context : { ...context, paths: pathsOfLab(context.paths, lab) };
+        await mustBeDown(forked);
+        const { past, prepared } = await standby.fork(forked.paths, at);
+        renameSync(join(folder, 'log'), logOf(forked.paths, 'live'));
+        return startFork(forked, past, '1x', prepared);
+      },
+    );
     await report({ greeting: await greeting(service.state) });
   } finally {
     clean();

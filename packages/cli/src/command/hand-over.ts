@@ -5,8 +5,16 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
-import { type JournalChoice, OtherBuildError, describeBuild, keptBuildOf, manifestOf, shellWord, untrustedChecks,
-  withRun } from '@netreel/lab';
+import {
+  type JournalChoice,
+  OtherBuildError,
+  describeBuild,
+  keptBuildOf,
+  manifestOf,
+  shellWord,
+  untrustedChecks,
+  withRun,
+} from '@netreel/lab';
 import { type RunManifest, bundlesOf } from '@netreel/runtime';
 import type { CommandContext } from './context.js';
 import { type TrustOptions, checksText, mustTrust } from './trust.js';
@@ -37,8 +45,12 @@ export async function handToPath(context: CommandContext, line: CommandLine, pat
 }
 
 /** `refusal` is what this build answered; it stands if the run's build is not kept. */
-export async function handToKeptBuild(context: CommandContext, line: CommandLine, manifest: RunManifest,
-  refusal: Error): Promise<void> {
+export async function handToKeptBuild(
+  context: CommandContext,
+  line: CommandLine,
+  manifest: RunManifest,
+  refusal: Error,
+): Promise<void> {
   const { run, codeVersion, commit, build: name } = manifest;
   const kept = keptBuildOf(context.paths, manifest);
   if (kept === undefined) {
@@ -49,8 +61,10 @@ export async function handToKeptBuild(context: CommandContext, line: CommandLine
   const { root, missing } = builds.unpack(build, manifest);
   context.notice(`${run} is re-executed by the build that recorded it, ${describeBuild(codeVersion, commit, name)}`);
   for (const { spec, prefix } of missing) {
-    context.notice(`it was recorded with ${spec}, which is not here; if the run differs, get that with ` +
-      `\`npm install --prefix ${shellWord(prefix)} ${spec}\``);
+    context.notice(
+      `it was recorded with ${spec}, which is not here; if the run differs, get that with `
+        + `\`npm install --prefix ${shellWord(prefix)} ${spec}\``,
+    );
   }
   // A kept build is a bundle and has no compiled packages.
   delete process.env['NETREEL_UNBUNDLED'];
@@ -69,8 +83,12 @@ function installationAt(path: string): { readonly root: string; readonly version
     const { name, version } = JSON.parse(readFileSync(file, 'utf8')) as { name?: string; version?: string };
     if (name === 'netreel') return { root: realpathSync(root), version };
   }
-  throw new UserError(EXIT.wrong, `--with ${path}: ${existsSync(path)
-    ? 'this is neither a checkout nor an installation of netreel' : 'there is no such file or folder'}`);
+  throw new UserError(
+    EXIT.wrong,
+    `--with ${path}: ${
+      existsSync(path) ? 'this is neither a checkout nor an installation of netreel' : 'there is no such file or folder'
+    }`,
+  );
 }
 
 /** The command line with `reference` in the place of a run's name or prefix. */
@@ -78,17 +96,22 @@ function wordsOf({ name, reference: typed, rest }: CommandLine, reference: strin
   return [name, typed.endsWith('.reel') || typed.includes('/') ? typed : reference, ...rest];
 }
 
-function launch({ paths }: CommandContext, root: string, line: CommandLine, manifest: RunManifest,
-  trust: boolean): void {
+function launch(
+  { paths }: CommandContext,
+  root: string,
+  line: CommandLine,
+  manifest: RunManifest,
+  trust: boolean,
+): void {
   const { run } = manifest;
   const { redis } = line.options;
   const fileIn = ({ runs }: typeof paths): string => join(runs, `${run}.reel`);
-  const holder = redis !== undefined ? undefined
-    : [paths, paths.beside ?? paths].find((each) => existsSync(fileIn(each)));
+  const holder =
+    redis !== undefined ? undefined : [paths, paths.beside ?? paths].find((each) => existsSync(fileIn(each)));
   // The other build gets the run's file: it may not be able to read the newer runs of the home.
   // Shared folders lie outside that file, so a run that has any is passed by its name and home.
   const file = holder && bundlesOf(manifest).length === 0 ? fileIn(holder) : undefined;
-  process.env['NETREEL_HOME'] = (file === undefined ? holder ?? paths : paths).home;
+  process.env['NETREEL_HOME'] = (file === undefined ? (holder ?? paths) : paths).home;
   // `--store` overrides this variable, and is not passed on.
   if (redis === undefined) delete process.env['NETREEL_JOURNAL'];
   process.argv.splice(2, Infinity, ...wordsOf(line, file ?? run), ...(trust ? ['--trust'] : []));

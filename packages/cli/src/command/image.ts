@@ -5,8 +5,11 @@ import { loadStoreCode } from '@netreel/images';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
 
-export async function loadCommand(context: CommandContext, files: readonly string[],
-  { tag }: { readonly tag?: string }): Promise<void> {
+export async function loadCommand(
+  context: CommandContext,
+  files: readonly string[],
+  { tag }: { readonly tag?: string },
+): Promise<void> {
   if (tag !== undefined && files.length > 1) throw new UserError(EXIT.wrong, '--tag names the image of one archive');
   const { loadArchive, loadPath, openStoreOf, progressPrinter } = await loadStoreCode();
   const store = openStoreOf(context.paths.home);
@@ -25,8 +28,11 @@ export async function loadCommand(context: CommandContext, files: readonly strin
 export async function pullCommand(context: CommandContext, names: readonly string[]): Promise<void> {
   const { openStoreOf, progressPrinter, pullImage } = await loadStoreCode();
   for (const wanted of names) {
-    const { name, id, address, warnings } = await pullImage(openStoreOf(context.paths.home), wanted,
-      progressPrinter(context.raw.err)).catch((error: unknown) => {
+    const { name, id, address, warnings } = await pullImage(
+      openStoreOf(context.paths.home),
+      wanted,
+      progressPrinter(context.raw.err),
+    ).catch((error: unknown) => {
       throw error instanceof UserError ? new UserError(error.exit, `cannot pull ${wanted}: ${error.message}`) : error;
     });
     warnings.forEach(context.notice);
@@ -38,11 +44,20 @@ export async function listCommand(context: CommandContext, { json }: { readonly 
   const { listImages, openStoreOf } = await loadStoreCode();
   const images = listImages(openStoreOf(context.paths.home));
   if (json === true) return context.out(`${JSON.stringify(images)}\n`);
-  context.out(columns([['IMAGE', 'ID', 'CREATED', 'SIZE'], ...images.flatMap(({ id, names, created, sizeBytes }) => {
-    const tags = names.filter((name) => !name.includes('@'));
-    return (tags.length > 0 ? tags : [names[0] ?? '<none>'])
-      .map((name) => [name, id.slice('sha256:'.length).slice(0, 12), created.slice(0, 10), sizeText(sizeBytes)]);
-  })]));
+  context.out(
+    columns([
+      ['IMAGE', 'ID', 'CREATED', 'SIZE'],
+      ...images.flatMap(({ id, names, created, sizeBytes }) => {
+        const tags = names.filter((name) => !name.includes('@'));
+        return (tags.length > 0 ? tags : [names[0] ?? '<none>']).map((name) => [
+          name,
+          id.slice('sha256:'.length).slice(0, 12),
+          created.slice(0, 10),
+          sizeText(sizeBytes),
+        ]);
+      }),
+    ]),
+  );
 }
 
 export async function removeCommand(context: CommandContext, references: readonly string[]): Promise<void> {

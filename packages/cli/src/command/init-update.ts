@@ -10,10 +10,13 @@ export function updateCommand(context: CommandContext, files: readonly string[])
   const { isWritten, generation, changes, notes } = updateScenario(file);
   if (!isWritten) return context.out(`${file} already has the newest defaults, ${generation}.\n`);
   const wrote = `Wrote defaults: ${generation} into ${file}.`;
-  const lines = changes.length === 0 ? [`${wrote} It behaves as before.`] : [
-    `${wrote} From now on:`,
-    ...changes.flatMap(({ effect, undo }) => [`- ${effect}`, `  To undo it, write ${undo}`]),
-    'If your drill has a baseline, save a new one.',
-  ];
+  const lines =
+    changes.length === 0
+      ? [`${wrote} It behaves as before.`]
+      : [
+          `${wrote} From now on:`,
+          ...changes.flatMap(({ effect, undo }) => [`- ${effect}`, `  To undo it, write ${undo}`]),
+          'If your drill has a baseline, save a new one.',
+        ];
   context.out(`${[...lines, ...notes.map((note) => `! ${note}`)].join('\n')}\n`);
 }

@@ -2,8 +2,16 @@
 
 import { describeCoverage, testsWrites } from '@netreel/drill';
 import { netreelLine } from '@netreel/lab';
-import { type InitResult, SCENARIO_FILE, type ServiceReport, adviceOf, initProject, isReady, serviceReports,
-  initCoverageOf } from '@netreel/project';
+import {
+  type InitResult,
+  SCENARIO_FILE,
+  type ServiceReport,
+  adviceOf,
+  initProject,
+  isReady,
+  serviceReports,
+  initCoverageOf,
+} from '@netreel/project';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { projectContext } from './project-context.js';
@@ -26,14 +34,26 @@ export interface InitOptions {
   readonly ci?: 'github' | 'gitlab';
 }
 
-export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions):
-  Promise<void> {
-  const request = { ...options, files, profiles: options.profile, envFiles: options.envFile,
-    headers: options.header, requests: options.request };
+export async function initCommand(
+  context: CommandContext,
+  files: readonly string[],
+  options: InitOptions,
+): Promise<void> {
+  const request = {
+    ...options,
+    files,
+    profiles: options.profile,
+    envFiles: options.envFile,
+    headers: options.header,
+    requests: options.request,
+  };
   const progress = ProgressLine.withBusyPrograms(context);
-  const result = await initProject(await projectContext(context), request)
-    .finally(() => progress.end());
-  context.out(`${paragraphsOf(result).filter((each) => each !== '').join('\n\n')}\n`);
+  const result = await initProject(await projectContext(context), request).finally(() => progress.end());
+  context.out(
+    `${paragraphsOf(result)
+      .filter((each) => each !== '')
+      .join('\n\n')}\n`,
+  );
 }
 
 function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
@@ -44,15 +64,21 @@ function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
   if (inspection === undefined) {
     return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];
   }
-  const table = columns([['SERVICE', 'HOST', 'RUNS AS', '', 'COVERED', 'REQUESTS'],
-    ...serviceReports(inspection).map(rowOf)]);
-  return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...notes]),
-    isReady(inspection) ? next : wrote];
+  const table = columns([
+    ['SERVICE', 'HOST', 'RUNS AS', '', 'COVERED', 'REQUESTS'],
+    ...serviceReports(inspection).map(rowOf),
+  ]);
+  return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...notes]), isReady(inspection) ? next : wrote];
 }
 
-const rowOf = ({ name, hosts, kind, detail, urls, coverage }: ServiceReport): string[] =>
-  [name, hosts.join(', '), kind === 'runtime' ? 'your code' : kind, detail,
-    coverage ? describeCoverage(coverage) : '', urls.join(', ')];
+const rowOf = ({ name, hosts, kind, detail, urls, coverage }: ServiceReport): string[] => [
+  name,
+  hosts.join(', '),
+  kind === 'runtime' ? 'your code' : kind,
+  detail,
+  coverage ? describeCoverage(coverage) : '',
+  urls.join(', '),
+];
 
 const marked = (notes: readonly string[]): string =>
   notes.map((note) => `! ${note.replaceAll('\n', '\n  ')}`).join('\n');

@@ -5,8 +5,11 @@ import type { LabSpec } from '@netreel/sim';
 import type { CommandContext } from './context.js';
 
 /** Call it before anything is sent. */
-export function tellOfLeavingSecrets({ notice }: Pick<CommandContext, 'notice'>, lab: LabSpec,
-  { on, store }: { readonly on?: string; readonly store?: string }): void {
+export function tellOfLeavingSecrets(
+  { notice }: Pick<CommandContext, 'notice'>,
+  lab: LabSpec,
+  { on, store }: { readonly on?: string; readonly store?: string },
+): void {
   const secrets = on === undefined && store === undefined ? undefined : describeSecrets(lab);
   if (secrets !== undefined) notice(`${on === undefined ? '--store' : '--on'} passes on ${secrets}`);
 }

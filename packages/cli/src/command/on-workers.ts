@@ -10,14 +10,19 @@ import { type OnOptions, interruption, submitOptions } from './submit.js';
 /** After Ctrl-C a search waits for its running trials, so that it can print its summary. */
 const SEARCH_GRACE_MS = 10_000;
 
-export function runnerOnWorkers(context: CommandContext, options: OnOptions & { readonly fetch?: boolean },
-  signal: AbortSignal): Promise<ScenarioRunner> {
-  return remoteRunner(submitOptions(context, options, signal),
-    options.fetch === false ? undefined : context.paths);
+export function runnerOnWorkers(
+  context: CommandContext,
+  options: OnOptions & { readonly fetch?: boolean },
+  signal: AbortSignal,
+): Promise<ScenarioRunner> {
+  return remoteRunner(submitOptions(context, options, signal), options.fetch === false ? undefined : context.paths);
 }
 
-export async function poolOnWorkers(context: CommandContext, lab: LabSpec,
-  options: OnOptions & { readonly parallel?: number }): Promise<WorkerPool> {
+export async function poolOnWorkers(
+  context: CommandContext,
+  lab: LabSpec,
+  options: OnOptions & { readonly parallel?: number },
+): Promise<WorkerPool> {
   tellOfLeavingSecrets(context, lab, options);
   const submit = submitOptions(context, { priority: 60, ...options }, interruption(SEARCH_GRACE_MS));
   return poolOf(await remoteExecutor(submit, lab, options.parallel));

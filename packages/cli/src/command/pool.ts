@@ -7,8 +7,11 @@ import type { CommandContext } from './context.js';
 import type { OnOptions } from './submit.js';
 
 /** The workers of `--on`, this thread for `--parallel 0`, or else this machine's cores. */
-export async function poolFor(context: CommandContext, lab: LabSpec,
-  options: OnOptions & { readonly parallel?: number }): Promise<WorkerPool> {
+export async function poolFor(
+  context: CommandContext,
+  lab: LabSpec,
+  options: OnOptions & { readonly parallel?: number },
+): Promise<WorkerPool> {
   const { on, parallel } = options;
   if (on !== undefined) return (await import('./on-workers.js')).poolOnWorkers(context, lab, options);
   machineFor(lab);

@@ -7,13 +7,19 @@ import { statusCommand } from './status.js';
 
 const DAY_MS = 86_400_000;
 const NOW_MS = Date.parse('2024-06-30T00:00:00Z');
-const run = (name: string, days: number, writing?: StoredRun['writing']): StoredRun =>
-  ({ run: name, createdAt: new Date(NOW_MS - days * DAY_MS).toISOString(), bytes: 1, writing });
+const run = (name: string, days: number, writing?: StoredRun['writing']): StoredRun => ({
+  run: name,
+  createdAt: new Date(NOW_MS - days * DAY_MS).toISOString(),
+  bytes: 1,
+  writing,
+});
 
 describe('runs that prune deletes', () => {
   const stored = [run('a', 30), run('b', 20, 'live'), run('c', 10), run('d', 9, 'unfinished'), run('e', 1)];
   const names = (options: Parameters<typeof runsToPrune>[1]): string =>
-    runsToPrune(stored, options, NOW_MS).map((each) => each.run).join('');
+    runsToPrune(stored, options, NOW_MS)
+      .map((each) => each.run)
+      .join('');
 
   it('are those that every given limit lets go, and never one that is being written', () => {
     expect(names({ olderThan: 7 * DAY_MS })).toBe('ac');
@@ -41,8 +47,9 @@ describe('deleting runs', () => {
     const [one, two] = [await record('one'), await record('two')];
     await expect(home.run((context) => removeCommand(context, ['one', 'three']))).rejects.toThrow('no run three');
     expect(await runs()).toEqual([one, two]);
-    expect((await home.run((context) => removeCommand(context, ['one', one]))).text)
-      .toMatch(new RegExp(`^${one} deleted, [\\d.]+ kB\n$`));
+    expect((await home.run((context) => removeCommand(context, ['one', one]))).text).toMatch(
+      new RegExp(`^${one} deleted, [\\d.]+ kB\n$`),
+    );
     expect(await runs()).toEqual([two]);
   });
 
@@ -75,7 +82,10 @@ it('status tells of the disk where no lab is up', async () => {
   const home = new TestHome('status');
   await home.record('name: one\nhosts: { host1: {} }\nsteps:\n  - host1: docker ps\n');
   const { text } = await home.run((context) => statusCommand(context, { json: true }));
-  expect(JSON.parse(text)).toEqual({ lab: null, others: [],
-    disk: { home: home.folder, runs: 1, bytes: expect.any(Number) as number } });
+  expect(JSON.parse(text)).toEqual({
+    lab: null,
+    others: [],
+    disk: { home: home.folder, runs: 1, bytes: expect.any(Number) as number },
+  });
   await home.close();
 });

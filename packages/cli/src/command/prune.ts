@@ -2,16 +2,28 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type StoredRun, labsUp, netreelLine, pruneFiles, removeRun, runNamed, storedRuns, unneededBuilds,
-  withJournal } from '@netreel/lab';
+import {
+  type StoredRun,
+  labsUp,
+  netreelLine,
+  pruneFiles,
+  removeRun,
+  runNamed,
+  storedRuns,
+  unneededBuilds,
+  withJournal,
+} from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import { type RunEntry, RunStore, expiredRuns } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
 
 /** Deletes all of them, or none if one cannot be deleted. */
-export async function removeCommand(context: CommandContext, references: readonly string[],
-  store?: string): Promise<void> {
+export async function removeCommand(
+  context: CommandContext,
+  references: readonly string[],
+  store?: string,
+): Promise<void> {
   if (store !== undefined) return removeStored(context, references, store);
   const { paths, notice } = context;
   await withJournal(paths, {}, notice, async (journal) => {
@@ -22,9 +34,14 @@ export async function removeCommand(context: CommandContext, references: readonl
       runs.add(isFile ? reference : await runNamed(journal, reference));
     }
     const live = labsUp(paths).find(({ run }) => runs.has(run));
-    if (live !== undefined) throw new UserError(EXIT.wrong,
-      `the live lab is recording ${live.run}; \`${
-        netreelLine('down', ...(live.name === undefined ? [] : ['--name', live.name]))}\` ends it`);
+    if (live !== undefined)
+      throw new UserError(
+        EXIT.wrong,
+        `the live lab is recording ${live.run}; \`${netreelLine(
+          'down',
+          ...(live.name === undefined ? [] : ['--name', live.name]),
+        )}\` ends it`,
+      );
     for (const run of runs) context.out(`${run} deleted, ${sizeText(await removeRun(paths, journal, run))}\n`);
   });
 }
@@ -32,8 +49,9 @@ export async function removeCommand(context: CommandContext, references: readonl
 async function removeStored({ out }: CommandContext, references: readonly string[], location: string): Promise<void> {
   const store = await RunStore.open(location);
   const all = await store.runs();
-  const names = await Promise.all(references.map((reference) =>
-    runNamed({ runs: async () => all }, reference, ['--store', location])));
+  const names = await Promise.all(
+    references.map((reference) => runNamed({ runs: async () => all }, reference, ['--store', location])),
+  );
   const chosen = all.filter(({ run }) => names.includes(run));
   await store.remove(chosen);
   for (const { run, bytes } of chosen) out(`${run} deleted, ${sizeText(bytes)}\n`);
@@ -58,8 +76,9 @@ interface Pruned {
 }
 
 export async function pruneCommand(context: CommandContext, options: PruneOptions): Promise<void> {
-  const { runs, builds } =
-    await (options.store === undefined ? pruneHome(context, options) : pruneStore(options.store, options));
+  const { runs, builds } = await (options.store === undefined
+    ? pruneHome(context, options)
+    : pruneStore(options.store, options));
   const report = (what: string, entries: Pruned['builds']): void => {
     const size = sizeText(entries.reduce((sum, { bytes }) => sum + bytes, 0));
     if (options.dryRun === true) context.out(`would delete ${what} and free ${size}\n`);
@@ -77,7 +96,12 @@ function pruneHome({ paths, notice }: CommandContext, options: PruneOptions): Pr
   return withJournal(paths, {}, notice, async (journal) => {
     const nowMs = Date.now();
     const runs = runsToPrune(await storedRuns(paths, journal, nowMs), options, nowMs);
-    const builds = await unneededBuilds(paths, journal, runs.map(({ run }) => run), nowMs);
+    const builds = await unneededBuilds(
+      paths,
+      journal,
+      runs.map(({ run }) => run),
+      nowMs,
+    );
     if (options.dryRun === true) return { runs, builds };
     for (const { path } of builds) rmSync(path, { recursive: true, force: true });
     // Shared files left by a search, or by a lab that never started.
@@ -99,11 +123,15 @@ async function pruneStore(location: string, options: PruneOptions): Promise<Prun
 }
 
 /** `stored`: oldest first. A run is deleted only if it exceeds every given limit, and never while it is written. */
-export function runsToPrune(stored: readonly (RunEntry & Partial<StoredRun>)[], options: PruneOptions,
-  nowMs: number): readonly RunEntry[] {
+export function runsToPrune(
+  stored: readonly (RunEntry & Partial<StoredRun>)[],
+  options: PruneOptions,
+  nowMs: number,
+): readonly RunEntry[] {
   const hasLimits = (options.olderThan ?? options.keep ?? options.maxSize) !== undefined;
   const { olderThan = -Infinity, keep = 0, maxSize = -1 } = hasLimits ? options : DEFAULT_LIMITS;
-  const exceeding = [{ maxAgeMs: olderThan }, { maxRuns: keep }, { maxBytes: maxSize }]
-    .map((limit) => new Set(expiredRuns(stored, limit, nowMs)));
+  const exceeding = [{ maxAgeMs: olderThan }, { maxRuns: keep }, { maxBytes: maxSize }].map(
+    (limit) => new Set(expiredRuns(stored, limit, nowMs)),
+  );
   return stored.filter((run) => run.writing === undefined && exceeding.every((runs) => runs.has(run)));
 }

@@ -1,12 +1,26 @@
 // netreel reach: who reaches which listening port in one run, or what differs between two.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type JournalChoice, momentOf, mustHaveReached, netreelLine, otherBuildBehind, reachAt, readReplayPlan,
-  withRun } from '@netreel/lab';
+import {
+  type JournalChoice,
+  momentOf,
+  mustHaveReached,
+  netreelLine,
+  otherBuildBehind,
+  reachAt,
+  readReplayPlan,
+  withRun,
+} from '@netreel/lab';
 import { didYouMean, readDuration, readPort } from '@netreel/scenario';
 import { NEVER, formatTime } from '@netreel/sim';
-import { type ReachCell, type ReachFilter, type ReachMatrix, isSelected, portLabel,
-  reachChanges } from '@netreel/reach';
+import {
+  type ReachCell,
+  type ReachFilter,
+  type ReachMatrix,
+  isSelected,
+  portLabel,
+  reachChanges,
+} from '@netreel/reach';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 
@@ -24,8 +38,12 @@ interface Surveyed extends ReachMatrix {
 }
 
 /** `second` is a moment or another run. */
-export async function reachCommand(context: CommandContext, reference: string, second: string | undefined,
-  options: ReachOptions): Promise<void> {
+export async function reachCommand(
+  context: CommandContext,
+  reference: string,
+  second: string | undefined,
+  options: ReachOptions,
+): Promise<void> {
   const isMoment = second !== undefined && looksLikeMoment(second);
   if (isMoment && options.at !== undefined) throw new UserError(EXIT.wrong, `two moments: ${second} and ${options.at}`);
   const moment = (isMoment ? second : options.at) ?? 'end';
@@ -49,8 +67,10 @@ function refuseOtherBuild(error: unknown): never {
   const other = otherBuildBehind(error);
   if (other === undefined) throw error;
   const { run } = other.manifest;
-  throw new UserError(EXIT.missing,
-    `different builds recorded the two runs; \`${netreelLine('rerun', run)}\` records ${run} anew with this one`);
+  throw new UserError(
+    EXIT.missing,
+    `different builds recorded the two runs; \`${netreelLine('rerun', run)}\` records ${run} anew with this one`,
+  );
 }
 
 function looksLikeMoment(text: string): boolean {
@@ -67,8 +87,13 @@ function mustKnowNames(matrices: readonly ReachMatrix[], { from = [], to = [] }:
   const parties = matrices.flatMap((matrix) => matrix.parties);
   const unknown = [...from, ...to].find((name) => !parties.some((party) => isSelected(party, [name])));
   if (unknown === undefined) return;
-  throw new UserError(EXIT.missing, `no running container, service or host is called ${JSON.stringify(unknown)}${
-    didYouMean(unknown, parties.map(({ name }) => name))}`);
+  throw new UserError(
+    EXIT.missing,
+    `no running container, service or host is called ${JSON.stringify(unknown)}${didYouMean(
+      unknown,
+      parties.map(({ name }) => name),
+    )}`,
+  );
 }
 
 function printMatrix(context: CommandContext, matrix: Surveyed, { all, from, to, json }: ReachOptions): void {
@@ -76,9 +101,13 @@ function printMatrix(context: CommandContext, matrix: Surveyed, { all, from, to,
   const { cells, at } = matrix;
   if (cells.length === 0) return context.out(`no listening port to probe at ${formatTime(at)}\n`);
   const listsClosed = all === true || from !== undefined || to !== undefined;
-  const rows = cells.filter(({ state }) => listsClosed || state !== 'closed').flatMap((cell) =>
-    (cell.state === 'open' ? cell.probes.slice(0, 1) : cell.probes).flatMap(({ address, decidedBy }, place) =>
-      ruleRows([...place === 0 ? [...namesOf(cell), cell.state] : ['', '', '', ''], address], decidedBy)));
+  const rows = cells
+    .filter(({ state }) => listsClosed || state !== 'closed')
+    .flatMap((cell) =>
+      (cell.state === 'open' ? cell.probes.slice(0, 1) : cell.probes).flatMap(({ address, decidedBy }, place) =>
+        ruleRows([...(place === 0 ? [...namesOf(cell), cell.state] : ['', '', '', '']), address], decidedBy),
+      ),
+    );
   if (rows.length > 0) context.out(columns([['FROM', 'TO', 'PORT', 'STATE', 'ADDRESS', 'DECIDED BY'], ...rows]));
   const counts = (['open', 'unknown', 'closed'] as const)
     .map((state) => [cells.filter((cell) => cell.state === state).length, state] as const)

@@ -22,13 +22,16 @@ export async function replayStretch(context: CommandContext, folder: string, opt
   const toMs = timeOf(to, endMs, from === undefined ? endMs - HALF_DAY_MS : fromMs + HALF_DAY_MS);
   if (fromMs > toMs && to !== 'end') throw new UserError(EXIT.wrong, `--from ${from} is later than --to ${to}`);
   await writeGenerated(context, 'incident', options, () =>
-    replayRecording(context, { ...options, folder, fromMs, toMs }));
+    replayRecording(context, { ...options, folder, fromMs, toMs }),
+  );
 }
 
 function timeOf(text: string, endMs: number, nearMs: number): number {
   const agoNs = text === 'end' ? 0 : readDuration(text);
   const ms = typeof agoNs === 'number' ? endMs - Math.round(agoNs / MILLISECOND) : readClockTime(text, nearMs);
   if (ms !== undefined) return ms;
-  throw new UserError(EXIT.wrong,
-    `${JSON.stringify(text)} is not a time; expected 14:00, 2026-03-01T14:00Z, 30m or end`);
+  throw new UserError(
+    EXIT.wrong,
+    `${JSON.stringify(text)} is not a time; expected 14:00, 2026-03-01T14:00Z, 30m or end`,
+  );
 }

@@ -15,12 +15,19 @@ export interface RecordOptions extends ConnectionOptions, StretchOptions {
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
-export async function recordCommand(context: CommandContext, urls: readonly string[], options: RecordOptions):
-  Promise<void> {
+export async function recordCommand(
+  context: CommandContext,
+  urls: readonly string[],
+  options: RecordOptions,
+): Promise<void> {
   const { dir: folder = join(context.paths.home, 'recording'), ring } = options;
-  const [misplaced, reason] = urls.length === 0 ? [['for', 'ring'] as const, 'needs the URLs of engines']
-    : [['from', 'to', ...(ring === undefined ? [] : ['output', 'anonymous', 'subnet', 'json'] as const)] as const,
-      'belongs to a replay: give it to netreel record without URLs'];
+  const [misplaced, reason] =
+    urls.length === 0
+      ? [['for', 'ring'] as const, 'needs the URLs of engines']
+      : [
+          ['from', 'to', ...(ring === undefined ? [] : (['output', 'anonymous', 'subnet', 'json'] as const))] as const,
+          'belongs to a replay: give it to netreel record without URLs',
+        ];
   const option = misplaced.find((name) => options[name] !== undefined);
   if (option !== undefined) throw new UserError(EXIT.wrong, `--${option} ${reason}`);
   const stretch = urls.length === 0 ? {} : { from: (await follow(context, urls, folder, options)).toISOString() };
@@ -29,13 +36,19 @@ export async function recordCommand(context: CommandContext, urls: readonly stri
 }
 
 /** Returns when the recording began. */
-function follow({ notice }: CommandContext, urls: readonly string[], folder: string, options: RecordOptions):
-  Promise<Date> {
+function follow(
+  { notice }: CommandContext,
+  urls: readonly string[],
+  folder: string,
+  options: RecordOptions,
+): Promise<Date> {
   return withEngines(urls, options, async (engines) => {
     const recorder = await ClusterRecorder.start(engines, { folder, ringMs: options.ring, notice });
     const began = new Date();
     let endMs = began.getTime() + (options.for ?? Infinity);
-    const stop = (): void => { endMs = 0; };
+    const stop = (): void => {
+      endMs = 0;
+    };
     for (const signal of SIGNALS) process.once(signal, stop);
     notice(`recording into ${folder}; Ctrl-C stops`);
     await recorder.run(() => Date.now() >= endMs);

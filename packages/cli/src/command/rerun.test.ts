@@ -77,7 +77,8 @@ describe('the exported scenario holds', () => {
   }
 
   it('where commands failed as they were expected to', async () => {
-    expect(await exported(`hosts: 1
+    expect(
+      await exported(`hosts: 1
 steps:
   - host1: docker run -dit --name box busybox
   - { host1: docker exec box ping -c 1 -W 1 172.17.0.99, expect: { exit: 1 } }
@@ -92,7 +93,8 @@ steps:
   - { host1: docker rm -f box && docker inspect box, expect: { exit: 1 } }
   - host1: docker network create net
   - { host1: docker network rm net nonesuch, expect: { exit: 1 } }
-`)).toEqual([0, 1, 3, 3, 127, 126, 4, 1, 0, 0, 1, 0, 1]);
+`),
+    ).toEqual([0, 1, 3, 3, 127, 126, 4, 1, 0, 0, 1, 0, 1]);
   });
 
   it.each(['tour.yaml', 'test/full/scenarios/swarm-leader-cut-off.yaml'])('of %s', async (file) => {

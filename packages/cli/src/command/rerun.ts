@@ -14,12 +14,13 @@ export async function rerunCommand(context: CommandContext, reference: string, o
     if (plan.manifest.scenario === '' || plan.lab.isLive === true) {
       context.notice(`${run} was a live lab or a test: its inputs were played again, and nothing was checked`);
     }
-    const isEqual = outcome.history === await historyIn(journal, plan.manifest);
+    const isEqual = outcome.history === (await historyIn(journal, plan.manifest));
     // `diff` looks for both runs in one journal.
-    const diff = options.redis !== undefined ? ''
-      : `; \`${netreelLine('diff', ...runWords(run), outcome.run)}\` shows how`;
+    const diff =
+      options.redis !== undefined ? '' : `; \`${netreelLine('diff', ...runWords(run), outcome.run)}\` shows how`;
     (options.json === true ? context.err : context.out)(
-      `rerun    of ${run}: ${isEqual ? 'the history is equal' : `the history differs${diff}`}\n`);
+      `rerun    of ${run}: ${isEqual ? 'the history is equal' : `the history differs${diff}`}\n`,
+    );
     if (options.json === true) context.out(`${JSON.stringify({ ...outcome, rerunOf: run, equal: isEqual })}\n`);
     context.exit(outcome.verdict === 'held' ? EXIT.held : EXIT.failed);
   });

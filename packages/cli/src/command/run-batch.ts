@@ -44,18 +44,20 @@ export async function runBatch(context: CommandContext, names: readonly string[]
   const runner = await openRunner(beside, options);
   const printed = new Set<Entry['ended']>();
   let done = 0;
-  const entries = await Promise.all(files.map(async (file, index): Promise<Entry> => {
-    const task = tasks[index]!;
-    const entry = task instanceof UserError ? { file, ended: task }
-      : await runTask(beside, runner, file, task, options);
-    line.end();
-    // An interruption or an outage ends all remaining files with one error.
-    if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
-    printed.add(entry.ended);
-    done++;
-    line.show(() => `${bar(done / files.length)} ${done}/${files.length} scenarios`);
-    return entry;
-  })).finally(() => runner.close());
+  const entries = await Promise.all(
+    files.map(async (file, index): Promise<Entry> => {
+      const task = tasks[index]!;
+      const entry =
+        task instanceof UserError ? { file, ended: task } : await runTask(beside, runner, file, task, options);
+      line.end();
+      // An interruption or an outage ends all remaining files with one error.
+      if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
+      printed.add(entry.ended);
+      done++;
+      line.show(() => `${bar(done / files.length)} ${done}/${files.length} scenarios`);
+      return entry;
+    }),
+  ).finally(() => runner.close());
   line.end();
   await summarize(context, entries, options, Date.now() - startedMs);
 }
@@ -63,12 +65,19 @@ export async function runBatch(context: CommandContext, names: readonly string[]
 function readTask(context: CommandContext, file: string, options: RunOptions): ReadScenario | UserError {
   const { seed, mode, html } = options;
   try {
-    const { scenario, text } = readScenarioFile(file, seed, sharing(context),
-      { override: options.engine, vars: options.var }, options.images);
+    const { scenario, text } = readScenarioFile(
+      file,
+      seed,
+      sharing(context),
+      { override: options.engine, vars: options.var },
+      options.images,
+    );
     missedFolders(file, scenario).forEach(context.notice);
     tellOfLeavingSecrets(context, scenario.lab, options);
-    return { redaction: new ReportRedaction(scenario),
-      task: { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined } };
+    return {
+      redaction: new ReportRedaction(scenario),
+      task: { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined },
+    };
   } catch (error) {
     return asUserError(error);
   }
@@ -79,28 +88,48 @@ function asUserError(error: unknown): UserError {
   throw error;
 }
 
-async function runTask(context: CommandContext, runner: ScenarioRunner, file: string,
-  { task, redaction }: ReadScenario, options: RunOptions): Promise<Entry> {
+async function runTask(
+  context: CommandContext,
+  runner: ScenarioRunner,
+  file: string,
+  { task, redaction }: ReadScenario,
+  options: RunOptions,
+): Promise<Entry> {
   const results: StepResult[] = [];
-  const ended = await runner.run(task, (progress) => {
-    if (progress.type === 'step') results.push(maskedResult(progress.result, redaction));
-    else if (progress.type === 'notice') context.notice(`${file}: ${redaction.mask(progress.text)}`);
-  }).catch(redaction.rethrow).then((result) => reported(result, options, redaction), asUserError);
+  const ended = await runner
+    .run(task, (progress) => {
+      if (progress.type === 'step') results.push(maskedResult(progress.result, redaction));
+      else if (progress.type === 'notice') context.notice(`${file}: ${redaction.mask(progress.text)}`);
+    })
+    .catch(redaction.rethrow)
+    .then((result) => reported(result, options, redaction), asUserError);
   if (ended instanceof UserError) return { file, ended };
   const { outcome } = ended;
   const reproduce = reproduceLine(file, outcome, options, redaction);
-  return { file, ended, reproduce, writePage: (folder, status) => writeReport(context, status,
-    join(folder, `${outcome.run}.html`),
-    () => runPage(context, { ...task, outcome, results, reproduce }, redaction)) };
+  return {
+    file,
+    ended,
+    reproduce,
+    writePage: (folder, status) =>
+      writeReport(context, status, join(folder, `${outcome.run}.html`), () =>
+        runPage(context, { ...task, outcome, results, reproduce }, redaction),
+      ),
+  };
 }
 
 function entryLines({ file, ended, reproduce = '' }: Entry): string[] {
   if (ended instanceof UserError) return [`! ${file}`, ...ended.message.split('\n')];
   const { outcome, worker } = ended;
   const head = `${file}  ${(outcome.wallMs / 1000).toFixed(1)} s${worker === undefined ? '' : ` on ${worker}`}`;
-  return outcome.verdict === 'held' ? [`✓ ${head}`, ...caveatLines(outcome.caveats)]
-    : [`✗ ${head}`, ...caveatLines(outcome.caveats), ...failureLines(outcome),
-      `again    ${reproduce}`, `run      ${outcome.run}`];
+  return outcome.verdict === 'held'
+    ? [`✓ ${head}`, ...caveatLines(outcome.caveats)]
+    : [
+        `✗ ${head}`,
+        ...caveatLines(outcome.caveats),
+        ...failureLines(outcome),
+        `again    ${reproduce}`,
+        `run      ${outcome.run}`,
+      ];
 }
 
 function statusOf(ended: Entry['ended']): number {
@@ -108,23 +137,45 @@ function statusOf(ended: Entry['ended']): number {
   return ended.outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
 }
 
-async function summarize(context: CommandContext, entries: readonly Entry[], options: RunOptions,
-  wallMs: number): Promise<void> {
+async function summarize(
+  context: CommandContext,
+  entries: readonly Entry[],
+  options: RunOptions,
+  wallMs: number,
+): Promise<void> {
   const statuses = entries.map(({ ended }) => statusOf(ended));
   const status = Math.max(...statuses);
   const held = statuses.filter((each) => each === EXIT.held).length;
   const errors = entries.filter(({ ended }) => ended instanceof UserError).length;
   const failed = entries.length - held - errors;
-  (options.json === true ? context.err : context.out)(`\n${status === EXIT.held ? '✓' : '✗'} ${held} held, ${failed} ` +
-    `failed${errors === 0 ? '' : `, ${errors} without a result`} in ${(wallMs / 1000).toFixed(1)} s\n`);
+  (options.json === true ? context.err : context.out)(
+    `\n${status === EXIT.held ? '✓' : '✗'} ${held} held, ${failed} `
+      + `failed${errors === 0 ? '' : `, ${errors} without a result`} in ${(wallMs / 1000).toFixed(1)} s\n`,
+  );
   if (options.json === true) {
-    context.out(`${JSON.stringify({ verdict: status === EXIT.held ? 'held' : 'failed', held, failed, errors, wallMs,
-      runs: entries.map(({ file, ended }) =>
-        ({ file, ...(ended instanceof UserError ? { error: ended.message } : resultJson(ended)) })) })}\n`);
+    context.out(
+      `${JSON.stringify({
+        verdict: status === EXIT.held ? 'held' : 'failed',
+        held,
+        failed,
+        errors,
+        wallMs,
+        runs: entries.map(({ file, ended }) => ({
+          file,
+          ...(ended instanceof UserError ? { error: ended.message } : resultJson(ended)),
+        })),
+      })}\n`,
+    );
   }
   context.exit(status);
-  await writeReport(context, status, options.junit, () => runJunit(entries.map(({ file, ended, reproduce = '' }) =>
-    (ended instanceof UserError ? { name: file, error: ended.message }
-      : { name: file, outcome: ended.outcome, reproduce }))));
+  await writeReport(context, status, options.junit, () =>
+    runJunit(
+      entries.map(({ file, ended, reproduce = '' }) =>
+        ended instanceof UserError
+          ? { name: file, error: ended.message }
+          : { name: file, outcome: ended.outcome, reproduce },
+      ),
+    ),
+  );
   if (options.html !== undefined) for (const { writePage } of entries) await writePage?.(options.html, status);
 }

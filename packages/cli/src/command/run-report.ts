@@ -15,16 +15,29 @@ interface LabChoices {
   readonly var?: Readonly<Record<string, string>>;
 }
 
-export const reproduceLine = (file: string, { seed, checks }: Outcome,
-  { engine, images = [], var: vars = {} }: LabChoices, redaction: ReportRedaction): string =>
-  netreelLine('run', fileWord(file), '--seed', String(seed), ...(engine === undefined ? [] : ['--engine', engine]),
+export const reproduceLine = (
+  file: string,
+  { seed, checks }: Outcome,
+  { engine, images = [], var: vars = {} }: LabChoices,
+  redaction: ReportRedaction,
+): string =>
+  netreelLine(
+    'run',
+    fileWord(file),
+    '--seed',
+    String(seed),
+    ...(engine === undefined ? [] : ['--engine', engine]),
     ...images.flatMap((choice) => ['--images', choice]),
     ...Object.entries(vars).flatMap(([name, value]) => ['--var', redaction.mask(`${name}=${value}`)]),
-    ...(checks.at(-1)?.name === STRICT ? ['--strict'] : []));
+    ...(checks.at(-1)?.name === STRICT ? ['--strict'] : []),
+  );
 
 /** The result for all reports: masked, and judged as the user asked. */
-export function reported(result: RunResult, { strict }: { readonly strict?: boolean },
-  redaction: ReportRedaction): RunResult {
+export function reported(
+  result: RunResult,
+  { strict }: { readonly strict?: boolean },
+  redaction: ReportRedaction,
+): RunResult {
   const outcome = redaction.mask(result.outcome);
   return { ...result, outcome: strict === true ? judgedStrictly(outcome) : outcome };
 }
@@ -32,15 +45,22 @@ export function reported(result: RunResult, { strict }: { readonly strict?: bool
 export const resultJson = ({ outcome, ...where }: RunResult): object => ({ ...outcome, ...where });
 
 /** The page embeds the console if the run is in the home folder. */
-export async function runPage({ paths }: CommandContext, run: ReportedRun,
-  redaction: ReportRedaction): Promise<string> {
+export async function runPage(
+  { paths }: CommandContext,
+  run: ReportedRun,
+  redaction: ReportRedaction,
+): Promise<string> {
   const results = [...run.results].sort((a, b) => a.index - b.index);
   return (await import('../report/html.js')).htmlReport(paths, { ...run, results }, redaction);
 }
 
 /** A report that cannot be written decides the exit status only if `status` is success. */
-export async function writeReport({ notice }: CommandContext, status: number, file: string | undefined,
-  text: () => string | Promise<string>): Promise<void> {
+export async function writeReport(
+  { notice }: CommandContext,
+  status: number,
+  file: string | undefined,
+  text: () => string | Promise<string>,
+): Promise<void> {
   try {
     if (file !== undefined) writeUserFile(file, await text());
   } catch (error) {

@@ -7,11 +7,14 @@ import type { CommandContext } from './context.js';
 import type { RunOptions } from './run.js';
 import { interruption } from './submit.js';
 
-export async function openRunner(context: CommandContext, options: RunOptions, signal = interruption()):
-  Promise<ScenarioRunner> {
+export async function openRunner(
+  context: CommandContext,
+  options: RunOptions,
+  signal = interruption(),
+): Promise<ScenarioRunner> {
   if (options.on !== undefined) return (await import('./on-workers.js')).runnerOnWorkers(context, options, signal);
   const store = options.store === undefined ? undefined : await RunStore.openForWriting(options.store);
   // Runs over processes share the Redis data of the home folder.
-  const parallel = options.mode === 'processes' ? 1 : options.parallel ?? availableParallelism();
+  const parallel = options.mode === 'processes' ? 1 : (options.parallel ?? availableParallelism());
   return localRunner(context.paths, parallel, store, signal);
 }

@@ -27,11 +27,14 @@ function expand(name: string): string[] {
   const options = { ignore: ['**/node_modules/**'], expandDirectories: false };
   const entry = statSync(name, { throwIfNoEntry: false });
   if (entry?.isDirectory() === true) {
-    return globSync('**/*.{yaml,yml}', { ...options, cwd: resolve(name), caseSensitiveMatch: false }).sort()
+    return globSync('**/*.{yaml,yml}', { ...options, cwd: resolve(name), caseSensitiveMatch: false })
+      .sort()
       .map((file) => join(name, file));
   }
   if (entry !== undefined || !isDynamicPattern(name)) return [name];
   // The search starts in the pattern's fixed folder, because `ignore` applies only below the start.
   const [base] = /^(?:[^*?[{(!\\]*\/)?/.exec(name)!;
-  return globSync(name.slice(base.length), { ...options, cwd: resolve(base) }).sort().map((file) => join(base, file));
+  return globSync(name.slice(base.length), { ...options, cwd: resolve(base) })
+    .sort()
+    .map((file) => join(base, file));
 }

@@ -16,12 +16,16 @@ beforeAll(async () => {
 });
 
 const refusal = async (command: (context: CommandContext) => Promise<void>): Promise<unknown> =>
-  home.run(command).then(({ text }) => text, (error: Error & { exit?: number }) => `${error.exit} ${error.message}`);
+  home.run(command).then(
+    ({ text }) => text,
+    (error: Error & { exit?: number }) => `${error.exit} ${error.message}`,
+  );
 
 it('a span goes forward', async () => {
   for (const command of [eventsCommand, replayCommand]) {
-    expect(await refusal((context) => command(context, run, { from: '10s', to: '5s' })))
-      .toBe('2 --from 10s is later than --to 5s');
+    expect(await refusal((context) => command(context, run, { from: '10s', to: '5s' }))).toBe(
+      '2 --from 10s is later than --to 5s',
+    );
   }
 });
 
@@ -34,10 +38,10 @@ it('a moment after the end is none of the run', async () => {
 });
 
 it('a type of records is known, however it is typed', async () => {
-  const typed = (type: string): Promise<unknown> =>
-    refusal((context) => eventsCommand(context, run, { type }));
-  expect(await typed('ContainerStartet'))
-    .toBe('2 no record is of type ContainerStartet; did you mean ContainerStarted?');
+  const typed = (type: string): Promise<unknown> => refusal((context) => eventsCommand(context, run, { type }));
+  expect(await typed('ContainerStartet')).toBe(
+    '2 no record is of type ContainerStartet; did you mean ContainerStarted?',
+  );
   expect(await typed('container started')).toEqual(await typed('ContainerStarted'));
   expect(await typed('ContainerStarted')).toMatch(/^host1 .* ContainerStarted .*\n$/);
 });

@@ -2,8 +2,18 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type LabState, type LabStatus, type Paths, findLab, folderBytes, labWords, labsUp, netreelLine, withJournal,
-  queryControl } from '@netreel/lab';
+import {
+  type LabState,
+  type LabStatus,
+  type Paths,
+  findLab,
+  folderBytes,
+  labWords,
+  labsUp,
+  netreelLine,
+  withJournal,
+  queryControl,
+} from '@netreel/lab';
 import { formatTime } from '@netreel/sim';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
@@ -16,17 +26,19 @@ interface DiskUse {
 
 export async function statusCommand(context: CommandContext, options: { readonly json?: boolean }): Promise<void> {
   const state = await findLab(context.paths, context.notice);
-  const status = state && await statusOf(state);
+  const status = state && (await statusOf(state));
   const disk = await diskUse(context);
-  const others = labsUp(context.paths).filter(({ pid }) => pid !== state?.pid)
+  const others = labsUp(context.paths)
+    .filter(({ pid }) => pid !== state?.pid)
     .map(({ name, run }) => ({ name: name ?? null, run }));
   if (options.json === true) {
     context.out(`${JSON.stringify({ lab: state === undefined ? null : labObject(state, status), others, disk })}\n`);
     return;
   }
-  const rows = state === undefined ? [['lab', `none is up; \`${
-    netreelLine('up', ...labWords(context.paths), '--detach')}\` starts one`]]
-    : labRows(state, status);
+  const rows =
+    state === undefined
+      ? [['lab', `none is up; \`${netreelLine('up', ...labWords(context.paths), '--detach')}\` starts one`]]
+      : labRows(state, status);
   const runs = disk.runs === 1 ? '1 run' : `${disk.runs} runs`;
   const beside = others.map(({ name, run }) => ['also up', `${name ?? 'the first lab'}, recorded as ${run}`]);
   context.out(columns([...rows, ...beside, ['disk', `${sizeText(disk.bytes)} for ${runs} in ${disk.home}`]]));
@@ -38,28 +50,55 @@ function statusOf(state: LabState): Promise<LabStatus | undefined> {
 }
 
 function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, status: LabStatus | undefined): object {
-  return { name: name ?? null, run, mode, pace, apiVersion, hosts, virtualNs: status?.virtualNs ?? null,
-    faults: status?.faults ?? null, ports: status?.ports ?? null,
-    outside: status?.outside ?? null, console: status?.console ?? null, history: status?.history ?? null };
+  return {
+    name: name ?? null,
+    run,
+    mode,
+    pace,
+    apiVersion,
+    hosts,
+    virtualNs: status?.virtualNs ?? null,
+    faults: status?.faults ?? null,
+    ports: status?.ports ?? null,
+    outside: status?.outside ?? null,
+    console: status?.console ?? null,
+    history: status?.history ?? null,
+  };
 }
 
 function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undefined): string[][] {
   const lived = status === undefined ? '' : `, ${formatTime(status.virtualNs)} elapsed`;
-  const faults = (status?.faults ?? []).map(({ name, untilNs, what }) =>
-    `${name}: ${what}${untilNs === null ? '' : ` (until ${formatTime(untilNs)})`}`);
-  const ports = (status?.ports ?? []).map(({ host, port, protocol, localPort }) =>
-    `localhost:${localPort}  ${host}:${port}/${protocol}`);
+  const faults = (status?.faults ?? []).map(
+    ({ name, untilNs, what }) => `${name}: ${what}${untilNs === null ? '' : ` (until ${formatTime(untilNs)})`}`,
+  );
+  const ports = (status?.ports ?? []).map(
+    ({ host, port, protocol, localPort }) => `localhost:${localPort}  ${host}:${port}/${protocol}`,
+  );
   const real = status?.outside ?? undefined;
-  const met = real === undefined || real.sentBytes === 0 ? [] : [['real', `${real.connections} connections, ${
-    real.programs} attached programs; ${sizeText(real.sentBytes)} came in${real.stoodNs === 0 ? ''
-    : `; the lab fell behind by ${formatTime(real.stoodNs)} in all`}`]];
-  return [['lab', `up${lived}, recorded as ${run}`], ['mode', mode], ['pace', pace],
+  const met =
+    real === undefined || real.sentBytes === 0
+      ? []
+      : [
+          [
+            'real',
+            `${real.connections} connections, ${real.programs} attached programs; ${sizeText(real.sentBytes)} came in${
+              real.stoodNs === 0 ? '' : `; the lab fell behind by ${formatTime(real.stoodNs)} in all`
+            }`,
+          ],
+        ];
+  return [
+    ['lab', `up${lived}, recorded as ${run}`],
+    ['mode', mode],
+    ['pace', pace],
     ...historyRows(status?.history),
     ...Object.entries(hosts).map(([name, address], index) => [index === 0 ? 'hosts' : '', `${name}  ${address}`]),
-    ...ports.map((port, index) => [index === 0 ? 'ports' : '', port]), ...met,
+    ...ports.map((port, index) => [index === 0 ? 'ports' : '', port]),
+    ...met,
     ...(status?.console === undefined || status.console === null ? [] : [['console', status.console]]),
-    ...(faults.length === 0 ? [['faults', status === undefined ? 'unknown' : 'none']]
-      : faults.map((fault, index) => [index === 0 ? 'faults' : '', fault]))];
+    ...(faults.length === 0
+      ? [['faults', status === undefined ? 'unknown' : 'none']]
+      : faults.map((fault, index) => [index === 0 ? 'faults' : '', fault])),
+  ];
 }
 
 function historyRows(history: LabStatus['history']): string[][] {
@@ -67,8 +106,10 @@ function historyRows(history: LabStatus['history']): string[][] {
   const { bytes, bytesPerDay, limitBytes, freeBytes, warning } = history;
   const size = `${sizeText(bytes)}${limitBytes === null ? '' : ` of ${sizeText(limitBytes)}`}`;
   const rate = bytesPerDay === null ? '' : `, growing by ${sizeText(bytesPerDay)} a day`;
-  return [['history', `${size}${rate}; ${sizeText(freeBytes)} free`],
-    ...(warning === null ? [] : [['warning', warning]])];
+  return [
+    ['history', `${size}${rate}; ${sizeText(freeBytes)} free`],
+    ...(warning === null ? [] : [['warning', warning]]),
+  ];
 }
 
 /** The set-up of a checkout keeps its tools in the same folder; they are no data. */

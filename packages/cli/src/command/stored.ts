@@ -8,8 +8,11 @@ import { RunStore } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 
 /** Copies a run, by default the newest, and its build into the home unless they are there. Returns its full name. */
-export async function fetchRun({ paths, notice }: CommandContext, location: string,
-  reference: string | undefined): Promise<string> {
+export async function fetchRun(
+  { paths, notice }: CommandContext,
+  location: string,
+  reference: string | undefined,
+): Promise<string> {
   const store = await RunStore.open(location);
   const runs = await store.runs();
   if (runs.length === 0) throw new UserError(EXIT.missing, `store ${store.location}: it holds no runs`);
@@ -20,7 +23,7 @@ export async function fetchRun({ paths, notice }: CommandContext, location: stri
   }
   mustTakeRuns(paths.home);
   const journal = fileJournal(paths.runs);
-  if (await journal.manifest(run).finally(() => journal.close()) === undefined) await store.download(run, paths.runs);
+  if ((await journal.manifest(run).finally(() => journal.close())) === undefined) await store.download(run, paths.runs);
   const manifest = await withRun(paths, {}, run, () => undefined, manifestOf);
   const { build } = manifest;
   if (isOfThisBuild(manifest)) keepBuild(paths);

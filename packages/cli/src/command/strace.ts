@@ -15,8 +15,12 @@ export interface StraceOptions extends JournalChoice {
 const PIECE_LENGTH = 65_536;
 
 /** Prints a line for each call when it has returned, and one for each signal. */
-export async function straceCommand(context: CommandContext, reference: string, container: string,
-  options: StraceOptions): Promise<void> {
+export async function straceCommand(
+  context: CommandContext,
+  reference: string,
+  container: string,
+  options: StraceOptions,
+): Promise<void> {
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
     const span = spanOf(options, plan.lab);
@@ -24,8 +28,10 @@ export async function straceCommand(context: CommandContext, reference: string, 
     let piece = '';
     try {
       const containers = traceCalls(plan, { container, ...span }, (name, { at, tid, text }) => {
-        piece += options.json === true ? `${JSON.stringify({ at, container: name, tid, call: text })}\n`
-          : `${formatTime(at)} ${name} ${tid} ${text}\n`;
+        piece +=
+          options.json === true
+            ? `${JSON.stringify({ at, container: name, tid, call: text })}\n`
+            : `${formatTime(at)} ${name} ${tid} ${text}\n`;
         if (piece.length < PIECE_LENGTH) return;
         context.out(piece);
         piece = '';
@@ -33,8 +39,12 @@ export async function straceCommand(context: CommandContext, reference: string, 
       if (containers.some(({ isChosen }) => isChosen)) return;
       const others = [...new Set(containers.map(({ name }) => name))].join(', ');
       const until = options.to === undefined ? '' : ` until ${options.to}`;
-      throw new UserError(EXIT.missing, `no real program ran in a container ${container}${until}; ${
-        others === '' ? 'none ran in any other' : `some ran in ${others}`}`);
+      throw new UserError(
+        EXIT.missing,
+        `no real program ran in a container ${container}${until}; ${
+          others === '' ? 'none ran in any other' : `some ran in ${others}`
+        }`,
+      );
     } finally {
       context.out(piece);
     }

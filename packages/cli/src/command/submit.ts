@@ -12,8 +12,11 @@ export interface OnOptions {
   readonly wait?: number;
 }
 
-export function submitOptions({ notice }: CommandContext, { on, priority = 50, wait }: OnOptions,
-  signal: AbortSignal): SubmitOptions {
+export function submitOptions(
+  { notice }: CommandContext,
+  { on, priority = 50, wait }: OnOptions,
+  signal: AbortSignal,
+): SubmitOptions {
   if (on === undefined || on === '') throw new UserError(EXIT.wrong, '--on is empty; expected redis://HOST:PORT');
   return { url: on, priority, waitMs: wait, signal, notice };
 }

@@ -23,13 +23,18 @@ let run: string;
 let receiver: TestHome;
 
 beforeAll(async () => {
-  writeFileSync(join(sender.folder, 'checks.js'),
-    `require('node:fs').writeFileSync(${JSON.stringify(trace)}, ''); exports.fine = () => undefined;`);
+  writeFileSync(
+    join(sender.folder, 'checks.js'),
+    `require('node:fs').writeFileSync(${JSON.stringify(trace)}, ''); exports.fine = () => undefined;`,
+  );
   const file = join(sender.folder, 'own.yaml');
-  writeFileSync(file, `hosts: 1
+  writeFileSync(
+    file,
+    `hosts: 1
 steps: [{ check: checks.js#fine }, { wait: 2s }]
 always: [checks.js#fine, unique-addresses]
-eventually: [checks.js#fine]`);
+eventually: [checks.js#fine]`,
+  );
   const { scenario, text } = readScenarioFile(file);
   const quiet = { result: () => undefined, notice: () => undefined };
   ({ run } = await runAndRecord({ paths: sender.paths, ...quiet }, scenario, text, quiet));
@@ -44,13 +49,19 @@ afterAll(() => sender.close());
 
 async function fork(home: TestHome, reference: string, options: Partial<ForkOptions> = {}) {
   const notices: string[] = [];
-  const { text } = await home.run((context) => forkCommand({ ...context, notice: (notice) => notices.push(notice) },
-    reference, { at: '1s', seed: 2, json: true, ...options }));
+  const { text } = await home.run((context) =>
+    forkCommand({ ...context, notice: (notice) => notices.push(notice) }, reference, {
+      at: '1s',
+      seed: 2,
+      json: true,
+      ...options,
+    }),
+  );
   const outcome = JSON.parse(text) as Outcome;
   return { ...outcome, names: outcome.checks.map(({ name }) => name), notices };
 }
 
-it('a fork of the user\'s own run has its checks', async () => {
+it("a fork of the user's own run has its checks", async () => {
   const { names, notices } = await fork(sender, run);
   expect([names, notices]).toEqual([expect.arrayContaining(OWN_CHECKS), []]);
 });
@@ -76,7 +87,7 @@ it('a run stays untrusted when it is imported, forked or run again', async () =>
   expect(existsSync(trace)).toBe(false);
 });
 
-it('a run stays untrusted when its file is copied among the user\'s own', async () => {
+it("a run stays untrusted when its file is copied among the user's own", async () => {
   mkdirSync(receiver.paths.runs, { recursive: true });
   copyFileSync(join(sender.paths.runs, `${run}.reel`), join(receiver.paths.runs, `${run}.reel`));
   await fork(receiver, run);
@@ -92,8 +103,11 @@ it('likely refuses, and so does a fork by a release that would not ask', async (
   writeFileSync(join(old, 'package.json'), '{ "name": "netreel", "version": "0.1.0" }');
   writeFileSync(join(old, 'netreel'), '');
   const line = { name: 'fork', reference: reel, rest: [], options: {} };
-  await expect(receiver.run(async (context) => { await handToPath(context, line, old); }))
-    .rejects.toMatchObject(refusal);
+  await expect(
+    receiver.run(async (context) => {
+      await handToPath(context, line, old);
+    }),
+  ).rejects.toMatchObject(refusal);
   expect(existsSync(trace)).toBe(false);
 });
 
@@ -103,11 +117,16 @@ it('viewing and verifying run no check and need no trust', async () => {
   expect(existsSync(trace)).toBe(false);
 });
 
-it.each([['y\n', true], ['Yes\n', true], ['\n', false], ['no\n', false], ['', false]])(
-  'the answer %j at a terminal gives %s', async (answer, isGiven) => {
-    const terminal = () => Object.assign(new PassThrough(), { isTTY: true });
-    const [stdin, stderr] = [terminal(), terminal()];
-    const asked = isTrusted('the code', {}, { stdin, stderr });
-    stdin.end(answer);
-    expect([await asked, String(stderr.read())]).toEqual([isGiven, expect.stringMatching(/the code would run .*y\/N/)]);
-  });
+it.each([
+  ['y\n', true],
+  ['Yes\n', true],
+  ['\n', false],
+  ['no\n', false],
+  ['', false],
+])('the answer %j at a terminal gives %s', async (answer, isGiven) => {
+  const terminal = () => Object.assign(new PassThrough(), { isTTY: true });
+  const [stdin, stderr] = [terminal(), terminal()];
+  const asked = isTrusted('the code', {}, { stdin, stderr });
+  stdin.end(answer);
+  expect([await asked, String(stderr.read())]).toEqual([isGiven, expect.stringMatching(/the code would run .*y\/N/)]);
+});

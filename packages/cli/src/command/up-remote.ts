@@ -16,26 +16,58 @@ import type { UpOptions } from './up.js';
 const DEFAULT_LIFETIME_MS = 3_600_000;
 
 /** Each side makes its own key, so that only certificates pass through Redis. */
-export async function upOnWorker(context: CommandContext, scenario: Scenario, text: string,
-  options: UpOptions): Promise<void> {
+export async function upOnWorker(
+  context: CommandContext,
+  scenario: Scenario,
+  text: string,
+  options: UpOptions,
+): Promise<void> {
   const { mode, pace, swarm = false } = options;
   tellOfLeavingSecrets(context, scenario.lab, options);
   const client = privateCredentials('client');
-  const lab = await placeLab(submitOptions(context, options, interruption()), { kind: 'lab', text,
-    name: scenario.name, lab: scenario.lab, playsSteps: scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0,
-    options: { mode, pace, swarm,
-      ...(options.maxHistory === undefined ? {} : { historyBytesMax: options.maxHistory }) },
-    lifetimeMs: options.for ?? DEFAULT_LIFETIME_MS, clientAuthority: client.authority });
+  const lab = await placeLab(submitOptions(context, options, interruption()), {
+    kind: 'lab',
+    text,
+    name: scenario.name,
+    lab: scenario.lab,
+    playsSteps: scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0,
+    options: {
+      mode,
+      pace,
+      swarm,
+      ...(options.maxHistory === undefined ? {} : { historyBytesMax: options.maxHistory }),
+    },
+    lifetimeMs: options.for ?? DEFAULT_LIFETIME_MS,
+    clientAuthority: client.authority,
+  });
   checkName('run', lab.run);
   const folder = join(context.paths.home, 'remote', lab.run);
-  const exports = Object.entries({ DOCKER_HOST: Object.values(lab.hosts)[0]!, DOCKER_TLS_VERIFY: '1',
-    DOCKER_CERT_PATH: folder, DOCKER_BUILDKIT: '0', NETREEL_URL: lab.console })
-    .map(([name, value]) => `export ${name}=${shellWord(value)}\n`).join('');
+  const exports = Object.entries({
+    DOCKER_HOST: Object.values(lab.hosts)[0]!,
+    DOCKER_TLS_VERIFY: '1',
+    DOCKER_CERT_PATH: folder,
+    DOCKER_BUILDKIT: '0',
+    NETREEL_URL: lab.console,
+  })
+    .map(([name, value]) => `export ${name}=${shellWord(value)}\n`)
+    .join('');
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const files = { 'ca.pem': lab.serverAuthority, 'cert.pem': client.certificate, 'key.pem': client.key, env: exports };
+  const files = {
+    'ca.pem': lab.serverAuthority,
+    'cert.pem': client.certificate,
+    'key.pem': client.key,
+    'env': exports,
+  };
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content, { mode: 0o600 });
-  context.err(`${lab.run} is up on ${lab.worker} until ${lab.endsAt}\n${columns([...Object.entries(lab.hosts),
-    ['console', lab.console], ['store', lab.store], ['other shells', `. ${shellWord(join(folder, 'env'))}`]]
-    .map((row) => ['', ...row]))}`);
+  context.err(
+    `${lab.run} is up on ${lab.worker} until ${lab.endsAt}\n${columns(
+      [
+        ...Object.entries(lab.hosts),
+        ['console', lab.console],
+        ['store', lab.store],
+        ['other shells', `. ${shellWord(join(folder, 'env'))}`],
+      ].map((row) => ['', ...row]),
+    )}`,
+  );
   context.out(exports);
 }

@@ -23,8 +23,11 @@ export async function ensureBaseImage(engine: Engine, notice: (text: string) => 
   });
   // This process chooses the platform of real images, and an emulator has no ptrace.
   if (architecture === ARCHITECTURE) return name;
-  throw new UserError(EXIT.wrong, `${name} is for ${architecture}, and this Node.js is for ${ARCHITECTURE}; `
-    + '--in-docker needs both for the engine\'s own processor');
+  throw new UserError(
+    EXIT.wrong,
+    `${name} is for ${architecture}, and this Node.js is for ${ARCHITECTURE}; `
+      + "--in-docker needs both for the engine's own processor",
+  );
 }
 
 async function pull(engine: Engine, name: string, notice: (text: string) => void): Promise<void> {
@@ -37,7 +40,10 @@ async function pull(engine: Engine, name: string, notice: (text: string) => void
     const { error } = JSON.parse(progress.trim().split('\n').at(-1)!) as { error?: string };
     if (error !== undefined) throw new Error(error);
   } catch (error) {
-    throw new UserError(EXIT.missing, `--in-docker needs the image ${name}: ${(error as Error).message}. `
-      + 'Get it with docker pull, or name another with Node.js and glibc in NETREEL_DOCKER_IMAGE');
+    throw new UserError(
+      EXIT.missing,
+      `--in-docker needs the image ${name}: ${(error as Error).message}. `
+        + 'Get it with docker pull, or name another with Node.js and glibc in NETREEL_DOCKER_IMAGE',
+    );
   }
 }

@@ -12,13 +12,24 @@ const LOOPBACK = 'the console is served only on 127.0.0.1, at --port';
 
 /** Commands that execute programs too. */
 const COMMAND_OBSTACLES: Readonly<Record<string, string>> = { up: LIVE, debug: NO_NETWORK, worker: NO_NETWORK };
-const OPTION_OBSTACLES: Readonly<Record<string, string>> = { live: LIVE, on: NO_NETWORK, redis: NO_NETWORK,
-  store: 'the container reaches no store', listen: LOOPBACK, tls: LOOPBACK, with: 'the container has only this build' };
+const OPTION_OBSTACLES: Readonly<Record<string, string>> = {
+  live: LIVE,
+  on: NO_NETWORK,
+  redis: NO_NETWORK,
+  store: 'the container reaches no store',
+  listen: LOOPBACK,
+  tls: LOOPBACK,
+  with: 'the container has only this build',
+};
 
 /** Replaces the command's action if it is to run in a container. */
-export async function redirectToContainer(context: CommandContext, command: Command, words: readonly string[],
-  isSupported: boolean): Promise<void> {
-  if (!await wantsContainer(context, command, isSupported)) return;
+export async function redirectToContainer(
+  context: CommandContext,
+  command: Command,
+  words: readonly string[],
+  isSupported: boolean,
+): Promise<void> {
+  if (!(await wantsContainer(context, command, isSupported))) return;
   chooseContainerPlatform();
   const { inDockerCommand } = await import('./command.js');
   command.action(() => inDockerCommand(context, command, words));

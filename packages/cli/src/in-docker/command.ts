@@ -25,8 +25,11 @@ import { usedPaths } from './used-paths.js';
 const FORWARDED_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const KILLED = 128 + constants.signals.SIGKILL;
 
-export async function inDockerCommand(context: CommandContext, command: Command, words: readonly string[]):
-  Promise<void> {
+export async function inDockerCommand(
+  context: CommandContext,
+  command: Command,
+  words: readonly string[],
+): Promise<void> {
   const options = command.opts<InitOptions>();
   if (options.ci === undefined) return context.exit(await runInside(context, command, words));
   // The workflow of `init --ci` follows from this machine's Git and its installation of Netreel.
@@ -58,10 +61,16 @@ async function runInside(context: CommandContext, command: Command, words: reado
   }
 }
 
-async function runSession(context: CommandContext, engine: Engine, plan: ContainerPlan, session: Session):
-  Promise<number> {
+async function runSession(
+  context: CommandContext,
+  engine: Engine,
+  plan: ContainerPlan,
+  session: Session,
+): Promise<number> {
   let interrupt: (status: number) => void;
-  const interrupted = new Promise<number>((resolve) => { interrupt = resolve; });
+  const interrupted = new Promise<number>((resolve) => {
+    interrupt = resolve;
+  });
   let lastSignal: NodeJS.Signals | undefined;
   const onSignal = (signal: NodeJS.Signals): void => {
     // A second signal must end this process even if the engine hangs.
@@ -73,7 +82,8 @@ async function runSession(context: CommandContext, engine: Engine, plan: Contain
   for (const signal of FORWARDED_SIGNALS) process.on(signal, onSignal);
   try {
     return await withContainer(engine, plan, (container) =>
-      Promise.race([interrupted, serve(context, container, session), statusOf(context, container, session, plan)]));
+      Promise.race([interrupted, serve(context, container, session), statusOf(context, container, session, plan)]),
+    );
   } finally {
     for (const signal of FORWARDED_SIGNALS) process.off(signal, onSignal);
     session.close();
@@ -82,16 +92,23 @@ async function runSession(context: CommandContext, engine: Engine, plan: Contain
   }
 }
 
-async function serve({ paths, notice }: CommandContext, { channel }: RunningContainer, session: Session):
-  Promise<never> {
+async function serve(
+  { paths, notice }: CommandContext,
+  { channel }: RunningContainer,
+  session: Session,
+): Promise<never> {
   await once(channel, 'readable');
   if (String(channel.read(1)) === LOADER.needsBuild) channel.write(await packInstallation(paths.root, notice));
   return session.serve(channel);
 }
 
 /** The status of a container whose command never started must not pass for a verdict. */
-async function statusOf({ notice }: CommandContext, container: RunningContainer, session: Session,
-  { image }: ContainerPlan): Promise<number> {
+async function statusOf(
+  { notice }: CommandContext,
+  container: RunningContainer,
+  session: Session,
+  { image }: ContainerPlan,
+): Promise<number> {
   const status = await container.status;
   if (!session.hasStarted) throw new UserError(EXIT.unreachable, `Netreel could not start in a container of ${image}`);
   if (status === KILLED) notice('the container was killed; your engine may have too little memory');

@@ -27,8 +27,11 @@ export interface RunningContainer {
 const LABEL = 'netreel.in-docker';
 const START_SECONDS_MAX = 60;
 
-export async function withContainer<T>(engine: Engine, plan: ContainerPlan,
-  work: (container: RunningContainer) => Promise<T>): Promise<T> {
+export async function withContainer<T>(
+  engine: Engine,
+  plan: ContainerPlan,
+  work: (container: RunningContainer) => Promise<T>,
+): Promise<T> {
   await removeAbandoned(engine);
   const name = `netreel-${randomUUID().slice(0, 8)}`;
   await engine.json('POST', `/containers/create?name=${name}`, configOf(plan)).catch(({ message }: Error) => {
@@ -42,7 +45,10 @@ export async function withContainer<T>(engine: Engine, plan: ContainerPlan,
     const waiting = await engine.send('POST', `/containers/${name}/wait?condition=removed`);
     const status = Promise.all([json(waiting), closed]).then(
       ([answer]) => (answer as { StatusCode: number }).StatusCode,
-      () => { throw new EngineError('the connection to the engine ended while the container ran'); });
+      () => {
+        throw new EngineError('the connection to the engine ended while the container ran');
+      },
+    );
     status.catch(() => undefined);
     await engine.json('POST', `/containers/${name}/start`).catch(({ message }: Error) => {
       throw new EngineError(`a container of ${plan.image} does not start: ${message}`);
@@ -91,12 +97,15 @@ function channelOf(socket: Socket): Duplex {
   const frames = new FrameReader();
   // HTTP/2 limits what is in flight.
   const channel = new Duplex({ read: () => undefined, write: (bytes, _, done) => socket.write(bytes, () => done()) });
-  socket.on('error', () => undefined).on('end', () => socket.destroy()).on('data', (data: Buffer) => {
-    for (const { stream, bytes } of frames.take(data)) {
-      if (stream === 'stdout') channel.push(bytes);
-      else process.stderr.write(bytes);
-    }
-  });
+  socket
+    .on('error', () => undefined)
+    .on('end', () => socket.destroy())
+    .on('data', (data: Buffer) => {
+      for (const { stream, bytes } of frames.take(data)) {
+        if (stream === 'stdout') channel.push(bytes);
+        else process.stderr.write(bytes);
+      }
+    });
   return channel;
 }
 

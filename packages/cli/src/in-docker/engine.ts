@@ -29,7 +29,10 @@ export async function findEngine(): Promise<{ engine: Engine; info: EngineInfo }
 }
 
 export class EngineError extends UserError {
-  constructor(message: string, readonly status?: number) {
+  constructor(
+    message: string,
+    readonly status?: number,
+  ) {
     super(EXIT.unreachable, message);
   }
 }
@@ -44,7 +47,7 @@ export class Engine {
 
   /** An empty answer is `{}`. */
   async json<T>(method: string, path: string, body?: object, timeout?: EngineRequest['timeout']): Promise<T> {
-    return (await this.client.json({ method, path, body, timeout }).catch(this.fail) ?? {}) as T;
+    return ((await this.client.json({ method, path, body, timeout }).catch(this.fail)) ?? {}) as T;
   }
 
   send(method: string, path: string): Promise<AsyncIterable<Buffer>> {

@@ -3,8 +3,16 @@
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync }
-  from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -52,8 +60,9 @@ export async function packInstallation(root: string, notice: (text: string) => v
     copyFileSync(join(root, 'package.json'), join(folder, 'package.json'));
     for (const each of installedPackages()) copyPackage(each, folder);
     await addLinuxAddon(folder, notice);
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((path) => statSync(join(folder, path)).isFile());
+    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      statSync(join(folder, path)).isFile(),
+    );
     const parts = [Buffer.from(JSON.stringify(paths)), ...paths.map((path) => readFileSync(join(folder, path)))];
     return Buffer.concat(parts.flatMap((part) => [lengthOf(part), part]));
   } finally {
@@ -72,8 +81,18 @@ async function addLinuxAddon(folder: string, notice: (text: string) => void): Pr
   // The project's own settings may name its registry.
   if (existsSync('.npmrc')) writeFileSync(join(prefix, '.npmrc'), readFileSync('.npmrc'));
   // Without --force, npm refuses a package for another system.
-  await promisify(execFile)('npm', ['install', '--prefix', prefix, '--force', '--ignore-scripts', '--prefer-offline',
-    '--no-save', '--no-audit', '--loglevel=error', spec]).catch(({ message, stderr }: Error & { stderr?: string }) => {
+  await promisify(execFile)('npm', [
+    'install',
+    '--prefix',
+    prefix,
+    '--force',
+    '--ignore-scripts',
+    '--prefer-offline',
+    '--no-save',
+    '--no-audit',
+    '--loglevel=error',
+    spec,
+  ]).catch(({ message, stderr }: Error & { stderr?: string }) => {
     throw new UserError(EXIT.unreachable, `npm cannot fetch ${spec}: ${stderr?.trim() || message}`);
   });
   copyPackage({ name, version: koffi.version, folder: join(prefix, 'node_modules', name), addons: [] }, folder);

@@ -17,8 +17,9 @@ afterAll(() => rmSync(top, { recursive: true }));
 function mounted(read: string[], nearby: string[] = []): string[] {
   const absolute = (paths: string[]): string[] => paths.map((path) => resolve(top, path));
   const paths = { written: absolute(['repository/app']), read: absolute(read), nearby: absolute(nearby) };
-  return bindsFor(paths, `unix://${top}/docker.sock`)
-    .map(({ Target, ReadOnly }) => `${relative(top, Target)}:${ReadOnly ? 'ro' : 'rw'}`);
+  return bindsFor(paths, `unix://${top}/docker.sock`).map(
+    ({ Target, ReadOnly }) => `${relative(top, Target)}:${ReadOnly ? 'ro' : 'rw'}`,
+  );
 }
 
 it('mounts only what no other bind covers', () => {
@@ -30,8 +31,12 @@ it('mounts the target of a symbolic link', () => {
   expect(mounted(['repository/app/keys'])).toEqual(['keys:ro', 'repository/app:rw']);
 });
 
-it.each([['.', 'holds the socket'], ['/usr', 'needs its own'], ['absent', 'does not exist'], ['/dev/zero', 'neither']])(
-  'refuses %s if it is needed, and else leaves it out', (path, reason) => {
-    expect(() => mounted([path])).toThrow(reason);
-    expect(mounted([], [path])).toEqual(['repository/app:rw']);
-  });
+it.each([
+  ['.', 'holds the socket'],
+  ['/usr', 'needs its own'],
+  ['absent', 'does not exist'],
+  ['/dev/zero', 'neither'],
+])('refuses %s if it is needed, and else leaves it out', (path, reason) => {
+  expect(() => mounted([path])).toThrow(reason);
+  expect(mounted([], [path])).toEqual(['repository/app:rw']);
+});

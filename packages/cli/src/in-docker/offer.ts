@@ -13,7 +13,7 @@ const OFFER = 'real images cannot run directly on this machine, but Netreel can 
 
 /** Whether the user wants the container. */
 export async function offerContainer({ notice }: CommandContext): Promise<boolean> {
-  if (realImagesObstacle() === undefined || !await engineAnswers()) return false;
+  if (realImagesObstacle() === undefined || !(await engineAnswers())) return false;
   if (!hasTerminal()) {
     notice(`${OFFER}: add --in-docker, as in \`${netreelLine('drill', '--in-docker')}\`, or set NETREEL_IN_DOCKER=on`);
     return false;

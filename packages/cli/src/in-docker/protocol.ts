@@ -24,9 +24,7 @@ export interface Job {
 export type Terminals = Record<'stdin' | 'stdout' | 'stderr', { readonly isTTY: boolean; readonly columns?: number }>;
 
 /** One line of the stream `events`. */
-export type OutsideEvent =
-  | { readonly signal: NodeJS.Signals }
-  | { readonly connection: number; readonly port: number };
+export type OutsideEvent = { readonly signal: NodeJS.Signals } | { readonly connection: number; readonly port: number };
 
 export interface StoreListing {
   readonly ids: readonly string[];
@@ -34,5 +32,5 @@ export interface StoreListing {
 }
 
 /** The path of a request is `/ROUTE?ARGUMENT`, with the argument in JSON. */
-export type Route = 'job' | 'events' | 'stdin' | 'stdout' | 'stderr' | 'connection' | 'resolve' | 'store' | 'parcels'
-  | 'parcel';
+export type Route =
+  'job' | 'events' | 'stdin' | 'stdout' | 'stderr' | 'connection' | 'resolve' | 'store' | 'parcels' | 'parcel';

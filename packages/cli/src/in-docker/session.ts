@@ -15,7 +15,10 @@ export class Session {
   private connectionCount = 0;
   private readsInput = false;
 
-  constructor(private readonly context: CommandContext, private readonly job: Job) {}
+  constructor(
+    private readonly context: CommandContext,
+    private readonly job: Job,
+  ) {}
 
   /** Rejects if a request cannot be answered. */
   serve(channel: Duplex): Promise<never> {
@@ -54,14 +57,16 @@ export class Session {
     const store = openStoreOf(this.context.paths.home);
     const reply = (value: unknown): unknown => stream.end(JSON.stringify(value));
     switch (route) {
-      case 'job': return reply(this.job);
+      case 'job':
+        return reply(this.job);
       case 'events':
         this.hasStarted = true;
         return this.events.pipe(stream);
       case 'stdin':
         this.readsInput = true;
         return process.stdin.pipe(stream);
-      case 'stdout': case 'stderr':
+      case 'stdout':
+      case 'stderr':
         // A pipe would stop when its reader goes, and block a command that has to go on to its status.
         stream.on('data', (bytes) => {
           stream.pause();
@@ -72,10 +77,14 @@ export class Session {
         const socket = this.connections.get(argument as number);
         return socket === undefined ? stream.close() : pipeline(socket, stream, socket, () => undefined);
       }
-      case 'resolve': return reply(await this.resolve(argument as LookupRules & { name: string }));
-      case 'store': return reply({ names: store.names(), ids: store.ids() });
-      case 'parcels': return reply(store.has(argument as string) ? parcelsOf(store, [argument as string]) : []);
-      case 'parcel': return stream.end(packParcel(store, argument as string));
+      case 'resolve':
+        return reply(await this.resolve(argument as LookupRules & { name: string }));
+      case 'store':
+        return reply({ names: store.names(), ids: store.ids() });
+      case 'parcels':
+        return reply(store.has(argument as string) ? parcelsOf(store, [argument as string]) : []);
+      case 'parcel':
+        return stream.end(packParcel(store, argument as string));
     }
   }
 

@@ -19,7 +19,7 @@ export function usedPaths(context: CommandContext, command: Command): UsedPaths 
   const read = [...command.args];
   const written = ['.', context.paths.home];
   for (const option of command.options) {
-    const values = [command.getOptionValue(option.attributeName()) as string | string[] | undefined ?? []].flat();
+    const values = [(command.getOptionValue(option.attributeName()) as string | string[] | undefined) ?? []].flat();
     if (INPUT_OPTIONS.has(option.long!)) read.push(...values);
     else if (/<(file|folder)>/.test(option.flags)) written.push(...values.map(placeOfOutput));
   }
@@ -52,10 +52,16 @@ function scenariosOf(command: Command): string[] {
 function inputsOfScenario(file: string, command: Command): string[] {
   const { var: vars, engine, images } = command.opts<RunOptions>();
   const shared: string[] = [];
-  const { text } = readScenarioFile(file, undefined, (wanted) => {
-    shared.push(...wanted.map(({ source }) => resolve(dirname(file), source)));
-    return [];
-  }, { vars, override: engine }, Array.isArray(images) ? images : undefined);
+  const { text } = readScenarioFile(
+    file,
+    undefined,
+    (wanted) => {
+      shared.push(...wanted.map(({ source }) => resolve(dirname(file), source)));
+      return [];
+    },
+    { vars, override: engine },
+    Array.isArray(images) ? images : undefined,
+  );
   const { value } = new ScenarioText(file, text, {});
   if (!projectKeyOf(value)) return shared;
   return [...shared, ...inputsOfProject(summariseProject(value, dirname(file), process.env))];

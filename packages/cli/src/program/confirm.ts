@@ -8,10 +8,7 @@ export function addConfirm(program: Command, context: CommandContext): void {
     .command('confirm')
     .argument('<cell-file>', 'a scenario that a drill has written, in .netreel/drills')
     .description('repeat one cell of a drill on a real engine, in a copy of the project')
-    .requiredOption(
-      '--docker <url>',
-      'the engine: unix:///PATH, ssh://[USER@]HOST or tcp://HOST:PORT',
-    )
+    .requiredOption('--docker <url>', 'the engine: unix:///PATH, ssh://[USER@]HOST or tcp://HOST:PORT')
     .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem for a tcp:// engine')
     .option('--repeats <count>', 'runs with the fault', repeats, 3)
     .option('-y, --yes', 'do not ask before the copy is created')

@@ -18,19 +18,33 @@ function nanoseconds(text: string): number {
 }
 
 /** An option that may be repeated, and may list several names between commas. */
-const names = (flags: string, help: string): Option => new Option(`${flags} <names>`, help)
-  .argParser((text, before: readonly string[] = []) => [...before, ...text.split(',').map((name) => name.trim())]);
+const names = (flags: string, help: string): Option =>
+  new Option(`${flags} <names>`, help).argParser((text, before: readonly string[] = []) => [
+    ...before,
+    ...text.split(',').map((name) => name.trim()),
+  ]);
 
 export function addDrill(program: Command, context: CommandContext): void {
-  program.command('drill').argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
+  program
+    .command('drill')
+    .argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
     .description('try each service against each fault under steady requests, and show what recovers')
-    .addOption(names('--service', 'only these rows, such as services, containers or hosts '
-      + '(default: explore.targets, else all)'))
+    .addOption(
+      names(
+        '--service',
+        'only these rows, such as services, containers or hosts ' + '(default: explore.targets, else all)',
+      ),
+    )
     .addOption(names('--exclude', 'leave these rows out'))
-    .addOption(names('--fault', 'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
-      + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
-      + 'of groups: lost, link; '
-      + 'of outside services: hang, refuse, slow, 503, 429, lose-answer'))
+    .addOption(
+      names(
+        '--fault',
+        'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
+          + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
+          + 'of groups: lost, link; '
+          + 'of outside services: hang, refuse, slow, 503, 429, lose-answer',
+      ),
+    )
     .addOption(duration('--lasting', 'how long a fault holds', '10s'))
     .addOption(duration('--within', 'time in which the system must recover after a fault', '60s'))
     .addOption(duration('--delay', 'what the fault delay adds in each direction', '100ms'))
@@ -43,20 +57,29 @@ export function addDrill(program: Command, context: CommandContext): void {
     .option('--baseline <file>', 'a table that --json printed; fail only if a cell gets worse')
     .option('--strict', 'fail if a cell tested nothing, or there are caveats or warnings')
     .option('--seed <number>', 'override the seed of the file', seed)
-    .addOption(engine()).addOption(variable())
+    .addOption(engine())
+    .addOption(variable())
     .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
-    .option('--run-time <duration>', 'wall-clock limit of one run (default: 40 times the run without faults, and at ' +
-      'least 2m)', seconds)
-    .addOption(new Option('--record <cells>', 'the cells whose runs are recorded at once')
-      .choices(['failed', 'all', 'none']).default('failed'))
+    .option(
+      '--run-time <duration>',
+      'wall-clock limit of one run (default: 40 times the run without faults, and at ' + 'least 2m)',
+      seconds,
+    )
+    .addOption(
+      new Option('--record <cells>', 'the cells whose runs are recorded at once')
+        .choices(['failed', 'all', 'none'])
+        .default('failed'),
+    )
     .option('--html <file>', 'write the page here (default: in the folder drills of the home folder)')
     .option('--junit <file>', 'write the cells as JUnit XML')
     .option('--markdown <file>', 'write the table as Markdown, such as for the summary of a CI job')
     .option('--json', 'print the table as one JSON object on the last line')
     .action(async (file: string | undefined, options: DrillCommandOptions) =>
-      (await import('../command/drill.js')).drillCommand(context, file, options));
-  program.command('explain').argument('[rule]', 'the rule that a finding names (default: list all)')
+      (await import('../command/drill.js')).drillCommand(context, file, options),
+    );
+  program
+    .command('explain')
+    .argument('[rule]', 'the rule that a finding names (default: list all)')
     .description('describe a rule of the drill, with a project that fails and its remedy')
-    .action(async (rule: string | undefined) =>
-      (await import('../command/explain.js')).explainCommand(context, rule));
+    .action(async (rule: string | undefined) => (await import('../command/explain.js')).explainCommand(context, rule));
 }

@@ -18,7 +18,9 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function addHelp(program: Command): void {
-  program.command('help').argument('[command...]', 'such as run, or fault add')
+  program
+    .command('help')
+    .argument('[command...]', 'such as run, or fault add')
     .description('describe a command, or list the commands')
     .option('--all', 'list every command')
     .action(async (names: string[], { all }: { readonly all?: boolean }) => {

@@ -4,8 +4,22 @@ import { type Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 
 /** These execute programs, and end when their work is done. */
-const SUPPORTED = new Set(['init', 'drill', 'explore', 'run', 'doctor', 'console', 'verify', 'fork', 'rerun', 'likely',
-  'why-lost', 'strace', 'reach', 'export']);
+const SUPPORTED = new Set([
+  'init',
+  'drill',
+  'explore',
+  'run',
+  'doctor',
+  'console',
+  'verify',
+  'fork',
+  'rerun',
+  'likely',
+  'why-lost',
+  'strace',
+  'reach',
+  'export',
+]);
 
 /** All commands must have been added. */
 export function addInDocker(program: Command, context: CommandContext): void {

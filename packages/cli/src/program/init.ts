@@ -9,29 +9,50 @@ const repeated = (value: string, before: readonly string[] = []): readonly strin
 
 /** Declares the command. */
 export function addInit(program: Command, context: CommandContext): void {
-  program.command('init')
+  program
+    .command('init')
     .argument('[file...]', 'compose or stack files, their folder, or a scenario of clone (default: this folder)')
     .description('write netreel.yaml for a Compose project or a stack, and say what is real in it')
     .option('--profile <name>', 'enable a profile of the project; repeatable', repeated)
     .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
-    .addOption(new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
-      .choices(['real', 'simulated']).default('real'))
+    .addOption(
+      new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
+        .choices(['real', 'simulated'])
+        .default('real'),
+    )
     .option('--hosts <number>', 'spread the services over so many hosts (default: 1, or what a stack needs)', seed)
     .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
     .option('--no-swarm', 'run the files as a Compose project')
-    .option('--har <file>', 'repeat the requests that a browser\'s network tab has saved')
-    .option('--test <service>', 'run this Compose service\'s tests during and after each fault')
-    .option('--openapi <file>', 'the API\'s description, if the application serves none')
+    .option('--har <file>', "repeat the requests that a browser's network tab has saved")
+    .option('--test <service>', "run this Compose service's tests during and after each fault")
+    .option('--openapi <file>', "the API's description, if the application serves none")
     .option('--request <line>', 'also send this command line of curl; repeatable', repeated)
-    .option('--login <user:password>', 'an account that the project\'s environment does not name')
-    .option('--header <field>', 'send NAME: VALUE, such as an API\'s token, with all requests; repeatable', repeated)
+    .option('--login <user:password>', "an account that the project's environment does not name")
+    .option('--header <field>', "send NAME: VALUE, such as an API's token, with all requests; repeatable", repeated)
     .option('--no-visit', 'ask only for front pages and health checks, instead of exploring the application')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github', 'gitlab']))
-    .addOption(new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults')
-      .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci',
-        'openapi', 'request', 'login', 'header', 'visit', 'test']))
-    .action(async (files: string[], options: InitOptions & { update?: true }) => (options.update
-      ? (await import('../command/init-update.js')).updateCommand(context, files)
-      : (await import('../command/init.js')).initCommand(context, files, options)));
+    .addOption(
+      new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults').conflicts([
+        'profile',
+        'envFile',
+        'images',
+        'hosts',
+        'swarm',
+        'har',
+        'trial',
+        'ci',
+        'openapi',
+        'request',
+        'login',
+        'header',
+        'visit',
+        'test',
+      ]),
+    )
+    .action(async (files: string[], options: InitOptions & { update?: true }) =>
+      options.update
+        ? (await import('../command/init-update.js')).updateCommand(context, files)
+        : (await import('../command/init.js')).initCommand(context, files, options),
+    );
 }

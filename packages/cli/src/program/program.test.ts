@@ -6,14 +6,19 @@ const { commands } = programOf({} as CommandContext);
 
 async function call(...words: string[]): Promise<{ text: string; isError: boolean }> {
   let text = '';
-  const write = (more: string): void => { text += more; };
+  const write = (more: string): void => {
+    text += more;
+  };
   const isError = await programOf({ out: write, err: write } as CommandContext)
     .parseAsync(words, { from: 'user' })
-    .then(() => false, ({ exitCode }: CommanderError) => exitCode !== 0);
+    .then(
+      () => false,
+      ({ exitCode }: CommanderError) => exitCode !== 0,
+    );
   return { text, isError };
 }
 
-const listedIn = (text: string): string[] => [...text.match(/(?<=^ {2})[a-z][a-z-]*/gm) ?? []].sort();
+const listedIn = (text: string): string[] => [...(text.match(/(?<=^ {2})[a-z][a-z-]*/gm) ?? [])].sort();
 
 it.each(['--help', 'help'])('%s lists the main commands, and leads to the others', async (word) => {
   const { text, isError } = await call(word);

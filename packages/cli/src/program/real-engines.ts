@@ -8,21 +8,29 @@ import { ageMs, seconds } from './arguments.js';
 const URLS = 'engines: unix:///PATH, ssh://[USER@]HOST or tcp://HOST:PORT; NAME=URL names the host';
 
 export function addRealEngines(program: Command, context: CommandContext): void {
-  const clone = program.command('clone').argument('<url...>', URLS)
+  const clone = program
+    .command('clone')
+    .argument('<url...>', URLS)
     .description('rebuild a real cluster as a scenario, without its secrets; only reads')
     .addOption(new Option('--up', 'start the clone as a live lab in the background').conflicts('json'))
     .option('--pcap <[host=]file...>', 'packet captures from which to derive the traffic between containers')
     .addOption(new Option('--no-workloads', 'do not generate traffic between containers').conflicts('pcap'))
     .action(async (urls: string[], options) =>
-      (await import('../command/clone.js')).cloneCommand(context, urls, options));
-  const agree = program.command('agree').argument('<url...>', URLS)
+      (await import('../command/clone.js')).cloneCommand(context, urls, options),
+    );
+  const agree = program
+    .command('agree')
+    .argument('<url...>', URLS)
     .description('check that the hosts of a real swarm agree on names, addresses and services; only reads')
     .option('--settle <duration>', 'report only differences that last this long (default: 10s)', ageMs)
     .option('--json', 'print the result as one JSON object')
     .addOption(new Option('--prometheus', 'print the result as Prometheus metrics').conflicts('json'))
     .action(async (urls: string[], options) =>
-      (await import('../command/agree.js')).agreeCommand(context, urls, options));
-  const record = program.command('record').argument('[url...]', `${URLS}. Without URLs: replay what was recorded`)
+      (await import('../command/agree.js')).agreeCommand(context, urls, options),
+    );
+  const record = program
+    .command('record')
+    .argument('[url...]', `${URLS}. Without URLs: replay what was recorded`)
     .description('record the changes of a real cluster, and replay any period as a run; only reads')
     .option('--for <duration>', 'stop recording after this long (default: at Ctrl-C)', positiveMs)
     .option('--ring <duration>', 'keep only this much of the past, and do not replay at the end', positiveMs)
@@ -30,15 +38,21 @@ export function addRealEngines(program: Command, context: CommandContext): void 
     .option('--from <time>', 'start of the replay: 14:00, a date, or 30m before the recording ends')
     .option('--to <time>', 'end of the replay, in the same forms (default: end)')
     .action(async (urls: string[], options) =>
-      (await import('../command/record.js')).recordCommand(context, urls, options));
-  for (const [command, file] of [[clone, 'clone.yaml'], [record, 'incident.yaml']] as const) {
-    command.option('-o, --output <file>', `write the scenario here (default: ${file}, numbered if that exists)`)
+      (await import('../command/record.js')).recordCommand(context, urls, options),
+    );
+  for (const [command, file] of [
+    [clone, 'clone.yaml'],
+    [record, 'incident.yaml'],
+  ] as const) {
+    command
+      .option('-o, --output <file>', `write the scenario here (default: ${file}, numbered if that exists)`)
       .option('--anonymous', 'replace names, private images and public addresses in the scenario')
       .option('--subnet <cidr>', 'a subnet of the hosts (repeatable; default: a /24 around each address)', subnets)
       .option('--json', 'print the report as one JSON object');
   }
   for (const command of [clone, agree, record]) {
-    command.option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem for tcp:// engines')
+    command
+      .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem for tcp:// engines')
       .option('--timeout <duration>', 'time limit of each request (default: 30s)', seconds);
   }
 }

@@ -15,12 +15,14 @@ export const withBuild = (): Option =>
   new Option('--with <path>', 'use this checkout or installation of netreel, such as the one that recorded the run');
 
 /** Wraps the action of a command whose first argument is a run, and that has the two options above. */
-export function onRecordingBuild<Given extends unknown[]>(context: CommandContext,
-  action: (...given: Given) => Promise<void>): (this: Command, ...given: Given) => Promise<void> {
+export function onRecordingBuild<Given extends unknown[]>(
+  context: CommandContext,
+  action: (...given: Given) => Promise<void>,
+): (this: Command, ...given: Given) => Promise<void> {
   return async function onThatBuild(...given) {
     const path = this.opts<{ readonly with?: string }>().with;
     const handOver = (): Promise<typeof HandOver> => import('../command/hand-over.js');
-    if (path !== undefined && await (await handOver()).handToPath(context, lineOf(this), path)) return;
+    if (path !== undefined && (await (await handOver()).handToPath(context, lineOf(this), path))) return;
     try {
       await action(...given);
     } catch (error) {
@@ -35,7 +37,10 @@ function lineOf(command: Command): HandOver.CommandLine {
   const [reference = 'last', ...rest] = (command.processedArgs as (string | string[] | undefined)[]).flat();
   const options = command.options
     .filter((option) => command.getOptionValueSource(option.attributeName()) === 'cli' && !SETTLED.has(option.long!))
-    .flatMap((option) => [command.getOptionValue(option.attributeName()) as unknown].flat()
-      .map((value) => (typeof value === 'boolean' ? option.long! : `${option.long!}=${String(value)}`)));
-  return { name: command.name(), reference, rest: [...rest as string[], ...options], options: command.opts() };
+    .flatMap((option) =>
+      [command.getOptionValue(option.attributeName()) as unknown]
+        .flat()
+        .map((value) => (typeof value === 'boolean' ? option.long! : `${option.long!}=${String(value)}`)),
+    );
+  return { name: command.name(), reference, rest: [...(rest as string[]), ...options], options: command.opts() };
 }

@@ -16,15 +16,22 @@ export function addWorkerOptions(program: Command, context: CommandContext): voi
   const named = (name: string): Command => program.commands.find((command) => command.name() === name)!;
   for (const name of ['run', 'explore', 'drill', 'up']) addSubmitOptions(named(name));
   named('run')
-    .option('--exclude <pattern>', 'leave a file, folder or pattern out of the batch; repeatable',
-      (pattern: string, before: readonly string[] = []) => [...before, pattern])
-    .addOption(new Option('--parallel <number>', 'scenarios of a batch at once (default: one per core)')
-      .argParser(between(1, 1024)).conflicts('on'))
-    .option('--no-fetch', 'with --on: leave histories in the workers\' store')
+    .option(
+      '--exclude <pattern>',
+      'leave a file, folder or pattern out of the batch; repeatable',
+      (pattern: string, before: readonly string[] = []) => [...before, pattern],
+    )
+    .addOption(
+      new Option('--parallel <number>', 'scenarios of a batch at once (default: one per core)')
+        .argParser(between(1, 1024))
+        .conflicts('on'),
+    )
+    .option('--no-fetch', "with --on: leave histories in the workers' store")
     .addOption(new Option('--store <location>', `also upload each run to ${STORE}`).conflicts('on'));
   named('up').option('--for <duration>', 'with --on: end the lab after this time (default: 1h)', timeoutMs);
   // These refer to the submitter's machine, or are the worker's to choose.
-  named('up').options.find(({ long }) => long === '--on')!
+  named('up')
+    .options.find(({ long }) => long === '--on')!
     .conflicts(['tcp', 'tls', 'consoleListen', 'console', 'open', 'real', 'inspect', 'name']);
   for (const name of ['ls', 'rm', 'prune']) {
     named(name).option('--store <location>', `act on the runs in ${STORE}`);
@@ -35,7 +42,8 @@ export function addWorkerOptions(program: Command, context: CommandContext): voi
 
 export function addWorkers(program: Command, context: CommandContext): void {
   addWorker(program, context);
-  program.command('workers')
+  program
+    .command('workers')
     .description('list the workers of a queue')
     .requiredOption('--on <url>', 'the Redis that holds the queue')
     .option('--json', 'print JSON')
@@ -45,12 +53,16 @@ export function addWorkers(program: Command, context: CommandContext): void {
 function addSubmitOptions(command: Command): void {
   command
     .option('--on <url>', 'execute on the workers of this Redis')
-    .option('--priority <number>', 'with --on: 1 runs first, 100 last (default: 50; 60 for explore and drill)',
-      between(1, 100))
+    .option(
+      '--priority <number>',
+      'with --on: 1 runs first, 100 last (default: 50; 60 for explore and drill)',
+      between(1, 100),
+    )
     .option('--wait <duration>', 'with --on: how long to wait while no worker is available (default: 5m)', ageMs)
     .hook('preAction', () => {
-      const stray = command.options.find((option) => NEED_ON.includes(option.long!)
-        && command.getOptionValueSource(option.attributeName()) === 'cli');
+      const stray = command.options.find(
+        (option) => NEED_ON.includes(option.long!) && command.getOptionValueSource(option.attributeName()) === 'cli',
+      );
       if (stray !== undefined && command.getOptionValue('on') === undefined) {
         command.error(`error: ${stray.long} needs --on`);
       }
@@ -59,12 +71,17 @@ function addSubmitOptions(command: Command): void {
 
 /** Commands that read runs download them first, and then find them in the home folder. */
 function addStoreSource(command: Command, context: CommandContext): void {
-  const places = command.registeredArguments
-    .flatMap((argument, place) => (argument.name() === 'run' && !argument.variadic ? [place] : []));
+  const places = command.registeredArguments.flatMap((argument, place) =>
+    argument.name() === 'run' && !argument.variadic ? [place] : [],
+  );
   if (places.length === 0) return;
   // `--name` selects a live lab, whose run is in no store.
-  command.addOption(new Option('--store <location>', `download the run from ${STORE}`)
-    .conflicts(command.name() === 'console' ? ['name'] : []))
+  command
+    .addOption(
+      new Option('--store <location>', `download the run from ${STORE}`).conflicts(
+        command.name() === 'console' ? ['name'] : [],
+      ),
+    )
     .hook('preAction', async () => {
       const { store, end, at } = command.opts<{ store?: string; end?: boolean; at?: string }>();
       if (store === undefined) return;
@@ -84,7 +101,8 @@ function addStoreSource(command: Command, context: CommandContext): void {
 function addWorker(program: Command, context: CommandContext): void {
   const duration = (flags: string, help: string, preset: string): Option =>
     new Option(`${flags} <duration>`, help).argParser(timeoutMs).default(timeoutMs(preset), preset);
-  program.command('worker')
+  program
+    .command('worker')
     .description('execute the runs, searches and labs that are submitted with --on')
     .addOption(new Option('--redis <url>', 'the Redis that holds the queue').env('NETREEL_REDIS').makeOptionMandatory())
     .option('--parallel <number>', 'jobs at once (default: one per core)', between(0, 1024))
@@ -94,24 +112,33 @@ function addWorker(program: Command, context: CommandContext): void {
     .option('--max-runs <number>', 'delete the oldest stored runs beyond this count', seed)
     .option('--max-size <size>', 'delete the oldest stored runs beyond this total, such as 50GB', bytes)
     .addOption(new Option('--metrics <[address:]port>', 'serve /healthz, /readyz and /metrics').env('NETREEL_METRICS'))
-    .addOption(new Option('--log <level>', 'detail of the JSON log on standard error')
-      .choices(['silent', 'error', 'warn', 'info', 'debug']).default('info').env('NETREEL_LOG'))
+    .addOption(
+      new Option('--log <level>', 'detail of the JSON log on standard error')
+        .choices(['silent', 'error', 'warn', 'info', 'debug'])
+        .default('info')
+        .env('NETREEL_LOG'),
+    )
     .addOption(duration('--job-timeout', 'end a job after this much wall time', '1h'))
     .addOption(duration('--stall-timeout', 'requeue the jobs of a worker that is silent for this long', '30s'))
     .addOption(duration('--grace', 'after SIGTERM, let jobs finish for this long before requeuing them', '20s'))
     .option('--labs <number>', 'live labs at once', between(0, 1024), 0)
     .option('--lab-host <name>', 'name or address at which clients reach labs (default: the host name)')
     .option('--lab-listen <address>', 'address that labs bind (default: --lab-host if an address, else 0.0.0.0)')
-    .addOption(new Option('--lab-ports <first-last>', 'a lab takes one port per host and one for its console')
-      .argParser(portRange).default([23760, 23959], '23760-23959'))
+    .addOption(
+      new Option('--lab-ports <first-last>', 'a lab takes one port per host and one for its console')
+        .argParser(portRange)
+        .default([23760, 23959], '23760-23959'),
+    )
     .addOption(duration('--lab-timeout', 'the longest --for of a lab', '24h'))
     .action(async (options: WorkerOptions) => (await import('../command/worker.js')).workerCommand(context, options));
 }
 
-const between = (least: number, most: number) => (text: string): number => {
-  if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
-  throw new InvalidArgumentError(`expected ${least} to ${most}`);
-};
+const between =
+  (least: number, most: number) =>
+  (text: string): number => {
+    if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+    throw new InvalidArgumentError(`expected ${least} to ${most}`);
+  };
 
 function timeoutMs(text: string): number {
   const ms = Math.round(ageMs(text));

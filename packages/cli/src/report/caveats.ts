@@ -16,8 +16,11 @@ export function caveatLines(caveats: readonly CaveatGroup[] = []): string[] {
   if (caveats.length === 0) return [];
   const lines = summariseCaveats(caveats, SUBJECTS_PER_LINE);
   const more = lines.length - LINES_MAX;
-  return ['! The verdict does not cover:', ...lines.slice(0, LINES_MAX).map((line) => `    ${line}`),
-    ...(more > 0 ? [`    and ${more} more, which --json lists`] : [])];
+  return [
+    '! The verdict does not cover:',
+    ...lines.slice(0, LINES_MAX).map((line) => `    ${line}`),
+    ...(more > 0 ? [`    and ${more} more, which --json lists`] : []),
+  ];
 }
 
 /** A page's section. Where its summary leaves something out, its details have every caveat. */
@@ -25,7 +28,8 @@ export function caveatSection(caveats: readonly CaveatGroup[] = [], notes: reado
   const summary = [...notes, ...summariseCaveats(caveats)];
   if (summary.length === 0) return '';
   const all = caveats.map((caveat) => describeCaveat(caveat));
-  const details = all.every((line) => summary.includes(line)) ? ''
+  const details = all.every((line) => summary.includes(line))
+    ? ''
     : `<details><summary>All caveats</summary>${list(all)}</details>`;
   return `<section><h2>What the verdict does not cover</h2>${list(summary)}${details}</section>`;
 }
@@ -36,7 +40,10 @@ const list = (lines: readonly string[]): string =>
 /** The outcome with one more check, which fails if there is any caveat. */
 export function judgedStrictly(outcome: Outcome): Outcome {
   const count = outcome.caveats?.length ?? 0;
-  const check = { name: STRICT, held: count === 0,
-    detail: count === 0 ? '' : `the run has ${count} caveat${count === 1 ? '' : 's'}` };
+  const check = {
+    name: STRICT,
+    held: count === 0,
+    detail: count === 0 ? '' : `the run has ${count} caveat${count === 1 ? '' : 's'}`,
+  };
   return { ...outcome, verdict: check.held ? outcome.verdict : 'failed', checks: [...outcome.checks, check] };
 }

@@ -17,25 +17,44 @@ const LINE_LENGTH_MAX = 100;
 
 /** Lines for `diff`. Each value of the first run stands before its arrow. */
 export async function differenceLines(first: ComparedRun, second: ComparedRun): Promise<string[]> {
-  const both = async <T>(read: (run: ComparedRun) => Promise<T>): Promise<[T, T]> =>
-    [await read(first), await read(second)];
+  const both = async <T>(read: (run: ComparedRun) => Promise<T>): Promise<[T, T]> => [
+    await read(first),
+    await read(second),
+  ];
   const commands = await both(commandsOf);
   const lines = [
-    ...section('checks', changed(...await both(checksOf), (name, was, is) => [`${name}: ${arrow(was, is)}`])),
+    ...section(
+      'checks',
+      changed(...(await both(checksOf)), (name, was, is) => [`${name}: ${arrow(was, is)}`]),
+    ),
     ...section('commands', changed(...commands, commandLines)),
     ...section('answers of the Docker API', changed(...commands, answerLines)),
-    ...section('at the end', changed(...await both(endOf), (name, was, is) => [`${name}: ${arrow(was, is)}`]))];
+    ...section(
+      'at the end',
+      changed(...(await both(endOf)), (name, was, is) => [`${name}: ${arrow(was, is)}`]),
+    ),
+  ];
   const limit = commands.some(({ size }) => size === COMMANDS_MAX)
-    ? [`only the first ${COMMANDS_MAX} commands were compared`] : [];
-  return [...lines.length > 0 ? [`what came out differently (${first.run} → ${second.run}):`, ...lines]
-    : ['checks, the results of commands, and the containers and networks at the end are equal'], ...limit];
+    ? [`only the first ${COMMANDS_MAX} commands were compared`]
+    : [];
+  return [
+    ...(lines.length > 0
+      ? [`what came out differently (${first.run} → ${second.run}):`, ...lines]
+      : ['checks, the results of commands, and the containers and networks at the end are equal']),
+    ...limit,
+  ];
 }
 
 /** The entries that differ, each as its lines. */
-function changed<T>(first: ReadonlyMap<string, T>, second: ReadonlyMap<string, T>,
-  describe: (key: string, was: T | undefined, is: T | undefined) => string[]): string[][] {
-  return [...new Set([...first.keys(), ...second.keys()])].filter((key) => first.get(key) !== second.get(key))
-    .map((key) => describe(key, first.get(key), second.get(key))).filter((lines) => lines.length > 0);
+function changed<T>(
+  first: ReadonlyMap<string, T>,
+  second: ReadonlyMap<string, T>,
+  describe: (key: string, was: T | undefined, is: T | undefined) => string[],
+): string[][] {
+  return [...new Set([...first.keys(), ...second.keys()])]
+    .filter((key) => first.get(key) !== second.get(key))
+    .map((key) => describe(key, first.get(key), second.get(key)))
+    .filter((lines) => lines.length > 0);
 }
 
 function section(title: string, entries: readonly (readonly string[])[]): string[] {
@@ -49,8 +68,10 @@ const arrow = (was = '(none)', is = '(none)'): string => `${was} → ${is}`;
 async function checksOf({ journal, run }: ComparedRun): Promise<Map<string, string>> {
   const summary = await journal.summary(run);
   if (!isOutcome(summary)) return new Map([['verdict', 'unfinished']]);
-  return new Map([['verdict', summary.verdict],
-    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'held' : `failed (${detail})`] as const)]);
+  return new Map([
+    ['verdict', summary.verdict],
+    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'held' : `failed (${detail})`] as const),
+  ]);
 }
 
 /** By `OCCURRENCE HOST: LINE`. Ids in a line are left out of the key: the other run may have drawn others. */
@@ -77,8 +98,11 @@ function commandLines(key: string, was: RecordedCommand | undefined, is: Recorde
     return [`${titleOf(key, (was ?? is)!)}: only in the ${was ? 'first' : 'second'} run`];
   }
   const ending = ({ endedAt, exit }: RecordedCommand): string => (endedAt === undefined ? 'no end' : `exit ${exit}`);
-  return titled(titleOf(key, was), [...ending(was) === ending(is) ? [] : [arrow(ending(was), ending(is))],
-    ...outputLine('output', was.stdout, is.stdout), ...outputLine('error output', was.stderr, is.stderr)]);
+  return titled(titleOf(key, was), [
+    ...(ending(was) === ending(is) ? [] : [arrow(ending(was), ending(is))]),
+    ...outputLine('output', was.stdout, is.stdout),
+    ...outputLine('error output', was.stderr, is.stderr),
+  ]);
 }
 
 /** What `docker ps` or `inspect` printed is not in a history, but the answer that it was made of is. */
@@ -91,7 +115,7 @@ const titleOf = (key: string, { at }: RecordedCommand): string =>
   `${formatTime(at)} ${key.slice(key.indexOf(' ') + 1, LINE_LENGTH_MAX).split('\n')[0]!}`;
 
 const titled = (title: string, details: readonly string[]): string[] =>
-  (details.length === 0 ? [] : [title, ...details.map((line) => `  ${line}`)]);
+  details.length === 0 ? [] : [title, ...details.map((line) => `  ${line}`)];
 
 function outputLine(name: string, was: string, is: string): string[] {
   if (was === is) return [];
@@ -105,14 +129,22 @@ export const fieldLine = ({ field, first, second }: FieldDifference): string =>
   `${field || 'all'}: ${arrow(first, second)}`;
 
 async function endOf({ lab, seeker }: ComparedRun): Promise<Map<string, string>> {
-  const { fold } = await seeker.tablesAt(NEVER, lab.nodes.map((_, node) => node));
+  const { fold } = await seeker.tablesAt(
+    NEVER,
+    lab.nodes.map((_, node) => node),
+  );
   return new Map(fold.hosts().flatMap(({ node, tables }) => factsOf(hostMap(lab, node, tables))));
 }
 
 function factsOf({ name: host, networks, apart }: HostMap): (readonly [string, string])[] {
-  return [...apart.map(({ container, where }) => [`${host}: container ${container}`, where] as const),
+  return [
+    ...apart.map(({ container, where }) => [`${host}: container ${container}`, where] as const),
     ...networks.flatMap(({ name, driver, subnet, endpoints }) => [
       [`${host}: network ${name}`, `${driver} ${subnet}`.trim()] as const,
-      ...endpoints.map(({ container, status, address, ports }) =>
-        [`${host}: container ${container} on ${name}`, [status, address, ...ports].join(' ')] as const)])];
+      ...endpoints.map(
+        ({ container, status, address, ports }) =>
+          [`${host}: container ${container} on ${name}`, [status, address, ...ports].join(' ')] as const,
+      ),
+    ]),
+  ];
 }

@@ -14,15 +14,32 @@ export interface OutputOptions {
 const ENTRIES_SHOWN = 8;
 
 /** Users edit these files, so only one that they name is overwritten. Returns the file's name. */
-export async function writeGenerated(context: CommandContext, stem: string, { output, json }: OutputOptions,
-  generate: () => Promise<Generated>): Promise<string> {
+export async function writeGenerated(
+  context: CommandContext,
+  stem: string,
+  { output, json }: OutputOptions,
+  generate: () => Promise<Generated>,
+): Promise<string> {
   let file = output ?? `${stem}.yaml`;
   for (let number = 2; output === undefined && existsSync(file); number++) file = `${stem}-${number}.yaml`;
   mustBeWritable(file);
   const { scenario, report } = await generate();
-  writeUserFile(file, `${reportLines(report).map((line) => `# ${line}\n`).join('')}\n${scenario}`);
-  context.out(json === true ? `${JSON.stringify({ file, ...report })}\n` : [...reportLines(report, ENTRIES_SHOWN),
-    `scenario    ${file}, which begins with the full report`, `run         ${report.run}`, ''].join('\n'));
+  writeUserFile(
+    file,
+    `${reportLines(report)
+      .map((line) => `# ${line}\n`)
+      .join('')}\n${scenario}`,
+  );
+  context.out(
+    json === true
+      ? `${JSON.stringify({ file, ...report })}\n`
+      : [
+          ...reportLines(report, ENTRIES_SHOWN),
+          `scenario    ${file}, which begins with the full report`,
+          `run         ${report.run}`,
+          '',
+        ].join('\n'),
+  );
   context.exit(isFaithful(report) ? EXIT.held : EXIT.failed);
   return file;
 }

@@ -1,8 +1,11 @@
 import { junitXml } from './junit.js';
 
 it('counts each kind of result, and gives a message its first line', () => {
-  const cases = (['failure', 'error', 'skipped'] as const)
-    .map((element) => ({ name: element, text: 'a\nb', result: { element, message: 'c\nd' } }));
+  const cases = (['failure', 'error', 'skipped'] as const).map((element) => ({
+    name: element,
+    text: 'a\nb',
+    result: { element, message: 'c\nd' },
+  }));
   const xml = junitXml([{ name: 'shop', cases: [...cases, { name: '"<&' }] }], 1500);
   expect(xml).toContain('<testsuites tests="4" failures="1" errors="1" skipped="1" time="1.500">');
   expect(xml).toContain('<failure message="c">a\nb</failure>');

@@ -13,8 +13,11 @@ const LEFT_OUT = '[left out: encoded data cannot be searched for secrets]';
 export function maskedConsole({ runs, searches }: ReportData, redaction: ReportRedaction): ReportData {
   return {
     // Density and traffic hold only counts and places.
-    runs: runs.map(({ density, traffic, lines, ...rest }) => ({ density, traffic,
-      ...redaction.mask({ ...rest, lines: maskedStreams(lines, redaction) }, ['networkId']) })),
+    runs: runs.map(({ density, traffic, lines, ...rest }) => ({
+      density,
+      traffic,
+      ...redaction.mask({ ...rest, lines: maskedStreams(lines, redaction) }, ['networkId']),
+    })),
     searches: searches.map((search) => maskedSearch(search, redaction)),
   };
 }
@@ -22,8 +25,13 @@ export function maskedConsole({ runs, searches }: ReportData, redaction: ReportR
 /** A finding's scenario would not run with a mask in it, so one with a secret is left out. */
 function maskedSearch(search: SearchRecord, redaction: ReportRedaction): SearchRecord {
   const mask = (text: string): string => redaction.mask(text);
-  return redaction.mask({ ...search, findings: search.findings.map(({ scenario, ...finding }) =>
-    ({ ...finding, scenario: mask(maskedScenario(scenario, mask)) === scenario ? scenario : '' })) });
+  return redaction.mask({
+    ...search,
+    findings: search.findings.map(({ scenario, ...finding }) => ({
+      ...finding,
+      scenario: mask(maskedScenario(scenario, mask)) === scenario ? scenario : '',
+    })),
+  });
 }
 
 /** A program can write one secret in several pieces, each of which is a line. */

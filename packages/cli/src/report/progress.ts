@@ -19,7 +19,7 @@ export function bar(share: number, width = BAR): string {
 
 /** Extrapolates the remaining time from the `share` of the work that took `wallMs`. */
 export function timeLeft(share: number, wallMs: number): string {
-  const seconds = Math.ceil(wallMs * (1 - share) / Math.max(share, 1e-6) / 1000);
+  const seconds = Math.ceil((wallMs * (1 - share)) / Math.max(share, 1e-6) / 1000);
   if (seconds < 100) return `${seconds} s left`;
   return seconds < 6_000 ? `${Math.round(seconds / 60)} min left` : `${(seconds / 3600).toFixed(1)} h left`;
 }

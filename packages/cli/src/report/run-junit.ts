@@ -4,13 +4,23 @@ import type { CheckOutcome, Outcome } from '@netreel/lab';
 import { anomalyLines, describeCaveat, summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from './junit.js';
 
-interface Ran { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
+interface Ran {
+  readonly name: string;
+  readonly outcome: Outcome;
+  readonly reproduce: string;
+}
 /** A scenario that has no result. */
-interface Refused { readonly name: string; readonly error: string }
+interface Refused {
+  readonly name: string;
+  readonly error: string;
+}
 
 export function runJunit(scenarios: readonly (Ran | Refused)[]): string {
   const suites = scenarios.map((each) => ('outcome' in each ? runSuite(each) : errorSuite(each)));
-  return junitXml(suites, suites.reduce((sum, { wallMs = 0 }) => sum + wallMs, 0));
+  return junitXml(
+    suites,
+    suites.reduce((sum, { wallMs = 0 }) => sum + wallMs, 0),
+  );
 }
 
 function errorSuite({ name, error }: Refused): TestSuite {
@@ -21,16 +31,26 @@ function errorSuite({ name, error }: Refused): TestSuite {
 function runSuite({ name, outcome, reproduce }: Ran): TestSuite {
   const { run, seed, history, wallMs, checks, caveats = [] } = outcome;
   const lines = summariseCaveats(caveats);
-  return { name, wallMs, cases: checks.map((check) => caseOf(check, reproduce)),
-    properties: [...Object.entries({ run, seed, history }),
-      ...caveats.map((caveat) => ['caveat', describeCaveat(caveat)] as const)],
-    output: lines.length === 0 ? '' : ['The verdict does not cover:', ...lines].join('\n') };
+  return {
+    name,
+    wallMs,
+    cases: checks.map((check) => caseOf(check, reproduce)),
+    properties: [
+      ...Object.entries({ run, seed, history }),
+      ...caveats.map((caveat) => ['caveat', describeCaveat(caveat)] as const),
+    ],
+    output: lines.length === 0 ? '' : ['The verdict does not cover:', ...lines].join('\n'),
+  };
 }
 
 function caseOf(check: CheckOutcome, reproduce: string): TestCase {
   const { name, held, detail, anomaly, because = [] } = check;
   if (held) return { name };
-  const lines = [detail, ...(anomaly === undefined ? [] : anomalyLines(anomaly)),
-    ...because.map((line) => `because ${line}`), reproduce];
+  const lines = [
+    detail,
+    ...(anomaly === undefined ? [] : anomalyLines(anomaly)),
+    ...because.map((line) => `because ${line}`),
+    reproduce,
+  ];
   return { name, text: lines.join('\n'), result: { element: 'failure', message: detail } };
 }

@@ -27,35 +27,57 @@ export async function checkAgreement(engines: readonly EngineApi[], settleMs: nu
     findings = findingsOf(views).filter((each) => earlier.has(headline(each)));
   }
   const networks = views.flatMap((view) => view.networks);
-  return { agree: findings.length + unreachable.length === 0, hosts: views.map(({ name }) => name), unreachable,
+  return {
+    agree: findings.length + unreachable.length === 0,
+    hosts: views.map(({ name }) => name),
+    unreachable,
     networks: new Set(networks.map(({ id }) => id)).size,
-    entries: networks.reduce((sum, { entries }) => sum + entries.length, 0), findings };
+    entries: networks.reduce((sum, { entries }) => sum + entries.length, 0),
+    findings,
+  };
 }
 
 const headline = ({ kind, network, message }: Finding): string => `${kind}${network && ` on ${network}`}: ${message}`;
 
 export function agreementLines({ agree, hosts, unreachable, networks, entries, findings }: Agreement): string[] {
-  return [...unreachable.map(({ error }) => `unreachable: ${error}`),
-    ...findings.flatMap((finding) => [headline(finding),
+  return [
+    ...unreachable.map(({ error }) => `unreachable: ${error}`),
+    ...findings.flatMap((finding) => [
+      headline(finding),
       ...finding.bugs.map(({ name, source }) => `  known bug with this symptom: ${name} (${source})`),
-      `  fix, on ${finding.fix.host}: ${finding.fix.command}`]),
+      `  fix, on ${finding.fix.host}: ${finding.fix.command}`,
+    ]),
     `${agree ? 'the hosts agree' : findings.length > 0 ? 'the hosts disagree' : 'incomplete'} (hosts: ${hosts.length}, `
-      + `overlay networks: ${networks}, entries: ${entries}, findings: ${findings.length})`].map(printable);
+      + `overlay networks: ${networks}, entries: ${entries}, findings: ${findings.length})`,
+  ].map(printable);
 }
 
 /** Every series is always present, so that alerts resolve. */
 export function agreementMetrics({ agree, hosts, unreachable, entries, findings }: Agreement, nowMs: number): string[] {
-  const gauge = (name: string, help: string, samples: readonly (readonly [labels: string, value: number])[]):
-    string[] =>
-    [`# HELP netreel_agree_${name} ${help}`, `# TYPE netreel_agree_${name} gauge`,
-      ...samples.map(([labels, value]) => `netreel_agree_${name}${labels} ${value}`)];
+  const gauge = (
+    name: string,
+    help: string,
+    samples: readonly (readonly [labels: string, value: number])[],
+  ): string[] => [
+    `# HELP netreel_agree_${name} ${help}`,
+    `# TYPE netreel_agree_${name} gauge`,
+    ...samples.map(([labels, value]) => `netreel_agree_${name}${labels} ${value}`),
+  ];
   return [
     ...gauge('success', 'Whether all hosts answered and agree.', [['', Number(agree)]]),
-    ...gauge('hosts', 'Hosts that were asked.',
-      [['{state="read"}', hosts.length], ['{state="unreachable"}', unreachable.length]]),
+    ...gauge('hosts', 'Hosts that were asked.', [
+      ['{state="read"}', hosts.length],
+      ['{state="unreachable"}', unreachable.length],
+    ]),
     ...gauge('entries', 'Gossip entries that were compared.', [['', entries]]),
-    ...gauge('findings', 'Lasting differences.', Object.keys(FINDING_KINDS).map((kind) =>
-      [`{kind="${kind}"}`, findings.filter((each) => each.kind === kind).length])),
+    ...gauge(
+      'findings',
+      'Lasting differences.',
+      Object.keys(FINDING_KINDS).map((kind) => [
+        `{kind="${kind}"}`,
+        findings.filter((each) => each.kind === kind).length,
+      ]),
+    ),
     ...gauge('timestamp_seconds', 'When the check ran.', [['', Math.floor(nowMs / 1000)]]),
   ];
 }

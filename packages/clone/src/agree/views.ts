@@ -41,12 +41,17 @@ export interface Unreachable {
   readonly error: string;
 }
 
-export async function readViews(engines: readonly EngineApi[]):
-  Promise<{ views: HostView[]; unreachable: Unreachable[] }> {
-  const read = await Promise.all(engines.map((api) => viewOf(api).catch((error: unknown): Unreachable => {
-    if (error instanceof UserError) return { url: api.url, error: error.message };
-    throw error;
-  })));
+export async function readViews(
+  engines: readonly EngineApi[],
+): Promise<{ views: HostView[]; unreachable: Unreachable[] }> {
+  const read = await Promise.all(
+    engines.map((api) =>
+      viewOf(api).catch((error: unknown): Unreachable => {
+        if (error instanceof UserError) return { url: api.url, error: error.message };
+        throw error;
+      }),
+    ),
+  );
   return { views: read.filter((each) => 'name' in each), unreachable: read.filter((each) => 'error' in each) };
 }
 
@@ -54,12 +59,11 @@ async function viewOf(api: EngineApi): Promise<HostView> {
   const { Name: hostname, Swarm: member } = (await api.get<ApiInfo>('/info'))!;
   const networks: NetworkView[] = [];
   for (const { Id: id, Driver: driver } of await list<ApiNetwork>(api, '/networks')) {
-    const network = driver === 'overlay' ? await api.get<ApiNetwork>(`/networks/${id}`, { verbose: 'true' })
-      : undefined;
+    const network =
+      driver === 'overlay' ? await api.get<ApiNetwork>(`/networks/${id}`, { verbose: 'true' }) : undefined;
     if (Object.keys(network?.Containers ?? {}).length > 0) networks.push(networkView(network!));
   }
-  const view = { name: api.name ?? hostname, address: member?.NodeAddr ?? '', nodeId: member?.NodeID ?? '',
-    networks };
+  const view = { name: api.name ?? hostname, address: member?.NodeAddr ?? '', nodeId: member?.NodeID ?? '', networks };
   try {
     return member?.ControlAvailable === true ? { ...view, swarm: await readSwarm(api) } : view;
   } catch (error) {
@@ -70,11 +74,21 @@ async function viewOf(api: EngineApi): Promise<HostView> {
 
 function networkView(network: ApiNetwork): NetworkView {
   const entries = Object.entries(network.Services ?? {}).flatMap(([service, { VIP: vip, Tasks: tasks }]) =>
-    (tasks ?? []).map((task): Entry => ({ name: task.Name, address: task.EndpointIP, service,
-      owner: task.Info?.['Host IP'] ?? '', vip: parseIpv4(vip) === undefined ? '' : vip })));
-  return { id: network.Id, name: network.Name, vni: network.Options?.[VNI_OPTION] ?? '',
+    (tasks ?? []).map((task): Entry => ({
+      name: task.Name,
+      address: task.EndpointIP,
+      service,
+      owner: task.Info?.['Host IP'] ?? '',
+      vip: parseIpv4(vip) === undefined ? '' : vip,
+    })),
+  );
+  return {
+    id: network.Id,
+    name: network.Name,
+    vni: network.Options?.[VNI_OPTION] ?? '',
     peers: (network.Peers ?? []).map(({ IP }) => IP),
     // The load balancer's endpoint has this name on every host, and no client resolves it.
     entries: entries.filter(({ name }) => name !== `${network.Name}-endpoint`),
-    local: Object.values(network.Containers ?? {}).map(({ Name }) => Name) };
+    local: Object.values(network.Containers ?? {}).map(({ Name }) => Name),
+  };
 }

@@ -25,7 +25,8 @@ export class AddressHolders {
     const network = networkAt(this.cluster, host, endpoint.network);
     const wanted = parseIpv4(endpoint.address || (valuesOf(endpoint, 'ip')[0] ?? ''));
     if (network?.host !== host || wanted === undefined) return [];
-    const range = [...valuesOf(network, 'ip-range'), ...valuesOf(network, 'subnet')].map(parseCidr)
+    const range = [...valuesOf(network, 'ip-range'), ...valuesOf(network, 'subnet')]
+      .map(parseCidr)
       .find((cidr) => cidr !== undefined && inSubnet(wanted, cidr.address, cidr.prefix));
     const { used, held } = this.poolOf(network);
     const steps = held.delete(wanted) ? [docker(host, 'rm', '-f', holderOf(wanted))] : [];
@@ -40,25 +41,30 @@ export class AddressHolders {
   }
 
   release(): Step[] {
-    return [...this.pools].filter(([, { held }]) => held.size > 0)
+    return [...this.pools]
+      .filter(([, { held }]) => held.size > 0)
       .map(([{ host }, { held }]) => docker(host, 'rm', '-f', ...[...held].map(holderOf)));
   }
 
   private poolOf(network: Network): Pool {
     let pool = this.pools.get(network);
-    if (pool === undefined) this.pools.set(network, pool = { used: new Set(reserved(network)), held: new Set() });
+    if (pool === undefined) this.pools.set(network, (pool = { used: new Set(reserved(network)), held: new Set() }));
     return pool;
   }
 }
 
 /** Network addresses, gateways and auxiliary addresses. A gateway that is not listed took the first free address. */
 function reserved(network: Network): number[] {
-  const starts = (flag: string): number[] => valuesOf(network, flag).flatMap((text) => parseCidr(text) ?? [])
-    .map(({ address, prefix }) => networkOf(address, prefix));
+  const starts = (flag: string): number[] =>
+    valuesOf(network, flag)
+      .flatMap((text) => parseCidr(text) ?? [])
+      .map(({ address, prefix }) => networkOf(address, prefix));
   const subnets = starts('subnet');
   const gateways = valuesOf(network, 'gateway').flatMap((text) => parseIpv4(text) ?? []);
   const ranges = starts('ip-range').length > 0 ? starts('ip-range') : subnets;
-  return [...subnets, ...(gateways.length > 0 ? gateways
-    : ranges.map((start) => start + Number(subnets.includes(start)))),
-    ...valuesOf(network, 'aux-address').flatMap((pair) => parseIpv4(splitPair(pair)[1]) ?? [])];
+  return [
+    ...subnets,
+    ...(gateways.length > 0 ? gateways : ranges.map((start) => start + Number(subnets.includes(start)))),
+    ...valuesOf(network, 'aux-address').flatMap((pair) => parseIpv4(splitPair(pair)[1]) ?? []),
+  ];
 }

@@ -2,8 +2,16 @@
 // without its files or secrets, and the scheduler may pick other nodes.
 
 import { STAND_INS, catalogueImage, parseReference, speaks } from '@netreel/engine';
-import { type Cluster, type Container, type Option, type Runnable, hasOption, isUp, simulatedEngine,
-  valuesOf } from '../cluster.js';
+import {
+  type Cluster,
+  type Container,
+  type Option,
+  type Runnable,
+  hasOption,
+  isUp,
+  simulatedEngine,
+  valuesOf,
+} from '../cluster.js';
 import type { Difference } from '../compare.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
 import { option, those } from '../read/options.js';
@@ -14,8 +22,8 @@ export const STAND_IN = 'stand-in';
 const START_INTERVAL = 'health-start-interval';
 
 /** Traefik and HAProxy do nothing without their configuration, which a clone never has. */
-const isProxy = (image: string): boolean => STAND_INS.some(({ names, programs }) =>
-  programs !== undefined && names.includes(parseReference(image).repository));
+const isProxy = (image: string): boolean =>
+  STAND_INS.some(({ names, programs }) => programs !== undefined && names.includes(parseReference(image).repository));
 
 export class Adjustments {
   placesTasks = false;
@@ -31,8 +39,7 @@ export class Adjustments {
 
   constructor(states: readonly Cluster[]) {
     this.fixedAddresses = fixedOverlayAddresses(states[0]!);
-    this.hasOlderEngine = states.some(({ hosts }) =>
-      hosts.some((host) => !speaks(simulatedEngine(host).api, '1.44')));
+    this.hasOlderEngine = states.some(({ hosts }) => hosts.some((host) => !speaks(simulatedEngine(host).api, '1.44')));
     for (const { containers } of states) {
       for (const { id, health } of containers) if (health === 'unhealthy') this.scriptedChecks.add(id);
     }
@@ -44,8 +51,10 @@ export class Adjustments {
   }
 
   isStandIn(image: string): boolean {
-    return this.describes(image)
-      || catalogueImage(image, true)!.row.layers.includes(catalogueImage(STAND_IN, true)!.row.layers.at(-1)!);
+    return (
+      this.describes(image)
+      || catalogueImage(image, true)!.row.layers.includes(catalogueImage(STAND_IN, true)!.row.layers.at(-1)!)
+    );
   }
 
   /** Returns whether another trial is worthwhile. */
@@ -53,8 +62,10 @@ export class Adjustments {
     const { count } = this;
     const failing: Runnable[] = [];
     for (const { kind, item, aspect, real, clone } of differences) {
-      const hasExited = kind === 'containers' && isUp(item as Container) && (clone === 'absent'
-        || (aspect === 'status' && clone !== 'running'));
+      const hasExited =
+        kind === 'containers'
+        && isUp(item as Container)
+        && (clone === 'absent' || (aspect === 'status' && clone !== 'running'));
       if (hasExited || (aspect === 'running tasks' && Number(clone) < Number(real))) failing.push(item as Runnable);
       else if (failing.at(-1) === item) continue;
       else if (aspect === 'health') this.scriptedChecks.add(item.id);
@@ -87,30 +98,48 @@ export class Adjustments {
   }
 
   private get count(): number {
-    return Number(this.placesTasks) + this.replacedImages.size + this.replacedCommands.size + this.scriptedChecks.size
-      + this.pinnedPorts.size;
+    return (
+      Number(this.placesTasks)
+      + this.replacedImages.size
+      + this.replacedCommands.size
+      + this.scriptedChecks.size
+      + this.pinnedPorts.size
+    );
   }
 
   private adjusted(item: Runnable): Runnable {
     const { id } = item;
     const ports = this.pinnedPorts.get(id) ?? [];
-    const isScripted = hasOption(item, 'health-cmd')
-      && (this.scriptedChecks.has(id) || valuesOf(item, 'health-cmd')[0] === HIDDEN);
+    const isScripted =
+      hasOption(item, 'health-cmd') && (this.scriptedChecks.has(id) || valuesOf(item, 'health-cmd')[0] === HIDDEN);
     const isPinned = ports.length > 0;
     const isReplaced = this.replacedCommands.has(id);
     const losesInterval = this.hasOlderEngine && hasOption(item, START_INTERVAL);
-    const options = [...ports.map((port): Option => ['publish', port]),
-      ...item.options.filter(([flag]) => !(isPinned && flag.startsWith('publish')))
+    const options = [
+      ...ports.map((port): Option => ['publish', port]),
+      ...item.options
+        .filter(([flag]) => !(isPinned && flag.startsWith('publish')))
         .filter(([flag]) => !(losesInterval && flag === START_INTERVAL))
-        .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each))];
-    const endpoints = item.endpoints.map((each) => ({ ...each,
-      options: [...each.options, ...option('ip', this.fixedAddresses.get(endpointKey(id, each.network)))] }));
-    return { ...item, options, endpoints, ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),
-      omitted: [...item.omitted, ...those({
-        'command (a stand-in runs instead)': isReplaced,
-        'health check command (its result is cloned)': isScripted,
-        'ephemeral ports (fixed at their present numbers)': isPinned,
-        'Healthcheck.StartInterval (an engine is older than API 1.44)': losesInterval,
-      })] };
+        .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each)),
+    ];
+    const endpoints = item.endpoints.map((each) => ({
+      ...each,
+      options: [...each.options, ...option('ip', this.fixedAddresses.get(endpointKey(id, each.network)))],
+    }));
+    return {
+      ...item,
+      options,
+      endpoints,
+      ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),
+      omitted: [
+        ...item.omitted,
+        ...those({
+          'command (a stand-in runs instead)': isReplaced,
+          'health check command (its result is cloned)': isScripted,
+          'ephemeral ports (fixed at their present numbers)': isPinned,
+          'Healthcheck.StartInterval (an engine is older than API 1.44)': losesInterval,
+        }),
+      ],
+    };
   }
 }

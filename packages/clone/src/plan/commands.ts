@@ -1,8 +1,15 @@
 // The docker command lines that create the items of a cluster.
 
 import { shellWord } from '@netreel/lab';
-import { type Container, type Endpoint, type Item, type Network, type Option, type Service,
-  hasOption } from '../cluster.js';
+import {
+  type Container,
+  type Endpoint,
+  type Item,
+  type Network,
+  type Option,
+  type Service,
+  hasOption,
+} from '../cluster.js';
 
 /** A step as a scenario file writes it. */
 export type Step = Readonly<Record<string, unknown>>;
@@ -15,25 +22,51 @@ export const wordsOf = (options: readonly Option[]): string[] =>
   options.flatMap(([flag, value]) => (value === undefined ? [`--${flag}`] : [`--${flag}`, value]));
 
 export const createNetwork = (host: string, { name, driver, options }: Network): Step =>
-  docker(host, 'network', 'create', ...(driver === 'bridge' ? [] : ['--driver', driver]), ...wordsOf(options),
-    ...(name.startsWith('-') ? ['--'] : []), name);
+  docker(
+    host,
+    'network',
+    'create',
+    ...(driver === 'bridge' ? [] : ['--driver', driver]),
+    ...wordsOf(options),
+    ...(name.startsWith('-') ? ['--'] : []),
+    name,
+  );
 
 export const createVolume = ({ host, name, options }: Item): Step =>
   docker(host, 'volume', 'create', ...wordsOf(options), name);
 
 /** On its first network only. */
 export function createContainer(container: Container, verb: 'create' | 'run'): Step {
-  const { host, name, mode, image, entrypoint: [program, ...rest], command } = container;
+  const {
+    host,
+    name,
+    mode,
+    image,
+    entrypoint: [program, ...rest],
+    command,
+  } = container;
   const first = container.endpoints.find(({ network }) => network === mode)?.options ?? [];
   // `docker run` takes a priority only in the long form of `--network`.
   const priority = first.find(([flag]) => flag === 'gw-priority');
   const network = priority === undefined ? mode : `name=${mode},${priority.join('=')}`;
-  return docker(host, verb, ...(verb === 'run' ? ['-d'] : []), '--name', name,
+  return docker(
+    host,
+    verb,
+    ...(verb === 'run' ? ['-d'] : []),
+    '--name',
+    name,
     ...(network === 'bridge' ? [] : ['--network', network]),
-    ...wordsOf(first.filter((each) => each !== priority)
-      .map(([flag, value = '']) => [flag === 'alias' ? 'network-alias' : flag, value])),
-    ...wordsOf(container.options), ...(program === undefined ? [] : ['--entrypoint', program]),
-    image, ...rest, ...command);
+    ...wordsOf(
+      first
+        .filter((each) => each !== priority)
+        .map(([flag, value = '']) => [flag === 'alias' ? 'network-alias' : flag, value]),
+    ),
+    ...wordsOf(container.options),
+    ...(program === undefined ? [] : ['--entrypoint', program]),
+    image,
+    ...rest,
+    ...command,
+  );
 }
 
 export const furtherEndpoints = ({ endpoints, mode }: Container): Endpoint[] =>
@@ -44,14 +77,29 @@ export const connect = ({ host, name }: Container, { network, options }: Endpoin
 
 /** Its options, its networks and its entrypoint. */
 export function serviceOptions({ options, endpoints, entrypoint }: Service): Option[] {
-  return [...endpoints.map(({ network, options: aliases }): Option => ['network', aliases.length === 0 ? network
-    : [`name=${network}`, ...aliases.map((alias) => alias.join('='))].join(',')]), ...options,
-  ...(entrypoint.length === 0 ? [] : [['entrypoint', entrypoint.map(shellWord).join(' ')] as const])];
+  return [
+    ...endpoints.map(({ network, options: aliases }): Option => [
+      'network',
+      aliases.length === 0 ? network : [`name=${network}`, ...aliases.map((alias) => alias.join('='))].join(','),
+    ]),
+    ...options,
+    ...(entrypoint.length === 0 ? [] : [['entrypoint', entrypoint.map(shellWord).join(' ')] as const]),
+  ];
 }
 
 export const createService = (manager: string, service: Service): Step =>
-  docker(manager, 'service', 'create', '-d', '--no-resolve-image', '--name', service.name,
-    ...wordsOf(serviceOptions(service)), service.image, ...service.command);
+  docker(
+    manager,
+    'service',
+    'create',
+    '-d',
+    '--no-resolve-image',
+    '--name',
+    service.name,
+    ...wordsOf(serviceOptions(service)),
+    service.image,
+    ...service.command,
+  );
 
 const UNHEALTHY_FILE = '/dev/shm/unhealthy';
 /** Replaces a health check that cannot run in the clone. Steps decide its result. */

@@ -23,13 +23,26 @@ export interface ScenarioParts {
 export function scenarioText({ name, cluster, adjustments, steps, subnets, beganMs, always }: ScenarioParts): string {
   const hosts = hostsOf(cluster, subnets);
   const images = imagesOf(cluster, adjustments);
-  const document = new Document({
-    name, began: beganMs === undefined ? undefined : new Date(beganMs).toISOString(), engine: usualEngine(cluster),
-    coordinator: false, 'think-time': '10ms', hosts, images: Object.keys(images).length === 0 ? 'any' : ['any', images],
-    steps, always,
-  }, { aliasDuplicateObjects: false });
+  const document = new Document(
+    {
+      name,
+      'began': beganMs === undefined ? undefined : new Date(beganMs).toISOString(),
+      'engine': usualEngine(cluster),
+      'coordinator': false,
+      'think-time': '10ms',
+      hosts,
+      'images': Object.keys(images).length === 0 ? 'any' : ['any', images],
+      steps,
+      always,
+    },
+    { aliasDuplicateObjects: false },
+  );
   // Lists, faults and settings within a step or a host take one line each.
-  visit(document, { Collection: (_key, node, path) => { node.flow = path.length > 5 || node.items.length === 0; } });
+  visit(document, {
+    Collection: (_key, node, path) => {
+      node.flow = path.length > 5 || node.items.length === 0;
+    },
+  });
   return document.toString({ lineWidth: 0 });
 }
 
@@ -48,15 +61,25 @@ function hostsOf(cluster: Cluster, given: readonly Cidr[]): Record<string, unkno
   const subnets = [...given, ...[...taken].map(assumedSubnet).sort((a, b) => a.prefix - b.prefix)];
   const withPrefix = (address: number): string =>
     formatCidr(address, subnets.find((subnet) => inSubnet(address, subnet.address, subnet.prefix))!.prefix);
-  return Object.fromEntries(cluster.hosts.map((host, place) => {
-    const { name, daemon } = host;
-    const { version } = simulatedEngine(host);
-    const [address, ...others] = addresses[place]!.map((text) => withPrefix(parseIpv4(text)!));
-    return [name, { address, engine: version === usualEngine(cluster) ? undefined : version,
-      daemon: Object.keys(daemon).length === 0 ? undefined : daemon,
-      interfaces: others.length === 0 ? undefined
-        : Object.fromEntries(others.slice(0, 16).map((other, number) => [`eth${number + 1}`, other])) }];
-  }));
+  return Object.fromEntries(
+    cluster.hosts.map((host, place) => {
+      const { name, daemon } = host;
+      const { version } = simulatedEngine(host);
+      const [address, ...others] = addresses[place]!.map((text) => withPrefix(parseIpv4(text)!));
+      return [
+        name,
+        {
+          address,
+          engine: version === usualEngine(cluster) ? undefined : version,
+          daemon: Object.keys(daemon).length === 0 ? undefined : daemon,
+          interfaces:
+            others.length === 0
+              ? undefined
+              : Object.fromEntries(others.slice(0, 16).map((other, number) => [`eth${number + 1}`, other])),
+        },
+      ];
+    }),
+  );
 }
 
 /** A /24, or the next wider subnet in which the address is a host's. */
@@ -69,25 +92,44 @@ function assumedSubnet(text: string): Cidr {
 
 /** Addresses that ports are published on, except those of the host's bridges. */
 function boundAddresses({ containers, networks }: Cluster, { name }: Host): string[] {
-  const bridges = networks.filter(({ host, driver }) => host === name && driver === 'bridge')
-    .flatMap((network) => valuesOf(network, 'subnet')).flatMap((text) => parseCidr(text) ?? []);
-  return containers.filter(({ host }) => host === name).flatMap((container) => valuesOf(container, 'publish'))
-    .map((port) => port.split(':')[0]!).filter(isHostAddress).sort()
+  const bridges = networks
+    .filter(({ host, driver }) => host === name && driver === 'bridge')
+    .flatMap((network) => valuesOf(network, 'subnet'))
+    .flatMap((text) => parseCidr(text) ?? []);
+  return containers
+    .filter(({ host }) => host === name)
+    .flatMap((container) => valuesOf(container, 'publish'))
+    .map((port) => port.split(':')[0]!)
+    .filter(isHostAddress)
+    .sort()
     .filter((text) => !bridges.some(({ address, prefix }) => inSubnet(parseIpv4(text)!, address, prefix)));
 }
 
 function imagesOf(cluster: Cluster, adjustments: Adjustments): Record<string, unknown> {
   const unlessEmpty = (list: readonly string[]): readonly string[] | undefined => (list.length > 0 ? list : undefined);
-  return Object.fromEntries(usedImages(cluster).flatMap((name): [string, unknown][] => {
-    // An image that only unread hosts have is known by its name alone.
-    const image = cluster.images.find((each) => each.name === name);
-    const known = Object.keys(catalogueImage(name, true)?.row.config.ExposedPorts ?? {});
-    const expose = image === undefined ? known : valuesOf(image, 'expose');
-    const key = /:[^/]*$/.test(name) ? name : `${name}:latest`;
-    if (!adjustments.describes(name)) return expose.every((port) => known.includes(port)) ? [] : [[key, { expose }]];
-    return [[key, { from: STAND_IN, entrypoint: unlessEmpty(image?.entrypoint ?? []),
-      command: unlessEmpty(image?.command ?? []), expose: unlessEmpty(expose),
-      healthcheck: image !== undefined && hasOption(image, 'health-cmd')
-        ? { test: 'true', interval: valuesOf(image, 'health-interval')[0] } : undefined }]];
-  }));
+  return Object.fromEntries(
+    usedImages(cluster).flatMap((name): [string, unknown][] => {
+      // An image that only unread hosts have is known by its name alone.
+      const image = cluster.images.find((each) => each.name === name);
+      const known = Object.keys(catalogueImage(name, true)?.row.config.ExposedPorts ?? {});
+      const expose = image === undefined ? known : valuesOf(image, 'expose');
+      const key = /:[^/]*$/.test(name) ? name : `${name}:latest`;
+      if (!adjustments.describes(name)) return expose.every((port) => known.includes(port)) ? [] : [[key, { expose }]];
+      return [
+        [
+          key,
+          {
+            from: STAND_IN,
+            entrypoint: unlessEmpty(image?.entrypoint ?? []),
+            command: unlessEmpty(image?.command ?? []),
+            expose: unlessEmpty(expose),
+            healthcheck:
+              image !== undefined && hasOption(image, 'health-cmd')
+                ? { test: 'true', interval: valuesOf(image, 'health-interval')[0] }
+                : undefined,
+          },
+        ],
+      ];
+    }),
+  );
 }

@@ -3,19 +3,39 @@
 
 import { readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
-import { type Cluster, type Container, type Item, type Service, byName, hasOption, isUp, labelOf,
-  valuesOf } from '../cluster.js';
+import {
+  type Cluster,
+  type Container,
+  type Item,
+  type Service,
+  byName,
+  hasOption,
+  isUp,
+  labelOf,
+  valuesOf,
+} from '../cluster.js';
 import { AddressHolders } from './address-holders.js';
-import { type Step, connect, createContainer, createNetwork, createService, createVolume, docker, furtherEndpoints,
-  isPredefined, setHealth } from './commands.js';
+import {
+  type Step,
+  connect,
+  createContainer,
+  createNetwork,
+  createService,
+  createVolume,
+  docker,
+  furtherEndpoints,
+  isPredefined,
+  setHealth,
+} from './commands.js';
 import { createFiles, formSwarm, managingHost, placeTasks, setAvailability } from './swarm-steps.js';
 
 /** For image pulls, task starts and the detection of dead nodes. */
 const SETTLE_MS = 30_000;
 const HEALTH_WAIT_MS_MAX = 600_000;
 
-type Action = { readonly ms: number } & ({ readonly verb: 'create' | 'start'; readonly item: Container }
-  | { readonly verb: 'deploy'; readonly item: Service });
+type Action = { readonly ms: number } & (
+  { readonly verb: 'create' | 'start'; readonly item: Container } | { readonly verb: 'deploy'; readonly item: Service }
+);
 
 export class Setup {
   readonly steps: Step[] = [];
@@ -28,22 +48,36 @@ export class Setup {
   private readonly started = new Set<Container>();
 
   /** `placesTasks`: tasks go to their real nodes instead of those that the scheduler picks. */
-  constructor(private readonly cluster: Cluster, private readonly placesTasks: boolean) {
-    const manager = this.manager = managingHost(cluster);
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly placesTasks: boolean,
+  ) {
+    const manager = (this.manager = managingHost(cluster));
     this.holders = new AddressHolders(cluster);
     this.containers = new Map([...cluster.containers].sort(byName).map((each) => [labelOf(each), each]));
     const networks = cluster.networks.filter((network) => !isPredefined(network)).sort(byName);
-    const availability = (wanted: string): Step[] => cluster.nodes.filter((node) => node.availability === wanted)
-      .map(({ name }) => setAvailability(manager, name, wanted));
-    this.steps.push(...[...cluster.volumes].sort(byName).map(createVolume),
+    const availability = (wanted: string): Step[] =>
+      cluster.nodes
+        .filter((node) => node.availability === wanted)
+        .map(({ name }) => setAvailability(manager, name, wanted));
+    this.steps.push(
+      ...[...cluster.volumes].sort(byName).map(createVolume),
       ...networks.filter(({ host }) => host !== '').map((network) => createNetwork(network.host, network)),
-      ...formSwarm(cluster), ...availability('drain'),
-      ...networks.filter(({ host }) => host === '' && manager !== '').map((each) => createNetwork(manager, each)));
+      ...formSwarm(cluster),
+      ...availability('drain'),
+      ...networks.filter(({ host }) => host === '' && manager !== '').map((each) => createNetwork(manager, each)),
+    );
     this.runTimeline();
-    this.steps.push(...this.holders.release(), ...(placesTasks ? placeTasks(cluster, manager) : []),
-      ...availability('pause'), ...cluster.nodes.filter(({ isDown }) => isDown).map(({ name }) => powerOff(name)));
-    const healthMs = [...cluster.containers, ...cluster.services, ...cluster.images]
-      .reduce((longest, item) => Math.max(longest, untilVerdictMs(item)), 0);
+    this.steps.push(
+      ...this.holders.release(),
+      ...(placesTasks ? placeTasks(cluster, manager) : []),
+      ...availability('pause'),
+      ...cluster.nodes.filter(({ isDown }) => isDown).map(({ name }) => powerOff(name)),
+    );
+    const healthMs = [...cluster.containers, ...cluster.services, ...cluster.images].reduce(
+      (longest, item) => Math.max(longest, untilVerdictMs(item)),
+      0,
+    );
     this.steps.push({ wait: `${Math.ceil((SETTLE_MS + Math.min(healthMs, HEALTH_WAIT_MS_MAX)) / 1000)}s` });
   }
 
@@ -52,11 +86,13 @@ export class Setup {
     const timeOf = ({ ms, item }: Action): number => ms - (offsets.get(item.host || this.manager) ?? 0);
     const containers = [...this.containers.values()];
     const needed = new Set(containers.flatMap((each) => this.dependenciesOf(each)));
-    const actions = [...containers.map((item): Action => ({ ms: item.createdMs, verb: 'create', item })),
-      ...containers.filter(({ status }) => status !== 'created')
+    const actions = [
+      ...containers.map((item): Action => ({ ms: item.createdMs, verb: 'create', item })),
+      ...containers
+        .filter(({ status }) => status !== 'created')
         .map((item): Action => ({ ms: Math.max(item.startedMs, item.createdMs), verb: 'start', item })),
-      ...this.cluster.services.map((item): Action => ({ ms: item.createdMs, verb: 'deploy', item }))]
-      .sort((a, b) => timeOf(a) - timeOf(b));
+      ...this.cluster.services.map((item): Action => ({ ms: item.createdMs, verb: 'deploy', item })),
+    ].sort((a, b) => timeOf(a) - timeOf(b));
     actions.forEach(({ verb, item }, place) => {
       if (verb === 'deploy') this.deploy(item);
       else if (verb === 'start') this.start(item, needed.has(item));
@@ -81,9 +117,11 @@ export class Setup {
     this.started.add(container);
     for (const dependency of this.dependenciesOf(container)) this.start(dependency, true);
     const { host, name, endpoints } = container;
-    this.steps.push(...endpoints.flatMap((endpoint) => this.holders.prepare(host, endpoint)),
+    this.steps.push(
+      ...endpoints.flatMap((endpoint) => this.holders.prepare(host, endpoint)),
       this.created.has(container) ? docker(host, 'start', name) : createContainer(container, 'run'),
-      ...furtherEndpoints(container).map((endpoint) => connect(container, endpoint)));
+      ...furtherEndpoints(container).map((endpoint) => connect(container, endpoint)),
+    );
     this.created.add(container);
     if (!isNeeded) this.settle(container);
   }
@@ -97,23 +135,29 @@ export class Setup {
   }
 
   private deploy(service: Service): void {
-    const options = service.options.map((each) => (this.placesTasks && each[0] === 'replicas'
-      ? ['replicas', '0'] as const : each));
+    const options = service.options.map((each) =>
+      this.placesTasks && each[0] === 'replicas' ? (['replicas', '0'] as const) : each,
+    );
     // The pause keeps the order in which the swarm assigns addresses.
-    this.steps.push(...createFiles(this.manager, service, this.files),
-      createService(this.manager, { ...service, options }), { wait: '1s' });
+    this.steps.push(
+      ...createFiles(this.manager, service, this.files),
+      createService(this.manager, { ...service, options }),
+      { wait: '1s' },
+    );
   }
 
   private dependenciesOf(container: Container): Container[] {
     const { host, mode } = container;
-    return [...valuesOf(container, 'link').map((link) => link.split(':')[0]!), ...mode.split('container:').slice(1)]
-      .flatMap((name) => this.containers.get(labelOf({ host, name })) ?? []);
+    return [
+      ...valuesOf(container, 'link').map((link) => link.split(':')[0]!),
+      ...mode.split('container:').slice(1),
+    ].flatMap((name) => this.containers.get(labelOf({ host, name })) ?? []);
   }
 }
 
 export const outageOf = (host: string): string => `${host}-down`;
 
-export const powerOff = (host: string): Step => ({ fault: { 'power-loss': host, id: outageOf(host) } });
+export const powerOff = (host: string): Step => ({ fault: { 'power-loss': host, 'id': outageOf(host) } });
 
 /** One timing option of a health check. */
 export function checkTimeMs(item: Item, option: 'interval' | 'start-period'): number {
@@ -123,7 +167,9 @@ export function checkTimeMs(item: Item, option: 'interval' | 'start-period'): nu
 
 /** How many checks it takes to reach the item's health state. */
 export const checksNeeded = (item: Item & Partial<Container>): number =>
-  (item.health === 'unhealthy' ? Number(valuesOf(item, 'health-retries')[0] ?? 3) : 1);
+  item.health === 'unhealthy' ? Number(valuesOf(item, 'health-retries')[0] ?? 3) : 1;
 
-const untilVerdictMs = (item: Item): number => (hasOption(item, 'health-cmd')
-  ? checkTimeMs(item, 'start-period') + checksNeeded(item) * checkTimeMs(item, 'interval') : 0);
+const untilVerdictMs = (item: Item): number =>
+  hasOption(item, 'health-cmd')
+    ? checkTimeMs(item, 'start-period') + checksNeeded(item) * checkTimeMs(item, 'interval')
+    : 0;

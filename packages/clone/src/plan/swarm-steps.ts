@@ -7,7 +7,7 @@ import { type Step, createNetwork, docker, dockerLine, wordsOf } from './command
 /** Where swarm commands run: the leader, or another manager while that is away. */
 export function managingHost({ nodes, hosts }: Cluster): string {
   const rank = ({ name, isDown, isLeader }: SwarmNode): number =>
-    (isDown || hosts.some((host) => host.name === name && host.contact === 'lost') ? 2 : isLeader ? 0 : 1);
+    isDown || hosts.some((host) => host.name === name && host.contact === 'lost') ? 2 : isLeader ? 0 : 1;
   return nodes.filter(({ role }) => role === 'manager').sort((a, b) => rank(a) - rank(b))[0]?.name ?? '';
 }
 
@@ -16,23 +16,44 @@ export function formSwarm(cluster: Cluster): Step[] {
   if (manager === '') return [];
   const settings = cluster.hosts.find(({ options }) => options.length > 0)?.options ?? [];
   const nodes = [...cluster.nodes].sort(byName);
-  return [docker(manager, 'swarm', 'init', ...wordsOf(settings)), ...ownIngress(cluster, manager),
-    ...joinSwarm(manager, nodes.filter(({ name }) => name !== manager)),
-    ...nodes.flatMap((node) => labelNode(manager, node))];
+  return [
+    docker(manager, 'swarm', 'init', ...wordsOf(settings)),
+    ...ownIngress(cluster, manager),
+    ...joinSwarm(
+      manager,
+      nodes.filter(({ name }) => name !== manager),
+    ),
+    ...nodes.flatMap((node) => labelNode(manager, node)),
+  ];
 }
 
 export function joinSwarm(manager: string, nodes: readonly SwarmNode[]): Step[] {
   if (nodes.length === 0) return [];
-  return [{ ...docker(manager, 'info', '--format', '{{.Swarm.NodeAddr}}'), save: 'manager' },
-    ...[...new Set(nodes.map(({ role }) => role))].sort().flatMap((role) => [
-      { ...docker(manager, 'swarm', 'join-token', '-q', role), save: 'token' },
-      ...nodes.filter((node) => node.role === role)
-        .map(({ name }) => ({ [name]: 'docker swarm join --token ${token} ${manager}:2377' }))])];
+  return [
+    { ...docker(manager, 'info', '--format', '{{.Swarm.NodeAddr}}'), save: 'manager' },
+    ...[...new Set(nodes.map(({ role }) => role))]
+      .sort()
+      .flatMap((role) => [
+        { ...docker(manager, 'swarm', 'join-token', '-q', role), save: 'token' },
+        ...nodes
+          .filter((node) => node.role === role)
+          .map(({ name }) => ({ [name]: 'docker swarm join --token ${token} ${manager}:2377' })),
+      ]),
+  ];
 }
 
-export const labelNode = (manager: string, node: SwarmNode): Step[] => (node.options.length === 0 ? []
-  : [docker(manager, 'node', 'update', ...valuesOf(node, 'label').flatMap((each) => ['--label-add', each]),
-    node.name)]);
+export const labelNode = (manager: string, node: SwarmNode): Step[] =>
+  node.options.length === 0
+    ? []
+    : [
+        docker(
+          manager,
+          'node',
+          'update',
+          ...valuesOf(node, 'label').flatMap((each) => ['--label-add', each]),
+          node.name,
+        ),
+      ];
 
 export const setAvailability = (manager: string, node: string, availability: string): Step =>
   docker(manager, 'node', 'update', '--availability', availability, node);
@@ -42,36 +63,50 @@ function ownIngress({ networks }: Cluster, manager: string): Step[] {
   if (ingress?.name === 'ingress' && valuesOf(ingress, 'subnet')[0] === '10.0.0.0/24' && !hasOption(ingress, 'opt')) {
     return [];
   }
-  return [{ [manager]: 'echo y | docker network rm ingress' }, { wait: '2s' },
-    ...(ingress === undefined ? [] : [createNetwork(manager, ingress)])];
+  return [
+    { [manager]: 'echo y | docker network rm ingress' },
+    { wait: '2s' },
+    ...(ingress === undefined ? [] : [createNetwork(manager, ingress)]),
+  ];
 }
 
 /** Secrets and configs are never read; services get placeholders. `created` remembers those that exist. */
 export function createFiles(manager: string, service: Service, created: Set<string>): Step[] {
-  return ['secret', 'config'].flatMap((kind) => valuesOf(service, kind).flatMap((value) => {
-    const line = `echo ${HIDDEN} | ${dockerLine([kind, 'create', /^source=([^,]*)/.exec(value)![1]!, '-'])}`;
-    if (created.has(line)) return [];
-    created.add(line);
-    return [{ [manager]: line }];
-  }));
+  return ['secret', 'config'].flatMap((kind) =>
+    valuesOf(service, kind).flatMap((value) => {
+      const line = `echo ${HIDDEN} | ${dockerLine([kind, 'create', /^source=([^,]*)/.exec(value)![1]!, '-'])}`;
+      if (created.has(line)) return [];
+      created.add(line);
+      return [{ [manager]: line }];
+    }),
+  );
 }
 
 /** Scales services up from 0 while one node at a time accepts tasks, so that each gets as many as it really has. */
 export function placeTasks(cluster: Cluster, manager: string): Step[] {
-  const nodes = [...cluster.nodes].sort(byName).filter(({ availability }) => availability !== 'drain')
+  const nodes = [...cluster.nodes]
+    .sort(byName)
+    .filter(({ availability }) => availability !== 'drain')
     .map(({ name }) => name);
   const services = cluster.services.filter((service) => hasOption(service, 'replicas')).sort(byName);
   const scale = (scaled: readonly Service[], count: (service: Service) => unknown): Step =>
     docker(manager, 'service', 'scale', '-d', ...scaled.map((service) => `${service.name}=${count(service)}`));
   if (services.length === 0) return [];
-  return [...nodes.map((node) => setAvailability(manager, node, 'pause')),
+  return [
+    ...nodes.map((node) => setAvailability(manager, node, 'pause')),
     ...nodes.flatMap((node, place) => {
       const here = services.filter(({ tasks }) => tasks.some(({ host }) => host === node));
       const filled = nodes.slice(0, place + 1);
-      return here.length === 0 ? [] : [setAvailability(manager, node, 'active'),
-        scale(here, ({ tasks }) => tasks.filter(({ host }) => filled.includes(host)).length), { wait: '2s' },
-        setAvailability(manager, node, 'pause')];
+      return here.length === 0
+        ? []
+        : [
+            setAvailability(manager, node, 'active'),
+            scale(here, ({ tasks }) => tasks.filter(({ host }) => filled.includes(host)).length),
+            { wait: '2s' },
+            setAvailability(manager, node, 'pause'),
+          ];
     }),
     ...nodes.map((node) => setAvailability(manager, node, 'active')),
-    scale(services, (service) => valuesOf(service, 'replicas')[0])];
+    scale(services, (service) => valuesOf(service, 'replicas')[0]),
+  ];
 }

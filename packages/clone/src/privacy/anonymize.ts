@@ -17,8 +17,12 @@ export class Anonymizer {
 
   cluster(cluster: Cluster): Cluster {
     const moved = JSON.parse(this.addresses(JSON.stringify(cluster))) as Cluster;
-    return clusterOf((kind) => moved[kind].map((item) =>
-      ({ ...this.item(item), ...(kind === 'images' ? { name: this.image(item.name) } : {}) })));
+    return clusterOf((kind) =>
+      moved[kind].map((item) => ({
+        ...this.item(item),
+        ...(kind === 'images' ? { name: this.image(item.name) } : {}),
+      })),
+    );
   }
 
   flow(flow: Flow): Flow {
@@ -27,21 +31,33 @@ export class Anonymizer {
 
   /** Public addresses move to 100.64.0.0/10 and fd00::/16, and keep their host parts. */
   addresses(text: string): string {
-    return text.replace(GLOBAL_IPV6, (prefix) => `fd00:${numberOf(this.prefixes, prefix)}`)
+    return text
+      .replace(GLOBAL_IPV6, (prefix) => `fd00:${numberOf(this.prefixes, prefix)}`)
       .replace(IPV4, (address, prefix: string, rest: string) =>
-        (PRIVATE.test(prefix) ? address : `100.${(63 + numberOf(this.prefixes, prefix)) % 256}${rest}`));
+        PRIVATE.test(prefix) ? address : `100.${(63 + numberOf(this.prefixes, prefix)) % 256}${rest}`,
+      );
   }
 
   private item(item: Item & Partial<Container & Service>): Item {
     const { image, mode, entrypoint, command, endpoints, tasks } = item;
-    return { ...item, name: this.text(item.name), host: this.text(item.host), options: item.options.map(this.option),
+    return {
+      ...item,
+      name: this.text(item.name),
+      host: this.text(item.host),
+      options: item.options.map(this.option),
       ...(image && { image: this.image(image) }),
       ...(mode && { mode: this.text(mode) }),
       ...(entrypoint && { entrypoint: entrypoint.map(this.text) }),
       ...(command && { command: command.map(this.text) }),
       ...(tasks && { tasks: tasks.map((task) => ({ ...task, host: this.text(task.host) })) }),
-      ...(endpoints && { endpoints: endpoints.map((each) =>
-        ({ ...each, network: this.text(each.network), options: each.options.map(this.option) })) }) };
+      ...(endpoints && {
+        endpoints: endpoints.map((each) => ({
+          ...each,
+          network: this.text(each.network),
+          options: each.options.map(this.option),
+        })),
+      }),
+    };
   }
 
   private image(name: string): string {
@@ -49,13 +65,14 @@ export class Anonymizer {
   }
 
   private readonly option = ([flag, value]: Option): Option =>
-    (value === undefined ? [flag] : [flag, TECHNICAL_FLAG.test(flag) ? value : this.text(value)]);
+    value === undefined ? [flag] : [flag, TECHNICAL_FLAG.test(flag) ? value : this.text(value)];
 
-  private readonly text = (text: string): string => text.replace(TOKEN, (word) => {
-    const lower = word.toLowerCase();
-    const isKept = /^(\d+[a-z]{0,2}|[a-z])$|:/.test(lower) || PLAIN_WORDS.has(lower) || SYNTAX_WORDS.has(lower);
-    return isKept ? word : `${word === lower ? 'n' : 'N'}${numberOf(this.words, lower)}`;
-  });
+  private readonly text = (text: string): string =>
+    text.replace(TOKEN, (word) => {
+      const lower = word.toLowerCase();
+      const isKept = /^(\d+[a-z]{0,2}|[a-z])$|:/.test(lower) || PLAIN_WORDS.has(lower) || SYNTAX_WORDS.has(lower);
+      return isKept ? word : `${word === lower ? 'n' : 'N'}${numberOf(this.words, lower)}`;
+    });
 }
 
 function numberOf(numbers: Map<string, number>, key: string): number {

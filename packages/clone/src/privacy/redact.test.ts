@@ -1,12 +1,23 @@
 import { type Container, type Option, merged } from '../cluster.js';
 import { redact } from './redact.js';
 
-const redacted = (options: Option[], command: string[] = []): Container => redact(merged([{ containers: [
-  { id: 'a', name: 'postgres', endpoints: [], entrypoint: [], options, command } as unknown as Container] }]))
-    .containers[0]!;
+const redacted = (options: Option[], command: string[] = []): Container =>
+  redact(
+    merged([
+      {
+        containers: [
+          { id: 'a', name: 'postgres', endpoints: [], entrypoint: [], options, command } as unknown as Container,
+        ],
+      },
+    ]),
+  ).containers[0]!;
 
 it.each([
-  ['DB_HOST=postgres'], ['WORKERS=4'], ['AUTH_ENABLED=true'], ['PEERS=10.0.0.1:53,postgres:53'], ['EMPTY='],
+  ['DB_HOST=postgres'],
+  ['WORKERS=4'],
+  ['AUTH_ENABLED=true'],
+  ['PEERS=10.0.0.1:53,postgres:53'],
+  ['EMPTY='],
   ['DB_PASSWORD=postgres', 'DB_PASSWORD=hidden'],
   ['ACCOUNT=123456789', 'ACCOUNT=hidden'],
   ['URL=postgres://joe:a@b/c@postgres:5432/shop?x=y', 'URL=postgres://hidden@postgres:5432/hidden'],

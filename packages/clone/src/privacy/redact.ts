@@ -21,21 +21,32 @@ export function redact(cluster: Cluster, names = namesIn(cluster)): Cluster {
 }
 
 /** The names under which a container or service can be reached. */
-export const namesOf = (item: Runnable): string[] =>
-  [item.name, ...valuesOf(item, 'hostname'), ...item.endpoints.flatMap((endpoint) => valuesOf(endpoint, 'alias'))];
+export const namesOf = (item: Runnable): string[] => [
+  item.name,
+  ...valuesOf(item, 'hostname'),
+  ...item.endpoints.flatMap((endpoint) => valuesOf(endpoint, 'alias')),
+];
 
 export const namesIn = ({ hosts, networks, containers, services }: Cluster): ReadonlySet<string> =>
-  new Set(['localhost', ...[...hosts, ...networks].map(({ name }) => name),
-    ...[...containers, ...services].flatMap(namesOf)]);
+  new Set([
+    'localhost',
+    ...[...hosts, ...networks].map(({ name }) => name),
+    ...[...containers, ...services].flatMap(namesOf),
+  ]);
 
 class Redactor {
   /** Node labels that decide where tasks run. */
   private readonly placementLabels: ReadonlySet<string>;
 
-  constructor({ services }: Cluster, private readonly names: ReadonlySet<string>) {
-    this.placementLabels = new Set(services
-      .flatMap((service) => [...valuesOf(service, 'constraint'), ...valuesOf(service, 'placement-pref')])
-      .flatMap((rule) => /node\.labels\.([^=!]+)/.exec(rule)?.[1] ?? []));
+  constructor(
+    { services }: Cluster,
+    private readonly names: ReadonlySet<string>,
+  ) {
+    this.placementLabels = new Set(
+      services
+        .flatMap((service) => [...valuesOf(service, 'constraint'), ...valuesOf(service, 'placement-pref')])
+        .flatMap((rule) => /node\.labels\.([^=!]+)/.exec(rule)?.[1] ?? []),
+    );
   }
 
   item(item: Item & Partial<Runnable>, isNode: boolean): Item & Partial<Runnable> {
@@ -87,17 +98,26 @@ class Redactor {
 
   private value(text: string): string {
     if (text.length > VALUE_LENGTH_MAX) return HIDDEN;
-    if (text === '' || PLAIN_WORDS.has(text.toLowerCase()) || NUMBER.test(text) || SYSTEM_PATH.test(text)
-      || this.areAddresses(text)) return text;
+    if (
+      text === ''
+      || PLAIN_WORDS.has(text.toLowerCase())
+      || NUMBER.test(text)
+      || SYSTEM_PATH.test(text)
+      || this.areAddresses(text)
+    )
+      return text;
     const [, scheme, credentials, addresses = '', path = ''] = URL_PARTS.exec(text) ?? [];
     if (scheme === undefined || !this.areAddresses(addresses)) return HIDDEN;
     return `${scheme}${credentials === undefined ? '' : `${HIDDEN}@`}${addresses}${
-      /^(\/(\d|healthz?|ping)?)?$/.test(path) ? path : `/${HIDDEN}`}`;
+      /^(\/(\d|healthz?|ping)?)?$/.test(path) ? path : `/${HIDDEN}`
+    }`;
   }
 
   /** `db`, `db:5432`, `:8080`, `10.1.2.3:53,10.1.2.4:53`. */
   private areAddresses(text: string): boolean {
-    return text.split(',').map((address) => address.replace(/:\d{1,5}$/, ''))
+    return text
+      .split(',')
+      .map((address) => address.replace(/:\d{1,5}$/, ''))
       .every((host) => host === '' || isIPv4(host) || this.names.has(host.replace(/^tasks\./, '')));
   }
 }

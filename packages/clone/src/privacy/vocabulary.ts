@@ -12,9 +12,11 @@ export const PLAIN_WORDS = setOf(`${HIDDEN} true false yes no on off none auto a
   npm python python3 java stand-in start run serve server worker -qo- -lk -lp -ec -sf -fs -fss -jar -js`);
 
 /** Options whose values are numbers, addresses or Docker's own keywords, which the engine has validated. */
-export const TECHNICAL_FLAG = new RegExp('^(restart.*|update-.*|rollback-.*|stop-.*|replicas.*|default-addr-.*|cap-.*|'
-  + 'health-(interval|timeout|retries|start-.*)|publish|expose|dns|dns-option|sysctl|memory|mac-address|ip|ip6|'
-  + 'link-local-ip|subnet|gateway|ip-range|mode|endpoint-mode|dispatcher-heartbeat)$');
+export const TECHNICAL_FLAG = new RegExp(
+  '^(restart.*|update-.*|rollback-.*|stop-.*|replicas.*|default-addr-.*|cap-.*|'
+    + 'health-(interval|timeout|retries|start-.*)|publish|expose|dns|dns-option|sysctl|memory|mac-address|ip|ip6|'
+    + 'link-local-ip|subnet|gateway|ip-range|mode|endpoint-mode|dispatcher-heartbeat)$',
+);
 
 /** Options whose values are names and paths. They are kept, and `--anonymous` renames them. */
 export const NAME_FLAGS = setOf(`hostname domainname alias link dns-search add-host host workdir mount secret config

@@ -26,8 +26,13 @@ export interface ApiInfo {
     NodeID: string;
     NodeAddr: string;
     ControlAvailable: boolean;
-    Cluster?: { ID: string; DefaultAddrPool: List<string>; SubnetSize?: number; DataPathPort?: number;
-      Spec?: { Dispatcher?: { HeartbeatPeriod?: number }; EncryptionConfig?: { AutoLockManagers?: boolean } } };
+    Cluster?: {
+      ID: string;
+      DefaultAddrPool: List<string>;
+      SubnetSize?: number;
+      DataPathPort?: number;
+      Spec?: { Dispatcher?: { HeartbeatPeriod?: number }; EncryptionConfig?: { AutoLockManagers?: boolean } };
+    };
   };
 }
 
@@ -43,8 +48,10 @@ export interface ApiNetwork {
   EnableIPv6: boolean;
   ConfigOnly?: boolean;
   ConfigFrom?: { Network: string };
-  IPAM: { Driver: string;
-    Config: List<{ Subnet?: string; Gateway?: string; IPRange?: string; AuxiliaryAddresses: Table }> };
+  IPAM: {
+    Driver: string;
+    Config: List<{ Subnet?: string; Gateway?: string; IPRange?: string; AuxiliaryAddresses: Table }>;
+  };
   Options: Table;
   Labels: Table;
   Containers: Table<{ Name: string; IPv4Address: string }>;
@@ -52,7 +59,12 @@ export interface ApiNetwork {
   Services: Table<{ VIP: string; Tasks: List<{ Name: string; EndpointID: string; EndpointIP: string; Info: Table }> }>;
 }
 
-export interface ApiVolume { Name: string; Driver: string; Labels: Table; Options: Table }
+export interface ApiVolume {
+  Name: string;
+  Driver: string;
+  Labels: Table;
+  Options: Table;
+}
 
 export interface ApiHealthcheck {
   Test: List<string>;
@@ -86,7 +98,11 @@ export interface ApiConfig {
 
 export type ApiPorts = Table<List<{ HostIp?: string; HostPort?: string }>>;
 
-export interface ApiListedContainer { Id: string; Names: List<string>; State: string }
+export interface ApiListedContainer {
+  Id: string;
+  Names: List<string>;
+  State: string;
+}
 
 export interface ApiEndpoint {
   IPAddress: string;
@@ -127,7 +143,12 @@ export interface ApiNode {
 
 type Settings = Readonly<Record<string, unknown>>;
 type ApiAttachments = List<{ Target: string; Aliases: List<string> }>;
-interface ApiServicePort { Protocol?: string; TargetPort: number; PublishedPort?: number; PublishMode?: string }
+interface ApiServicePort {
+  Protocol?: string;
+  TargetPort: number;
+  PublishedPort?: number;
+  PublishMode?: string;
+}
 
 export interface ApiService {
   ID: string;
@@ -144,8 +165,11 @@ export interface ApiService {
     TaskTemplate: Settings & {
       Networks: ApiAttachments;
       RestartPolicy?: Settings;
-      Placement?: { Constraints: List<string>; MaxReplicas?: number;
-        Preferences: List<{ Spread: { SpreadDescriptor: string } }> };
+      Placement?: {
+        Constraints: List<string>;
+        MaxReplicas?: number;
+        Preferences: List<{ Spread: { SpreadDescriptor: string } }>;
+      };
       ContainerSpec?: Settings & {
         Image: string;
         Command: List<string>;
@@ -178,10 +202,13 @@ export interface ApiSwarm {
 }
 
 export const list = async <T>(api: EngineApi, path: string, query?: Record<string, string>): Promise<readonly T[]> =>
-  await api.get<List<T>>(path, query) ?? [];
+  (await api.get<List<T>>(path, query)) ?? [];
 
-export const readSwarm = async (api: EngineApi): Promise<ApiSwarm> =>
-  ({ nodes: await list(api, '/nodes'), services: await list(api, '/services'), tasks: await list(api, '/tasks') });
+export const readSwarm = async (api: EngineApi): Promise<ApiSwarm> => ({
+  nodes: await list(api, '/nodes'),
+  services: await list(api, '/services'),
+  tasks: await list(api, '/tasks'),
+});
 
 export const isServing = (task: ApiTask): boolean => task.DesiredState === 'running' && task.Status.State === 'running';
 

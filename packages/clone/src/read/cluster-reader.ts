@@ -9,8 +9,10 @@ import { serviceOf } from './service.js';
 import { known, unknownFields } from './unknown-fields.js';
 
 /** Words that mean something else as the key of a step. */
-const RESERVED = ('router overlay fault lift seed wait phase check together workload reachable unreachable title at '
-  + 'background expect within save each repeat do use include with random all hosts').split(' ');
+const RESERVED = (
+  'router overlay fault lift seed wait phase check together workload reachable unreachable title at '
+  + 'background expect within save each repeat do use include with random all hosts'
+).split(' ');
 
 export class ClusterReader {
   readonly engines: EngineReader[] = [];
@@ -29,8 +31,11 @@ export class ClusterReader {
       const api = apis[place]!;
       const first = apis[infos.findIndex((other) => other.ID === ID && other.Name === Name)]!;
       if (first !== api && api.name === undefined) {
-        throw new UserError(EXIT.wrong, `${first.url} and ${api.url} report the same engine id and host name; `
-          + 'if they are two engines, write NAME=URL');
+        throw new UserError(
+          EXIT.wrong,
+          `${first.url} and ${api.url} report the same engine id and host name; `
+            + 'if they are two engines, write NAME=URL',
+        );
       }
       reader.engines.push(new EngineReader(api, reader.newName(api.name ?? Name)));
     });
@@ -61,52 +66,81 @@ export class ClusterReader {
 
   cluster(): Cluster {
     const states = this.engines.map((engine) => this.states.get(engine)!);
-    return merged([...states.map(({ host, items }) => ({ ...items, hosts: [host] })),
-      this.managed === undefined ? swarmWithoutManager(states) : this.swarm(this.managed, states)]);
+    return merged([
+      ...states.map(({ host, items }) => ({ ...items, hosts: [host] })),
+      this.managed === undefined ? swarmWithoutManager(states) : this.swarm(this.managed, states),
+    ]);
   }
 
   /** Stays with one manager while it answers: the answers of two could arrive out of order. */
   private follow(state: EngineState): void {
-    const first = this.engines.map((engine) => this.states.get(engine))
+    const first = this.engines
+      .map((engine) => this.states.get(engine))
       .find((each) => each?.swarm !== undefined && each.host.contact === 'read');
     if (first !== state) return;
     this.managed = state;
-    this.templates = new Map(state.swarm!.services.map(({ ID, Spec: { TaskTemplate: template } }) => {
-      const text = JSON.stringify([template.ContainerSpec, template['ForceUpdate']]);
-      const { revision, text: before } = this.templates.get(ID) ?? { revision: 0, text };
-      return [ID, { text, revision: revision + Number(text !== before) }];
-    }));
+    this.templates = new Map(
+      state.swarm!.services.map(({ ID, Spec: { TaskTemplate: template } }) => {
+        const text = JSON.stringify([template.ContainerSpec, template['ForceUpdate']]);
+        const { revision, text: before } = this.templates.get(ID) ?? { revision: 0, text };
+        return [ID, { text, revision: revision + Number(text !== before) }];
+      }),
+    );
   }
 
-  private swarm({ swarm, networks, host: manager, items }: EngineState, states: readonly EngineState[]):
-    Partial<Cluster> {
+  private swarm(
+    { swarm, networks, host: manager, items }: EngineState,
+    states: readonly EngineState[],
+  ): Partial<Cluster> {
     // A machine that has joined again leaves a dead node with its host name behind. The live one gets the name.
     const order = (node: ApiNode): string => `${Number(isDown(node))} ${node.Description?.Hostname} ${node.ID}`;
-    const nodes = swarm!.nodes.filter(({ Description }) => Description?.Hostname)
+    const nodes = swarm!.nodes
+      .filter(({ Description }) => Description?.Hostname)
       .sort((a, b) => (order(a) < order(b) ? -1 : 1));
     const hosts = new Map(nodes.map((node) => [node.ID, this.hostOf(node, states)]));
     const services = swarm!.services.map((service) =>
-      serviceOf(service, this.templates.get(service.ID)!.revision, { ...swarm!, nodes, networks, hosts }));
+      serviceOf(service, this.templates.get(service.ID)!.revision, { ...swarm!, nodes, networks, hosts }),
+    );
     return {
       networks: items.networks!.filter(({ host }) => host === ''),
       services: services.filter((service) => service !== undefined),
-      nodes: nodes.map((node): SwarmNode => ({ id: node.ID, name: hosts.get(node.ID)!, host: '', role: node.Spec.Role,
-        availability: node.Spec.Availability, isLeader: node.ManagerStatus?.Leader === true, isDown: isDown(node),
+      nodes: nodes.map((node): SwarmNode => ({
+        id: node.ID,
+        name: hosts.get(node.ID)!,
+        host: '',
+        role: node.Spec.Role,
+        availability: node.Spec.Availability,
+        isLeader: node.ManagerStatus?.Leader === true,
+        isDown: isDown(node),
         options: option('label', { ...node.Description?.Engine?.Labels, ...node.Spec.Labels }),
-        omitted: [...unknownFields(node.Spec, known('Role Availability Labels')),
-          ...those({ 'job and plugin services': node.ManagerStatus?.Leader && services.includes(undefined) })] })),
-      hosts: nodes.filter(({ ID }) => this.unreadNames.get(ID) === hosts.get(ID)).map((node): Host => ({
-        id: hosts.get(node.ID)!, name: hosts.get(node.ID)!, host: '', contact: 'unread',
-        release: node.Description?.Engine?.EngineVersion ?? manager.release,
-        address: isHostAddress(nodeAddress(node)) ? nodeAddress(node) : '', clockOffsetMs: 0, daemon: {}, options: [],
-        seesSwarm: false, omitted: ['standalone containers, local networks and daemon settings (no URL given)'] })),
+        omitted: [
+          ...unknownFields(node.Spec, known('Role Availability Labels')),
+          ...those({ 'job and plugin services': node.ManagerStatus?.Leader && services.includes(undefined) }),
+        ],
+      })),
+      hosts: nodes
+        .filter(({ ID }) => this.unreadNames.get(ID) === hosts.get(ID))
+        .map((node): Host => ({
+          id: hosts.get(node.ID)!,
+          name: hosts.get(node.ID)!,
+          host: '',
+          contact: 'unread',
+          release: node.Description?.Engine?.EngineVersion ?? manager.release,
+          address: isHostAddress(nodeAddress(node)) ? nodeAddress(node) : '',
+          clockOffsetMs: 0,
+          daemon: {},
+          options: [],
+          seesSwarm: false,
+          omitted: ['standalone containers, local networks and daemon settings (no URL given)'],
+        })),
     };
   }
 
   private hostOf(node: ApiNode, states: readonly EngineState[]): string {
     const hostname = node.Description!.Hostname!;
     // A manager can list a new node before that node's engine is read again.
-    const read = states.find(({ info }) => info.Swarm?.NodeID === node.ID)
+    const read =
+      states.find(({ info }) => info.Swarm?.NodeID === node.ID)
       ?? states.find(({ info }) => !info.Swarm?.NodeID && info.Name === hostname && !isDown(node));
     if (read !== undefined) return read.host.name;
     if (!this.unreadNames.has(node.ID)) this.unreadNames.set(node.ID, this.newName(hostname));
@@ -115,7 +149,11 @@ export class ClusterReader {
 
   /** A name that scenarios accept: `Web_1.example.com` becomes `web-1`. */
   private newName(hostname: string): string {
-    const stem = hostname.toLowerCase().split('.')[0]!.replace(/[^a-z\d]/g, '-').replace(/^(?![a-z])/, 'host-');
+    const stem = hostname
+      .toLowerCase()
+      .split('.')[0]!
+      .replace(/[^a-z\d]/g, '-')
+      .replace(/^(?![a-z])/, 'host-');
     let name = stem.slice(0, 31);
     for (let count = 2; this.takenNames.has(name); count++) name = `${stem.slice(0, 25)}-${count}`;
     this.takenNames.add(name);
@@ -127,10 +165,21 @@ const isDown = ({ Status }: ApiNode): boolean => Status.State === 'down';
 
 /** Overlay networks need a swarm, so the first member stands in as its manager. */
 function swarmWithoutManager(states: readonly EngineState[]): Partial<Cluster> {
-  return { nodes: states.filter(({ info }) => info.Swarm?.NodeID).map(({ info, host }, place) => ({
-    id: info.Swarm!.NodeID, name: host.name, host: '', role: place === 0 ? 'manager' : 'worker', availability: 'active',
-    isLeader: place === 0, isDown: false, options: [],
-    omitted: ['services, tasks and node roles (no manager with a quorum was read)'] })) };
+  return {
+    nodes: states
+      .filter(({ info }) => info.Swarm?.NodeID)
+      .map(({ info, host }, place) => ({
+        id: info.Swarm!.NodeID,
+        name: host.name,
+        host: '',
+        role: place === 0 ? 'manager' : 'worker',
+        availability: 'active',
+        isLeader: place === 0,
+        isDown: false,
+        options: [],
+        omitted: ['services, tasks and node roles (no manager with a quorum was read)'],
+      })),
+  };
 }
 
 export const readCluster = async (apis: readonly EngineApi[]): Promise<Cluster> =>

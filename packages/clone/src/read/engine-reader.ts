@@ -4,8 +4,20 @@ import { EXIT, UserError } from '@netreel/errors';
 import { SECOND } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
 import type { Cluster, Container, Host, Image } from '../cluster.js';
-import { type ApiConfig, type ApiContainer, type ApiInfo, type ApiListedContainer, type ApiNetwork, type ApiSwarm,
-  type ApiVolume, type EngineApi, type List, list, readSwarm, timeMs } from './api.js';
+import {
+  type ApiConfig,
+  type ApiContainer,
+  type ApiInfo,
+  type ApiListedContainer,
+  type ApiNetwork,
+  type ApiSwarm,
+  type ApiVolume,
+  type EngineApi,
+  type List,
+  list,
+  readSwarm,
+  timeMs,
+} from './api.js';
 import { containerOf, imageOf } from './container.js';
 import { daemonOf, networkOf, omittedDaemonSettings, volumeOf } from './network.js';
 import { isAnonymousVolume, option, those } from './options.js';
@@ -32,10 +44,16 @@ const ALL = '*';
 const CLOCK_TOLERANCE_MS = 2_000;
 const CERTIFICATE_EXPIRY_NS = 90 * 24 * 3600 * SECOND;
 const SWARM_FIELDS: Knowledge = {
-  Name: usually('default'), Dispatcher: known('HeartbeatPeriod'), EncryptionConfig: known('AutoLockManagers'),
+  Name: usually('default'),
+  Dispatcher: known('HeartbeatPeriod'),
+  EncryptionConfig: known('AutoLockManagers'),
   Orchestration: { TaskHistoryRetentionLimit: usually(5) },
-  Raft: { SnapshotInterval: usually(10_000), LogEntriesForSlowFollowers: usually(500), ElectionTick: usually(10),
-    HeartbeatTick: usually(1) },
+  Raft: {
+    SnapshotInterval: usually(10_000),
+    LogEntriesForSlowFollowers: usually(500),
+    ElectionTick: usually(10),
+    HeartbeatTick: usually(1),
+  },
   CAConfig: { ...known('ForceRotate'), NodeCertExpiry: usually(CERTIFICATE_EXPIRY_NS) },
 };
 
@@ -47,7 +65,10 @@ export class EngineReader {
   private changed = new Set<string>();
   private clockOffsetMs = 0;
 
-  constructor(readonly api: EngineApi, readonly host: string) {}
+  constructor(
+    readonly api: EngineApi,
+    readonly host: string,
+  ) {}
 
   /** The next read inspects this container again; without an id, all of them. */
   invalidate(container = ALL): void {
@@ -68,19 +89,29 @@ export class EngineReader {
     const networks = await list<ApiNetwork>(api, '/networks');
     const inspected = await this.inspect(listed, changed, networks);
     const volumes = (await api.get<{ Volumes: List<ApiVolume> }>('/volumes'))?.Volumes ?? [];
-    const swarm = info.Swarm?.ControlAvailable !== true ? undefined : await readSwarm(api).catch((error: unknown) => {
-      // Without a quorum the request fails or times out, while the engine itself is well.
-      if (error instanceof UserError) return undefined;
-      throw error;
-    });
+    const swarm =
+      info.Swarm?.ControlAvailable !== true
+        ? undefined
+        : await readSwarm(api).catch((error: unknown) => {
+            // Without a quorum the request fails or times out, while the engine itself is well.
+            if (error instanceof UserError) return undefined;
+            throw error;
+          });
     const own = { ...this.hostOf(info, networks), seesSwarm: swarm !== undefined };
-    return { info, networks, swarm, host: own, items: {
-      networks: networks.filter(({ Driver, ConfigOnly }) => !/^(host|null)$/.test(Driver) && ConfigOnly !== true)
-        .map((network) => networkOf(network, host)),
-      volumes: volumes.filter(({ Name }) => !isAnonymousVolume(Name)).map((volume) => volumeOf(volume, host)),
-      images: inspected.map(({ image }) => image),
-      containers: inspected.filter(({ isTask }) => !isTask).map(({ container }) => container),
-    } };
+    return {
+      info,
+      networks,
+      swarm,
+      host: own,
+      items: {
+        networks: networks
+          .filter(({ Driver, ConfigOnly }) => !/^(host|null)$/.test(Driver) && ConfigOnly !== true)
+          .map((network) => networkOf(network, host)),
+        volumes: volumes.filter(({ Name }) => !isAnonymousVolume(Name)).map((volume) => volumeOf(volume, host)),
+        images: inspected.map(({ image }) => image),
+        containers: inspected.filter(({ isTask }) => !isTask).map(({ container }) => container),
+      },
+    };
   }
 
   private async readInfo(): Promise<ApiInfo> {
@@ -94,14 +125,18 @@ export class EngineReader {
     return info;
   }
 
-  private async inspect(listed: readonly ApiListedContainer[], changed: ReadonlySet<string>,
-    networks: readonly ApiNetwork[]): Promise<readonly Inspected[]> {
+  private async inspect(
+    listed: readonly ApiListedContainer[],
+    changed: ReadonlySet<string>,
+    networks: readonly ApiNetwork[],
+  ): Promise<readonly Inspected[]> {
     const { api, host } = this;
     // Links add names such as /app/db.
     const nameOf = (reference: string): string | undefined =>
-      (listed.find(({ Names }) => Names?.includes(`/${reference}`)) ?? listed.find(({ Id }) =>
-        Id.startsWith(reference)))
-        ?.Names?.find((name) => name.lastIndexOf('/') === 0)?.slice(1);
+      (
+        listed.find(({ Names }) => Names?.includes(`/${reference}`))
+        ?? listed.find(({ Id }) => Id.startsWith(reference))
+      )?.Names?.find((name) => name.lastIndexOf('/') === 0)?.slice(1);
     const images = new Map<string, ApiConfig>();
     const found = new Map<string, Inspected>();
     for (const { Id: id, State: status } of listed) {
@@ -112,11 +147,14 @@ export class EngineReader {
       }
       const raw = await api.get<ApiContainer>(`/containers/${id}/json`);
       if (raw === undefined) continue;
-      const image = images.get(raw.Image)
-        ?? (await api.get<{ Config?: ApiConfig }>(`/images/${raw.Image}/json`))?.Config ?? {};
+      const image =
+        images.get(raw.Image) ?? (await api.get<{ Config?: ApiConfig }>(`/images/${raw.Image}/json`))?.Config ?? {};
       images.set(raw.Image, image);
-      found.set(id, { container: containerOf(raw, image, { host, networks, nameOf }),
-        image: imageOf(raw.Config.Image ?? '', image), isTask: raw.Config.Labels?.[TASK_LABEL] !== undefined });
+      found.set(id, {
+        container: containerOf(raw, image, { host, networks, nameOf }),
+        image: imageOf(raw.Config.Image ?? '', image),
+        isTask: raw.Config.Labels?.[TASK_LABEL] !== undefined,
+      });
     }
     this.inspected = found;
     return [...found.values()];
@@ -129,19 +167,29 @@ export class EngineReader {
     const heartbeatNs = swarm?.Spec?.Dispatcher?.HeartbeatPeriod ?? 0;
     const hasOwnPools = swarm?.DefaultAddrPool?.some((pool) => pool !== '10.0.0.0/8' || swarm.SubnetSize !== 24);
     return {
-      id: name, name, host: '', contact: 'read', release: info.ServerVersion ?? '', clockOffsetMs,
+      id: name,
+      name,
+      host: '',
+      contact: 'read',
+      release: info.ServerVersion ?? '',
+      clockOffsetMs,
       daemon: daemonOf(info, bridge),
       address: [info.Swarm?.NodeAddr, this.api.address].find(isHostAddress) ?? '',
-      options: [...option('default-addr-pool', hasOwnPools && swarm?.DefaultAddrPool),
+      options: [
+        ...option('default-addr-pool', hasOwnPools && swarm?.DefaultAddrPool),
         ...option('default-addr-pool-mask-length', hasOwnPools && swarm?.SubnetSize),
-        ...option('dispatcher-heartbeat', heartbeatNs > 0 && heartbeatNs !== 5 * SECOND && `${heartbeatNs / SECOND}s`)],
-      omitted: [...omittedDaemonSettings(bridge),
-        ...unknownFields(swarm?.Spec, SWARM_FIELDS).map((field) => `swarm ${field}`), ...those({
+        ...option('dispatcher-heartbeat', heartbeatNs > 0 && heartbeatNs !== 5 * SECOND && `${heartbeatNs / SECOND}s`),
+      ],
+      omitted: [
+        ...omittedDaemonSettings(bridge),
+        ...unknownFields(swarm?.Spec, SWARM_FIELDS).map((field) => `swarm ${field}`),
+        ...those({
           'full host name': info.Name !== name,
           'config-only networks': networks.some(({ ConfigOnly }) => ConfigOnly),
           'swarm autolock': swarm?.Spec?.EncryptionConfig?.AutoLockManagers,
           'swarm data path port': (swarm?.DataPathPort || 4789) !== 4789,
-        })],
+        }),
+      ],
     };
   }
 }

@@ -17,7 +17,13 @@ export function option(flag: string, value: unknown): Option[] {
   if (!value && !(value === 0 && ZERO_COUNTS.test(flag))) return [];
   if (value === true) return [[flag]];
   if (Array.isArray(value)) return value.flatMap((each) => option(flag, each));
-  if (typeof value === 'object') return option(flag, Object.entries(value).map((pair) => pair.join('=')).sort());
+  if (typeof value === 'object')
+    return option(
+      flag,
+      Object.entries(value)
+        .map((pair) => pair.join('='))
+        .sort(),
+    );
   return [[flag, typeof value === 'number' && DURATION.test(flag) ? writeDuration(value) : String(value)]];
 }
 
@@ -25,7 +31,7 @@ export const optionsOf = (fields: object | null | undefined, flags: Flags): Opti
   Object.entries(flags).flatMap(([field, flag]) => option(flag, (fields as Record<string, unknown>)?.[field]));
 
 export const isSet = (value: unknown): boolean =>
-  (typeof value === 'object' && value !== null ? Object.values(value).some(isSet) : Boolean(value));
+  typeof value === 'object' && value !== null ? Object.values(value).some(isSet) : Boolean(value);
 
 /** The keys whose condition holds. */
 export const those = (conditions: Readonly<Record<string, unknown>>): string[] =>
@@ -34,9 +40,16 @@ export const those = (conditions: Readonly<Record<string, unknown>>): string[] =
 export function healthOptions(check: ApiHealthcheck | null | undefined): Option[] {
   const [form, ...words] = check?.Test ?? [];
   if (form === 'NONE') return [['no-healthcheck']];
-  return [...option('health-cmd', (form === 'CMD' ? words.map(shellWord) : words).join(' ')),
-    ...optionsOf(check, { Interval: 'health-interval', Timeout: 'health-timeout', Retries: 'health-retries',
-      StartPeriod: 'health-start-period', StartInterval: 'health-start-interval' })];
+  return [
+    ...option('health-cmd', (form === 'CMD' ? words.map(shellWord) : words).join(' ')),
+    ...optionsOf(check, {
+      Interval: 'health-interval',
+      Timeout: 'health-timeout',
+      Retries: 'health-retries',
+      StartPeriod: 'health-start-period',
+      StartInterval: 'health-start-interval',
+    }),
+  ];
 }
 
 export const isAnonymousVolume = (name: string): boolean => /^([\da-f]{64})?$/.test(name);
@@ -46,13 +59,19 @@ export function mountOption(type: string, source: string, target: string, isRead
   if (type === 'volume' && isAnonymousVolume(source)) return [];
   const isKnown = type === 'volume' || type === 'tmpfs' || /^(\/var)?\/run\/docker\.sock$/.test(source);
   if (!isKnown || /[,"]/.test(target)) return undefined;
-  return option('mount',
-    `type=${type},${source && `source=${source},`}target=${target}${isReadOnly ? ',readonly' : ''}`);
+  return option(
+    'mount',
+    `type=${type},${source && `source=${source},`}target=${target}${isReadOnly ? ',readonly' : ''}`,
+  );
 }
 
 /** Without digest and default parts. An image that is known only by its id gets a name. */
 export function imageName(reference: string): string {
   const id = /^(?:sha256:)?([\da-f]{12})[\da-f]*$/.exec(reference)?.[1];
-  return id !== undefined ? `image-${id}`
-    : reference.replace(/@.*$/, '').replace(/:latest$/, '').replace(/^docker\.io\/(library\/)?/, '');
+  return id !== undefined
+    ? `image-${id}`
+    : reference
+        .replace(/@.*$/, '')
+        .replace(/:latest$/, '')
+        .replace(/^docker\.io\/(library\/)?/, '');
 }

@@ -6,8 +6,11 @@ import { assert } from '@netreel/sim';
 import type { EngineApi } from './api.js';
 
 /** Not /swarm (join tokens), /secrets, /configs, logs, archives or exports. */
-const ALLOWED = [/^\/(version|info|events|networks|volumes|nodes|services|tasks|containers\/json)$/,
-  /^\/networks\/\w+$/, /^\/(containers|images)\/[\w:]+\/json$/];
+const ALLOWED = [
+  /^\/(version|info|events|networks|volumes|nodes|services|tasks|containers\/json)$/,
+  /^\/networks\/\w+$/,
+  /^\/(containers|images)\/[\w:]+\/json$/,
+];
 const OLDEST_MINOR = 41;
 const NEWEST_MINOR = 47;
 const EVENT_CHARACTERS_MAX = 4 << 20;
@@ -35,7 +38,10 @@ export class RemoteEngine implements EngineApi {
   private prefix: string | undefined;
 
   /** `target`: `URL` or `NAME=URL`. */
-  constructor(target: string, private readonly options: ConnectionOptions = {}) {
+  constructor(
+    target: string,
+    private readonly options: ConnectionOptions = {},
+  ) {
     const [, name, url = target] = /^([\w.-]+)=(.*)$/.exec(target) ?? [];
     this.client = new EngineClient(url, options.tls, { keepAlive: true });
     this.url = url;
@@ -44,12 +50,12 @@ export class RemoteEngine implements EngineApi {
   }
 
   async get<T>(path: string, query: Query = {}): Promise<T | undefined> {
-    return this.json(this.prefix ??= await this.negotiate(), path, query);
+    return this.json((this.prefix ??= await this.negotiate()), path, query);
   }
 
   /** Resolves once the engine has accepted the subscription. `onEnd` is called when the stream ends or breaks. */
   async subscribe(onEvent: (event: ApiEvent) => void, onEnd: () => void): Promise<void> {
-    const request = this.requestFor(this.prefix ??= await this.negotiate(), '/events', {}, 'head');
+    const request = this.requestFor((this.prefix ??= await this.negotiate()), '/events', {}, 'head');
     const chunks = await this.client.send(request).catch((error: unknown) => this.fail('/events', error));
     void readEvents(chunks, onEvent).finally(onEnd);
   }
@@ -65,8 +71,14 @@ export class RemoteEngine implements EngineApi {
     const minorOf = (text = ''): number => Number(/^1\.(\d+)$/.exec(text)?.[1] ?? 0);
     const newest = minorOf(version?.ApiVersion);
     if (newest < OLDEST_MINOR) {
-      throw new UserError(EXIT.unreachable, `${this.url}: ${newest === 0 ? 'this is not a Docker engine'
-        : `the engine has API 1.${newest}; 1.${OLDEST_MINOR} or later is needed`}`);
+      throw new UserError(
+        EXIT.unreachable,
+        `${this.url}: ${
+          newest === 0
+            ? 'this is not a Docker engine'
+            : `the engine has API 1.${newest}; 1.${OLDEST_MINOR} or later is needed`
+        }`,
+      );
     }
     return `/v1.${Math.max(Math.min(newest, NEWEST_MINOR), minorOf(version?.MinAPIVersion))}`;
   }
@@ -83,10 +95,16 @@ export class RemoteEngine implements EngineApi {
   }
 
   private requestFor(prefix: string, path: string, query: Query, awaited: 'head' | 'all'): EngineRequest {
-    assert(ALLOWED.some((pattern) => pattern.test(path)), `${path} is not on the list of paths that may be read`);
+    assert(
+      ALLOWED.some((pattern) => pattern.test(path)),
+      `${path} is not on the list of paths that may be read`,
+    );
     const search = new URLSearchParams(query).toString();
-    return { method: 'GET', path: `${prefix}${path}${search === '' ? '' : `?${search}`}`,
-      timeout: { ms: (this.options.timeout ?? 30) * 1000, for: awaited } };
+    return {
+      method: 'GET',
+      path: `${prefix}${path}${search === '' ? '' : `?${search}`}`,
+      timeout: { ms: (this.options.timeout ?? 30) * 1000, for: awaited },
+    };
   }
 
   private fail(path: string, error: unknown): never {
@@ -130,8 +148,11 @@ function parsed(text: string): unknown {
   }
 }
 
-export async function withEngines<T>(targets: readonly string[], options: ConnectionOptions,
-  action: (engines: readonly RemoteEngine[]) => Promise<T>): Promise<T> {
+export async function withEngines<T>(
+  targets: readonly string[],
+  options: ConnectionOptions,
+  action: (engines: readonly RemoteEngine[]) => Promise<T>,
+): Promise<T> {
   const engines = targets.map((target) => new RemoteEngine(target, options));
   try {
     return await action(engines);

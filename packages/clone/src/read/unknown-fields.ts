@@ -19,11 +19,22 @@ export const known = (...words: readonly string[]): Readonly<Record<string, Know
   Object.fromEntries(words.flatMap((text) => text.split(/\s+/)).map((field) => [field, KNOWN]));
 
 /** A field that is not cloned, and whose default is one of these values and not Go's zero value. */
-export const usually = (...defaults: readonly unknown[]): Knowledge => (value) => defaults.includes(value);
+export const usually =
+  (...defaults: readonly unknown[]): Knowledge =>
+  (value) =>
+    defaults.includes(value);
 
 /** Their fields are named alone, as Docker's manuals do. Deeper ones have their parent in front. */
-const SECTIONS: ReadonlySet<string> = new Set(['', 'Config', 'HostConfig', 'NetworkSettings', 'Networks', 'Spec',
-  'TaskTemplate', 'ContainerSpec']);
+const SECTIONS: ReadonlySet<string> = new Set([
+  '',
+  'Config',
+  'HostConfig',
+  'NetworkSettings',
+  'Networks',
+  'Spec',
+  'TaskTemplate',
+  'ContainerSpec',
+]);
 
 /** The names of the fields that are not cloned and do not have their default. They contain no key of a map. */
 export function unknownFields(answer: unknown, knowledge: Knowledge): string[] {
@@ -37,14 +48,19 @@ function find(value: unknown, knowledge: Knowledge | undefined, parent: string, 
   if (typeof knowledge === 'function') return knowledge(value) ? [] : [name];
   if (typeof value !== 'object') return [];
   const each = Array.isArray(value) ? knowledge : knowledge['*'];
-  return Object.entries(value).flatMap(([key, inner]) => (each === undefined
-    ? find(inner, Object.hasOwn(knowledge, key) ? knowledge[key] : undefined, field, key)
-    : find(inner, each, parent, field)));
+  return Object.entries(value).flatMap(([key, inner]) =>
+    each === undefined
+      ? find(inner, Object.hasOwn(knowledge, key) ? knowledge[key] : undefined, field, key)
+      : find(inner, each, parent, field),
+  );
 }
 
 /** A health check of a container or a service. */
 export const HEALTHCHECK: Knowledge = known('Test Interval Timeout StartPeriod StartInterval Retries');
 
 /** A mount as it was asked for. */
-export const MOUNT: Knowledge = { ...known('Type Source Target ReadOnly Consistency BindOptions'),
-  VolumeOptions: known('Labels DriverConfig'), TmpfsOptions: {} };
+export const MOUNT: Knowledge = {
+  ...known('Type Source Target ReadOnly Consistency BindOptions'),
+  VolumeOptions: known('Labels DriverConfig'),
+  TmpfsOptions: {},
+};

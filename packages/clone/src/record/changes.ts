@@ -18,8 +18,11 @@ export interface Changes<T> {
 
 export function changesOf<T extends Item>(before: readonly T[], after: readonly T[]): Changes<T> {
   const [old, present] = [byId(before), byId(after)];
-  return { added: after.filter(({ id }) => !old.has(id)), removed: before.filter(({ id }) => !present.has(id)),
-    kept: after.filter((item) => (old.get(item.id) ?? item) !== item).map((item) => [old.get(item.id)!, item]) };
+  return {
+    added: after.filter(({ id }) => !old.has(id)),
+    removed: before.filter(({ id }) => !present.has(id)),
+    kept: after.filter((item) => (old.get(item.id) ?? item) !== item).map((item) => [old.get(item.id)!, item]),
+  };
 }
 
 export const without = (options: readonly Option[], others: readonly Option[]): Option[] =>

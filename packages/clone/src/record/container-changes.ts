@@ -14,22 +14,29 @@ const KILLED = 137;
 /** Renames and disconnections. They come first, because they free names and networks. */
 export function releaseSteps(before: Container, after: Container): Step[] {
   const { host, name } = after;
-  return [...(before.name === name ? [] : [docker(host, 'rename', before.name, name)]),
-    ...missingFrom(after, before).map(({ network }) => docker(host, 'network', 'disconnect', network, name))];
+  return [
+    ...(before.name === name ? [] : [docker(host, 'rename', before.name, name)]),
+    ...missingFrom(after, before).map(({ network }) => docker(host, 'network', 'disconnect', network, name)),
+  ];
 }
 
 export function creationSteps(container: Container, clock: Clock): TimedStep[] {
-  return [...[createContainer(container, 'create'), ...furtherEndpoints(container)
-    .map((each) => connect(container, each))]
-    .map((step) => ({ atMs: clock(container.createdMs), step })),
-  ...lifeSteps({ ...container, status: 'created', startedMs: 0 }, container, clock, false)];
+  return [
+    ...[
+      createContainer(container, 'create'),
+      ...furtherEndpoints(container).map((each) => connect(container, each)),
+    ].map((step) => ({ atMs: clock(container.createdMs), step })),
+    ...lifeSteps({ ...container, status: 'created', startedMs: 0 }, container, clock, false),
+  ];
 }
 
 /** `hasRebooted`: the host's outage has already ended the container. */
 export function lifeSteps(before: Container, after: Container, clock: Clock, hasRebooted: boolean): TimedStep[] {
   const { host, name, startedMs, finishedMs, exitCode } = after;
   const steps: TimedStep[] = [];
-  const add = (step: Step, hostMs?: number): void => { steps.push({ atMs: clock(hostMs), step }); };
+  const add = (step: Step, hostMs?: number): void => {
+    steps.push({ atMs: clock(hostMs), step });
+  };
   const stop = docker(host, 'stop', '-t', exitCode === KILLED ? '0' : '1', name);
   const hasStarted = startedMs !== before.startedMs;
   if (isUp(before) && isUp(after) && !hasRebooted && after.restarts > before.restarts) {
@@ -40,12 +47,17 @@ export function lifeSteps(before: Container, after: Container, clock: Clock, has
   }
   if (!isUp(after) && (isUp(before) || hasStarted)) {
     // One with --rm may have ended and gone by itself.
-    add({ title: `${labelOf(after)} exits with ${exitCode}`,
-      ...(hasOption(after, 'rm') ? docker(host, 'rm', '-f', name) : stop) }, Math.max(finishedMs, startedMs));
+    add(
+      {
+        title: `${labelOf(after)} exits with ${exitCode}`,
+        ...(hasOption(after, 'rm') ? docker(host, 'rm', '-f', name) : stop),
+      },
+      Math.max(finishedMs, startedMs),
+    );
   }
   const wasPaused = before.status === 'paused' && !hasStarted;
-  if (isUp(after) && wasPaused !== (after.status === 'paused')) add(docker(host, wasPaused ? 'unpause' : 'pause',
-    name));
+  if (isUp(after) && wasPaused !== (after.status === 'paused'))
+    add(docker(host, wasPaused ? 'unpause' : 'pause', name));
   for (const endpoint of missingFrom(before, after)) add(connect(after, endpoint), hasStarted ? startedMs : undefined);
   const [[policy = 'no'], [earlier = 'no']] = [valuesOf(after, 'restart'), valuesOf(before, 'restart')];
   if (policy !== earlier) add(docker(host, 'update', '--restart', policy, name));
@@ -59,6 +71,10 @@ export function healthSteps(before: Container, after: Container, clock: Clock): 
   return [{ atMs: Math.max(clock() - leadMs, clock(after.startedMs)), step: setHealth(after) }];
 }
 
-const missingFrom = (container: Container, other: Container): Endpoint[] => other.endpoints.filter((endpoint) =>
-  !container.endpoints.some(({ network, options }) => network === endpoint.network
-    && String(options) === String(endpoint.options)));
+const missingFrom = (container: Container, other: Container): Endpoint[] =>
+  other.endpoints.filter(
+    (endpoint) =>
+      !container.endpoints.some(
+        ({ network, options }) => network === endpoint.network && String(options) === String(endpoint.options),
+      ),
+  );

@@ -51,22 +51,28 @@ export function outagesOf(stretch: Stretch, hosts: readonly string[]): Outage[] 
 
 function explain(absence: Absence, hosts: readonly string[]): Outage {
   const { host, start, end, down, wasLost, back, isFromStart } = absence;
-  const period = `${host} ${wasLost ? 'did not answer' : 'was down in the swarm'} from ${clockTime(start.atMs)} `
+  const period =
+    `${host} ${wasLost ? 'did not answer' : 'was down in the swarm'} from ${clockTime(start.atMs)} `
     + `to ${end === undefined ? 'the end' : clockTime(end.atMs)}`;
   const hasSurvived = keptRunning(absence);
   if (hasSurvived && (down === undefined || hosts.length === 1)) {
     return { host, steps: [], note: `${period} but kept running; only the net change is replayed` };
   }
   const fault = hasSurvived
-    ? { fault: { partition: [[host], hosts.filter((each) => each !== host)], id: outageOf(host) } } : powerOff(host);
+    ? { fault: { partition: [[host], hosts.filter((each) => each !== host)], id: outageOf(host) } }
+    : powerOff(host);
   const fromMs = start === down ? start.atMs - DETECTION_MS : start.atMs;
   const untilMs = hasSurvived || back === undefined ? end?.atMs : bootMs(absence, back);
-  return { host, note: `${period}; replayed as ${hasSurvived ? 'a partition' : 'a power loss'}`,
+  return {
+    host,
+    note: `${period}; replayed as ${hasSurvived ? 'a partition' : 'a power loss'}`,
     rebootedIn: hasSurvived ? undefined : back,
     // The setup has already powered off a node that is down at the start.
-    steps: [...(isFromStart && start === down ? []
-      : [{ atMs: fromMs, step: { title: `${host} goes down`, ...fault } }]),
-      ...(untilMs === undefined ? [] : [{ atMs: Math.max(fromMs, untilMs), step: { lift: outageOf(host) } }])] };
+    steps: [
+      ...(isFromStart && start === down ? [] : [{ atMs: fromMs, step: { title: `${host} goes down`, ...fault } }]),
+      ...(untilMs === undefined ? [] : [{ atMs: Math.max(fromMs, untilMs), step: { lift: outageOf(host) } }]),
+    ],
+  };
 }
 
 function keptRunning({ host, start, down, wasLost, back, wasWatched }: Absence): boolean {
@@ -88,8 +94,17 @@ function absenceOf({ states, endMs }: Stretch, host: string, first: number, next
   const [start, during] = [states[first]!, states.slice(first, next)];
   const lastLost = during.filter(({ cluster }) => contactOf(cluster, host) === 'lost').at(-1);
   const { cluster: last } = during.at(-1)!;
-  return { host, start, end: states[next], isFromStart: first === 0, wasLost: lastLost !== undefined,
-    down: during.find(({ cluster }) => isDown(cluster, host)), back: lastLost && states[states.indexOf(lastLost) + 1],
-    wasWatched: endMs - start.atMs > 3 * DETECTION_MS && last.nodes.some(({ name }) => name === host)
-      && last.hosts.some(({ seesSwarm, contact }) => seesSwarm && contact === 'read') };
+  return {
+    host,
+    start,
+    end: states[next],
+    isFromStart: first === 0,
+    wasLost: lastLost !== undefined,
+    down: during.find(({ cluster }) => isDown(cluster, host)),
+    back: lastLost && states[states.indexOf(lastLost) + 1],
+    wasWatched:
+      endMs - start.atMs > 3 * DETECTION_MS
+      && last.nodes.some(({ name }) => name === host)
+      && last.hosts.some(({ seesSwarm, contact }) => seesSwarm && contact === 'read'),
+  };
 }

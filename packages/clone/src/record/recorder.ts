@@ -29,14 +29,20 @@ export class ClusterRecorder {
   private missed = 0;
   private cannotWrite = false;
 
-  private constructor(private readonly remotes: readonly RemoteEngine[], private readonly reader: ClusterReader,
-    private readonly writer: SegmentWriter, private readonly notice: RecorderOptions['notice']) {
+  private constructor(
+    private readonly remotes: readonly RemoteEngine[],
+    private readonly reader: ClusterReader,
+    private readonly writer: SegmentWriter,
+    private readonly notice: RecorderOptions['notice'],
+  ) {
     this.names = namesIn(reader.cluster());
   }
 
   /** Stores the first state. Every engine has to answer now; later ones may come and go. */
-  static async start(remotes: readonly RemoteEngine[], { folder, ringMs, notice }: RecorderOptions):
-    Promise<ClusterRecorder> {
+  static async start(
+    remotes: readonly RemoteEngine[],
+    { folder, ringMs, notice }: RecorderOptions,
+  ): Promise<ClusterRecorder> {
     const reader = await ClusterReader.open(remotes);
     const writer = new SegmentWriter(folder, ringMs);
     writer.write(Date.now(), redact(reader.cluster()));
@@ -47,8 +53,11 @@ export class ClusterRecorder {
     let hasEnded = false;
     const heartbeat = setInterval(() => this.store(), HEARTBEAT_MS);
     try {
-      await Promise.all(this.reader.engines.map((engine, place) =>
-        this.follow(engine, this.remotes[place]!, () => hasEnded || isOver())));
+      await Promise.all(
+        this.reader.engines.map((engine, place) =>
+          this.follow(engine, this.remotes[place]!, () => hasEnded || isOver()),
+        ),
+      );
       this.store(true);
     } finally {
       hasEnded = true;
@@ -66,10 +75,13 @@ export class ClusterRecorder {
       this.dueMs.set(engine, startMs + HEARTBEAT_MS);
       try {
         if (!isSubscribed) {
-          await remote.subscribe((event) => this.hear(engine, event), () => {
-            isSubscribed = false;
-            this.readWithin(engine, isLost ? RETRY_MS : 0);
-          });
+          await remote.subscribe(
+            (event) => this.hear(engine, event),
+            () => {
+              isSubscribed = false;
+              this.readWithin(engine, isLost ? RETRY_MS : 0);
+            },
+          );
           isSubscribed = true;
           engine.invalidate();
         }

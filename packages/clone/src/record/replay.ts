@@ -31,8 +31,12 @@ const MINUTE_MS = 60_000;
 
 export async function replayRecording(context: RunContext, options: ReplayOptions): Promise<Generated> {
   const anonymizer = options.anonymous === true ? new Anonymizer() : undefined;
-  const stretch = readStretch(options.folder, options.fromMs, options.toMs, (items) => anonymizer?.cluster(items)
-    ?? items);
+  const stretch = readStretch(
+    options.folder,
+    options.fromMs,
+    options.toMs,
+    (items) => anonymizer?.cluster(items) ?? items,
+  );
   const adjustments = new Adjustments(stretch.states.map(({ cluster }) => cluster));
   const startMs = stretch.states[0]!.atMs;
   // The run begins this long before the stretch, to build the first state.
@@ -41,15 +45,29 @@ export async function replayRecording(context: RunContext, options: ReplayOption
     const beganMs = Math.floor((startMs - leadMs) / 1000) * 1000;
     const states = stretch.states.map(({ atMs, cluster }) => ({ atMs, cluster: adjustments.apply(cluster) }));
     const cluster = everyItem(states);
-    const outages = outagesOf({ ...stretch, states }, cluster.hosts.map(({ name }) => name));
+    const outages = outagesOf(
+      { ...stretch, states },
+      cluster.hosts.map(({ name }) => name),
+    );
     const setup = new Setup(states[0]!.cluster, adjustments.placesTasks);
     const timeline = timelineOf(states, outages, setup.files);
-    const timed = [{ atMs: startMs, step: { phase: 'recording' } }, ...timeline,
-      { atMs: stretch.endMs, step: { title: 'End of the recording', wait: `${TOLERANCE_MS / 1000}s` } }];
-    const scenario = scenarioText({ name: 'incident', cluster, adjustments, beganMs,
-      subnets: subnetsOf(options, anonymizer), steps: [...laterPulls(states[0]!.cluster, cluster), ...setup.steps,
-        ...timed.map(({ atMs, step }) => ({ at: `${Math.round(Math.max(atMs, startMs) - beganMs) / 1000}s`,
-          ...step }))] });
+    const timed = [
+      { atMs: startMs, step: { phase: 'recording' } },
+      ...timeline,
+      { atMs: stretch.endMs, step: { title: 'End of the recording', wait: `${TOLERANCE_MS / 1000}s` } },
+    ];
+    const scenario = scenarioText({
+      name: 'incident',
+      cluster,
+      adjustments,
+      beganMs,
+      subnets: subnetsOf(options, anonymizer),
+      steps: [
+        ...laterPulls(states[0]!.cluster, cluster),
+        ...setup.steps,
+        ...timed.map(({ atMs, step }) => ({ at: `${Math.round(Math.max(atMs, startMs) - beganMs) / 1000}s`, ...step })),
+      ],
+    });
     const report = await tryScenario(context, scenario, async ({ run, failures, results, enginesAt }) => {
       const setupMs = results.find(({ step }) => step.kind === 'phase')!.startedAt / MILLISECOND;
       if (setupMs > startMs - beganMs) {
@@ -62,11 +80,18 @@ export async function replayRecording(context: RunContext, options: ReplayOption
         comparisons.push({ at: clockTime(atMs), ...compareNear(states, atMs, real, clone) });
       }
       // A service that ran well at the start differs later only because of timing.
-      const lessons = comparisons.flatMap(({ differences }, place) => differences.filter(({ item }) =>
-        place === 0 || !states[0]!.cluster.services.some(({ id }) => id === item.id)));
+      const lessons = comparisons.flatMap(({ differences }, place) =>
+        differences.filter(({ item }) => place === 0 || !states[0]!.cluster.services.some(({ id }) => id === item.id)),
+      );
       if (number < TRIALS_MAX && adjustments.learn(lessons)) return undefined;
-      return { run, failures, ...totalOf(comparisons), ...inventoryOf(cluster, adjustments), traffic: [],
-        gaps: [...stretch.gaps, ...outages.map(({ note }) => note)] };
+      return {
+        run,
+        failures,
+        ...totalOf(comparisons),
+        ...inventoryOf(cluster, adjustments),
+        traffic: [],
+        gaps: [...stretch.gaps, ...outages.map(({ note }) => note)],
+      };
     });
     if (report !== undefined) return { scenario, report };
   }
@@ -75,10 +100,18 @@ export async function replayRecording(context: RunContext, options: ReplayOption
 function compareNear(states: readonly State[], atMs: number, real: Cluster, clone: Cluster): Comparison {
   const comparison = compare(real, clone);
   if (comparison.differences.length === 0 || real === states[0]!.cluster) return comparison;
-  const near = states.filter((state, place) => state.atMs <= atMs + TOLERANCE_MS
-    && (states[place + 1]?.atMs ?? Infinity) > atMs - TOLERANCE_MS).map(({ cluster }) => compare(cluster, clone));
-  return { ...comparison, differences: comparison.differences.filter(({ subject }) =>
-    near.every(({ differences }) => differences.some((other) => other.subject === subject))) };
+  const near = states
+    .filter(
+      (state, place) =>
+        state.atMs <= atMs + TOLERANCE_MS && (states[place + 1]?.atMs ?? Infinity) > atMs - TOLERANCE_MS,
+    )
+    .map(({ cluster }) => compare(cluster, clone));
+  return {
+    ...comparison,
+    differences: comparison.differences.filter(({ subject }) =>
+      near.every(({ differences }) => differences.some((other) => other.subject === subject)),
+    ),
+  };
 }
 
 /** The last version of every item that existed at some time. */
@@ -92,8 +125,9 @@ function everyItem(states: readonly State[]): Cluster {
 
 /** A pull in the middle of the timeline would delay the steps after it. */
 function laterPulls(first: Cluster, all: Cluster): Step[] {
-  const pulls = new Map(all.containers.map(({ host, image }) =>
-    [`${host} ${image}`, docker(host, 'pull', '-q', image)]));
+  const pulls = new Map(
+    all.containers.map(({ host, image }) => [`${host} ${image}`, docker(host, 'pull', '-q', image)]),
+  );
   for (const { host, image } of first.containers) pulls.delete(`${host} ${image}`);
   return [...pulls.values()];
 }
@@ -106,7 +140,9 @@ function checkpoints(states: readonly State[], timeline: readonly TimedStep[], e
     return nextMs - atMs < QUIET_MS ? [] : [{ atMs: Math.round((atMs + nextMs) / 2), cluster }];
   });
   const stride = Math.ceil(quiet.length / CHECKPOINTS_MAX);
-  return [states[0]!, ...quiet.filter((_, place) => place % stride === 0),
-    { atMs: endMs + TOLERANCE_MS, cluster: states.at(-1)!.cluster }]
-    .filter(({ cluster }) => cluster.hosts.some(({ contact }) => contact === 'read'));
+  return [
+    states[0]!,
+    ...quiet.filter((_, place) => place % stride === 0),
+    { atMs: endMs + TOLERANCE_MS, cluster: states.at(-1)!.cluster },
+  ].filter(({ cluster }) => cluster.hosts.some(({ contact }) => contact === 'read'));
 }

@@ -26,7 +26,9 @@ export const HEARTBEAT_MS = 10_000;
 const SEGMENT_MS = 3_600_000;
 
 export const segmentsIn = (folder: string): { readonly file: string; readonly startMs: number }[] =>
-  (existsSync(folder) ? readdirSync(folder) : []).filter((name) => /^\d{13}\.jsonl$/.test(name)).sort()
+  (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => /^\d{13}\.jsonl$/.test(name))
+    .sort()
     .map((name) => ({ file: join(folder, name), startMs: parseInt(name, 10) }));
 
 export class SegmentWriter {
@@ -37,7 +39,10 @@ export class SegmentWriter {
   private readonly written = new Map<Kind, ReadonlyMap<string, string>>();
 
   /** `ringMs`: how much of the past is kept at least. */
-  constructor(private readonly folder: string, private readonly ringMs = Infinity) {
+  constructor(
+    private readonly folder: string,
+    private readonly ringMs = Infinity,
+  ) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.lock = join(folder, 'recorder.pid');
     const other = existsSync(this.lock) ? Number(readFileSync(this.lock, 'utf8')) : 0;
@@ -54,8 +59,12 @@ export class SegmentWriter {
     const isResumed = this.startMs === undefined;
     const isNew = isResumed || atMs - this.startMs! >= Math.min(SEGMENT_MS, this.ringMs / 4);
     if (isNew) this.written.clear();
-    const frame: Frame = { atMs, ...(isNew ? { format: FORMAT, isResumed } : {}), ...this.changes(cluster),
-      ...(missed === 0 ? {} : { missed }) };
+    const frame: Frame = {
+      atMs,
+      ...(isNew ? { format: FORMAT, isResumed } : {}),
+      ...this.changes(cluster),
+      ...(missed === 0 ? {} : { missed }),
+    };
     if (Object.keys(frame).length === 1 && !isLast && atMs - this.lastMs < HEARTBEAT_MS) return;
     const startMs = isNew ? atMs : this.startMs!;
     this.startMs = undefined;

@@ -29,8 +29,10 @@ export function recordedUntilMs(folder: string): number {
     const last = framesOf(file, []).at(-1);
     if (last !== undefined) return last.atMs;
   }
-  throw new UserError(EXIT.missing,
-    `${folder} holds no recording; name engines to start one, or its folder with --dir`);
+  throw new UserError(
+    EXIT.missing,
+    `${folder} holds no recording; name engines to start one, or its folder with --dir`,
+  );
 }
 
 /** `rename` is applied to items as they are read. */
@@ -39,8 +41,11 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
   const segments = segmentsIn(folder);
   const firstMs = segments[0]!.startMs;
   if (Math.max(fromMs, firstMs) > endMs) {
-    throw new UserError(EXIT.missing, `nothing is recorded in that stretch; the recording covers ${clockTime(firstMs)} `
-      + `to ${clockTime(recordedUntilMs(folder))}`);
+    throw new UserError(
+      EXIT.missing,
+      `nothing is recorded in that stretch; the recording covers ${clockTime(firstMs)} `
+        + `to ${clockTime(recordedUntilMs(folder))}`,
+    );
   }
   const gaps = fromMs > 0 && fromMs < firstMs ? [`nothing is recorded before ${clockTime(firstMs)}`] : [];
   const states: State[] = [];
@@ -68,11 +73,21 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
 const tooLong = (limit: string): UserError =>
   new UserError(EXIT.wrong, `a replay covers at most ${limit}; choose a shorter stretch with --from and --to`);
 
-function applied(cluster: Cluster, { format, put = {}, drop = {} }: Frame, rename: (items: Cluster) => Cluster):
-  Cluster {
+function applied(
+  cluster: Cluster,
+  { format, put = {}, drop = {} }: Frame,
+  rename: (items: Cluster) => Cluster,
+): Cluster {
   const changed = rename(clusterOf((kind) => put[kind] ?? []));
-  return format !== undefined ? changed : clusterOf((kind) => ((put[kind] ?? drop[kind]) === undefined ? cluster[kind]
-    : [...byId<Item>([...cluster[kind], ...changed[kind]]).values()].filter(({ id }) => !drop[kind]?.includes(id))));
+  return format !== undefined
+    ? changed
+    : clusterOf((kind) =>
+        (put[kind] ?? drop[kind]) === undefined
+          ? cluster[kind]
+          : [...byId<Item>([...cluster[kind], ...changed[kind]]).values()].filter(
+              ({ id }) => !drop[kind]?.includes(id),
+            ),
+      );
 }
 
 function* framesIn(segments: readonly { readonly file: string }[], gaps: string[]): Generator<Frame> {
@@ -100,7 +115,8 @@ function frameOf(line: string): Frame | undefined {
   try {
     const frame = JSON.parse(line) as Frame;
     const isItem = ({ id, options }: Item): boolean => typeof id === 'string' && Array.isArray(options);
-    return Number.isInteger(frame.atMs) && KINDS.every((kind) => frame.put?.[kind]?.every(isItem) ?? true) ? frame
+    return Number.isInteger(frame.atMs) && KINDS.every((kind) => frame.put?.[kind]?.every(isItem) ?? true)
+      ? frame
       : undefined;
   } catch {
     return undefined;

@@ -10,27 +10,50 @@ import { changesOf, without } from './changes.js';
 
 const whole = (value: string): string => value;
 const key = (value: string): string => splitPair(value)[0];
-const field = (name: string) => (value: string): string =>
-  value.split(',').map(splitPair).find(([each]) => each === name)?.[1] ?? value;
+const field =
+  (name: string) =>
+  (value: string): string =>
+    value
+      .split(',')
+      .map(splitPair)
+      .find(([each]) => each === name)?.[1] ?? value;
 
 /** Options that `service update` changes by --FLAG-add and --FLAG-rm, and what the latter takes. */
-const LISTS: Readonly<Record<string, (value: string) => string>> = { env: key, label: key, 'container-label': key,
-  sysctl: whole, constraint: whole, 'placement-pref': whole, publish: whole, host: whole, dns: whole,
-  'dns-search': whole, 'dns-option': whole, network: field('name'), mount: field('target'), secret: field('source'),
-  config: field('source') };
+const LISTS: Readonly<Record<string, (value: string) => string>> = {
+  'env': key,
+  'label': key,
+  'container-label': key,
+  'sysctl': whole,
+  'constraint': whole,
+  'placement-pref': whole,
+  'publish': whole,
+  'host': whole,
+  'dns': whole,
+  'dns-search': whole,
+  'dns-option': whole,
+  'network': field('name'),
+  'mount': field('target'),
+  'secret': field('source'),
+  'config': field('source'),
+};
 
 export function nodeSteps(before: Cluster, after: Cluster): Step[] {
   if (before.nodes.length === 0) return formSwarm(after);
   const manager = managingHost(after);
   const { added, removed, kept } = changesOf(before.nodes, after.nodes);
   return [
-    ...removed.flatMap(({ name, isDown }) => [...(isDown ? [] : [docker(name, 'swarm', 'leave', '--force')]),
-      ...(manager === '' ? [] : [docker(manager, 'node', 'rm', '--force', name)])]),
-    ...joinSwarm(manager, added), ...added.flatMap((node) => labelNode(manager, node)),
+    ...removed.flatMap(({ name, isDown }) => [
+      ...(isDown ? [] : [docker(name, 'swarm', 'leave', '--force')]),
+      ...(manager === '' ? [] : [docker(manager, 'node', 'rm', '--force', name)]),
+    ]),
+    ...joinSwarm(manager, added),
+    ...added.flatMap((node) => labelNode(manager, node)),
     ...kept.flatMap(([old, { name, role, availability, options }]) => {
       const words = [...(role === old.role ? [] : ['--role', role]), ...updateWords(old.options, options)];
-      return [...(words.length === 0 ? [] : [docker(manager, 'node', 'update', ...words, name)]),
-        ...(availability === old.availability ? [] : [setAvailability(manager, name, availability)])];
+      return [
+        ...(words.length === 0 ? [] : [docker(manager, 'node', 'update', ...words, name)]),
+        ...(availability === old.availability ? [] : [setAvailability(manager, name, availability)]),
+      ];
     }),
   ];
 }
@@ -39,28 +62,42 @@ export function nodeSteps(before: Cluster, after: Cluster): Step[] {
 export function serviceSteps(before: Cluster, after: Cluster, files: Set<string>): Step[] {
   const manager = managingHost(after);
   const { added, kept } = changesOf(before.services, after.services);
-  return [...added.flatMap((service) => [...createFiles(manager, service, files), createService(manager, service)]),
-    ...kept.flatMap(([old, service]) => [...createFiles(manager, service, files), ...update(manager, old, service),
-      ...old.tasks.filter(({ id }) => service.endedTasks.includes(id) && old.revision === service.revision)
-        .map(({ host }) => ({ title: `A task of ${service.name} ends on ${host}`,
-          [host]: `for task in $(${findTask(service.name)}); do docker kill $task; done` }))])];
+  return [
+    ...added.flatMap((service) => [...createFiles(manager, service, files), createService(manager, service)]),
+    ...kept.flatMap(([old, service]) => [
+      ...createFiles(manager, service, files),
+      ...update(manager, old, service),
+      ...old.tasks
+        .filter(({ id }) => service.endedTasks.includes(id) && old.revision === service.revision)
+        .map(({ host }) => ({
+          title: `A task of ${service.name} ends on ${host}`,
+          [host]: `for task in $(${findTask(service.name)}); do docker kill $task; done`,
+        })),
+    ]),
+  ];
 }
 
 function update(manager: string, old: Service, service: Service): Step[] {
-  const words = [...updateWords(serviceOptions(old), serviceOptions(service)),
+  const words = [
+    ...updateWords(serviceOptions(old), serviceOptions(service)),
     ...(old.image === service.image ? [] : ['--image', service.image]),
     ...(String(old.command) === String(service.command) ? [] : ['--args', service.command.map(shellWord).join(' ')]),
     // What replaced the tasks may be a hidden value or an image digest.
-    ...(service.revision > old.revision ? ['--force'] : [])];
-  return words.length === 0 ? [] : [docker(manager, 'service', 'update', '-d', '--no-resolve-image', ...words,
-    service.name)];
+    ...(service.revision > old.revision ? ['--force'] : []),
+  ];
+  return words.length === 0
+    ? []
+    : [docker(manager, 'service', 'update', '-d', '--no-resolve-image', ...words, service.name)];
 }
 
 function updateWords(before: readonly Option[], after: readonly Option[]): string[] {
   const added = without(after, before);
   const isOverwritten = (flag: string, value: string): boolean =>
     LISTS[flag] === key && added.some(([other, each = '']) => other === flag && key(each) === key(value));
-  return wordsOf([...without(before, after).flatMap(([flag, value = '']): Option[] =>
-    (flag in LISTS && !isOverwritten(flag, value) ? [[`${flag}-rm`, LISTS[flag]!(value)]] : [])),
-  ...added.map((option): Option => (option[0] in LISTS ? [`${option[0]}-add`, option[1]!] : option))]);
+  return wordsOf([
+    ...without(before, after).flatMap(([flag, value = '']): Option[] =>
+      flag in LISTS && !isOverwritten(flag, value) ? [[`${flag}-rm`, LISTS[flag]!(value)]] : [],
+    ),
+    ...added.map((option): Option => (option[0] in LISTS ? [`${option[0]}-add`, option[1]!] : option)),
+  ]);
 }

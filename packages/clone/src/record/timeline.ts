@@ -20,8 +20,13 @@ export function timelineOf(states: readonly State[], outages: readonly Outage[],
     const before = states[place]!;
     const rebooted = outages.filter(({ rebootedIn }) => rebootedIn === after);
     for (const outage of rebooted) latestMs = Math.max(latestMs, outage.steps.at(-1)!.atMs);
-    for (const { atMs, step } of transition(before, after, rebooted.map(({ host }) => host), files)) {
-      steps.push({ atMs: latestMs = Math.max(latestMs, atMs), step });
+    for (const { atMs, step } of transition(
+      before,
+      after,
+      rebooted.map(({ host }) => host),
+      files,
+    )) {
+      steps.push({ atMs: (latestMs = Math.max(latestMs, atMs)), step });
     }
     for (const [old, now] of changesOf(before.cluster.containers, after.cluster.containers).kept) {
       backdated.push(...healthSteps(old, now, clockOf(after, now)));
@@ -35,30 +40,41 @@ function clockOf({ atMs, cluster }: State, { host }: Container): Clock {
   return (hostMs = Infinity) => Math.min(atMs, hostMs - offsetMs);
 }
 
-function transition({ cluster: before }: State, state: State, rebooted: readonly string[], files: Set<string>):
-  TimedStep[] {
+function transition(
+  { cluster: before }: State,
+  state: State,
+  rebooted: readonly string[],
+  files: Set<string>,
+): TimedStep[] {
   const { cluster: after, atMs } = state;
   const manager = managingHost(after);
   const containers = changesOf(before.containers, after.containers);
   const volumes = changesOf(before.volumes, after.volumes);
   const networks = changesOf(before.networks, after.networks);
-  const isUsers = (network: Network): boolean => !isPredefined(network) && network.name !== 'docker_gwbridge'
-    && (network.host || manager) !== '';
-  const timed = [...containers.added.flatMap((each) => creationSteps(each, clockOf(state, each))),
-    ...containers.kept.flatMap(([old, now]) => lifeSteps(old, now, clockOf(state, now), rebooted.includes(now.host)))]
-    .sort(byTime);
+  const isUsers = (network: Network): boolean =>
+    !isPredefined(network) && network.name !== 'docker_gwbridge' && (network.host || manager) !== '';
+  const timed = [
+    ...containers.added.flatMap((each) => creationSteps(each, clockOf(state, each))),
+    ...containers.kept.flatMap(([old, now]) => lifeSteps(old, now, clockOf(state, now), rebooted.includes(now.host))),
+  ].sort(byTime);
   // The engine keeps no time for these, and the timed ones may depend on them.
   const first: Step[] = [
     ...containers.removed.map(({ host, name }) => docker(host, 'rm', '-f', name)),
     ...containers.kept.flatMap(([old, now]) => releaseSteps(old, now)),
-    ...(manager === '' ? [] : changesOf(before.services, after.services).removed)
-      .map(({ name }) => docker(manager, 'service', 'rm', name)),
-    ...networks.removed.filter(isUsers)
+    ...(manager === '' ? [] : changesOf(before.services, after.services).removed).map(({ name }) =>
+      docker(manager, 'service', 'rm', name),
+    ),
+    ...networks.removed
+      .filter(isUsers)
       .map(({ host, name }) => ({ ...docker(host || manager, 'network', 'rm', name), within: '15s' })),
     ...volumes.removed.map(({ host, name }) => docker(host, 'volume', 'rm', '-f', name)),
-    ...nodeSteps(before, after), ...volumes.added.map(createVolume),
+    ...nodeSteps(before, after),
+    ...volumes.added.map(createVolume),
     ...networks.added.filter(isUsers).map((network) => createNetwork(network.host || manager, network)),
   ];
-  return [...first.map((step) => ({ atMs: timed[0]?.atMs ?? atMs, step })), ...timed,
-    ...serviceSteps(before, after, files).map((step) => ({ atMs, step }))];
+  return [
+    ...first.map((step) => ({ atMs: timed[0]?.atMs ?? atMs, step })),
+    ...timed,
+    ...serviceSteps(before, after, files).map((step) => ({ atMs, step })),
+  ];
 }

@@ -28,8 +28,8 @@ export function* packetsOf(file: string): Generator<CapturedPacket> {
     input.isLittleEndian = order === 0;
     if (magics[0] === BLOCK.section) yield* pcapng(input);
     else if (order >= 0) yield* pcap(input, magics[order] === PCAP_NANOSECONDS ? 1e-9 : 1e-6);
-    else throw input.error(head?.readUInt16BE(0) === 0x1f8b ? 'unpack it with gunzip first'
-      : 'not a pcap or pcapng file');
+    else
+      throw input.error(head?.readUInt16BE(0) === 0x1f8b ? 'unpack it with gunzip first' : 'not a pcap or pcapng file');
   } finally {
     input.close();
   }
@@ -59,8 +59,11 @@ function* pcapng(input: Input): Generator<CapturedPacket> {
     if (type !== BLOCK.packet) continue;
     const source = interfaces[input.number(block, 8)];
     if (source === undefined) throw input.error('damaged: a packet refers to an unknown interface');
-    yield { seconds: (input.number(block, 12) * 2 ** 32 + input.number(block, 16)) * source.unit,
-      linkType: source.linkType, bytes: block.subarray(28, 28 + input.number(block, 20)) };
+    yield {
+      seconds: (input.number(block, 12) * 2 ** 32 + input.number(block, 16)) * source.unit,
+      linkType: source.linkType,
+      bytes: block.subarray(28, 28 + input.number(block, 20)),
+    };
   }
 }
 

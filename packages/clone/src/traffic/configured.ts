@@ -7,34 +7,55 @@ import { type Flow, activeItems, listeningPorts, sharedNetworks } from './flow.j
 const ADDRESS = /^(?:([a-z:+\d]+):\/\/)?(?:\w+@)?([\w.-]+)(?::(\d+))?(?:\/.*)?$/;
 /** A bare name counts only under such a key: DB_HOST=shop is an address, DB_NAME=shop is not. */
 const HOST_KEY = /(host(name)?|addr(ess)?|server|ur[li]|endpoint|upstream|backend|broker|^-h)s?$/i;
-const SCHEME_PORTS: ReadonlyMap<string | undefined, number> = new Map([['http', 80], ['https', 443], ['redis', 6379],
-  ['postgres', 5432], ['postgresql', 5432], ['mysql', 3306], ['mongodb', 27_017], ['amqp', 5672], ['nats', 4222]]);
+const SCHEME_PORTS: ReadonlyMap<string | undefined, number> = new Map([
+  ['http', 80],
+  ['https', 443],
+  ['redis', 6379],
+  ['postgres', 5432],
+  ['postgresql', 5432],
+  ['mysql', 3306],
+  ['mongodb', 27_017],
+  ['amqp', 5672],
+  ['nats', 4222],
+]);
 
 export function configuredFlows(cluster: Cluster): Flow[] {
   const items = activeItems(cluster).sort(byName);
   return items.flatMap((client) => {
-    const links = new Map([client, ...client.endpoints].flatMap((each) => valuesOf(each, 'link'))
-      .map((link) => [link.split(':').at(-1)!, link.split(':')[0]!]));
+    const links = new Map(
+      [client, ...client.endpoints]
+        .flatMap((each) => valuesOf(each, 'link'))
+        .map((link) => [link.split(':').at(-1)!, link.split(':')[0]!]),
+    );
     const settings = [...settingsOf(client), ...[...links.keys()].map((alias) => ['host', alias] as const)];
-    return settings.flatMap(([key, value]) => value.split(',').flatMap((text): Flow[] => {
-      const [, scheme, to, written] = ADDRESS.exec(text) ?? [];
-      if (to === undefined || !(scheme ?? written ?? HOST_KEY.test(key))) return [];
-      const name = links.get(to) ?? to.replace(/^tasks\./, '');
-      // The default bridge resolves only linked names.
-      const server = items.find((other) => other !== client && namesOf(other).includes(name)
-        && sharedNetworks(cluster, client, other).some((network) => network.name !== 'bridge' || links.has(to)));
-      if (server === undefined) return [];
-      const sibling = settings.find(([other]) => other !== key && other === key.replace(HOST_KEY, 'PORT'))?.[1];
-      const port = Number(written ?? sibling) || (SCHEME_PORTS.get(scheme) ?? listeningPorts(cluster, server)[0] ?? 0);
-      const isHttp = scheme === 'http' || port === 80;
-      return port > 0 && port <= 0xffff ? [{ client: client.id, server: server.id, to, port, isHttp }] : [];
-    }));
+    return settings.flatMap(([key, value]) =>
+      value.split(',').flatMap((text): Flow[] => {
+        const [, scheme, to, written] = ADDRESS.exec(text) ?? [];
+        if (to === undefined || !(scheme ?? written ?? HOST_KEY.test(key))) return [];
+        const name = links.get(to) ?? to.replace(/^tasks\./, '');
+        // The default bridge resolves only linked names.
+        const server = items.find(
+          (other) =>
+            other !== client
+            && namesOf(other).includes(name)
+            && sharedNetworks(cluster, client, other).some((network) => network.name !== 'bridge' || links.has(to)),
+        );
+        if (server === undefined) return [];
+        const sibling = settings.find(([other]) => other !== key && other === key.replace(HOST_KEY, 'PORT'))?.[1];
+        const port =
+          Number(written ?? sibling) || (SCHEME_PORTS.get(scheme) ?? listeningPorts(cluster, server)[0] ?? 0);
+        const isHttp = scheme === 'http' || port === 80;
+        return port > 0 && port <= 0xffff ? [{ client: client.id, server: server.id, to, port, isHttp }] : [];
+      }),
+    );
   });
 }
 
 /** Variables, and arguments with the option before them. */
 function settingsOf(item: Runnable): (readonly [key: string, value: string])[] {
   const words = [...item.entrypoint, ...item.command].flatMap((word) => word.split(/[\s;=]+/));
-  return [...valuesOf(item, 'env').map(splitPair), ...words.map((word, place) =>
-    [words[place - 1] ?? '', word] as const)];
+  return [
+    ...valuesOf(item, 'env').map(splitPair),
+    ...words.map((word, place) => [words[place - 1] ?? '', word] as const),
+  ];
 }

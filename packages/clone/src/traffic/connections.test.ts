@@ -19,12 +19,24 @@ const pcap = (linkType: number, frames: string[]): string =>
 const request = (acknowledged: number): string =>
   `4500002d00004000400600000a0000020a0000039c40005000000001${word(acknowledged)}5018ffff00000000474554202f`;
 
-it.each([[1, `${'00'.repeat(12)}0800`], [1, `${'00'.repeat(12)}810000050800`], [113, `${'00'.repeat(14)}0800`],
-  [276, `0800${'00'.repeat(18)}`], [101, '']])('counts each request once with link type %i', (linkType, header) => {
+it.each([
+  [1, `${'00'.repeat(12)}0800`],
+  [1, `${'00'.repeat(12)}810000050800`],
+  [113, `${'00'.repeat(14)}0800`],
+  [276, `0800${'00'.repeat(18)}`],
+  [101, ''],
+])('counts each request once with link type %i', (linkType, header) => {
   expect(read(`${pcap(linkType, [...[1, 1, 900].map((each) => header + request(each)), '00'])}0000`)).toMatchObject({
-    seconds: 3, otherPackets: 1, streams: [{ source: '10.0.0.2', port: 80, isHttp: true, requests: 2 }] });
+    seconds: 3,
+    otherPackets: 1,
+    streams: [{ source: '10.0.0.2', port: 80, isHttp: true, requests: 2 }],
+  });
 });
 
-it.each([['not a pcap', ''], ['gunzip', '1f8b'.repeat(20)], ['link type 105', pcap(105, ['00'])],
-  ['larger than 16 MB', pcap(1, []) + 'ff'.repeat(16)], ['too short', `0a0d0d0a${'00'.repeat(20)}`],
+it.each([
+  ['not a pcap', ''],
+  ['gunzip', '1f8b'.repeat(20)],
+  ['link type 105', pcap(105, ['00'])],
+  ['larger than 16 MB', pcap(1, []) + 'ff'.repeat(16)],
+  ['too short', `0a0d0d0a${'00'.repeat(20)}`],
 ])('refuses a file: %s', (message, hex) => expect(() => read(hex)).toThrow(message));

@@ -1,8 +1,20 @@
 // The TCP connections in a capture, also inside VXLAN. Only headers are needed, so a short snapshot length will do.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, UDP, VXLAN, VXLAN_PORT, formatIpv4, ipv4HeaderBytes,
-  tcpHeaderBytes } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  IPV4,
+  PROTOCOL,
+  TCP,
+  TCP_FLAG,
+  UDP,
+  VXLAN,
+  VXLAN_PORT,
+  formatIpv4,
+  ipv4HeaderBytes,
+  tcpHeaderBytes,
+} from '@netreel/wire';
 import { packetsOf } from './capture-file.js';
 
 /** One direction of a connection. */
@@ -21,8 +33,12 @@ export interface Stream {
 const LINK_ETHERNET = 1;
 /** By link type: where the EtherType is and where the header ends. Ethernet, Linux cooked v1 and v2, raw IP. */
 const LINK_HEADERS = new Map<number, readonly [type: number | undefined, end: number]>([
-  [LINK_ETHERNET, [ETHERNET.TYPE, ETHERNET.LENGTH]], [113, [14, 16]], [276, [0, 20]], [101, [undefined, 0]],
-  [228, [undefined, 0]]]);
+  [LINK_ETHERNET, [ETHERNET.TYPE, ETHERNET.LENGTH]],
+  [113, [14, 16]],
+  [276, [0, 20]],
+  [101, [undefined, 0]],
+  [228, [undefined, 0]],
+]);
 const STREAMS_MAX = 1_000_000;
 
 export function streamsOf(file: string): { streams: Stream[]; seconds: number; otherPackets: number } {
@@ -51,14 +67,18 @@ function ipv4In(frame: Buffer, linkType: number): Buffer | undefined {
   if (type !== undefined && frame.readUInt16BE(type) === ETHERTYPE.vlan) [type, end] = [end + 2, end + 4];
   if (type !== undefined && frame.readUInt16BE(type) !== ETHERTYPE.ipv4) return undefined;
   const packet = frame.subarray(end);
-  return packet[0]! >> 4 === 4 && (packet.readUInt16BE(IPV4.FRAGMENT) & 0x1fff) === 0
-    && packet.length >= ipv4HeaderBytes(packet, 0) + TCP.LENGTH ? packet : undefined;
+  return packet[0]! >> 4 === 4
+    && (packet.readUInt16BE(IPV4.FRAGMENT) & 0x1fff) === 0
+    && packet.length >= ipv4HeaderBytes(packet, 0) + TCP.LENGTH
+    ? packet
+    : undefined;
 }
 
 function tunnelled(packet: Buffer): Buffer | undefined {
   const datagram = packet.subarray(ipv4HeaderBytes(packet, 0));
   return datagram.readUInt16BE(UDP.TARGET_PORT) === VXLAN_PORT
-    ? ipv4In(datagram.subarray(UDP.LENGTH + VXLAN.LENGTH), LINK_ETHERNET) : undefined;
+    ? ipv4In(datagram.subarray(UDP.LENGTH + VXLAN.LENGTH), LINK_ETHERNET)
+    : undefined;
 }
 
 function count(streams: Map<string, Stream>, packet: Buffer): void {
@@ -66,9 +86,18 @@ function count(streams: Map<string, Stream>, packet: Buffer): void {
   const key = packet.toString('latin1', IPV4.SOURCE, IPV4.LENGTH) + segment.toString('latin1', 0, TCP.SEQUENCE);
   let stream = streams.get(key);
   if (stream === undefined) {
-    streams.set(key, stream = { source: formatIpv4(packet.readUInt32BE(IPV4.SOURCE)),
-      target: formatIpv4(packet.readUInt32BE(IPV4.TARGET)), port: segment.readUInt16BE(TCP.TARGET_PORT),
-      isOpening: false, isHttp: false, requests: 0, acknowledged: -1 });
+    streams.set(
+      key,
+      (stream = {
+        source: formatIpv4(packet.readUInt32BE(IPV4.SOURCE)),
+        target: formatIpv4(packet.readUInt32BE(IPV4.TARGET)),
+        port: segment.readUInt16BE(TCP.TARGET_PORT),
+        isOpening: false,
+        isHttp: false,
+        requests: 0,
+        acknowledged: -1,
+      }),
+    );
   }
   stream.isOpening ||= (segment[TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
   const data = tcpHeaderBytes(segment, 0);

@@ -15,9 +15,10 @@ export interface Flow {
 }
 
 /** Containers and services that can send or answer. */
-export const activeItems = ({ containers, services }: Cluster): Runnable[] =>
-  [...containers.filter((each) => each.status === 'running'),
-    ...services.filter(({ tasks }) => tasks.length > 0)];
+export const activeItems = ({ containers, services }: Cluster): Runnable[] => [
+  ...containers.filter((each) => each.status === 'running'),
+  ...services.filter(({ tasks }) => tasks.length > 0),
+];
 
 export function sharedNetworks(cluster: Cluster, a: Runnable, b: Runnable): Network[] {
   const networksOf = ({ host, endpoints }: Runnable): Network[] =>
@@ -27,9 +28,11 @@ export function sharedNetworks(cluster: Cluster, a: Runnable, b: Runnable): Netw
 
 /** Its exposed and published TCP ports, lowest first. */
 export function listeningPorts({ images }: Cluster, item: Runnable): number[] {
-  const exposed = [item, ...images.filter(({ name }) => name === item.image)]
-    .flatMap((each) => valuesOf(each, 'expose'));
+  const exposed = [item, ...images.filter(({ name }) => name === item.image)].flatMap((each) =>
+    valuesOf(each, 'expose'),
+  );
   return [...exposed, ...valuesOf(item, 'publish')]
-    .map((port) => Number(/(\d+)(?:\/tcp$|$|,protocol=tcp)/.exec(port)?.[1])).filter((port) => port > 0)
+    .map((port) => Number(/(\d+)(?:\/tcp$|$|,protocol=tcp)/.exec(port)?.[1]))
+    .filter((port) => port > 0)
     .sort((a, b) => a - b);
 }

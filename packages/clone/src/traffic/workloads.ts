@@ -33,19 +33,21 @@ export class Workloads {
 
   /** How each workload fared. */
   lines(results: readonly StepResult[]): string[] {
-    return [...(this.skipped === 0 ? [] : [`${this.skipped} flows beyond the first ${WORKLOADS_MAX} are left out`]),
+    return [
+      ...(this.skipped === 0 ? [] : [`${this.skipped} flows beyond the first ${WORKLOADS_MAX} are left out`]),
       ...[...this.descriptions].map(([name, description]) => {
         const result = results.find(({ step }) => step.kind === 'command' && step.workload?.name === name);
         return `${description}: ${answeredShare(result?.stdout ?? '') ?? 'none'} answered`;
-      })];
+      }),
+    ];
   }
 
   private add(client: Runnable & Partial<Service>, { to: server, port, isHttp, perMinute = 60 }: Flow): void {
     const stem = `${client.name}-to-${server}`.replace(/[^\w-]/g, '-').replace(/^(?![a-z])/i, 'from-');
     const name = this.descriptions.has(stem) ? `${stem}-${this.descriptions.size}` : stem;
     const to = isHttp ? `http://${server}:${port}/` : `tcp://${server}:${port}`;
-    const rate = perMinute < 60 ? `${Math.ceil(perMinute)}/m`
-      : `${Math.min(PER_SECOND_MAX, Math.round(perMinute / 60))}/s`;
+    const rate =
+      perMinute < 60 ? `${Math.ceil(perMinute)}/m` : `${Math.min(PER_SECOND_MAX, Math.round(perMinute / 60))}/s`;
     const taskHost = client.tasks?.map(({ host }) => host).sort()[0];
     if (taskHost !== undefined) {
       // After a fault of a search the task may be on its way back.
@@ -53,7 +55,11 @@ export class Workloads {
     }
     const from = taskHost === undefined ? labelOf(client) : `${taskHost}/\${task}`;
     this.steps.push({ workload: { name, from, to, rate, for: '1m' } });
-    this.descriptions.set(name, `${labelOf(client)} to ${to} at ${rate}${
-      perMinute > PER_SECOND_MAX * 60 ? ` (captured: ${Math.round(perMinute / 60)}/s)` : ''}`);
+    this.descriptions.set(
+      name,
+      `${labelOf(client)} to ${to} at ${rate}${
+        perMinute > PER_SECOND_MAX * 60 ? ` (captured: ${Math.round(perMinute / 60)}/s)` : ''
+      }`,
+    );
   }
 }

@@ -11,13 +11,15 @@ export type Decoder<T extends Json = Json> = (value: Json, path: KeyPath, warn: 
 
 /** Numbers and booleans count as their spelling. */
 export const text = (value: Json, path: KeyPath): string =>
-  (isScalar(value) ? String(value) : expected('a text', value, path));
+  isScalar(value) ? String(value) : expected('a text', value, path);
 
 /** `parse` returns undefined, or throws, for a text that is not `what`. */
-const parsed = (what: string, parse: (word: string) => Json | undefined): Decoder => (value, path) => {
-  const result = isScalar(value) ? attempt(() => parse(String(value))) : undefined;
-  return result === undefined || result instanceof ComposeError ? expected(what, value, path) : result;
-};
+const parsed =
+  (what: string, parse: (word: string) => Json | undefined): Decoder =>
+  (value, path) => {
+    const result = isScalar(value) ? attempt(() => parse(String(value))) : undefined;
+    return result === undefined || result instanceof ComposeError ? expected(what, value, path) : result;
+  };
 
 export const boolean = parsed('true or false', (word) => {
   if (/^(?:true|y|yes|on)$/i.test(word)) return true;
@@ -28,10 +30,11 @@ export const integer = parsed('a whole number', (word) => (/^[-+]?\d{1,15}$/.tes
 
 /** A value that is too long for a double stays a text of digits. */
 export const int64: Decoder = (value, path, warn) =>
-  (/^\d{16,19}$/.test(text(value, path)) ? String(value) : integer(value, path, warn));
+  /^\d{16,19}$/.test(text(value, path)) ? String(value) : integer(value, path, warn);
 
 export const decimal = parsed('a number', (word) =>
-  (word.trim() !== '' && Number.isFinite(Number(word)) ? Number(word) : undefined));
+  word.trim() !== '' && Number.isFinite(Number(word)) ? Number(word) : undefined,
+);
 
 export const duration = parsed('a duration, such as 1m30s', (word) => goDuration(nanosecondsOf(word)));
 
@@ -43,21 +46,27 @@ export const oneOf = (...words: readonly string[]): Decoder =>
 /** For keys that have no effect in a lab. */
 export const anything: Decoder = (value) => value;
 
-export const list = <T extends Json>(item: Decoder<T>): Decoder<T[]> => (value, path, warn) => {
-  if (!Array.isArray(value)) return expected('a list', value, path);
-  return value.map((child: Json, index) => item(child, [...path, String(index)], warn));
-};
+export const list =
+  <T extends Json>(item: Decoder<T>): Decoder<T[]> =>
+  (value, path, warn) => {
+    if (!Array.isArray(value)) return expected('a list', value, path);
+    return value.map((child: Json, index) => item(child, [...path, String(index)], warn));
+  };
 
 export const texts = list(text);
 
-export const nullable = (decode: Decoder, absent: Json = null): Decoder => (value, path, warn) =>
-  (value === null ? absent : decode(value, path, warn));
+export const nullable =
+  (decode: Decoder, absent: Json = null): Decoder =>
+  (value, path, warn) =>
+    value === null ? absent : decode(value, path, warn);
 
 /** A mapping whose keys the user chooses. */
-export const named = (decode: Decoder): Decoder => (value, path, warn) => {
-  if (!isMapping(value)) return expected('a mapping', value, path);
-  return mapChildren(value, path, (child, below) => decode(child, below, warn));
-};
+export const named =
+  (decode: Decoder): Decoder =>
+  (value, path, warn) => {
+    if (!isMapping(value)) return expected('a mapping', value, path);
+    return mapChildren(value, path, (child, below) => decode(child, below, warn));
+  };
 
 /** A mapping with these keys. Keys without a value are left out, and so are other extensions (`x-…`). */
 export function object(keys: Readonly<Record<string, Decoder>>, required: readonly string[] = []): Decoder<Mapping> {
@@ -83,13 +92,17 @@ class UnknownKeyError extends ValueError {
 }
 
 /** A mapping of texts, or a list of `NAME=value`. A name without a value gets `absent`. */
-export const pairs = (absent: '' | null): Decoder => (value, path, warn) => {
-  if (!Array.isArray(value)) return named(nullable(text, absent))(value, path, warn);
-  return Object.fromEntries(texts(value, path, warn).map((line) => {
-    const equals = line.indexOf('=');
-    return equals < 0 ? [line, absent] : [line.slice(0, equals), line.slice(equals + 1)];
-  }));
-};
+export const pairs =
+  (absent: '' | null): Decoder =>
+  (value, path, warn) => {
+    if (!Array.isArray(value)) return named(nullable(text, absent))(value, path, warn);
+    return Object.fromEntries(
+      texts(value, path, warn).map((line) => {
+        const equals = line.indexOf('=');
+        return equals < 0 ? [line, absent] : [line.slice(0, equals), line.slice(equals + 1)];
+      }),
+    );
+  };
 
 function expected(what: string, value: Json, path: KeyPath): never {
   return refuseAt(path, `expected ${what}, not ${describe(value)}`);

@@ -1,8 +1,23 @@
 // The keys of a compose file in canonical form.
 
 import { forKeys, mappingOf, refuseAt } from '../tree.js';
-import { anything, boolean, bytes, decimal, type Decoder, duration, integer, list, named, nullable, object, oneOf,
-  pairs, text, texts } from './decoders.js';
+import {
+  anything,
+  boolean,
+  bytes,
+  decimal,
+  type Decoder,
+  duration,
+  integer,
+  list,
+  named,
+  nullable,
+  object,
+  oneOf,
+  pairs,
+  text,
+  texts,
+} from './decoders.js';
 import { command, extraHosts, fileMode, healthTest, mount, nameServers, ulimit } from './service-values.js';
 
 const labels = pairs('');
@@ -63,8 +78,9 @@ const HEALTHCHECK = object({
   retries: integer,
 });
 
-const PORT = object({ ...forKeys(text, 'name mode host_ip published protocol app_protocol'), target: integer },
-  ['target']);
+const PORT = object({ ...forKeys(text, 'name mode host_ip published protocol app_protocol'), target: integer }, [
+  'target',
+]);
 
 const SERVICE = object({
   ...forKeys(text, 'image container_name hostname domainname user working_dir restart stop_signal'),
@@ -115,11 +131,13 @@ const NETWORK = object({
 
 const FILE_SOURCE = object({ ...RESOURCE_KEYS, ...forKeys(text, 'file environment content template_driver') });
 
-const section = (decode: Decoder): Decoder => (value, path, warn) => {
-  const odd = Object.keys(mappingOf(value)).find((name) => !/^[\w.-]+$/.test(name) || name === '__proto__');
-  if (odd === undefined) return named(decode)(value, path, warn);
-  return refuseAt(path, `${JSON.stringify(odd)} is no name; a name consists of letters, digits, ., _ and -`);
-};
+const section =
+  (decode: Decoder): Decoder =>
+  (value, path, warn) => {
+    const odd = Object.keys(mappingOf(value)).find((name) => !/^[\w.-]+$/.test(name) || name === '__proto__');
+    if (odd === undefined) return named(decode)(value, path, warn);
+    return refuseAt(path, `${JSON.stringify(odd)} is no name; a name consists of letters, digits, ., _ and -`);
+  };
 
 export const decodeIncludes = list(object({ path: texts, env_file: texts, project_directory: text }, ['path']));
 
@@ -130,8 +148,8 @@ export const decodeProject = object({
   ...forKeys(text, 'version name'),
   ...forKeys(section(FILE_SOURCE), 'secrets configs'),
   'x-netreel-separator': oneOf('_'),
-  models: anything,
-  services: section(SERVICE),
-  networks: section(NETWORK),
-  volumes: section(object(RESOURCE_KEYS)),
+  'models': anything,
+  'services': section(SERVICE),
+  'networks': section(NETWORK),
+  'volumes': section(object(RESOURCE_KEYS)),
 });

@@ -14,15 +14,18 @@ export const command: Decoder = (value, path, warn) => {
   return words;
 };
 
-const MOUNT = object({
-  type: oneOf('bind', 'volume', 'tmpfs', 'cluster', 'npipe', 'image'),
-  ...forKeys(text, 'source target consistency'),
-  read_only: boolean,
-  bind: object({ ...forKeys(text, 'propagation recursive selinux'), create_host_path: boolean }),
-  volume: object({ nocopy: boolean, subpath: text, labels: pairs('') }),
-  tmpfs: object({ size: bytes, mode: integer }),
-  image: object({ subpath: text }),
-}, ['type', 'target']);
+const MOUNT = object(
+  {
+    type: oneOf('bind', 'volume', 'tmpfs', 'cluster', 'npipe', 'image'),
+    ...forKeys(text, 'source target consistency'),
+    read_only: boolean,
+    bind: object({ ...forKeys(text, 'propagation recursive selinux'), create_host_path: boolean }),
+    volume: object({ nocopy: boolean, subpath: text, labels: pairs('') }),
+    tmpfs: object({ size: bytes, mode: integer }),
+    image: object({ subpath: text }),
+  },
+  ['type', 'target'],
+);
 
 export const mount: Decoder = (value, path, warn) => {
   const decoded = MOUNT(value, path, warn);
@@ -38,8 +41,11 @@ export const fileMode: Decoder = (value, path) => {
 
 /** Returns a list of `NAME=ADDRESS`. */
 export const extraHosts: Decoder = (value, path, warn) => {
-  const lines = !isMapping(value) ? texts(value, path, warn) : Object.entries(value).flatMap(([name, given]) =>
-    texts(isScalar(given) ? [given] : given, [...path, name], warn).map((address) => `${name}=${address}`));
+  const lines = !isMapping(value)
+    ? texts(value, path, warn)
+    : Object.entries(value).flatMap(([name, given]) =>
+        texts(isScalar(given) ? [given] : given, [...path, name], warn).map((address) => `${name}=${address}`),
+      );
   return lines.flatMap((line) => {
     const separator = line.indexOf(line.includes('=') ? '=' : ':');
     if (separator <= 0) refuseAt(path, `expected NAME=ADDRESS, not ${JSON.stringify(line.slice(0, 60))}`);

@@ -5,8 +5,18 @@ import { substituted, type Variables } from './variables.js';
 
 const BLANK = /(?:\s+|#[^\n]*)/y;
 const KEY = /(?:export[^\S\n]+)?([^=:\n]*)([=:]?)[^\S\n]*/y;
-const ESCAPES: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v',
-  $: '$$', '"': '"', '\\': '\\' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  'a': '\x07',
+  'b': '\b',
+  'f': '\f',
+  'n': '\n',
+  'r': '\r',
+  't': '\t',
+  'v': '\v',
+  '$': '$$',
+  '"': '"',
+  '\\': '\\',
+};
 
 /** Adds the file's variables to `into`. A reference takes its value from `outer`, else from `into`. */
 export function readDotenv(path: string, text: string, outer: Variables, into: Map<string, string>): void {
@@ -32,7 +42,10 @@ class DotenvReader {
   private at = 0;
   private start = 0;
 
-  constructor(private readonly text: string, private readonly variables: Variables) {}
+  constructor(
+    private readonly text: string,
+    private readonly variables: Variables,
+  ) {}
 
   hasMore(): boolean {
     while (this.take(BLANK) !== null);
@@ -54,7 +67,15 @@ class DotenvReader {
     if (separator === '') return [name];
     const quote = this.text[this.at];
     if (quote === '"' || quote === "'") return [name, this.quoted(quote)];
-    return [name, substituted(this.take(/[^\n]*/y)![0].split(' #')[0]!.trimEnd(), this.variables)];
+    return [
+      name,
+      substituted(
+        this.take(/[^\n]*/y)![0]
+          .split(' #')[0]!
+          .trimEnd(),
+        this.variables,
+      ),
+    ];
   }
 
   private quoted(quote: string): string {
@@ -65,8 +86,12 @@ class DotenvReader {
     const inner = text.slice(this.at + 1, end);
     this.at = end + 1;
     if (quote === "'") return inner.replace(/\\[^]/g, (pair) => (pair === "\\'" ? "'" : pair));
-    return substituted(inner.replace(/\\(?:0([0-7]{3})|([^]))/g, (all, octal?: string, letter?: string) =>
-      (octal === undefined ? ESCAPES[letter!] ?? all : String.fromCharCode(parseInt(octal, 8)))), this.variables);
+    return substituted(
+      inner.replace(/\\(?:0([0-7]{3})|([^]))/g, (all, octal?: string, letter?: string) =>
+        octal === undefined ? (ESCAPES[letter!] ?? all) : String.fromCharCode(parseInt(octal, 8)),
+      ),
+      this.variables,
+    );
   }
 
   private take(pattern: RegExp): RegExpExecArray | null {

@@ -48,10 +48,15 @@ function documentsOf(file: string, text: string): ComposeDocument[] {
 
 function problemOf(flaw: YamlFlaw, name: string): string {
   switch (flaw) {
-    case 'unknown-anchor': return `no anchor &${name} precedes this alias`;
-    case 'excessive-aliases': return 'aliases expand to too many values';
-    case 'merged-value': return '<< takes a mapping or a list of mappings';
-    case 'complex-key': return 'a key must be a text; put a value with {{ into quotes';
-    case 'binary': return '!!binary takes Base64';
+    case 'unknown-anchor':
+      return `no anchor &${name} precedes this alias`;
+    case 'excessive-aliases':
+      return 'aliases expand to too many values';
+    case 'merged-value':
+      return '<< takes a mapping or a list of mappings';
+    case 'complex-key':
+      return 'a key must be a text; put a value with {{ into quotes';
+    case 'binary':
+      return '!!binary takes Base64';
   }
 }

@@ -27,8 +27,13 @@ type ParsedYaml = (YamlText | YamlExcess) & { readonly text: string };
 type Members = Map<string, Node | undefined>;
 
 /** All scalars stay texts for the dialect. Without `strict`, a comment needs no space before it. */
-const OPTIONS = { schema: 'failsafe', resolveKnownTags: false, merge: false, strict: false,
-  uniqueKeys: false } as const;
+const OPTIONS = {
+  schema: 'failsafe',
+  resolveKnownTags: false,
+  merge: false,
+  strict: false,
+  uniqueKeys: false,
+} as const;
 const TYPE_TAG = /^tag:yaml.org,2002:(?:int|float|bool|null|timestamp)$/;
 
 export function parseGoYaml(given: string): ParsedYaml {
@@ -41,7 +46,7 @@ export function parseGoYaml(given: string): ParsedYaml {
 }
 
 const errorCount = (yaml: ParsedYaml): number =>
-  ('problem' in yaml ? 0 : yaml.documents.flatMap(({ errors }) => errors).length);
+  'problem' in yaml ? 0 : yaml.documents.flatMap(({ errors }) => errors).length;
 
 /** Builds the values of one file's documents. */
 export class YamlDecoder {
@@ -74,7 +79,9 @@ export class YamlDecoder {
     if (isScalar(node)) return this.scalar(node, path);
     if (path.length > YAML_DEPTH_MAX) this.fail('excessive-aliases', node);
     if (isSeq(node)) {
-      return node.items.map((item) => this.follow(item)).filter((item) => !this.isReset(item))
+      return node.items
+        .map((item) => this.follow(item))
+        .filter((item) => !this.isReset(item))
         .map((item, index) => this.value(item, [...path, String(index)]));
     }
     const entries: [string, Json][] = [];
@@ -136,6 +143,5 @@ export class YamlDecoder {
   }
 }
 
-const offsetOf = (node: unknown): number => (isNode(node) ? node.range?.[0] ?? 0 : 0);
-const isResolved = ({ tag, type }: Scalar): boolean =>
-  (tag === undefined ? type === 'PLAIN' : TYPE_TAG.test(tag));
+const offsetOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);
+const isResolved = ({ tag, type }: Scalar): boolean => (tag === undefined ? type === 'PLAIN' : TYPE_TAG.test(tag));

@@ -1,6 +1,9 @@
 // Lengths of time as Go prints them.
 
-const SMALL = [['ms', 1_000_000], ['µs', 1000]] as const;
+const SMALL = [
+  ['ms', 1_000_000],
+  ['µs', 1000],
+] as const;
 const SECOND = 1_000_000_000;
 
 /** `1h0m0s`, `1m30s`, `1.5s`, `500ms`: of nanoseconds. */

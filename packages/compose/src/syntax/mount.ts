@@ -18,9 +18,14 @@ export function readMount(text: string): Json {
   const words = options.split(',');
   const propagation = words.filter((word) => PROPAGATIONS.includes(word)).at(-1);
   const access = words.filter((word) => word === 'ro' || word === 'rw').at(-1);
-  return { type: isPath(source) ? 'bind' : 'volume', source, target, ...(access === 'ro' ? { read_only: true } : {}),
+  return {
+    type: isPath(source) ? 'bind' : 'volume',
+    source,
+    target,
+    ...(access === 'ro' ? { read_only: true } : {}),
     ...(propagation === undefined ? {} : { bind: { propagation } }),
-    ...(words.includes('nocopy') ? { volume: { nocopy: true } } : {}) };
+    ...(words.includes('nocopy') ? { volume: { nocopy: true } } : {}),
+  };
 }
 
 function isPath(source: string): boolean {

@@ -24,13 +24,15 @@ export function parsePorts(text: string): Port[] {
   if (published.length > 0 && published.length !== targets.length) {
     refuse(`invalid ranges specified for container and host Ports: ${targetText} and ${publishedText}`);
   }
-  return targets.map((target, index) => ({
-    mode: 'ingress',
-    ...(address && { host_ip: address }),
-    target: Number(target),
-    ...(published[index] && { published: published[index] }),
-    protocol,
-  })).sort((a, b) => (String(a.target) < String(b.target) ? -1 : 1));
+  return targets
+    .map((target, index) => ({
+      mode: 'ingress',
+      ...(address && { host_ip: address }),
+      target: Number(target),
+      ...(published[index] && { published: published[index] }),
+      protocol,
+    }))
+    .sort((a, b) => (String(a.target) < String(b.target) ? -1 : 1));
 }
 
 function parseRange(text: string, what: string): string[] {

@@ -4,8 +4,16 @@ import { MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@netreel/sim';
 import { refuse } from '../error.js';
 
 const HOUR = 60 * MINUTE;
-const UNITS_NS: Readonly<Record<string, number>> = { ns: 1, us: MICROSECOND, ms: MILLISECOND, s: SECOND, m: MINUTE,
-  h: HOUR, d: 24 * HOUR, w: 7 * 24 * HOUR };
+const UNITS_NS: Readonly<Record<string, number>> = {
+  ns: 1,
+  us: MICROSECOND,
+  ms: MILLISECOND,
+  s: SECOND,
+  m: MINUTE,
+  h: HOUR,
+  d: 24 * HOUR,
+  w: 7 * 24 * HOUR,
+};
 const DURATION_PART = /(\d+(?:\.\d*)?|\.\d+)([num]s|[smhdw])/gy;
 const DURATION_MAX_NS = Number(1n << 63n);
 const SIZE = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?) ?(?:([kmgtp])(?:i?b)?|b)?$/;
@@ -14,8 +22,10 @@ const SIZE = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?) ?(?:([kmgtp])(?:i?b)?|
 export function nanosecondsOf(text: string): number {
   const unsigned = text.replace(/^[-+]/, '').replace(/[µμ]/g, 'u');
   if (unsigned === '0') return 0;
-  const nanoseconds = [...unsigned.matchAll(DURATION_PART)]
-    .reduce((sum, [, count, unit]) => sum + Math.round(Number(count) * UNITS_NS[unit!]!), 0);
+  const nanoseconds = [...unsigned.matchAll(DURATION_PART)].reduce(
+    (sum, [, count, unit]) => sum + Math.round(Number(count) * UNITS_NS[unit!]!),
+    0,
+  );
   if (unsigned === '' || unsigned.replace(DURATION_PART, '') !== '' || nanoseconds >= DURATION_MAX_NS) {
     refuse(`invalid duration ${JSON.stringify(text)}`);
   }

@@ -17,11 +17,21 @@ describe('a text file', () => {
   });
 
   it.each([
-    ['Windows-1252', Buffer.from('a: 1\r\nb: Grüße\r\n', 'latin1'), 2, 6,
-      'the byte FC ("ü" in Windows-1252) is no UTF-8'],
+    [
+      'Windows-1252',
+      Buffer.from('a: 1\r\nb: Grüße\r\n', 'latin1'),
+      2,
+      6,
+      'the byte FC ("ü" in Windows-1252) is no UTF-8',
+    ],
     ['a quotation mark of Windows-1252', Buffer.from([0x61, 0x93]), 1, 2, 'the byte 93 ("“" in Windows-1252)'],
-    ['a character behind others that take several bytes', Buffer.concat([Buffer.from('ä𝄞'), Buffer.from([0xe4])]), 1, 3,
-      '"ä"'],
+    [
+      'a character behind others that take several bytes',
+      Buffer.concat([Buffer.from('ä𝄞'), Buffer.from([0xe4])]),
+      1,
+      3,
+      '"ä"',
+    ],
     ['a character that was cut short', Buffer.from('a\nbü').subarray(0, 4), 2, 2, 'the byte C3'],
     ['UTF-16 without its mark', utf16('name: x'), 1, 2, 'UTF-16 without a byte-order mark'],
     ['UTF-16 that was cut short', utf16('\ufeffab\ncd').subarray(0, 11), 2, 2, 'half a character'],

@@ -24,8 +24,12 @@ export function decodeText(bytes: Uint8Array): string | EncodingFlaw {
   if (strict !== undefined && !strict.includes('\0')) return strict;
   const text = textOf(bytes).replace(/^\uFEFF/, '');
   const zero = text.indexOf('\0');
-  if (zero >= 0) return flawAt(text, zero, isWide(bytes) ? `UTF-16 without a byte-order mark; ${SAVE}`
-    : 'a zero byte: this file is no text');
+  if (zero >= 0)
+    return flawAt(
+      text,
+      zero,
+      isWide(bytes) ? `UTF-16 without a byte-order mark; ${SAVE}` : 'a zero byte: this file is no text',
+    );
   const at = text.search(NO_UTF_8);
   const byte = text.charCodeAt(at) & 0xff;
   const letter = byte < 0xa0 ? WINDOWS_1252[byte - 0x80]! : String.fromCharCode(byte);

@@ -1,8 +1,17 @@
 // YAML by the library, behind limits: it goes down into nested values by recursion and keeps an object for each of
 // them, so what is nested too deeply or has too many is refused while its words are read.
 
-import { Composer, type CST, type Document, Lexer, LineCounter, Parser, type DocumentOptions, type ParseOptions,
-  type SchemaOptions } from 'yaml';
+import {
+  Composer,
+  type CST,
+  type Document,
+  Lexer,
+  LineCounter,
+  Parser,
+  type DocumentOptions,
+  type ParseOptions,
+  type SchemaOptions,
+} from 'yaml';
 import { offsetBeyond } from './yaml-tokens.js';
 
 export const YAML_DEPTH_MAX = 100;
@@ -19,8 +28,7 @@ export interface YamlText {
   readonly lines: LineCounter;
 }
 
-export function readYaml(text: string, options: ParseOptions & DocumentOptions & SchemaOptions):
-  YamlText | YamlExcess {
+export function readYaml(text: string, options: ParseOptions & DocumentOptions & SchemaOptions): YamlText | YamlExcess {
   const offset = offsetBeyond(text, YAML_VALUES_MAX);
   if (offset !== undefined) return { offset, problem: `more than ${YAML_VALUES_MAX} keys and values` };
   const lines = new LineCounter();

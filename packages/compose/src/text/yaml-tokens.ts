@@ -9,11 +9,16 @@ export interface Token {
 }
 
 /** The tokens that begin a key or a value. The text of a block scalar is a `scalar` too. */
-const VALUE_STARTS = new Set<Token['type']>(['scalar', 'single-quoted-scalar',
-  'double-quoted-scalar', 'alias', 'flow-seq-start', 'flow-map-start']);
+const VALUE_STARTS = new Set<Token['type']>([
+  'scalar',
+  'single-quoted-scalar',
+  'double-quoted-scalar',
+  'alias',
+  'flow-seq-start',
+  'flow-map-start',
+]);
 /** Each of these makes a node even if no value follows it. */
-const INDICATORS = new Set<Token['type']>(['seq-item-ind', 'explicit-key-ind', 'map-value-ind',
-  'comma', 'doc-start']);
+const INDICATORS = new Set<Token['type']>(['seq-item-ind', 'explicit-key-ind', 'map-value-ind', 'comma', 'doc-start']);
 
 export function* tokenize(text: string, start: number): Generator<Token, void> {
   let offset = start;

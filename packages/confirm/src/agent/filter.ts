@@ -8,14 +8,7 @@ import { type QueuedPacket, queuePackets } from './queue.js';
 const IP = { length: 2, protocol: 9, checksum: 10, source: 12, destination: 16, end: 20 } as const;
 const TCP = { protocol: 6, offset: 12, flags: 13, checksum: 16, resetAndAck: 0x14 } as const;
 /** From the beginning of the UDP header. */
-const DNS = {
-  protocol: 17,
-  checksum: 6,
-  flags: 10,
-  counts: 14,
-  end: 20,
-  servfail: 0x8182,
-} as const;
+const DNS = { protocol: 17, checksum: 6, flags: 10, counts: 14, end: 20, servfail: 0x8182 } as const;
 const PROBE_MS = 10_000;
 const LOOPBACK = '127.0.0.1';
 const EMBEDDED_DNS = '127.0.0.11';
@@ -38,9 +31,7 @@ export class PacketFilter {
 
   /** A stalled queue would look like a system that does not recover. */
   async mustPassPackets(): Promise<void> {
-    const socket = createSocket('udp4').bind(0, LOOPBACK, () =>
-      socket.send('probe', socket.address().port, LOOPBACK),
-    );
+    const socket = createSocket('udp4').bind(0, LOOPBACK, () => socket.send('probe', socket.address().port, LOOPBACK));
     try {
       await once(socket, 'message', { signal: AbortSignal.timeout(PROBE_MS) });
     } catch (cause) {
@@ -76,9 +67,7 @@ function matches(rule: PacketRule, { bytes, direction, isLoopback }: QueuedPacke
   const segment = segmentOf(bytes);
   if (rule.direction !== 'both' && rule.direction !== direction) return false;
   if (rule.kind === 'servfail')
-    return (
-      peer === EMBEDDED_DNS && bytes[IP.protocol] === DNS.protocol && segment.length >= DNS.end
-    );
+    return peer === EMBEDDED_DNS && bytes[IP.protocol] === DNS.protocol && segment.length >= DNS.end;
   if (isLoopback || rule.peers?.includes(peer) === false) return false;
   if (rule.kind === 'drop' || rule.kind === 'delay') return true;
   if (bytes[IP.protocol] !== TCP.protocol || dataBytesOf(segment) === 0) return false;

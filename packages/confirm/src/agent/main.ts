@@ -6,8 +6,7 @@ import type { Order, Reply, StreamEvent } from './protocol.js';
 import { Relay } from './relay.js';
 import { resetConnections } from './reset.js';
 
-const send = (message: Reply | StreamEvent): void =>
-  void process.stdout.write(`${JSON.stringify(message)}\n`);
+const send = (message: Reply | StreamEvent): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
 let turn = Promise.resolve();
 let relay: Relay | undefined;
 let filter: PacketFilter | undefined;
@@ -17,9 +16,7 @@ createInterface({ input: process.stdin })
   .on('line', (line) => {
     const message = JSON.parse(line) as Order | StreamEvent;
     if ('stream' in message) return relay!.take(message);
-    turn = turn
-      .then(() => obey(message))
-      .then(send, (error: Error) => send({ error: error.message }));
+    turn = turn.then(() => obey(message)).then(send, (error: Error) => send({ error: error.message }));
   });
 
 async function obey(order: Order): Promise<Reply> {

@@ -26,11 +26,7 @@ export class Netlink {
 
   constructor(protocol: number) {
     const library = this.koffi.load(null);
-    this.file = library.func('int socket(int, int, int)')(
-      AF_NETLINK,
-      RAW_NONBLOCKING,
-      protocol,
-    ) as number;
+    this.file = library.func('int socket(int, int, int)')(AF_NETLINK, RAW_NONBLOCKING, protocol) as number;
     if (this.file < 0) throw new Error(`netlink: ${getSystemErrorName(-this.koffi.errno())}`);
     const setOption = library.func('int setsockopt(int, int, int, int *, int)');
     setOption(this.file, SOL_SOCKET, SO_RCVBUF, [1 << 23], 4);
@@ -49,8 +45,7 @@ export class Netlink {
       const [length, type] = [rest.readUInt32LE(), rest.readUInt16LE(4)];
       const body = rest.subarray(HEADER_BYTES, length);
       if (type >= NLMSG_MIN_TYPE) bodies.push(body);
-      if (type === NLMSG_ERROR && body.readInt32LE() < 0)
-        error ??= getSystemErrorName(body.readInt32LE());
+      if (type === NLMSG_ERROR && body.readInt32LE() < 0) error ??= getSystemErrorName(body.readInt32LE());
       rest = rest.subarray(aligned(length));
     }
     return { bodies, error };

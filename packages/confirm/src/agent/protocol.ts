@@ -1,10 +1,7 @@
 // The lines of JSON on an agent's standard input and output.
 
 /** What happens to the packets of one container. Without `peers`, it applies to all addresses. */
-export type PacketRule = {
-  readonly direction: 'in' | 'out' | 'both';
-  readonly peers?: readonly string[];
-} & (
+export type PacketRule = { readonly direction: 'in' | 'out' | 'both'; readonly peers?: readonly string[] } & (
   | { readonly kind: 'drop' | 'servfail' | 'count' }
   | { readonly kind: 'delay'; readonly delayMs: number }
   /** The next TCP segment with data on one of these ports becomes a reset. */

@@ -23,11 +23,7 @@ const HEADER = Buffer.of(2, 0, 0, 0);
 const BIND = attribute(1, Buffer.of(1, 0, 0, 0));
 const COPY_WHOLE_PACKETS = attribute(2, 0xffff, Buffer.of(2));
 /** Revision 3 of the target, with queue 0 of 1 and the flag for the bypass. */
-const TARGET = [
-  attribute(1, 'NFQUEUE'),
-  attribute(2, 3),
-  attribute(3, Buffer.of(0, 0, 1, 0, 1, 0, 0, 0)),
-];
+const TARGET = [attribute(1, 'NFQUEUE'), attribute(2, 3), attribute(3, Buffer.of(0, 0, 1, 0, 1, 0, 0, 0))];
 const TABLE = attribute(1, 'netreel');
 const LOOPBACK_INDEX = 1;
 
@@ -60,20 +56,11 @@ function packetOf(queue: Netlink, body: Buffer): QueuedPacket {
   const found = attributesOf(body.subarray(HEADER.length));
   const header = found.get(NFQA.packetHeader)!;
   const decide = (verdict: number, ...more: Buffer[]): void =>
-    queue.send(
-      message(
-        NFQ.verdict,
-        0,
-        HEADER,
-        attribute(NFQA.verdictHeader, verdict, header.subarray(0, 4)),
-        ...more,
-      ),
-    );
+    queue.send(message(NFQ.verdict, 0, HEADER, attribute(NFQA.verdictHeader, verdict, header.subarray(0, 4)), ...more));
   return {
     bytes: found.get(NFQA.payload)!,
     direction: header.at(-1) === HOOKS.in ? 'in' : 'out',
-    isLoopback:
-      (found.get(NFQA.inDevice) ?? found.get(NFQA.outDevice))?.readUInt32BE() === LOOPBACK_INDEX,
+    isLoopback: (found.get(NFQA.inDevice) ?? found.get(NFQA.outDevice))?.readUInt32BE() === LOOPBACK_INDEX,
     accept: (bytes) => decide(VERDICT.accept, ...(bytes ? [attribute(NFQA.payload, bytes)] : [])),
     drop: () => decide(VERDICT.drop),
   };

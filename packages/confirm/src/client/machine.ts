@@ -6,8 +6,7 @@ import { processPort } from '@netreel/host';
 import { Kernel, type KernelEvent, evolveKernel } from '@netreel/kernel';
 import { MemoryTree, Processes, type Program, type Sys } from '@netreel/process';
 import { Awaited, catalogueOf } from '@netreel/programs';
-import { type LabSpec, MILLISECOND, Machine, NEVER, type Operation, SECOND, type SimTime }
-  from '@netreel/sim';
+import { type LabSpec, MILLISECOND, Machine, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import type { CommandResult } from '@netreel/world';
 
 const NETNS = 'client';
@@ -53,10 +52,7 @@ export class ClientMachine {
     kernel.addAddress(loopback, lab.nodes.find(({ name }) => name === host)!.address, 32);
     this.machine = machine;
     this.kernel = kernel;
-    this.files = new MemoryTree(
-      [['/etc/hosts', `127.0.0.1\tlocalhost ${host} ${host}.lab\n`]],
-      () => machine.now(),
-    );
+    this.files = new MemoryTree([['/etc/hosts', `127.0.0.1\tlocalhost ${host} ${host}.lab\n`]], () => machine.now());
   }
 
   get sockets(): ReturnType<Kernel['sockets']> {
@@ -124,10 +120,7 @@ export class ClientMachine {
   private tableOf(programs: ReadonlyMap<string, Program>): Processes {
     const table =
       this.tables.get(programs)
-      ?? new Processes(
-        processPort(this.machine, this.kernel),
-        catalogueOf(programs, this.runtimes),
-      );
+      ?? new Processes(processPort(this.machine, this.kernel), catalogueOf(programs, this.runtimes));
     this.tables.set(programs, table);
     return table;
   }

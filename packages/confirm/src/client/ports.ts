@@ -23,8 +23,7 @@ export function forwardPorts(machine: ClientMachine, relay: Agent, ports: readon
           const stream = new Stream(id, socket, relay, () => streams.delete(id));
           streams.set(id, stream);
           socket.noDelay = true;
-          socket.onReadable = socket.onWritable = () =>
-            machine.enter(() => streams.get(id)?.pump());
+          socket.onReadable = socket.onWritable = () => machine.enter(() => streams.get(id)?.pump());
           stream.pump();
         }
       });

@@ -4,8 +4,7 @@ import { lineWith } from '@netreel/host';
 import type { Program } from '@netreel/process';
 import { type LoadRecord, basePrograms } from '@netreel/programs';
 import { MICROSECOND, SECOND } from '@netreel/sim';
-import { type CommandResult, type CommandStep, type Workload, complaintsAbout }
-  from '@netreel/world';
+import { type CommandResult, type CommandStep, type Workload, complaintsAbout } from '@netreel/world';
 import type { Copy } from '../copy/copy.js';
 import { dockerInCopy } from './docker.js';
 import type { ClientMachine } from './machine.js';
@@ -20,10 +19,7 @@ export class Shell {
     private readonly copy: Copy,
     private readonly machine: ClientMachine,
   ) {
-    this.programs = new Map([
-      ...basePrograms,
-      ['docker', machine.programOf((argv) => this.docker(argv.slice(1)))],
-    ]);
+    this.programs = new Map([...basePrograms, ['docker', machine.programOf((argv) => this.docker(argv.slice(1)))]]);
   }
 
   async run(step: CommandStep): Promise<CommandResult> {
@@ -41,8 +37,7 @@ export class Shell {
 
   private once({ command, workload }: CommandStep): Promise<CommandResult> {
     const { machine } = this;
-    const limitNs =
-      this.copy.cell.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0);
+    const limitNs = this.copy.cell.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0);
     const line = lineWith(command, (name) => this.saved.get(name));
     return Promise.race([
       machine.run(this.programs, ['sh', '-c', line]),
@@ -58,27 +53,18 @@ export class Shell {
     const [verb, container = '', ...argv] = words;
     if (verb !== 'exec' || argv[0] !== 'load') return dockerInCopy(copy, words);
     const exec = machine.programOf((line, { env }) =>
-      dockerInCopy(copy, [
-        'exec',
-        ...[...env].map(([name, value]) => `--env=${name}=${value}`),
-        container,
-        ...line,
-      ]),
+      dockerInCopy(copy, ['exec', ...[...env].map(([name, value]) => `--env=${name}=${value}`), container, ...line]),
     );
     return machine.run(new ContainerPrograms(exec), argv);
   }
 
-  private async repeatTests(
-    step: CommandStep,
-    { test, lastsNs }: Workload,
-  ): Promise<CommandResult> {
+  private async repeatTests(step: CommandStep, { test, lastsNs }: Workload): Promise<CommandResult> {
     const { machine } = this;
     const { service, intervalNs, timeoutNs, pause } = test!;
     const beganAt = machine.now();
     const [sentAt, requests]: [number[], number[]] = [[], []];
     for (let at = beganAt; at < beganAt + lastsNs; at = Math.max(at + intervalNs, machine.now())) {
-      if (pause && at >= beganAt + pause.afterNs)
-        at = Math.max(at, beganAt + pause.afterNs + pause.forNs);
+      if (pause && at >= beganAt + pause.afterNs) at = Math.max(at, beganAt + pause.afterNs + pause.forNs);
       await machine.sleepUntil(at);
       const { exit } = await this.once(step);
       sentAt.push(at);

@@ -14,8 +14,7 @@ interface UsedPath {
 }
 
 const LIMITS = { bytes: 2e9, files: 500_000 } as const;
-const SETTINGS =
-  /^\/(etc\/(localtime|timezone|passwd|group|(ssl|pki)(\/.*)?)|dev\/(null|u?random))$/;
+const SETTINGS = /^\/(etc\/(localtime|timezone|passwd|group|(ssl|pki)(\/.*)?)|dev\/(null|u?random))$/;
 const SYSTEM = /^\/($|(proc|sys|dev|(var\/)?run|var\/lib\/docker)(\/|$))|\.sock$/;
 
 export class Binds {
@@ -34,9 +33,7 @@ export class Binds {
   /** The files and folders that are copied, without those within another. */
   get roots(): string[] {
     const sources = [...new Set(this.used.map(({ source }) => source))];
-    return sources.filter(
-      (path) => !sources.some((other) => other !== path && isWithin(path, other)),
-    );
+    return sources.filter((path) => !sources.some((other) => other !== path && isWithin(path, other)));
   }
 
   /** `setting`: the host's own, read-only. `empty`: a new folder, as in the lab. */
@@ -88,8 +85,7 @@ export class Binds {
 }
 
 const hasLink = (path: string): boolean =>
-  path !== '/'
-  && (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() || hasLink(dirname(path)));
+  path !== '/' && (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() || hasLink(dirname(path)));
 
 function isSpecial(path: string): boolean {
   try {

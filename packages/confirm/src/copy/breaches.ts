@@ -25,9 +25,7 @@ export function breachesOf(creation: Creation, binds: Binds): string[] {
   const hasAny = (member: string): boolean => Object.keys(host[member] ?? []).length > 0;
   return [
     ...(host['Privileged'] ? ['is privileged'] : []),
-    ...(['Devices', 'DeviceRequests', 'DeviceCgroupRules'].some(hasAny)
-      ? ['uses devices of the host']
-      : []),
+    ...(['Devices', 'DeviceRequests', 'DeviceCgroupRules'].some(hasAny) ? ['uses devices of the host'] : []),
     ...Object.entries(NAMESPACES)
       .filter(([member]) => host[member] === 'host')
       .map(([, words]) => `shares the host's ${words}`),
@@ -41,16 +39,12 @@ export function breachesOf(creation: Creation, binds: Binds): string[] {
 }
 
 export const boundPathsOf = ({ HostConfig: host }: Creation): string[] => [
-  ...(host.Binds ?? [])
-    .map((bind) => bind.split(':')[0]!)
-    .filter((source) => source.startsWith('/')),
+  ...(host.Binds ?? []).map((bind) => bind.split(':')[0]!).filter((source) => source.startsWith('/')),
   ...(host.Mounts ?? []).filter(({ Type }) => Type === 'bind').map(({ Source = '' }) => Source),
 ];
 
 /** The containers whose namespaces or volumes it uses. */
 export const lendersOf = ({ HostConfig: host }: Creation): string[] => [
-  ...Object.keys(NAMESPACES).flatMap(
-    (member) => /^container:(.*)/.exec(String(host[member]))?.[1] ?? [],
-  ),
+  ...Object.keys(NAMESPACES).flatMap((member) => /^container:(.*)/.exec(String(host[member]))?.[1] ?? []),
   ...(host.VolumesFrom ?? []).map((each) => each.split(':')[0]!),
 ];

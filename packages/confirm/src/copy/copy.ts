@@ -5,8 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { formatIpv4, parseCidr } from '@netreel/wire';
 import type { Cell } from '../cell.js';
 import { type Agent, type Site, startAgent } from '../engine/agent.js';
-import { COMPOSE_LABEL, type Container, type Labels, type Resource, filtersOf, serviceOf }
-  from '../engine/api.js';
+import { COMPOSE_LABEL, type Container, type Labels, type Resource, filtersOf, serviceOf } from '../engine/api.js';
 import { archiveOf } from '../engine/archive.js';
 import { type Engine, EngineError } from '../engine/engine.js';
 import { OWNER_LABEL, ROLE_LABEL } from '../engine/owner.js';
@@ -55,11 +54,7 @@ export class Copy {
       { NetworkingConfig: { EndpointsConfig: { [network]: { Aliases: [`${cell.host}.lab`] } } } },
     );
     await this.relay.order({ kind: 'relay', routes: cell.routes });
-    await engine.upload(
-      'PUT',
-      `/containers/${this.relay.name}/archive?path=/files`,
-      archiveOf(cell.binds.entries()),
-    );
+    await engine.upload('PUT', `/containers/${this.relay.name}/archive?path=/files`, archiveOf(cell.binds.entries()));
   }
 
   /**
@@ -80,9 +75,7 @@ export class Copy {
   labelsOf(given: Labels = {}): Labels {
     const kept = Object.entries(given)
       .filter(([name]) => name.startsWith(COMPOSE_LABEL))
-      .map(
-        ([name, value]) => [name, name === PROJECT_LABEL ? this.prefix + value : value] as const,
-      );
+      .map(([name, value]) => [name, name === PROJECT_LABEL ? this.prefix + value : value] as const);
     return { ...Object.fromEntries(kept), ...this.site.owner.labels('copy') };
   }
 
@@ -104,9 +97,7 @@ export class Copy {
     const Id = await this.createClosedNetwork(network);
     const subnet = parseCidr(poolsOf(network)[0]?.Subnet ?? '');
     // The low addresses may be those that services have fixed. The highest is a usual gateway.
-    const IPAMConfig = subnet && {
-      IPv4Address: formatIpv4(((subnet.address | (-1 >>> subnet.prefix)) >>> 0) - 2),
-    };
+    const IPAMConfig = subnet && { IPv4Address: formatIpv4(((subnet.address | (-1 >>> subnet.prefix)) >>> 0) - 2) };
     await this.engine.call('POST', `/networks/${Id}/connect`, {
       Container: this.relay.name,
       EndpointConfig: { IPAMConfig, Aliases: [`${this.cell.host}.lab`] },
@@ -115,20 +106,14 @@ export class Copy {
   }
 
   async relayAddressOn(network: string): Promise<string | undefined> {
-    const { NetworkSettings } = await this.engine.call<Container>(
-      'GET',
-      `/containers/${this.relay.name}/json`,
-    );
+    const { NetworkSettings } = await this.engine.call<Container>('GET', `/containers/${this.relay.name}/json`);
     return NetworkSettings.Networks[network]?.IPAddress;
   }
 
   /** The project's containers, or those that a fault means by a name. */
   async containers(name?: string): Promise<Container[]> {
     const label = [...this.filter, `${COMPOSE_LABEL}.oneoff=False`];
-    const listed = await this.engine.call<{ Id: string }[]>(
-      'GET',
-      `/containers/json?all=1&${filtersOf({ label })}`,
-    );
+    const listed = await this.engine.call<{ Id: string }[]>('GET', `/containers/json?all=1&${filtersOf({ label })}`);
     const all = await Promise.all(
       listed.map(({ Id }) => this.engine.attempt<Container>('GET', `/containers/${Id}/json`)),
     );
@@ -180,14 +165,9 @@ export class Copy {
 export const isInMemory = (options: Labels = {}): boolean =>
   options['type'] === 'tmpfs' && !options['o']?.includes('bind');
 
-const poolsOf = ({ IPAM }: Resource) =>
-  (IPAM?.Config ?? []).filter(({ Subnet }) => parseCidr(Subnet) !== undefined);
+const poolsOf = ({ IPAM }: Resource) => (IPAM?.Config ?? []).filter(({ Subnet }) => parseCidr(Subnet) !== undefined);
 
 export function isNamed(container: Container, name: string): boolean {
   const number = container.Config.Labels[`${COMPOSE_LABEL}.container-number`];
-  return [
-    container.Name.slice(1),
-    serviceOf(container),
-    `${serviceOf(container)}.${number}`,
-  ].includes(name);
+  return [container.Name.slice(1), serviceOf(container), `${serviceOf(container)}.${number}`].includes(name);
 }

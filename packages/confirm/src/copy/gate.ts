@@ -6,8 +6,7 @@ import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
 import type { HeardStreams } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
-import { COMPOSE_LABEL, type Container, type Creation, type Endpoint, type Resource }
-  from '../engine/api.js';
+import { COMPOSE_LABEL, type Container, type Creation, type Endpoint, type Resource } from '../engine/api.js';
 import { EngineError } from '../engine/engine.js';
 import type { Copy } from './copy.js';
 import { endpointOf, isolate } from './isolate.js';
@@ -41,10 +40,7 @@ export async function passGate(
   return { answer };
 }
 
-async function ownAnswerTo(
-  copy: Copy,
-  { method, path, body }: ApiRequest,
-): Promise<ApiAnswer | undefined> {
+async function ownAnswerTo(copy: Copy, { method, path, body }: ApiRequest): Promise<ApiAnswer | undefined> {
   const resource = body as unknown as Resource;
   if (path === '/networks/create') {
     return { status: 201, body: (await copy.createNetwork(resource)) as Json };
@@ -53,9 +49,7 @@ async function ownAnswerTo(
     return { status: 201, body: (await copy.createVolume(resource)) as Json };
   }
   // The relay stays on a network until the copy is removed.
-  return method === 'DELETE' && path.startsWith('/networks/')
-    ? { status: 204, body: null }
-    : undefined;
+  return method === 'DELETE' && path.startsWith('/networks/') ? { status: 204, body: null } : undefined;
 }
 
 async function translate(copy: Copy, request: ApiRequest): Promise<ApiRequest> {
@@ -94,14 +88,9 @@ async function translate(copy: Copy, request: ApiRequest): Promise<ApiRequest> {
 function ownFilters(copy: Copy, json = '{}'): string {
   const given = Object.entries(JSON.parse(json) as Record<string, object>);
   const filters = Object.fromEntries(
-    given.map(([name, values]) => [
-      name,
-      Array.isArray(values) ? (values as string[]) : Object.keys(values),
-    ]),
+    given.map(([name, values]) => [name, Array.isArray(values) ? (values as string[]) : Object.keys(values)]),
   );
-  const labels = (filters['label'] ?? []).map((each) =>
-    each.replace(`${COMPOSE_LABEL}.project=`, `$&${copy.prefix}`),
-  );
+  const labels = (filters['label'] ?? []).map((each) => each.replace(`${COMPOSE_LABEL}.project=`, `$&${copy.prefix}`));
   return JSON.stringify({ ...filters, label: [...labels, ...copy.filter] });
 }
 

@@ -15,9 +15,7 @@ const IDLE = { Entrypoint: ['node', '-e', 'setInterval(() => {}, 1e9)'], Cmd: []
 export async function isolate(copy: Copy, name: string, given: Creation): Promise<object> {
   const [breach] = breachesOf(given, copy.cell.binds);
   if (breach) throw new UserError(EXIT.wrong, `the copy cannot be isolated: ${name} ${breach}`);
-  const creation = given.Image.startsWith(SIMULATED_PREFIX)
-    ? { ...given, ...IDLE, Image: copy.site.image }
-    : given;
+  const creation = given.Image.startsWith(SIMULATED_PREFIX) ? { ...given, ...IDLE, Image: copy.site.image } : given;
   const { HostConfig: host } = creation;
   const namespaces = Object.keys(NAMESPACES).map((member) => [
     member,
@@ -53,11 +51,7 @@ export function endpointOf(copy: Copy, given: Endpoint): Endpoint {
   };
 }
 
-async function networkOf(
-  copy: Copy,
-  name: string,
-  { HostConfig: host, NetworkingConfig }: Creation,
-) {
+async function networkOf(copy: Copy, name: string, { HostConfig: host, NetworkingConfig }: Creation) {
   const mode = host.NetworkMode;
   if (mode === 'none' || mode.startsWith('container:')) return { endpoints: {} };
   const network = copy.nameOf(['', 'default'].includes(mode) ? DEFAULT_NETWORK : mode);
@@ -68,9 +62,7 @@ async function networkOf(
     .flatMap(({ HostPort }) => parseInt(HostPort, 10) || []);
   const Aliases = [...new Set([name, ...(given.Aliases ?? []), ...ports.map(aliasOfPort)])];
   return {
-    endpoints: {
-      [network]: endpointOf(copy, { ...given, Aliases, Links: given.Links ?? host.Links ?? null }),
-    },
+    endpoints: { [network]: endpointOf(copy, { ...given, Aliases, Links: given.Links ?? host.Links ?? null }) },
     NetworkMode: network,
     // Docker asks the host's DNS servers from the host's network, and named ones from the
     // container's.
@@ -81,8 +73,7 @@ async function networkOf(
 
 async function storageOf(copy: Copy, creation: Creation): Promise<object> {
   const { HostConfig: host } = creation;
-  const isSetting = (source: string): boolean =>
-    source.startsWith('/') && copy.cell.binds.kindOf(source) === 'setting';
+  const isSetting = (source: string): boolean => source.startsWith('/') && copy.cell.binds.kindOf(source) === 'setting';
   const sourceOf = async (source: string): Promise<string> => {
     if (source.startsWith('/')) return isSetting(source) ? source : copy.bindSourceOf(source);
     if (!copy.ids.has(source)) await copy.createVolume({ Name: source });
@@ -90,43 +81,28 @@ async function storageOf(copy: Copy, creation: Creation): Promise<object> {
   };
   const binds = (host.Binds ?? []).map(async (bind) => {
     const [source = '', target, modes = ''] = bind.split(':');
-    const kept = isSetting(source)
-      ? ['ro']
-      : modes.split(',').filter((mode) => ['ro', 'nocopy'].includes(mode));
+    const kept = isSetting(source) ? ['ro'] : modes.split(',').filter((mode) => ['ro', 'nocopy'].includes(mode));
     return `${await sourceOf(source)}:${target}:${kept.join() || 'rw'}`;
   });
-  const mounts = [...(host.Mounts ?? []), ...(await impliedVolumesOf(copy, creation))].map(
-    async (mount) => {
-      const { Type, Source = '', Target, ReadOnly } = mount;
-      if (Type === 'bind')
-        return {
-          Type,
-          Source: await sourceOf(Source),
-          Target,
-          ReadOnly: ReadOnly || isSetting(Source),
-        };
-      if (Type !== 'volume') return mount;
-      return {
-        ...mount,
-        Source: Source && (await sourceOf(Source)),
-        VolumeOptions: { ...mount.VolumeOptions, DriverConfig: null, Labels: copy.labelsOf() },
-      };
-    },
-  );
+  const mounts = [...(host.Mounts ?? []), ...(await impliedVolumesOf(copy, creation))].map(async (mount) => {
+    const { Type, Source = '', Target, ReadOnly } = mount;
+    if (Type === 'bind')
+      return { Type, Source: await sourceOf(Source), Target, ReadOnly: ReadOnly || isSetting(Source) };
+    if (Type !== 'volume') return mount;
+    return {
+      ...mount,
+      Source: Source && (await sourceOf(Source)),
+      VolumeOptions: { ...mount.VolumeOptions, DriverConfig: null, Labels: copy.labelsOf() },
+    };
+  });
   const [Binds, Mounts] = await Promise.all([Promise.all(binds), Promise.all(mounts)]);
   return { Binds, Mounts, VolumesFrom: host.VolumesFrom?.map((each) => renamed(copy, each)) };
 }
 
 /** The engine would create these without a label, and `docker compose down` would orphan them. */
-async function impliedVolumesOf(
-  copy: Copy,
-  { Image, Volumes, HostConfig: host }: Creation,
-): Promise<Mount[]> {
+async function impliedVolumesOf(copy: Copy, { Image, Volumes, HostConfig: host }: Creation): Promise<Mount[]> {
   const { engine } = copy;
-  const { Config } = await engine.call<{ Config?: Pick<Creation, 'Volumes'> }>(
-    'GET',
-    `/images/${Image}/json`,
-  );
+  const { Config } = await engine.call<{ Config?: Pick<Creation, 'Volumes'> }>('GET', `/images/${Image}/json`);
   const lenders = await Promise.all(
     (host.VolumesFrom ?? []).map((each) =>
       engine.call<Container>('GET', `/containers/${copy.nameOf(each.split(':')[0]!)}/json`),
@@ -139,11 +115,8 @@ async function impliedVolumesOf(
     ...lenders.flatMap(({ Mounts }) => Mounts.map(({ Destination }) => Destination)),
   ].map((path) => resolve('/', path));
   const wanted = Object.keys({ ...Config?.Volumes, ...Volumes }).map((path) => resolve('/', path));
-  return [...new Set(wanted)]
-    .filter((path) => !taken.includes(path))
-    .map((Target) => ({ Type: 'volume', Target }));
+  return [...new Set(wanted)].filter((path) => !taken.includes(path)).map((Target) => ({ Type: 'volume', Target }));
 }
 
 /** For `CONTAINER[:REST]`. */
-const renamed = (copy: Copy, text: string): string =>
-  text.replace(/^[^:]+/, (name) => copy.nameOf(name));
+const renamed = (copy: Copy, text: string): string => text.replace(/^[^:]+/, (name) => copy.nameOf(name));

@@ -16,8 +16,7 @@ export const runsOwnBinaries = ({ version }: Engine): boolean =>
 
 /** An image with Node.js that the engine must have; undefined if one is imported. */
 export const givenImageOf = (engine: Engine): string | undefined =>
-  process.env['NETREEL_DOCKER_IMAGE']
-  || (runsOwnBinaries(engine) ? undefined : `node:${process.versions.node}-slim`);
+  process.env['NETREEL_DOCKER_IMAGE'] || (runsOwnBinaries(engine) ? undefined : `node:${process.versions.node}-slim`);
 
 export async function importImage(engine: Engine, owner: Owner): Promise<string> {
   const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
@@ -30,11 +29,7 @@ export async function importImage(engine: Engine, owner: Owner): Promise<string>
   ];
   const query = changes.map((each) => `&changes=${encodeURIComponent(each)}`).join('');
   const archive = archiveOf(paths.flatMap((path) => [...entriesOf(realpathSync(path), path)]));
-  const progress = await engine.upload(
-    'POST',
-    `/images/create?fromSrc=-&repo=${owner.name}${query}`,
-    archive,
-  );
+  const progress = await engine.upload('POST', `/images/create?fromSrc=-&repo=${owner.name}${query}`, archive);
   const { error } = JSON.parse(progress.trim().split('\n').at(-1)!) as { error?: string };
   if (error !== undefined) throw new EngineError(`${engine.url} imports no image: ${error}`);
   return owner.name;
@@ -51,9 +46,7 @@ export function agentFiles(withKoffi: boolean): Entry[] {
   return [
     ...entriesOf(program, AGENT_FILE),
     ...packages
-      .flatMap(({ name, folder }) => [
-        ...entriesOf(folder, join(dirname(AGENT_FILE), 'node_modules', name)),
-      ])
+      .flatMap(({ name, folder }) => [...entriesOf(folder, join(dirname(AGENT_FILE), 'node_modules', name))])
       .filter(({ name }) => /\.([cm]?js|json|node)$/.test(name)),
   ];
 }

@@ -32,19 +32,10 @@ export async function startAgent(
     Healthcheck: { Test: ['NONE'] },
     OpenStdin: true,
     StdinOnce: true,
-    HostConfig: {
-      CapDrop: ['ALL'],
-      SecurityOpt: ['no-new-privileges'],
-      LogConfig: { Type: 'none' },
-      ...hostConfig,
-    },
+    HostConfig: { CapDrop: ['ALL'], SecurityOpt: ['no-new-privileges'], LogConfig: { Type: 'none' }, ...hostConfig },
     ...more,
   });
-  await engine.upload(
-    'PUT',
-    `/containers/${name}/archive?path=/`,
-    archiveOf(agentFiles(job === 'filter')),
-  );
+  await engine.upload('PUT', `/containers/${name}/archive?path=/`, archiveOf(agentFiles(job === 'filter')));
   const agent = new Agent(name, await engine.attach(name));
   await engine.call('POST', `/containers/${name}/start`);
   await agent.order({ kind: 'ping' });
@@ -80,8 +71,7 @@ export class Agent {
 
   async order(order: Order): Promise<Reply> {
     this.send(order);
-    const reply =
-      this.ending ?? (await new Promise<Reply>((resolve) => this.waiting.push(resolve)));
+    const reply = this.ending ?? (await new Promise<Reply>((resolve) => this.waiting.push(resolve)));
     if (reply.error !== undefined) {
       throw new EngineError(`the container ${this.name}: ${reply.error}`);
     }

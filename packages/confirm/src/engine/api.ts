@@ -63,11 +63,9 @@ export interface Container {
   };
 }
 
-export const serviceOf = ({ Config }: Container): string =>
-  Config.Labels[`${COMPOSE_LABEL}.service`] ?? '';
+export const serviceOf = ({ Config }: Container): string => Config.Labels[`${COMPOSE_LABEL}.service`] ?? '';
 
 export const addressesOf = ({ NetworkSettings }: Container): string[] =>
   Object.values(NetworkSettings.Networks).map(({ IPAddress }) => IPAddress);
 
-export const filtersOf = (filters: object): string =>
-  `filters=${encodeURIComponent(JSON.stringify(filters))}`;
+export const filtersOf = (filters: object): string => `filters=${encodeURIComponent(JSON.stringify(filters))}`;

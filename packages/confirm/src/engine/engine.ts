@@ -3,8 +3,14 @@
 import type { Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { ApiRequest } from '@netreel/docker-api';
-import { DockerClient, EngineClient, EngineFailure, EngineRefusal, type HeardStreams,
-  type SentCall } from '@netreel/docker-socket';
+import {
+  DockerClient,
+  EngineClient,
+  EngineFailure,
+  EngineRefusal,
+  type HeardStreams,
+  type SentCall,
+} from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 
 interface Version {

@@ -47,9 +47,7 @@ export async function removeAbandoned(engine: Engine): Promise<number> {
     const lease = own.find(({ Labels, State }) => State && Labels[ROLE_LABEL] === 'lease');
     if (lease && lease.State !== 'created') return lease.State !== 'running';
     const [machine, pid, atMs] = own[0]!.Labels[PROCESS_LABEL]?.split('/') ?? [];
-    return (
-      Date.now() - Number(atMs) > START_MS || (machine === hostname() && !isAlive(Number(pid)))
-    );
+    return Date.now() - Number(atMs) > START_MS || (machine === hostname() && !isAlive(Number(pid)));
   });
   for (const name of abandoned) await removeOwned(engine, name);
   return abandoned.length;
@@ -58,15 +56,11 @@ export async function removeAbandoned(engine: Engine): Promise<number> {
 export async function removeOwned(engine: Engine, name: string, kept?: Role): Promise<void> {
   let cause = '';
   for (let attempt = 0; attempt < REMOVAL.attempts; attempt++) {
-    const left = (await listAll(engine, `${OWNER_LABEL}=${name}`)).filter(
-      ({ Labels }) => Labels[ROLE_LABEL] !== kept,
-    );
+    const left = (await listAll(engine, `${OWNER_LABEL}=${name}`)).filter(({ Labels }) => Labels[ROLE_LABEL] !== kept);
     if (left.length === 0) return;
     if (attempt > 0) await sleep(REMOVAL.pauseMs);
     for (const { path } of left) {
-      await engine
-        .call('DELETE', `${path}?force=1&v=1`)
-        .catch(({ message }: Error) => (cause = message));
+      await engine.call('DELETE', `${path}?force=1&v=1`).catch(({ message }: Error) => (cause = message));
     }
   }
   throw new EngineError(`not all with the label ${OWNER_LABEL}=${name} could be removed: ${cause}`);

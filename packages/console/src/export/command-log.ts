@@ -71,7 +71,10 @@ export class CommandLog implements Known {
   private readonly results: CommandResults;
   private readonly logged = new WeakSet<RecordedCommand>();
 
-  constructor(lab: LabSpec, private readonly warn: (at: SimTime, what: string) => void) {
+  constructor(
+    lab: LabSpec,
+    private readonly warn: (at: SimTime, what: string) => void,
+  ) {
     this.results = new CommandResults(lab);
   }
 
@@ -132,13 +135,20 @@ export class CommandLog implements Known {
       if (command === undefined) this.warn(at, route);
       else this.entries.push({ at, command, input, endedAt: NEVER });
     } else if (verb === 'start' && last?.container === this.nameOf(id) && last.command[0] === 'create') {
-      Object.assign(last, { endedAt, command: ['run', ...last.command.slice(1)],
-        input: this.attached.get(last.container) });
+      Object.assign(last, {
+        endedAt,
+        command: ['run', ...last.command.slice(1)],
+        input: this.attached.get(last.container),
+      });
       this.attached.delete(last.container);
     } else if (route === 'POST /containers/create') {
       const container = this.nameOf(answer.Id!);
-      this.entries.push({ at, endedAt, container,
-        command: this.commandFor({ ...request, query: { ...request.query, name: container } }) });
+      this.entries.push({
+        at,
+        endedAt,
+        container,
+        command: this.commandFor({ ...request, query: { ...request.query, name: container } }),
+      });
     } else if ((request.content?.length ?? 0) > UPLOAD_MAX) this.warn(at, `the large upload ${route}`);
     else this.entries.push({ at, endedAt, command: this.commandFor(request) });
     if (verb === 'rename') this.rename(this.nameOf(id), request.query['name']!);

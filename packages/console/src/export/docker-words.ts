@@ -29,44 +29,104 @@ const SWARM_DEFAULTS = { ListenAddr: '0.0.0.0:2377', Availability: 'active', Sub
 
 const COMMANDS: readonly (readonly [route: RegExp, words: (request: Request) => readonly string[]])[] = [
   [/^POST \/containers\/create$/, createContainer],
-  [/^POST \/containers\/[^/]+\/(start|stop|restart|kill|pause|unpause)$/,
-    ({ verb, query, name }) => [verb, ...query.flags({ t: '-t', signal: '-s' }), name]],
+  [
+    /^POST \/containers\/[^/]+\/(start|stop|restart|kill|pause|unpause)$/,
+    ({ verb, query, name }) => [verb, ...query.flags({ t: '-t', signal: '-s' }), name],
+  ],
   [/^POST \/containers\/[^/]+\/rename$/, ({ query, name }) => ['rename', name, query.take('name')!]],
-  [/^POST \/containers\/[^/]+\/exec$/, ({ body, name }) => {
-    for (const path of ['AttachStdin', 'AttachStdout', 'AttachStderr', 'Detach', 'ConsoleSize']) body.take(path);
-    return ['exec', ...body.flags({ ...PROCESS, Privileged: '--privileged' }), name, ...body.take<string[]>('Cmd')!];
-  }],
-  [/^DELETE \/(containers|networks|volumes|services|nodes)\/[^/]+$/, ({ noun, query, name }) =>
-    [...(noun === 'containers' ? [] : [noun.slice(0, -1)]), 'rm', ...switches(query, { force: '-f', v: '-v' }), name]],
-  [/^POST \/images\/create$/, ({ query }) => {
-    const tag = query.take('tag') ?? '';
-    return ['pull', `${query.take('fromImage') ?? ''}${tag === '' ? '' : tag.includes(':') ? '@' : ':'}${tag}`];
-  }],
-  [/^POST \/networks\/create$/, ({ body }) => {
-    body.defaults({ Driver: 'bridge', 'IPAM.Driver': 'default', CheckDuplicate: true, EnableIPv4: true });
-    return ['network', 'create', ...body.flags({ Driver: '-d', Attachable: '--attachable', Internal: '--internal',
-      EnableIPv6: '--ipv6', Options: '-o', Labels: '--label' }),
-    ...body.each('IPAM.Config', (pool) => pool.flags({ Subnet: '--subnet', Gateway: '--gateway' })),
-    body.take('Name')!];
-  }],
-  [/^POST \/networks\/[^/]+\/(dis)?connect$/, ({ body, verb, name, nameOf }) => ['network', verb,
-    ...body.flags({ Force: '-f', ...below('EndpointConfig', { ...ENDPOINT, Aliases: '--alias' }) }),
-    name, nameOf(body.take('Container')!)]],
-  [/^POST \/volumes\/create$/, ({ body }) => {
-    body.defaults({ Driver: 'local' });
-    return ['volume', 'create', ...body.flags({ Labels: '--label' }), ...[body.take('Name') || []].flat()];
-  }],
-  [/^POST \/swarm\/(init|join|leave)$/, ({ body, query, id }) => {
-    body.defaults(SWARM_DEFAULTS);
-    return ['swarm', id, ...switches(query, { force: '--force' }),
-      ...body.flags({ AdvertiseAddr: '--advertise-addr', JoinToken: '--token' }),
-      ...body.take<string[]>('RemoteAddrs')?.slice(0, 1) ?? []];
-  }],
+  [
+    /^POST \/containers\/[^/]+\/exec$/,
+    ({ body, name }) => {
+      for (const path of ['AttachStdin', 'AttachStdout', 'AttachStderr', 'Detach', 'ConsoleSize']) body.take(path);
+      return ['exec', ...body.flags({ ...PROCESS, Privileged: '--privileged' }), name, ...body.take<string[]>('Cmd')!];
+    },
+  ],
+  [
+    /^DELETE \/(containers|networks|volumes|services|nodes)\/[^/]+$/,
+    ({ noun, query, name }) => [
+      ...(noun === 'containers' ? [] : [noun.slice(0, -1)]),
+      'rm',
+      ...switches(query, { force: '-f', v: '-v' }),
+      name,
+    ],
+  ],
+  [
+    /^POST \/images\/create$/,
+    ({ query }) => {
+      const tag = query.take('tag') ?? '';
+      return ['pull', `${query.take('fromImage') ?? ''}${tag === '' ? '' : tag.includes(':') ? '@' : ':'}${tag}`];
+    },
+  ],
+  [
+    /^POST \/networks\/create$/,
+    ({ body }) => {
+      body.defaults({ 'Driver': 'bridge', 'IPAM.Driver': 'default', 'CheckDuplicate': true, 'EnableIPv4': true });
+      return [
+        'network',
+        'create',
+        ...body.flags({
+          Driver: '-d',
+          Attachable: '--attachable',
+          Internal: '--internal',
+          EnableIPv6: '--ipv6',
+          Options: '-o',
+          Labels: '--label',
+        }),
+        ...body.each('IPAM.Config', (pool) => pool.flags({ Subnet: '--subnet', Gateway: '--gateway' })),
+        body.take('Name')!,
+      ];
+    },
+  ],
+  [
+    /^POST \/networks\/[^/]+\/(dis)?connect$/,
+    ({ body, verb, name, nameOf }) => [
+      'network',
+      verb,
+      ...body.flags({ Force: '-f', ...below('EndpointConfig', { ...ENDPOINT, Aliases: '--alias' }) }),
+      name,
+      nameOf(body.take('Container')!),
+    ],
+  ],
+  [
+    /^POST \/volumes\/create$/,
+    ({ body }) => {
+      body.defaults({ Driver: 'local' });
+      return ['volume', 'create', ...body.flags({ Labels: '--label' }), ...[body.take('Name') || []].flat()];
+    },
+  ],
+  [
+    /^POST \/swarm\/(init|join|leave)$/,
+    ({ body, query, id }) => {
+      body.defaults(SWARM_DEFAULTS);
+      return [
+        'swarm',
+        id,
+        ...switches(query, { force: '--force' }),
+        ...body.flags({ AdvertiseAddr: '--advertise-addr', JoinToken: '--token' }),
+        ...(body.take<string[]>('RemoteAddrs')?.slice(0, 1) ?? []),
+      ];
+    },
+  ],
   [/^POST \/services\/create$/, createService],
-  [/^POST \/services\/[^/]+\/update$/, (request) => ['service', 'update', '-d', ...changed(request,
-    { 'Mode.Replicated.Replicas': '--replicas', 'TaskTemplate.ContainerSpec.Image': '--image' }), request.name]],
-  [/^POST \/nodes\/[^/]+\/update$/, (request) =>
-    ['node', 'update', ...changed(request, { Availability: '--availability', Role: '--role' }), request.name]],
+  [
+    /^POST \/services\/[^/]+\/update$/,
+    (request) => [
+      'service',
+      'update',
+      '-d',
+      ...changed(request, { 'Mode.Replicated.Replicas': '--replicas', 'TaskTemplate.ContainerSpec.Image': '--image' }),
+      request.name,
+    ],
+  ],
+  [
+    /^POST \/nodes\/[^/]+\/update$/,
+    (request) => [
+      'node',
+      'update',
+      ...changed(request, { Availability: '--availability', Role: '--role' }),
+      request.name,
+    ],
+  ],
 ];
 
 /** The arguments of `docker`; undefined if they would not say all that the request does. */
@@ -85,22 +145,47 @@ function createContainer({ body, query, nameOf }: Request): string[] {
   body.defaults({ 'HostConfig.RestartPolicy.Name': 'no', 'HostConfig.MemorySwappiness': -1 });
   const network = nameOf(body.take('HostConfig.NetworkMode') || 'default');
   const bindings = body.take<PortBindings>('HostConfig.PortBindings');
-  const ports = Object.entries(bindings ?? {}).flatMap(([port, list]) => (list ?? []).flatMap(({ HostIp, HostPort }) =>
-    ['-p', `${HostIp?.includes(':') ? `[${HostIp}]` : HostIp ?? ''}:${HostPort ?? ''}:${port}`
-      .replace(/^:+|\/tcp$/g, '')]));
+  const ports = Object.entries(bindings ?? {}).flatMap(([port, list]) =>
+    (list ?? []).flatMap(({ HostIp, HostPort }) => [
+      '-p',
+      `${HostIp?.includes(':') ? `[${HostIp}]` : (HostIp ?? '')}:${HostPort ?? ''}:${port}`.replace(/^:+|\/tcp$/g, ''),
+    ]),
+  );
   const [entrypoint, ...entryArguments] = [body.take<string[]>('Entrypoint') ?? []].flat();
-  return ['create', ...query.flags({ name: '--name' }), ...(network === 'default' ? [] : ['--network', network]),
+  return [
+    'create',
+    ...query.flags({ name: '--name' }),
+    ...(network === 'default' ? [] : ['--network', network]),
     ...body.each('NetworkingConfig.EndpointsConfig', (endpoint, key) => {
       if (nameOf(key) !== network) body.refuse();
       return endpoint.flags({ ...ENDPOINT, Aliases: '--network-alias' });
     }),
-    ...ports, ...body.each('ExposedPorts', (_, port) => (bindings?.[port] ? [] : ['--expose', port])),
-    ...body.flags({ OpenStdin: '-i', ...PROCESS, Hostname: '--hostname', Labels: '--label',
-      ...below('HostConfig', { Binds: '-v', AutoRemove: '--rm', 'RestartPolicy.Name': '--restart', CapAdd: '--cap-add',
-        Privileged: '--privileged', Init: '--init', Dns: '--dns', ExtraHosts: '--add-host', Sysctls: '--sysctl',
-        PublishAllPorts: '-P', Memory: '--memory' }) }),
+    ...ports,
+    ...body.each('ExposedPorts', (_, port) => (bindings?.[port] ? [] : ['--expose', port])),
+    ...body.flags({
+      OpenStdin: '-i',
+      ...PROCESS,
+      Hostname: '--hostname',
+      Labels: '--label',
+      ...below('HostConfig', {
+        'Binds': '-v',
+        'AutoRemove': '--rm',
+        'RestartPolicy.Name': '--restart',
+        'CapAdd': '--cap-add',
+        'Privileged': '--privileged',
+        'Init': '--init',
+        'Dns': '--dns',
+        'ExtraHosts': '--add-host',
+        'Sysctls': '--sysctl',
+        'PublishAllPorts': '-P',
+        'Memory': '--memory',
+      }),
+    }),
     ...(entrypoint === undefined ? [] : ['--entrypoint', entrypoint]),
-    body.take('Image')!, ...entryArguments, ...[body.take<string[]>('Cmd') ?? []].flat()];
+    body.take('Image')!,
+    ...entryArguments,
+    ...[body.take<string[]>('Cmd') ?? []].flat(),
+  ];
 }
 
 function createService({ body, nameOf }: Request): string[] {
@@ -108,10 +193,17 @@ function createService({ body, nameOf }: Request): string[] {
   body.defaults({ 'EndpointSpec.Mode': 'vip' });
   const replicas = body.take<number>('Mode.Replicated.Replicas');
   if (body.take('Mode.ReplicatedJob') ?? body.take('Mode.GlobalJob')) body.refuse();
-  return ['service', 'create', '-d',
-    ...body.flags({ Name: '--name', Labels: '--label', 'EndpointSpec.Mode': '--endpoint-mode',
+  return [
+    'service',
+    'create',
+    '-d',
+    ...body.flags({
+      'Name': '--name',
+      'Labels': '--label',
+      'EndpointSpec.Mode': '--endpoint-mode',
       'TaskTemplate.Placement.Constraints': '--constraint',
-      ...below(container, { Env: '-e', TTY: '-t', User: '-u', Dir: '-w', Labels: '--container-label' }) }),
+      ...below(container, { Env: '-e', TTY: '-t', User: '-u', Dir: '-w', Labels: '--container-label' }),
+    }),
     ...(replicas === undefined ? [] : ['--replicas', String(replicas)]),
     ...(body.take('Mode.Global') === undefined ? [] : ['--mode', 'global']),
     ...body.each('TaskTemplate.Networks', (network) => ['--network', nameOf(network.take('Target')!)]),
@@ -119,7 +211,9 @@ function createService({ body, nameOf }: Request): string[] {
       port.defaults({ Protocol: 'tcp', PublishMode: 'ingress' });
       return ['-p', [port.take('PublishedPort') || [], port.take('TargetPort')].flat().join(':')];
     }),
-    body.take(`${container}.Image`)!, ...body.take<string[]>(`${container}.Args`) ?? []];
+    body.take(`${container}.Image`)!,
+    ...(body.take<string[]>(`${container}.Args`) ?? []),
+  ];
 }
 
 /** An update sends the whole spec. It has flags if it differs from the old spec only at these paths. */

@@ -35,8 +35,11 @@ export class Fields {
     return Object.entries(table).flatMap(([path, flag]) => {
       const value = this.take<unknown>(path);
       if (!value || value === true) return value === true ? [flag] : [];
-      const values = Array.isArray(value) ? value
-        : typeof value === 'object' ? Object.entries(value).map((pair) => pair.join('=')) : [value];
+      const values = Array.isArray(value)
+        ? value
+        : typeof value === 'object'
+          ? Object.entries(value).map((pair) => pair.join('='))
+          : [value];
       return values.flatMap((each) => [flag, String(each)]);
     });
   }
@@ -65,6 +68,7 @@ export class Fields {
 /** Fields of the API are capitalized; any other key, such as a path, is data even with an empty value. */
 function isZero(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !value;
-  return Array.isArray(value) ? value.length === 0
+  return Array.isArray(value)
+    ? value.length === 0
     : Object.entries(value).every(([key, each]) => /^[A-Z]/.test(key) && isZero(each));
 }

@@ -4,8 +4,15 @@ import type { FaultRule } from '@netreel/host';
 import { manifestOf, recordsInOrder } from '@netreel/lab';
 import type { Journal, RunManifest } from '@netreel/runtime';
 import { ScenarioText, hostNames } from '@netreel/scenario';
-import { type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, settingsOf,
-  writeDuration } from '@netreel/sim';
+import {
+  type HistoryRecord,
+  type LabSpec,
+  MILLISECOND,
+  NEVER,
+  type SimTime,
+  settingsOf,
+  writeDuration,
+} from '@netreel/sim';
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import type { ExportedScenario } from '../api.js';
 import { CommandLog } from './command-log.js';
@@ -18,8 +25,17 @@ interface TimedStep {
 }
 
 /** Keys of a scenario that say what is done and checked; all others describe the lab. */
-const SCRIPT_KEYS = new Set(['steps', 'meanwhile', 'explore', 'always', 'eventually', 'availability', 'never',
-  'sometimes', 'shared']);
+const SCRIPT_KEYS = new Set([
+  'steps',
+  'meanwhile',
+  'explore',
+  'always',
+  'eventually',
+  'availability',
+  'never',
+  'sometimes',
+  'shared',
+]);
 const EXPORTED_INPUTS = /^(Api|Fault|HostCommanded|SeedChanged|FolderShared)/;
 
 const moment = (ns: SimTime): string => writeDuration(Math.max(1, Math.round(ns / MILLISECOND)) * MILLISECOND);
@@ -33,7 +49,8 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   };
   const logs = lab.nodes.map(() => new CommandLog(lab, warn));
   const orders: HistoryRecord[] = [];
-  let end = upTo === NEVER ? (await journal.summary(run) as { virtualNs?: number } | undefined)?.virtualNs ?? 0 : upTo;
+  let end =
+    upTo === NEVER ? (((await journal.summary(run)) as { virtualNs?: number } | undefined)?.virtualNs ?? 0) : upTo;
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
     for (const { node, record } of batch) {
       end = Math.max(end, record.at);
@@ -49,17 +66,29 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   const isExact = lab.isLive !== true;
   const written = isExact ? writeDuration : moment;
   const timed = [...faultSteps(orders, written), ...commandSteps(lab, logs)].sort((one, other) => one.at - other.at);
-  const steps = timed.map(({ at, step, endedAt = 0 }, place) =>
-    ({ at: written(at), ...step, ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}) }));
+  const steps = timed.map(({ at, step, endedAt = 0 }, place) => ({
+    at: written(at),
+    ...step,
+    ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}),
+  }));
   const head = await labKeys(journal, manifest);
   if (lab.sharedFolders !== undefined && !('share' in head)) warn(0, 'shared folders; list them under share');
-  const document = new Document({ ...head, name: manifest.name, seed: manifest.seed,
-    'think-time': isExact ? '1ns' : '1us', steps: [...steps, { at: written(end), wait: '1s' }] },
-  { aliasDuplicateObjects: false });
+  const document = new Document(
+    {
+      ...head,
+      'name': manifest.name,
+      'seed': manifest.seed,
+      'think-time': isExact ? '1ns' : '1us',
+      'steps': [...steps, { at: written(end), wait: '1s' }],
+    },
+    { aliasDuplicateObjects: false },
+  );
   document.commentBefore = [`Exported from the run ${run}.`, ...warnings.values()].map((line) => ` ${line}`).join('\n');
-  visit(document, { Pair: (_, { key, value }) => {
-    if (isScalar(key) && (key.value === 'fault' || key.value === 'lift') && isCollection(value)) value.flow = true;
-  } });
+  visit(document, {
+    Pair: (_, { key, value }) => {
+      if (isScalar(key) && (key.value === 'fault' || key.value === 'lift') && isCollection(value)) value.flow = true;
+    },
+  });
   return { text: document.toString({ lineWidth: 0 }), warnings: [...warnings.values()] };
 }
 
@@ -73,9 +102,12 @@ async function labKeys(journal: Journal, { run, name, seed, scenario, forks, lab
   const spec = lab as unknown as LabSpec;
   const { nodes } = spec;
   const hosts = nodes.filter(({ kind }) => kind === 'host').map((node) => node.name);
-  return { name, hosts: hostNames(hosts.length).every((host) => hosts.includes(host)) ? hosts.length : hosts,
+  return {
+    name,
+    hosts: hostNames(hosts.length).every((host) => hosts.includes(host)) ? hosts.length : hosts,
     coordinator: nodes.some(({ kind }) => kind === 'overlay'),
-    ...Object.fromEntries(settingsOf(spec).map((setting) => [setting, true])) };
+    ...Object.fromEntries(settingsOf(spec).map((setting) => [setting, true])),
+  };
 }
 
 /** Join tokens depend on the seed, so the scenario asks for them. */
@@ -90,8 +122,13 @@ function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[]): TimedSte
     for (const join of joins) join.line = join.line.replace(token, `\${${save}}`);
     reads.push({ at, step: { [nodes[node]!.name]: `docker swarm join-token -q ${role}`, save, within: '10s' } });
   }
-  return [...reads, ...commands.map(({ line, node, exit, ...times }) =>
-    ({ ...times, step: { [nodes[node]!.name]: line, ...(exit === 0 ? {} : { expect: { exit } }) } }))];
+  return [
+    ...reads,
+    ...commands.map(({ line, node, exit, ...times }) => ({
+      ...times,
+      step: { [nodes[node]!.name]: line, ...(exit === 0 ? {} : { expect: { exit } }) },
+    })),
+  ];
 }
 
 function faultSteps(orders: readonly HistoryRecord[], written: (ns: SimTime) => string): TimedStep[] {
@@ -107,9 +144,15 @@ function faultSteps(orders: readonly HistoryRecord[], written: (ns: SimTime) => 
     rules.push(rule);
     // The rules of one fault follow each other.
     if (next !== undefined && nameOf(next) === name && next.until === rule.until && next.id !== rules[0]!.id) return [];
-    const faults = writtenFaults(rules.splice(0)).map((fault, part) => ({ ...fault,
-      ...(rule.until === NEVER ? {} : { for: written(rule.until - at) }), id: part === 0 ? name : `${name}.${part}` }));
-    ids.set(name, faults.map((fault) => fault.id));
+    const faults = writtenFaults(rules.splice(0)).map((fault, part) => ({
+      ...fault,
+      ...(rule.until === NEVER ? {} : { for: written(rule.until - at) }),
+      id: part === 0 ? name : `${name}.${part}`,
+    }));
+    ids.set(
+      name,
+      faults.map((fault) => fault.id),
+    );
     return faults.map((fault) => ({ at, step: { fault } }));
   });
 }

@@ -13,8 +13,13 @@ export interface BodyRule {
   readonly optional?: true;
 }
 
-const post = (path: RegExp, type: string, status: number, more: Partial<BodyRule> = {}): BodyRule =>
-  ({ method: 'POST', path, type, status, ...more });
+const post = (path: RegExp, type: string, status: number, more: Partial<BodyRule> = {}): BodyRule => ({
+  method: 'POST',
+  path,
+  type,
+  status,
+  ...more,
+});
 
 const RULES: readonly BodyRule[] = [
   post(/^\/containers\/create$/, 'ContainerConfigWrapper', 500),

@@ -38,8 +38,12 @@ function decode(value: Json, given: string, field: Field | undefined, earlier?: 
   }
   if (type.startsWith('map[') && isObject(value)) {
     const item = type.slice('map['.length, -1);
-    return Object.fromEntries([...Object.entries(asObject(earlier)), ...Object.entries(asObject(value))]
-      .map(([key, each]) => [key, decode(each ?? null, item, field)]));
+    return Object.fromEntries(
+      [...Object.entries(asObject(earlier)), ...Object.entries(asObject(value))].map(([key, each]) => [
+        key,
+        decode(each ?? null, item, field),
+      ]),
+    );
   }
   if (type === 'words' && typeof value === 'string') return [value];
   if (type === 'words' && Array.isArray(value) && value.every((each: Json) => typeof (each ?? '') === 'string')) {
@@ -85,15 +89,25 @@ const UINT32_MAX = 0xffff_ffff;
 function fits(value: Json, type: string): boolean {
   const isWithin = (max: number): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max;
   switch (type) {
-    case 'any': return true;
-    case 'string': return typeof value === 'string';
-    case 'bool': return typeof value === 'boolean';
-    case 'bytes': return Array.isArray(value) && value.every((each: Json) => Number.isInteger(each));
-    case 'float32': return typeof value === 'number';
-    case 'uint16': return isWithin(UINT16_MAX);
-    case 'uint32': return isWithin(UINT32_MAX);
-    case 'uint': case 'uint64': return isWithin(Infinity);
-    default: return INTEGERS.test(type) && Number.isInteger(value);
+    case 'any':
+      return true;
+    case 'string':
+      return typeof value === 'string';
+    case 'bool':
+      return typeof value === 'boolean';
+    case 'bytes':
+      return Array.isArray(value) && value.every((each: Json) => Number.isInteger(each));
+    case 'float32':
+      return typeof value === 'number';
+    case 'uint16':
+      return isWithin(UINT16_MAX);
+    case 'uint32':
+      return isWithin(UINT32_MAX);
+    case 'uint':
+    case 'uint64':
+      return isWithin(Infinity);
+    default:
+      return INTEGERS.test(type) && Number.isInteger(value);
   }
 }
 
@@ -102,8 +116,8 @@ const INTEGERS = /^(u?int\d*|time\.Duration)$/;
 function mismatch(value: Json, type: string, field: Field | undefined): TypeMismatch {
   // Go quotes a number that an integer cannot hold.
   const kind = typeof value === 'number' && INTEGERS.test(type) ? `number ${value}` : goKind(value);
-  const place = field === undefined ? 'Go value'
-    : `Go struct field ${field.struct.title.replace(/^.*\./, '')}.${pathOf(field)}`;
+  const place =
+    field === undefined ? 'Go value' : `Go struct field ${field.struct.title.replace(/^.*\./, '')}.${pathOf(field)}`;
   return new TypeMismatch(`json: cannot unmarshal ${kind} into ${place} of type ${goType(type)}`);
 }
 
@@ -116,5 +130,5 @@ function goType(type: string): string {
   if (type.startsWith('[]')) return `[]${goType(type.slice('[]'.length))}`;
   if (type.startsWith('map[')) return `map[string]${goType(type.slice('map['.length, -1))}`;
   if (type === 'words') return 'string';
-  return type === 'bytes' ? '[]uint8' : SHAPES.get(type)?.title ?? type;
+  return type === 'bytes' ? '[]uint8' : (SHAPES.get(type)?.title ?? type);
 }

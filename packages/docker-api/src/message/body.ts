@@ -21,12 +21,16 @@ export function statusOfFlaw(method: string, path: string): number {
 /** Long ago a start could change the container; what is longer than an empty document is taken for that. */
 const STARTS = /^\/containers\/.+\/start$/;
 const START_BYTES_MAX = 7;
-const START_REFUSAL = 'starting container with non-empty request body was deprecated since API v1.22 and removed in ' +
-  'v1.24';
+const START_REFUSAL =
+  'starting container with non-empty request body was deprecated since API v1.22 and removed in ' + 'v1.24';
 
 /** The document that the text of a body holds; null for routes that read none. */
-export function documentOf(text: string, type: string, method: string,
-  path: string): { readonly body: Json } | BodyFlaw {
+export function documentOf(
+  text: string,
+  type: string,
+  method: string,
+  path: string,
+): { readonly body: Json } | BodyFlaw {
   if (method === 'POST' && STARTS.test(path) && text.length > START_BYTES_MAX) {
     return { status: 400, message: START_REFUSAL };
   }
@@ -43,16 +47,21 @@ export function documentOf(text: string, type: string, method: string,
     const typed = unmarshal(decoded.value ?? {}, rule.type);
     return { body: 'value' in typed ? typed.value : decoded.value };
   }
-  return { status: rule.status,
-    message: decoded.flaw === 'unexpected end of JSON input' ? 'unexpected EOF' : decoded.flaw };
+  return {
+    status: rule.status,
+    message: decoded.flaw === 'unexpected end of JSON input' ? 'unexpected EOF' : decoded.flaw,
+  };
 }
 
 /** The body of an answer that comes whole, with its media type. */
 export type AnswerBody = { readonly type: string } & ({ readonly text: string } | { readonly base64: string });
 
 /** Undefined where there is none. */
-export function answerBody({ status, body, output, content }: ApiAnswer, method: string,
-  path: string): AnswerBody | undefined {
+export function answerBody(
+  { status, body, output, content }: ApiAnswer,
+  method: string,
+  path: string,
+): AnswerBody | undefined {
   if (content !== undefined) return { type: content.type, base64: content.base64 };
   if (path === '/_ping' && status === 200) return { type: 'text/plain; charset=utf-8', text: 'OK' };
   if (output !== undefined && output.length > 0) {

@@ -65,8 +65,10 @@ function versionFlaw(version: string, { oldestApi: least, newestApi: newest }: E
     return `client version ${version} is too new. Maximum supported API version is ${newest}`;
   }
   if (isLater(least, version)) {
-    return `client version ${version} is too old. Minimum supported API version is ${least}, ` +
-      'please upgrade your client to a newer version';
+    return (
+      `client version ${version} is too old. Minimum supported API version is ${least}, `
+      + 'please upgrade your client to a newer version'
+    );
   }
   return undefined;
 }
@@ -101,6 +103,8 @@ function readQuery(text: string): Pick<Target, 'query' | 'repeated'> {
     else all.push(value);
   }
   // The first one counts, as in Go.
-  return { query: Object.fromEntries([...values].map(([name, all]) => [name, all[0]!])),
-    repeated: Object.fromEntries([...values].filter(([, all]) => all.length > 1)) };
+  return {
+    query: Object.fromEntries([...values].map(([name, all]) => [name, all[0]!])),
+    repeated: Object.fromEntries([...values].filter(([, all]) => all.length > 1)),
+  };
 }

@@ -5,7 +5,7 @@ const offered = (client?: string, version?: string): string | undefined =>
   engineHeaders(engineProfile(undefined, version), client)['Api-Version'];
 
 describe('the version that a client is offered', () => {
-  it('is the engine\'s own', () => {
+  it("is the engine's own", () => {
     expect(offered()).toBe('1.41');
     for (const client of ['20.10.24', '28.2.2', '29.3.0']) {
       expect(offered(`Docker-Client/${client} (linux)`)).toBe('1.41');

@@ -7,12 +7,21 @@ import type { EngineProfile } from '@netreel/sim';
 const NEEDS_NEWER = /^Docker-Client\/29\.[0-2]\./;
 
 /** `client`: the User-Agent of the request. */
-export function engineHeaders({ release, api, newestApi }: EngineProfile, client = ''):
-{ readonly [name: string]: string } {
-  return { 'Api-Version': NEEDS_NEWER.test(client) && !speaks(api, '1.44') ? newestApi : api,
-    'Docker-Experimental': 'false', 'Ostype': 'linux', 'Server': `Docker/${release} (linux)` };
+export function engineHeaders(
+  { release, api, newestApi }: EngineProfile,
+  client = '',
+): { readonly [name: string]: string } {
+  return {
+    'Api-Version': NEEDS_NEWER.test(client) && !speaks(api, '1.44') ? newestApi : api,
+    'Docker-Experimental': 'false',
+    'Ostype': 'linux',
+    'Server': `Docker/${release} (linux)`,
+  };
 }
 
 /** Beside those, what a ping tells. */
-export const PING_HEADERS: { readonly [name: string]: string } = { 'Builder-Version': '1',
-  'Cache-Control': 'no-cache, no-store, must-revalidate', 'Pragma': 'no-cache' };
+export const PING_HEADERS: { readonly [name: string]: string } = {
+  'Builder-Version': '1',
+  'Cache-Control': 'no-cache, no-store, must-revalidate',
+  'Pragma': 'no-cache',
+};

@@ -8,8 +8,9 @@ import type { ApiAnswer, ApiRequest } from '../http.js';
 import { asObject, textOf } from '../json.js';
 import { SETTINGS, type Setting, type Surroundings } from './settings.js';
 
-const BY_MEMBER: ReadonlyMap<string, Setting> =
-  new Map(SETTINGS.flatMap((setting) => setting.members.map((member) => [member, setting])));
+const BY_MEMBER: ReadonlyMap<string, Setting> = new Map(
+  SETTINGS.flatMap((setting) => setting.members.map((member) => [member, setting])),
+);
 
 /** Reports a caveat for each setting of a decoded request that has no effect. */
 export function reportIgnoredSettings(engine: Engine, request: ApiRequest, answer: ApiAnswer): void {
@@ -17,8 +18,8 @@ export function reportIgnoredSettings(engine: Engine, request: ApiRequest, answe
   // The body of a commit describes an image, which keeps no setting of the table.
   if (rule === undefined || request.path === '/commit') return;
   const body = asObject(request.body);
-  const image = textOf(body, 'Image')
-    || textOf(asObject(asObject(body['TaskTemplate'] ?? null)['ContainerSpec'] ?? null), 'Image');
+  const image =
+    textOf(body, 'Image') || textOf(asObject(asObject(body['TaskTemplate'] ?? null)['ContainerSpec'] ?? null), 'Image');
   const isReal = hasRealImages(engine.port.images) && image !== '' && engine.images.isReal(image);
   for (const name of ignoredIn(request.body, rule.type, { engine, isReal })) {
     reportCaveat({ kind: 'no-effect', ...subjectOf(engine, request, answer), detail: `${name} has no effect` });
@@ -50,9 +51,15 @@ interface Watched extends Member {
 const watched = new Map<string, readonly Watched[]>();
 
 function watchedIn(struct: string): readonly Watched[] {
-  const list = watched.get(struct) ?? [...new Set(SHAPES.get(struct)?.members.values())].map((member) => ({ ...member,
-    setting: BY_MEMBER.get(`${member.owner}.${member.name}`), leadsOn: watchedIn(structOf(member.type)).length > 0 }))
-    .filter(({ setting, leadsOn }) => setting !== undefined || leadsOn);
+  const list =
+    watched.get(struct)
+    ?? [...new Set(SHAPES.get(struct)?.members.values())]
+      .map((member) => ({
+        ...member,
+        setting: BY_MEMBER.get(`${member.owner}.${member.name}`),
+        leadsOn: watchedIn(structOf(member.type)).length > 0,
+      }))
+      .filter(({ setting, leadsOn }) => setting !== undefined || leadsOn);
   watched.set(struct, list);
   return list;
 }
@@ -67,8 +74,11 @@ function isEmpty(value: Json, key: string): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length === 0 : !value && key !== 'EnableIPv4';
 }
 
-function subjectOf({ tables }: Engine, { path, body }: ApiRequest, answer: ApiAnswer):
-  { subject: string } | { container: string } {
+function subjectOf(
+  { tables }: Engine,
+  { path, body }: ApiRequest,
+  answer: ApiAnswer,
+): { subject: string } | { container: string } {
   const [, kinds = '', reference = '', action] = path.split('/');
   const sent = asObject(body);
   const told = asObject(answer.body);

@@ -32,9 +32,14 @@ export interface Setting {
 
 const members = (struct: string, names: string): readonly string[] =>
   names.split(' ').map((name) => `${struct}.${name}`);
-const unless = (...usual: readonly Json[]) => (value: Json): boolean => !usual.includes(value);
-const lacks = (trait: TraitName) => (_value: Json, { engine }: Surroundings): boolean =>
-  !engine.port.profile().has(trait);
+const unless =
+  (...usual: readonly Json[]) =>
+  (value: Json): boolean =>
+    !usual.includes(value);
+const lacks =
+  (trait: TraitName) =>
+  (_value: Json, { engine }: Surroundings): boolean =>
+    !engine.port.profile().has(trait);
 const listOf = (value: Json): readonly string[] => textsOf({ value }, 'value') ?? [];
 
 const SHM_BYTES = 64 * 1024 * 1024;
@@ -47,60 +52,110 @@ const NEEDED_CAPABILITIES = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'KILL', 'SETGID'
 const LOCAL_LOG_DRIVERS = ['json-file', 'local', 'journald', 'none'];
 const SWARM_ADDRESSES = 'AdvertiseAddr DataPathAddr ListenAddr';
 const NETWORK = 'com.docker.network.';
-const HONOURED_OPTIONS = ['bridge.name', 'bridge.host_binding_ipv4', 'container_iface_prefix', 'driver.mtu',
-  'driver.overlay.vxlanid_list'].map((name) => NETWORK + name);
+const HONOURED_OPTIONS = [
+  'bridge.name',
+  'bridge.host_binding_ipv4',
+  'container_iface_prefix',
+  'driver.mtu',
+  'driver.overlay.vxlanid_list',
+].map((name) => NETWORK + name);
 /** Options whose value is what a lab does anyway. */
-const USUAL_OPTION = new RegExp('\\.(gateway_mode_ipv4=nat|enable_ipv4=true|(enable_ipv6|inhibit_ipv4|default_bridge)'
-  + '=false)$');
+const USUAL_OPTION = new RegExp(
+  '\\.(gateway_mode_ipv4=nat|enable_ipv4=true|(enable_ipv6|inhibit_ipv4|default_bridge)' + '=false)$',
+);
 
 /** The table. */
 export const SETTINGS: readonly Setting[] = [
-  { members: [...members('ContainerResources', 'NanoCpus CpuQuota'), 'Limit.NanoCPUs'], name: 'the CPU limit',
-    ignored: (value) => Number(value) > 0 },
-  { members: members('ContainerResources', 'BlkioDeviceReadBps BlkioDeviceWriteBps BlkioDeviceReadIOps '
-    + 'BlkioDeviceWriteIOps'), name: 'the limit of disk speed' },
+  {
+    members: [...members('ContainerResources', 'NanoCpus CpuQuota'), 'Limit.NanoCPUs'],
+    name: 'the CPU limit',
+    ignored: (value) => Number(value) > 0,
+  },
+  {
+    members: members(
+      'ContainerResources',
+      'BlkioDeviceReadBps BlkioDeviceWriteBps BlkioDeviceReadIOps ' + 'BlkioDeviceWriteIOps',
+    ),
+    name: 'the limit of disk speed',
+  },
   { members: members('ContainerResources', 'KernelMemory KernelMemoryTCP'), name: 'the limit of kernel memory' },
   { members: ['ContainerResources.OomKillDisable'], name: '--oom-kill-disable' },
   { members: members('ContainerResources', 'Devices DeviceRequests'), name: 'access to devices' },
-  { members: ['Ulimit.Name'], name: 'a ulimit of memory, CPU time or file size, or below 65,535 sockets or processes',
-    ignored: ignoredUlimit },
+  {
+    members: ['Ulimit.Name'],
+    name: 'a ulimit of memory, CPU time or file size, or below 65,535 sockets or processes',
+    ignored: ignoredUlimit,
+  },
   { members: ['HostConfig.ShmSize'], name: 'a /dev/shm below 64 MiB', ignored: (value) => Number(value) < SHM_BYTES },
   { members: ['HostConfig.PidMode'], name: 'sharing a PID namespace' },
-  { members: ['HostConfig.IpcMode'], name: 'sharing an IPC namespace',
-    ignored: unless('private', 'shareable', 'none') },
-  { members: ['HostConfig.CapDrop', 'ContainerSpec.CapabilityDrop'], name: 'dropping capabilities other than NET_RAW',
-    ignored: dropsNeededCapability },
-  { members: ['HostConfig.SecurityOpt'], name: 'the seccomp or AppArmor profile', ignored: (value) =>
-    listOf(value).some((option) => /^(seccomp|apparmor)[=:](?!(unconfined|builtin|docker-default)$)/.test(option)) },
+  {
+    members: ['HostConfig.IpcMode'],
+    name: 'sharing an IPC namespace',
+    ignored: unless('private', 'shareable', 'none'),
+  },
+  {
+    members: ['HostConfig.CapDrop', 'ContainerSpec.CapabilityDrop'],
+    name: 'dropping capabilities other than NET_RAW',
+    ignored: dropsNeededCapability,
+  },
+  {
+    members: ['HostConfig.SecurityOpt'],
+    name: 'the seccomp or AppArmor profile',
+    ignored: (value) =>
+      listOf(value).some((option) => /^(seccomp|apparmor)[=:](?!(unconfined|builtin|docker-default)$)/.test(option)),
+  },
   { members: ['SeccompOpts.Profile'], name: 'the seccomp profile' },
   { members: ['LogConfig.Type'], name: 'sending logs to a collector', ignored: unless(...LOCAL_LOG_DRIVERS) },
-  { members: ['TaskSpec.LogDriver'], name: 'sending logs to a collector',
-    ignored: (value) => !['', ...LOCAL_LOG_DRIVERS].includes(textOf(asObject(value), 'Name')) },
+  {
+    members: ['TaskSpec.LogDriver'],
+    name: 'sending logs to a collector',
+    ignored: (value) => !['', ...LOCAL_LOG_DRIVERS].includes(textOf(asObject(value), 'Name')),
+  },
 
   { members: ['HostConfig.VolumeDriver'], name: '--volume-driver', ignored: unless('local') },
-  { members: ['VolumeCreateBody.DriverOpts'], name: "the volume driver's configuration",
-    ignored: hasIgnoredOptions },
-  { members: ['VolumeOptions.DriverConfig'], name: "the volume driver's configuration",
-    ignored: (value) => hasIgnoredOptions(asObject(value)['Options']) },
+  { members: ['VolumeCreateBody.DriverOpts'], name: "the volume driver's configuration", ignored: hasIgnoredOptions },
+  {
+    members: ['VolumeOptions.DriverConfig'],
+    name: "the volume driver's configuration",
+    ignored: (value) => hasIgnoredOptions(asObject(value)['Options']),
+  },
   { members: ['VolumeOptions.Subpath'], name: 'the subpath of a volume' },
   { members: ['TmpfsOptions.SizeBytes'], name: 'the size of a tmpfs' },
-  { members: ['HostConfig.Tmpfs'], name: 'the size of a tmpfs',
-    ignored: (value) => Object.values(asObject(value)).some((options) => /(^|,)size=/.test(options as string)) },
+  {
+    members: ['HostConfig.Tmpfs'],
+    name: 'the size of a tmpfs',
+    ignored: (value) => Object.values(asObject(value)).some((options) => /(^|,)size=/.test(options as string)),
+  },
 
   { members: ['EndpointSettings.GwPriority'], name: 'gw-priority', ignored: lacks('gateway-priority') },
-  { members: ['EndpointSettings.DriverOpts', 'NetworkAttachmentConfig.DriverOpts'],
-    name: `options that begin with ${NETWORK} and that the engine's version lacks`, ignored: ignoredOptions },
-  { members: ['EndpointIPAMConfig.LinkLocalIPs'], name: 'a link-local IPv6 address',
-    ignored: (value) => listOf(value).some((address) => address.includes(':')) },
-  { members: ['NetworkCreateRequest.EnableIPv4'], name: '--ipv4=false',
-    ignored: (value, around) => value !== true && lacks('optional-ipv4')(value, around) },
-  { members: ['NetworkCreateRequest.Options', 'IPAM.Options'], ignored: ignoredOptions,
-    name: `dsr, and options that begin with ${NETWORK}, which the host's engine version does not know` },
+  {
+    members: ['EndpointSettings.DriverOpts', 'NetworkAttachmentConfig.DriverOpts'],
+    name: `options that begin with ${NETWORK} and that the engine's version lacks`,
+    ignored: ignoredOptions,
+  },
+  {
+    members: ['EndpointIPAMConfig.LinkLocalIPs'],
+    name: 'a link-local IPv6 address',
+    ignored: (value) => listOf(value).some((address) => address.includes(':')),
+  },
+  {
+    members: ['NetworkCreateRequest.EnableIPv4'],
+    name: '--ipv4=false',
+    ignored: (value, around) => value !== true && lacks('optional-ipv4')(value, around),
+  },
+  {
+    members: ['NetworkCreateRequest.Options', 'IPAM.Options'],
+    ignored: ignoredOptions,
+    name: `dsr, and options that begin with ${NETWORK}, which the host's engine version does not know`,
+  },
   { members: ['IPAM.Driver'], name: 'the IPAM driver null', ignored: (value) => value === 'null' },
   { members: ['PortConfig.Protocol'], name: 'publishing an SCTP port', ignored: (value) => value === 'sctp' },
 
-  { members: ['InitRequest', 'JoinRequest'].flatMap((struct) => members(struct, SWARM_ADDRESSES)),
-    name: 'an address other than eth0:2377', ignored: isOtherAddress },
+  {
+    members: ['InitRequest', 'JoinRequest'].flatMap((struct) => members(struct, SWARM_ADDRESSES)),
+    name: 'an address other than eth0:2377',
+    ignored: isOtherAddress,
+  },
   { members: ['RaftConfig.SnapshotInterval'], name: '--snapshot-interval', ignored: unless(10_000) },
   { members: ['RaftConfig.LogEntriesForSlowFollowers'], name: 'LogEntriesForSlowFollowers', ignored: unless(500) },
   { members: ['CAConfig.NodeCertExpiry'], name: '--cert-expiry', ignored: unless(90 * 24 * 3600 * 1_000_000_000) },
@@ -127,22 +182,28 @@ function dropsNeededCapability(dropped: Json, { struct, isReal }: Surroundings):
 
 /** A real engine ignores other names too, or passes them to a plugin. */
 function ignoredOptions(options: Json, { engine }: Surroundings): readonly string[] {
-  const isHonoured = (name: string): boolean => HONOURED_OPTIONS.includes(name)
+  const isHonoured = (name: string): boolean =>
+    HONOURED_OPTIONS.includes(name)
     || knownBridgeOptions(engine.port.profile()).includes(name)
     || (name === SYSCTLS_OPTION && engine.port.profile().has('endpoint-sysctls'))
     || (name === `${NETWORK}endpoint.ifname` && engine.port.profile().has('named-interfaces'))
     || (ANNOUNCEMENT_OPTIONS.includes(name) && engine.port.profile().has('address-announcements'));
   return Object.entries(asObject(options))
-    .filter(([name, value]) => (name === 'dsr' || name.startsWith(NETWORK)) && !isHonoured(name)
-      && !USUAL_OPTION.test(`${name}=${value as string}`))
+    .filter(
+      ([name, value]) =>
+        (name === 'dsr' || name.startsWith(NETWORK))
+        && !isHonoured(name)
+        && !USUAL_OPTION.test(`${name}=${value as string}`),
+    )
     .map(([name]) => `option ${name}`);
 }
 
 function isOtherAddress(value: Json, { engine }: Surroundings): boolean {
   const { swarm } = engine.port;
   if (ipv6Of(engine, value as string) !== '') return false;
-  return !['', '0.0.0.0', '[::]', 'eth0', formatIpv4(swarm.addressOf(swarm.self))]
-    .includes((value as string).replace(/:2377$/, ''));
+  return !['', '0.0.0.0', '[::]', 'eth0', formatIpv4(swarm.addressOf(swarm.self))].includes(
+    (value as string).replace(/:2377$/, ''),
+  );
 }
 
 /** The options of a network file system put the volume into the lab's shared storage. */

@@ -23,10 +23,13 @@ const NOT_SIMULATED = /^(--(sort|user|User|pid|ppid|group|tty)\b|-[A-Za-z]*[CGgM
 export function psColumns(text: string): readonly PsColumn[] | Flaw {
   const parsed = parse(text.split(/\s+/).filter((word) => word !== ''));
   if ('flaw' in parsed) return parsed;
-  const specifiers = parsed.specifiers.length > 0 ? parsed.specifiers
-    : (parsed.bsd === '' ? unixFormat(parsed.unix) : bsdFormat(parsed.bsd)).split(' ');
+  const specifiers =
+    parsed.specifiers.length > 0
+      ? parsed.specifiers
+      : (parsed.bsd === '' ? unixFormat(parsed.unix) : bsdFormat(parsed.bsd)).split(' ');
   const unknown = specifiers.find((specifier) => psColumn(specifier) === undefined);
-  return unknown === undefined ? specifiers.map((specifier) => psColumn(specifier)!)
+  return unknown === undefined
+    ? specifiers.map((specifier) => psColumn(specifier)!)
     : { flaw: `error: unknown user-defined format specifier ${JSON.stringify(unknown)}` };
 }
 
@@ -56,15 +59,29 @@ function optionFlaw(word: string): string {
 function unixFormat(letters: string): string {
   const has = (letter: string): boolean => letters.includes(letter);
   const [isFull, isLong] = [has('f') || has('F'), has('l')];
-  return [isLong && (has('y') ? 's' : 'f s'), isFull ? 'user=UID' : isLong && 'uid', 'pid',
-    (isFull || isLong) && 'ppid', has('j') && 'pgid sid', has('L') && 'lwp', (isFull || isLong) && 'c',
-    has('L') && isFull && 'nlwp', isLong ? `opri ni ${has('y') ? 'rss' : 'addr'} sz wchan` : has('F') && 'sz',
-    has('F') && 'rss psr', isFull && 'stime', 'tname time', isFull ? 'cmd' : 'ucmd'].filter(Boolean).join(' ');
+  return [
+    isLong && (has('y') ? 's' : 'f s'),
+    isFull ? 'user=UID' : isLong && 'uid',
+    'pid',
+    (isFull || isLong) && 'ppid',
+    has('j') && 'pgid sid',
+    has('L') && 'lwp',
+    (isFull || isLong) && 'c',
+    has('L') && isFull && 'nlwp',
+    isLong ? `opri ni ${has('y') ? 'rss' : 'addr'} sz wchan` : has('F') && 'sz',
+    has('F') && 'rss psr',
+    isFull && 'stime',
+    'tname time',
+    isFull ? 'cmd' : 'ucmd',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function bsdFormat(letters: string): string {
   if (letters.includes('u')) return 'user pid %cpu %mem vsz rss tname stat stime=START bsdtime command';
   if (letters.includes('j')) return 'ppid pid pgid sid tname tpgid stat uid bsdtime command';
-  return letters.includes('l') ? 'f uid pid ppid priority ni vsz rss wchan stat tname bsdtime command'
+  return letters.includes('l')
+    ? 'f uid pid ppid priority ni vsz rss wchan stat tname bsdtime command'
     : 'pid tname stat bsdtime command';
 }

@@ -13,28 +13,49 @@ interface Measure {
 
 const usageOf = (volume: JsonObject): JsonObject => asObject(volume['UsageData']);
 
-const IMAGES: Measure = { size: (image) => Number(image['Size']) - Number(image['SharedSize']),
-  isActive: (image) => Number(image['Containers']) > 0 };
-const CONTAINERS: Measure = { size: (container) => Number(container['SizeRw'] ?? 0),
-  isActive: ({ State }) => State === 'running' || State === 'paused' || State === 'restarting' };
-const VOLUMES: Measure = { size: (volume) => Number(usageOf(volume)['Size']),
-  isActive: (volume) => Number(usageOf(volume)['RefCount']) > 0 };
+const IMAGES: Measure = {
+  size: (image) => Number(image['Size']) - Number(image['SharedSize']),
+  isActive: (image) => Number(image['Containers']) > 0,
+};
+const CONTAINERS: Measure = {
+  size: (container) => Number(container['SizeRw'] ?? 0),
+  isActive: ({ State }) => State === 'running' || State === 'paused' || State === 'restarting',
+};
+const VOLUMES: Measure = {
+  size: (volume) => Number(usageOf(volume)['Size']),
+  isActive: (volume) => Number(usageOf(volume)['RefCount']) > 0,
+};
 
 /** Adds the summaries. As in API 1.52, the earlier members stay beside them unless the client asks for the items. */
-export const withSummaries: Telling = (answer, request) => tell((body) => {
-  const isVerbose = ['1', 'true'].includes(request.query['verbose'] ?? '');
-  const summary = (name: string, list: Json | undefined, measure: Measure, totalBytes?: number): JsonObject =>
-    (Array.isArray(list) ? { [name]: summaryOf(list.map(asObject), measure, isVerbose, totalBytes) } : {});
-  return { ...(isVerbose ? {} : body), ...summary('ImageUsage', body['Images'], IMAGES, Number(body['LayersSize'])),
-    ...summary('ContainerUsage', body['Containers'], CONTAINERS), ...summary('VolumeUsage', body['Volumes'], VOLUMES),
-    BuildCacheUsage: {} };
-})(answer, request);
+export const withSummaries: Telling = (answer, request) =>
+  tell((body) => {
+    const isVerbose = ['1', 'true'].includes(request.query['verbose'] ?? '');
+    const summary = (name: string, list: Json | undefined, measure: Measure, totalBytes?: number): JsonObject =>
+      Array.isArray(list) ? { [name]: summaryOf(list.map(asObject), measure, isVerbose, totalBytes) } : {};
+    return {
+      ...(isVerbose ? {} : body),
+      ...summary('ImageUsage', body['Images'], IMAGES, Number(body['LayersSize'])),
+      ...summary('ContainerUsage', body['Containers'], CONTAINERS),
+      ...summary('VolumeUsage', body['Volumes'], VOLUMES),
+      BuildCacheUsage: {},
+    };
+  })(answer, request);
 
-function summaryOf(items: readonly JsonObject[], { size, isActive }: Measure, isVerbose: boolean,
-  totalBytes?: number): Json {
+function summaryOf(
+  items: readonly JsonObject[],
+  { size, isActive }: Measure,
+  isVerbose: boolean,
+  totalBytes?: number,
+): Json {
   const sum = (some: readonly JsonObject[]): number => some.reduce((bytes, item) => bytes + size(item), 0);
-  const counts = { ActiveCount: items.filter(isActive).length, TotalCount: items.length,
-    TotalSize: totalBytes ?? sum(items), Reclaimable: sum(items.filter((item) => !isActive(item))) };
-  return { ...Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0)),
-    ...(isVerbose && items.length > 0 ? { Items: items as Json } : {}) };
+  const counts = {
+    ActiveCount: items.filter(isActive).length,
+    TotalCount: items.length,
+    TotalSize: totalBytes ?? sum(items),
+    Reclaimable: sum(items.filter((item) => !isActive(item))),
+  };
+  return {
+    ...Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0)),
+    ...(isVerbose && items.length > 0 ? { Items: items as Json } : {}),
+  };
 }

@@ -15,19 +15,27 @@ function withoutContainers(network: JsonObject): JsonObject {
 
 /** It stands before EnableIPv6. */
 function withIpv4(network: JsonObject): JsonObject {
-  return Object.fromEntries(Object.entries(network).flatMap((entry) =>
-    (entry[0] === 'EnableIPv6' ? [['EnableIPv4', network['EnableIPv4'] ?? true] as const, entry] : [entry])));
+  return Object.fromEntries(
+    Object.entries(network).flatMap((entry) =>
+      entry[0] === 'EnableIPv6' ? [['EnableIPv4', network['EnableIPv4'] ?? true] as const, entry] : [entry],
+    ),
+  );
 }
 
 /** A swarm's network without an IPAM driver keeps its empty list. */
 const withoutEmptyPools = inside(['IPAM'], (ipam) =>
-  (Array.isArray(ipam['Config']) && ipam['Config'].length === 0 && ipam['Driver'] !== ''
-    ? { ...ipam, Config: null } : ipam));
+  Array.isArray(ipam['Config']) && ipam['Config'].length === 0 && ipam['Driver'] !== ''
+    ? { ...ipam, Config: null }
+    : ipam,
+);
 
 /** The tables do not hold the MAC of the routing mesh's sandbox, which no longer follows from its address. */
-const withRandomMac = (network: JsonObject): JsonObject => inside(['Containers', INGRESS_SANDBOX], (endpoint) =>
-  (textOf(network, 'Driver') !== 'bridge' ? endpoint
-    : { ...endpoint, MacAddress: formatMac(ingressSandboxMac(textOf(network, 'Id'))) }))(network);
+const withRandomMac = (network: JsonObject): JsonObject =>
+  inside(['Containers', INGRESS_SANDBOX], (endpoint) =>
+    textOf(network, 'Driver') !== 'bridge'
+      ? endpoint
+      : { ...endpoint, MacAddress: formatMac(ingressSandboxMac(textOf(network, 'Id'))) },
+  )(network);
 
 export const NETWORK_CHANGES: readonly Change[] = [
   { since: '1.44', routes: ['GET /networks'], by: 'engine', told: { from: tellEach(withoutEmptyPools) } },
@@ -35,11 +43,18 @@ export const NETWORK_CHANGES: readonly Change[] = [
   { since: '1.52', routes: ['GET /networks/{id}'], asked: flagged('status'), told: { from: tell(withAddressCounts) } },
   // Who is on a network is told of that network alone.
   { since: '1.28', routes: ['GET /networks'], told: { from: tellEach(withoutContainers) } },
-  { since: '1.54', routes: ['POST /networks/{id}/connect'],
-    asked: { before: withBody(inside(['EndpointConfig'], withUnusedMac)) } },
+  {
+    since: '1.54',
+    routes: ['POST /networks/{id}/connect'],
+    asked: { before: withBody(inside(['EndpointConfig'], withUnusedMac)) },
+  },
   // Clients no longer ask for it; a name is taken once it is taken.
-  { since: '1.44', routes: ['POST /networks/create'], by: 'either',
-    asked: { from: withBody((body) => ({ ...body, CheckDuplicate: true })) } },
+  {
+    since: '1.44',
+    routes: ['POST /networks/create'],
+    by: 'either',
+    asked: { from: withBody((body) => ({ ...body, CheckDuplicate: true })) },
+  },
   { since: '1.48', routes: ['GET /networks'], by: 'engine', told: { from: tellEach(withIpv4) } },
   { since: '1.48', routes: ['GET /networks/{id}'], by: 'engine', told: { from: tell(withIpv4) } },
   { since: '1.48', routes: ['GET /networks/{id}'], by: 'engine', told: { from: tell(withRandomMac) } },

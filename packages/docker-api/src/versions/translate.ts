@@ -14,8 +14,15 @@ import { SWARM_CHANGES } from './swarm.js';
 import { SYSTEM_CHANGES } from './system.js';
 import { VOLUME_CHANGES } from './volumes.js';
 
-const CHANGES = [...CONTAINER_CHANGES, ...INSPECT_CHANGES, ...NETWORK_CHANGES, ...IMAGE_CHANGES, ...VOLUME_CHANGES,
-  ...SWARM_CHANGES, ...SYSTEM_CHANGES];
+const CHANGES = [
+  ...CONTAINER_CHANGES,
+  ...INSPECT_CHANGES,
+  ...NETWORK_CHANGES,
+  ...IMAGE_CHANGES,
+  ...VOLUME_CHANGES,
+  ...SWARM_CHANGES,
+  ...SYSTEM_CHANGES,
+];
 
 /** A lab's clients speak few versions. */
 const known = new Map<string, Steps>();
@@ -49,14 +56,21 @@ export function translate(request: ApiRequest, profile: EngineProfile): Translat
   }
   return {
     asked: isAnswer(asked) ? withWording(profile, asked) : asked,
-    told: (answer) => (answer.status >= 400 ? withWording(profile, answer)
-      : steps.reduce((told, { told: change }) => change?.(told, request) ?? told, answer)),
+    told: (answer) =>
+      answer.status >= 400
+        ? withWording(profile, answer)
+        : steps.reduce((told, { told: change }) => change?.(told, request) ?? told, answer),
     over: (call) => {
       const changes = steps.flatMap(({ head }) => head ?? []);
-      return changes.length === 0 ? call : { ...handsOf(call), begin: (head) => {
-        const told = changes.reduce<typeof head | undefined>((given, change) => given && change(given), head);
-        if (told !== undefined) call.begin(told);
-      } };
+      return changes.length === 0
+        ? call
+        : {
+            ...handsOf(call),
+            begin: (head) => {
+              const told = changes.reduce<typeof head | undefined>((given, change) => given && change(given), head);
+              if (told !== undefined) call.begin(told);
+            },
+          };
     },
   };
 }
@@ -64,8 +78,7 @@ export function translate(request: ApiRequest, profile: EngineProfile): Translat
 function withWording(profile: EngineProfile, answer: ApiAnswer): ApiAnswer {
   const body = asObject(answer.body);
   const { message } = body;
-  return typeof message === 'string'
-    ? { ...answer, body: { ...body, message: reworded(profile, message) } } : answer;
+  return typeof message === 'string' ? { ...answer, body: { ...body, message: reworded(profile, message) } } : answer;
 }
 
 export function isAnswer(value: ApiRequest | ApiAnswer): value is ApiAnswer {

@@ -30,16 +30,22 @@ describe('an engine of API 1.47', () => {
     const client = new Client();
     client.network('lab1');
     client.network('lab2');
-    const answer = client.send('POST', '/containers/create?name=box',
-      { Image: 'busybox', HostConfig: { NetworkMode: 'lab1' }, NetworkingConfig: { EndpointsConfig: both } });
+    const answer = client.send('POST', '/containers/create?name=box', {
+      Image: 'busybox',
+      HostConfig: { NetworkMode: 'lab1' },
+      NetworkingConfig: { EndpointsConfig: both },
+    });
     expect(answer.status).toBe(400);
   });
 
   it('tells names that DNS answers beside the aliases that were asked for', () => {
     const client = newer();
     client.network('lab1');
-    const id = client.run('box', { Hostname: 'desk', HostConfig: { NetworkMode: 'lab1' },
-      NetworkingConfig: { EndpointsConfig: { lab1: { Aliases: ['web'] } } } });
+    const id = client.run('box', {
+      Hostname: 'desk',
+      HostConfig: { NetworkMode: 'lab1' },
+      NetworkingConfig: { EndpointsConfig: { lab1: { Aliases: ['web'] } } },
+    });
     const { lab1 } = client.get('/containers/box/json').NetworkSettings.Networks;
     expect(lab1).toMatchObject({ Aliases: ['web'], DNSNames: ['box', 'web', id.slice(0, 12), 'desk'] });
   });
@@ -67,21 +73,35 @@ describe('an engine of API 1.47', () => {
 
   it.each(['20.10', '27'] as const)('gives a plain run its MAC from API 1.44 on, on engine %s', (engine) => {
     const client = new Client(new TestHost(engine));
-    const body = { Image: 'busybox', HostConfig: { NetworkMode: 'default' },
-      NetworkingConfig: { EndpointsConfig: { default: { MacAddress: '02:00:00:00:00:09' } } } };
-    for (const [name, version] of [['old', '1.43'], ['new', '1.44']] as const) {
-      client.host.ask(new DockerApi(client.host.engine).handle({ method: 'POST', path: '/containers/create', body,
-        query: { name }, version }, new PatientCall()));
+    const body = {
+      Image: 'busybox',
+      HostConfig: { NetworkMode: 'default' },
+      NetworkingConfig: { EndpointsConfig: { default: { MacAddress: '02:00:00:00:00:09' } } },
+    };
+    for (const [name, version] of [
+      ['old', '1.43'],
+      ['new', '1.44'],
+    ] as const) {
+      client.host.ask(
+        new DockerApi(client.host.engine).handle(
+          { method: 'POST', path: '/containers/create', body, query: { name }, version },
+          new PatientCall(),
+        ),
+      );
       client.send('POST', `/containers/${name}/start`);
     }
-    expect(client.get('/containers/new/json')).toMatchObject({ Config: { MacAddress: '02:00:00:00:00:09' },
-      NetworkSettings: { Networks: { bridge: { MacAddress: '02:00:00:00:00:09' } } } });
+    expect(client.get('/containers/new/json')).toMatchObject({
+      Config: { MacAddress: '02:00:00:00:00:09' },
+      NetworkSettings: { Networks: { bridge: { MacAddress: '02:00:00:00:00:09' } } },
+    });
     expect(client.get('/containers/old/json').NetworkSettings.MacAddress).not.toBe('02:00:00:00:00:09');
   });
 
   it('refuses to wait for what it does not know', () => {
-    expect(newer().send('POST', '/containers/nosuch/wait?condition=odd')).toEqual({ status: 400,
-      body: { message: 'invalid condition: "odd"' } });
+    expect(newer().send('POST', '/containers/nosuch/wait?condition=odd')).toEqual({
+      status: 400,
+      body: { message: 'invalid condition: "odd"' },
+    });
   });
 
   it('has no virtual size of images', () => {

@@ -10,7 +10,8 @@ import { lacking, withBody } from './edit.js';
 function pruneAll(request: ApiRequest): ReturnType<Asking> {
   const filters = Filters.parse(request.query['filters']);
   if (typeof filters === 'string') return request;
-  return filters.has('all') ? failure(400, "Invalid filter 'all'")
+  return filters.has('all')
+    ? failure(400, "Invalid filter 'all'")
     : { ...request, query: { ...request.query, filters: filters.with('all', 'true') } };
 }
 

@@ -38,7 +38,7 @@ export const stackAwait: Command = {
       const shortfalls = yield* shortfallsOf(words[0]!);
       if (shortfalls.length > 0 && waitedNs >= limitNs) {
         const lines: string[] = [];
-        for (const { service, text } of shortfalls) lines.push(text, ...yield* endOfLog(service, context));
+        for (const { service, text } of shortfalls) lines.push(text, ...(yield* endOfLog(service, context)));
         refuse(`after ${writeDuration(limitNs)}, ${lines.join('\n')}`);
       }
       stableNs = shortfalls.length === 0 ? stableNs + SECOND : 0;
@@ -62,7 +62,8 @@ function* shortfallsOf(stack: string): Conversation<Shortfall[]> {
     const done = slotsIn(isJob ? ['complete'] : ['complete', 'running']);
     const wanted = Math.max(count('DesiredTasks'), new Set(tasks.map(slotOf)).size);
     if (done >= wanted) continue;
-    const reason = tasks.map((task) => textOf(dig(task, 'Status', 'Err'))).find((error) => error !== '')
+    const reason =
+      tasks.map((task) => textOf(dig(task, 'Status', 'Err'))).find((error) => error !== '')
       ?? `they are ${[...new Set(tasks.map(stateOf))].join(', ')}`;
     shortfalls.push({ service: nameOf(row), text: `${nameOf(row)} has ${done} of ${wanted} tasks: ${reason}` });
   }
@@ -75,7 +76,12 @@ const slotOf = (task: Json): Json | undefined => dig(task, 'Slot') ?? dig(task, 
 function* endOfLog(service: string, context: CliContext): Conversation<string[]> {
   const words = ['service', 'logs', '--raw', `--tail=${LOG_LINES}`, service];
   let log = '';
-  yield* runAmong([serviceLogs], words, { ...context, write: ({ text }) => { log += text; } });
+  yield* runAmong([serviceLogs], words, {
+    ...context,
+    write: ({ text }) => {
+      log += text;
+    },
+  });
   const lines = log.split('\n').filter((line) => line.trim() !== '');
   return [...new Set(lines)].slice(-LOG_LINES).map((line) => `  ${line}`);
 }

@@ -16,8 +16,11 @@ describe('a template that asks for too much ends in a message', () => {
   it.each([
     ['10,000 parentheses', nested(10_000), 'max expression depth exceeded'],
     ['10,000 blocks', blocks(10_000), 'max expression depth exceeded'],
-    ['a template of itself', '{{define "a"}}{{template "a" .}}{{end}}{{template "a" .}}',
-      'exceeded maximum template depth'],
+    [
+      'a template of itself',
+      '{{define "a"}}{{template "a" .}}{{end}}{{template "a" .}}',
+      'exceeded maximum template depth',
+    ],
     ['an endless range', '{{range 1000000000000}}{{end}}', 'range takes more than 1000000 rounds'],
     ['ranges within ranges', '{{range 10000}}{{range 10000}}{{end}}{{end}}', 'range takes more than 1000000 rounds'],
     ['a page without end', '{{range 1000}}{{printf "%1000000s" "x"}}{{end}}', 'template writes more than'],
@@ -25,8 +28,10 @@ describe('a template that asks for too much ends in a message', () => {
     ['a negative pad', '{{pad "x" -1 0}}', 'negative Repeat count'],
   ])('%s', (_what, source, message) => expect(said(source)).toContain(message));
 
-  it.each([[nested(1000), 'x'], [blocks(1000), 'y']])('what people write is far below', (source, text) =>
-    expect(said(source)).toBe(text));
+  it.each([
+    [nested(1000), 'x'],
+    [blocks(1000), 'y'],
+  ])('what people write is far below', (source, text) => expect(said(source)).toBe(text));
 });
 
 describe('widths and precisions, as the real client has them', () => {

@@ -13,9 +13,7 @@ export const callsTo = ({ target }: Subject, { outside }: RunFacts): OutsideCall
 
 /** The calls in the time of the fault, also of the run without it. */
 export const callsUnderFault = (subject: Subject, run: RunFacts): OutsideCall[] =>
-  callsTo(subject, run).filter(
-    ({ at }) => at >= run.faultAt && at < run.faultAt + subject.plan.lastingNs,
-  );
+  callsTo(subject, run).filter(({ at }) => at >= run.faultAt && at < run.faultAt + subject.plan.lastingNs);
 
 export function groupCalls(
   calls: readonly OutsideCall[],
@@ -29,14 +27,13 @@ export function groupCalls(
   return groups;
 }
 
-export const byClient = (calls: readonly OutsideCall[]) =>
-  groupCalls(calls, ({ client }) => client);
+export const byClient = (calls: readonly OutsideCall[]) => groupCalls(calls, ({ client }) => client);
 
 /** For each client, the hanging call for which it waited longest. */
 export function longestWaitsOf(facts: CellFacts): OutsideCall[] {
   if (facts.variant.effect !== 'unanswered-calls') return [];
-  return [...byClient(callsTo(facts, facts.run).filter(({ fault }) => fault !== '')).values()].map(
-    (calls) => calls.reduce((longest, each) => (each.waitedNs > longest.waitedNs ? each : longest)),
+  return [...byClient(callsTo(facts, facts.run).filter(({ fault }) => fault !== '')).values()].map((calls) =>
+    calls.reduce((longest, each) => (each.waitedNs > longest.waitedNs ? each : longest)),
   );
 }
 
@@ -44,5 +41,4 @@ export const callWords = ({ method, path }: OutsideCall): string =>
   method === '' ? 'a connection' : `${method} ${path}`;
 
 /** The method and the path, without ids. */
-export const routeOf = ({ method, path }: OutsideCall): string =>
-  `${method} ${path.replace(/[^/]*\d[^/]*/g, '*')}`;
+export const routeOf = ({ method, path }: OutsideCall): string => `${method} ${path.replace(/[^/]*\d[^/]*/g, '*')}`;

@@ -36,27 +36,17 @@ export function controlOf(run: RunFacts, isNeeded: IsNeeded): Control {
     if (load === undefined) continue;
     const failure = lastFailure(load);
     if (failure !== undefined && failure.overAt - load.intervalNs >= warmupAt) {
-      problems.push(
-        `requests of ${name}${load.target === '' ? '' : ` to ${load.target}`} fail: ${failure.reason}`,
-      );
-    } else if (load.beganAt > warmupAt)
-      problems.push(`the workload ${name} begins its requests too late`);
-    else if (readyAtOf(load) > run.faultAt)
-      problems.push(`the first run of the tests of ${name} ends too late`);
+      problems.push(`requests of ${name}${load.target === '' ? '' : ` to ${load.target}`} fail: ${failure.reason}`);
+    } else if (load.beganAt > warmupAt) problems.push(`the workload ${name} begins its requests too late`);
+    else if (readyAtOf(load) > run.faultAt) problems.push(`the first run of the tests of ${name} ends too late`);
   }
   const wanted: Control['wanted'][number][] = [];
   const ignored: string[] = [];
   for (const [service, all] of byService(run.containers)) {
     const containers = all.filter((each) => !hasFinished(each));
     if (containers.length === 0) continue;
-    const count = Math.max(
-      1,
-      containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length,
-    );
-    const trouble = serviceTrouble(service, containers, count, {
-      runningSince: run.faultAt,
-      checkedSince: 0,
-    });
+    const count = Math.max(1, containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length);
+    const trouble = serviceTrouble(service, containers, count, { runningSince: run.faultAt, checkedSince: 0 });
     if (trouble === undefined) wanted.push({ service, count });
     else (isNeeded(containers) && !isPeriodic(all) ? problems : ignored).push(trouble);
   }
@@ -66,8 +56,7 @@ export function controlOf(run: RunFacts, isNeeded: IsNeeded): Control {
 export const wantedCountOf = ({ wanted }: Control, name: string): number =>
   wanted.find(({ service }) => service === name)?.count ?? 0;
 
-export const isWanted = (control: Control, service: string): boolean =>
-  wantedCountOf(control, service) > 0;
+export const isWanted = (control: Control, service: string): boolean => wantedCountOf(control, service) > 0;
 
 export const runningOf = (control: Control): ContainerState[] =>
   control.containers.filter((each) => isRunning(each) && isWanted(control, each.service));
@@ -79,15 +68,12 @@ export const runningOf = (control: Control): ContainerState[] =>
 function isPeriodic(containers: readonly ContainerState[]): boolean {
   return (
     containers.some((each) => each.owner === 'swarm' && hasFinished(each))
-    && containers.every(
-      ({ exitCode, health }) => exitCode === 0 && health?.last?.hasPassed !== false,
-    )
+    && containers.every(({ exitCode, health }) => exitCode === 0 && health?.last?.hasPassed !== false)
   );
 }
 
 /** A job that has done its work, such as a migration. */
-export const hasFinished = ({ status, exitCode }: ContainerState): boolean =>
-  status === 'exited' && exitCode === 0;
+export const hasFinished = ({ status, exitCode }: ContainerState): boolean => status === 'exited' && exitCode === 0;
 
 /**
  * `timing` with what a run has shown: when the workloads begin, and how long timeouts, health
@@ -97,9 +83,7 @@ export function fittedTo(timing: Timing, run: RunFacts): Timing {
   const { workloads, containers, waitAt } = run;
   // One workload has to see every fault. The others, such as costly writes, only have to show a
   // recovery.
-  const hasFast = workloads.some(
-    ({ load }) => load !== undefined && load.intervalNs <= timing.lastingNs,
-  );
+  const hasFast = workloads.some(({ load }) => load !== undefined && load.intervalNs <= timing.lastingNs);
   const mostNs = hasFast ? STEADY_NS : Math.min(timing.lastingNs, STEADY_NS);
   for (const { name, load } of workloads) {
     if (load === undefined || load.intervalNs <= mostNs) continue;
@@ -118,13 +102,8 @@ export function fittedTo(timing: Timing, run: RunFacts): Timing {
   return {
     ...timing,
     tailNs,
-    ...(timing.readBackNs && {
-      readBackNs: (Math.ceil((2 * settlingNs(run)) / SECOND) + 1) * SECOND,
-    }),
-    leadsNs: workloads.map(({ name, startedAt }) => [
-      name,
-      Math.floor((waitAt - startedAt) / SECOND) * SECOND,
-    ]),
+    ...(timing.readBackNs && { readBackNs: (Math.ceil((2 * settlingNs(run)) / SECOND) + 1) * SECOND }),
+    leadsNs: workloads.map(({ name, startedAt }) => [name, Math.floor((waitAt - startedAt) / SECOND) * SECOND]),
   };
 }
 
@@ -133,9 +112,7 @@ export function fittedTo(timing: Timing, run: RunFacts): Timing {
  * end of the run.
  */
 export function warmupFor({ workloads, containers, waitAt }: RunFacts): number | undefined {
-  let readyAt = containers
-    .filter(isRunning)
-    .reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
+  let readyAt = containers.filter(isRunning).reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
   for (const { load } of workloads) {
     if (load === undefined) continue;
     const overAt = lastFailure(load)?.overAt ?? 0;

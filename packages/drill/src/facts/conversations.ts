@@ -14,17 +14,12 @@ export const connectionsOf = ({ flows, connections }: RunFacts): Connection[] =>
 export const hasClients = (run: RunFacts, service: string): boolean =>
   connectionsOf(run).some(({ server }) => server === service);
 
-export const isPair = (one: Pair, other: Pair): boolean =>
-  one.client === other.client && one.server === other.server;
+export const isPair = (one: Pair, other: Pair): boolean => one.client === other.client && one.server === other.server;
 
 /** Each pair of services once. */
 export function pairsOf(connections: readonly Pair[]): Pair[] {
   const known = connections.filter(({ client, server }) => server !== '' && server !== client);
-  return [
-    ...new Map(
-      known.map(({ client, server }) => [`${client} ${server}`, { client, server }]),
-    ).values(),
-  ];
+  return [...new Map(known.map(({ client, server }) => [`${client} ${server}`, { client, server }])).values()];
 }
 
 /** When the client tried to connect or data passed, in rising order. */
@@ -45,9 +40,7 @@ export const bothRun = (run: RunFacts, { client, server }: Pair): boolean =>
   [client, server].every((service) => containersOf(run, service).some(isRunning));
 
 export const peersOf = (pairs: readonly Pair[], service: string): string[] =>
-  pairs.flatMap(({ client, server }) =>
-    client === service ? server : server === service ? client : [],
-  );
+  pairs.flatMap(({ client, server }) => (client === service ? server : server === service ? client : []));
 
 /** The services to which this one connects. */
 export const calledBy = (run: RunFacts, service: string): string[] =>
@@ -64,8 +57,6 @@ export function arePeers(run: RunFacts, one: string, other: string): boolean {
   const [first, second] = [a, b].map(({ commands }) => commands[0]?.[0]?.split(' ')[0]);
   return (
     first === second
-    && a.mounts.some(
-      ({ type, target }) => type === 'volume' && b.mounts.some((each) => each.target === target),
-    )
+    && a.mounts.some(({ type, target }) => type === 'volume' && b.mounts.some((each) => each.target === target))
   );
 }

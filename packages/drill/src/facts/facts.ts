@@ -58,8 +58,7 @@ export interface CellFacts extends Subject {
   readonly bug?: QuirkName | undefined;
 }
 
-export const requestsEndOf = ({ faultAt, timing }: RunFacts): SimTime =>
-  faultAt + timing.lastingNs + timing.afterNs;
+export const requestsEndOf = ({ faultAt, timing }: RunFacts): SimTime => faultAt + timing.lastingNs + timing.afterNs;
 
 export const isLostWrite = ({ detail }: FailedCheck): boolean => detail.startsWith('lost write:');
 

@@ -15,8 +15,7 @@ export interface SplitBrain {
   readonly until: SimTime;
 }
 
-export const groupsOf = ({ workloads }: RunFacts): ObservedGroup[] =>
-  workloads.flatMap(({ group }) => group ?? []);
+export const groupsOf = ({ workloads }: RunFacts): ObservedGroup[] => workloads.flatMap(({ group }) => group ?? []);
 
 export const groupIn = (run: RunFacts, name: string): ObservedGroup | undefined =>
   groupsOf(run).find((each) => each.name === name);
@@ -51,14 +50,11 @@ export function noWritesNsOf(run: RunFacts, { workload, writes }: ObservedGroup)
     if (until < run.faultAt || until - from < 1.5 * intervalNs) return longest;
     // A pause of the clients has no rounds, and does not count.
     const rounds = sentAt.filter((at) => at > from && at < until - intervalNs / 2).length;
-    return rounds === 0
-      ? longest
-      : Math.max(longest, Math.min(until - from, (rounds + 1) * intervalNs));
+    return rounds === 0 ? longest : Math.max(longest, Math.min(until - from, (rounds + 1) * intervalNs));
   }, 0);
 }
 
-export const lostWritesOf = ({ writes }: ObservedGroup): GroupWrite[] =>
-  writes.filter(({ isLost }) => isLost);
+export const lostWritesOf = ({ writes }: ObservedGroup): GroupWrite[] => writes.filter(({ isLost }) => isLost);
 
 /** A write that is kept lies between two lost ones that another member acknowledged in a row. */
 export function splitBrainOf({ members, writes }: ObservedGroup): SplitBrain | undefined {
@@ -67,9 +63,7 @@ export function splitBrainOf({ members, writes }: ObservedGroup): SplitBrain | u
     const rivals = own.slice(1).flatMap((next, index) => {
       const last = own[index]!;
       if (!last.isLost || !next.isLost) return [];
-      return writes.filter(
-        ({ isLost, start, end }) => !isLost && start > last.end && end < next.start,
-      );
+      return writes.filter(({ isLost, start, end }) => !isLost && start > last.end && end < next.start);
     });
     const [first] = rivals;
     if (first === undefined) continue;

@@ -24,12 +24,7 @@ export function serviceImagesOf(
   return [...new Set(containers.map(({ service }) => service))].sort().map((service) => {
     const own = containers.filter((each) => each.service === service);
     const { name, id, kind } = own.at(-1)!.image;
-    return {
-      service,
-      image: name,
-      id,
-      kind: standInsOf(caveats, own).length > 0 ? 'stand-in' : kind,
-    };
+    return { service, image: name, id, kind: standInsOf(caveats, own).length > 0 ? 'stand-in' : kind };
   });
 }
 
@@ -53,5 +48,4 @@ export const fidelityOf = ({ target, control }: Subject): Fidelity =>
  * Imitations exit at once on their stop signal, also where the real server would finish its
  * requests.
  */
-export const stopsAsItsProgram = (subject: Subject): boolean =>
-  ['real', 'runtime'].includes(fidelityOf(subject));
+export const stopsAsItsProgram = (subject: Subject): boolean => ['real', 'runtime'].includes(fidelityOf(subject));

@@ -22,13 +22,9 @@ export interface UsualPage extends ReadPage {
 }
 
 export function usualPagesOf({ writes, pages, contents }: ReadBackRecord): UsualPage[] {
-  const acknowledged = new Set(
-    writes.filter((each) => each.acknowledgedAt !== undefined).map(({ number }) => number),
-  );
+  const acknowledged = new Set(writes.filter((each) => each.acknowledgedAt !== undefined).map(({ number }) => number));
   return pages.flatMap((page) => {
-    const readings = page.readings
-      .filter(({ write }) => acknowledged.has(write))
-      .sort((a, b) => a.write - b.write);
+    const readings = page.readings.filter(({ write }) => acknowledged.has(write)).sort((a, b) => a.write - b.write);
     // The page of a job may tell its state without its text.
     const isShown = ({ count, status, content }: Reading): boolean =>
       count > 0
@@ -49,10 +45,7 @@ export function usualPagesOf({ writes, pages, contents }: ReadBackRecord): Usual
 }
 
 /** An answer that differs from the usual ones may be an error with a status of success. */
-export function acknowledgedOf(
-  usual: ReadBackRecord,
-  { writes, contents }: ReadBackRecord,
-): Set<number> {
+export function acknowledgedOf(usual: ReadBackRecord, { writes, contents }: ReadBackRecord): Set<number> {
   const answers = usual.writes.flatMap(({ answer, acknowledgedAt }) =>
     acknowledgedAt === undefined ? [] : [usual.contents[answer!.content]!],
   );
@@ -60,19 +53,13 @@ export function acknowledgedOf(
   const isUsual = contents.map((traits) => contentChange(always, ever, traits) === undefined);
   return new Set(
     writes
-      .filter(
-        ({ answer, acknowledgedAt }) => acknowledgedAt !== undefined && isUsual[answer!.content],
-      )
+      .filter(({ answer, acknowledgedAt }) => acknowledgedAt !== undefined && isUsual[answer!.content])
       .map(({ number }) => number),
   );
 }
 
 /** Also of writes that were not acknowledged. */
-export function misreadingsOf(
-  usual: ReadBackRecord,
-  now: ReadBackRecord,
-  faultAt: SimTime,
-): Misreading[] {
+export function misreadingsOf(usual: ReadBackRecord, now: ReadBackRecord, faultAt: SimTime): Misreading[] {
   const writes = new Map(now.writes.map((each) => [each.number, each]));
   return usualPagesOf(usual).flatMap((page) => {
     const { source, shown } = page;

@@ -16,8 +16,7 @@ export interface RemovedData {
 }
 
 /** These hold programs too, which a volume would keep at their old version. */
-const SHARED_FOLDER =
-  /^\/(?!data$)[^/]*$|^\/(usr|home|opt)\/[^/]+$|^\/var\/(lib|opt|www(\/html)?)$|\/app$/;
+const SHARED_FOLDER = /^\/(?!data$)[^/]*$|^\/(usr|home|opt)\/[^/]+$|^\/var\/(lib|opt|www(\/html)?)$|\/app$/;
 
 export const holdsPrograms = (folder: string): boolean => SHARED_FOLDER.test(folder);
 
@@ -42,9 +41,7 @@ export function layerDataOf(facts: CellFacts): RemovedData[] {
     if (synced.length === 0) return [];
     const written = run.writes.filter((each) => each.container === container.name);
     const volumes = container.mounts.filter(({ type }) => type === 'volume');
-    const usesVolume = written.some(({ folder }) =>
-      volumes.some((mount) => isBelow(folder, mount.target)),
-    );
+    const usesVolume = written.some(({ folder }) => volumes.some((mount) => isBelow(folder, mount.target)));
     const steady = inLayer(control).filter(({ syncs }) => syncs >= STEADY_SYNCS);
     const roots = [...steady, synced[0]!].map(({ folder }) => rootOf(folder, synced, written));
     const isCertain = steady.length > 0 || (volumes.length > 0 && !usesVolume);
@@ -53,16 +50,10 @@ export function layerDataOf(facts: CellFacts): RemovedData[] {
 }
 
 /** The folder that holds `folder` and the data beside it. */
-function rootOf(
-  folder: string,
-  synced: readonly FolderWrites[],
-  written: readonly FolderWrites[],
-): string {
+function rootOf(folder: string, synced: readonly FolderWrites[], written: readonly FolderWrites[]): string {
   let root = folder;
   for (let up = posix.dirname(folder); up.length > 1; up = posix.dirname(up)) {
-    const holdsMore = synced.some(
-      (each) => isBelow(each.folder, up) && !isBelow(each.folder, root),
-    );
+    const holdsMore = synced.some((each) => isBelow(each.folder, up) && !isBelow(each.folder, root));
     const isIn = (writes: readonly FolderWrites[]) => writes.some((each) => each.folder === up);
     if (SHARED_FOLDER.test(up) ? isIn(synced) : holdsMore || isIn(written)) root = up;
   }
@@ -88,9 +79,7 @@ export function anonymousDataOf(facts: CellFacts): RemovedData[] {
 }
 
 export const syncedBy = ({ writes }: RunFacts, { name }: ContainerState): FolderWrites[] =>
-  writes.filter(
-    ({ container, folder, syncs }) => container === name && syncs > 0 && !isScratch(folder),
-  );
+  writes.filter(({ container, folder, syncs }) => container === name && syncs > 0 && !isScratch(folder));
 
 /** The folders outside its mounts to which a service has written, other than scratch folders. */
 export function layerFoldersOf(run: RunFacts, service: string): string[] {

@@ -55,10 +55,7 @@ interface Request {
 }
 
 /** The requests that are due from `from` on. */
-export function requestsOf(
-  { beganAt, intervalNs, requests, reasons, sentAt }: Load,
-  from: SimTime,
-): Request[] {
+export function requestsOf({ beganAt, intervalNs, requests, reasons, sentAt }: Load, from: SimTime): Request[] {
   return requests
     .map((each, place) => ({
       dueAt: sentAt?.[place] ?? beganAt + place * intervalNs,
@@ -69,8 +66,7 @@ export function requestsOf(
 }
 
 /** When the first request from `from` on is due; undefined if there is none. */
-export const nextRequestAt = (load: Load, from: SimTime): SimTime | undefined =>
-  requestsOf(load, from)[0]?.dueAt;
+export const nextRequestAt = (load: Load, from: SimTime): SimTime | undefined => requestsOf(load, from)[0]?.dueAt;
 
 /** When the workload is under way. Tests have to pass once before a fault. */
 export function readyAtOf(load: Load): SimTime {
@@ -80,18 +76,14 @@ export function readyAtOf(load: Load): SimTime {
 
 /** When the workload would have sent its next request. */
 export function endOf({ beganAt, intervalNs, requests, sentAt }: Load): SimTime {
-  return sentAt === undefined
-    ? beganAt + requests.length * intervalNs
-    : (sentAt.at(-1) ?? beganAt) + intervalNs;
+  return sentAt === undefined ? beganAt + requests.length * intervalNs : (sentAt.at(-1) ?? beganAt) + intervalNs;
 }
 
 /**
  * The last request that failed: its cause, and the moment from which all succeeded. Undefined if
  * none failed.
  */
-export function lastFailure(
-  load: Load,
-): { readonly reason: string; readonly overAt: SimTime } | undefined {
+export function lastFailure(load: Load): { readonly reason: string; readonly overAt: SimTime } | undefined {
   const last = requestsOf(load, 0)
     .filter(({ failure }) => failure !== undefined)
     .at(-1);
@@ -112,8 +104,7 @@ export function countRequests(
   // before it.
   const from = faultAt - SHOWN_WARMUP_NS;
   const lengthNs = load.isSerial ? load.timeoutNs : (load.slowNs ?? 0);
-  const slowNs =
-    slowestOf(requestsOf(usual, load.isSerial ? 0 : from)) * SLOW.factor + SLOW.marginNs;
+  const slowNs = slowestOf(requestsOf(usual, load.isSerial ? 0 : from)) * SLOW.factor + SLOW.marginNs;
   // Long requests begin before the warm-up. Those that fail without the fault too are left out.
   const healthyAt = Math.min(from, lastFailure(usual)?.overAt ?? 0);
   const requests = requestsOf(load, Math.max(healthyAt, from - lengthNs));
@@ -127,12 +118,10 @@ export function countRequests(
   const busyNs = SHOWN_WARMUP_NS + pause.afterNs;
   slots.fill(0, busyNs / SLOT_NS, (busyNs + pause.forNs) / SLOT_NS);
   for (const request of requests) {
-    if (request.failure !== undefined)
-      reasons.set(request.failure, (reasons.get(request.failure) ?? 0) + 1);
+    if (request.failure !== undefined) reasons.set(request.failure, (reasons.get(request.failure) ?? 0) + 1);
     const first = Math.max(0, Math.floor((request.dueAt - from) / SLOT_NS));
     const end = Math.min(first + Math.ceil(load.intervalNs / SLOT_NS), slots.length);
-    for (let slot = first; slot < end; slot++)
-      slots[slot] = Math.max(slots[slot]!, MARKS.indexOf(markOf(request)));
+    for (let slot = first; slot < end; slot++) slots[slot] = Math.max(slots[slot]!, MARKS.indexOf(markOf(request)));
   }
   const failedRounds = new Set(
     requests
@@ -157,10 +146,8 @@ export function countRequests(
 export function totalOf(
   requests: readonly RequestCounts[],
 ): Pick<RequestCounts, 'sent' | 'errors' | 'hangs' | 'slow' | 'slowestNs' | 'outageNs'> {
-  const sum = (key: 'sent' | 'errors' | 'hangs' | 'slow'): number =>
-    requests.reduce((all, each) => all + each[key], 0);
-  const most = (key: 'slowestNs' | 'outageNs'): number =>
-    Math.max(0, ...requests.map((each) => each[key]));
+  const sum = (key: 'sent' | 'errors' | 'hangs' | 'slow'): number => requests.reduce((all, each) => all + each[key], 0);
+  const most = (key: 'slowestNs' | 'outageNs'): number => Math.max(0, ...requests.map((each) => each[key]));
   return {
     sent: sum('sent'),
     errors: sum('errors'),

@@ -15,11 +15,7 @@ function serversAt({ containers, swarm }: Control, url: string): string[] {
   const named = containers.filter(({ names }) => names.includes(hostname));
   if (named.length > 0) return named.map(({ service }) => service);
   const number = Number(port) || (protocol === 'https:' ? 443 : 80);
-  const publishers = containers.filter(({ ports }) =>
-    ports.some(({ hostPort }) => hostPort === number),
-  );
-  const balanced =
-    swarm?.services.filter(({ ports }) => ports.some(({ published }) => published === number))
-    ?? [];
+  const publishers = containers.filter(({ ports }) => ports.some(({ hostPort }) => hostPort === number));
+  const balanced = swarm?.services.filter(({ ports }) => ports.some(({ published }) => published === number)) ?? [];
   return [...publishers.map(({ service }) => service), ...balanced.map(({ name }) => name)];
 }

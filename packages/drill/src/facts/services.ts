@@ -5,9 +5,7 @@ import type { ContainerState } from '../observe/containers.js';
 import type { RunFacts } from './facts.js';
 
 /** The containers of each service, in the order of the services' names. */
-export function byService(
-  containers: readonly ContainerState[],
-): ReadonlyMap<string, readonly ContainerState[]> {
+export function byService(containers: readonly ContainerState[]): ReadonlyMap<string, readonly ContainerState[]> {
   return new Map(
     [...new Set(containers.map(({ service }) => service))]
       .sort()
@@ -19,8 +17,7 @@ export function byService(
 export const isRunning = ({ status }: ContainerState): boolean => status === 'running';
 
 /** Whether Docker will never start it again by itself. */
-export const staysDown = ({ status, owner }: ContainerState): boolean =>
-  status === 'exited' && owner !== 'swarm';
+export const staysDown = ({ status, owner }: ContainerState): boolean => status === 'exited' && owner !== 'swarm';
 
 /** What a container that is up has to show. */
 export interface Demand {
@@ -48,19 +45,14 @@ export function serviceTrouble(
   }${count}`;
 }
 
-function containerTrouble(
-  container: ContainerState,
-  { runningSince, checkedSince }: Demand,
-): string | undefined {
+function containerTrouble(container: ContainerState, { runningSince, checkedSince }: Demand): string | undefined {
   const { status, exitCode, restartPolicy, startedAt, health } = container;
   if (staysDown(container) && container.startError !== '') {
     return `cannot be started: ${container.startError}`;
   }
   if (staysDown(container)) {
     return `stays down: it exited with status ${exitCode}, and ${
-      restartPolicy === 'no'
-        ? 'it has no restart policy'
-        : `its restart policy ${restartPolicy} did not start it again`
+      restartPolicy === 'no' ? 'it has no restart policy' : `its restart policy ${restartPolicy} did not start it again`
     }`;
   }
   if (status === 'exited') return `is down: its last task exited with status ${exitCode}`;

@@ -14,9 +14,7 @@ const MARGIN_NS = 100 * MILLISECOND;
 
 export function stopsOf({ run, target, variant }: CellFacts): Stop[] {
   if (variant.effect !== 'replacement' || variant.release === 'broken') return [];
-  return run.stops
-    .filter(({ service }) => service === target.name)
-    .slice(0, variant.release ? undefined : 1);
+  return run.stops.filter(({ service }) => service === target.name).slice(0, variant.release ? undefined : 1);
 }
 
 /** The requests that were sent before `at`, and failed. */
@@ -38,14 +36,9 @@ export function lostByTask(facts: CellFacts, stop: Stop): number {
   if (isIndirect || !stopsAsItsProgram(facts)) return 0;
   const until = hasGap ? stop.signalledAt - GOSSIP_DELAY_NS - MARGIN_NS : stop.endedAt;
   const wasRefused = (dueAt: number): boolean =>
-    run.refusals.some(({ at }) =>
-      [dueAt, dueAt + slowNs].some((each) => Math.abs(at - each) < MARGIN_NS),
-    );
+    run.refusals.some(({ at }) => [dueAt, dueAt + slowNs].some((each) => Math.abs(at - each) < MARGIN_NS));
   return run.workloads
     .filter(({ load }) => !load?.isSerial)
-    .flatMap(({ load }) =>
-      load ? requestsOf(load, stop.signalledAt - slowNs - load.timeoutNs) : [],
-    )
-    .filter(({ dueAt, failure }) => failure !== undefined && dueAt < until && !wasRefused(dueAt))
-    .length;
+    .flatMap(({ load }) => (load ? requestsOf(load, stop.signalledAt - slowNs - load.timeoutNs) : []))
+    .filter(({ dueAt, failure }) => failure !== undefined && dueAt < until && !wasRefused(dueAt)).length;
 }

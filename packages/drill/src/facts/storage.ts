@@ -13,17 +13,13 @@ export const isBelow = (path: string, folder: string): boolean =>
   `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);
 
 /** What a service keeps: its volumes, and the binds that it writes. */
-export function dataOf(
-  { name, storage }: SwarmService,
-  { containers, writes }: RunFacts,
-): SwarmService['storage'] {
+export function dataOf({ name, storage }: SwarmService, { containers, writes }: RunFacts): SwarmService['storage'] {
   const own = writes.filter(({ container }) =>
     containers.some((each) => each.name === container && each.service === name),
   );
   return storage.filter(
     ({ type, target }) =>
-      !isScratch(target)
-      && (type === 'volume' || own.some(({ folder }) => isBelow(folder, target))),
+      !isScratch(target) && (type === 'volume' || own.some(({ folder }) => isBelow(folder, target))),
   );
 }
 
@@ -45,9 +41,7 @@ export const STEADY_SYNCS = 3;
 
 /** The innermost mount that holds a folder. */
 export const mountOf = ({ mounts }: ContainerState, folder: string) =>
-  mounts
-    .filter(({ target }) => isBelow(folder, target))
-    .sort((a, b) => b.target.length - a.target.length)[0];
+  mounts.filter(({ target }) => isBelow(folder, target)).sort((a, b) => b.target.length - a.target.length)[0];
 
 /** A file by its name, or by its folder if the name is a number or an id. */
 export function fileWords(path: string): string {

@@ -12,10 +12,8 @@ export const NODE_DOWN_NS = 17 * SECOND;
 /** A task leaves the load balancers this long before its stop signal. */
 export const GOSSIP_DELAY_NS = 2 * SECOND;
 
-export const serviceIn = (
-  { swarm }: RunFacts,
-  name: string | undefined,
-): SwarmService | undefined => swarm?.services.find((each) => each.name === name);
+export const serviceIn = ({ swarm }: RunFacts, name: string | undefined): SwarmService | undefined =>
+  swarm?.services.find((each) => each.name === name);
 
 /** Undefined unless the row is a service of a swarm, or one of its replicas. */
 export const swarmServiceOf = ({ target, control }: Subject): SwarmService | undefined =>
@@ -47,8 +45,5 @@ export const hostsOfTasks = ({ containers }: RunFacts, name: string): string[] =
   containers.filter((each) => each.service === name && isRunning(each)).map(({ host }) => host);
 
 /** Whether an update stops all tasks of the row before it starts one. */
-export const stopsAllFirst = (
-  { target }: Subject,
-  { update: { order, parallelism } }: SwarmService,
-): boolean =>
+export const stopsAllFirst = ({ target }: Subject, { update: { order, parallelism } }: SwarmService): boolean =>
   order === 'stop-first' && (parallelism === 0 || parallelism >= target.containers.length);

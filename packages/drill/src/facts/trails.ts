@@ -76,9 +76,7 @@ function endsOf(control: RunFacts, steps: readonly TrailStep[]): TrailStep[] {
   const passesOn = (service: string, at: SimTime): boolean =>
     forward.some((each) => each.from === service && each.at >= at);
   return forward.filter(
-    (step) =>
-      step.kind !== 'message'
-      || (step.from !== '' && !passesOn(step.to, step.at) && !isCached(step, steps)),
+    (step) => step.kind !== 'message' || (step.from !== '' && !passesOn(step.to, step.at) && !isCached(step, steps)),
   );
 }
 
@@ -104,17 +102,10 @@ export function forwardSteps(control: RunFacts, steps: readonly TrailStep[]): Tr
 }
 
 /** Both ends run the same server. */
-export function isReplication(
-  { harm, containers }: RunFacts,
-  { from, to, port }: MessageStep,
-): boolean {
-  const [one, other] = [from, to].map(
-    (name) => containers.find(({ service }) => service === name)?.image.id,
-  );
+export function isReplication({ harm, containers }: RunFacts, { from, to, port }: MessageStep): boolean {
+  const [one, other] = [from, to].map((name) => containers.find(({ service }) => service === name)?.image.id);
   const listens = (service: string): boolean =>
-    harm!.holdings.some(
-      (each) => each.service === service && each.kind === 'listener' && each.port === port,
-    );
+    harm!.holdings.some((each) => each.service === service && each.kind === 'listener' && each.port === port);
   return one === other && listens(from) && listens(to);
 }
 
@@ -122,9 +113,7 @@ export function isReplication(
 export function isCached(copy: TrailStep, steps: readonly TrailStep[]): boolean {
   if (copy.kind !== 'message') return false;
   const { from, to, port, isToClient } = copy;
-  const isQueue = steps.some(
-    (step) => step.kind === 'message' && step.from === to && step.to !== from,
-  );
+  const isQueue = steps.some((step) => step.kind === 'message' && step.from === to && step.to !== from);
   const others = steps.flatMap((step) =>
     step.kind === 'message' && step.from === from && step.to !== to ? step.to : [],
   );
@@ -168,8 +157,7 @@ export function trailLengthNs(control: RunFacts, workload: string): number {
 export function hasJobs(control: RunFacts): boolean {
   const holdings = control.harm?.holdings ?? [];
   const hasWorker = connectionsOf(control).some(
-    ({ client }) =>
-      !holdings.some(({ service, kind }) => service === client && kind === 'listener'),
+    ({ client }) => !holdings.some(({ service, kind }) => service === client && kind === 'listener'),
   );
   return writersOf(control).some(
     (workload) =>
@@ -193,10 +181,7 @@ export function settlingNs(control: RunFacts): number {
     ...writersOf(control).flatMap((workload) => {
       const record = readBackOf(control, workload)!;
       const readings = usualPagesOf(record).flatMap(({ shown }) => shown);
-      return [
-        trailLengthNs(control, workload),
-        ...readings.map(({ at }) => at - record.rounds[0]![1]),
-      ];
+      return [trailLengthNs(control, workload), ...readings.map(({ at }) => at - record.rounds[0]![1])];
     }),
   );
 }

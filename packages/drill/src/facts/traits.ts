@@ -8,10 +8,8 @@ export interface ContentChange {
 }
 
 const STATE = /(^redirect|status|state|health|phase)$/i;
-const ERROR_WORD =
-  /^\.?(errors?|fail(ed|ure)|unavailable|exception|broken|cannot|unable|degraded)\b/i;
-const GOOD_STATE =
-  /^(ok|up|done|sent|ready|healthy|succe(ss|eded)|complete?d?|finished|processed)$/i;
+const ERROR_WORD = /^\.?(errors?|fail(ed|ure)|unavailable|exception|broken|cannot|unable|degraded)\b/i;
+const GOOD_STATE = /^(ok|up|done|sent|ready|healthy|succe(ss|eded)|complete?d?|finished|processed)$/i;
 /** Whether an answer catches a job in such a state depends on the phase of its worker. */
 const PASSING_STATE = /=(new|pending|queued|waiting|accepted|scheduled|processing)$/i;
 const SHOWN_MAX = 6;
@@ -41,20 +39,13 @@ export function contentChange(
             isLoss: !/cache|hit/i.test(place),
           };
     const other = others.find((each) => added.includes(each))?.slice(place.length + 1);
-    if (!other)
-      return {
-        words: `lacks ${value} in ${place}`,
-        isLoss: place.includes('[]') && !STATE.test(place),
-      };
+    if (!other) return { words: `lacks ${value} in ${place}`, isLoss: place.includes('[]') && !STATE.test(place) };
     return {
       words: `has ${place} ${other} for ${value}`,
       isLoss: (STATE.test(place) && !GOOD_STATE.test(other)) || ERROR_WORD.test(other),
     };
   });
-  const [gone, fresh] = [missing, added].map((all) => all.filter((each) => !isField(each))) as [
-    string[],
-    string[],
-  ];
+  const [gone, fresh] = [missing, added].map((all) => all.filter((each) => !isField(each))) as [string[], string[]];
   const errors = added.filter((each) => ERROR_WORD.test(each) && !each.endsWith('#'));
   const changes = [...fields];
   if (gone.length > 0) {

@@ -7,14 +7,9 @@ import type { Doubt } from '../plan/column.js';
 import { servicesOf } from '../plan/subject.js';
 import { dependentsOf } from './dependents.js';
 
-export function bareConnectionDoubt(
-  facts: CellFacts,
-  requests: readonly RequestCounts[],
-): Doubt | undefined {
+export function bareConnectionDoubt(facts: CellFacts, requests: readonly RequestCounts[]): Doubt | undefined {
   if (failedCountOf(requests) > 0 || isFeltByRequests(requests)) return undefined;
-  const names = servicesOf(facts.target).flatMap(
-    (service) => dependentsOf(facts, service).workloads,
-  );
+  const names = servicesOf(facts.target).flatMap((service) => dependentsOf(facts, service).workloads);
   const reaching = requests.filter(({ workload }) => names.includes(workload));
   if (![requests, reaching].some((some) => some.length > 0 && some.every(({ isBare }) => isBare))) {
     return undefined;

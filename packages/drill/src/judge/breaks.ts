@@ -7,16 +7,21 @@ import type { CellFacts } from '../facts/facts.js';
 import { layerFoldersOf, replacedOf } from '../facts/removed-data.js';
 import { containersOf } from '../facts/services.js';
 import { isScratch, mountOf } from '../facts/storage.js';
-import { type TracedWrite, forwardSteps, isCached, isReplication, placeOf, reaches, typicalWriteOf }
-  from '../facts/trails.js';
+import {
+  type TracedWrite,
+  forwardSteps,
+  isCached,
+  isReplication,
+  placeOf,
+  reaches,
+  typicalWriteOf,
+} from '../facts/trails.js';
 import type { FileStep, TrailStep } from '../observe/trails.js';
 import { isOfService, servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import { knownServerOf } from './durability.js';
 
-export type Break = {
-  readonly service: string;
-} /** A server had it in no file when it ended. */ & (
+export type Break = { readonly service: string } /** A server had it in no file when it ended. */ & (
   | { readonly kind: 'memory' }
   | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
   /** The power loss has brought back the journal whose removal had committed it. */
@@ -32,32 +37,20 @@ export type Break = {
 export function breakOf(facts: CellFacts, write: TracedWrite): Break {
   const { control, target } = facts;
   const usual = typicalWriteOf(control, write.workload)?.steps ?? [];
-  const isLacking = (step: TrailStep): boolean =>
-    !write.steps.some((each) => reaches(each, placeOf(step)));
+  const isLacking = (step: TrailStep): boolean => !write.steps.some((each) => reaches(each, placeOf(step)));
   const next = forwardSteps(control, usual).find(
     (step) => step.from !== '' && isLacking(step) && !isCached(step, usual),
   );
   const holders = holdersOf(write);
   const loss = holders.flatMap((service) => storageBreakOf(facts, write, service) ?? [])[0];
-  const hasOwnWork =
-    next !== undefined
-    && next.from === loss?.service
-    && !(next.kind === 'message' && next.isToClient);
+  const hasOwnWork = next !== undefined && next.from === loss?.service && !(next.kind === 'message' && next.isToClient);
   if (loss !== undefined && !(loss.kind === 'memory' && hasOwnWork)) return loss;
   if (next !== undefined)
-    return {
-      kind: 'dropped',
-      service: next.kind === 'message' && next.isToClient ? next.to : next.from,
-      next,
-    };
-  const copy = usual.find(
-    (step) => step.kind === 'message' && isReplication(control, step) && isLacking(step),
-  );
+    return { kind: 'dropped', service: next.kind === 'message' && next.isToClient ? next.to : next.from, next };
+  const copy = usual.find((step) => step.kind === 'message' && isReplication(control, step) && isLacking(step));
   if (copy !== undefined) return { kind: 'unreplicated', service: copy.from, next: copy };
   for (const { service } of replacedOf(facts).filter((each) => holders.includes(each.service))) {
-    const folder = layerFoldersOf(facts.run, service).find(
-      (each) => !layerFoldersOf(control, service).includes(each),
-    );
+    const folder = layerFoldersOf(facts.run, service).find((each) => !layerFoldersOf(control, service).includes(each));
     if (folder !== undefined) return { kind: 'regenerated', service, folder };
   }
   const rollBack = rollBackOf(facts, write);
@@ -95,11 +88,7 @@ export function isForgotten(facts: CellFacts, write: TracedWrite): boolean {
   }
   const keeper = last.kind === 'file' ? last.from : last.to;
   const copies = write.steps.flatMap((step) =>
-    step.kind === 'file'
-      ? step.from
-      : step.kind === 'call' || isReplication(control, step)
-        ? step.to
-        : [],
+    step.kind === 'file' ? step.from : step.kind === 'call' || isReplication(control, step) ? step.to : [],
   );
   const isLostBy = (service: string): boolean =>
     ![undefined, 'rewritten'].includes(storageBreakOf(facts, write, service)?.kind);
@@ -114,11 +103,7 @@ export function restartOf({ run }: CellFacts, service: string): SimTime | undefi
 
 /** The services that got the text, the last first. */
 const holdersOf = ({ steps }: TracedWrite): string[] =>
-  [
-    ...new Set(
-      steps.flatMap((step) => (step.kind === 'message' ? [step.from, step.to] : step.from)),
-    ),
-  ]
+  [...new Set(steps.flatMap((step) => (step.kind === 'message' ? [step.from, step.to] : step.from)))]
     .filter(Boolean)
     .reverse();
 
@@ -128,10 +113,7 @@ const holdersOf = ({ steps }: TracedWrite): string[] =>
 function passesOnUnseen(control: Control, write: TracedWrite, service: string): boolean {
   const stores = control.workloads.find(({ name }) => name === write.workload)?.reach?.stored ?? [];
   return calledBy(control, service).some(
-    (each) =>
-      stores.includes(each)
-      && !holdersOf(write).includes(each)
-      && !arePeers(control, service, each),
+    (each) => stores.includes(each) && !holdersOf(write).includes(each) && !arePeers(control, service, each),
   );
 }
 
@@ -149,11 +131,8 @@ function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): 
     const last = forwardSteps(control, steps)
       .filter((step) => step.from === service || (step.kind === 'message' && step.to === service))
       .at(-1);
-    const isKept =
-      last?.kind === 'message' && last.to === service && !last.isToClient && !isCached(last, steps);
-    return isKept && !passesOnUnseen(control, write, service)
-      ? { kind: 'memory', service }
-      : undefined;
+    const isKept = last?.kind === 'message' && last.to === service && !last.isToClient && !isCached(last, steps);
+    return isKept && !passesOnUnseen(control, write, service) ? { kind: 'memory', service } : undefined;
   }
   const container = replacedOf(facts).find((each) => each.service === service);
   const isRemoved = ({ path }: FileStep): boolean => {

@@ -42,8 +42,7 @@ export const judgeCalls: Judge = (facts) => {
 function stuckClientsOf(facts: CellFacts): string[] {
   const callsLater = (run: RunFacts, client: string): boolean =>
     callsTo(facts, run).some(
-      (each) =>
-        each.client === client && each.fault === '' && each.at > run.faultAt + facts.plan.lastingNs,
+      (each) => each.client === client && each.fault === '' && each.at > run.faultAt + facts.plan.lastingNs,
     );
   return longestWaitsOf(facts)
     .filter(({ ending }) => ending === 'open')
@@ -68,15 +67,12 @@ function effectiveWrites(subject: Subject, run: RunFacts): Map<string, OutsideCa
   const writes = callsTo(subject, run).filter(({ isWrite }) => isWrite);
   const byKey = groupCalls(writes, ({ idempotencyKey }) => idempotencyKey);
   return groupCalls(
-    writes.filter(
-      (each) => each.idempotencyKey === '' || byKey.get(each.idempotencyKey)![0] === each,
-    ),
+    writes.filter((each) => each.idempotencyKey === '' || byKey.get(each.idempotencyKey)![0] === each),
     (call) => `${call.client} ${routeOf(call)}`,
   );
 }
 
-const isUnanswered = ({ fault, ending }: OutsideCall): boolean =>
-  fault !== '' && ending !== 'answered';
+const isUnanswered = ({ fault, ending }: OutsideCall): boolean => fault !== '' && ending !== 'answered';
 
 /**
  * Equal content shows a repetition only where writes usually differ. Elsewhere their number does.
@@ -84,9 +80,7 @@ const isUnanswered = ({ fault, ending }: OutsideCall): boolean =>
 function surplusOf(writes: readonly OutsideCall[], usual: readonly OutsideCall[]): number {
   const unanswered = writes.filter(isUnanswered).length;
   if (unanswered === 0 || usual.length === 0) return 0;
-  const equals = (calls: readonly OutsideCall[]) => [
-    ...groupCalls(calls, ({ digest }) => digest).values(),
-  ];
+  const equals = (calls: readonly OutsideCall[]) => [...groupCalls(calls, ({ digest }) => digest).values()];
   const repeated = equals(writes)
     .filter(([first]) => isUnanswered(first!))
     .reduce((sum, { length }) => sum + length - 1, 0);

@@ -59,9 +59,7 @@ export function causesOf(facts: JudgedRun): Cause[] {
     (symptom) =>
       !causes.some(
         (cause) =>
-          cause.severity === 'failure'
-          && explains(ruleOf(cause.rule)!, symptom)
-          && covers(facts, cause, symptom),
+          cause.severity === 'failure' && explains(ruleOf(cause.rule)!, symptom) && covers(facts, cause, symptom),
       ),
   );
   if (rest.length === 0) return causes;
@@ -101,10 +99,7 @@ function covers(facts: JudgedRun, cause: Cause, effect: Symptom | Cause): boolea
   const { services, workloads } = dependentsOf(facts, cause.service);
   if ('service' in effect) return services.has(effect.service);
   const isOnlyTarget = servicesOf(facts.target).join() === cause.service;
-  return (
-    isOnlyTarget
-    || (effect.kind === 'requests' ? workloads.includes(effect.workload) : workloads.length > 0)
-  );
+  return isOnlyTarget || (effect.kind === 'requests' ? workloads.includes(effect.workload) : workloads.length > 0);
 }
 
 /**
@@ -125,11 +120,7 @@ function inContext({ plan, fault, run, harms }: JudgedRun, cause: Cause): Cause 
   };
 }
 
-export function accepts(
-  { rule, service, faults }: Acceptance,
-  cause: Cause,
-  fault: DrillFaultName,
-): boolean {
+export function accepts({ rule, service, faults }: Acceptance, cause: Cause, fault: DrillFaultName): boolean {
   return rule === cause.rule && service === cause.service && faults?.includes(fault) !== false;
 }
 
@@ -138,7 +129,7 @@ export function unexplained(cell: Cell, symptoms: readonly string[]): Cause {
   const containers = [...new Set(cell.logs.map(({ container }) => container))];
   const evidence = [...symptoms, ...errorLines(cell, containers), ...cell.notes];
   const outcomes: Partial<Record<CellState, string>> = {
-    unfinished: 'the run gives no verdict',
+    'unfinished': 'the run gives no verdict',
     'check-failed': 'a check fails',
   };
   const outcome = outcomes[cell.state] ?? 'the system does not recover';
@@ -157,7 +148,6 @@ export function mustBeRule(id: string, where = ''): void {
   if (ids.includes(id)) return;
   throw new UserError(
     EXIT.wrong,
-    `${where}there is no rule ${JSON.stringify(id)}; \`${netreelLine('explain')}\` lists them`
-      + didYouMean(id, ids),
+    `${where}there is no rule ${JSON.stringify(id)}; \`${netreelLine('explain')}\` lists them` + didYouMean(id, ids),
   );
 }

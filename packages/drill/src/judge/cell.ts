@@ -67,10 +67,7 @@ export function judgeRun(given: CellFacts): JudgedRun {
   const isInconclusive = reservations.length > 0 && mayBeOfLab(symptoms, outcome, variant);
   const state = isInconclusive ? 'skipped' : stateOf(outcome);
   const doubts = doubtsOf(facts, outcome.requests);
-  const notes = [
-    ...notesOf(facts, { ...outcome, state }),
-    ...assessments.flatMap((each) => each.notes ?? []),
-  ];
+  const notes = [...notesOf(facts, { ...outcome, state }), ...assessments.flatMap((each) => each.notes ?? [])];
   const lateNs = Math.max(...assessments.map((each) => each.lateNs ?? 0));
   const cell: Cell = {
     ...emptyCell(facts, variant, state, []),
@@ -84,30 +81,18 @@ export function judgeRun(given: CellFacts): JudgedRun {
     logs: run.logs,
     losses: run.losses,
   };
-  return {
-    ...facts,
-    cell,
-    symptoms: hasFailed(cell) ? symptoms : [],
-    harms: isInconclusive ? [] : harms,
-  };
+  return { ...facts, cell, symptoms: hasFailed(cell) ? symptoms : [], harms: isInconclusive ? [] : harms };
 }
 
 /** A system that has lost data or fails a check differs in other ways too. */
 function withoutConsequences(harms: readonly Symptom[], others: readonly Symptom[]): Symptom[] {
   const hasLoss = failuresAmong([...harms, ...others]).some(({ kind }) => kind !== 'change');
   const isCounted = ofKind(others, 'repeated-write').length > 0;
-  return harms.filter(
-    ({ kind }) => !(hasLoss && kind === 'change') && !(isCounted && kind === 'repeated-write'),
-  );
+  return harms.filter(({ kind }) => !(hasLoss && kind === 'change') && !(isCounted && kind === 'repeated-write'));
 }
 
 /** A cell that has no run to show. */
-export function emptyCell(
-  subject: Subject,
-  variant: Variant,
-  state: CellState,
-  problems: readonly string[],
-): Cell {
+export function emptyCell(subject: Subject, variant: Variant, state: CellState, problems: readonly string[]): Cell {
   const { action, lastingNs, effect, goneHost } = variant;
   return {
     service: rowOf(subject.target).name,
@@ -144,9 +129,7 @@ function isOneOfSeveral({ target, control, plan }: Subject): boolean {
  */
 export function failuresAmong(symptoms: readonly Symptom[]): Symptom[] {
   const lacksWork = symptoms.some(({ kind }) => kind === 'down' || kind === 'requests');
-  return symptoms.filter(
-    ({ kind, isAdvisory }) => !isAdvisory && !(kind === 'silence' && lacksWork),
-  );
+  return symptoms.filter(({ kind, isAdvisory }) => !isAdvisory && !(kind === 'silence' && lacksWork));
 }
 
 type Outcome = Pick<
@@ -167,13 +150,8 @@ function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
   const silent = [...new Set(ofKind(failures, 'silence').map(({ service }) => service))];
   const lost = ofKind(failures, 'lost-data');
   const harmed = ofKind(failures, 'harmed-write');
-  const repeated = [
-    ...ofKind(failures, 'repeated-write'),
-    ...harmed.filter(({ harm }) => harm === 'doubled'),
-  ];
-  const unkept = harmed.flatMap(({ harm, text }) =>
-    harm === 'doubled' || harm === 'forgotten' ? [] : { harm, text },
-  );
+  const repeated = [...ofKind(failures, 'repeated-write'), ...harmed.filter(({ harm }) => harm === 'doubled')];
+  const unkept = harmed.flatMap(({ harm, text }) => (harm === 'doubled' || harm === 'forgotten' ? [] : { harm, text }));
   return {
     problems: failures.filter(({ kind }) => OUTAGE.includes(kind)).map(({ text }) => text),
     troubled: ofKind(failures, 'down')

@@ -42,17 +42,10 @@ export const isMember = (control: Control, service: string): boolean =>
   groupsOf(control).some(({ members }) => members.map(serviceOfRow).includes(service))
   || control.wanted.some(
     (other) =>
-      other.service !== service
-      && arePeers(control, service, other.service)
-      && hasClients(control, other.service),
+      other.service !== service && arePeers(control, service, other.service) && hasClients(control, other.service),
   );
 
-const warning = (change: Change, text: string): Symptom => ({
-  kind: 'change',
-  ...change,
-  text,
-  isAdvisory: true,
-});
+const warning = (change: Change, text: string): Symptom => ({ kind: 'change', ...change, text, isAdvisory: true });
 
 function changedAnswers({ run, control }: CellFacts, usual: readonly RunFacts[]): Symptom[] {
   // An answer may name the replica that gave it.
@@ -61,8 +54,7 @@ function changedAnswers({ run, control }: CellFacts, usual: readonly RunFacts[])
   return run.workloads.flatMap((workload) =>
     (workload.load?.answers ?? []).flatMap(({ request, lately, lastSameNs }, place): Symptom[] => {
       const known = usual.flatMap(
-        ({ workloads }) =>
-          workloads.find(({ name }) => name === workload.name)?.load?.answers?.[place] ?? [],
+        ({ workloads }) => workloads.find(({ name }) => name === workload.name)?.load?.answers?.[place] ?? [],
       );
       const [service = workload.name] = serversOf(control, workload);
       const always = sharedTraits(known.map((each) => each.always)).filter(isContent);
@@ -108,22 +100,13 @@ function lostHoldings({ run, control }: CellFacts, usual: readonly RunFacts[]): 
     const isSame = (each: Holding): boolean => holdingKey(each) === holdingKey(holding);
     // Pools and their processes shrink in an idle time. A subscription has to outlast it.
     const compared = usual.filter(({ timing }) => kind !== 'subscription' || !timing.isIdle);
-    const isUsual = compared.every(({ harm }) =>
-      harm!.holdings.some((each) => isSame(each) && each.isSteady),
-    );
+    const isUsual = compared.every(({ harm }) => harm!.holdings.some((each) => isSame(each) && each.isSteady));
     // A standby may have taken the work over.
     const hasSuccessor = holdings.some(
       (each) =>
-        isSame({ ...each, service })
-        && !control.harm!.holdings.some((known) => holdingKey(known) === holdingKey(each)),
+        isSame({ ...each, service }) && !control.harm!.holdings.some((known) => holdingKey(known) === holdingKey(each)),
     );
-    if (
-      !isUsual
-      || isMember(control, service)
-      || !isWanted(control, service)
-      || holdings.some(isSame)
-      || hasSuccessor
-    )
+    if (!isUsual || isMember(control, service) || !isWanted(control, service) || holdings.some(isSame) || hasSuccessor)
       return [];
     // A server opens its connections when a request needs them. A worker without any gets no work.
     if (kind === 'connection' && (has(service, 'listener') || has(service, 'connection'))) {
@@ -132,8 +115,7 @@ function lostHoldings({ run, control }: CellFacts, usual: readonly RunFacts[]): 
     const peer =
       kind === 'listener'
         ? undefined
-        : connectionsOf(control).find((each) => each.client === service && each.port === port)
-            ?.server;
+        : connectionsOf(control).find((each) => each.client === service && each.port === port)?.server;
     const server = peer || `port ${port}`;
     const text = {
       process: `${service} no longer runs ${name}`,
@@ -147,15 +129,9 @@ function lostHoldings({ run, control }: CellFacts, usual: readonly RunFacts[]): 
 
 function shorterReaches({ run, control }: CellFacts, usual: readonly RunFacts[]): Symptom[] {
   return run.harm!.reached.flatMap(({ workload, byAny }) => {
-    const known = usual.flatMap(({ harm }) =>
-      harm!.reached.filter((each) => each.workload === workload),
-    );
-    const hasFailedOver = byAny.some(
-      (service) => !known.some((each) => each.byAny.includes(service)),
-    );
-    const missed = sharedTraits(known.map(({ byAll }) => byAll)).filter(
-      (each) => !byAny.includes(each),
-    );
+    const known = usual.flatMap(({ harm }) => harm!.reached.filter((each) => each.workload === workload));
+    const hasFailedOver = byAny.some((service) => !known.some((each) => each.byAny.includes(service)));
+    const missed = sharedTraits(known.map(({ byAll }) => byAll)).filter((each) => !byAny.includes(each));
     return (hasFailedOver ? [] : missed).flatMap((peer) => {
       const service = connectionsOf(control).find(
         ({ client, server }) => server === peer && byAny.includes(client),
@@ -183,9 +159,7 @@ function endlessErrors({ run, control, plan }: CellFacts, usual: readonly RunFac
       && (isLong
         ? count > 1 && requestsEndOf(run) - lastAt <= Math.max(STEADY_NS, afterNs / 2 / (count - 1))
         : count > 0)
-      && !usual.some(({ harm }) =>
-        harm!.errors.some((each) => each.service === service && each.shape === shape),
-      ),
+      && !usual.some(({ harm }) => harm!.errors.some((each) => each.service === service && each.shape === shape)),
   );
   return endless
     .filter((line) => endless.find(({ service }) => service === line.service) === line)

@@ -20,9 +20,7 @@ export function withContrast<Judged extends JudgedVariant & { readonly facts?: C
     if (facts === undefined || judged.causes.length === 0) return judged;
     const { run, control } = facts;
     const usual = new Set(control.logs.map((line) => kindOf(control, line)));
-    const logs = run.logs.filter((line) =>
-      [harmless, usual].every((kinds) => !kinds.has(kindOf(run, line))),
-    );
+    const logs = run.logs.filter((line) => [harmless, usual].every((kinds) => !kinds.has(kindOf(run, line))));
     const again = judgeVariant({ ...facts, run: { ...run, logs } }).causes;
     const causes = judged.causes.map((cause) => ({
       ...cause,

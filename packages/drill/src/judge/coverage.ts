@@ -23,15 +23,11 @@ export function drillCoverageOf(
   variants: readonly JudgedVariant[],
   clients: readonly string[],
 ): ServiceCoverage[] {
-  const running = runningOf(control).filter(
-    ({ names }) => !names.some((name) => clients.includes(name)),
-  );
+  const running = runningOf(control).filter(({ names }) => !names.some((name) => clients.includes(name)));
   const pairs = needsOf({ control, plan });
   const services = [...byService(running)].map(([name, containers]): CoveredService => {
     const [{ host, netns, mounts, ports }] = containers as [ContainerState];
-    const owner = running.find(
-      (each) => each.hasOwnNetwork && each.host === host && each.netns === netns,
-    );
+    const owner = running.find((each) => each.hasOwnNetwork && each.host === host && each.netns === netns);
     return {
       name,
       networkOwner: owner?.service,
@@ -43,17 +39,15 @@ export function drillCoverageOf(
   });
   const felt = variants
     .filter(({ variant }) => !variant.isHard)
-    .filter(
-      ({ cell, variant }) =>
-        isFeltByRequests(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,
-    )
+    .filter(({ cell, variant }) => isFeltByRequests(cell.requests) && !variant.poweredOff && cell.doubts.length === 0)
     .map(({ cell }) => serviceOfRow(cell.service));
   // The final reads of a checked workload find its writes on all its targets.
   const audited = control.workloads
     .filter(({ targets, reach }) => targets !== undefined && reach?.written.length)
     .flatMap((each) => serversOf(control, each));
-  return coverageOf(services, [
-    ...control.workloads.flatMap(({ reach }) => reach ?? []),
-    { reached: felt, written: audited },
-  ], groupsOf(control).map(({ members }) => members.map(serviceOfRow)));
+  return coverageOf(
+    services,
+    [...control.workloads.flatMap(({ reach }) => reach ?? []), { reached: felt, written: audited }],
+    groupsOf(control).map(({ members }) => members.map(serviceOfRow)),
+  );
 }

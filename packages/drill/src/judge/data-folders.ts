@@ -31,8 +31,7 @@ function changesOf(facts: CellFacts, old: ContainerState, now: ContainerState): 
   const { service } = old;
   const usual = syncedBy(control, old);
   const current = syncedBy(run, now).filter(
-    ({ folder, lastAt }) =>
-      lastAt >= now.startedAt && ['volume', 'bind'].includes(mountOf(now, folder)?.type ?? ''),
+    ({ folder, lastAt }) => lastAt >= now.startedAt && ['volume', 'bind'].includes(mountOf(now, folder)?.type ?? ''),
   );
   const named = current.flatMap(({ folder }) => {
     const after = upTo(folder, (part) => part.includes(now.hostname));

@@ -17,17 +17,12 @@ export const judgeDocker: Judge = (facts) => ({
 });
 
 function commandProblems({ steps }: Variant, { commands }: RunFacts): string[] {
-  const expected = steps.filter(
-    ({ afterNs, step }) => afterNs === 0 && step['fault'] === undefined,
-  ).length;
+  const expected = steps.filter(({ afterNs, step }) => afterNs === 0 && step['fault'] === undefined).length;
   if (expected === 0) return [];
   if (commands.length < expected) return ['the command that causes the fault has not ended'];
   return commands
     .filter(({ exit }) => exit !== 0)
-    .map(
-      ({ stderr }) =>
-        `the command that causes the fault failed: ${stderr.trim().split('\n').at(-1)}`,
-    );
+    .map(({ stderr }) => `the command that causes the fault failed: ${stderr.trim().split('\n').at(-1)}`);
 }
 
 function swarmProblems({ target, control, plan, variant: { release }, run }: CellFacts): string[] {

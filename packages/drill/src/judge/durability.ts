@@ -12,25 +12,16 @@ interface KnownServer {
 }
 
 const SERVERS: readonly KnownServer[] = [
-  {
-    programs: ['redis-server', 'valkey-server', 'keydb-server'],
-    options: '--appendonly yes --appendfsync always',
-  },
+  { programs: ['redis-server', 'valkey-server', 'keydb-server'], options: '--appendonly yes --appendfsync always' },
   { programs: ['postgres'], options: '-c fsync=on -c synchronous_commit=on' },
   { programs: ['mysqld', 'mariadbd'], options: '--innodb-flush-log-at-trx-commit=1' },
   { programs: ['mongod'], advice: 'write with `j: true` or `w: majority`' },
-  {
-    programs: ['mosquitto'],
-    advice: 'set `persistence true`, `autosave_on_changes true` and `autosave_interval 1`',
-  },
+  { programs: ['mosquitto'], advice: 'set `persistence true`, `autosave_on_changes true` and `autosave_interval 1`' },
   {
     programs: ['nats-server'],
     advice: 'publish to a JetStream stream with file storage, and set `sync_interval: always`',
   },
-  {
-    programs: ['rabbitmq-server'],
-    advice: 'use durable queues, persistent messages and publisher confirms',
-  },
+  { programs: ['rabbitmq-server'], advice: 'use durable queues, persistent messages and publisher confirms' },
   { programs: ['beanstalkd'], advice: 'give it a binlog in a volume with `-b`, and `-f 0`' },
   { programs: ['memcached'], advice: 'keep these writes in a store that has files' },
 ];
@@ -43,18 +34,13 @@ export function knownServerOf(
     .filter((each) => each.service === service && each.kind === 'process')
     .flatMap(({ name }) => name.split(' '));
   return SERVERS.flatMap((server) =>
-    server.programs
-      .filter((each) => running.includes(each))
-      .map((program) => ({ ...server, program })),
+    server.programs.filter((each) => running.includes(each)).map((program) => ({ ...server, program })),
   )[0];
 }
 
-export function durabilityRemedy(
-  facts: Subject,
-  service: string,
-): Pick<Match, 'remedy' | 'key' | 'override'> {
-  const otherwise = `let ${service} write the data to a file in a volume, `
-    + 'and sync the file and its folder, before it answers';
+export function durabilityRemedy(facts: Subject, service: string): Pick<Match, 'remedy' | 'key' | 'override'> {
+  const otherwise =
+    `let ${service} write the data to a file in a volume, ` + 'and sync the file and its folder, before it answers';
   const { program, options, advice = otherwise } = knownServerOf(facts.control, service) ?? {};
   if (options === undefined) return { remedy: advice };
   const remedy = `start it with \`${options}\``;
@@ -64,9 +50,5 @@ export function durabilityRemedy(
   if (/^(\S*\/)?(ba|a)?sh$/.test([...(settings?.entrypoint ?? []), ...words][0] ?? '')) {
     return { remedy, key: 'command' };
   }
-  return {
-    remedy,
-    key: 'command',
-    override: { service: { command: [...words, ...options.split(' ')] }, otherwise },
-  };
+  return { remedy, key: 'command', override: { service: { command: [...words, ...options.split(' ')] }, otherwise } };
 }

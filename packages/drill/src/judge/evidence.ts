@@ -14,21 +14,16 @@ import type { Match, Rule } from './rule.js';
 import { ofKind } from './symptom.js';
 
 /** What clients log during any outage. */
-const OUTAGE_ERROR =
-  /connect|ECONN|EPIPE|broken pipe|timed? ?out|unreach|no route|ENOTFOUND|EAI_AGAIN|resol[vu]/i;
+const OUTAGE_ERROR = /connect|ECONN|EPIPE|broken pipe|timed? ?out|unreach|no route|ENOTFOUND|EAI_AGAIN|resol[vu]/i;
 
 /**
  * For each of these containers, the gravest of the lines that are new since the fault. The errors
  * of an outage that is over do not explain a failed check.
  */
 export function errorLines(cell: Cell, containers: readonly string[]): string[] {
-  const logs = cell.logs.filter(
-    ({ text }) => cell.state !== 'check-failed' || !OUTAGE_ERROR.test(text),
-  );
+  const logs = cell.logs.filter(({ text }) => cell.state !== 'check-failed' || !OUTAGE_ERROR.test(text));
   return containers.flatMap((name) => {
-    const line = gravestLine(
-      logs.filter(({ container }) => container === name).map(({ text }) => text),
-    );
+    const line = gravestLine(logs.filter(({ container }) => container === name).map(({ text }) => text));
     return line === undefined ? [] : [`${name} logs: ${line}`];
   });
 }
@@ -51,16 +46,10 @@ export const crashedAtStart = (facts: JudgedRun): ContainerState[] =>
   troubledOf(facts).filter((each) => each.startedAt > facts.cell.faultAt && !isRunning(each));
 
 export function exitLines({ service, exitCode, fatalLine }: ContainerState): string[] {
-  return [
-    `${service} exited with status ${exitCode}`,
-    ...(fatalLine === undefined ? [] : [`it logs: ${fatalLine}`]),
-  ];
+  return [`${service} exited with status ${exitCode}`, ...(fatalLine === undefined ? [] : [`it logs: ${fatalLine}`])];
 }
 
-export function alwaysRestart(
-  facts: JudgedRun,
-  service: string,
-): Pick<Match, 'remedy' | 'key' | 'override'> {
+export function alwaysRestart(facts: JudgedRun, service: string): Pick<Match, 'remedy' | 'key' | 'override'> {
   // Compose lets this key replace `restart`.
   if (settingsOf(facts, service)?.deploy?.restart_policy !== undefined) {
     return {
@@ -76,17 +65,13 @@ export function alwaysRestart(
   };
 }
 
-export const constraintLines = (
-  constraints: readonly string[],
-  words = 'its constraints',
-): string[] => (constraints.length === 0 ? [] : [`${words}: ${constraints.join(', ')}`]);
+export const constraintLines = (constraints: readonly string[], words = 'its constraints'): string[] =>
+  constraints.length === 0 ? [] : [`${words}: ${constraints.join(', ')}`];
 
 export const killedAfter = ({ signalledAt, endedAt }: Stop): string =>
   `it was killed after ${roughly(endedAt - signalledAt)}`;
 
-export const updateConfig = (
-  config: Readonly<Record<string, string | number>>,
-): Pick<Match, 'key' | 'override'> => ({
+export const updateConfig = (config: Readonly<Record<string, string | number>>): Pick<Match, 'key' | 'override'> => ({
   key: 'deploy',
   override: { service: { deploy: { update_config: config } } },
 });
@@ -104,10 +89,7 @@ export function onLossyUpdate(
   };
 }
 
-export function namedVolumes(
-  service: string,
-  folders: readonly string[],
-): Pick<Match, 'remedy' | 'override'> {
+export function namedVolumes(service: string, folders: readonly string[]): Pick<Match, 'remedy' | 'override'> {
   const volumes = folders.map((target, index) => ({
     type: 'volume',
     source: `${service}-saved${index === 0 ? '' : `-${index + 1}`}`,
@@ -121,9 +103,7 @@ export function namedVolumes(
 }
 
 /** A container runs on without its server if a script or a supervisor is its first process. */
-export function failedStartsOf(
-  facts: JudgedRun,
-): { service: string; line: string; evidence: string[] }[] {
+export function failedStartsOf(facts: JudgedRun): { service: string; line: string; evidence: string[] }[] {
   const { run, cell } = facts;
   const restarted = run.containers.filter(
     (each) => cell.state === 'not-recovered' && isRunning(each) && each.startedAt > cell.faultAt,

@@ -37,9 +37,7 @@ export function findingsOf(variants: readonly JudgedVariant[]): Finding[] {
     const { service, fault, action, file } = cell;
     for (const cause of causes) {
       const known = findings.get(keyOf(cause));
-      const others = (known?.cells ?? []).filter(
-        (each) => each.service !== service || each.fault !== fault,
-      );
+      const others = (known?.cells ?? []).filter((each) => each.service !== service || each.fault !== fault);
       const isGraver = known === undefined || rankOf(cause) < rankOf(known);
       findings.set(keyOf(cause), {
         ...(isGraver ? { ...cause, action, file } : known),
@@ -47,9 +45,7 @@ export function findingsOf(variants: readonly JudgedVariant[]): Finding[] {
       });
     }
   }
-  return [...findings.values()].sort(
-    (a, b) => rankOf(a) - rankOf(b) || b.cells.length - a.cells.length,
-  );
+  return [...findings.values()].sort((a, b) => rankOf(a) - rankOf(b) || b.cells.length - a.cells.length);
 }
 
 function rankOf({ rule, severity, accepted }: Cause): number {
@@ -61,16 +57,10 @@ function rankOf({ rule, severity, accepted }: Cause): number {
 }
 
 /** A note for each entry of `drill.accept` that matches no finding. */
-export function unusedAcceptances(
-  accepted: readonly Acceptance[],
-  findings: readonly Finding[],
-): string[] {
+export function unusedAcceptances(accepted: readonly Acceptance[], findings: readonly Finding[]): string[] {
   const isUsed = (entry: Acceptance): boolean =>
     findings.some((finding) => finding.cells.some(({ fault }) => accepts(entry, finding, fault)));
   return accepted
     .filter((entry) => !isUsed(entry))
-    .map(
-      ({ rule, service }) =>
-        `drill.accept has no effect for ${rule} of ${service}: there is no such finding`,
-    );
+    .map(({ rule, service }) => `drill.accept has no effect for ${rule} of ${service}: there is no such finding`);
 }

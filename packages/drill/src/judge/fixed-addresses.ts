@@ -17,12 +17,13 @@ export function fixedAddresses(subject: Subject, names: readonly string[]): Over
   const declared = plan.networks ?? {};
   const keysOf = (name: string): string[] => Object.keys(settingsOf(subject, name)?.networks ?? {});
   const canBeFixed = (name: string): boolean =>
-    containersOf(control, name).map(({ owner }) => owner).join() === 'compose'
+    containersOf(control, name)
+      .map(({ owner }) => owner)
+      .join() === 'compose'
     && keysOf(name).length > 0
     && keysOf(name).every((key) => declared[key]?.isExternal === false);
   if (!names.every(canBeFixed)) return undefined;
-  const subnet = (key: string): string =>
-    declared[key]!.subnet ?? subnetOf(Object.keys(declared).indexOf(key));
+  const subnet = (key: string): string => declared[key]!.subnet ?? subnetOf(Object.keys(declared).indexOf(key));
   const addressOf = (name: string, key: string): string => {
     const { address, prefix } = parseCidr(subnet(key))!;
     const place = plan.services.findIndex((each) => each.name === name);

@@ -13,8 +13,7 @@ const GENERAL = {
   failover: 'run three or more members, so that a majority is left to elect a leader',
   replication: 'let a member acknowledge a write only when a majority has it',
   durability: 'let each member sync its writes to a named volume',
-  rejoining:
-    'give each member a named volume and a fixed name, and let it follow the current leader',
+  rejoining: 'give each member a named volume and a fixed name, and let it follow the current leader',
   forming: 'give each member a named volume and a fixed name, and let it start in any order',
 };
 
@@ -30,10 +29,8 @@ const SETTINGS: Readonly<Record<GroupServer, Partial<typeof GENERAL>>> = {
     durability:
       'set `appendonly yes` on a named volume, since a master that restarts empty also empties its '
       + 'replicas. `appendfsync` bounds the loss at a power failure',
-    rejoining:
-      'give the members fixed addresses, or announce their names, and keep their rewritten configuration',
-    forming:
-      'give the members fixed addresses (`ipv4_address`), since Sentinel and Cluster store them',
+    rejoining: 'give the members fixed addresses, or announce their names, and keep their rewritten configuration',
+    forming: 'give the members fixed addresses (`ipv4_address`), since Sentinel and Cluster store them',
   },
   postgresql: {
     failover:
@@ -48,8 +45,7 @@ const SETTINGS: Readonly<Record<GroupServer, Partial<typeof GENERAL>>> = {
       + 'away needs a replication slot',
   },
   mysql: {
-    replication:
-      'use semi-synchronous replication, or Galera without `pc.ignore_sb` and `pc.ignore_quorum`',
+    replication: 'use semi-synchronous replication, or Galera without `pc.ignore_sb` and `pc.ignore_quorum`',
     durability: 'set `innodb_flush_log_at_trx_commit=1`, and keep the data in a named volume',
     rejoining: 'pass `--wsrep-new-cluster` only at the very first start',
     forming:
@@ -59,10 +55,7 @@ const SETTINGS: Readonly<Record<GroupServer, Partial<typeof GENERAL>>> = {
   mongodb: { failover: 'run three members with data; an arbiter acknowledges no majority write' },
   etcd: { durability: 'keep `--data-dir` in a named volume, and do without `--unsafe-no-fsync`' },
   zookeeper: { durability: 'keep `dataDir` and `dataLogDir` in named volumes, and `forceSync` on' },
-  rabbitmq: {
-    rejoining:
-      'set `cluster_partition_handling = pause_minority`, a fixed `hostname` and a named volume',
-  },
+  rabbitmq: { rejoining: 'set `cluster_partition_handling = pause_minority`, a fixed `hostname` and a named volume' },
   nats: {
     durability:
       'JetStream acknowledges before it syncs. `sync_interval` bounds the loss, and `always` ends '
@@ -87,8 +80,7 @@ export function memberLogLines({ cell, run }: JudgedRun, members: readonly strin
 export function lossLine({ cell: { faultAt } }: JudgedRun, group: ObservedGroup): string {
   const lost = lostWritesOf(group);
   const members = [...new Set(lost.map(({ member }) => member))].join(', ');
-  const when = (at: number): string =>
-    `${roughly(Math.abs(at - faultAt))} ${at < faultAt ? 'before' : 'after'}`;
+  const when = (at: number): string => `${roughly(Math.abs(at - faultAt))} ${at < faultAt ? 'before' : 'after'}`;
   return (
     `${lost.length} of ${group.writes.length} writes are lost, which ${members} acknowledged from `
     + `${when(lost[0]!.end)} to ${when(lost.at(-1)!.end)} the fault began`

@@ -49,10 +49,7 @@ export function forGroups(facts: CellFacts): CellFacts {
   if (groupsOf(control).length === 0) return facts;
   const gone = containersOfMembers(control, absentMember?.isGone ? [absentMember.name] : []);
   const wanted = control.wanted
-    .map(({ service, count }) => ({
-      service,
-      count: count - gone.filter((each) => each.service === service).length,
-    }))
+    .map(({ service, count }) => ({ service, count: count - gone.filter((each) => each.service === service).length }))
     .filter(({ count }) => count > 0);
   const isJudged = ({ check, detail }: FailedCheck): boolean =>
     detail.startsWith('lost write')
@@ -72,15 +69,10 @@ export function forGroups(facts: CellFacts): CellFacts {
   };
 }
 
-function stallOf(
-  { run, plan, variant: { absentMember } }: CellFacts,
-  group: ObservedGroup,
-): Symptom[] {
+function stallOf({ run, plan, variant: { absentMember } }: CellFacts, group: ObservedGroup): Symptom[] {
   const stallNs = noWritesNsOf(run, group);
   if (absentMember === undefined || stallNs <= plan.withinNs) return [];
-  return [
-    { kind: 'group-stall', group, text: `${group.name} took no write for ${roughly(stallNs)}` },
-  ];
+  return [{ kind: 'group-stall', group, text: `${group.name} took no write for ${roughly(stallNs)}` }];
 }
 
 function lossOf(facts: CellFacts, group: ObservedGroup): Symptom[] {
@@ -122,42 +114,22 @@ function staleMembersOf({ run, control }: CellFacts, group: ObservedGroup): Symp
 }
 
 export const groupChecksOf = (failures: readonly Symptom[]): FailedCheck[] => [
-  ...ofKind(failures, 'group-stall').map(({ text }) => ({
-    check: 'the group fails over',
-    detail: text,
-  })),
-  ...ofKind(failures, 'group-loss').map(({ text }) => ({
-    check: 'the group keeps its writes',
-    detail: text,
-  })),
+  ...ofKind(failures, 'group-stall').map(({ text }) => ({ check: 'the group fails over', detail: text })),
+  ...ofKind(failures, 'group-loss').map(({ text }) => ({ check: 'the group keeps its writes', detail: text })),
 ];
 
 /** The groups whose clients have no success at the end. */
-export const stalledGroupsOf = (
-  { run }: CellFacts,
-  symptoms: readonly Symptom[],
-): ObservedGroup[] =>
-  groupsOf(run).filter(({ workload }) =>
-    ofKind(symptoms, 'requests').some((each) => each.workload === workload),
-  );
+export const stalledGroupsOf = ({ run }: CellFacts, symptoms: readonly Symptom[]): ObservedGroup[] =>
+  groupsOf(run).filter(({ workload }) => ofKind(symptoms, 'requests').some((each) => each.workload === workload));
 
 /** The figures of the row's own group, and of each other one that the fault has harmed. */
-export function groupFiguresOf(
-  facts: CellFacts,
-  failures: readonly Symptom[],
-): Pick<Cell, 'groups'> {
+export function groupFiguresOf(facts: CellFacts, failures: readonly Symptom[]): Pick<Cell, 'groups'> {
   const groups = groupsOf(facts.run).flatMap((group): GroupFigures[] => {
     const { name, writes } = group;
     const [noWritesNs, lost] = [noWritesNsOf(facts.run, group), lostWritesOf(group).length];
     const failure = failureOf(facts, failures, group);
     if (name !== facts.target.group?.name && noWritesNs + lost === 0 && !failure) return [];
-    const figures = {
-      name,
-      noWritesNs,
-      acknowledged: writes.length,
-      lost,
-      ...(failure && { failure }),
-    };
+    const figures = { name, noWritesNs, acknowledged: writes.length, lost, ...(failure && { failure }) };
     return [hasFailedOver(facts, group) ? { ...figures, hasFailedOver: true } : figures];
   });
   return groups.length === 0 ? {} : { groups };
@@ -167,18 +139,11 @@ function hasFailedOver({ run: { faultAt }, variant }: CellFacts, group: Observed
   const { absentMember: absent, lastingNs } = variant;
   if (absent === undefined || absent.name !== leaderAt(group, faultAt)) return false;
   const backAt = absent.isGone ? Infinity : faultAt + lastingNs;
-  return group.writes.some(
-    ({ member, start, end }) => member !== absent.name && start > faultAt && end < backAt,
-  );
+  return group.writes.some(({ member, start, end }) => member !== absent.name && start > faultAt && end < backAt);
 }
 
-function failureOf(
-  facts: CellFacts,
-  failures: readonly Symptom[],
-  group: ObservedGroup,
-): GroupFigures['failure'] {
-  const has = (kind: GroupSymptom['kind']) =>
-    ofKind(failures, kind).some((each) => each.group === group);
+function failureOf(facts: CellFacts, failures: readonly Symptom[], group: ObservedGroup): GroupFigures['failure'] {
+  const has = (kind: GroupSymptom['kind']) => ofKind(failures, kind).some((each) => each.group === group);
   if (ofKind(failures, 'down').some(({ staysDown }) => staysDown)) return undefined;
   if (has('group-stall')) return 'no failover';
   if (has('group-loss')) return splitBrainOf(group) ? 'two leaders' : 'writes lost';

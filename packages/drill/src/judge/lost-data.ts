@@ -44,13 +44,7 @@ export const judgeMoves: Judge = (facts) => {
     .filter(({ isLocal }) => isLocal)
     .map((move): Symptom => {
       const { service, folder, from } = move;
-      return {
-        kind: 'lost-data',
-        service,
-        folder,
-        move,
-        text: `${service} has left ${folder} on ${from}`,
-      };
+      return { kind: 'lost-data', service, folder, move, text: `${service} has left ${folder} on ${from}` };
     });
   if (symptoms.length > 0) return { symptoms };
   const doubts = [
@@ -117,30 +111,16 @@ function movesOf({ control, plan, run }: CellFacts): Move[] {
   const services = plan.preset.judgesSwarm ? (control.swarm?.services ?? []) : [];
   return services.flatMap((service) => {
     const [from, ...others] = new Set(hostsOfTasks(control, service.name));
-    const elsewhere = run.containers.filter(
-      (each) => each.service === service.name && each.host !== from,
-    );
+    const elsewhere = run.containers.filter((each) => each.service === service.name && each.host !== from);
     // A task that has served on another node lacked its data there, even if its successor is back.
     const successor =
       elsewhere.find(isRunning)
-      ?? elsewhere.find(
-        ({ startedAt, health }) => startedAt >= run.faultAt && (!health || health.last?.hasPassed),
-      );
-    const data = dataOf(service, control).filter(
-      ({ target }) => !isShared({ control, run }, service.name, target),
-    );
+      ?? elsewhere.find(({ startedAt, health }) => startedAt >= run.faultAt && (!health || health.last?.hasPassed));
+    const data = dataOf(service, control).filter(({ target }) => !isShared({ control, run }, service.name, target));
     const kept = data.find(({ isLocal }) => isLocal) ?? data[0];
     if (from === undefined || others.length > 0 || successor === undefined || kept === undefined) {
       return [];
     }
-    return [
-      {
-        service: service.name,
-        from,
-        to: successor.host,
-        folder: kept.target,
-        isLocal: kept.isLocal,
-      },
-    ];
+    return [{ service: service.name, from, to: successor.host, folder: kept.target, isLocal: kept.isLocal }];
   });
 }

@@ -15,28 +15,22 @@ export function notesOf(
 ): string[] {
   const own = new Set(target.containers.map(({ service }) => service));
   const others = (containers: readonly ContainerState[]): string[] =>
-    [...byService(containers).keys()].filter(
-      (service) => isWanted(control, service) && !own.has(service),
-    );
+    [...byService(containers).keys()].filter((service) => isWanted(control, service) && !own.has(service));
   const hosts = variant.poweredOff ?? [];
-  const alsoHit = others(
-    control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)),
-  );
+  const alsoHit = others(control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)));
   const isPlanned = (service: string): boolean =>
     variant.effect === 'down-up'
     || variant.coldStart?.without === service
     || variant.coldStart?.services.includes(service) === true;
-  const restarted = others(
-    run.containers.filter(({ startedAt }) => startedAt > run.faultAt),
-  ).filter((service) => !alsoHit.includes(service) && !isPlanned(service));
+  const restarted = others(run.containers.filter(({ startedAt }) => startedAt > run.faultAt)).filter(
+    (service) => !alsoHit.includes(service) && !isPlanned(service),
+  );
   const moved = run.containers.filter(
     (each) =>
       isRunning(each)
       && control.containers.some(
         (usual) =>
-          usual.host === each.host
-          && usual.name === each.name
-          && usual.addresses.join() !== each.addresses.join(),
+          usual.host === each.host && usual.name === each.name && usual.addresses.join() !== each.addresses.join(),
       ),
   );
   const hasTests = control.workloads.some(({ load }) => load?.isSerial);
@@ -44,18 +38,12 @@ export function notesOf(
     ...(hasTests && variant.lastingNs === 0 && !isFelt(cell.requests)
       ? ['the tests pass after it, but so short a fault can fall between two of their runs']
       : []),
-    ...(cell.isStillFailing ? moved : []).map(
-      ({ name }) => `${name} came back with another address`,
-    ),
+    ...(cell.isStillFailing ? moved : []).map(({ name }) => `${name} came back with another address`),
     ...(alsoHit.length === 0
       ? []
-      : [
-          `the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`,
-        ]),
+      : [`the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`]),
     ...restarted.map((service) => `${service} ended too, and was started again`),
-    ...(!plan.preset.judgesConversations || hasFailed(cell)
-      ? []
-      : untestedReconnects(control, run)),
+    ...(!plan.preset.judgesConversations || hasFailed(cell) ? [] : untestedReconnects(control, run)),
     ...(variant.effect === 'replacement' ? run.stops : [])
       .filter(({ wasKilled }) => wasKilled)
       .map(({ service }) => `${service} did not end on its stop signal, and was killed`),
@@ -71,10 +59,7 @@ function untestedReconnects(usual: RunFacts, run: RunFacts): string[] {
   const members = groupsOf(usual).flatMap((group) => group.members);
   return pairsOf(usual.connections)
     .filter(({ client }) => !members.includes(client))
-    .filter(
-      (pair) =>
-        contactsOf(usual, pair).length === 0 && !run.connections.some((each) => isPair(each, pair)),
-    )
+    .filter((pair) => contactsOf(usual, pair).length === 0 && !run.connections.some((each) => isPair(each, pair)))
     .map(
       ({ client, server }) =>
         `${client} has not connected to ${server} again; no request uses that connection, so it may be dead`,

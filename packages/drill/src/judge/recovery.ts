@@ -27,9 +27,7 @@ export const judgeServices: Judge = (facts) => {
 export const judgeRequests: Judge = (facts) => ({
   symptoms: loadsOf(facts).flatMap(({ workload, load }): Symptom[] => {
     if (load === undefined) {
-      return [
-        { kind: 'requests', workload, text: `the workload ${workload} ended without a result` },
-      ];
+      return [{ kind: 'requests', workload, text: `the workload ${workload} ended without a result` }];
     }
     const failure = lastFailure(load);
     const deadline = Math.min(deadlineOf(facts), endOf(load) - load.intervalNs);
@@ -58,8 +56,7 @@ export function requestCountsOf(facts: CellFacts): RequestCounts[] {
   const { variant } = facts;
   const pause = variant.pause ?? { afterNs: 0, forNs: variant.isIdle ? variant.lastingNs : 0 };
   return loadsOf(facts).flatMap(({ workload, load, usual, isBare }) => {
-    const counts =
-      load && countRequests(workload, load, usual, faultMoment(facts, variant), pause);
+    const counts = load && countRequests(workload, load, usual, faultMoment(facts, variant), pause);
     return counts ? [{ ...counts, ...(isBare && { isBare }) }] : [];
   });
 }
@@ -72,10 +69,7 @@ function loadsOf({ run, control }: CellFacts) {
   });
 }
 
-function troubleOf(
-  facts: CellFacts,
-  service: string,
-): { text: string; staysDown: boolean } | undefined {
+function troubleOf(facts: CellFacts, service: string): { text: string; staysDown: boolean } | undefined {
   const { run, control, variant } = facts;
   const usual = containersOf(control, service);
   const hadExited = ({ host, name }: ContainerState): boolean =>
@@ -90,19 +84,12 @@ function troubleOf(
   const demand = { runningSince: deadlineOf(facts), checkedSince: faultEndOf(facts) };
   const text = serviceTrouble(service, containers, count, demand);
   if (text === undefined) return undefined;
-  if (
-    lacksNode
-    && !containers.some(isRunning)
-    && (swarm.pendingReason !== '' || swarm.wantedTasks === 0)
-  ) {
+  if (lacksNode && !containers.some(isRunning) && (swarm.pendingReason !== '' || swarm.wantedTasks === 0)) {
     return { text: `${service} has no node to run on`, staysDown: true };
   }
   if (swarm?.replicas !== undefined && swarm.wantedTasks < count) return { text, staysDown: true };
   const isOfSwarm = usual.some(({ owner }) => owner === 'swarm');
-  return {
-    text,
-    staysDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)),
-  };
+  return { text, staysDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)) };
 }
 
 /** A service that is slow to stop may serve until it ends, so its fault lasts until then. */
@@ -111,8 +98,7 @@ function faultEndOf(facts: CellFacts): SimTime {
   const plannedAt = faultMoment(facts, variant) + variant.lastingNs;
   if (variant.graceNs === undefined && variant.release === undefined) return plannedAt;
   const stops = servicesOf(target).flatMap(
-    (name) =>
-      run.stops.filter(({ service }) => service === name).at(variant.release ? -1 : 0) ?? [],
+    (name) => run.stops.filter(({ service }) => service === name).at(variant.release ? -1 : 0) ?? [],
   );
   return Math.max(plannedAt, ...stops.map(({ endedAt }) => endedAt));
 }

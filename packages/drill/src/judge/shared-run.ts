@@ -29,10 +29,7 @@ export function withOwnBlame<Judged extends Run>(variants: readonly Judged[]): J
     notes.push(`the variant ${variant.name} fails because of ${[...culprits].join(', ')}`);
     return [];
   });
-  return kept.map((each) => ({
-    ...each,
-    cell: { ...each.cell, notes: [...each.cell.notes, ...notes] },
-  }));
+  return kept.map((each) => ({ ...each, cell: { ...each.cell, notes: [...each.cell.notes, ...notes] } }));
 }
 
 const isFailure = ({ severity }: Cause): boolean => severity === 'failure';

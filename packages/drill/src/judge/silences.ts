@@ -48,11 +48,7 @@ function silencesOf(usual: Control, run: RunFacts): Silence[] {
   return regular.flatMap((pair) => {
     const { client, server } = pair;
     // Workloads end up to a second before their nominal end.
-    const usualNs = longestGapNs(
-      contactsOf(usual, pair),
-      usual.faultAt,
-      requestsEndOf(usual) - SECOND,
-    );
+    const usualNs = longestGapNs(contactsOf(usual, pair), usual.faultAt, requestsEndOf(usual) - SECOND);
     const silentNs = silentNsOf(pair);
     if (isRecent(pair) || Math.min(silentNs, 2 * timing.afterNs) < SILENCE_FACTOR * usualNs) {
       return [];

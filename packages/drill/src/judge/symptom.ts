@@ -23,12 +23,7 @@ type Details =
   /** A step or a check of the scenario failed. */
   | { readonly kind: 'check'; readonly check: FailedCheck }
   /** A folder was removed with its container, or left behind by a `move`. */
-  | {
-      readonly kind: 'lost-data';
-      readonly service: string;
-      readonly folder: string;
-      readonly move?: Move;
-    }
+  | { readonly kind: 'lost-data'; readonly service: string; readonly folder: string; readonly move?: Move }
   /** The system answers again, and differs from the one without a fault. */
   | ({ readonly kind: 'change' } & Change)
   | ({ readonly kind: 'harmed-write' } & HarmedWrites)

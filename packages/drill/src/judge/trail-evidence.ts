@@ -32,42 +32,28 @@ export function casesOf(facts: JudgedRun) {
   const all = ofKind(facts.harms, 'harmed-write');
   const failures = all.filter(({ isAdvisory }) => !isAdvisory);
   const cases = (failures.length > 0 ? failures : all).map((symptom) => {
-    const write =
-      symptom.writes.filter(({ sentAt }) => sentAt <= facts.cell.faultAt).at(-1)
-      ?? symptom.writes[0]!;
-    const shared = {
-      trail: trailPairOf(facts, write),
-      ...(symptom.isAdvisory && { isRisk: true as const }),
-    };
+    const write = symptom.writes.filter(({ sentAt }) => sentAt <= facts.cell.faultAt).at(-1) ?? symptom.writes[0]!;
+    const shared = { trail: trailPairOf(facts, write), ...(symptom.isAdvisory && { isRisk: true as const }) };
     const cause = breakOf(facts, write);
     // A worker that reports its result by the job's id leaves no trail of that step.
     const isStuck = cause.kind === 'unseen' && symptom.harm === 'damaged' && hasJobs(facts.control);
     return { ...symptom, write, shared, cause, isJob: cause.kind === 'dropped' || isStuck };
   });
-  const keyOf = ({ cause, harm }: (typeof cases)[number]): string =>
-    `${cause.service} ${harm === 'doubled'}`;
+  const keyOf = ({ cause, harm }: (typeof cases)[number]): string => `${cause.service} ${harm === 'doubled'}`;
   return cases.filter((each) => cases.find((other) => keyOf(other) === keyOf(each)) === each);
 }
 
 /** Such as `web answered 201`. */
 export function answerWords(write: TracedWrite): string {
-  return write.answer
-    ? `${entryOf(write) || 'the application'} answered ${write.answer.status}`
-    : 'the request failed';
+  return write.answer ? `${entryOf(write) || 'the application'} answered ${write.answer.status}` : 'the request failed';
 }
 
 /** Such as `it crashed 0.3s later`; empty if the service ran throughout. */
 export function endWords(facts: JudgedRun, service: string, since: SimTime): string[] {
   const { cell, variant, run } = facts;
   if ((restartOf(facts, service) ?? 0) < since) return [];
-  const stop = run.stops.find(
-    (each) => each.service === service && each.endedAt > each.signalledAt,
-  );
-  const how = variant.poweredOff
-    ? 'the power failed'
-    : stop || variant.graceNs
-      ? 'it was stopped'
-      : 'it crashed';
+  const stop = run.stops.find((each) => each.service === service && each.endedAt > each.signalledAt);
+  const how = variant.poweredOff ? 'the power failed' : stop || variant.graceNs ? 'it was stopped' : 'it crashed';
   const laterNs = (stop?.endedAt ?? cell.faultAt) - since;
   return [laterNs > 0 ? `${how} ${roughly(laterNs)} later` : how];
 }
@@ -75,12 +61,7 @@ export function endWords(facts: JudgedRun, service: string, since: SimTime): str
 export function trailPairOf(facts: JudgedRun, write: TracedWrite): TrailPair {
   const { control, cell } = facts;
   const usual = typicalWriteOf(control, write.workload);
-  const fault: TrailLine = {
-    sinceNs: cell.faultAt - write.sentAt,
-    from: '',
-    label: cell.action,
-    kind: 'fault',
-  };
+  const fault: TrailLine = { sinceNs: cell.faultAt - write.sentAt, from: '', label: cell.action, kind: 'fault' };
   return {
     usual: usual ? linesOf(usual) : [],
     harmed: [...linesOf(write), fault].sort((a, b) => a.sinceNs - b.sinceNs),
@@ -97,25 +78,15 @@ function linesOf(write: TracedWrite): TrailLine[] {
     .flatMap((step): TrailLine[] => {
       const line = { sinceNs: step.at - sentAt, from: step.from, kind: 'step' as const };
       if (step.kind === 'message')
-        return [
-          { ...line, to: step.to, label: step.isToClient ? 'hands it out' : `port ${step.port}` },
-        ];
+        return [{ ...line, to: step.to, label: step.isToClient ? 'hands it out' : `port ${step.port}` }];
       if (step.kind === 'call')
-        return [
-          {
-            ...line,
-            to: step.to,
-            label: `${callWords(step.call)}${step.isCarriedOut ? '' : ', in vain'}`,
-          },
-        ];
+        return [{ ...line, to: step.to, label: `${callWords(step.call)}${step.isCarriedOut ? '' : ', in vain'}` }];
       // A store copies a write to further files, long after it is safe.
       if (steps.find(({ kind, from }) => kind === 'file' && from === step.from) !== step) return [];
       const name = fileWords(step.path);
       if (step.syncedAt === step.at) return [{ ...line, label: `writes and syncs ${name}` }];
       const sync =
-        step.syncedAt === undefined
-          ? []
-          : [{ ...line, sinceNs: step.syncedAt - sentAt, label: `syncs ${name}` }];
+        step.syncedAt === undefined ? [] : [{ ...line, sinceNs: step.syncedAt - sentAt, label: `syncs ${name}` }];
       return [{ ...line, label: `writes ${name}` }, ...sync];
     })
     .slice(0, LINES_MAX);

@@ -5,8 +5,18 @@ import { isFeltByRequests, totalOf } from '../facts/requests.js';
 import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
-import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted, hasFailed,
-  isUntested, longestStallOf, lostCountOf, shownRecoveryNs } from '../report/table.js';
+import {
+  type Cell,
+  type CellState,
+  type DrillTable,
+  type VariantResult,
+  failsUnaccepted,
+  hasFailed,
+  isUntested,
+  longestStallOf,
+  lostCountOf,
+  shownRecoveryNs,
+} from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
 
@@ -30,19 +40,11 @@ export function judgeVariant(facts: CellFacts): JudgedVariant {
   const judged = judgeRun(facts);
   const causes = causesOf(judged);
   const isAccepted = hasFailed(judged.cell) && !causes.some(isOpenFailure);
-  return {
-    variant: facts.variant,
-    cell: { ...judged.cell, ...(isAccepted && { isAccepted }) },
-    causes,
-  };
+  return { variant: facts.variant, cell: { ...judged.cell, ...(isAccepted && { isAccepted }) }, causes };
 }
 
 /** A run without a verdict cannot be accepted. */
-export function unfinishedVariant(
-  subject: Subject,
-  variant: Variant,
-  problems: readonly string[],
-): JudgedVariant {
+export function unfinishedVariant(subject: Subject, variant: Variant, problems: readonly string[]): JudgedVariant {
   const cell = emptyCell(subject, variant, 'unfinished', problems);
   return { variant, cell, causes: [unexplained(cell, problems)] };
 }
@@ -55,11 +57,7 @@ export function skippedVariant(subject: Subject): JudgedVariant | undefined {
   if (reason === undefined) return undefined;
   const variant = fault.plain(subject);
   const cell = emptyCell(subject, variant, 'skipped', [reason]);
-  return {
-    variant,
-    cell: obstacle === undefined ? { ...cell, isNeedless: true } : cell,
-    causes: [],
-  };
+  return { variant, cell: obstacle === undefined ? { ...cell, isNeedless: true } : cell, causes: [] };
 }
 
 /**
@@ -69,8 +67,7 @@ export function skippedVariant(subject: Subject): JudgedVariant | undefined {
 export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[]): Judged {
   const isAllHard = variants.every(({ variant }) => variant.isHard);
   const counted = variants.filter(
-    ({ variant, cell }) =>
-      hasFailed(cell) || isAllHard || (variant.release !== 'broken' && !variant.isHard),
+    ({ variant, cell }) => hasFailed(cell) || isAllHard || (variant.release !== 'broken' && !variant.isHard),
   );
   return counted.sort(
     ({ cell: a }, { cell: b }) =>
@@ -91,17 +88,11 @@ export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[
  * Each cell is its worst variant. A service is `unnoticed` unless a fault on it alone reached a
  * caller.
  */
-export function cellsOf(
-  judged: readonly (readonly JudgedVariant[])[],
-  rows: DrillTable['rows'],
-): Cell[] {
+export function cellsOf(judged: readonly (readonly JudgedVariant[])[], rows: DrillTable['rows']): Cell[] {
   const worst = judged.map((variants) => {
     const { cell, variant } = worstOf(variants);
     // During a stop of minutes, every job is late.
-    const lateNs = Math.max(
-      0,
-      ...variants.map((each) => (each.variant.pause ? 0 : (each.cell.lateNs ?? 0))),
-    );
+    const lateNs = Math.max(0, ...variants.map((each) => (each.variant.pause ? 0 : (each.cell.lateNs ?? 0))));
     return { variant, cell: { ...cell, ...(lateNs > 0 && { lateNs }) } };
   });
   const isNoticed = (cell: Cell): boolean =>

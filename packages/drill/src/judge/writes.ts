@@ -3,13 +3,7 @@
 import { SECOND } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
-import {
-  type Misreading,
-  acknowledgedOf,
-  isRefused,
-  misreadingsOf,
-  usualPagesOf,
-} from '../facts/read-back.js';
+import { type Misreading, acknowledgedOf, isRefused, misreadingsOf, usualPagesOf } from '../facts/read-back.js';
 import {
   type TracedWrite,
   destinationsOf,
@@ -109,27 +103,17 @@ class WriteAudit {
       );
       const wordsOf = ([first]: readonly TracedWrite[]): string => own.get(first!.number)!.words;
       if (counted.length > 0)
-        return [
-          this.symptom(harm, counted, `${this.share(counted)} ${harm}: ${wordsOf(counted)}`, false),
-        ];
+        return [this.symptom(harm, counted, `${this.share(counted)} ${harm}: ${wordsOf(counted)}`, false)];
       const half = wrong.filter((write) => !this.isAcknowledged(write) && this.isListed(write));
       return half.length === 0
         ? []
-        : [
-            this.symptom(
-              'damaged',
-              half,
-              `a write that failed is listed, but ${wordsOf(half)}`,
-              true,
-            ),
-          ];
+        : [this.symptom('damaged', half, `a write that failed is listed, but ${wordsOf(half)}`, true)];
     });
   }
 
   private unfinished(destination: TrailStep): Symptom[] {
     const { control } = this.facts;
-    const lacks = ({ allSteps }: TracedWrite): boolean =>
-      !allSteps.some((step) => reaches(step, placeOf(destination)));
+    const lacks = ({ allSteps }: TracedWrite): boolean => !allSteps.some((step) => reaches(step, placeOf(destination)));
     const waiting = usualWritesOf(control, this.workload).filter(lacks).length;
     const due = this.writes.filter(
       ({ sentAt }) => waiting === 0 || sentAt < requestsEndOf(this.last) - this.last.timing.afterNs,
@@ -151,14 +135,7 @@ class WriteAudit {
     const half = short.filter((write) => this.isListed(write));
     return half.length === 0
       ? []
-      : [
-          this.symptom(
-            'unfinished',
-            half,
-            `a write that failed is listed, but never passed on to ${where}`,
-            true,
-          ),
-        ];
+      : [this.symptom('unfinished', half, `a write that failed is listed, but never passed on to ${where}`, true)];
   }
 
   private repeated(destination: TrailStep): Symptom[] {
@@ -168,8 +145,7 @@ class WriteAudit {
     );
     // A call that carries old writes too has no usual number.
     if (Math.max(...counts) === 0 || [...counts].filter(Boolean).length > 1) return [];
-    const surplusOf = (write: TracedWrite): number =>
-      Math.max(0, effectsAt(write, place).length - Math.max(...counts));
+    const surplusOf = (write: TracedWrite): number => Math.max(0, effectsAt(write, place).length - Math.max(...counts));
     const write = this.writes.find((each) => surplusOf(each) > 0);
     if (write === undefined) return [];
     const { call } = effectsAt(write, place)[0]!;
@@ -188,14 +164,9 @@ class WriteAudit {
 
   /** The trail decides for the writes that no page shows. */
   private forgotten(): Symptom[] {
-    const readable = usualPagesOf(this.recordOf(this.usual)).flatMap(({ shown }) =>
-      shown.map(({ write }) => write),
-    );
+    const readable = usualPagesOf(this.recordOf(this.usual)).flatMap(({ shown }) => shown.map(({ write }) => write));
     const lost = this.writes.filter(
-      (write) =>
-        this.isAcknowledged(write)
-        && !readable.includes(write.number)
-        && isForgotten(this.facts, write),
+      (write) => this.isAcknowledged(write) && !readable.includes(write.number) && isForgotten(this.facts, write),
     );
     return lost.length === 0
       ? []
@@ -216,16 +187,12 @@ class WriteAudit {
     const delays = this.writes
       .filter((write) => this.isAcknowledged(write))
       .map(({ number, steps, answer }) => {
-        const arrivals = destinations.flatMap(
-          (each) => steps.find((step) => reaches(step, placeOf(each))) ?? [],
-        );
+        const arrivals = destinations.flatMap((each) => steps.find((step) => reaches(step, placeOf(each))) ?? []);
         const readings = mended
           .filter(({ write }) => write === number)
           .flatMap(
             ({ source }) =>
-              pages
-                .find((each) => each.source === source)
-                ?.readings.find(({ write }) => write === number) ?? [],
+              pages.find((each) => each.source === source)?.readings.find(({ write }) => write === number) ?? [],
           );
         // A trail has the exact moment, and a reading only that of its round.
         return [arrivals, readings]
@@ -239,12 +206,9 @@ class WriteAudit {
   private unread(): string[] {
     const sources = usualPagesOf(this.recordOf(this.usual)).map(({ source }) => source);
     const failed = this.recordOf(this.last).pages.some(
-      ({ source, readings }) =>
-        sources.includes(source) && readings.some(({ status }) => isRefused(status)),
+      ({ source, readings }) => sources.includes(source) && readings.some(({ status }) => isRefused(status)),
     );
-    return failed
-      ? [`not all writes of ${this.workload} could be read back: a page gave 401 or 429`]
-      : [];
+    return failed ? [`not all writes of ${this.workload} could be read back: a page gave 401 or 429`] : [];
   }
 
   private symptom(
@@ -253,26 +217,18 @@ class WriteAudit {
     text: string,
     isAdvisory: boolean,
   ): Symptom {
-    return {
-      kind: 'harmed-write',
-      harm,
-      writes,
-      text,
-      isAdvisory,
-      waitedNs: this.last.timing.readBackNs!,
-    };
+    return { kind: 'harmed-write', harm, writes, text, isAdvisory, waitedNs: this.last.timing.readBackNs! };
   }
 
   private share({ length }: readonly TracedWrite[]): string {
-    return `${length} of ${this.acknowledged.size} acknowledged `
-      + `writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
+    return (
+      `${length} of ${this.acknowledged.size} acknowledged `
+      + `writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`
+    );
   }
 
   /** A list of waiting jobs loses each one that is done, and a restart changes when that is. */
-  private hasLeftQueue(
-    { kind, source, write }: Misreading,
-    destinations: readonly TrailStep[],
-  ): boolean {
+  private hasLeftQueue({ kind, source, write }: Misreading, destinations: readonly TrailStep[]): boolean {
     const { control } = this.facts;
     const { allSteps } = this.writes.find(({ number }) => number === write)!;
     const page = this.recordOf(control).pages.find((each) => each.source === source);
@@ -309,17 +265,12 @@ class WriteAudit {
 
   private isListed({ number }: TracedWrite): boolean {
     return this.recordOf(this.last).pages.some(
-      ({ isList, readings }) =>
-        isList && readings.some(({ write, count }) => write === number && count > 0),
+      ({ isList, readings }) => isList && readings.some(({ write, count }) => write === number && count > 0),
     );
   }
 
   private misreadingsIn(run: RunFacts): Misreading[] {
-    return misreadingsOf(
-      this.recordOf(this.usual),
-      this.recordOf(run),
-      faultMoment(this.facts, this.facts.variant),
-    );
+    return misreadingsOf(this.recordOf(this.usual), this.recordOf(run), faultMoment(this.facts, this.facts.variant));
   }
 
   private recordOf(run: RunFacts) {

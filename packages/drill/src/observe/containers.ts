@@ -33,9 +33,13 @@ export interface ContainerState {
   readonly stopSignal: string;
   readonly graceNs: number;
   /** Without the anonymous volumes of a task, which its successor does not get. */
-  readonly mounts: readonly { readonly type: string; readonly target: string; readonly isAnonymous: boolean;
+  readonly mounts: readonly {
+    readonly type: string;
+    readonly target: string;
+    readonly isAnonymous: boolean;
     /** Its tree, if that is in shared storage. */
-    readonly storage?: string }[];
+    readonly storage?: string;
+  }[];
   /** `fixedAddress` is empty where the engine chooses one. */
   readonly networks: readonly { readonly name: string; readonly fixedAddress: string }[];
   readonly ports: ContainerRow['endpoints'][number]['published'];
@@ -47,8 +51,10 @@ export interface ContainerState {
   /** Whether it has the engine's socket, and so could start other containers. */
   readonly reachesEngine: boolean;
   /** Absent without a health check. `last` is the newest check that has ended. */
-  readonly health?: { readonly intervalNs: number;
-    readonly last?: { readonly startedAt: SimTime; readonly hasPassed: boolean; readonly output: string } };
+  readonly health?: {
+    readonly intervalNs: number;
+    readonly last?: { readonly startedAt: SimTime; readonly hasPassed: boolean; readonly output: string };
+  };
 }
 
 /** Docker's default. */
@@ -73,29 +79,59 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
   const services = serviceNamesOf(spec.labels);
   const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
   const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
-  const named = row.endpoints.filter(({ names, network }) =>
-    names.length > 0 || (owner === 'swarm' && tables.engine.networks.get(network)?.driver === 'overlay'));
+  const named = row.endpoints.filter(
+    ({ names, network }) =>
+      names.length > 0 || (owner === 'swarm' && tables.engine.networks.get(network)?.driver === 'overlay'),
+  );
   const last = row.health?.log.at(-1);
   const rows = processes.list(row.id).filter(({ pid, parentPid }) => pid === 1 || parentPid === 1);
   const image = tables.engine.images.get(spec.imageId);
-  return { name, host, service: serviceOf(row), names: [name, ...services], owner, status, exitCode, startedAt,
+  return {
+    name,
+    host,
+    service: serviceOf(row),
+    names: [name, ...services],
+    owner,
+    status,
+    exitCode,
+    startedAt,
     image: { name: spec.image, id: spec.imageId, kind: image === undefined ? 'imitation' : imageKindOf(image) },
     hostname: spec.hostname,
     labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
-    restartPolicy: spec.host.restartPolicy.name || 'no', hasOwnNetwork: !row.sharesNetns,
-    restartLimit: spec.host.restartPolicy.maximumRetryCount, startError: row.error, netns: row.netns,
-    fatalLine: fatalLineOf(row, faultAt), commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
-    stopSignal: spec.stopSignal || 'SIGTERM', graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
-    mounts: spec.mounts.filter(({ type, anonymous }) => owner !== 'swarm' || type !== 'volume' || !anonymous)
-      .map(({ type, target, anonymous, storage }) =>
-        ({ type, target, isAnonymous: type === 'volume' && anonymous, ...(storage && { storage }) })),
+    restartPolicy: spec.host.restartPolicy.name || 'no',
+    hasOwnNetwork: !row.sharesNetns,
+    restartLimit: spec.host.restartPolicy.maximumRetryCount,
+    startError: row.error,
+    netns: row.netns,
+    fatalLine: fatalLineOf(row, faultAt),
+    commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
+    stopSignal: spec.stopSignal || 'SIGTERM',
+    graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
+    mounts: spec.mounts
+      .filter(({ type, anonymous }) => owner !== 'swarm' || type !== 'volume' || !anonymous)
+      .map(({ type, target, anonymous, storage }) => ({
+        type,
+        target,
+        isAnonymous: type === 'volume' && anonymous,
+        ...(storage && { storage }),
+      })),
     ports: row.endpoints.flatMap(({ published }) => published),
     networks: [...row.attachments].map(([network, { ipv4Address }]) => ({ name: network, fixedAddress: ipv4Address })),
     addresses: named.map(({ address }) => address).sort((a, b) => a - b),
     reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),
-    ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS ? {} : { health: { intervalNs,
-      ...(last === undefined ? {} : { last: { startedAt: last.startedAt, hasPassed: last.exitCode === 0,
-        output: lastLineOf(last.output) } }) } }) };
+    ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS
+      ? {}
+      : {
+          health: {
+            intervalNs,
+            ...(last === undefined
+              ? {}
+              : {
+                  last: { startedAt: last.startedAt, hasPassed: last.exitCode === 0, output: lastLineOf(last.output) },
+                }),
+          },
+        }),
+  };
 }
 
 /**
@@ -103,6 +139,10 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
  * ellipsis lets a report recognise a secret that was cut.
  */
 function lastLineOf(output: string): string {
-  const line = output.trim().split(/[\r\n]/).at(-1)!.trim();
+  const line = output
+    .trim()
+    .split(/[\r\n]/)
+    .at(-1)!
+    .trim();
   return line.length > OUTPUT_MAX ? `${line.slice(0, OUTPUT_MAX)}…` : line;
 }

@@ -3,8 +3,19 @@
 import type { ContainerRow } from '@netreel/engine';
 import { type FrameBytes, MILLISECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes,
-  mappedIpv4, tcpHeaderBytes } from '@netreel/wire';
+import {
+  ARP,
+  ARP_OPERATION,
+  ETHERNET,
+  ETHERTYPE,
+  IPV4,
+  PROTOCOL,
+  TCP,
+  TCP_FLAG,
+  ipv4HeaderBytes,
+  mappedIpv4,
+  tcpHeaderBytes,
+} from '@netreel/wire';
 import { serviceOf } from './containers.js';
 import { serviceAt } from './swarm.js';
 
@@ -63,7 +74,10 @@ export class FlowTally {
   /** The keys of that kind at which a connection has arrived in time. */
   private readonly accepting = new Set<string>();
 
-  constructor(private readonly fold: () => LabFold, private readonly listener?: DataListener) {}
+  constructor(
+    private readonly fold: () => LabFold,
+    private readonly listener?: DataListener,
+  ) {}
 
   /** Takes a frame on an interface of a container. Only the client's end counts it. */
   see(node: number, netns: string, isSent: boolean, { buffer, start, end }: FrameBytes, at: SimTime): void {
@@ -81,8 +95,10 @@ export class FlowTally {
       const fold = this.fold();
       const client = tenantOf(fold, node, netns);
       const peer = port === 0 ? { server: '' } : serverOf(fold, address, (endpoint) => endpoint.mac === peerMac);
-      this.flows.set(key, client === '' ? undefined
-        : { client, ...peer, address, port, attempts: [], exchanges: [], acks: [] });
+      this.flows.set(
+        key,
+        client === '' ? undefined : { client, ...peer, address, port, attempts: [], exchanges: [], acks: [] },
+      );
     }
     const flow = this.flows.get(key);
     if (flow && payload) {
@@ -94,7 +110,8 @@ export class FlowTally {
   }
 
   all(): Flow[] {
-    return [...this.flows.values()].filter((flow) => flow !== undefined)
+    return [...this.flows.values()]
+      .filter((flow) => flow !== undefined)
       .filter(({ attempts, exchanges }) => attempts.length + exchanges.length > 0);
   }
 
@@ -149,7 +166,7 @@ export function openConnections(fold: LabFold): Connection[] {
     for (const { netns, state, port, remoteAddress, remotePort = 0 } of tables.kernel.sockets.values()) {
       const client = state === 'ESTABLISHED' ? tenantOf(fold, node, netns) : '';
       if (client === '' || hasListener(fold, node, netns, port)) continue;
-      const peer = typeof remoteAddress === 'string' ? mappedIpv4(remoteAddress) ?? remoteAddress : remoteAddress;
+      const peer = typeof remoteAddress === 'string' ? (mappedIpv4(remoteAddress) ?? remoteAddress) : remoteAddress;
       const end = serverOf(fold, peer, ({ address, address6 }) => peer === address || peer === address6);
       found.set(`${client} ${end.server} ${remotePort}`, { client, ...end, port: remotePort });
     }
@@ -159,7 +176,8 @@ export function openConnections(fold: LabFold): Connection[] {
 
 /** The routing mesh delivers to the published port, and the container's namespace then rewrites it. */
 function targetPortOf(row: ContainerRow | undefined, port: number): number {
-  const rule = [...row?.attachments.values() ?? []].flatMap(({ task }) => task?.ports ?? [])
+  const rule = [...(row?.attachments.values() ?? [])]
+    .flatMap(({ task }) => task?.ports ?? [])
     .find((each) => each.startsWith(`tcp/${port}:`));
   return Number(rule?.split(':')[1] ?? port);
 }
@@ -168,12 +186,15 @@ const tablesOf = (fold: LabFold, node: number) => fold.host(fold.lab.nodes[node]
 
 function hasListener(fold: LabFold, node: number, netns: string, port: number): boolean {
   const target = targetPortOf(containerIn(fold, node, netns), port);
-  return [...tablesOf(fold, node)?.kernel.sockets.values() ?? []]
-    .some((socket) => socket.state === 'LISTEN' && socket.port === target && socket.netns === netns);
+  return [...(tablesOf(fold, node)?.kernel.sockets.values() ?? [])].some(
+    (socket) => socket.state === 'LISTEN' && socket.port === target && socket.netns === netns,
+  );
 }
 
 const containerIn = (fold: LabFold, node: number, netns: string): ContainerRow | undefined =>
-  [...tablesOf(fold, node)?.engine.containers.values() ?? []].find((each) => each.netns === netns && !each.sharesNetns);
+  [...(tablesOf(fold, node)?.engine.containers.values() ?? [])].find(
+    (each) => each.netns === netns && !each.sharesNetns,
+  );
 
 /** The service that owns a namespace; empty for none. */
 function tenantOf(fold: LabFold, node: number, netns: string): string {
@@ -182,8 +203,11 @@ function tenantOf(fold: LabFold, node: number, netns: string): string {
 }
 
 /** The service that has this virtual address, or else such an endpoint. */
-function serverOf(fold: LabFold, address: unknown, matches: (endpoint: ContainerRow['endpoints'][number]) => boolean):
-  Pick<Connection, 'server' | 'isVirtual'> {
+function serverOf(
+  fold: LabFold,
+  address: unknown,
+  matches: (endpoint: ContainerRow['endpoints'][number]) => boolean,
+): Pick<Connection, 'server' | 'isVirtual'> {
   const server = serviceAt(fold, address);
   if (server !== '') return { server, isVirtual: true };
   const rows = fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);

@@ -79,8 +79,7 @@ export class HarmWatch implements PacketObserver {
     this.flows = new FlowTally(parts.fold, {
       data: (at, from, to, payload, isToClient, port) => {
         this.trails?.data(at, from, to, payload, isToClient, port);
-        if (at >= this.stretchAt && at <= this.endAt)
-          this.reach.data(at, from, to, payload, isToClient);
+        if (at >= this.stretchAt && at <= this.endAt) this.reach.data(at, from, to, payload, isToClient);
       },
     });
   }
@@ -103,8 +102,7 @@ export class HarmWatch implements PacketObserver {
   activity(activity: Activity): void {
     const { host, container, file } = activity;
     this.parts.subscriptions.see(activity);
-    const row =
-      file && this.trails && this.parts.fold().host(host)?.engine.containersByName.get(container);
+    const row = file && this.trails && this.parts.fold().host(host)?.engine.containersByName.get(container);
     if (row !== undefined) this.trails!.file(activity, serviceOf(row));
   }
 
@@ -122,24 +120,19 @@ export class HarmWatch implements PacketObserver {
       if (load?.answers === undefined) return [];
       const all = requestsOf(load, this.stretchAt).map(
         ({ dueAt, latencyNs }) =>
-          this.reach.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite: false })
-            .reached,
+          this.reach.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite: false }).reached,
       );
       const byAny = [...new Set(all.flat())];
       return [
         {
           workload,
           byAny,
-          byAll: byAny.filter(
-            (service) => all.length > 2 && all.every((each) => each.includes(service)),
-          ),
+          byAll: byAny.filter((service) => all.length > 2 && all.every((each) => each.includes(service))),
         },
       ];
     });
     const trails = workloads.flatMap(({ name, load }) =>
-      load?.readBack && this.trails
-        ? [[name, this.trails.trailsOf(load.readBack.writes)] as const]
-        : [],
+      load?.readBack && this.trails ? [[name, this.trails.trailsOf(load.readBack.writes)] as const] : [],
     );
     return {
       holdings: [...this.holdings.values()].map(({ holding, looks }) => ({
@@ -163,13 +156,9 @@ export class HarmWatch implements PacketObserver {
 
   private errorLines(): ErrorLines[] {
     const found = new Map<string, ErrorLines>();
-    for (const row of this.parts
-      .hosts()
-      .flatMap(({ live }) => [...live.tables.engine.containers.values()])) {
+    for (const row of this.parts.hosts().flatMap(({ live }) => [...live.tables.engine.containers.values()])) {
       const service = serviceOf(row);
-      for (const { at, text } of wholeLines(
-        row.output.filter((piece) => piece.at >= this.waitAt),
-      )) {
+      for (const { at, text } of wholeLines(row.output.filter((piece) => piece.at >= this.waitAt))) {
         if (gravestLine([text]) === undefined) continue;
         const shape = shapeOf(text);
         const count = (found.get(`${service} ${shape}`)?.count ?? 0) + Number(at >= this.stretchAt);

@@ -19,8 +19,7 @@ export interface Holding {
 const EPHEMERAL_PORT_MIN = 32_768;
 const INTERPRETER = /^(python|node|ruby|php|perl|java|(ba|da|a)?sh)[\d.]*$/;
 
-export const holdingKey = ({ service, kind, name, port }: Holding): string =>
-  `${service} ${kind} ${name} ${port}`;
+export const holdingKey = ({ service, kind, name, port }: Holding): string => `${service} ${kind} ${name} ${port}`;
 
 export function holdingsOf(
   hosts: readonly { readonly name: string; readonly live: HostNode }[],
@@ -52,15 +51,11 @@ export function holdingsOf(
           each.host === host
           && each.container === row.name
           && each.at >= row.startedAt!
-          && open.some(
-            ({ port, remotePort }) => port === each.localPort && remotePort === each.remotePort,
-          ),
+          && open.some(({ port, remotePort }) => port === each.localPort && remotePort === each.remotePort),
       );
       return [
         ...programsOf(live, row).map((name) => held('process', name)),
-        ...listening
-          .filter((port) => port < EPHEMERAL_PORT_MIN)
-          .map((port) => held('listener', '', port)),
+        ...listening.filter((port) => port < EPHEMERAL_PORT_MIN).map((port) => held('listener', '', port)),
         ...open.map(({ remotePort }) => held('connection', '', remotePort)),
         ...subscribed.map(({ command, remotePort }) => held('subscription', command, remotePort)),
       ];
@@ -72,11 +67,8 @@ export function holdingsOf(
 function programsOf({ processes }: HostNode, { id }: ContainerRow): string[] {
   return processes.list(id).flatMap(({ command: [path = '', ...words] }) => {
     const program = posix.basename(path.split(/[ :]/)[0]!);
-    const script = INTERPRETER.test(program)
-      ? words.find((word) => !word.startsWith('-'))
-      : undefined;
-    const name =
-      script && /^[\w./-]+$/.test(script) ? `${program} ${posix.basename(script)}` : program;
+    const script = INTERPRETER.test(program) ? words.find((word) => !word.startsWith('-')) : undefined;
+    const name = script && /^[\w./-]+$/.test(script) ? `${program} ${posix.basename(script)}` : program;
     return program === 'sleep' ? [] : [name];
   });
 }

@@ -9,14 +9,20 @@ function linesOf(...written: (readonly [at: number, text: string])[]): string[] 
 }
 
 it('leaves out what the calm had too, but not what only the start had', () => {
-  expect(linesOf([1, 'listening\n'], [20, 'job 3fa9 took 12 ms\n'], [110, 'job 77c1 took 480 ms\n'],
-    [120, 'listening\n'])).toEqual(['1 listening']);
+  expect(
+    linesOf([1, 'listening\n'], [20, 'job 3fa9 took 12 ms\n'], [110, 'job 77c1 took 480 ms\n'], [120, 'listening\n']),
+  ).toEqual(['1 listening']);
 });
 
 it('tells an error in an access log from a success, and counts its repeats', () => {
-  expect(linesOf([20, '10:01:02 "GET /" 200 615\n'], [110, '10:01:09 "GET /" 502 157\n'],
-    [120, '10:01:10 "GET /" 502 157\n'], [130, '10:01:11 "GET /" 200 512\n']))
-    .toEqual(['2 10:01:09 "GET /" 502 157']);
+  expect(
+    linesOf(
+      [20, '10:01:02 "GET /" 200 615\n'],
+      [110, '10:01:09 "GET /" 502 157\n'],
+      [120, '10:01:10 "GET /" 502 157\n'],
+      [130, '10:01:11 "GET /" 200 512\n'],
+    ),
+  ).toEqual(['2 10:01:09 "GET /" 502 157']);
 });
 
 it('joins the pieces of a line, and drops its colours', () => {

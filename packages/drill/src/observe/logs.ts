@@ -21,13 +21,20 @@ const TEXT_MAX = 300;
 
 /** The new lines of all containers from `faultAt` on, by time. Lines since `warmupAt` show what is usual. */
 export function newLogLines(fold: LabFold, warmupAt: SimTime, faultAt: SimTime): LogLine[] {
-  return fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()])
-    .flatMap((row) => newLinesOf(row, warmupAt, faultAt)).sort((a, b) => a.at - b.at).slice(0, LINES_MAX);
+  return fold
+    .hosts()
+    .flatMap(({ tables }) => [...tables.engine.containers.values()])
+    .flatMap((row) => newLinesOf(row, warmupAt, faultAt))
+    .sort((a, b) => a.at - b.at)
+    .slice(0, LINES_MAX);
 }
 
 /** The same for one container. */
-export function newLinesOf({ name, output }: Pick<ContainerRow, 'name' | 'output'>, warmupAt: SimTime,
-  faultAt: SimTime): LogLine[] {
+export function newLinesOf(
+  { name, output }: Pick<ContainerRow, 'name' | 'output'>,
+  warmupAt: SimTime,
+  faultAt: SimTime,
+): LogLine[] {
   const usual = new Set<string>();
   const lines = new Map<string, LogLine>();
   for (const { at, text } of wholeLines(output.filter((row) => row.at >= warmupAt))) {
@@ -45,8 +52,10 @@ const LAST_LINES = 30;
 const GRAVE_WORDS = [/\b(fatal|panic|emerg)\b|^[\w.]*(Error|Exception)\b/i, /error|exception|cannot|failed/i];
 
 /** The line that most likely says why a container's last process ended; undefined if it printed none since `from`. */
-export function fatalLineOf({ output, outputEnds }: Pick<ContainerRow, 'output' | 'outputEnds'>, from: SimTime):
-  string | undefined {
+export function fatalLineOf(
+  { output, outputEnds }: Pick<ContainerRow, 'output' | 'outputEnds'>,
+  from: SimTime,
+): string | undefined {
   const life = output.slice(outputEnds.at(-2)?.rows ?? 0, outputEnds.at(-1)?.rows ?? 0);
   const lines = wholeLines(life.slice(-LAST_PIECES).filter(({ at }) => at >= from)).map(({ text }) => text);
   return gravestLine(lines.slice(-LAST_LINES)) ?? lines.at(-1);
@@ -79,7 +88,8 @@ export function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text:
       open[stream] = part.endsWith('\n') ? undefined : line;
     }
   }
-  return lines.map(({ at, text }) => ({ at, text: shortened(stripVTControlCharacters(text).trimEnd()) }))
+  return lines
+    .map(({ at, text }) => ({ at, text: shortened(stripVTControlCharacters(text).trimEnd()) }))
     .filter(({ text }) => text !== '');
 }
 
@@ -88,6 +98,8 @@ const shortened = (text: string): string => (text.length > TEXT_MAX ? `${text.sl
 /** A line without its numbers and ids. What could be an HTTP error status stays, as in an access log. */
 export function shapeOf(text: string): string {
   return text.replace(/\b[\da-f]*\d[\da-f.:,-]*/gi, (number, place: number) =>
-    (/^[45]\d\d$/.test(number) && /"\s?$|status\W*$|\|\s$/i.test(text.slice(Math.max(0, place - 12), place))
-      ? number : '#'));
+    /^[45]\d\d$/.test(number) && /"\s?$|status\W*$|\|\s$/i.test(text.slice(Math.max(0, place - 12), place))
+      ? number
+      : '#',
+  );
 }

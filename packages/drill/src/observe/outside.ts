@@ -1,8 +1,7 @@
 // The calls that outside services get, each with the service that made it.
 
 import { type ContainerRow, isRunning } from '@netreel/engine';
-import { HOST_NETNS, HostNode, type NodeMaker, type OutsideCallEvent, RouterNode }
-  from '@netreel/host';
+import { HOST_NETNS, HostNode, type NodeMaker, type OutsideCallEvent, RouterNode } from '@netreel/host';
 import { MILLISECOND, SECOND, type SimTime, serviceNamed } from '@netreel/sim';
 import { mappedIpv4 } from '@netreel/wire';
 import type { World } from '@netreel/world';
@@ -11,8 +10,10 @@ import { TrailLog } from './trails.js';
 
 type Called = Extract<OutsideCallEvent, { type: 'OutsideCalled' }>;
 
-export interface OutsideCall extends
-  Pick<Called, 'service' | 'method' | 'path' | 'digest' | 'isWrite' | 'idempotencyKey' | 'fault'> {
+export interface OutsideCall extends Pick<
+  Called,
+  'service' | 'method' | 'path' | 'digest' | 'isWrite' | 'idempotencyKey' | 'fault'
+> {
   /** The calling service, or its host if that cannot be told. */
   readonly client: string;
   readonly at: SimTime;
@@ -48,7 +49,11 @@ export class OutsideWatch {
   private countAt = 0;
   private readonly abandoned: Followed[] = [];
 
-  constructor(private readonly maker: NodeMaker, private readonly world: World, onRequest: TrailLog['call']) {
+  constructor(
+    private readonly maker: NodeMaker,
+    private readonly world: World,
+    onRequest: TrailLog['call'],
+  ) {
     const node = world.lab.nodes.findIndex(({ kind }) => kind === 'router');
     const router = maker.nodes.get(node);
     if (!(router instanceof RouterNode)) return;
@@ -56,8 +61,11 @@ export class OutsideWatch {
       this.see(event, world.machines[node]!.now());
       if (content === undefined) return;
       const { target, body, failure } = content;
-      onRequest(this.followed.get(event.call)!.call, `${target} ${Buffer.from(body).toString('latin1')}`,
-        failure === undefined || failure === 'slow' || failure === 'lose-answer');
+      onRequest(
+        this.followed.get(event.call)!.call,
+        `${target} ${Buffer.from(body).toString('latin1')}`,
+        failure === undefined || failure === 'slow' || failure === 'lose-answer',
+      );
     };
   }
 
@@ -75,9 +83,12 @@ export class OutsideWatch {
   }
 
   between(from: SimTime, at: SimTime): OutsideObservation {
-    return { services: this.world.lab.outside?.services.map(({ name }) => name) ?? [],
-      calls: [...this.followed.values()].filter(({ call }) => call.at >= from)
-        .map(({ call }) => (call.ending === 'open' ? { ...call, waitedNs: at - call.at } : { ...call })) };
+    return {
+      services: this.world.lab.outside?.services.map(({ name }) => name) ?? [],
+      calls: [...this.followed.values()]
+        .filter(({ call }) => call.at >= from)
+        .map(({ call }) => (call.ending === 'open' ? { ...call, waitedNs: at - call.at } : { ...call })),
+    };
   }
 
   private see(event: OutsideCallEvent, at: SimTime): void {
@@ -95,11 +106,16 @@ export class OutsideWatch {
     const host = this.maker.nodes.get(node);
     const target = serviceNamed(outside!.services, facts.service)!.address;
     const row = host instanceof HostNode ? callerOn(host, port, target) : undefined;
-    const client = row === undefined ? nodes[node]?.name ?? 'a client' : serviceOf(row);
-    const countProcesses = (): number => (row === undefined ? [] : (host as HostNode).processes.list(row.id))
-      .filter(({ startedAt }) => startedAt <= at - PROCESS_NS).length;
-    const followed = { countProcesses, processes: 0,
-      call: { ...facts, client, at, waitedNs: 0, ending: 'open', endedWithProcess: false } };
+    const client = row === undefined ? (nodes[node]?.name ?? 'a client') : serviceOf(row);
+    const countProcesses = (): number =>
+      (row === undefined ? [] : (host as HostNode).processes.list(row.id)).filter(
+        ({ startedAt }) => startedAt <= at - PROCESS_NS,
+      ).length;
+    const followed = {
+      countProcesses,
+      processes: 0,
+      call: { ...facts, client, at, waitedNs: 0, ending: 'open', endedWithProcess: false },
+    };
     this.followed.set(call, followed);
     if (facts.fault !== '') this.waiting.add(followed);
   }
@@ -107,11 +123,16 @@ export class OutsideWatch {
 
 /** Undoes the host's NAT. Of containers that share a network, its owner is taken. */
 function callerOn({ tables: { kernel, engine } }: HostNode, port: number, target: number): ContainerRow | undefined {
-  const flow = [...kernel.filters.get(HOST_NETNS)?.flows.values() ?? []]
-    .find(({ reply }) => reply.source === target && reply.targetPort === port)?.original;
+  const flow = [...(kernel.filters.get(HOST_NETNS)?.flows.values() ?? [])].find(
+    ({ reply }) => reply.source === target && reply.targetPort === port,
+  )?.original;
   const plain = (address: string | number | undefined) => (typeof address === 'string' ? mappedIpv4(address) : address);
-  const socket = [...kernel.sockets.values()].find((each) => each.port === (flow?.sourcePort ?? port)
-    && plain(each.remoteAddress) === target && (flow === undefined || plain(each.address) === flow.source));
+  const socket = [...kernel.sockets.values()].find(
+    (each) =>
+      each.port === (flow?.sourcePort ?? port)
+      && plain(each.remoteAddress) === target
+      && (flow === undefined || plain(each.address) === flow.source),
+  );
   const rows = [...engine.containers.values()].filter((row) => isRunning(row) && row.netns === socket?.netns);
   if (socket?.netns === HOST_NETNS) return rows.length === 1 ? rows[0] : undefined;
   return rows.find(({ sharesNetns }) => !sharesNetns);

@@ -46,12 +46,21 @@ export class PacketTally implements PacketObserver {
   private readonly groups = new Map<string, { readonly tracer: TracingObserver; count: number }>();
 
   /** Activity is counted before `activeUntil`. */
-  constructor(private readonly fold: () => LabFold, private readonly activeUntil: SimTime, listener?: DataListener) {
+  constructor(
+    private readonly fold: () => LabFold,
+    private readonly activeUntil: SimTime,
+    listener?: DataListener,
+  ) {
     this.flows = new FlowTally(fold, listener);
   }
 
-  frame(node: number, direction: 'in' | 'out', link: Parameters<PacketObserver['frame']>[2], frame: FrameBytes,
-    { at }: Moment): void {
+  frame(
+    node: number,
+    direction: 'in' | 'out',
+    link: Parameters<PacketObserver['frame']>[2],
+    frame: FrameBytes,
+    { at }: Moment,
+  ): void {
     if (SANDBOXES.test(link.netns)) return;
     const isLoopback = link.name === 'lo';
     if (!isLoopback && link.netns !== 'host') this.flows.see(node, link.netns, direction === 'out', frame, at);
@@ -77,26 +86,46 @@ export class PacketTally implements PacketObserver {
 
   /** The activity of the containers that run now. */
   activity(): Activity[] {
-    return this.fold().hosts().flatMap(({ node, name: host, tables }) => [...tables.engine.containers.values()]
-      .flatMap(({ name, netns }) => {
-        const known = this.active.get(`${node} ${netns}`);
-        return known === undefined ? [] : [{ host, container: name, ...known }];
-      }));
+    return this.fold()
+      .hosts()
+      .flatMap(({ node, name: host, tables }) =>
+        [...tables.engine.containers.values()].flatMap(({ name, netns }) => {
+          const known = this.active.get(`${node} ${netns}`);
+          return known === undefined ? [] : [{ host, container: name, ...known }];
+        }),
+      );
   }
 
   /** The largest groups of losses, by time. */
   losses(): PacketLoss[] {
-    return [...this.groups.values()].flatMap(({ tracer, count }) => tracer.traces.losses().map(({ text, hops }) => {
-      const { at, node, place, reason, by } = hops[0]!;
-      return { at, host: this.nameOf(node), place, reason: by === undefined ? reason : `${reason} by ${by}`,
-        packet: text.replace(NOISE, ''), count };
-    })).sort((a, b) => b.count - a.count).slice(0, LOSSES_MAX).sort((a, b) => a.at - b.at);
+    return [...this.groups.values()]
+      .flatMap(({ tracer, count }) =>
+        tracer.traces.losses().map(({ text, hops }) => {
+          const { at, node, place, reason, by } = hops[0]!;
+          return {
+            at,
+            host: this.nameOf(node),
+            place,
+            reason: by === undefined ? reason : `${reason} by ${by}`,
+            packet: text.replace(NOISE, ''),
+            count,
+          };
+        }),
+      )
+      .sort((a, b) => b.count - a.count)
+      .slice(0, LOSSES_MAX)
+      .sort((a, b) => a.at - b.at);
   }
 
   /** Counts a loss. Returns a tracer for it while its group has no packet that could be read. */
   private tracerFor(key: string): TracingObserver | undefined {
-    const group = this.groups.get(key) ?? { count: 0,
-      tracer: new TracingObserver((node) => new Names(this.fold(), node), (node) => this.nameOf(node)) };
+    const group = this.groups.get(key) ?? {
+      count: 0,
+      tracer: new TracingObserver(
+        (node) => new Names(this.fold(), node),
+        (node) => this.nameOf(node),
+      ),
+    };
     this.groups.set(key, group);
     group.count++;
     return group.tracer.traces.all.length === 0 ? group.tracer : undefined;
@@ -114,8 +143,12 @@ function asFrame(packet: FrameBytes): FrameBytes {
   const bytes = Buffer.from(packet.buffer.subarray(packet.start, packet.end));
   const { ipv4, ipv6, arp } = ETHERNET;
   const type = { 4: ipv4, 6: ipv6 }[(bytes[0] ?? 0) >> 4];
-  if (type === undefined || bytes.length < ETHERNET.length
-    || ([ipv4, ipv6, arp] as number[]).includes(bytes.readUInt16BE(ETHERNET.type))) return packet;
+  if (
+    type === undefined
+    || bytes.length < ETHERNET.length
+    || ([ipv4, ipv6, arp] as number[]).includes(bytes.readUInt16BE(ETHERNET.type))
+  )
+    return packet;
   const buffer = Buffer.concat([Buffer.alloc(ETHERNET.length), bytes]);
   buffer.writeUInt16BE(type, ETHERNET.type);
   return { buffer, start: 0, end: buffer.length };

@@ -11,11 +11,7 @@ function reachOf(messages: string) {
     if (message.includes('>')) log.data(at, client, server!, payload);
     else log.data(at, server, client!, payload, true);
   }
-  const { reached, written } = log.ofRequest({
-    sentAt: 0,
-    endedAt: 5 * MILLISECOND,
-    isWrite: true,
-  });
+  const { reached, written } = log.ofRequest({ sentAt: 0, endedAt: 5 * MILLISECOND, isWrite: true });
   return [reached.join(), written.join()];
 }
 
@@ -24,12 +20,7 @@ test.each([
   ['a text', '1 web>cache, 2 web>db unique', 'web,cache,db', 'db'],
   ['a worker that waits', '1 web>queue, 2 worker<queue', 'web,queue,worker', 'queue,worker'],
   ['a poll by chance', '1 web>db, 2 worker>db, 3 worker<db', 'web,db', ''],
-  [
-    'a poll that gets the text',
-    '1 web>db unique, 900 worker>db, 901 worker<db unique',
-    'web,db,worker',
-    'db,worker',
-  ],
+  ['a poll that gets the text', '1 web>db unique, 900 worker>db, 901 worker<db unique', 'web,db,worker', 'db,worker'],
   ['other traffic', '1 backup>db, 500 web>cache', 'web', ''],
 ])('%s', (_, messages, reached, written) => {
   expect(reachOf(messages)).toEqual([reached, written]);

@@ -66,13 +66,7 @@ export class ReachLog implements DataListener {
     this.uniqueText = uniqueText === '' ? undefined : new RegExp(uniqueText);
   }
 
-  data(
-    at: SimTime,
-    from: string | undefined,
-    service: string,
-    payload: Buffer,
-    isToClient = false,
-  ): void {
+  data(at: SimTime, from: string | undefined, service: string, payload: Buffer, isToClient = false): void {
     const hasText = this.uniqueText?.test(payload.toString('latin1')) === true;
     this.add(
       from === undefined
@@ -96,9 +90,7 @@ export class ReachLog implements DataListener {
     let cost = 0;
     for (const { kind, at, service, from, hasText, isToClient } of entry ? contacts : []) {
       const isCaused =
-        kind === 'arrival'
-          ? at <= entry!.at + TOGETHER_NS
-          : at <= (busyUntil.get(from ?? service) ?? -1);
+        kind === 'arrival' ? at <= entry!.at + TOGETHER_NS : at <= (busyUntil.get(from ?? service) ?? -1);
       // A server's data for a client that is not involved is a job, unless that client has just
       // asked.
       const isToIdle = isToClient && !busyUntil.has(service);
@@ -124,12 +116,7 @@ export class ReachLog implements DataListener {
       if (reached.has(from ?? service)) (kind === 'file' ? stored : reached).add(service);
     }
     reached.delete(client);
-    return {
-      reached: [...reached],
-      written: [...stored],
-      stored: [...stored],
-      cost: contacts.length,
-    };
+    return { reached: [...reached], written: [...stored], stored: [...stored], cost: contacts.length };
   }
 
   /** What the requests that were answered from `from` on usually reach. */
@@ -143,8 +130,7 @@ export class ReachLog implements DataListener {
       );
     const usual = (key: 'reached' | 'written' | 'stored'): string[] =>
       [...new Set(all.flatMap((each) => each[key]))].filter(
-        (service) =>
-          all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,
+        (service) => all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,
       );
     return {
       reached: usual('reached'),

@@ -30,8 +30,14 @@ export function watchStops({ engine }: HostNode, now: () => SimTime, stops: Stop
       signalled.set(actor, { signalledAt: known?.signalledAt ?? now(), wasKilled });
     } else if (action === 'die' && known !== undefined && row !== undefined) {
       signalled.delete(actor);
-      stops.push({ ...known, service: serviceOf(row), container: row.name, endedAt: now(),
-        exitCode: Number(attributes['exitCode']), reaction: newLinesOf(row, 0, known.signalledAt)[0]?.text });
+      stops.push({
+        ...known,
+        service: serviceOf(row),
+        container: row.name,
+        endedAt: now(),
+        exitCode: Number(attributes['exitCode']),
+        reaction: newLinesOf(row, 0, known.signalledAt)[0]?.text,
+      });
     }
   });
 }

@@ -16,15 +16,15 @@ const SEARCHED_BYTES = 512;
 
 /* eslint-disable no-control-regex -- These protocols are binary. */
 const COMMANDS: Readonly<Record<string, RegExp>> = {
-  SUBSCRIBE: /(^|\*\d+\r\n\$\d+\r\n)[ps]?subscribe[\r ]/i,
-  LISTEN: /^[QP]\0[^]{3}(\w*\0)?\s*listen\s/i,
+  'SUBSCRIBE': /(^|\*\d+\r\n\$\d+\r\n)[ps]?subscribe[\r ]/i,
+  'LISTEN': /^[QP]\0[^]{3}(\w*\0)?\s*listen\s/i,
   // NATS clients subscribe to their inbox only when they make a request.
-  SUB: /^SUB (?!_INBOX)\S+ /m,
+  'SUB': /^SUB (?!_INBOX)\S+ /m,
   'basic.consume': /\x01[^]{2}\0\0[^]{2}\0\x3c\0\x14/,
   // A broker keeps the subscriptions of a client that connects without the flag for a clean
   // session.
   'MQTT SUBSCRIBE': /^\x82[^]{3,4}\0{1,2}[^][ -~]|^\x10[^]{1,2}\0\x04MQTT[\x04\x05][\0\x80\xc0]/,
-  WebSocket: /^GET [^]*\nupgrade: *websocket/i,
+  'WebSocket': /^GET [^]*\nupgrade: *websocket/i,
   'event stream': /^GET [^]*\naccept: *text\/event-stream/i,
 };
 /* eslint-enable no-control-regex */
@@ -35,11 +35,7 @@ export class SubscriptionLog {
   readonly see = ({ at, host, container, send }: Activity): void => {
     if (send === undefined) return;
     const { bytes, localPort, remotePort } = send;
-    const text = Buffer.from(
-      bytes.buffer,
-      bytes.byteOffset,
-      Math.min(bytes.length, SEARCHED_BYTES),
-    ).toString('latin1');
+    const text = Buffer.from(bytes.buffer, bytes.byteOffset, Math.min(bytes.length, SEARCHED_BYTES)).toString('latin1');
     const command = Object.keys(COMMANDS).find((name) => COMMANDS[name]!.test(text));
     if (command === undefined) return;
     this.known.set(`${host} ${container} ${localPort} ${remotePort}`, {

@@ -1,9 +1,23 @@
 // A swarm at one moment, as its best informed manager knows it.
 
 import { STACK_SERVICE_LABEL, isFrom } from '@netreel/host';
-import { type Placement, type RestartRule, type ServicePort, type ServiceRow, type StoreTables, type UpdateRule,
-  isWanted, listAt, placementOf, replicasOf, restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf }
-  from '@netreel/swarm';
+import {
+  type Placement,
+  type RestartRule,
+  type ServicePort,
+  type ServiceRow,
+  type StoreTables,
+  type UpdateRule,
+  isWanted,
+  listAt,
+  placementOf,
+  replicasOf,
+  restartRuleOf,
+  tableAt,
+  taskTemplate,
+  textAt,
+  updateRuleOf,
+} from '@netreel/swarm';
 import type { LabFold } from '@netreel/views';
 import { VXLAN_PORT } from '@netreel/wire';
 
@@ -46,7 +60,9 @@ const managersOf = (fold: LabFold): FoldedHost[] =>
   fold.hosts().filter(({ tables }) => tables.swarm.member.role === 'manager');
 
 function storeOf(fold: LabFold): StoreTables | undefined {
-  return managersOf(fold).map(({ tables }) => tables.swarm.store).sort((a, b) => b.version - a.version)[0];
+  return managersOf(fold)
+    .map(({ tables }) => tables.swarm.store)
+    .sort((a, b) => b.version - a.version)[0];
 }
 
 export function swarmOf(fold: LabFold): SwarmState | undefined {
@@ -56,8 +72,13 @@ export function swarmOf(fold: LabFold): SwarmState | undefined {
   const followersOf = ({ node }: FoldedHost): number =>
     managers.filter((each) => hasPower(each) && each.tables.swarm.raft.leader === node).length;
   return {
-    nodes: [...store.nodes.values()].sort((a, b) => a.index - b.index).map(({ index, spec, state }) =>
-      ({ host: fold.lab.nodes[index]!.name, role: spec.Role, isReady: state === 'ready' })),
+    nodes: [...store.nodes.values()]
+      .sort((a, b) => a.index - b.index)
+      .map(({ index, spec, state }) => ({
+        host: fold.lab.nodes[index]!.name,
+        role: spec.Role,
+        isReady: state === 'ready',
+      })),
     leader: managers.find((each) => hasPower(each) && followersOf(each) > managers.length / 2)?.name,
     dataPathPort: store.cluster?.dataPathPort || VXLAN_PORT,
     services: [...store.services.values()].map((row) => serviceOf(store, row)),
@@ -66,8 +87,9 @@ export function swarmOf(fold: LabFold): SwarmState | undefined {
 
 /** The service with this virtual address; empty for none. */
 export function serviceAt(fold: LabFold, address: unknown): string {
-  const row = [...storeOf(fold)?.services.values() ?? []]
-    .find(({ endpoint }) => endpoint?.addresses.some((each) => each.address === address));
+  const row = [...(storeOf(fold)?.services.values() ?? [])].find(({ endpoint }) =>
+    endpoint?.addresses.some((each) => each.address === address),
+  );
   return row === undefined ? '' : nameOf(row);
 }
 
@@ -78,20 +100,33 @@ function serviceOf({ tasks }: StoreTables, row: ServiceRow): SwarmService {
   const { id, spec, updateStatus } = row;
   const template = taskTemplate(spec);
   const wanted = [...tasks.values()].filter((task) => task.service === id && isWanted(task));
-  return { name: nameOf(row), fullName: row.name, replicas: replicasOf(spec), ports: row.endpoint?.ports ?? [],
-    placement: placementOf(template), restart: restartRuleOf(template), update: updateRuleOf(spec, 'UpdateConfig'),
-    updateState: textAt(updateStatus ?? {}, 'State'), storage: storageOf(row), wantedTasks: wanted.length,
-    pendingReason: wanted.find(({ status }) => status.state === 'pending')?.status.error ?? '' };
+  return {
+    name: nameOf(row),
+    fullName: row.name,
+    replicas: replicasOf(spec),
+    ports: row.endpoint?.ports ?? [],
+    placement: placementOf(template),
+    restart: restartRuleOf(template),
+    update: updateRuleOf(spec, 'UpdateConfig'),
+    updateState: textAt(updateStatus ?? {}, 'State'),
+    storage: storageOf(row),
+    wantedTasks: wanted.length,
+    pendingReason: wanted.find(({ status }) => status.state === 'pending')?.status.error ?? '',
+  };
 }
 
 /** A stack labels the volumes that it creates. An external one, or one with options, may be on a file server. */
 function storageOf({ spec }: ServiceRow): SwarmService['storage'] {
   const isOfStack = 'com.docker.stack.namespace' in tableAt(spec, 'Labels');
   return listAt(tableAt(taskTemplate(spec), 'ContainerSpec'), 'Mounts')
-    .filter((mount) => mount['ReadOnly'] !== true && textAt(mount, 'Source') !== '').map((mount) => {
+    .filter((mount) => mount['ReadOnly'] !== true && textAt(mount, 'Source') !== '')
+    .map((mount) => {
       const type = textAt(mount, 'Type', 'volume');
       const has = (...path: string[]): boolean => Object.keys(tableAt(mount, 'VolumeOptions', ...path)).length > 0;
-      return { type, target: textAt(mount, 'Target'),
-        isLocal: type === 'volume' && !has('DriverConfig', 'Options') && (!isOfStack || has('Labels')) };
+      return {
+        type,
+        target: textAt(mount, 'Target'),
+        isLocal: type === 'volume' && !has('DriverConfig', 'Options') && (!isOfStack || has('Labels')),
+      };
     });
 }

@@ -5,9 +5,7 @@ const UUID = '0a1b2c3d-1111-4222-8333-444455556666';
 function receiversOf(texts: string[], ...segments: string[]) {
   const log = new TrailLog(['shop'], Infinity);
   for (const each of segments) log.data(5, 'web', 'db', Buffer.from(each, 'latin1'));
-  const trails = log.trailsOf(
-    texts.map((text, index) => ({ number: index + 1, text, sentAt: 10 * index })),
-  );
+  const trails = log.trailsOf(texts.map((text, index) => ({ number: index + 1, text, sentAt: 10 * index })));
   return { counts: trails.map(({ length }) => length), hidden: [...log.hidden] };
 }
 

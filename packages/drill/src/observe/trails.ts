@@ -60,10 +60,7 @@ const JOURNAL_SUFFIX = '-journal';
 /** A text may lie across two segments. */
 const OVERLAP_BYTES = 64;
 /** The head of a TLS record with application data, or of gzip's stream, or HTTP's word for it. */
-const HIDING = {
-  TLS: /^170303/,
-  compression: /content-encoding: *(gzip|br|deflate|zstd)/i,
-} as const;
+const HIDING = { TLS: /^170303/, compression: /content-encoding: *(gzip|br|deflate|zstd)/i } as const;
 
 /** Numbered files such as `000003.log` are the logs of databases. */
 const isData = (path: string): boolean =>
@@ -96,14 +93,7 @@ export class TrailLog implements DataListener {
     this.texts = new UniqueTexts(workloads);
   }
 
-  data(
-    at: SimTime,
-    sender: string | undefined,
-    to: string,
-    payload: Buffer,
-    isToClient = false,
-    port = 0,
-  ): void {
+  data(at: SimTime, sender: string | undefined, to: string, payload: Buffer, isToClient = false, port = 0): void {
     const from = sender ?? '';
     if (to === '' || sender === '' || to === from) return;
     const way = `${from} ${to} ${port} ${isToClient}`;
@@ -111,9 +101,7 @@ export class TrailLog implements DataListener {
     const overlap = this.overlaps.get(way) ?? '';
     this.overlaps.set(way, own.slice(-OVERLAP_BYTES));
     const earlier = this.texts.find(overlap);
-    const across = [...this.texts.find(overlap + own.slice(0, OVERLAP_BYTES))].filter(
-      (text) => !earlier.has(text),
-    );
+    const across = [...this.texts.find(overlap + own.slice(0, OVERLAP_BYTES))].filter((text) => !earlier.has(text));
     for (const text of new Set([...this.texts.find(own), ...across])) {
       this.add(
         text,
@@ -123,20 +111,14 @@ export class TrailLog implements DataListener {
       );
     }
     if (from === '' || isToClient) return;
-    if (HIDING.TLS.test(payload.toString('hex', 0, 3)))
-      this.hidden.add(`from ${from} to ${to}, by TLS`);
+    if (HIDING.TLS.test(payload.toString('hex', 0, 3))) this.hidden.add(`from ${from} to ${to}, by TLS`);
     if (HIDING.compression.test(own)) this.hidden.add(`from ${from} to ${to}, by compression`);
   }
 
   file({ at, container, label, file, atPowerLoss }: Activity, from: string): void {
     const { call, path, written = '' } = file!;
     const before = this.lastCalls.get(container);
-    const last = {
-      at,
-      label,
-      count: before?.at === at ? before.count + 1 : 1,
-      written: before?.written,
-    };
+    const last = { at, label, count: before?.at === at ? before.count + 1 : 1, written: before?.written };
     this.lastCalls.set(container, last);
     const key = `${container} ${path}`;
     if (call === 'fsync' || call === 'sync') {
@@ -169,8 +151,7 @@ export class TrailLog implements DataListener {
     // Rewrites and locks have a limit of their own, as they put other writes at risk.
     const place = `${from} ${isRewrite || guarded !== path}`;
     for (const text of new Set([...this.texts.find(path), ...this.texts.find(content)])) {
-      if (this.count(text, step, key) === 1 && this.add(text, step, place, LIMITS.filesOfText))
-        isKept = true;
+      if (this.count(text, step, key) === 1 && this.add(text, step, place, LIMITS.filesOfText)) isKept = true;
     }
     if (!isKept) return;
     listIn(this.unsynced, key).push(step);
@@ -190,9 +171,7 @@ export class TrailLog implements DataListener {
       const state = atPowerLoss?.();
       if (state !== undefined) step.atPowerLoss = state;
     }
-    const trails = new Map(
-      writes.map(({ text, sentAt }) => [text, { sentAt, steps: [] as TrailStep[] }]),
-    );
+    const trails = new Map(writes.map(({ text, sentAt }) => [text, { sentAt, steps: [] as TrailStep[] }]));
     for (const { text, step } of this.steps) {
       const owners = UniqueTexts.readingsOf(text).map((each) => trails.get(each));
       owners.find((each) => each !== undefined && each.sentAt <= step.at)?.steps.push(step);
@@ -209,9 +188,7 @@ export class TrailLog implements DataListener {
     const messages = steps.filter((step) => step.kind === 'message');
     const arrivals = messages.filter((step) => messages.find(({ to }) => to === step.to) === step);
     return arrivals.flatMap(({ at, to }) => {
-      const isSeen = steps.some(
-        (step) => step.from === to && (step.kind !== 'message' || !step.isToClient),
-      );
+      const isSeen = steps.some((step) => step.from === to && (step.kind !== 'message' || !step.isToClient));
       const write = isSeen ? undefined : this.writes.get(to)?.find((each) => each.at >= at);
       return write && write.at <= at + OPAQUE_NS ? [{ ...write, isOpaque: true as const }] : [];
     });
@@ -248,5 +225,4 @@ export class TrailLog implements DataListener {
 
 const byTime = (a: TrailStep, b: TrailStep): number => a.at - b.at;
 
-const listIn = <T>(lists: Map<string, T[]>, key: string): T[] =>
-  lists.get(key) ?? lists.set(key, []).get(key)!;
+const listIn = <T>(lists: Map<string, T[]>, key: string): T[] => lists.get(key) ?? lists.set(key, []).get(key)!;

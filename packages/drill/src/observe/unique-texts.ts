@@ -24,10 +24,7 @@ export class UniqueTexts {
   find(bytes: string): Set<string> {
     const encoded = (bytes.length <= DECODED_LENGTH_MAX && bytes.match(BASE64)) || [];
     const found = new Set<string>();
-    for (const text of [
-      bytes,
-      ...encoded.map((each) => Buffer.from(each, 'base64').toString('latin1')),
-    ]) {
+    for (const text of [bytes, ...encoded.map((each) => Buffer.from(each, 'base64').toString('latin1'))]) {
       for (const id of text.match(this.id) ?? []) found.add(id);
       for (const { 0: end, index } of text.matchAll(UUID_END)) {
         found.add(text.slice(Math.max(0, index - UUID_START_LENGTH), index) + end);

@@ -89,8 +89,14 @@ const GRAIN_NS = 100 * MILLISECOND;
 
 export class DrillWatch {
   private resultsSeen = 0;
-  private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
-    readonly unwatch: readonly (() => void)[] } | undefined;
+  private begun:
+    | {
+        readonly wait: StepResult;
+        readonly faultAt: SimTime;
+        readonly tally: PacketTally;
+        readonly unwatch: readonly (() => void)[];
+      }
+    | undefined;
   private readonly writes = new WriteTally();
   private readonly stops: Stop[] = [];
   private seen: Omit<Observation, 'workloads' | 'failedOutput'> | undefined;
@@ -98,7 +104,10 @@ export class DrillWatch {
   private harm: HarmWatch | undefined;
   private readonly reach: ReachLog | undefined;
 
-  constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {
+  constructor(
+    private readonly order: WatchOrder,
+    private readonly lab: WatchedLab,
+  ) {
     this.outside = new OutsideWatch(lab.maker, lab.world, (...call) => this.harm?.trails?.call(...call));
     this.reach = order.reach && new ReachLog(() => this.fold(), order.reach.uniqueText);
   }
@@ -121,28 +130,46 @@ export class DrillWatch {
     this.before(this.lab.world.until);
     if (this.seen === undefined) return undefined;
     const { waitAt, faultAt } = this.seen;
-    const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
-      if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
-      const load = readLoad(stdout);
-      const { name, isBare, targets, check } = step.workload;
-      const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
-      // A checked workload proves its writes by reading, also if no text or file shows them.
-      const reach = check && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
-      return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }),
-        ...(isBare && { isBare }), ...(targets && { targets }), ...observedGroupOf(step.workload, stdout) }];
-    });
-    const failed = this.lab.results.find(({ step, complaints }) =>
-      step.kind === 'command' && step.workload === undefined && complaints.length > 0);
+    const workloads = [...this.lab.results]
+      .sort((a, b) => a.index - b.index)
+      .flatMap(({ step, startedAt, stdout }) => {
+        if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
+        const load = readLoad(stdout);
+        const { name, isBare, targets, check } = step.workload;
+        const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
+        // A checked workload proves its writes by reading, also if no text or file shows them.
+        const reach = check && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
+        return [
+          {
+            name,
+            host: step.host,
+            startedAt,
+            ...(load && { load }),
+            ...(reach && { reach }),
+            ...(isBare && { isBare }),
+            ...(targets && { targets }),
+            ...observedGroupOf(step.workload, stdout),
+          },
+        ];
+      });
+    const failed = this.lab.results.find(
+      ({ step, complaints }) => step.kind === 'command' && step.workload === undefined && complaints.length > 0,
+    );
     const failedOutput = failed ? [failed.stdout, failed.stderr].flatMap(lastLinesOf) : [];
     const tests = workloads.flatMap(({ load }) => (load?.isSerial ? load.target : []));
-    return { ...this.seen, ...withoutTests(this.seen, tests), workloads, failedOutput,
-      ...(this.harm && { harm: this.harm.end(workloads) }) };
+    return {
+      ...this.seen,
+      ...withoutTests(this.seen, tests),
+      workloads,
+      failedOutput,
+      ...(this.harm && { harm: this.harm.end(workloads) }),
+    };
   }
 
   private watchHarm(order: HarmOrder): void {
     const { maker, world, subscriptions } = this.lab;
     const parts = { fold: () => this.fold(), hosts: () => this.hosts(), subscriptions };
-    const harm = this.harm = new HarmWatch(order, parts, this.order.from);
+    const harm = (this.harm = new HarmWatch(order, parts, this.order.from));
     maker.onActivity = (activity) => harm.activity(activity);
     // Only the later watch of `begin` hears of the packets that faults drop.
     watchPackets(maker, world, harm, 0);
@@ -161,11 +188,18 @@ export class DrillWatch {
       this.reach?.activity(activity);
       if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path, at);
     };
-    this.begun = { wait, faultAt, tally, unwatch: [
-      watchPackets(maker, world, tally, from),
-      () => { maker.onActivity = harm && ((activity) => harm.activity(activity)); },
-      ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
-    ] };
+    this.begun = {
+      wait,
+      faultAt,
+      tally,
+      unwatch: [
+        watchPackets(maker, world, tally, from),
+        () => {
+          maker.onActivity = harm && ((activity) => harm.activity(activity));
+        },
+        ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
+      ],
+    };
   }
 
   private look(): void {
@@ -175,18 +209,31 @@ export class DrillWatch {
     for (const each of unwatch) each();
     const { from = faultAt } = this.order;
     const commands = this.lab.results.filter(({ step }) => step.kind === 'command' && step.at === from);
-    this.seen = { waitAt: wait.startedAt, faultAt, isSettled: this.lab.judge.rest(wait.endedAt),
+    this.seen = {
+      waitAt: wait.startedAt,
+      faultAt,
+      isSettled: this.lab.judge.rest(wait.endedAt),
       containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
-      activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
-      flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
-      refusals: tally.flows.refusals, swarm: swarmOf(fold), outside: this.outside.between(wait.startedAt, wait.endedAt),
+      activity: tally.activity(),
+      losses: tally.losses(),
+      faultedPackets: tally.faultedPackets,
+      flows: tally.flows.all(),
+      connections: openConnections(fold),
+      writes: this.writes.all(),
+      refusals: tally.flows.refusals,
+      swarm: swarmOf(fold),
+      outside: this.outside.between(wait.startedAt, wait.endedAt),
       logs: newLogLines(fold, wait.startedAt, faultAt),
       stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
-      commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };
+      commands: commands.map(({ exit, stderr }) => ({ exit, stderr })),
+    };
   }
 
   private hosts(): { node: number; name: string; live: HostNode }[] {
-    return this.fold().hosts().filter(hasPower).filter(({ node }) => isClusterHost(this.lab.world.lab.nodes[node]!))
+    return this.fold()
+      .hosts()
+      .filter(hasPower)
+      .filter(({ node }) => isClusterHost(this.lab.world.lab.nodes[node]!))
       .map(({ node, name }) => ({ node, name, live: this.lab.maker.nodes.get(node) as HostNode }));
   }
 

@@ -21,25 +21,17 @@ export interface Conditions {
 export function withConditions(content: Written, conditions: Conditions = {}): Written {
   const { bugs } = conditions;
   const steps = (content['steps'] as readonly Written[]).map((step) =>
-    'workload' in step
-      ? { ...step, workload: workloadWith(step['workload'] as Written, conditions) }
-      : step,
+    'workload' in step ? { ...step, workload: workloadWith(step['workload'] as Written, conditions) } : step,
   );
   return { ...content, steps, ...(bugs && { behaviour: { faithful: bugs } }) };
 }
 
-function workloadWith(
-  workload: Written,
-  { unbalancedPorts = [], slowNs, keepsAlive }: Conditions,
-): Written {
+function workloadWith(workload: Written, { unbalancedPorts = [], slowNs, keepsAlive }: Conditions): Written {
   const { to, via } = workload;
   if (typeof to !== 'string' || !URL.canParse(to) || hasOperations(workload)) return workload;
   const { protocol, port } = new URL(to);
   const isUnbalanced = unbalancedPorts.includes(Number(port) || (/^(https|wss):/.test(protocol) ? 443 : 80));
-  const manner = {
-    ...(slowNs && { slow: writeDuration(slowNs) }),
-    ...(keepsAlive && { 'keep-alive': true }),
-  };
+  const manner = { ...(slowNs && { slow: writeDuration(slowNs) }), ...(keepsAlive && { 'keep-alive': true }) };
   return {
     ...workload,
     ...(isUnbalanced && via !== undefined && { via: firstHosts(via) }),

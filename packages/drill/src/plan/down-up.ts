@@ -9,9 +9,7 @@ import { INSTANT_NS, type Variant } from './variant.js';
 /** It is equal for all rows, which therefore share its run. Compose knows only one host. */
 export function downAndUp(subject: Subject): Variant[] {
   const { control, plan, target } = subject;
-  const containers = control.containers.filter(({ service }) =>
-    plan.services.some(({ name }) => name === service),
-  );
+  const containers = control.containers.filter(({ service }) => plan.services.some(({ name }) => name === service));
   const project = { ...target, containers };
   const [host, ...others] = hostsOf(project);
   if (!plan.preset.triesHardVariants || others.length > 0 || hostSendsRequests(subject)) return [];
@@ -19,8 +17,7 @@ export function downAndUp(subject: Subject): Variant[] {
   const names = servicesOf(project).map(shellWord).join(' ');
   const command = `docker compose down ${names} && docker compose up -d ${names}`;
   const inTurnNs = containers.reduce(
-    (sum, { service, graceNs, health }) =>
-      sum + graceNs + startTimeNs(plan, service) + (health?.intervalNs ?? 0),
+    (sum, { service, graceNs, health }) => sum + graceNs + startTimeNs(plan, service) + (health?.intervalNs ?? 0),
     0,
   );
   return [

@@ -30,15 +30,9 @@ export function allGroupTargetsOf(control: Control): Target[] {
 }
 
 /** The names that choose such a row. */
-export const namesOfGroupRow = (target: Target): string[] => [
-  target.group!.name,
-  rowOf(target).name,
-];
+export const namesOfGroupRow = (target: Target): string[] => [target.group!.name, rowOf(target).name];
 
-export function isChosen(
-  target: Target,
-  { services, excluded = [], hosts }: TargetChoice,
-): boolean {
+export function isChosen(target: Target, { services, excluded = [], hosts }: TargetChoice): boolean {
   const own = namesOfGroupRow(target);
   const members = target.containers.flatMap(({ names, labels }) => [...names, ...labels]);
   return (
@@ -61,29 +55,24 @@ export function isRepresented(control: Control, target: Target, rows: readonly T
 
 function traitsOf(control: Control, { members }: ObservedGroup, { containers }: Target): string {
   const peers = containersOfMembers(control, members).map(({ service }) => service);
-  const traits = containers.map(
-    ({ name, service, image, mounts, restartPolicy, restartLimit, stopSignal }) => {
-      const callers = [...control.flows, ...control.connections]
-        .filter(({ client, server }) => server === service && !peers.includes(client))
-        .map(({ client }) => client);
-      const places = control.writes
-        .filter(({ container, folder }) => container === name && !isScratch(folder))
-        .map(({ folder }) => mounts.find(({ target }) => isBelow(folder, target))?.type ?? 'layer');
-      const volumes = mounts.map(({ type, isAnonymous }) => `${type} ${isAnonymous}`);
-      const sets = [callers, places, volumes].map((list) => [...new Set(list)].sort());
-      return [image.id, restartPolicy, restartLimit, stopSignal, sets];
-    },
-  );
+  const traits = containers.map(({ name, service, image, mounts, restartPolicy, restartLimit, stopSignal }) => {
+    const callers = [...control.flows, ...control.connections]
+      .filter(({ client, server }) => server === service && !peers.includes(client))
+      .map(({ client }) => client);
+    const places = control.writes
+      .filter(({ container, folder }) => container === name && !isScratch(folder))
+      .map(({ folder }) => mounts.find(({ target }) => isBelow(folder, target))?.type ?? 'layer');
+    const volumes = mounts.map(({ type, isAnonymous }) => `${type} ${isAnonymous}`);
+    const sets = [callers, places, volumes].map((list) => [...new Set(list)].sort());
+    return [image.id, restartPolicy, restartLimit, stopSignal, sets];
+  });
   return JSON.stringify(traits);
 }
 
 function mustBeKnown(control: Control, { name, members, workload }: ObservedGroup): void {
   const unknown = members.find((member) => containersOfMembers(control, [member]).length === 0);
   if (unknown !== undefined) {
-    throw new UserError(
-      EXIT.wrong,
-      `the group ${name} has the member ${unknown}, and nothing has this name`,
-    );
+    throw new UserError(EXIT.wrong, `the group ${name} has the member ${unknown}, and nothing has this name`);
   }
   if (groupsOf(control).some((each) => each.name === name && each.workload !== workload)) {
     throw new UserError(EXIT.wrong, `two workloads have a group named ${name}`);

@@ -21,13 +21,7 @@ export function clusterNodesOf(control: Control, { hosts }: TargetChoice): Clust
     .map(({ host, role }) => {
       const containers = runningOf(control).filter((each) => each.host === host);
       const key = [role, hosts?.includes(host), ...servicesOf({ containers }).sort()].join();
-      return {
-        host,
-        role,
-        key,
-        isLeader: host === leader,
-        tasks: containers.map(({ service }) => service).sort(),
-      };
+      return { host, role, key, isLeader: host === leader, tasks: containers.map(({ service }) => service).sort() };
     });
   // The cluster's row has the loss of the leader.
   return described.map(({ key, ...node }) => ({
@@ -59,11 +53,7 @@ export function allHostTargetsOf(control: Control, choice: TargetChoice): Target
 }
 
 /** The rows that are asked for, and those that the chosen services run on. */
-export function hostTargetsOf(
-  control: Control,
-  services: readonly Target[],
-  choice: TargetChoice,
-): Target[] {
+export function hostTargetsOf(control: Control, services: readonly Target[], choice: TargetChoice): Target[] {
   const used = services.flatMap(hostsOf);
   const nodeRows = clusterNodesOf(control, choice)
     .filter(({ host }) => choice.services === undefined || used.includes(host))

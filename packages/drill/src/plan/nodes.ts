@@ -9,10 +9,8 @@ import type { Variant } from './variant.js';
 /** By then the managers have moved the tasks of an absent node, and gossip has declared it dead. */
 const LONG_NS = 45 * SECOND;
 
-export const nodesOf = ({ control }: Subject): string[] =>
-  control.swarm!.nodes.map(({ host }) => host);
-export const leaderOf = ({ control }: Subject): string =>
-  control.swarm!.leader ?? votersOf(control)[0]!;
+export const nodesOf = ({ control }: Subject): string[] => control.swarm!.nodes.map(({ host }) => host);
+export const leaderOf = ({ control }: Subject): string => control.swarm!.leader ?? votersOf(control)[0]!;
 export const longNs = ({ plan }: Subject): number => Math.max(LONG_NS, plan.lastingNs);
 
 /** A fault of the usual length, and one that outlasts the swarm's patience with a node. */

@@ -26,10 +26,7 @@ export function priorityOf({ fault }: Subject, earlierVariants: number): number 
 }
 
 /** In seconds of requests. */
-export function costOf(
-  { control, plan }: Subject,
-  { lastingNs, isIdle, pause, reactionNs }: Variant,
-): number {
+export function costOf({ control, plan }: Subject, { lastingNs, isIdle, pause, reactionNs }: Variant): number {
   const { warmupNs, afterNs } = control.timing;
   const faultNs = Math.max(plan.lastingNs, lastingNs, reactionNs?.usual ?? 0);
   const idleNs = isIdle ? lastingNs : (pause?.forNs ?? 0);
@@ -44,10 +41,7 @@ export function plannedCostOf(subject: Subject): number {
   const plain = fault.plain(subject);
   const others =
     subject.plan.preset.triesVariants || fault.alwaysVaries
-      ? [
-          ...(fault.variants?.(subject, plain, subject.control) ?? []),
-          ...(fault.inWrite?.(subject) ?? []),
-        ]
+      ? [...(fault.variants?.(subject, plain, subject.control) ?? []), ...(fault.inWrite?.(subject) ?? [])]
       : [];
   return [plain, ...others].reduce((sum, variant) => sum + costOf(subject, variant), 0);
 }

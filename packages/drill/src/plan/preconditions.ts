@@ -30,32 +30,23 @@ export function withoutClients(subject: Subject): string | undefined {
   const { name, containers } = subject.target;
   // Connections to a shared namespace do not show their server.
   const isVisible = containers.every(({ hasOwnNetwork }) => hasOwnNetwork);
-  return isVisible && awaitedOf(subject).length === 0
-    ? `no other service connects to ${name}`
-    : undefined;
+  return isVisible && awaitedOf(subject).length === 0 ? `no other service connects to ${name}` : undefined;
 }
 
 /** The target's services that others connect to or depend on. */
 export function awaitedOf({ target, control, plan }: Subject): string[] {
   const declared = plan.services.flatMap(({ settings }) => Object.keys(settings.depends_on ?? {}));
-  return servicesOf(target).filter(
-    (service) => hasClients(control, service) || declared.includes(service),
-  );
+  return servicesOf(target).filter((service) => hasClients(control, service) || declared.includes(service));
 }
 
 export function droppedNothing({ run }: CellFacts): Doubt | undefined {
-  return run.faultedPackets > 0
-    ? undefined
-    : { text: 'the fault hit nothing: it dropped no packet' };
+  return run.faultedPackets > 0 ? undefined : { text: 'the fault hit nothing: it dropped no packet' };
 }
 
 /**
  * Both runs are equal up to the fault, so the run without it shows what the fault had to act on.
  */
-export function withoutTraffic(
-  { target, control }: Subject,
-  runs: readonly RunFacts[] = [control],
-): Doubt | undefined {
+export function withoutTraffic({ target, control }: Subject, runs: readonly RunFacts[] = [control]): Doubt | undefined {
   const isVisible = target.containers.some(({ hasOwnNetwork }) => hasOwnNetwork);
   if (!isVisible || activityOf(target, runs).some(({ hasPackets }) => hasPackets)) return undefined;
   return { text: `no request depends on ${target.name}: it has no traffic at all` };
@@ -64,7 +55,5 @@ export function withoutTraffic(
 export function activityOf({ containers }: Target, runs: readonly RunFacts[]): Activity[] {
   return runs
     .flatMap(({ activity }) => activity)
-    .filter(({ host, container }) =>
-      containers.some((each) => each.host === host && each.name === container),
-    );
+    .filter(({ host, container }) => containers.some((each) => each.host === host && each.name === container));
 }

@@ -12,16 +12,13 @@ export const UPDATE_MAX_NS = 30 * MINUTE;
 /** Twice the time for which a task gets no new connection before its stop signal. */
 const LONG_REQUEST_NS = 2 * GOSSIP_DELAY_NS;
 const SLOWER_NS = SECOND;
-const FAILING_CHECK =
-  '--health-cmd false --health-interval 2s --health-retries 2 --health-start-period 1ms';
+const FAILING_CHECK = '--health-cmd false --health-interval 2s --health-retries 2 --health-start-period 1ms';
 /** An operator rolls a broken release back after this time. */
 const OPERATOR_NS = 30 * SECOND;
 
 export function rollingUpdate(subject: Subject): Variant {
   const { target, control } = subject;
-  const ports = control
-    .swarm!.services.flatMap((each) => each.ports)
-    .filter(({ mode }) => mode === 'ingress');
+  const ports = control.swarm!.services.flatMap((each) => each.ports).filter(({ mode }) => mode === 'ingress');
   return {
     name: '',
     action: `${target.name} gets a rolling update`,
@@ -95,10 +92,7 @@ function brokenRelease(subject: Subject, plain: Variant): Variant {
 
 function serviceStep(subject: Subject, words: string, afterNs = 0): Variant['steps'][number] {
   const [manager] = votersOf(subject.control);
-  return {
-    afterNs,
-    step: { [manager!]: `docker service ${words} --detach ${swarmServiceOf(subject)!.fullName}` },
-  };
+  return { afterNs, step: { [manager!]: `docker service ${words} --detach ${swarmServiceOf(subject)!.fullName}` } };
 }
 
 /** `stopNs`: how long each task takes to stop. */
@@ -106,8 +100,5 @@ function durationNs(subject: Subject, stopNs: number): number {
   const service = swarmServiceOf(subject)!;
   const { parallelism, delayNs } = service.update;
   const batches = parallelism === 0 ? 1 : Math.ceil(subject.target.containers.length / parallelism);
-  return (
-    batches * (GOSSIP_DELAY_NS + stopNs + readinessNs(subject, service) + SLOWER_NS)
-    + (batches - 1) * delayNs
-  );
+  return batches * (GOSSIP_DELAY_NS + stopNs + readinessNs(subject, service) + SLOWER_NS) + (batches - 1) * delayNs;
 }

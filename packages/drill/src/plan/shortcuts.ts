@@ -19,21 +19,14 @@ export function hitsNothing(subject: Subject, { name }: Variant, usual: RunFacts
 }
 
 /** A swarm replaces tasks during a long fault, and is then seldom steady within a short run. */
-export const skipsShortRun = (
-  { control }: Subject,
-  { lastingNs, isIdle, pause }: Variant,
-): boolean => control.swarm !== undefined && lastingNs >= LONG_FAULT_NS && !isIdle && !pause;
+export const skipsShortRun = ({ control }: Subject, { lastingNs, isIdle, pause }: Variant): boolean =>
+  control.swarm !== undefined && lastingNs >= LONG_FAULT_NS && !isIdle && !pause;
 
 /**
  * Lets the workloads of these names slow down once the fault is over. The fault itself gets all
  * requests, since they are what exhausts a pool or fills a queue.
  */
-export function withSparseEnd(
-  subject: Subject,
-  variant: Variant,
-  timing: Timing,
-  names: readonly string[],
-): Timing {
+export function withSparseEnd(subject: Subject, variant: Variant, timing: Timing, names: readonly string[]): Timing {
   const strides = subject.control.workloads.flatMap(({ name, load }) => {
     const stride = load ? Math.floor(SPARSE_INTERVAL_NS / load.intervalNs) : 0;
     return stride > 1 && names.includes(name) ? [[name, stride] as const] : [];
@@ -68,9 +61,7 @@ export function thinnedTooEarly({ workloads, containers, stops, failedChecks }: 
     ...stops.map(({ endedAt }) => endedAt),
   );
   return workloads.some(
-    ({ load }) =>
-      load?.thinnedAt !== undefined
-      && Math.max(changedAt, lastFailure(load)?.overAt ?? 0) > load.thinnedAt,
+    ({ load }) => load?.thinnedAt !== undefined && Math.max(changedAt, lastFailure(load)?.overAt ?? 0) > load.thinnedAt,
   );
 }
 

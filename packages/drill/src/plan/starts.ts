@@ -10,21 +10,13 @@ import { type Variant, faultStep } from './variant.js';
 const STARTING_NS = 5 * SECOND;
 
 /** A slow start takes twice the service's start time, and `moreNs`. */
-export function slowStart(
-  { plan }: Subject,
-  plain: Variant,
-  service: string,
-  moreNs: number,
-): Variant {
+export function slowStart({ plan }: Subject, plain: Variant, service: string, moreNs: number): Variant {
   const by = writeDuration(startTimeNs(plan, service) + moreNs);
   return {
     ...plain,
     name: `slow-${service}`,
     action: `${plain.action}, and ${service} needs ${by} more to start`,
-    steps: [
-      faultStep({ 'slow-start': service, by }, plain.lastingNs + STARTING_NS),
-      ...plain.steps,
-    ],
+    steps: [faultStep({ 'slow-start': service, by }, plain.lastingNs + STARTING_NS), ...plain.steps],
   };
 }
 
@@ -34,15 +26,9 @@ export function slowStart(
  */
 export function otherOrders({ control }: Subject, plain: Variant, run: RunFacts): Variant[] {
   const hasStarted = ({ name }: ContainerState): boolean =>
-    run.containers.some(
-      (each) => each.name === name && (each.startedAt > run.faultAt || each.startError !== ''),
-    );
-  const containers = control.containers.filter(
-    (each) => hasStarted(each) && each.addresses.length > 0,
-  );
-  const usual = servicesOf({
-    containers: containers.sort((a, b) => a.addresses[0]! - b.addresses[0]!),
-  });
+    run.containers.some((each) => each.name === name && (each.startedAt > run.faultAt || each.startError !== ''));
+  const containers = control.containers.filter((each) => hasStarted(each) && each.addresses.length > 0);
+  const usual = servicesOf({ containers: containers.sort((a, b) => a.addresses[0]! - b.addresses[0]!) });
   const orders = new Map<string, string[]>();
   const hasMoved = containers.some(({ name, addresses }) =>
     run.containers.some((each) => each.name === name && each.addresses.join() !== addresses.join()),

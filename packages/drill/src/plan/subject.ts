@@ -1,7 +1,6 @@
 // What a cell is about.
 
-import { type Acceptance, DRILL_FAULT_NAMES, type ProjectSummary, type ServiceSummary }
-  from '@netreel/scenario';
+import { type Acceptance, DRILL_FAULT_NAMES, type ProjectSummary, type ServiceSummary } from '@netreel/scenario';
 import type { Json } from '@netreel/sim';
 import type { Control } from '../facts/control.js';
 import type { ContainerState } from '../observe/containers.js';
@@ -68,8 +67,7 @@ export interface Subject {
   readonly control: Control;
 }
 
-export const isOfService = ({ kind }: Pick<Target, 'kind'>): boolean =>
-  kind === 'service' || kind === 'replica';
+export const isOfService = ({ kind }: Pick<Target, 'kind'>): boolean => kind === 'service' || kind === 'replica';
 
 /** The hosts of a target's containers, each once. */
 export const hostsOf = ({ name, kind, containers }: Target): string[] =>
@@ -90,10 +88,7 @@ export const servicesOf = ({ containers }: Pick<Target, 'containers'>): string[]
 export const serviceOfRow = (row: string): string => row.replace(/\.\d+$/, '');
 
 /** Undefined for a service that is not of a Compose project. */
-export const settingsOf = (
-  { plan }: Subject,
-  service: string,
-): ServiceSummary['settings'] | undefined =>
+export const settingsOf = ({ plan }: Subject, service: string): ServiceSummary['settings'] | undefined =>
   plan.services.find(({ name }) => name === service)?.settings;
 
 export const startTimeNs = ({ startTimesNs }: DrillPlan, service: string): number =>

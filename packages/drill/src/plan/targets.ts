@@ -42,15 +42,8 @@ export function isNeeded(
   if (isAmong(excluded, containers)) return false;
   if (services !== undefined && isAmong(services, containers)) return true;
   // The row of a host or of the swarm stands for all services.
-  if (
-    services?.every(
-      (name) => isAmong([name], run.containers) || run.outside.services.includes(name),
-    )
-  )
-    return false;
-  return containers.some(
-    ({ owner, status }) => owner !== 'none' || (status !== 'exited' && status !== 'created'),
-  );
+  if (services?.every((name) => isAmong([name], run.containers) || run.outside.services.includes(name))) return false;
+  return containers.some(({ owner, status }) => owner !== 'none' || (status !== 'exited' && status !== 'created'));
 }
 
 /** `clients` send the requests. */
@@ -92,18 +85,11 @@ export function targetsOf(
         ...hostTargetsOf(control, services, choice),
       ];
   if (targets.length > 0) return { targets, notes };
-  throw new UserError(
-    EXIT.wrong,
-    ['there is no running service or named container to drill', ...notes].join('; '),
-  );
+  throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
 }
 
 /** Those of `faults` that this kind of row has. */
-export function columnsOf(
-  target: Target,
-  preset: Preset,
-  faults: readonly DrillFaultName[],
-): DrillFaultName[] {
+export function columnsOf(target: Target, preset: Preset, faults: readonly DrillFaultName[]): DrillFaultName[] {
   return faults.filter((name) => {
     const fault = faultFor(target, name);
     return fault !== undefined && fault.isListed?.(preset) !== false;
@@ -119,11 +105,7 @@ function serviceTargetsOf(control: Control, { services, excluded = [] }: TargetC
     services?.flatMap((name) => (name.includes('=') ? labelled(name) : [name]))
     ?? control.wanted.map(({ service }) => service);
   return [...new Set(chosen)]
-    .map((name): Target => ({
-      name,
-      kind: 'service',
-      containers: running.filter(({ names }) => names.includes(name)),
-    }))
+    .map((name): Target => ({ name, kind: 'service', containers: running.filter(({ names }) => names.includes(name)) }))
     .filter(({ containers }) => containers.length > 0 && !isAmong(excluded, containers));
 }
 
@@ -136,31 +118,22 @@ function replicaOf({ name: service, containers }: Target, others: readonly Targe
   if (name === undefined || slots.length < 2 || others.some((each) => each.name === name)) {
     return [];
   }
-  return [
-    { name, kind: 'replica', containers: containers.filter(({ names }) => names.includes(name)) },
-  ];
+  return [{ name, kind: 'replica', containers: containers.filter(({ names }) => names.includes(name)) }];
 }
 
-function outsideTargetsOf(
-  { outside }: Control,
-  { services, excluded = [] }: TargetChoice,
-): Target[] {
+function outsideTargetsOf({ outside }: Control, { services, excluded = [] }: TargetChoice): Target[] {
   return outside.services
     .filter((name) => services?.includes(name) !== false && !excluded.includes(name))
     .map((name) => ({ name, kind: 'outside', containers: [] }));
 }
 
 function leftOutNotes(control: Control, choice: TargetChoice): string[] {
-  const finished = [
-    ...byService(control.containers.filter(({ owner }) => owner !== 'none')),
-  ].filter(
+  const finished = [...byService(control.containers.filter(({ owner }) => owner !== 'none'))].filter(
     ([, containers]) => containers.every(hasFinished) && isNeeded(choice, control, containers),
   );
   return [
     ...control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`),
-    ...finished.map(
-      ([service]) => `${service} has exited with status 0 before the fault, and is left out`,
-    ),
+    ...finished.map(([service]) => `${service} has exited with status 0 before the fault, and is left out`),
   ];
 }
 

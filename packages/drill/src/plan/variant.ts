@@ -75,20 +75,11 @@ export interface Variant {
 /** A kill is over at once, but a fault needs a duration to end. */
 export const INSTANT_NS = MILLISECOND;
 
-export function faultStep(
-  fault: Written,
-  forNs = INSTANT_NS,
-  afterNs = 0,
-): Variant['steps'][number] {
+export function faultStep(fault: Written, forNs = INSTANT_NS, afterNs = 0): Variant['steps'][number] {
   return { afterNs, step: { fault: { ...fault, for: writeDuration(forNs) } } };
 }
 
-export function lasting(
-  { plan }: Subject,
-  words: string,
-  fault: Written,
-  lastingNs = plan.lastingNs,
-): Variant {
+export function lasting({ plan }: Subject, words: string, fault: Written, lastingNs = plan.lastingNs): Variant {
   return {
     name: '',
     action: `${words} for ${writeDuration(lastingNs)}`,
@@ -110,10 +101,7 @@ export function withBackOff(variant: Variant): Variant {
  * When a fault begins. A crash comes just before a request, or a quick restart could fall between
  * two.
  */
-export function faultMoment(
-  { control, target }: Subject,
-  { lastingNs, offsetNs = 0, at }: Variant,
-): SimTime {
+export function faultMoment({ control, target }: Subject, { lastingNs, offsetNs = 0, at }: Variant): SimTime {
   if (at !== undefined) return at;
   const { workloads, faultAt } = control;
   if (lastingNs > 0) return faultAt + offsetNs;

@@ -14,8 +14,7 @@ interface Moment {
   readonly service: string;
   readonly at: SimTime;
   readonly kind:
-    | 'answered' | 'syncing' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored'
-    | 'received';
+    'answered' | 'syncing' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
   readonly words: string;
   /** The fault waits for so many of the service's file calls, which all have one time. */
   readonly fileCalls?: number;
@@ -36,13 +35,7 @@ const CRASH_AT: readonly Moment['kind'][] = [
   'received',
 ];
 /** A power loss differs from crashes only in files, and in that all services end at once. */
-const POWER_LOSS_AT: readonly Moment['kind'][] = [
-  'answered',
-  'syncing',
-  'written',
-  'stored',
-  'passed-on',
-];
+const POWER_LOSS_AT: readonly Moment['kind'][] = ['answered', 'syncing', 'written', 'stored', 'passed-on'];
 const VARIANTS_MAX = 8;
 const OFF_NS = SECOND;
 /** A server answers within this time of a step, and few clients retry sooner. */
@@ -57,9 +50,7 @@ export function crashesInWrite(subject: Subject): Variant[] {
     effect: 'crash',
     ...(leaves && { leaves }),
     lastingNs: 0,
-    steps: [
-      faultStep({ kill: name, id: 'drill', ...(fileCalls && { 'after-file-calls': fileCalls }) }),
-    ],
+    steps: [faultStep({ kill: name, id: 'drill', ...(fileCalls && { 'after-file-calls': fileCalls }) })],
   }));
 }
 
@@ -74,8 +65,8 @@ export function powerLossesInWrite(subject: Subject): Variant[] {
       faultStep(
         {
           'power-loss': hosts,
-          id: 'drill',
-          ...(fileCalls && { container: service, 'after-file-calls': fileCalls }),
+          'id': 'drill',
+          ...(fileCalls && { 'container': service, 'after-file-calls': fileCalls }),
         },
         OFF_NS,
       ),
@@ -94,15 +85,11 @@ export function lostAnswersInWrite(subject: Subject): Variant[] {
     struckWritesOf(subject).flatMap(({ steps }) => {
       const requests = steps
         .filter((step) => step.kind === 'message')
-        .filter(
-          ({ from, to, isToClient }) =>
-            from !== '' && !isToClient && servicesOf(subject.target).includes(to),
-        );
+        .filter(({ from, to, isToClient }) => from !== '' && !isToClient && servicesOf(subject.target).includes(to));
       return requests.flatMap(({ at, from, to, port }) => {
         const syncedAt =
-          steps
-            .filter((step) => step.kind === 'file')
-            .find((step) => step.from === to && step.at >= at)?.syncedAt ?? at;
+          steps.filter((step) => step.kind === 'file').find((step) => step.from === to && step.at >= at)?.syncedAt
+          ?? at;
         const isCommit = syncedAt > at && syncedAt < at + 20 * ANSWER_NS;
         return [at, ...(isCommit ? [syncedAt] : [])].map((moment): Variant => ({
           name: 'lost-answer',
@@ -110,12 +97,7 @@ export function lostAnswersInWrite(subject: Subject): Variant[] {
           at: moment - 1,
           isHard: true,
           lastingNs: ANSWER_NS,
-          steps: [
-            faultStep(
-              { cut: 1, container: name, port, direction: 'out', times: 1, id: 'drill' },
-              ANSWER_NS,
-            ),
-          ],
+          steps: [faultStep({ cut: 1, container: name, port, direction: 'out', times: 1, id: 'drill' }, ANSWER_NS)],
         }));
       });
     }),
@@ -134,18 +116,10 @@ function variantsAt(
   const distinct = ranked.filter(
     (moment) =>
       ranked.find(
-        ({ at, fileCalls, syncNs }) =>
-          at === moment.at && fileCalls === moment.fileCalls && syncNs === moment.syncNs,
+        ({ at, fileCalls, syncNs }) => at === moment.at && fileCalls === moment.fileCalls && syncNs === moment.syncNs,
       ) === moment,
   );
-  return numbered(
-    distinct.map((moment) => ({
-      ...variantOf(moment),
-      name: moment.kind,
-      at: moment.at,
-      isHard: true,
-    })),
-  );
+  return numbered(distinct.map((moment) => ({ ...variantOf(moment), name: moment.kind, at: moment.at, isHard: true })));
 }
 
 function numbered(variants: readonly Variant[]): Variant[] {
@@ -163,10 +137,7 @@ function struckWritesOf({ control, plan, target }: Subject): TracedWrite[] {
   if (!plan.preset.triesHardVariants || target.kind === 'replica') return [];
   return writersOf(control)
     .flatMap((workload) => typicalWriteOf(control, workload) ?? [])
-    .map((write) => ({
-      ...write,
-      steps: write.steps.filter(({ at }) => at < requestsEndOf(control)),
-    }));
+    .map((write) => ({ ...write, steps: write.steps.filter(({ at }) => at < requestsEndOf(control)) }));
 }
 
 function momentsOf(control: Control, write: TracedWrite): Moment[] {
@@ -174,10 +145,7 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
   const answeredAt = write.acknowledgedAt!;
   // A job that carries only an id leaves no trail in its queue and its worker.
   const written = control.workloads.find(({ name }) => name === workload)?.reach?.written ?? [];
-  const services = new Set([
-    ...steps.map((step) => (step.kind === 'message' ? step.to : step.from)),
-    ...written,
-  ]);
+  const services = new Set([...steps.map((step) => (step.kind === 'message' ? step.to : step.from)), ...written]);
   const files = steps.filter((step) => step.kind === 'file');
   return [
     ...[...services].map((service): Moment => ({
@@ -203,9 +171,7 @@ function momentsOf(control: Control, write: TracedWrite): Moment[] {
  * On a slower disk, only a service that does not wait has answered by the usual time.
  */
 function duringSync(files: readonly FileStep[], service: string, answeredAt: SimTime): Moment[] {
-  const step = files
-    .filter(({ from, syncedAt = Infinity }) => from === service && syncedAt <= answeredAt)
-    .at(-1);
+  const step = files.filter(({ from, syncedAt = Infinity }) => from === service && syncedAt <= answeredAt).at(-1);
   if (step === undefined) return [];
   const at = answeredAt + ANSWER_NS;
   const syncNs = at - step.at + 1;
@@ -222,10 +188,7 @@ function aroundSend(step: MessageStep | CallStep, answeredAt: SimTime): Moment[]
     words: `when it has passed a write on to ${to}`,
   };
   if (step.kind === 'message' && step.isToClient) {
-    return [
-      passedOn,
-      { service: to, at: at - 1, kind: 'taken', words: `as ${from} hands it a write` },
-    ];
+    return [passedOn, { service: to, at: at - 1, kind: 'taken', words: `as ${from} hands it a write` }];
   }
   const isJob = at - ANSWER_NS > answeredAt;
   return [
@@ -244,13 +207,7 @@ function aroundWrite(step: FileStep): Moment[] {
   const { from: service, at, path, call, isRewrite, lock, syncedAt } = step;
   const name = fileWords(path);
   const moments: Moment[] = [
-    {
-      service,
-      at: at - 1,
-      fileCalls: call,
-      kind: 'written',
-      words: `when it has written to ${name}`,
-    },
+    { service, at: at - 1, fileCalls: call, kind: 'written', words: `when it has written to ${name}` },
   ];
   if (isRewrite)
     moments.push({

@@ -21,13 +21,11 @@ export function cellRecordOf(facts: CellFacts): Written {
   const { run, variant, plan } = facts;
   const failures = failuresAmong(judgeRun(facts).symptoms).map(failureOf);
   return {
-    action: variant.action,
+    'action': variant.action,
     'wait-at': writeDuration(run.waitAt),
-    after: writeDuration(run.timing.afterNs),
-    within: writeDuration(plan.withinNs + (variant.reactionNs?.longest ?? 0)),
-    failures: [
-      ...new Map(failures.map((each) => [JSON.stringify(each), each as Written])).values(),
-    ],
+    'after': writeDuration(run.timing.afterNs),
+    'within': writeDuration(plan.withinNs + (variant.reactionNs?.longest ?? 0)),
+    'failures': [...new Map(failures.map((each) => [JSON.stringify(each), each as Written])).values()],
   };
 }
 

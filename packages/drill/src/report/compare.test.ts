@@ -25,9 +25,7 @@ it('allows a recovery 25 % plus 2 s', () => {
 });
 
 it('allows an outage 25 % plus 1 s', () => {
-  const outage = (seconds: number) => ({
-    requests: [{ workload: 'a', outageNs: seconds * SECOND }],
-  });
+  const outage = (seconds: number) => ({ requests: [{ workload: 'a', outageNs: seconds * SECOND }] });
   expect(changeBetween(outage(8), outage(11))).toBeUndefined();
   expect(changeBetween(outage(8), outage(11.1))).toBe('worse');
 });

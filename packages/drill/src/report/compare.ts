@@ -55,9 +55,7 @@ export function compareTables(saved: readonly SavedCell[], table: DrillTable): C
   });
   const vanished = saved.filter(
     ({ service, fault }) =>
-      !table.rows.some(
-        ({ name, faults }) => name === service && faults.some((each) => each === fault),
-      ),
+      !table.rows.some(({ name, faults }) => name === service && faults.some((each) => each === fault)),
   );
   return [
     ...changes,
@@ -72,25 +70,18 @@ export function compareTables(saved: readonly SavedCell[], table: DrillTable): C
 
 /** In what way `now` is worse than `old`; undefined if in none. */
 function worsening(old: SavedCell, now: SavedCell): string | undefined {
-  if (
-    (hasFailed(now) && !hasFailed(old))
-    || (now.state === 'not-recovered' && old.state === 'check-failed')
-  ) {
+  if ((hasFailed(now) && !hasFailed(old)) || (now.state === 'not-recovered' && old.state === 'check-failed')) {
     return `it fails, and was ${stateWords(old)}`;
   }
   if (old.isAccepted && hasFailed(now)) return 'it fails for a cause that is not accepted';
   if (now.isStillFailing && !old.isStillFailing) return 'requests now fail until the end';
-  const troubled = now.troubled.find((each) =>
-    old.troubled.every((known) => known.service !== each.service),
-  );
+  const troubled = now.troubled.find((each) => old.troubled.every((known) => known.service !== each.service));
   if (troubled !== undefined) return `${troubled.service} is now down or unhealthy at the end`;
   const silent = now.silent?.find((service) => old.silent?.includes(service) !== true);
   if (silent !== undefined && old.troubled.length === 0 && !old.isStillFailing) {
     return `${silent} now falls silent`;
   }
-  const check = now.failedChecks.find((each) =>
-    old.failedChecks.every((known) => known.check !== each.check),
-  );
+  const check = now.failedChecks.find((each) => old.failedChecks.every((known) => known.check !== each.check));
   if (check !== undefined) return `${check.check} now fails`;
   if (old.state === 'skipped' || old.state === 'unfinished') return undefined;
   // A slight change can make one more request of a slow workload fail.
@@ -106,10 +97,7 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
   for (const { workload, outageNs } of now.requests) {
     const oldNs = old.requests.find((each) => each.workload === workload)?.outageNs ?? Infinity;
     // Where requests never came back, their outage is as long as the run was.
-    if (
-      (old.isStillFailing && oldNs > 0)
-      || !hasGrown(oldNs, outageNs, TOLERANCE.outageNs + intervalOf(workload))
-    )
+    if ((old.isStillFailing && oldNs > 0) || !hasGrown(oldNs, outageNs, TOLERANCE.outageNs + intervalOf(workload)))
       continue;
     return `requests of ${workload} fail for ${roughly(outageNs)} instead of ${roughly(oldNs)}`;
   }

@@ -28,8 +28,7 @@ export function coverageOf(
   groups: readonly (readonly string[])[] = [],
 ): ServiceCoverage[] {
   const stateOf = ({ name, networkOwner }: CoveredService): ServiceCoverage['state'] => {
-    const isAmong = (names: readonly string[]): boolean =>
-      names.some((each) => each === name || each === networkOwner);
+    const isAmong = (names: readonly string[]): boolean => names.some((each) => each === name || each === networkOwner);
     if (reaches.some(({ written }) => isAmong(written))) return 'written';
     if (reaches.some(({ reached }) => isAmong(reached))) return 'read';
     return networkOwner === undefined ? 'unknown' : 'not-reached';
@@ -51,10 +50,7 @@ export function coverageOf(
   });
 }
 
-function stepToReach(
-  { peers, publishedPort }: CoveredService,
-  reached: readonly CoveredService[],
-): string {
+function stepToReach({ peers, publishedPort }: CoveredService, reached: readonly CoveredService[]): string {
   const near = reached.find(({ name }) => peers.includes(name));
   if (near?.isStandIn) {
     return `run the real image of ${near.name}: a stand-in calls no other service`;
@@ -75,9 +71,7 @@ export function coverageLines(coverage: readonly ServiceCoverage[]): string[] {
 
 export const nextStepLines = (coverage: readonly ServiceCoverage[]): string[] =>
   coverage.flatMap(({ service, state, nextStep }) =>
-    nextStep === undefined
-      ? []
-      : `${service} is ${state === 'read' ? 'only read' : 'not reached'}: ${nextStep}`,
+    nextStep === undefined ? [] : `${service} is ${state === 'read' ? 'only read' : 'not reached'}: ${nextStep}`,
   );
 
 export const testsWrites = (coverage: readonly ServiceCoverage[]): boolean =>

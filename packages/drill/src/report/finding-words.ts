@@ -11,9 +11,7 @@ export function markOf({ severity, accepted }: Cause): string {
 }
 
 /** What follows the title: each label with its lines. */
-export function findingParts(
-  finding: Finding,
-): readonly (readonly [label: string, lines: readonly string[]])[] {
+export function findingParts(finding: Finding): readonly (readonly [label: string, lines: readonly string[]])[] {
   const { rule, service, accepted, action, evidence, output = [] } = finding;
   const { remedy, location, trial, cells, file } = finding;
   const where = location === undefined ? '' : ` (${location.file}:${location.line})`;

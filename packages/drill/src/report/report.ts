@@ -51,12 +51,8 @@ export function reportOf(
 /** A fault that no caller noticed has tested something if requests reach its service. */
 export function testedNothing({ cells, coverage }: DrillTable): boolean {
   const isReached = (row: string): boolean =>
-    coverage.some(
-      ({ service, state }) => service === serviceOfRow(row) && ['read', 'written'].includes(state),
-    );
-  return cells.every(
-    (cell) => isUntested(cell) || (cell.state === 'unnoticed' && !isReached(cell.service)),
-  );
+    coverage.some(({ service, state }) => service === serviceOfRow(row) && ['read', 'written'].includes(state));
+  return cells.every((cell) => isUntested(cell) || (cell.state === 'unnoticed' && !isReached(cell.service)));
 }
 
 function untriedOf({ rows, cells }: DrillTable): NonNullable<DrillReport['untried']> {
@@ -70,25 +66,19 @@ function untriedOf({ rows, cells }: DrillTable): NonNullable<DrillReport['untrie
 }
 
 /** How a cell differs from the baseline, if it does. */
-export const changeOf = (
-  { changes }: Pick<DrillReport, 'changes'>,
-  { service, fault }: Cell,
-): CellChange | undefined =>
+export const changeOf = ({ changes }: Pick<DrillReport, 'changes'>, { service, fault }: Cell): CellChange | undefined =>
   changes?.find((each) => each.service === service && each.fault === fault);
 
 /** Whether this cell makes the drill fail. With a baseline, a failure that it has too does not. */
 export function failsDrill(report: Pick<DrillReport, 'changes' | 'strict'>, cell: Cell): boolean {
   return (
-    (report.changes === undefined
-      ? failsUnaccepted(cell)
-      : changeOf(report, cell)?.kind === 'worse')
+    (report.changes === undefined ? failsUnaccepted(cell) : changeOf(report, cell)?.kind === 'worse')
     || (report.strict && failsStrictly(cell))
   );
 }
 
 /** Nearly every system has a service that looks up no name, so `--strict` accepts that cell. */
-export const failsStrictly = (cell: Cell): boolean =>
-  isUntested(cell) && !cell.needsNoDns && !cell.isNeedless;
+export const failsStrictly = (cell: Cell): boolean => isUntested(cell) && !cell.needsNoDns && !cell.isNeedless;
 
 export const isOpenWarning = ({ severity, accepted }: Finding): boolean =>
   severity === 'warning' && accepted === undefined;

@@ -111,14 +111,12 @@ export interface GroupFigures {
   readonly failure?: 'no failover' | 'two leaders' | 'writes lost' | 'no writes' | 'stale member';
 }
 
-export const lostCountOf = ({ groups = [] }: Cell): number =>
-  groups.reduce((sum, { lost }) => sum + lost, 0);
+export const lostCountOf = ({ groups = [] }: Cell): number => groups.reduce((sum, { lost }) => sum + lost, 0);
 
 export const longestStallOf = ({ groups = [] }: Cell): number =>
   Math.max(0, ...groups.map(({ noWritesNs }) => noWritesNs));
 
-export interface VariantResult
-  extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'clientRecoveryNs' | 'file'> {
+export interface VariantResult extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'clientRecoveryNs' | 'file'> {
   readonly name: string;
 }
 

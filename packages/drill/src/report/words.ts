@@ -5,18 +5,21 @@ import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
 import { testsWrites } from './coverage.js';
-import { type DrillReport, failsStrictly, isOpenWarning, testedNothing }
-  from './report.js';
-import { type Cell, type DrillTable, hasFailed, isUntested, longestStallOf, lostCountOf, roughly,
-  shownRecoveryNs } from './table.js';
+import { type DrillReport, failsStrictly, isOpenWarning, testedNothing } from './report.js';
+import {
+  type Cell,
+  type DrillTable,
+  hasFailed,
+  isUntested,
+  longestStallOf,
+  lostCountOf,
+  roughly,
+  shownRecoveryNs,
+} from './table.js';
 
 /** A longer name of another service does not fit into a cell. */
 const NAME_MAX = 9;
-const HARM_WORDS = {
-  missing: 'data lost',
-  damaged: 'data broken',
-  unfinished: 'job lost',
-} as const;
+const HARM_WORDS = { missing: 'data lost', damaged: 'data broken', unfinished: 'job lost' } as const;
 
 /** How a cell is coloured. */
 export type Tone = 'good' | 'hurt' | 'bad' | 'accepted' | 'unknown' | 'none';
@@ -67,25 +70,13 @@ export function headlineOf(cell: Cell): string {
       return cell.isNeedless ? '' : 'skipped';
     case 'recovered':
       if (cell.groups?.some(({ hasFailedOver }) => hasFailedOver)) return 'fails over';
-      return shownRecoveryNs(cell) === 0
-        ? 'back at once'
-        : `back in ${roughly(shownRecoveryNs(cell))}`;
+      return shownRecoveryNs(cell) === 0 ? 'back at once' : `back in ${roughly(shownRecoveryNs(cell))}`;
     default:
-      return cell.doubts.length > 0
-        ? 'not tested'
-        : cell.state === 'unnoticed'
-          ? 'not noticed'
-          : 'no errors';
+      return cell.doubts.length > 0 ? 'not tested' : cell.state === 'unnoticed' ? 'not noticed' : 'no errors';
   }
 }
 
-function troubleWords({
-  service,
-  troubled,
-  isStillFailing,
-  silent,
-  hasWrongAnswers,
-}: Cell): string {
+function troubleWords({ service, troubled, isStillFailing, silent, hasWrongAnswers }: Cell): string {
   if (hasWrongAnswers) return 'wrong answer';
   if (silent !== undefined) {
     return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
@@ -103,8 +94,7 @@ function troubleWords({
 const isOwn = (row: string, service: string): boolean => serviceOfRow(row) === service;
 
 /** `1 error`, `2 errors`. */
-export const counted = (count: number, noun: string): string =>
-  `${count} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
 export const harmOf = (cell: Cell): string[] =>
@@ -137,10 +127,7 @@ export function storyOf(cell: Cell): string[] {
   const reasons = requests.flatMap((each) =>
     Object.entries(each.reasons)
       .sort(([, a], [, b]) => b - a)
-      .map(
-        ([reason, count]) =>
-          `${count} × ${reason}${requests.length > 1 ? ` (${each.workload})` : ''}`,
-      ),
+      .map(([reason, count]) => `${count} × ${reason}${requests.length > 1 ? ` (${each.workload})` : ''}`),
   );
   const callers =
     errors + hangs > 0
@@ -170,12 +157,8 @@ export function storyOf(cell: Cell): string[] {
         `${name} took no write for ${roughly(noWritesNs)}, and lost ${lost} of ${acknowledged}`,
     ),
     ...after,
-    ...(slow > 0
-      ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`]
-      : []),
-    ...(cell.lateNs
-      ? [`writes arrived late, up to ${roughly(cell.lateNs)} after their answer`]
-      : []),
+    ...(slow > 0 ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`] : []),
+    ...(cell.lateNs ? [`writes arrived late, up to ${roughly(cell.lateNs)} after their answer`] : []),
     ...recovery,
     ...(state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(service)] : []),
   ];
@@ -187,9 +170,7 @@ export const unnoticedWords = (service: string): string =>
 
 /** The command that opens a cell's run; undefined for a cell without one. */
 export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string | undefined {
-  return run !== undefined
-    ? netreelLine('console', ...runWords(run))
-    : file && netreelLine('console', file);
+  return run !== undefined ? netreelLine('console', ...runWords(run)) : file && netreelLine('console', file);
 }
 
 export function verdictToneOf(report: DrillReport): Tone {
@@ -234,8 +215,14 @@ export function untriedLines({ untried = [] }: DrillReport): string[] {
     return rows.length === 0 ? [] : [`${label}: ${rows.join(', ')}`];
   };
   return [
-    ...lineOf('Not tried', untried.filter(({ isPartial }) => !isPartial)),
-    ...lineOf('Tried in part', untried.filter(({ isPartial }) => isPartial)),
+    ...lineOf(
+      'Not tried',
+      untried.filter(({ isPartial }) => !isPartial),
+    ),
+    ...lineOf(
+      'Tried in part',
+      untried.filter(({ isPartial }) => isPartial),
+    ),
   ];
 }
 

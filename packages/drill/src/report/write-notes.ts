@@ -15,8 +15,7 @@ export function writeNotes(control: Control): string[] {
     ...hidden.map((where) => `the trail of writes is hidden ${where}`),
     ...new Set(
       opaque.map(
-        ({ from }) =>
-          `the trail of writes is hidden in the files of ${from}, which may be compressed or encoded`,
+        ({ from }) => `the trail of writes is hidden in the files of ${from}, which may be compressed or encoded`,
       ),
     ),
   ];

@@ -13,18 +13,14 @@ export const rule: Rule = {
       'Docker does not reserve the `ipv4_address` of a stopped container. At a boot '
       + 'containers start in any order, and one without a fixed address gets the lowest that '
       + 'is free.',
-    remedy:
-      'Give the network an `ip_range` for automatic addresses, and keep the fixed ones '
-      + 'outside it.',
+    remedy: 'Give the network an `ip_range` for automatic addresses, and keep the fixed ones ' + 'outside it.',
   },
   match: (facts) =>
     troubledOf(facts)
       .filter(({ startError }) => startError !== '')
       .flatMap(({ service, networks, startError }) =>
         networks.flatMap(({ fixedAddress }) => {
-          const holder = facts.run.containers.find(({ addresses }) =>
-            addresses.map(formatIpv4).includes(fixedAddress),
-          );
+          const holder = facts.run.containers.find(({ addresses }) => addresses.map(formatIpv4).includes(fixedAddress));
           return holder === undefined
             ? []
             : [
@@ -32,10 +28,7 @@ export const rule: Rule = {
                   service,
                   key: 'networks',
                   title: `${service} cannot start: its fixed address is among those that Docker hands out`,
-                  evidence: [
-                    `${holder.service} started first and got ${fixedAddress}`,
-                    `Docker says: ${startError}`,
-                  ],
+                  evidence: [`${holder.service} started first and got ${fixedAddress}`, `Docker says: ${startError}`],
                   remedy: `give the network an ip_range without ${fixedAddress}`,
                 },
               ];

@@ -13,9 +13,7 @@ export const rule: Rule = {
       'The `VOLUME` of an image, or a bare path under `volumes`, gives each container a new '
       + 'volume. Compose passes it on when it recreates the container, but not after `down`: '
       + 'the next `up` begins with an empty one.',
-    remedy:
-      'Mount a named volume at that folder, and copy the present files into it. The drill '
-      + 'tries the volume.',
+    remedy: 'Mount a named volume at that folder, and copy the present files into it. The drill ' + 'tries the volume.',
   },
   match: (facts) =>
     anonymousDataOf(facts).map(({ container: { service }, folders }) => ({

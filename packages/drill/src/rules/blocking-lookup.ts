@@ -22,9 +22,7 @@ export const rule: Rule = {
     const own = groupsOf(run).map(({ workload }) => workload);
     const failing = lateRequestsOf(facts).find(
       ({ workload, sent, failures }) =>
-        variant.servedWithDns?.includes(workload)
-        && !own.includes(workload)
-        && failures.length > sent / 2,
+        variant.servedWithDns?.includes(workload) && !own.includes(workload) && failures.length > sent / 2,
     );
     if (failing === undefined) return [];
     const { workload, sent, failures } = failing;

@@ -21,8 +21,7 @@ export const rule: Rule = {
     if (variant.coldStart === undefined) return [];
     const usualCalls = callsUnderFault(facts, control).length;
     const hanging = lateRequestsOf(facts).find(
-      ({ sent, failures }) =>
-        failures.filter((each) => each === TIMED_OUT_REASON).length > sent / 2,
+      ({ sent, failures }) => failures.filter((each) => each === TIMED_OUT_REASON).length > sent / 2,
     );
     if (hanging === undefined || usualCalls > 0) return [];
     return longestWaitsOf(facts).map((call) => ({

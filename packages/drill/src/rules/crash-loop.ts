@@ -23,9 +23,7 @@ export const rule: Rule = {
   match: (facts) => {
     const repeated = repeatedSetUps(facts);
     if (repeated.length > 0) return repeated;
-    const looping = crashedAtStart(facts).filter(
-      ({ status, owner }) => status === 'restarting' || owner === 'swarm',
-    );
+    const looping = crashedAtStart(facts).filter(({ status, owner }) => status === 'restarting' || owner === 'swarm');
     // Services that exit for want of the one that was hit loop with it.
     const hit = looping.filter(({ service }) => service === facts.target.name);
     return (hit.length > 0 ? hit : looping).map((container) => ({
@@ -51,10 +49,7 @@ function repeatedSetUps(facts: JudgedRun): Match[] {
     return {
       service,
       title: `${service} cannot start again: it fails on ${path}, which a restart keeps`,
-      evidence: [
-        ...evidence,
-        `each start writes to ${posix.dirname(path)}, on top of what the last one has left`,
-      ],
+      evidence: [...evidence, `each start writes to ${posix.dirname(path)}, on top of what the last one has left`],
       remedy: `let its start script write ${path} anew, whatever the file holds`,
     };
   });

@@ -18,9 +18,7 @@ export const rule: Rule = {
   match: (facts) =>
     stopsOf(facts).flatMap((stop) => {
       const { service, wasKilled, signalledAt } = stop;
-      const lost = facts.variant.release
-        ? lostByTask(facts, stop)
-        : lostBefore(facts, facts.cell.faultAt);
+      const lost = facts.variant.release ? lostByTask(facts, stop) : lostBefore(facts, facts.cell.faultAt);
       // Behind other services, a request in flight may reach this one only after an orderly end.
       const mayBeOrderly = stop.exitCode === 0 && hasClients(facts.control, service);
       return wasKilled || lost === 0 || mayBeOrderly

@@ -35,9 +35,7 @@ export const rule: Rule = {
             ...folders.map((each) => `it syncs files in ${each}, which is removed with its container`),
             volumes.length === 0 ? 'it has no volume' : `its volume is at ${volumes.join(', ')}`,
           ],
-          ...(folders.includes('/')
-            ? { remedy: 'let it write into a volume' }
-            : namedVolumes(service, folders)),
+          ...(folders.includes('/') ? { remedy: 'let it write into a volume' } : namedVolumes(service, folders)),
         };
       });
   },

@@ -24,15 +24,9 @@ export const rule: Rule = {
         service: 'swarm',
         peer: bug,
         title: `a known bug of Docker: ${bug} (${source})`,
-        evidence: [
-          ...cell.problems.slice(0, 1),
-          faithful,
-          'the same run passes on engines without this bug',
-        ],
+        evidence: [...cell.problems.slice(0, 1), faithful, 'the same run passes on engines without this bug'],
         remedy:
-          fixedIn === undefined
-            ? 'no release is known to mend it'
-            : `upgrade to Docker ${fixedIn}, which mends it`,
+          fixedIn === undefined ? 'no release is known to mend it' : `upgrade to Docker ${fixedIn}, which mends it`,
       },
     ];
   },

@@ -30,9 +30,7 @@ function atOutsideServices(facts: JudgedRun): Match[] {
     peer: call.service,
     title:
       `a write of ${call.client} arrives twice at ${call.service}, `
-      + (call.idempotencyKey === ''
-        ? 'without an idempotency key'
-        : 'each time with a new idempotency key'),
+      + (call.idempotencyKey === '' ? 'without an idempotency key' : 'each time with a new idempotency key'),
     evidence: [
       `${callWords(call)} was carried out, ${call.ending === 'answered' ? '' : 'got no answer, '}`
         + `and came again: ${surplus} too many in all`,
@@ -50,17 +48,14 @@ function inStores(facts: JudgedRun): Match[] {
       const sends = write.steps
         .filter((step) => step.kind === 'message')
         .filter(({ from, isToClient }) => from !== '' && !isToClient);
-      const again = sends.find(
-        (step) => sends.find((each) => placeOf(each) === placeOf(step)) !== step,
-      );
+      const again = sends.find((step) => sends.find((each) => placeOf(each) === placeOf(step)) !== step);
       const service = (again ?? sends.at(-1))?.from ?? facts.target.name;
       return {
         ...shared,
         service,
         title: `a write of ${service} is stored twice`,
         evidence: [text, ...(again ? [`${service} sent it to ${again.to} a second time`] : [])],
-        remedy:
-          'give each write a key that is unique in its store, so that a repetition has no effect',
+        remedy: 'give each write a key that is unique in its store, so that a repetition has no effect',
       };
     });
 }

@@ -27,19 +27,17 @@ export const rule: Rule = {
   match: (facts) => {
     const { target, cell, control, run } = facts;
     const failed = failedCountOf(cell.requests);
-    const isLong =
-      target.kind === 'cluster' && run.timing.isIdle && cell.lastingNs > VIRTUAL_IDLE_NS;
+    const isLong = target.kind === 'cluster' && run.timing.isIdle && cell.lastingNs > VIRTUAL_IDLE_NS;
     if (!isLong || failed === 0) return [];
     const [from, until] = [cell.faultAt + MINUTE / 2, cell.faultAt + VIRTUAL_IDLE_NS];
-    const idle = pairsOf(control.connections.filter(({ isVirtual }) => isVirtual)).filter(
-      ({ client, server }) =>
-        run.flows.some(
-          (flow) =>
-            flow.client === client
-            && flow.server === server
-            && flow.exchanges.some((at) => at > until)
-            && ![...flow.exchanges, ...flow.acks].some((at) => at > from && at < until),
-        ),
+    const idle = pairsOf(control.connections.filter(({ isVirtual }) => isVirtual)).filter(({ client, server }) =>
+      run.flows.some(
+        (flow) =>
+          flow.client === client
+          && flow.server === server
+          && flow.exchanges.some((at) => at > until)
+          && ![...flow.exchanges, ...flow.acks].some((at) => at > from && at < until),
+      ),
     );
     return idle.map(({ client, server }) => ({
       service: server,

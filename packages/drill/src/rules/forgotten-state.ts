@@ -23,8 +23,7 @@ export const rule: Rule = {
   },
   match: (facts) => {
     const { run, control, plan, symptoms, target, cell } = facts;
-    const isOnlyRequests =
-      cell.isStillFailing && symptoms.every(({ kind }) => kind === 'requests' || kind === 'check');
+    const isOnlyRequests = cell.isStillFailing && symptoms.every(({ kind }) => kind === 'requests' || kind === 'check');
     // A new container may lack its files, and a member of a cluster may have another role.
     if (!plan.preset.judgesHarm || !isOnlyRequests || replacedOf(facts).length > 0) return [];
     const lateAt = requestsEndOf(run) - STEADY_NS;
@@ -33,8 +32,7 @@ export const rule: Rule = {
       run.harm?.errors.filter(({ service, lastAt }) => service === name && lastAt >= lateAt).at(-1);
     return pairsOf(talking).flatMap(({ client, server }) => {
       const isBackEnd = calledBy(control, server).length === 0 && !isMember(control, server);
-      const hasRestartedAlone =
-        restartOf(facts, server) !== undefined && restartOf(facts, client) === undefined;
+      const hasRestartedAlone = restartOf(facts, server) !== undefined && restartOf(facts, client) === undefined;
       const error = errorOf(client);
       if (!servicesOf(target).includes(server) || !isBackEnd || !hasRestartedAlone || !error) {
         return [];
@@ -47,7 +45,8 @@ export const rule: Rule = {
           `${client} talks to ${server} again, and its requests still fail`,
           `${client} keeps logging: ${error.text}`,
         ],
-        remedy: `let ${client} repeat its set-up at ${server} when it `
+        remedy:
+          `let ${client} repeat its set-up at ${server} when it `
           + 'reconnects or gets this error, or exit so that it is restarted',
       };
     });

@@ -9,8 +9,7 @@ import { settingsOf } from '../plan/subject.js';
 
 const SHELLS = ['sh', 'ash', 'bash', 'dash', 'zsh'];
 /** The last command of a script, if it is a simple one without assignments. */
-const LAST_COMMAND =
-  /(?<=^|;|&&|\n)(\s*)(?!done\b|fi\b|esac\b|wait\b)([\w./-]+(?: [^;&|\n]*)?\s*)$/;
+const LAST_COMMAND = /(?<=^|;|&&|\n)(\s*)(?!done\b|fi\b|esac\b|wait\b)([\w./-]+(?: [^;&|\n]*)?\s*)$/;
 
 export const rule: Rule = {
   id: 'ignored-stop',
@@ -36,9 +35,7 @@ export const rule: Rule = {
         || (settingsOf(facts, service)?.ports ?? []).length > 0
         || lostBefore(facts, Infinity) > 0;
       if (!stop.wasKilled || stop.reaction !== undefined) return [];
-      const lost = facts.variant.release
-        ? lostByTask(facts, stop)
-        : lostBefore(facts, stop.endedAt);
+      const lost = facts.variant.release ? lostByTask(facts, stop) : lostBefore(facts, stop.endedAt);
       const harm = lost === 0 ? [] : [`requests in flight were lost: ${lost}`];
       const title = `${service} does not end on its stop signal, ${container.stopSignal}`;
       if (isBehindShell(container) && container.commands[1]![0] !== 'sleep') {
@@ -76,19 +73,11 @@ const isBehindShell = ({ commands: [first, child] }: ContainerState): boolean =>
   child !== undefined && SHELLS.includes(posix.basename(first![0] ?? ''));
 
 /** The Compose file's own `sh -c` line, with `exec` before its last command. */
-function withExec(
-  facts: JudgedRun,
-  { service, commands }: ContainerState,
-): Pick<Match, 'override'> {
+function withExec(facts: JudgedRun, { service, commands }: ContainerState): Pick<Match, 'override'> {
   const command = settingsOf(facts, service)?.command ?? [];
   const script = command.at(-1) ?? '';
   const program = LAST_COMMAND.exec(script)?.[2]!.split(/\s/)[0];
-  const isRunning =
-    program !== undefined && commands[1]!.join(' ').includes(posix.basename(program));
+  const isRunning = program !== undefined && commands[1]!.join(' ').includes(posix.basename(program));
   if (!/^-\w*c$/.test(command.at(-2) ?? '') || !isRunning) return {};
-  return {
-    override: {
-      service: { command: [...command.slice(0, -1), script.replace(LAST_COMMAND, '$1exec $2')] },
-    },
-  };
+  return { override: { service: { command: [...command.slice(0, -1), script.replace(LAST_COMMAND, '$1exec $2')] } } };
 }

@@ -9,21 +9,13 @@ const ASPECTS = [
     'runs on without one of its programs',
     'let the container end when one of its programs does, or give each its own service',
   ],
-  [
-    'listener',
-    'runs on without one of its ports',
-    'let it open the port again, or exit so that it is restarted',
-  ],
+  ['listener', 'runs on without one of its ports', 'let it open the port again, or exit so that it is restarted'],
   [
     'subscription',
     'runs on without its subscription',
     'let it subscribe again whenever it reconnects, and notice a dead connection by keep-alives',
   ],
-  [
-    'connection',
-    'runs on without its connection',
-    'let it reconnect without a limit, or exit so that it is restarted',
-  ],
+  ['connection', 'runs on without its connection', 'let it reconnect without a limit, or exit so that it is restarted'],
   ['reach', 'does without a service for good', 'let it try that service again after a while'],
   ['errors', 'keeps logging an error that is new', undefined],
 ] as const;

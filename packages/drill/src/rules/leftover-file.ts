@@ -36,9 +36,7 @@ export const rule: Rule = {
           title: `${service} cannot start again: it finds the pid or lock file of its last run`,
           evidence,
           remedy: `${otherwise}, or keep it on a tmpfs`,
-          ...(RUNTIME_FOLDER.test(folder) && {
-            override: { service: { tmpfs: [`${folder}:mode=1777`] }, otherwise },
-          }),
+          ...(RUNTIME_FOLDER.test(folder) && { override: { service: { tmpfs: [`${folder}:mode=1777`] }, otherwise } }),
         };
       }),
 };

@@ -28,8 +28,7 @@ export const rule: Rule = {
       if (harm === 'doubled' || !isJob) return [];
       const { seen, ...match } =
         cause.kind === 'dropped'
-          ? (stalled(facts, writes, cause.service)
-            ?? explanationOf(facts, write, cause.service, cause.next))
+          ? (stalled(facts, writes, cause.service) ?? explanationOf(facts, write, cause.service, cause.next))
           : unfinished(facts, write, cause.service);
       const waited = `nothing had made up for it ${writeDuration(waitedNs)} after the last request`;
       return [
@@ -46,19 +45,12 @@ export const rule: Rule = {
 type Explanation = Pick<Match, 'title' | 'remedy'> & { readonly seen: readonly string[] };
 
 /** Undefined unless even the last write is harmed, which came long after the fault. */
-function stalled(
-  facts: JudgedRun,
-  harmed: readonly TracedWrite[],
-  service: string,
-): Explanation | undefined {
+function stalled(facts: JudgedRun, harmed: readonly TracedWrite[], service: string): Explanation | undefined {
   const { run, cell } = facts;
   const last = harmed.at(-1)!;
   const isLast = writesOf(run, last.workload).at(-1)?.number === last.number;
   if (!isLast || last.sentAt < cell.faultAt + cell.lastingNs + STEADY_NS) return undefined;
-  const seen = [
-    `${service} runs, and does this for none of the later writes either`,
-    ...lastWordsOf(facts, service),
-  ];
+  const seen = [`${service} runs, and does this for none of the later writes either`, ...lastWordsOf(facts, service)];
   return restartOf(facts, service) === undefined
     ? {
         seen,
@@ -68,16 +60,14 @@ function stalled(
     : {
         seen,
         title: `${service} starts again, and never takes up its jobs`,
-        remedy:
-          'let each lock or claim of its last run expire, and let it retry what fails at its start',
+        remedy: 'let each lock or claim of its last run expire, and let it retry what fails at its start',
       };
 }
 
 const halfDone = (service: string, work: string, seen: readonly string[]): Explanation => ({
   seen,
   title: `${service} stores a write, and may fail before it has ${work}`,
-  remedy:
-    'let it store the pending step in the same transaction as the write, and do the step from there',
+  remedy: 'let it store the pending step in the same transaction as the write, and do the step from there',
 });
 
 function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Explanation {
@@ -87,17 +77,11 @@ function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Expl
   return {
     title: `after a fault of ${service}, a job stays unfinished`,
     seen: [`the fault hit ${service}`, ...endWords(facts, service, write.sentAt)],
-    remedy:
-      'let a job stay in its queue until it is done, and hand it out again if its worker ends or fails',
+    remedy: 'let a job stay in its queue until it is done, and hand it out again if its worker ends or fails',
   };
 }
 
-function explanationOf(
-  facts: JudgedRun,
-  write: TracedWrite,
-  service: string,
-  next: TrailStep,
-): Explanation {
+function explanationOf(facts: JudgedRun, write: TracedWrite, service: string, next: TrailStep): Explanation {
   if (next.kind === 'message' && next.isToClient) {
     return {
       title: `${service} never gets some of its work from ${next.from}`,
@@ -114,8 +98,7 @@ function explanationOf(
       : isResult
         ? 'stored its result'
         : `passed it on to ${next.to}`;
-  const isTaking = (step: TrailStep): boolean =>
-    step.kind === 'message' && step.isToClient && step.to === service;
+  const isTaking = (step: TrailStep): boolean => step.kind === 'message' && step.isToClient && step.to === service;
   const usual = typicalWriteOf(facts.control, write.workload)!;
   const isLater = next.at > usual.answer!.at;
   const isWorker = forwardSteps(facts.control, usual.steps).some(isTaking);
@@ -140,8 +123,7 @@ function explanationOf(
     ? {
         seen,
         title: `${service} answers before it has ${work}, and forgets that step`,
-        remedy:
-          'let it store the pending step before it answers, and retry the step until it succeeds',
+        remedy: 'let it store the pending step before it answers, and retry the step until it succeeds',
       }
     : {
         seen,

@@ -13,8 +13,7 @@ export const rule: Rule = {
       + 'other has at that moment. A restart gives the other a new namespace. The first runs '
       + 'on in the old one, which has only loopback.',
     remedy:
-      'Let the program exit when its interface is gone. Its restart policy then starts it '
-      + 'in the new namespace.',
+      'Let the program exit when its interface is gone. Its restart policy then starts it ' + 'in the new namespace.',
   },
   match: ({ run, control }) =>
     run.containers
@@ -32,9 +31,7 @@ export const rule: Rule = {
                 service,
                 key: 'network_mode',
                 title: `${service} has no network after a restart of ${owner}`,
-                evidence: [
-                  `${service} still runs in the network namespace that ${owner} had before`,
-                ],
+                evidence: [`${service} still runs in the network namespace that ${owner} had before`],
                 remedy: `let ${service} exit when its interface is gone, so that its restart policy joins the new one`,
               },
             ];

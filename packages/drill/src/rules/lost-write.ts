@@ -36,14 +36,8 @@ export const rule: Rule = {
       .map(({ text, write, cause, shared }) => {
         const { service } = cause;
         const { seen, ...match } = explanationOf(facts, cause);
-        const story = [
-          answerWords(write),
-          seen,
-          ...endWords(facts, service, write.answer?.at ?? write.sentAt),
-        ];
-        const logs = ['unseen', 'regenerated'].includes(cause.kind)
-          ? errorLinesOf(facts, service)
-          : [];
+        const story = [answerWords(write), seen, ...endWords(facts, service, write.answer?.at ?? write.sentAt)];
+        const logs = ['unseen', 'regenerated'].includes(cause.kind) ? errorLinesOf(facts, service) : [];
         return { ...match, ...shared, service, evidence: [text, story.join('; '), ...logs] };
       });
     return [
@@ -57,10 +51,8 @@ export const rule: Rule = {
 
 type Explanation = Omit<Match, 'service' | 'evidence'> & { readonly seen: string };
 
-const inMemory = (service: string): string =>
-  `${service} acknowledges writes that it has only in memory`;
-const beforeSync = (service: string): string =>
-  `${service} acknowledges writes before it has synced them`;
+const inMemory = (service: string): string => `${service} acknowledges writes that it has only in memory`;
+const beforeSync = (service: string): string => `${service} acknowledges writes before it has synced them`;
 
 function explanationOf(facts: JudgedRun, cause: Break): Explanation {
   const { service } = cause;
@@ -90,8 +82,7 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
       return {
         title: `${service} empties its data file before it writes it anew`,
         seen: `${service} had it in ${cause.file.path}, which each write truncates`,
-        remedy:
-          'let it write a new file, sync that, rename it over the old one, and sync the folder',
+        remedy: 'let it write a new file, sync that, rename it over the old one, and sync the folder',
       };
     case 'removed': {
       const folder = dataFolderOf(facts, cause.file);
@@ -113,8 +104,7 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
       return {
         title: `${service} acknowledges writes that its replica lacks`,
         seen: `${service} never passed the text on to its replica`,
-        remedy:
-          'let a write wait until a replica has it, and let a primary without replicas refuse writes',
+        remedy: 'let a write wait until a replica has it, and let a primary without replicas refuse writes',
       };
     default:
       return {
@@ -125,9 +115,7 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
 }
 
 const volumeAt = (service: string, folder: string): Pick<Match, 'remedy' | 'override'> =>
-  holdsPrograms(folder)
-    ? { remedy: 'let it keep those files in a named volume' }
-    : namedVolumes(service, [folder]);
+  holdsPrograms(folder) ? { remedy: 'let it keep those files in a named volume' } : namedVolumes(service, [folder]);
 
 /** The anonymous volume, or else the folder above those that are named after a date or an item. */
 function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string {
@@ -135,9 +123,7 @@ function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string 
     .flatMap((name) => writesOf(control, name))
     .flatMap(({ steps }) => steps)
     .flatMap((step) =>
-      step.kind === 'file'
-      && step.from === from
-      && step.path.split('/').length === path.split('/').length
+      step.kind === 'file' && step.from === from && step.path.split('/').length === path.split('/').length
         ? step.path
         : [],
     );
@@ -153,21 +139,16 @@ function ofCheckedWorkloads(facts: JudgedRun): Match[] {
   return ofKind(symptoms, 'check')
     .filter(({ check }) => control.harm && isLostWrite(check))
     .flatMap(({ check, text }) => {
-      const { reach, load } =
-        control.workloads.find(({ name }) => check.check.endsWith(` of ${name}`)) ?? {};
+      const { reach, load } = control.workloads.find(({ name }) => check.check.endsWith(` of ${name}`)) ?? {};
       const stores = (reach?.reached ?? []).filter(
         (service) =>
           restartOf(facts, service) !== undefined
           && calledBy(control, service).length === 0
-          && !control.wanted.some(
-            (other) => other.service !== service && arePeers(control, service, other.service),
-          ),
+          && !control.wanted.some((other) => other.service !== service && arePeers(control, service, other.service)),
       );
       return stores.flatMap((service): Match[] => {
         const [container] = containersOf(control, service) as [ContainerState];
-        const written = control.writes.filter(
-          (each) => each.container === container.name && !isScratch(each.folder),
-        );
+        const written = control.writes.filter((each) => each.container === container.name && !isScratch(each.folder));
         const syncs = written.reduce((sum, each) => sum + each.syncs, 0);
         const isStored = reach!.stored.includes(service);
         if (variant.graceNs !== undefined || (isStored && !variant.poweredOff)) return [];

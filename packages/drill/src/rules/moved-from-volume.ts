@@ -27,15 +27,9 @@ export const rule: Rule = {
         title: `${service} moves to another node, and comes up without its data`,
         evidence: [
           `its volume at ${folder} is local to ${from}; the new task runs on ${to}, with an empty one`,
-          ...constraintLines(
-            serviceIn(facts.run, service)!.placement.constraints,
-            'both nodes meet its constraints',
-          ),
+          ...constraintLines(serviceIn(facts.run, service)!.placement.constraints, 'both nodes meet its constraints'),
         ],
-        remedy:
-          'use storage that all nodes share, or pin it to the node with its data by a placement constraint',
-        override: {
-          service: { deploy: { placement: { constraints: [`node.hostname == ${from}`] } } },
-        },
+        remedy: 'use storage that all nodes share, or pin it to the node with its data by a placement constraint',
+        override: { service: { deploy: { placement: { constraints: [`node.hostname == ${from}`] } } } },
       })),
 };

@@ -20,15 +20,11 @@ export const rule: Rule = {
   match: (facts) =>
     exitedOf(facts)
       .filter(
-        ({ restartPolicy, exitCode }) =>
-          restartPolicy === 'no' || (restartPolicy === 'on-failure' && exitCode === 0),
+        ({ restartPolicy, exitCode }) => restartPolicy === 'no' || (restartPolicy === 'on-failure' && exitCode === 0),
       )
       .map((container) => {
         const { service, restartPolicy } = container;
-        const reason =
-          restartPolicy === 'no'
-            ? 'it has no restart policy'
-            : 'on-failure ignores an exit with status 0';
+        const reason = restartPolicy === 'no' ? 'it has no restart policy' : 'on-failure ignores an exit with status 0';
         return {
           service,
           title: `${service} stays down: ${reason}`,

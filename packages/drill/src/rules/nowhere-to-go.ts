@@ -34,15 +34,12 @@ export const rule: Rule = {
           key: 'deploy',
           title: `${name} has nowhere to go without ${goneHost}`,
           evidence: [
-            pendingReason === ''
-              ? 'no other node may run it'
-              : `its task stays pending: ${pendingReason}`,
+            pendingReason === '' ? 'no other node may run it' : `its task stays pending: ${pendingReason}`,
             ...constraintLines(constraints),
           ],
-          remedy:
-            dataOf(service, control).every(({ target }) => isShared({ control, run }, name, target))
-              ? 'let a second node meet its constraints'
-              : 'its data is on that node too: replicate the service, or keep backups and accept this finding',
+          remedy: dataOf(service, control).every(({ target }) => isShared({ control, run }, name, target))
+            ? 'let a second node meet its constraints'
+            : 'its data is on that node too: replicate the service, or keep backups and accept this finding',
         },
       ];
     }),

@@ -16,8 +16,7 @@ export const rule: Rule = {
       'A connection string with one host leads to one member. After a failover, that member is '
       + 'gone or only serves reads.',
     remedy:
-      'Give the client all members or the Sentinels, or put a proxy in front that checks which '
-      + 'member leads.',
+      'Give the client all members or the Sentinels, or put a proxy in front that checks which ' + 'member leads.',
   },
   match(facts) {
     const {
@@ -28,15 +27,11 @@ export const rule: Rule = {
     } = facts;
     if (stalledGroupsOf(facts, symptoms).length > 0) return [];
     const suffers = (client: string): boolean =>
-      symptoms.some(
-        (each) => each.kind === 'requests' || ('service' in each && each.service === client),
-      );
+      symptoms.some((each) => each.kind === 'requests' || ('service' in each && each.service === client));
     return groupsOf(run).flatMap((group) => {
       const left = absentMember?.isGone ? absentMember.name : leaderAt(group, run.faultAt)!;
       // Where several members take writes, one that is back serves its clients again.
-      const writers = new Set(
-        group.writes.filter(({ end }) => end < run.faultAt).map(({ member }) => member),
-      );
+      const writers = new Set(group.writes.filter(({ end }) => end < run.faultAt).map(({ member }) => member));
       const isDeposed = writers.size === 1 && group.writes.at(-1)!.member !== left;
       if (!group.members.includes(left) || !(absentMember?.isGone || isDeposed)) return [];
       const members = servicesOf({ containers: containersOfMembers(control, group.members) });
@@ -46,10 +41,7 @@ export const rule: Rule = {
         .map(({ client }) => client);
       return [...new Set(callers)]
         .filter((client) => !members.includes(client) && suffers(client))
-        .filter(
-          (client) =>
-            !run.flows.some((flow) => flow.client === client && others.includes(flow.server)),
-        )
+        .filter((client) => !run.flows.some((flow) => flow.client === client && others.includes(flow.server)))
         .map((client) => ({
           service: client,
           peer: group.name,

@@ -14,9 +14,7 @@ export const rule: Rule = {
     why:
       'Each retry adds load when the service can bear it least, and retries in several '
       + 'layers multiply. The drill reports 2.5 times the usual calls or more.',
-    remedy:
-      'Retry in one layer only, limit retries by a budget or a circuit breaker, and heed '
-      + '`Retry-After`.',
+    remedy: 'Retry in one layer only, limit retries by a budget or a circuit breaker, and heed ' + '`Retry-After`.',
   },
   match: (facts) =>
     callCountsOf(facts)
@@ -29,15 +27,16 @@ export const rule: Rule = {
           `${count} calls came in ${roughly(facts.plan.lastingNs)} instead of ${usual}: `
             + `${Number((count / usual).toFixed(1))} times the load`,
         ],
-        remedy:
-          'retry in one layer only, and limit retries by a budget or a circuit breaker; heed Retry-After',
+        remedy: 'retry in one layer only, and limit retries by a budget or a circuit breaker; heed Retry-After',
       })),
 };
 
 function callCountsOf(facts: CellFacts): { client: string; count: number; usual: number }[] {
   if (facts.variant.effect !== 'rejected-calls' || facts.variant.coldStart) return [];
   const calls = byClient(callsUnderFault(facts, facts.run));
-  return [...byClient(callsUnderFault(facts, facts.control))].map(
-    ([client, { length: usual }]) => ({ client, usual, count: calls.get(client)?.length ?? 0 }),
-  );
+  return [...byClient(callsUnderFault(facts, facts.control))].map(([client, { length: usual }]) => ({
+    client,
+    usual,
+    count: calls.get(client)?.length ?? 0,
+  }));
 }

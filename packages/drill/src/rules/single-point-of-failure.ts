@@ -40,9 +40,7 @@ export const rule: Rule = {
           },
         ];
       }
-      const hurt = control.workloads.find(
-        (each) => !each.group && failing.some((one) => one.workload === each.name),
-      );
+      const hurt = control.workloads.find((each) => !each.group && failing.some((one) => one.workload === each.name));
       if (stall !== undefined || hurt === undefined) return [];
       return [
         {
@@ -53,8 +51,8 @@ export const rule: Rule = {
             failing.find((each) => each.workload === hurt.name)!.text,
             ...serversOf(control, hurt).flatMap((each) => errorLinesOf(facts, each)),
           ],
-          remedy: 'give your queues and streams replicas on the other '
-            + `members, and your clients all members of ${name}`,
+          remedy:
+            'give your queues and streams replicas on the other ' + `members, and your clients all members of ${name}`,
         },
       ];
     });

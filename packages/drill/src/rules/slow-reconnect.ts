@@ -22,26 +22,16 @@ export const rule: Rule = {
   },
   match: (facts) => {
     const { cell, variant, plan, control, target, run } = facts;
-    if (
-      !plan.preset.judgesConversations
-      || variant.effect !== 'crash'
-      || cell.state !== 'recovered'
-    )
-      return [];
+    if (!plan.preset.judgesConversations || variant.effect !== 'crash' || cell.state !== 'recovered') return [];
     const backAt = cell.faultAt + cell.recoveryNs!;
     return pairsOf(control.flows)
       .filter(({ server }) => server === target.name)
       .flatMap((pair) => {
         const { client, server } = pair;
         const task = serviceIn(run, server);
-        const readyAt =
-          cell.faultAt + 2 * startTimeNs(plan, server) + (task ? replacementNs(facts, task) : 0);
-        const [waitedNs, usualNs] = [run, control].map((each) =>
-          longestGapNs(contactsOf(each, pair), readyAt, backAt),
-        );
-        const hasRestarted = containersOf(run, client).some(
-          ({ startedAt }) => startedAt > cell.faultAt,
-        );
+        const readyAt = cell.faultAt + 2 * startTimeNs(plan, server) + (task ? replacementNs(facts, task) : 0);
+        const [waitedNs, usualNs] = [run, control].map((each) => longestGapNs(contactsOf(each, pair), readyAt, backAt));
+        const hasRestarted = containersOf(run, client).some(({ startedAt }) => startedAt > cell.faultAt);
         return waitedNs! - usualNs! < SLOW_RECONNECT_NS || hasRestarted
           ? []
           : [

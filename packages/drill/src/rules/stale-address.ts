@@ -1,6 +1,5 @@
 import { formatIpv4 } from '@netreel/wire';
-import { type Pair, arePeers, bothRun, connectionsOf, isPair, pairsOf }
-  from '../facts/conversations.js';
+import { type Pair, arePeers, bothRun, connectionsOf, isPair, pairsOf } from '../facts/conversations.js';
 import { type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { containersOf } from '../facts/services.js';
 import type { JudgedRun } from '../judge/cell.js';

@@ -14,9 +14,7 @@ export const rule: Rule = {
     why:
       "The server has restarted, or has closed idle connections. The client's pool notices "
       + 'only when it uses one, so each dead connection costs a request.',
-    remedy:
-      'Let the pool test a connection before it hands it out, or retry once on a new '
-      + 'connection.',
+    remedy: 'Let the pool test a connection before it hands it out, or retry once on a new ' + 'connection.',
   },
   match: (facts) => {
     const { cell, control, target, run } = facts;
@@ -26,9 +24,7 @@ export const rule: Rule = {
     const all = pairsOf(control.connections).filter(
       (pair) =>
         servicesOf(target).includes(pair.server)
-        && run.flows.some(
-          (flow) => isPair(flow, pair) && flow.attempts.some((at) => at >= resumedAt),
-        ),
+        && run.flows.some((flow) => isPair(flow, pair) && flow.attempts.some((at) => at >= resumedAt)),
     );
     // A worker behind a queue renews its connections too, but no request waits for it.
     const asked = all.filter(({ client }) => dependentsOf(facts, client).workloads.length > 0);

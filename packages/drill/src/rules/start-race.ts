@@ -17,9 +17,7 @@ export const rule: Rule = {
     why:
       'Only Compose knows `depends_on`. At a boot or a restart Docker starts containers in '
       + 'any order, and a program that tries its server once may try too early.',
-    remedy:
-      'Let the program retry until the server answers, or exit so that Docker starts it '
-      + 'again.',
+    remedy: 'Let the program retry until the server answers, or exit so that Docker starts it ' + 'again.',
   },
   match: (facts) => {
     if (facts.cell.state !== 'not-recovered') return [];
@@ -37,9 +35,7 @@ function triedInVain(facts: JudgedRun): Match[] {
       const { client, server } = pair;
       const startedAt = Math.max(...containersOf(run, client).map((each) => each.startedAt));
       const lastAt = contactsOf(run, pair).at(-1) ?? 0;
-      const wasServed = run.flows.some(
-        (flow) => isPair(flow, pair) && flow.exchanges.some((at) => at > startedAt),
-      );
+      const wasServed = run.flows.some((flow) => isPair(flow, pair) && flow.exchanges.some((at) => at > startedAt));
       if (startedAt < cell.faultAt || lastAt <= startedAt || lastAt > lateAt || wasServed) return [];
       const seen = `last tried ${server} ${roughly(lastAt - startedAt)} after its start, in vain`;
       return [matchOf(facts, client, server, seen)];
@@ -97,8 +93,6 @@ function matchOf(facts: JudgedRun, client: string, server: string, seen: string)
     evidence: [`${client} ${seen}, and runs on without it`, ...errorLinesOf(facts, client)],
     remedy:
       `let ${client} retry, or exit so that it is restarted`
-      + (facts.run.outside.services.includes(server)
-        ? ''
-        : '; Docker ignores depends_on at a boot or a restart'),
+      + (facts.run.outside.services.includes(server) ? '' : '; Docker ignores depends_on at a boot or a restart'),
   };
 }

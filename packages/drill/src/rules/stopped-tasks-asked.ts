@@ -28,13 +28,10 @@ export const rule: Rule = {
     return stopsAllFirst(facts, service)
       ? []
       : run.stops.flatMap(({ container, signalledAt }) => {
-          const addresses =
-            target.containers.find(({ name }) => name === container)?.addresses ?? [];
+          const addresses = target.containers.find(({ name }) => name === container)?.addresses ?? [];
           const late = run.flows.filter(
             ({ client, address, attempts }) =>
-              direct.includes(client)
-              && addresses.includes(address)
-              && attempts.some((at) => at > signalledAt),
+              direct.includes(client) && addresses.includes(address) && attempts.some((at) => at > signalledAt),
           );
           return late.map(({ client, address, attempts }) => ({
             service: client,

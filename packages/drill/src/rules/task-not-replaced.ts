@@ -16,8 +16,7 @@ export const rule: Rule = {
       + 'With `max_attempts` and no `window`, all attempts count, however long ago '
       + 'they were.',
     remedy:
-      'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill '
-      + 'tries the condition.',
+      'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill ' + 'tries the condition.',
   },
   match: ({ symptoms, run, control }) =>
     ofKind(symptoms, 'down').flatMap(({ service: name }) => {
@@ -27,8 +26,7 @@ export const rule: Rule = {
       if (condition === 'any' && attemptsMax === 0) return [];
       const limit = attemptsMax === 0 ? '' : ` and max_attempts ${attemptsMax}`;
       const hasCompleted =
-        condition === 'on-failure'
-        && run.stops.some((stop) => stop.service === name && stop.exitCode === 0);
+        condition === 'on-failure' && run.stops.some((stop) => stop.service === name && stop.exitCode === 0);
       return [
         {
           service: name,
@@ -41,9 +39,7 @@ export const rule: Rule = {
           ],
           remedy: 'give its restart_policy `condition: any`, without max_attempts',
           // A later stack file cannot set a number back to 0.
-          ...(attemptsMax === 0 && {
-            override: { service: { deploy: { restart_policy: { condition: 'any' } } } },
-          }),
+          ...(attemptsMax === 0 && { override: { service: { deploy: { restart_policy: { condition: 'any' } } } } }),
         },
       ];
     }),

@@ -12,9 +12,7 @@ export const rule: Rule = {
       'Managers act only while more than half of them agree. Of two managers, that means '
       + 'both. Running tasks go on without a quorum, but none is replaced, and no service can '
       + 'be changed.',
-    remedy:
-      'Have three managers, by `docker node promote`, and write that number under `swarm` '
-      + 'in the scenario.',
+    remedy: 'Have three managers, by `docker node promote`, and write that number under `swarm` ' + 'in the scenario.',
   },
   match: ({ run, control, variant: { goneHost } }) => {
     const managers = votersOf(control);
@@ -26,9 +24,7 @@ export const rule: Rule = {
           managers.length === 1
             ? 'the swarm depends on its only manager'
             : 'two managers survive the loss of neither: a quorum needs both',
-        evidence: [
-          `without ${goneHost} there is no leader, so no task is replaced and no service can be changed`,
-        ],
+        evidence: [`without ${goneHost} there is no leader, so no task is replaced and no service can be changed`],
         remedy: 'have three managers: `docker node promote`',
       },
     ];

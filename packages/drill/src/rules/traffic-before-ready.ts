@@ -16,9 +16,7 @@ export const rule: Rule = {
   },
   match: onLossyUpdate('good', (facts, service, loss) => {
     const { run, cell, target } = facts;
-    const early = run.refusals.filter(
-      (each) => each.service === service.name && each.startedAt > cell.faultAt,
-    );
+    const early = run.refusals.filter((each) => each.service === service.name && each.startedAt > cell.faultAt);
     // While no other task runs, these requests would fail anyway.
     if (early.length === 0 || stopsAllFirst(facts, service) || fidelityOf(facts) === 'stand-in') {
       return [];
@@ -29,10 +27,7 @@ export const rule: Rule = {
         service: service.name,
         key: 'healthcheck',
         title: `${service.name} gets traffic before it is ready`,
-        evidence: [
-          `a new task refused a connection to port ${port}, ${roughly(at - startedAt)} after its start`,
-          loss,
-        ],
+        evidence: [`a new task refused a connection to port ${port}, ${roughly(at - startedAt)} after its start`, loss],
         remedy:
           target.containers[0]!.health === undefined
             ? `give it a healthcheck that asks port ${port}: a swarm sends a task nothing until that has passed`

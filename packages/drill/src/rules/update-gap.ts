@@ -26,10 +26,7 @@ export const rule: Rule = {
       {
         service: service.name,
         title: `${service.name} is down during every update`,
-        evidence: [
-          `${isSingle ? 'its only task stops' : 'all its tasks stop'} before a new one starts`,
-          loss,
-        ],
+        evidence: [`${isSingle ? 'its only task stops' : 'all its tasks stop'} before a new one starts`, loss],
         remedy: `give its update_config \`${isSingle ? 'order: start-first' : 'parallelism: 1'}\``,
         ...updateConfig(isSingle ? { order: 'start-first' } : { parallelism: 1 }),
       },

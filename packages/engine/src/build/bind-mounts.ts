@@ -18,8 +18,11 @@ export type BindMount = Source;
 export function* bindMountsOf(build: Build, state: StageState, text: string): Operation<readonly BindMount[] | Flaw> {
   const mounts: BindMount[] = [];
   for (const [, flag] of (/^\w+\s+((?:--\S+\s+)*)/.exec(text)?.[1] ?? '').matchAll(/--mount=(\S+)/g)) {
-    const fields = new Map(expandWord(flag!, build.variables(state)).split(',')
-      .map((field) => field.split('=', 2) as [string, string]));
+    const fields = new Map(
+      expandWord(flag!, build.variables(state))
+        .split(',')
+        .map((field) => field.split('=', 2) as [string, string]),
+    );
     if ((fields.get('type') ?? 'bind') !== 'bind') continue;
     const root = yield* rootOf(build, state, fields.get('from'));
     if (isFlaw(root)) return root;
@@ -37,8 +40,11 @@ export function* bindMountsOf(build: Build, state: StageState, text: string): Op
 export function attach(space: FileSpace, mounts: readonly BindMount[]): readonly string[] {
   const add = (path: string, node: SeenNode): string[] => {
     if (space.stat(path) === undefined) return place(space, node, path) === undefined ? [path] : [];
-    return node.kind !== 'folder' ? [] : [...node.entries].flatMap(([name, inner]) =>
-      (inner.kind === 'whiteout' ? [] : add(`${path.replace(/\/$/, '')}/${name}`, inner)));
+    return node.kind !== 'folder'
+      ? []
+      : [...node.entries].flatMap(([name, inner]) =>
+          inner.kind === 'whiteout' ? [] : add(`${path.replace(/\/$/, '')}/${name}`, inner),
+        );
   };
   return mounts.flatMap(({ name, node }) => add(name, node));
 }

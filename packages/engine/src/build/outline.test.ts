@@ -12,7 +12,10 @@ FROM scratch`;
 
 test('follows arguments, continuations and stages up to the target', () => {
   expect(outlineBuild(DOCKERFILE, 'app', { NODE: '22', FLAVOUR: null })).toEqual({
-    bases: ['node:22-slim', 'golang'], finalBase: 'node:22-slim', commands: [expect.stringContaining('npm ci')] });
+    bases: ['node:22-slim', 'golang'],
+    finalBase: 'node:22-slim',
+    commands: [expect.stringContaining('npm ci')],
+  });
   expect(outlineBuild(DOCKERFILE, '', {})).toMatchObject({ bases: ['node:20-slim', 'golang'], finalBase: 'scratch' });
 });
 

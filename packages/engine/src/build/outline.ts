@@ -15,8 +15,11 @@ export interface BuildOutline {
 }
 
 /** Undefined if the lab's builder cannot read the Dockerfile. */
-export function outlineBuild(dockerfile: string, target: string, buildArgs: Readonly<Record<string, string | null>>):
-  BuildOutline | undefined {
+export function outlineBuild(
+  dockerfile: string,
+  target: string,
+  buildArgs: Readonly<Record<string, string | null>>,
+): BuildOutline | undefined {
   const plan = planOf(dockerfile, { target, labels: {} }, true);
   if (isFlaw(plan)) return undefined;
   const variables = new Map<string, string>(PLATFORM_ARGS);
@@ -31,6 +34,9 @@ export function outlineBuild(dockerfile: string, target: string, buildArgs: Read
     bases.push(bases[stageNamed(plan.stages.slice(0, index), base)] ?? base);
   }
   const runs = plan.stages.flatMap(({ steps }) => steps).filter(({ keyword }) => keyword === 'RUN');
-  return { bases: [...new Set(bases)].filter((base) => base !== 'scratch'), finalBase: bases.at(-1)!,
-    commands: runs.map(({ json, rest }) => json?.join(' ') ?? rest) };
+  return {
+    bases: [...new Set(bases)].filter((base) => base !== 'scratch'),
+    finalBase: bases.at(-1)!,
+    commands: runs.map(({ json, rest }) => json?.join(' ') ?? rest),
+  };
 }

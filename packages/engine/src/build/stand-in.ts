@@ -38,8 +38,11 @@ export function addStandIn(build: Build, state: StageState): void {
   if (state.image === undefined || hasStandIn(build, state)) return;
   const { digest, createdBy } = registryLayer('stand-in');
   const { layers, history, created } = state.image;
-  state.image = { ...state.image, layers: [digest, ...layers],
-    history: [{ created, createdBy, comment: '', empty: false }, ...history] };
+  state.image = {
+    ...state.image,
+    layers: [digest, ...layers],
+    history: [{ created, createdBy, comment: '', empty: false }, ...history],
+  };
   build.say(`${NOTICE}\n`);
 }
 

@@ -18,7 +18,10 @@ describe('a log', () => {
   it('keeps the newest files of max-size each, and knows where a process ended in them', () => {
     const row = logOf({ 'max-size': '10k', 'max-file': '3' });
     for (let at = 0; at < 25; at++) keepOutput(row, piece(at));
-    row.outputEnds = [{ rows: 5, at: 5 }, { rows: 25, at: 25 }];
+    row.outputEnds = [
+      { rows: 5, at: 5 },
+      { rows: 25, at: 25 },
+    ];
     for (let at = 25; at < 31; at++) keepOutput(row, piece(at));
     expect(row.output.map(({ at }) => at)).toEqual(Array.from({ length: 20 }, (_, place) => place + 11));
     expect(row.outputEnds).toEqual([{ rows: 14, at: 25 }]);

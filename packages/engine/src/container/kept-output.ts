@@ -54,8 +54,9 @@ export function dropPieces(owner: ContainerRow | ExecRow, gone: number): void {
   owner.output = owner.output.slice(gone);
   sizes.set(owner.output, sizeOf(owner.output));
   if ('outputEnds' in owner) {
-    owner.outputEnds = owner.outputEnds.filter(({ rows }) => rows > gone).map(({ rows, at }) =>
-      ({ rows: rows - gone, at }));
+    owner.outputEnds = owner.outputEnds
+      .filter(({ rows }) => rows > gone)
+      .map(({ rows, at }) => ({ rows: rows - gone, at }));
   }
 }
 
@@ -65,15 +66,17 @@ function limitsOf(owner: ContainerRow | ExecRow): { readonly most: number; reado
   const part = options?.['max-size'] === undefined ? 0 : bytesOf(String(options['max-size']));
   if (part === 0) return { most: LOG_BYTES_MOST, part: LOG_BYTES_MOST / FILES };
   const files = Number(options?.['max-file'] ?? 1);
-  return { most: Math.min(LOG_BYTES_MOST, part * (files > 0 ? files : 1)),
-    part: Math.min(LOG_BYTES_MOST / FILES, part) };
+  return {
+    most: Math.min(LOG_BYTES_MOST, part * (files > 0 ? files : 1)),
+    part: Math.min(LOG_BYTES_MOST / FILES, part),
+  };
 }
 
 /** `10m`, `512k`, `1000`; 0 for what is no size. */
 function bytesOf(text: string): number {
   const match = /^(\d+(?:\.\d+)?) ?([kmg]?)i?b?$/i.exec(text);
   if (match === null) return 0;
-  const unit = { '': 1, k: 1024, m: MEBIBYTE, g: 1024 * MEBIBYTE }[match[2]!.toLowerCase()]!;
+  const unit = { '': 1, 'k': 1024, 'm': MEBIBYTE, 'g': 1024 * MEBIBYTE }[match[2]!.toLowerCase()]!;
   return Math.floor(Number(match[1]) * unit);
 }
 

@@ -31,16 +31,25 @@ export function runsRealPrograms(image: ImageRow | undefined): boolean {
 }
 
 /** Why there can be no such container; undefined when there can. */
-export function realFlaw(core: EngineCore, networkMode: string, program: string,
-  mounts: readonly MountSpec[]): Refusal | undefined {
+export function realFlaw(
+  core: EngineCore,
+  networkMode: string,
+  program: string,
+  mounts: readonly MountSpec[],
+): Refusal | undefined {
   const refused = (text: string): Refusal => refuse('Forbidden', `netreel/real: ${text}`);
   if ((core.port.realPrograms ?? []).length === 0) {
     return refused(`it runs programs of your machine, and this lab may run none; ${wayTo(program)}`);
   }
   if (networkMode === 'host') return refused('a program of your machine cannot have the network of a simulated host');
   const mount = mounts.find(({ source, target }) => source !== target);
-  return mount === undefined ? undefined : refused(`a program of your machine has its files and no others: leave out ${
-    mount.type} ${mount.target}, or give it the same path on both sides`);
+  return mount === undefined
+    ? undefined
+    : refused(
+        `a program of your machine has its files and no others: leave out ${
+          mount.type
+        } ${mount.target}, or give it the same path on both sides`,
+      );
 }
 
 /** Says how a lab gets the right to run a program. */
@@ -52,8 +61,14 @@ export function wayTo(program: string): string {
 export function placeRealPrograms(core: EngineCore, container: string): void {
   for (const program of core.port.realPrograms ?? []) {
     for (const path of new Set([`${FOLDER}/${nameOf(program)}`, program])) {
-      core.emit({ type: 'FileStored', tree: containerTree(container), path, kind: 'link', mode: 0o777,
-        content: STAND_IN });
+      core.emit({
+        type: 'FileStored',
+        tree: containerTree(container),
+        path,
+        kind: 'link',
+        mode: 0o777,
+        content: STAND_IN,
+      });
     }
   }
 }

@@ -13,7 +13,13 @@ it.each([
   expect(byteCount(text)).toBe(raw.length);
 });
 
-it.each([[0, ''], [1, 'AA=='], [2, 'AAE='], [3, 'AAEC'], [4, 'AAECAw==']])('%d bytes in base64', (count, text) => {
+it.each([
+  [0, ''],
+  [1, 'AA=='],
+  [2, 'AAE='],
+  [3, 'AAEC'],
+  [4, 'AAECAw=='],
+])('%d bytes in base64', (count, text) => {
   const raw = Uint8Array.from({ length: count }, (_, value) => value);
   expect(base64Of(raw)).toBe(text);
   expect([...fromBase64(text)]).toEqual([...raw]);

@@ -29,8 +29,12 @@ it('has the same bytes as an array that all is done to as well', () => {
   }
 });
 
-it.each([['a text', 'ä text'], ['bytes', Uint8Array.of(0, 255, 128, 7)], ['a run of one letter', 'a'.repeat(9000)],
-  ['bytes that are a text', bytesOf('ä text')]])('writes down %s and reads it again', (_name, content) => {
+it.each([
+  ['a text', 'ä text'],
+  ['bytes', Uint8Array.of(0, 255, 128, 7)],
+  ['a run of one letter', 'a'.repeat(9000)],
+  ['bytes that are a text', bytesOf('ä text')],
+])('writes down %s and reads it again', (_name, content) => {
   const again = unpacked(JSON.parse(JSON.stringify(packed(content))));
   expect(Buffer.compare(bytesIn(again), bytesIn(content))).toBe(0);
 });
@@ -45,8 +49,11 @@ it('keeps each version of a file that grows, also where two versions grow apart'
   for (let round = 0; round < 60; round++) {
     const [content, text] = versions[round % 4 === 3 ? random.below(versions.length) : versions.length - 1]!;
     const added = String(round).repeat(random.below(2000));
-    versions.push(round % 9 === 8 ? [resized(content, text.length + 5), `${text}\0\0\0\0\0`]
-      : [grown(content, added), text + added]);
+    versions.push(
+      round % 9 === 8
+        ? [resized(content, text.length + 5), `${text}\0\0\0\0\0`]
+        : [grown(content, added), text + added],
+    );
   }
   expect(versions.filter(([content, text]) => textIn(content) !== text)).toHaveLength(0);
 });

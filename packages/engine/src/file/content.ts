@@ -112,4 +112,4 @@ export function withPatch(content: FileContent, at: number, bytes: Uint8Array, s
 }
 
 const pagesFor = (content: FileContent): PagedContent =>
-  (typeof content === 'object' && 'pages' in content ? content : pagesOf(bytesIn(content)));
+  typeof content === 'object' && 'pages' in content ? content : pagesOf(bytesIn(content));

@@ -43,7 +43,7 @@ function lengthWithoutZeros(bytes: Uint8Array, least: number): number {
 /** What has to be written over `current` to make it `wanted`. Pages that both share are not looked at. */
 export function changedPieces(current: FileContent, wanted: FileContent): Piece[] {
   const pagesIn = (content: FileContent): readonly Uint8Array[] =>
-    (typeof content === 'object' && 'pages' in content ? content.pages : []);
+    typeof content === 'object' && 'pages' in content ? content.pages : [];
   const [now, then] = [pagesIn(current), pagesIn(wanted)];
   const [shorter, sizeBytes] = [Math.min(sizeIn(current), sizeIn(wanted)), sizeIn(wanted)];
   const pieces: Piece[] = [];

@@ -36,8 +36,12 @@ export class Disk {
   private isRollingBack = false;
 
   /** Write-back goes by `now`, the monotonic clock; the times of files are of the wall clock. */
-  constructor(private readonly trees: ReadonlyMap<string, FolderNode>, now: () => SimTime,
-    readonly wallTime: () => WallTime, isExt4 = false) {
+  constructor(
+    private readonly trees: ReadonlyMap<string, FolderNode>,
+    now: () => SimTime,
+    readonly wallTime: () => WallTime,
+    isExt4 = false,
+  ) {
     this.ext4 = isExt4 ? new Ext4(trees, now) : undefined;
     this.unsynced = new Unsynced(trees, now);
   }
@@ -46,7 +50,8 @@ export class Disk {
   gateFor(space: FileSpace, tree: string): FileGate | undefined {
     const { gate } = this;
     return gate === undefined || space.writer === undefined || this.isRollingBack || VOLATILE.test(tree)
-      ? undefined : gate;
+      ? undefined
+      : gate;
   }
 
   /** Why a fault lets a change fail. */
@@ -55,8 +60,7 @@ export class Disk {
   }
 
   /** fsync(2). `hasWaited`: the caller has let the time pass that a slow disk takes. */
-  sync(space: FileSpace, tree: string, path: string, hasWaited: boolean,
-    isDataOnly: boolean): string | undefined {
+  sync(space: FileSpace, tree: string, path: string, hasWaited: boolean, isDataOnly: boolean): string | undefined {
     const refused = this.refusal(space, tree, false);
     if (refused !== undefined) return refused;
     const ext4 = this.ext4Below(tree);
@@ -98,7 +102,7 @@ export class Disk {
 
   /** What follows the changes of a tree. */
   private modelOf(tree: string): Pick<Ext4, 'named' | 'written'> | undefined {
-    return this.isRollingBack ? undefined : this.ext4Below(tree) ?? this.unsynced;
+    return this.isRollingBack ? undefined : (this.ext4Below(tree) ?? this.unsynced);
   }
 
   /** Why a file cannot grow from `before` to `after`, in strerror(3)'s words. The disk is measured once a MiB. */
@@ -106,16 +110,20 @@ export class Disk {
     if (after <= before || this.isRollingBack) return undefined;
     if (after > FILE_MOST) return 'File too large';
     if (Math.floor(before / MIB) === Math.floor(after / MIB)) return undefined;
-    const isFull = this.unmeasuredBytes === undefined ? after - before + this.taken(lengthOf) > DISK_MOST
-      : after - before + this.taken(allocatedIn) > ALLOCATED_MOST;
+    const isFull =
+      this.unmeasuredBytes === undefined
+        ? after - before + this.taken(lengthOf) > DISK_MOST
+        : after - before + this.taken(allocatedIn) > ALLOCATED_MOST;
     return isFull ? NO_SPACE : undefined;
   }
 
   /** Why a real program cannot write so many bytes into a file that then has this size. Holes take no room. */
   sparseRoomFor(sizeBytes: number, writtenBytes: number): string | undefined {
     if (sizeBytes > SPARSE_FILE_MOST) {
-      reportCaveat({ kind: 'limit',
-        detail: `a program was refused a file of more than ${SPARSE_FILE_MOST / (1 << 30)} GiB` });
+      reportCaveat({
+        kind: 'limit',
+        detail: `a program was refused a file of more than ${SPARSE_FILE_MOST / (1 << 30)} GiB`,
+      });
       return 'File too large';
     }
     this.unmeasuredBytes = (this.unmeasuredBytes ?? 0) + writtenBytes;
@@ -212,8 +220,12 @@ export class Disk {
     const { holders } = this;
     // Below an overlay, the name of an image's file is still free.
     const replacesFile = (isOverlay(to.tree) ? to.pair.upper : replaced) !== undefined;
-    this.modelOf(from.tree)?.named(space, from,
-      { kind: 'rename', path: from.inner, to: to.inner, lost: replaced }, replacesFile);
+    this.modelOf(from.tree)?.named(
+      space,
+      from,
+      { kind: 'rename', path: from.inner, to: to.inner, lost: replaced },
+      replacesFile,
+    );
     holders.reportToFolder(from.tree, from.inner, 'moved-from', isFolder);
     holders.reportToFolder(to.tree, to.inner, 'moved-to', isFolder);
     if (replaced !== undefined) this.unlinked(to, replaced);
@@ -222,8 +234,8 @@ export class Disk {
   }
 
   private reportToOwn({ tree, inner, pair: { upper } }: Place, kind: NodeChange['kind'], isFolder: boolean): void {
-    const paths = upper?.kind === 'file' && (upper.inode?.links ?? 1) > 1 ? pathsOf(this.trees.get(tree)!, upper)
-      : [inner];
+    const paths =
+      upper?.kind === 'file' && (upper.inode?.links ?? 1) > 1 ? pathsOf(this.trees.get(tree)!, upper) : [inner];
     for (const path of paths) this.holders.reportToOwn(tree, path, kind, isFolder);
   }
 
@@ -237,8 +249,10 @@ export class Disk {
     const [other] = node.kind === 'file' && (node.inode?.links ?? 0) > 0 ? pathsOf(this.trees.get(tree)!, node) : [];
     if (other !== undefined) return holders.move(tree, inner, other, false);
     holders.reportToOwn(tree, inner, 'removed', isFolder);
-    const orphan: Orphan = { status: { ...statusOf(node, tree, inner), links: 0 },
-      content: node.kind === 'file' ? node.content : '' };
+    const orphan: Orphan = {
+      status: { ...statusOf(node, tree, inner), links: 0 },
+      content: node.kind === 'file' ? node.content : '',
+    };
     for (const holder of held) {
       holders.delete(holder);
       if (!(holder instanceof OpenInode)) continue;

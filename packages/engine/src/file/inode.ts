@@ -73,19 +73,32 @@ function deviceOf(tree: string): number {
 export function statusOf(node: SeenNode, tree: string, path: string): NodeStatus {
   const { kind, modifiedAt, inode } = node;
   return {
-    kind, mode: node.kind === 'link' ? 0o777 : node.mode, owner: node.owner, sizeBytes: sizeOf(node),
-    device: deviceOf(tree), inode: inode?.number ?? lowerInode(path), attributes: node.attributes,
-    links: kind === 'folder' ? 2 : inode?.links ?? 1, createdAt: inode?.createdAt ?? 0,
-    accessedAt: inode?.accessedAt ?? modifiedAt, modifiedAt, changedAt: inode?.changedAt ?? modifiedAt,
+    kind,
+    mode: node.kind === 'link' ? 0o777 : node.mode,
+    owner: node.owner,
+    sizeBytes: sizeOf(node),
+    device: deviceOf(tree),
+    inode: inode?.number ?? lowerInode(path),
+    attributes: node.attributes,
+    links: kind === 'folder' ? 2 : (inode?.links ?? 1),
+    createdAt: inode?.createdAt ?? 0,
+    accessedAt: inode?.accessedAt ?? modifiedAt,
+    modifiedAt,
+    changedAt: inode?.changedAt ?? modifiedAt,
   };
 }
 
 function sizeOf(node: SeenNode): number {
   switch (node.kind) {
-    case 'file': return sizeIn(node.content);
-    case 'link': return byteCount(node.target);
-    case 'folder': return FOLDER_BYTES;
-    case 'socket': case 'pipe': return 0;
+    case 'file':
+      return sizeIn(node.content);
+    case 'link':
+      return byteCount(node.target);
+    case 'folder':
+      return FOLDER_BYTES;
+    case 'socket':
+    case 'pipe':
+      return 0;
   }
 }
 

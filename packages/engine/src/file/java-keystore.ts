@@ -41,8 +41,11 @@ function storeOf(count: number, entries: Bytes): Uint8Array {
 }
 
 const entryOf = (alias: string, certificate: Bytes): number[] => [
-  ...bigEndian(TRUSTED_CERTIFICATE, 4), ...counted(bytesOf(alias), 2), ...bigEndian(0, DATE_BYTES),
-  ...counted(bytesOf('X.509'), 2), ...counted(certificate, 4),
+  ...bigEndian(TRUSTED_CERTIFICATE, 4),
+  ...counted(bytesOf(alias), 2),
+  ...bigEndian(0, DATE_BYTES),
+  ...counted(bytesOf('X.509'), 2),
+  ...counted(certificate, 4),
 ];
 
 const digestOf = (content: Bytes): Uint8Array => sha1(Uint8Array.from([...DIGEST_PREFIX, ...content]));

@@ -114,8 +114,12 @@ function leafOf(entry: LayerEntry, tree: FolderNode): Node | undefined {
   }
   const facts = factsOf(entry);
   if (kind === 'file') {
-    return { kind, content: { digest, sizeBytes }, ...facts,
-      ...capabilities && { attributes: { 'security.capability': textOf(Uint8Array.from(capabilities)) } } };
+    return {
+      kind,
+      content: { digest, sizeBytes },
+      ...facts,
+      ...(capabilities && { attributes: { 'security.capability': textOf(Uint8Array.from(capabilities)) } }),
+    };
   }
   return kind === 'link' ? { kind, target, ...facts } : { kind: 'pipe', ...facts };
 }

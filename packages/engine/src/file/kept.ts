@@ -10,9 +10,11 @@ import { folderNode, type SeenNode } from './node.js';
  * What a bundle lists: of a file its permission bits, its size and its SHA-256; of a folder its bits and what is in it;
  * of a link its target; of a folder that is a bundle of its own that one's digest.
  */
-export type Listed = readonly [mode: number, sizeBytes: number, digest: string]
+export type Listed =
+  | readonly [mode: number, sizeBytes: number, digest: string]
   | readonly [mode: number, entries: readonly (readonly [name: string, listed: Listed])[]]
-  | string | { readonly bundle: string };
+  | string
+  | { readonly bundle: string };
 
 interface Place {
   readonly bundle: Uint8Array;
@@ -53,7 +55,7 @@ export function keepBundle(digest: string, bundle: Uint8Array): void {
       for (const [, inner] of listed[1]) walk(inner);
     } else if (!placed.has(listed[2])) {
       placed.add(listed[2]);
-      contents.set(listed[2], { bundle, from: at, to: at += listed[1] });
+      contents.set(listed[2], { bundle, from: at, to: (at += listed[1]) });
     }
   };
   walk(listingOf(bundle));
@@ -94,7 +96,7 @@ export function keptTree(digest: string): SeenNode {
   if (tree === undefined) {
     const bundle = bundles.get(digest);
     assert(bundle !== undefined, `the files ${digest} were not read before somebody needed them`);
-    trees.set(digest, tree = nodeOf(listingOf(bundle)));
+    trees.set(digest, (tree = nodeOf(listingOf(bundle))));
   }
   return tree;
 }

@@ -13,8 +13,10 @@ const TMPFS_MODE = 0o1777;
 type AskedMount = { Target?: string; TmpfsOptions?: { Mode?: number; Options?: string[][] | null } | null };
 
 /** Makes each mount's target where nothing is. `spaceWith`: the container's files with only these mounts. */
-export function makeTargets(points: readonly MountPoint[],
-  spaceWith: (points: readonly MountPoint[]) => FileSpace): void {
+export function makeTargets(
+  points: readonly MountPoint[],
+  spaceWith: (points: readonly MountPoint[]) => FileSpace,
+): void {
   for (const point of [...points].sort((a, b) => a.target.length - b.target.length)) {
     const { target } = point;
     const below = spaceWith(points.filter((other) => other.target.length < target.length));
@@ -38,10 +40,11 @@ export function tmpfsRoot(tree: string, target: string, row: ContainerRow, image
     return digits === undefined ? undefined : Number.parseInt(digits, base) || 0;
   };
   const below = target === SHARED_MEMORY ? undefined : nodeAt(image, namesOf(target));
-  const mode = option('mode', 8) ?? (mount?.TmpfsOptions?.Mode
-    || (below?.kind === 'folder' ? below.mode : TMPFS_MODE));
-  return [{ type: 'FileStored', tree, path: '/', kind: 'folder', mode: mode & 0o7777, content: '' },
-    { type: 'FileOwned', tree, path: '/', uid: option('uid', 10) ?? 0, gid: option('gid', 10) ?? 0 }];
+  const mode = option('mode', 8) ?? (mount?.TmpfsOptions?.Mode || (below?.kind === 'folder' ? below.mode : TMPFS_MODE));
+  return [
+    { type: 'FileStored', tree, path: '/', kind: 'folder', mode: mode & 0o7777, content: '' },
+    { type: 'FileOwned', tree, path: '/', uid: option('uid', 10) ?? 0, gid: option('gid', 10) ?? 0 },
+  ];
 }
 
 /** Docker mounts a tmpfs with `noexec`, unless its options say `exec`. */

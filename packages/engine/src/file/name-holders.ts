@@ -30,7 +30,7 @@ export class NameHolders {
 
   add(holder: NameHolder): void {
     let paths = this.trees.get(holder.tree);
-    if (paths === undefined) this.trees.set(holder.tree, paths = new Map());
+    if (paths === undefined) this.trees.set(holder.tree, (paths = new Map()));
     paths.set(holder.path, (paths.get(holder.path) ?? new Set<NameHolder>()).add(holder));
     if (holder.report !== undefined) this.watches++;
   }
@@ -51,7 +51,9 @@ export class NameHolders {
 
   /** Whoever holds `from`, or with `isFolder` anything below it, holds the same at `to` from now on. */
   move(tree: string, from: string, to: string, isFolder: boolean): void {
-    const below = isFolder ? [...this.trees.get(tree)?.keys() ?? []].filter((path) => path.startsWith(`${from}/`)) : [];
+    const below = isFolder
+      ? [...(this.trees.get(tree)?.keys() ?? [])].filter((path) => path.startsWith(`${from}/`))
+      : [];
     for (const holder of [from, ...below].flatMap((path) => this.at(tree, path))) {
       this.delete(holder);
       holder.path = to + holder.path.slice(from.length);

@@ -29,20 +29,21 @@ describe('an open file', () => {
     expect([log.location(), files.read('/old/app.1')]).toEqual(['/old/app.1', 'one two']);
   });
 
-  it.each([['removed', (files: FileSpace) => files.remove('/etc/group')],
-    ['replaced', (files: FileSpace) => files.move('/new', '/etc/group')]])(
-    'stays one file for all its readers when it is %s, and leaves no records', (_name, change) => {
-      const { host, files } = container();
-      const before = files.read('/etc/group');
-      const { inode } = status(files, '/etc/group');
-      const [writer, reader] = [open(files, '/etc/group'), open(files, '/etc/group')];
-      files.write('/new', 'new');
-      change(files);
-      const records = host.events.length;
-      writer.write(writer.sizeBytes(), bytesOf('more'));
-      expect([all(reader), reader.location(), host.events.length]).toEqual([`${before}more`, undefined, records]);
-      expect(reader.status()).toMatchObject({ inode, links: 0 });
-    });
+  it.each([
+    ['removed', (files: FileSpace) => files.remove('/etc/group')],
+    ['replaced', (files: FileSpace) => files.move('/new', '/etc/group')],
+  ])('stays one file for all its readers when it is %s, and leaves no records', (_name, change) => {
+    const { host, files } = container();
+    const before = files.read('/etc/group');
+    const { inode } = status(files, '/etc/group');
+    const [writer, reader] = [open(files, '/etc/group'), open(files, '/etc/group')];
+    files.write('/new', 'new');
+    change(files);
+    const records = host.events.length;
+    writer.write(writer.sizeBytes(), bytesOf('more'));
+    expect([all(reader), reader.location(), host.events.length]).toEqual([`${before}more`, undefined, records]);
+    expect(reader.status()).toMatchObject({ inode, links: 0 });
+  });
 
   it('takes room on the disk until it is closed', () => {
     const files = new TestHost().engine.files.host;
@@ -74,8 +75,12 @@ describe('a file', () => {
     const { files } = container();
     files.write('/a', 'one');
     const first = open(files, '/a');
-    expect([files.link('/a', '/b'), files.link('/a', '/b'), files.link('/etc', '/c'), files.move('/a', '/b')])
-      .toEqual([undefined, 'File exists', 'Operation not permitted', undefined]);
+    expect([files.link('/a', '/b'), files.link('/a', '/b'), files.link('/etc', '/c'), files.move('/a', '/b')]).toEqual([
+      undefined,
+      'File exists',
+      'Operation not permitted',
+      undefined,
+    ]);
     files.append('/b', ' two');
     expect([files.read('/a'), status(files, '/a').links]).toEqual(['one two', 2]);
     files.remove('/a');
@@ -89,8 +94,12 @@ describe('a file', () => {
     files.setTimes('/etc/passwd', { accessedAt: -5, modifiedAt: -1e18 }, true);
     files.setTimes('/etc/passwd', { accessedAt: 7 }, true);
     files.setMode('/etc/passwd', 0o600);
-    expect(status(files, '/etc/passwd'))
-      .toMatchObject({ accessedAt: 7, modifiedAt: -1e18, changedAt: host.now, createdAt: 0 });
+    expect(status(files, '/etc/passwd')).toMatchObject({
+      accessedAt: 7,
+      modifiedAt: -1e18,
+      changedAt: host.now,
+      createdAt: 0,
+    });
   });
 
   it('folds from its events to what it is', () => {
@@ -136,7 +145,8 @@ describe('a watch', () => {
   });
 });
 
-test.each([-1, 0.5, NaN, Infinity, -Infinity, 2 ** 53, 1e300])('%d reaches no record as an offset, size, mode or time',
+test.each([-1, 0.5, NaN, Infinity, -Infinity, 2 ** 53, 1e300])(
+  '%d reaches no record as an offset, size, mode or time',
   (value) => {
     const host = new TestHost();
     const files = host.engine.files.host;
@@ -148,16 +158,24 @@ test.each([-1, 0.5, NaN, Infinity, -Infinity, 2 ** 53, 1e300])('%d reaches no re
     files.makeFolder('/folder', value);
     files.write('/b', '', value);
     files.setTime('/a', value);
-    const numbers = host.events.slice(before).flatMap((event) => Object.entries(event))
+    const numbers = host.events
+      .slice(before)
+      .flatMap((event) => Object.entries(event))
       .filter(([, each]) => typeof each === 'number');
     expect(numbers.length).toBeGreaterThanOrEqual(3);
-    expect(numbers.filter(([name, each]) => !Number.isInteger(each) || (name === 'mode' && each !== (each & 0o7777))))
-      .toEqual([]);
-  });
+    expect(
+      numbers.filter(([name, each]) => !Number.isInteger(each) || (name === 'mode' && each !== (each & 0o7777))),
+    ).toEqual([]);
+  },
+);
 
 test('names and link targets have the limits of Linux', () => {
   const files = new TestHost().engine.files.host;
-  expect([files.write(`/${'ä'.repeat(128)}`, ''), files.makeFolder(`/${'a'.repeat(255)}`), files.write('/a\0b', ''),
-    files.makeLink('/link', 'a'.repeat(4096)), files.makeLink('/link', '')])
-    .toEqual(['Filename too long', undefined, 'Invalid argument', 'Filename too long', 'No such file or directory']);
+  expect([
+    files.write(`/${'ä'.repeat(128)}`, ''),
+    files.makeFolder(`/${'a'.repeat(255)}`),
+    files.write('/a\0b', ''),
+    files.makeLink('/link', 'a'.repeat(4096)),
+    files.makeLink('/link', ''),
+  ]).toEqual(['Filename too long', undefined, 'Invalid argument', 'Filename too long', 'No such file or directory']);
 });

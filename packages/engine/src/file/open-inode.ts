@@ -26,8 +26,12 @@ export class OpenInode implements NameHolder {
   private readonly mount: MountPoint | undefined;
 
   /** `space`: the tree of `place` alone. `file`: the tree's own node, if that holds the content. */
-  constructor(private readonly disk: Disk, private readonly space: FileSpace, place: Place,
-    private readonly file: FileNode | undefined) {
+  constructor(
+    private readonly disk: Disk,
+    private readonly space: FileSpace,
+    place: Place,
+    private readonly file: FileNode | undefined,
+  ) {
     this.tree = place.tree;
     this.path = place.inner;
     this.mount = place.mount;
@@ -54,28 +58,33 @@ export class OpenInode implements NameHolder {
 
   read(at: number, mostBytes: number): Uint8Array {
     if (this.file !== undefined && this.orphan === undefined) return partOf(this.file.content, at, at + mostBytes);
-    return this.orphan === undefined ? this.space.bytes(this.path, at, at + mostBytes) ?? NOTHING
+    return this.orphan === undefined
+      ? (this.space.bytes(this.path, at, at + mostBytes) ?? NOTHING)
       : partOf(this.orphan.content, at, at + mostBytes);
   }
 
   write(at: number, bytes: Uint8Array): string | undefined {
     if (this.orphan === undefined) return this.space.writeBytes(this.path, at, bytes);
-    return bytes.length === 0 ? undefined
-      : rangeFlaw(at) ?? this.patchOrphan(this.orphan, at, bytes, Math.max(this.sizeBytes(), at + bytes.length));
+    return bytes.length === 0
+      ? undefined
+      : (rangeFlaw(at) ?? this.patchOrphan(this.orphan, at, bytes, Math.max(this.sizeBytes(), at + bytes.length)));
   }
 
   resize(sizeBytes: number): string | undefined {
-    return this.orphan === undefined ? this.space.resize(this.path, sizeBytes)
-      : rangeFlaw(sizeBytes) ?? this.patchOrphan(this.orphan, 0, NOTHING, sizeBytes);
+    return this.orphan === undefined
+      ? this.space.resize(this.path, sizeBytes)
+      : (rangeFlaw(sizeBytes) ?? this.patchOrphan(this.orphan, 0, NOTHING, sizeBytes));
   }
 
   setMode(mode: number): string | undefined {
-    return this.orphan === undefined ? this.space.setMode(this.path, mode)
+    return this.orphan === undefined
+      ? this.space.setMode(this.path, mode)
       : this.updateOrphan(this.orphan, { mode: mode & 0o7777 });
   }
 
   setOwner(owner: Owner): string | undefined {
-    return this.orphan === undefined ? this.space.setTraits(this.path, { owner })
+    return this.orphan === undefined
+      ? this.space.setTraits(this.path, { owner })
       : this.updateOrphan(this.orphan, { owner });
   }
 
@@ -112,7 +121,8 @@ export class OpenInode implements NameHolder {
   }
 
   private patchOrphan(orphan: Orphan, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {
-    const refused = this.space.isReal ? this.disk.sparseRoomFor(sizeBytes, bytes.length)
+    const refused = this.space.isReal
+      ? this.disk.sparseRoomFor(sizeBytes, bytes.length)
       : this.disk.roomFor(sizeIn(orphan.content), sizeBytes);
     if (refused !== undefined) return refused;
     orphan.content = withPatch(orphan.content, at, bytes, sizeBytes);

@@ -11,8 +11,12 @@ const MANIFEST = 'package.json';
 const PACKAGES = 'node_modules';
 
 /** Puts node_modules, or the Python distribution of that name, into `folder`; false when there is none. */
-export function installPackages(space: FileSpace, folder: string, shared: FolderNode | undefined,
-  distribution?: string): boolean {
+export function installPackages(
+  space: FileSpace,
+  folder: string,
+  shared: FolderNode | undefined,
+  distribution?: string,
+): boolean {
   if (shared === undefined) return false;
   if (distribution !== undefined) return installDistribution(space, folder, shared, distribution);
   const manifest = space.read(`${folder}/${MANIFEST}`);
@@ -26,14 +30,18 @@ function installDistribution(space: FileSpace, folder: string, from: FolderNode,
     const node = from.entries.get(entry);
     return node?.kind === 'folder' && entry !== PACKAGES ? [{ entry, node }] : [];
   });
-  const info = folders.find(({ entry }) =>
-    entry.endsWith('.dist-info') && distributionName(entry.split('-')[0]!) === name);
+  const info = folders.find(
+    ({ entry }) => entry.endsWith('.dist-info') && distributionName(entry.split('-')[0]!) === name,
+  );
   if (info === undefined) return folders.some(({ node }) => installDistribution(space, folder, node, name));
   const record = info.node.entries.get('RECORD');
   const listed = new Set(record?.kind === 'file' ? textIn(record.content).match(/^[^/,\n]+/gm) : []);
-  return [...from.entries].every(([entry, node]) => node.kind === 'whiteout'
-    || !(entry === info.entry || listed.has(entry) || distributionName(entry.replace(/\.py$/, '')) === name)
-    || place(space, node, `${folder}/${entry}`) === undefined);
+  return [...from.entries].every(
+    ([entry, node]) =>
+      node.kind === 'whiteout'
+      || !(entry === info.entry || listed.has(entry) || distributionName(entry.replace(/\.py$/, '')) === name)
+      || place(space, node, `${folder}/${entry}`) === undefined,
+  );
 }
 
 function packagesOf(folder: FolderNode, needs: string): FolderNode | undefined {
@@ -52,8 +60,9 @@ function packagesOf(folder: FolderNode, needs: string): FolderNode | undefined {
 /** By which one package.json is as good as another. */
 function needsOf(manifest: string): string {
   try {
-    const { name, dependencies, devDependencies, optionalDependencies } =
-      JSON.parse(manifest) as { readonly [key: string]: Json | undefined };
+    const { name, dependencies, devDependencies, optionalDependencies } = JSON.parse(manifest) as {
+      readonly [key: string]: Json | undefined;
+    };
     return JSON.stringify([name ?? null, dependencies ?? {}, devDependencies ?? {}, optionalDependencies ?? {}]);
   } catch {
     return manifest;

@@ -5,10 +5,7 @@
 export const PAGE_BYTES = 65_536;
 
 /** A type alias: it is written down as it is. */
-export type PagedContent = {
-  readonly pages: readonly Uint8Array[];
-  readonly sizeBytes: number;
-};
+export type PagedContent = { readonly pages: readonly Uint8Array[]; readonly sizeBytes: number };
 
 /** Of a file with holes. */
 const ZEROS = new Uint8Array(PAGE_BYTES);
@@ -29,8 +26,10 @@ export function withBytes(content: PagedContent, at: number, bytes: Uint8Array):
     const number = Math.floor(from / PAGE_BYTES);
     const inside = from % PAGE_BYTES;
     // A view of a small array costs more than copying it.
-    const piece = from === at && inside + bytes.length <= PAGE_BYTES ? bytes
-      : bytes.subarray(from - at, from - at + PAGE_BYTES - inside);
+    const piece =
+      from === at && inside + bytes.length <= PAGE_BYTES
+        ? bytes
+        : bytes.subarray(from - at, from - at + PAGE_BYTES - inside);
     const before = piece.length === PAGE_BYTES ? undefined : after[number];
     const page = before === undefined ? new Uint8Array(PAGE_BYTES) : isInPlace ? before : before.slice();
     page.set(piece, inside);

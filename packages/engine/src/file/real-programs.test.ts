@@ -24,20 +24,49 @@ function setUp(wishes: Wishes = {}) {
 describe('the layers of a real image', () => {
   const reads: string[] = [];
   const layer = (name: string, entries: Partial<LayerEntry>[]) => {
-    keepLayer(name, { realPath: (digest) => `/store/${digest}`,
+    keepLayer(name, {
+      realPath: (digest) => `/store/${digest}`,
       read: (digest, from, to) => (reads.push(`${from}-${to}`), bytesOf(digest).subarray(from, to)),
-      entries: () => entries.map((entry) => ({ path: '', kind: 'file', mode: 0o644, uid: 0, gid: 0, sizeBytes: 0,
-        seconds: DEFAULT_EPOCH_SECONDS - 5, digest: '', target: '', ...entry })) });
+      entries: () =>
+        entries.map((entry) => ({
+          path: '',
+          kind: 'file',
+          mode: 0o644,
+          uid: 0,
+          gid: 0,
+          sizeBytes: 0,
+          seconds: DEFAULT_EPOCH_SECONDS - 5,
+          digest: '',
+          target: '',
+          ...entry,
+        })),
+    });
     return keptLayer(name)!.tree;
   };
-  const lower = layer('test:lower', [{ path: 'data', kind: 'folder', mode: 0o700, uid: 9, gid: 8 }, { path: 'gone' },
-    { path: 'old/file' }, { path: 'bin/a', digest: 'program', sizeBytes: 7 },
-    { path: 'bin/b', kind: 'hardlink', target: 'bin/a' }]);
-  const upper = layer('test:upper', [{ path: 'data/new' }, { path: 'gone', kind: 'whiteout' },
-    { path: 'old', kind: 'opaque' }]);
+  const lower = layer('test:lower', [
+    { path: 'data', kind: 'folder', mode: 0o700, uid: 9, gid: 8 },
+    { path: 'gone' },
+    { path: 'old/file' },
+    { path: 'bin/a', digest: 'program', sizeBytes: 7 },
+    { path: 'bin/b', kind: 'hardlink', target: 'bin/a' },
+  ]);
+  const upper = layer('test:upper', [
+    { path: 'data/new' },
+    { path: 'gone', kind: 'whiteout' },
+    { path: 'old', kind: 'opaque' },
+  ]);
   const tree = merged({ upper, lower: merged({ upper: lower, lower: folderNode(0o755, 0) }) });
-  const files = new SeenFiles({ tree: 'none', lower: () => tree, treeOf: () => undefined, mounts: () => [],
-    readOnly: true, kept: () => undefined }, true);
+  const files = new SeenFiles(
+    {
+      tree: 'none',
+      lower: () => tree,
+      treeOf: () => undefined,
+      mounts: () => [],
+      readOnly: true,
+      kept: () => undefined,
+    },
+    true,
+  );
 
   it('lie over each other, with owners and times', () => {
     expect([files.list('/'), files.list('/old'), files.list('/data')]).toEqual([['bin', 'data', 'old'], [], ['new']]);
@@ -63,8 +92,14 @@ describe('a write of a real program', () => {
       real.writeBytes('/log', 8192, page.fill(2, 100, 130));
       real.resize('/log', 8192 * MIB);
     });
-    expect(events.flatMap((event) => (event.type === 'FilePatched' && event.bytes.length > 0
-      ? [[event.at, event.bytes.length]] : []))).toEqual([[8192, 100], [8292, 30]]);
+    expect(
+      events.flatMap((event) =>
+        event.type === 'FilePatched' && event.bytes.length > 0 ? [[event.at, event.bytes.length]] : [],
+      ),
+    ).toEqual([
+      [8192, 100],
+      [8292, 30],
+    ]);
     expect(real.bytes('/log', 8192, 16_384)).toEqual(page);
     expect(real.resize('/log', 20_000 * MIB)).toBe('File too large');
   });
@@ -91,8 +126,15 @@ describe('a power loss', () => {
 
 describe('mounts', () => {
   it('get their targets, and a tmpfs its mode and owner', () => {
-    const { real } = setUp({ host: { sent: { ReadonlyRootfs: true, Binds: ['data:/a/b/c', '/etc/timezone:/a/zone'],
-      Tmpfs: { '/scratch': 'mode=750,uid=9' } } } });
+    const { real } = setUp({
+      host: {
+        sent: {
+          ReadonlyRootfs: true,
+          Binds: ['data:/a/b/c', '/etc/timezone:/a/zone'],
+          Tmpfs: { '/scratch': 'mode=750,uid=9' },
+        },
+      },
+    });
     expect([real.list('/a'), real.list('/a/b'), real.read('/a/zone')]).toEqual([['b', 'zone'], ['c'], 'Etc/UTC\n']);
     expect(real.status('/scratch', true)).toMatchObject({ mode: 0o750, owner: { uid: 9, gid: 0 } });
     expect(real.status('/dev/shm', true)).toMatchObject({ mode: 0o1777 });

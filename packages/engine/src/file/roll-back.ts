@@ -26,8 +26,7 @@ export type DataOutcome = 'keep' | 'drop' | { readonly sizeBytes: number; isWrit
 /** What the disk holds of a file. */
 type Survivor = (file: FileNode, path: string) => FileContent;
 
-export function undo(space: FileSpace, root: FolderNode, change: LoggedChange,
-  survivor: Survivor): void {
+export function undo(space: FileSpace, root: FolderNode, change: LoggedChange, survivor: Survivor): void {
   const { kind, path, to = path, lost } = change;
   if (kind === 'create') space.remove(path);
   if (kind === 'rename') space.move(to, path);
@@ -35,8 +34,7 @@ export function undo(space: FileSpace, root: FolderNode, change: LoggedChange,
 }
 
 /** Puts back what was removed or replaced. */
-function restore(space: FileSpace, root: FolderNode, path: string, lost: SeenNode,
-  survivor: Survivor): void {
+function restore(space: FileSpace, root: FolderNode, path: string, lost: SeenNode, survivor: Survivor): void {
   const [other] = lost.kind === 'file' && (lost.inode?.links ?? 0) > 0 ? pathsOf(root, lost) : [];
   if (other !== undefined) space.link(other, path);
   else if (lost.kind === 'file') rewrite(space, path, undefined, survivor(lost, path), lost.mode);
@@ -48,8 +46,13 @@ function restore(space: FileSpace, root: FolderNode, path: string, lost: SeenNod
 }
 
 /** Gives a file a content. Of a large one only the pieces that differ are recorded. */
-export function rewrite(space: FileSpace, path: string, current: FileContent | undefined, wanted: FileContent,
-  mode?: number): void {
+export function rewrite(
+  space: FileSpace,
+  path: string,
+  current: FileContent | undefined,
+  wanted: FileContent,
+  mode?: number,
+): void {
   if (lengthOf(wanted) <= PAGE_BYTES || (typeof wanted === 'object' && 'digest' in wanted)) {
     space.write(path, wanted, mode);
     return;

@@ -63,7 +63,10 @@ export interface SpaceStat {
 }
 
 export class SeenFiles<S extends FileSource = FileSource> {
-  constructor(protected readonly source: S, readonly holdsPrograms: boolean) {}
+  constructor(
+    protected readonly source: S,
+    readonly holdsPrograms: boolean,
+  ) {}
 
   /** What shows through from below, when nothing but what the engine itself keeps lies over it. */
   get untouched(): FolderNode | undefined {
@@ -114,15 +117,22 @@ export class SeenFiles<S extends FileSource = FileSource> {
     }
     if (node?.kind !== 'file') return undefined;
     const kept = this.source.kept()?.[found.path];
-    return { kind: 'file', mode: kept === undefined ? node.mode : 0o644, modifiedAt: node.modifiedAt,
-      sizeBytes: sizeIn(kept ?? node.content) };
+    return {
+      kind: 'file',
+      mode: kept === undefined ? node.mode : 0o644,
+      modifiedAt: node.modifiedAt,
+      sizeBytes: sizeIn(kept ?? node.content),
+    };
   }
 
   /** stat(2) and lstat(2); or why the path leads to nothing. */
   status(path: string, followsLink: boolean): NodeStatus | string {
     const found = this.find(path, followsLink);
     if (typeof found === 'string') return found;
-    const { node, place: { tree, inner, pair } } = found;
+    const {
+      node,
+      place: { tree, inner, pair },
+    } = found;
     if (node === undefined) return NO_SUCH;
     if (node.kind === 'folder') return statusOf(shownFolder(node, pair), tree, inner);
     const kept = node.kind === 'file' ? this.source.kept()?.[found.path] : undefined;
@@ -173,14 +183,30 @@ export class SeenFiles<S extends FileSource = FileSource> {
 
   protected find(path: string, followLast: boolean): Found {
     const { source } = this;
-    const root: Place = { tree: source.tree, inner: '/', readOnly: source.readOnly, isMount: true, mount: undefined,
-      pair: { upper: source.treeOf(source.tree), lower: source.lower() } };
+    const root: Place = {
+      tree: source.tree,
+      inner: '/',
+      readOnly: source.readOnly,
+      isMount: true,
+      mount: undefined,
+      pair: { upper: source.treeOf(source.tree), lower: source.lower() },
+    };
     const mount = mountAbove(source.mounts(), path);
     const start = mount === undefined ? root : mountedAt(mount, source);
     const plain = mount?.target === path ? undefined : followPlain(start.pair, path.slice(mount?.target.length ?? 0));
     if (plain === undefined) return follow(root, source, path, followLast);
-    return plain === 'missing' ? NO_SUCH : { path, node: plain.node, place: { ...start, pair: plain.pair,
-      inner: mount === undefined ? path : joined(start.inner, path.slice(mount.target.length + 1)), isMount: false } };
+    return plain === 'missing'
+      ? NO_SUCH
+      : {
+          path,
+          node: plain.node,
+          place: {
+            ...start,
+            pair: plain.pair,
+            inner: mount === undefined ? path : joined(start.inner, path.slice(mount.target.length + 1)),
+            isMount: false,
+          },
+        };
   }
 }
 
@@ -196,8 +222,12 @@ function mountAbove(mounts: readonly MountPoint[], path: string): MountPoint | u
   let above: MountPoint | undefined;
   for (const mount of mounts) {
     const { target } = mount;
-    if (path.startsWith(target) && (path.length === target.length || path[target.length] === '/')
-      && target.length > (above?.target.length ?? 0)) above = mount;
+    if (
+      path.startsWith(target)
+      && (path.length === target.length || path[target.length] === '/')
+      && target.length > (above?.target.length ?? 0)
+    )
+      above = mount;
   }
   return above;
 }

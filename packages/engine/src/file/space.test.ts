@@ -93,13 +93,35 @@ describe('files over those of an image', () => {
     files.makeFolder('/own');
     files.write('/own/a', 'a');
     const tried = ([from, to]: readonly [string, string]): string | undefined => files.move(from, to);
-    expect([['/own', '/other'], ['/etc/group', '/other/group'], ['/other/a', '/etc/passwd']].map((pair) =>
-      tried(pair as [string, string]))).toEqual([undefined, undefined, undefined]);
-    expect([files.list('/other'), files.read('/other/group'), files.read('/etc/passwd'), files.stat('/etc/group')])
-      .toEqual([['group'], group, 'a', undefined]);
-    expect([['/etc', '/elsewhere'], ['/other', '/other/in'], ['/other', '/etc'], ['/none', '/x'], ['/etc/hosts', '/x'],
-      ['/etc/passwd', '/other']].map((pair) => tried(pair as [string, string]))).toEqual(['Invalid cross-device link',
-      'Invalid argument', 'Directory not empty', 'No such file or directory', 'Device or resource busy',
-      'Is a directory']);
+    expect(
+      [
+        ['/own', '/other'],
+        ['/etc/group', '/other/group'],
+        ['/other/a', '/etc/passwd'],
+      ].map((pair) => tried(pair as [string, string])),
+    ).toEqual([undefined, undefined, undefined]);
+    expect([
+      files.list('/other'),
+      files.read('/other/group'),
+      files.read('/etc/passwd'),
+      files.stat('/etc/group'),
+    ]).toEqual([['group'], group, 'a', undefined]);
+    expect(
+      [
+        ['/etc', '/elsewhere'],
+        ['/other', '/other/in'],
+        ['/other', '/etc'],
+        ['/none', '/x'],
+        ['/etc/hosts', '/x'],
+        ['/etc/passwd', '/other'],
+      ].map((pair) => tried(pair as [string, string])),
+    ).toEqual([
+      'Invalid cross-device link',
+      'Invalid argument',
+      'Directory not empty',
+      'No such file or directory',
+      'Device or resource busy',
+      'Is a directory',
+    ]);
   });
 });

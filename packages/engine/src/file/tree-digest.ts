@@ -11,7 +11,8 @@ const ARCHIVE_MOST_BYTES = 8_388_608;
 
 /** `sha256:` and 64 digits. */
 export function treeDigest(tree: FolderNode): string {
-  return keptIn(tree) <= ARCHIVE_MOST_BYTES ? digestOf(writeArchive(entriesOf(tree)))
+  return keptIn(tree) <= ARCHIVE_MOST_BYTES
+    ? digestOf(writeArchive(entriesOf(tree)))
     : digestOf(bytesOf(linesOf(tree, '').join('\n')));
 }
 
@@ -32,11 +33,20 @@ function linesOf(folder: FolderNode, path: string): string[] {
     const node = folder.entries.get(name)!;
     const here = `${path}/${name}`;
     switch (node.kind) {
-      case 'folder': return [`${here} ${node.mode} ${node.opaque}`, ...linesOf(node, here)];
-      case 'file': return [`${here} ${node.mode} ${typeof node.content === 'object' && 'digest' in node.content
-        ? node.content.digest : digestOf(bytesIn(node.content))}`];
-      case 'link': return [`${here} ${node.target}`];
-      default: return [`${here} ${node.kind}`];
+      case 'folder':
+        return [`${here} ${node.mode} ${node.opaque}`, ...linesOf(node, here)];
+      case 'file':
+        return [
+          `${here} ${node.mode} ${
+            typeof node.content === 'object' && 'digest' in node.content
+              ? node.content.digest
+              : digestOf(bytesIn(node.content))
+          }`,
+        ];
+      case 'link':
+        return [`${here} ${node.target}`];
+      default:
+        return [`${here} ${node.kind}`];
     }
   });
 }

@@ -9,12 +9,22 @@ import type { FileSpace } from './space.js';
 import { containerSpace, lowerOf, ownSpace } from './spaces.js';
 
 /** Those of Debian and Alpine, of Red Hat, of SUSE, and of LibreSSL. */
-const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt',
-  '/etc/ssl/ca-bundle.pem', '/etc/ssl/cert.pem'];
+const SYSTEM_BUNDLES = [
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+  '/etc/ssl/ca-bundle.pem',
+  '/etc/ssl/cert.pem',
+];
 const JAVA_STORE = 'cacerts';
 /** Libraries such as certifi, Stripe's and WordPress bring a bundle of their own. */
-const BUNDLE_NAMES: ReadonlySet<string> =
-  new Set(['cacert.pem', 'cacerts.pem', 'cacerts.txt', 'ca-certificates.crt', 'ca-bundle.crt', JAVA_STORE]);
+const BUNDLE_NAMES: ReadonlySet<string> = new Set([
+  'cacert.pem',
+  'cacerts.pem',
+  'cacerts.txt',
+  'ca-certificates.crt',
+  'ca-bundle.crt',
+  JAVA_STORE,
+]);
 /** `update-ca-certificates` makes the system's bundle anew, and adds the files of this folder. */
 const AUTHORITY_FILE = '/usr/local/share/ca-certificates/netreel.crt';
 const COPIES_FOLDER = '/etc/ssl/netreel';
@@ -26,8 +36,12 @@ const EXTRA_VARIABLES = ['NODE_EXTRA_CA_CERTS', 'DENO_CERT'];
 const bundlesByImage = new WeakMap<FolderNode, readonly string[]>();
 
 /** Writes only to the container's own layer, and nothing twice. Returns `env` with the variables. */
-export function trustAuthority(core: EngineCore, row: ContainerRow, authority: string, env: readonly string[]):
-  readonly string[] {
+export function trustAuthority(
+  core: EngineCore,
+  row: ContainerRow,
+  authority: string,
+  env: readonly string[],
+): readonly string[] {
   const own = ownSpace(core, row);
   const seen = containerSpace(core, row, true);
   const system = SYSTEM_BUNDLES.find((path) => seen.stat(path) !== undefined) ?? SYSTEM_BUNDLES[0]!;
@@ -51,9 +65,11 @@ export function trustAuthority(core: EngineCore, row: ContainerRow, authority: s
   const bundle = BUNDLE_VARIABLES.map(given).find((path) => path !== undefined) ?? system;
   const extra = seen.stat(AUTHORITY_FILE) === undefined ? system : AUTHORITY_FILE;
   const names = [...BUNDLE_VARIABLES, ...EXTRA_VARIABLES];
-  return [...env.filter((entry) => !names.includes(entry.split('=', 1)[0]!)),
+  return [
+    ...env.filter((entry) => !names.includes(entry.split('=', 1)[0]!)),
     ...BUNDLE_VARIABLES.map((name) => `${name}=${trusting(given(name) ?? bundle)}`),
-    ...EXTRA_VARIABLES.map((name) => `${name}=${trusting(given(name) ?? extra)}`)];
+    ...EXTRA_VARIABLES.map((name) => `${name}=${trusting(given(name) ?? extra)}`),
+  ];
 }
 
 function addToJavaStore(space: FileSpace, path: string, pem: string): void {

@@ -55,10 +55,13 @@ describe('data', () => {
   it('is torn by sectors', () => {
     const { files, lose } = setUp();
     files.write('/store/state', 'n'.repeat(3 * SECTOR_BYTES));
-    const { state } = lose({ ...WORST, data: ({ path, leastBytes, sizeBytes }) => {
-      expect([path, leastBytes]).toEqual(['/store/state', 0]);
-      return { sizeBytes: sizeBytes - 1, isWritten: (sector) => sector > 0 };
-    } });
+    const { state } = lose({
+      ...WORST,
+      data: ({ path, leastBytes, sizeBytes }) => {
+        expect([path, leastBytes]).toEqual(['/store/state', 0]);
+        return { sizeBytes: sizeBytes - 1, isWritten: (sector) => sector > 0 };
+      },
+    });
     expect(state).toBe('old'.padEnd(SECTOR_BYTES, '\0') + 'n'.repeat(2 * SECTOR_BYTES - 1));
   });
 });
@@ -106,8 +109,11 @@ describe('names', () => {
     files.remove('/kept');
     files.move('/etc/group', '/group');
     expect(lose(WORST)).toEqual({ state: 'old' });
-    expect([files.read('/etc/group'), files.stat('/group'), files.stat('/kept')])
-      .toEqual([group, undefined, undefined]);
+    expect([files.read('/etc/group'), files.stat('/group'), files.stat('/kept')]).toEqual([
+      group,
+      undefined,
+      undefined,
+    ]);
   });
 
   it('are all committed by the fsync of any file in their tree', () => {

@@ -59,7 +59,10 @@ export class Unsynced {
   private dirty = new WeakMap<FileNode, DirtyFile>();
   private hasRealWrites = false;
 
-  constructor(private readonly trees: ReadonlyMap<string, FolderNode>, private readonly now: () => SimTime) {}
+  constructor(
+    private readonly trees: ReadonlyMap<string, FolderNode>,
+    private readonly now: () => SimTime,
+  ) {}
 
   written(space: FileSpace, place: Place, before: FileContent, { truncatedTo = Infinity }: DataChange): void {
     const file = place.pair.upper?.kind === 'file' ? place.pair.upper : this.nodeAt(place.tree, place.inner);
@@ -166,7 +169,7 @@ export class Unsynced {
     if (root === undefined || VOLATILE.test(place.tree)) return undefined;
     this.hasRealWrites ||= space.isReal;
     let state = this.states.get(root);
-    if (state === undefined) this.states.set(root, state = { space: space.treeAt(place), names: [] });
+    if (state === undefined) this.states.set(root, (state = { space: space.treeAt(place), names: [] }));
     return state;
   }
 

@@ -26,14 +26,25 @@ const CREATED_SECONDS = DEFAULT_EPOCH_SECONDS;
 export function imageArchive(images: readonly ArchivedImage[]): Uint8Array {
   const entries: ArchiveEntry[] = [];
   const manifest = images.map(({ name, base, config, files }, place) => {
-    const layer = writeArchive(files.map(({ path, text, isProgram }) =>
-      ({ ...fileEntry(path.slice(1), bytesOf(text), CREATED_SECONDS), mode: isProgram ? 0o755 : 0o644 })));
+    const layer = writeArchive(
+      files.map(({ path, text, isProgram }) => ({
+        ...fileEntry(path.slice(1), bytesOf(text), CREATED_SECONDS),
+        mode: isProgram ? 0o755 : 0o644,
+      })),
+    );
     const below = base?.layers ?? [];
-    const document = configDocument({ created: CREATED, author: '', config, layers: [...below, digestOf(layer)],
-      history: [...base?.history ?? [], { created: CREATED, createdBy: '', comment: '', empty: false }] });
+    const document = configDocument({
+      created: CREATED,
+      author: '',
+      config,
+      layers: [...below, digestOf(layer)],
+      history: [...(base?.history ?? []), { created: CREATED, createdBy: '', comment: '', empty: false }],
+    });
     const paths = { config: `${place}.json`, layer: `${place}/layer.tar` };
-    entries.push(fileEntry(paths.config, bytesOf(document), CREATED_SECONDS),
-      fileEntry(paths.layer, layer, CREATED_SECONDS));
+    entries.push(
+      fileEntry(paths.config, bytesOf(document), CREATED_SECONDS),
+      fileEntry(paths.layer, layer, CREATED_SECONDS),
+    );
     // Layers of the registry are known by their digests: no engine looks for their files.
     return { Config: paths.config, RepoTags: [fullReference(name)], Layers: [...below, paths.layer] };
   });

@@ -88,8 +88,10 @@ export function catalogueImage(reference: string, anyTag: boolean): RemoteImage 
   if (entry === undefined) return undefined;
   const description = { ...entry, ...entry.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
   const base = catalogueImage(description.from ?? STAND_IN, true)!;
-  return describedImage(name, base,
-    { ...description, files: { ...description.files, ...programFiles(entry.programs) } });
+  return describedImage(name, base, {
+    ...description,
+    files: { ...description.files, ...programFiles(entry.programs) },
+  });
 }
 
 /** Kept, since a search pulls the same few images in thousands of labs. */
@@ -98,22 +100,39 @@ const completed = new Map<string, RemoteImage>();
 function withAdditions(name: string, row: ImageRow): RemoteImage {
   const wanted = ADDITIONS.filter(({ names }) => new RegExp(names).test(name));
   const key = [row.id, ...wanted.map(({ names }) => names)].join();
-  const image = completed.get(key) ?? (wanted.length === 0 ? { row, ownLayers: [] }
-    : describedImage('additions', { row, ownLayers: [] }, {
-      environment: Object.fromEntries(wanted.flatMap(({ environment = {} }) => Object.entries(environment))),
-      files: Object.fromEntries(wanted.flatMap(({ programs, files, account }) =>
-        Object.entries({ ...files, ...programFiles(programs), ...account && accountFiles(row, account) }))) }));
+  const image =
+    completed.get(key)
+    ?? (wanted.length === 0
+      ? { row, ownLayers: [] }
+      : describedImage(
+          'additions',
+          { row, ownLayers: [] },
+          {
+            environment: Object.fromEntries(wanted.flatMap(({ environment = {} }) => Object.entries(environment))),
+            files: Object.fromEntries(
+              wanted.flatMap(({ programs, files, account }) =>
+                Object.entries({ ...files, ...programFiles(programs), ...(account && accountFiles(row, account)) }),
+              ),
+            ),
+          },
+        ));
   completed.set(key, image);
   return image;
 }
 
 function accountFiles({ layers }: ImageRow, { name, id, home }: Account): Readonly<Record<string, string>> {
   const before = (path: string): string => {
-    const file = layers.map((digest) => nodeAt(registryLayerOf(digest)!.tree, namesOf(path))).filter(Boolean).at(-1);
+    const file = layers
+      .map((digest) => nodeAt(registryLayerOf(digest)!.tree, namesOf(path)))
+      .filter(Boolean)
+      .at(-1);
     return file?.kind === 'file' ? textIn(file.content) : '';
   };
-  return { '/etc/passwd': `${before('/etc/passwd')}${name}:x:${id}:${id}::${home}:/bin/sh\n`,
-    '/etc/group': `${before('/etc/group')}${name}:x:${id}:\n`, [UNOWNED_FILE]: '' };
+  return {
+    '/etc/passwd': `${before('/etc/passwd')}${name}:x:${id}:${id}::${home}:/bin/sh\n`,
+    '/etc/group': `${before('/etc/group')}${name}:x:${id}:\n`,
+    [UNOWNED_FILE]: '',
+  };
 }
 
 function programFiles(programs: Programs = {}): Readonly<Record<string, string>> {

@@ -17,22 +17,44 @@ export interface RemoteImage {
 export function describedImage(name: string, base: RemoteImage, description: ImageDescription): RemoteImage {
   const { listen = [], files = {} } = description;
   const ports = listen.length === 0 ? {} : { [STAND_IN_FILE]: `${listen.join('\n')}\n` };
-  const entries = Object.entries({ ...files, ...ports }).map(([path, content]): LayerEntry =>
-    ({ path, kind: 'file', mode: isExecutable(content) ? 0o755 : 0o644, content, at: 0 }));
+  const entries = Object.entries({ ...files, ...ports }).map(([path, content]): LayerEntry => ({
+    path,
+    kind: 'file',
+    mode: isExecutable(content) ? 0o755 : 0o644,
+    content,
+    at: 0,
+  }));
   const own = entries.length === 0 ? [] : [{ digest: layerDigest(layerTree(entries)), entries }];
   const { created, config, layers, history } = base.row;
-  const row = { ...base.row, tags: [], config: describedConfig(config, description),
+  const row = {
+    ...base.row,
+    tags: [],
+    config: describedConfig(config, description),
     layers: [...layers, ...own.map(({ digest }) => digest)],
-    history: [...history, { created, createdBy: `netreel: ${name}`, comment: '', empty: own.length === 0 }] };
+    history: [...history, { created, createdBy: `netreel: ${name}`, comment: '', empty: own.length === 0 }],
+  };
   return { row: { ...row, id: configId(row) }, ownLayers: [...base.ownLayers, ...own] };
 }
 
 /** Merges as a Dockerfile does: ports, volumes, variables and labels add up, and an entrypoint resets the command. */
 export function describedConfig(base: ImageConfig, description: ImageDescription): ImageConfig {
-  const { entrypoint, command, environment = {}, expose = [], user = base.User, workdir = base.WorkingDir,
-    volumes = [], labels = {}, stopSignal, healthcheck } = description;
+  const {
+    entrypoint,
+    command,
+    environment = {},
+    expose = [],
+    user = base.User,
+    workdir = base.WorkingDir,
+    volumes = [],
+    labels = {},
+    stopSignal,
+    healthcheck,
+  } = description;
   const inherited = (base.Env ?? []).filter((entry) => !Object.hasOwn(environment, entry.split('=')[0]!));
-  return { ...base, User: user, WorkingDir: workdir,
+  return {
+    ...base,
+    User: user,
+    WorkingDir: workdir,
     Cmd: orNull(command ?? (entrypoint === undefined ? base.Cmd : null)),
     Entrypoint: orNull(entrypoint ?? base.Entrypoint),
     Env: [...inherited, ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)],
@@ -40,7 +62,8 @@ export function describedConfig(base: ImageConfig, description: ImageDescription
     ...(volumes.length === 0 ? {} : { Volumes: { ...base.Volumes, ...nameSet(volumes) } }),
     ...(stopSignal === undefined ? {} : { StopSignal: stopSignal }),
     Labels: Object.keys(labels).length === 0 ? base.Labels : { ...base.Labels, ...labels },
-    ...(healthcheck === undefined ? {} : { Healthcheck: healthConfig(healthcheck) }) };
+    ...(healthcheck === undefined ? {} : { Healthcheck: healthConfig(healthcheck) }),
+  };
 }
 
 const isExecutable = (content: string): boolean => content.startsWith('#!') || content.startsWith('\x7fELF');
@@ -48,7 +71,12 @@ const orNull = (words: readonly string[] | null): readonly string[] | null => (w
 
 /** Docker's HealthConfig, which omits the defaults. */
 export function healthConfig(check: NonNullable<ImageDescription['healthcheck']> & { startIntervalNs?: number }): Json {
-  const numbers = { Interval: check.intervalNs, Timeout: check.timeoutNs, StartPeriod: check.startPeriodNs,
-    StartInterval: check.startIntervalNs, Retries: check.retries };
+  const numbers = {
+    Interval: check.intervalNs,
+    Timeout: check.timeoutNs,
+    StartPeriod: check.startPeriodNs,
+    StartInterval: check.startIntervalNs,
+    Retries: check.retries,
+  };
   return { Test: check.test, ...Object.fromEntries(Object.entries(numbers).filter(([, value = 0]) => value !== 0)) };
 }

@@ -39,7 +39,8 @@ const NEVER_CREATED = '1970-01-01T00:00:00Z';
 /** Whether the lab wants the real image of that name. */
 export function isRealName(reference: string, images: LabImages | undefined): boolean {
   const choice = choiceFor(reference, images);
-  return choice === undefined ? images?.real === true && !parseReference(reference).repository.startsWith('netreel/')
+  return choice === undefined
+    ? images?.real === true && !parseReference(reference).repository.startsWith('netreel/')
     : choice === 'real';
 }
 
@@ -48,8 +49,9 @@ function choiceFor(reference: string, images: LabImages | undefined): 'real' | '
   if (images === undefined) return undefined;
   const { repository, tag } = parseReference(reference);
   const { chosen = {}, described } = images;
-  return [`${repository}:${tag}`, repository].map((key) => (Object.hasOwn(chosen, key) ? chosen[key]
-    : Object.hasOwn(described, key) ? 'simulated' : undefined)).find((choice) => choice !== undefined);
+  return [`${repository}:${tag}`, repository]
+    .map((key) => (Object.hasOwn(chosen, key) ? chosen[key] : Object.hasOwn(described, key) ? 'simulated' : undefined))
+    .find((choice) => choice !== undefined);
 }
 
 /** Looks for a real image and records the answer. Undefined if the imitation is to take its place. */
@@ -62,15 +64,21 @@ export function findRealImage(core: EngineCore, name: string): ImageRow | Refusa
     reportCaveat({ kind: 'stand-in', subject: `image ${name}`, detail: 'simulated, since no real image was found' });
     return undefined;
   }
-  return refuse('NotFound', `manifest for ${name} not found (netreel: it is not in the image store, and ${failure}. `
-    + `\`netreel image load FILE\` adds it; \`${parseReference(name).repository}: simulated\` under \`images\` `
-    + 'chooses the catalogue)');
+  return refuse(
+    'NotFound',
+    `manifest for ${name} not found (netreel: it is not in the image store, and ${failure}. `
+      + `\`netreel image load FILE\` adds it; \`${parseReference(name).repository}: simulated\` under \`images\` `
+      + 'chooses the catalogue)',
+  );
 }
 
 /** Whether a lab takes the imitation if it finds no real image. A lab that asks the engine first never does. */
 export function fallsBackToImitation(name: string, images: LabImages | undefined): boolean {
-  return TOOLS.has(parseReference(name).repository) && choiceFor(name, images) === undefined
-    && images?.lookup !== 'engine-first';
+  return (
+    TOOLS.has(parseReference(name).repository)
+    && choiceFor(name, images) === undefined
+    && images?.lookup !== 'engine-first'
+  );
 }
 
 /** docker load of images that the store has. */
@@ -82,7 +90,7 @@ export function loadStored(core: EngineCore, images: readonly StoredImage[]): re
     core.emit({ type: 'ImageLookedUp', host: core.port.hostName, name: id, id, failure: '' });
     if (!core.tables.images.has(id)) core.emit({ type: 'ImageStored', image: row });
     for (const name of names) core.emit({ type: 'ImageTagged', name, id });
-    loaded.push(...names.length === 0 ? [{ id }] : names.map((tag) => ({ tag })));
+    loaded.push(...(names.length === 0 ? [{ id }] : names.map((tag) => ({ tag }))));
   }
   return loaded;
 }

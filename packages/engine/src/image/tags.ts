@@ -2,7 +2,8 @@
 
 const VERSION = /^v?(\d+(?:\.\d+)*)/;
 const CHANNELS = 'latest|stable|lts|mainline|current|edge|main|master|nightly|rolling|testing|unstable|sid|release';
-const SYSTEMS = 'alpine|slim|debian|ubuntu|oracle|oraclelinux|ubi|centos|jessie|stretch|buster|bullseye|bookworm|'
+const SYSTEMS =
+  'alpine|slim|debian|ubuntu|oracle|oraclelinux|ubi|centos|jessie|stretch|buster|bullseye|bookworm|'
   + 'trixie|trusty|xenial|bionic|focal|jammy|noble|linux';
 const VARIANTS = 'apache|fpm|cli|zts|php|jdk|jre|management|community|enterprise|perl|otel|dind|builder|production|pg';
 const NODE_RELEASES = 'argon|boron|carbon|dubnium|erbium|fermium|gallium|hydrogen|iron|jod|krypton';
@@ -19,8 +20,8 @@ export function nearestTag(tag: string, known: readonly string[]): string | unde
   const distance = (other: string): number => {
     const differs = (word: string): number => Number(tag.includes(word) !== other.includes(word));
     const version = versionOf(other);
-    const apart = wanted === undefined || version === undefined ? Number(wanted !== version) * 1e6
-      : Math.abs(wanted - version);
+    const apart =
+      wanted === undefined || version === undefined ? Number(wanted !== version) * 1e6 : Math.abs(wanted - version);
     return differs('alpine') * 1e8 + differs('slim') * 1e7 + apart;
   };
   return [...known].sort((a, b) => distance(a) - distance(b))[0];

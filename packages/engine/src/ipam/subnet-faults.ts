@@ -26,11 +26,14 @@ function subnetFaults({ subnet: typed, range, gateway, auxiliary }: IpamConfig, 
   const subnet = blockOf(typed);
   if (subnet === undefined) return [`invalid subnet ${typed}: invalid CIDR block notation`];
   if (familyOf(subnet.address) === 'IPv6' && !ipv6) return [];
-  return [...hostBitsFault('subnet', subnet),
+  return [
+    ...hostBitsFault('subnet', subnet),
     ...rangeFaults(range, subnet),
     ...addressFault(gateway, subnet).map((fault) => `invalid gateway ${gateway}: ${fault}`),
     ...Object.entries(auxiliary).flatMap(([name, address]) =>
-      addressFault(address, subnet).map((fault) => `invalid auxiliary address ${name}: ${fault}`))];
+      addressFault(address, subnet).map((fault) => `invalid auxiliary address ${name}: ${fault}`),
+    ),
+  ];
 }
 
 function rangeFaults(typed: string, subnet: Block): readonly string[] {
@@ -42,9 +45,11 @@ function rangeFaults(typed: string, subnet: Block): readonly string[] {
   if (familyOf(range.address) !== family) return [fault(`parent subnet is an ${family} block`)];
   const overlaps = holds(subnet, range.address) || holds(range, subnet.address);
   const parent = `parent subnet ${textOf(subnet)}`;
-  return [...(range.prefix < subnet.prefix ? [fault(`CIDR block is bigger than its ${parent}`)] : []),
+  return [
+    ...(range.prefix < subnet.prefix ? [fault(`CIDR block is bigger than its ${parent}`)] : []),
     ...hostBitsFault('ip-range', range),
-    ...(overlaps ? [] : [fault(`${parent} doesn't contain ip-range`)])];
+    ...(overlaps ? [] : [fault(`${parent} doesn't contain ip-range`)]),
+  ];
 }
 
 function addressFault(typed: string, subnet: Block): readonly string[] {
@@ -58,7 +63,8 @@ function addressFault(typed: string, subnet: Block): readonly string[] {
 
 function hostBitsFault(kind: string, block: Block): readonly string[] {
   const address = masked(block.address, block.prefix);
-  return address === block.address ? []
+  return address === block.address
+    ? []
     : [`invalid ${kind} ${textOf(block)}: it should be ${textOf({ ...block, address })}`];
 }
 
@@ -67,10 +73,11 @@ const blockOf = (text: string): Block | undefined => parseCidr(text) ?? parseCid
 const familyOf = (address: Address): string => (typeof address === 'number' ? 'IPv4' : 'IPv6');
 
 const textOf = ({ address, prefix }: Block): string =>
-  (typeof address === 'number' ? formatCidr(address, prefix) : `${address}/${prefix}`);
+  typeof address === 'number' ? formatCidr(address, prefix) : `${address}/${prefix}`;
 
 const masked = (address: Address, prefix: number): Address =>
-  (typeof address === 'number' ? networkOf(address, prefix) : networkOf6(address, prefix));
+  typeof address === 'number' ? networkOf(address, prefix) : networkOf6(address, prefix);
 
-const holds = (block: Block, address: Address): boolean => familyOf(address) === familyOf(block.address)
+const holds = (block: Block, address: Address): boolean =>
+  familyOf(address) === familyOf(block.address)
   && masked(address, block.prefix) === masked(block.address, block.prefix);

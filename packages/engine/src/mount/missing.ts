@@ -6,8 +6,11 @@ import type { WantedMount } from './parse.js';
 import type { MountSpec } from './spec.js';
 
 /** `clientFolders`: those that the client sees. */
-export function missingSources(core: EngineCore, wanted: readonly (WantedMount | MountSpec)[],
-  clientFolders: readonly string[]): readonly string[] {
+export function missingSources(
+  core: EngineCore,
+  wanted: readonly (WantedMount | MountSpec)[],
+  clientFolders: readonly string[],
+): readonly string[] {
   const { sharedFolders } = core.tables;
   if (clientFolders.length === 0 && sharedFolders.length === 0) return [];
   const host = hostSpace(core);
@@ -19,8 +22,11 @@ export function missingSources(core: EngineCore, wanted: readonly (WantedMount |
 }
 
 /** Undefined where nothing points to the machine. */
-export function whyMissing({ tables, port }: EngineCore, source: string, clientFolders: readonly string[]): string
-  | undefined {
+export function whyMissing(
+  { tables, port }: EngineCore,
+  source: string,
+  clientFolders: readonly string[],
+): string | undefined {
   if (clientFolders.includes(source)) {
     return `it is a folder of your machine, which the lab gets by \`netreel up --share ${source}\``;
   }

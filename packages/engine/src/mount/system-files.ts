@@ -57,7 +57,8 @@ function systemFiles(owner: Owner): Readonly<Record<string, string>> {
     '/etc/localtime': UTC_ZONE,
     '/usr/share/zoneinfo/UTC': UTC_ZONE,
     '/usr/share/zoneinfo/Etc/UTC': UTC_ZONE,
-    '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1::/usr/sbin:/bin/false\n'
+    '/etc/passwd':
+      'root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1::/usr/sbin:/bin/false\n'
       + 'www-data:x:33:33::/var/www:/bin/false\nnobody:x:65534:65534::/nonexistent:/bin/false\n'
       + `user:x:${uid}:${gid}::/home/user:/bin/sh\n`,
     '/etc/group': `root:x:0:\ndaemon:x:1:\nwww-data:x:33:\nnogroup:x:65534:\nuser:x:${gid}:\n`,

@@ -12,8 +12,10 @@ export const ANNOUNCEMENT_OPTIONS: readonly string[] = [COUNT.option, INTERVAL_M
 
 /** How many announcements a network's options ask for, and how far apart. */
 export function announcementsOf(options: TextTable): { readonly count: number; readonly intervalNs: number } {
-  return { count: Number(options[COUNT.option] ?? COUNT.usual),
-    intervalNs: Number(options[INTERVAL_MS.option] ?? INTERVAL_MS.usual) * MILLISECOND };
+  return {
+    count: Number(options[COUNT.option] ?? COUNT.usual),
+    intervalNs: Number(options[INTERVAL_MS.option] ?? INTERVAL_MS.usual) * MILLISECOND,
+  };
 }
 
 /** Refuses values that are not integers of Docker's ranges. */

@@ -39,9 +39,18 @@ export interface BridgeSettings {
 /** Those of {@link BRIDGE_OPTIONS} that a version knows. */
 export function knownBridgeOptions({ has }: EngineProfile): readonly string[] {
   const { icc, masquerade, inhibitIpv4, source4, source6, mode4, mode6, trusted, enable4, enable6 } = BRIDGE_OPTIONS;
-  return [icc, masquerade, inhibitIpv4, source4, has('host-ipv6-option') && source6, has('gateway-modes') && mode4,
-    has('gateway-modes') && mode6, has('trusted-interfaces') && trusted, has('optional-ipv4') && enable4,
-    has('enable-ipv6-option') && enable6].filter((name) => name !== false);
+  return [
+    icc,
+    masquerade,
+    inhibitIpv4,
+    source4,
+    has('host-ipv6-option') && source6,
+    has('gateway-modes') && mode4,
+    has('gateway-modes') && mode6,
+    has('trusted-interfaces') && trusted,
+    has('optional-ipv4') && enable4,
+    has('enable-ipv6-option') && enable6,
+  ].filter((name) => name !== false);
 }
 
 /** The gateway modes that a version knows. */
@@ -53,12 +62,18 @@ export function gatewayModes({ has }: EngineProfile): readonly GatewayMode[] {
 export function bridgeSettings(options: TextTable, profile: EngineProfile): BridgeSettings {
   const known = knownBridgeOptions(profile);
   const read = (key: keyof typeof BRIDGE_OPTIONS): string =>
-    (known.includes(BRIDGE_OPTIONS[key]) ? options[BRIDGE_OPTIONS[key]] ?? '' : '');
+    known.includes(BRIDGE_OPTIONS[key]) ? (options[BRIDGE_OPTIONS[key]] ?? '') : '';
   const mode = (text: string): GatewayMode => gatewayModes(profile).find((each) => each === text) ?? 'nat';
-  return { icc: readFlag(read('icc')) ?? true, masquerade: readFlag(read('masquerade')) ?? true,
+  return {
+    icc: readFlag(read('icc')) ?? true,
+    masquerade: readFlag(read('masquerade')) ?? true,
     inhibitIpv4: readFlag(read('inhibitIpv4')) ?? false,
-    trusted: read('trusted').split(':').filter((name) => name !== ''),
-    mode: { 4: mode(read('mode4')), 6: mode(read('mode6')) }, source: { 4: read('source4'), 6: read('source6') } };
+    trusted: read('trusted')
+      .split(':')
+      .filter((name) => name !== ''),
+    mode: { 4: mode(read('mode4')), 6: mode(read('mode6')) },
+    source: { 4: read('source4'), 6: read('source6') },
+  };
 }
 
 /** Go's strconv.ParseBool; undefined where that fails. */

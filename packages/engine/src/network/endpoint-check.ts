@@ -12,14 +12,15 @@ import { findNetwork, isUserDefined } from './lookup.js';
 
 const NO_ADDRESSES = 'user specified IP address is supported on user defined networks only';
 const NO_ALIASES = 'network-scoped alias is supported only for containers in user defined networks';
-const NO_SUBNETS = 'user specified IP address is supported only when connecting to networks with user configured '
-  + 'subnets';
+const NO_SUBNETS =
+  'user specified IP address is supported only when connecting to networks with user configured ' + 'subnets';
 
 /** The refusal at a connect or a start. */
 export function checkEndpoint(core: EngineCore, network: NetworkRow, config: EndpointConfig): Refusal | undefined {
   if (network.configOnly) return refuse('Forbidden', 'cannot create endpoint on configuration-only network');
   const flaw = core.port.profile().has('settings-checked-together')
-    ? settingsFaults(core, network.name, network, config) : firstFault(network, config);
+    ? settingsFaults(core, network.name, network, config)
+    : firstFault(network, config);
   return flaw === undefined ? undefined : refuse('InvalidParameter', flaw);
 }
 
@@ -36,30 +37,41 @@ export function checkEndpoints(core: EngineCore, networks: ReadonlyMap<string, E
 
 function firstFault(network: NetworkRow, config: EndpointConfig): string | undefined {
   const typed6 = network.ipam.config.some(({ subnet }) => subnet.includes(':'));
-  const lacksSubnet = (config.ipv4Address !== '' && network.ipam.defaultPool >= 0)
-    || (config.ipv6Address !== '' && !typed6);
+  const lacksSubnet =
+    (config.ipv4Address !== '' && network.ipam.defaultPool >= 0) || (config.ipv6Address !== '' && !typed6);
   return predefinedFaults(network.name, config)[0] ?? (lacksSubnet ? NO_SUBNETS : undefined);
 }
 
-function settingsFaults(core: EngineCore, name: string, network: NetworkRow | undefined,
-  config: EndpointConfig): string | undefined {
+function settingsFaults(
+  core: EngineCore,
+  name: string,
+  network: NetworkRow | undefined,
+  config: EndpointConfig,
+): string | undefined {
   const { ipv4Address, ipv6Address, linkLocalIps = [] } = config;
-  const faults = [...predefinedFaults(name, config),
+  const faults = [
+    ...predefinedFaults(name, config),
     ...(ipv4Address === '' || (parseIpv4(ipv4Address) ?? 0) !== 0 ? [] : [`invalid IPv4 address: ${ipv4Address}`]),
-    ...(ipv6Address === '' || (parseIpv6(ipv6Address) ?? IPV6_UNSPECIFIED) !== IPV6_UNSPECIFIED ? []
+    ...(ipv6Address === '' || (parseIpv6(ipv6Address) ?? IPV6_UNSPECIFIED) !== IPV6_UNSPECIFIED
+      ? []
       : [`invalid IPv6 address: ${ipv6Address}`]),
-    ...linkLocalIps.filter((text) => parseAddress(text) === undefined)
+    ...linkLocalIps
+      .filter((text) => parseAddress(text) === undefined)
       .map((text) => `invalid link-local IP address: ${text}`),
-    ...(network === undefined ? []
+    ...(network === undefined
+      ? []
       : [...rangeFault(core, network, ipv4Address, 4), ...rangeFault(core, network, ipv6Address, 6)]),
-    ...sysctlFaults(core.port.profile(), config.driverOptions)];
+    ...sysctlFaults(core.port.profile(), config.driverOptions),
+  ];
   return faults.length === 0 ? undefined : `invalid endpoint settings:\n${faultList(faults)}`;
 }
 
 function predefinedFaults(name: string, { ipv4Address, ipv6Address, aliases }: EndpointConfig): readonly string[] {
   if (isUserDefined(name) && !name.startsWith('container:')) return [];
-  return [...(ipv4Address === '' && ipv6Address === '' ? [] : [NO_ADDRESSES]),
-    ...(aliases.length === 0 ? [] : [NO_ALIASES])];
+  return [
+    ...(ipv4Address === '' && ipv6Address === '' ? [] : [NO_ADDRESSES]),
+    ...(aliases.length === 0 ? [] : [NO_ALIASES]),
+  ];
 }
 
 function rangeFault(core: EngineCore, { ipam }: NetworkRow, wanted: string, version: 4 | 6): readonly string[] {

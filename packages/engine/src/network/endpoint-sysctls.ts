@@ -9,23 +9,37 @@ export const SYSCTLS_OPTION = 'com.docker.network.endpoint.sysctls';
 const ENTRY = /^[^.]*\.(ipv4|ipv6|mpls)\.[^.]*\.(IFNAME|ifname)\./;
 
 function entriesOf(profile: EngineProfile, options: TextTable): readonly string[] {
-  return profile.has('endpoint-sysctls') ? options[SYSCTLS_OPTION]?.split(',') ?? [] : [];
+  return profile.has('endpoint-sysctls') ? (options[SYSCTLS_OPTION]?.split(',') ?? []) : [];
 }
 
 /** What create and connect say of entries that are not of that form. */
 export function sysctlFaults(profile: EngineProfile, options: TextTable): readonly string[] {
-  return entriesOf(profile, options).filter((entry) => !ENTRY.test(entry))
-    .map((entry) => `unrecognised network interface sysctl '${entry}'; represent 'net.X.Y.ethN.Z=V' as `
-      + '\'net.X.Y.IFNAME.Z=V\', \'X\' must be \'ipv4\', \'ipv6\' or \'mpls\'');
+  return entriesOf(profile, options)
+    .filter((entry) => !ENTRY.test(entry))
+    .map(
+      (entry) =>
+        `unrecognised network interface sysctl '${entry}'; represent 'net.X.Y.ethN.Z=V' as `
+        + "'net.X.Y.IFNAME.Z=V', 'X' must be 'ipv4', 'ipv6' or 'mpls'",
+    );
 }
 
 /** The keys and values for the interface `name`. An entry without `=` has no value. */
-export function endpointSysctls(profile: EngineProfile, options: TextTable,
-  name: string): readonly (readonly [key: string, value: string | undefined])[] {
+export function endpointSysctls(
+  profile: EngineProfile,
+  options: TextTable,
+  name: string,
+): readonly (readonly [key: string, value: string | undefined])[] {
   return entriesOf(profile, options).map((entry) => {
     const [key = '', ...value] = entry.split('=');
-    return value.length === 0 ? [key, undefined]
-      : [key.split('.').map((part, place) => (place === 3 ? name : part)).join('.'), value.join('=')];
+    return value.length === 0
+      ? [key, undefined]
+      : [
+          key
+            .split('.')
+            .map((part, place) => (place === 3 ? name : part))
+            .join('.'),
+          value.join('='),
+        ];
   });
 }
 

@@ -2,9 +2,23 @@ import { IPV6_UNSPECIFIED } from '@netreel/wire';
 import type { EndpointRow } from '../tables.js';
 import { Endpoint } from './endpoint.js';
 
-const FIELDS = { id: 'e', container: 'c', network: 'n', interface: 'eth0', mac: 7, address: 0xc0a8_0002, prefix: 24,
-  gateway: 0xc0a8_0001, address6: IPV6_UNSPECIFIED, prefix6: 0, gateway6: IPV6_UNSPECIFIED, mtu: 1500, names: ['web'],
-  vip: 0, vipNames: [] };
+const FIELDS = {
+  id: 'e',
+  container: 'c',
+  network: 'n',
+  interface: 'eth0',
+  mac: 7,
+  address: 0xc0a8_0002,
+  prefix: 24,
+  gateway: 0xc0a8_0001,
+  address6: IPV6_UNSPECIFIED,
+  prefix6: 0,
+  gateway6: IPV6_UNSPECIFIED,
+  mtu: 1500,
+  names: ['web'],
+  vip: 0,
+  vipNames: [],
+};
 
 describe('the row of an endpoint', () => {
   const row: EndpointRow = new Endpoint(FIELDS);

@@ -13,10 +13,14 @@ const NAME_OPTION = 'com.docker.network.endpoint.ifname';
 const NAME_LENGTH_MAX = 15;
 
 /** The name that the endpoint's options ask for, or else the network's prefix and a number. */
-export function interfaceName(core: EngineCore, row: ContainerRow, network: NetworkRow,
-  options: TextTable = {}): string {
+export function interfaceName(
+  core: EngineCore,
+  row: ContainerRow,
+  network: NetworkRow,
+  options: TextTable = {},
+): string {
   const { has } = core.port.profile();
-  const asked = has('named-interfaces') ? options[NAME_OPTION] ?? '' : '';
+  const asked = has('named-interfaces') ? (options[NAME_OPTION] ?? '') : '';
   if (asked !== '') return asked;
   const prefix = network.options[INTERFACE_PREFIX] ?? 'eth';
   if (!has('lowest-interface-number')) return sameText(`${prefix}${row.interfaces}`);
@@ -27,12 +31,21 @@ export function interfaceName(core: EngineCore, row: ContainerRow, network: Netw
 }
 
 /** Why the sandbox cannot give a new interface the name and the sysctls that the endpoint's options ask for. */
-export function interfaceFlaw(core: EngineCore, row: ContainerRow, network: NetworkRow,
-  options: TextTable): string | undefined {
+export function interfaceFlaw(
+  core: EngineCore,
+  row: ContainerRow,
+  network: NetworkRow,
+  options: TextTable,
+): string | undefined {
   const name = interfaceName(core, row, network, options);
-  const unnamed = name.length > NAME_LENGTH_MAX ? 'numerical result out of range'
-    : /[\s/:]|^\.\.?$/.test(name) ? 'invalid argument'
-      : core.port.hasLink(name, row.netns) ? 'file exists' : undefined;
+  const unnamed =
+    name.length > NAME_LENGTH_MAX
+      ? 'numerical result out of range'
+      : /[\s/:]|^\.\.?$/.test(name)
+        ? 'invalid argument'
+        : core.port.hasLink(name, row.netns)
+          ? 'file exists'
+          : undefined;
   const cause = unnamed ?? endpointSysctlFlaw(core, options, name);
   if (cause === undefined) return undefined;
   const link = `veth${core.port.newId('veth', 7)}`;
@@ -46,6 +59,7 @@ export function newMac(core: EngineCore, { driver }: NetworkRow, address: number
   if (!isRandom) return macFromIpv4(address);
   const chance = core.port.random('mac');
   // Locally administered, and of one station.
-  return (((chance.below(0x100) & 0xfc) | 0x02) * 0x1_0000_0000 + chance.below(0x1_0000_0000)) * 0x100 +
-    chance.below(0x100);
+  return (
+    (((chance.below(0x100) & 0xfc) | 0x02) * 0x1_0000_0000 + chance.below(0x1_0000_0000)) * 0x100 + chance.below(0x100)
+  );
 }

@@ -15,9 +15,23 @@ export function localRowOf(core: EngineCore, network: OverlayNetwork): NetworkRo
   const known = core.tables.networks.get(network.id);
   if (known !== undefined) return known;
   const { id, name, internal, attachable, driver = 'bridge', configFrom = '' } = network;
-  const bare: NetworkSpec = { swarmId: id, name, checkDuplicate: false, driver, internal, attachable, ingress: false,
-    ipv6: false, ipamDriver: 'default', ipamOptions: null, ipam: [], options: {}, labels: {}, configOnly: false,
-    configFrom };
+  const bare: NetworkSpec = {
+    swarmId: id,
+    name,
+    checkDuplicate: false,
+    driver,
+    internal,
+    attachable,
+    ingress: false,
+    ipv6: false,
+    ipamDriver: 'default',
+    ipamOptions: null,
+    ipam: [],
+    options: {},
+    labels: {},
+    configOnly: false,
+    configFrom,
+  };
   const spec = configFrom === '' ? bare : configured(core, bare);
   if (isRefusal(spec)) return spec;
   const made = isParentDriver(driver) ? createOnParent(core, spec, driver, '') : createBridge(core, spec, '');

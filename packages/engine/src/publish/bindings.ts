@@ -8,7 +8,10 @@ import type { EndpointRow, NetworkRow } from '../tables.js';
 import type { WantedPort } from './wanted.js';
 
 /** By version of IP: whether an endpoint takes what comes to the host's addresses of that family. */
-export interface Families { readonly 4: boolean; readonly 6: boolean }
+export interface Families {
+  readonly 4: boolean;
+  readonly 6: boolean;
+}
 
 /** One place of a wanted port. */
 export interface Binding {
@@ -22,8 +25,13 @@ const EVERY = { 4: '0.0.0.0', 6: '::' } as const;
 const FAULTS_MOST = 6;
 
 /** The address as typed; otherwise that of the network, and for all of IPv4's all of IPv6's too. */
-export function bindingsOf({ hostAddress }: WantedPort, network: NetworkRow, endpoint: EndpointRow, families: Families,
-  profile: EngineProfile): readonly Binding[] {
+export function bindingsOf(
+  { hostAddress }: WantedPort,
+  network: NetworkRow,
+  endpoint: EndpointRow,
+  families: Families,
+  profile: EngineProfile,
+): readonly Binding[] {
   const { mode } = bridgeSettings(network.options, profile);
   const usual = network.options[BINDING_ADDRESS] || EVERY[4];
   const addresses = hostAddress !== '' ? [hostAddress] : usual === EVERY[4] ? [EVERY[4], EVERY[6]] : [usual];
@@ -41,21 +49,32 @@ export function targetOf({ address, address6 }: EndpointRow, hostAddress: string
 }
 
 /** What engine 27 says to host addresses and ports that a routed network cannot bind; empty if there are none. */
-export function routedFaults(ports: readonly WantedPort[], network: NetworkRow, endpoint: EndpointRow,
-  profile: EngineProfile): string {
+export function routedFaults(
+  ports: readonly WantedPort[],
+  network: NetworkRow,
+  endpoint: EndpointRow,
+  profile: EngineProfile,
+): string {
   if (!profile.has('routed-bindings-refused')) return '';
   const { mode } = bridgeSettings(network.options, profile);
-  return ports.flatMap((wanted) => {
-    const { hostAddress, port, first } = wanted;
-    const version = hostAddress.includes(':') ? 6 : 4;
-    const isOneAddress = hostAddress !== '' && hostAddress !== EVERY[version] && mode[version] === 'routed';
-    const faults = isOneAddress && (version === 4 || endpoint.address6 !== IPV6_UNSPECIFIED)
-      ? [`NAT is disabled, omit host address in port mapping ${mappingText(wanted)}, or use `
-        + `${version === 4 ? '0.0.0.0' : '[::]'}::${port} to open port ${port} for IPv${version}-only`] : [];
-    const takesNoPort = isOneAddress ? faults.length > 0 : mode[4] === 'routed' && mode[6] === 'routed';
-    if (!takesNoPort || first === 0) return faults;
-    return [...faults, `host port must not be specified in mapping ${mappingText(wanted)} because NAT is disabled`];
-  }).slice(0, FAULTS_MOST).join('\n');
+  return ports
+    .flatMap((wanted) => {
+      const { hostAddress, port, first } = wanted;
+      const version = hostAddress.includes(':') ? 6 : 4;
+      const isOneAddress = hostAddress !== '' && hostAddress !== EVERY[version] && mode[version] === 'routed';
+      const faults =
+        isOneAddress && (version === 4 || endpoint.address6 !== IPV6_UNSPECIFIED)
+          ? [
+              `NAT is disabled, omit host address in port mapping ${mappingText(wanted)}, or use `
+                + `${version === 4 ? '0.0.0.0' : '[::]'}::${port} to open port ${port} for IPv${version}-only`,
+            ]
+          : [];
+      const takesNoPort = isOneAddress ? faults.length > 0 : mode[4] === 'routed' && mode[6] === 'routed';
+      if (!takesNoPort || first === 0) return faults;
+      return [...faults, `host port must not be specified in mapping ${mappingText(wanted)} because NAT is disabled`];
+    })
+    .slice(0, FAULTS_MOST)
+    .join('\n');
 }
 
 function mappingText({ hostAddress, first, last, port, protocol }: WantedPort): string {

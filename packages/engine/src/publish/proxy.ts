@@ -20,7 +20,8 @@ export type ProxyRefusal = 'EADDRINUSE' | 'EADDRNOTAVAIL' | 'EPROTONOSUPPORT';
 export const ATTEMPTS = 10;
 
 const REASONS: Record<ProxyRefusal, string> = {
-  EADDRINUSE: 'bind: address already in use', EADDRNOTAVAIL: 'bind: cannot assign requested address',
+  EADDRINUSE: 'bind: address already in use',
+  EADDRNOTAVAIL: 'bind: cannot assign requested address',
   EPROTONOSUPPORT: 'protocol not supported',
 };
 
@@ -34,7 +35,9 @@ export function unbind(core: EngineCore, bound: PublishedPort): void {
 /** The refusal of an engine whose proxies bind their ports themselves. */
 export function proxyFailure({ protocol, hostAddress, hostPort }: PublishedPort, refused: ProxyRefusal): Refusal {
   const six = hostAddress.includes(':');
-  const place = refused === 'EPROTONOSUPPORT' ? ''
-    : `listen ${protocol}${six ? 6 : 4} ${six ? `[${hostAddress}]` : hostAddress}:${hostPort}: `;
+  const place =
+    refused === 'EPROTONOSUPPORT'
+      ? ''
+      : `listen ${protocol}${six ? 6 : 4} ${six ? `[${hostAddress}]` : hostAddress}:${hostPort}: `;
   return refuse('System', `Error starting userland proxy: ${place}${REASONS[refused]}`);
 }

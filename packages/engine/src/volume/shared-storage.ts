@@ -16,8 +16,7 @@ const PIECE_BYTES = 262_144;
 
 export const isStorageTree = (tree: string): boolean => tree.startsWith(PREFIX);
 
-export const isSharedVolumeType = (type: string): boolean =>
-  type === PLUGIN_VOLUME_TYPE || NETWORK_TYPE.test(type);
+export const isSharedVolumeType = (type: string): boolean => type === PLUGIN_VOLUME_TYPE || NETWORK_TYPE.test(type);
 
 /** `declared`: the lab's shared storage, which has names of volumes too. */
 export const storageFolders = (declared: readonly string[] = []): string[] =>

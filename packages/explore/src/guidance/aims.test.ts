@@ -5,10 +5,22 @@ import { Aims } from './aims.js';
 import { MomentProbe } from './moments.js';
 
 const between = [SECOND, 8 * SECOND] as const;
-const budget: Budget = { ...readBudget(new ScenarioText('app.yaml', 'hosts: 1\nsteps: [{ wait: 12s }]'), between),
-  kinds: PROGRAM_PATTERNS, operations: [], count: [1, 2],
-  application: { targets: [{ name: 'n1', host: 'host1' }, { name: 'n2', host: 'host1' }], ownHosts: [],
-    healedAt: 10 * SECOND, hasPrograms: true, clocks: { stepNs: 0, driftPpm: 0 } } };
+const budget: Budget = {
+  ...readBudget(new ScenarioText('app.yaml', 'hosts: 1\nsteps: [{ wait: 12s }]'), between),
+  kinds: PROGRAM_PATTERNS,
+  operations: [],
+  count: [1, 2],
+  application: {
+    targets: [
+      { name: 'n1', host: 'host1' },
+      { name: 'n2', host: 'host1' },
+    ],
+    ownHosts: [],
+    healedAt: 10 * SECOND,
+    hasPrograms: true,
+    clocks: { stepNs: 0, driftPpm: 0 },
+  },
+};
 
 /** The aimed schedules after a run in which n1 is cut off, and n2 sends often before its election and once after. */
 function children() {
@@ -23,7 +35,9 @@ function children() {
 }
 
 it('strikes a send in a rare state about as often as the same send in a common one', () => {
-  const sends = children().map((steps) => aimOf(steps[1]!)!).filter(({ label }) => label.startsWith('send'));
+  const sends = children()
+    .map((steps) => aimOf(steps[1]!)!)
+    .filter(({ label }) => label.startsWith('send'));
   expect(sends.filter(({ state }) => state === 'elected in term …').length / sends.length).toBeGreaterThan(0.3);
 });
 

@@ -26,7 +26,10 @@ export class Aims {
 
   /** Takes the moments of a run that had the steps `parent`. */
   add(parent: readonly WrittenStep[], moments: readonly Moment[]): void {
-    const aim = parent.map(aimOf).filter((each) => each !== undefined).at(-1);
+    const aim = parent
+      .map(aimOf)
+      .filter((each) => each !== undefined)
+      .at(-1);
     const struck = aim && this.entries.get(sortOf(aim));
     if (struck !== undefined) struck.strikes++;
     for (const moment of moments) {
@@ -34,7 +37,8 @@ export class Aims {
       if (entry.samples.length === 0 && this.entries.size >= SORTS_MAX) continue;
       // A child passes the moments of its parent's past again.
       if (entry.samples.some((each) => each.moment.at === moment.at && each.moment.calls === moment.calls)) continue;
-      entry.samples = [...entry.samples, { parent, moment }].sort((a, b) => rankOf(a.moment) - rankOf(b.moment))
+      entry.samples = [...entry.samples, { parent, moment }]
+        .sort((a, b) => rankOf(a.moment) - rankOf(b.moment))
         .slice(0, SAMPLES_MAX);
       this.entries.set(sortOf(moment), entry);
     }
@@ -48,8 +52,9 @@ export class Aims {
       if (kinds.length === 0) return undefined;
       const stream = new RandomStream(seed, 'explore/moment');
       const entries = pick(stream, kinds);
-      const { samples } = Array.from({ length: TOURNAMENT }, () => pick(stream, entries))
-        .reduce((least, each) => (each.strikes < least.strikes ? each : least));
+      const { samples } = Array.from({ length: TOURNAMENT }, () => pick(stream, entries)).reduce((least, each) =>
+        each.strikes < least.strikes ? each : least,
+      );
       const { parent, moment } = pick(stream, samples);
       return aimedPlan(budget, parent, moment, seed);
     };

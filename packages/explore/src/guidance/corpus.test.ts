@@ -6,8 +6,15 @@ const budget = readBudget(new ScenarioText('two.yaml', 'hosts: 2\nexplore: { fau
 
 it('mutates the plan that reached a rare feature far more often than the others', () => {
   const corpus = new Corpus();
-  const add = (plan: Plan, eventPairs: string): void => corpus.add([plan], { failures: [], reached: [], missed: [],
-    virtualNs: 0, quiet: [0, 0], features: [{ eventPairs, tableDifferences: '' }] });
+  const add = (plan: Plan, eventPairs: string): void =>
+    corpus.add([plan], {
+      failures: [],
+      reached: [],
+      missed: [],
+      virtualNs: 0,
+      quiet: [0, 0],
+      features: [{ eventPairs, tableDifferences: '' }],
+    });
   const [rare, usual] = [drawPlan(budget, 1), drawPlan(budget, 2)];
   add(rare, 'AAABAAACAAAD');
   add(usual, 'AAABAAAC');

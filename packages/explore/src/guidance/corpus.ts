@@ -23,9 +23,16 @@ export class Corpus {
   private growth: (readonly [number, number])[] = [];
 
   get summary(): CoverageSummary {
-    const { entries: { eventPairs, tableDifferences }, growth } = this;
-    return { eventPairs: eventPairs.size, tableDifferences: tableDifferences.size, growth,
-      sometimes: Object.fromEntries(this.sometimes) };
+    const {
+      entries: { eventPairs, tableDifferences },
+      growth,
+    } = this;
+    return {
+      eventPairs: eventPairs.size,
+      tableDifferences: tableDifferences.size,
+      growth,
+      sometimes: Object.fromEntries(this.sometimes),
+    };
   }
 
   /** The outcome of one trial, whose schedules came from `plans`. */
@@ -38,8 +45,10 @@ export class Corpus {
   /** Adds a point to the growth curve. */
   mark(runs: number): void {
     const { eventPairs, tableDifferences, growth } = this.summary;
-    this.growth = [...growth.filter((_, index) => growth.length < GROWTH_POINTS_MAX || index % 2 === 0),
-      [runs, eventPairs + tableDifferences]];
+    this.growth = [
+      ...growth.filter((_, index) => growth.length < GROWTH_POINTS_MAX || index % 2 === 0),
+      [runs, eventPairs + tableDifferences],
+    ];
   }
 
   /** The plan for each seed, valid until the next `add`: half are random, half are mutations. */
@@ -50,8 +59,9 @@ export class Corpus {
       if (groups.length === 0 || stream.chance(1, 2)) return drawPlan(budget, seed);
       const parent = (): Plan => {
         const group = pick(stream, groups);
-        return Array.from({ length: TOURNAMENT }, () => pick(stream, group))
-          .reduce((rarest, each) => (each.hits < rarest.hits ? each : rarest)).plan;
+        return Array.from({ length: TOURNAMENT }, () => pick(stream, group)).reduce((rarest, each) =>
+          each.hits < rarest.hits ? each : rarest,
+        ).plan;
       };
       return mutatePlan(budget, parent(), parent(), seed);
     };

@@ -27,8 +27,10 @@ export class MomentProbe {
 
   see(kind: Moment['kind'], container: string, what: string, at: SimTime): void {
     // A send begins with the peer's port, which is a random one in an answer.
-    const start = (kind === 'send' ? what.replace(/^\d+ /, '') : what).slice(0, LABEL_LENGTH)
-      .trim().replace(/[^\p{L}\p{N}\p{P}\p{S}]+|\ufffd+/gu, ' ');
+    const start = (kind === 'send' ? what.replace(/^\d+ /, '') : what)
+      .slice(0, LABEL_LENGTH)
+      .trim()
+      .replace(/[^\p{L}\p{N}\p{P}\p{S}]+|\ufffd+/gu, ' ');
     const label = `${kind} ${roleOf(container)} ${withoutNumbers(start)}`;
     const calls = kind === 'file' ? { calls: this.counted(container, at) } : {};
     const last = this.states.get(container) ?? '';

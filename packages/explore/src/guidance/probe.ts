@@ -48,8 +48,9 @@ export class CoverageProbe {
 
 export function decodeFeatures(text: string): number[] {
   const bytes = Buffer.from(text, 'base64');
-  return Array.from({ length: bytes.length / HASH_BYTES },
-    (_, index) => bytes.readUIntBE(index * HASH_BYTES, HASH_BYTES));
+  return Array.from({ length: bytes.length / HASH_BYTES }, (_, index) =>
+    bytes.readUIntBE(index * HASH_BYTES, HASH_BYTES),
+  );
 }
 
 function drained(hashes: Set<number>): string {
@@ -64,6 +65,7 @@ const hashes = new Map<string, number>();
 
 function hashOf(name: string): number {
   let hash = hashes.get(name);
-  if (hash === undefined) hashes.set(name, hash = createHash('sha256').update(name).digest().readUIntBE(0, HASH_BYTES));
+  if (hash === undefined)
+    hashes.set(name, (hash = createHash('sha256').update(name).digest().readUIntBE(0, HASH_BYTES)));
   return hash;
 }

@@ -20,8 +20,16 @@ const sleep = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
 
 const whereCopied = forkCalls.get() === undefined ? it.skip : it;
 
-whereCopied('a copy that sleeps for ever is killed, and one that computes or waits for its own copy is not', () => {
-  const { stdout, stderr } = spawnSync(process.execPath, ['--single-threaded', '-p', PROGRAM],
-    { cwd: join(__dirname, '../../dist/pool'), encoding: 'utf8', timeout: 25_000, killSignal: 'SIGKILL' });
-  expect(stdout + stderr).toBe('died,computed\n');
-}, 30_000);
+whereCopied(
+  'a copy that sleeps for ever is killed, and one that computes or waits for its own copy is not',
+  () => {
+    const { stdout, stderr } = spawnSync(process.execPath, ['--single-threaded', '-p', PROGRAM], {
+      cwd: join(__dirname, '../../dist/pool'),
+      encoding: 'utf8',
+      timeout: 25_000,
+      killSignal: 'SIGKILL',
+    });
+    expect(stdout + stderr).toBe('died,computed\n');
+  },
+  30_000,
+);

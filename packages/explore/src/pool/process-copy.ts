@@ -20,8 +20,11 @@ const POLL_MS = 100;
 const ASLEEP_POLLS_MAX = 20;
 
 export class ProcessCopy {
-  private constructor(private readonly system: ForkCalls, private readonly process: number,
-    private readonly socket: number) {}
+  private constructor(
+    private readonly system: ForkCalls,
+    private readonly process: number,
+    private readonly socket: number,
+  ) {}
 
   /** Forks. The copy calls `answer` for each request. */
   static of(system: ForkCalls, answer: (request: string) => string): ProcessCopy {
@@ -79,6 +82,9 @@ export class ProcessCopy {
 
 function statusOf(pid: number | 'self'): { residentKib: number; isAsleep: boolean; sleeps: number } {
   const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-  return { residentKib: Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]), isAsleep: /^State:\s*S/m.test(status),
-    sleeps: Number(/^voluntary_ctxt_switches:\s*(\d+)/m.exec(status)?.[1]) };
+  return {
+    residentKib: Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]),
+    isAsleep: /^State:\s*S/m.test(status),
+    sleeps: Number(/^voluntary_ctxt_switches:\s*(\d+)/m.exec(status)?.[1]),
+  };
 }

@@ -33,25 +33,36 @@ interface QueuedJob {
  * Chooses the faster pool for a lab. Forking saves the start of users' programs, which takes seconds. Simulated
  * programs start faster than a process forks, and threads have background compilation and garbage collection.
  */
-export function fastPool({ sharedFolders = [], images }: LabSpec, notice: (text: string) => void,
-  size = availableParallelism()): WorkerPool {
+export function fastPool(
+  { sharedFolders = [], images }: LabSpec,
+  notice: (text: string) => void,
+  size = availableParallelism(),
+): WorkerPool {
   const hasGuests = sharedFolders.length > 0 || hasRealImages(images);
   return hasGuests && useProcessCopies('every run starts its programs anew', notice)
-    ? processPool(size) : threadPool(size);
+    ? processPool(size)
+    : threadPool(size);
 }
 
 function processPool(size: number): WorkerPool {
   const queue: QueuedJob[] = [];
-  const next = (): void => { for (const worker of workers) if (worker.isFree) worker.take(queue); };
+  const next = (): void => {
+    for (const worker of workers) if (worker.isFree) worker.take(queue);
+  };
   const workers = Array.from({ length: size }, () => new SearchProcess(next));
   return {
-    size, waiting: size * WAITING, keepsSetups: true,
-    run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
-      queue.push({ job, setup: setupKeyOf(job), at: firstFaultAt(job) ?? 0, isWanted, resolve, reject });
-      // Jobs come in bursts. A worker that took the first, and not the earliest, would have to set up again.
-      queueMicrotask(next);
-    }),
-    close: async () => { await Promise.all(workers.map((worker) => worker.end())); },
+    size,
+    waiting: size * WAITING,
+    keepsSetups: true,
+    run: (job, isWanted = () => true) =>
+      new Promise((resolve, reject) => {
+        queue.push({ job, setup: setupKeyOf(job), at: firstFaultAt(job) ?? 0, isWanted, resolve, reject });
+        // Jobs come in bursts. A worker that took the first, and not the earliest, would have to set up again.
+        queueMicrotask(next);
+      }),
+    close: async () => {
+      await Promise.all(workers.map((worker) => worker.end()));
+    },
   };
 }
 
@@ -65,10 +76,12 @@ class SearchProcess {
 
   constructor(private readonly free: () => void) {
     // A copy has only the main thread. A small young generation limits the pages that each copy writes to.
-    this.child = spawn(process.execPath, ['--single-threaded', '--always-sparkplug', '--max-semi-space-size=8',
-      join(__dirname, 'search-process.js')],
-    // A detached worker does not receive Ctrl-C, so its trial can finish.
-    { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true, env: process.env });
+    this.child = spawn(
+      process.execPath,
+      ['--single-threaded', '--always-sparkplug', '--max-semi-space-size=8', join(__dirname, 'search-process.js')],
+      // A detached worker does not receive Ctrl-C, so its trial can finish.
+      { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true, env: process.env },
+    );
     const reader = new FrameReader((text) => {
       const message = JSON.parse(text) as Report | WorkerProgress;
       if ('busyProgram' in message) return reportBusyProgram(message.busyProgram);
@@ -101,8 +114,12 @@ class SearchProcess {
       if (!each.isWanted()) {
         queue.splice(place, 1);
         each.resolve(undefined);
-      } else if (best === undefined || (isAhead(each) && !isAhead(best))
-        || (isAhead(each) === isAhead(best) && each.at <= best.at)) best = each;
+      } else if (
+        best === undefined
+        || (isAhead(each) && !isAhead(best))
+        || (isAhead(each) === isAhead(best) && each.at <= best.at)
+      )
+        best = each;
     }
     if (best === undefined) return;
     queue.splice(queue.indexOf(best), 1);

@@ -37,9 +37,11 @@ it.each([
   ['a very costly one is kept', 60_000, 'cccccccccccc'],
 ])('in a drill, %s', (_name, setupMs, copies) => {
   const budget = new SetupBudget();
-  expect(copies.replace(/./g, () => {
-    const isCopy = budget.prefersCopy(setupMs);
-    budget.add(1000, isCopy);
-    return isCopy ? 'c' : '.';
-  })).toBe(copies);
+  expect(
+    copies.replace(/./g, () => {
+      const isCopy = budget.prefersCopy(setupMs);
+      budget.add(1000, isCopy);
+      return isCopy ? 'c' : '.';
+    }),
+  ).toBe(copies);
 });

@@ -102,6 +102,9 @@ const lowerMedian = (values: readonly number[]): number =>
 /** The CPU time of this process, and of the guests and copies that it has ended. */
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
-  const fields = readFileSync('/proc/self/stat', 'latin1').replace(/^.*\) /, '').split(' ').map(Number);
+  const fields = readFileSync('/proc/self/stat', 'latin1')
+    .replace(/^.*\) /, '')
+    .split(' ')
+    .map(Number);
   return (user + system) / 1000 + (fields[STAT.childrenUser]! + fields[STAT.childrenSystem]!) * STAT.tickMs;
 }

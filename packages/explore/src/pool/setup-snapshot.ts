@@ -43,7 +43,7 @@ export function firstFaultAt({ scenario, branch, setupSteps }: Job): SimTime | u
 /** Jobs with the same key are identical up to that time, or to the end of their `setupSteps`. */
 export function setupKeyOf({ scenario, setupSteps }: Job): string {
   const steps = (scenario as { steps?: readonly WrittenStep[] }).steps?.slice(0, setupSteps);
-  return JSON.stringify({ ...scenario as object, steps, meanwhile: undefined, explore: undefined });
+  return JSON.stringify({ ...(scenario as object), steps, meanwhile: undefined, explore: undefined });
 }
 
 export class SetupSnapshot {
@@ -78,7 +78,8 @@ export class SetupSnapshot {
   private runFastest(system: ForkCalls, job: Job, at: SimTime): Report {
     const scenario = readOf(job);
     const timings = this.timings.of(scenario, job.phases?.length ?? 1);
-    const copies = hasRealImages(scenario.lab.images) ? timings.prefersCopyOfRealPrograms(this.setupMs)
+    const copies = hasRealImages(scenario.lab.images)
+      ? timings.prefersCopyOfRealPrograms(this.setupMs)
       : this.runs > 1 && timings.prefersCopy();
     if (!copies) return alone(scenario, job, timings);
     if (this.snapshot !== undefined && at < this.snapshot.at) this.dropSnapshot();
@@ -111,10 +112,12 @@ export class SetupSnapshot {
     const readyMs = performance.now();
     if (setsUp) this.setupMs = readyMs - beganMs;
     const timings = this.timings.of(scenario, 1);
-    const copied = this.budget.prefersCopy(this.setupMs) && !timings.hasDyingCopies
-      ? inTrustedCopy(system, snapshot, scenario, job, timings) : undefined;
+    const copied =
+      this.budget.prefersCopy(this.setupMs) && !timings.hasDyingCopies
+        ? inTrustedCopy(system, snapshot, scenario, job, timings)
+        : undefined;
     try {
-      return { ...copied ?? finish(snapshot.trial, scenario, job), ...(setsUp && { setupMs: this.setupMs }) };
+      return { ...(copied ?? finish(snapshot.trial, scenario, job)), ...(setsUp && { setupMs: this.setupMs }) };
     } finally {
       this.budget.add(performance.now() - readyMs, copied !== undefined);
       if (copied === undefined) this.dropSnapshot();
@@ -157,7 +160,7 @@ function snapshotOf(scenario: Scenario, job: Job, at: SimTime): Snapshot | Repor
       trial.addSteps(scenario.meanwhile ?? []);
       return trial.finish(job, startedMs);
     }
-    return snapshot = { trial, at: Math.min(at, trial.world.until), hasRealProcesses, ahead: undefined };
+    return (snapshot = { trial, at: Math.min(at, trial.world.until), hasRealProcesses, ahead: undefined });
   } finally {
     if (snapshot === undefined) trial.close();
   }
@@ -166,8 +169,10 @@ function snapshotOf(scenario: Scenario, job: Job, at: SimTime): Snapshot | Repor
 /** Undefined if a copy died. */
 function askAhead(system: ForkCalls, snapshot: Snapshot, request: Request, at: SimTime): Answer | undefined {
   if (snapshot.ahead !== undefined && at < snapshot.ahead.at) rewind(snapshot);
-  snapshot.ahead ??= { at,
-    copy: ProcessCopy.of(system, (text) => advanceAndFork(system, snapshot.trial, JSON.parse(text) as Request)) };
+  snapshot.ahead ??= {
+    at,
+    copy: ProcessCopy.of(system, (text) => advanceAndFork(system, snapshot.trial, JSON.parse(text) as Request)),
+  };
   snapshot.ahead.at = at;
   const answer = answerOf(snapshot.ahead.copy.ask(JSON.stringify(request)));
   // The advancing copy is replaced even if only its child died, since the next child could inherit the cause.
@@ -188,8 +193,13 @@ function advanceAndFork(system: ForkCalls, trial: TrialRun, request: Request): s
   return answer === undefined ? '' : JSON.stringify({ ...answer, cpuTimeMs: cpuMs() - since } satisfies Answer);
 }
 
-function inTrustedCopy(system: ForkCalls, { trial, hasRealProcesses }: Snapshot, scenario: Scenario, job: Job,
-  timings: RunTimings): Report | undefined {
+function inTrustedCopy(
+  system: ForkCalls,
+  { trial, hasRealProcesses }: Snapshot,
+  scenario: Scenario,
+  job: Job,
+  timings: RunTimings,
+): Report | undefined {
   const skipsOptimiser = hasRealProcesses && timings.hasShortCopies;
   const answer = finishInCopy(system, trial, scenario, { job, skipsOptimiser });
   const trusted = answer && isTrusted(answer.report) ? answer : undefined;
@@ -204,8 +214,12 @@ function finish(trial: TrialRun, { steps, meanwhile = [] }: Scenario, job: Job):
 }
 
 /** Undefined if the copy died. */
-function finishInCopy(system: ForkCalls, trial: TrialRun, scenario: Scenario,
-  { job, skipsOptimiser }: Request): Answer | undefined {
+function finishInCopy(
+  system: ForkCalls,
+  trial: TrialRun,
+  scenario: Scenario,
+  { job, skipsOptimiser }: Request,
+): Answer | undefined {
   const copy = ProcessCopy.of(system, () => {
     if (skipsOptimiser) setFlagsFromString('--no-turbofan');
     const report = finish(trial, scenario, job);
@@ -223,6 +237,6 @@ function finishInCopy(system: ForkCalls, trial: TrialRun, scenario: Scenario,
 const isTrusted = (report: Report): boolean =>
   'refused' in report || report.caveats?.some(({ kind }) => kind === 'limit') !== true;
 
-const answerOf = (text = ''): Answer | undefined => (text === '' ? undefined : JSON.parse(text) as Answer);
+const answerOf = (text = ''): Answer | undefined => (text === '' ? undefined : (JSON.parse(text) as Answer));
 const readOf = ({ scenario, files }: Job): Scenario => scenarioOf(new ScenarioData(scenario, files));
 const schedulesOf = (report: Report): number => ('refused' in report ? undefined : report.series?.schedules) ?? 1;

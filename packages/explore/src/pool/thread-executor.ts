@@ -21,19 +21,24 @@ export function threadExecutor(concurrency = availableParallelism()): TrialExecu
   const threads = new Map<Worker, Request | undefined>();
   const start = (): Worker => {
     // The supervisor closes descriptors that C calls have opened, and a thread that tracks descriptors warns of each.
-    const thread = new Worker(join(__dirname, 'search-thread.js'),
-      { workerData, trackUnmanagedFds: false, env: { ...process.env } });
-    threads.set(thread, undefined);
-    return thread.on('message', (message: Report[] | WorkerProgress) => {
-      if ('busyProgram' in message) return reportBusyProgram(message.busyProgram);
-      threads.get(thread)?.resolve(message);
-      threads.set(thread, undefined);
-      dispatch();
-    }).on('error', (error) => {
-      threads.get(thread)?.reject(error as Error);
-      threads.delete(thread);
-      dispatch();
+    const thread = new Worker(join(__dirname, 'search-thread.js'), {
+      workerData,
+      trackUnmanagedFds: false,
+      env: { ...process.env },
     });
+    threads.set(thread, undefined);
+    return thread
+      .on('message', (message: Report[] | WorkerProgress) => {
+        if ('busyProgram' in message) return reportBusyProgram(message.busyProgram);
+        threads.get(thread)?.resolve(message);
+        threads.set(thread, undefined);
+        dispatch();
+      })
+      .on('error', (error) => {
+        threads.get(thread)?.reject(error as Error);
+        threads.delete(thread);
+        dispatch();
+      });
   };
   const dispatch = (): void => {
     while (queue.length > 0) {
@@ -49,10 +54,13 @@ export function threadExecutor(concurrency = availableParallelism()): TrialExecu
   return {
     concurrency,
     batchSize: 1,
-    execute: (batch) => new Promise((resolve, reject) => {
-      queue.push({ batch, resolve, reject });
-      dispatch();
-    }),
-    close: async () => { await Promise.all([...threads.keys()].map((thread) => thread.terminate())); },
+    execute: (batch) =>
+      new Promise((resolve, reject) => {
+        queue.push({ batch, resolve, reject });
+        dispatch();
+      }),
+    close: async () => {
+      await Promise.all([...threads.keys()].map((thread) => thread.terminate()));
+    },
   };
 }

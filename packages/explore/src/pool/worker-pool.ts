@@ -54,11 +54,16 @@ export function poolOf(executor: TrialExecutor): WorkerPool {
     }
   };
   return {
-    get size() { return size(); },
-    get waiting() { return size() * executor.batchSize * 2; },
-    run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
-      if (queue.push({ job, isWanted, resolve, reject }) === 1) setImmediate(dispatch);
-    }),
+    get size() {
+      return size();
+    },
+    get waiting() {
+      return size() * executor.batchSize * 2;
+    },
+    run: (job, isWanted = () => true) =>
+      new Promise((resolve, reject) => {
+        if (queue.push({ job, isWanted, resolve, reject }) === 1) setImmediate(dispatch);
+      }),
     close: () => {
       for (const { resolve } of queue.splice(0)) resolve(undefined);
       return executor.close();

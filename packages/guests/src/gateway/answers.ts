@@ -12,12 +12,17 @@ export function answerFor({ answers, recorded }: OutsideService, request: Reques
   const [query, body] = [request.query, request.body].map(digestOf);
   const likeness = ({ queryDigest, bodyDigest, status }: RecordedAnswer): number =>
     4 * Number(queryDigest === query) + 2 * Number(bodyDigest === body) + Number(status < 400);
-  return recorded.filter(({ method, path }) => method === request.method && path === request.path)
+  return recorded
+    .filter(({ method, path }) => method === request.method && path === request.path)
     .sort((a, b) => likeness(b) - likeness(a))[0];
 }
 
 export function errorAnswer(status: number): OutsideAnswer {
   const pause = status === TOO_MANY_REQUESTS ? [['Retry-After', '1'] as const] : [];
-  return { status, headers: [['Content-Type', 'application/json'], ...pause], encoding: 'utf8',
-    body: JSON.stringify({ error: { message: `HTTP ${status}` } }) };
+  return {
+    status,
+    headers: [['Content-Type', 'application/json'], ...pause],
+    encoding: 'utf8',
+    body: JSON.stringify({ error: { message: `HTTP ${status}` } }),
+  };
 }

@@ -3,16 +3,26 @@ import { factsOf, matches, requestOf } from './request.js';
 const post = (url: string, body = '', headers = {}) => requestOf({ method: 'POST', url, headers }, Buffer.from(body));
 
 it.each([
-  ['/a', '/a?b=1', true], ['/a', '/a/b', false], ['/a/*', '/a/b/c', true], ['/a/*/c', '/a/c', false],
-  ['/a?b=*', '/a?b=1', true], ['/a?b=*', '/a', false], ['/*/b/*', '/a/b/c', true], ['/a.b', '/axb', false],
+  ['/a', '/a?b=1', true],
+  ['/a', '/a/b', false],
+  ['/a/*', '/a/b/c', true],
+  ['/a/*/c', '/a/c', false],
+  ['/a?b=*', '/a?b=1', true],
+  ['/a?b=*', '/a', false],
+  ['/*/b/*', '/a/b/c', true],
+  ['/a.b', '/axb', false],
 ])('%s matches %s: %s', (target, url, expected) => {
   expect(matches({ method: '*', target }, post(url))).toBe(expected);
 });
 
 it('finds an idempotency key in a header, the query, a form or JSON', () => {
-  const requests = [post('/', '', { 'x-idempotency-key': 'k' }), post('/?ClientToken=k'),
-    post('/', 'a=1&idempotency_key=k'), post('/', '{"a": {"idempotencyKey": "k"}}'),
-    post('/', '', { 'x-request-id': 'k' })];
+  const requests = [
+    post('/', '', { 'x-idempotency-key': 'k' }),
+    post('/?ClientToken=k'),
+    post('/', 'a=1&idempotency_key=k'),
+    post('/', '{"a": {"idempotencyKey": "k"}}'),
+    post('/', '', { 'x-request-id': 'k' }),
+  ];
   expect(requests.map((each) => factsOf({ idempotent: [] }, each).idempotencyKey)).toEqual(['k', 'k', 'k', 'k', '']);
 });
 

@@ -18,8 +18,7 @@ export interface Request {
 /** The other methods are idempotent (RFC 9110, section 9.2.2). */
 const WRITING_METHODS = ['POST', 'PATCH'];
 /** Names of idempotency keys, as `plainName` gives them. */
-const USUAL_KEYS =
-  /idempoten|^(paypal|repeatability)requestid$|^client(request)?token$|^messagededuplicationid$/;
+const USUAL_KEYS = /idempoten|^(paypal|repeatability)requestid$|^client(request)?token$|^messagededuplicationid$/;
 const JSON_MEMBER = /"([\w.$-]{1,64})"\s*:\s*(?:"([^"]{1,255})"|(\d+))/g;
 const ASKING_BODY = /(^|[&"])grant_type[="]|"query"\s*:\s*"(\s|\\n){0,99}(query\b|\{)/;
 const SEARCHED_BYTES_MAX = 1_048_576;
@@ -28,20 +27,30 @@ const DIGEST_DIGITS = 16;
 
 export const digestOf = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
 
-export function requestOf({ method = '', url: target = '', headers }:
-  Pick<IncomingMessage, 'method' | 'url' | 'headers'>, body: Buffer): Request {
+export function requestOf(
+  { method = '', url: target = '', headers }: Pick<IncomingMessage, 'method' | 'url' | 'headers'>,
+  body: Buffer,
+): Request {
   const path = target.split('?', 1)[0]!;
   return { method, target, path, query: target.slice(path.length + 1), headers, body };
 }
 
-export function factsOf(service: Pick<OutsideService, 'idempotent' | 'idempotencyKey'>, request: Request):
-  Omit<GatewayCall, 'service' | 'address' | 'port'> {
+export function factsOf(
+  service: Pick<OutsideService, 'idempotent' | 'idempotencyKey'>,
+  request: Request,
+): Omit<GatewayCall, 'service' | 'address' | 'port'> {
   const { method, target, path, body } = request;
-  const isWrite = WRITING_METHODS.includes(method) && !onlyAsks(request)
+  const isWrite =
+    WRITING_METHODS.includes(method)
+    && !onlyAsks(request)
     && !service.idempotent.some((each) => matches(each, request));
-  return { method, isWrite, path: path.slice(0, RECORDED_LENGTH_MAX),
+  return {
+    method,
+    isWrite,
+    path: path.slice(0, RECORDED_LENGTH_MAX),
     digest: digestOf(`${method} ${target} ${digestOf(body)}`).slice(0, DIGEST_DIGITS),
-    idempotencyKey: isWrite ? keyOf(request, service.idempotencyKey) : '' };
+    idempotencyKey: isWrite ? keyOf(request, service.idempotencyKey) : '',
+  };
 }
 
 /** OAuth's token requests and GraphQL's queries are sent by POST. */
@@ -56,10 +65,13 @@ function keyOf({ headers, query, body }: Request, ownName: string | undefined): 
     ? [...text.matchAll(JSON_MEMBER)].map(([, name, string, number]) => [name!, string ?? number] as const)
     : new URLSearchParams(text);
   const isKey = (name: string): boolean =>
-    (ownName === undefined ? USUAL_KEYS.test(name) : name === plainName(ownName));
-  const [, value = ''] = [...Object.entries(headers), ...new URLSearchParams(query), ...inBody]
-    .find(([name]) => isKey(plainName(name))) ?? [];
-  return String(value).replace(/[^ -~]/g, '?').slice(0, RECORDED_LENGTH_MAX);
+    ownName === undefined ? USUAL_KEYS.test(name) : name === plainName(ownName);
+  const [, value = ''] =
+    [...Object.entries(headers), ...new URLSearchParams(query), ...inBody].find(([name]) => isKey(plainName(name)))
+    ?? [];
+  return String(value)
+    .replace(/[^ -~]/g, '?')
+    .slice(0, RECORDED_LENGTH_MAX);
 }
 
 export function matches({ method, target }: RequestPattern, request: Request): boolean {

@@ -28,15 +28,20 @@ const NO_REQUEST = { method: '', path: '', digest: '', isWrite: false, idempoten
 export function serveGateway(node: GuestModules, port: GatewayPort): void {
   // One request must not end all services.
   node.process.on('uncaughtException', ({ message }) =>
-    port.caveat('outside services', 'limit', `a call got no answer: ${message}`));
+    port.caveat('outside services', 'limit', `a call got no answer: ${message}`),
+  );
   for (const service of port.services) {
     for (const listener of service.listeners) new Listener(node, port, service, listener).listen();
   }
 }
 
 class Listener {
-  constructor(private readonly node: GuestModules, private readonly router: GatewayPort,
-    private readonly service: OutsideService, private readonly settings: OutsideListener) {}
+  constructor(
+    private readonly node: GuestModules,
+    private readonly router: GatewayPort,
+    private readonly service: OutsideService,
+    private readonly settings: OutsideListener,
+  ) {}
 
   listen(): void {
     const { port } = this.settings;
@@ -54,11 +59,14 @@ class Listener {
     const receive = this.receive.bind(this);
     if (protocol === 'http') return http.createServer(NO_TIMEOUTS, receive);
     const { certificate: cert, key } = this.service.credentials;
-    return https.createServer({ ...NO_TIMEOUTS, cert, key }, receive)
+    return https
+      .createServer({ ...NO_TIMEOUTS, cert, key }, receive)
       .on('tlsClientError', ({ code = '' }: NodeJS.ErrnoException) => {
         if (!code.startsWith('ERR_SSL_') || code === 'ERR_SSL_UNEXPECTED_EOF_WHILE_READING') return;
-        this.differs(`a TLS handshake failed with ${code}; `
-          + 'the client has to trust the certificate of netreel ca, and to offer HTTP/1.1');
+        this.differs(
+          `a TLS handshake failed with ${code}; `
+            + 'the client has to trust the certificate of netreel ca, and to offer HTTP/1.1',
+        );
       });
   }
 
@@ -66,22 +74,24 @@ class Listener {
     const caller = this.callerOf(incoming.socket);
     const chunks: Buffer[] = [];
     let roomBytes = BODY_MIB_MAX * 2 ** 20;
-    incoming.on('data', (chunk: Buffer) => {
-      roomBytes -= chunk.length;
-      if (roomBytes >= 0) chunks.push(chunk);
-    }).on('end', () => {
-      if (roomBytes < 0) {
-        this.router.caveat(this.service.name, 'limit', `a request of more than ${BODY_MIB_MAX} MiB got 413`);
-        return this.send(response, errorAnswer(413));
-      }
-      if (/websocket/i.test(incoming.headers.upgrade ?? '')) this.differs('it opens no WebSocket');
-      const request = requestOf(incoming, this.node.buffer.Buffer.concat(chunks));
-      const call = this.router.admit({ ...caller, ...factsOf(this.service, request) }, request);
-      response.on('finish', () => call.end('answered', response.statusCode));
-      response.on('close', () => call.end('abandoned'));
-      if (call.failure === 'refuse') drop(call, response);
-      else this.later(call, () => this.answer(call, request, response));
-    });
+    incoming
+      .on('data', (chunk: Buffer) => {
+        roomBytes -= chunk.length;
+        if (roomBytes >= 0) chunks.push(chunk);
+      })
+      .on('end', () => {
+        if (roomBytes < 0) {
+          this.router.caveat(this.service.name, 'limit', `a request of more than ${BODY_MIB_MAX} MiB got 413`);
+          return this.send(response, errorAnswer(413));
+        }
+        if (/websocket/i.test(incoming.headers.upgrade ?? '')) this.differs('it opens no WebSocket');
+        const request = requestOf(incoming, this.node.buffer.Buffer.concat(chunks));
+        const call = this.router.admit({ ...caller, ...factsOf(this.service, request) }, request);
+        response.on('finish', () => call.end('answered', response.statusCode));
+        response.on('close', () => call.end('abandoned'));
+        if (call.failure === 'refuse') drop(call, response);
+        else this.later(call, () => this.answer(call, request, response));
+      });
   }
 
   private answer(call: AdmittedCall, request: Request, response: ServerResponse): void {
@@ -103,21 +113,27 @@ class Listener {
   /** The container gets the caller's Host field, which signatures such as S3's cover. */
   private forward(call: AdmittedCall, request: Request, response: ServerResponse): void {
     const { method, target: path, body } = request;
-    const headers = { ...endToEnd(request.headers), 'x-forwarded-proto': this.settings.protocol,
-      ...(body.length > 0 && { 'content-length': body.length }) };
+    const headers = {
+      ...endToEnd(request.headers),
+      'x-forwarded-proto': this.settings.protocol,
+      ...(body.length > 0 && { 'content-length': body.length }),
+    };
     const options = { ...this.settings.upstream, method, path, headers, agent: false };
-    this.node.http.request(options, (answer) => {
-      if (call.failure === 'lose-answer' || response.destroyed) {
-        answer.destroy();
-        return drop(call, response, answer.statusCode);
-      }
-      response.writeHead(answer.statusCode!, endToEnd(answer.headers)).on('close', () => answer.destroy());
-      answer.on('error', () => drop(call, response, answer.statusCode)).pipe(response);
-    }).on('error', ({ code }: NodeJS.ErrnoException) => {
-      if (response.headersSent || response.destroyed) return;
-      this.differs(`its container gave no answer (${code}), so callers got 502`);
-      this.send(response, errorAnswer(502));
-    }).end(body);
+    this.node.http
+      .request(options, (answer) => {
+        if (call.failure === 'lose-answer' || response.destroyed) {
+          answer.destroy();
+          return drop(call, response, answer.statusCode);
+        }
+        response.writeHead(answer.statusCode!, endToEnd(answer.headers)).on('close', () => answer.destroy());
+        answer.on('error', () => drop(call, response, answer.statusCode)).pipe(response);
+      })
+      .on('error', ({ code }: NodeJS.ErrnoException) => {
+        if (response.headersSent || response.destroyed) return;
+        this.differs(`its container gave no answer (${code}), so callers got 502`);
+        this.send(response, errorAnswer(502));
+      })
+      .end(body);
   }
 
   /** A plain connection counts as answered with the container's first bytes. */
@@ -129,7 +145,10 @@ class Listener {
       if (socket.destroyed) return;
       const upstream = this.node.net.connect({ ...this.settings.upstream!, allowHalfOpen: true });
       upstream.once('data', () => call.end('answered')).on('error', () => drop(call, socket));
-      socket.on('close', () => upstream.end()).pipe(upstream).pipe(socket);
+      socket
+        .on('close', () => upstream.end())
+        .pipe(upstream)
+        .pipe(socket);
     });
   }
 
@@ -158,4 +177,7 @@ const endToEnd = (headers: Request['headers']): Request['headers'] =>
 
 /** Ids in a path would give each request a caveat of its own. */
 const patternOf = ({ path }: Request): string =>
-  path.split('/').map((part) => (/\d/.test(part) && !/^v\d+$/.test(part) ? '*' : part)).join('/');
+  path
+    .split('/')
+    .map((part) => (/\d/.test(part) && !/^v\d+$/.test(part) ? '*' : part))
+    .join('/');

@@ -20,8 +20,7 @@ const ATTACH = /^(\/containers\/[^/]+)\/attach$/;
 
 type Asking = Extract<ApiStep, { kind: 'call' | 'begin' }>;
 
-export function dockerProgram(socket: () => DockerSocket, apiVersion: () => string,
-  startNs = START_NS): Program {
+export function dockerProgram(socket: () => DockerSocket, apiVersion: () => string, startNs = START_NS): Program {
   return function* (sys, argv) {
     yield* sys.sleep(startNs);
     return yield* new DockerClient(sys, argv, socket(), apiVersion()).run();
@@ -38,8 +37,12 @@ class DockerClient {
   private written = 0;
   private repeated = 0;
 
-  constructor(private readonly sys: Sys, private readonly argv: readonly string[],
-    private readonly socket: DockerSocket, private readonly apiVersion: string) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly argv: readonly string[],
+    private readonly socket: DockerSocket,
+    private readonly apiVersion: string,
+  ) {}
 
   *run(): Operation<number> {
     const context = this.context();
@@ -66,7 +69,10 @@ class DockerClient {
   private context(): CliContext {
     const { sys } = this;
     return {
-      now: sys.wallTime(), env: sys.env, terminal: sys.isDirect(0), outputTerminal: sys.isDirect(1),
+      now: sys.wallTime(),
+      env: sys.env,
+      terminal: sys.isDirect(0),
+      outputTerminal: sys.isDirect(1),
       apiVersion: this.apiVersion,
       files: new TreeFiles(sys.files, sys.cwd, this.input, (text) => sys.stdout(text)),
       write: ({ stream, text }) => {
@@ -92,8 +98,10 @@ class DockerClient {
       case 'pause':
         yield* this.sys.sleep(step.ns);
         return undefined;
-      case 'answer': return yield* this.answerOf(this.begun.get(step.handle)!);
-      case 'call': return yield* this.answerOf(this.send(step));
+      case 'answer':
+        return yield* this.answerOf(this.begun.get(step.handle)!);
+      case 'call':
+        return yield* this.answerOf(this.send(step));
       case 'begin':
         this.begun.set(step.handle, this.send(step));
         return undefined;
@@ -151,8 +159,10 @@ class DockerClient {
 }
 
 /** The command's next step; `input` where it first needs all that stands on its standard input. */
-function goOn(conversation: Conversation<CliResult>, given: ApiAnswer | undefined): IteratorResult<ApiStep, CliResult>
-  | 'input' {
+function goOn(
+  conversation: Conversation<CliResult>,
+  given: ApiAnswer | undefined,
+): IteratorResult<ApiStep, CliResult> | 'input' {
   try {
     return conversation.next(given);
   } catch (problem) {

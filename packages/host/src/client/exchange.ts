@@ -12,7 +12,10 @@ export class Exchange {
   private hasNews = false;
   private pieces: OutputChunk[] = [];
 
-  constructor(private readonly request: ApiRequest, private readonly streams: Streams | undefined) {}
+  constructor(
+    private readonly request: ApiRequest,
+    private readonly streams: Streams | undefined,
+  ) {}
 
   /** Whether all that it does is to show what happens, for as long as anybody looks. */
   get follows(): boolean {
@@ -30,8 +33,13 @@ export class Exchange {
       this.pieces.push({ stream, text });
     } else if (event.type === 'ApiAnswered') {
       const { status, body, output, content, headers } = event as unknown as ApiAnswer;
-      this.answer = { status, body, output: output ?? [], ...(content ? { content } : {}),
-        ...(headers ? { headers } : {}) };
+      this.answer = {
+        status,
+        body,
+        output: output ?? [],
+        ...(content ? { content } : {}),
+        ...(headers ? { headers } : {}),
+      };
     } else {
       return;
     }

@@ -24,10 +24,17 @@ interface FileRecord {
 export function hostFileChange(event: AnyRecord): HostFileChange | undefined {
   const { path, kind, mode, content, added } = event as unknown as FileRecord;
   switch (event.type) {
-    case 'FileStored': return { path, kind, mode, text: textIn(unpacked(content)) };
-    case 'FileGrown': return { path, kind: 'more', mode: 0, text: textIn(unpacked(added)) };
-    case 'FileRemoved': return { path, kind: 'gone', mode: 0, text: '' };
-    case 'FilePatched': case 'FileMoved': case 'FileLinked': return { path, kind: 'other', mode: 0, text: '' };
-    default: return undefined;
+    case 'FileStored':
+      return { path, kind, mode, text: textIn(unpacked(content)) };
+    case 'FileGrown':
+      return { path, kind: 'more', mode: 0, text: textIn(unpacked(added)) };
+    case 'FileRemoved':
+      return { path, kind: 'gone', mode: 0, text: '' };
+    case 'FilePatched':
+    case 'FileMoved':
+    case 'FileLinked':
+      return { path, kind: 'other', mode: 0, text: '' };
+    default:
+      return undefined;
   }
 }

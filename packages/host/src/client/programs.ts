@@ -7,7 +7,13 @@ import type { DockerSocket } from './socket.js';
 import { sudo } from './sudo.js';
 
 /** `startNs`: what docker takes to start; nothing where time stands still. */
-export function hostPrograms(socket: () => DockerSocket, apiVersion: () => string,
-  startNs?: SimTime): ReadonlyMap<string, Program> {
-  return new Map([['docker', dockerProgram(socket, apiVersion, startNs)], ['sudo', sudo]]);
+export function hostPrograms(
+  socket: () => DockerSocket,
+  apiVersion: () => string,
+  startNs?: SimTime,
+): ReadonlyMap<string, Program> {
+  return new Map([
+    ['docker', dockerProgram(socket, apiVersion, startNs)],
+    ['sudo', sudo],
+  ]);
 }

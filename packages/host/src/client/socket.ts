@@ -14,7 +14,10 @@ export class DockerSocket {
   private lastCall = 0;
 
   /** `answers`: whether the daemon is there to hear anybody. */
-  constructor(api: ApiHandler, private readonly answers: () => boolean) {
+  constructor(
+    api: ApiHandler,
+    private readonly answers: () => boolean,
+  ) {
     this.side = new ApiSide(api, (event) => this.tell(event));
   }
 
@@ -55,6 +58,13 @@ export class DockerSocket {
 
 function unanswered(call: number): AnyRecord {
   const message = 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?';
-  return { type: 'ApiAnswered', call, status: 0, body: { message }, output: [], content: null,
-    headers: null } as unknown as AnyRecord;
+  return {
+    type: 'ApiAnswered',
+    call,
+    status: 0,
+    body: { message },
+    output: [],
+    content: null,
+    headers: null,
+  } as unknown as AnyRecord;
 }

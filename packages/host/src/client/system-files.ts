@@ -3,8 +3,19 @@
 /** Made up by the kernel, or the engine's own. */
 const WHOLE: ReadonlySet<string> = new Set(['dev', 'proc', 'sys', 'run', 'var/run', 'var/lib/docker']);
 /** There from the start, and no part of a context as long as they are empty. */
-const FOLDERS: ReadonlySet<string> = new Set(['bin', 'etc', 'home', 'mnt', 'opt', 'root', 'srv', 'tmp', 'usr', 'var',
-  'var/lib']);
+const FOLDERS: ReadonlySet<string> = new Set([
+  'bin',
+  'etc',
+  'home',
+  'mnt',
+  'opt',
+  'root',
+  'srv',
+  'tmp',
+  'usr',
+  'var',
+  'var/lib',
+]);
 const FILES: ReadonlySet<string> = new Set(['etc/hostname', 'etc/hosts', 'etc/resolv.conf']);
 
 /** `path` without its first slash. `whole`: with all that is in it. */

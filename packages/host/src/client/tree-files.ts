@@ -15,8 +15,12 @@ export class TreeFiles implements ClientFiles {
   readonly hasStreams = true;
   readonly isNear = true;
 
-  constructor(private readonly tree: FileTree, readonly folder: string, private readonly input: StandardInput,
-    private readonly write: (text: string) => void) {}
+  constructor(
+    private readonly tree: FileTree,
+    readonly folder: string,
+    private readonly input: StandardInput,
+    private readonly write: (text: string) => void,
+  ) {}
 
   line(): string {
     return this.input.line();
@@ -98,8 +102,7 @@ export class TreeFiles implements ClientFiles {
       if (tree.readLink(path) !== undefined || tree.stat(path)?.kind === 'file') tree.remove(path);
       return tree.makeLink(path, target);
     }
-    const refused = kind === 'hardlink' ? tree.copy(absolutePath(root, target), path)
-      : tree.write(path, textOf(bytes));
+    const refused = kind === 'hardlink' ? tree.copy(absolutePath(root, target), path) : tree.write(path, textOf(bytes));
     if (refused !== undefined || tree.stat(path)?.mode === mode) return refused;
     return tree.setMode(path, mode & 0o7777);
   }

@@ -11,8 +11,11 @@ type Addresses = Pick<EndpointRow, 'address' | 'address6'>;
 /** Announces the addresses of new interfaces. */
 export class Announcer {
   /** The timers of `life` stand still while the engine is down, as the announcements are the engine's own work. */
-  constructor(private readonly kernel: Kernel, private readonly life: MachinePart,
-    private readonly profile: () => EngineProfile) {}
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly life: MachinePart,
+    private readonly profile: () => EngineProfile,
+  ) {}
 
   /** Sends the first announcement now, and the others at the network's interval. `link` is the interface's index. */
   announce(network: NetworkRow, link: number, addresses: Addresses): void {

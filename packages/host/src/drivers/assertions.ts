@@ -25,8 +25,11 @@ export class Assertions {
       const own = env.find((entry) => entry.startsWith(`${name}=`));
       if (own === undefined) added.push(`${name}=${value}`);
       else if (own !== `${name}=${value}` && own !== `${name}=`) {
-        reportCaveat({ kind: 'no-effect', container,
-          detail: `assertions are read only from ${ASSERTION_FILE}, and the container sets ${own}` });
+        reportCaveat({
+          kind: 'no-effect',
+          container,
+          detail: `assertions are read only from ${ASSERTION_FILE}, and the container sets ${own}`,
+        });
       }
     }
     return [...env, ...added];
@@ -38,16 +41,25 @@ export class Assertions {
     const event = eventOf(container, line);
     if (event === 'other') return;
     if (event === 'malformed') {
-      return reportCaveat({ kind: 'no-effect', container, detail: `a line in ${ASSERTION_FILE} was not read: `
-        + 'an assertion is one line of JSON with message, assert_type, hit and condition' });
+      return reportCaveat({
+        kind: 'no-effect',
+        container,
+        detail:
+          `a line in ${ASSERTION_FILE} was not read: `
+          + 'an assertion is one line of JSON with message, assert_type, hit and condition',
+      });
     }
     const group = isFailedAssertion(event) ? 'failures' : 'others';
     const recorded = this.recorded[group];
     const key = [group === 'failures' ? container : '', event.kind, event.outcome, event.message].join('\n');
     if (recorded.has(key)) return;
     if (recorded.size === EVENTS_MAX[group]) {
-      return reportCaveat({ kind: 'limit', detail: `only the first ${EVENTS_MAX[group]} ${
-        group === 'failures' ? 'failed ' : ''}assertions of a host are recorded` });
+      return reportCaveat({
+        kind: 'limit',
+        detail: `only the first ${EVENTS_MAX[group]} ${
+          group === 'failures' ? 'failed ' : ''
+        }assertions of a host are recorded`,
+      });
     }
     recorded.add(key);
     this.machine.emit(event);
@@ -70,12 +82,16 @@ function eventOf(container: string, line: string): AssertionEvent | 'other' | 'm
   const holds = kind === 'reachable' || (kind !== 'unreachable' && condition);
   if (hit && typeof holds !== 'boolean') return 'malformed';
   const { file, begin_line: lineNumber } = fieldsOf(given['location']);
-  return { type: 'AssertionReported', container, kind, outcome: hit ? String(holds) : 'declared',
+  return {
+    type: 'AssertionReported',
+    container,
+    kind,
+    outcome: hit ? String(holds) : 'declared',
     message: shortened(message, TEXT_LENGTH_MAX),
     file: typeof file === 'string' ? shortened(file, TEXT_LENGTH_MAX) : '',
     line: typeof lineNumber === 'number' && lineNumber > 0 && lineNumber <= LINE_MAX ? Math.floor(lineNumber) : 0,
-    details: isEmpty(details) ? ''
-      : shortened(JSON.stringify(pruned(details, DETAILS_DEPTH_MAX)), DETAILS_LENGTH_MAX) };
+    details: isEmpty(details) ? '' : shortened(JSON.stringify(pruned(details, DETAILS_DEPTH_MAX)), DETAILS_LENGTH_MAX),
+  };
 }
 
 /** `must_hit` tells the two kinds of `always` apart, and the two of `reachability`. */
@@ -87,7 +103,7 @@ function kindOf({ assert_type: type, display_type: display, must_hit: given, con
   return mustHit === false ? 'unreachable' : 'reachable';
 }
 
-const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? value as Fields : {});
+const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
 
 const isEmpty = (value: unknown): boolean =>
   value === undefined || (typeof value === 'object' && Object.keys(value ?? {}).length === 0);
@@ -96,12 +112,14 @@ const isEmpty = (value: unknown): boolean =>
 function pruned(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (depth === 0) return '…';
-  return Array.isArray(value) ? value.map((each) => pruned(each, depth - 1))
+  return Array.isArray(value)
+    ? value.map((each) => pruned(each, depth - 1))
     : Object.fromEntries(Object.entries(value).map(([key, each]) => [key, pruned(each, depth - 1)]));
 }
 
 /** Control characters would act on a terminal, and UTF-8 cannot hold half a surrogate pair. */
 function shortened(text: string, most: number): string {
   return (text.length > most ? `${text.slice(0, most)}…` : text)
-    .replace(/\p{Control}/gu, ' ').replace(/\p{Surrogate}/gu, '\ufffd');
+    .replace(/\p{Control}/gu, ' ')
+    .replace(/\p{Surrogate}/gu, '\ufffd');
 }

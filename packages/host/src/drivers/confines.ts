@@ -19,16 +19,23 @@ export function confinesOf(row: ContainerRow): Confines {
   const number = (key: string): number => (typeof sent[key] === 'number' ? sent[key] : 0);
   const { ShmSize, MemorySwap, PidsLimit } = adaptedHost(host);
   return {
-    id: row.id, memoryBytes: number('Memory'), memoryAndSwapBytes: Number(MemorySwap ?? 0),
+    id: row.id,
+    memoryBytes: number('Memory'),
+    memoryAndSwapBytes: Number(MemorySwap ?? 0),
     // --cpus 0.5 is half of each period.
     cpuQuotaUs: number('NanoCpus') > 0 ? Math.floor(number('NanoCpus') / NANO_CPUS_A_US) : number('CpuQuota'),
-    cpuPeriodUs: number('CpuPeriod') || PERIOD_US, cpuShares: number('CpuShares'),
-    cpuSet: typeof sent['CpusetCpus'] === 'string' ? sent['CpusetCpus'] : '', processes: Number(PidsLimit ?? 0),
-    sharedMemoryBytes: Number(ShmSize), limits: limitsOf(sent['Ulimits']), settings: new Map(sysctlsOf(row)),
+    cpuPeriodUs: number('CpuPeriod') || PERIOD_US,
+    cpuShares: number('CpuShares'),
+    cpuSet: typeof sent['CpusetCpus'] === 'string' ? sent['CpusetCpus'] : '',
+    processes: Number(PidsLimit ?? 0),
+    sharedMemoryBytes: Number(ShmSize),
+    limits: limitsOf(sent['Ulimits']),
+    settings: new Map(sysctlsOf(row)),
     capabilities: capabilitiesOf(host),
     noNewPrivileges: Array.isArray(sent['SecurityOpt']) && sent['SecurityOpt'].some(isNoNewPrivileges),
     mounts: mounts.map(({ source, target, readOnly }) => ({ source, target, readOnly })),
-    sharesHostPids: sent['PidMode'] === 'host', hasInit: sent['Init'] === true,
+    sharesHostPids: sent['PidMode'] === 'host',
+    hasInit: sent['Init'] === true,
   };
 }
 
@@ -36,6 +43,10 @@ const isNoNewPrivileges = (option: unknown): boolean => /^no-new-privileges(?:[:
 
 function limitsOf(sent: unknown): ReadonlyMap<string, ResourceLimit> {
   const value = (each: unknown): number | undefined => (typeof each === 'number' && each >= 0 ? each : undefined);
-  return new Map((Array.isArray(sent) ? sent as readonly Limit[] : []).map(({ Name, Soft, Hard }) =>
-    [String(Name), { soft: value(Soft), hard: value(Hard) }]));
+  return new Map(
+    (Array.isArray(sent) ? (sent as readonly Limit[]) : []).map(({ Name, Soft, Hard }) => [
+      String(Name),
+      { soft: value(Soft), hard: value(Hard) },
+    ]),
+  );
 }

@@ -1,8 +1,28 @@
 // One connection to the engine's socket: requests off it, answers onto it, one after the other.
 
-import { type AnswerHead, type ApiAnswer, type ApiRequest, type CallListener, type EngineDoor, type OpenedCall,
-  type OutputChunk, PING_HEADERS, answerBody, base64Of, bodyLimit, bytesOf, documentOf, encodeFrame, engineHeaders,
-  fromBase64, isArchive, isBare, isHijack, readTarget, textOf } from '@netreel/docker-api';
+import {
+  type AnswerHead,
+  type ApiAnswer,
+  type ApiRequest,
+  type CallListener,
+  type EngineDoor,
+  type OpenedCall,
+  type OutputChunk,
+  PING_HEADERS,
+  answerBody,
+  base64Of,
+  bodyLimit,
+  bytesOf,
+  documentOf,
+  encodeFrame,
+  engineHeaders,
+  fromBase64,
+  isArchive,
+  isBare,
+  isHijack,
+  readTarget,
+  textOf,
+} from '@netreel/docker-api';
 import type { UnixSocket } from '@netreel/kernel';
 import type { EngineProfile } from '@netreel/sim';
 import { type HttpFlaw, type HttpRequest, RequestReader } from './request-reader.js';
@@ -19,17 +39,34 @@ const METHODS: readonly string[] = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE'];
 const COUNTED_BYTES_MAX = 2048;
 /** A client that does not read what it asked for is hung up on once this much waits for it. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
-const REASONS: ReadonlyMap<number, string> = new Map([[101, 'UPGRADED'], [200, 'OK'], [201, 'Created'],
-  [204, 'No Content'], [301, 'Moved Permanently'], [304, 'Not Modified'], [400, 'Bad Request'], [403, 'Forbidden'],
-  [404, 'Not Found'], [405, 'Method Not Allowed'], [406, 'Not Acceptable'], [409, 'Conflict'],
-  [413, 'Request Entity Too Large'], [431, 'Request Header Fields Too Large'], [500, 'Internal Server Error'],
-  [501, 'Not Implemented'], [503, 'Service Unavailable'], [505, 'HTTP Version Not Supported']]);
+const REASONS: ReadonlyMap<number, string> = new Map([
+  [101, 'UPGRADED'],
+  [200, 'OK'],
+  [201, 'Created'],
+  [204, 'No Content'],
+  [301, 'Moved Permanently'],
+  [304, 'Not Modified'],
+  [400, 'Bad Request'],
+  [403, 'Forbidden'],
+  [404, 'Not Found'],
+  [405, 'Method Not Allowed'],
+  [406, 'Not Acceptable'],
+  [409, 'Conflict'],
+  [413, 'Request Entity Too Large'],
+  [431, 'Request Header Fields Too Large'],
+  [500, 'Internal Server Error'],
+  [501, 'Not Implemented'],
+  [503, 'Service Unavailable'],
+  [505, 'HTTP Version Not Supported'],
+]);
 
 type Fields = { readonly [name: string]: string | number };
 
 export class ClientConnection {
-  private readonly reader = new RequestReader((method, target) => bodyLimit(method, target.replace(/[?#].*$/, '')),
-    () => this.write('HTTP/1.1 100 Continue\r\n\r\n'));
+  private readonly reader = new RequestReader(
+    (method, target) => bodyLimit(method, target.replace(/[?#].*$/, '')),
+    () => this.write('HTTP/1.1 100 Continue\r\n\r\n'),
+  );
   private readonly unsent: Uint8Array[] = [];
   private unsentBytes = 0;
   private call: OpenedCall | undefined = undefined;
@@ -38,8 +75,11 @@ export class ClientConnection {
   private inputEnded = false;
   private closing = false;
 
-  constructor(private readonly socket: UnixSocket, private readonly door: EngineDoor,
-    private readonly context: ServerContext) {
+  constructor(
+    private readonly socket: UnixSocket,
+    private readonly door: EngineDoor,
+    private readonly context: ServerContext,
+  ) {
     socket.onReadable = () => this.read();
     socket.onWritable = () => this.flush();
   }
@@ -104,17 +144,25 @@ export class ClientConnection {
     const archive = isArchive(request.method, path);
     // The old way to attach has no document in front of what is typed.
     const typed = hijacks && path.startsWith('/containers/');
-    const read = archive || typed ? { body: null }
-      : documentOf(textOf(request.body), request.field('content-type') ?? '', request.method, path);
+    const read =
+      archive || typed
+        ? { body: null }
+        : documentOf(textOf(request.body), request.field('content-type') ?? '', request.method, path);
     if ('status' in read) {
       answer.answered({ status: read.status, body: { message: read.message } });
       return;
     }
     this.hijacked = hijacks;
-    const asked: ApiRequest = { method: request.method as ApiRequest['method'], path, query, body: read.body,
+    const asked: ApiRequest = {
+      method: request.method as ApiRequest['method'],
+      path,
+      query,
+      body: read.body,
       ...(archive && request.body.length > 0 ? { content: base64Of(request.body) } : {}),
-      ...(version === '' ? {} : { version }), ...(Object.keys(repeated).length === 0 ? {} : { repeated }) };
-    const call = this.call = this.door.call(asked, answer);
+      ...(version === '' ? {} : { version }),
+      ...(Object.keys(repeated).length === 0 ? {} : { repeated }),
+    };
+    const call = (this.call = this.door.call(asked, answer));
     if (!hijacks) return;
     const early = [...(typed ? [request.body] : []), this.reader.rest()].map(textOf).join('');
     if (early !== '') call.given(early);
@@ -133,7 +181,8 @@ export class ClientConnection {
   head(status: number, fields: Fields, last: Fields): void {
     const sorted = Object.entries(fields).sort(([one], [other]) => (one < other ? -1 : 1));
     const lines = [...sorted, ['Date', this.context.date()], ...Object.entries(last)]
-      .filter(([, value]) => value !== '').map(([name, value]) => `${name}: ${value}\r\n`);
+      .filter(([, value]) => value !== '')
+      .map(([name, value]) => `${name}: ${value}\r\n`);
     this.write(`HTTP/1.1 ${status} ${REASONS.get(status) ?? 'Error'}\r\n${lines.join('')}\r\n`);
   }
 
@@ -206,8 +255,11 @@ class Answer implements CallListener {
   private mode: 'none' | 'chunks' | 'bare' = 'none';
   private framed = false;
 
-  constructor(private readonly client: ClientConnection, private readonly request: HttpRequest,
-    private readonly path: string) {}
+  constructor(
+    private readonly client: ClientConnection,
+    private readonly request: HttpRequest,
+    private readonly path: string,
+  ) {}
 
   begun({ status, framing, type }: AnswerHead): void {
     const { client, request } = this;
@@ -238,8 +290,15 @@ class Answer implements CallListener {
     }
     const body = answerBody(answer, request.method, path);
     const bytes = body === undefined ? undefined : 'base64' in body ? fromBase64(body.base64) : bytesOf(body.text);
-    this.send(answer.status, { ...(path === '/_ping' ? PING_HEADERS : {}), ...answer.headers,
-      ...(body === undefined ? {} : { 'Content-Type': body.type }) }, bytes);
+    this.send(
+      answer.status,
+      {
+        ...(path === '/_ping' ? PING_HEADERS : {}),
+        ...answer.headers,
+        ...(body === undefined ? {} : { 'Content-Type': body.type }),
+      },
+      bytes,
+    );
   }
 
   lost(): void {
@@ -250,8 +309,11 @@ class Answer implements CallListener {
   send(status: number, fields: Fields, bytes: Uint8Array | undefined): void {
     const { client, request } = this;
     const chunked = bytes !== undefined && bytes.length > COUNTED_BYTES_MAX && request.version === '1.1';
-    const length: Fields = chunked ? { 'Transfer-Encoding': 'chunked' }
-      : bytes === undefined && isBare(status) ? {} : { 'Content-Length': bytes?.length ?? 0 };
+    const length: Fields = chunked
+      ? { 'Transfer-Encoding': 'chunked' }
+      : bytes === undefined && isBare(status)
+        ? {}
+        : { 'Content-Length': bytes?.length ?? 0 };
     const last = this.stays ? length : { ...length, Connection: 'close' };
     client.head(status, { ...client.headers, ...fields }, last);
     if (bytes !== undefined && request.method !== 'HEAD') {

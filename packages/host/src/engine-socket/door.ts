@@ -1,7 +1,14 @@
 // The engine as its socket reaches it.
 
-import type { AnswerHead, ApiAnswer, ApiRequest, CallListener, EngineDoor, OpenedCall,
-  OutputChunk } from '@netreel/docker-api';
+import type {
+  AnswerHead,
+  ApiAnswer,
+  ApiRequest,
+  CallListener,
+  EngineDoor,
+  OpenedCall,
+  OutputChunk,
+} from '@netreel/docker-api';
 import { type AnyRecord, MICROSECOND, type MachinePort } from '@netreel/sim';
 import type { DockerSocket } from '../client/socket.js';
 
@@ -9,8 +16,10 @@ import type { DockerSocket } from '../client/socket.js';
 const WAY_NS = 100 * MICROSECOND;
 
 export class SocketDoor implements EngineDoor {
-  constructor(private readonly engine: () => DockerSocket, private readonly machine: Pick<MachinePort, 'now' |
-    'schedule'>) {}
+  constructor(
+    private readonly engine: () => DockerSocket,
+    private readonly machine: Pick<MachinePort, 'now' | 'schedule'>,
+  ) {}
 
   call(request: ApiRequest, listener: CallListener): OpenedCall {
     const early: ((number: number) => void)[] = [];
@@ -19,10 +28,16 @@ export class SocketDoor implements EngineDoor {
       if (number === undefined) early.push(action);
       else action(number);
     };
-    this.machine.schedule(this.machine.now() + WAY_NS, { fire: () => {
-      number = this.engine().send(request, (event) => tell(listener, event));
-      for (const action of early) action(number);
-    } }, undefined);
+    this.machine.schedule(
+      this.machine.now() + WAY_NS,
+      {
+        fire: () => {
+          number = this.engine().send(request, (event) => tell(listener, event));
+          for (const action of early) action(number);
+        },
+      },
+      undefined,
+    );
     return {
       given: (text) => send((call) => this.engine().given(call, text)),
       inputEnded: () => send((call) => this.engine().inputEnded(call)),
@@ -41,7 +56,12 @@ function tell(listener: CallListener, event: AnyRecord): void {
     listener.lost();
   } else {
     const { status, body, output, content, headers } = told;
-    listener.answered({ status, body, ...(output ? { output } : {}), ...(content ? { content } : {}),
-      ...(headers ? { headers } : {}) });
+    listener.answered({
+      status,
+      body,
+      ...(output ? { output } : {}),
+      ...(content ? { content } : {}),
+      ...(headers ? { headers } : {}),
+    });
   }
 }

@@ -5,7 +5,10 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 /** What a reader makes of a text that comes in pieces of so many bytes. */
 function read(text: string, pieceBytes = text.length): string[] {
   const found: string[] = [];
-  const reader = new RequestReader(() => 1000, () => found.push('goes on'));
+  const reader = new RequestReader(
+    () => 1000,
+    () => found.push('goes on'),
+  );
   const all = bytes(text);
   for (let at = 0; at < all.length; at += pieceBytes) {
     reader.add(all.subarray(at, at + pieceBytes));
@@ -26,14 +29,17 @@ describe('requests off a connection', () => {
   });
 
   it('have a body in chunks', () => {
-    const text = 'POST /b HTTP/1.1\r\nHost: d\r\nTransfer-Encoding: chunked\r\n\r\n'
+    const text =
+      'POST /b HTTP/1.1\r\nHost: d\r\nTransfer-Encoding: chunked\r\n\r\n'
       + `3\r\none\r\nA;x=1\r\n two three\r\n0\r\nTrailer: 1\r\n\r\n${GET}`;
     expect(read(text, 5)).toEqual(['POST /b one two three', 'GET /a ']);
   });
 
   it('may wait to be told to go on', () => {
-    expect(read('POST /b HTTP/1.1\r\nHost: d\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\nok'))
-      .toEqual(['goes on', 'POST /b ok']);
+    expect(read('POST /b HTTP/1.1\r\nHost: d\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\nok')).toEqual([
+      'goes on',
+      'POST /b ok',
+    ]);
   });
 
   it.each([

@@ -36,8 +36,10 @@ export class RequestReader {
   private body = new ByteQueue();
 
   /** `limitOf`: how long the body of a request may be. `goOn`: the client waits to be told to send its body. */
-  constructor(private readonly limitOf: (method: string, target: string) => number,
-    private readonly goOn: () => void) {}
+  constructor(
+    private readonly limitOf: (method: string, target: string) => number,
+    private readonly goOn: () => void,
+  ) {}
 
   add(piece: Uint8Array): void {
     this.bytes.add(piece);
@@ -64,11 +66,13 @@ export class RequestReader {
     if (bytes === undefined) return this.bytes.length > HEAD_BYTES_MAX ? { status: 431 } : 'wait';
     const line = textOf(bytes);
     switch (part.kind) {
-      case 'head': return this.headLine(line);
+      case 'head':
+        return this.headLine(line);
       case 'gap':
         this.part = { kind: 'chunk' };
         return line === '' ? 'on' : { status: 400 };
-      case 'trailer': return line === '' ? this.whole() : 'on';
+      case 'trailer':
+        return line === '' ? this.whole() : 'on';
       case 'chunk': {
         const size = /^([0-9a-fA-F]{1,8})\s*(?:;|$)/.exec(line)?.[1];
         if (size === undefined) return { status: 400 };

@@ -1,7 +1,13 @@
 // What an observer hears of containers' programs. Observing changes nothing in a history.
 
-import { type ContainerRow, type FileCall, type FileContent, HOST_TREE, type WriteState,
-  volumeTree } from '@netreel/engine';
+import {
+  type ContainerRow,
+  type FileCall,
+  type FileContent,
+  HOST_TREE,
+  type WriteState,
+  volumeTree,
+} from '@netreel/engine';
 import type { SimTime } from '@netreel/sim';
 
 /** One file call that changes or syncs something, or one send on a TCP or UDP socket. */
@@ -30,8 +36,10 @@ const LABEL_BYTES = 48;
 export function pathInContainer({ spec }: ContainerRow, tree: string, path: string): string {
   for (const { type, name, source, target, storage } of spec.mounts) {
     const root = type === 'bind' ? source.replace(/\/$/, '') : '';
-    const isIn = type === 'bind' ? tree === (storage ?? HOST_TREE) && `${path}/`.startsWith(`${root}/`)
-      : tree === (storage ?? volumeTree(name));
+    const isIn =
+      type === 'bind'
+        ? tree === (storage ?? HOST_TREE) && `${path}/`.startsWith(`${root}/`)
+        : tree === (storage ?? volumeTree(name));
     if (isIn) return `${target}${path.slice(root.length).replace(/\/$/, '')}`;
   }
   return path;

@@ -12,16 +12,21 @@ const SHORT_ID_LENGTH = 12;
 
 /** The value of `Frame.sender` for a network namespace: its first container's id, then the names that rules use. */
 export function senderOf(containers: readonly ContainerRow[], rules: Iterable<FaultRule>): string {
-  const names = [...rules].flatMap(({ inside }) => (inside?.peers?.length ? [inside.container, ...inside.peers] : []))
+  const names = [...rules]
+    .flatMap(({ inside }) => (inside?.peers?.length ? [inside.container, ...inside.peers] : []))
     .filter((name) => answersTo(containers, name));
   return names.length === 0 ? '' : [shortIdOf(containers), ...new Set(names)].join(' ');
 }
 
 /** The senders from which a rule with peers keeps frames away from these containers. */
-export function barredSenders({ container, direction, peers = [] }: InsideMatch, receivers: readonly ContainerRow[]):
-readonly string[] {
-  return [...direction !== 'out' && answersTo(receivers, container) ? peers : [],
-    ...direction !== 'in' && peers.some((peer) => answersTo(receivers, peer)) ? [container] : []];
+export function barredSenders(
+  { container, direction, peers = [] }: InsideMatch,
+  receivers: readonly ContainerRow[],
+): readonly string[] {
+  return [
+    ...(direction !== 'out' && answersTo(receivers, container) ? peers : []),
+    ...(direction !== 'in' && peers.some((peer) => answersTo(receivers, peer)) ? [container] : []),
+  ];
 }
 
 /** Whether another container with one of these names sent the frame. A task still reaches itself by its service. */
@@ -36,8 +41,11 @@ export function isFiltered({ buffer, start }: Frame): boolean {
   if (type !== ETHERTYPE.ipv6) return type !== ETHERTYPE.arp;
   const ip = start + ETHERNET.LENGTH;
   const icmpType = buffer[ip + IPV6.LENGTH]!;
-  return buffer[ip + IPV6.NEXT_HEADER] !== PROTOCOL.icmpv6 || icmpType < DISCOVERY_TYPES.first
-    || icmpType > DISCOVERY_TYPES.last;
+  return (
+    buffer[ip + IPV6.NEXT_HEADER] !== PROTOCOL.icmpv6
+    || icmpType < DISCOVERY_TYPES.first
+    || icmpType > DISCOVERY_TYPES.last
+  );
 }
 
 const answersTo = (containers: readonly ContainerRow[], name: string): boolean =>

@@ -26,8 +26,11 @@ export class ProgramFaults implements FileGate, SocketFaults {
   /** By container: when its slow sync ends. */
   private readonly stalls = new Map<string, SimTime>();
 
-  constructor(private readonly machine: Machine, private readonly host: () => HostNode,
-    private readonly triggers: FileCallTriggers) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly host: () => HostNode,
+    private readonly triggers: FileCallTriggers,
+  ) {}
 
   observe(observer: ActivityObserver | undefined): void {
     this.observer = observer;
@@ -37,8 +40,9 @@ export class ProgramFaults implements FileGate, SocketFaults {
   /** Rules came or went, or the host has booted. */
   changed(): void {
     const { tables, engine, kernel, processes } = this.host();
-    this.rules = [...tables.faults.values()].filter((rule): rule is RuleOf<Kind> =>
-      KINDS.has(rule.effect.kind) && isFrom(rule, this.machine.name));
+    this.rules = [...tables.faults.values()].filter(
+      (rule): rule is RuleOf<Kind> => KINDS.has(rule.effect.kind) && isFrom(rule, this.machine.name),
+    );
     this.tenants.clear();
     const has = (...kinds: readonly Kind[]): boolean => this.rules.some(({ effect }) => kinds.includes(effect.kind));
     const isObserved = this.observer !== undefined;
@@ -64,9 +68,15 @@ export class ProgramFaults implements FileGate, SocketFaults {
     if (row === undefined) return;
     if (this.observer !== undefined) {
       const file = { call, path: pathInContainer(row, tree, path), written };
-      this.observer({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file', file,
+      this.observer({
+        at: this.machine.trueNow(),
+        host: this.machine.name,
+        container: row.name,
+        kind: 'file',
+        file,
         atPowerLoss: call === 'write' ? this.host().engine.files.followWrite(tree, path) : undefined,
-        label: call === 'sync' ? call : `${call} ${file.path}` });
+        label: call === 'sync' ? call : `${call} ${file.path}`,
+      });
     }
     this.triggers.count(this.rulesFor('after-file-calls', [row]), row);
   }
@@ -87,17 +97,23 @@ export class ProgramFaults implements FileGate, SocketFaults {
 
   impairmentOf(netns: string, localPort: number, remotePort: number): Impairment | undefined {
     if (this.rules.length === 0) return undefined;
-    const rules = this.rulesFor('stream', this.tenantsOf(netns)).filter(({ effect: { ports } }) =>
-      ports.length === 0 || ports.includes(localPort) || ports.includes(remotePort));
+    const rules = this.rulesFor('stream', this.tenantsOf(netns)).filter(
+      ({ effect: { ports } }) => ports.length === 0 || ports.includes(localPort) || ports.includes(remotePort),
+    );
     if (rules.length === 0) return undefined;
     const amounts = (action: string): number[] =>
       rules.flatMap(({ effect }) => (effect.action === action ? [effect.amount] : []));
-    const cuts = rules.filter(({ effect }) => effect.action === 'cut')
+    const cuts = rules
+      .filter(({ effect }) => effect.action === 'cut')
       .sort((a, b) => a.effect.amount - b.effect.amount);
     const cutBut = (direction: string): Cut | undefined =>
       this.cutOf(cuts.find(({ effect }) => effect.direction !== direction));
-    return { sliceBytes: Math.min(...amounts('slice')), joinNs: Math.max(0, ...amounts('join')),
-      cutIn: cutBut('out'), cutOut: cutBut('in') };
+    return {
+      sliceBytes: Math.min(...amounts('slice')),
+      joinNs: Math.max(0, ...amounts('join')),
+      cutIn: cutBut('out'),
+      cutOut: cutBut('in'),
+    };
   }
 
   heldNs(netns: string): number {
@@ -108,8 +124,14 @@ export class ProgramFaults implements FileGate, SocketFaults {
   sent(netns: string, localPort: number, remotePort: number, bytes: Uint8Array): void {
     const row = this.observer && this.tenantsOf(netns)[0];
     if (row === undefined) return;
-    this.observer!({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'send',
-      label: sendLabel(remotePort, bytes), send: { localPort, remotePort, bytes } });
+    this.observer!({
+      at: this.machine.trueNow(),
+      host: this.machine.name,
+      container: row.name,
+      kind: 'send',
+      label: sendLabel(remotePort, bytes),
+      send: { localPort, remotePort, bytes },
+    });
   }
 
   private cutOf(rule: RuleOf<'stream'> | undefined): Cut | undefined {
@@ -120,8 +142,11 @@ export class ProgramFaults implements FileGate, SocketFaults {
   }
 
   private rulesFor<K extends Kind>(kind: K, rows: readonly ContainerRow[]): RuleOf<K>[] {
-    return this.rules.filter((rule): rule is RuleOf<K> => rule.effect.kind === kind
-      && rows.some((row) => rule.effect.container === '' || isNamed(row, rule.effect.container)));
+    return this.rules.filter(
+      (rule): rule is RuleOf<K> =>
+        rule.effect.kind === kind
+        && rows.some((row) => rule.effect.container === '' || isNamed(row, rule.effect.container)),
+    );
   }
 
   private rowsOf(container: string): readonly ContainerRow[] {

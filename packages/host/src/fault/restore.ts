@@ -29,8 +29,11 @@ export class Restorer {
   private isScheduled = false;
   private isRetryDue = false;
 
-  constructor(private readonly machine: Machine, private readonly host: () => HostNode,
-    private readonly hasPower: () => boolean) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly host: () => HostNode,
+    private readonly hasPower: () => boolean,
+  ) {}
 
   /** The containers whose process runs, or ran when the power failed. The engine may not know of an end yet. */
   living(rows: Iterable<ContainerRow> = this.host().tables.engine.containers.values()): readonly ContainerRow[] {
@@ -43,8 +46,10 @@ export class Restorer {
     for (const { id, name, startedAt, spec } of rows) {
       if ('com.docker.swarm.task.name' in spec.labels) continue;
       const known = this.stopped.get(id);
-      const stopped = known !== undefined && known.startedAt === startedAt ? known
-        : { name, startedAt, rules: new Set<string>(), ownStops: 0, attempts: 0, isStarting: false };
+      const stopped =
+        known !== undefined && known.startedAt === startedAt
+          ? known
+          : { name, startedAt, rules: new Set<string>(), ownStops: 0, attempts: 0, isStarting: false };
       stopped.rules.add(rule);
       this.stopped.set(id, stopped);
     }
@@ -104,12 +109,18 @@ export class Restorer {
   private schedule(): void {
     if (this.isScheduled || this.stopped.size === 0 || !this.hasPower()) return;
     this.isScheduled = true;
-    this.machine.schedule(this.machine.now(), { fire: () => {
-      this.isScheduled = false;
-      const due = [...this.stopped].filter(([, { rules, isStarting }]) => rules.size === 0 && !isStarting);
-      if (this.host().dockerd.answers) for (const [id, stopped] of due) this.restore(id, stopped);
-      else if (due.length > 0) this.retry();
-    } }, undefined);
+    this.machine.schedule(
+      this.machine.now(),
+      {
+        fire: () => {
+          this.isScheduled = false;
+          const due = [...this.stopped].filter(([, { rules, isStarting }]) => rules.size === 0 && !isStarting);
+          if (this.host().dockerd.answers) for (const [id, stopped] of due) this.restore(id, stopped);
+          else if (due.length > 0) this.retry();
+        },
+      },
+      undefined,
+    );
   }
 
   private restore(id: string, stopped: Stopped): void {
@@ -140,14 +151,23 @@ export class Restorer {
   private retry(afterNs = RETRY_NS): void {
     if (this.isRetryDue) return;
     this.isRetryDue = true;
-    this.machine.schedule(this.machine.now() + afterNs, { fire: () => {
-      this.isRetryDue = false;
-      this.schedule();
-    } }, undefined);
+    this.machine.schedule(
+      this.machine.now() + afterNs,
+      {
+        fire: () => {
+          this.isRetryDue = false;
+          this.schedule();
+        },
+      },
+      undefined,
+    );
   }
 }
 
 function report({ name }: Stopped, reason: string): void {
-  reportCaveat({ kind: 'no-effect', container: name,
-    detail: `a fault could not start the container that it had stopped: ${reason}` });
+  reportCaveat({
+    kind: 'no-effect',
+    container: name,
+    detail: `a fault could not start the container that it had stopped: ${reason}`,
+  });
 }

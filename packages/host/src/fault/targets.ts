@@ -19,20 +19,30 @@ export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} 
 /** All that a rule names beside hosts. */
 export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
   if (effect.kind === 'start-order') return effect.containers.map((name) => ({ kind: 'container', name }));
-  const containers = 'container' in effect ? [effect.container] : effect.kind === 'dns' ? effect.clients
-    : [inside?.container ?? '', ...inside?.peers ?? []];
-  const networks = effect.kind === 'addresses-taken' ? [effect.network]
-    : [inside?.network ?? '', ...traffic.networks ?? []];
+  const containers =
+    'container' in effect
+      ? [effect.container]
+      : effect.kind === 'dns'
+        ? effect.clients
+        : [inside?.container ?? '', ...(inside?.peers ?? [])];
+  const networks =
+    effect.kind === 'addresses-taken' ? [effect.network] : [inside?.network ?? '', ...(traffic.networks ?? [])];
   const named = (kind: FaultTarget['kind'], names: readonly string[]): FaultTarget[] =>
     names.filter((name) => name !== '').map((name) => ({ kind, name }));
-  return [...named('container', containers), ...named('network', networks),
-    ...named('link', effect.kind === 'link-down' ? [effect.link] : [])];
+  return [
+    ...named('container', containers),
+    ...named('network', networks),
+    ...named('link', effect.kind === 'link-down' ? [effect.link] : []),
+  ];
 }
 
 /** Whether `reference` is a container's name or id, its service in a swarm or Compose project, or `SERVICE.SLOT`. */
 export function isNamed({ id, name, spec: { labels } }: ContainerRow, reference: string): boolean {
-  return reference === name || (reference.length >= ID_PREFIX_MIN && id.startsWith(reference))
-    || serviceNamesOf(labels).includes(reference);
+  return (
+    reference === name
+    || (reference.length >= ID_PREFIX_MIN && id.startsWith(reference))
+    || serviceNamesOf(labels).includes(reference)
+  );
 }
 
 /** On the tasks that the scenario key `stack` deploys: their service's name in the stack file. */
@@ -42,10 +52,12 @@ export const STACK_SERVICE_LABEL = 'netreel.stack.service';
 export function serviceNamesOf(labels: { readonly [key: string]: unknown }): readonly string[] {
   const task = labels['com.docker.swarm.task.name'];
   const isTask = typeof task === 'string';
-  const services = isTask ? [labels[STACK_SERVICE_LABEL], labels['com.docker.swarm.service.name']]
+  const services = isTask
+    ? [labels[STACK_SERVICE_LABEL], labels['com.docker.swarm.service.name']]
     : [labels['com.docker.compose.service']];
   const slot = isTask ? task.split('.').at(-2) : labels['com.docker.compose.container-number'];
-  return services.filter((name) => typeof name === 'string')
+  return services
+    .filter((name) => typeof name === 'string')
     .flatMap((name) => (typeof slot === 'string' ? [name, `${name}.${slot}`] : [name]));
 }
 
@@ -59,8 +71,11 @@ export class FoundTargets {
   /** Descriptions of targets, by rule. A rule that is added again is another object. */
   private readonly found = new WeakMap<FaultRule, Set<string>>();
 
-  constructor(private readonly machine: Machine, private readonly tables: EngineTables,
-    private readonly rules: ReadonlyMap<string, FaultRule>) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly tables: EngineTables,
+    private readonly rules: ReadonlyMap<string, FaultRule>,
+  ) {}
 
   /** For rules that act on whatever has the name while they hold. The others call {@link note} when they strike. */
   look(): void {
@@ -83,8 +98,11 @@ export class FoundTargets {
       const used = endpoints.map(({ network }) => this.tables.networks.get(network)?.driver ?? '');
       const driver = netns === 'host' ? 'host' : used.find((each) => drivers.includes(each));
       if (driver === undefined) continue;
-      reportCaveat({ kind: 'no-effect', container: name,
-        detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}` });
+      reportCaveat({
+        kind: 'no-effect',
+        container: name,
+        detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}`,
+      });
     }
   }
 
@@ -99,7 +117,9 @@ export class FoundTargets {
 
   private has(rule: FaultRule, { kind, name }: FaultTarget): boolean {
     if (kind === 'container') return isFrom(rule, this.machine.name) && containersNamed(this.tables, name).length > 0;
-    return kind === 'network'
-      && [...this.tables.networks.values()].some((network) => network.name === name || network.id.startsWith(name));
+    return (
+      kind === 'network'
+      && [...this.tables.networks.values()].some((network) => network.name === name || network.id.startsWith(name))
+    );
   }
 }

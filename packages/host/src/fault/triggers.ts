@@ -17,8 +17,11 @@ export class FileCallTriggers {
   /** Containers between their last call and the strike, which follows at the same moment. */
   private readonly dying = new Set<string>();
 
-  constructor(private readonly machine: Machine, private readonly host: () => HostNode,
-    private readonly restorer: Restorer) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly host: () => HostNode,
+    private readonly restorer: Restorer,
+  ) {}
 
   isDying(container: string): boolean {
     return this.dying.has(container);
@@ -40,10 +43,16 @@ export class FileCallTriggers {
       if (rule.effect.restore === true) restorer.keep(rule.id, restorer.living([row]));
     }
     this.dying.add(row.id);
-    machine.schedule(machine.now(), { fire: () => {
-      this.dying.delete(row.id);
-      for (const rule of due) this.strike(rule, row);
-    } }, undefined);
+    machine.schedule(
+      machine.now(),
+      {
+        fire: () => {
+          this.dying.delete(row.id);
+          for (const rule of due) this.strike(rule, row);
+        },
+      },
+      undefined,
+    );
     processes.killNow(row.id);
   }
 
@@ -56,9 +65,15 @@ export class FileCallTriggers {
   private strike(rule: Trigger, { name }: ContainerRow): void {
     const { faults } = this.host();
     const { strike, restore = false } = rule.effect;
-    faults.add({ ...rule, id: `${rule.id}${STRUCK_SUFFIX}`, from: [this.machine.name],
+    faults.add({
+      ...rule,
+      id: `${rule.id}${STRUCK_SUFFIX}`,
+      from: [this.machine.name],
       until: faults.rules.get(rule.id) === rule ? rule.until : 0,
-      effect: strike.kind === 'power-loss' ? { ...strike, restore }
-        : { kind: 'container', container: name, action: 'kill', everyNs: 0, restore } });
+      effect:
+        strike.kind === 'power-loss'
+          ? { ...strike, restore }
+          : { kind: 'container', container: name, action: 'kill', everyNs: 0, restore },
+    });
   }
 }

@@ -43,7 +43,10 @@ export class LineReader {
   private word = '';
   private readonly documents: HereDocument[] = [];
 
-  constructor(private readonly source: string, private readonly valueOf: ValueOf) {}
+  constructor(
+    private readonly source: string,
+    private readonly valueOf: ValueOf,
+  ) {}
 
   /** The line with all that was named in its places. */
   filled(): string {
@@ -69,7 +72,8 @@ export class LineReader {
   private piece(letter: string): void {
     const from = this.at;
     switch (letter) {
-      case ' ': case '\t':
+      case ' ':
+      case '\t':
         this.copy(1);
         return this.wordEnds();
       case '\n':
@@ -77,7 +81,11 @@ export class LineReader {
         this.nextCommand();
         for (const document of this.documents.splice(0)) this.document(document);
         return;
-      case ';': case '&': case '|': case '(': case ')':
+      case ';':
+      case '&':
+      case '|':
+      case '(':
+      case ')':
         this.copy(1);
         return this.nextCommand();
       case '#':
@@ -87,12 +95,23 @@ export class LineReader {
       case '<':
         if (!this.hereDocument()) this.copy(1);
         break;
-      case '\\': this.copy(2); break;
-      case "'": this.single(); break;
-      case '"': this.double(); break;
-      case '`': this.backquoted(); break;
-      case '$': this.dollar(this.place); break;
-      default: this.copy(1);
+      case '\\':
+        this.copy(2);
+        break;
+      case "'":
+        this.single();
+        break;
+      case '"':
+        this.double();
+        break;
+      case '`':
+        this.backquoted();
+        break;
+      case '$':
+        this.dollar(this.place);
+        break;
+      default:
+        this.copy(1);
     }
     this.word += this.source.slice(from, this.at);
   }
@@ -256,8 +275,11 @@ export class LineReader {
     const match = HERE.exec(this.source);
     if (match === null) return false;
     const [whole, dash, word] = match as unknown as [string, string, string];
-    this.documents.push({ delimiter: word.replace(/\\([^])|['"]/g, '$1'), isPlain: /['"\\]/.test(word),
-      isIndented: dash !== '' });
+    this.documents.push({
+      delimiter: word.replace(/\\([^])|['"]/g, '$1'),
+      isPlain: /['"\\]/.test(word),
+      isIndented: dash !== '',
+    });
     this.copy(whole.length);
     return true;
   }
@@ -272,8 +294,10 @@ export class LineReader {
     this.at = end;
     // No line of a value may be taken for the end: a blank tells them apart, or an expansion that is always empty.
     const kept = (line: string): string => (isPlain ? `${line} ` : `${line.slice(0, -1)}${NOTHING}${line.slice(-1)}`);
-    this.out += (isPlain ? this.literal(text, 'verbatim') : this.expanded(text)).split('\n')
-      .map((line) => (isDelimiter(line) ? kept(line) : line)).join('\n');
+    this.out += (isPlain ? this.literal(text, 'verbatim') : this.expanded(text))
+      .split('\n')
+      .map((line) => (isDelimiter(line) ? kept(line) : line))
+      .join('\n');
   }
 
   private expanded(document: string): string {

@@ -35,8 +35,9 @@ describe('a text that a line names is written so that a shell reads it as text',
 
   it('and may name others, if its writer can know them', () => {
     const vars = new Map([['join', '--token ${token} "me"']]);
-    expect(lineWithWritten('docker swarm join ${join}', (name) => vars.get(name)))
-      .toBe('docker swarm join --token ${token} \\"me\\"');
+    expect(lineWithWritten('docker swarm join ${join}', (name) => vars.get(name))).toBe(
+      'docker swarm join --token ${token} \\"me\\"',
+    );
   });
 });
 
@@ -49,10 +50,22 @@ describe('a docker line needs no shell', () => {
     ['docker', []],
   ])('%s', (line, words) => expect(dockerWords(line)?.map(({ text }) => text)).toEqual(words));
 
-  it.each(['docker ps | wc -l', 'docker ps; ls', 'docker ps && ls', 'docker ps &', 'docker rm $(docker ps -q)',
-    'docker ps > file', 'docker run "$HOME"', 'docker run -v ~/x:/x a', 'A=b docker ps', '! docker ps',
+  it.each([
+    'docker ps | wc -l',
+    'docker ps; ls',
+    'docker ps && ls',
+    'docker ps &',
+    'docker rm $(docker ps -q)',
+    'docker ps > file',
+    'docker run "$HOME"',
+    'docker run -v ~/x:/x a',
+    'A=b docker ps',
+    '! docker ps',
     'time docker ps',
-    'docker ps\ndocker ps', 'dockerd', 'docker load <<E\nE', '(docker ps)',
+    'docker ps\ndocker ps',
+    'dockerd',
+    'docker load <<E\nE',
+    '(docker ps)',
   ])('unless a shell has something to do: %s', (line) => expect(dockerWords(line)).toBeUndefined());
 });
 

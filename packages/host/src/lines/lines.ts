@@ -1,7 +1,13 @@
 // Lines as people type them on a host. Who reads a scenario, who runs it and who looks for a mistake in it asks here.
 
-import { type PlainWord, type SyntaxFlaw, matchingFiles, plainCommand, syntaxFlaw,
-  variablesOf } from '@netreel/programs';
+import {
+  type PlainWord,
+  type SyntaxFlaw,
+  matchingFiles,
+  plainCommand,
+  syntaxFlaw,
+  variablesOf,
+} from '@netreel/programs';
 import { LineReader, type ValueOf } from './line-reader.js';
 import { quotedFor } from './quoting.js';
 

@@ -9,15 +9,24 @@ const RESERVED = /^(?:if|then|elif|else|fi|do|done|while|until|for|case|esac|in|
 
 export function quotedFor(place: Place, text: string): string {
   switch (place) {
-    case 'start': return bare(text).replace(RESERVED, '\\$&').replace(/^(\w+)=/, '$1\\=');
-    case 'bare': return bare(text);
-    case 'single': return text.replace(/'/g, "'\\''");
-    case 'double': return text.replace(/[\\"$`]/g, '\\$&');
-    case 'whole': return `"${quotedFor('double', text)}"`;
-    case 'document': return text.replace(/[\\$`]/g, '\\$&');
-    case 'verbatim': return text;
-    case 'arithmetic': return isBalanced(text) ? quotedFor('document', text)
-      : quotedFor('document', text).replace(/\)/g, '\\)');
+    case 'start':
+      return bare(text)
+        .replace(RESERVED, '\\$&')
+        .replace(/^(\w+)=/, '$1\\=');
+    case 'bare':
+      return bare(text);
+    case 'single':
+      return text.replace(/'/g, "'\\''");
+    case 'double':
+      return text.replace(/[\\"$`]/g, '\\$&');
+    case 'whole':
+      return `"${quotedFor('double', text)}"`;
+    case 'document':
+      return text.replace(/[\\$`]/g, '\\$&');
+    case 'verbatim':
+      return text;
+    case 'arithmetic':
+      return isBalanced(text) ? quotedFor('document', text) : quotedFor('document', text).replace(/\)/g, '\\)');
   }
 }
 

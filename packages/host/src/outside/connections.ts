@@ -16,7 +16,10 @@ export class OutsideConnections {
   private readonly connections = new Map<number, TcpConnection | UdpConnection>();
   private last = CLIENTS_MAX;
 
-  constructor(private readonly kernel: Kernel, private readonly tell: TellOutside) {}
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly tell: TellOutside,
+  ) {}
 
   /** Takes an input that is about connections; false for any other. */
   takes(body: AnyRecord): boolean {
@@ -53,19 +56,26 @@ export class OutsideConnections {
     const connection = this.connections.get(id);
     if (connection === undefined) return;
     switch (input.type) {
-      case 'OutsideSent': return connection.give(input.payload);
-      case 'OutsideRead': return connection.allow(input.total);
+      case 'OutsideSent':
+        return connection.give(input.payload);
+      case 'OutsideRead':
+        return connection.allow(input.total);
       case 'OutsideClosed':
         if (input.reset) connection.abort();
         else connection.finish();
         if (connection instanceof UdpConnection) this.connections.delete(id);
         return;
-      default: return unreachable(input);
+      default:
+        return unreachable(input);
     }
   }
 
-  private connect({ connection: id, protocol, address, port }: Extract<OutsideInput, { type: 'OutsideConnected' }>):
-  void {
+  private connect({
+    connection: id,
+    protocol,
+    address,
+    port,
+  }: Extract<OutsideInput, { type: 'OutsideConnected' }>): void {
     const sockets = this.kernel.sockets(HOST_NETNS);
     if (protocol === 'udp') {
       this.connections.set(id, new UdpConnection(id, sockets.udp(), this.tell, { address, port }));

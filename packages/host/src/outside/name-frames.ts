@@ -1,7 +1,17 @@
 // The name server of a container, for a machine that has no 127.0.0.11 of the lab: at a link-local address beside it.
 
-import { ETHERNET, ETHERTYPE, PROTOCOL, decodeEthernet, decodeIpv4, decodeUdp, encodeEthernet, encodeIpv4, encodeUdp,
-  read48 } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  PROTOCOL,
+  decodeEthernet,
+  decodeIpv4,
+  decodeUdp,
+  encodeEthernet,
+  encodeIpv4,
+  encodeUdp,
+  read48,
+} from '@netreel/wire';
 
 /** 169.254.11.53, and a MAC made of it as Docker makes them. */
 const SERVER = { address: 0xa9fe_0b35, mac: 0x0242_a9fe_0b35, port: 53 } as const;
@@ -26,8 +36,27 @@ export function questionIn(frame: Uint8Array): FramedQuestion | undefined {
   if (!asked.ok || asked.packet.targetPort !== SERVER.port) return undefined;
   const { sourcePort: port, payload: question } = asked.packet;
   const [source, target] = [SERVER.address, inner.packet.source];
-  return { port, question, framed: (answer) => encodeEthernet({ target: outer.packet.source, source: SERVER.mac,
-    type: ETHERTYPE.ipv4, payload: encodeIpv4({ tos: 0, identification: 0, dontFragment: true, moreFragments: false,
-      fragmentOffset: 0, ttl: TTL, protocol: PROTOCOL.udp, source, target, options: NO_OPTIONS,
-      payload: encodeUdp({ sourcePort: SERVER.port, targetPort: port, payload: answer }, { source, target }) }) }) };
+  return {
+    port,
+    question,
+    framed: (answer) =>
+      encodeEthernet({
+        target: outer.packet.source,
+        source: SERVER.mac,
+        type: ETHERTYPE.ipv4,
+        payload: encodeIpv4({
+          tos: 0,
+          identification: 0,
+          dontFragment: true,
+          moreFragments: false,
+          fragmentOffset: 0,
+          ttl: TTL,
+          protocol: PROTOCOL.udp,
+          source,
+          target,
+          options: NO_OPTIONS,
+          payload: encodeUdp({ sourcePort: SERVER.port, targetPort: port, payload: answer }, { source, target }),
+        }),
+      }),
+  };
 }

@@ -23,17 +23,30 @@ export type OutsideNews =
   | { readonly kind: 'taken'; readonly connection: number; readonly total: number }
   | { readonly kind: 'ended' | 'reset'; readonly connection: number }
   /** A real process may have these interfaces, and finds these files in its container. */
-  | { readonly kind: 'lent'; readonly lease: number; readonly interfaces: readonly RealInterface[];
-    readonly gateway: string; readonly hostname: string;
-    readonly files: { readonly [path: string]: string | undefined } }
+  | {
+      readonly kind: 'lent';
+      readonly lease: number;
+      readonly interfaces: readonly RealInterface[];
+      readonly gateway: string;
+      readonly hostname: string;
+      readonly files: { readonly [path: string]: string | undefined };
+    }
   /** The container does not run, or no more. */
   | { readonly kind: 'returned'; readonly lease: number }
   /** A frame for it, by the place of its interface. */
   | { readonly kind: 'frame'; readonly lease: number; readonly interface: number; readonly payload: Uint8Array }
   /** A container wants a program of the user's machine; `window`: its terminal's, null for pipes. */
-  | { readonly kind: 'program'; readonly program: number; readonly container: string; readonly argv: readonly string[];
-    readonly env: readonly string[]; readonly cwd: string; readonly uid: number; readonly gid: number;
-    readonly window: { readonly rows: number; readonly columns: number } | null }
+  | {
+      readonly kind: 'program';
+      readonly program: number;
+      readonly container: string;
+      readonly argv: readonly string[];
+      readonly env: readonly string[];
+      readonly cwd: string;
+      readonly uid: number;
+      readonly gid: number;
+      readonly window: { readonly rows: number; readonly columns: number } | null;
+    }
   /** Text for its standard input, behind `position` letters; null: its end. */
   | { readonly kind: 'typed'; readonly program: number; readonly position: number; readonly text: string | null }
   | { readonly kind: 'signalled'; readonly program: number; readonly signal: Signal }

@@ -14,8 +14,11 @@ export class OutsidePrograms {
   private readonly running = new Map<number, OutsideProgram>();
   private last: number;
 
-  constructor(private readonly machine: Machine, private readonly engine: EngineTables,
-    private readonly tell: TellOutside) {
+  constructor(
+    private readonly machine: Machine,
+    private readonly engine: EngineTables,
+    private readonly tell: TellOutside,
+  ) {
     // A machine that boots again gives none of the numbers that it gave before.
     this.last = machine.now();
   }
@@ -29,8 +32,11 @@ export class OutsidePrograms {
       case 'ProgramWrote':
         program?.hear({ stream: input.stream === 'stderr' ? 'stderr' : 'stdout', text: input.text });
         return true;
-      case 'ProgramEnded': program?.hear({ status: input.status }); return true;
-      default: return unreachable(input);
+      case 'ProgramEnded':
+        program?.hear({ status: input.status });
+        return true;
+      default:
+        return unreachable(input);
     }
   }
 
@@ -38,10 +44,16 @@ export class OutsidePrograms {
   start(netns: string, { terminal, env, ...wanted }: WantedProgram): RealProgram | undefined {
     const owner = [...this.engine.containers.values()].find((row) => row.netns === netns && !row.sharesNetns);
     if (owner === undefined || this.machine.lab.realPrograms === undefined) return undefined;
-    const id = this.last = Math.max(this.last + 1, this.machine.now());
+    const id = (this.last = Math.max(this.last + 1, this.machine.now()));
     const window = terminal === undefined ? null : { rows: terminal.rows, columns: terminal.columns };
-    this.tell({ kind: 'program', program: id, container: owner.id, window, ...wanted,
-      env: env.filter((entry) => !OF_CONTAINERS.has(entry)) });
+    this.tell({
+      kind: 'program',
+      program: id,
+      container: owner.id,
+      window,
+      ...wanted,
+      env: env.filter((entry) => !OF_CONTAINERS.has(entry)),
+    });
     const program = new OutsideProgram(id, this.tell, () => this.running.delete(id));
     this.running.set(id, program);
     return program;
@@ -65,8 +77,11 @@ class OutsideProgram implements RealProgram {
   private toldBytes = 0;
   private given = 0;
 
-  constructor(private readonly program: number, private readonly tell: TellOutside,
-    private readonly over: () => void) {}
+  constructor(
+    private readonly program: number,
+    private readonly tell: TellOutside,
+    private readonly over: () => void,
+  ) {}
 
   hear(news: RealNews): void {
     if ('text' in news) this.heardBytes += news.text.length;

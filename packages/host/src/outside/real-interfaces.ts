@@ -4,8 +4,22 @@
 import { type EngineTables, findContainer, isRefusal, isRunning } from '@netreel/engine';
 import { type Kernel, type LinkRow, type Outlet, type UdpSocket, VethDevice } from '@netreel/kernel';
 import { type AnyRecord, unreachable } from '@netreel/sim';
-import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, type Frame, type FramePool, ICMP, ICMP_TYPE, IPV4, PROTOCOL,
-  cutTrain, formatIpv4, formatMac, read16 } from '@netreel/wire';
+import {
+  ARP,
+  ARP_OPERATION,
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  type FramePool,
+  ICMP,
+  ICMP_TYPE,
+  IPV4,
+  PROTOCOL,
+  cutTrain,
+  formatIpv4,
+  formatMac,
+  read16,
+} from '@netreel/wire';
 import { questionIn } from './name-frames.js';
 import type { RealInterface, TellOutside } from './news.js';
 import { type InterfaceInput, interfaceInputs } from './records.js';
@@ -31,19 +45,32 @@ interface Lease {
 export class RealInterfaces {
   private readonly leases = new Map<number, Lease>();
 
-  constructor(private readonly kernel: Kernel, private readonly pool: FramePool, private readonly engine: EngineTables,
-    private readonly tell: TellOutside) {}
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly pool: FramePool,
+    private readonly engine: EngineTables,
+    private readonly tell: TellOutside,
+  ) {}
 
   /** Takes an input that is about them; false for any other. */
   takes(body: AnyRecord): boolean {
     if (!Object.hasOwn(interfaceInputs, body.type)) return false;
     const input = body as InterfaceInput;
     switch (input.type) {
-      case 'InterfacesLent': this.lend(input.lease, input.container); return true;
-      case 'InterfacesReturned': this.takeBack(input.lease); return true;
-      case 'InterfaceSent': this.transmit(input); return true;
-      case 'InterfaceAsked': this.ask(input.lease, input.port, input.payload); return true;
-      default: return unreachable(input);
+      case 'InterfacesLent':
+        this.lend(input.lease, input.container);
+        return true;
+      case 'InterfacesReturned':
+        this.takeBack(input.lease);
+        return true;
+      case 'InterfaceSent':
+        this.transmit(input);
+        return true;
+      case 'InterfaceAsked':
+        this.ask(input.lease, input.port, input.payload);
+        return true;
+      default:
+        return unreachable(input);
     }
   }
 
@@ -61,14 +88,25 @@ export class RealInterfaces {
     }
     const { kernel } = this;
     const { netns } = row;
-    const links = (kernel.tables.netns.get(netns)?.links ?? []).map((index) => kernel.tables.links.get(index)!)
+    const links = (kernel.tables.netns.get(netns)?.links ?? [])
+      .map((index) => kernel.tables.links.get(index)!)
       .filter(({ kind, addresses }) => kind === 'veth' && addresses.length > 0);
-    this.leases.set(lease, { netns, links: links.map(({ index }) => index), askers: new Map(),
-      redirects: new Redirects(kernel.tables.filters.get(netns)) });
+    this.leases.set(lease, {
+      netns,
+      links: links.map(({ index }) => index),
+      askers: new Map(),
+      redirects: new Redirects(kernel.tables.filters.get(netns)),
+    });
     links.forEach(({ index }, place) => this.setOutlet(index, this.outlet(lease, netns, place)));
     const gateway = kernel.tables.netns.get(netns)?.routes.find(({ prefix }) => prefix === 0)?.gateway ?? 0;
-    this.tell({ kind: 'lent', lease, interfaces: links.map(interfaceOf), hostname: row.spec.hostname,
-      files: { ...row.files }, gateway: gateway === 0 ? '' : formatIpv4(gateway) });
+    this.tell({
+      kind: 'lent',
+      lease,
+      interfaces: links.map(interfaceOf),
+      hostname: row.spec.hostname,
+      files: { ...row.files },
+      gateway: gateway === 0 ? '' : formatIpv4(gateway),
+    });
   }
 
   private takeBack(lease: number): void {
@@ -80,15 +118,20 @@ export class RealInterfaces {
   }
 
   /** A frame of the real process, or several in one. */
-  private transmit({ lease, interface: place, payload, segment }: Extract<InterfaceInput, { type: 'InterfaceSent' }>):
-  void {
+  private transmit({
+    lease,
+    interface: place,
+    payload,
+    segment,
+  }: Extract<InterfaceInput, { type: 'InterfaceSent' }>): void {
     const index = this.leases.get(lease)?.links[place];
     const device = index === undefined ? undefined : this.kernel.device(index);
     if (device === undefined || payload.length < ETHERNET.LENGTH) return;
     const asked = questionIn(payload);
     if (asked !== undefined) {
       return this.ask(lease, asked.port, asked.question, (answer) =>
-        this.tell({ kind: 'frame', lease, interface: place, payload: asked.framed(answer) }));
+        this.tell({ kind: 'frame', lease, interface: place, payload: asked.framed(answer) }),
+      );
     }
     this.leases.get(lease)!.redirects.leaving(payload, 0);
     if (segment > 0) for (const frame of cutTrain(payload, segment, this.pool)) device.transmit(frame);
@@ -96,8 +139,12 @@ export class RealInterfaces {
   }
 
   /** It asks the name server in its container, from `port`. */
-  private ask(lease: number, port: number, question: Uint8Array, answered = (payload: Uint8Array): void =>
-    this.tell({ kind: 'answer', lease, port, payload })): void {
+  private ask(
+    lease: number,
+    port: number,
+    question: Uint8Array,
+    answered = (payload: Uint8Array): void => this.tell({ kind: 'answer', lease, port, payload }),
+  ): void {
     const known = this.leases.get(lease);
     if (known === undefined || !this.kernel.tables.netns.has(known.netns)) return;
     const socket = known.askers.get(port) ?? this.askerAt(known, port, answered);
@@ -109,8 +156,11 @@ export class RealInterfaces {
     if (device instanceof VethDevice) device.outlet = outlet;
   }
 
-  private askerAt({ netns, askers }: Lease, port: number, answered: (payload: Uint8Array) => void):
-  UdpSocket | undefined {
+  private askerAt(
+    { netns, askers }: Lease,
+    port: number,
+    answered: (payload: Uint8Array) => void,
+  ): UdpSocket | undefined {
     const socket = this.kernel.sockets(netns).udp();
     if (socket.bind(LOOPBACK, 0) !== undefined) return undefined;
     socket.onReadable = () => {
@@ -159,24 +209,31 @@ function localFlow(buffer: Uint8Array, header: number, end: number, side: number
   const transport = header + (buffer[header]! & 15) * 4;
   if (transport + ICMP.LENGTH > end) return undefined;
   switch (buffer[header + IPV4.PROTOCOL]) {
-    case PROTOCOL.tcp: return { protocol: 'tcp', port: read16(buffer, transport + side) };
-    case PROTOCOL.udp: return { protocol: 'udp', port: read16(buffer, transport + side) };
+    case PROTOCOL.tcp:
+      return { protocol: 'tcp', port: read16(buffer, transport + side) };
+    case PROTOCOL.udp:
+      return { protocol: 'udp', port: read16(buffer, transport + side) };
     case PROTOCOL.icmp: {
       const type = buffer[transport + ICMP.TYPE]!;
       // What was sent is quoted: there this side comes first.
       if (ERRORS.includes(type)) return localFlow(buffer, transport + ICMP.LENGTH, end, SOURCE_PORT);
       return type === ICMP_TYPE.echoReply || side === SOURCE_PORT
-        ? { protocol: 'icmp', port: read16(buffer, transport + ICMP.IDENTIFIER) } : undefined;
+        ? { protocol: 'icmp', port: read16(buffer, transport + ICMP.IDENTIFIER) }
+        : undefined;
     }
-    default: return undefined;
+    default:
+      return undefined;
   }
 }
 
 /** Both stacks ask for neighbours, and both have the address that is answered. */
 function isArpReply({ buffer, start, end }: Frame): boolean {
   const header = start + ETHERNET.LENGTH;
-  return read16(buffer, start + ETHERNET.TYPE) === ETHERTYPE.arp && end - header >= ARP.LENGTH
-    && read16(buffer, header + ARP.OPERATION) === ARP_OPERATION.reply;
+  return (
+    read16(buffer, start + ETHERNET.TYPE) === ETHERTYPE.arp
+    && end - header >= ARP.LENGTH
+    && read16(buffer, header + ARP.OPERATION) === ARP_OPERATION.reply
+  );
 }
 
 function interfaceOf({ name, mac, mtu, addresses }: LinkRow): RealInterface {

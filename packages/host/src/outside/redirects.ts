@@ -33,16 +33,22 @@ export class Redirects {
     this.change(buffer, start, IPV4.SOURCE, SOURCE_PORT, ({ published, target }) => [target, published]);
   }
 
-  private change(buffer: Uint8Array, start: number, address: number, port: number,
-    ports: (redirect: Redirect) => readonly [from: number, to: number]): void {
+  private change(
+    buffer: Uint8Array,
+    start: number,
+    address: number,
+    port: number,
+    ports: (redirect: Redirect) => readonly [from: number, to: number],
+  ): void {
     if (this.list.length === 0 || read16(buffer, start + ETHERNET.TYPE) !== ETHERTYPE.ipv4) return;
     const header = start + ETHERNET.LENGTH;
     const transport = header + (buffer[header]! & 15) * 4;
     const protocol = buffer[header + IPV4.PROTOCOL]!;
     const own = read32(buffer, header + address);
     const before = read16(buffer, transport + port);
-    const redirect = this.list.find((each) => each.protocol === protocol && each.address === own
-      && ports(each)[0] === before);
+    const redirect = this.list.find(
+      (each) => each.protocol === protocol && each.address === own && ports(each)[0] === before,
+    );
     if (redirect === undefined) return;
     const [, after] = ports(redirect);
     write16(buffer, transport + port, after);
@@ -57,7 +63,9 @@ function redirectOf({ jump, toPort: target, matches }: RuleRow): readonly Redire
   const [address] = matches.flatMap(({ option, test }) => (option === '-d' && 'address' in test ? [test.address] : []));
   const [protocol] = matches.flatMap(({ test }) => (test.kind === 'protocol' ? [test.protocol] : []));
   const [published] = matches.flatMap(({ option, test }) =>
-    (option === '--dport' && 'ranges' in test ? test.ranges[0]! : []));
+    option === '--dport' && 'ranges' in test ? test.ranges[0]! : [],
+  );
   return jump !== 'REDIRECT' || typeof address !== 'number' || protocol === undefined || published === undefined
-    ? [] : [{ protocol, address, published, target }];
+    ? []
+    : [{ protocol, address, published, target }];
 }

@@ -3,8 +3,19 @@
 import type { Kernel } from '@netreel/kernel';
 import type { AdmittedCall, GatewayCall, GatewayFailure, GatewayPort } from '@netreel/process';
 import { type CaveatKind, type Machine, type OutsideService, reportCaveat, serviceNamed } from '@netreel/sim';
-import { ETHERNET, ETHERTYPE, type Frame, IPV4, type Ipv4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes, read16,
-  read32 } from '@netreel/wire';
+import {
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  IPV4,
+  type Ipv4,
+  PROTOCOL,
+  TCP,
+  TCP_FLAG,
+  ipv4HeaderBytes,
+  read16,
+  read32,
+} from '@netreel/wire';
 import { HOST_NETNS } from '../drivers/bridge.js';
 import { made } from '../drivers/links.js';
 import type { Faults } from '../fault/faults.js';
@@ -28,7 +39,10 @@ export class OutsideServices implements GatewayPort {
   /** Callers whose connection has just escaped a refusal, which its first request must not risk again. */
   private readonly accepted = new Set<string>();
 
-  constructor(private readonly machine: Machine, private readonly faults: Faults) {
+  constructor(
+    private readonly machine: Machine,
+    private readonly faults: Faults,
+  ) {
     this.services = machine.lab.outside?.services ?? [];
   }
 
@@ -42,8 +56,12 @@ export class OutsideServices implements GatewayPort {
     const service = serviceNamed(this.services, name);
     const { unknownNames, machine } = this;
     if (service !== undefined || machine.lab.outside === undefined) return service?.address;
-    if (/^[a-z\d-]+(\.[a-z\d-]+)+$/.test(name) && !name.endsWith('.arpa') && !unknownNames.has(name)
-      && unknownNames.size < UNKNOWN_NAMES_MAX) {
+    if (
+      /^[a-z\d-]+(\.[a-z\d-]+)+$/.test(name)
+      && !name.endsWith('.arpa')
+      && !unknownNames.has(name)
+      && unknownNames.size < UNKNOWN_NAMES_MAX
+    ) {
       unknownNames.add(name);
       const event: HostEvent = { type: 'OutsideNameMissed', name };
       machine.emit(event);
@@ -58,8 +76,11 @@ export class OutsideServices implements GatewayPort {
     if (opening === undefined || service === undefined) return false;
     const { address, port, targetPort } = opening;
     if (!service.listeners.some((each) => each.port === targetPort)) {
-      this.caveat(service.name, 'approximation', `it refused a connection to port ${targetPort}, `
-        + 'which is not among its http, https or container.tcp');
+      this.caveat(
+        service.name,
+        'approximation',
+        `it refused a connection to port ${targetPort}, ` + 'which is not among its http, https or container.tcp',
+      );
       return false;
     }
     const call = { ...NO_REQUEST, service: service.name, address, port };
@@ -74,8 +95,13 @@ export class OutsideServices implements GatewayPort {
       this.caveat(call.service, 'stand-in', 'a placeholder answered; write the real answers under outside');
     }
     const wasAccepted = this.accepted.delete(callerOf(call));
-    return this.record(call, this.strike(call.service, (failure) =>
-      (call.method === '' ? CONNECTION_FAILURES.includes(failure) : failure !== 'refuse' || !wasAccepted)), content);
+    return this.record(
+      call,
+      this.strike(call.service, (failure) =>
+        call.method === '' ? CONNECTION_FAILURES.includes(failure) : failure !== 'refuse' || !wasAccepted,
+      ),
+      content,
+    );
   }
 
   caveat(service: string, kind: CaveatKind, detail: string): void {
@@ -97,12 +123,18 @@ export class OutsideServices implements GatewayPort {
   private record(facts: GatewayCall, strike: Strike | undefined, content?: CallContent): AdmittedCall {
     const call = ++this.calls;
     let hasEnded = false;
-    this.emit({ type: 'OutsideCalled', call, ...facts, fault: strike?.rule ?? '' },
-      content && { target: content.target, body: content.body, failure: strike?.failure });
-    return { failure: strike?.failure, delayNs: strike?.delayNs ?? 0, end: (ending, status = 0) => {
-      if (!hasEnded) this.emit({ type: 'OutsideCallEnded', call, ending, status });
-      hasEnded = true;
-    } };
+    this.emit(
+      { type: 'OutsideCalled', call, ...facts, fault: strike?.rule ?? '' },
+      content && { target: content.target, body: content.body, failure: strike?.failure },
+    );
+    return {
+      failure: strike?.failure,
+      delayNs: strike?.delayNs ?? 0,
+      end: (ending, status = 0) => {
+        if (!hasEnded) this.emit({ type: 'OutsideCallEnded', call, ending, status });
+        hasEnded = true;
+      },
+    };
   }
 
   private emit(event: OutsideCallEvent, content?: CallContent): void {
@@ -123,6 +155,10 @@ function openingOf({ buffer, start, end }: Frame) {
   const segment = packet + ipv4HeaderBytes(buffer, packet);
   if (end < segment + TCP.LENGTH || buffer[packet + IPV4.PROTOCOL] !== PROTOCOL.tcp) return undefined;
   if ((buffer[segment + TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) !== TCP_FLAG.syn) return undefined;
-  return { address: read32(buffer, packet + IPV4.SOURCE), port: read16(buffer, segment + TCP.SOURCE_PORT),
-    target: read32(buffer, packet + IPV4.TARGET), targetPort: read16(buffer, segment + TCP.TARGET_PORT) };
+  return {
+    address: read32(buffer, packet + IPV4.SOURCE),
+    port: read16(buffer, segment + TCP.SOURCE_PORT),
+    target: read32(buffer, packet + IPV4.TARGET),
+    targetPort: read16(buffer, segment + TCP.TARGET_PORT),
+  };
 }

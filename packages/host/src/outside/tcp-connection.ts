@@ -17,8 +17,12 @@ export class TcpConnection {
   private ended = false;
 
   /** `over`: called when nothing more comes or goes. */
-  constructor(private readonly id: number, private readonly socket: TcpSocket, private readonly tell: TellOutside,
-    private readonly over: () => void) {
+  constructor(
+    private readonly id: number,
+    private readonly socket: TcpSocket,
+    private readonly tell: TellOutside,
+    private readonly over: () => void,
+  ) {
     socket.noDelay = true;
     socket.onReadable = () => this.read();
     socket.onWritable = () => this.write();

@@ -6,8 +6,12 @@ import type { Ipv4 } from '@netreel/wire';
 import type { TellOutside } from './news.js';
 
 export class UdpConnection {
-  constructor(private readonly id: number, private readonly socket: UdpSocket, private readonly tell: TellOutside,
-    private readonly target: { readonly address: Ipv4; readonly port: number }) {
+  constructor(
+    private readonly id: number,
+    private readonly socket: UdpSocket,
+    private readonly tell: TellOutside,
+    private readonly target: { readonly address: Ipv4; readonly port: number },
+  ) {
     socket.connect(target.address, target.port);
     socket.onReadable = () => this.read();
   }

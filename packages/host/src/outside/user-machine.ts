@@ -16,14 +16,23 @@ const ADDRESS = 0xcb00710b;
 const FIRST_PORT = 61_000;
 
 /** Makes a router answer there; its names for that. */
-export function openUserMachine(kernel: Kernel, outside: OutsideConnections,
-  { userPorts = [] }: LabSpec): readonly (readonly [string, Ipv4])[] {
+export function openUserMachine(
+  kernel: Kernel,
+  outside: OutsideConnections,
+  { userPorts = [] }: LabSpec,
+): readonly (readonly [string, Ipv4])[] {
   if (userPorts.length === 0) return [];
   made(kernel.addAddress(kernel.linkByName(HOST_NETNS, 'lo')!, ADDRESS, 32));
   userPorts.forEach((port, index) => {
     outside.listen(FIRST_PORT + index, port);
-    made(kernel.appendRule(HOST_NETNS, 'nat', 'PREROUTING', `-d ${formatIpv4(ADDRESS)}/32 -p tcp -m tcp ` +
-      `--dport ${port} -j REDIRECT --to-ports ${FIRST_PORT + index}`));
+    made(
+      kernel.appendRule(
+        HOST_NETNS,
+        'nat',
+        'PREROUTING',
+        `-d ${formatIpv4(ADDRESS)}/32 -p tcp -m tcp ` + `--dport ${port} -j REDIRECT --to-ports ${FIRST_PORT + index}`,
+      ),
+    );
   });
   return [[NAME, ADDRESS]];
 }
@@ -31,7 +40,14 @@ export function openUserMachine(kernel: Kernel, outside: OutsideConnections,
 /** Makes a host lead there what its containers send to the same ports of `gateway`, their host-gateway. */
 export function leadToUserMachine(kernel: Kernel, gateway: Ipv4, { userPorts = [] }: LabSpec): void {
   for (const port of userPorts) {
-    made(kernel.insertRule(HOST_NETNS, 'nat', 'PREROUTING', `-d ${formatIpv4(gateway)}/32 -p tcp -m tcp ` +
-      `--dport ${port} -j DNAT --to-destination ${formatIpv4(ADDRESS)}:${port}`));
+    made(
+      kernel.insertRule(
+        HOST_NETNS,
+        'nat',
+        'PREROUTING',
+        `-d ${formatIpv4(gateway)}/32 -p tcp -m tcp `
+          + `--dport ${port} -j DNAT --to-destination ${formatIpv4(ADDRESS)}:${port}`,
+      ),
+    );
   }
 }

@@ -24,10 +24,13 @@ export class EngineReader {
     return this.read(`/images/${name}/get`, ARCHIVE_MS);
   }
 
-  private async* read(path: string, silenceMs: number): Chunks {
+  private async *read(path: string, silenceMs: number): Chunks {
     try {
-      const chunks = await new EngineClient(this.endpoint.address, this.endpoint.tls)
-        .send({ method: 'GET', path, timeout: { ms: silenceMs, for: 'chunk' } });
+      const chunks = await new EngineClient(this.endpoint.address, this.endpoint.tls).send({
+        method: 'GET',
+        path,
+        timeout: { ms: silenceMs, for: 'chunk' },
+      });
       this.hasAnswered = true;
       yield* chunks;
     } catch (error) {

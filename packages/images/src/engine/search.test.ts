@@ -5,11 +5,17 @@ import { findEngines } from './search.js';
 const store = temporaryStore();
 const folderOf = (part: string, name: string): string =>
   `home/.docker/contexts/${part}/${digestOf(name).slice('sha256:'.length)}`;
-const context = (name: string, Host: string): Record<string, object> =>
-  ({ [`${folderOf('meta', name)}/meta.json`]: { Endpoints: { docker: { Host } } } });
-const FILES = { 'home/.docker/config.json': '\uFEFF{"currentContext": "current"}\r\n', 'home/.docker/ca.pem': 'own',
-  ...context('current', 'ssh://me@current'), ...context('other', 'tcp://other:2376'),
-  [`${folderOf('tls', 'other')}/docker/ca.pem`]: 'other', 'var/run/docker.sock': '' };
+const context = (name: string, Host: string): Record<string, object> => ({
+  [`${folderOf('meta', name)}/meta.json`]: { Endpoints: { docker: { Host } } },
+});
+const FILES = {
+  'home/.docker/config.json': '\uFEFF{"currentContext": "current"}\r\n',
+  'home/.docker/ca.pem': 'own',
+  ...context('current', 'ssh://me@current'),
+  ...context('other', 'tcp://other:2376'),
+  [`${folderOf('tls', 'other')}/docker/ca.pem`]: 'other',
+  'var/run/docker.sock': '',
+};
 
 test.each([
   [{}, 'ssh://me@current', false],

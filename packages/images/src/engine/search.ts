@@ -4,8 +4,17 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { type UserMachine, configFolder, dockerFolder, fieldsOf, readConfig, readIfPresent, runtimeFolder, textOf,
-  thisMachine } from '../docker-config.js';
+import {
+  type UserMachine,
+  configFolder,
+  dockerFolder,
+  fieldsOf,
+  readConfig,
+  readIfPresent,
+  runtimeFolder,
+  textOf,
+  thisMachine,
+} from '../docker-config.js';
 import { SourceError } from '../resolve/resolution.js';
 import { asksEngine, engineAddress } from '../settings.js';
 
@@ -22,10 +31,14 @@ export function findEngines(machine: UserMachine = thisMachine()): readonly Engi
   if (!asksEngine('engine-first', environment)) return [];
   const named = engineAddress(environment) || environment['DOCKER_HOST']?.trim();
   if (named) return [namedEndpoint(named, machine)];
-  const context = environment['DOCKER_CONTEXT']
-    || textOf(readConfig(join(dockerFolder(machine), 'config.json'))['currentContext']) || DEFAULT_CONTEXT;
+  const context =
+    environment['DOCKER_CONTEXT']
+    || textOf(readConfig(join(dockerFolder(machine), 'config.json'))['currentContext'])
+    || DEFAULT_CONTEXT;
   if (context !== DEFAULT_CONTEXT) return [contextEndpoint(context, machine)];
-  const sockets = usualSockets(machine).filter((path) => existsSync(path)).map((path) => realpathSync(path));
+  const sockets = usualSockets(machine)
+    .filter((path) => existsSync(path))
+    .map((path) => realpathSync(path));
   return [...new Set(sockets)].map((path) => ({ address: `unix://${path}`, tls: false }));
 }
 

@@ -16,7 +16,11 @@ export class EngineSource implements ImageSource {
   readonly address: string;
   readonly client: EngineReader;
 
-  constructor(private readonly store: ImageStore, endpoint: EngineEndpoint, private readonly onProgress?: OnProgress) {
+  constructor(
+    private readonly store: ImageStore,
+    endpoint: EngineEndpoint,
+    private readonly onProgress?: OnProgress,
+  ) {
     this.address = shownAddress(endpoint);
     this.client = new EngineReader(endpoint);
   }
@@ -27,7 +31,7 @@ export class EngineSource implements ImageSource {
     if (image === undefined) throw new SourceError('not-found', `${subject} does not have it`);
     const stored = this.store.idOfEngineImage(textOf(image['Id']));
     const known = stored === undefined || foreignPlatform(this.store, stored) !== undefined ? undefined : stored;
-    const id = known ?? await about(subject, () => this.copy(name, image));
+    const id = known ?? (await about(subject, () => this.copy(name, image)));
     if (this.store.named(name) !== id) this.store.setName(name, id, { isFromEngine: true });
     return { id, isCopied: known === undefined };
   }
@@ -47,12 +51,13 @@ export class EngineSource implements ImageSource {
     // Of an index the engine describes its own platform, though it may hold ours too.
     const isIndex = /index|list/.test(textOf(fieldsOf(image['Descriptor'])['mediaType']));
     if (platform !== imagePlatform() && !isIndex) throw wrongPlatform([platform]);
-    const loaded = await loadArchive(store, client.archive(name), { name, keepsNames: true, onProgress })
-      .catch((error: unknown) => {
+    const loaded = await loadArchive(store, client.archive(name), { name, keepsNames: true, onProgress }).catch(
+      (error: unknown) => {
         if (!(error instanceof SourceError) || error.kind === 'unreachable') throw error;
         if (platform !== imagePlatform()) throw wrongPlatform([platform]);
         throw error.kind === 'not-found' ? new SourceError('invalid', error.message) : error;
-      });
+      },
+    );
     const { id } = loaded[0]!;
     const engineId = textOf(image['Id']);
     // A build may have moved the name since the first request.

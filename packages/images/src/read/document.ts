@@ -40,12 +40,23 @@ export function parsed(bytes: Buffer, what: string): unknown {
 
 /** The members that an engine reads, each with its test. All may be absent or null. */
 const SETTINGS: Readonly<Record<string, (value: unknown) => boolean>> = {
-  User: isText, WorkingDir: isText, StopSignal: isText, Env: isTexts, Cmd: isTexts, Entrypoint: isTexts, Shell: isTexts,
-  OnBuild: isTexts, ExposedPorts: isFields, Volumes: isFields,
+  User: isText,
+  WorkingDir: isText,
+  StopSignal: isText,
+  Env: isTexts,
+  Cmd: isTexts,
+  Entrypoint: isTexts,
+  Shell: isTexts,
+  OnBuild: isTexts,
+  ExposedPorts: isFields,
+  Volumes: isFields,
   Labels: (value) => isFields(value) && isTexts(Object.values(value)),
-  Healthcheck: (value) => isFields(value) && isTexts(value['Test'] ?? [])
-    && ['Interval', 'Timeout', 'StartPeriod', 'StartInterval', 'Retries']
-      .every((key) => Number.isInteger(value[key] ?? 0) && Number(value[key] ?? 0) >= 0),
+  Healthcheck: (value) =>
+    isFields(value)
+    && isTexts(value['Test'] ?? [])
+    && ['Interval', 'Timeout', 'StartPeriod', 'StartInterval', 'Retries'].every(
+      (key) => Number.isInteger(value[key] ?? 0) && Number(value[key] ?? 0) >= 0,
+    ),
 };
 
 /** Checks an image's configuration, and returns the digests of its layers. */
@@ -86,6 +97,9 @@ function mistypedMember({ config, created, history }: Fields): string | undefine
 
 /** The error for an image that exists only for these platforms. */
 export function wrongPlatform(platforms: readonly string[]): Error {
-  return new SourceError('wrong-platform', `it is for ${platforms.join(', ') || 'no platform'}, `
-    + `and labs run ${imagePlatform()}; build or pull it with --platform ${imagePlatform()}`);
+  return new SourceError(
+    'wrong-platform',
+    `it is for ${platforms.join(', ') || 'no platform'}, `
+      + `and labs run ${imagePlatform()}; build or pull it with --platform ${imagePlatform()}`,
+  );
 }

@@ -34,32 +34,45 @@ export async function storeImage(store: ImageStore, parts: ImageParts, onProgres
   const waiting = new Map(layers.map((layer, place) => [layer, parts.layers[place]!]));
   const aborter = new AbortController();
   const { signal } = aborter;
-  await Promise.all(Array.from({ length: PARALLEL_LAYERS }, async () => {
-    for (const [layer, source] of waiting) {
-      if (signal.aborted) return;
-      waiting.delete(layer);
-      await takeLayer(store, layer, source, signal, onProgress).catch((error: unknown) => aborter.abort(error));
-    }
-  }));
+  await Promise.all(
+    Array.from({ length: PARALLEL_LAYERS }, async () => {
+      for (const [layer, source] of waiting) {
+        if (signal.aborted) return;
+        waiting.delete(layer);
+        await takeLayer(store, layer, source, signal, onProgress).catch((error: unknown) => aborter.abort(error));
+      }
+    }),
+  );
   signal.throwIfAborted();
   const id = digestOf(parts.configuration);
   store.write(store.pathOf('images', id), parts.configuration);
   return id;
 }
 
-async function takeLayer(store: ImageStore, layer: string, source: ImageParts['layers'][number], signal: AbortSignal,
-  onProgress?: OnProgress): Promise<void> {
+async function takeLayer(
+  store: ImageStore,
+  layer: string,
+  source: ImageParts['layers'][number],
+  signal: AbortSignal,
+  onProgress?: OnProgress,
+): Promise<void> {
   let doneBytes = 0;
   const tell = (state: LayerProgress['state']): void =>
     onProgress?.({ layer, state, doneBytes, sizeBytes: source.sizeBytes });
   if (store.hasLayer(layer)) return tell('present');
-  await about(`layer ${layer}`, () => storeLayer(store, layer, (async function* (): Chunks {
-    for await (const chunk of await source.open()) {
-      signal.throwIfAborted();
-      doneBytes += chunk.length;
-      tell('reading');
-      yield chunk;
-    }
-  })()));
+  await about(`layer ${layer}`, () =>
+    storeLayer(
+      store,
+      layer,
+      (async function* (): Chunks {
+        for await (const chunk of await source.open()) {
+          signal.throwIfAborted();
+          doneBytes += chunk.length;
+          tell('reading');
+          yield chunk;
+        }
+      })(),
+    ),
+  );
   tell('done');
 }

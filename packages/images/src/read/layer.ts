@@ -21,13 +21,16 @@ export async function storeLayer(store: ImageStore, digest: string, blob: Chunks
     const hash = createHash('sha256');
     const listing = new Listing(scratch);
     const capabilities = new CapabilityReader();
-    await readTar((async function* (): Chunks {
-      for await (const chunk of decompressed(blob)) {
-        hash.update(chunk);
-        capabilities.scan(chunk);
-        yield chunk;
-      }
-    })(), (member) => listing.add(member, capabilities.take(member)));
+    await readTar(
+      (async function* (): Chunks {
+        for await (const chunk of decompressed(blob)) {
+          hash.update(chunk);
+          capabilities.scan(chunk);
+          yield chunk;
+        }
+      })(),
+      (member) => listing.add(member, capabilities.take(member)),
+    );
     const found = `sha256:${hash.digest('hex')}`;
     if (found !== digest) throw invalidImage(`its content has the digest ${found}`);
     for (const digits of listing.files) {
@@ -52,10 +55,18 @@ class Listing {
       throw invalidImage(`${name} is a sparse file, or of an unknown type`);
     }
     const path = this.resolved(name);
-    const facts = { path, mode: mode & 0o7777, uid: Number(pax?.['uid'] ?? uid) || 0,
-      gid: Number(pax?.['gid'] ?? gid) || 0, seconds: Math.floor(Number(mtime) / 1000) || 0, sizeBytes: 0, digest: '',
-      target: '', ...capabilities && { capabilities } };
-    const entry = this.markerOf(facts) ?? await this.entryOf(header.type, facts, linkname ?? '', content);
+    const facts = {
+      path,
+      mode: mode & 0o7777,
+      uid: Number(pax?.['uid'] ?? uid) || 0,
+      gid: Number(pax?.['gid'] ?? gid) || 0,
+      seconds: Math.floor(Number(mtime) / 1000) || 0,
+      sizeBytes: 0,
+      digest: '',
+      target: '',
+      ...(capabilities && { capabilities }),
+    };
+    const entry = this.markerOf(facts) ?? (await this.entryOf(header.type, facts, linkname ?? '', content));
     if (entry === undefined) return;
     if (path === '' && entry.kind !== 'folder') throw invalidImage(`its root is a ${entry.kind}`);
     this.entries.push(entry);
@@ -74,22 +85,33 @@ class Listing {
   }
 
   /** Undefined for a device: a container has those of its runtime. */
-  private async entryOf(type: Member['header']['type'], facts: Omit<LayerEntry, 'kind'>, target: string,
-    content: Chunks): Promise<LayerEntry | undefined> {
+  private async entryOf(
+    type: Member['header']['type'],
+    facts: Omit<LayerEntry, 'kind'>,
+    target: string,
+    content: Chunks,
+  ): Promise<LayerEntry | undefined> {
     switch (type) {
-      case 'file': case 'contiguous-file': return { ...facts, kind: 'file', ...await this.keep(content) };
-      case 'directory': return { ...facts, kind: 'folder' };
-      case 'symlink': return { ...facts, kind: 'link', target };
-      case 'fifo': return { ...facts, kind: 'fifo' };
+      case 'file':
+      case 'contiguous-file':
+        return { ...facts, kind: 'file', ...(await this.keep(content)) };
+      case 'directory':
+        return { ...facts, kind: 'folder' };
+      case 'symlink':
+        return { ...facts, kind: 'link', target };
+      case 'fifo':
+        return { ...facts, kind: 'fifo' };
       case 'link': {
         const first = this.byPath.get(this.resolved(target));
         if (first === undefined || !['file', 'hardlink', 'link', 'fifo'].includes(first.kind)) {
           throw invalidImage(`${facts.path} is a hard link to ${target}, which is not a file of the same layer`);
         }
-        return first.kind === 'file' ? { ...facts, kind: 'hardlink', target: first.path }
+        return first.kind === 'file'
+          ? { ...facts, kind: 'hardlink', target: first.path }
           : { ...first, path: facts.path };
       }
-      default: return undefined;
+      default:
+        return undefined;
     }
   }
 

@@ -31,11 +31,13 @@ export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> 
     throw invalidImage('its manifest is not of schema version 2');
   }
   const [{ digest }] = descriptorsOf([document['config']]) as [Descriptor];
-  return { configuration: await documentBytes(await blobs.blob(digest), `the configuration ${digest}`, digest),
+  return {
+    configuration: await documentBytes(await blobs.blob(digest), `the configuration ${digest}`, digest),
     layers: descriptorsOf(document['layers'] ?? []).map((layer) => {
       const sizeBytes = Number(layer['size']) || 0;
       return { sizeBytes, open: () => blobs.blob(layer.digest, sizeBytes) };
-    }) };
+    }),
+  };
 }
 
 export function descriptorsOf(list: unknown): readonly Descriptor[] {
@@ -53,9 +55,11 @@ export function platformOf({ platform }: Descriptor): string | undefined {
 /** The baseline variant is preferred to one such as `v3`, which needs a newer processor. */
 function forPlatform(entries: readonly Descriptor[]): Descriptor {
   const fitting = entries.filter((entry) => (platformOf(entry) ?? imagePlatform()) === imagePlatform());
-  const chosen = fitting.find(({ platform }) => isFields(platform) && BASELINE.test(String(platform['variant'] ?? '')))
+  const chosen =
+    fitting.find(({ platform }) => isFields(platform) && BASELINE.test(String(platform['variant'] ?? '')))
     ?? fitting[0];
   if (chosen !== undefined) return chosen;
-  throw wrongPlatform([...new Set(entries.map((entry) => platformOf(entry)!))]
-    .filter((platform) => !platform.startsWith('unknown/')));
+  throw wrongPlatform(
+    [...new Set(entries.map((entry) => platformOf(entry)!))].filter((platform) => !platform.startsWith('unknown/')),
+  );
 }

@@ -54,8 +54,9 @@ export function namesOf(path: string): string[] {
     if (!['', '.', '..'].includes(name)) names.push(name);
   }
   if (Buffer.byteLength(path) > LIMITS.pathBytes || names.length > LIMITS.pathDepth) {
-    throw invalidImage(`the path ${path.slice(0, 60)}… has more than ${LIMITS.pathBytes} bytes `
-      + `or ${LIMITS.pathDepth} names`);
+    throw invalidImage(
+      `the path ${path.slice(0, 60)}… has more than ${LIMITS.pathBytes} bytes ` + `or ${LIMITS.pathDepth} names`,
+    );
   }
   return names;
 }

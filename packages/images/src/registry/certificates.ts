@@ -6,8 +6,10 @@ import { type SecureContextOptions, rootCertificates } from 'node:tls';
 import { type UserMachine, configFolder, dockerFolder, readIfPresent } from '../docker-config.js';
 
 export function certificatesFor(host: string, machine: UserMachine): SecureContextOptions {
-  const folders = [configFolder(machine), join(machine.root, 'etc')]
-    .flatMap((folder) => [join(folder, 'docker'), join(folder, 'containers')]);
+  const folders = [configFolder(machine), join(machine.root, 'etc')].flatMap((folder) => [
+    join(folder, 'docker'),
+    join(folder, 'containers'),
+  ]);
   const files = [dockerFolder(machine), ...folders].flatMap((folder) => filesIn(join(folder, 'certs.d', host)));
   const authorities = files.filter((file) => file.endsWith('.crt'));
   const client = files.find((file) => file.endsWith('.cert'));
@@ -21,7 +23,9 @@ export function certificatesFor(host: string, machine: UserMachine): SecureConte
 /** Like Docker, it skips a folder that is missing or closed to the user. */
 function filesIn(folder: string): readonly string[] {
   try {
-    return readdirSync(folder).sort().map((name) => join(folder, name));
+    return readdirSync(folder)
+      .sort()
+      .map((name) => join(folder, name));
   } catch {
     return [];
   }

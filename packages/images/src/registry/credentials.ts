@@ -2,8 +2,16 @@
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { type UserMachine, configFolder, dockerFolder, fieldsOf, parseConfig, readConfig, runtimeFolder,
-  textOf } from '../docker-config.js';
+import {
+  type UserMachine,
+  configFolder,
+  dockerFolder,
+  fieldsOf,
+  parseConfig,
+  readConfig,
+  runtimeFolder,
+  textOf,
+} from '../docker-config.js';
 import type { Fields } from '../read/document.js';
 import { DOCKER_HUB } from '../reference.js';
 import { SourceError } from '../resolve/resolution.js';
@@ -29,7 +37,10 @@ export class Keychain {
   readonly problems = new Set<string>();
   private readonly byHost = new Map<string, Credentials>();
 
-  constructor(private readonly machine: UserMachine, private readonly repository: string) {}
+  constructor(
+    private readonly machine: UserMachine,
+    private readonly repository: string,
+  ) {}
 
   credentialsFor(host: string): Credentials {
     if (!this.byHost.has(host)) this.byHost.set(host, this.search(normalKey(host)));
@@ -40,7 +51,8 @@ export class Keychain {
     for (const read of configReaders(this.machine)) {
       const config = this.attempt(read) ?? {};
       const credentials = [() => this.fromHelper(config, registry), () => this.fromAuths(config, registry)]
-        .map((find) => this.attempt(find)).find(isLogin);
+        .map((find) => this.attempt(find))
+        .find(isLogin);
       if (credentials !== undefined) return credentials;
     }
     return {};
@@ -62,8 +74,12 @@ export class Keychain {
     const [input, name] = own ?? [registry === DOCKER_HUB ? HUB_KEY : registry, config['credsStore']];
     if (textOf(name) === '') return undefined;
     const program = `docker-credential-${textOf(name)}`;
-    const { status, signal, stdout, stderr, error } = spawnSync(program, ['get'],
-      { input, timeout: HELPER_MS, encoding: 'utf8', env: this.machine.environment });
+    const { status, signal, stdout, stderr, error } = spawnSync(program, ['get'], {
+      input,
+      timeout: HELPER_MS,
+      encoding: 'utf8',
+      env: this.machine.environment,
+    });
     // A program that ends without reading its input has still answered.
     if (status === null) throw new SourceError('invalid', `${program} cannot run: ${error?.message ?? signal}`);
     if (stdout.includes('credentials not found')) return undefined;
@@ -86,7 +102,7 @@ export class Keychain {
 function configReaders(machine: UserMachine): readonly (() => Fields)[] {
   const { DOCKER_AUTH_CONFIG: text = '', REGISTRY_AUTH_FILE: named } = machine.environment;
   const files = [
-    ...named ? [named] : [],
+    ...(named ? [named] : []),
     join(dockerFolder(machine), 'config.json'),
     join(runtimeFolder(machine), 'containers/auth.json'),
     join(machine.root, `run/containers/${process.getuid?.()}/auth.json`),
@@ -97,21 +113,35 @@ function configReaders(machine: UserMachine): readonly (() => Fields)[] {
 
 /** A key that is a URL stands for its host. Docker Hub has three names. */
 function normalKey(key: string): string {
-  return key.toLowerCase().replace(/^https?:\/\/([^/]*).*$/, '$1').replace(/(\/v[12])?\/$/, '')
-    .replace(/^(index|registry-1)\.docker\.io(?=\/|$)/, DOCKER_HUB).replace(/:443(?=\/|$)/, '');
+  return key
+    .toLowerCase()
+    .replace(/^https?:\/\/([^/]*).*$/, '$1')
+    .replace(/(\/v[12])?\/$/, '')
+    .replace(/^(index|registry-1)\.docker\.io(?=\/|$)/, DOCKER_HUB)
+    .replace(/:443(?=\/|$)/, '');
 }
 
 function credentialsIn(entry: Fields): Credentials {
   // Go matches the names of JSON members in any case.
-  const { auth = '', username = '', password = '', identitytoken = '', registrytoken = '' } = Object.fromEntries(
-    Object.entries(entry).map(([key, value]) => [key.toLowerCase(), textOf(value)]));
+  const {
+    auth = '',
+    username = '',
+    password = '',
+    identitytoken = '',
+    registrytoken = '',
+  } = Object.fromEntries(Object.entries(entry).map(([key, value]) => [key.toLowerCase(), textOf(value)]));
   // `echo USER:PASSWORD | base64` encodes a line break too.
-  const decoded = Buffer.from(auth, 'base64').toString().replace(/\r?\n$/, '');
+  const decoded = Buffer.from(auth, 'base64')
+    .toString()
+    .replace(/\r?\n$/, '');
   if (auth !== '' && !decoded.includes(':')) {
     throw new SourceError('invalid', 'the `auth` of its login is not USER:PASSWORD in base64');
   }
-  return { userAndPassword: decoded || (password && `${username}:${password}`), refreshToken: identitytoken,
-    registryToken: registrytoken };
+  return {
+    userAndPassword: decoded || (password && `${username}:${password}`),
+    refreshToken: identitytoken,
+    registryToken: registrytoken,
+  };
 }
 
 const isLogin = (credentials: Credentials | undefined): boolean => Object.values(credentials ?? {}).some(Boolean);

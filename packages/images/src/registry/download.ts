@@ -8,8 +8,11 @@ import { ConnectionError, type HttpRequest, type HttpResponse } from './transpor
 const BREAKS_MAX = 100;
 
 /** `open` returns a streamed success. `sizeBytes` is 0 if the manifest does not say. */
-export async function* download(open: (headers: HttpRequest['headers']) => Promise<HttpResponse>, sizeBytes: number,
-  wait: Wait = sleep): Chunks {
+export async function* download(
+  open: (headers: HttpRequest['headers']) => Promise<HttpResponse>,
+  sizeBytes: number,
+  wait: Wait = sleep,
+): Chunks {
   let doneBytes = 0;
   let triesWithoutProgress = 0;
   for (let breaks = 1; ; breaks++) {

@@ -39,8 +39,11 @@ export function withLogin(send: Transport, credentialsOf: (url: URL) => Credenti
 }
 
 /** The value of `Authorization`, or the refusal that stands. */
-async function answerChallenge(send: Transport, refusal: HttpResponse, credentials: Credentials):
-  Promise<string | HttpResponse> {
+async function answerChallenge(
+  send: Transport,
+  refusal: HttpResponse,
+  credentials: Credentials,
+): Promise<string | HttpResponse> {
   if (credentials.registryToken) return `Bearer ${credentials.registryToken}`;
   const challenge = challengesOf(refusal).get('bearer');
   if (challenge === undefined) return basic(credentials) ?? refusal;
@@ -56,22 +59,31 @@ function challengesOf({ headers }: HttpResponse): ReadonlyMap<string, Challenge>
   let current: Challenge = new Map();
   for (const [, name, quoted, bare] of (headers['www-authenticate'] ?? '').matchAll(CHALLENGE_PART)) {
     const value = quoted?.replace(/\\(.)/g, '$1') ?? bare;
-    if (value === undefined) byScheme.set(name!.toLowerCase(), current = new Map());
+    if (value === undefined) byScheme.set(name!.toLowerCase(), (current = new Map()));
     else current.set(name!.toLowerCase(), value);
   }
   return byScheme;
 }
 
-async function askForToken(send: Transport, wanted: URL, challenge: Challenge, credentials: Credentials):
-  Promise<HttpResponse> {
+async function askForToken(
+  send: Transport,
+  wanted: URL,
+  challenge: Challenge,
+  credentials: Credentials,
+): Promise<HttpResponse> {
   const url = tokenServer(wanted, challenge.get('realm') ?? '');
   const service = challenge.get('service') ?? '';
   const repository = /\/v2\/(.+)\/(?:manifests|blobs)\/[^/]+$/.exec(wanted.pathname)?.[1];
   const scopes = new Set(challenge.get('scope')?.match(/\S+/g));
   if (repository !== undefined) scopes.add(`repository:${repository}:pull`);
   if (credentials.refreshToken) {
-    const form = new URLSearchParams({ service, scope: [...scopes].join(' '), client_id: 'netreel',
-      grant_type: 'refresh_token', refresh_token: credentials.refreshToken });
+    const form = new URLSearchParams({
+      service,
+      scope: [...scopes].join(' '),
+      client_id: 'netreel',
+      grant_type: 'refresh_token',
+      refresh_token: credentials.refreshToken,
+    });
     const response = await send({ url, form, headers: { 'content-type': 'application/x-www-form-urlencoded' } });
     // A server without OAuth 2 knows only GET.
     if (response.status !== 404 && response.status !== 405) return response;
@@ -92,7 +104,7 @@ function tokenServer(registry: URL, realm: string): URL {
 }
 
 const basic = ({ userAndPassword }: Credentials): string | undefined =>
-  (userAndPassword ? `Basic ${Buffer.from(userAndPassword).toString('base64')}` : undefined);
+  userAndPassword ? `Basic ${Buffer.from(userAndPassword).toString('base64')}` : undefined;
 
 const authorized = (request: HttpRequest, authorization: string | undefined): HttpRequest =>
-  (authorization === undefined ? request : { ...request, headers: { ...request.headers, authorization } });
+  authorization === undefined ? request : { ...request, headers: { ...request.headers, authorization } };

@@ -9,8 +9,11 @@ import { SourceError } from '../resolve/resolution.js';
 import { allowedRegistries, listOf, mayAsk } from '../settings.js';
 import type { RegistryEndpoint } from './repository.js';
 
-export async function mirrorsOf(registry: string, machine: UserMachine, engine: EngineReader | undefined):
-  Promise<readonly RegistryEndpoint[]> {
+export async function mirrorsOf(
+  registry: string,
+  machine: UserMachine,
+  engine: EngineReader | undefined,
+): Promise<readonly RegistryEndpoint[]> {
   const { environment } = machine;
   if (allowedRegistries(environment)?.length === 0) return [];
   const entries = listOf(environment['NETREEL_REGISTRY_MIRRORS'] || undefined);

@@ -14,7 +14,13 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
   const variable = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
   const given = read(variable);
   if (given === '' || isLoopback(url)) return undefined;
-  if (read('NO_PROXY').toLowerCase().split(/[\s,]+/).some((entry) => excludes(entry, url))) return undefined;
+  if (
+    read('NO_PROXY')
+      .toLowerCase()
+      .split(/[\s,]+/)
+      .some((entry) => excludes(entry, url))
+  )
+    return undefined;
   const proxy = given.includes('://') ? given : `http://${given}`;
   if (/^https?:/i.test(proxy) && URL.canParse(proxy)) return new URL(proxy);
   // The value may hold a password.
@@ -40,7 +46,7 @@ function excludes(entry: string, url: URL): boolean {
 
 function isInSubnet(host: string, subnet: string): boolean {
   const [, network = '', bits] = /^(.*)\/(\d+)$/.exec(subnet) ?? [];
-  const [family, bitsMax] = isIP(host) === 6 ? ['ipv6', 128] as const : ['ipv4', 32] as const;
+  const [family, bitsMax] = isIP(host) === 6 ? (['ipv6', 128] as const) : (['ipv4', 32] as const);
   if (isIP(host) === 0 || isIP(host) !== isIP(network) || Number(bits) > bitsMax) return false;
   const list = new BlockList();
   list.addSubnet(network, Number(bits), family);

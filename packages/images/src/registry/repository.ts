@@ -14,8 +14,14 @@ import { withLogin } from './login.js';
 import { isLoopback } from './proxy.js';
 import { withRedirects } from './redirect.js';
 import { retryAfterMs, withRetries } from './retry.js';
-import { ConnectionError, type HttpRequest, type HttpResponse, type Transport, httpTransport,
-  isSuccess } from './transport.js';
+import {
+  ConnectionError,
+  type HttpRequest,
+  type HttpResponse,
+  type Transport,
+  httpTransport,
+  isSuccess,
+} from './transport.js';
 
 export interface RegistryEndpoint {
   /** Host and port, as the user writes them. */
@@ -24,8 +30,14 @@ export interface RegistryEndpoint {
   readonly url: string;
 }
 
-const MANIFEST_TYPES = ['oci.image.index.v1', 'oci.image.manifest.v1', 'docker.distribution.manifest.list.v2',
-  'docker.distribution.manifest.v2'].map((type) => `application/vnd.${type}+json`).join(', ');
+const MANIFEST_TYPES = [
+  'oci.image.index.v1',
+  'oci.image.manifest.v1',
+  'docker.distribution.manifest.list.v2',
+  'docker.distribution.manifest.v2',
+]
+  .map((type) => `application/vnd.${type}+json`)
+  .join(', ');
 /** How a TLS handshake fails at a port that speaks plain HTTP. */
 const WITHOUT_TLS = /^(EPROTO|ECONNRESET|ERR_SSL_\w+)$/;
 
@@ -41,8 +53,11 @@ export class Repository implements Blobs {
     this.registry = registry;
     this.base = new URL(`${url}/v2/${repository}/`);
     this.keychain = new Keychain(machine, repository);
-    this.transport = withRedirects(withLogin(withRetries(httpTransport(machine)), ({ host }) =>
-      (host === this.base.host || mayAsk(host, machine.environment) ? this.keychain.credentialsFor(host) : {})));
+    this.transport = withRedirects(
+      withLogin(withRetries(httpTransport(machine)), ({ host }) =>
+        host === this.base.host || mayAsk(host, machine.environment) ? this.keychain.credentialsFor(host) : {},
+      ),
+    );
   }
 
   /** By tag or digest. */
@@ -81,8 +96,10 @@ export class Repository implements Blobs {
     if (status === 404) return new SourceError('not-found', text);
     if (status === 401 || status === 403) {
       const login = this.registry === DOCKER_HUB ? 'docker login' : `docker login ${this.registry}`;
-      return new SourceError('denied',
-        [text, ...this.keychain.problems, `check the name, or run \`${login}\``].join('; '));
+      return new SourceError(
+        'denied',
+        [text, ...this.keychain.problems, `check the name, or run \`${login}\``].join('; '),
+      );
     }
     const waitMs = retryAfterMs(response);
     const advice = waitMs ? `; it asks for a wait of ${Math.ceil(waitMs / 1000)} s` : '';

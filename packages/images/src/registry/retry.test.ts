@@ -1,9 +1,13 @@
 import { withRetries } from './retry.js';
 import { ConnectionError, type Transport } from './transport.js';
 
-const answer = (status: number, headers = {}): Transport => async ({ url }) =>
-  ({ url, status, headers, body: Buffer.alloc(0) });
-const fail = (reason: string): Transport => () => Promise.reject(new ConnectionError(reason, reason));
+const answer =
+  (status: number, headers = {}): Transport =>
+  async ({ url }) => ({ url, status, headers, body: Buffer.alloc(0) });
+const fail =
+  (reason: string): Transport =>
+  () =>
+    Promise.reject(new ConnectionError(reason, reason));
 const DATES = { 'date': 'Mon, 01 Jan 2024 00:00:00 GMT', 'retry-after': 'Mon, 01 Jan 2024 00:00:09 GMT' };
 
 test.each([

@@ -35,8 +35,10 @@ afterEach(() => {
 
 const contentOf = ({ url }: IncomingMessage): Buffer => contents.get(url!.split('/').at(-1)!)!;
 const serve: Handler = (request, response) => response.end(contentOf(request));
-const needs = (authorization: string, challenge: string): Handler => ({ headers }, response) =>
-  headers.authorization !== authorization && response.writeHead(401, { 'www-authenticate': challenge }).end();
+const needs =
+  (authorization: string, challenge: string): Handler =>
+  ({ headers }, response) =>
+    headers.authorization !== authorization && response.writeHead(401, { 'www-authenticate': challenge }).end();
 const needsLogin = needs(`Basic ${AUTH}`, 'Basic realm="no Bearer here"');
 
 async function registry(first: Handler = () => false): Promise<string> {
@@ -54,15 +56,21 @@ function pull(host: string, environment = {}, files = {}, isLocal = false): Retu
 
 test('every request may fail once', async () => {
   const failed = new Set<unknown>();
-  expect(await pull(await registry(({ url }, response) =>
-    !failed.has(url) && failed.add(url)
-    && response.writeHead(503, { 'retry-after': '0' }).end()))).toMatchObject(FOUND);
+  expect(
+    await pull(
+      await registry(
+        ({ url }, response) =>
+          !failed.has(url) && failed.add(url) && response.writeHead(503, { 'retry-after': '0' }).end(),
+      ),
+    ),
+  ).toMatchObject(FOUND);
   expect(failed.size).toBe(contents.size);
 });
 
 test('a long rate limit is reported with its wait', async () => {
-  expect(await pull(await registry((_, response) => response.writeHead(429, { 'retry-after': '3600' }).end())))
-    .toMatchObject({ failures: [{}, { kind: 'rate-limited', message: expect.stringContaining('3600 s') }] });
+  expect(
+    await pull(await registry((_, response) => response.writeHead(429, { 'retry-after': '3600' }).end())),
+  ).toMatchObject({ failures: [{}, { kind: 'rate-limited', message: expect.stringContaining('3600 s') }] });
 });
 
 test('no registry is asked for a local image', async () => {
@@ -71,29 +79,45 @@ test('no registry is asked for a local image', async () => {
 
 test.each([true, false])('a short download resumes; the server knows ranges: %s', async (knowsRanges) => {
   const offsets: number[] = [];
-  expect(await pull(await registry((request, response) => {
-    if (contentOf(request) !== layers[0]) return false;
-    const from = Number(/\d+/.exec(request.headers.range ?? '0'));
-    offsets.push(from);
-    if (knowsRanges) response.writeHead(206, { 'content-range': `bytes ${from}-2047/2048` });
-    return response.end(layers[0].subarray(knowsRanges ? from : 0, from + 300));
-  }))).toMatchObject(FOUND);
+  expect(
+    await pull(
+      await registry((request, response) => {
+        if (contentOf(request) !== layers[0]) return false;
+        const from = Number(/\d+/.exec(request.headers.range ?? '0'));
+        offsets.push(from);
+        if (knowsRanges) response.writeHead(206, { 'content-range': `bytes ${from}-2047/2048` });
+        return response.end(layers[0].subarray(knowsRanges ? from : 0, from + 300));
+      }),
+    ),
+  ).toMatchObject(FOUND);
   expect(offsets).toEqual([0, 300, 600, 900, 1200, 1500, 1800]);
 });
 
 test('every answer may break off once', async () => {
   const broken = new Set<unknown>();
-  expect(await pull(await registry((request, response) => !broken.has(request.url) && broken.add(request.url)
-    && response.write(contentOf(request).subarray(0, 40), () => response.destroy())))).toMatchObject(FOUND);
+  expect(
+    await pull(
+      await registry(
+        (request, response) =>
+          !broken.has(request.url)
+          && broken.add(request.url)
+          && response.write(contentOf(request).subarray(0, 40), () => response.destroy()),
+      ),
+    ),
+  ).toMatchObject(FOUND);
 });
 
 test('three layers are asked for before one arrives', async () => {
   const held: (() => void)[] = [];
-  expect(await pull(await registry((request, response) => {
-    if (!layers.includes(contentOf(request))) return false;
-    if (held.push(() => serve(request, response)) === layers.length) for (const answer of held) answer();
-    return true;
-  }))).toMatchObject(FOUND);
+  expect(
+    await pull(
+      await registry((request, response) => {
+        if (!layers.includes(contentOf(request))) return false;
+        if (held.push(() => serve(request, response)) === layers.length) for (const answer of held) answer();
+        return true;
+      }),
+    ),
+  ).toMatchObject(FOUND);
 });
 
 test('the target of a redirect gets its own token, and never the first login', async () => {
@@ -106,10 +130,13 @@ test('the target of a redirect gets its own token, and never the first login', a
     }
     return response.end(JSON.stringify({ token: request.url!.includes('scope=more') ? 'good' : 'bad' }));
   });
-  const front = await registry((request, response) => needsLogin(request, response)
-    || response.writeHead(307, { location: `http://${back}${request.url}` }).end());
-  expect(await pull(front, { DOCKER_AUTH_CONFIG: JSON.stringify({ auths: { [front]: { auth: AUTH } } }) }))
-    .toMatchObject(FOUND);
+  const front = await registry(
+    (request, response) =>
+      needsLogin(request, response) || response.writeHead(307, { location: `http://${back}${request.url}` }).end(),
+  );
+  expect(
+    await pull(front, { DOCKER_AUTH_CONFIG: JSON.stringify({ auths: { [front]: { auth: AUTH } } }) }),
+  ).toMatchObject(FOUND);
   expect([...shown]).toEqual([undefined, 'Bearer good']);
 });
 
@@ -124,35 +151,46 @@ test.each([
 });
 
 test('a refusal names the credential helper that is missing', async () => {
-  expect(await pull(await registry(needsLogin), {}, { 'home/.docker/config.json': { credsStore: 'gone' } }))
-    .toMatchObject({ failures: [{}, { kind: 'denied', message: expect.stringContaining('docker-credential-gone') }] });
+  expect(
+    await pull(await registry(needsLogin), {}, { 'home/.docker/config.json': { credsStore: 'gone' } }),
+  ).toMatchObject({ failures: [{}, { kind: 'denied', message: expect.stringContaining('docker-credential-gone') }] });
 });
 
 test('the mirrors of daemon.json are asked in turn', async () => {
   const hosts = [await registry((_, response) => response.writeHead(404).end()), await registry()];
   const daemon = { 'registry-mirrors': hosts.map((host) => `http://${host}/`) };
-  expect(await pull('docker.io', {}, { 'etc/docker/daemon.json': daemon }))
-    .toMatchObject({ address: hosts[1], warnings: [] });
+  expect(await pull('docker.io', {}, { 'etc/docker/daemon.json': daemon })).toMatchObject({
+    address: hosts[1],
+    warnings: [],
+  });
 });
 
 test('the registry follows a mirror that fails, with a warning', async () => {
   const [mirror, host] = [await registry(needsLogin), await registry()];
-  expect(await pull(host, { NETREEL_REGISTRY_MIRRORS: `${host}=http://${mirror}` }))
-    .toMatchObject({ address: host, warnings: [expect.stringContaining(`${mirror} answers 401`)] });
+  expect(await pull(host, { NETREEL_REGISTRY_MIRRORS: `${host}=http://${mirror}` })).toMatchObject({
+    address: host,
+    warnings: [expect.stringContaining(`${mirror} answers 401`)],
+  });
 });
 
 test('a proxy with a login leads to a registry whose authority is in certs.d', async () => {
-  const pem = execFileSync('openssl', ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-subj', '/CN=registry.test',
-    '-keyout', '-'], { encoding: 'utf8', stdio: 'pipe' });
+  const pem = execFileSync(
+    'openssl',
+    ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-subj', '/CN=registry.test', '-keyout', '-'],
+    { encoding: 'utf8', stdio: 'pipe' },
+  );
   const behind = createTlsServer({ key: pem, cert: pem }, serve);
   const proxy = await registry();
   servers.get(proxy)!.on('connect', ({ headers }, socket) => {
     if (headers['proxy-authorization'] !== `Basic ${AUTH}`) socket.end('HTTP/1.1 407 No\r\n\r\n');
     else socket.write('HTTP/1.1 200 OK\r\n\r\n', () => behind.emit('connection', socket));
   });
-  const through = (login: string): Promise<unknown> => pull('registry.test',
-    { NETREEL_REGISTRIES: 'registry.test', HTTPS_PROXY: `http://${login}${proxy}` },
-    { 'etc/docker/certs.d/registry.test/ca.crt': pem });
+  const through = (login: string): Promise<unknown> =>
+    pull(
+      'registry.test',
+      { NETREEL_REGISTRIES: 'registry.test', HTTPS_PROXY: `http://${login}${proxy}` },
+      { 'etc/docker/certs.d/registry.test/ca.crt': pem },
+    );
   expect(await through('')).toMatchObject({ failures: [{}, { message: expect.stringMatching(/proxy.*407/) }] });
   expect(await through('ann:se%3Acret@')).toMatchObject(FOUND);
 });

@@ -22,22 +22,33 @@ interface RegistryOptions {
   readonly onProgress: OnProgress | undefined;
 }
 
-export async function registrySources(store: ImageStore, name: string, options: RegistryOptions):
-  Promise<readonly ImageSource[]> {
+export async function registrySources(
+  store: ImageStore,
+  name: string,
+  options: RegistryOptions,
+): Promise<readonly ImageSource[]> {
   const { machine, engine, onProgress } = options;
   const { registry, repository } = remoteName(name);
   const own = { registry, url: `https://${registry === DOCKER_HUB ? HUB_HOST : registry}` };
-  return [...await mirrorsOf(registry, machine, engine), own].map((endpoint) => {
+  return [...(await mirrorsOf(registry, machine, engine)), own].map((endpoint) => {
     const address = endpoint.registry;
-    return { source: 'registry', address, fetch: async () => {
-      if (!mayAsk(address, machine.environment)) throw new SourceError('not-asked', forbiddenText(address));
-      return pull(store, new Repository(endpoint, repository, machine), name, onProgress);
-    } };
+    return {
+      source: 'registry',
+      address,
+      fetch: async () => {
+        if (!mayAsk(address, machine.environment)) throw new SourceError('not-asked', forbiddenText(address));
+        return pull(store, new Repository(endpoint, repository, machine), name, onProgress);
+      },
+    };
   });
 }
 
-async function pull(store: ImageStore, repository: Repository, name: string, onProgress?: OnProgress):
-  ReturnType<ImageSource['fetch']> {
+async function pull(
+  store: ImageStore,
+  repository: Repository,
+  name: string,
+  onProgress?: OnProgress,
+): ReturnType<ImageSource['fetch']> {
   const { version } = remoteName(name);
   const digest = DIGEST.test(version) ? version : undefined;
   const manifest = await documentBytes(await repository.manifest(version), 'its manifest', digest);

@@ -31,7 +31,10 @@ export type Transport = (request: HttpRequest) => Promise<HttpResponse>;
 
 export class ConnectionError extends SourceError {
   /** `reason`: a code of Node.js, such as ECONNRESET. */
-  constructor(readonly reason: string, message: string) {
+  constructor(
+    readonly reason: string,
+    message: string,
+  ) {
     super('unreachable', message);
   }
 }
@@ -56,8 +59,11 @@ export function httpTransport(machine: UserMachine): Transport {
   };
 }
 
-function send({ url, headers, form }: HttpRequest, proxy: URL | undefined, machine: UserMachine):
-  Promise<IncomingMessage> {
+function send(
+  { url, headers, form }: HttpRequest,
+  proxy: URL | undefined,
+  machine: UserMachine,
+): Promise<IncomingMessage> {
   let timer: NodeJS.Timeout | undefined;
   return new Promise<IncomingMessage>((resolve, reject) => {
     const aborter = new AbortController();
@@ -66,10 +72,17 @@ function send({ url, headers, form }: HttpRequest, proxy: URL | undefined, machi
       reject(Object.assign(new Error(message), { code }));
       aborter.abort();
     };
-    const options = { signal, agent: proxy && proxyAgent(url, proxy, signal), method: form ? 'POST' : 'GET',
-      headers: { 'user-agent': 'netreel', ...headers }, timeout: SILENCE_MS };
-    const sent = url.protocol === 'http:' ? plainRequest(url, options)
-      : tlsRequest(url, { ...options, ...certificatesFor(url.host, machine) });
+    const options = {
+      signal,
+      agent: proxy && proxyAgent(url, proxy, signal),
+      method: form ? 'POST' : 'GET',
+      headers: { 'user-agent': 'netreel', ...headers },
+      timeout: SILENCE_MS,
+    };
+    const sent =
+      url.protocol === 'http:'
+        ? plainRequest(url, options)
+        : tlsRequest(url, { ...options, ...certificatesFor(url.host, machine) });
     timer = setTimeout(() => fail('ETIMEDOUT', `no connection within ${CONNECT_MS / 1000} s`), CONNECT_MS);
     sent.on('finish', () => clearTimeout(timer));
     sent.setTimeout(SILENCE_MS, () => fail('ETIMEDOUT', `no answer within ${SILENCE_MS / 1000} s`));

@@ -27,8 +27,11 @@ export interface PinnedImages {
 }
 
 /** Until `release`, all labs of this process, and of those that it starts, get these answers. */
-export async function pinImages(store: ImageStore, wanted: readonly WantedImage[], options: PinOptions):
-  Promise<PinnedImages> {
+export async function pinImages(
+  store: ImageStore,
+  wanted: readonly WantedImage[],
+  options: PinOptions,
+): Promise<PinnedImages> {
   const release = openPinScope();
   const resolutions = new Map<string, Resolution>();
   try {
@@ -47,9 +50,17 @@ export async function pinImages(store: ImageStore, wanted: readonly WantedImage[
 }
 
 /** Pins the real images among those that a lab deploys, and among the full names in `more`. */
-export function pinLabImages(store: ImageStore, images: LabImages, notice: PinOptions['notice'],
-  more: readonly string[] = []): Promise<PinnedImages> {
+export function pinLabImages(
+  store: ImageStore,
+  images: LabImages,
+  notice: PinOptions['notice'],
+  more: readonly string[] = [],
+): Promise<PinnedImages> {
   const { lookup: order = 'store-first', deployed = [], local = [] } = images;
   const wanted = [...deployed, ...more].filter((name) => referenceFlaw(name) === undefined && isRealName(name, images));
-  return pinImages(store, wanted.map((name) => ({ name, isLocal: local.includes(name) })), { order, notice });
+  return pinImages(
+    store,
+    wanted.map((name) => ({ name, isLocal: local.includes(name) })),
+    { order, notice },
+  );
 }

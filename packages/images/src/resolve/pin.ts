@@ -21,7 +21,7 @@ export class Pin {
   }
 
   read(): Resolution | undefined {
-    return existsSync(this.file) ? JSON.parse(readFileSync(this.file, 'utf8')) as Resolution : undefined;
+    return existsSync(this.file) ? (JSON.parse(readFileSync(this.file, 'utf8')) as Resolution) : undefined;
   }
 
   /** Returns the resolution that was set first. */

@@ -68,7 +68,10 @@ export interface ImageSource extends SourceName {
 }
 
 export class SourceError extends UserError {
-  constructor(readonly kind: FailureKind, message: string) {
+  constructor(
+    readonly kind: FailureKind,
+    message: string,
+  ) {
     super(EXIT_OF_FAILURE[kind], message);
   }
 }

@@ -41,8 +41,12 @@ test('a dead socket gives way to the next', async () => {
 });
 
 describe('for another platform', () => {
-  beforeEach(() => { process.env['NETREEL_PLATFORM'] = 'linux/arm64'; });
-  afterEach(() => { delete process.env['NETREEL_PLATFORM']; });
+  beforeEach(() => {
+    process.env['NETREEL_PLATFORM'] = 'linux/arm64';
+  });
+  afterEach(() => {
+    delete process.env['NETREEL_PLATFORM'];
+  });
 
   test('neither the engine nor the store gives the image, until it is rebuilt', async () => {
     const wrong = { kind: 'wrong-platform', message: expect.stringContaining('amd64, and labs run linux/arm64') };
@@ -53,14 +57,20 @@ describe('for another platform', () => {
 
   test('a worker says how to submit the job', () => {
     store().setSubmitted('app:latest', { id: first, failure: '' });
-    expect(lookUp(store(), 'app:latest', { order: 'store-first' }))
-      .toEqual({ id: '', failure: expect.stringContaining('submit the job with NETREEL_PLATFORM=linux/arm64') });
+    expect(lookUp(store(), 'app:latest', { order: 'store-first' })).toEqual({
+      id: '',
+      failure: expect.stringContaining('submit the job with NETREEL_PLATFORM=linux/arm64'),
+    });
   });
 });
 
 test('the stored copy comes with a warning if the engine has another platform, or has stopped', async () => {
-  const stale = (kind: string): object =>
-    ({ id: first, source: 'store', passedOver: [{ kind }], warnings: [expect.stringContaining('may be stale')] });
+  const stale = (kind: string): object => ({
+    id: first,
+    source: 'store',
+    passedOver: [{ kind }],
+    warnings: [expect.stringContaining('may be stale')],
+  });
   await engine.build('app:latest', '2', 'arm64');
   expect(await resolve()).toMatchObject(stale('wrong-platform'));
   engine.close();
@@ -69,9 +79,15 @@ test('the stored copy comes with a warning if the engine has another platform, o
 });
 
 test('a missing image has a failure for each source', async () => {
-  expect(await resolve({}, {}, 'other')).toMatchObject({ isFound: false, warnings: [], failures: [
-    { source: 'engine', kind: 'not-found' }, { source: 'store', kind: 'not-found' },
-    { source: 'registry', kind: 'not-asked' }] });
+  expect(await resolve({}, {}, 'other')).toMatchObject({
+    isFound: false,
+    warnings: [],
+    failures: [
+      { source: 'engine', kind: 'not-found' },
+      { source: 'store', kind: 'not-found' },
+      { source: 'registry', kind: 'not-asked' },
+    ],
+  });
 });
 
 test('a pinned name keeps its image until the release', async () => {

@@ -11,8 +11,16 @@ import { registrySources } from '../registry/source.js';
 import { LOCAL_TEXT, asksEngine } from '../settings.js';
 import type { ImageStore } from '../store/store.js';
 import { askOuterResolver } from './outer-resolver.js';
-import { type FoundImage, type ImageSource, type LookupRules, type Resolution, SourceError, type SourceFailure,
-  type SourceName, missingImageError } from './resolution.js';
+import {
+  type FoundImage,
+  type ImageSource,
+  type LookupRules,
+  type Resolution,
+  SourceError,
+  type SourceFailure,
+  type SourceName,
+  missingImageError,
+} from './resolution.js';
 
 export interface ResolveOptions extends LookupRules {
   /** The store's copy does not count as an answer. */
@@ -30,7 +38,7 @@ export async function resolveImage(store: ImageStore, reference: string, options
   for await (const each of sourcesFor(store, name, options)) {
     const { source, address } = each;
     try {
-      const found = { name, source, address, ...await each.fetch(name), passedOver: failures };
+      const found = { name, source, address, ...(await each.fetch(name)), passedOver: failures };
       return { isFound: true, ...found, warnings: warningsOf(store, name, failures, each) };
     } catch (error) {
       if (!(error instanceof SourceError)) throw error;
@@ -61,8 +69,11 @@ async function* sourcesFor(store: ImageStore, name: string, options: ResolveOpti
 }
 
 /** Yields engines until one has answered, and returns that one. */
-function* engineSources(store: ImageStore, machine: UserMachine, onProgress?: OnProgress):
-  Generator<ImageSource, EngineSource | undefined> {
+function* engineSources(
+  store: ImageStore,
+  machine: UserMachine,
+  onProgress?: OnProgress,
+): Generator<ImageSource, EngineSource | undefined> {
   try {
     const endpoints = findEngines(machine);
     if (endpoints.length === 0) yield failing('engine', new SourceError('no-engine', 'no engine was found'));
@@ -79,13 +90,17 @@ function* engineSources(store: ImageStore, machine: UserMachine, onProgress?: On
 }
 
 function storeSource(store: ImageStore): ImageSource {
-  return { source: 'store', address: store.folder, fetch: async (name) => {
-    const id = store.idOf(name);
-    if (id === undefined) throw new SourceError('not-found', 'the image store does not have it');
-    const platform = foreignPlatform(store, id);
-    if (platform === undefined) return { id, isCopied: false };
-    throw new SourceError('wrong-platform', `the image store has it, but ${wrongPlatform([platform]).message}`);
-  } };
+  return {
+    source: 'store',
+    address: store.folder,
+    fetch: async (name) => {
+      const id = store.idOf(name);
+      if (id === undefined) throw new SourceError('not-found', 'the image store does not have it');
+      const platform = foreignPlatform(store, id);
+      if (platform === undefined) return { id, isCopied: false };
+      throw new SourceError('wrong-platform', `the image store has it, but ${wrongPlatform([platform]).message}`);
+    },
+  };
 }
 
 function failing(source: SourceName['source'], error: SourceError): ImageSource {
@@ -96,7 +111,8 @@ function warningsOf(store: ImageStore, name: string, failures: readonly SourceFa
   // An engine that stops may remove its socket, so the stored copy is the only trace of it.
   const isEnginesCopy = used?.source === 'store' && store.isFromEngine(name);
   const isExpected = ({ kind }: SourceFailure): boolean => kind === 'not-found' || kind === 'no-engine';
-  const reasons = failures.filter((failure) => failure.source !== 'store' || failure.kind !== 'not-found')
+  const reasons = failures
+    .filter((failure) => failure.source !== 'store' || failure.kind !== 'not-found')
     .filter((failure) => failure.source === 'engine' || used !== undefined)
     .filter((failure) => isEnginesCopy || !isExpected(failure))
     .map(({ message }) => message);

@@ -14,10 +14,13 @@ async function load(name: string, ...contents: readonly TestMember[][]): Promise
   return (await loadBytes(store(), await savedArchive(name, configurationOf(layers), layers)))[0]!.id;
 }
 
-const listing = (id: string): string[] => store().layersOf(id).flatMap((layer) => store().entriesOf(layer))
-  .map(({ kind, path, target }) => `${kind} ${path} ${target}`.trim());
-const storedFiles = (): string[] => readdirSync(`${store().folder}/files`, { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.includes('/'));
+const listing = (id: string): string[] =>
+  store()
+    .layersOf(id)
+    .flatMap((layer) => store().entriesOf(layer))
+    .map(({ kind, path, target }) => `${kind} ${path} ${target}`.trim());
+const storedFiles = (): string[] =>
+  readdirSync(`${store().folder}/files`, { recursive: true, encoding: 'utf8' }).filter((path) => path.includes('/'));
 
 /** A frame of RFC 8878 with one raw block. */
 function zstdOf(bytes: Buffer): Buffer {
@@ -36,8 +39,16 @@ async function layoutOf(architectures: readonly string[], annotations: object): 
   const manifests = [{ digest: digestOf('absent'), platform: { os: 'unknown', architecture: 'unknown' } }];
   for (const architecture of architectures) {
     const layer = await tarOf([{ name: architecture }]);
-    manifests.push({ platform: { os: 'linux', architecture }, ...blob(JSON.stringify({ schemaVersion: 2,
-      config: blob(configurationOf([layer], { architecture })), layers: [blob(gzipSync(layer))] })) });
+    manifests.push({
+      platform: { os: 'linux', architecture },
+      ...blob(
+        JSON.stringify({
+          schemaVersion: 2,
+          config: blob(configurationOf([layer], { architecture })),
+          layers: [blob(gzipSync(layer))],
+        }),
+      ),
+    });
   }
   const index = { ...blob(JSON.stringify({ manifests })), annotations };
   return tarOf([...members, { name: 'index.json', text: JSON.stringify({ manifests: [index] }) }]);
@@ -46,16 +57,24 @@ async function layoutOf(architectures: readonly string[], annotations: object): 
 test('a layer keeps modes, owners, times and contents', async () => {
   const id = await load('docker.io/library/app', [{ name: './bin/su', text: 'x', mode: 0o4750, uid: 7, gid: 8 }]);
   const digest = digestOf('x').slice(7);
-  expect(store().entriesOf(store().layersOf(id)[0]!)).toEqual(
-    [{ kind: 'file', path: 'bin/su', mode: 0o4750, uid: 7, gid: 8, seconds: 5, sizeBytes: 1, digest, target: '' }]);
+  expect(store().entriesOf(store().layersOf(id)[0]!)).toEqual([
+    { kind: 'file', path: 'bin/su', mode: 0o4750, uid: 7, gid: 8, seconds: 5, sizeBytes: 1, digest, target: '' },
+  ]);
   expect(readFileSync(store().fileOf(digest), 'utf8')).toBe('x');
   expect(store().idOf('app:latest')).toBe(id);
 });
 
 test('whiteouts and links are listed, and devices are left out', async () => {
-  const id = await load('app', [{ name: 'a/f', text: '1' }, { name: 'a/hard', type: 'link', linkname: './a/f' },
-    { name: 'soft', type: 'symlink', linkname: '/a' }, { name: 'dev/sda', type: 'block-device' }],
-  [{ name: '.wh.soft' }, { name: 'a/.wh..wh..opq' }]);
+  const id = await load(
+    'app',
+    [
+      { name: 'a/f', text: '1' },
+      { name: 'a/hard', type: 'link', linkname: './a/f' },
+      { name: 'soft', type: 'symlink', linkname: '/a' },
+      { name: 'dev/sda', type: 'block-device' },
+    ],
+    [{ name: '.wh.soft' }, { name: 'a/.wh..wh..opq' }],
+  );
   expect(listing(id)).toEqual(['file a/f', 'hardlink a/hard a/f', 'link soft /a', 'whiteout soft', 'opaque a']);
 });
 
@@ -77,7 +96,10 @@ test.each<[string, TestMember[]]>([
   expect(readdirSync(store().folder, { recursive: true })).toEqual(['scratch']);
 });
 
-test.each([['gzip', gzipSync], ['zstd', zstdOf]])('%s is read in layers and archives', async (kind, compress) => {
+test.each([
+  ['gzip', gzipSync],
+  ['zstd', zstdOf],
+])('%s is read in layers and archives', async (kind, compress) => {
   const layer = await tarOf([{ name: 'f', text: 'content' }]);
   const archive = compress(await savedArchive('app', configurationOf([layer]), [compress(layer)]));
   await expect(loadBytes(store(), archive.subarray(0, -20))).rejects.toThrow(`its ${kind} data is damaged`);
@@ -86,8 +108,9 @@ test.each([['gzip', gzipSync], ['zstd', zstdOf]])('%s is read in layers and arch
 
 test('a layer must have the digest that the configuration names', async () => {
   const [named, other] = [await tarOf([{ name: 'a' }]), await tarOf([{ name: 'b' }])];
-  await expect(loadBytes(store(), await savedArchive('app', configurationOf([named]), [other])))
-    .rejects.toThrow(`app:latest: layer ${digestOf(named)}: its content has the digest ${digestOf(other)}`);
+  await expect(loadBytes(store(), await savedArchive('app', configurationOf([named]), [other]))).rejects.toThrow(
+    `app:latest: layer ${digestOf(named)}: its content has the digest ${digestOf(other)}`,
+  );
 });
 
 test('what is no image is refused with its cause', async () => {
@@ -101,8 +124,9 @@ test('what is no image is refused with its cause', async () => {
 
 test('an index gives its image for the platform of the setting', async () => {
   process.env['NETREEL_PLATFORM'] = 'linux/arm64';
-  const [image] = await loadBytes(store(), await layoutOf(['amd64', 'arm64'], {}))
-    .finally(() => delete process.env['NETREEL_PLATFORM']);
+  const [image] = await loadBytes(store(), await layoutOf(['amd64', 'arm64'], {})).finally(
+    () => delete process.env['NETREEL_PLATFORM'],
+  );
   expect(listing(image!.id)).toEqual(['file arm64']);
 });
 
@@ -110,8 +134,9 @@ test('an index gives its image for linux/amd64', async () => {
   const annotations = { 'io.containerd.image.name': 'docker.io/shop/api:2' };
   const [image] = await loadBytes(store(), await layoutOf(['arm64', 'amd64'], annotations));
   expect([image!.names, listing(image!.id)]).toEqual([['shop/api:2'], ['file amd64']]);
-  await expect(loadBytes(store(), await layoutOf(['arm64', 's390x'], annotations)))
-    .rejects.toThrow('it is for linux/arm64, linux/s390x, and labs run linux/amd64');
+  await expect(loadBytes(store(), await layoutOf(['arm64', 's390x'], annotations))).rejects.toThrow(
+    'it is for linux/arm64, linux/s390x, and labs run linux/amd64',
+  );
 });
 
 test('a layout that has only a tag takes the name that is given', async () => {
@@ -123,8 +148,10 @@ test('a layout that has only a tag takes the name that is given', async () => {
 test('an image stays when its name goes to another', async () => {
   const first = await load('app', [{ name: 'f', text: '1' }]);
   const second = await load('app', [{ name: 'f', text: '22' }]);
-  expect(listImages(store())).toEqual([{ id: second, names: ['app:latest'], created: '', sizeBytes: 2 },
-    { id: first, names: [], created: '', sizeBytes: 1 }]);
+  expect(listImages(store())).toEqual([
+    { id: second, names: ['app:latest'], created: '', sizeBytes: 2 },
+    { id: first, names: [], created: '', sizeBytes: 1 },
+  ]);
 });
 
 test('removal frees the files that no other image has', async () => {
@@ -156,5 +183,9 @@ test('a file keeps capabilities whose bytes are no UTF-8', async () => {
   const layer = await tarOf([{ name: 'plain' }, member]);
   setuid.copy(layer, layer.indexOf(placeholder));
   await loadBytes(store(), await savedArchive('app', configurationOf([layer]), [layer]));
-  expect(store().entriesOf(digestOf(layer)).map(({ capabilities }) => capabilities)).toEqual([undefined, [...setuid]]);
+  expect(
+    store()
+      .entriesOf(digestOf(layer))
+      .map(({ capabilities }) => capabilities),
+  ).toEqual([undefined, [...setuid]]);
 });

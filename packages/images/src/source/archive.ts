@@ -31,25 +31,33 @@ export function loadPath(store: ImageStore, path: string, options: LoadOptions =
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   if (!isFolder) mustBeReadable(path);
   return about(path, () =>
-    (isFolder ? loadMembers(store, membersOfFolder(path), options) : loadArchive(store, chunksOf(path), options)));
+    isFolder ? loadMembers(store, membersOfFolder(path), options) : loadArchive(store, chunksOf(path), options),
+  );
 }
 
-export function loadArchive(store: ImageStore, archive: Chunks, options: LoadOptions = {}):
-  Promise<readonly StoredImage[]> {
+export function loadArchive(
+  store: ImageStore,
+  archive: Chunks,
+  options: LoadOptions = {},
+): Promise<readonly StoredImage[]> {
   return store.withScratch(async (scratch) => loadMembers(store, await membersOfArchive(archive, scratch), options));
 }
 
-async function loadMembers(store: ImageStore, members: Members, { name, keepsNames, onProgress }: LoadOptions):
-  Promise<readonly StoredImage[]> {
+async function loadMembers(
+  store: ImageStore,
+  members: Members,
+  { name, keepsNames, onProgress }: LoadOptions,
+): Promise<readonly StoredImage[]> {
   const saved = await imagesIn(members);
   if (saved.length === 0) throw invalidImage('it holds no image');
   if (saved.length > LIMITS.manifests) throw invalidImage(`it holds more than ${LIMITS.manifests} images`);
   const loaded = new Map<string, string[]>();
   for (const image of saved) {
     const names = (name === undefined ? image.names : [name]).map(checkedName);
-    const id = await about(names[0] ?? 'an image without a name',
-      async () => storeImage(store, await image.parts(), onProgress));
-    loaded.set(id, [...new Set([...loaded.get(id) ?? [], ...names])]);
+    const id = await about(names[0] ?? 'an image without a name', async () =>
+      storeImage(store, await image.parts(), onProgress),
+    );
+    loaded.set(id, [...new Set([...(loaded.get(id) ?? []), ...names])]);
   }
   if (name !== undefined && loaded.size > 1) {
     throw invalidImage(`it holds ${loaded.size} images, and a name is for one`);
@@ -68,21 +76,27 @@ async function imagesIn(members: Members): Promise<readonly SavedImage[]> {
   if (index !== undefined) return indexedImages(members, entries);
   // Podman's format docker-dir has one manifest, and its blobs beside it.
   if (isFields(list)) return [{ names: [], parts: () => imageOf(blobsIn(members, ''), list) }];
-  throw invalidImage('it has neither manifest.json nor index.json. Expected what `docker save` writes, '
-    + 'or an OCI layout; what `docker export` writes is not an image');
+  throw invalidImage(
+    'it has neither manifest.json nor index.json. Expected what `docker save` writes, '
+      + 'or an OCI layout; what `docker export` writes is not an image',
+  );
 }
 
 function listedImage(members: Members, entry: unknown): SavedImage {
-  const { Config: config, Layers: layers, RepoTags: tags } = isFields(entry) ? entry : {} as Record<string, unknown>;
+  const { Config: config, Layers: layers, RepoTags: tags } = isFields(entry) ? entry : ({} as Record<string, unknown>);
   const [paths, names] = [layers ?? [], tags ?? []];
   if (typeof config !== 'string' || !isTexts(paths) || !isTexts(names)) {
     throw invalidImage('an entry of manifest.json lacks Config, Layers or RepoTags');
   }
   // Docker names the file after its digest.
   const digest = `sha256:${/([^/]*?)(?:\.json)?$/.exec(config)![1]!}`;
-  return { names, parts: async () => ({
-    configuration: await documentBytes(opened(members, config), config, DIGEST.test(digest) ? digest : undefined),
-    layers: paths.map((path) => ({ sizeBytes: sizeOf(members(path)), open: async () => opened(members, path) })) }) };
+  return {
+    names,
+    parts: async () => ({
+      configuration: await documentBytes(opened(members, config), config, DIGEST.test(digest) ? digest : undefined),
+      layers: paths.map((path) => ({ sizeBytes: sizeOf(members(path)), open: async () => opened(members, path) })),
+    }),
+  };
 }
 
 /** Entries of one name are the platforms of one image. */
@@ -90,17 +104,20 @@ function indexedImages(members: Members, entries: readonly Descriptor[]): readon
   const groups = new Map<string, Descriptor[]>();
   for (const entry of entries) {
     const key = nameOf(entry) ?? (platformOf(entry) === undefined ? entry.digest : imagePlatform());
-    groups.set(key, [...groups.get(key) ?? [], entry]);
+    groups.set(key, [...(groups.get(key) ?? []), entry]);
   }
-  return [...groups.values()].map((manifests) => ({ names: [nameOf(manifests[0]!) ?? []].flat(),
-    parts: () => imageOf(blobsIn(members, 'blobs/sha256/'), { manifests }) }));
+  return [...groups.values()].map((manifests) => ({
+    names: [nameOf(manifests[0]!) ?? []].flat(),
+    parts: () => imageOf(blobsIn(members, 'blobs/sha256/'), { manifests }),
+  }));
 }
 
 /** The annotation of the specification often holds only a tag, which names no image. */
 function nameOf({ annotations }: Descriptor): string | undefined {
   if (!isFields(annotations)) return undefined;
   const name = annotations['io.containerd.image.name'] ?? annotations['org.opencontainers.image.ref.name'];
-  return typeof name === 'string' && /[:/]/.test(name) && referenceFlaw(name) === undefined ? fullReference(name)
+  return typeof name === 'string' && /[:/]/.test(name) && referenceFlaw(name) === undefined
+    ? fullReference(name)
     : undefined;
 }
 

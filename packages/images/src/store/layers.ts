@@ -12,17 +12,20 @@ export function openImageStore(folder: string): ImageStore {
   const store = stores.get(folder) ?? new ImageStore(folder);
   for (const known of stores.keys()) if (!existsSync(known)) stores.delete(known);
   stores.set(folder, store);
-  findLayersWith((layer) => (holderOf(layer) === undefined ? undefined : {
-    entries: () => (holderOf(layer) ?? store).entriesOf(layer),
-    realPath: (digits) => (holderOf(layer) ?? store).fileOf(digits),
-    read: (digits, from, to) => readPart(holderOf(layer) ?? store, digits, from, to),
-  }));
+  findLayersWith((layer) =>
+    holderOf(layer) === undefined
+      ? undefined
+      : {
+          entries: () => (holderOf(layer) ?? store).entriesOf(layer),
+          realPath: (digits) => (holderOf(layer) ?? store).fileOf(digits),
+          read: (digits, from, to) => readPart(holderOf(layer) ?? store, digits, from, to),
+        },
+  );
   return store;
 }
 
 /** Asked at each use, because a store may be deleted while the process lives. */
-const holderOf = (layer: string): ImageStore | undefined =>
-  [...stores.values()].find((store) => store.hasLayer(layer));
+const holderOf = (layer: string): ImageStore | undefined => [...stores.values()].find((store) => store.hasLayer(layer));
 
 function readPart(store: ImageStore, digits: string, from: number, to: number): Uint8Array {
   const bytes = new Uint8Array(Math.max(0, to - from));

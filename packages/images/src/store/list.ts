@@ -16,8 +16,12 @@ export interface ListedImage {
 export function listImages(store: ImageStore): readonly ListedImage[] {
   const names = store.names().filter(({ id }) => store.has(id));
   return [...new Set([...names.map(({ id }) => id), ...store.ids()])].map((id) => ({
-    id, names: names.filter((each) => each.id === id).map(({ name }) => name),
+    id,
+    names: names.filter((each) => each.id === id).map(({ name }) => name),
     created: (JSON.parse(store.configuration(id)) as { created?: string }).created ?? '',
-    sizeBytes: store.layersOf(id).flatMap((layer) => store.entriesOf(layer))
-      .reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) }));
+    sizeBytes: store
+      .layersOf(id)
+      .flatMap((layer) => store.entriesOf(layer))
+      .reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+  }));
 }

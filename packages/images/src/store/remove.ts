@@ -16,7 +16,10 @@ export function removeImage(store: ImageStore, reference: string): Removed {
   const name = fullReference(reference);
   const named = store.idOf(name);
   const id = named ?? idStartingWith(store, reference);
-  const all = store.names().filter((each) => each.id === id).map((each) => each.name);
+  const all = store
+    .names()
+    .filter((each) => each.id === id)
+    .map((each) => each.name);
   const stays = named !== undefined && all.includes(name) && all.some((each) => each !== name && !each.includes('@'));
   const names = stays ? [name] : all;
   for (const each of names) store.removeName(each);
@@ -37,7 +40,9 @@ function removeContents(store: ImageStore, id: string): void {
   rmSync(store.pathOf('images', id));
   const usedLayers = new Set(store.ids().flatMap((other) => readable(() => store.layersOf(other))));
   const filesOf = (layer: string): string[] =>
-    readable(() => store.entriesOf(layer)).filter(({ kind }) => kind === 'file').map(({ digest }) => digest);
+    readable(() => store.entriesOf(layer))
+      .filter(({ kind }) => kind === 'file')
+      .map(({ digest }) => digest);
   const usedFiles = new Set([...usedLayers].flatMap(filesOf));
   for (const layer of layers.filter((each) => !usedLayers.has(each))) {
     const files = filesOf(layer);

@@ -44,8 +44,9 @@ export class ImageStore {
 
   /** With containerd's image store, an engine's id is the digest of a manifest, and differs from ours. */
   idOfEngineImage(engineId: string): string | undefined {
-    return [engineId, this.parsed<string>(this.pathOf('engine-ids', digestOf(engineId)))]
-      .find((id) => id !== undefined && this.has(id));
+    return [engineId, this.parsed<string>(this.pathOf('engine-ids', digestOf(engineId)))].find(
+      (id) => id !== undefined && this.has(id),
+    );
   }
 
   setEngineId(engineId: string, id: string): void {
@@ -66,7 +67,8 @@ export class ImageStore {
 
   /** Sorted by name. */
   names(): readonly StoredName[] {
-    return this.digestsIn('names').flatMap((digest) => this.parsed<StoredName>(this.pathOf('names', digest)) ?? [])
+    return this.digestsIn('names')
+      .flatMap((digest) => this.parsed<StoredName>(this.pathOf('names', digest)) ?? [])
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
@@ -133,14 +135,18 @@ export class ImageStore {
   }
 
   damaged(what: string): UserError {
-    return new UserError(EXIT.damaged,
-      `the image store ${this.folder} is damaged: ${what}; remove the image and load it again`);
+    return new UserError(
+      EXIT.damaged,
+      `the image store ${this.folder} is damaged: ${what}; remove the image and load it again`,
+    );
   }
 
   private digestsIn(kind: string): readonly string[] {
     const folder = join(this.folder, kind);
-    return (existsSync(folder) ? readdirSync(folder) : []).map((digits) => `sha256:${digits}`)
-      .filter((digest) => DIGEST.test(digest)).sort();
+    return (existsSync(folder) ? readdirSync(folder) : [])
+      .map((digits) => `sha256:${digits}`)
+      .filter((digest) => DIGEST.test(digest))
+      .sort();
   }
 
   private parsed<T>(path: string): T | undefined {

@@ -65,8 +65,14 @@ export class TrafficControl {
     }
     if (rows.length >= QDISCS_MAX) return refusal(`A simulated link has at most ${QDISCS_MAX} qdiscs`);
     if (old !== undefined) this.remove(link, old);
-    return this.apply(link, { type: 'QdiscAdded', ...words, handle: spec.handle || this.freeHandle(rows), parent, band,
-      kind });
+    return this.apply(link, {
+      type: 'QdiscAdded',
+      ...words,
+      handle: spec.handle || this.freeHandle(rows),
+      parent,
+      band,
+      kind,
+    });
   }
 
   deleteQdisc(link: LinkRow, spec: QdiscSpec): Refused | undefined {
@@ -83,27 +89,43 @@ export class TrafficControl {
     const { filters, handle } = row;
     const { etherType, band } = spec;
     if (filters.length >= FILTERS_MAX) return refusal(`A simulated qdisc has at most ${FILTERS_MAX} filters`);
-    const priority = spec.priority
-      || (filters.find((each) => each.priority > 0x8000)?.priority ?? FIRST_PRIORITY + 1) - 1;
+    const priority =
+      spec.priority || (filters.find((each) => each.priority > 0x8000)?.priority ?? FIRST_PRIORITY + 1) - 1;
     const last = filters.filter((each) => each.priority === priority).at(-1);
     if (last !== undefined && last.etherType !== etherType) {
       return refusal('Protocol mismatch for filter with specified priority');
     }
-    return this.apply(link, { type: 'TrafficFilterAdded', netns: link.netns, link: link.index, handle, priority,
-      etherType, table: last?.table ?? Math.max(FIRST_U32, ...filters.map(({ table }) => table + 1)),
-      node: last === undefined ? FIRST_U32 : last.node + 1, band, keys: spec.keys.map(formatU32Key).join(', ') });
+    return this.apply(link, {
+      type: 'TrafficFilterAdded',
+      netns: link.netns,
+      link: link.index,
+      handle,
+      priority,
+      etherType,
+      table: last?.table ?? Math.max(FIRST_U32, ...filters.map(({ table }) => table + 1)),
+      node: last === undefined ? FIRST_U32 : last.node + 1,
+      band,
+      keys: spec.keys.map(formatU32Key).join(', '),
+    });
   }
 
   /** `node` 0: all filters of that priority. */
   deleteFilters(link: LinkRow, qdisc: number, priority: number, node: number): Refused | undefined {
     const row = this.classifier(link, qdisc);
     if ('refused' in row) return row;
-    const chosen = row.filters.filter((each) => (priority === 0 || each.priority === priority)
-      && (node === 0 || each.node === node));
+    const chosen = row.filters.filter(
+      (each) => (priority === 0 || each.priority === priority) && (node === 0 || each.node === node),
+    );
     if (chosen.length === 0 && priority !== 0) return refusal('Filter with specified priority/protocol not found');
     for (const each of chosen) {
-      this.apply(link, { type: 'TrafficFilterDeleted', netns: link.netns, link: link.index, handle: row.handle,
-        priority: each.priority, node: each.node });
+      this.apply(link, {
+        type: 'TrafficFilterDeleted',
+        netns: link.netns,
+        link: link.index,
+        handle: row.handle,
+        priority: each.priority,
+        node: each.node,
+      });
     }
     return undefined;
   }
@@ -121,9 +143,9 @@ export class TrafficControl {
 
   private classifier(link: LinkRow, qdisc: number): QdiscRow | Refused {
     const row = this.rowsOf(link).find(({ handle, parent }) => (qdisc === 0 ? parent === 0 : handle === qdisc));
-    if (row === undefined && qdisc !== 0) return refusal('Parent Qdisc doesn\'t exists');
+    if (row === undefined && qdisc !== 0) return refusal("Parent Qdisc doesn't exists");
     if (row === undefined || bandsOf(row.settings) === 0) return refusal('Qdisc not classful');
-    return row.settings.kind === 'prio' ? row : refusal('Class doesn\'t support blocks');
+    return row.settings.kind === 'prio' ? row : refusal("Class doesn't support blocks");
   }
 
   private freeHandle(rows: readonly QdiscRow[]): number {

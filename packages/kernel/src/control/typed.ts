@@ -21,7 +21,8 @@ export class TypedCommands {
     if ((kernel.tables.filters.get(netns)?.typedRules[tableOf(table).version] ?? 0) >= RULES_MAX) {
       return { refused: `iptables: A simulated namespace has at most ${RULES_MAX} rules.` };
     }
-    return place === 0 ? appendRule(kernel, netns, table, chain, rule, true)
+    return place === 0
+      ? appendRule(kernel, netns, table, chain, rule, true)
       : insertRule(kernel, netns, table, chain, rule, place, true);
   }
 

@@ -5,7 +5,19 @@
 
 import type { Handler } from '@netreel/sim';
 import {
-  ARP, type Address, ETHERNET, ETHERTYPE, type Frame, IPV4, IPV6, NDP_TYPE, PROTOCOL, read16, read32, read48, readIpv6,
+  ARP,
+  type Address,
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  IPV4,
+  IPV6,
+  NDP_TYPE,
+  PROTOCOL,
+  read16,
+  read32,
+  read48,
+  readIpv6,
   writeEthernetHeader,
 } from '@netreel/wire';
 import type { KernelCore, Stack } from '../contract.js';
@@ -28,7 +40,12 @@ const IPV6_ADDRESS_BYTES = 16;
 export class IpvlanDevice extends NetDevice implements Handler<Frame> {
   private readonly siblings: Stacked;
 
-  constructor(core: KernelCore, row: LinkRow, stack: Stack, readonly parent: NetDevice) {
+  constructor(
+    core: KernelCore,
+    row: LinkRow,
+    stack: Stack,
+    readonly parent: NetDevice,
+  ) {
     super(core, row, stack);
     this.siblings = parent.stacked ??= new Stacked(core.pool);
     this.siblings.ipvlans.push(this);
@@ -127,15 +144,19 @@ export function addresseeOf({ buffer, start, end }: Frame): Address | undefined 
   const at = start + ETHERNET.LENGTH;
   const sizeBytes = end - at;
   switch (read16(buffer, start + ETHERNET.TYPE)) {
-    case ETHERTYPE.arp: return sizeBytes < ARP.LENGTH ? undefined : read32(buffer, at + ARP.TARGET_IP);
-    case ETHERTYPE.ipv4: return sizeBytes < IPV4.LENGTH ? undefined : read32(buffer, at + IPV4.TARGET);
+    case ETHERTYPE.arp:
+      return sizeBytes < ARP.LENGTH ? undefined : read32(buffer, at + ARP.TARGET_IP);
+    case ETHERTYPE.ipv4:
+      return sizeBytes < IPV4.LENGTH ? undefined : read32(buffer, at + IPV4.TARGET);
     case ETHERTYPE.ipv6: {
       if (sizeBytes < IPV6.LENGTH) return undefined;
-      const solicits = sizeBytes >= IPV6.LENGTH + SOLICITED + IPV6_ADDRESS_BYTES
+      const solicits =
+        sizeBytes >= IPV6.LENGTH + SOLICITED + IPV6_ADDRESS_BYTES
         && buffer[at + IPV6.NEXT_HEADER] === PROTOCOL.icmpv6
         && buffer[at + IPV6.LENGTH] === NDP_TYPE.solicitation;
       return readIpv6(buffer, at + (solicits ? IPV6.LENGTH + SOLICITED : IPV6.TARGET));
     }
-    default: return undefined;
+    default:
+      return undefined;
   }
 }

@@ -1,8 +1,21 @@
 // What the filter needs to know of the headers of IPv4 and IPv6. Rules, flows and translation are the same for both.
 
 import {
-  type Address, type Frame, ICMP, ICMPV6, ICMPV6_FIRST_QUESTION, IPV4, IPV6, IPV6_LOOPBACK, NDP_TYPE, PROTOCOL,
-  ipv4HeaderBytes, isLinkLocalIpv6, read32, readIpv6, walkHeaders,
+  type Address,
+  type Frame,
+  ICMP,
+  ICMPV6,
+  ICMPV6_FIRST_QUESTION,
+  IPV4,
+  IPV6,
+  IPV6_LOOPBACK,
+  NDP_TYPE,
+  PROTOCOL,
+  ipv4HeaderBytes,
+  isLinkLocalIpv6,
+  read32,
+  readIpv6,
+  walkHeaders,
 } from '@netreel/wire';
 import type { LinkRow } from '../tables.js';
 import { type Side, isError, rewrite, rewriteError } from './rewrite.js';
@@ -50,11 +63,17 @@ export function tcpFlags({ buffer, start, end }: Frame): number {
 
 /** For iptables. */
 export const FAMILY4: Family = {
-  version: 4, tcpFlags, rewrite, rewriteError,
+  version: 4,
+  tcpFlags,
+  rewrite,
+  rewriteError,
   tupleReader: () => new TupleRead(),
-  headers: ({ buffer, start }) => ({ source: read32(buffer, start + IPV4.SOURCE),
-    target: read32(buffer, start + IPV4.TARGET), protocol: buffer[start + IPV4.PROTOCOL]!,
-    transportAt: start + ipv4HeaderBytes(buffer, start) }),
+  headers: ({ buffer, start }) => ({
+    source: read32(buffer, start + IPV4.SOURCE),
+    target: read32(buffer, start + IPV4.TARGET),
+    protocol: buffer[start + IPV4.PROTOCOL]!,
+    transportAt: start + ipv4HeaderBytes(buffer, start),
+  }),
   quoteAt({ buffer, start, end }) {
     if (buffer[start + IPV4.PROTOCOL] !== PROTOCOL.icmp) return 0;
     const at = start + ipv4HeaderBytes(buffer, start);
@@ -66,7 +85,10 @@ export const FAMILY4: Family = {
 
 /** For ip6tables. */
 export const FAMILY6: Family = {
-  version: 6, headers: headers6, rewrite: rewrite6, rewriteError: rewriteError6,
+  version: 6,
+  headers: headers6,
+  rewrite: rewrite6,
+  rewriteError: rewriteError6,
   tupleReader: () => new TupleRead6(),
   tcpFlags(frame) {
     const { protocol, transportAt } = headers6(frame);
@@ -93,6 +115,10 @@ function headers6({ buffer, start, end }: Frame): Headers {
   const isWhole = walk.kind === 'payload';
   // A fragment header names its packet's protocol in its first byte.
   const protocol = isWhole ? walk.protocol : buffer[walk.kind === 'fragment' ? walk.at : start + IPV6.NEXT_HEADER]!;
-  return { source: readIpv6(buffer, start + IPV6.SOURCE), target: readIpv6(buffer, start + IPV6.TARGET), protocol,
-    transportAt: isWhole ? walk.at : end };
+  return {
+    source: readIpv6(buffer, start + IPV6.SOURCE),
+    target: readIpv6(buffer, start + IPV6.TARGET),
+    protocol,
+    transportAt: isWhole ? walk.at : end,
+  };
 }

@@ -31,7 +31,7 @@ describe('ip6tables', () => {
     const rule = parseRule('-p tcp ! -s fe80::5/10 --dport 8080 -j DNAT --to-destination [fd00:0::2]:80', 6) as RuleRow;
     expect(formatRule(rule)).toBe('! -s fe80::/10 -p tcp -m tcp --dport 8080 -j DNAT --to-destination [fd00::2]:80');
     expect(formatRule(parseRule('-p icmpv6 -d fd00::2', 6) as RuleRow)).toBe('-d fd00::2/128 -p ipv6-icmp');
-    expect(parseRule('-s 10.0.0.1', 6)).toBe('host/network `10.0.0.1\' not found');
+    expect(parseRule('-s 10.0.0.1', 6)).toBe("host/network `10.0.0.1' not found");
   });
 
   it('is not bound by the rules of iptables', () => {
@@ -63,8 +63,10 @@ describe('ip6tables', () => {
   });
 
   it('translates the target of a connection, which learns the MTU of the path behind it', () => {
-    const host = filtered(MASQUERADE,
-      `nat PREROUTING -p tcp -m addrtype --dst-type LOCAL --dport 8080 -j DNAT --to-destination [${FAR}]:80`);
+    const host = filtered(
+      MASQUERADE,
+      `nat PREROUTING -p tcp -m addrtype --dst-type LOCAL --dport 8080 -j DNAT --to-destination [${FAR}]:80`,
+    );
     const listener = host.kernel.sockets('b').tcpListener();
     listener.bind('::', 80);
     listener.listen(1);

@@ -13,34 +13,56 @@ type Side = 'source' | 'target';
 const ALL_BITS = 0xffff_ffff;
 const CERTAIN = 0x8000_0000;
 const STATES = ['INVALID', 'NEW', 'RELATED', 'ESTABLISHED', 'UNTRACKED', 'SNAT', 'DNAT'] as const;
-const PERIODS = [['sec', 'second', SECOND], ['min', 'minute', 60 * SECOND], ['hour', 'hour', 3600 * SECOND],
-  ['day', 'day', 86_400 * SECOND]] as const;
+const PERIODS = [
+  ['sec', 'second', SECOND],
+  ['min', 'minute', 60 * SECOND],
+  ['hour', 'hour', 3600 * SECOND],
+  ['day', 'day', 86_400 * SECOND],
+] as const;
 const ALWAYS: Test = { kind: 'always' };
 
 /** By option, in the order in which iptables prints those of one module. `tcp` also stands for `udp`. */
-export const MATCH_OPTIONS: ReadonlyMap<string, readonly [module: string, read: Reader]> = new Map<string,
-readonly [string, Reader]>([
-  ['-s', ['', subnet('source', false)]], ['-d', ['', subnet('target', false)]],
+export const MATCH_OPTIONS: ReadonlyMap<string, readonly [module: string, read: Reader]> = new Map<
+  string,
+  readonly [string, Reader]
+>([
+  ['-s', ['', subnet('source', false)]],
+  ['-d', ['', subnet('target', false)]],
   ['-i', ['', (link) => ({ test: { kind: 'in', link }, value: link })]],
-  ['-o', ['', (link) => ({ test: { kind: 'out', link }, value: link })]], ['-p', ['', protocol]],
-  ['--sport', ['tcp', ports('source', false, 1)]], ['--dport', ['tcp', ports('target', false, 1)]],
-  ['--tcp-flags', ['tcp', tcpFlags]], ['--icmp-type', ['icmp', icmp]], ['--icmpv6-type', ['icmp6', icmp]],
-  ['--sports', ['multiport', ports('source', false, 15)]], ['--dports', ['multiport', ports('target', false, 15)]],
+  ['-o', ['', (link) => ({ test: { kind: 'out', link }, value: link })]],
+  ['-p', ['', protocol]],
+  ['--sport', ['tcp', ports('source', false, 1)]],
+  ['--dport', ['tcp', ports('target', false, 1)]],
+  ['--tcp-flags', ['tcp', tcpFlags]],
+  ['--icmp-type', ['icmp', icmp]],
+  ['--icmpv6-type', ['icmp6', icmp]],
+  ['--sports', ['multiport', ports('source', false, 15)]],
+  ['--dports', ['multiport', ports('target', false, 15)]],
   ['--ports', ['multiport', ports('either', false, 15)]],
-  ['--state', ['state', states]], ['--ctstate', ['conntrack', states]],
-  ['--ctorigsrc', ['conntrack', subnet('source', true)]], ['--ctorigdst', ['conntrack', subnet('target', true)]],
+  ['--state', ['state', states]],
+  ['--ctstate', ['conntrack', states]],
+  ['--ctorigsrc', ['conntrack', subnet('source', true)]],
+  ['--ctorigdst', ['conntrack', subnet('target', true)]],
   ['--ctorigsrcport', ['conntrack', ports('source', true, 1)]],
-  ['--ctorigdstport', ['conntrack', ports('target', true, 1)]], ['--ctdir', ['conntrack', direction]],
-  ['--src-type', ['addrtype', local('source')]], ['--dst-type', ['addrtype', local('target')]],
-  ['--src-range', ['iprange', addressRange('source')]], ['--dst-range', ['iprange', addressRange('target')]],
-  ['--mark', ['mark', mark]], ['--length', ['length', length]],
+  ['--ctorigdstport', ['conntrack', ports('target', true, 1)]],
+  ['--ctdir', ['conntrack', direction]],
+  ['--src-type', ['addrtype', local('source')]],
+  ['--dst-type', ['addrtype', local('target')]],
+  ['--src-range', ['iprange', addressRange('source')]],
+  ['--dst-range', ['iprange', addressRange('target')]],
+  ['--mark', ['mark', mark]],
+  ['--length', ['length', length]],
   ['--ipvs', ['ipvs', () => ({ test: { kind: 'balanced' }, value: '' })]],
   ['--comment', ['comment', (text) => ({ test: ALWAYS, value: quoted(text) })]],
-  ['--mode', ['statistic',
-  (value) => (/^(random|nth)$/.test(value) ? { test: ALWAYS, value } : `Bad mode "${value}"`)]],
-  ['--probability', ['statistic', probability]], ['--every', ['statistic', count('--every', 1)]],
+  [
+    '--mode',
+    ['statistic', (value) => (/^(random|nth)$/.test(value) ? { test: ALWAYS, value } : `Bad mode "${value}"`)],
+  ],
+  ['--probability', ['statistic', probability]],
+  ['--every', ['statistic', count('--every', 1)]],
   ['--packet', ['statistic', count('--packet', 0)]],
-  ['--limit', ['limit', limit]], ['--limit-burst', ['limit', count('--limit-burst', 1)]],
+  ['--limit', ['limit', limit]],
+  ['--limit-burst', ['limit', count('--limit-burst', 1)]],
 ]);
 
 /** A text as one word of iptables-save. */
@@ -62,7 +84,7 @@ function subnet(side: Side, original: boolean): Reader {
   return (text, version) => {
     const most = version === 4 ? 32 : 128;
     const [host = '', bits = `${most}`] = text.split('/');
-    const given = bits === '0' ? version === 4 ? 0 : parseIpv6('::') : addressOf(host, version);
+    const given = bits === '0' ? (version === 4 ? 0 : parseIpv6('::')) : addressOf(host, version);
     const mask = version === 4 && bits.includes('.') ? parseIpv4(bits) : undefined;
     const prefix = mask === undefined ? numberOf(bits, most) : Math.clz32(~mask);
     if (given === undefined) return `host/network \`${host}' not found`;
@@ -70,8 +92,10 @@ function subnet(side: Side, original: boolean): Reader {
       return `invalid mask \`${bits}' specified`;
     }
     const address = typeof given === 'number' ? networkOf(given, prefix) : networkOf6(given, prefix);
-    return { test: { kind: 'address', side, original, address, prefix },
-      value: formatAddress(address) + (original && prefix === most ? '' : `/${prefix}`) };
+    return {
+      test: { kind: 'address', side, original, address, prefix },
+      value: formatAddress(address) + (original && prefix === most ? '' : `/${prefix}`),
+    };
   };
 }
 
@@ -79,21 +103,27 @@ function addressRange(side: Side): Reader {
   return (text, version) => {
     const [first, last] = [text.split('-')[0]!, text.split('-').at(-1)!].map((end) => addressOf(end, version));
     if (first === undefined || last === undefined) return `iprange: Bad value for "${text}"`;
-    return { test: { kind: 'address-range', side, range: [first, last] },
-      value: `${formatAddress(first)}-${formatAddress(last)}` };
+    return {
+      test: { kind: 'address-range', side, range: [first, last] },
+      value: `${formatAddress(first)}-${formatAddress(last)}`,
+    };
   };
 }
 
 function local(side: Side): Reader {
-  return (text) => (text.toUpperCase() === 'LOCAL' ? { test: { kind: 'local', side }, value: 'LOCAL' }
-    : `addrtype: type "${text}" is not simulated; LOCAL is`);
+  return (text) =>
+    text.toUpperCase() === 'LOCAL'
+      ? { test: { kind: 'local', side }, value: 'LOCAL' }
+      : `addrtype: type "${text}" is not simulated; LOCAL is`;
 }
 
 function protocol(text: string): Read {
   const number = PROTOCOL_NAMES.get(text.toLowerCase()) ?? numberOf(text, 255);
   if (Number.isNaN(number)) return `unknown protocol "${text}" specified`;
-  return { test: number === 0 ? ALWAYS : { kind: 'protocol', protocol: number },
-    value: nameOf(PROTOCOL_NAMES, number) ?? `${number}` };
+  return {
+    test: number === 0 ? ALWAYS : { kind: 'protocol', protocol: number },
+    value: nameOf(PROTOCOL_NAMES, number) ?? `${number}`,
+  };
 }
 
 /** `5`, `5:9`, `5:` or `:9`. */
@@ -111,23 +141,37 @@ function ports(side: Side | 'either', original: boolean, most: number): Reader {
     if (!ranges.every((range) => range !== undefined) || (most === 1 && ranges.length > 1)) {
       return `invalid port/service \`${text}' specified`;
     }
-    return ranges.length > most ? 'too many ports specified'
+    return ranges.length > most
+      ? 'too many ports specified'
       : { test: { kind: 'ports', side, original, ranges }, value: ranges.map(rangeText).join(',') };
   };
 }
 
 function length(text: string): Read {
   const range = rangeOf(text);
-  return range === undefined ? `length: bad value "${text}"`
+  return range === undefined
+    ? `length: bad value "${text}"`
     : { test: { kind: 'length', range }, value: rangeText(range) };
 }
 
 function tcpFlags(text: string): Read {
-  const [mask = NaN, flags = NaN] = text.toUpperCase().split(' ').map((list) => list.split(',').reduce((bits, name) =>
-    bits + (name === 'ALL' ? 63 : name === 'NONE' ? 0 : TCP_FLAG_NAMES.get(name) ?? NaN), 0));
+  const [mask = NaN, flags = NaN] = text
+    .toUpperCase()
+    .split(' ')
+    .map((list) =>
+      list
+        .split(',')
+        .reduce(
+          (bits, name) => bits + (name === 'ALL' ? 63 : name === 'NONE' ? 0 : (TCP_FLAG_NAMES.get(name) ?? NaN)),
+          0,
+        ),
+    );
   if (Number.isNaN(mask + flags)) return `Unknown TCP flag in "${text}"`;
   const names = (bits: number): string =>
-    [...TCP_FLAG_NAMES].filter(([, bit]) => (bits & bit) !== 0).map(([name]) => name).join(',') || 'NONE';
+    [...TCP_FLAG_NAMES]
+      .filter(([, bit]) => (bits & bit) !== 0)
+      .map(([name]) => name)
+      .join(',') || 'NONE';
   return { test: { kind: 'tcp-flags', mask, flags }, value: `${names(mask)} ${names(flags)}` };
 }
 
@@ -147,7 +191,8 @@ function states(text: string): Read {
 
 function direction(text: string): Read {
   const value = text.toUpperCase();
-  return value === 'ORIGINAL' || value === 'REPLY' ? { test: { kind: 'direction', reply: value === 'REPLY' }, value }
+  return value === 'ORIGINAL' || value === 'REPLY'
+    ? { test: { kind: 'direction', reply: value === 'REPLY' }, value }
     : `conntrack: Bad value for "--ctdir" option: "${text}"`;
 }
 
@@ -156,8 +201,10 @@ function mark(text: string): Read {
   if (Number.isNaN(bits + mask) || rest.length > 0) {
     return 'mark: bad integer value for option "--mark", or out of range.';
   }
-  return { test: { kind: 'mark', mark: bits, mask },
-    value: `0x${bits.toString(16)}${mask === ALL_BITS ? '' : `/0x${mask.toString(16)}`}` };
+  return {
+    test: { kind: 'mark', mark: bits, mask },
+    value: `0x${bits.toString(16)}${mask === ALL_BITS ? '' : `/0x${mask.toString(16)}`}`,
+  };
 }
 
 function probability(text: string): Read {
@@ -170,14 +217,18 @@ function probability(text: string): Read {
 
 /** A parameter of another option's test. */
 function count(option: string, least: number): Reader {
-  return (text) => (numberOf(text) >= least ? { test: ALWAYS, value: `${Number(text)}` }
-    : `bad value for option "${option}", or out of range.`);
+  return (text) =>
+    numberOf(text) >= least
+      ? { test: ALWAYS, value: `${Number(text)}` }
+      : `bad value for option "${option}", or out of range.`;
 }
 
 function limit(text: string): Read {
   const [times = '', unit = 's'] = text.toLowerCase().split('/');
   const period = PERIODS.find(([, name]) => unit !== '' && name.startsWith(unit));
   if (period === undefined || !(numberOf(times, 10_000) > 0)) return `bad rate "${text}"'`;
-  return { test: { kind: 'limit', intervalNs: Math.floor(period[2] / Number(times)), burst: 5 },
-    value: `${Number(times)}/${period[0]}` };
+  return {
+    test: { kind: 'limit', intervalNs: Math.floor(period[2] / Number(times)), burst: 5 },
+    value: `${Number(times)}/${period[0]}`,
+  };
 }

@@ -2,8 +2,19 @@
 // addresses (RFC 8200 section 8.1).
 
 import {
-  type Frame, ICMPV6, IPV6, type Ipv6, PROTOCOL, UDP, UDP_NO_CHECKSUM, adjustChecksum, internetChecksum, ipv6Groups,
-  read16, readIpv6Quote, write16,
+  type Frame,
+  ICMPV6,
+  IPV6,
+  type Ipv6,
+  PROTOCOL,
+  UDP,
+  UDP_NO_CHECKSUM,
+  adjustChecksum,
+  internetChecksum,
+  ipv6Groups,
+  read16,
+  readIpv6Quote,
+  write16,
 } from '@netreel/wire';
 import { type Side, replace } from './rewrite.js';
 import { TCP_CHECKSUM_AT } from './tcp-state.js';
@@ -34,14 +45,17 @@ function rewriteHeaders(buffer: Uint8Array, start: number, end: number, side: Si
   const sum = offset === undefined || at + offset + 2 > end ? 0 : at + offset;
   rewriteAddress(buffer, start, side, address, sum);
   if (offset === undefined) return;
-  const place = protocol === PROTOCOL.icmpv6 ? ICMPV6.IDENTIFIER
-    : side === 'source' ? UDP.SOURCE_PORT : UDP.TARGET_PORT;
+  const place =
+    protocol === PROTOCOL.icmpv6 ? ICMPV6.IDENTIFIER : side === 'source' ? UDP.SOURCE_PORT : UDP.TARGET_PORT;
   replace(buffer, at + place, port, sum);
   if (protocol === PROTOCOL.udp && read16(buffer, sum) === UDP_NO_CHECKSUM) write16(buffer, sum, 0xffff);
 }
 
-const SUM_OFFSETS: ReadonlyMap<number, number> = new Map([[PROTOCOL.udp, UDP.CHECKSUM], [PROTOCOL.tcp, TCP_CHECKSUM_AT],
-  [PROTOCOL.icmpv6, ICMPV6.CHECKSUM]]);
+const SUM_OFFSETS: ReadonlyMap<number, number> = new Map([
+  [PROTOCOL.udp, UDP.CHECKSUM],
+  [PROTOCOL.tcp, TCP_CHECKSUM_AT],
+  [PROTOCOL.icmpv6, ICMPV6.CHECKSUM],
+]);
 
 function rewriteAddress(buffer: Uint8Array, start: number, side: Side, address: Ipv6, sum: number): void {
   const at = start + (side === 'source' ? IPV6.SOURCE : IPV6.TARGET);

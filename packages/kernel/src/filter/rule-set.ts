@@ -4,8 +4,16 @@
 import type { KernelCore } from '../contract.js';
 import { clampMss } from './answers.js';
 import { type Passage, holds } from './match.js';
-import { BUILT_IN_CHAINS, type ChainRow, type IpVersion, type Match, type RuleRow, TABLE_NAMES, type TableName,
-  tableKey } from './tables.js';
+import {
+  BUILT_IN_CHAINS,
+  type ChainRow,
+  type IpVersion,
+  type Match,
+  type RuleRow,
+  TABLE_NAMES,
+  type TableName,
+  tableKey,
+} from './tables.js';
 import { type RuleCounters, Trail } from './trail.js';
 
 type Chains = ReadonlyMap<string, ChainRow>;
@@ -15,8 +23,12 @@ const NO_STARTS: Starts = {};
 
 /** Follows the rows of its namespace when `load` is called. */
 export class RuleSet {
-  readonly tables: Record<TableName, Chains | undefined> =
-    { raw: undefined, mangle: undefined, filter: undefined, nat: undefined };
+  readonly tables: Record<TableName, Chains | undefined> = {
+    raw: undefined,
+    mangle: undefined,
+    filter: undefined,
+    nat: undefined,
+  };
   /** By table and built-in chain. One without rules that accepts has none, and counts nothing, as with nf_tables. */
   readonly starts: Record<TableName, Starts> = { raw: NO_STARTS, mangle: NO_STARTS, filter: NO_STARTS, nat: NO_STARTS };
   isLoaded = false;
@@ -26,7 +38,11 @@ export class RuleSet {
   /** For `nth` the packets so far; for `limit` the moment at which its bucket is full again. */
   private memories: WeakMap<Match, number> | undefined = undefined;
 
-  constructor(private readonly core: KernelCore, private readonly netns: string, private readonly version: IpVersion) {}
+  constructor(
+    private readonly core: KernelCore,
+    private readonly netns: string,
+    private readonly version: IpVersion,
+  ) {}
 
   /** Follows a change of the rows. */
   load(): void {
@@ -34,10 +50,10 @@ export class RuleSet {
     const rows = this.core.tables.filters.get(this.netns);
     for (const name of TABLE_NAMES) {
       const key = tableKey(this.version, name);
-      const chains = this.tables[name] = rows?.tables.get(key);
+      const chains = (this.tables[name] = rows?.tables.get(key));
       if (chains === undefined) continue;
       this.isLoaded = true;
-      const starts: Starts = this.starts[name] = {};
+      const starts: Starts = (this.starts[name] = {});
       for (const hook of BUILT_IN_CHAINS[name]) {
         const chain = chains.get(hook)!;
         starts[hook] = chain.rules.length === 0 && chain.policy === 'ACCEPT' ? undefined : new Trail(key, chain);
@@ -66,11 +82,21 @@ export class RuleSet {
       if (!this.matches(rule, passage)) continue;
       this.step(passage, chain, rule);
       switch (rule.jump) {
-        case 'RETURN': return false;
-        case '': case 'LOG': break;
-        case 'MARK': passage.mark = rule.number; break;
-        case 'TCPMSS': clampMss(passage, rule.number); break;
-        case 'NOTRACK': case 'CT': passage.state = 'UNTRACKED'; break;
+        case 'RETURN':
+          return false;
+        case '':
+        case 'LOG':
+          break;
+        case 'MARK':
+          passage.mark = rule.number;
+          break;
+        case 'TCPMSS':
+          clampMss(passage, rule.number);
+          break;
+        case 'NOTRACK':
+        case 'CT':
+          passage.state = 'UNTRACKED';
+          break;
         default: {
           const next = chains.get(rule.jump);
           if (next === undefined || this.decides(chains, next, passage)) return true;
@@ -101,7 +127,7 @@ export class RuleSet {
     const { port } = this.core;
     passage.isByChance = true;
     if (test.kind === 'random') return port.random(`statistic/${this.netns}`).word() >>> 1 < test.probability;
-    const memories = this.memories ??= new WeakMap();
+    const memories = (this.memories ??= new WeakMap());
     const memory = memories.get(match) ?? 0;
     if (test.kind === 'nth') {
       memories.set(match, (memory + 1) % test.every);
@@ -122,7 +148,7 @@ export class RuleSet {
 
   private settledOf(row: RuleRow | ChainRow): RuleCounters {
     let counters = (this.counters ??= new WeakMap()).get(row);
-    if (counters === undefined) this.counters.set(row, counters = { packets: 0, bytes: 0 });
+    if (counters === undefined) this.counters.set(row, (counters = { packets: 0, bytes: 0 }));
     return counters;
   }
 }

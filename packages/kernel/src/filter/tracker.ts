@@ -20,7 +20,11 @@ export abstract class Tracker {
   protected isAnswer = false;
   protected readonly packet: TupleReader;
 
-  constructor(protected readonly family: Family, readonly flows: Conntrack, readonly rules: RuleSet) {
+  constructor(
+    protected readonly family: Family,
+    readonly flows: Conntrack,
+    readonly rules: RuleSet,
+  ) {
     this.packet = family.tupleReader();
   }
 

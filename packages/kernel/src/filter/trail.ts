@@ -5,7 +5,10 @@ import { formatCause } from './format.js';
 import type { ChainRow, RuleRow, TableKey } from './tables.js';
 
 /** What a rule, or a chain's policy, has counted. */
-export interface RuleCounters { packets: number; bytes: number }
+export interface RuleCounters {
+  packets: number;
+  bytes: number;
+}
 
 /** One step, with the packets whose way has ended there since the last `settle`. */
 export class Trail implements RuleCounters {
@@ -18,7 +21,11 @@ export class Trail implements RuleCounters {
   private steps: Map<RuleRow | undefined, Trail> | undefined = undefined;
 
   /** Without `rule` it is the start of a built-in chain, or, as a step, that chain's policy. */
-  constructor(private readonly table: TableKey, readonly chain: ChainRow, readonly rule?: RuleRow) {
+  constructor(
+    private readonly table: TableKey,
+    readonly chain: ChainRow,
+    readonly rule?: RuleRow,
+  ) {
     const verdict = rule?.jump ?? chain.policy;
     this.admits = verdict !== 'DROP' && verdict !== 'REJECT';
   }
@@ -30,7 +37,7 @@ export class Trail implements RuleCounters {
 
   next(chain: ChainRow, rule?: RuleRow): Trail {
     let step = (this.steps ??= new Map()).get(rule) as Trail | undefined;
-    if (step === undefined) this.steps.set(rule, step = new Trail(this.table, chain, rule));
+    if (step === undefined) this.steps.set(rule, (step = new Trail(this.table, chain, rule)));
     return step;
   }
 

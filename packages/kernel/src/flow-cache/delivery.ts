@@ -15,8 +15,13 @@ export interface Transport {
 
 /** The transport finds the socket for every packet. `offset`: of the IPv4 header from the frame's origin. */
 export class Delivery implements Exit {
-  constructor(private readonly transport: Transport, private readonly offset: number, private readonly unicast: boolean,
-    private readonly source: Address, private readonly target: Address) {}
+  constructor(
+    private readonly transport: Transport,
+    private readonly offset: number,
+    private readonly unicast: boolean,
+    private readonly source: Address,
+    private readonly target: Address,
+  ) {}
 
   take(frame: Frame, origin: number): void {
     frame.start = origin + this.offset;
@@ -32,8 +37,13 @@ export class DatagramDelivery implements Exit {
   private readonly targetPort: number;
   private readonly ttl: number;
 
-  constructor(private readonly udp: Udp, private readonly offset: number, { view, start }: Frame,
-    private readonly source: Address, private readonly target: Address) {
+  constructor(
+    private readonly udp: Udp,
+    private readonly offset: number,
+    { view, start }: Frame,
+    private readonly source: Address,
+    private readonly target: Address,
+  ) {
     this.sourcePort = view.getUint16(start + TRANSPORT + UDP.SOURCE_PORT);
     this.targetPort = view.getUint16(start + TRANSPORT + UDP.TARGET_PORT);
     this.ttl = view.getUint8(start + IPV4.TTL);
@@ -41,7 +51,7 @@ export class DatagramDelivery implements Exit {
 
   take(frame: Frame, origin: number): void {
     const { udp, source, target, sourcePort } = this;
-    const start = frame.start = origin + this.offset;
+    const start = (frame.start = origin + this.offset);
     if (this.bindings !== udp.bindings) {
       this.bindings = udp.bindings;
       this.socket = udp.findLasting(target, this.targetPort, source, sourcePort);

@@ -2,7 +2,15 @@
 // All of those have one key, so the departure is also their hint: it remembers the shortcut that they take next.
 
 import {
-  ETHERNET, type Frame, IPV4, IPV4_FRAGMENT, PROTOCOL, UDP, UDP_NO_CHECKSUM, pseudoHeaderSum, wordChecksum,
+  ETHERNET,
+  type Frame,
+  IPV4,
+  IPV4_FRAGMENT,
+  PROTOCOL,
+  UDP,
+  UDP_NO_CHECKSUM,
+  pseudoHeaderSum,
+  wordChecksum,
 } from '@netreel/wire';
 import type { Device } from '../contract.js';
 import type { Output } from '../ipv4/output.js';
@@ -11,7 +19,10 @@ import { INNER_FRAME, isTunnelled, macsOf } from './flow-key.js';
 import type { Exit, Shortcut } from './shortcut.js';
 
 /** The namespace whose UDP datagram the frame is. */
-export interface Sender { readonly output: Output; readonly counters: SnmpCounters }
+export interface Sender {
+  readonly output: Output;
+  readonly counters: SnmpCounters;
+}
 
 const MACS_BYTES = 12;
 const NETWORK = ETHERNET.LENGTH;
@@ -32,15 +43,25 @@ export class Departure implements Exit {
   private readonly datagram: DatagramFields | undefined;
   private readonly isTunnel: boolean;
 
-  constructor(private readonly device: Device, traced: Frame, { origin, key, ingress }: Shortcut, sender?: Sender) {
+  constructor(
+    private readonly device: Device,
+    traced: Frame,
+    { origin, key, ingress }: Shortcut,
+    sender?: Sender,
+  ) {
     const { view, start } = traced;
     this.offset = start - origin;
     this.isTunnel = sender !== undefined && ingress !== undefined;
     this.datagram = sender && new DatagramFields(traced, sender);
     const macs = macsOf(key, this.offset);
     const keepsMacs = macs.length > 0 && macs.every((word, index) => word === view.getInt32(start + 4 * index));
-    const sizeBytes = this.isTunnel ? INNER_FRAME + ETHERNET.LENGTH
-      : sender !== undefined ? PAYLOAD - 2 : keepsMacs ? 0 : MACS_BYTES;
+    const sizeBytes = this.isTunnel
+      ? INNER_FRAME + ETHERNET.LENGTH
+      : sender !== undefined
+        ? PAYLOAD - 2
+        : keepsMacs
+          ? 0
+          : MACS_BYTES;
     for (let at = 0; at < sizeBytes; at += 4) this.template.push(view.getInt32(start + at, true));
   }
 
@@ -52,7 +73,7 @@ export class Departure implements Exit {
   take(frame: Frame, origin: number): void {
     const { template } = this;
     const { view } = frame;
-    const start = frame.start = origin + this.offset;
+    const start = (frame.start = origin + this.offset);
     for (let word = 0; word < template.length; word++) view.setInt32(start + 4 * word, template[word]!, true);
     this.datagram?.write(frame);
     frame.flowHint = this;
@@ -79,7 +100,8 @@ class DatagramFields {
     this.isNumbered = (sum(NETWORK + IPV4.FRAGMENT) & IPV4_FRAGMENT.dontFragment) === 0;
     this.hasChecksum = sum(TRANSPORT + UDP.CHECKSUM) !== UDP_NO_CHECKSUM;
     this.ipSum = sum(NETWORK, NETWORK + IPV4.FRAGMENT, NETWORK + IPV4.TTL, source, source + 2, target, target + 2);
-    this.udpSum = sum(TRANSPORT + UDP.SOURCE_PORT, TRANSPORT + UDP.TARGET_PORT)
+    this.udpSum =
+      sum(TRANSPORT + UDP.SOURCE_PORT, TRANSPORT + UDP.TARGET_PORT)
       + pseudoHeaderSum(view.getUint32(start + source), view.getUint32(start + target), PROTOCOL.udp, 0);
   }
 
@@ -93,7 +115,8 @@ class DatagramFields {
     view.setInt32(start + IP_LENGTH, (ipBytes << 16) | identification);
     view.setUint16(start + IP_CHECKSUM, ~((folded >>> 16) + folded));
     // RFC 768: the length counts twice, and a computed zero is sent as all ones.
-    const checksum = this.hasChecksum ? wordChecksum(view, start + PAYLOAD, end, this.udpSum + 2 * udpBytes) || 0xffff
+    const checksum = this.hasChecksum
+      ? wordChecksum(view, start + PAYLOAD, end, this.udpSum + 2 * udpBytes) || 0xffff
       : UDP_NO_CHECKSUM;
     view.setInt32(start + UDP_LENGTH, (udpBytes << 16) | checksum);
   }

@@ -5,8 +5,12 @@ import { SERVICE, VIP, onOverlay, overlayHosts } from './testing.js';
 
 const PORT = 80;
 /** From a namespace of the first host to an address. */
-const PATHS = [['the bridge', 'a', onOverlay(0, 'b')], ['the tunnel', 'a', onOverlay(1, 'b')], ['IPVS', 'a', VIP],
-  ['NAT', 'out', addressOfHost(1)]] as const;
+const PATHS = [
+  ['the bridge', 'a', onOverlay(0, 'b')],
+  ['the tunnel', 'a', onOverlay(1, 'b')],
+  ['IPVS', 'a', VIP],
+  ['NAT', 'out', addressOfHost(1)],
+] as const;
 const PROTOCOLS = ['udp', 'tcp'] as const;
 
 /** Hosts with echo servers, and all that their clients received. */
@@ -27,7 +31,7 @@ class EchoLab {
   }
 
   pass(ns: number): void {
-    this.hosts[0]!.run(this.nowNs += ns);
+    this.hosts[0]!.run((this.nowNs += ns));
   }
 
   client(protocol: 'udp' | 'tcp', netns: string, address: number): (sizeBytes: number) => void {
@@ -70,9 +74,13 @@ function serveEchoes(kernel: Kernel, netns: string): void {
 
 function observed(host: KernelUnderTest): string[] {
   const { kernel, sent } = host;
-  return [...commitOf(host)!.records.filter(({ kind }) => kind === 'event'), ...dropsOf(kernel), ...kernel.counted,
+  return [
+    ...commitOf(host)!.records.filter(({ kind }) => kind === 'event'),
+    ...dropsOf(kernel),
+    ...kernel.counted,
     ...sent.map(({ at, waitNs, bytes }) => [at, waitNs, bytes.length, bytes.subarray(0, 120).join()]),
-    ...[...kernel.tables.links.keys()].map((link) => kernel.counters(link))].map((each) => JSON.stringify(each));
+    ...[...kernel.tables.links.keys()].map((link) => kernel.counters(link)),
+  ].map((each) => JSON.stringify(each));
 }
 
 describe.each(PROTOCOLS)('a long flow of %s', (protocol) => {
@@ -84,9 +92,11 @@ describe.each(PROTOCOLS)('a long flow of %s', (protocol) => {
         send(100);
         lab.pass(2 * MILLISECOND);
       };
-      const arrivals = (): number => lab.hosts.flatMap(({ kernel }) => [...kernel.devices.values()])
-        .filter(({ row }) => ['veth', 'nic'].includes(row.kind))
-        .reduce((sum, { counters }) => sum + counters.rxPackets, 0);
+      const arrivals = (): number =>
+        lab.hosts
+          .flatMap(({ kernel }) => [...kernel.devices.values()])
+          .filter(({ row }) => ['veth', 'nic'].includes(row.kind))
+          .reduce((sum, { counters }) => sum + counters.rxPackets, 0);
       for (let count = 0; count < 40; count++) exchange();
       const missed = arrivals() - lab.hits;
       exchange();
@@ -99,20 +109,33 @@ describe.each(PROTOCOLS)('a long flow of %s', (protocol) => {
   });
 });
 
-const rule = (netns: string, chain: string, text: string) => (kernel: Kernel, on: boolean): unknown =>
-  kernel[on ? 'appendRule' : 'deleteRule'](netns, 'filter', chain, text);
-const mtu = (netns: string, name: string, usual: number) => (kernel: Kernel, on: boolean): unknown =>
-  kernel.setMtu(linkOf(kernel, netns, name), on ? 1000 : usual);
-const down = (netns: string, name: string) => (kernel: Kernel, on: boolean): unknown =>
-  kernel[on ? 'setDown' : 'setUp'](linkOf(kernel, netns, name));
+const rule =
+  (netns: string, chain: string, text: string) =>
+  (kernel: Kernel, on: boolean): unknown =>
+    kernel[on ? 'appendRule' : 'deleteRule'](netns, 'filter', chain, text);
+const mtu =
+  (netns: string, name: string, usual: number) =>
+  (kernel: Kernel, on: boolean): unknown =>
+    kernel.setMtu(linkOf(kernel, netns, name), on ? 1000 : usual);
+const down =
+  (netns: string, name: string) =>
+  (kernel: Kernel, on: boolean): unknown =>
+    kernel[on ? 'setDown' : 'setUp'](linkOf(kernel, netns, name));
 
 /** Each is made and later undone. */
 const CHANGES: readonly ((kernel: Kernel, on: boolean) => unknown)[] = [
-  rule('host', 'INPUT', '-p udp -j DROP'), rule('host', 'FORWARD', '-m conntrack --ctstate ESTABLISHED -j DROP'),
-  rule('a', 'OUTPUT', '-p udp -j DROP'), rule('out', 'OUTPUT', '-m conntrack --ctstate ESTABLISHED -j ACCEPT'),
-  mtu('a', 'eth0', 1450), down('a', 'eth0'),
-  rule('overlay', 'FORWARD', '-p tcp -j DROP'), rule('b', 'INPUT', '-m conntrack --ctstate NEW -j DROP'),
-  mtu('host', 'eth0', 1500), mtu('overlay', 'vxlan0', 1450), down('overlay', 'vxlan0'), down('overlay', 'veth-b'),
+  rule('host', 'INPUT', '-p udp -j DROP'),
+  rule('host', 'FORWARD', '-m conntrack --ctstate ESTABLISHED -j DROP'),
+  rule('a', 'OUTPUT', '-p udp -j DROP'),
+  rule('out', 'OUTPUT', '-m conntrack --ctstate ESTABLISHED -j ACCEPT'),
+  mtu('a', 'eth0', 1450),
+  down('a', 'eth0'),
+  rule('overlay', 'FORWARD', '-p tcp -j DROP'),
+  rule('b', 'INPUT', '-m conntrack --ctstate NEW -j DROP'),
+  mtu('host', 'eth0', 1500),
+  mtu('overlay', 'vxlan0', 1450),
+  down('overlay', 'vxlan0'),
+  down('overlay', 'veth-b'),
   (kernel, on) => kernel.setForwarding('host', !on),
   (kernel, on) => kernel.setCarrier(linkOf(kernel, 'host', 'eth0'), !on),
   (kernel, on) => kernel[on ? 'deleteRealServer' : 'addRealServer']('lb', SERVICE, { address: onOverlay(1, 'b') }),

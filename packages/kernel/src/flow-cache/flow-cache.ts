@@ -18,8 +18,18 @@ const FLOWS_MAX = 4096;
 
 /** All other events flush the cache. Sockets lie behind the end of a shortcut, and tracked flows have guards. */
 const KEEPS_CACHE: ReadonlySet<KernelEvent['type']> = new Set([
-  'SocketBound', 'Socket6Bound', 'SocketClosed', 'TcpStateChanged', 'Tcp6StateChanged', 'FlowCreated', 'FlowChanged',
-  'Flow6Created', 'FlowExpired', 'ConnectionBalanced', 'BalancedConnectionChanged', 'BalancedConnectionExpired',
+  'SocketBound',
+  'Socket6Bound',
+  'SocketClosed',
+  'TcpStateChanged',
+  'Tcp6StateChanged',
+  'FlowCreated',
+  'FlowChanged',
+  'Flow6Created',
+  'FlowExpired',
+  'ConnectionBalanced',
+  'BalancedConnectionChanged',
+  'BalancedConnectionExpired',
 ]);
 
 /** Shared by all kernels: a key is used before the next frame is read. */
@@ -42,11 +52,14 @@ export class FlowCache {
 
   /** `port`, with events that invalidate this cache. */
   watching(port: KernelPort): KernelPort {
-    return { ...port, emit: (event) => {
-      if (KEEPS_CACHE.has(event.type)) this.abandonTrace();
-      else this.flush();
-      port.emit(event);
-    } };
+    return {
+      ...port,
+      emit: (event) => {
+        if (KEEPS_CACHE.has(event.type)) this.abandonTrace();
+        else this.flush();
+        port.emit(event);
+      },
+    };
   }
 
   /** Taps see a frame at every device. */
@@ -74,8 +87,13 @@ export class FlowCache {
 
   /** Follows `frame` through `slowPath`. `learn` gets its shortcut, if it has one. */
   follow(frame: Frame, ingress: NetDevice | undefined, slowPath: () => void, learn: (found: Shortcut) => void): void {
-    const shortcut = new Shortcut(ingress, ingress === undefined ? NO_KEY : key.copy(), frame.length, frame.start,
-      this.generation);
+    const shortcut = new Shortcut(
+      ingress,
+      ingress === undefined ? NO_KEY : key.copy(),
+      frame.length,
+      frame.start,
+      this.generation,
+    );
     this.trace = new Trace(frame, shortcut, (complete) => {
       this.trace = undefined;
       if (complete !== undefined) learn(complete);
@@ -118,6 +136,11 @@ export class FlowCache {
     if (this.flows.size >= FLOWS_MAX) this.flush();
     this.flows.set(hash, misses % MISSES_A_TRACE);
     if (!this.isWorthTracing(misses)) return ingress.passUp(frame);
-    this.follow(frame, ingress, () => ingress.passUp(frame), (found) => this.flows.set(hash, found));
+    this.follow(
+      frame,
+      ingress,
+      () => ingress.passUp(frame),
+      (found) => this.flows.set(hash, found),
+    );
   }
 }

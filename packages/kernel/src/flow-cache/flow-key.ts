@@ -1,7 +1,16 @@
 // What makes packets one flow for the cache: every header field that a bridge, a route or a rule may look at.
 
 import {
-  ETHERNET, ETHERTYPE, type Frame, IPV4, IPV4_FRAGMENT, PROTOCOL, TCP, TCP_FLAG, UDP, VXLAN,
+  ETHERNET,
+  ETHERTYPE,
+  type Frame,
+  IPV4,
+  IPV4_FRAGMENT,
+  PROTOCOL,
+  TCP,
+  TCP_FLAG,
+  UDP,
+  VXLAN,
 } from '@netreel/wire';
 
 const NETWORK = ETHERNET.LENGTH;
@@ -39,7 +48,9 @@ export class FlowKey {
     this.length = 0;
     this.hash = link;
     if (!this.readLayer(view, start, end)) return false;
-    const isVxlan = end - start > INNER_FRAME && view.getInt32(start + TUNNEL) === VXLAN_FLAGS
+    const isVxlan =
+      end - start > INNER_FRAME
+      && view.getInt32(start + TUNNEL) === VXLAN_FLAGS
       && view.getUint8(start + NETWORK + IPV4.PROTOCOL) === PROTOCOL.udp;
     if (!isVxlan) return true;
     // The right length, and no checksum.
@@ -68,9 +79,14 @@ export class FlowKey {
     const source = view.getInt32(start + NETWORK + 12);
     const target = view.getInt32(start + NETWORK + 16);
     const macs = view.getInt32(start);
-    if ((macs & 0x0100_0000) !== 0 || (length & 0xffff) !== end - start - NETWORK || (fragment & FRAGMENTED) !== 0
+    if (
+      (macs & 0x0100_0000) !== 0
+      || (length & 0xffff) !== end - start - NETWORK
+      || (fragment & FRAGMENTED) !== 0
       || (halves(length) + halves(fragment) + halves(checksum) + halves(source) + halves(target)) % 0xffff !== 0
-      || !isSteady(view, (checksum >>> 16) & 0xff, start + TRANSPORT, end)) return false;
+      || !isSteady(view, (checksum >>> 16) & 0xff, start + TRANSPORT, end)
+    )
+      return false;
     const ports = view.getInt32(start + TRANSPORT);
     const { words, length: at } = this;
     words[at] = macs;
@@ -92,6 +108,10 @@ const mix = (hash: number, word: number): number => Math.imul(hash ^ (hash >>> 1
 
 /** Whether a packet neither opens nor closes anything. */
 function isSteady(view: DataView, protocol: number, transport: number, end: number): boolean {
-  return protocol === PROTOCOL.udp || (protocol === PROTOCOL.tcp && end - transport >= TCP.LENGTH
-    && (view.getUint8(transport + TCP.FLAGS) & ~TCP_FLAG.psh) === TCP_FLAG.ack);
+  return (
+    protocol === PROTOCOL.udp
+    || (protocol === PROTOCOL.tcp
+      && end - transport >= TCP.LENGTH
+      && (view.getUint8(transport + TCP.FLAGS) & ~TCP_FLAG.psh) === TCP_FLAG.ack)
+  );
 }

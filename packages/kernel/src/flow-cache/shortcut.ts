@@ -15,10 +15,16 @@ export interface Exit {
   take(frame: Frame, origin: number): void;
 }
 
-interface Clock { now(): SimTime }
+interface Clock {
+  now(): SimTime;
+}
 
 /** A device on the way, and how much shorter the frame is there. */
-interface Hop { readonly device: NetDevice; readonly direction: 'in' | 'out'; readonly offset: number }
+interface Hop {
+  readonly device: NetDevice;
+  readonly direction: 'in' | 'out';
+  readonly offset: number;
+}
 
 export class Shortcut {
   /** Conditions that can end without a flush of the cache. */
@@ -38,13 +44,19 @@ export class Shortcut {
    * Without `ingress` it begins at a socket. `sizeBytes` and `origin` are those of the traced frame. One that is no
    * longer passes every MTU, and one that starts no earlier has room for every header.
    */
-  constructor(readonly ingress: NetDevice | undefined, readonly key: Int32Array, readonly sizeBytes: number,
-    readonly origin: number, readonly generation: number) {}
+  constructor(
+    readonly ingress: NetDevice | undefined,
+    readonly key: Int32Array,
+    readonly sizeBytes: number,
+    readonly origin: number,
+    readonly generation: number,
+  ) {}
 
   endWith(exit: Exit): void {
     this.exit = exit;
-    this.hasEffects = [this.guards, this.hops, this.receivers, this.addressees, this.actions]
-      .some((list) => list.length > 0);
+    this.hasEffects = [this.guards, this.hops, this.receivers, this.addressees, this.actions].some(
+      (list) => list.length > 0,
+    );
   }
 
   /** Takes ownership of the frame; or returns false with nothing done. */

@@ -14,7 +14,10 @@ class Flow {
   receiver: UdpSocket;
   private nowNs = 0;
 
-  constructor(mode: FlowCacheMode, private readonly host: number) {
+  constructor(
+    mode: FlowCacheMode,
+    private readonly host: number,
+  ) {
     for (const { kernel } of this.hosts) kernel.flowCache.mode = mode;
     this.target = onOverlay(host, 'b');
     this.receiver = this.listen('first', 0);
@@ -31,32 +34,56 @@ class Flow {
     return socket;
   }
 
-  send(count: number, payloadOf = (index: number) => new Uint8Array(100 - index % 101).fill(255 - index)): void {
+  send(count: number, payloadOf = (index: number) => new Uint8Array(100 - (index % 101)).fill(255 - index)): void {
     for (let index = 0; index < count; index++) {
       this.seen.push(this.sender.sendTo(this.target, PORT, payloadOf(index)));
-      this.hosts[0]!.run(this.nowNs += MILLISECOND);
+      this.hosts[0]!.run((this.nowNs += MILLISECOND));
     }
   }
 
   outcome(): unknown[] {
-    return [this.seen, ...this.hosts.map(({ kernel, sent }) => [dropsOf(kernel), [...kernel.counted],
-      sent.map(({ bytes }) => Buffer.from(bytes).toString('hex'))])];
+    return [
+      this.seen,
+      ...this.hosts.map(({ kernel, sent }) => [
+        dropsOf(kernel),
+        [...kernel.counted],
+        sent.map(({ bytes }) => Buffer.from(bytes).toString('hex')),
+      ]),
+    ];
   }
 }
 
 const CHANGES: readonly (readonly [string, (flow: Flow) => unknown])[] = [
   ['no change', () => undefined],
-  ['another time to live', ({ sender }) => { sender.ttl = 7; }],
-  ['a ban on fragments', ({ sender }) => { sender.dontFragment = true; }],
+  [
+    'another time to live',
+    ({ sender }) => {
+      sender.ttl = 7;
+    },
+  ],
+  [
+    'a ban on fragments',
+    ({ sender }) => {
+      sender.dontFragment = true;
+    },
+  ],
   ['a redirected sender', ({ sender }) => sender.redirect(53)],
   ['a datagram in fragments', (flow) => flow.send(20, () => new Uint8Array(3000))],
   ['a closed receiver', ({ receiver }) => receiver.close()],
   ['a receiver that connects elsewhere', ({ receiver }) => receiver.connect(onOverlay(0, 'lb'), 9)],
   ['a receiver that fits better', (flow) => flow.listen('second', flow.target)],
-  ['a receiver that stops reading', ({ receiver }) => { receiver.onReadable = undefined; }],
+  [
+    'a receiver that stops reading',
+    ({ receiver }) => {
+      receiver.onReadable = undefined;
+    },
+  ],
 ];
 
-describe.each([['the bridge', 0], ['the tunnel', 1]])('datagrams through %s', (_, host) => {
+describe.each([
+  ['the bridge', 0],
+  ['the tunnel', 1],
+])('datagrams through %s', (_, host) => {
   it.each(CHANGES)('are cached from their socket on, and come out as on the slow path after %s', (_name, change) => {
     const [slow, cached] = (['off', 'on'] as const).map((mode) => {
       const flow = new Flow(mode, host);

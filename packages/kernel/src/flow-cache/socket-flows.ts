@@ -9,7 +9,11 @@ const PLACES = 32;
 const HEADER_BYTES = IPV4.LENGTH + UDP.LENGTH;
 
 /** What a bound socket's owner can change about its headers. */
-interface Options { readonly shownPort: number; readonly ttl: number; readonly dontFragment: boolean }
+interface Options {
+  readonly shownPort: number;
+  readonly ttl: number;
+  readonly dontFragment: boolean;
+}
 
 interface Destination extends Options {
   readonly address: Ipv4;
@@ -21,7 +25,10 @@ interface Destination extends Options {
 export class SocketFlows {
   private readonly places = new Array<Destination | undefined>(PLACES).fill(undefined);
 
-  constructor(private readonly core: KernelCore, private readonly socket: Options) {}
+  constructor(
+    private readonly core: KernelCore,
+    private readonly socket: Options,
+  ) {}
 
   /** Sends a datagram; or returns false with nothing done. */
   send(address: Ipv4, port: number, payload: Uint8Array): boolean {
@@ -45,16 +52,33 @@ export class SocketFlows {
   miss(address: Ipv4, port: number, frame: Frame, slowPath: () => void): void {
     const { flowCache } = this.core;
     const { shownPort, ttl, dontFragment } = this.socket;
-    const destination = this.find(address, port) ?? (this.places[(address ^ port) & (PLACES - 1)] =
-      { address, port, shownPort, ttl, dontFragment, misses: 0, shortcut: undefined });
+    const destination =
+      this.find(address, port)
+      ?? (this.places[(address ^ port) & (PLACES - 1)] = {
+        address,
+        port,
+        shownPort,
+        ttl,
+        dontFragment,
+        misses: 0,
+        shortcut: undefined,
+      });
     if (!flowCache.isInUse || !flowCache.isWorthTracing(++destination.misses)) return slowPath();
-    flowCache.follow(frame, undefined, slowPath, (found) => { destination.shortcut = found; });
+    flowCache.follow(frame, undefined, slowPath, (found) => {
+      destination.shortcut = found;
+    });
   }
 
   private find(address: Ipv4, port: number): Destination | undefined {
     const known = this.places[(address ^ port) & (PLACES - 1)];
     const { socket } = this;
-    return known !== undefined && known.address === address && known.port === port && known.ttl === socket.ttl
-      && known.shownPort === socket.shownPort && known.dontFragment === socket.dontFragment ? known : undefined;
+    return known !== undefined
+      && known.address === address
+      && known.port === port
+      && known.ttl === socket.ttl
+      && known.shownPort === socket.shownPort
+      && known.dontFragment === socket.dontFragment
+      ? known
+      : undefined;
   }
 }

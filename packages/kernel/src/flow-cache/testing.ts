@@ -18,8 +18,16 @@ export function overlayHosts(bitsPerSecond = 0): KernelUnderTest[] {
   hosts.forEach(({ kernel }, host) => {
     done(kernel.addNetns('overlay'));
     const bridge = done(kernel.addBridge({ netns: 'overlay', name: 'br0', mtu: MTU }));
-    const vxlan = done(kernel.addVxlan({ netns: 'overlay', name: 'vxlan0', vni: 4096, local: addressOfHost(host),
-      underlayNetns: 'host', mtu: MTU }));
+    const vxlan = done(
+      kernel.addVxlan({
+        netns: 'overlay',
+        name: 'vxlan0',
+        vni: 4096,
+        local: addressOfHost(host),
+        underlayNetns: 'host',
+        mtu: MTU,
+      }),
+    );
     const docker0 = done(kernel.addBridge({ netns: 'host', name: 'docker0' }));
     done(kernel.setMaster(vxlan, bridge));
     for (const link of [bridge, vxlan, docker0]) done(kernel.setUp(link));
@@ -30,8 +38,14 @@ export function overlayHosts(bitsPerSecond = 0): KernelUnderTest[] {
     done(kernel.addRoute({ netns: 'out', destination: 0, prefix: 0, gateway: GATEWAY, link: index }));
     done(kernel.setForwarding('host', true));
     done(kernel.appendRule('host', 'nat', 'POSTROUTING', '-s 172.17.0.0/16 -j MASQUERADE'));
-    done(kernel.appendRule('host', 'nat', 'PREROUTING',
-      '-i eth0 -p tcp --dport 80 -j DNAT --to-destination 172.17.0.2:80'));
+    done(
+      kernel.appendRule(
+        'host',
+        'nat',
+        'PREROUTING',
+        '-i eth0 -p tcp --dport 80 -j DNAT --to-destination 172.17.0.2:80',
+      ),
+    );
   });
   const { kernel } = hosts[0]!;
   done(kernel.addAddress(linkOf(kernel, 'lb', 'eth0'), VIP, 32));

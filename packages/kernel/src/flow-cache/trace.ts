@@ -24,8 +24,11 @@ export class Trace {
   private sender: Sender | undefined = undefined;
 
   /** `end` gets nothing if the flow cannot be cached. */
-  constructor(private readonly frame: Frame, private readonly shortcut: Shortcut,
-    private readonly end: (complete?: Shortcut) => void) {}
+  constructor(
+    private readonly frame: Frame,
+    private readonly shortcut: Shortcut,
+    private readonly end: (complete?: Shortcut) => void,
+  ) {}
 
   /** A device on the way counts the frame. */
   passes(device: NetDevice, direction: 'in' | 'out', traced: Frame): void {
@@ -62,9 +65,13 @@ export class Trace {
   /** Connection tracking has seen the packet. Rules judge a flow differently once it is answered. */
   tracks(flows: Conntrack, end: FlowEnd, tcpFlags: number): void {
     const flow = end.flow!;
-    const { connection, row: { replied } } = flow;
-    this.shortcut.guards.push((now) => !flow.over && flow.deadline > now && flow.row.replied === replied
-      && flow.connection === connection);
+    const {
+      connection,
+      row: { replied },
+    } = flow;
+    this.shortcut.guards.push(
+      (now) => !flow.over && flow.deadline > now && flow.row.replied === replied && flow.connection === connection,
+    );
     this.shortcut.actions.push(() => flows.seen(end, tcpFlags));
   }
 
@@ -103,8 +110,11 @@ export class Trace {
     // A sender's headers are written only where the frame leaves.
     if (traced !== this.frame || this.sender !== undefined) return this.end();
     const offset = traced.start - this.shortcut.origin;
-    this.finish(udp !== undefined && unicast ? new DatagramDelivery(udp, offset, traced, source, target)
-      : new Delivery(transport, offset, unicast, source, target));
+    this.finish(
+      udp !== undefined && unicast
+        ? new DatagramDelivery(udp, offset, traced, source, target)
+        : new Delivery(transport, offset, unicast, source, target),
+    );
   }
 
   /** A change to the IPv4 packet that the frame starts at. A sender's headers are written last, so they take none. */

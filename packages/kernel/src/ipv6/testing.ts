@@ -37,7 +37,10 @@ export function namespaces(router = false): KernelUnderTest {
   up('a', 'eth0', A);
   up('b', 'eth0', router ? FAR : B);
   if (router) {
-    for (const [netns, gateway] of [['a', 'fd00::1'], ['b', 'fd00:0:0:1::1']] as const) {
+    for (const [netns, gateway] of [
+      ['a', 'fd00::1'],
+      ['b', 'fd00:0:0:1::1'],
+    ] as const) {
       done(kernel.addRoute6({ netns, destination: '::', prefix: 0, gateway, link: 0 }));
     }
   }

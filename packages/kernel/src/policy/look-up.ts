@@ -17,21 +17,30 @@ export interface RouteQuery {
 }
 
 /** A barrier that a packet met: what a socket is told, and the route or rule in the words of `ip`. */
-export interface Blockage { readonly errno: Errno; readonly by: string }
+export interface Blockage {
+  readonly errno: Errno;
+  readonly by: string;
+}
 
-const ERRNOS: Readonly<Record<Barrier, Errno>> = { blackhole: 'EINVAL', unreachable: 'EHOSTUNREACH',
-  prohibit: 'EACCES' };
+const ERRNOS: Readonly<Record<Barrier, Errno>> = {
+  blackhole: 'EINVAL',
+  unreachable: 'EHOSTUNREACH',
+  prohibit: 'EACCES',
+};
 
 /** Undefined if no table has a route. */
 export function lookUpRoute(netns: NetnsRow, query: RouteQuery): PolicyRouteRow | Blockage | undefined {
   for (const rule of netns.policy.rules) {
     if (selects(rule, query) === rule.not) continue;
     if (rule.action !== 'lookup') {
-      return { errno: rule.action === 'unreachable' ? 'ENETUNREACH' : ERRNOS[rule.action],
-        by: `ip rule ${rule.priority}: ${formatRoutingRule(rule)}` };
+      return {
+        errno: rule.action === 'unreachable' ? 'ENETUNREACH' : ERRNOS[rule.action],
+        by: `ip rule ${rule.priority}: ${formatRoutingRule(rule)}`,
+      };
     }
-    const route = routesOfTable(netns,
-      rule.table).find((each) => inSubnet(query.target, each.destination, each.prefix));
+    const route = routesOfTable(netns, rule.table).find((each) =>
+      inSubnet(query.target, each.destination, each.prefix),
+    );
     if (route === undefined) continue;
     if (route.kind !== 'unicast') {
       const table = route.table === ROUTE_TABLES.main ? '' : ` table ${formatTable(route.table)}`;
@@ -46,12 +55,24 @@ export function lookUpRoute(netns: NetnsRow, query: RouteQuery): PolicyRouteRow 
 export function routesOfTable(netns: NetnsRow, table: number): readonly PolicyRouteRow[] {
   const routes = netns.policy.routes.filter((route) => route.table === table);
   if (table !== ROUTE_TABLES.main) return routes;
-  const plain = netns.routes.map(({ destination, prefix, gateway, link, source, metric }): PolicyRouteRow =>
-    ({ destination, prefix, gateway, link, source, metric, table, kind: 'unicast' }));
+  const plain = netns.routes.map(({ destination, prefix, gateway, link, source, metric }): PolicyRouteRow => ({
+    destination,
+    prefix,
+    gateway,
+    link,
+    source,
+    metric,
+    table,
+    kind: 'unicast',
+  }));
   return plain.concat(routes).sort((a, b) => b.prefix - a.prefix || a.metric - b.metric);
 }
 
 function selects(rule: RoutingRuleRow, { source, target, inLink, mark }: RouteQuery): boolean {
-  return inSubnet(source, rule.source, rule.sourcePrefix) && inSubnet(target, rule.target, rule.targetPrefix)
-    && (rule.inLink === '' || rule.inLink === inLink) && ((mark ^ rule.mark) & rule.markMask) === 0;
+  return (
+    inSubnet(source, rule.source, rule.sourcePrefix)
+    && inSubnet(target, rule.target, rule.targetPrefix)
+    && (rule.inLink === '' || rule.inLink === inLink)
+    && ((mark ^ rule.mark) & rule.markMask) === 0
+  );
 }

@@ -20,11 +20,14 @@ export interface RoutingRuleRow {
   readonly priority: number;
   /** The rule is for the packets that its selectors do not match. */
   readonly not: boolean;
-  readonly source: Ipv4; readonly sourcePrefix: number;
-  readonly target: Ipv4; readonly targetPrefix: number;
+  readonly source: Ipv4;
+  readonly sourcePrefix: number;
+  readonly target: Ipv4;
+  readonly targetPrefix: number;
   /** `lo` for the namespace's own packets; empty for all. */
   readonly inLink: string;
-  readonly mark: number; readonly markMask: number;
+  readonly mark: number;
+  readonly markMask: number;
   readonly action: 'lookup' | Barrier;
   readonly table: number;
   /** Routes with a shorter prefix do not count: one more than `suppress_prefixlength`. */
@@ -40,12 +43,30 @@ export interface PolicyRow {
 }
 
 /** A rule without selectors. */
-export const FOR_ALL: RoutingRuleRow = { priority: 0, not: false, source: 0, sourcePrefix: 0, target: 0,
-  targetPrefix: 0, inLink: '', mark: 0, markMask: 0, action: 'lookup', table: ROUTE_TABLES.main, leastPrefix: 0 };
+export const FOR_ALL: RoutingRuleRow = {
+  priority: 0,
+  not: false,
+  source: 0,
+  sourcePrefix: 0,
+  target: 0,
+  targetPrefix: 0,
+  inLink: '',
+  mark: 0,
+  markMask: 0,
+  action: 'lookup',
+  table: ROUTE_TABLES.main,
+  leastPrefix: 0,
+};
 
 /** What every namespace begins with. */
-export const FIRST_POLICY: PolicyRow = { routes: [], rules: [{ ...FOR_ALL, table: ROUTE_TABLES.local },
-  { ...FOR_ALL, priority: 32_766 }, { ...FOR_ALL, priority: 32_767, table: ROUTE_TABLES.default }] };
+export const FIRST_POLICY: PolicyRow = {
+  routes: [],
+  rules: [
+    { ...FOR_ALL, table: ROUTE_TABLES.local },
+    { ...FOR_ALL, priority: 32_766 },
+    { ...FOR_ALL, priority: 32_767, table: ROUTE_TABLES.default },
+  ],
+};
 
 /** Whether `row` has the value of every field that `wanted` has. */
 export function agrees<Row extends object>(row: Row, wanted: Partial<Row>): boolean {

@@ -14,7 +14,7 @@ abstract class Classful<Settings extends TbfSettings | PrioSettings> extends Dis
 
   protected child(band: number): Discipline {
     let child = this.children.get(band);
-    if (child === undefined) this.children.set(band, child = new Fifo(this.owner, this.row, this.defaultQueue, this));
+    if (child === undefined) this.children.set(band, (child = new Fifo(this.owner, this.row, this.defaultQueue, this)));
     return child;
   }
 
@@ -51,7 +51,8 @@ export class TokenBucket extends Classful<TbfSettings> {
     const next = this.child(1).peek(now);
     if (next === undefined) return undefined;
     const { bytesPerSecond, burstBytes } = this.settings;
-    const costNs = (sizeBytes: number): number => Math.floor(Math.min(sizeBytes, burstBytes) * SECOND / bytesPerSecond);
+    const costNs = (sizeBytes: number): number =>
+      Math.floor((Math.min(sizeBytes, burstBytes) * SECOND) / bytesPerSecond);
     const fullAt = Math.max(this.fullAt, now) + costNs(next.length);
     if (fullAt - costNs(burstBytes) > now) {
       this.refilledAt = fullAt - costNs(burstBytes);

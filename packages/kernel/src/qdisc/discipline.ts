@@ -9,8 +9,12 @@ import type { QdiscRow, QdiscSettings } from './tables.js';
 
 /** What `tc -s qdisc` shows. A qdisc's counters include those of the qdiscs below it. */
 export interface QdiscCounters {
-  sentBytes: number; sentPackets: number; dropped: number; overlimits: number;
-  backlogBytes: number; backlogPackets: number;
+  sentBytes: number;
+  sentPackets: number;
+  dropped: number;
+  overlimits: number;
+  backlogBytes: number;
+  backlogPackets: number;
 }
 
 /** The link whose frames a qdisc holds. */
@@ -23,15 +27,25 @@ export interface QueueOwner {
 
 /** One qdisc. Its parent puts frames in and takes them out. */
 export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings> {
-  readonly counters: QdiscCounters = { sentBytes: 0, sentPackets: 0, dropped: 0, overlimits: 0, backlogBytes: 0,
-    backlogPackets: 0 };
+  readonly counters: QdiscCounters = {
+    sentBytes: 0,
+    sentPackets: 0,
+    dropped: 0,
+    overlimits: 0,
+    backlogBytes: 0,
+    backlogPackets: 0,
+  };
   /** By class, from 1. */
   readonly children = new Map<number, Discipline>();
   private peeked: Frame | undefined = undefined;
 
   /** `row` of a queue that a class has by default is that of its parent. */
-  constructor(protected readonly owner: QueueOwner, public row: QdiscRow, public settings: Settings,
-    readonly parent: Discipline | undefined) {}
+  constructor(
+    protected readonly owner: QueueOwner,
+    public row: QdiscRow,
+    public settings: Settings,
+    readonly parent: Discipline | undefined,
+  ) {}
 
   /** Holds the frame, passes it to a child or loses it. The backlog includes it already. */
   protected abstract enqueue(frame: Frame, now: SimTime): void;
@@ -48,7 +62,7 @@ export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings>
   }
 
   peek(now: SimTime): Frame | undefined {
-    return this.peeked ??= this.dequeue(now);
+    return (this.peeked ??= this.dequeue(now));
   }
 
   take(now: SimTime): Frame | undefined {
@@ -69,7 +83,8 @@ export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings>
 
   /** Loses all that it and its children hold. */
   purge(reason: DropReason): void {
-    for (const frame of [...this.peeked === undefined ? [] : [this.peeked], ...this.drain()]) this.lose(frame, reason);
+    for (const frame of [...(this.peeked === undefined ? [] : [this.peeked]), ...this.drain()])
+      this.lose(frame, reason);
     this.peeked = undefined;
     for (const child of this.children.values()) child.purge(reason);
   }

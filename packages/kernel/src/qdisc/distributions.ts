@@ -15,7 +15,7 @@ export function deviationOf(distribution: Exclude<Distribution, 'uniform'>, word
   const ofNormal = (normal ??= normalQuantiles())[place]!;
   if (distribution === 'normal') return ofNormal;
   // Pareto's distribution with shape 3, moved and scaled as in iproute2.
-  const ofPareto = Math.min(DEVIATIONS_MAX, (cubeRoot(QUANTILES / (QUANTILES - place - 0.5)) - 1.5) * 4 / 3);
+  const ofPareto = Math.min(DEVIATIONS_MAX, ((cubeRoot(QUANTILES / (QUANTILES - place - 0.5)) - 1.5) * 4) / 3);
   return distribution === 'pareto' ? ofPareto : (ofNormal + 3 * ofPareto) / 4;
 }
 

@@ -6,8 +6,10 @@ import { parseQdisc } from './options.js';
 import { type QdiscRow, bandsOf } from './tables.js';
 import { parseU32Keys } from './u32.js';
 
-type QdiscEvent = Extract<KernelEvent, { readonly type: 'QdiscAdded' | 'QdiscChanged' | 'QdiscDeleted'
-  | 'TrafficFilterAdded' | 'TrafficFilterDeleted' }>;
+type QdiscEvent = Extract<
+  KernelEvent,
+  { readonly type: 'QdiscAdded' | 'QdiscChanged' | 'QdiscDeleted' | 'TrafficFilterAdded' | 'TrafficFilterDeleted' }
+>;
 
 /** Applies one event. */
 export function evolveQdiscs(netns: NetnsRow | undefined, event: QdiscEvent): void {
@@ -29,8 +31,12 @@ function rowsAfter(rows: readonly QdiscRow[], event: QdiscEvent): readonly Qdisc
   }
   const kept: QdiscRow[] = [];
   for (const row of rows) {
-    const isOrphan = row.link === link && row.parent !== 0 && !kept.some((above) =>
-      above.link === link && above.handle === row.parent && row.band <= bandsOf(above.settings));
+    const isOrphan =
+      row.link === link
+      && row.parent !== 0
+      && !kept.some(
+        (above) => above.link === link && above.handle === row.parent && row.band <= bandsOf(above.settings),
+      );
     if (isOrphan) continue;
     if (row.link !== link || row.handle !== handle) kept.push(row);
     else if (event.type !== 'QdiscDeleted') kept.push(changed(row, event));

@@ -12,12 +12,18 @@ const LOSS_NAMES = { state: ['p13', 'p31', 'p32', 'p23', 'p14'], gemodel: ['p', 
 /** What follows the qdisc's place in its line, with tc's trailing spaces. */
 export function formatQdiscSettings(settings: QdiscSettings): string {
   switch (settings.kind) {
-    case 'netem': return formatNetem(settings);
-    case 'tbf': return formatTbf(settings);
-    case 'prio': return `bands ${settings.bands} priomap ${settings.priomap.join(' ')}`;
-    case 'pfifo': return `limit ${settings.limit}p`;
-    case 'bfifo': return `limit ${sizeText(settings.limit)}`;
-    case 'sfq': return `limit ${settings.limit}p quantum 1514b depth 127 divisor 1024 `;
+    case 'netem':
+      return formatNetem(settings);
+    case 'tbf':
+      return formatTbf(settings);
+    case 'prio':
+      return `bands ${settings.bands} priomap ${settings.priomap.join(' ')}`;
+    case 'pfifo':
+      return `limit ${settings.limit}p`;
+    case 'bfifo':
+      return `limit ${sizeText(settings.limit)}`;
+    case 'sfq':
+      return `limit ${settings.limit}p quantum 1514b depth 127 divisor 1024 `;
   }
 }
 
@@ -28,14 +34,21 @@ export function describeQdisc({ handle, settings }: QdiscRow): string {
 
 function formatNetem(netem: NetemSettings): string {
   const part = (name: string, value: number, text: (value: number) => string = String): string =>
-    (value === 0 ? '' : ` ${name}${text(value)}`);
-  const jitter = netem.jitterNs === 0 ? ''
-    : `  ${timeText(netem.jitterNs)}${part('', netem.delayCorrelation, percentText)}`;
-  return `limit ${netem.limitPackets}${part('delay ', netem.delayNs, (ns) => timeText(ns) + jitter)}`
-    + formatLoss(netem.loss) + formatChance('duplicate', netem.duplicate) + formatChance('reorder', netem.reorder)
-    + formatChance('corrupt', netem.corrupt) + part('rate ', netem.bytesPerSecond, rateText)
-    + part('packetoverhead ', netem.packetOverheadBytes) + part('cellsize ', netem.cellBytes)
-    + part('celloverhead ', netem.cellOverheadBytes) + part('gap ', netem.gap);
+    value === 0 ? '' : ` ${name}${text(value)}`;
+  const jitter =
+    netem.jitterNs === 0 ? '' : `  ${timeText(netem.jitterNs)}${part('', netem.delayCorrelation, percentText)}`;
+  return (
+    `limit ${netem.limitPackets}${part('delay ', netem.delayNs, (ns) => timeText(ns) + jitter)}`
+    + formatLoss(netem.loss)
+    + formatChance('duplicate', netem.duplicate)
+    + formatChance('reorder', netem.reorder)
+    + formatChance('corrupt', netem.corrupt)
+    + part('rate ', netem.bytesPerSecond, rateText)
+    + part('packetoverhead ', netem.packetOverheadBytes)
+    + part('cellsize ', netem.cellBytes)
+    + part('celloverhead ', netem.cellOverheadBytes)
+    + part('gap ', netem.gap)
+  );
 }
 
 function formatChance(name: string, { probability, correlation }: Chance): string {
@@ -45,15 +58,18 @@ function formatChance(name: string, { probability, correlation }: Chance): strin
 
 function formatLoss(loss: LossModel): string {
   if (loss.model === 'random') return formatChance('loss', loss);
-  return ` loss ${loss.model} ${LOSS_NAMES[loss.model].map((name, place) =>
-    `${name} ${percentText(loss.probabilities[place]!)}`).join(' ')}`;
+  return ` loss ${loss.model} ${LOSS_NAMES[loss.model]
+    .map((name, place) => `${name} ${percentText(loss.probabilities[place]!)}`)
+    .join(' ')}`;
 }
 
 /** tc derives the burst from the bucket's depth in whole microseconds, so it may differ from what was typed. */
 function formatTbf({ bytesPerSecond, burstBytes, limitBytes }: TbfSettings): string {
   const down = (ns: number, unitNs: number): number => Math.floor(ns / unitNs) * unitNs;
-  const depthNs = down(down(burstBytes * SECOND / bytesPerSecond, TICK_NS), MICROSECOND);
-  const latencyNs = limitBytes * SECOND / bytesPerSecond - depthNs;
-  return `rate ${rateText(bytesPerSecond)} burst ${sizeText(Math.floor(bytesPerSecond * depthNs / SECOND))} `
-    + (latencyNs >= 0 ? `lat ${timeText(latencyNs)} ` : `limit ${sizeText(limitBytes)} `);
+  const depthNs = down(down((burstBytes * SECOND) / bytesPerSecond, TICK_NS), MICROSECOND);
+  const latencyNs = (limitBytes * SECOND) / bytesPerSecond - depthNs;
+  return (
+    `rate ${rateText(bytesPerSecond)} burst ${sizeText(Math.floor((bytesPerSecond * depthNs) / SECOND))} `
+    + (latencyNs >= 0 ? `lat ${timeText(latencyNs)} ` : `limit ${sizeText(limitBytes)} `)
+  );
 }

@@ -76,15 +76,15 @@ export class Netem extends Discipline<NetemSettings> {
     // Linux takes the draw modulo the range, which leaves little of its correlation.
     const word = this.draw('delay', delayCorrelation);
     if (distribution !== 'uniform') return delayNs + Math.round(jitterNs * deviationOf(distribution, word));
-    return delayNs - jitterNs + Math.floor(2 * jitterNs * (word % 65_536) / 65_536);
+    return delayNs - jitterNs + Math.floor((2 * jitterNs * (word % 65_536)) / 65_536);
   }
 
   private transmissionNs(frameBytes: number): number {
     const { bytesPerSecond, packetOverheadBytes, cellBytes, cellOverheadBytes } = this.settings;
     const packetBytes = frameBytes + packetOverheadBytes;
-    const sizeBytes = cellBytes === 0 ? packetBytes
-      : Math.ceil(packetBytes / cellBytes) * (cellBytes + cellOverheadBytes);
-    return Math.max(0, Math.floor(sizeBytes * SECOND / bytesPerSecond));
+    const sizeBytes =
+      cellBytes === 0 ? packetBytes : Math.ceil(packetBytes / cellBytes) * (cellBytes + cellOverheadBytes);
+    return Math.max(0, Math.floor((sizeBytes * SECOND) / bytesPerSecond));
   }
 
   private isLost(): boolean {

@@ -1,28 +1,61 @@
 // Reads the options of a qdisc, with the complaints of tc 6.1.
 
 import { SECOND } from '@netreel/sim';
-import { CERTAIN, type Chance, type FifoSettings, type LossModel, type NetemSettings, type PrioSettings,
-  type QdiscSettings, type TbfSettings } from './tables.js';
+import {
+  CERTAIN,
+  type Chance,
+  type FifoSettings,
+  type LossModel,
+  type NetemSettings,
+  type PrioSettings,
+  type QdiscSettings,
+  type TbfSettings,
+} from './tables.js';
 import { readPercent, readRate, readSize, readTime } from './units.js';
 
 /** txqueuelen, which Linux also gives a virtual link when it gets a qdisc. */
 export const QUEUE_PACKETS = 1000;
 
 const NETEM_USAGE = `Usage: ... netem [ limit PACKETS ]
-${['[ delay TIME [ JITTER [CORRELATION]]]', '[ distribution {uniform|normal|pareto|paretonormal} ]',
-    '[ corrupt PERCENT [CORRELATION]]', '[ duplicate PERCENT [CORRELATION]]', '[ loss random PERCENT [CORRELATION]]',
-    '[ loss state P13 [P31 [P32 [P23 P14]]]', '[ loss gemodel PERCENT [R [1-H [1-K]]]', '[ ecn ]',
-    '[ reorder PERCENT [CORRELATION] [ gap DISTANCE ]]', '[ rate RATE [PACKETOVERHEAD] [CELLSIZE] [CELLOVERHEAD]]',
-    '[ slot MIN_DELAY [MAX_DELAY] [packets MAX_PACKETS] [bytes MAX_BYTES]]',
-    '[ slot distribution {uniform|normal|pareto|paretonormal|custom}',
-    '  DELAY JITTER [packets MAX_PACKETS] [bytes MAX_BYTES]]'].map((line) => ' '.repeat(17) + line).join('\n')}`;
-const TBF_USAGE = 'Usage: ... tbf limit BYTES burst BYTES[/BYTES] rate KBPS [ mtu BYTES[/BYTES] ]\n'
+${[
+  '[ delay TIME [ JITTER [CORRELATION]]]',
+  '[ distribution {uniform|normal|pareto|paretonormal} ]',
+  '[ corrupt PERCENT [CORRELATION]]',
+  '[ duplicate PERCENT [CORRELATION]]',
+  '[ loss random PERCENT [CORRELATION]]',
+  '[ loss state P13 [P31 [P32 [P23 P14]]]',
+  '[ loss gemodel PERCENT [R [1-H [1-K]]]',
+  '[ ecn ]',
+  '[ reorder PERCENT [CORRELATION] [ gap DISTANCE ]]',
+  '[ rate RATE [PACKETOVERHEAD] [CELLSIZE] [CELLOVERHEAD]]',
+  '[ slot MIN_DELAY [MAX_DELAY] [packets MAX_PACKETS] [bytes MAX_BYTES]]',
+  '[ slot distribution {uniform|normal|pareto|paretonormal|custom}',
+  '  DELAY JITTER [packets MAX_PACKETS] [bytes MAX_BYTES]]',
+]
+  .map((line) => ' '.repeat(17) + line)
+  .join('\n')}`;
+const TBF_USAGE =
+  'Usage: ... tbf limit BYTES burst BYTES[/BYTES] rate KBPS [ mtu BYTES[/BYTES] ]\n'
   + '\t[ peakrate KBPS ] [ latency TIME ] [ overhead BYTES ] [ linklayer TYPE ]';
 
 const NEVER: Chance = { probability: 0, correlation: 0 };
-const PLAIN_NETEM: NetemSettings = { kind: 'netem', limitPackets: QUEUE_PACKETS, delayNs: 0, jitterNs: 0,
-  delayCorrelation: 0, distribution: 'uniform', loss: { model: 'random', ...NEVER }, duplicate: NEVER, corrupt: NEVER,
-  reorder: NEVER, gap: 0, bytesPerSecond: 0, packetOverheadBytes: 0, cellBytes: 0, cellOverheadBytes: 0 };
+const PLAIN_NETEM: NetemSettings = {
+  kind: 'netem',
+  limitPackets: QUEUE_PACKETS,
+  delayNs: 0,
+  jitterNs: 0,
+  delayCorrelation: 0,
+  distribution: 'uniform',
+  loss: { model: 'random', ...NEVER },
+  duplicate: NEVER,
+  corrupt: NEVER,
+  reorder: NEVER,
+  gap: 0,
+  bytesPerSecond: 0,
+  packetOverheadBytes: 0,
+  cellBytes: 0,
+  cellOverheadBytes: 0,
+};
 const DEFAULT_PRIOMAP = [1, 2, 2, 2, 1, 2, 0, 0, 1, 1, 1, 1, 1, 1, 1, 1];
 const BANDS_MAX = 16;
 const FIFO_LIMITS = { pfifo: QUEUE_PACKETS, bfifo: QUEUE_PACKETS * 1514, sfq: 127 };
@@ -75,11 +108,19 @@ class Words {
 /** The settings that `options` give a qdisc, or tc's complaint. `before`: those of the qdisc that is changed. */
 export function parseQdisc(kind: string, options: readonly string[], before?: QdiscSettings): QdiscSettings | string {
   const words = new Words(options);
-  const settings = kind === 'netem' ? readNetem(words, before?.kind === 'netem' ? before : PLAIN_NETEM)
-    : kind === 'tbf' ? readTbf(words) : kind === 'prio' ? readPrio(words)
-      : kind === 'pfifo' || kind === 'bfifo' || kind === 'sfq' ? readFifo(words, kind) : undefined;
-  return words.complaint ?? settings
-    ?? `tc: qdisc "${kind}" is not simulated; netem, tbf, prio, sfq, pfifo and bfifo are`;
+  const settings =
+    kind === 'netem'
+      ? readNetem(words, before?.kind === 'netem' ? before : PLAIN_NETEM)
+      : kind === 'tbf'
+        ? readTbf(words)
+        : kind === 'prio'
+          ? readPrio(words)
+          : kind === 'pfifo' || kind === 'bfifo' || kind === 'sfq'
+            ? readFifo(words, kind)
+            : undefined;
+  return (
+    words.complaint ?? settings ?? `tc: qdisc "${kind}" is not simulated; netem, tbf, prio, sfq, pfifo and bfifo are`
+  );
 }
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] };
@@ -94,33 +135,49 @@ function readNetem(words: Words, before: NetemSettings): NetemSettings {
     readNetemOption(words, word, netem);
   }
   const reorders = given.has('reorder') && netem.reorder.probability > 0;
-  const flaw = reorders && netem.delayNs === 0 ? 'reordering not possible without specifying some delay'
-    : !reorders && netem.gap > 0 ? 'gap specified without reorder probability'
-      : given.has('distribution') && netem.delayNs * netem.jitterNs === 0
-        ? 'distribution specified but no latency and jitter values' : undefined;
+  const flaw =
+    reorders && netem.delayNs === 0
+      ? 'reordering not possible without specifying some delay'
+      : !reorders && netem.gap > 0
+        ? 'gap specified without reorder probability'
+        : given.has('distribution') && netem.delayNs * netem.jitterNs === 0
+          ? 'distribution specified but no latency and jitter values'
+          : undefined;
   if (flaw !== undefined) words.complain(`${flaw}\n${NETEM_USAGE}`);
   return reorders ? { ...netem, gap: netem.gap || 1 } : netem;
 }
 
 function readNetemOption(words: Words, word: string, netem: Draft<NetemSettings>): void {
   switch (word) {
-    case 'limit': netem.limitPackets = words.named(readSize, word); return;
-    case 'delay': case 'latency':
+    case 'limit':
+      netem.limitPackets = words.named(readSize, word);
+      return;
+    case 'delay':
+    case 'latency':
       netem.delayNs = words.named(readTime, 'latency');
       netem.jitterNs = words.optional(readTime, 'latency');
       netem.delayCorrelation = words.optional(readPercent, 'latency');
       return;
-    case 'loss': case 'drop': netem.loss = readLoss(words); return;
-    case 'duplicate': case 'corrupt': case 'reorder':
+    case 'loss':
+    case 'drop':
+      netem.loss = readLoss(words);
+      return;
+    case 'duplicate':
+    case 'corrupt':
+    case 'reorder':
       netem[word] = { probability: words.named(readPercent, word), correlation: words.optional(readPercent, word) };
       return;
-    case 'gap': netem.gap = words.named(readCount, word); return;
+    case 'gap':
+      netem.gap = words.named(readCount, word);
+      return;
     case 'distribution': {
       const name = words.oneOf('normal', 'pareto', 'paretonormal');
       if (name !== undefined) netem.distribution = name;
       else {
-        words.value(() => undefined, (other) =>
-          `No distribution data for ${other} (/usr/lib/tc/${other}.dist: No such file or directory)`);
+        words.value(
+          () => undefined,
+          (other) => `No distribution data for ${other} (/usr/lib/tc/${other}.dist: No such file or directory)`,
+        );
       }
       return;
     }
@@ -130,8 +187,12 @@ function readNetemOption(words: Words, word: string, netem: Draft<NetemSettings>
       netem.cellBytes = words.optional(readCount, word);
       netem.cellOverheadBytes = words.optional(readInteger, word);
       return;
-    case 'ecn': case 'slot': case 'seed': return words.complain(`tc: "${word}" of netem is not simulated`);
-    default: words.complain(`${word === 'help' ? '' : `What is "${word}"?\n`}${NETEM_USAGE}`);
+    case 'ecn':
+    case 'slot':
+    case 'seed':
+      return words.complain(`tc: "${word}" of netem is not simulated`);
+    default:
+      words.complain(`${word === 'help' ? '' : `What is "${word}"?\n`}${NETEM_USAGE}`);
   }
 }
 
@@ -142,8 +203,10 @@ function readLoss(words: Words): LossModel {
     return { model, probability: first, correlation: words.optional(readPercent, 'loss correlation') };
   }
   const defaults = model === 'state' ? [CERTAIN - first, 0, CERTAIN, 0] : [CERTAIN - first, CERTAIN, 0];
-  return { model, probabilities: [first, ...defaults.map((absent) =>
-    words.optional(readPercent, `loss ${model}`, absent))] };
+  return {
+    model,
+    probabilities: [first, ...defaults.map((absent) => words.optional(readPercent, `loss ${model}`, absent))],
+  };
 }
 
 function readTbf(words: Words): TbfSettings {
@@ -161,12 +224,18 @@ function readTbf(words: Words): TbfSettings {
     } else words.complain(`tbf: unknown parameter "${word}"\n${TBF_USAGE}`);
   }
   if (limitBytes > 0 && latencyNs >= 0) words.complain('tbf: specifying both "latency" and "limit" is not allowed');
-  const missing = [bytesPerSecond === 0 ? 'tbf: the "rate" parameter is mandatory.\n' : '',
+  const missing = [
+    bytesPerSecond === 0 ? 'tbf: the "rate" parameter is mandatory.\n' : '',
     burstBytes === 0 ? 'tbf: the "burst" parameter is mandatory.\n' : '',
-    limitBytes === 0 && latencyNs < 0 ? 'tbf: either "limit" or "latency" is required.\n' : ''].join('');
+    limitBytes === 0 && latencyNs < 0 ? 'tbf: either "limit" or "latency" is required.\n' : '',
+  ].join('');
   if (missing !== '') words.complain(missing + TBF_USAGE);
-  return { kind: 'tbf', bytesPerSecond, burstBytes,
-    limitBytes: limitBytes || Math.floor(bytesPerSecond * latencyNs / SECOND) + burstBytes };
+  return {
+    kind: 'tbf',
+    bytesPerSecond,
+    burstBytes,
+    limitBytes: limitBytes || Math.floor((bytesPerSecond * latencyNs) / SECOND) + burstBytes,
+  };
 }
 
 function readPrio(words: Words): PrioSettings {

@@ -22,7 +22,10 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
   private readonly carried = new Map<Frame, () => void>();
   private alarm: { readonly at: SimTime; readonly ticket: Ticket } | undefined = undefined;
 
-  constructor(readonly core: KernelCore, private readonly device: NetDevice) {}
+  constructor(
+    readonly core: KernelCore,
+    private readonly device: NetDevice,
+  ) {}
 
   get place(): string {
     return this.device.place;
@@ -96,9 +99,14 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
   private add(row: QdiscRow): void {
     const { settings } = row;
     const parent = this.qdiscs.get(row.parent);
-    const qdisc = settings.kind === 'netem' ? new Netem(this, row, settings, parent)
-      : settings.kind === 'tbf' ? new TokenBucket(this, row, settings, parent)
-        : settings.kind === 'prio' ? new Prio(this, row, settings, parent) : new Fifo(this, row, settings, parent);
+    const qdisc =
+      settings.kind === 'netem'
+        ? new Netem(this, row, settings, parent)
+        : settings.kind === 'tbf'
+          ? new TokenBucket(this, row, settings, parent)
+          : settings.kind === 'prio'
+            ? new Prio(this, row, settings, parent)
+            : new Fifo(this, row, settings, parent);
     parent?.children.get(row.band)?.purge('qdisc-deleted');
     parent?.children.set(row.band, qdisc);
     this.qdiscs.set(row.handle, qdisc);

@@ -4,11 +4,14 @@
 export const CERTAIN = 0xffff_ffff;
 
 /** A probability, and how much each draw depends on the previous one. */
-export interface Chance { readonly probability: number; readonly correlation: number }
+export interface Chance {
+  readonly probability: number;
+  readonly correlation: number;
+}
 
 /** tc-netem(8): independent losses, the four-state Markov model, or the Gilbert-Elliott model. */
 export type LossModel =
-  | { readonly model: 'random' } & Chance
+  | ({ readonly model: 'random' } & Chance)
   | { readonly model: 'state' | 'gemodel'; readonly probabilities: readonly number[] };
 
 /** Of netem's jitter. */
@@ -52,13 +55,20 @@ export interface PrioSettings {
 }
 
 /** `limit` counts bytes for bfifo, and packets for the others. */
-export interface FifoSettings { readonly kind: 'pfifo' | 'bfifo' | 'sfq'; readonly limit: number }
+export interface FifoSettings {
+  readonly kind: 'pfifo' | 'bfifo' | 'sfq';
+  readonly limit: number;
+}
 
 /** The kinds that are simulated. */
 export type QdiscSettings = NetemSettings | TbfSettings | PrioSettings | FifoSettings;
 
 /** A word of the packet, `offset` bytes after its Ethernet header, that must equal `value` under `mask`. */
-export interface U32Key { readonly value: number; readonly mask: number; readonly offset: number }
+export interface U32Key {
+  readonly value: number;
+  readonly mask: number;
+  readonly offset: number;
+}
 
 /** A filter of tc-u32(8). */
 export interface TrafficFilterRow {

@@ -10,8 +10,11 @@ export function formatU32Key({ value, mask, offset }: U32Key): string {
 
 /** Reads what `formatU32Key` wrote, any number of times. */
 export function parseU32Keys(text: string): U32Key[] {
-  return [...text.matchAll(/(\w{8})\/(\w{8}) at (\d+)/g)].map(([, value, mask, offset]) =>
-    ({ value: Number.parseInt(value!, 16), mask: Number.parseInt(mask!, 16), offset: Number(offset) }));
+  return [...text.matchAll(/(\w{8})\/(\w{8}) at (\d+)/g)].map(([, value, mask, offset]) => ({
+    value: Number.parseInt(value!, 16),
+    mask: Number.parseInt(mask!, 16),
+    offset: Number(offset),
+  }));
 }
 
 /** Like Linux, it reads a port at a fixed offset whatever the protocol is. */

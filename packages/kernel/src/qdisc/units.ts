@@ -9,14 +9,42 @@ const GIBI = KIBI * MEBI;
 
 type Units = ReadonlyMap<string, number>;
 
-const TIMES: Units = new Map([['', MICROSECOND], ...([['', SECOND], ['m', MILLISECOND], ['u', MICROSECOND]] as const)
-  .flatMap(([prefix, ns]) => ['s', 'sec', 'secs'].map((unit) => [prefix + unit, ns] as const))]);
-const RATES: Units = new Map([['', 1 / 8], ...Object.entries({ '': 1, k: 1e3, m: 1e6, g: 1e9, t: 1e12, ki: KIBI,
-  mi: MEBI, gi: GIBI }).flatMap(([prefix, factor]) =>
-  [[`${prefix}bit`, factor / 8], [`${prefix}bps`, factor]] as const)]);
-const SIZES: Units = new Map([['', 1], ['b', 1], ...Object.entries({ k: KIBI, m: MEBI, g: GIBI })
-  .flatMap(([prefix, factor]) => [[prefix, factor], [`${prefix}b`, factor], [`${prefix}bit`, factor / 8]] as const)]);
-const PERCENTS: Units = new Map([['', CERTAIN / 100], ['%', CERTAIN / 100]]);
+const TIMES: Units = new Map([
+  ['', MICROSECOND],
+  ...(
+    [
+      ['', SECOND],
+      ['m', MILLISECOND],
+      ['u', MICROSECOND],
+    ] as const
+  ).flatMap(([prefix, ns]) => ['s', 'sec', 'secs'].map((unit) => [prefix + unit, ns] as const)),
+]);
+const RATES: Units = new Map([
+  ['', 1 / 8],
+  ...Object.entries({ '': 1, 'k': 1e3, 'm': 1e6, 'g': 1e9, 't': 1e12, 'ki': KIBI, 'mi': MEBI, 'gi': GIBI }).flatMap(
+    ([prefix, factor]) =>
+      [
+        [`${prefix}bit`, factor / 8],
+        [`${prefix}bps`, factor],
+      ] as const,
+  ),
+]);
+const SIZES: Units = new Map([
+  ['', 1],
+  ['b', 1],
+  ...Object.entries({ k: KIBI, m: MEBI, g: GIBI }).flatMap(
+    ([prefix, factor]) =>
+      [
+        [prefix, factor],
+        [`${prefix}b`, factor],
+        [`${prefix}bit`, factor / 8],
+      ] as const,
+  ),
+]);
+const PERCENTS: Units = new Map([
+  ['', CERTAIN / 100],
+  ['%', CERTAIN / 100],
+]);
 
 function read(text: string, units: Units, most: number): number | undefined {
   const [, digits, unit = ''] = /^(\d+\.?\d*|\.\d+)([a-z%]*)$/.exec(text.toLowerCase()) ?? [];
@@ -50,7 +78,10 @@ export function rateText(bytesPerSecond: number): string {
 
 /** In megabytes or kilobytes if it is nearly a whole number of them. */
 export function sizeText(sizeBytes: number): string {
-  for (const [unitBytes, slackBytes, unit] of [[MEBI, KIBI, 'Mb'], [KIBI, 16, 'Kb']] as const) {
+  for (const [unitBytes, slackBytes, unit] of [
+    [MEBI, KIBI, 'Mb'],
+    [KIBI, 16, 'Kb'],
+  ] as const) {
     const whole = Math.round(sizeBytes / unitBytes);
     if (sizeBytes >= unitBytes && Math.abs(whole * unitBytes - sizeBytes) < slackBytes) return `${whole}${unit}`;
   }
@@ -59,5 +90,5 @@ export function sizeText(sizeBytes: number): string {
 
 /** With six significant digits. */
 export function percentText(probability: number): string {
-  return `${Number((100 * probability / CERTAIN).toPrecision(6))}%`;
+  return `${Number(((100 * probability) / CERTAIN).toPrecision(6))}%`;
 }

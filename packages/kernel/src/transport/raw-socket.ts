@@ -1,7 +1,24 @@
 // Raw sockets, raw(7): each gets a copy of the packets of its IP protocol that the namespace takes in.
 
-import { type Address, Frame, IPV4, IPV6, inZone, internetChecksum, ipv4HeaderBytes, read16, read32, readIpv6,
-  segmentsOf, transportChecksum, withoutZone, write16, write32, writeIpv4Header, writeIpv6Header } from '@netreel/wire';
+import {
+  type Address,
+  Frame,
+  IPV4,
+  IPV6,
+  inZone,
+  internetChecksum,
+  ipv4HeaderBytes,
+  read16,
+  read32,
+  readIpv6,
+  segmentsOf,
+  transportChecksum,
+  withoutZone,
+  write16,
+  write32,
+  writeIpv4Header,
+  writeIpv6Header,
+} from '@netreel/wire';
 import type { KernelCore } from '../contract.js';
 import type { Output } from '../ipv4/output.js';
 import type { Routes } from '../ipv4/route.js';
@@ -55,15 +72,25 @@ export interface RawSocket {
 export class RawSockets {
   private sockets: readonly RawSocket[] = [];
 
-  constructor(private readonly core: KernelCore, private readonly layers: NetworkLayers,
-    private readonly routes: Routes, private readonly output: Output) {}
+  constructor(
+    private readonly core: KernelCore,
+    private readonly layers: NetworkLayers,
+    private readonly routes: Routes,
+    private readonly output: Output,
+  ) {}
 
   open(family: RawSocket['family'], protocol: number): RawSocket {
     const socket: RawSocket = {
-      family, protocol, memberships: [], checksumAt: -1, onPacket: () => false,
+      family,
+      protocol,
+      memberships: [],
+      checksumAt: -1,
+      onPacket: () => false,
       mayBind: (address) => !['unicast', 'unreachable'].includes(layerOf(this.layers, address).find(address).kind),
       send: (bytes, sending) => this.send(socket, bytes, sending),
-      close: () => { this.sockets = this.sockets.filter((each) => each !== socket); },
+      close: () => {
+        this.sockets = this.sockets.filter((each) => each !== socket);
+      },
     };
     this.sockets = [...this.sockets, socket];
     this.core.flowCache.flush();
@@ -72,7 +99,8 @@ export class RawSockets {
 
   hasMember(group: Address, { index }: LinkRow): boolean {
     return this.sockets.some(({ memberships }) =>
-      memberships.some((each) => each.group === group && each.link === index));
+      memberships.some((each) => each.group === group && each.link === index),
+    );
   }
 
   /** Returns whether a socket took a copy. `frame` starts at its IP header, and its payload at `at`. */
@@ -83,8 +111,8 @@ export class RawSockets {
       this.core.flowCache.abandonTrace();
       for (const segment of segmentsIn(frame)) {
         const packet = family === 'ipv4' ? readPacket(segment, link) : readPacket6(segment, at, link);
-        const isDamaged = socket.checksumAt >= 0
-          && transportChecksum(segment, at, protocol, packet.source, packet.target) !== 0;
+        const isDamaged =
+          socket.checksumAt >= 0 && transportChecksum(segment, at, protocol, packet.source, packet.target) !== 0;
         if (isDamaged || socket.onPacket(packet)) isTaken = true;
       }
     }
@@ -114,7 +142,8 @@ export class RawSockets {
       if (!hasHeader) writeHeader(frame, protocol, ttl, source, target);
       this.receive(family, protocol, frame, at, path.link);
     }
-    const isSent = hasHeader ? this.output.send(path as Path, frame)
+    const isSent = hasHeader
+      ? this.output.send(path as Path, frame)
       : layer.send(path, frame, protocol, source, target, ttl, dontFragment);
     return isSent ? undefined : 'EPERM';
   }
@@ -150,16 +179,29 @@ function writeHeader(frame: Frame, protocol: number, ttl: number, source: Addres
 
 function segmentsIn(frame: Frame): readonly Frame[] {
   const { start } = frame;
-  return frame.segments === 1 ? [frame] : segmentsOf(frame, (sizeBytes) =>
-    Object.assign(new Frame(new Uint8Array(start + sizeBytes)), { start, end: start + sizeBytes }));
+  return frame.segments === 1
+    ? [frame]
+    : segmentsOf(frame, (sizeBytes) =>
+        Object.assign(new Frame(new Uint8Array(start + sizeBytes)), { start, end: start + sizeBytes }),
+      );
 }
 
 function readPacket({ buffer, start, end }: Frame, link: LinkRow): RawPacket {
-  return { bytes: buffer.slice(start, end), link, ttl: buffer[start + IPV4.TTL]!,
-    source: read32(buffer, start + IPV4.SOURCE), target: read32(buffer, start + IPV4.TARGET) };
+  return {
+    bytes: buffer.slice(start, end),
+    link,
+    ttl: buffer[start + IPV4.TTL]!,
+    source: read32(buffer, start + IPV4.SOURCE),
+    target: read32(buffer, start + IPV4.TARGET),
+  };
 }
 
 function readPacket6({ buffer, start, end }: Frame, at: number, link: LinkRow): RawPacket {
-  return { bytes: buffer.slice(at, end), link, ttl: buffer[start + IPV6.HOP_LIMIT]!,
-    source: inZone(readIpv6(buffer, start + IPV6.SOURCE), link.index), target: readIpv6(buffer, start + IPV6.TARGET) };
+  return {
+    bytes: buffer.slice(at, end),
+    link,
+    ttl: buffer[start + IPV6.HOP_LIMIT]!,
+    source: inZone(readIpv6(buffer, start + IPV6.SOURCE), link.index),
+    target: readIpv6(buffer, start + IPV6.TARGET),
+  };
 }

@@ -33,7 +33,10 @@ interface UnixMessage {
   readonly ancillary: Ancillary | undefined;
 }
 
-interface Piece { bytes: Uint8Array; ancillary: Ancillary | undefined }
+interface Piece {
+  bytes: Uint8Array;
+  ancillary: Ancillary | undefined;
+}
 
 /** One end of a connection, or the queue of a datagram socket. */
 export class UnixSocket implements StreamSocket {
@@ -70,7 +73,7 @@ export class UnixSocket implements StreamSocket {
 
   send(bytes: Uint8Array): number | Errno {
     if (this.closed) return 'EBADF';
-    return this.peer === undefined ? 'EPIPE' : this.peer.deliver(bytes, undefined) ?? 0;
+    return this.peer === undefined ? 'EPIPE' : (this.peer.deliver(bytes, undefined) ?? 0);
   }
 
   /** Queues a copy of as many bytes as fit, and returns their number; undefined when there is no room. */
@@ -100,8 +103,13 @@ export class UnixSocket implements StreamSocket {
     if (first === undefined) return this.ended || this.closed ? END : undefined;
     let count = 1;
     let sizeBytes = first.bytes.length;
-    while (!this.keepsBoundaries && sizeBytes < mostBytes && count < held.length
-      && held[count - 1]!.ancillary?.endsRead !== true) sizeBytes += held[count++]!.bytes.length;
+    while (
+      !this.keepsBoundaries
+      && sizeBytes < mostBytes
+      && count < held.length
+      && held[count - 1]!.ancillary?.endsRead !== true
+    )
+      sizeBytes += held[count++]!.bytes.length;
     const pieces = peeks ? held.slice(0, count) : held.splice(0, count);
     const bytes = joined(pieces, Math.min(sizeBytes, mostBytes));
     const last = pieces[count - 1]!;

@@ -19,8 +19,12 @@ export class ConsoleDoor {
   readonly address: string;
   private console: ChildProcess | undefined;
 
-  private constructor(private readonly paths: Paths, private readonly server: Server, private readonly token: string,
-    private readonly listen: ListenAddress) {
+  private constructor(
+    private readonly paths: Paths,
+    private readonly server: Server,
+    private readonly token: string,
+    private readonly listen: ListenAddress,
+  ) {
     this.address = `${originOf(listen)}/#${token}`;
     // Nothing that a browser does, and no lack of open files, may end the lab.
     server.on('error', () => undefined);
@@ -33,8 +37,10 @@ export class ConsoleDoor {
       server.once('error', reject);
       server.listen(listen.port, listen.host, resolve);
     });
-    return new ConsoleDoor(paths, server, randomBytes(TOKEN_BYTES).toString('base64url'),
-      { ...listen, port: (server.address() as AddressInfo).port });
+    return new ConsoleDoor(paths, server, randomBytes(TOKEN_BYTES).toString('base64url'), {
+      ...listen,
+      port: (server.address() as AddressInfo).port,
+    });
   }
 
   close(): void {
@@ -62,14 +68,23 @@ export class ConsoleDoor {
   private start(): ChildProcess {
     const { root, home, lab } = this.paths;
     const { tlsFolder } = this.listen;
-    const words = [join(root, 'netreel'), 'console', ...(lab === undefined ? [] : ['--name', lab]),
-      ...(tlsFolder === undefined ? [] : ['--tls', tlsFolder])];
+    const words = [
+      join(root, 'netreel'),
+      'console',
+      ...(lab === undefined ? [] : ['--name', lab]),
+      ...(tlsFolder === undefined ? [] : ['--tls', tlsFolder]),
+    ];
     const started = spawn(process.execPath, [...process.execArgv, ...words], {
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-      env: { ...process.env, NETREEL_HOME: home, [CONSOLE_TOKEN]: this.token } });
+      env: { ...process.env, NETREEL_HOME: home, [CONSOLE_TOKEN]: this.token },
+    });
     // The next browser gets a new one.
-    started.on('exit', () => { this.console = undefined; });
-    started.on('error', () => { this.console = undefined; });
+    started.on('exit', () => {
+      this.console = undefined;
+    });
+    started.on('error', () => {
+      this.console = undefined;
+    });
     return started;
   }
 }

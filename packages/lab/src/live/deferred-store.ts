@@ -26,7 +26,9 @@ export class DeferredStore {
   async windowEnded(from: SimTime, hasOutput: boolean): Promise<void> {
     if (hasOutput || from <= this.eagerUntil || this.recorder.pendingBytes >= DEFERRED_BYTES_MAX) return this.store();
     // The next window reports a failure of this append.
-    this.timer ??= setTimeout(() => { this.store().catch(() => undefined); }, DEFERRED_MS_MAX).unref();
+    this.timer ??= setTimeout(() => {
+      this.store().catch(() => undefined);
+    }, DEFERRED_MS_MAX).unref();
     return this.appended;
   }
 
@@ -34,6 +36,6 @@ export class DeferredStore {
   store(): Promise<void> {
     clearTimeout(this.timer);
     this.timer = undefined;
-    return this.appended = this.appended.then(() => this.recorder.flush());
+    return (this.appended = this.appended.then(() => this.recorder.flush()));
   }
 }

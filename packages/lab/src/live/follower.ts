@@ -14,11 +14,16 @@ export class Follower {
   private readonly copy: Reexecution;
   private readonly packets: LivePackets;
 
-  private constructor(private readonly control: string, private readonly growing: GrowingPlan) {
+  private constructor(
+    private readonly control: string,
+    private readonly growing: GrowingPlan,
+  ) {
     const { lab } = growing.plan;
-    const copy = this.copy = new Reexecution(growing.plan);
-    this.packets = new LivePackets((observer) => watchPackets(copy.maker, copy.world, observer(namesOf(lab, copy)), 0),
-      lab.nodes.map(({ name }) => name));
+    const copy = (this.copy = new Reexecution(growing.plan));
+    this.packets = new LivePackets(
+      (observer) => watchPackets(copy.maker, copy.world, observer(namesOf(lab, copy)), 0),
+      lab.nodes.map(({ name }) => name),
+    );
   }
 
   static async open(journal: Journal, { run, control }: LabState): Promise<Follower> {

@@ -13,8 +13,10 @@ function after(minutes: number, bytesAt: (minute: number) => number, limitBytes?
 
 it('takes the rate from the last half hour, and has none at first', () => {
   expect(after(1, (minute) => minute * 1000).bytesPerDay).toBeNull();
-  expect(after(40, (minute) => (minute < 5 ? 0 : 1e9) + minute * 10))
-    .toMatchObject({ bytesPerDay: 14_400, warning: null });
+  expect(after(40, (minute) => (minute < 5 ? 0 : 1e9) + minute * 10)).toMatchObject({
+    bytesPerDay: 14_400,
+    warning: null,
+  });
 });
 
 it('warns when the limit or the end of the disk is less than a day away', () => {

@@ -24,8 +24,11 @@ export class HistoryGauge {
   private readonly samples: { readonly atMs: number; readonly bytes: number }[] = [];
 
   /** `folder`: one on the disk that holds the history. */
-  constructor(private readonly folder: string, private readonly sizeBytes: () => number,
-    private readonly limitBytes: number | undefined) {}
+  constructor(
+    private readonly folder: string,
+    private readonly sizeBytes: () => number,
+    private readonly limitBytes: number | undefined,
+  ) {}
 
   read(nowMs: number): HistoryUse {
     const { samples, limitBytes = null } = this;
@@ -33,8 +36,8 @@ export class HistoryGauge {
     if (nowMs - (samples.at(-1)?.atMs ?? -Infinity) >= SAMPLE_MS) samples.push({ atMs: nowMs, bytes });
     while (samples.length > 2 && nowMs - samples[0]!.atMs > SPAN_MS.most) samples.shift();
     const spanMs = nowMs - samples[0]!.atMs;
-    const bytesPerDay = spanMs < SPAN_MS.least ? null
-      : Math.round(Math.max(bytes - samples[0]!.bytes, 0) * DAY_MS / spanMs);
+    const bytesPerDay =
+      spanMs < SPAN_MS.least ? null : Math.round((Math.max(bytes - samples[0]!.bytes, 0) * DAY_MS) / spanMs);
     // The folder may have been deleted under the lab, which still writes to its open file.
     const { bavail, bsize } = statfsSync(existsSync(this.folder) ? this.folder : '/');
     const use = { bytes, bytesPerDay, freeBytes: bavail * bsize, limitBytes };
@@ -45,8 +48,9 @@ export class HistoryGauge {
 function warningOf({ bytes, bytesPerDay, freeBytes, limitBytes }: Omit<HistoryUse, 'warning'>): string | null {
   const leftBytes = Math.min(freeBytes, (limitBytes ?? Infinity) - bytes);
   if (bytesPerDay === null || leftBytes >= bytesPerDay) return null;
-  const hours = Math.ceil(Math.max(leftBytes, 1) / bytesPerDay * DAY_MS / HOUR_MS);
+  const hours = Math.ceil(((Math.max(leftBytes, 1) / bytesPerDay) * DAY_MS) / HOUR_MS);
   const within = `within ${hours === 1 ? 'an hour' : `${hours} hours`} at this rate`;
-  return leftBytes < freeBytes ? `the history reaches --max-history ${within}`
+  return leftBytes < freeBytes
+    ? `the history reaches --max-history ${within}`
     : `the disk is full ${within}; prune makes room, and reset begins a new run`;
 }

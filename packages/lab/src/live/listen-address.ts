@@ -30,8 +30,11 @@ export function listenAddress(option: string, text: string, tlsFolder: string | 
     return { host, port, tlsFolder: resolve(tlsFolder) };
   }
   if (isLoopback(host)) return { host, port };
-  throw new UserError(EXIT.wrong, `${host} can be reached from other machines, and a client has full control of ` +
-    'the lab: give --tls a folder with ca.pem, cert.pem and key.pem');
+  throw new UserError(
+    EXIT.wrong,
+    `${host} can be reached from other machines, and a client has full control of `
+      + 'the lab: give --tls a folder with ca.pem, cert.pem and key.pem',
+  );
 }
 
 /** Reads ca.pem, cert.pem and key.pem, and checks that they parse and that the key belongs to the certificate. */
@@ -49,7 +52,8 @@ export function checkedTlsFiles(folder: string): ReturnType<typeof readTlsFolder
   attempt(`${folder}: cert.pem is not a certificate: `, () => new X509Certificate(files.cert));
   // An empty key would be taken for "no key".
   attempt(`${folder}: key.pem is not the key of cert.pem: `, () =>
-    createSecureContext({ ...files, key: Buffer.from(files.key) }));
+    createSecureContext({ ...files, key: Buffer.from(files.key) }),
+  );
   return files;
 }
 

@@ -10,13 +10,15 @@ import type { LiveLab } from './lab.js';
  * mistake would end a program, and the history would be another one than without a console.
  */
 function harmless(observer: TracingObserver): PacketObserver {
-  const guarded = <T extends readonly unknown[]>(see: (...seen: T) => void) => (...seen: T): void => {
-    try {
-      see.apply(observer, seen as never);
-    } catch {
-      // Left out.
-    }
-  };
+  const guarded =
+    <T extends readonly unknown[]>(see: (...seen: T) => void) =>
+    (...seen: T): void => {
+      try {
+        see.apply(observer, seen as never);
+      } catch {
+        // Left out.
+      }
+    };
   return { frame: guarded(observer.frame), lost: guarded(observer.lost), faulted: guarded(observer.faulted) };
 }
 
@@ -37,8 +39,10 @@ export interface LabProgress {
   readonly quietNs: number;
 }
 
-export const progressOf = (lab: LiveLab): LabProgress =>
-  ({ storedNs: lab.until(), quietNs: Math.max(lab.until(), Math.min(lab.clock(), lab.dueAt())) });
+export const progressOf = (lab: LiveLab): LabProgress => ({
+  storedNs: lab.until(),
+  quietNs: Math.max(lab.until(), Math.min(lab.clock(), lab.dueAt())),
+});
 
 /** After so long a packet has arrived, or was lost. */
 const LONGEST_WAY_NS = 200_000_000;
@@ -53,8 +57,10 @@ export class LivePackets {
   private patience: NodeJS.Timeout | undefined;
   private knownFrom = 0;
 
-  constructor(private readonly watchPackets: NonNullable<LiveLab['watchPackets']>,
-    private readonly names: readonly string[]) {}
+  constructor(
+    private readonly watchPackets: NonNullable<LiveLab['watchPackets']>,
+    private readonly names: readonly string[],
+  ) {}
 
   /** What is known since the last question. */
   take({ storedNs, quietNs }: LabProgress): LivePacketNews {
@@ -87,6 +93,7 @@ function abridged(packets: readonly Packet[]): readonly Packet[] {
   if (packets.length <= PACKETS_MOST) return packets;
   const lost = packets.filter((packet) => packet.lost !== '').slice(-PACKETS_MOST);
   const others = packets.filter((packet) => packet.lost === '');
-  return [...lost, ...others.slice(Math.max(0, others.length + lost.length - PACKETS_MOST))]
-    .sort((one, other) => one.at - other.at);
+  return [...lost, ...others.slice(Math.max(0, others.length + lost.length - PACKETS_MOST))].sort(
+    (one, other) => one.at - other.at,
+  );
 }

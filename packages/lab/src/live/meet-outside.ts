@@ -16,10 +16,16 @@ export interface OutsideOptions {
 const CLOSED: OutsideOptions = { ports: false, open: [], real: [] };
 
 /** Real programs keep the wall clock's time: a lab that runs ahead of it has none, and says so once. */
-export function meetOutside(lab: LiveLab, spec: LabSpec,
-  { pace, outside: { ports, open, real = [] } = CLOSED }: { readonly pace: '1x' | 'max';
-    readonly outside?: OutsideOptions },
-  stoodNs: () => number, notice: (text: string) => void): Outside | undefined {
+export function meetOutside(
+  lab: LiveLab,
+  spec: LabSpec,
+  {
+    pace,
+    outside: { ports, open, real = [] } = CLOSED,
+  }: { readonly pace: '1x' | 'max'; readonly outside?: OutsideOptions },
+  stoodNs: () => number,
+  notice: (text: string) => void,
+): Outside | undefined {
   if (pace === 'max') {
     let hasSaid = !ports;
     lab.onOutside = (_, { kind }) => {
@@ -29,8 +35,13 @@ export function meetOutside(lab: LiveLab, spec: LabSpec,
     };
     return undefined;
   }
-  const outside = new Outside(spec, { ports: open, programs: real }, (node, body) => lab.order(node, body), stoodNs,
-    notice);
+  const outside = new Outside(
+    spec,
+    { ports: open, programs: real },
+    (node, body) => lab.order(node, body),
+    stoodNs,
+    notice,
+  );
   lab.onOutside = (node, news) => {
     const isOfPorts = news.kind === 'published' || news.kind === 'withdrawn';
     if (ports || !isOfPorts) outside.hear(node, news);

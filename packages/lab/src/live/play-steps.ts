@@ -9,8 +9,12 @@ import type { FaultRegistry } from './fault-registry.js';
 import type { LiveLab } from './lab.js';
 
 /** Background commands and later `meanwhile` steps go on afterwards. `formsSwarm`: the hosts join one first. */
-export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultRegistry, formsSwarm = false):
-  Promise<PlayedSteps | undefined> {
+export async function playSteps(
+  lab: LiveLab,
+  scenario: Scenario,
+  faults: FaultRegistry,
+  formsSwarm = false,
+): Promise<PlayedSteps | undefined> {
   const hasSteps = scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0;
   if (!hasSteps && !formsSwarm) return undefined;
   const manager = scenario.lab.nodes.find(isClusterHost)!.name;
@@ -26,7 +30,7 @@ export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultR
     else refusal ??= `${step.host} could not join the swarm: ${result.stderr.trim()}`;
   };
   lab.addOperator(script);
-  while (!script.done() && refusal === undefined && await lab.step(NEVER));
+  while (!script.done() && refusal === undefined && (await lab.step(NEVER)));
   if (refusal !== undefined) throw new UserError(EXIT.unreachable, refusal);
   return hasSteps ? { count: scenario.steps.length, failures } : undefined;
 }

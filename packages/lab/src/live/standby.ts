@@ -34,7 +34,9 @@ class PastCutOffs extends CutOffs {
     super();
   }
 
-  override get rows(): CutOffRows { return this.past.plan.cutOffs.rows; }
+  override get rows(): CutOffRows {
+    return this.past.plan.cutOffs.rows;
+  }
 
   override covers(at: SimTime): boolean {
     return at < this.past.fork.at;
@@ -57,19 +59,28 @@ export class Standby {
   private readonly past: OpenPast;
   private readonly manifest: RunManifest;
 
-  private constructor(private readonly source: Journal, private readonly growing: GrowingPlan,
-    private readonly folder: string) {
+  private constructor(
+    private readonly source: Journal,
+    private readonly growing: GrowingPlan,
+    private readonly folder: string,
+  ) {
     const { plan } = growing;
     this.past = { plan, fork: { from: plan.manifest.run, at: NEVER, add: [], alone: true } };
-    this.manifest = { ...newManifest(DRAFT, { name: plan.manifest.name, lab: plan.lab }, '', 'embedded', new Date()),
-      forks: forksOf(this.past) };
+    this.manifest = {
+      ...newManifest(DRAFT, { name: plan.manifest.name, lab: plan.lab }, '', 'embedded', new Date()),
+      forks: forksOf(this.past),
+    };
     this.draft = new DraftReel(join(folder, `${DRAFT}.reel`), this.manifest);
   }
 
   /** `folder` takes the new run and its index until the fork. */
   static async open(source: Journal, run: string, folder: string): Promise<Standby> {
     const standby = new Standby(source, await GrowingPlan.open(source, run), folder);
-    const { past, manifest, draft: { journal } } = standby;
+    const {
+      past,
+      manifest,
+      draft: { journal },
+    } = standby;
     const { lab } = past.plan;
     standby.recorder = await Recorder.open(lab, DRAFT, journal);
     standby.lab = new EmbeddedLab(manifest, lab, standby.recorder, past, new PastCutOffs(past));
@@ -106,14 +117,26 @@ export class Standby {
     this.index.save();
     await lab.begin();
     const runs = fileJournal(paths.runs);
-    lab.manifest = await createRun({ bundles: runs.bundles, create: async (final) => draft.publish(paths.runs, final) },
-      { name: this.manifest.name, lab: past.plan.lab }, '', 'embedded', new Date(), forksOf(past));
+    lab.manifest = await createRun(
+      { bundles: runs.bundles, create: async (final) => draft.publish(paths.runs, final) },
+      { name: this.manifest.name, lab: past.plan.lab },
+      '',
+      'embedded',
+      new Date(),
+      forksOf(past),
+    );
     this.moveIndex(marksFolder(paths, runs, lab.manifest.run));
     rmSync(join(this.folder, `${DRAFT}.reel`));
-    return { past, prepared: { lab, finish: async (outcome) => {
-      if (outcome !== undefined) await draft.journal.finish(DRAFT, outcome as never);
-      await draft.journal.close();
-    } } };
+    return {
+      past,
+      prepared: {
+        lab,
+        finish: async (outcome) => {
+          if (outcome !== undefined) await draft.journal.finish(DRAFT, outcome as never);
+          await draft.journal.close();
+        },
+      },
+    };
   }
 
   private moveIndex(target: string): void {

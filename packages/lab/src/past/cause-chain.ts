@@ -14,16 +14,22 @@ export interface Link {
 }
 
 /** The record, what it follows from, what that follows from … */
-export async function causesOf(lab: LabSpec, seeker: Seeker,
-  place: { readonly node: number; readonly sequence: number }): Promise<readonly Link[]> {
+export async function causesOf(
+  lab: LabSpec,
+  seeker: Seeker,
+  place: { readonly node: number; readonly sequence: number },
+): Promise<readonly Link[]> {
   const chain: Link[] = [];
   for await (const link of causeChain(lab, seeker, place)) chain.push(link);
   return chain;
 }
 
 /** The same, a link at a time. */
-export async function* causeChain(lab: LabSpec, seeker: Seeker,
-  place: { readonly node: number; readonly sequence: number }): AsyncGenerator<Link> {
+export async function* causeChain(
+  lab: LabSpec,
+  seeker: Seeker,
+  place: { readonly node: number; readonly sequence: number },
+): AsyncGenerator<Link> {
   let { node, sequence } = place;
   while (sequence > 0) {
     const record = await seeker.record(node, sequence);

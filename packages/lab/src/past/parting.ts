@@ -12,8 +12,10 @@ import type { MarkedRun } from './walk.js';
 type Side = Omit<MarkedRun, 'marks'>;
 
 /** By node, its first difference, if any; and by name, the hash of what both runs have in common. */
-export async function partingsOf(a: Side, b: Side):
-Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: Map<string, string> }> {
+export async function partingsOf(
+  a: Side,
+  b: Side,
+): Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: Map<string, string> }> {
   const [ours, theirs] = [a, b].map(({ lab }) => lab.nodes.map(({ name }) => name).join(', '));
   if (ours !== theirs) {
     throw new UserError(EXIT.failed, `${a.run} and ${b.run} have different nodes: ${ours!} and ${theirs!}`);
@@ -22,8 +24,11 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
   const chains = new Map<string, string>();
   const partings = names.map((): Parting | undefined => undefined);
   // Both runs are read in step; a commit waits, by node and number, until the other run has its counterpart.
-  const sides = [a, b].map(({ journal, run, lab }) =>
-    ({ run, commits: checkedCommits(journal, run, lab), waiting: names.map(() => new Map<number, StoredCommit>()) }));
+  const sides = [a, b].map(({ journal, run, lab }) => ({
+    run,
+    commits: checkedCommits(journal, run, lab),
+    waiting: names.map(() => new Map<number, StoredCommit>()),
+  }));
   const comparable = (run: string, node: number, stored: StoredCommit): Commit =>
     withDigests(decodeStored(run, names[node]!, stored));
   const part = (node: number, number: number): void => {
@@ -43,8 +48,14 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
     const other = sides[1 - turn]!.waiting[node]!;
     const counterpart = other.get(stored.number);
     // Equal commits have different links in different history formats.
-    if (counterpart !== undefined && (counterpart.chain === stored.chain || isDeepStrictEqual(
-      comparable(sides[turn]!.run, node, stored), comparable(sides[1 - turn]!.run, node, counterpart)))) {
+    if (
+      counterpart !== undefined
+      && (counterpart.chain === stored.chain
+        || isDeepStrictEqual(
+          comparable(sides[turn]!.run, node, stored),
+          comparable(sides[1 - turn]!.run, node, counterpart),
+        ))
+    ) {
       other.delete(stored.number);
       chains.set(names[node]!, stored.chain);
       continue;
@@ -53,14 +64,18 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
     if (counterpart !== undefined || isAlone) part(node, own.keys().next().value!);
   }
   for (const { waiting } of sides) {
-    waiting.forEach((left, node) => { if (left.size > 0) part(node, left.keys().next().value!); });
+    waiting.forEach((left, node) => {
+      if (left.size > 0) part(node, left.keys().next().value!);
+    });
   }
   return { partings, chains };
 }
 
 /** The next commit of a node that has not parted yet. */
-async function nextOpen(commits: ReturnType<typeof checkedCommits>,
-  partings: readonly (Parting | undefined)[]): Promise<IteratorResult<readonly [number, StoredCommit]>> {
+async function nextOpen(
+  commits: ReturnType<typeof checkedCommits>,
+  partings: readonly (Parting | undefined)[],
+): Promise<IteratorResult<readonly [number, StoredCommit]>> {
   for (;;) {
     const next = await commits.next();
     if (next.done === true || partings[next.value[0]] === undefined) return next;
@@ -75,6 +90,10 @@ function firstDifference(node: number, first: Commit | undefined, second: Commit
     return { node, at: Math.min(was?.at ?? is!.at, is?.at ?? was!.at), first: was, second: is };
   }
   // The records are equal, the windows around them are not.
-  return { node, at: Math.min((first ?? second)!.from, (second ?? first)!.from), first: first?.records[0],
-    second: second?.records[0] };
+  return {
+    node,
+    at: Math.min((first ?? second)!.from, (second ?? first)!.from),
+    first: first?.records[0],
+    second: second?.records[0],
+  };
 }

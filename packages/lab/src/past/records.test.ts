@@ -31,7 +31,11 @@ it('records of many nodes come in the one order of the run, whichever way the jo
   const name = ({ node, record }: { node: number; record: { sequence: number } }): string =>
     `${node}/${record.sequence}`;
   const expected = [...inOrder(histories)];
-  for (const [place, span] of [[journal!, {}], [copy!, {}], [copy!, { from: 5e8, upTo: 1e9 }]] as const) {
+  for (const [place, span] of [
+    [journal!, {}],
+    [copy!, {}],
+    [copy!, { from: 5e8, upTo: 1e9 }],
+  ] as const) {
     const { from = 0, upTo = Infinity } = span as { from?: number; upTo?: number };
     const found: string[] = [];
     for await (const batch of recordsInOrder(place, run, lab, span)) found.push(...batch.map(name));

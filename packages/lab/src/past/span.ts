@@ -13,8 +13,10 @@ export interface TypedSpan {
   readonly to?: string;
 }
 
-export function spanOf({ from: first = '0', to: last = 'end' }: TypedSpan, lab: LabSpec):
-  { readonly from: SimTime; readonly upTo: SimTime } {
+export function spanOf(
+  { from: first = '0', to: last = 'end' }: TypedSpan,
+  lab: LabSpec,
+): { readonly from: SimTime; readonly upTo: SimTime } {
   const from = momentOf(first, lab);
   const upTo = momentOf(last, lab);
   if (from > upTo) throw new UserError(EXIT.wrong, `--from ${first} is later than --to ${last}`);
@@ -28,14 +30,30 @@ export function spanOf({ from: first = '0', to: last = 'end' }: TypedSpan, lab: 
 export async function mustHaveReached(journal: Journal, run: string, lab: LabSpec, at: SimTime): Promise<void> {
   const names = lab.nodes.map(({ name }) => name);
   const start = { offset: 0, numbers: names.map(() => 0) };
-  const first = await commitsFrom(journal, run, names, names.map((_, node) => node), start, NEVER).next();
-  if (first.done === true) throw new UserError(EXIT.missing, `run ${run} has no history: it ended before anything ` +
-    `was recorded; \`${netreelLine('ls')}\` shows the others`);
+  const first = await commitsFrom(
+    journal,
+    run,
+    names,
+    names.map((_, node) => node),
+    start,
+    NEVER,
+  ).next();
+  if (first.done === true)
+    throw new UserError(
+      EXIT.missing,
+      `run ${run} has no history: it ended before anything `
+        + `was recorded; \`${netreelLine('ls')}\` shows the others`,
+    );
   if (at === NEVER || at === 0) return;
-  const summary = await journal.summary(run) as unknown as Outcome | undefined;
-  const until = summary?.virtualNs ?? await lastRecordAt(journal, run, names);
-  if (at > until) throw new UserError(EXIT.missing, `run ${run} ${summary === undefined ? 'is recorded until'
-    : 'ended after'} ${formatTime(until)}; \`${netreelLine('replay', ...runWords(run))}\` shows its timeline`);
+  const summary = (await journal.summary(run)) as unknown as Outcome | undefined;
+  const until = summary?.virtualNs ?? (await lastRecordAt(journal, run, names));
+  if (at > until)
+    throw new UserError(
+      EXIT.missing,
+      `run ${run} ${
+        summary === undefined ? 'is recorded until' : 'ended after'
+      } ${formatTime(until)}; \`${netreelLine('replay', ...runWords(run))}\` shows its timeline`,
+    );
 }
 
 async function lastRecordAt(journal: Journal, run: string, names: readonly string[]): Promise<SimTime> {

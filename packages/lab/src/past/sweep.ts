@@ -10,12 +10,17 @@ const CHUNK_COMMITS = 1_024;
 const BATCH = 4_000;
 
 /** `numbers`: by node, commits up to this number are not decoded. */
-export async function* sweptRecords(journal: Journal, run: string, lab: LabSpec,
-  numbers: readonly number[] = []): AsyncGenerator<readonly Placed[]> {
+export async function* sweptRecords(
+  journal: Journal,
+  run: string,
+  lab: LabSpec,
+  numbers: readonly number[] = [],
+): AsyncGenerator<readonly Placed[]> {
   const names = lab.nodes.map(({ name }) => name);
   const nodes = new Map(names.map((name, node) => [name, node]));
-  const chains = startingMark(names).nodes
-    .map(({ chain }, node) => new ChainReader(`${run}/${names[node]!}`, 0, chain));
+  const chains = startingMark(names).nodes.map(
+    ({ chain }, node) => new ChainReader(`${run}/${names[node]!}`, 0, chain),
+  );
   // This reports a torn end, which a scan passes over in silence.
   await journal.last(run, names[0]!);
   const waiting: Placed[] = [];

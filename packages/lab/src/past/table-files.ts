@@ -31,10 +31,16 @@ export class TableFiles {
 
   /** `name`: of the node and its last commit. Returns the name of the file. */
   write(name: string, node: NodeTables): string {
-    const long = logsOf(node).map(([owner, log]) => ({ log, parts: this.partsOf(`${name}-${owner}`, log) }))
+    const long = logsOf(node)
+      .map(([owner, log]) => ({ log, parts: this.partsOf(`${name}-${owner}`, log) }))
       .filter(({ parts }) => parts.length > 0);
     const file = `${name}.tables`;
-    const taken = long.map(({ log, parts }) => log.splice(0, parts.reduce((sum, { rows }) => sum + rows, 0)));
+    const taken = long.map(({ log, parts }) =>
+      log.splice(
+        0,
+        parts.reduce((sum, { rows }) => sum + rows, 0),
+      ),
+    );
     try {
       const logs = long.map(({ log, parts }) => [log, parts.map((part) => part.file)] as const);
       this.marks.write(file, { node, logs } satisfies TablesFile);

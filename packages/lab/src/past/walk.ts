@@ -1,7 +1,13 @@
 // Folds a run commit by commit from a waymark, checks each link of the hash chains, and leaves new waymarks.
 
-import { ChainReader, type Journal, type NodeMark, type PlacedCommit, type Waymark,
-  type Waymarks } from '@netreel/runtime';
+import {
+  ChainReader,
+  type Journal,
+  type NodeMark,
+  type PlacedCommit,
+  type Waymark,
+  type Waymarks,
+} from '@netreel/runtime';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import { LabFold, type NodeTables, type Placed, emptyNodeTables } from '@netreel/views';
 import { commitsFrom, decodeStored } from './stored-order.js';
@@ -25,20 +31,29 @@ export class Walk {
   private readonly ends: { -readonly [K in keyof NodeMark]: NodeMark[K] }[];
   private readonly changed = new Set<number>();
 
-  private constructor(private readonly source: MarkedRun, start: Waymark, private readonly wanted: readonly number[],
-    readonly fold: LabFold, private readonly files: TableFiles) {
+  private constructor(
+    private readonly source: MarkedRun,
+    start: Waymark,
+    private readonly wanted: readonly number[],
+    readonly fold: LabFold,
+    private readonly files: TableFiles,
+  ) {
     this.offset = start.offset;
     this.names = source.lab.nodes.map(({ name }) => name);
     this.indexes = new Map(this.names.map((name, node) => [name, node]));
     this.ends = start.nodes.map((node) => ({ ...node }));
-    this.links = this.ends.map(({ number, chain }, node) =>
-      new ChainReader(`${source.run}/${this.names[node]!}`, number, chain));
+    this.links = this.ends.map(
+      ({ number, chain }, node) => new ChainReader(`${source.run}/${this.names[node]!}`, number, chain),
+    );
     this.lastAt = wanted.reduce((latest, node) => Math.max(latest, this.ends[node]!.at), 0);
   }
 
   /** Undefined if the mark's tables cannot be read. Nodes that are not `wanted` have empty tables. */
-  static from(source: MarkedRun, mark: Waymark,
-    wanted: readonly number[] = [...source.lab.nodes.keys()]): Walk | undefined {
+  static from(
+    source: MarkedRun,
+    mark: Waymark,
+    wanted: readonly number[] = [...source.lab.nodes.keys()],
+  ): Walk | undefined {
     const isWanted = new Set(wanted);
     const tables: NodeTables[] = [];
     const files = new TableFiles(source.marks);
@@ -64,8 +79,10 @@ export class Walk {
   async *commits(skipped?: readonly [Waymark, Waymark]): AsyncGenerator<PlacedCommit> {
     const { journal, run } = this.source;
     // A mark inside a compressed entry points at its start, so that entry is read on both sides of the mark.
-    const ranges = skipped === undefined || journal.scan === undefined ? [[this.offset, NEVER] as const]
-      : [[this.offset, skipped[0].offset + 1] as const, [skipped[1].offset, NEVER] as const];
+    const ranges =
+      skipped === undefined || journal.scan === undefined
+        ? [[this.offset, NEVER] as const]
+        : [[this.offset, skipped[0].offset + 1] as const, [skipped[1].offset, NEVER] as const];
     const seen = this.numbers;
     for (const [offset, until] of ranges) {
       for await (const stored of commitsFrom(journal, run, this.names, this.wanted, { offset, numbers: seen }, until)) {

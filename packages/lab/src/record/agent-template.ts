@@ -18,7 +18,9 @@ export class AgentTemplate {
     const child = spawnService(file, { NETREEL_TEMPLATE: socket }, true);
     this.child = child;
     child.stdout.resume();
-    this.gone = new Promise((resolve) => { child.on('error', resolve).on('close', resolve); });
+    this.gone = new Promise((resolve) => {
+      child.on('error', resolve).on('close', resolve);
+    });
     // All copies share one standard error. A log line names its nodes; any other line may be from any of them.
     eachWholeLine(child.stderr, (line) => {
       const nodes = /^\{.*?"node":"([^"]*)"/.exec(line)?.[1];
@@ -30,7 +32,8 @@ export class AgentTemplate {
   fork(settings: Readonly<Record<string, string>>, logged: (line: string) => void): Promise<ResumedCopy | undefined> {
     this.logs.set(settings['NETREEL_NODES']!, logged);
     // Each copy that wakes leaves the next one asleep.
-    const forked = this.turn.then(() => Promise.race([this.supervisor.nextStandby(), this.gone]))
+    const forked = this.turn
+      .then(() => Promise.race([this.supervisor.nextStandby(), this.gone]))
       .then(() => this.supervisor.wake(settings));
     this.turn = forked;
     return forked;

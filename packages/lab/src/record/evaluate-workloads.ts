@@ -18,7 +18,7 @@ const DISTURBANCE = /\b(kill|stop|restart|pause|rm|disconnect|update|scale|reboo
 
 /** One check for each such workload. It fails if the workload left no history. */
 export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): CheckOutcome[] {
-  return [...scenario.steps, ...scenario.meanwhile ?? []].flatMap((step): CheckOutcome[] => {
+  return [...scenario.steps, ...(scenario.meanwhile ?? [])].flatMap((step): CheckOutcome[] => {
     const workload = step.kind === 'command' ? step.workload : undefined;
     const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
     if (workload === undefined || check === undefined) return [];
@@ -27,8 +27,15 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
     const anomaly = anomalyIn(result, check);
     if (anomaly === undefined) return [{ name, held: true, detail: '' }];
     const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? result?.endedAt;
-    return [{ name, held: false, detail: `${anomaly.kind}: ${anomaly.detail}`, ...(at === undefined ? {} : { at }),
-      ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }) }];
+    return [
+      {
+        name,
+        held: false,
+        detail: `${anomaly.kind}: ${anomaly.detail}`,
+        ...(at === undefined ? {} : { at }),
+        ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }),
+      },
+    ];
   });
 }
 
@@ -37,8 +44,8 @@ function anomalyIn(result: StepResult | undefined, { name, model, total }: Workl
   if (history === undefined) {
     const readBack = readLoad(result?.stdout ?? '')?.readBack;
     if (readBack !== undefined) return judgeReadBack(readBack);
-    const why = result === undefined || result.exit < 0 ? 'did not come to their end'
-      : `ended with exit status ${result.exit}`;
+    const why =
+      result === undefined || result.exit < 0 ? 'did not come to their end' : `ended with exit status ${result.exit}`;
     return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
   }
   if (model === undefined) return judgeClientHistory(history, { check: name, total });
@@ -53,16 +60,22 @@ function anomalyIn(result: StepResult | undefined, { name, model, total }: Workl
 function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly StepResult[]): Anomaly {
   const first = anomaly.operations[0]!.start;
   const last = Math.max(...anomaly.operations.map(({ end }) => end));
-  const faults = results.flatMap((result) => {
-    const { step, index, startedAt: from, endedAt } = result;
-    if (step.kind === 'fault') {
-      const text = step.rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
-      return [{ text, from, until: endOfFault(result, results) }];
-    }
-    const disturbs = step.kind === 'command' && step.workload === undefined && !step.command.startsWith('docker run ')
-      && (index >= scenario.steps.length || DISTURBANCE.test(step.command));
-    return disturbs ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
-  }).filter(({ from, until }) => from <= last && until >= first - LOOK_BACK_NS).sort((a, b) => a.from - b.from);
+  const faults = results
+    .flatMap((result) => {
+      const { step, index, startedAt: from, endedAt } = result;
+      if (step.kind === 'fault') {
+        const text = step.rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
+        return [{ text, from, until: endOfFault(result, results) }];
+      }
+      const disturbs =
+        step.kind === 'command'
+        && step.workload === undefined
+        && !step.command.startsWith('docker run ')
+        && (index >= scenario.steps.length || DISTURBANCE.test(step.command));
+      return disturbs ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
+    })
+    .filter(({ from, until }) => from <= last && until >= first - LOOK_BACK_NS)
+    .sort((a, b) => a.from - b.from);
   // The earliest ones within the anomaly's time matter most: a final read may come long after the loss.
   const surplus = Math.max(0, faults.length - FAULTS_MAX);
   const skipped = Math.min(surplus, faults.filter(({ until }) => until < first).length);

@@ -16,17 +16,22 @@ export function payloadBudget({ ownPrograms = [] }: LabSpec): number {
   if (setting === '') return ownPrograms.length > 0 ? Infinity : DEFAULT_MB * 1e6;
   if (setting === 'all') return Infinity;
   if (/^\d+(\.\d+)?$/.test(setting)) return Number(setting) * 1e6;
-  throw new UserError(EXIT.wrong,
-    `NETREEL_PAYLOAD_MB must be a number of megabytes or "all", not ${JSON.stringify(setting)}`);
+  throw new UserError(
+    EXIT.wrong,
+    `NETREEL_PAYLOAD_MB must be a number of megabytes or "all", not ${JSON.stringify(setting)}`,
+  );
 }
 
 /** Copies a finished run out of Redis, within the budget. Redis has all payloads: processes recover from them. */
 export async function archiveRun(source: Journal, target: Journal, run: string): Promise<void> {
   let leftBytes = payloadBudget((await manifestOf(source, run)).lab as unknown as LabSpec);
-  await copyRun(source, target, run, run, true, { manifest: {}, commit: (bytes) => {
-    const linked = linkedBytes(bytes);
-    if (leftBytes <= 0) return linked;
-    leftBytes -= bytes.length - linked.length;
-    return bytes;
-  } });
+  await copyRun(source, target, run, run, true, {
+    manifest: {},
+    commit: (bytes) => {
+      const linked = linkedBytes(bytes);
+      if (leftBytes <= 0) return linked;
+      leftBytes -= bytes.length - linked.length;
+      return bytes;
+    },
+  });
 }

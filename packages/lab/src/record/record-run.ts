@@ -30,8 +30,12 @@ export interface RunObserver extends LabObserver {
 }
 
 /** In this process, into the file journal. */
-export async function runAndRecord(context: RecordingContext, scenario: Scenario, text: string,
-  observer: RunObserver): Promise<Outcome> {
+export async function runAndRecord(
+  context: RecordingContext,
+  scenario: Scenario,
+  text: string,
+  observer: RunObserver,
+): Promise<Outcome> {
   const startedMs = Date.now();
   const journal = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
   try {
@@ -44,11 +48,17 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
       records += commit.records.length;
       observer.committed?.(commit, node);
     };
-    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result),
-      { ...observer, committed });
+    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result), {
+      ...observer,
+      committed,
+    });
     observer.simulated?.(lived.windows);
-    const checks = await withCauses(context.paths, journal, manifest.run,
-      await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions));
+    const checks = await withCauses(
+      context.paths,
+      journal,
+      manifest.run,
+      await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions),
+    );
     const outcome = outcomeOf(manifest, 'embedded', checks, { ...lived, wallMs: Date.now() - startedMs });
     await journal.finish(manifest.run, outcome as never);
     await index.finish();
@@ -59,23 +69,47 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
 }
 
 /** Over processes, into Redis; a copy goes to the file journal. */
-export async function conductAndRecord(context: RecordingContext, scenario: Scenario, text: string,
-  observer: RunObserver, watch?: (lab: LabProcesses) => void): Promise<Outcome> {
+export async function conductAndRecord(
+  context: RecordingContext,
+  scenario: Scenario,
+  text: string,
+  observer: RunObserver,
+  watch?: (lab: LabProcesses) => void,
+): Promise<Outcome> {
   const startedMs = Date.now();
   const servers = await RunServers.start(context.paths);
   const journal = journalOf(servers);
   try {
-    const manifest = await createRun(namedAsIn(context.paths.runs, journal), scenario, text, 'processes',
-      new Date(), undefined, context.suffix);
+    const manifest = await createRun(
+      namedAsIn(context.paths.runs, journal),
+      scenario,
+      text,
+      'processes',
+      new Date(),
+      undefined,
+      context.suffix,
+    );
     const results: StepResult[] = [];
     const onResult = (result: StepResult): void => {
       results.push(result);
       observer.result(result);
     };
-    const conducted = await conductProcesses({ scenario, manifest, paths: context.paths, onResult,
-      redisUrl: servers.redis.url, natsUrl: servers.nats.url, onNotice: (notice) => observer.notice(notice) }, watch);
-    const outcome = await concludeRun(context.paths, journal, manifest, scenario, results,
-      { ...conducted, wallMs: Date.now() - startedMs });
+    const conducted = await conductProcesses(
+      {
+        scenario,
+        manifest,
+        paths: context.paths,
+        onResult,
+        redisUrl: servers.redis.url,
+        natsUrl: servers.nats.url,
+        onNotice: (notice) => observer.notice(notice),
+      },
+      watch,
+    );
+    const outcome = await concludeRun(context.paths, journal, manifest, scenario, results, {
+      ...conducted,
+      wallMs: Date.now() - startedMs,
+    });
     const files = fileJournal(context.paths.runs, { report: context.notice });
     await archiveRun(journal, files, manifest.run);
     await files.close();
@@ -89,22 +123,48 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
 }
 
 /** Evaluates the checks of a run over processes and stores its outcome. */
-export async function concludeRun(paths: Paths, journal: Journal, manifest: RunManifest, scenario: Scenario,
-  results: readonly StepResult[], conducted: Conducted & { readonly wallMs: number }): Promise<Outcome> {
+export async function concludeRun(
+  paths: Paths,
+  journal: Journal,
+  manifest: RunManifest,
+  scenario: Scenario,
+  results: readonly StepResult[],
+  conducted: Conducted & { readonly wallMs: number },
+): Promise<Outcome> {
   const history = await historyIn(journal, manifest);
-  const checks = await withCauses(paths, journal, manifest.run,
-    await evaluate(scenario, results, conducted.ending, conducted.until, journal, manifest.run));
-  const outcome = outcomeOf(manifest, 'processes', checks,
-    { ...conducted, history, caveats: await caveatsIn(journal, manifest) });
+  const checks = await withCauses(
+    paths,
+    journal,
+    manifest.run,
+    await evaluate(scenario, results, conducted.ending, conducted.until, journal, manifest.run),
+  );
+  const outcome = outcomeOf(manifest, 'processes', checks, {
+    ...conducted,
+    history,
+    caveats: await caveatsIn(journal, manifest),
+  });
   await journal.finish(manifest.run, outcome as never);
   return outcome;
 }
 
 /** How a run ended, from what its checks came to. */
-export function outcomeOf(manifest: RunManifest, mode: Outcome['mode'], checks: Outcome['checks'],
-  lived: Omit<Simulated, 'ending' | 'results' | 'windows'> & { readonly wallMs: number }): Outcome {
-  return { run: manifest.run, seed: manifest.seed, mode,
+export function outcomeOf(
+  manifest: RunManifest,
+  mode: Outcome['mode'],
+  checks: Outcome['checks'],
+  lived: Omit<Simulated, 'ending' | 'results' | 'windows'> & { readonly wallMs: number },
+): Outcome {
+  return {
+    run: manifest.run,
+    seed: manifest.seed,
+    mode,
     verdict: checks.every((check) => check.held) ? 'held' : 'failed',
-    virtualNs: lived.until, wallMs: lived.wallMs, events: lived.records, frames: lived.frames, history: lived.history,
-    checks, ...(lived.caveats.length === 0 ? {} : { caveats: lived.caveats }) };
+    virtualNs: lived.until,
+    wallMs: lived.wallMs,
+    events: lived.records,
+    frames: lived.frames,
+    history: lived.history,
+    checks,
+    ...(lived.caveats.length === 0 ? {} : { caveats: lived.caveats }),
+  };
 }

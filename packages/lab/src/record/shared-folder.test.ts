@@ -1,8 +1,16 @@
 // A folder of the user's in a lab: what programs find there, and what becomes of it when it changes afterwards.
 
 import { createHash } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync,
-  writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileJournal, reelFile, copyRun } from '@netreel/runtime';
@@ -17,7 +25,12 @@ import { verifyRun } from '../reexecute/verify.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-share-'));
 const paths = pathsOf(folder, { NETREEL_HOME: join(folder, 'home') });
-const context = { paths, notice: (text: string) => { notices.push(text); } };
+const context = {
+  paths,
+  notice: (text: string) => {
+    notices.push(text);
+  },
+};
 const notices: string[] = [];
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -39,14 +52,20 @@ beforeAll(() => {
 });
 
 /** What each line printed. */
-async function live(lines: readonly string[], settings = 'share: ./shop'): Promise<{ readonly outcome: Outcome;
-  readonly printed: readonly string[] }> {
+async function live(
+  lines: readonly string[],
+  settings = 'share: ./shop',
+): Promise<{ readonly outcome: Outcome; readonly printed: readonly string[] }> {
   const file = join(folder, 'scenario.yaml');
   writeFileSync(file, `hosts: 2\n${settings}\nsteps:\n${lines.map((line) => `  - ${line}\n`).join('')}`);
   const { scenario, text } = readScenarioFile(file, undefined, sharing(context));
   const printed: string[] = [];
-  const outcome = await runAndRecord(context, scenario, text, { notice: () => undefined,
-    result: ({ stdout, stderr }) => { printed.push(stdout + stderr); } });
+  const outcome = await runAndRecord(context, scenario, text, {
+    notice: () => undefined,
+    result: ({ stdout, stderr }) => {
+      printed.push(stdout + stderr);
+    },
+  });
   return { outcome, printed };
 }
 
@@ -67,8 +86,12 @@ it('lies on every host, for all programs, with its modes, links and bytes', asyn
     `host1: cat ${shop}/server.js; stat -c '%a %s' /shop/run.sh /shop/data.bin`,
     'host1: docker run --rm -v /shop:/app busybox sh -c "cat /app/outside; readlink /app/circle; cat /app/circle"',
   ]);
-  expect(printed.slice(0, 4)).toEqual(['first\nfirst\npad\n', 'run by /app/run.sh\n',
-    `10000\n${createHash('md5').update(BYTES).digest('hex')}  -\n`, 'first\n750 15\n644 5000\n']);
+  expect(printed.slice(0, 4)).toEqual([
+    'first\nfirst\npad\n',
+    'run by /app/run.sh\n',
+    `10000\n${createHash('md5').update(BYTES).digest('hex')}  -\n`,
+    'first\n750 15\n644 5000\n',
+  ]);
   expect(printed[4]).toMatch(/^[0-9a-f]{12}\ncircle\ncat: can't open '\/app\/circle'/);
 });
 
@@ -78,8 +101,10 @@ it('is written to on the simulated host alone, and heeds read-only', async () =>
     'host1: ls /shop; cat /shop/server.js',
     'host2: docker run --rm -v /shop:/app:ro busybox sh -c "cat /app/server.js; echo x > /app/server.js"',
   ]);
-  expect(printed.slice(1)).toEqual(['circle\ndata.bin\nlink\nnew\nnode_modules\noutside\nserver.js\nfirst\nmore\n',
-    "first\nsh: can't create /app/server.js: Read-only file system\n"]);
+  expect(printed.slice(1)).toEqual([
+    'circle\ndata.bin\nlink\nnew\nnode_modules\noutside\nserver.js\nfirst\nmore\n',
+    "first\nsh: can't create /app/server.js: Read-only file system\n",
+  ]);
   expect(readdirSync(shop)).toContain('run.sh');
 });
 
@@ -88,10 +113,10 @@ it('goes into images, volumes and copies byte by byte', async () => {
   const { printed } = await live([
     'host1: md5sum < /shop/data.bin',
     'host1: docker build -q -t app /shop > /dev/null; docker run --rm app sh -c "md5sum < /app/data.bin"',
-    'host1: docker run --rm -v store:/v -v /shop:/s busybox cp /s/data.bin /v; docker run --rm -v store:/v busybox ' +
-      'sh -c "md5sum < /v/data.bin"',
-    'host1: docker create --name box busybox > /dev/null; docker cp /shop/data.bin box:/; ' +
-      'docker cp box:/data.bin /tmp/back; md5sum < /tmp/back',
+    'host1: docker run --rm -v store:/v -v /shop:/s busybox cp /s/data.bin /v; docker run --rm -v store:/v busybox '
+      + 'sh -c "md5sum < /v/data.bin"',
+    'host1: docker create --name box busybox > /dev/null; docker cp /shop/data.bin box:/; '
+      + 'docker cp box:/data.bin /tmp/back; md5sum < /tmp/back',
   ]);
   expect(new Set(printed).size).toBe(1);
 });
@@ -121,8 +146,8 @@ it('is what it was for runs of the past, whatever becomes of it', async () => {
 
 it('is kept once for all runs, and as long as one of them needs it', async () => {
   const folderOfFiles = join(paths.runs, 'files');
-  const kept = (): readonly string[] => (existsSync(folderOfFiles) ? readdirSync(folderOfFiles) : [])
-    .filter((name) => name.length === 64);
+  const kept = (): readonly string[] =>
+    (existsSync(folderOfFiles) ? readdirSync(folderOfFiles) : []).filter((name) => name.length === 64);
   const { outcome: one } = await live(['host1: ls /shop']);
   const before = kept();
   const { outcome: two } = await live(['host2: ls /shop']);
@@ -138,13 +163,16 @@ it('is kept once for all runs, and as long as one of them needs it', async () =>
 });
 
 it('lies where its name says, or where the scenario does', async () => {
-  const { printed } = await live(['host1: ls -d /shop /scenario /srv/shop', `host1: ls ${shop}/data.bin`],
-    `share: { ./shop: /srv/shop, ${shop}/link: /scenario }`);
+  const { printed } = await live(
+    ['host1: ls -d /shop /scenario /srv/shop', `host1: ls ${shop}/data.bin`],
+    `share: { ./shop: /srv/shop, ${shop}/link: /scenario }`,
+  );
   expect(printed[0]).toBe('/scenario\n/srv/shop\nls: /shop: No such file or directory\n');
   expect(printed[1]).toBe(`${shop}/data.bin\n`);
   expect((await live(['host1: cat /shop/server.js'], `share: ${shop}`)).printed).toEqual(['second\n']);
-  await expect(live([], 'share: [./shop, ./shop/node_modules/../../shop, ./home/../shop/node_modules]')).resolves
-    .toBeDefined();
+  await expect(
+    live([], 'share: [./shop, ./shop/node_modules/../../shop, ./home/../shop/node_modules]'),
+  ).resolves.toBeDefined();
   mkdirSync(join(folder, 'in', 'shop'), { recursive: true });
   const wrong = live([], `share: [./shop, ${folder}/in/shop]`);
   await expect(wrong).rejects.toThrow('would both be /shop; give their paths');
@@ -154,8 +182,9 @@ it('is told of where a container finds another folder than it was meant to', asy
   const { printed } = await live(['host1: docker run --rm -v /stop:/app busybox ls /app']);
   const file = join(folder, 'scenario.yaml');
   writeFileSync(file, 'hosts: 1\nsteps:\n  - host1: docker run -v $PWD/shop:/a -v data:/b -v /etc:/c busybox ls /a\n');
-  expect(missedFolders(file, readScenarioFile(file).scenario)).toEqual([`${shop} is not on the hosts, where /shop is `
-    + `bound; \`share: ./shop\` in ${file} brings it there`]);
+  expect(missedFolders(file, readScenarioFile(file).scenario)).toEqual([
+    `${shop} is not on the hosts, where /shop is ` + `bound; \`share: ./shop\` in ${file} brings it there`,
+  ]);
   expect(printed[0]).toContain('WARNING: /stop is empty: host1 has none; shared folders are at /shop\n');
 });
 
@@ -163,8 +192,10 @@ it('has the packages that npm ci asks for in a build, though the context leaves 
   put('package.json', '{ "name": "shop", "dependencies": { "pad": "1" } }');
   put('.dockerignore', 'node_modules\n');
   put('Dockerfile', 'FROM node:20\nWORKDIR /app\nCOPY package.json .\nRUN npm ci\nCOPY . .\nUSER node\n');
-  const { printed } = await live(['host1: docker build -q -t app /shop > /dev/null; ' +
-    'docker run --rm app sh -c "whoami; cat node_modules/pad/index.js"']);
+  const { printed } = await live([
+    'host1: docker build -q -t app /shop > /dev/null; '
+      + 'docker run --rm app sh -c "whoami; cat node_modules/pad/index.js"',
+  ]);
   expect(printed[0]).toContain('node\npad\n');
 });
 

@@ -8,7 +8,8 @@ import type { Paths } from '../paths.js';
 /** Runs of the home folder, behind those that lie beside the code. A folder that is not there is not made. */
 export function recordedRuns(paths: Paths, report: (notice: string) => void): Journal {
   const shelves = [...(paths.beside === undefined ? [] : [paths.beside.runs]), paths.runs]
-    .filter((folder) => existsSync(folder)).map((folder) => ({ folder, journal: fileJournal(folder, { report }) }));
+    .filter((folder) => existsSync(folder))
+    .map((folder) => ({ folder, journal: fileJournal(folder, { report }) }));
   const last = shelves[shelves.length - 1];
   if (last === undefined) return memoryJournal();
   if (shelves.length === 1) return last.journal;
@@ -19,8 +20,9 @@ export function recordedRuns(paths: Paths, report: (notice: string) => void): Jo
     create: (manifest) => last.journal.create(manifest),
     // The newest run of the home folder is the last, whatever was recorded elsewhere since.
     runs: async () => {
-      const lists = await Promise.all(shelves.map(async ({ journal }) =>
-        (await journal.runs()).filter(({ run }) => of(run) === journal)));
+      const lists = await Promise.all(
+        shelves.map(async ({ journal }) => (await journal.runs()).filter(({ run }) => of(run) === journal)),
+      );
       return lists.flat();
     },
     manifest: (run) => of(run).manifest(run),
@@ -44,6 +46,8 @@ export function recordedRuns(paths: Paths, report: (notice: string) => void): Jo
     },
     copyId: (run) => of(run).copyId(run),
     remove: (run) => of(run).remove(run),
-    close: async () => { for (const { journal } of shelves) await journal.close(); },
+    close: async () => {
+      for (const { journal } of shelves) await journal.close();
+    },
   };
 }

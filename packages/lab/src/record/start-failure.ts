@@ -6,11 +6,20 @@ import type { DeployedService, Deployment } from '@netreel/world';
 import type { StartFailure } from '../outcome.js';
 
 /** The first container that keeps the project from starting. All are created before the first one starts. */
-export function startFailureOf({ services, order }: Deployment, fold: LabFold):
-  { readonly kind: StartFailure; readonly container: string } | undefined {
-  const containers = order.flatMap((name) => services.filter((service) => service.name === name))
-    .flatMap((service) => service.containers.map(({ name, host }) =>
-      ({ service, name, host, row: fold.host(host)!.engine.containersByName.get(name) })));
+export function startFailureOf(
+  { services, order }: Deployment,
+  fold: LabFold,
+): { readonly kind: StartFailure; readonly container: string } | undefined {
+  const containers = order
+    .flatMap((name) => services.filter((service) => service.name === name))
+    .flatMap((service) =>
+      service.containers.map(({ name, host }) => ({
+        service,
+        name,
+        host,
+        row: fold.host(host)!.engine.containersByName.get(name),
+      })),
+    );
   const uncreated = containers.find(({ row }) => row === undefined);
   if (uncreated !== undefined) {
     const { service, name, host } = uncreated;
@@ -25,9 +34,13 @@ export function startFailureOf({ services, order }: Deployment, fold: LabFold):
 
 /** Compose asks for no image while a network is missing. */
 function lacksOnlyImage(fold: LabFold, host: string, { image, networks }: DeployedService): boolean {
-  const { node, tables: { engine } } = fold.hosts().find(({ name }) => name === host)!;
-  const created = [engine, ...fold.stores(node)]
-    .flatMap((tables) => [...tables.networks.values()].map(({ name }) => name));
+  const {
+    node,
+    tables: { engine },
+  } = fold.hosts().find(({ name }) => name === host)!;
+  const created = [engine, ...fold.stores(node)].flatMap((tables) =>
+    [...tables.networks.values()].map(({ name }) => name),
+  );
   return findImage(engine, image) === undefined && networks.every((name) => created.includes(name));
 }
 

@@ -27,9 +27,13 @@ export async function storedRuns(paths: Paths, journal: Journal, nowMs: number):
   for (const { run, createdAt } of await journal.runs()) {
     const file = statSync(reelOf(paths, run), { throwIfNoEntry: false });
     if (file === undefined) continue;
-    const isWritten = nowMs - file.mtimeMs < RESTS_MS && await journal.summary(run) === undefined;
-    stored.push({ run, createdAt, bytes: file.size + folderBytes(join(paths.seek, run)),
-      writing: live.has(run) ? 'live' : isWritten ? 'unfinished' : undefined });
+    const isWritten = nowMs - file.mtimeMs < RESTS_MS && (await journal.summary(run)) === undefined;
+    stored.push({
+      run,
+      createdAt,
+      bytes: file.size + folderBytes(join(paths.seek, run)),
+      writing: live.has(run) ? 'live' : isWritten ? 'unfinished' : undefined,
+    });
   }
   return stored;
 }
@@ -52,11 +56,16 @@ export async function pruneFiles(paths: Paths, journal: Journal): Promise<void> 
 }
 
 /** The kept builds that no run but `deleted` needs. None while a lab over processes is up: it has no file yet. */
-export async function unneededBuilds(paths: Paths, journal: Journal, deleted: readonly string[], nowMs: number):
-Promise<{ readonly path: string; readonly bytes: number }[]> {
+export async function unneededBuilds(
+  paths: Paths,
+  journal: Journal,
+  deleted: readonly string[],
+  nowMs: number,
+): Promise<{ readonly path: string; readonly bytes: number }[]> {
   if (labsUp(paths).some(({ mode }) => mode !== 'embedded')) return [];
   const runs = (await journal.runs()).filter(({ run }) => !deleted.includes(run));
-  return new KeptBuilds(paths.home).unneeded(runs, nowMs)
+  return new KeptBuilds(paths.home)
+    .unneeded(runs, nowMs)
     .map((path) => ({ path, bytes: folderBytes(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? 0) }));
 }
 

@@ -22,13 +22,19 @@ export function trustChecks({ home }: Paths, scenario: Scenario): void {
 export function untrustedChecks({ home, beside }: Paths, { run, scenario, seed }: RunManifest): Map<string, string> {
   if (scenario === '') return new Map();
   const homes = [home, ...(beside === undefined ? [] : [beside.home])];
-  return new Map([...new ScenarioText(run, scenario, { seed }).carried]
-    .filter(([file, source]) => isCheckFile(file) && !homes.some((each) => existsSync(markOf(each, source)))));
+  return new Map(
+    [...new ScenarioText(run, scenario, { seed }).carried].filter(
+      ([file, source]) => isCheckFile(file) && !homes.some((each) => existsSync(markOf(each, source))),
+    ),
+  );
 }
 
 /** What `evaluate` needs, without the checks of these files. */
-export function withoutChecks(files: ReadonlyMap<string, string>, scenario: Scenario, results: readonly StepResult[]):
-{ readonly scenario: Scenario; readonly results: readonly StepResult[] } {
+export function withoutChecks(
+  files: ReadonlyMap<string, string>,
+  scenario: Scenario,
+  results: readonly StepResult[],
+): { readonly scenario: Scenario; readonly results: readonly StepResult[] } {
   const sources = new Set(files.values());
   const isKept = ({ source }: NamedCheck): boolean => source === undefined || !sources.has(source);
   const kept = (step: Step): Step => {
@@ -38,9 +44,16 @@ export function withoutChecks(files: ReadonlyMap<string, string>, scenario: Scen
     return check?.model === undefined || isKept(check.model) ? step : { ...step, workload: unchecked };
   };
   const { always, eventually = [], steps, meanwhile } = scenario;
-  return { scenario: { ...scenario, steps: steps.map(kept), ...(meanwhile && { meanwhile: meanwhile.map(kept) }),
-    always: always.filter(isKept), eventually: eventually.filter(isKept) },
-    results: results.map((result) => ({ ...result, step: kept(result.step) })) };
+  return {
+    scenario: {
+      ...scenario,
+      steps: steps.map(kept),
+      ...(meanwhile && { meanwhile: meanwhile.map(kept) }),
+      always: always.filter(isKept),
+      eventually: eventually.filter(isKept),
+    },
+    results: results.map((result) => ({ ...result, step: kept(result.step) })),
+  };
 }
 
 const markOf = (home: string, source: string): string =>

@@ -10,6 +10,10 @@ export function mustBeSameArchitecture({ run, machine, lab }: RunManifest): void
   const recorded = machine?.architecture ?? 'amd64';
   const here = process.arch === 'x64' ? 'amd64' : process.arch;
   if (recorded === here) return;
-  throw new UserError(EXIT.wrong, `run ${run} was recorded with real images on ${recorded}, and this machine is ${
-    here}: it can be viewed here, but executed again only on Linux on ${recorded}`);
+  throw new UserError(
+    EXIT.wrong,
+    `run ${run} was recorded with real images on ${recorded}, and this machine is ${
+      here
+    }: it can be viewed here, but executed again only on Linux on ${recorded}`,
+  );
 }

@@ -11,7 +11,10 @@ const WINDOWS_TOGETHER = 256;
 export class GrowingPlan {
   private offset = 0;
 
-  private constructor(private readonly journal: Journal, readonly plan: OpenPlan) {}
+  private constructor(
+    private readonly journal: Journal,
+    readonly plan: OpenPlan,
+  ) {}
 
   static async open(journal: Journal, run: string): Promise<GrowingPlan> {
     return new GrowingPlan(journal, await emptyPlan(journal, run));
@@ -46,11 +49,18 @@ export class GrowingPlan {
  * Executes the windows that begin before `limitAt`, with those of `inputs` that the world has not had yet. `pause` is
  * called now and then, and at the end; it stops the execution by returning false.
  */
-export async function runInputs(world: World, inputs: readonly Order[], limitAt: SimTime,
-  pause: () => Promise<boolean | void>): Promise<void> {
-  const operator = new RecordedOperator(inputs.filter(({ at }) => at >= world.until), limitAt);
+export async function runInputs(
+  world: World,
+  inputs: readonly Order[],
+  limitAt: SimTime,
+  pause: () => Promise<boolean | void>,
+): Promise<void> {
+  const operator = new RecordedOperator(
+    inputs.filter(({ at }) => at >= world.until),
+    limitAt,
+  );
   for (let windows = 1; world.until < limitAt && world.step(operator, limitAt) === undefined; windows++) {
-    if (windows % WINDOWS_TOGETHER === 0 && await pause() === false) return;
+    if (windows % WINDOWS_TOGETHER === 0 && (await pause()) === false) return;
   }
   await pause();
 }

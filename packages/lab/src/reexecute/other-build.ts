@@ -11,20 +11,29 @@ import { CODE_VERSION, describeBuild, versionText } from '../version.js';
 import { mustBeSameArchitecture } from './architecture.js';
 
 /** Two releases were numbered 0.1.0, one for each history format. Their runs do not always name a commit. */
-const COMMITS_OF_0_1_0: ReadonlyMap<string, string> = new Map([['v1', '847c65b7a56b02c9e5bbfb43908786f6f523083c'],
-  ['v2', '1b9ce3ea37e34c38586b2679d4ab39dc5023cf9d']]);
+const COMMITS_OF_0_1_0: ReadonlyMap<string, string> = new Map([
+  ['v1', '847c65b7a56b02c9e5bbfb43908786f6f523083c'],
+  ['v2', '1b9ce3ea37e34c38586b2679d4ab39dc5023cf9d'],
+]);
 
 /** The run needs another build. A caller that has that build catches this and hands the work to it. */
 export class OtherBuildError extends UserError {
   /** `words`: the command that was wanted, for the advice. */
-  constructor(readonly manifest: RunManifest, words: readonly string[] = ['verify', ...runWords(manifest.run)]) {
+  constructor(
+    readonly manifest: RunManifest,
+    words: readonly string[] = ['verify', ...runWords(manifest.run)],
+  ) {
     const { run, codeVersion, build } = manifest;
-    super(EXIT.damaged, [
-      `run ${run} was recorded by netreel ${describeBuild(codeVersion, commitOf(manifest), build)}, and only that ` +
-        `build re-executes it; this is ${versionText()}`,
-      ...adviceOnGetting(commitOf(manifest), words),
-      'this build reads the run (at, replay, why, events, diff), and plays its inputs as a new run:',
-      `  ${netreelLine('rerun', ...runWords(run))}`].join('\n'));
+    super(
+      EXIT.damaged,
+      [
+        `run ${run} was recorded by netreel ${describeBuild(codeVersion, commitOf(manifest), build)}, and only that `
+          + `build re-executes it; this is ${versionText()}`,
+        ...adviceOnGetting(commitOf(manifest), words),
+        'this build reads the run (at, replay, why, events, diff), and plays its inputs as a new run:',
+        `  ${netreelLine('rerun', ...runWords(run))}`,
+      ].join('\n'),
+    );
   }
 }
 
@@ -40,8 +49,10 @@ export function mustBeSameCode(manifest: RunManifest): void {
 
 export function mustHavePayloads({ run, withoutPayload }: RunManifest): void {
   if (withoutPayload !== true) return;
-  throw new UserError(EXIT.damaged, `run ${run} was exported without payloads: it can be read (at, replay, why, ` +
-    'events), but not re-executed');
+  throw new UserError(
+    EXIT.damaged,
+    `run ${run} was exported without payloads: it can be read (at, replay, why, ` + 'events), but not re-executed',
+  );
 }
 
 /** The error, or its cause, if that is why a command failed. */
@@ -50,8 +61,10 @@ export function otherBuildBehind(error: unknown): OtherBuildError | undefined {
 }
 
 /** The build that recorded a run, from the home or the checkout's own. One that was not received is preferred. */
-export function keptBuildOf({ home, beside }: Paths, manifest: RunManifest):
-{ readonly builds: KeptBuilds; readonly build: KeptBuild } | undefined {
+export function keptBuildOf(
+  { home, beside }: Paths,
+  manifest: RunManifest,
+): { readonly builds: KeptBuilds; readonly build: KeptBuild } | undefined {
   const found = [home, ...(beside === undefined ? [] : [beside.home])].flatMap((folder) => {
     const builds = new KeptBuilds(folder);
     const build = builds.find(manifest);
@@ -68,13 +81,16 @@ function commitOf({ commit, codeVersion, schemaVersion }: RunManifest): string |
 
 function adviceOnGetting(commit: string | undefined, words: readonly string[]): string[] {
   if (commit === undefined || commit === ownCommit()) {
-    return [`${commit === undefined ? 'the run names no commit' : 'the builds differ by uncommitted changes'
-    }; if you have that build, add --with PATH`];
+    return [
+      `${
+        commit === undefined ? 'the run names no commit' : 'the builds differ by uncommitted changes'
+      }; if you have that build, add --with PATH`,
+    ];
   }
   const { folder, command, needsClone } = checkoutOf(commit);
   const using = `${netreelLine(...words)} --with ${shellWord(folder)}`;
   if (existsSync(folder)) return ['to use that build:', `  ${using}`];
   return needsClone
-    ? ['to get that build, in a clone of Netreel\'s repository:', `  ${command}`, 'then, here:', `  ${using}`]
+    ? ["to get that build, in a clone of Netreel's repository:", `  ${command}`, 'then, here:', `  ${using}`]
     : ['to get and use that build:', `  ${command} && ${using}`];
 }

@@ -25,7 +25,10 @@ export class PayloadSource {
   }
 
   async restore(node: number, { at, sequence }: HistoryRecord): Promise<HistoryRecord> {
-    const { reexecution, reexecution: { world } } = this;
+    const {
+      reexecution,
+      reexecution: { world },
+    } = this;
     this.wantedAt = at;
     for (let until = world.until; until < at;) {
       until = Math.min(at, Math.max(until, world.planner.earliest()) + STRETCH_NS);

@@ -9,9 +9,19 @@ import { Reexecution } from './reexecution.js';
 export function replayOf(journal: Journal, run: string): OpenReplay {
   return async (onCommit) => {
     const plan = await readReplayPlan(journal, run, onCommit);
-    return { run, lab: plan.lab, lastFrom: plan.lastFrom, start: (debugging, onDifference) => {
-      const reexecution = new Reexecution(plan, { debugging, ...(onDifference && { onDifference }) });
-      return { hosts: reexecution.maker.nodes, runUntil: (until) => { reexecution.runUntil(until); } };
-    } };
+    return {
+      run,
+      lab: plan.lab,
+      lastFrom: plan.lastFrom,
+      start: (debugging, onDifference) => {
+        const reexecution = new Reexecution(plan, { debugging, ...(onDifference && { onDifference }) });
+        return {
+          hosts: reexecution.maker.nodes,
+          runUntil: (until) => {
+            reexecution.runUntil(until);
+          },
+        };
+      },
+    };
   };
 }

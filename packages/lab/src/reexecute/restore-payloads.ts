@@ -15,8 +15,12 @@ export interface RestoreOptions {
 }
 
 /** `batches` are records of `run`, in the order of the run. */
-export async function* withPayloads(journal: Journal, run: string, batches: AsyncIterable<readonly Placed[]>,
-  { wanted = () => true, notice }: RestoreOptions = {}): AsyncGenerator<readonly Placed[]> {
+export async function* withPayloads(
+  journal: Journal,
+  run: string,
+  batches: AsyncIterable<readonly Placed[]>,
+  { wanted = () => true, notice }: RestoreOptions = {},
+): AsyncGenerator<readonly Placed[]> {
   let source: PayloadSource | undefined;
   let hasFailed = false;
   for await (const batch of batches) {
@@ -29,8 +33,9 @@ export async function* withPayloads(journal: Journal, run: string, batches: Asyn
         records[place] = { node, record: await source.restore(node, record) };
       } catch (error) {
         if (!(error instanceof UserError)) throw error;
-        const text = `payloads from ${formatTime(record.at)} on are stored as digests, and only re-execution ` +
-          `restores them: ${error.message}`;
+        const text =
+          `payloads from ${formatTime(record.at)} on are stored as digests, and only re-execution `
+          + `restores them: ${error.message}`;
         if (notice === undefined) throw new UserError(error.exit, text, { cause: error });
         notice(text);
         hasFailed = true;

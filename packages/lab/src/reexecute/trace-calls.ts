@@ -15,8 +15,11 @@ export interface CallChoice {
 }
 
 /** Passes on each call with its container as `HOST/NAME`. Returns all containers in which real programs ran so far. */
-export function traceCalls(plan: ReplayPlan, { container: wanted, from, upTo }: CallChoice,
-  seen: (container: string, call: TracedCall) => void): { readonly name: string; readonly isChosen: boolean }[] {
+export function traceCalls(
+  plan: ReplayPlan,
+  { container: wanted, from, upTo }: CallChoice,
+  seen: (container: string, call: TracedCall) => void,
+): { readonly name: string; readonly isChosen: boolean }[] {
   const containers = new Map<string, { readonly name: string; readonly isChosen: boolean }>();
   const containerOf = (id: string) => {
     for (const [index, node] of containers.has(id) ? [] : reexecution.maker.nodes) {
@@ -28,10 +31,12 @@ export function traceCalls(plan: ReplayPlan, { container: wanted, from, upTo }: 
     }
     return containers.get(id);
   };
-  const reexecution: Reexecution = new Reexecution(plan, { calls: {
-    wants: (id, at) => id !== undefined && containerOf(id)?.isChosen === true && at >= from && at <= upTo,
-    called: (call) => seen(containers.get(call.container)!.name, call),
-  } });
+  const reexecution: Reexecution = new Reexecution(plan, {
+    calls: {
+      wants: (id, at) => id !== undefined && containerOf(id)?.isChosen === true && at >= from && at <= upTo,
+      called: (call) => seen(containers.get(call.container)!.name, call),
+    },
+  });
   try {
     reexecution.runUntil(upTo);
   } finally {

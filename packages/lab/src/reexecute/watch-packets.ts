@@ -12,8 +12,14 @@ type LinkRow = Parameters<Tap['frame']>[1];
 export interface PacketObserver {
   frame(node: number, direction: 'in' | 'out', link: LinkRow, frame: FrameBytes, moment: PacketMoment): void;
   /** `where` is a namespace and a device (`host/eth0`), or a namespace alone. `by` is as in a `Hop`. */
-  lost(node: number, where: string, reason: string, frame: FrameBytes | undefined, moment: PacketMoment,
-    by?: string): void;
+  lost(
+    node: number,
+    where: string,
+    reason: string,
+    frame: FrameBytes | undefined,
+    moment: PacketMoment,
+    by?: string,
+  ): void;
   /** A fault rule swallowed a frame on its way to another node. */
   faulted(node: number, rule: string, target: number, frame: FrameBytes, moment: PacketMoment): void;
   /** A fault rule changed bytes of a frame: its receiver sees another packet. */
@@ -47,8 +53,13 @@ export function watchPackets(maker: NodeMaker, world: World, observer: PacketObs
   };
 }
 
-function watchNode(node: number, live: LiveNode, world: World, observer: PacketObserver, from: SimTime):
-(() => void) | undefined {
+function watchNode(
+  node: number,
+  live: LiveNode,
+  world: World,
+  observer: PacketObserver,
+  from: SimTime,
+): (() => void) | undefined {
   if (!('kernel' in live)) return undefined;
   const machine = world.machines[node]!;
   const moment = (): PacketMoment => ({ at: machine.now(), cause: machine.cause() });

@@ -4,8 +4,12 @@ import { join } from 'node:path';
 import { type Experiment, ExploreFailed, explore, openRun } from '../index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-explore-'));
-beforeEach(() => { process.env['NETREEL_HOME'] = home; });
-afterEach(() => { delete process.env['NETREEL_SCHEDULE']; });
+beforeEach(() => {
+  process.env['NETREEL_HOME'] = home;
+});
+afterEach(() => {
+  delete process.env['NETREEL_SCHEDULE'];
+});
 afterAll(() => {
   delete process.env['NETREEL_HOME'];
   rmSync(home, { recursive: true });
@@ -22,7 +26,12 @@ const keepsAValue: Experiment = async (lab, { settings }) => {
 };
 
 const failed = (search: Promise<unknown>): Promise<ExploreFailed> =>
-  search.then(() => { throw new Error('nothing was found'); }, (error: ExploreFailed) => error);
+  search.then(
+    () => {
+      throw new Error('nothing was found');
+    },
+    (error: ExploreFailed) => error,
+  );
 
 it('a function that holds under all schedules passes, and leaves one recording', async () => {
   const vars = { settings: '--appendonly yes --appendfsync always' };

@@ -2,8 +2,16 @@
 
 import { join, relative } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
-import { FindingWriter, Search, type WorkerPool, WrittenScenario, fastPool, slugOf, withRecordedRun,
-  type Finding as Shrunk } from '@netreel/explore';
+import {
+  FindingWriter,
+  Search,
+  type WorkerPool,
+  WrittenScenario,
+  fastPool,
+  slugOf,
+  withRecordedRun,
+  type Finding as Shrunk,
+} from '@netreel/explore';
 import { withPinnedImages } from '@netreel/guests';
 import { fileWord, machineFor, shellWord } from '@netreel/lab';
 import { ScenarioText, type ScenarioSource, readScenarioFile, scenarioOf } from '@netreel/scenario';
@@ -49,26 +57,42 @@ async function exploreFunction(explored: ExploredFunction, options: ExploreOptio
 }
 
 function checkOptions(subject: unknown, options: ExploreOptions): void {
-  const refuse = (problem: string): never => { throw new UserError(EXIT.wrong, problem); };
+  const refuse = (problem: string): never => {
+    throw new UserError(EXIT.wrong, problem);
+  };
   const isFile = typeof subject === 'string';
   if (!isFile && typeof subject !== 'function') refuse('explore takes a scenario file or a function');
   const unknown = Object.keys(options).find((key) => !KEYS.includes(key));
   if (unknown !== undefined) refuse(`${unknown}: explore has no such option; there are ${KEYS.join(', ')}`);
   const misplaced = (['lab', 'explore'] as const).find((key) => isFile && options[key] !== undefined);
   if (misplaced !== undefined) refuse(`${misplaced}: this option is for a function; a scenario says that in its file`);
-  for (const [key, least] of [['runs', 1], ['seed', 0]] as const) {
+  for (const [key, least] of [
+    ['runs', 1],
+    ['seed', 0],
+  ] as const) {
     const value = options[key] ?? least;
     if (!Number.isSafeInteger(value) || value < least) refuse(`${key}: expected a whole number, ${least} or more`);
   }
 }
 
-async function searched(subject: Subject, { runs = 100, seed = 1, stopAtFirst = true, time }: ExploreOptions):
-Promise<ExploreOutcome> {
+async function searched(
+  subject: Subject,
+  { runs = 100, seed = 1, stopAtFirst = true, time }: ExploreOptions,
+): Promise<ExploreOutcome> {
   const { source, written, pool, redaction } = subject;
   const mask = <T>(value: T): T => redaction?.mask(value) ?? value;
-  const search = new Search(written, { pool, cache: undefined, isOver: () => false, isInterrupted: () => false,
-    ran: () => undefined, shrinking: () => undefined },
-  { stopAtFirst, timeMs: time === undefined ? undefined : millisecondsOf(nanosecondsOf('time', time)) });
+  const search = new Search(
+    written,
+    {
+      pool,
+      cache: undefined,
+      isOver: () => false,
+      isInterrupted: () => false,
+      ran: () => undefined,
+      shrinking: () => undefined,
+    },
+    { stopAtFirst, timeMs: time === undefined ? undefined : millisecondsOf(nanosecondsOf('time', time)) },
+  );
   const notes: string[] = [];
   const findings: Finding[] = [];
   try {
@@ -83,8 +107,12 @@ Promise<ExploreOutcome> {
   if (findings.length > 0) throw new ExploreFailed(findings, search.runs);
   mask(search.lateLines()).forEach(warn);
   const { sometimes } = search.coverage;
-  return mask({ runs: search.runs, notes: [...notes, ...search.lateLines()], caveats: search.caveats,
-    neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]) });
+  return mask({
+    runs: search.runs,
+    notes: [...notes, ...search.lateLines()],
+    caveats: search.caveats,
+    neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]),
+  });
 }
 
 function fileSubject(file: string, { vars }: ExploreOptions): Subject {
@@ -97,11 +125,24 @@ function fileSubject(file: string, { vars }: ExploreOptions): Subject {
   const written = new WrittenScenario(source, lab);
   written.ensureChecks();
   machineFor(lab);
-  const writer = new FindingWriter(join(context.paths.home, 'found', slugOf(name) || 'scenario'), file, written,
-    redaction);
-  return { source, written, redaction, pool: fastPool(lab, () => undefined), async report(finding) {
-    const record = await withRecordedRun(context, writer.write(finding));
-    return findingOf(redaction.mask(finding, ['causes']),
-      `npx --no netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`, record.recordedRun);
-  } };
+  const writer = new FindingWriter(
+    join(context.paths.home, 'found', slugOf(name) || 'scenario'),
+    file,
+    written,
+    redaction,
+  );
+  return {
+    source,
+    written,
+    redaction,
+    pool: fastPool(lab, () => undefined),
+    async report(finding) {
+      const record = await withRecordedRun(context, writer.write(finding));
+      return findingOf(
+        redaction.mask(finding, ['causes']),
+        `npx --no netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`,
+        record.recordedRun,
+      );
+    },
+  };
 }

@@ -2,8 +2,20 @@
 // Each trial then calls it again, in a lab to which the trial's faults come.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type Failure, type Finding as Shrunk, type Job, type Report, TrialRun, type Verdict, type WorkerPool,
-  WrittenScenario, faultSpanOf, longestWait, poolOf, waitOf } from '@netreel/explore';
+import {
+  type Failure,
+  type Finding as Shrunk,
+  type Job,
+  type Report,
+  TrialRun,
+  type Verdict,
+  type WorkerPool,
+  WrittenScenario,
+  faultSpanOf,
+  longestWait,
+  poolOf,
+  waitOf,
+} from '@netreel/explore';
 import { shellWord } from '@netreel/lab';
 import { ScenarioData, type ScenarioSource, scenarioOf } from '@netreel/scenario';
 import { isClusterHost } from '@netreel/sim';
@@ -36,13 +48,22 @@ interface Repeated {
 export class ExploredFunction {
   source!: ScenarioSource;
   written!: WrittenScenario;
-  readonly pool: WorkerPool = poolOf({ concurrency: 1, batchSize: 1, close: async () => {},
-    execute: async ({ jobs }) => [await this.run(jobs[0]!)] });
+  readonly pool: WorkerPool = poolOf({
+    concurrency: 1,
+    batchSize: 1,
+    close: async () => {},
+    execute: async ({ jobs }) => [await this.run(jobs[0]!)],
+  });
   /** The function's own waits. */
   private waits: readonly number[] = [];
 
-  private constructor(private readonly experiment: Experiment, private readonly options: ExploreOptions,
-    private readonly test: RunningTest, private readonly planned: PlannedLab, private readonly callerFile: string) {}
+  private constructor(
+    private readonly experiment: Experiment,
+    private readonly options: ExploreOptions,
+    private readonly test: RunningTest,
+    private readonly planned: PlannedLab,
+    private readonly callerFile: string,
+  ) {}
 
   /** Calls the function once, without faults. What it throws then is thrown here. */
   static async of(experiment: Experiment, options: ExploreOptions, callerFile: string): Promise<ExploredFunction> {
@@ -51,12 +72,20 @@ export class ExploredFunction {
     const explored = new ExploredFunction(experiment, options, test, planned, callerFile);
     const { name, seed, nodes, outside } = planned.lab;
     // Trials run the planned lab. Their steps need only the names and the host of its outside services.
-    const services = outside && Object.entries(options.lab!.outside!)
-      .map(([service, { container }]) => [service, { answers: { '*': {} }, ...(container && { container }) }] as const);
+    const services =
+      outside
+      && Object.entries(options.lab!.outside!).map(
+        ([service, { container }]) => [service, { answers: { '*': {} }, ...(container && { container }) }] as const,
+      );
     const { behaviour, interleaving } = options.lab ?? {};
-    const keys = { name, seed, hosts: nodes.filter(isClusterHost).map((host) => host.name),
-      ...(behaviour && { behaviour }), ...(interleaving && { interleaving }),
-      ...(services && { outside: Object.fromEntries(services) }) };
+    const keys = {
+      name,
+      seed,
+      hosts: nodes.filter(isClusterHost).map((host) => host.name),
+      ...(behaviour && { behaviour }),
+      ...(interleaving && { interleaving }),
+      ...(services && { outside: Object.fromEntries(services) }),
+    };
     const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
     const value = { ...keys, steps, always: [], ...(options.explore && { explore: options.explore }) };
     explored.source = new ScenarioData(value);
@@ -70,9 +99,12 @@ export class ExploredFunction {
   async report(finding: Shrunk): Promise<Finding> {
     const { trial } = finding;
     const { run } = await this.recorded(trial);
-    const repeated: Repeated = { ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
+    const repeated: Repeated = {
+      ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
       ...(trial.interleaving && { interleaving: trial.interleaving }),
-      longerNs: this.longerWaitOf(trial.steps).ns, meanwhile: trial.meanwhile.map((step) => withoutKeys(step, 'aim')) };
+      longerNs: this.longerWaitOf(trial.steps).ns,
+      meanwhile: trial.meanwhile.map((step) => withoutKeys(step, 'aim')),
+    };
     return findingOf(finding, `NETREEL_SCHEDULE=${shellWord(JSON.stringify(repeated))} ${this.test.command}`, run);
   }
 
@@ -80,10 +112,17 @@ export class ExploredFunction {
   async repeat(text: string): Promise<Finding[]> {
     const { bugs = this.written.trial.bugs, interleaving, longerNs, meanwhile } = readRepeated(text);
     const trial = this.written.withLongerWait(
-      { ...this.written.trial, bugs, meanwhile, ...(interleaving && { interleaving }) }, longerNs);
+      { ...this.written.trial, bugs, meanwhile, ...(interleaving && { interleaving }) },
+      longerNs,
+    );
     const { verdict, run } = await this.recorded(trial);
-    return verdict.failures.map((failure) => findingOf({ failure, trial, run: 1, seed: this.written.seed, causes: [],
-      drawn: 0, after: 1, shrinkRuns: 0 }, `NETREEL_SCHEDULE=${shellWord(text)} ${this.test.command}`, run));
+    return verdict.failures.map((failure) =>
+      findingOf(
+        { failure, trial, run: 1, seed: this.written.seed, causes: [], drawn: 0, after: 1, shrinkRuns: 0 },
+        `NETREEL_SCHEDULE=${shellWord(text)} ${this.test.command}`,
+        run,
+      ),
+    );
   }
 
   private recorded(trial: Trial): Promise<Call> {
@@ -106,18 +145,28 @@ export class ExploredFunction {
   private async call(scenario: Scenario, job: Job | undefined, isKept: boolean): Promise<Call> {
     // Of the lab, a trial changes only which known bugs are fixed, and the interleaving.
     const { fixed, interleaving } = scenario.lab;
-    const planned = { ...this.planned, lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }),
-      ...(interleaving && { interleaving }) } };
-    const operator = new TracedOperator(planned,
-      this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []));
+    const planned = {
+      ...this.planned,
+      lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }), ...(interleaving && { interleaving }) },
+    };
+    const operator = new TracedOperator(
+      planned,
+      this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []),
+    );
     let verdict!: Verdict;
     const stage: StageMaker = (guests, sink) => {
       const trial = new TrialRun({ ...scenario, lab: planned.lab, steps: [] }, { guests, sink, beside: operator });
       trial.begin(job ?? {});
-      return { operator, maker: trial.maker, world: trial.world, step: () => trial.advance(), close() {
-        verdict = trial.finish(job ?? {});
-        trial.close();
-      } };
+      return {
+        operator,
+        maker: trial.maker,
+        world: trial.world,
+        step: () => trial.advance(),
+        close() {
+          verdict = trial.finish(job ?? {});
+          trial.close();
+        },
+      };
     };
     const recording = await Recording.begin(planned.lab, isKept);
     const lab = await openLab(planned, recording, this.test, stage);
@@ -133,8 +182,16 @@ export class ExploredFunction {
     }
     const results = operator.results();
     // What follows the wait in a function always judges the run.
-    return { steps: operator.steps(), run: recording.run, verdict: { ...verdict, quiet: longestWait(results),
-      span: { ...faultSpanOf(results), hasFinalSteps: true }, failures: [...verdict.failures, ...failures] } };
+    return {
+      steps: operator.steps(),
+      run: recording.run,
+      verdict: {
+        ...verdict,
+        quiet: longestWait(results),
+        span: { ...faultSpanOf(results), hasFinalSteps: true },
+        failures: [...verdict.failures, ...failures],
+      },
+    };
   }
 
   /** How the waits among `steps` differ from the function's own. */

@@ -7,6 +7,12 @@ import type { Finding } from './types.js';
 export function findingOf(finding: Shrunk, again: string, run: string | undefined): Finding {
   const { check, detail } = finding.failure;
   const look = run === undefined ? [] : [`  look     npx --no netreel console ${run}`];
-  return { check, detail, schedule: scheduleLines(finding.trial), again, ...(run === undefined ? {} : { run }),
-    text: [...findingLines(finding), `  again    ${again}`, ...look].join('\n') };
+  return {
+    check,
+    detail,
+    schedule: scheduleLines(finding.trial),
+    again,
+    ...(run === undefined ? {} : { run }),
+    text: [...findingLines(finding), `  again    ${again}`, ...look].join('\n'),
+  };
 }

@@ -15,11 +15,22 @@ export function callerOf(callee: (...parameters: never[]) => unknown): string {
 
 /** Errors are of one kind if their first lines agree, numbers aside, and they passed the same line of `testFile`. */
 export function failureOf(error: unknown, testFile: string, at: number): Failure {
-  const { name, message, stack = '' } = typeof error === 'object' && error !== null && 'message' in error
-    ? error as Error : new Error(String(error));
+  const {
+    name,
+    message,
+    stack = '',
+  } = typeof error === 'object' && error !== null && 'message' in error ? (error as Error) : new Error(String(error));
   // The commands at the end of a lab's errors name a trial, which is not kept.
-  const detail = stripVTControlCharacters(String(message)).replace(/\n\s*again {4}.*/s, '').replace(/\n\s*\n/g, '\n');
+  const detail = stripVTControlCharacters(String(message))
+    .replace(/\n\s*again {4}.*/s, '')
+    .replace(/\n\s*\n/g, '\n');
   const line = [...stack.matchAll(FRAME)].find(([, file]) => file === testFile)?.[2];
-  return { check: line === undefined ? name : `${name} at ${basename(testFile)}:${line}`, detail, at, isStep: true,
-    isFinal: true, trouble: withoutNumbers(detail.split('\n')[0]!) };
+  return {
+    check: line === undefined ? name : `${name} at ${basename(testFile)}:${line}`,
+    detail,
+    at,
+    isStep: true,
+    isFinal: true,
+    trouble: withoutNumbers(detail.split('\n')[0]!),
+  };
 }

@@ -24,14 +24,20 @@ export class TracedOperator extends LabOperator {
   private readonly trace: Call[] = [];
   private waits = 0;
 
-  constructor(private readonly planned: PlannedLab, private readonly longer: LongerWait) {
+  constructor(
+    private readonly planned: PlannedLab,
+    private readonly longer: LongerWait,
+  ) {
     super(planned.lab, planned.files);
   }
 
   override type(...[node, command, limitNs, end]: Parameters<LabOperator['type']>): void {
     const host = this.planned.lab.nodes[node]!.name;
-    const call: Call = { step: { ...HEAD, kind: 'command', host, command, background: false }, startedAt: this.until,
-      endedAt: Infinity };
+    const call: Call = {
+      step: { ...HEAD, kind: 'command', host, command, background: false },
+      startedAt: this.until,
+      endedAt: Infinity,
+    };
     this.trace.push(call);
     super.type(node, command, limitNs, (result) => {
       call.endedAt = this.until;
@@ -50,15 +56,25 @@ export class TracedOperator extends LabOperator {
     const waits = this.trace.filter(({ step }) => step.kind === 'wait');
     return this.trace.map(({ step, startedAt, endedAt }, index) => {
       const background = waits.some((wait) => wait.startedAt >= startedAt && wait.startedAt < endedAt);
-      return { step: step.kind === 'command' ? { ...step, background } : step, index, startedAt, endedAt, exit: 0,
-        stdout: '', stderr: '', complaints: [] };
+      return {
+        step: step.kind === 'command' ? { ...step, background } : step,
+        index,
+        startedAt,
+        endedAt,
+        exit: 0,
+        stdout: '',
+        stderr: '',
+        complaints: [],
+      };
     });
   }
 
   /** The same as a scenario writes them. They are never run, and the exit status spares them the syntax check. */
   steps(): WrittenStep[] {
-    return this.results().map(({ step, startedAt, endedAt }) => (step.kind === 'command'
-      ? { [step.host]: step.command, background: step.background, expect: { exit: 1 } }
-      : { wait: writeDuration(endedAt - startedAt) }));
+    return this.results().map(({ step, startedAt, endedAt }) =>
+      step.kind === 'command'
+        ? { [step.host]: step.command, background: step.background, expect: { exit: 1 } }
+        : { wait: writeDuration(endedAt - startedAt) },
+    );
   }
 }

@@ -62,8 +62,14 @@ export class ExploreFailed extends Error {
   override readonly name = 'ExploreFailed';
 
   /** `runs`: the number of schedules that ran. */
-  constructor(readonly findings: readonly Finding[], readonly runs: number) {
-    super([`${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`, ...findings.map(({ text }) => text)]
-      .join('\n'));
+  constructor(
+    readonly findings: readonly Finding[],
+    readonly runs: number,
+  ) {
+    super(
+      [`${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`, ...findings.map(({ text }) => text)].join(
+        '\n',
+      ),
+    );
   }
 }

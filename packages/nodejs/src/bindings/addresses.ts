@@ -15,5 +15,5 @@ export const portOf = (value: unknown): number => Number(value) & 0xffff;
 /** An IPv4 address that was written as one of IPv6 is meant as what it is; undefined when the text is none. */
 export function readAddress(text: string): Address | undefined {
   const address = parseAddress(text);
-  return typeof address === 'string' ? mappedIpv4(address) ?? address : address;
+  return typeof address === 'string' ? (mappedIpv4(address) ?? address) : address;
 }

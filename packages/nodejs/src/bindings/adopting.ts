@@ -40,10 +40,16 @@ export function adoptingClass(realm: Realm, Native: Foreign, within = directly):
   } as unknown as new (...given: unknown[]) => object;
   Object.defineProperty(Adopting, 'prototype', { value: shape });
   Object.defineProperty(Adopting, 'name', { value: Native.name });
-  Object.defineProperty(shape, 'constructor', { value: shown(realm, Native.name, shape), configurable: true,
-    writable: true });
-  for (let native = Native.prototype as object | null; native !== null && Object.getPrototypeOf(native) !== null;
-    native = Object.getPrototypeOf(native) as object | null) {
+  Object.defineProperty(shape, 'constructor', {
+    value: shown(realm, Native.name, shape),
+    configurable: true,
+    writable: true,
+  });
+  for (
+    let native = Native.prototype as object | null;
+    native !== null && Object.getPrototypeOf(native) !== null;
+    native = Object.getPrototypeOf(native) as object | null
+  ) {
     protect(realm, Native.name as unknown as string, native, shape, within);
   }
   realm.adoptAs(Native.prototype as object, shape);
@@ -52,14 +58,22 @@ export function adoptingClass(realm: Realm, Native: Foreign, within = directly):
 
 /** What an object's `constructor` leads to: it tells the name of the class, and makes nothing. */
 function shown(realm: Realm, name: unknown, shape: object): unknown {
-  const Shown = function (): never { throw realm.error('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor'); };
+  const Shown = function (): never {
+    throw realm.error('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor');
+  };
   return Object.defineProperties(Shown, { name: { value: name }, prototype: { value: shape } });
 }
 
 /** Gives `shape` the methods that `native` itself has, as the realm's. Answers their names. `owners`: which objects may
  * have them, if C++ does not see to that. */
-function protect(realm: Realm, owner: string, native: object, shape: object, within: Within,
-  owners?: WeakSet<object>): readonly string[] {
+function protect(
+  realm: Realm,
+  owner: string,
+  native: object,
+  shape: object,
+  within: Within,
+  owners?: WeakSet<object>,
+): readonly string[] {
   return Object.getOwnPropertyNames(native).filter((name) => {
     const { value, get, configurable } = Object.getOwnPropertyDescriptor(native, name)!;
     if (name === 'constructor') return false;
@@ -68,20 +82,29 @@ function protect(realm: Realm, owner: string, native: object, shape: object, wit
     const adopting = (call: Callable): Callable =>
       adoptingCall(realm, owners === undefined ? call : ofOwners(owners, call), within);
     const isMethod = typeof value === 'function';
-    if (isMethod) Object.defineProperty(shape, name, { writable: true, configurable: true,
-      value: libraryCall(realm, owner, name, adopting(value as Callable)) });
+    if (isMethod)
+      Object.defineProperty(shape, name, {
+        writable: true,
+        configurable: true,
+        value: libraryCall(realm, owner, name, adopting(value as Callable)),
+      });
     else if (get !== undefined) Object.defineProperty(shape, name, { configurable: true, get: adopting(get) });
     return isMethod || get !== undefined;
   });
 }
 
-const ofOwners = (owners: WeakSet<object>, call: Callable): Callable => function (this: unknown, ...given: unknown[]) {
-  if (!owners.has(this as object)) throw new TypeError('Illegal invocation');
-  return call.apply(this, given);
-};
+const ofOwners = (owners: WeakSet<object>, call: Callable): Callable =>
+  function (this: unknown, ...given: unknown[]) {
+    if (!owners.has(this as object)) throw new TypeError('Illegal invocation');
+    return call.apply(this, given);
+  };
 
 /** All functions of a binding, but for classes. */
 export function adoptingAll(realm: Realm, native: Binding): Binding {
-  return Object.fromEntries(Object.entries(native).map(([name, value]) => [name,
-    typeof value !== 'function' || /^[A-Z]/.test(name) ? value : adoptingCall(realm, value as Callable)]));
+  return Object.fromEntries(
+    Object.entries(native).map(([name, value]) => [
+      name,
+      typeof value !== 'function' || /^[A-Z]/.test(name) ? value : adoptingCall(realm, value as Callable),
+    ]),
+  );
 }

@@ -21,18 +21,27 @@ export const asyncWrap: BindingMaker = (node) => {
     async_id_fields: new Float64Array([0, 0, 1, -1]),
     async_ids_stack: new Float64Array(2 * STACK_DEPTH),
     execution_async_resources: resources,
-    setupHooks: nothing, setCallbackTrampoline: nothing, registerDestroyHook: nothing, queueDestroyAsyncId: nothing,
+    setupHooks: nothing,
+    setCallbackTrampoline: nothing,
+    registerDestroyHook: nothing,
+    queueDestroyAsyncId: nothing,
     setPromiseHooks: (...hooks: (Foreign | undefined)[]) => node.hookPromises(hooks),
     getPromiseHooks: () => node.realm.array(node.promiseHooks ?? [undefined, undefined, undefined, undefined]),
-    pushAsyncContext: () => { throw node.realm.error('ERR_ASYNC_CALLBACK', 'too many callbacks within each other'); },
+    pushAsyncContext: () => {
+      throw node.realm.error('ERR_ASYNC_CALLBACK', 'too many callbacks within each other');
+    },
     popAsyncContext: () => false,
-    clearAsyncIdStack: () => { fields[STACK_LENGTH] = 0; },
+    clearAsyncIdStack: () => {
+      fields[STACK_LENGTH] = 0;
+    },
     executionAsyncResource: (index: number) => resources[index],
   };
 };
 
 /** By these C++ would take the numbers of the program's operations for those of the simulator. */
 export const symbols: BindingMaker = (node) => ({
-  ...node.native('symbols'), ...importMetaSymbols(node), async_id_symbol: Symbol('async_id_symbol'),
+  ...node.native('symbols'),
+  ...importMetaSymbols(node),
+  async_id_symbol: Symbol('async_id_symbol'),
   trigger_async_id_symbol: Symbol('trigger_async_id_symbol'),
 });

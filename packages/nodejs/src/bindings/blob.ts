@@ -21,13 +21,17 @@ export const blob: BindingMaker = (node) => {
       ballast.set(inner, new node.realm.global['ArrayBuffer']!(sizeBytes));
       return inner;
     },
-    createBlobFromFilePath: () => { throw refusal(node, 'fs.openAsBlob'); },
+    createBlobFromFilePath: () => {
+      throw refusal(node, 'fs.openAsBlob');
+    },
   };
 };
 
 /** What it answers are slices, which are of its class, and readers. */
 function guarded(realm: Realm, inner: object): object {
   return guardObject(realm, inner, { slice: [size, size] }, (answer) =>
-    (!object(answer) || 'slice' in (answer as object) ? realm.adopt(answer)
-      : guardObject(realm, answer as object, { pull: [callable], setWakeup: [callable] })));
+    !object(answer) || 'slice' in (answer as object)
+      ? realm.adopt(answer)
+      : guardObject(realm, answer as object, { pull: [callable], setWakeup: [callable] }),
+  );
 }

@@ -1,7 +1,15 @@
 // What `spawn` and `spawnSync` have in common: the child's program, variables and descriptors.
 
-import { type Description, type Errno, FileSystem, OPEN, type RunOptions, absolutePath, executablePath,
-  spawnOptions } from '@netreel/process';
+import {
+  type Description,
+  type Errno,
+  FileSystem,
+  OPEN,
+  type RunOptions,
+  absolutePath,
+  executablePath,
+  spawnOptions,
+} from '@netreel/process';
 import { esbuildAdvice } from '../process/esbuild.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { DescriptorStream, SharedConnection } from './descriptor-stream.js';
@@ -36,8 +44,13 @@ type MakePipe = (entry: Stdio, number: number) => Description;
 const ELF = '\x7fELF';
 
 /** Returns what `start` returns, or why the child cannot be started. */
-export function startChild<T extends object>(node: NodeProcess, options: SpawnOptions, makePipe: MakePipe,
-  start: Start<T | undefined>, ended?: () => void): T | Errno {
+export function startChild<T extends object>(
+  node: NodeProcess,
+  options: SpawnOptions,
+  makePipe: MakePipe,
+  start: Start<T | undefined>,
+  ended?: () => void,
+): T | Errno {
   const given = (options.stdio ?? []).map((entry, number) => descriptionFor(node, entry, number, makePipe));
   const descriptors = given.map((each) => (typeof each === 'string' ? undefined : each));
   try {
@@ -47,15 +60,28 @@ export function startChild<T extends object>(node: NodeProcess, options: SpawnOp
   }
 }
 
-function run<T extends object>(node: NodeProcess, options: SpawnOptions,
-  descriptors: readonly (Description | undefined)[], start: Start<T | undefined>, ended?: () => void): T | Errno {
+function run<T extends object>(
+  node: NodeProcess,
+  options: SpawnOptions,
+  descriptors: readonly (Description | undefined)[],
+  start: Start<T | undefined>,
+  ended?: () => void,
+): T | Errno {
   const { sys } = node;
   const file = String(options.file);
   const argv = Array.from(options.args?.length ? options.args : [file], String);
   const env = options.envPairs ? variablesOf(options.envPairs) : sys.env;
   const cwd = absolutePath(sys.cwd, options.cwd || '.');
-  const request = { file, env, cwd, descriptors, uid: options.uid ?? undefined, gid: options.gid ?? undefined,
-    newSession: options.detached === true, ...(ended && { ended }) };
+  const request = {
+    file,
+    env,
+    cwd,
+    descriptors,
+    uid: options.uid ?? undefined,
+    gid: options.gid ?? undefined,
+    newSession: options.detached === true,
+    ...(ended && { ended }),
+  };
   let checked = spawnOptions(sys, request);
   if (checked === 'ENOEXEC') {
     const path = executablePath(sys, file, env.get('PATH'), cwd)!;
@@ -64,16 +90,25 @@ function run<T extends object>(node: NodeProcess, options: SpawnOptions,
     argv.splice(0, 1, '/bin/sh', path);
     checked = spawnOptions(sys, { ...request, file: '/bin/sh' });
   }
-  return typeof checked === 'string' ? checked : start(argv, checked) ?? 'ENOENT';
+  return typeof checked === 'string' ? checked : (start(argv, checked) ?? 'ENOENT');
 }
 
-function descriptionFor({ sys }: NodeProcess, entry: Stdio, number: number, makePipe: MakePipe):
-Description | Errno | undefined {
+function descriptionFor(
+  { sys }: NodeProcess,
+  entry: Stdio,
+  number: number,
+  makePipe: MakePipe,
+): Description | Errno | undefined {
   switch (entry.type) {
-    case 'ignore': return number > 2 ? undefined : new FileSystem(sys).open('/dev/null', OPEN.RDWR);
-    case 'inherit': case 'fd': return sys.descriptors.get(entry.fd!) ?? 'EBADF';
-    case 'wrap': return entry.handle instanceof Handle ? descriptionBelow(entry.handle) : 'EINVAL';
-    default: return makePipe(entry, number);
+    case 'ignore':
+      return number > 2 ? undefined : new FileSystem(sys).open('/dev/null', OPEN.RDWR);
+    case 'inherit':
+    case 'fd':
+      return sys.descriptors.get(entry.fd!) ?? 'EBADF';
+    case 'wrap':
+      return entry.handle instanceof Handle ? descriptionBelow(entry.handle) : 'EINVAL';
+    default:
+      return makePipe(entry, number);
   }
 }
 
@@ -87,17 +122,22 @@ function descriptionBelow(handle: Handle): Description | Errno {
   return socket instanceof DescriptorStream ? socket.description : 'ENOTSUP';
 }
 
-const variablesOf = (pairs: readonly string[]): Map<string, string> => new Map(Array.from(pairs, (pair) => {
-  const cut = pair.indexOf('=');
-  return [pair.slice(0, cut), pair.slice(cut + 1)];
-}));
+const variablesOf = (pairs: readonly string[]): Map<string, string> =>
+  new Map(
+    Array.from(pairs, (pair) => {
+      const cut = pair.indexOf('=');
+      return [pair.slice(0, cut), pair.slice(cut + 1)];
+    }),
+  );
 
 const isNative = ({ sys }: NodeProcess, path: string): boolean =>
   Buffer.from(sys.files.bytes(path, 0, ELF.length) ?? []).toString('latin1') === ELF;
 
 /** Packages bring such programs along, so the log names the cause. */
 function refuseNative(node: NodeProcess, file: string, path: string): Errno {
-  node.write(2, `node: ${file} is a native program, which cannot run in a simulated container`
-    + `${esbuildAdvice(node, path)}\n`);
+  node.write(
+    2,
+    `node: ${file} is a native program, which cannot run in a simulated container` + `${esbuildAdvice(node, path)}\n`,
+  );
   return 'EACCES';
 }

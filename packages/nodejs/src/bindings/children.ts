@@ -30,13 +30,28 @@ class ChildProcess implements Handle {
   }
 
   /** Node.js 24 gives the fields one by one. */
-  spawn(given: SpawnOptions | string, args?: readonly string[], cwd?: string, envPairs?: readonly string[],
-    stdio?: readonly Stdio[], flags = 0, uid?: number, gid?: number): number {
+  spawn(
+    given: SpawnOptions | string,
+    args?: readonly string[],
+    cwd?: string,
+    envPairs?: readonly string[],
+    stdio?: readonly Stdio[],
+    flags = 0,
+    uid?: number,
+    gid?: number,
+  ): number {
     const node = this.#node;
-    const options = typeof given === 'object' ? given
-      : { file: given, args, cwd, envPairs, stdio, uid, gid, detached: (flags & DETACHED) !== 0 };
-    const child = startChild(node, options, (entry) => this.#pipeFor(entry),
-      (argv, checked) => node.sys.spawn(argv, checked), () => this.#ended());
+    const options =
+      typeof given === 'object'
+        ? given
+        : { file: given, args, cwd, envPairs, stdio, uid, gid, detached: (flags & DETACHED) !== 0 };
+    const child = startChild(
+      node,
+      options,
+      (entry) => this.#pipeFor(entry),
+      (argv, checked) => node.sys.spawn(argv, checked),
+      () => this.#ended(),
+    );
     if (typeof child === 'string') return node.realm.uv[`UV_${child}`]!;
     this.#child = child;
     this.pid = child.pid;
@@ -66,11 +81,15 @@ class ChildProcess implements Handle {
   #ended(): void {
     const { loop } = this.#node;
     dropIncoming(this.#channel);
-    loop.mark({ held: false, poll: () => loop.soon(() => {
-      loop.forget(this);
-      const { endedBy, exitCode } = this.#child!;
-      this.onexit?.(endedBy === undefined ? exitCode ?? 0 : 0, endedBy ?? '');
-    }, this.#context) });
+    loop.mark({
+      held: false,
+      poll: () =>
+        loop.soon(() => {
+          loop.forget(this);
+          const { endedBy, exitCode } = this.#child!;
+          this.onexit?.(endedBy === undefined ? (exitCode ?? 0) : 0, endedBy ?? '');
+        }, this.#context),
+    });
   }
 
   close(callback?: () => void): void {
@@ -78,15 +97,25 @@ class ChildProcess implements Handle {
     if (callback !== undefined) this.#node.loop.closing(callback);
   }
 
-  ref(): void { this.held = true; }
-  unref(): void { this.held = false; }
-  hasRef(): boolean { return this.held; }
-  getAsyncId(): number { return 0; }
+  ref(): void {
+    this.held = true;
+  }
+  unref(): void {
+    this.held = false;
+  }
+  hasRef(): boolean {
+    return this.held;
+  }
+  getAsyncId(): number {
+    return 0;
+  }
 }
 
 export const processWrap: BindingMaker = (node) => ({
   ...node.native('process_wrap'),
   Process: class Process extends ChildProcess {
-    constructor() { super(node); }
+    constructor() {
+      super(node);
+    }
   },
 });

@@ -1,8 +1,17 @@
 // Deflate and gzip for programs. The output of a compressor enters histories, and each build of Node.js links its own
 // zlib, so pako compresses instead. Decompression has only one right result and stays native.
 
-import { ZStream, Z_FINISH, type Z_FlushMode, Z_OK, Z_SYNC_FLUSH, type Z_Strategy, zlibDeflate, zlibDeflateInit2,
-  zlibDeflateSetDictionary } from 'pako';
+import {
+  ZStream,
+  Z_FINISH,
+  type Z_FlushMode,
+  Z_OK,
+  Z_SYNC_FLUSH,
+  type Z_Strategy,
+  zlibDeflate,
+  zlibDeflateInit2,
+  zlibDeflateSetDictionary,
+} from 'pako';
 import { type Foreign, foreign } from '../internals/foreign.js';
 
 interface Format {
@@ -22,10 +31,24 @@ interface Settings {
   readonly dictionary: Uint8Array | undefined;
 }
 
-type Init = [windowBits: number, level: number, memLevel: number, strategy: number, writeState: Uint32Array,
-  callback: unknown, dictionary?: ArrayBufferView];
-type Write = [flush: number, input: ArrayBufferView | null, inputAt: number, inputLength: number,
-  output: ArrayBufferView, outputAt: number, outputLength: number];
+type Init = [
+  windowBits: number,
+  level: number,
+  memLevel: number,
+  strategy: number,
+  writeState: Uint32Array,
+  callback: unknown,
+  dictionary?: ArrayBufferView,
+];
+type Write = [
+  flush: number,
+  input: ArrayBufferView | null,
+  inputAt: number,
+  inputLength: number,
+  output: ArrayBufferView,
+  outputAt: number,
+  outputLength: number,
+];
 
 interface NativeZlib {
   init(...given: Init): unknown;
@@ -40,7 +63,8 @@ const RAW: Format = { windowBits: (bits) => -Math.max(bits, 9), trailerBytes: 0,
 const FORMATS: ReadonlyMap<unknown, Format> = new Map([
   [1, { windowBits: (bits) => bits, trailerBytes: 4, isTunable: true }],
   [3, { windowBits: (bits) => bits + 16, trailerBytes: 8, isTunable: false }],
-  [5, RAW]]);
+  [5, RAW],
+]);
 
 const Z_DEFLATED = 8;
 const CHUNK_BYTES = 16_384;
@@ -48,50 +72,58 @@ const NOTHING = new Uint8Array(0);
 
 /** The binding's class `Zlib`, whose compressing modes give the same bytes on every machine. */
 export function portableZlib(Native: Foreign): Foreign {
-  return foreign(Object.defineProperty(class extends (Native as unknown as new (mode: number) => NativeZlib) {
-    readonly #format: Format | undefined;
-    #compressor: Compressor | undefined = undefined;
-    #writeState: Uint32Array | undefined = undefined;
+  return foreign(
+    Object.defineProperty(
+      class extends (Native as unknown as new (mode: number) => NativeZlib) {
+        readonly #format: Format | undefined;
+        #compressor: Compressor | undefined = undefined;
+        #writeState: Uint32Array | undefined = undefined;
 
-    constructor(mode: number) {
-      super(mode);
-      this.#format = FORMATS.get(mode);
-    }
+        constructor(mode: number) {
+          super(mode);
+          this.#format = FORMATS.get(mode);
+        }
 
-    override init(...given: Init): unknown {
-      const result = super.init(...given);
-      const [windowBits, level, memLevel, strategy, writeState, , dictionary] = given;
-      this.#writeState = writeState;
-      const copy = ArrayBuffer.isView(dictionary) ? bytesOf(dictionary, 0, dictionary.byteLength).slice() : undefined;
-      this.#compressor = this.#format
-        && new Compressor(this.#format, { windowBits, level, memLevel, strategy, dictionary: copy });
-      return result;
-    }
+        override init(...given: Init): unknown {
+          const result = super.init(...given);
+          const [windowBits, level, memLevel, strategy, writeState, , dictionary] = given;
+          this.#writeState = writeState;
+          const copy = ArrayBuffer.isView(dictionary)
+            ? bytesOf(dictionary, 0, dictionary.byteLength).slice()
+            : undefined;
+          this.#compressor =
+            this.#format && new Compressor(this.#format, { windowBits, level, memLevel, strategy, dictionary: copy });
+          return result;
+        }
 
-    override writeSync(...given: Write): void {
-      if (this.#compressor === undefined) return super.writeSync(...given);
-      const [flush, input, inputAt, inputLength, output, outputAt, outputLength] = given;
-      this.#compressor.write(input === null ? NOTHING : bytesOf(input, inputAt, inputLength), flush);
-      // The library calls again as long as it finds the output full.
-      this.#writeState![0] = outputLength - this.#compressor.read(bytesOf(output, outputAt, outputLength));
-      this.#writeState![1] = 0;
-    }
+        override writeSync(...given: Write): void {
+          if (this.#compressor === undefined) return super.writeSync(...given);
+          const [flush, input, inputAt, inputLength, output, outputAt, outputLength] = given;
+          this.#compressor.write(input === null ? NOTHING : bytesOf(input, inputAt, inputLength), flush);
+          // The library calls again as long as it finds the output full.
+          this.#writeState![0] = outputLength - this.#compressor.read(bytesOf(output, outputAt, outputLength));
+          this.#writeState![1] = 0;
+        }
 
-    override params(level: number, strategy: number): void {
-      if (this.#compressor === undefined) super.params(level, strategy);
-      else this.#compressor.change(level, strategy);
-    }
+        override params(level: number, strategy: number): void {
+          if (this.#compressor === undefined) super.params(level, strategy);
+          else this.#compressor.change(level, strategy);
+        }
 
-    override reset(): void {
-      if (this.#compressor === undefined) super.reset();
-      else this.#compressor.reset();
-    }
+        override reset(): void {
+          if (this.#compressor === undefined) super.reset();
+          else this.#compressor.reset();
+        }
 
-    override close(): void {
-      this.#compressor?.reset();
-      super.close();
-    }
-  }, 'name', { value: 'Zlib' }));
+        override close(): void {
+          this.#compressor?.reset();
+          super.close();
+        }
+      },
+      'name',
+      { value: 'Zlib' },
+    ),
+  );
 }
 
 const bytesOf = ({ buffer, byteOffset }: ArrayBufferView, at: number, length: number): Uint8Array =>
@@ -104,10 +136,13 @@ class Compressor {
   private output: Uint8Array[] = [];
   private taken = 0;
 
-  constructor(private readonly format: Format, private settings: Settings) {}
+  constructor(
+    private readonly format: Format,
+    private settings: Settings,
+  ) {}
 
   write(input: Uint8Array, flush: number): void {
-    const whole = deflate(this.whole ??= open(this.format, this.settings), input, flush);
+    const whole = deflate((this.whole ??= open(this.format, this.settings)), input, flush);
     for (const chunk of this.rest === undefined ? whole : deflate(this.rest, input, flush)) this.output.push(chunk);
     if (this.rest === undefined || flush !== Z_FINISH || this.format.trailerBytes === 0) return;
     this.output.push(Buffer.concat(whole).subarray(-this.format.trailerBytes));
@@ -142,8 +177,14 @@ class Compressor {
 
 function open(format: Format, { windowBits, level, memLevel, strategy, dictionary }: Settings): ZStream {
   const stream = new ZStream();
-  const status = zlibDeflateInit2(stream, level, Z_DEFLATED, format.windowBits(windowBits), memLevel,
-    strategy as Z_Strategy);
+  const status = zlibDeflateInit2(
+    stream,
+    level,
+    Z_DEFLATED,
+    format.windowBits(windowBits),
+    memLevel,
+    strategy as Z_Strategy,
+  );
   if (status !== Z_OK) throw new RangeError('Initialization failed');
   if (dictionary !== undefined && format.isTunable) zlibDeflateSetDictionary(stream, dictionary);
   return stream;

@@ -10,7 +10,12 @@ const READ_BYTES_MAX = 65_536;
 
 /** A description below a stream handle. */
 export class DescriptorStream extends DescriptionSocket {
-  constructor(private readonly node: NodeProcess, description: Description) { super(description); }
+  constructor(
+    private readonly node: NodeProcess,
+    description: Description,
+  ) {
+    super(description);
+  }
 
   /** Takes all that has arrived, as read(2) does, however many writes it came from. */
   override receive(mostBytes = READ_BYTES_MAX): Uint8Array | undefined {
@@ -69,5 +74,7 @@ export class SharedConnection extends Description {
     return (this.socket.readable() ? POLL.IN : 0) | (this.socket.writable() ? POLL.OUT : 0);
   }
 
-  protected close(): void { this.reference.close(); }
+  protected close(): void {
+    this.reference.close();
+  }
 }

@@ -11,13 +11,18 @@ export interface Watched {
 export class Descriptor {
   onEvent: (() => void) | undefined = undefined;
 
-  private constructor(readonly socket: Watched, private readonly all: Descriptor[]) {
+  private constructor(
+    readonly socket: Watched,
+    private readonly all: Descriptor[],
+  ) {
     all.push(this);
   }
 
   static of(socket: Watched): Descriptor {
     const all: Descriptor[] = [];
-    listen(socket, () => { for (const each of all) each.onEvent?.(); });
+    listen(socket, () => {
+      for (const each of all) each.onEvent?.();
+    });
     return new Descriptor(socket, all);
   }
 

@@ -16,7 +16,8 @@ export function resultOf(realm: Realm, type: string, answers: readonly DnsAnswer
   if (type === 'ANY') return [realm.array(records.map((record) => typed(realm, record)))];
   const values = records.map((record) => valueOf(realm, record));
   if (type === 'SOA') return [values[0]];
-  return type === 'A' || type === 'AAAA' ? [realm.array(values), realm.array(records.map(({ ttl }) => ttl))]
+  return type === 'A' || type === 'AAAA'
+    ? [realm.array(values), realm.array(records.map(({ ttl }) => ttl))]
     : [realm.array(values)];
 }
 
@@ -25,13 +26,15 @@ function typed(realm: Realm, record: DnsAnswer): unknown {
   const { type, ttl } = record;
   if (type === 'A' || type === 'AAAA') return realm.object({ address: value, ttl, type });
   if (type === 'TXT') return realm.object({ entries: value, type });
-  return realm.object({ ...(typeof value === 'string' ? { value } : value as object), type });
+  return realm.object({ ...(typeof value === 'string' ? { value } : (value as object)), type });
 }
 
 function valueOf(realm: Realm, record: DnsAnswer): unknown {
   switch (record.type) {
-    case 'MX': return realm.object({ exchange: nameOf(record.data.exchange), priority: record.data.preference });
-    case 'TXT': return realm.array([record.data].flat().map((piece) => Buffer.from(piece).toString('latin1')));
+    case 'MX':
+      return realm.object({ exchange: nameOf(record.data.exchange), priority: record.data.preference });
+    case 'TXT':
+      return realm.array([record.data].flat().map((piece) => Buffer.from(piece).toString('latin1')));
     case 'SRV': {
       const { target, port, priority, weight } = record.data;
       return realm.object({ name: nameOf(target), port, priority, weight });
@@ -48,8 +51,10 @@ function valueOf(realm: Realm, record: DnsAnswer): unknown {
       const { usage: certUsage, selector, matchingType: match, certificate } = record.data;
       return realm.object({ certUsage, selector, match, data: realm.arrayBuffer(certificate) });
     }
-    case 'CAA': return realm.object({ critical: record.data.flags, [record.data.tag]: record.data.value });
-    default: return record.data;
+    case 'CAA':
+      return realm.object({ critical: record.data.flags, [record.data.tag]: record.data.value });
+    default:
+      return record.data;
   }
 }
 

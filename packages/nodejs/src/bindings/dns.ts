@@ -16,23 +16,33 @@ export const caresWrap: BindingMaker = (node) => {
   const { realm } = node;
   return {
     ...node.native('cares_wrap'),
-    GetAddrInfoReqWrap: class GetAddrInfoReqWrap {}, GetNameInfoReqWrap: class GetNameInfoReqWrap {},
-    QueryReqWrap: class QueryReqWrap {}, ChannelWrap: resolverClass(node),
+    GetAddrInfoReqWrap: class GetAddrInfoReqWrap {},
+    GetNameInfoReqWrap: class GetNameInfoReqWrap {},
+    QueryReqWrap: class QueryReqWrap {},
+    ChannelWrap: resolverClass(node),
     getaddrinfo: (request: LookUpRequest, name: string, family: number, _hints: number, order: number) => {
       const families = family === 4 ? 'inet' : family === 6 ? 'inet6' : 'any';
-      beside(node, (sys) => resolve(sys, name, families), (found) => {
-        if (found.ok) request.oncomplete(null, realm.array(ordered(found.addresses, order).map(formatAddress)));
-        else request.oncomplete(realm.uv[FAILURES[found.failure]]!);
-      });
+      beside(
+        node,
+        (sys) => resolve(sys, name, families),
+        (found) => {
+          if (found.ok) request.oncomplete(null, realm.array(ordered(found.addresses, order).map(formatAddress)));
+          else request.oncomplete(realm.uv[FAILURES[found.failure]]!);
+        },
+      );
       return 0;
     },
     getnameinfo: (request: LookUpRequest, address: string, port: number) => {
       const parsed = parseAddress(address);
       if (parsed === undefined) return realm.uv['UV_EINVAL']!;
-      beside(node, (sys) => reverseLookUp(sys, parsed), (name) => {
-        if (name === undefined) request.oncomplete(realm.uv['UV_EAI_NONAME']!);
-        else request.oncomplete(null, name, String(port));
-      });
+      beside(
+        node,
+        (sys) => reverseLookUp(sys, parsed),
+        (name) => {
+          if (name === undefined) request.oncomplete(realm.uv['UV_EAI_NONAME']!);
+          else request.oncomplete(null, name, String(port));
+        },
+      );
       return 0;
     },
   };

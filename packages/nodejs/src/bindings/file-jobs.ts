@@ -17,35 +17,49 @@ const LINK = 3;
 type Done = (error: unknown, ...results: unknown[]) => void;
 
 /** The same binding with those members, if this Node.js has them. */
-export const withFileJobs = (make: BindingMaker): BindingMaker => (node) => {
-  const binding = make(node);
-  if (!('ReadFileJob' in node.native('fs'))) return binding;
-  const fs = foreign(binding);
-  return { ...binding,
-    ReadFileJob: jobClass((done, path, flags) => openForReading(fs, path, flags, done)),
-    WriteFileJob: jobClass((done, path, flags, mode, data) => request(fs, 'open', [path, flags, mode], (error, fd) =>
-      (error === null ? writeAndClose(fs, fd, data as ArrayBufferView, 0, done) : done(error)))),
-    CpDirJob: jobClass((done, from, to, ...options) => later(node, done, () => {
-      fs['mkdir']!(to, fs['stat']!(from, false, undefined, true)[MODE], false);
-      fs['cpSyncCopyDir']!(from, to, ...options);
-    })),
-    readdirRecursive: (path: string, encoding: unknown, withTypes: boolean, asked?: Foreign) => {
-      const list = (): unknown => listRecursively(node, fs, path, encoding, withTypes);
-      if (asked === undefined) return list();
-      if (asked !== fs['kUsePromises']) return later(node, (...outcome) => asked['oncomplete']!(...outcome), list);
-      return new node.realm.global['Promise']!((resolve: Foreign, reject: Foreign) =>
-        later(node, (error, result) => (error === null ? resolve(result) : reject(error)), list));
-    } };
-};
+export const withFileJobs =
+  (make: BindingMaker): BindingMaker =>
+  (node) => {
+    const binding = make(node);
+    if (!('ReadFileJob' in node.native('fs'))) return binding;
+    const fs = foreign(binding);
+    return {
+      ...binding,
+      ReadFileJob: jobClass((done, path, flags) => openForReading(fs, path, flags, done)),
+      WriteFileJob: jobClass((done, path, flags, mode, data) =>
+        request(fs, 'open', [path, flags, mode], (error, fd) =>
+          error === null ? writeAndClose(fs, fd, data as ArrayBufferView, 0, done) : done(error),
+        ),
+      ),
+      CpDirJob: jobClass((done, from, to, ...options) =>
+        later(node, done, () => {
+          fs['mkdir']!(to, fs['stat']!(from, false, undefined, true)[MODE], false);
+          fs['cpSyncCopyDir']!(from, to, ...options);
+        }),
+      ),
+      readdirRecursive: (path: string, encoding: unknown, withTypes: boolean, asked?: Foreign) => {
+        const list = (): unknown => listRecursively(node, fs, path, encoding, withTypes);
+        if (asked === undefined) return list();
+        if (asked !== fs['kUsePromises']) return later(node, (...outcome) => asked['oncomplete']!(...outcome), list);
+        return new node.realm.global['Promise']!((resolve: Foreign, reject: Foreign) =>
+          later(node, (error, result) => (error === null ? resolve(result) : reject(error)), list),
+        );
+      },
+    };
+  };
 
 function jobClass(work: (done: Done, ...given: unknown[]) => void): unknown {
   return class FileJob {
     declare ondone: Done;
     readonly #given: unknown[];
 
-    constructor(...given: unknown[]) { this.#given = given; }
+    constructor(...given: unknown[]) {
+      this.#given = given;
+    }
 
-    run(): void { work((...outcome) => this.ondone(...outcome), ...this.#given); }
+    run(): void {
+      work((...outcome) => this.ondone(...outcome), ...this.#given);
+    }
   };
 }
 
@@ -62,7 +76,8 @@ function writeAndClose(fs: Foreign, fd: unknown, data: ArrayBufferView, offset: 
   const close = (error: unknown): void => request(fs, 'close', [fd], (closeError) => done(error ?? closeError));
   if (offset === data.byteLength) return close(null);
   return request(fs, 'writeBuffer', [fd, data, offset, data.byteLength - offset, null], (error, written) =>
-    (error === null ? writeAndClose(fs, fd, data, offset + Number(written), done) : close(error)));
+    error === null ? writeAndClose(fs, fd, data, offset + Number(written), done) : close(error),
+  );
 }
 
 function request(fs: Foreign, call: string, given: readonly unknown[], oncomplete: Done): void {
@@ -81,10 +96,17 @@ function later({ loop }: NodeProcess, done: Done, work: () => unknown): void {
 
 /** Breadth first, through links too. With types: the names, their types, the number of names in each directory, and
  * the directories. */
-function listRecursively({ realm }: NodeProcess, fs: Foreign, root: string, encoding: unknown, withTypes: boolean):
-unknown {
-  const encoded = (name: string): unknown => (encoding === 'buffer' ? realm.buffer(Buffer.from(name))
-    : Buffer.from(name).toString((encoding ?? 'utf8') as BufferEncoding));
+function listRecursively(
+  { realm }: NodeProcess,
+  fs: Foreign,
+  root: string,
+  encoding: unknown,
+  withTypes: boolean,
+): unknown {
+  const encoded = (name: string): unknown =>
+    encoding === 'buffer'
+      ? realm.buffer(Buffer.from(name))
+      : Buffer.from(name).toString((encoding ?? 'utf8') as BufferEncoding);
   const [names, types, counts, directories] = [[] as string[], [] as number[], [] as number[], ['']];
   for (const directory of directories) {
     const path = directory === '' ? String(root) : posix.join(String(root), directory);

@@ -36,7 +36,10 @@ export function guard(realm: Realm, shape: object, signatures: Signatures): void
   for (const [name, signature] of Object.entries(signatures)) {
     const method = (shape as Record<string, Method | undefined>)[name];
     if (method === undefined) continue;
-    Object.defineProperty(shape, name, { writable: true, configurable: true,
-      value: guardedCall(realm, name, method, signature) });
+    Object.defineProperty(shape, name, {
+      writable: true,
+      configurable: true,
+      value: guardedCall(realm, name, method, signature),
+    });
   }
 }

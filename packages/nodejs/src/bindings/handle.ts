@@ -37,13 +37,25 @@ export abstract class Handle implements LoopHandle {
   abstract poll(): void;
 
   /** Whether {@link poll} would find something that it waits for. As with epoll, other events wake nobody. */
-  protected isReady(): boolean { return true; }
+  protected isReady(): boolean {
+    return true;
+  }
 
-  getAsyncId(): number { return this.#asyncId ??= this.#node.newAsyncId(); }
-  getProviderType(): number { return 0; }
-  ref(): void { this.held = true; }
-  unref(): void { this.held = false; }
-  hasRef(): boolean { return this.held && !this.isClosed; }
+  getAsyncId(): number {
+    return (this.#asyncId ??= this.#node.newAsyncId());
+  }
+  getProviderType(): number {
+    return 0;
+  }
+  ref(): void {
+    this.held = true;
+  }
+  unref(): void {
+    this.held = false;
+  }
+  hasRef(): boolean {
+    return this.held && !this.isClosed;
+  }
 
   close(callback?: () => void): void {
     if (this.isClosed) return;
@@ -65,12 +77,17 @@ export abstract class Handle implements LoopHandle {
   /** A second reference to its socket, for another process. Undefined when it cannot be passed. */
   static pass(handle: Handle): PassedHandle | undefined {
     const descriptor = handle.copyFor === undefined ? undefined : Handle.share(handle);
-    return descriptor && { descriptor, open: (receiver) => {
-      const copy = handle.copyFor!(receiver);
-      copy.#descriptor = receiver.sys.own(descriptor);
-      copy.received();
-      return copy;
-    } };
+    return (
+      descriptor && {
+        descriptor,
+        open: (receiver) => {
+          const copy = handle.copyFor!(receiver);
+          copy.#descriptor = receiver.sys.own(descriptor);
+          copy.received();
+          return copy;
+        },
+      }
+    );
   }
 
   /** A handle of `receiver` on the same socket. */
@@ -91,7 +108,9 @@ export abstract class Handle implements LoopHandle {
   protected watch(): void {
     const { loop } = this.#node;
     loop.handles.add(this);
-    this.#descriptor!.onEvent = () => { if (this.isReady()) loop.mark(this); };
+    this.#descriptor!.onEvent = () => {
+      if (this.isReady()) loop.mark(this);
+    };
   }
 
   /** The result of a system call that may have changed the socket, as a libuv status. */

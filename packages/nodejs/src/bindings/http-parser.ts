@@ -20,8 +20,10 @@ interface Parsing {
 
 type Parsers = Map<Foreign, Parsing>;
 
-const PHASE_AFTER: Readonly<Record<string, Parsing['phase']>> =
-  { kOnHeadersComplete: 'body', kOnMessageComplete: 'idle' };
+const PHASE_AFTER: Readonly<Record<string, Parsing['phase']>> = {
+  kOnHeadersComplete: 'body',
+  kOnMessageComplete: 'idle',
+};
 
 /** C++ parses on after these have failed. The failure of any other callback stops it. */
 const UNCHECKED: ReadonlySet<string> = new Set(['kOnMessageBegin', 'kOnHeaders']);
@@ -43,11 +45,18 @@ export const httpParser: BindingMaker = (node) => {
     if (typeof value === 'number') HTTPParser[name] = value;
     if (name.startsWith('kOn')) adoptCallback(node, frames, parsers, shape, name, Number(value));
   }
-  listInVirtualTime(node, parsers, foreign(ConnectionsList.prototype),
-    foreign(foreign(native['ConnectionsList']).prototype));
+  listInVirtualTime(
+    node,
+    parsers,
+    foreign(ConnectionsList.prototype),
+    foreign(foreign(native['ConnectionsList']).prototype),
+  );
   return {
-    ...native, HTTPParser, ConnectionsList,
-    methods: realm.adopt(native['methods']), allMethods: realm.adopt(native['allMethods']),
+    ...native,
+    HTTPParser,
+    ConnectionsList,
+    methods: realm.adopt(native['methods']),
+    allMethods: realm.adopt(native['allMethods']),
   };
 };
 
@@ -82,7 +91,9 @@ function trackParsers(node: NodeProcess, frames: NativeFrames, shape: Foreign): 
       return close!.call(this);
     },
   });
-  node.holdNative(() => { for (const parser of parsers.keys()) close!.call(parser); });
+  node.holdNative(() => {
+    for (const parser of parsers.keys()) close!.call(parser);
+  });
   return parsers;
 }
 
@@ -90,33 +101,49 @@ function trackParsers(node: NodeProcess, frames: NativeFrames, shape: Foreign): 
  * C++ accepts; only a server's list of connections needs the check. */
 function guardInitialize({ realm }: NodeProcess, shape: Foreign): void {
   const isHarmless = ([type, resource, ...numbers]: readonly unknown[]): boolean =>
-    (type === 1 || type === 2) && object(resource) && numbers.length <= 2
+    (type === 1 || type === 2)
+    && object(resource)
+    && numbers.length <= 2
     && numbers.every((each) => integer(each) && size(each));
   shape['initialize'] = foreign(forLibrary(realm, 'initialize', shape['initialize'] as Method, isHarmless));
 }
 
 /** A callback from C++: its arguments become the program's, and it runs in the async context of its parser. */
-function adoptCallback({ realm }: NodeProcess, frames: NativeFrames, parsers: Parsers, shape: Foreign, name: string,
-  index: number): void {
+function adoptCallback(
+  { realm }: NodeProcess,
+  frames: NativeFrames,
+  parsers: Parsers,
+  shape: Foreign,
+  name: string,
+  index: number,
+): void {
   const handler = Symbol(name);
   const phase = PHASE_AFTER[name];
-  const adopting = (own: Foreign) => function (this: Foreign, ...given: unknown[]): unknown {
-    if (frames.isUnwinding) return undefined;
-    const parsing = parsers.get(this);
-    if (parsing !== undefined && phase !== undefined) parsing.phase = phase;
-    for (let place = 0; place < given.length; place++) given[place] = realm.adopt(given[place]);
-    if (parsing?.context === undefined) return own.apply(this, given);
-    let answer: unknown;
-    parsing.context(() => { answer = own.apply(this, given); });
-    return answer;
-  };
-  const shielding = (own: Method) => function (this: Foreign, ...given: unknown[]): unknown {
-    return frames.callback(() => own.apply(this, given));
-  };
+  const adopting = (own: Foreign) =>
+    function (this: Foreign, ...given: unknown[]): unknown {
+      if (frames.isUnwinding) return undefined;
+      const parsing = parsers.get(this);
+      if (parsing !== undefined && phase !== undefined) parsing.phase = phase;
+      for (let place = 0; place < given.length; place++) given[place] = realm.adopt(given[place]);
+      if (parsing?.context === undefined) return own.apply(this, given);
+      let answer: unknown;
+      parsing.context(() => {
+        answer = own.apply(this, given);
+      });
+      return answer;
+    };
+  const shielding = (own: Method) =>
+    function (this: Foreign, ...given: unknown[]): unknown {
+      return frames.callback(() => own.apply(this, given));
+    };
   const wrap = (own: Foreign): unknown => (UNCHECKED.has(name) ? shielding(adopting(own) as Method) : adopting(own));
   Object.defineProperty(shape, index, {
-    get(this: Foreign) { return this[handler]; },
-    set(this: Foreign, own: Foreign) { this[handler] = typeof own === 'function' ? foreign(wrap(own)) : own; },
+    get(this: Foreign) {
+      return this[handler];
+    },
+    set(this: Foreign, own: Foreign) {
+      this[handler] = typeof own === 'function' ? foreign(wrap(own)) : own;
+    },
   });
 }
 
@@ -127,8 +154,9 @@ function listInVirtualTime(node: NodeProcess, parsers: Parsers, shape: Foreign, 
     // They take no arguments, and V8 checks the receiver, so they need no guard.
     const list = native[name]!;
     shape[name] = foreign(function (this: Foreign) {
-      return (node.realm.adopt(node.realm.guarded(() => list.call(this))) as Foreign[])
-        .sort((one, other) => parsers.get(one)!.order - parsers.get(other)!.order);
+      return (node.realm.adopt(node.realm.guarded(() => list.call(this))) as Foreign[]).sort(
+        (one, other) => parsers.get(one)!.order - parsers.get(other)!.order,
+      );
     });
   }
   shape['expired'] = foreign(function (this: Foreign, headersMs: number, requestMs: number) {

@@ -13,21 +13,28 @@ const isFilledNatively = (node: NodeProcess): boolean =>
 
 /** For the binding `symbols`. */
 export const importMetaSymbols = (node: NodeProcess): Binding =>
-  (isFilledNatively(node) ? { source_text_module_default_hdo: DEFAULT_LOADER } : {});
+  isFilledNatively(node) ? { source_text_module_default_hdo: DEFAULT_LOADER } : {};
 
 /** For the binding `module_wrap`. */
 export function importMetaCalls({ callbacks }: NodeProcess): Binding {
   let resolverFor: Foreign | undefined;
   const fill = (meta: object, { url, isMain }: { url: string; isMain?: boolean }): void => {
     const filename = url.startsWith('file:') ? fileURLToPath(url) : undefined;
-    Object.assign(meta, filename !== undefined && { dirname: dirname(filename), filename }, { main: isMain === true },
-      resolverFor && { resolve: resolverFor(url) }, { url });
+    Object.assign(
+      meta,
+      filename !== undefined && { dirname: dirname(filename), filename },
+      { main: isMain === true },
+      resolverFor && { resolve: resolverFor(url) },
+      { url },
+    );
   };
   return {
-    setImportMetaResolveInitializer: (initializer: Foreign) => { resolverFor = initializer; },
+    setImportMetaResolveInitializer: (initializer: Foreign) => {
+      resolverFor = initializer;
+    },
     setInitializeImportMetaObjectCallback: (callback: Foreign) => {
       callbacks.importMeta = ((symbol: symbol, meta: object, wrap: never) =>
-        (symbol === DEFAULT_LOADER ? fill(meta, wrap) : callback(symbol, meta, wrap))) as unknown as Foreign;
+        symbol === DEFAULT_LOADER ? fill(meta, wrap) : callback(symbol, meta, wrap)) as unknown as Foreign;
     },
   };
 }

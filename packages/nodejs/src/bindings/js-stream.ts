@@ -24,23 +24,42 @@ class PlayedStream extends WriteCalls {
     this.#asyncId = node.newAsyncId();
   }
 
-  getAsyncId(): number { return this.#asyncId; }
-  readStart(): number { return this.onreadstart(); }
-  readStop(): number { return this.onreadstop(); }
-  shutdown(request: StreamRequest): number { return this.onshutdown(request); }
+  getAsyncId(): number {
+    return this.#asyncId;
+  }
+  readStart(): number {
+    return this.onreadstart();
+  }
+  readStop(): number {
+    return this.onreadstop();
+  }
+  shutdown(request: StreamRequest): number {
+    return this.onshutdown(request);
+  }
 
   protected write(request: StreamRequest, pieces: readonly Uint8Array[]): number {
     const { realm, streams } = this.#node;
     const error = this.onwrite(request, realm.array(pieces.map((piece) => realm.buffer(piece))));
-    streams.wrote(pieces.reduce((sum, { length }) => sum + length, 0), true);
+    streams.wrote(
+      pieces.reduce((sum, { length }) => sum + length, 0),
+      true,
+    );
     return error;
   }
 
-  finishWrite(request: StreamRequest, status: number): void { request.oncomplete(status, this, undefined); }
-  finishShutdown(request: StreamRequest, status: number): void { request.oncomplete(status); }
+  finishWrite(request: StreamRequest, status: number): void {
+    request.oncomplete(status, this, undefined);
+  }
+  finishShutdown(request: StreamRequest, status: number): void {
+    request.oncomplete(status);
+  }
 
-  readBuffer(bytes: Uint8Array): void { this.#tell(bytes.length, this.#node.realm.arrayBuffer(bytes)); }
-  emitEOF(): void { this.#tell(this.#node.realm.uv['UV_EOF']!, undefined); }
+  readBuffer(bytes: Uint8Array): void {
+    this.#tell(bytes.length, this.#node.realm.arrayBuffer(bytes));
+  }
+  emitEOF(): void {
+    this.#tell(this.#node.realm.uv['UV_EOF']!, undefined);
+  }
 
   #tell(sizeOrError: number, buffer: unknown): void {
     this.#node.streams.read(sizeOrError);
@@ -50,6 +69,8 @@ class PlayedStream extends WriteCalls {
 
 export const jsStream: BindingMaker = (node) => ({
   JSStream: class JSStream extends PlayedStream {
-    constructor() { super(node); }
+    constructor() {
+      super(node);
+    }
   },
 });

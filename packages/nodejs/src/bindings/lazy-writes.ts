@@ -4,11 +4,17 @@
 import type { Binding } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 
-const WRITE_METHODS = ['writev', 'writeBuffer', 'writeUtf8String', 'writeAsciiString', 'writeLatin1String',
-  'writeUcs2String'] as const;
+const WRITE_METHODS = [
+  'writev',
+  'writeBuffer',
+  'writeUtf8String',
+  'writeAsciiString',
+  'writeLatin1String',
+  'writeUcs2String',
+] as const;
 
 type Write = (this: object, request: object | null, ...data: unknown[]) => number | WriteRequest;
-type StreamPrototype = Record<typeof WRITE_METHODS[number], Write>;
+type StreamPrototype = Record<(typeof WRITE_METHODS)[number], Write>;
 
 class WriteRequest {
   /** The status of a write that ended before the library replaced `oncomplete`. */
@@ -16,7 +22,9 @@ class WriteRequest {
   /** OpenSSL's message for a failed write. */
   error: string | undefined = undefined;
 
-  oncomplete(status: number): void { this.writeStatus = status; }
+  oncomplete(status: number): void {
+    this.writeStatus = status;
+  }
 }
 
 /** Some stream classes are shared by all programs. */
@@ -28,12 +36,15 @@ export function allowLazyWrites(node: NodeProcess, binding: Binding): void {
   if (typeof kLastWriteErr !== 'number') return;
   const state = streamBaseState as Int32Array;
   for (const member of Object.values(binding)) {
-    const prototype = typeof member === 'function' ? member.prototype as StreamPrototype | undefined : undefined;
+    const prototype = typeof member === 'function' ? (member.prototype as StreamPrototype | undefined) : undefined;
     if (prototype === undefined || !('writev' in prototype) || adapted.has(prototype)) continue;
     adapted.add(prototype);
     for (const name of WRITE_METHODS) {
-      Object.defineProperty(prototype, name, { writable: true, configurable: true,
-        value: lazyWrite(prototype[name], state, kLastWriteErr, kLastWriteWasAsync as number) });
+      Object.defineProperty(prototype, name, {
+        writable: true,
+        configurable: true,
+        value: lazyWrite(prototype[name], state, kLastWriteErr, kLastWriteWasAsync as number),
+      });
     }
   }
 }

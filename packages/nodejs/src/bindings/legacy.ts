@@ -26,7 +26,13 @@ function constantsOf(node: NodeProcess, name: string, binding: Binding): Foreign
   for (const [key, value] of Object.entries(binding)) {
     const what = `process.binding('${name}').${key}`;
     if (typeof value === 'function') {
-      shown[key] = foreign(/^[A-Z]/.test(key) ? refusedClass(node, what) : () => { throw refusal(node, what); });
+      shown[key] = foreign(
+        /^[A-Z]/.test(key)
+          ? refusedClass(node, what)
+          : () => {
+              throw refusal(node, what);
+            },
+      );
     } else if (typeof value !== 'object') {
       shown[key] = foreign(value);
     }

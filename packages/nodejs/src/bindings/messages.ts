@@ -1,7 +1,11 @@
 // Message ports between the threads of one program, and copies of values by the algorithm of structured cloning.
 
-import { MessageChannel as MachineChannel, type MessagePort as MachinePort, moveMessagePortToContext,
-  receiveMessageOnPort } from 'node:worker_threads';
+import {
+  MessageChannel as MachineChannel,
+  type MessagePort as MachinePort,
+  moveMessagePortToContext,
+  receiveMessageOnPort,
+} from 'node:worker_threads';
 import type { NodeProcess } from '../process/node-process.js';
 import { type Port, Ports } from '../threads/ports.js';
 import { type BindingMaker, nothing } from './maker.js';
@@ -15,7 +19,7 @@ export class Cloner {
 
   /** Buffers that are `moved` are empty afterwards where they were. */
   clone(value: unknown, moved: readonly ArrayBuffer[] = []): unknown {
-    const { from, to } = this.ports ??= this.open();
+    const { from, to } = (this.ports ??= this.open());
     try {
       from.postMessage(value, moved);
     } catch (error) {
@@ -47,17 +51,26 @@ export const messaging: BindingMaker = (node) => {
       defineLazily(realm, target, 'DOMException', false, () => realm.perContext['DOMException']),
     DOMException: realm.perContext['DOMException'],
     structuredClone: (value: unknown, options?: { transfer?: Iterable<ArrayBuffer> }) =>
-      cloner.clone(value, [...options?.transfer ?? []].filter((each) => !(each instanceof ports.MessagePort))),
+      cloner.clone(
+        value,
+        [...(options?.transfer ?? [])].filter((each) => !(each instanceof ports.MessagePort)),
+      ),
     MessagePort: ports.MessagePort,
     MessageChannel: class MessageChannel {
       readonly port1: Port;
       readonly port2: Port;
-      constructor() { [this.port1, this.port2] = ports.pair(); }
+      constructor() {
+        [this.port1, this.port2] = ports.pair();
+      }
     },
     broadcastChannel: (name: string) => ports.broadcast(String(name)),
     checkMessagePort: (port: unknown) => port instanceof ports.MessagePort,
-    stopMessagePort: (port: Port) => { port.started = false; },
-    drainMessagePort: (port: Port) => { while (port.inbox.length > 0) ports.hear(port); },
+    stopMessagePort: (port: Port) => {
+      port.started = false;
+    },
+    drainMessagePort: (port: Port) => {
+      while (port.inbox.length > 0) ports.hear(port);
+    },
     receiveMessageOnPort: (port: Port) => (port.inbox.length > 0 ? port.inbox.shift() : noMessage),
   };
 };

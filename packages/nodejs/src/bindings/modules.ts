@@ -18,7 +18,10 @@ const PRODUCES_CACHE = 5;
 
 export const contextify: BindingMaker = (node) => {
   const native = node.native('contextify');
-  const { realm, machine: { evalCache } } = node;
+  const {
+    realm,
+    machine: { evalCache },
+  } = node;
   const Script = foreign(native['ContextifyScript']) as unknown as new (...given: unknown[]) => object;
   const { runInContext } = foreign(Script.prototype);
   const ContextifyScript = class ContextifyScript extends Script {
@@ -32,23 +35,29 @@ export const contextify: BindingMaker = (node) => {
       super(...given);
     }
   };
-  Object.setPrototypeOf(ContextifyScript.prototype, realm.object({
-    createCachedData: () => realm.buffer(new Uint8Array(0)),
-    // The library means its own realm where it names none.
-    runInContext: forLibrary(realm, 'runInContext', function (this: object, context: unknown, ...rest: unknown[]) {
-      const run = (): unknown =>
-        evalCache.withErrorLines(() => runInContext!.call(this, context ?? realm.context, ...rest));
-      try {
-        return context === null ? realm.withoutMicrotasks(run) : run();
-      } catch (error) {
-        correctSource(node, error);
-        throw realm.adopt(error);
-      }
+  Object.setPrototypeOf(
+    ContextifyScript.prototype,
+    realm.object({
+      createCachedData: () => realm.buffer(new Uint8Array(0)),
+      // The library means its own realm where it names none.
+      runInContext: forLibrary(realm, 'runInContext', function (this: object, context: unknown, ...rest: unknown[]) {
+        const run = (): unknown =>
+          evalCache.withErrorLines(() => runInContext!.call(this, context ?? realm.context, ...rest));
+        try {
+          return context === null ? realm.withoutMicrotasks(run) : run();
+        } catch (error) {
+          correctSource(node, error);
+          throw realm.adopt(error);
+        }
+      }),
     }),
-  }));
+  );
   return {
-    ...native, ContextifyScript,
-    measureMemory: () => { throw refusal(node, 'measurements of the heap'); },
+    ...native,
+    ContextifyScript,
+    measureMemory: () => {
+      throw refusal(node, 'measurements of the heap');
+    },
     makeContext: (...given: unknown[]) => node.vmContexts.make(given),
     compileFunction: (...given: unknown[]) => {
       given[PRODUCES_CACHE] = false;
@@ -70,13 +79,31 @@ function compileCommonJs(node: NodeProcess, text: string, file: string, detects:
   if (shared !== undefined) return { canParseAsESM: false, cachedDataRejected: false, ...shared };
   const source = node.sources?.marked(text, file) ?? text;
   try {
-    const made = compileFunction!(source, file, 0, 0, undefined, false, realm.context, undefined, COMMONJS_PARAMETERS,
-      importing);
-    return { canParseAsESM: false, cachedDataRejected: false, sourceMapURL: made['sourceMapURL'],
-      sourceURL: source === text ? made['sourceURL'] : node.sources!.ownUrl(text), function: made['function'] };
+    const made = compileFunction!(
+      source,
+      file,
+      0,
+      0,
+      undefined,
+      false,
+      realm.context,
+      undefined,
+      COMMONJS_PARAMETERS,
+      importing,
+    );
+    return {
+      canParseAsESM: false,
+      cachedDataRejected: false,
+      sourceMapURL: made['sourceMapURL'],
+      sourceURL: source === text ? made['sourceURL'] : node.sources!.ownUrl(text),
+      function: made['function'],
+    };
   } catch (error) {
-    if (detects && (error as Error).name === 'SyntaxError'
-      && (containsModuleSyntax!(text, file) as unknown as boolean)) {
+    if (
+      detects
+      && (error as Error).name === 'SyntaxError'
+      && (containsModuleSyntax!(text, file) as unknown as boolean)
+    ) {
       return { canParseAsESM: true, cachedDataRejected: false, sourceMapURL: undefined, function: undefined };
     }
     throw realm.adopt(error);
@@ -85,7 +112,11 @@ function compileCommonJs(node: NodeProcess, text: string, file: string, detects:
 
 export const moduleWrap: BindingMaker = (node) => {
   const native = node.native('module_wrap');
-  const { realm, callbacks, machine: { evalCache } } = node;
+  const {
+    realm,
+    callbacks,
+    machine: { evalCache },
+  } = node;
   const Native = foreign(native['ModuleWrap']) as unknown as new (...given: unknown[]) => object;
   const ModuleWrap = class ModuleWrap extends Native {
     constructor(url: string, context: unknown, ...rest: unknown[]) {
@@ -105,22 +136,30 @@ export const moduleWrap: BindingMaker = (node) => {
     const property = Object.getOwnPropertyDescriptor(Native.prototype, key)!;
     const method = property.value as Method;
     if (key.startsWith('instantiate')) {
-      property.value = function (this: object): unknown { return evalCache.withErrorLines(() => method.call(this)); };
+      property.value = function (this: object): unknown {
+        return evalCache.withErrorLines(() => method.call(this));
+      };
     }
     if (isPublic && typeof method === 'function') property.value = forLibrary(realm, key, property.value as Method);
     Object.defineProperty(ModuleWrap.prototype, key, property);
   }
-  Object.defineProperty(ModuleWrap.prototype, 'evaluate', { value: function (this: Foreign) {
-    return node.evaluations.begin(this);
-  } });
+  Object.defineProperty(ModuleWrap.prototype, 'evaluate', {
+    value: function (this: Foreign) {
+      return node.evaluations.begin(this);
+    },
+  });
   const { evaluateSync } = foreign(Native.prototype);
-  Object.defineProperty(ModuleWrap.prototype, 'evaluateSync', { value: forLibrary(realm, 'evaluateSync',
-    function (this: object, ...given: unknown[]) {
+  Object.defineProperty(ModuleWrap.prototype, 'evaluateSync', {
+    value: forLibrary(realm, 'evaluateSync', function (this: object, ...given: unknown[]) {
       return realm.withoutMicrotasks(() => evaluateSync!.apply(this, given));
-    }) });
+    }),
+  });
   return {
-    ...native, ModuleWrap,
-    setImportModuleDynamicallyCallback: (callback: Foreign) => { callbacks.importing = callback; },
+    ...native,
+    ModuleWrap,
+    setImportModuleDynamicallyCallback: (callback: Foreign) => {
+      callbacks.importing = callback;
+    },
     ...importMetaCalls(node),
   };
 };

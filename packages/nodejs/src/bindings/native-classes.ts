@@ -15,11 +15,13 @@ export function guardedClasses(node: NodeProcess, name: string, binding: Binding
   const native = node.native(name);
   let names = classes.get(name);
   if (names === undefined) {
-    names = Object.keys(native).filter((key) => typeof native[key] === 'function' && /^[A-Z]/.test(key)
-      && !PUBLIC.has(key));
+    names = Object.keys(native).filter(
+      (key) => typeof native[key] === 'function' && /^[A-Z]/.test(key) && !PUBLIC.has(key),
+    );
     classes.set(name, names);
   }
   const raw = names.filter((key) => binding[key] === native[key]);
-  return raw.length === 0 ? binding : { ...binding,
-    ...Object.fromEntries(raw.map((key) => [key, adoptingClass(node.realm, foreign(native[key]))])) };
+  return raw.length === 0
+    ? binding
+    : { ...binding, ...Object.fromEntries(raw.map((key) => [key, adoptingClass(node.realm, foreign(native[key]))])) };
 }

@@ -10,7 +10,9 @@ export class NativeFrames {
   constructor(private readonly internals: NodeInternals) {}
 
   /** Whether a callback has failed: C++ must reach no further one. */
-  get isUnwinding(): boolean { return this.unwind !== undefined; }
+  get isUnwinding(): boolean {
+    return this.unwind !== undefined;
+  }
 
   /** Calls C++. */
   call<T>(action: () => T): T {
@@ -31,7 +33,9 @@ export class NativeFrames {
       try {
         result = action();
       } catch (error) {
-        this.unwind = () => { throw error; };
+        this.unwind = () => {
+          throw error;
+        };
       }
     });
     if (!isDone) this.unwind = () => this.internals.terminate();

@@ -49,22 +49,32 @@ class Packages {
     try {
       fields = JSON.parse(shortPackage(text)) as Record<string, unknown>;
     } catch (error) {
-      throw this.node.realm.error('ERR_INVALID_PACKAGE_CONFIG',
-        `Invalid package config ${path}. ${(error as Error).message}`);
+      throw this.node.realm.error(
+        'ERR_INVALID_PACKAGE_CONFIG',
+        `Invalid package config ${path}. ${(error as Error).message}`,
+      );
     }
     const { name, main, type, imports, exports } = fields ?? {};
     const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
-    const written = (value: unknown): string | undefined => (value === undefined || value === null ? undefined
-      : typeof value === 'string' ? value : JSON.stringify(value));
-    return { path, name: textOf(name), main: textOf(main), imports: written(imports), exports: written(exports),
-      type: type === 'module' || type === 'commonjs' ? type : 'none' };
+    const written = (value: unknown): string | undefined =>
+      value === undefined || value === null ? undefined : typeof value === 'string' ? value : JSON.stringify(value);
+    return {
+      path,
+      name: textOf(name),
+      main: textOf(main),
+      imports: written(imports),
+      exports: written(exports),
+      type: type === 'module' || type === 'commonjs' ? type : 'none',
+    };
   }
 }
 
 export const modules: BindingMaker = (node) => {
   const packages = new Packages(node);
-  const row = (found: PackageConfig | undefined): Foreign | undefined => (found === undefined ? undefined
-    : node.realm.array([found.name, found.main, found.type, found.imports, found.exports, found.path]));
+  const row = (found: PackageConfig | undefined): Foreign | undefined =>
+    found === undefined
+      ? undefined
+      : node.realm.array([found.name, found.main, found.type, found.imports, found.exports, found.path]);
   const pathOf = (url: string): string => (url.startsWith('file:') ? fileURLToPath(url) : url);
   return {
     ...node.native('modules'),
@@ -79,7 +89,10 @@ export const modules: BindingMaker = (node) => {
       const type = packages.nearest(pathOf(url)).found?.type;
       return type === 'none' ? undefined : type;
     },
-    enableCompileCache: () => node.realm.array([0]), getCompileCacheDir: nothing, flushCompileCache: nothing,
-    getCompileCacheEntry: nothing, saveCompileCacheEntry: nothing,
+    enableCompileCache: () => node.realm.array([0]),
+    getCompileCacheDir: nothing,
+    flushCompileCache: nothing,
+    getCompileCacheEntry: nothing,
+    saveCompileCacheEntry: nothing,
   };
 };

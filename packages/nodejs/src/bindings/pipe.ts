@@ -28,7 +28,9 @@ export class PipeStream extends StreamHandle {
     this.#node = node;
   }
 
-  get fd(): number { return this.#number; }
+  get fd(): number {
+    return this.#number;
+  }
 
   /** It is the near end of this connection. */
   static attach(pipe: PipeStream, socket: StreamSocket): void {
@@ -37,7 +39,9 @@ export class PipeStream extends StreamHandle {
     if (socket.readable()) pipe.#node.loop.mark(pipe);
   }
 
-  readonly #dropIncoming = (): void => { dropIncoming(this.#channel); };
+  readonly #dropIncoming = (): void => {
+    dropIncoming(this.#channel);
+  };
 
   /** It is this end of a pipe to a child. */
   static attachDescription(pipe: PipeStream, description: Description): void {
@@ -69,8 +73,8 @@ export class PipeStream extends StreamHandle {
   /** The library sends one handle at a time and keeps a received one until its message is complete, so a handle may
    * arrive ahead of its bytes. */
   #withHandle(status: number, handle: unknown): number {
-    const passed = status === 0 && this.#channel !== undefined && handle instanceof Handle ? Handle.pass(handle)
-      : undefined;
+    const passed =
+      status === 0 && this.#channel !== undefined && handle instanceof Handle ? Handle.pass(handle) : undefined;
     if (passed === undefined) return status;
     this.#channel!.outgoing.push(passed);
     return this.statusOf(undefined);
@@ -149,7 +153,9 @@ const newPipe = ({ realm }: NodeProcess): PipeStream =>
 
 export const pipeWrap: BindingMaker = (node) => ({
   Pipe: class Pipe extends PipeStream {
-    constructor() { super(node); }
+    constructor() {
+      super(node);
+    }
   },
   PipeConnectWrap: class PipeConnectWrap {},
   constants: { SOCKET: 0, SERVER: 1, IPC: 2, UV_READABLE: 1, UV_WRITABLE: 2 },

@@ -22,34 +22,58 @@ export const processMethods: BindingMaker = (node) => {
     ...hrtime(node),
     uptime: () => (clock.now() - clock.startedAt) / SECOND_NS,
     cwd: () => sys.cwd,
-    chdir: (path: string) => { sys.cwd = folderAt(node, path); },
+    chdir: (path: string) => {
+      sys.cwd = folderAt(node, path);
+    },
     umask: (mask?: number) => {
       const before = node.sys.umask;
       if (mask !== undefined) node.sys.umask = mask & 0o777;
       return before;
     },
     memoryUsage: (fields: Float64Array) => fields.set([RESIDENT_BYTES, HEAP_BYTES, HEAP_BYTES / 2, 1e6, 1e5]),
-    rss: () => RESIDENT_BYTES, constrainedMemory: () => sys.memoryGroup.memoryLimitBytes ?? 0,
+    rss: () => RESIDENT_BYTES,
+    constrainedMemory: () => sys.memoryGroup.memoryLimitBytes ?? 0,
     availableMemory: () => 1e9,
-    cpuUsage: (fields: Float64Array) => { fields.fill(0); },
-    threadCpuUsage: (fields: Float64Array) => { fields.fill(0); },
-    resourceUsage: (fields: Float64Array) => { fields.fill(0); },
+    cpuUsage: (fields: Float64Array) => {
+      fields.fill(0);
+    },
+    threadCpuUsage: (fields: Float64Array) => {
+      fields.fill(0);
+    },
+    resourceUsage: (fields: Float64Array) => {
+      fields.fill(0);
+    },
     patchProcessObject: (process: Foreign) => {
-      Object.assign(process, { title: node.line.values['--title'] || 'node',
+      Object.assign(process, {
+        title: node.line.values['--title'] || 'node',
         argv: realm.array([node.line.name, ...node.line.rest]),
-        execArgv: realm.array(node.line.options), pid: sys.pid,
-        ppid: sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0, execPath: EXEC_PATH,
-        debugPort: 9229, versions: process['versions'] });
+        execArgv: realm.array(node.line.options),
+        pid: sys.pid,
+        ppid: sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0,
+        execPath: EXEC_PATH,
+        debugPort: 9229,
+        versions: process['versions'],
+      });
     },
     reallyExit: (code: number) => node.exit(code ?? 0),
     abort: () => node.exit(134),
     _kill: (pid: number, signal: number) => kill(node, pid, signal),
     _rawDebug: (text: string) => node.write(2, `${text}\n`),
-    dlopen, dlopenBinary: dlopen,
-    execve: () => { throw realm.error('ERR_FEATURE_UNAVAILABLE_ON_PLATFORM',
-      'process.execve cannot be used in a simulated container'); },
-    _getActiveRequests: empty, _getActiveHandles: empty, getActiveResourcesInfo: empty,
-    setEmitWarningSync: nothing, _debugProcess: nothing, _debugEnd: nothing, causeSegfault: () => node.exit(139),
+    dlopen,
+    dlopenBinary: dlopen,
+    execve: () => {
+      throw realm.error(
+        'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM',
+        'process.execve cannot be used in a simulated container',
+      );
+    },
+    _getActiveRequests: empty,
+    _getActiveHandles: empty,
+    getActiveResourcesInfo: empty,
+    setEmitWarningSync: nothing,
+    _debugProcess: nothing,
+    _debugEnd: nothing,
+    causeSegfault: () => node.exit(139),
     loadEnvFile: (path: string) => loadEnvFile(node, path),
   };
 };
@@ -67,15 +91,21 @@ function hrtime({ clock }: NodeProcess): Record<string, unknown> {
       words[1] = seconds;
       words[2] = now % SECOND_NS;
     },
-    hrtimeBigInt: () => { whole[0] = BigInt(clock.now()); },
+    hrtimeBigInt: () => {
+      whole[0] = BigInt(clock.now());
+    },
   };
 }
 
 function folderAt({ realm, sys }: NodeProcess, path: string): string {
   const folder = realm.require('path')['resolve']!(sys.cwd, path) as unknown as string;
   if (sys.files.stat(folder)?.kind === 'folder') return folder;
-  throw realm.error('ENOENT', `ENOENT: no such file or directory, chdir '${sys.cwd}' -> '${path}'`, { errno: -2,
-    syscall: 'chdir', path: sys.cwd, dest: path });
+  throw realm.error('ENOENT', `ENOENT: no such file or directory, chdir '${sys.cwd}' -> '${path}'`, {
+    errno: -2,
+    syscall: 'chdir',
+    path: sys.cwd,
+    dest: path,
+  });
 }
 
 /** kill(2), with a libuv status. */
@@ -94,8 +124,11 @@ function loadEnvFile(node: NodeProcess, path = '.env'): void {
   const file = realm.require('path')['resolve']!(sys.cwd, path) as unknown as string;
   const text = sys.files.read(file);
   if (text === undefined) {
-    throw realm.error('ENOENT', `ENOENT: no such file or directory, open '${path}'`, { errno: -2,
-      syscall: 'open', path });
+    throw realm.error('ENOENT', `ENOENT: no such file or directory, open '${path}'`, {
+      errno: -2,
+      syscall: 'open',
+      path,
+    });
   }
   const found = (node.native('util')['parseEnv'] as (text: string) => Record<string, string>)(text);
   for (const [name, value] of Object.entries(found)) {

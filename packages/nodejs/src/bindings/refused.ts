@@ -13,13 +13,25 @@ export function refusal({ realm }: NodeProcess, what: string): Foreign {
 /** A class that nobody can make an object of. */
 export function refusedClass(node: NodeProcess, what: string): unknown {
   return class Refused {
-    constructor() { throw refusal(node, what); }
+    constructor() {
+      throw refusal(node, what);
+    }
   };
 }
 
 /** A binding whose functions and classes are all refused; constants stay. */
 export function refusedBinding(name: string, what: string): BindingMaker {
-  return (node) => Object.fromEntries(Object.entries(node.native(name)).map(([key, value]) => [key,
-    typeof value !== 'function' ? value : /^[A-Z]/.test(key) ? refusedClass(node, what)
-      : () => { throw refusal(node, what); }]));
+  return (node) =>
+    Object.fromEntries(
+      Object.entries(node.native(name)).map(([key, value]) => [
+        key,
+        typeof value !== 'function'
+          ? value
+          : /^[A-Z]/.test(key)
+            ? refusedClass(node, what)
+            : () => {
+                throw refusal(node, what);
+              },
+      ]),
+    );
 }

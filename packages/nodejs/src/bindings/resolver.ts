@@ -3,24 +3,41 @@
 import type { Sys } from '@netreel/process';
 import { askServers, nameInHosts, readResolvConf, reverseName } from '@netreel/programs';
 import { MILLISECOND, type Operation } from '@netreel/sim';
-import { type Address, DNS_PORT, type DnsAnswer, formatAddress, isDnsName, parseAddress,
-  readDnsAnswers } from '@netreel/wire';
+import {
+  type Address,
+  DNS_PORT,
+  type DnsAnswer,
+  formatAddress,
+  isDnsName,
+  parseAddress,
+  readDnsAnswers,
+} from '@netreel/wire';
 import type { Foreign } from '../internals/foreign.js';
 import { beside } from '../process/beside.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { RECORD_TYPES, resultOf } from './dns-records.js';
 import { nothing } from './maker.js';
 
-export interface LookUpRequest { oncomplete(error: number | string | null, ...answers: unknown[]): void }
+export interface LookUpRequest {
+  oncomplete(error: number | string | null, ...answers: unknown[]): void;
+}
 
-interface Server { readonly address: Address; readonly port: number }
+interface Server {
+  readonly address: Address;
+  readonly port: number;
+}
 /** The records of an answer, or an error. */
 type Outcome = readonly DnsAnswer[] | string;
 
 /** The first try waits so long, and each round over the servers twice as long as the one before. */
 const TIMEOUT_MS = { usual: 2000, least: 250, most: 5000 };
-const ERRORS = { FORMERR: 'EFORMERR', SERVFAIL: 'ESERVFAIL', NXDOMAIN: 'ENOTFOUND', NOTIMP: 'ENOTIMP',
-  REFUSED: 'EREFUSED' } as const;
+const ERRORS = {
+  FORMERR: 'EFORMERR',
+  SERVFAIL: 'ESERVFAIL',
+  NXDOMAIN: 'ENOTFOUND',
+  NOTIMP: 'ENOTIMP',
+  REFUSED: 'EREFUSED',
+} as const;
 /** Statuses of `setServers`. */
 const BAD_STRING = 17;
 const QUERIES_PENDING = -1000;
@@ -39,15 +56,18 @@ class Resolver {
 
   constructor(node: NodeProcess, timeoutMs: number, tries: number, longestTimeoutMs: number) {
     this.#node = node;
-    this.#firstTimeoutMs = timeoutMs < 0 ? TIMEOUT_MS.usual
-      : Math.min(Math.max(timeoutMs, TIMEOUT_MS.least), longestTimeoutMs || TIMEOUT_MS.most);
+    this.#firstTimeoutMs =
+      timeoutMs < 0
+        ? TIMEOUT_MS.usual
+        : Math.min(Math.max(timeoutMs, TIMEOUT_MS.least), longestTimeoutMs || TIMEOUT_MS.most);
     this.#tries = tries;
     this.#longestTimeoutMs = longestTimeoutMs || Infinity;
   }
 
   get #currentServers(): readonly Server[] {
-    return this.#servers
-      ?? readResolvConf(this.#node.sys.files).servers.map((address) => ({ address, port: DNS_PORT }));
+    return (
+      this.#servers ?? readResolvConf(this.#node.sys.files).servers.map((address) => ({ address, port: DNS_PORT }))
+    );
   }
 
   getServers(): Foreign {
@@ -61,15 +81,15 @@ class Resolver {
     for (const [, text, port] of given) {
       const address = parseAddress(text);
       if (address === undefined) return BAD_STRING;
-      servers.push({ address, port: (port & 0xffff) || DNS_PORT });
+      servers.push({ address, port: port & 0xffff || DNS_PORT });
     }
     this.#servers = servers;
     return 0;
   }
 
   setLocalAddress(first: string, second?: string): void {
-    const invalid = (message: string): Foreign => Object.assign(new this.#node.realm.global['TypeError']!(message),
-      { code: 'ERR_INVALID_ARG_VALUE' });
+    const invalid = (message: string): Foreign =>
+      Object.assign(new this.#node.realm.global['TypeError']!(message), { code: 'ERR_INVALID_ARG_VALUE' });
     const addresses = (second === undefined ? [first] : [first, second]).map((text) => parseAddress(text));
     if (!addresses.every((address) => address !== undefined)) throw invalid('Invalid IP address.');
     if (typeof addresses[0] === typeof addresses[1]) {
@@ -108,10 +128,14 @@ class Resolver {
       stop('ECANCELLED');
     };
     this.#pending.add(cancel);
-    const stop = beside<Outcome>(node, (sys) => this.#ask(sys, name || '.', type), (outcome) => {
-      this.#pending.delete(cancel);
-      finish(outcome);
-    });
+    const stop = beside<Outcome>(
+      node,
+      (sys) => this.#ask(sys, name || '.', type),
+      (outcome) => {
+        this.#pending.delete(cancel);
+        finish(outcome);
+      },
+    );
     return 0;
   }
 
@@ -141,8 +165,10 @@ class Resolver {
       sockets.push(socket);
       return socket;
     };
-    const own = Object.create(sys, { udpSocket: { value: () => opened(sys.udpSocket()) },
-      tcpSocket: { value: () => opened(sys.tcpSocket()) } }) as Sys;
+    const own = Object.create(sys, {
+      udpSocket: { value: () => opened(sys.udpSocket()) },
+      tcpSocket: { value: () => opened(sys.tcpSocket()) },
+    }) as Sys;
     const deadline = sys.now() + timeoutNs;
     try {
       const asking = { name, type, port, timeoutNs, tries: 1, recursive: true, overTcp: false, takesTruncated: false };
@@ -162,7 +188,9 @@ class Resolver {
 
 for (const type of RECORD_TYPES) {
   Object.defineProperty(Resolver.prototype, `query${type[0]}${type.slice(1).toLowerCase()}`, {
-    value(this: Resolver, request: LookUpRequest, name: string) { return this.query(request, name, type); },
+    value(this: Resolver, request: LookUpRequest, name: string) {
+      return this.query(request, name, type);
+    },
   });
 }
 

@@ -18,11 +18,20 @@ export const serdes: BindingMaker = (node) => {
   const native = node.native('serdes') as unknown as Serdes;
   return {
     Serializer: class Serializer extends native.Serializer {
-      override releaseBuffer(): unknown { return realm.adopt(super.releaseBuffer()); }
+      override releaseBuffer(): unknown {
+        return realm.adopt(super.releaseBuffer());
+      }
     },
     Deserializer: class Deserializer extends native.Deserializer {
-      override readHeader(): unknown { return realm.guarded(() => super.readHeader()); }
-      override readValue(): unknown { return adoptGraph(realm, realm.guarded(() => super.readValue())); }
+      override readHeader(): unknown {
+        return realm.guarded(() => super.readHeader());
+      }
+      override readValue(): unknown {
+        return adoptGraph(
+          realm,
+          realm.guarded(() => super.readValue()),
+        );
+      }
     },
   };
 };

@@ -38,14 +38,24 @@ class CaughtSignal implements Handle {
     if (callback !== undefined) this.#node.loop.closing(callback);
   }
 
-  ref(): void { this.held = true; }
-  unref(): void { this.held = false; }
-  hasRef(): boolean { return this.held; }
-  getAsyncId(): number { return 0; }
+  ref(): void {
+    this.held = true;
+  }
+  unref(): void {
+    this.held = false;
+  }
+  hasRef(): boolean {
+    return this.held;
+  }
+  getAsyncId(): number {
+    return 0;
+  }
 }
 
 export const signalWrap: BindingMaker = (node) => ({
   Signal: class Signal extends CaughtSignal {
-    constructor() { super(node); }
+    constructor() {
+      super(node);
+    }
   },
 });

@@ -19,17 +19,19 @@ const READ_BYTES = 65_536;
 /** The virtual time that a stopped child costs its parent if that named no timeout. */
 const STOPPED_NS = 100 * MILLISECOND;
 
-export const spawnSyncBinding: BindingMaker = (node) => ({
-  spawn: (options: SyncOptions) => spawnSync(node, options),
-});
+export const spawnSyncBinding: BindingMaker = (node) => ({ spawn: (options: SyncOptions) => spawnSync(node, options) });
 
 function spawnSync(node: NodeProcess, options: SyncOptions): Foreign {
   const { realm, sys } = node;
   const pipes = new Pipes(node, options.maxBuffer || Infinity);
   const rule = { signal: node.signalOf(options.killSignal ?? 0) ?? 'SIGTERM', isDue: () => pipes.isOverflown };
   const child = node.limits.deferred(() => {
-    const ran = startChild(node, options, (entry, number) => pipes.open(entry, number),
-      (argv, checked) => sys.runAtOnce(argv, checked, rule));
+    const ran = startChild(
+      node,
+      options,
+      (entry, number) => pipes.open(entry, number),
+      (argv, checked) => sys.runAtOnce(argv, checked, rule),
+    );
     pipes.close();
     if (typeof ran !== 'string') node.digest.effect();
     return ran;
@@ -38,9 +40,13 @@ function spawnSync(node: NodeProcess, options: SyncOptions): Foreign {
     return realm.object({ error: realm.uv[`UV_${child}`], status: null, signal: null, output: null, pid: 0 });
   }
   const error = child.stopped === 'asked' ? 'ENOBUFS' : child.stopped && timedOut(node, options, child);
-  return realm.object({ ...(error && { error: realm.uv[`UV_${error}`] }), pid: child.pid,
-    status: child.endedBy === undefined ? child.exitCode : null, signal: child.endedBy ?? null,
-    output: realm.array((options.stdio ?? []).map((_, number) => pipes.outputOf(number))) });
+  return realm.object({
+    ...(error && { error: realm.uv[`UV_${error}`] }),
+    pid: child.pid,
+    status: child.endedBy === undefined ? child.exitCode : null,
+    signal: child.endedBy ?? null,
+    output: realm.array((options.stdio ?? []).map((_, number) => pipes.outputOf(number))),
+  });
 }
 
 function timedOut({ budget, clock, sys }: NodeProcess, { timeout }: SyncOptions, { stopped }: FinishedChild): string {
@@ -56,9 +62,14 @@ class Pipes {
   private readonly outputs = new Map<number, Uint8Array[]>();
   private sizeBytes = 0;
 
-  constructor(private readonly node: NodeProcess, private readonly mostBytes: number) {}
+  constructor(
+    private readonly node: NodeProcess,
+    private readonly mostBytes: number,
+  ) {}
 
-  get isOverflown(): boolean { return this.sizeBytes > this.mostBytes; }
+  get isOverflown(): boolean {
+    return this.sizeBytes > this.mostBytes;
+  }
 
   /** Returns the child's end. */
   open({ input }: Stdio, number: number): Description {

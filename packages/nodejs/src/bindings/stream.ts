@@ -19,12 +19,19 @@ const BYTES_WRITTEN = 2;
 const LAST_WRITE_WAS_ASYNC = 3;
 
 /** A call that ends with a callback of its own. */
-export interface StreamRequest { oncomplete(status: number, ...rest: unknown[]): void }
+export interface StreamRequest {
+  oncomplete(status: number, ...rest: unknown[]): void;
+}
 
 /** One that is under way. */
-export interface Pending { readonly request: StreamRequest; readonly context: AsyncContext | undefined }
+export interface Pending {
+  readonly request: StreamRequest;
+  readonly context: AsyncContext | undefined;
+}
 
-interface PendingWrite extends Pending { readonly bytes: Uint8Array }
+interface PendingWrite extends Pending {
+  readonly bytes: Uint8Array;
+}
 
 /** What the calls of all streams of one program leave behind beside their answer. */
 export class StreamState {
@@ -32,11 +39,17 @@ export class StreamState {
   constructor(readonly fields: Int32Array) {}
 
   /** What was read last; an error where it is below zero. */
-  get readBytes(): number { return this.fields[READ_BYTES_OR_ERROR]!; }
+  get readBytes(): number {
+    return this.fields[READ_BYTES_OR_ERROR]!;
+  }
   /** Where in their buffer those bytes begin. */
-  get readOffset(): number { return this.fields[ARRAY_BUFFER_OFFSET]!; }
+  get readOffset(): number {
+    return this.fields[ARRAY_BUFFER_OFFSET]!;
+  }
   /** Whether the last write has still to be answered. */
-  get wasAsync(): boolean { return this.fields[LAST_WRITE_WAS_ASYNC] !== 0; }
+  get wasAsync(): boolean {
+    return this.fields[LAST_WRITE_WAS_ASYNC] !== 0;
+  }
 
   wrote(sizeBytes: number, isAsync: boolean): void {
     this.fields[BYTES_WRITTEN] = sizeBytes;
@@ -75,13 +88,17 @@ export abstract class StreamHandle extends Handle {
     this.#stream = stream;
   }
 
-  get isActive(): boolean { return this.isReading; }
+  get isActive(): boolean {
+    return this.isReading;
+  }
 
   get writeQueueSize(): number {
     return this.#writes.reduce((sum, { bytes }) => sum + bytes.length, 0);
   }
 
-  setBlocking(): number { return 0; }
+  setBlocking(): number {
+    return 0;
+  }
 
   readStart(): number {
     this.isReading = true;
@@ -105,11 +122,21 @@ export abstract class StreamHandle extends Handle {
     return 0;
   }
 
-  writeBuffer(request: StreamRequest, bytes: Uint8Array): number { return this.#write(request, [bytes]); }
-  writeUtf8String(request: StreamRequest, text: string): number { return this.#writeText(request, text, 'utf8'); }
-  writeAsciiString(request: StreamRequest, text: string): number { return this.#writeText(request, text, 'latin1'); }
-  writeLatin1String(request: StreamRequest, text: string): number { return this.#writeText(request, text, 'latin1'); }
-  writeUcs2String(request: StreamRequest, text: string): number { return this.#writeText(request, text, 'utf16le'); }
+  writeBuffer(request: StreamRequest, bytes: Uint8Array): number {
+    return this.#write(request, [bytes]);
+  }
+  writeUtf8String(request: StreamRequest, text: string): number {
+    return this.#writeText(request, text, 'utf8');
+  }
+  writeAsciiString(request: StreamRequest, text: string): number {
+    return this.#writeText(request, text, 'latin1');
+  }
+  writeLatin1String(request: StreamRequest, text: string): number {
+    return this.#writeText(request, text, 'latin1');
+  }
+  writeUcs2String(request: StreamRequest, text: string): number {
+    return this.#writeText(request, text, 'utf16le');
+  }
 
   writev(request: StreamRequest, chunks: readonly unknown[], areBuffers: boolean): number {
     return this.#write(request, piecesOf(chunks, areBuffers));
@@ -123,7 +150,7 @@ export abstract class StreamHandle extends Handle {
     const bytes = pieces.length === 1 ? pieces[0]! : joined(pieces);
     this.bytesWritten += bytes.length;
     this.#node.budget.called();
-    const sent = this.#writes.length === 0 ? this.#stream()?.send(bytes) ?? 0 : 0;
+    const sent = this.#writes.length === 0 ? (this.#stream()?.send(bytes) ?? 0) : 0;
     this.#node.digest.bytes(bytes);
     if (typeof sent === 'string') return this.codeOf(sent);
     const isAsync = sent < bytes.length;
@@ -131,8 +158,11 @@ export abstract class StreamHandle extends Handle {
     if (!isAsync) return 0;
     this.#node.loop.begin();
     // The program may use its buffer again once it is told that all has gone.
-    this.#writes.push({ request, bytes: Uint8Array.prototype.slice.call(bytes, sent),
-      context: this.#node.contexts.capture('WRITEWRAP') });
+    this.#writes.push({
+      request,
+      bytes: Uint8Array.prototype.slice.call(bytes, sent),
+      context: this.#node.contexts.capture('WRITEWRAP'),
+    });
     return 0;
   }
 

@@ -11,13 +11,14 @@ export const options: BindingMaker = (node) => ({
   getCLIOptionsValues: () => node.line.values,
 });
 
-export const config: BindingMaker = (node) =>
-  ({ ...node.native('config'), hasInspector: false, hasTracing: false });
+export const config: BindingMaker = (node) => ({ ...node.native('config'), hasInspector: false, hasTracing: false });
 
 export const errors: BindingMaker = (node) => ({
   ...node.native('errors'),
   setPrepareStackTraceCallback: (writer: Foreign) => node.writeTraces(writer),
-  setEnhanceStackForFatalException: nothing, setSourceMapsEnabled: nothing, setMaybeCacheGeneratedSourceMap: nothing,
+  setEnhanceStackForFatalException: nothing,
+  setSourceMapsEnabled: nothing,
+  setMaybeCacheGeneratedSourceMap: nothing,
   setGetSourceMapErrorSource: nothing,
   triggerUncaughtException: (error: unknown, fromPromise: boolean) => node.uncaught(error, fromPromise),
 });
@@ -27,52 +28,76 @@ export const performance: BindingMaker = (node) => {
   const native = node.native('performance');
   const Histogram = adoptingClass(node.realm, foreign(native['Histogram']));
   const lastDelta = new WeakMap<object, number>();
-  Object.assign(Histogram.prototype as object, { recordDelta(this: Foreign) {
-    const now = clock.now();
-    if (lastDelta.has(this)) this['record']!(Math.max(1, now - lastDelta.get(this)!));
-    lastDelta.set(this, now);
-  } });
+  Object.assign(Histogram.prototype as object, {
+    recordDelta(this: Foreign) {
+      const now = clock.now();
+      if (lastDelta.has(this)) this['record']!(Math.max(1, now - lastDelta.get(this)!));
+      lastDelta.set(this, now);
+    },
+  });
   const milestones = new Float64Array((native['milestones'] as Float64Array).length);
   const { NODE_PERFORMANCE_MILESTONE_TIME_ORIGIN_TIMESTAMP: origin } = native['constants'] as Record<string, number>;
   milestones[origin!] = Math.round(clock.epochAt(clock.startedAt) * 1e6);
   return {
-    ...native, Histogram, now: () => (clock.now() - clock.startedAt) / 1e6, milestones,
+    ...native,
+    Histogram,
+    now: () => (clock.now() - clock.startedAt) / 1e6,
+    milestones,
     observerCounts: new Uint32Array((native['observerCounts'] as Uint32Array).length),
-    setupObservers: nothing, notify: nothing, markBootstrapComplete: nothing, loopIdleTime: () => 0,
-    uvMetricsInfo: () => node.realm.array([0, 0, 0]), uvMetricsBuffer: new Float64Array(3),
+    setupObservers: nothing,
+    notify: nothing,
+    markBootstrapComplete: nothing,
+    loopIdleTime: () => 0,
+    uvMetricsInfo: () => node.realm.array([0, 0, 0]),
+    uvMetricsBuffer: new Float64Array(3),
     // The machine's own event loop is no concern of the program's, and this one is never late.
     createELDHistogram: () => Object.assign(new Histogram(1, 3.6e12, 3), { start: nothing, stop: nothing }),
-    installGarbageCollectionTracking: nothing, removeGarbageCollectionTracking: nothing,
+    installGarbageCollectionTracking: nothing,
+    removeGarbageCollectionTracking: nothing,
   };
 };
 
 export const buffer: BindingMaker = (node) => {
   const { realm } = node;
-  return { ...node.native('buffer'), ...heapSlices(node.native('buffer')),
-    setBufferPrototype: nothing, getZeroFillToggle: nothing,
+  return {
+    ...node.native('buffer'),
+    ...heapSlices(node.native('buffer')),
+    setBufferPrototype: nothing,
+    getZeroFillToggle: nothing,
     // The real offset depends on an address, and would show as `byteOffset`.
     arrayBufferAlignedOffset: () => 0,
-    createUnsafeArrayBuffer: (sizeBytes: number) => new realm.global['ArrayBuffer']!(sizeBytes) };
+    createUnsafeArrayBuffer: (sizeBytes: number) => new realm.global['ArrayBuffer']!(sizeBytes),
+  };
 };
 
 export const mksnapshot: BindingMaker = (node) => ({
-  ...node.native('mksnapshot'), setSerializeCallback: nothing, setDeserializeCallback: nothing,
-  setDeserializeMainFunction: nothing, runEmbedderPreload: nothing, isBuildingSnapshotBuffer: new Uint8Array(1),
+  ...node.native('mksnapshot'),
+  setSerializeCallback: nothing,
+  setDeserializeCallback: nothing,
+  setDeserializeMainFunction: nothing,
+  runEmbedderPreload: nothing,
+  isBuildingSnapshotBuffer: new Uint8Array(1),
 });
 
-export const traceEvents: BindingMaker = (node) =>
-  ({ ...node.native('trace_events'), setTraceCategoryStateUpdateHandler: nothing });
+export const traceEvents: BindingMaker = (node) => ({
+  ...node.native('trace_events'),
+  setTraceCategoryStateUpdateHandler: nothing,
+});
 
 /** Reports are refused, but the library asks and says by itself when they are wanted: for domains and the REPL. */
 export const report: BindingMaker = (node) => {
   const refused = refusedBinding('report', 'diagnostic reports')(node);
-  return Object.fromEntries(Object.entries(refused).map(([name, value]) =>
-    [name, /^(set|should)/.test(name) ? () => false : value]));
+  return Object.fromEntries(
+    Object.entries(refused).map(([name, value]) => [name, /^(set|should)/.test(name) ? () => false : value]),
+  );
 };
 
 /** Only C++ publishes to linked channels, and what it publishes concerns the simulator. */
-export const diagnosticsChannel: BindingMaker = () =>
-  ({ subscribers: new Uint32Array(0), linkNativeChannel: nothing, getOrCreateChannelIndex: nothing });
+export const diagnosticsChannel: BindingMaker = () => ({
+  subscribers: new Uint32Array(0),
+  linkNativeChannel: nothing,
+  getOrCreateChannelIndex: nothing,
+});
 
 export const wasmWebApi: BindingMaker = () => ({ setImplementation: nothing });
 

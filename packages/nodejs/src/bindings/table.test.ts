@@ -9,24 +9,55 @@ function askedFor(): ReadonlySet<string> {
   const machine = theMachine();
   if (typeof machine === 'string') throw new Error(machine);
   const { natives } = machine.node.binding('builtins') as { natives: Record<string, string> };
-  return new Set(Object.values(natives).flatMap((text) =>
-    [...text.matchAll(/internalBinding\('([a-z0-9_]+)'\)/g)].map((match) => match[1]!)));
+  return new Set(
+    Object.values(natives).flatMap((text) =>
+      [...text.matchAll(/internalBinding\('([a-z0-9_]+)'\)/g)].map((match) => match[1]!),
+    ),
+  );
 }
 
-const LISTS = { ours: new Set(Object.keys(OURS)), pure: PURE, adopted: ADOPTED,
-  refused: new Set(Object.keys(REFUSED)) };
+const LISTS = {
+  ours: new Set(Object.keys(OURS)),
+  pure: PURE,
+  adopted: ADOPTED,
+  refused: new Set(Object.keys(REFUSED)),
+};
 
 test('each binding of this Node.js is ours, pure or refused', () => {
   const bindings = askedFor();
   expect(bindings.size).toBeGreaterThan(50);
-  const listed = [...bindings].map((name) => [name, Object.entries(LISTS).filter(([, list]) => list.has(name))
-    .map(([kind]) => kind)] as const);
+  const listed = [...bindings].map(
+    (name) =>
+      [
+        name,
+        Object.entries(LISTS)
+          .filter(([, list]) => list.has(name))
+          .map(([kind]) => kind),
+      ] as const,
+  );
   expect(listed.filter(([, kinds]) => kinds.length !== 1)).toEqual([]);
 });
 
 test('what opens files, sockets, processes or threads is not taken from the machine', () => {
-  const reaching = ['cares_wrap', 'fs', 'fs_dir', 'fs_event_wrap', 'inspector', 'pipe_wrap', 'process_wrap',
-    'signal_wrap', 'spawn_sync', 'sqlite', 'tcp_wrap', 'tls_wrap', 'tty_wrap', 'udp_wrap', 'wasi', 'watchdog',
-    'webstorage', 'worker'];
+  const reaching = [
+    'cares_wrap',
+    'fs',
+    'fs_dir',
+    'fs_event_wrap',
+    'inspector',
+    'pipe_wrap',
+    'process_wrap',
+    'signal_wrap',
+    'spawn_sync',
+    'sqlite',
+    'tcp_wrap',
+    'tls_wrap',
+    'tty_wrap',
+    'udp_wrap',
+    'wasi',
+    'watchdog',
+    'webstorage',
+    'worker',
+  ];
   expect(reaching.filter((name) => PURE.has(name) || ADOPTED.has(name))).toEqual([]);
 });

@@ -29,8 +29,20 @@ import { refusedBinding } from './refused.js';
 import { ipcSerdes, serdes } from './serdes.js';
 import { signalWrap } from './signals.js';
 import { spawnSyncBinding } from './spawn-sync.js';
-import { buffer, config, diagnosticsChannel, errors, internalOnlyV8, mksnapshot, options, performance, report, sea,
-  traceEvents, wasmWebApi } from './surroundings.js';
+import {
+  buffer,
+  config,
+  diagnosticsChannel,
+  errors,
+  internalOnlyV8,
+  mksnapshot,
+  options,
+  performance,
+  report,
+  sea,
+  traceEvents,
+  wasmWebApi,
+} from './surroundings.js';
 import { credentials, os } from './system.js';
 import { streamWrap, tcpWrap } from './tcp.js';
 import { ttyWrap } from './terminal.js';
@@ -44,31 +56,90 @@ import { zlib } from './zlib.js';
 
 /** Written for the simulation. */
 export const OURS: Readonly<Record<string, BindingMaker>> = {
-  async_wrap: asyncWrap, blob, buffer, cares_wrap: caresWrap, config, contextify, credentials, crypto,
-  diagnostics_channel: diagnosticsChannel, errors, fs: withFileJobs(fs), fs_dir: fsDir, http2, http_parser: httpParser,
-  internal_only_v8: internalOnlyV8, ipc_serdes: ipcSerdes, js_stream: jsStream, messaging,
-  mksnapshot, module_wrap: moduleWrap, modules, options, os, performance, pipe_wrap: pipeWrap,
-  process_methods: processMethods, process_wrap: processWrap, report, sea, serdes, signal_wrap: signalWrap,
-  spawn_sync: spawnSyncBinding, stream_pipe: streamPipe, stream_wrap: streamWrap, symbols, task_queue: taskQueue,
-  tcp_wrap: tcpWrap, timers, tls_wrap: tlsWrap, trace_events: traceEvents, tty_wrap: ttyWrap, udp_wrap: udpWrap,
-  fs_event_wrap: fsEventWrap, util: toolbox, v8, wasm_web_api: wasmWebApi, worker, zlib,
+  async_wrap: asyncWrap,
+  blob,
+  buffer,
+  cares_wrap: caresWrap,
+  config,
+  contextify,
+  credentials,
+  crypto,
+  diagnostics_channel: diagnosticsChannel,
+  errors,
+  fs: withFileJobs(fs),
+  fs_dir: fsDir,
+  http2,
+  http_parser: httpParser,
+  internal_only_v8: internalOnlyV8,
+  ipc_serdes: ipcSerdes,
+  js_stream: jsStream,
+  messaging,
+  mksnapshot,
+  module_wrap: moduleWrap,
+  modules,
+  options,
+  os,
+  performance,
+  pipe_wrap: pipeWrap,
+  process_methods: processMethods,
+  process_wrap: processWrap,
+  report,
+  sea,
+  serdes,
+  signal_wrap: signalWrap,
+  spawn_sync: spawnSyncBinding,
+  stream_pipe: streamPipe,
+  stream_wrap: streamWrap,
+  symbols,
+  task_queue: taskQueue,
+  tcp_wrap: tcpWrap,
+  timers,
+  tls_wrap: tlsWrap,
+  trace_events: traceEvents,
+  tty_wrap: ttyWrap,
+  udp_wrap: udpWrap,
+  fs_event_wrap: fsEventWrap,
+  util: toolbox,
+  v8,
+  wasm_web_api: wasmWebApi,
+  worker,
+  zlib,
 };
 
 /** Node's own: they compute, and know nothing of the machine. */
-export const PURE: ReadonlySet<string> = new Set(['async_context_frame', 'block_list', 'builtins', 'cjs_lexer',
-  'constants', 'permission', 'types', 'uv']);
+export const PURE: ReadonlySet<string> = new Set([
+  'async_context_frame',
+  'block_list',
+  'builtins',
+  'cjs_lexer',
+  'constants',
+  'permission',
+  'types',
+  'uv',
+]);
 
 /** Pure as well, but what they answer has to be of the program's realm. */
-export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 'string_decoder', 'url',
-  'url_pattern']);
+export const ADOPTED: ReadonlySet<string> = new Set([
+  'encoding_binding',
+  'icu',
+  'string_decoder',
+  'url',
+  'url_pattern',
+]);
 
 /** What the program is told of those that it cannot have. */
 export const REFUSED: Readonly<Record<string, string>> = {
-  dtls: 'DTLS', ffi: 'node:ffi', heap_utils: 'heap snapshots',
+  dtls: 'DTLS',
+  ffi: 'node:ffi',
+  heap_utils: 'heap snapshots',
   inspector: 'the inspector (`netreel debug` and `netreel up --inspect` let debuggers in)',
-  locks: 'web locks', profiler: 'the profiler', quic: 'QUIC',
+  locks: 'web locks',
+  profiler: 'the profiler',
+  quic: 'QUIC',
   sqlite: 'node:sqlite',
-  wasi: 'WASI', watchdog: 'the watchdog', webstorage: 'web storage',
+  wasi: 'WASI',
+  watchdog: 'the watchdog',
+  webstorage: 'web storage',
 };
 
 /** What the program's library is given under a name. */

@@ -39,11 +39,17 @@ class Tcp extends StreamHandle {
     return super.isActive || this.#listener !== undefined;
   }
 
-  get fd(): number { return this.#socket?.id ?? this.#listener?.id ?? -1; }
+  get fd(): number {
+    return this.#socket?.id ?? this.#listener?.id ?? -1;
+  }
 
   // A server and a client are different sockets to the kernel, and the library says at once which one it wants.
-  get #server(): TcpListener { return this.#listener ??= StreamHandle.hold(this, this.#node.sys.tcpListener()); }
-  get #client(): TcpSocket { return this.#socket ??= StreamHandle.hold(this, this.#node.sys.tcpSocket()); }
+  get #server(): TcpListener {
+    return (this.#listener ??= StreamHandle.hold(this, this.#node.sys.tcpListener()));
+  }
+  get #client(): TcpSocket {
+    return (this.#socket ??= StreamHandle.hold(this, this.#node.sys.tcpSocket()));
+  }
 
   bind(address: string, port: number, flags = 0): number {
     const parsed = readAddress(address);
@@ -60,7 +66,9 @@ class Tcp extends StreamHandle {
     return this.bind(address, port, flags);
   }
 
-  open(): number { return this.codeOf('EINVAL'); }
+  open(): number {
+    return this.codeOf('EINVAL');
+  }
 
   listen(backlog: number): number {
     if (this.#isPortTaken) return this.codeOf('EADDRINUSE');
@@ -182,7 +190,9 @@ class Tcp extends StreamHandle {
 
 export const tcpWrap: BindingMaker = (node) => ({
   TCP: class TCP extends Tcp {
-    constructor(kind: number) { super(node, kind, () => new TCP(0)); }
+    constructor(kind: number) {
+      super(node, kind, () => new TCP(0));
+    }
   },
   TCPConnectWrap: class TCPConnectWrap {},
   constants: { SOCKET: 0, SERVER, UV_TCP_IPV6ONLY: IPV6_ONLY, UV_TCP_REUSEPORT: REUSE_PORT },
@@ -191,5 +201,6 @@ export const tcpWrap: BindingMaker = (node) => ({
 export const streamWrap: BindingMaker = (node) => ({
   ...node.native('stream_wrap'),
   streamBaseState: node.streams.fields,
-  WriteWrap: class WriteWrap {}, ShutdownWrap: class ShutdownWrap {},
+  WriteWrap: class WriteWrap {},
+  ShutdownWrap: class ShutdownWrap {},
 });

@@ -12,13 +12,21 @@ class TerminalStream extends StreamHandle {
   readonly #node: NodeProcess;
   readonly #stream: StreamSocket | undefined;
 
-  constructor(node: NodeProcess, readonly fd: number, failure: object) {
+  constructor(
+    node: NodeProcess,
+    readonly fd: number,
+    failure: object,
+  ) {
     super(node, () => this.#stream);
     this.#node = node;
     this.#stream = streamAt(node, fd);
     if (this.#stream === undefined) {
-      Object.assign(failure, { errno: this.codeOf('EBADF'), code: 'EBADF', message: 'bad file descriptor',
-        syscall: 'uv_tty_init' });
+      Object.assign(failure, {
+        errno: this.codeOf('EBADF'),
+        code: 'EBADF',
+        message: 'bad file descriptor',
+        syscall: 'uv_tty_init',
+      });
       return;
     }
     StreamHandle.hold(this, this.#stream);
@@ -52,13 +60,17 @@ class TerminalStream extends StreamHandle {
     return 0;
   }
 
-  poll(): void { this.transfer(); }
+  poll(): void {
+    this.transfer();
+  }
 }
 
 export const ttyWrap: BindingMaker = (node) => ({
   ...node.native('tty_wrap'),
   isTTY: (descriptor: number) => node.sys.descriptors.get(descriptor)?.kind === 'terminal',
   TTY: class TTY extends TerminalStream {
-    constructor(descriptor: number, failure: object = {}) { super(node, descriptor, failure); }
+    constructor(descriptor: number, failure: object = {}) {
+      super(node, descriptor, failure);
+    }
   },
 });

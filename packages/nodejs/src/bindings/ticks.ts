@@ -12,8 +12,14 @@ export const taskQueue: BindingMaker = (node) => {
     promiseRejectEvents: node.native('task_queue')['promiseRejectEvents'],
     runMicrotasks: () => node.runMicrotasks(),
     // Traces call it by the object it is called upon.
-    setTickCallback: (processTicks: Foreign) => { loop.processTicks = processTicks['bind']!(realm.process); },
-    enqueueMicrotask: (callback: () => void) => { settled['then']!(callback); },
-    setPromiseRejectCallback: (callback: Foreign) => { node.callbacks.promiseRejected = callback; },
+    setTickCallback: (processTicks: Foreign) => {
+      loop.processTicks = processTicks['bind']!(realm.process);
+    },
+    enqueueMicrotask: (callback: () => void) => {
+      settled['then']!(callback);
+    },
+    setPromiseRejectCallback: (callback: Foreign) => {
+      node.callbacks.promiseRejected = callback;
+    },
   };
 };

@@ -15,7 +15,9 @@ export const timers: BindingMaker = ({ loop, clock, realm }) => {
     },
     getLibuvNow: () => clock.loopMs,
     scheduleTimer: (afterMs: number) => loop.setTimer(afterMs),
-    toggleTimerRef: (isHeld: boolean) => { loop.timerHeld = isHeld; },
+    toggleTimerRef: (isHeld: boolean) => {
+      loop.timerHeld = isHeld;
+    },
     toggleImmediateRef: nothing,
   };
 };

@@ -11,16 +11,23 @@ import type { BindingMaker } from './maker.js';
 const CALL_SITES_MAX = 200;
 
 /** By kind of description, its place in the list of handle types in `internal/util`. */
-const HANDLE_TYPES: Readonly<Record<DescriptionKind, number>> = { terminal: 1, file: 3, device: 3, pipe: 4, socket: 4,
-  folder: 5 };
+const HANDLE_TYPES: Readonly<Record<DescriptionKind, number>> = {
+  terminal: 1,
+  file: 3,
+  device: 3,
+  pipe: 4,
+  socket: 4,
+  folder: 5,
+};
 const UNKNOWN = 5;
 
 export const toolbox: BindingMaker = (node) => ({
   ...node.native('util'),
   previewEntries: (collection: object, ...rest: unknown[]) =>
     // The entries of these, and their order, are the garbage collector's choice.
-    (types.isWeakMap(collection) || types.isWeakSet(collection) ? node.realm.array([])
-      : foreign(node.native('util')['previewEntries'])(collection, ...rest)),
+    types.isWeakMap(collection) || types.isWeakSet(collection)
+      ? node.realm.array([])
+      : foreign(node.native('util')['previewEntries'])(collection, ...rest),
   getCallSites: (count: number) => {
     const all = foreign(node.native('util')['getCallSites'])(CALL_SITES_MAX);
     // C++ leaves out the caller of its function, which here is not `util.getCallSites`.
@@ -36,12 +43,21 @@ export const toolbox: BindingMaker = (node) => ({
 });
 
 /** A property whose value is found when somebody asks, and that can be written before. */
-export function defineLazily(realm: Realm, target: object, name: string, enumerable: boolean,
-  find: () => unknown): void {
+export function defineLazily(
+  realm: Realm,
+  target: object,
+  name: string,
+  enumerable: boolean,
+  find: () => unknown,
+): void {
   const settle = (value: unknown): unknown => {
     Object.defineProperty(target, name, { value, writable: true, configurable: true, enumerable });
     return value;
   };
-  realm.global['Object']!['defineProperty']!(target, name, { configurable: true, enumerable,
-    get: () => settle(find()), set: settle });
+  realm.global['Object']!['defineProperty']!(target, name, {
+    configurable: true,
+    enumerable,
+    get: () => settle(find()),
+    set: settle,
+  });
 }

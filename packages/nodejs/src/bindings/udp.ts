@@ -16,8 +16,13 @@ const BUFFER_BYTES = { most: 212_992, leastReceived: 2304, leastSent: 4608 };
 const INT_MAX = 0x7fff_ffff;
 
 /** A connected socket is given no port and no address. */
-type SendArguments = [request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
-  address?: string];
+type SendArguments = [
+  request: object,
+  pieces: readonly Uint8Array[],
+  count: number,
+  port: number | boolean,
+  address?: string,
+];
 
 class Udp extends Handle {
   readonly #node: NodeProcess;
@@ -34,18 +39,30 @@ class Udp extends Handle {
     this.#node = node;
   }
 
-  get fd(): number { return this.#socket?.id ?? -1; }
+  get fd(): number {
+    return this.#socket?.id ?? -1;
+  }
 
   get #own(): UdpSocket {
-    return this.#socket ??= Object.assign(Handle.hold(this, this.#node.sys.udpSocket()), { broadcast: false });
+    return (this.#socket ??= Object.assign(Handle.hold(this, this.#node.sys.udpSocket()), { broadcast: false }));
   }
 
   // On a socket of IPv6 the library replaces `bind`, `connect` and `send` by their twins.
-  bind(address: string, port: number, flags = 0): number { return this.#bind(address, port, flags); }
-  connect(address: string, port: number): number { return this.#connect(address, port); }
-  connect6(address: string, port: number): number { return this.#connect(address, port); }
-  send(...given: SendArguments): number { return this.#send(...given); }
-  send6(...given: SendArguments): number { return this.#send(...given); }
+  bind(address: string, port: number, flags = 0): number {
+    return this.#bind(address, port, flags);
+  }
+  connect(address: string, port: number): number {
+    return this.#connect(address, port);
+  }
+  connect6(address: string, port: number): number {
+    return this.#connect(address, port);
+  }
+  send(...given: SendArguments): number {
+    return this.#send(...given);
+  }
+  send6(...given: SendArguments): number {
+    return this.#send(...given);
+  }
 
   #bind(address: string, port: number, flags: number): number {
     this.#own.reuseAddress = (flags & REUSE_ADDRESS) !== 0;
@@ -61,7 +78,9 @@ class Udp extends Handle {
     return this.#bind(address, port, flags);
   }
 
-  open(): number { return this.statusOf('EINVAL'); }
+  open(): number {
+    return this.statusOf('EINVAL');
+  }
 
   #connect(address: string, port: number): number {
     const target = readAddress(address);
@@ -79,9 +98,10 @@ class Udp extends Handle {
 
   /** More than 0: so many bytes and one went out at once, and there will be no callback. */
   #send(...[, pieces, count, port, address]: SendArguments): number {
-    const bytes = Buffer.concat(pieces.slice(0, count)
-      .map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength)));
-    const [toAddress, toPort] = typeof address === 'string' ? [address, port as number] : this.#remote ?? ['', 0];
+    const bytes = Buffer.concat(
+      pieces.slice(0, count).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength)),
+    );
+    const [toAddress, toPort] = typeof address === 'string' ? [address, port as number] : (this.#remote ?? ['', 0]);
     const target = readAddress(toAddress);
     this.#node.budget.called();
     const error = target === undefined ? 'EINVAL' : this.#own.sendTo(target, toPort, bytes);
@@ -110,11 +130,19 @@ class Udp extends Handle {
     return describeAddress(target, readAddress(this.#remote[0])!, this.#remote[1], this.#isIpv6);
   }
 
-  getSendQueueSize(): number { return 0; }
-  getSendQueueCount(): number { return 0; }
+  getSendQueueSize(): number {
+    return 0;
+  }
+  getSendQueueCount(): number {
+    return 0;
+  }
 
-  setBroadcast(isOn: number): number { return this.#set({ broadcast: isOn !== 0 }); }
-  setMulticastLoopback(isOn: number): number { return this.#set({ multicastLoop: isOn !== 0 }); }
+  setBroadcast(isOn: number): number {
+    return this.#set({ broadcast: isOn !== 0 });
+  }
+  setMulticastLoopback(isOn: number): number {
+    return this.#set({ multicastLoop: isOn !== 0 });
+  }
 
   setTTL(given: number): number {
     const ttl = given | 0;
@@ -138,8 +166,12 @@ class Udp extends Handle {
     const socket = this.#socket;
     if (socket === undefined || !(sizeBytes <= INT_MAX)) {
       const [code, message] = socket === undefined ? ['EBADF', 'bad file descriptor'] : ['EINVAL', 'invalid argument'];
-      Object.assign(failure, { errno: this.codeOf(code), code, message,
-        syscall: `uv_${isReceived ? 'recv' : 'send'}_buffer_size` });
+      Object.assign(failure, {
+        errno: this.codeOf(code),
+        code,
+        message,
+        syscall: `uv_${isReceived ? 'recv' : 'send'}_buffer_size`,
+      });
       return undefined;
     }
     if (sizeBytes === 0) return isReceived ? socket.receiveBufferBytes : this.#sendBufferBytes;
@@ -161,10 +193,18 @@ class Udp extends Handle {
     return this.#set({});
   }
 
-  addMembership(group: string, link?: string): number { return this.#setMembership(group, link, true); }
-  dropMembership(group: string, link?: string): number { return this.#setMembership(group, link, false); }
-  addSourceSpecificMembership(source: string, group: string): number { return this.#refuse(source, group); }
-  dropSourceSpecificMembership(source: string, group: string): number { return this.#refuse(source, group); }
+  addMembership(group: string, link?: string): number {
+    return this.#setMembership(group, link, true);
+  }
+  dropMembership(group: string, link?: string): number {
+    return this.#setMembership(group, link, false);
+  }
+  addSourceSpecificMembership(source: string, group: string): number {
+    return this.#refuse(source, group);
+  }
+  dropSourceSpecificMembership(source: string, group: string): number {
+    return this.#refuse(source, group);
+  }
 
   #setMembership(group: string, link: string | undefined, isMember: boolean): number {
     const address = readAddress(group);
@@ -209,7 +249,9 @@ class Udp extends Handle {
 
 export const udpWrap: BindingMaker = (node: NodeProcess) => ({
   UDP: class UDP extends Udp {
-    constructor() { super(node); }
+    constructor() {
+      super(node);
+    }
   },
   SendWrap: class SendWrap {},
   constants: { UV_UDP_IPV6ONLY: IPV6_ONLY, UV_UDP_REUSEADDR: REUSE_ADDRESS, UV_UDP_REUSEPORT: REUSE_PORT },

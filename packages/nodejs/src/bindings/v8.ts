@@ -11,20 +11,41 @@ const PROFILER_CALLS = ['startCpuProfile', 'startHeapProfile', 'stopHeapProfile'
 
 export const v8: BindingMaker = (node) => {
   const native = node.native('v8');
-  const statistics = Object.entries(native).filter(([name]) => name.endsWith('StatisticsBuffer'))
+  const statistics = Object.entries(native)
+    .filter(([name]) => name.endsWith('StatisticsBuffer'))
     .map(([name, value]) => [name, new Float64Array((value as Float64Array).length).fill(HEAP_FIELD)]);
-  const updates = Object.keys(native).filter((name) => name.startsWith('update')).map((name) => [name, nothing]);
+  const updates = Object.keys(native)
+    .filter((name) => name.startsWith('update'))
+    .map((name) => [name, nothing]);
   const buffers = Object.fromEntries(statistics) as Record<string, Float64Array>;
   buffers['heapStatisticsBuffer']![native['kHeapSizeLimitIndex'] as number] = HEAP_LIMIT_BYTES;
-  return { ...native, ...buffers, ...Object.fromEntries(updates) as Binding,
+  return {
+    ...native,
+    ...buffers,
+    ...(Object.fromEntries(updates) as Binding),
     setFlagsFromString: (flags: string) => {
       if (/^--(no-?)?expose[-_]gc$/.test(flags)) node.main.exposesGc = !flags.startsWith('--no');
       else node.ignores(`v8.setFlagsFromString('${flags}')`);
     },
-    setHeapSnapshotNearHeapLimit: nothing, cachedDataVersionTag: () => 0,
+    setHeapSnapshotNearHeapLimit: nothing,
+    cachedDataVersionTag: () => 0,
     getHashSeed: () => 0n,
-    getCppHeapStatistics: () => node.realm.object({ committed_size_bytes: 0, resident_size_bytes: 0,
-      used_size_bytes: 0, space_statistics: node.realm.array([]), type_names: node.realm.array([]) }),
+    getCppHeapStatistics: () =>
+      node.realm.object({
+        committed_size_bytes: 0,
+        resident_size_bytes: 0,
+        used_size_bytes: 0,
+        space_statistics: node.realm.array([]),
+        type_names: node.realm.array([]),
+      }),
     GCProfiler: refusedClass(node, 'profilers'),
-    ...Object.fromEntries(PROFILER_CALLS.map((name) => [name, () => { throw refusal(node, 'profilers'); }])) };
+    ...Object.fromEntries(
+      PROFILER_CALLS.map((name) => [
+        name,
+        () => {
+          throw refusal(node, 'profilers');
+        },
+      ]),
+    ),
+  };
 };

@@ -17,11 +17,21 @@ export function piecesOf(chunks: readonly unknown[], areBuffers: boolean): reado
 export abstract class WriteCalls {
   protected abstract write(request: StreamRequest, pieces: readonly Uint8Array[]): number;
 
-  writeBuffer(request: StreamRequest, bytes: Uint8Array): number { return this.write(request, [bytes]); }
-  writeUtf8String(request: StreamRequest, text: string): number { return this.writeText(request, text, 'utf8'); }
-  writeAsciiString(request: StreamRequest, text: string): number { return this.writeText(request, text, 'latin1'); }
-  writeLatin1String(request: StreamRequest, text: string): number { return this.writeText(request, text, 'latin1'); }
-  writeUcs2String(request: StreamRequest, text: string): number { return this.writeText(request, text, 'utf16le'); }
+  writeBuffer(request: StreamRequest, bytes: Uint8Array): number {
+    return this.write(request, [bytes]);
+  }
+  writeUtf8String(request: StreamRequest, text: string): number {
+    return this.writeText(request, text, 'utf8');
+  }
+  writeAsciiString(request: StreamRequest, text: string): number {
+    return this.writeText(request, text, 'latin1');
+  }
+  writeLatin1String(request: StreamRequest, text: string): number {
+    return this.writeText(request, text, 'latin1');
+  }
+  writeUcs2String(request: StreamRequest, text: string): number {
+    return this.writeText(request, text, 'utf16le');
+  }
 
   writev(request: StreamRequest, chunks: readonly unknown[], areBuffers: boolean): number {
     return this.write(request, piecesOf(chunks, areBuffers));

@@ -14,8 +14,11 @@ export const zlib: BindingMaker = (node) => {
   const native = node.native('zlib');
   const streams = STREAMS.filter((name) => native[name] !== undefined);
   const { crc32 } = native;
-  return { ...native, ...Object.fromEntries(streams.map((name) => [name, immediate(node, native, name)])),
-    ...(crc32 === undefined ? {} : { crc32: adoptingCall(node.realm, crc32 as never) }) };
+  return {
+    ...native,
+    ...Object.fromEntries(streams.map((name) => [name, immediate(node, native, name)])),
+    ...(crc32 === undefined ? {} : { crc32: adoptingCall(node.realm, crc32 as never) }),
+  };
 };
 
 function immediate(node: NodeProcess, native: Binding, name: string): Foreign {
@@ -67,10 +70,15 @@ const LAST_FLUSH = 5;
 /** C++ ends the process for any other: a kind of flush, then bytes with a place and a length, to read and to write. */
 function isWrite(given: readonly unknown[]): boolean {
   const [flush, input, ...rest] = given;
-  const within = (whole: unknown, from: unknown, length: unknown): boolean => bytes(whole) && size(from) && size(length)
-    && Number(from) + Number(length) <= (whole as Uint8Array).byteLength;
-  return given.length === 7 && size(flush) && Number(flush) <= LAST_FLUSH
-    && (input === null || within(input, rest[0], rest[1])) && within(rest[2], rest[3], rest[4]);
+  const within = (whole: unknown, from: unknown, length: unknown): boolean =>
+    bytes(whole) && size(from) && size(length) && Number(from) + Number(length) <= (whole as Uint8Array).byteLength;
+  return (
+    given.length === 7
+    && size(flush)
+    && Number(flush) <= LAST_FLUSH
+    && (input === null || within(input, rest[0], rest[1]))
+    && within(rest[2], rest[3], rest[4])
+  );
 }
 
 const misused = ({ realm }: NodeProcess): Foreign =>

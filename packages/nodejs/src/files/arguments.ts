@@ -12,10 +12,13 @@ const MODE_MAX = 7;
 
 /** Those of the calls that check an argument, with that check. */
 export function checkedCalls(node: NodeProcess, calls: Binding): Binding {
-  const checked = (name: string, check: (given: readonly unknown[]) => void): [string, Call] => [name, (...given) => {
-    check(given);
-    return (calls[name] as Call)(...given);
-  }];
+  const checked = (name: string, check: (given: readonly unknown[]) => void): [string, Call] => [
+    name,
+    (...given) => {
+      check(given);
+      return (calls[name] as Call)(...given);
+    },
+  ];
   return Object.fromEntries([
     ...ON_DESCRIPTORS.map((name) => checked(name, ([number]) => checkDescriptor(node, number))),
     ...Object.entries(MODES).map(([name, place]) => checked(name, (given) => checkMode(node, given[place]))),

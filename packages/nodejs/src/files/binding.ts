@@ -42,21 +42,33 @@ export const fs: BindingMaker = (node) => {
   const copying = new Copying(places, folders);
   const modules = new ModuleFiles(places);
   const handles = new FileHandles(node, files, requests);
-  const prompt = requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
-    ...changes(places, files, folders), ...copies(copying) },
-  (name, number) => (name === 'read' || name === 'readBuffers' ? files.awaitedInput(number as number) : undefined));
+  const prompt = requests.answering(
+    {
+      ...openings(files, handles),
+      ...looks(places, files, folders),
+      ...changes(places, files, folders),
+      ...copies(copying),
+    },
+    (name, number) => (name === 'read' || name === 'readBuffers' ? files.awaitedInput(number as number) : undefined),
+  );
   const calls = { ...prompt, fsync: slowly(node, 'fsync', prompt), fdatasync: slowly(node, 'fdatasync', prompt) };
   return {
-    ...constantsOf(native), ...calls, ...checkedCalls(node, calls),
+    ...constantsOf(native),
+    ...calls,
+    ...checkedCalls(node, calls),
     internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
     internalModuleReadJSON: (path: unknown) => modules.readJson(path),
     getFormatOfExtensionlessFile: (path: unknown) => modules.formatOf(path),
     legacyMainResolve: (at: string, main?: string, from?: string) => modules.legacyMain(at, main, from),
-    FSReqCallback: requests.FSReqCallback, FileHandle: handles.FileHandle,
+    FSReqCallback: requests.FSReqCallback,
+    FileHandle: handles.FileHandle,
     StatWatcher: class StatWatcher extends StatusPoll {
-      constructor(isBig: boolean) { super(places, isBig); }
+      constructor(isBig: boolean) {
+        super(places, isBig);
+      }
     },
-    statValues: places.stats.numbers, bigintStatValues: places.stats.bigNumbers,
+    statValues: places.stats.numbers,
+    bigintStatValues: places.stats.bigNumbers,
   };
 };
 
@@ -70,7 +82,8 @@ function slowly(node: NodeProcess, syscall: string, prompt: Binding): (number: n
     if (delayNs === 0) return call(number, ...rest);
     if (rest[0] !== undefined) {
       return requests.answerAfter(delayNs, rest[0], () =>
-        files.callOnFile(syscall, number, (file) => file.sync(true, syscall === 'fdatasync')));
+        files.callOnFile(syscall, number, (file) => file.sync(true, syscall === 'fdatasync')),
+      );
     }
     node.clock.sleep(delayNs / MILLISECOND);
     return call(number, ...rest);
@@ -80,7 +93,9 @@ function slowly(node: NodeProcess, syscall: string, prompt: Binding): (number: n
 /** The `fs_event_wrap` binding. */
 export const fsEventWrap: BindingMaker = (node) => ({
   FSEvent: class FSEvent extends FileWatch {
-    constructor() { super(filesOf(node).places); }
+    constructor() {
+      super(filesOf(node).places);
+    }
   },
 });
 
@@ -105,7 +120,11 @@ function openings(files: FileCalls, handles: FileHandles): Calls {
     read: (number: number, buffer: Uint8Array, offset: number, length: number, position: Position) =>
       files.read(number, viewOf(buffer, offset, length), position),
     readBuffers: (number: number, buffers: readonly Uint8Array[], position: Position) =>
-      files.readEach(number, Array.from(buffers, (buffer) => viewOf(buffer)), position),
+      files.readEach(
+        number,
+        Array.from(buffers, (buffer) => viewOf(buffer)),
+        position,
+      ),
     readFileUtf8: (path: unknown, flags: number) => files.readText(path, flags),
     writeBuffer: (number: number, buffer: Uint8Array, offset: number, length: number, position: Position) =>
       files.write(number, viewOf(buffer, offset, length), position),
@@ -116,7 +135,8 @@ function openings(files: FileCalls, handles: FileHandles): Calls {
     writeFileUtf8: (path: unknown, text: string, flags: number, mode: number) => {
       files.using(path, flags, mode, (number) => text === '' || files.write(number, Buffer.from(text), null));
     },
-    fsync: sync('fsync'), fdatasync: sync('fdatasync'),
+    fsync: sync('fsync'),
+    fdatasync: sync('fdatasync'),
   };
 }
 
@@ -125,17 +145,24 @@ const FILE_SYSTEM = [0xef53, 4096, 262_144, 131_072, 131_072, 65_536, 32_768, 40
 
 function looks(places: Places, files: FileCalls, folders: FolderCalls): Calls {
   const { stats, errors, node } = places;
-  const stat = (syscall: string) => (given: unknown, isBig: boolean, _request: unknown, throws: unknown): unknown => {
-    const path = typedPath(given);
-    const status = places.system.status(path, syscall === 'stat');
-    if (throws === false && (status === 'ENOENT' || status === 'ENOTDIR')) return undefined;
-    return stats.fill(errors.check(status, { syscall, path }), isBig);
-  };
+  const stat =
+    (syscall: string) =>
+    (given: unknown, isBig: boolean, _request: unknown, throws: unknown): unknown => {
+      const path = typedPath(given);
+      const status = places.system.status(path, syscall === 'stat');
+      if (throws === false && (status === 'ENOENT' || status === 'ENOTDIR')) return undefined;
+      return stats.fill(errors.check(status, { syscall, path }), isBig);
+    };
   return {
     access: (given: unknown, mode: number) => places.call('access', given, (system, path) => system.access(path, mode)),
     existsSync: (given: unknown) => places.status(given) !== undefined,
-    stat: stat('stat'), lstat: stat('lstat'),
-    fstat: (number: number, isBig: boolean) => stats.fill(files.call('fstat', number, (open) => open.status()), isBig),
+    stat: stat('stat'),
+    lstat: stat('lstat'),
+    fstat: (number: number, isBig: boolean) =>
+      stats.fill(
+        files.call('fstat', number, (open) => open.status()),
+        isBig,
+      ),
     statfs: (given: unknown, isBig: boolean) => {
       places.call('statfs', given, (system, path) => system.status(path));
       return isBig ? BigInt64Array.from(FILE_SYSTEM, BigInt) : Float64Array.from(FILE_SYSTEM);
@@ -149,15 +176,22 @@ function looks(places: Places, files: FileCalls, folders: FolderCalls): Calls {
 }
 
 function changes(places: Places, files: FileCalls, folders: FolderCalls): Calls {
-  const own = (syscall: string) => (given: unknown, uid: number, gid: number): void => {
-    places.call(syscall, given, (system, path) => system.status(path, syscall === 'chown'));
-    places.system.setOwner(uid, gid);
-  };
-  const times = (accessed: number, modified: number): FileTimes =>
-    ({ accessedAt: timeOf(places.node, accessed), modifiedAt: timeOf(places.node, modified) });
-  const date = (syscall: string) => (given: unknown, accessed: number, modified: number): void =>
-    places.call(syscall, given, (system, path) =>
-      system.setTimes(path, times(accessed, modified), syscall === 'utime'));
+  const own =
+    (syscall: string) =>
+    (given: unknown, uid: number, gid: number): void => {
+      places.call(syscall, given, (system, path) => system.status(path, syscall === 'chown'));
+      places.system.setOwner(uid, gid);
+    };
+  const times = (accessed: number, modified: number): FileTimes => ({
+    accessedAt: timeOf(places.node, accessed),
+    modifiedAt: timeOf(places.node, modified),
+  });
+  const date =
+    (syscall: string) =>
+    (given: unknown, accessed: number, modified: number): void =>
+      places.call(syscall, given, (system, path) =>
+        system.setTimes(path, times(accessed, modified), syscall === 'utime'),
+      );
   return {
     mkdir: (given: unknown, mode: number, isRecursive: boolean) => folders.make(given, mode, isRecursive),
     mkdtemp: (prefix: unknown, encoding: unknown) => folders.makeTemporary(prefix, encoding),
@@ -173,10 +207,12 @@ function changes(places: Places, files: FileCalls, folders: FolderCalls): Calls 
       files.callOnFile('ftruncate', number, (file) => file.resize(sizeBytes), 'EINVAL'),
     chmod: (given: unknown, mode: number) => places.call('chmod', given, (system, path) => system.setMode(path, mode)),
     fchmod: (number: number, mode: number) => files.callOnFile('fchmod', number, (file) => file.setMode(mode)),
-    chown: own('chown'), lchown: own('lchown'),
+    chown: own('chown'),
+    lchown: own('lchown'),
     fchown: (number: number, uid: number, gid: number) =>
       files.call('fchown', number, () => places.system.setOwner(uid, gid)),
-    utimes: date('utime'), lutimes: date('lutime'),
+    utimes: date('utime'),
+    lutimes: date('lutime'),
     futimes: (number: number, accessed: number, modified: number) =>
       files.callOnFile('futime', number, (file) => file.setTimes(times(accessed, modified))),
   };

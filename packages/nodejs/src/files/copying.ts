@@ -10,7 +10,10 @@ import type { Places } from './places.js';
 const { COPYFILE_EXCL, COPYFILE_FICLONE_FORCE } = constants;
 
 export class Copying {
-  constructor(private readonly places: Places, private readonly folders: FolderCalls) {}
+  constructor(
+    private readonly places: Places,
+    private readonly folders: FolderCalls,
+  ) {}
 
   copyFile(from: unknown, to: unknown, flags: number): void {
     this.places.callWithTwo('copyfile', from, to, (_system, path, dest) => this.copy(path, dest, flags));
@@ -26,8 +29,10 @@ export class Copying {
     if ((flags & COPYFILE_FICLONE_FORCE) !== 0) return 'ENOTSUP';
     const target = this.places.status(to);
     if (target?.inode === source.inode && target.device === source.device) return undefined;
-    return system.copy(from, to, source.mode)
-      ?? (target?.kind === 'file' && target.mode !== source.mode ? system.setMode(to, source.mode) : undefined);
+    return (
+      system.copy(from, to, source.mode)
+      ?? (target?.kind === 'file' && target.mode !== source.mode ? system.setMode(to, source.mode) : undefined)
+    );
   }
 
   /** All that is wrong with a copy is found before it begins. */
@@ -75,8 +80,15 @@ export class Copying {
     this.places.call('utime', to, (system, path) => system.setTimes(path, this.places.status(from)!));
   }
 
-  copyFolder(from: unknown, to: unknown, isForced: boolean, follows: boolean, refusesOld: boolean, keepsLinks: boolean,
-    keepsTimes: boolean): void {
+  copyFolder(
+    from: unknown,
+    to: unknown,
+    isForced: boolean,
+    follows: boolean,
+    refusesOld: boolean,
+    keepsLinks: boolean,
+    keepsTimes: boolean,
+  ): void {
     const { places } = this;
     const { tree, errors } = places;
     const [source, target] = [places.absolute(from), places.absolute(to)];
@@ -96,8 +108,10 @@ export class Copying {
         errors.check(this.copy(inner, place, 0), { syscall: 'cp', path: inner, dest: place });
         if (keepsTimes) this.keepTimes(inner, place);
       } else if (refusesOld) {
-        this.refuse('ERR_FS_CP_EEXIST', `[ERR_FS_CP_EEXIST]: Target already exists: cp returned EEXIST (${place
-          } already exists) ${place}`);
+        this.refuse(
+          'ERR_FS_CP_EEXIST',
+          `[ERR_FS_CP_EEXIST]: Target already exists: cp returned EEXIST (${place} already exists) ${place}`,
+        );
       }
     }
   }

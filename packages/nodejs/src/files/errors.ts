@@ -14,7 +14,10 @@ export interface Asked {
 export class FileErrors {
   private readonly texts: ReadonlyMap<number, readonly [name: string, text: string]>;
 
-  constructor(private readonly realm: Realm, uv: Foreign) {
+  constructor(
+    private readonly realm: Realm,
+    uv: Foreign,
+  ) {
     this.texts = uv['getErrorMap']!() as unknown as ReadonlyMap<number, readonly [string, string]>;
   }
 
@@ -31,12 +34,16 @@ export class FileErrors {
     const error = this.realm.error(code, `${code}: ${text}, ${syscall}${places}`);
     // In the order in which they are printed.
     delete error['code'];
-    throw Object.assign(error, { errno, code, syscall }, path === undefined ? {} : { path },
-      dest === undefined ? {} : { dest });
+    throw Object.assign(
+      error,
+      { errno, code, syscall },
+      path === undefined ? {} : { path },
+      dest === undefined ? {} : { dest },
+    );
   }
 
   /** The result of a system call; throws if that is an errno. */
   check<T>(result: T, asked: Asked): Exclude<T, string> {
-    return typeof result === 'string' ? this.fail(result as Errno, asked) : result as Exclude<T, string>;
+    return typeof result === 'string' ? this.fail(result as Errno, asked) : (result as Exclude<T, string>);
   }
 }

@@ -45,14 +45,20 @@ export class FileCalls {
     const description = this.places.node.sys.descriptors.get(number);
     // A descriptor that only writes fails at once.
     return description?.poll() === 0 || (description?.kind === 'socket' && description.poll() === POLL.OUT)
-      ? description : undefined;
+      ? description
+      : undefined;
   }
 
   /** A synchronous read cannot wait: it fails with EAGAIN while nothing has arrived. */
   read(number: number, target: Uint8Array, position: Position): number {
     const at = offsetOf(position);
-    const bytes = this.call('read', number, (description) => (at === undefined ? description.read(target.length)
-      : description instanceof OpenFile ? description.readAt(at, target.length) : 'ESPIPE'));
+    const bytes = this.call('read', number, (description) =>
+      at === undefined
+        ? description.read(target.length)
+        : description instanceof OpenFile
+          ? description.readAt(at, target.length)
+          : 'ESPIPE',
+    );
     target.set(bytes);
     return bytes.length;
   }
@@ -93,8 +99,8 @@ export class FileCalls {
     // One text for all programs that read it: what is compiled of it is found by it.
     const text = isPlain && tree.digest?.(path) !== undefined ? tree.read(path) : undefined;
     if (text !== undefined && !BYTES_IN_TEXT.test(text)) return text;
-    const bytes = (isPlain ? tree.bytes(path) : undefined)
-      ?? this.using(given, flags, 0o666, (number) => this.readToEnd(number));
+    const bytes =
+      (isPlain ? tree.bytes(path) : undefined) ?? this.using(given, flags, 0o666, (number) => this.readToEnd(number));
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
   }
 
@@ -122,5 +128,5 @@ export class FileCalls {
 
 function offsetOf(position: Position): number | undefined {
   if (typeof position === 'bigint') return position < 0n ? undefined : Number(position);
-  return Number.isSafeInteger(position) && (position as number) >= 0 ? position as number : undefined;
+  return Number.isSafeInteger(position) && (position as number) >= 0 ? (position as number) : undefined;
 }

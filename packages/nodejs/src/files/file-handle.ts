@@ -12,14 +12,24 @@ interface Opened {
 export class FileHandles {
   readonly FileHandle: new (fd: number, offset?: number, length?: number) => Opened;
 
-  constructor(node: NodeProcess, private readonly files: FileCalls, requests: Requests) {
+  constructor(
+    node: NodeProcess,
+    private readonly files: FileCalls,
+    requests: Requests,
+  ) {
     this.FileHandle = class FileHandle implements Opened {
       onread: Foreign | undefined = undefined;
 
       /** `offset` and `length`: of the part that a stream reads; -1 for all. */
-      constructor(public fd: number, readonly offset = -1, readonly length = -1) {}
+      constructor(
+        public fd: number,
+        readonly offset = -1,
+        readonly length = -1,
+      ) {}
 
-      getAsyncId(): number { return 0; }
+      getAsyncId(): number {
+        return 0;
+      }
 
       /** A promise. */
       close(): unknown {

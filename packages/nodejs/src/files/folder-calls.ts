@@ -32,7 +32,8 @@ export class FolderCalls {
   make(given: unknown, mode: number, isRecursive: boolean): string | undefined {
     const made: string[] = [];
     this.places.call('mkdir', given, (system, path) =>
-      (isRecursive ? this.makeWithParents(path, mode, made) : system.makeFolder(path, mode)));
+      isRecursive ? this.makeWithParents(path, mode, made) : system.makeFolder(path, mode),
+    );
     return made[0] === undefined ? undefined : this.places.absolute(made[0]);
   }
 

@@ -12,7 +12,10 @@ export const fsDir: BindingMaker = (node) => {
   class DirHandle {
     private readonly names: string[];
 
-    constructor(private readonly path: string, names: readonly string[]) {
+    constructor(
+      private readonly path: string,
+      names: readonly string[],
+    ) {
       this.names = [...names];
     }
 
@@ -20,8 +23,9 @@ export const fsDir: BindingMaker = (node) => {
     read(encoding: unknown, count: number, request?: unknown): unknown {
       const next = (): unknown => {
         const names = this.names.splice(0, count);
-        return names.length === 0 ? null : node.realm.array(names.flatMap((name) =>
-          [nameAs(node, name, encoding), folders.kindOf(this.path, name)]));
+        return names.length === 0
+          ? null
+          : node.realm.array(names.flatMap((name) => [nameAs(node, name, encoding), folders.kindOf(this.path, name)]));
       };
       return request === undefined ? next() : requests.answer(request, next);
     }
@@ -30,7 +34,9 @@ export const fsDir: BindingMaker = (node) => {
       return request === undefined ? undefined : requests.answer(request, () => undefined);
     }
 
-    getAsyncId(): number { return 0; }
+    getAsyncId(): number {
+      return 0;
+    }
   }
 
   /** Asked at once, Node.js does not say in its error what was opened. */
@@ -41,7 +47,8 @@ export const fsDir: BindingMaker = (node) => {
   };
   return {
     opendir: (path: unknown, _encoding: unknown, request?: unknown) =>
-      (request === undefined ? open(path) : requests.answer(request, () => open(path, true))),
-    ...requests.answering({ opendirSync: (path: unknown) => open(path) }), DirHandle,
+      request === undefined ? open(path) : requests.answer(request, () => open(path, true)),
+    ...requests.answering({ opendirSync: (path: unknown) => open(path) }),
+    DirHandle,
   };
 };

@@ -4,8 +4,7 @@ import { absolutePath, bytesOf, textOf } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** As it was typed: error messages repeat it. */
-export const typedPath = (given: unknown): string => (typeof given === 'string' ? given
-  : textOf(given as Uint8Array));
+export const typedPath = (given: unknown): string => (typeof given === 'string' ? given : textOf(given as Uint8Array));
 
 /** Where a path leads from the working directory. One that is absolute and plain stays the same text. */
 export function fullPath({ sys }: NodeProcess, typed: string): string {

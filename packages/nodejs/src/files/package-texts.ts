@@ -11,7 +11,7 @@ export function shortPackage(text: string): string {
   let short = known.get(text);
   if (short === undefined) {
     if (known.size >= KNOWN_MOST) known.clear();
-    known.set(text, short = shortened(text));
+    known.set(text, (short = shortened(text)));
   }
   return short;
 }
@@ -25,6 +25,7 @@ function shortened(text: string): string {
     return text;
   }
   if (typeof fields !== 'object' || fields === null || Array.isArray(fields)) return text;
-  return JSON.stringify(Object.fromEntries(Object.entries(fields)
-    .filter(([name]) => (WANTED as readonly string[]).includes(name))));
+  return JSON.stringify(
+    Object.fromEntries(Object.entries(fields).filter(([name]) => (WANTED as readonly string[]).includes(name))),
+  );
 }

@@ -33,8 +33,12 @@ export class Places {
   }
 
   /** The same with two paths. */
-  callWithTwo(syscall: string, from: unknown, to: unknown,
-    call: (system: FileSystem, path: string, dest: string) => Errno | undefined): void {
+  callWithTwo(
+    syscall: string,
+    from: unknown,
+    to: unknown,
+    call: (system: FileSystem, path: string, dest: string) => Errno | undefined,
+  ): void {
     const [path, dest] = [typedPath(from), typedPath(to)];
     this.errors.check(call(this.system, path, dest), { syscall, path, dest });
   }

@@ -15,7 +15,10 @@ type Awaited = { subscribe(wake: () => void): () => void };
 type Call = (...given: unknown[]) => unknown;
 
 /** What a call leaves on the simulated disk is not the program's memory. */
-const uncharged = (call: Call): Call => (...given) => SYSTEM.charge(() => call(...given));
+const uncharged =
+  (call: Call): Call =>
+  (...given) =>
+    SYSTEM.charge(() => call(...given));
 
 export class Requests {
   /** What the library makes requests of. */
@@ -23,15 +26,25 @@ export class Requests {
     oncomplete: ((error: unknown, result?: unknown) => void) | undefined = undefined;
   };
 
-  constructor(private readonly node: NodeProcess, private readonly promises: unknown) {}
+  constructor(
+    private readonly node: NodeProcess,
+    private readonly promises: unknown,
+  ) {}
 
   /** The same calls, for all three ways. `awaited` says what has to become readable before a call is made that need
    * not answer at once. */
-  answering(calls: Readonly<Record<string, (...given: never[]) => unknown>>,
-    awaited?: (name: string, first: unknown) => Description | undefined): Binding {
-    return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name,
-      this.wrapped(this.counted(name.startsWith('read') ? call as Call : uncharged(call as Call)),
-        (first) => awaited?.(name, first))]));
+  answering(
+    calls: Readonly<Record<string, (...given: never[]) => unknown>>,
+    awaited?: (name: string, first: unknown) => Description | undefined,
+  ): Binding {
+    return Object.fromEntries(
+      Object.entries(calls).map(([name, call]) => [
+        name,
+        this.wrapped(this.counted(name.startsWith('read') ? (call as Call) : uncharged(call as Call)), (first) =>
+          awaited?.(name, first),
+        ),
+      ]),
+    );
   }
 
   /** What files hold is recorded by itself: which one it was and how the answer looks tells enough. */
@@ -58,7 +71,11 @@ export class Requests {
       const request = given[place];
       // What stands behind the request counts as well: `throwIfNoEntry`.
       given[place] = undefined;
-      return this.answer(request, () => call(...given), () => awaited(given[0]));
+      return this.answer(
+        request,
+        () => call(...given),
+        () => awaited(given[0]),
+      );
     };
     return wrapped;
   }
@@ -79,7 +96,8 @@ export class Requests {
   answer(request: unknown, work: () => unknown, awaited?: () => Awaited | undefined): unknown {
     if (request === this.promises) {
       return new this.node.realm.global['Promise']!((done: Foreign, failed: Foreign) =>
-        this.perform(work, awaited, ({ error, result }) => (error === undefined ? done(result) : failed(error))));
+        this.perform(work, awaited, ({ error, result }) => (error === undefined ? done(result) : failed(error))),
+      );
     }
     this.perform(work, awaited, ({ error, result }) => {
       const asked = foreign(request);
@@ -94,15 +112,24 @@ export class Requests {
   answerAfter(delayNs: number, request: unknown, work: () => unknown): unknown {
     const { loop, sys } = this.node;
     let isDue = false;
-    return this.answer(request, work, () => (isDue ? undefined : {
-      subscribe: (wake) => loop.alarm(sys.now() + delayNs, () => {
-        isDue = true;
-        wake();
-      }) }));
+    return this.answer(request, work, () =>
+      isDue
+        ? undefined
+        : {
+            subscribe: (wake) =>
+              loop.alarm(sys.now() + delayNs, () => {
+                isDue = true;
+                wake();
+              }),
+          },
+    );
   }
 
-  private perform(work: () => unknown, awaited: (() => Awaited | undefined) | undefined,
-    report: (outcome: Outcome) => void): void {
+  private perform(
+    work: () => unknown,
+    awaited: (() => Awaited | undefined) | undefined,
+    report: (outcome: Outcome) => void,
+  ): void {
     const { loop, realm, contexts } = this.node;
     const description = awaited?.();
     if (description !== undefined) {
@@ -128,7 +155,10 @@ export class Requests {
   }
 }
 
-interface Outcome { readonly error?: unknown; readonly result?: unknown }
+interface Outcome {
+  readonly error?: unknown;
+  readonly result?: unknown;
+}
 
 function attempt(work: () => unknown): Outcome {
   try {

@@ -28,7 +28,24 @@ function valuesOf(status: FileStatus): number[] {
   const modified = toTimespec(status.modifiedAt);
   const changed = toTimespec(status.changedAt);
   const created = toTimespec(status.createdAt);
-  return [status.device, modeBits(status), status.links, 0, 0, 0, BLOCK_BYTES, status.inode, status.sizeBytes,
-    sectorCount(status), accessed[0], accessed[1], modified[0], modified[1], changed[0], changed[1], created[0],
-    created[1]];
+  return [
+    status.device,
+    modeBits(status),
+    status.links,
+    0,
+    0,
+    0,
+    BLOCK_BYTES,
+    status.inode,
+    status.sizeBytes,
+    sectorCount(status),
+    accessed[0],
+    accessed[1],
+    modified[0],
+    modified[1],
+    changed[0],
+    changed[1],
+    created[0],
+    created[1],
+  ];
 }

@@ -26,7 +26,9 @@ export class FileWatch extends Handle {
     this.#places = places;
   }
 
-  get initialized(): boolean { return this.#watch !== undefined && !this.isClosed; }
+  get initialized(): boolean {
+    return this.#watch !== undefined && !this.isClosed;
+  }
 
   start(given: unknown, isPersistent: boolean, _isRecursive: boolean, encoding: unknown): number {
     const { system, node } = this.#places;

@@ -14,8 +14,19 @@ import { StreamHandle } from './stream-handle.js';
 type Callback = (this: unknown, ...given: unknown[]) => unknown;
 
 /** What the library wants to hear, in the order in which it says so. */
-const CALLBACKS = ['error', 'priority', 'settings', 'ping', 'headers', 'frameError', 'goaway', 'altsvc', 'origin',
-  'trailers', 'close'] as const;
+const CALLBACKS = [
+  'error',
+  'priority',
+  'settings',
+  'ping',
+  'headers',
+  'frameError',
+  'goaway',
+  'altsvc',
+  'origin',
+  'trailers',
+  'close',
+] as const;
 export type CallbackName = (typeof CALLBACKS)[number];
 
 /** A session or a stream. */
@@ -31,12 +42,17 @@ export class Http2 {
   readonly #node: NodeProcess;
   private readonly callbacks = new Map<CallbackName, Callback>();
 
-  constructor(node: NodeProcess, readonly native: Binding) {
+  constructor(
+    node: NodeProcess,
+    readonly native: Binding,
+  ) {
     this.#node = node;
     this.fields = new Fields(native);
   }
 
-  get node(): NodeProcess { return this.#node; }
+  get node(): NodeProcess {
+    return this.#node;
+  }
 
   listen(callbacks: readonly Callback[]): void {
     CALLBACKS.forEach((name, place) => this.callbacks.set(name, callbacks[place]!));
@@ -52,7 +68,9 @@ export const http2: BindingMaker = (node) => {
   const native = node.native('http2');
   const own = new Http2(node, native);
   const { fields } = own;
-  return { ...native, ...fields.buffers,
+  return {
+    ...native,
+    ...fields.buffers,
     setCallbackFunctions: (...callbacks: Callback[]) => own.listen(callbacks),
     refreshDefaultSettings: () => fields.refreshDefaults(),
     packSettings: () => {
@@ -63,7 +81,10 @@ export const http2: BindingMaker = (node) => {
     nameForErrorCode: node.realm.adopt(native['nameForErrorCode']),
     nghttp2ErrorString: (code: number) => String(foreign(native['nghttp2ErrorString'])(code)),
     Http2Session: class Http2Session extends SessionHandle {
-      constructor(type: number) { super(own, type); }
+      constructor(type: number) {
+        super(own, type);
+      }
     },
-    Http2Stream: StreamHandle };
+    Http2Stream: StreamHandle,
+  };
 };

@@ -7,8 +7,12 @@ import type { SentField } from './hpack/encoder.js';
 import type { Listener } from './listener.js';
 import type { Stream } from './stream.js';
 
-const requestOf = (path: string): SentField[] =>
-  [[':method', 'GET'], [':path', path], [':scheme', 'http'], [':authority', 'a']];
+const requestOf = (path: string): SentField[] => [
+  [':method', 'GET'],
+  [':path', path],
+  [':scheme', 'http'],
+  [':authority', 'a'],
+];
 
 const bodies = new Map<Stream, Buffer[]>();
 const finish = (stream: Stream, text: string): void => {
@@ -26,8 +30,24 @@ const echo = ({ connection, flush }: Driven): Partial<Listener> => ({
       connection.headers(pushed, [[':status', '200']], false);
       finish(pushed, 'pushed');
     }
-    if (path === '/early') connection.headers(stream, [[':status', '103'], ['link', 'x']], false, false);
-    connection.headers(stream, [[':status', '200'], ['x-path', path]], false);
+    if (path === '/early')
+      connection.headers(
+        stream,
+        [
+          [':status', '103'],
+          ['link', 'x'],
+        ],
+        false,
+        false,
+      );
+    connection.headers(
+      stream,
+      [
+        [':status', '200'],
+        ['x-path', path],
+      ],
+      false,
+    );
     stream.hasTrailers = path === '/trailers';
     if ((flags & 1) !== 0) finish(stream, path);
   },
@@ -41,7 +61,9 @@ const echo = ({ connection, flush }: Driven): Partial<Listener> => ({
 });
 
 async function listening(server: Server | http2.Http2Server): Promise<number> {
-  await new Promise<void>((done) => { server.listen(0, '127.0.0.1', done); });
+  await new Promise<void>((done) => {
+    server.listen(0, '127.0.0.1', done);
+  });
   return (server.address() as AddressInfo).port;
 }
 
@@ -51,25 +73,31 @@ const bodyOf = async (stream: http2.ClientHttp2Stream): Promise<string> => {
   return Buffer.concat(pieces).toString();
 };
 
-describe('an HTTP/2 server of ours and Node\'s client', () => {
+describe("an HTTP/2 server of ours and Node's client", () => {
   let server: Server;
   let client: http2.ClientHttp2Session;
   beforeEach(async () => {
-    server = createServer((socket) => { drive(socket, 'server', echo); });
+    server = createServer((socket) => {
+      drive(socket, 'server', echo);
+    });
     client = http2.connect(`http://127.0.0.1:${await listening(server)}`, { settings: { initialWindowSize: 1000 } });
   });
   afterEach(async () => {
     client.destroy();
-    await new Promise((done) => { server.close(done); });
+    await new Promise((done) => {
+      server.close(done);
+    });
   });
 
   it('answers many requests at once, past small windows', async () => {
     const asked = Array.from({ length: 40 }, (_, each) => String(each).repeat(each * 200));
-    const answers = await Promise.all(asked.map((text) => {
-      const stream = client.request({ ':method': 'POST', ':path': '/echo' });
-      stream.end(text);
-      return bodyOf(stream);
-    }));
+    const answers = await Promise.all(
+      asked.map((text) => {
+        const stream = client.request({ ':method': 'POST', ':path': '/echo' });
+        stream.end(text);
+        return bodyOf(stream);
+      }),
+    );
     expect(answers).toEqual(asked);
   });
 
@@ -86,21 +114,25 @@ describe('an HTTP/2 server of ours and Node\'s client', () => {
     trailing.on('trailers', (headers) => told.push(headers['x-end']));
     await bodyOf(trailing);
     await bodyOf(client.request({ ':path': '/pushed' }));
-    await new Promise((done) => { client.ping(done); });
+    await new Promise((done) => {
+      client.ping(done);
+    });
     expect(told).toEqual([103, 'yes', '/x', 'pushed']);
   });
 
   it('takes new settings while streams are open', async () => {
     const stream = client.request({ ':method': 'POST', ':path': '/echo' });
     stream.write('a'.repeat(5000));
-    await new Promise((done) => { client.settings({ initialWindowSize: 100_000, headerTableSize: 0 }, done); });
+    await new Promise((done) => {
+      client.settings({ initialWindowSize: 100_000, headerTableSize: 0 }, done);
+    });
     stream.end('b'.repeat(70_000));
     expect(await bodyOf(stream)).toHaveLength(75_000);
     expect(await bodyOf(client.request({ ':path': '/again', 'x-a': 'b' }))).toBe('/again');
   });
 });
 
-describe('an HTTP/2 client of ours and Node\'s server', () => {
+describe("an HTTP/2 client of ours and Node's server", () => {
   it('asks no more at once than the server takes, and reads all answers', async () => {
     let most = 0;
     let open = 0;
@@ -126,13 +158,17 @@ describe('an HTTP/2 client of ours and Node\'s server', () => {
           lengths[stream.id] = (lengths[stream.id] ?? 0) + bytes.length;
           driven.connection.consumed(stream, bytes.length);
         },
-        closed: () => { if (--left === 0) done(); },
+        closed: () => {
+          if (--left === 0) done();
+        },
       }));
       expect(connection.streams.size).toBe(0);
     });
     expect(Object.values(lengths)).toEqual(Array.from({ length: 20 }, () => 30_004));
     expect(most).toBe(3);
     socket.destroy();
-    await new Promise((done) => { server.close(done); });
+    await new Promise((done) => {
+      server.close(done);
+    });
   });
 });

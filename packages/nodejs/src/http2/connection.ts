@@ -14,7 +14,11 @@ import { ReceiveWindow, Stream } from './stream.js';
 
 export type Role = 'client' | 'server';
 
-interface QueuedRequest { readonly stream: Stream; readonly fields: readonly SentField[]; readonly end: boolean }
+interface QueuedRequest {
+  readonly stream: Stream;
+  readonly fields: readonly SentField[];
+  readonly end: boolean;
+}
 
 export class Connection {
   readonly streams = new Map<number, Stream>();
@@ -35,17 +39,29 @@ export class Connection {
   private readonly queue: QueuedRequest[] = [];
 
   /** `seconds`: a clock that only moves forward. */
-  constructor(readonly role: Role, readonly listener: Listener, seconds: () => number, limits: Partial<Limits> = {}) {
+  constructor(
+    readonly role: Role,
+    readonly listener: Listener,
+    seconds: () => number,
+    limits: Partial<Limits> = {},
+  ) {
     this.limits = { ...defaultLimits(), ...limits };
     this.nextId = role === 'server' ? 2 : 1;
-    this.sender = new Sender(this.limits.encoderTableBytes, (stream) => listener.wantsTrailers(stream),
-      (stream) => { if (stream.remoteEnded) this.close(stream, ErrorCode.NO_ERROR); });
+    this.sender = new Sender(
+      this.limits.encoderTableBytes,
+      (stream) => listener.wantsTrailers(stream),
+      (stream) => {
+        if (stream.remoteEnded) this.close(stream, ErrorCode.NO_ERROR);
+      },
+    );
     this.receiver = new Receiver(this, seconds);
     this.sender.settings.maxConcurrentStreams = this.limits.streamsBeforeSettings;
     if (role === 'client') this.sender.preface();
   }
 
-  receive(bytes: Uint8Array): void { this.receiver.receive(bytes); }
+  receive(bytes: Uint8Array): void {
+    this.receiver.receive(bytes);
+  }
 
   /** All that may leave now. What follows from it is told on the way. */
   take(): Departure {
@@ -63,10 +79,14 @@ export class Connection {
   }
 
   /** Whether this end numbers such streams. */
-  isOwn(id: number): boolean { return id % 2 === (this.role === 'server' ? 0 : 1); }
+  isOwn(id: number): boolean {
+    return id % 2 === (this.role === 'server' ? 0 : 1);
+  }
 
   /** Whether a stream has not been opened yet. */
-  isIdle(id: number): boolean { return this.isOwn(id) ? id >= this.nextId : id > this.lastPeerId; }
+  isIdle(id: number): boolean {
+    return this.isOwn(id) ? id >= this.nextId : id > this.lastPeerId;
+  }
 
   /** A client's request. Undefined where all numbers are used. */
   request(fields: readonly SentField[], end: boolean): Stream | undefined {
@@ -148,7 +168,9 @@ export class Connection {
     if (!stream.remoteEnded && !stream.closed) this.sender.windowUpdate(stream.id, opened);
   }
 
-  ping(payload: Uint8Array): void { this.sender.frame(FrameType.PING, 0, 0, payload); }
+  ping(payload: Uint8Array): void {
+    this.sender.frame(FrameType.PING, 0, 0, payload);
+  }
 
   set(entries: readonly Entry[]): void {
     this.settings.send(entries);
@@ -175,7 +197,9 @@ export class Connection {
   }
 
   /** What this server may answer for. */
-  origins(origins: readonly string[]): void { this.sender.frame(FrameType.ORIGIN, 0, 0, writeOrigins(origins)); }
+  origins(origins: readonly string[]): void {
+    this.sender.frame(FrameType.ORIGIN, 0, 0, writeOrigins(origins));
+  }
 
   /** False for a number that is not this end's, or that has been used. */
   setNextId(id: number): boolean {
@@ -185,7 +209,9 @@ export class Connection {
   }
 
   /** What the peer's headers have left behind. */
-  get tableBytes(): number { return this.receiver.headers.decoder.table.sizeBytes; }
+  get tableBytes(): number {
+    return this.receiver.headers.decoder.table.sizeBytes;
+  }
 
   goaway(code: number, lastId: number, data?: Uint8Array): void {
     this.leaving = true;

@@ -11,18 +11,28 @@ import { applySetting, type Entry, MAX_WINDOW, readSettings, SETTING_IDS } from 
 const { FRAME_SIZE_ERROR, FLOW_CONTROL_ERROR, INTERNAL_ERROR, ENHANCE_YOUR_CALM } = ErrorCode;
 
 /** Frames that have one size. */
-const SIZES = new Map<number, number>([[FrameType.PRIORITY, 5], [FrameType.RST_STREAM, 4], [FrameType.PING, 8],
-  [FrameType.WINDOW_UPDATE, 4]]);
+const SIZES = new Map<number, number>([
+  [FrameType.PRIORITY, 5],
+  [FrameType.RST_STREAM, 4],
+  [FrameType.PING, 8],
+  [FrameType.WINDOW_UPDATE, 4],
+]);
 
 /** Frames of the whole connection. */
-const NAMES = new Map<number, string>([[FrameType.SETTINGS, 'SETTINGS'], [FrameType.PING, 'PING'],
-  [FrameType.GOAWAY, 'GOAWAY']]);
+const NAMES = new Map<number, string>([
+  [FrameType.SETTINGS, 'SETTINGS'],
+  [FrameType.PING, 'PING'],
+  [FrameType.GOAWAY, 'GOAWAY'],
+]);
 
 export class ControlReader {
   private readonly resets: ResetBudget;
   private readonly readers: ReadonlyMap<number, (frame: ReceivedFrame) => void>;
 
-  constructor(private readonly connection: Connection, seconds: () => number) {
+  constructor(
+    private readonly connection: Connection,
+    seconds: () => number,
+  ) {
     const { resets, resetsASecond } = connection.limits;
     this.resets = new ResetBudget(resets, resetsASecond, seconds);
     // Others, PRIORITY too, are allowed and mean nothing: section 5.5.
@@ -86,8 +96,11 @@ export class ControlReader {
     const before = sender.settings.initialWindowSize;
     const code = applySetting(sender.settings, entry);
     if (code !== ErrorCode.NO_ERROR) {
-      throw new ConnectionFlaw(code, 'SETTINGS: invalid value',
-        code === FLOW_CONTROL_ERROR ? Failure.FLOW_CONTROL : Failure.PROTOCOL);
+      throw new ConnectionFlaw(
+        code,
+        'SETTINGS: invalid value',
+        code === FLOW_CONTROL_ERROR ? Failure.FLOW_CONTROL : Failure.PROTOCOL,
+      );
     }
     if (id === SETTING_IDS.headerTableSize) sender.encoder.allow(value);
     if (id !== SETTING_IDS.initialWindowSize) return;
@@ -132,11 +145,14 @@ export class ControlReader {
     const stream = connection.streams.get(id);
     if (id !== 0 && stream === undefined && connection.isIdle(id)) throw protocolFlaw('WINDOW_UPDATE to idle stream');
     if (increment === 0) throw protocolFlaw('WINDOW_UPDATE: window_size_increment == 0');
-    const window = id === 0 ? connection.sender.window += increment
-      : stream === undefined ? 0 : stream.sendWindow += increment;
+    const window =
+      id === 0 ? (connection.sender.window += increment) : stream === undefined ? 0 : (stream.sendWindow += increment);
     if (window > MAX_WINDOW) {
-      throw new ConnectionFlaw(FLOW_CONTROL_ERROR, id === 0 ? '' : 'WINDOW_UPDATE: window size overflow',
-        Failure.FLOW_CONTROL);
+      throw new ConnectionFlaw(
+        FLOW_CONTROL_ERROR,
+        id === 0 ? '' : 'WINDOW_UPDATE: window size overflow',
+        Failure.FLOW_CONTROL,
+      );
     }
   }
 

@@ -6,28 +6,50 @@ import { type Entry, SETTING_IDS, type Settings } from './settings.js';
 
 /** Settings in the order of the array. Behind them: which ones are set, how many others there are, and those in
  * pairs. */
-const ORDER = ['headerTableSize', 'enablePush', 'initialWindowSize', 'maxFrameSize', 'maxConcurrentStreams',
-  'maxHeaderListSize', 'enableConnectProtocol'] as const;
+const ORDER = [
+  'headerTableSize',
+  'enablePush',
+  'initialWindowSize',
+  'maxFrameSize',
+  'maxConcurrentStreams',
+  'maxHeaderListSize',
+  'enableConnectProtocol',
+] as const;
 const FLAGS = ORDER.length;
 const OTHERS = FLAGS + 1;
 
 /** Options in the order of the array, whose last field says which ones are set. */
-const OPTIONS: readonly (keyof Limits | undefined)[] = ['encoderTableBytes', 'promisedStreams', 'sentHeaderBytes',
-  'streamsBeforeSettings', undefined, 'headerFields', 'waitingPings', 'waitingSettings', 'waitingBytes', 'settings',
-  'resetsASecond', 'resets'];
+const OPTIONS: readonly (keyof Limits | undefined)[] = [
+  'encoderTableBytes',
+  'promisedStreams',
+  'sentHeaderBytes',
+  'streamsBeforeSettings',
+  undefined,
+  'headerFields',
+  'waitingPings',
+  'waitingSettings',
+  'waitingBytes',
+  'settings',
+  'resetsASecond',
+  'resets',
+];
 /** The place of `paddingStrategy` among them. */
 const PADDING = 4;
 const MEGABYTE = 1_000_000;
 
 export class Fields {
-  readonly buffers: Readonly<Record<'settingsBuffer' | 'optionsBuffer', Uint32Array>
-    & Record<'sessionState' | 'streamState', Float64Array>>;
+  readonly buffers: Readonly<
+    Record<'settingsBuffer' | 'optionsBuffer', Uint32Array> & Record<'sessionState' | 'streamState', Float64Array>
+  >;
 
   constructor(private readonly native: Binding) {
     const sizeOf = (name: string): number => (native[name] as Uint32Array).length;
-    this.buffers = { settingsBuffer: new Uint32Array(sizeOf('settingsBuffer')),
-      optionsBuffer: new Uint32Array(sizeOf('optionsBuffer')), sessionState: new Float64Array(sizeOf('sessionState')),
-      streamState: new Float64Array(sizeOf('streamState')) };
+    this.buffers = {
+      settingsBuffer: new Uint32Array(sizeOf('settingsBuffer')),
+      optionsBuffer: new Uint32Array(sizeOf('optionsBuffer')),
+      sessionState: new Float64Array(sizeOf('sessionState')),
+      streamState: new Float64Array(sizeOf('streamState')),
+    };
   }
 
   refreshDefaults(): void {
@@ -39,20 +61,25 @@ export class Fields {
   readSettings(): Entry[] {
     const { settingsBuffer } = this.buffers;
     const known = ORDER.flatMap((name, place): Entry[] =>
-      ((settingsBuffer[FLAGS]! & (1 << place)) === 0 ? [] : [[SETTING_IDS[name], settingsBuffer[place]!]]));
+      (settingsBuffer[FLAGS]! & (1 << place)) === 0 ? [] : [[SETTING_IDS[name], settingsBuffer[place]!]],
+    );
     return [...known.sort(([one], [other]) => one - other), ...this.readOthers()];
   }
 
   /** Settings that only the program knows. */
   readOthers(): Entry[] {
     const { settingsBuffer } = this.buffers;
-    return Array.from({ length: settingsBuffer[OTHERS]! }, (_, each): Entry =>
-      [settingsBuffer[OTHERS + 1 + 2 * each]!, settingsBuffer[OTHERS + 2 + 2 * each]!]);
+    return Array.from({ length: settingsBuffer[OTHERS]! }, (_, each): Entry => [
+      settingsBuffer[OTHERS + 1 + 2 * each]!,
+      settingsBuffer[OTHERS + 2 + 2 * each]!,
+    ]);
   }
 
   showSettings(settings: Settings, others: ReadonlyMap<number, number>): void {
     const { settingsBuffer } = this.buffers;
-    ORDER.forEach((name, place) => { settingsBuffer[place] = settings[name]; });
+    ORDER.forEach((name, place) => {
+      settingsBuffer[place] = settings[name];
+    });
     settingsBuffer.set([others.size, ...[...others].flat()], OTHERS);
   }
 

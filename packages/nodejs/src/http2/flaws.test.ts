@@ -9,7 +9,7 @@ import type { Listener } from './listener.js';
 const frame = (type: number, flags: number, id: number, payload = ''): Buffer =>
   Buffer.concat([frameHead(type, flags, id, payload.length), Buffer.from(payload, 'latin1')]);
 const number = (value: number): string =>
-  String.fromCharCode(value >>> 24, value >> 16 & 255, value >> 8 & 255, value & 255);
+  String.fromCharCode(value >>> 24, (value >> 16) & 255, (value >> 8) & 255, value & 255);
 const field = (name: string, value: string): string =>
   `\0${String.fromCharCode(name.length)}${name}${String.fromCharCode(value.length)}${value}`;
 const setting = (id: number, value: number): string => `\0${String.fromCharCode(id)}${number(value)}`;
@@ -39,17 +39,28 @@ const fatal: readonly (readonly [name: string, frames: readonly Buffer[], code: 
   ['headers behind the end', [get, get], 5, 'HEADERS: stream closed'],
   ['a reset of a stream that is not open', [frame(3, 0, 1, number(0))], 1, 'RST_STREAM: stream in idle'],
   ['a continuation of nothing', [frame(9, 4, 1, GET)], 1, 'CONTINUATION: unexpected'],
-  ['another frame between headers', [frame(1, 1, 1, GET), frame(6, 0, 0, '12345678')], 1,
-    'unexpected non-CONTINUATION frame or stream_id is invalid'],
+  [
+    'another frame between headers',
+    [frame(1, 1, 1, GET), frame(6, 0, 0, '12345678')],
+    1,
+    'unexpected non-CONTINUATION frame or stream_id is invalid',
+  ],
   ['12 continuations', [frame(1, 1, 1, GET), ...Array.from({ length: 12 }, () => frame(9, 0, 1))], 2],
   ['a push by the client', [get, frame(5, 4, 1, number(2) + GET)], 1, 'PUSH_PROMISE: push disabled'],
   ['more padding than headers', [frame(1, 0xd, 1, `\xff${GET}`)], 1, 'HEADERS: invalid padding'],
-  ['a stream that depends on itself', [frame(1, 0x25, 1, `${number(1)}x${GET}`)], 1,
-    'request HEADERS: depend on itself'],
+  [
+    'a stream that depends on itself',
+    [frame(1, 0x25, 1, `${number(1)}x${GET}`)],
+    1,
+    'request HEADERS: depend on itself',
+  ],
   ['a short goodbye', [frame(7, 0, 0, 'x')], 6],
   ['an answer to a ping that was not sent', [frame(6, 1, 0, '12345678')], 2],
-  ['3000 pings in one go', [frame(6, 0, 0, '12345678'.repeat(1))].concat(
-    Array.from({ length: 2999 }, () => frame(6, 0, 0, '12345678'))), 2],
+  [
+    '3000 pings in one go',
+    [frame(6, 0, 0, '12345678'.repeat(1))].concat(Array.from({ length: 2999 }, () => frame(6, 0, 0, '12345678'))),
+    2,
+  ],
 ];
 
 /** What breaks one stream. */
@@ -81,10 +92,12 @@ function verdict(answer: Buffer): string[] {
 
 function answerOfOurs(input: Buffer): Buffer {
   let failed = false;
-  const listener = new Proxy({} as Listener, { get: (_, name) => () => {
-    failed ||= name === 'failed';
-    return false;
-  } });
+  const listener = new Proxy({} as Listener, {
+    get: (_, name) => () => {
+      failed ||= name === 'failed';
+      return false;
+    },
+  });
   const connection = new Connection('server', listener, () => 0);
   connection.set([]);
   const first = connection.take().bytes;
@@ -103,7 +116,9 @@ async function answerOfNode(port: number, input: Buffer): Promise<Buffer> {
   socket.write(input);
   await new Promise<void>((done) => {
     socket.on('close', done);
-    socket.on('data', () => { if (verdict(Buffer.concat(pieces)).length > 0) socket.destroy(); });
+    socket.on('data', () => {
+      if (verdict(Buffer.concat(pieces)).length > 0) socket.destroy();
+    });
   });
   return Buffer.concat(pieces);
 }
@@ -122,7 +137,11 @@ describe('an HTTP/2 server', () => {
   it('takes any cut of the same bytes', () => {
     const input = Buffer.concat([greeting, post, frame(0, 0, 1, 'abc'), frame(0, 1, 1, 'def')]);
     const told: string[] = [];
-    const listener = new Proxy({} as Listener, { get: (_, name) => () => { told.push(String(name)); } });
+    const listener = new Proxy({} as Listener, {
+      get: (_, name) => () => {
+        told.push(String(name));
+      },
+    });
     const connection = new Connection('server', listener, () => 0);
     for (const byte of input) connection.receive(Uint8Array.of(byte));
     expect(told).toEqual(['settings', 'headers', 'data', 'data', 'ended']);
@@ -143,13 +162,19 @@ describe('an HTTP/2 server', () => {
     expect(live(101, 0)).toEqual(['goaway 2']);
     expect(live(500, 0.1)).toEqual([]);
   });
-
 });
 
 const major = Number(process.versions.node.split('.')[0]);
-(major < 22 ? describe.skip : describe)('Node\'s own HTTP/2 server', () => {
-  const server = http2.createServer((request, response) => { request.resume().on('end', () => response.end()); });
-  beforeAll(() => new Promise<void>((done) => { server.listen(0, '127.0.0.1', done); }));
+(major < 22 ? describe.skip : describe)("Node's own HTTP/2 server", () => {
+  const server = http2.createServer((request, response) => {
+    request.resume().on('end', () => response.end());
+  });
+  beforeAll(
+    () =>
+      new Promise<void>((done) => {
+        server.listen(0, '127.0.0.1', done);
+      }),
+  );
   const sockets: Socket[] = [];
   server.on('connection', (socket: Socket) => sockets.push(socket));
   afterAll(() => {
@@ -162,7 +187,8 @@ const major = Number(process.versions.node.split('.')[0]);
     // Releases differ. Some end the session with INTERNAL_ERROR before nghttp2 has sent its own code, and the nghttp2
     // of Node.js 24.16 ends the connection for a malformed request.
     const general = expected.startsWith('goaway') ? 'goaway 2' : 'goaway 1';
-    expect([[expected], [general]])
-      .toContainEqual(verdict(await answerOfNode(port, Buffer.concat([greeting, ...frames]))));
+    expect([[expected], [general]]).toContainEqual(
+      verdict(await answerOfNode(port, Buffer.concat([greeting, ...frames]))),
+    );
   });
 });

@@ -1,18 +1,35 @@
 // Frames of HTTP/2: RFC 9113, section 4.1 and 6. Nine bytes of head, then the payload.
 
 export const FrameType = {
-  DATA: 0, HEADERS: 1, PRIORITY: 2, RST_STREAM: 3, SETTINGS: 4, PUSH_PROMISE: 5, PING: 6, GOAWAY: 7, WINDOW_UPDATE: 8,
+  DATA: 0,
+  HEADERS: 1,
+  PRIORITY: 2,
+  RST_STREAM: 3,
+  SETTINGS: 4,
+  PUSH_PROMISE: 5,
+  PING: 6,
+  GOAWAY: 7,
+  WINDOW_UPDATE: 8,
   CONTINUATION: 9,
   /** RFC 7838 and RFC 8336. */
-  ALTSVC: 10, ORIGIN: 12,
+  ALTSVC: 10,
+  ORIGIN: 12,
 } as const;
 
 export const Flag = { ACK: 1, END_STREAM: 1, END_HEADERS: 4, PADDED: 8, PRIORITY: 0x20 } as const;
 
 /** Section 7. */
 export const ErrorCode = {
-  NO_ERROR: 0, PROTOCOL_ERROR: 1, INTERNAL_ERROR: 2, FLOW_CONTROL_ERROR: 3, STREAM_CLOSED: 5, FRAME_SIZE_ERROR: 6,
-  REFUSED_STREAM: 7, CANCEL: 8, COMPRESSION_ERROR: 9, ENHANCE_YOUR_CALM: 11,
+  NO_ERROR: 0,
+  PROTOCOL_ERROR: 1,
+  INTERNAL_ERROR: 2,
+  FLOW_CONTROL_ERROR: 3,
+  STREAM_CLOSED: 5,
+  FRAME_SIZE_ERROR: 6,
+  REFUSED_STREAM: 7,
+  CANCEL: 8,
+  COMPRESSION_ERROR: 9,
+  ENHANCE_YOUR_CALM: 11,
 } as const;
 
 /** What a client says first. */
@@ -76,8 +93,12 @@ export class FrameReader {
     const whole = this.peek(HEAD_BYTES + length);
     this.skip(whole.length);
     this.wanted = HEAD_BYTES;
-    return { type: whole[3]!, flags: whole[4]!, id: whole.readUInt32BE(5) & STREAM_ID,
-      payload: whole.subarray(HEAD_BYTES) };
+    return {
+      type: whole[3]!,
+      flags: whole[4]!,
+      id: whole.readUInt32BE(5) & STREAM_ID,
+      payload: whole.subarray(HEAD_BYTES),
+    };
   }
 }
 

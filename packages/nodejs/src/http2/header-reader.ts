@@ -31,9 +31,13 @@ export class HeaderReader {
   constructor(private readonly connection: Connection) {}
 
   /** Whether a block waits for its end: nothing else may come. */
-  get open(): boolean { return this.block !== undefined; }
+  get open(): boolean {
+    return this.block !== undefined;
+  }
 
-  continues({ type, id }: ReceivedFrame): boolean { return type === FrameType.CONTINUATION && id === this.block?.id; }
+  continues({ type, id }: ReceivedFrame): boolean {
+    return type === FrameType.CONTINUATION && id === this.block?.id;
+  }
 
   /** False for frames without headers. */
   read(frame: ReceivedFrame): boolean {
@@ -125,8 +129,13 @@ export class HeaderReader {
     if (stream !== undefined && promised.length > connection.limits.promisedStreams) {
       connection.refuse(stream, ErrorCode.CANCEL);
     }
-    return { id: frame.id, flags: frame.flags & ~Flag.END_STREAM, stream, pieces: [payload.subarray(4)],
-      category: Category.REQUEST };
+    return {
+      id: frame.id,
+      flags: frame.flags & ~Flag.END_STREAM,
+      stream,
+      pieces: [payload.subarray(4)],
+      category: Category.REQUEST,
+    };
   }
 
   private end(): void {
@@ -155,7 +164,10 @@ export class HeaderReader {
 
   /** Undefined where there are more headers than this end takes. */
   private decode(block: Buffer): ReceivedField[] | undefined {
-    const { limits, settings: { current } } = this.connection;
+    const {
+      limits,
+      settings: { current },
+    } = this.connection;
     const most = Math.min(current.maxHeaderListSize, LIST_BYTES);
     const fields: ReceivedField[] = [];
     let size = 0;

@@ -30,9 +30,20 @@ export interface Limits {
 }
 
 export const defaultLimits = (): Limits => ({
-  headerFields: 128, sentHeaderBytes: 65_536, waitingBytes: 10_000_000, settings: 32, continuations: 8,
-  waitingPings: 10, waitingSettings: 10, waitingAnswers: 1000, resets: 1000, resetsASecond: 33,
-  promisedStreams: 200, invalidFrames: 1000, streamsBeforeSettings: 100, encoderTableBytes: 4096,
+  headerFields: 128,
+  sentHeaderBytes: 65_536,
+  waitingBytes: 10_000_000,
+  settings: 32,
+  continuations: 8,
+  waitingPings: 10,
+  waitingSettings: 10,
+  waitingAnswers: 1000,
+  resets: 1000,
+  resetsASecond: 33,
+  promisedStreams: 200,
+  invalidFrames: 1000,
+  streamsBeforeSettings: 100,
+  encoderTableBytes: 4096,
 });
 
 /** A bucket that fills again by the clock it is shown. */
@@ -40,8 +51,11 @@ export class ResetBudget {
   private left: number;
   private since: number;
 
-  constructor(private readonly burst: number, private readonly aSecond: number,
-    private readonly seconds: () => number) {
+  constructor(
+    private readonly burst: number,
+    private readonly aSecond: number,
+    private readonly seconds: () => number,
+  ) {
     this.left = burst;
     this.since = seconds();
   }

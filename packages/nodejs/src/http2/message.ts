@@ -61,6 +61,5 @@ function isRequest(special: ReadonlyMap<string, string>, host: boolean): boolean
     return authority && path === undefined && !special.has(':scheme');
   }
   if (!special.has(':scheme') || path === undefined || !(authority || host)) return false;
-  return path.startsWith('/') || (method === 'OPTIONS' && path === '*')
-    || !/^https?$/.test(special.get(':scheme')!);
+  return path.startsWith('/') || (method === 'OPTIONS' && path === '*') || !/^https?$/.test(special.get(':scheme')!);
 }

@@ -1,6 +1,9 @@
 // Frames by which a server tells of other ways to it: ALTSVC, RFC 7838, and ORIGIN, RFC 8336.
 
-export interface Alternative { readonly origin: string; readonly value: string }
+export interface Alternative {
+  readonly origin: string;
+  readonly value: string;
+}
 
 export const writeAlternative = ({ origin, value }: Alternative): Buffer =>
   Buffer.concat([counted(origin), text(value)]);
@@ -8,7 +11,8 @@ export const writeAlternative = ({ origin, value }: Alternative): Buffer =>
 /** Undefined where the origin goes beyond the frame. */
 export function readAlternative(payload: Buffer): Alternative | undefined {
   const end = payload.length < 2 ? Infinity : 2 + payload.readUInt16BE(0);
-  return end > payload.length ? undefined
+  return end > payload.length
+    ? undefined
     : { origin: payload.toString('latin1', 2, end), value: payload.toString('latin1', end) };
 }
 

@@ -14,7 +14,10 @@ export class Receiver {
   private greeted = false;
   private over = false;
 
-  constructor(private readonly connection: Connection, seconds: () => number) {
+  constructor(
+    private readonly connection: Connection,
+    seconds: () => number,
+  ) {
     this.awaitsPreface = connection.role === 'server';
     this.headers = new HeaderReader(connection);
     this.control = new ControlReader(connection, seconds);
@@ -33,7 +36,9 @@ export class Receiver {
   }
 
   /** Nothing that comes from now on is looked at. */
-  stop(): void { this.over = true; }
+  stop(): void {
+    this.over = true;
+  }
 
   private readPreface(): boolean {
     const start = this.frames.peek(PREFACE.length);

@@ -32,34 +32,55 @@ export class Sender {
   /** Follows from frames that have left. */
   private afterwards: (() => void)[] = [];
 
-  constructor(encoderTableBytes: number, private readonly wantsTrailers: (stream: Stream) => void,
-    private readonly ended: (stream: Stream) => void) {
+  constructor(
+    encoderTableBytes: number,
+    private readonly wantsTrailers: (stream: Stream) => void,
+    private readonly ended: (stream: Stream) => void,
+  ) {
     this.encoder = new HpackEncoder(encoderTableBytes);
   }
 
-  get empty(): boolean { return this.frames.length === 0 && this.afterwards.length === 0; }
+  get empty(): boolean {
+    return this.frames.length === 0 && this.afterwards.length === 0;
+  }
 
-  preface(): void { this.frames.push(PREFACE); }
+  preface(): void {
+    this.frames.push(PREFACE);
+  }
 
-  get waitingFrames(): number { return this.frames.length; }
+  get waitingFrames(): number {
+    return this.frames.length;
+  }
 
   frame(type: number, flags: number, id: number, payload: Uint8Array = EMPTY): void {
     this.frames.push(frameHead(type, flags, id, payload.length));
     if (payload.length > 0) this.frames.push(payload as Buffer);
   }
 
-  then(action: () => void): void { this.afterwards.push(action); }
+  then(action: () => void): void {
+    this.afterwards.push(action);
+  }
 
   /** False where the block has more than `limitBytes`. Then nothing is sent, and the tables still agree. */
-  headers(type: number, flags: number, id: number, fields: readonly SentField[], limitBytes: number,
-    start: Uint8Array = EMPTY): boolean {
+  headers(
+    type: number,
+    flags: number,
+    id: number,
+    fields: readonly SentField[],
+    limitBytes: number,
+    start: Uint8Array = EMPTY,
+  ): boolean {
     if (fields.reduce((sum, [name, value]) => sum + name.length + value.length, 0) > limitBytes) return false;
     const block = Buffer.concat([start, this.encoder.encode(fields)]);
     const most = this.settings.maxFrameSize;
     for (let place = 0; place === 0 || place < block.length; place += most) {
       const end = place + most >= block.length ? Flag.END_HEADERS : 0;
-      this.frame(place === 0 ? type : FrameType.CONTINUATION, (place === 0 ? flags : 0) | end, id,
-        block.subarray(place, place + most));
+      this.frame(
+        place === 0 ? type : FrameType.CONTINUATION,
+        (place === 0 ? flags : 0) | end,
+        id,
+        block.subarray(place, place + most),
+      );
     }
     return true;
   }
@@ -74,7 +95,9 @@ export class Sender {
     this.resets.push(frame);
   }
 
-  get hasResets(): boolean { return this.resets.length > 0; }
+  get hasResets(): boolean {
+    return this.resets.length > 0;
+  }
 
   dropResets(): void {
     const resets = new Set(this.resets.splice(0));
@@ -86,7 +109,9 @@ export class Sender {
   }
 
   /** What has not left yet never will. */
-  drop(): void { this.frames = []; }
+  drop(): void {
+    this.frames = [];
+  }
 
   /** Whether the windows let anything of a stream through. */
   reaches(stream: Stream): boolean {
@@ -131,7 +156,10 @@ export class Sender {
     stream.sendWindow -= length;
     const ends = last && !stream.hasTrailers;
     if (length > 0 || ends) {
-      this.frames.push(frameHead(FrameType.DATA, ends ? Flag.END_STREAM : 0, stream.id, length), ...pieces as Buffer[]);
+      this.frames.push(
+        frameHead(FrameType.DATA, ends ? Flag.END_STREAM : 0, stream.id, length),
+        ...(pieces as Buffer[]),
+      );
     }
     if (ends) this.end(stream);
     else if (last) {

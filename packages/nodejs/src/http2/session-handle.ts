@@ -44,20 +44,32 @@ export class SessionHandle {
   private isWriting = false;
   private isClosing = false;
 
-  constructor(readonly http2: Http2, type: number) {
+  constructor(
+    readonly http2: Http2,
+    type: number,
+  ) {
     const { node, native, fields } = http2;
-    this.connection = new Connection(type === SERVER ? 'server' : 'client', newsOf(this),
-      () => node.clock.loopMs / 1000, fields.readOptions());
+    this.connection = new Connection(
+      type === SERVER ? 'server' : 'client',
+      newsOf(this),
+      () => node.clock.loopMs / 1000,
+      fields.readOptions(),
+    );
     this.fields = new node.realm.global['Uint8Array']!(native['kSessionUint8FieldCount']);
-    this.invalidFramesMax = new Uint32Array(this.fields['buffer'] as unknown as ArrayBuffer,
-      native['kSessionMaxInvalidFrames'] as number, 1).fill(this.connection.limits.invalidFrames);
+    this.invalidFramesMax = new Uint32Array(
+      this.fields['buffer'] as unknown as ArrayBuffer,
+      native['kSessionMaxInvalidFrames'] as number,
+      1,
+    ).fill(this.connection.limits.invalidFrames);
     if (fields.wantsPadding) node.ignores('paddingStrategy of an HTTP/2 session');
     this.others = new Map(fields.readOthers().map(([id]) => [id, 0]));
     this.asyncId = node.newAsyncId();
     this.context = node.contexts.capture('HTTP2SESSION');
   }
 
-  getAsyncId(): number { return this.asyncId; }
+  getAsyncId(): number {
+    return this.asyncId;
+  }
 
   /** From now on the stream belongs to the connection. */
   consume(below: StreamBase): void {
@@ -130,11 +142,17 @@ export class SessionHandle {
     if (this.isClosing && !this.hasPendingData()) this.http2.node.loop.callback(() => this.ongracefulclosecomplete?.());
   }
 
-  hasPendingData(): boolean { return this.isWriting || this.connection.wantsToSend; }
+  hasPendingData(): boolean {
+    return this.isWriting || this.connection.wantsToSend;
+  }
 
-  setGracefulClose(): void { this.isClosing = true; }
+  setGracefulClose(): void {
+    this.isClosing = true;
+  }
 
-  updateChunksSent(): number { return this.chunksSentSinceLastWrite = this.writes; }
+  updateChunksSent(): number {
+    return (this.chunksSentSinceLastWrite = this.writes);
+  }
 
   // --- what the program asks for ---
 
@@ -188,7 +206,9 @@ export class SessionHandle {
     this.schedule();
   }
 
-  setNextStreamID(id: number): boolean { return this.connection.setNextId(id); }
+  setNextStreamID(id: number): boolean {
+    return this.connection.setNextId(id);
+  }
 
   setLocalWindowSize(sizeBytes: number): number {
     this.connection.resizeWindow(sizeBytes);
@@ -201,13 +221,23 @@ export class SessionHandle {
     this.http2.fields.showSettings(current, others);
   }
 
-  remoteSettings(): void { this.http2.fields.showSettings(this.connection.sender.settings, this.others); }
+  remoteSettings(): void {
+    this.http2.fields.showSettings(this.connection.sender.settings, this.others);
+  }
 
   refreshState(): void {
     const { received, sender, nextId, lastPeerId, tableBytes } = this.connection;
-    this.http2.fields.buffers.sessionState.set([received.sizeBytes, Math.max(0, received.readBytes), nextId,
-      received.openBytes, lastPeerId, sender.window, sender.waitingFrames, sender.encoder.table.sizeBytes,
-      tableBytes]);
+    this.http2.fields.buffers.sessionState.set([
+      received.sizeBytes,
+      Math.max(0, received.readBytes),
+      nextId,
+      received.openBytes,
+      lastPeerId,
+      sender.window,
+      sender.waitingFrames,
+      sender.encoder.table.sizeBytes,
+      tableBytes,
+    ]);
   }
 
   destroy(code: number, isSocketClosed: boolean): void {

@@ -17,18 +17,27 @@ export function newsOf(session: SessionHandle): Listener {
   const answered = (asked: Asked | undefined, payload?: Uint8Array): boolean => {
     if (asked === undefined) return false;
     const durationMs = clock.preciseMs - asked.atMs;
-    loop.callback(() => asked.callback(true, durationMs, payload === undefined ? undefined : buffer(payload)),
-      asked.context);
+    loop.callback(
+      () => asked.callback(true, durationMs, payload === undefined ? undefined : buffer(payload)),
+      asked.context,
+    );
     return true;
   };
 
   return {
     headers: (stream, category, flags, fields) => {
-      const handle = stream.handle as StreamHandle | undefined ?? new StreamHandle(session, stream, 0);
+      const handle = (stream.handle as StreamHandle | undefined) ?? new StreamHandle(session, stream, 0);
       if (handle.isDestroyed) return;
-      http2.tell('headers', session, handle, stream.id, category, flags,
+      http2.tell(
+        'headers',
+        session,
+        handle,
+        stream.id,
+        category,
+        flags,
         realm.array(fields.flatMap(([name, value]) => [name, value])),
-        realm.array(fields.filter(([, , isSensitive]) => isSensitive).map(([name]) => name)));
+        realm.array(fields.filter(([, , isSensitive]) => isSensitive).map(([name]) => name)),
+      );
     },
     data: (stream, bytes) => (stream.handle as StreamHandle).receive(bytes),
     ended: (stream) => (stream.handle as StreamHandle).receiveEnd(),
@@ -47,8 +56,12 @@ export function newsOf(session: SessionHandle): Listener {
       (session.fields as unknown as Uint8Array)[field]! &= ~bit('kSessionRemoteSettingsIsUpToDate');
       if (wants('kSessionHasRemoteSettingsListeners')) http2.tell('settings', session);
     },
-    settingsAcknowledged: () => { answered(session.settingsSent.shift()); },
-    ping: (payload) => { if (wants('kSessionHasPingListeners')) http2.tell('ping', session, buffer(payload)); },
+    settingsAcknowledged: () => {
+      answered(session.settingsSent.shift());
+    },
+    ping: (payload) => {
+      if (wants('kSessionHasPingListeners')) http2.tell('ping', session, buffer(payload));
+    },
     pingAcknowledged: (payload) => answered(session.pings.shift(), payload),
     goaway: (code, lastId, data) => {
       http2.tell('goaway', session, code, lastId, data.length === 0 ? undefined : buffer(data));
@@ -56,8 +69,12 @@ export function newsOf(session: SessionHandle): Listener {
     alternative: (id, { origin, value }) => {
       if (wants('kSessionHasAltsvcListeners')) http2.tell('altsvc', session, id, origin, value);
     },
-    origins: (origins) => { http2.tell('origin', session, realm.array(origins)); },
-    refused: (id, type, code) => { http2.tell('frameError', session, id, type, code); },
+    origins: (origins) => {
+      http2.tell('origin', session, realm.array(origins));
+    },
+    refused: (id, type, code) => {
+      http2.tell('frameError', session, id, type, code);
+    },
     failed: ({ failure, nodeCode, code }) => {
       if (code !== ErrorCode.NO_ERROR) http2.tell('error', session, failure, nodeCode ?? null);
     },

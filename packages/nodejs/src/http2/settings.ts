@@ -14,8 +14,13 @@ export interface Settings {
 
 /** Numbers on the wire. */
 export const SETTING_IDS: Readonly<Record<keyof Settings, number>> = {
-  headerTableSize: 1, enablePush: 2, maxConcurrentStreams: 3, initialWindowSize: 4, maxFrameSize: 5,
-  maxHeaderListSize: 6, enableConnectProtocol: 8,
+  headerTableSize: 1,
+  enablePush: 2,
+  maxConcurrentStreams: 3,
+  initialWindowSize: 4,
+  maxFrameSize: 5,
+  maxHeaderListSize: 6,
+  enableConnectProtocol: 8,
 };
 const NAMES = new Map(Object.entries(SETTING_IDS).map(([name, id]) => [id, name as keyof Settings]));
 
@@ -25,8 +30,13 @@ const SMALLEST_FRAME = 16_384;
 const LARGEST_FRAME = 16_777_215;
 
 export const defaultSettings = (): Settings => ({
-  headerTableSize: 4096, enablePush: 1, initialWindowSize: 65_535, maxFrameSize: SMALLEST_FRAME,
-  maxConcurrentStreams: UNLIMITED, maxHeaderListSize: UNLIMITED, enableConnectProtocol: 0,
+  headerTableSize: 4096,
+  enablePush: 1,
+  initialWindowSize: 65_535,
+  maxFrameSize: SMALLEST_FRAME,
+  maxConcurrentStreams: UNLIMITED,
+  maxHeaderListSize: UNLIMITED,
+  enableConnectProtocol: 0,
 });
 
 export type Entry = readonly [id: number, value: number];

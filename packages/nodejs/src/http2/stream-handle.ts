@@ -30,7 +30,11 @@ export class StreamHandle extends WriteCalls {
   /** Read by the library while it did not want more. */
   private owedBytes = 0;
 
-  constructor(private readonly session: SessionHandle, private readonly stream: Stream, options: number) {
+  constructor(
+    private readonly session: SessionHandle,
+    private readonly stream: Stream,
+    options: number,
+  ) {
     super();
     stream.handle = this;
     stream.hasTrailers = (options & GET_TRAILERS) !== 0;
@@ -39,10 +43,16 @@ export class StreamHandle extends WriteCalls {
     this.context = node.contexts.capture('HTTP2STREAM');
   }
 
-  static endsAtOnce(options: number): boolean { return (options & EMPTY_PAYLOAD) !== 0; }
+  static endsAtOnce(options: number): boolean {
+    return (options & EMPTY_PAYLOAD) !== 0;
+  }
 
-  id(): number { return this.stream.id; }
-  getAsyncId(): number { return this.asyncId; }
+  id(): number {
+    return this.stream.id;
+  }
+  getAsyncId(): number {
+    return this.asyncId;
+  }
 
   // --- reading ---
 
@@ -90,7 +100,9 @@ export class StreamHandle extends WriteCalls {
     streams.wrote(sizeBytes, true);
     if (this.isDestroyed || this.stream.finished) return realm.uv['UV_EOF']!;
     const context = contexts.capture('WRITEWRAP');
-    const done = (): void => { loop.callback(() => request.oncomplete(0, this, undefined), context); };
+    const done = (): void => {
+      loop.callback(() => request.oncomplete(0, this, undefined), context);
+    };
     pieces.forEach((bytes, place) => {
       this.session.connection.write(this.stream, bytes, place === pieces.length - 1 ? done : undefined);
     });
@@ -114,7 +126,9 @@ export class StreamHandle extends WriteCalls {
     return this.send(list, StreamHandle.endsAtOnce(options) || this.stream.finished, true);
   }
 
-  info(list: HeaderList): number { return this.send(list, false, false); }
+  info(list: HeaderList): number {
+    return this.send(list, false, false);
+  }
 
   trailers(list: HeaderList): number {
     this.session.connection.trailers(this.stream, readHeaders(list));
@@ -136,7 +150,9 @@ export class StreamHandle extends WriteCalls {
     return new StreamHandle(this.session, stream, options);
   }
 
-  priority(): void { this.session.ignorePriority(); }
+  priority(): void {
+    this.session.ignorePriority();
+  }
 
   // --- its end ---
 
@@ -157,7 +173,13 @@ export class StreamHandle extends WriteCalls {
 
   refreshState(): void {
     const { closed, localEnded, remoteEnded, received } = this.stream;
-    this.session.http2.fields.buffers.streamState.set([closed ? CLOSED : OPEN, USUAL_WEIGHT, 0, Number(localEnded),
-      Number(remoteEnded), received.openBytes]);
+    this.session.http2.fields.buffers.streamState.set([
+      closed ? CLOSED : OPEN,
+      USUAL_WEIGHT,
+      0,
+      Number(localEnded),
+      Number(remoteEnded),
+      received.openBytes,
+    ]);
   }
 }

@@ -5,7 +5,12 @@ import { type Foreign, foreign } from '../internals/foreign.js';
 import type { StreamHandle } from './stream-handle.js';
 
 /** `FileHandle` of the binding `fs`; -1 for no offset, or no length. */
-interface FileSource { readonly fd: number; readonly offset: number; readonly length: number; onread(): void }
+interface FileSource {
+  readonly fd: number;
+  readonly offset: number;
+  readonly length: number;
+  onread(): void;
+}
 
 const PIECE_BYTES = 65_536;
 
@@ -15,16 +20,25 @@ export const streamPipe: BindingMaker = (node) => ({
     onunpipe: (() => void) | undefined = undefined;
     private isDone = false;
 
-    constructor(readonly source: FileSource, readonly sink: StreamHandle) {}
+    constructor(
+      readonly source: FileSource,
+      readonly sink: StreamHandle,
+    ) {}
 
     start(): void {
       const { offset, length } = this.source;
       this.send(Math.max(0, offset), length < 0 ? Infinity : length);
     }
 
-    unpipe(): void { this.isDone = true; }
-    isClosed(): boolean { return this.isDone; }
-    pendingWrites(): number { return 0; }
+    unpipe(): void {
+      this.isDone = true;
+    }
+    isClosed(): boolean {
+      return this.isDone;
+    }
+    pendingWrites(): number {
+      return 0;
+    }
 
     /** The next piece is read when this one has left. */
     private send(position: number, leftBytes: number): void {

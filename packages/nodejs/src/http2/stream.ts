@@ -73,13 +73,22 @@ export class Stream {
   /** Whoever the stream belongs to keeps their own things here. */
   handle: unknown;
 
-  constructor(readonly id: number, public sendWindow: number, receiveWindow: number) {
+  constructor(
+    readonly id: number,
+    public sendWindow: number,
+    receiveWindow: number,
+  ) {
     this.received = new ReceiveWindow(receiveWindow);
   }
 
   /** Whether a turn of sending has something to do here. */
   get waiting(): boolean {
-    return this.opened && !this.localEnded && !this.refused && !this.closed
-      && (this.chunks.length > 0 || (this.finished && !this.askedForTrailers));
+    return (
+      this.opened
+      && !this.localEnded
+      && !this.refused
+      && !this.closed
+      && (this.chunks.length > 0 || (this.finished && !this.askedForTrailers))
+    );
   }
 }

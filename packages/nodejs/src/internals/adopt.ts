@@ -5,8 +5,10 @@ import { types } from 'node:util';
 import { type Foreign, foreign } from './foreign.js';
 
 /** What a typed array is, of whichever realm. A function of V8's own: it is asked all the time. */
-const { get: kindOf } = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uint8Array.prototype),
-  Symbol.toStringTag)!;
+const { get: kindOf } = Object.getOwnPropertyDescriptor(
+  Object.getPrototypeOf(Uint8Array.prototype),
+  Symbol.toStringTag,
+)!;
 
 /** How values of C++ become ones of a program's realm. */
 export class Adoption {
@@ -17,7 +19,10 @@ export class Adoption {
   private readonly views = new WeakMap<object, unknown>();
 
   /** `machineBuffer`: the class that C++ makes buffers of. */
-  constructor(private readonly global: Foreign, private readonly machineBuffer: Foreign) {}
+  constructor(
+    private readonly global: Foreign,
+    private readonly machineBuffer: Foreign,
+  ) {}
 
   adopt(value: unknown): unknown {
     if (value === null || typeof value !== 'object') return value;

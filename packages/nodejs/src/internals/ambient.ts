@@ -86,15 +86,20 @@ const script = new vm.Script(SOURCE, { filename: 'node:internal/ambient' });
 export function bringAmbient(context: object, node: NodeProcess): Foreign {
   const { clock, sys, threads } = node;
   const now = (): number => clock.epochMs;
-  const global = foreign(script.runInContext(context as vm.Context))(now, () => sys.draws.word() / 0x1_0000_0000,
+  const global = foreign(script.runInContext(context as vm.Context))(
+    now,
+    () => sys.draws.word() / 0x1_0000_0000,
     (words: Words, index: number, ms: number) => threads.wait(node, words, index, ms),
     (words: Words, index: number, ms: number, tell: (answer: string) => void) => {
       threads.waitBeside(node, words, index, ms, tell);
     },
     (words: Words, index: number, most: number) => threads.notify(words, index, most),
-    node.line.values['--stack-trace-limit']);
+    node.line.values['--stack-trace-limit'],
+  );
   if (node.main.exposesGc) {
-    global['gc'] = foreign(function gc() { node.ignores('gc() of a Node.js program'); });
+    global['gc'] = foreign(function gc() {
+      node.ignores('gc() of a Node.js program');
+    });
   }
   const zone = zoneOf(node.main);
   virtualizeDates(global as unknown as typeof globalThis, now, zone);
@@ -109,7 +114,7 @@ function zoneOf(node: NodeProcess): () => TimeZone {
   let zone = TimeZone.of(undefined);
   return () => {
     const wanted: unknown = node.realm.process['env']!['TZ'];
-    if (wanted !== name) zone = TimeZone.of(String(name = wanted));
+    if (wanted !== name) zone = TimeZone.of(String((name = wanted)));
     return zone;
   };
 }

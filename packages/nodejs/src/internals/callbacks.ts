@@ -29,7 +29,10 @@ export class CallbackSwitch {
   private readonly writers = new WeakMap<object, TraceWriter>();
   private readonly hooks: readonly (readonly [binding: string, setter: string, callback: unknown])[];
 
-  constructor(private readonly node: NodeInternals, evalCache: EvalCache) {
+  constructor(
+    private readonly node: NodeInternals,
+    evalCache: EvalCache,
+  ) {
     const promises = node.require('internal/process/promises');
     const modules = node.require('internal/modules/esm/utils');
     const own = {
@@ -37,8 +40,10 @@ export class CallbackSwitch {
       importing: node.variable(modules['initializeESM'], 'importModuleDynamicallyCallback'),
       importMeta: node.variable(modules['initializeESM'], 'initializeImportMetaObject'),
     };
-    const chosen = (name: keyof typeof own) => (...given: unknown[]): unknown =>
-      (this.current === undefined ? own[name] : this.current[name])?.(...given);
+    const chosen =
+      (name: keyof typeof own) =>
+      (...given: unknown[]): unknown =>
+        (this.current === undefined ? own[name] : this.current[name])?.(...given);
     const { prepareStackTraceCallback } = node.require('internal/errors');
     const { maybeCacheGeneratedSourceMap } = node.require('internal/source_map/source_map_cache');
     const mainGlobal: unknown = vm.runInThisContext('globalThis');
@@ -46,16 +51,25 @@ export class CallbackSwitch {
       ['task_queue', 'setPromiseRejectCallback', chosen('promiseRejected')],
       ['module_wrap', 'setImportModuleDynamicallyCallback', chosen('importing')],
       ['module_wrap', 'setInitializeImportMetaObjectCallback', chosen('importMeta')],
-      ['errors', 'setMaybeCacheGeneratedSourceMap', (source: unknown): unknown =>
-        (this.current === undefined ? maybeCacheGeneratedSourceMap!(source) : evalCache.turnOff())],
-      ['errors', 'setPrepareStackTraceCallback', (global: object, error: unknown, trace: Foreign): unknown => {
-        const writer = this.writers.get(global);
-        if (writer !== undefined) return writer(error, trace);
-        // C++ makes its errors in the main context, and Node's own trace would show the machine's paths to a program.
-        const ofProgram = global === mainGlobal ? this.current?.writeTrace : undefined;
-        return ofProgram === undefined ? prepareStackTraceCallback!(global, error, trace)
-          : ofProgram(error, trace['slice']!(0, FRAMES_MAX));
-      }],
+      [
+        'errors',
+        'setMaybeCacheGeneratedSourceMap',
+        (source: unknown): unknown =>
+          this.current === undefined ? maybeCacheGeneratedSourceMap!(source) : evalCache.turnOff(),
+      ],
+      [
+        'errors',
+        'setPrepareStackTraceCallback',
+        (global: object, error: unknown, trace: Foreign): unknown => {
+          const writer = this.writers.get(global);
+          if (writer !== undefined) return writer(error, trace);
+          // C++ makes its errors in the main context, and Node's own trace would show the machine's paths to a program.
+          const ofProgram = global === mainGlobal ? this.current?.writeTrace : undefined;
+          return ofProgram === undefined
+            ? prepareStackTraceCallback!(global, error, trace)
+            : ofProgram(error, trace['slice']!(0, FRAMES_MAX));
+        },
+      ],
     ];
   }
 

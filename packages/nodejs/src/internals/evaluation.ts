@@ -6,8 +6,12 @@ import type { Foreign } from './foreign.js';
 import type { NodeInternals } from './node.js';
 import type { Realm } from './realm.js';
 
-interface Evaluation { readonly module: Foreign; readonly done: Foreign; readonly failed: Foreign;
-  isDone: boolean }
+interface Evaluation {
+  readonly module: Foreign;
+  readonly done: Foreign;
+  readonly failed: Foreign;
+  isDone: boolean;
+}
 
 const WITNESS = "import 'module'; import { tell } from 'told'; tell();";
 const REQUESTS = ['module', 'told'];
@@ -16,7 +20,10 @@ export class Evaluations {
   private running: Evaluation[] = [];
   private readonly native: Record<string, Foreign>;
 
-  constructor(private readonly realm: Realm, { binding }: NodeInternals) {
+  constructor(
+    private readonly realm: Realm,
+    { binding }: NodeInternals,
+  ) {
     this.native = binding('module_wrap') as Record<string, Foreign>;
   }
 

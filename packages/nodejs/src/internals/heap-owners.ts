@@ -20,7 +20,10 @@ export interface Owner {
   readonly charge: <T>(action: () => T) => T;
 }
 
-export interface Holding { heapBytes: number; largestBytes: number }
+export interface Holding {
+  heapBytes: number;
+  largestBytes: number;
+}
 
 interface ProfileNode {
   readonly id: number;
@@ -32,11 +35,13 @@ interface Profile {
   readonly samples: { readonly size: number; readonly nodeId: number; readonly ordinal: number }[];
 }
 
-export const newOwner = (): Owner => ownerNamed(`${PREFIX}${slots[LAST_OWNER] = Number(slots[LAST_OWNER] ?? 0) + 1}`);
+export const newOwner = (): Owner => ownerNamed(`${PREFIX}${(slots[LAST_OWNER] = Number(slots[LAST_OWNER] ?? 0) + 1)}`);
 
 function ownerNamed(name: string): Owner {
-  const frame = vm.runInThisContext(`(function ${name}(action) { 'use strict'; return action(); })`,
-    'node:internal/owner') as Owner['charge'];
+  const frame = vm.runInThisContext(
+    `(function ${name}(action) { 'use strict'; return action(); })`,
+    'node:internal/owner',
+  ) as Owner['charge'];
   // The profiler does not see inlined frames, and V8 inlines no call through a proxy.
   return { name, charge: new Proxy(frame, {}) };
 }
@@ -105,10 +110,17 @@ export class HeapOwners {
   private objectsOf(contextId: number, global: object): readonly object[] {
     const { inspector } = this;
     const objectGroup = QUERY;
-    const { result } = inspector.ask<{ result: RemoteObject }>('Runtime.evaluate',
-      { expression: '({}).__proto__', contextId, objectGroup });
-    const { objects: { objectId } } = inspector.ask<{ objects: RemoteObject }>('Runtime.queryObjects',
-      { prototypeObjectId: result.objectId, objectGroup });
+    const { result } = inspector.ask<{ result: RemoteObject }>('Runtime.evaluate', {
+      expression: '({}).__proto__',
+      contextId,
+      objectGroup,
+    });
+    const {
+      objects: { objectId },
+    } = inspector.ask<{ objects: RemoteObject }>('Runtime.queryObjects', {
+      prototypeObjectId: result.objectId,
+      objectGroup,
+    });
     inspector.post('Runtime.callFunctionOn', { objectId, functionDeclaration: `function () { ${QUERY} = this; }` });
     inspector.post('Runtime.releaseObjectGroup', { objectGroup });
     const objects = Reflect.get(global, QUERY) as readonly object[] | undefined;

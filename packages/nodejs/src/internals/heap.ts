@@ -23,7 +23,11 @@ export class Heap {
   private readonly youngSpace: number;
 
   /** `onFull` is called at the limit while {@link guard} is on. V8 has then raised the limit fourfold. */
-  constructor(private readonly inspector: Inspector, private readonly v8: Binding, onFull: () => void) {
+  constructor(
+    private readonly inspector: Inspector,
+    private readonly v8: Binding,
+    onFull: () => void,
+  ) {
     this.youngSpace = (v8['kHeapSpaces'] as string[]).indexOf('new_space');
     this.read();
     const total = (v8['heapStatisticsBuffer'] as Float64Array)[v8['kHeapSizeLimitIndex'] as number]!;
@@ -70,6 +74,8 @@ export function oldSpaceBytesIn(variable: string | undefined, options: readonly 
 }
 
 function configuredLimitBytes(): number | undefined {
-  return oldSpaceBytesIn(process.env['NODE_OPTIONS'], process.execArgv)
-    ?? (Number(resourceLimits.maxOldGenerationSizeMb) * MIB || undefined);
+  return (
+    oldSpaceBytesIn(process.env['NODE_OPTIONS'], process.execArgv)
+    ?? (Number(resourceLimits.maxOldGenerationSizeMb) * MIB || undefined)
+  );
 }

@@ -3,8 +3,13 @@
 import vm from 'node:vm';
 import { type Foreign, foreign } from './foreign.js';
 
-export interface RemoteObject { readonly objectId?: string }
-interface Property { readonly name: string; readonly value?: RemoteObject }
+export interface RemoteObject {
+  readonly objectId?: string;
+}
+interface Property {
+  readonly name: string;
+  readonly value?: RemoteObject;
+}
 
 /** Holds values that evaluated expressions can reach: the same object inside and outside a test runner's sandbox. */
 export const slots = vm as unknown as Record<symbol, unknown>;
@@ -68,25 +73,31 @@ export class Inspector {
     const { objectId } = this.ask<{ result: RemoteObject }>('Runtime.evaluate', { expression }).result;
     const { internalProperties = [] } = this.properties(objectId);
     const scopes = internalProperties.find(({ name }) => name === '[[Scopes]]');
-    const variables = this.properties(scopes?.value?.objectId).result
-      .flatMap(({ value }) => this.properties(value?.objectId).result);
-    return Object.fromEntries(names.map((name) => {
-      const variable = variables.find((each) => each.name === name);
-      if (variable?.value?.objectId === undefined) throw new Error(`its library has no ${name}`);
-      return [name, this.taken(variable.value.objectId)];
-    }));
+    const variables = this.properties(scopes?.value?.objectId).result.flatMap(
+      ({ value }) => this.properties(value?.objectId).result,
+    );
+    return Object.fromEntries(
+      names.map((name) => {
+        const variable = variables.find((each) => each.name === name);
+        if (variable?.value?.objectId === undefined) throw new Error(`its library has no ${name}`);
+        return [name, this.taken(variable.value.objectId)];
+      }),
+    );
   }
 
   private taken(objectId: string): Foreign {
-    this.ask('Runtime.callFunctionOn',
-      { objectId, functionDeclaration: `function () { ${slotExpression(HANDED)} = this; }` });
+    this.ask('Runtime.callFunctionOn', {
+      objectId,
+      functionDeclaration: `function () { ${slotExpression(HANDED)} = this; }`,
+    });
     const value = slots[HANDED];
     delete slots[HANDED];
     return foreign(value);
   }
 
   private properties(objectId: string | undefined): { result: Property[]; internalProperties?: Property[] } {
-    return objectId === undefined ? { result: [] }
+    return objectId === undefined
+      ? { result: [] }
       : this.ask('Runtime.getProperties', { objectId, ownProperties: true });
   }
 }

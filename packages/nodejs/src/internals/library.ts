@@ -68,8 +68,12 @@ export class Library {
   constructor({ binding }: NodeInternals) {
     const { natives: own, builtinIds, builtinCategories, config } = binding('builtins') as unknown as Builtins;
     const natives: Builtins['natives'] = { ...own, inspector: INSPECTOR_MODULE };
-    this.builtins = { natives, config, builtinIds: Object.freeze(builtinIds),
-      builtinCategories: Object.freeze(builtinCategories) };
+    this.builtins = {
+      natives,
+      config,
+      builtinIds: Object.freeze(builtinIds),
+      builtinCategories: Object.freeze(builtinCategories),
+    };
     this.ids = builtinIds.filter((id) => !LEFT_OUT.test(id));
     // Put together in one go: each copy takes as long as many programs do.
     const pieces = this.ids.flatMap((id) => {
@@ -81,7 +85,7 @@ export class Library {
 
   /** For traces. To count the lines of five megabytes takes longer than most programs do. */
   get places(): LibraryPlaces {
-    return this.knownPlaces ??= new LibraryPlaces(this.ids, this.builtins.natives);
+    return (this.knownPlaces ??= new LibraryPlaces(this.ids, this.builtins.natives));
   }
 
   /** All of its functions in a context: V8 compiles each once for all programs. */

@@ -26,7 +26,10 @@ export interface Machine {
   readonly frames: Frames | undefined;
 }
 
-export interface Frames { get(): unknown; set(frame: unknown): void }
+export interface Frames {
+  get(): unknown;
+  set(frame: unknown): void;
+}
 
 const NO_HOOKS: readonly undefined[] = [undefined, undefined, undefined, undefined];
 
@@ -44,7 +47,7 @@ class PromiseHooks {
   }
 
   set(hooks: readonly unknown[] | undefined): void {
-    this.native['setPromiseHooks']!(...hooks ?? NO_HOOKS);
+    this.native['setPromiseHooks']!(...(hooks ?? NO_HOOKS));
   }
 }
 
@@ -56,11 +59,20 @@ class AsyncHooks {
   private readonly places: readonly number[];
 
   constructor({ binding }: NodeInternals) {
-    const { async_hook_fields: fields, constants } =
-      binding('async_wrap') as { async_hook_fields: Uint32Array; constants: Record<string, number> };
+    const { async_hook_fields: fields, constants } = binding('async_wrap') as {
+      async_hook_fields: Uint32Array;
+      constants: Record<string, number>;
+    };
     this.fields = fields;
-    this.places = ['kInit', 'kBefore', 'kAfter', 'kDestroy', 'kPromiseResolve', 'kTotals',
-      'kUsesExecutionAsyncResource'].map((name) => constants[name]!);
+    this.places = [
+      'kInit',
+      'kBefore',
+      'kAfter',
+      'kDestroy',
+      'kPromiseResolve',
+      'kTotals',
+      'kUsesExecutionAsyncResource',
+    ].map((name) => constants[name]!);
   }
 
   /** Returns what `resume` needs; undefined if no hook is enabled. */
@@ -73,14 +85,18 @@ class AsyncHooks {
   }
 
   resume(counts: readonly number[] | undefined): void {
-    counts?.forEach((count, index) => { this.fields[this.places[index]!] = count; });
+    counts?.forEach((count, index) => {
+      this.fields[this.places[index]!] = count;
+    });
   }
 }
 
 /** Jest loads the package anew for each test file. A machine has a thread and inspector sessions that never end, so all
  * copies of one build use the same. Sources can change while a thread lives: each copy of them has its own. */
-const SLOT = typeof NETREEL_BUNDLE === 'undefined' ? Symbol('netreel.machine')
-  : Symbol.for(`netreel.machine ${NETREEL_BUNDLE} ${SIMULATOR}`);
+const SLOT =
+  typeof NETREEL_BUNDLE === 'undefined'
+    ? Symbol('netreel.machine')
+    : Symbol.for(`netreel.machine ${NETREEL_BUNDLE} ${SIMULATOR}`);
 
 /** A text says why programs cannot run here. */
 export function theMachine(): Machine | string {
@@ -91,14 +107,28 @@ function prepare(): Machine | string {
   const node = findInternals();
   if (typeof node === 'string') return node;
   const evalCache = new EvalCache(node);
-  return { node, callbacks: new CallbackSwitch(node, evalCache), evalCache, library: new Library(node),
-    scripts: new SharedScripts(node), ledger: new Ledger(node.heap, new HeapOwners(node.inspector)),
-    promiseHooks: new PromiseHooks(node), asyncHooks: new AsyncHooks(node), frames: framesOf(node) };
+  return {
+    node,
+    callbacks: new CallbackSwitch(node, evalCache),
+    evalCache,
+    library: new Library(node),
+    scripts: new SharedScripts(node),
+    ledger: new Ledger(node.heap, new HeapOwners(node.inspector)),
+    promiseHooks: new PromiseHooks(node),
+    asyncHooks: new AsyncHooks(node),
+    frames: framesOf(node),
+  };
 }
 
 function framesOf({ binding }: NodeInternals): Frames | undefined {
   if (process.versions.node.startsWith('20.')) return undefined;
-  const { getContinuationPreservedEmbedderData: get, setContinuationPreservedEmbedderData: set } =
-    binding('async_context_frame') as Record<string, (frame?: unknown) => unknown>;
-  return { get: () => get!(), set: (frame) => { set!(frame); } };
+  const { getContinuationPreservedEmbedderData: get, setContinuationPreservedEmbedderData: set } = binding(
+    'async_context_frame',
+  ) as Record<string, (frame?: unknown) => unknown>;
+  return {
+    get: () => get!(),
+    set: (frame) => {
+      set!(frame);
+    },
+  };
 }

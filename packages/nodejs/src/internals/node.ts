@@ -52,8 +52,10 @@ export function findInternals(): NodeInternals | string {
   try {
     return new Inspected();
   } catch (error) {
-    return `programs for Node.js cannot run in simulated containers with this build of Node.js ${version}: `
-      + (error as Error).message;
+    return (
+      `programs for Node.js cannot run in simulated containers with this build of Node.js ${version}: `
+      + (error as Error).message
+    );
   }
 }
 
@@ -96,7 +98,11 @@ class Inspected implements NodeInternals {
     let thrown: { readonly error: unknown } | undefined;
     const step = (): void => {
       this.supervisor = supervisor;
-      try { action(); } catch (error) { thrown = { error }; }
+      try {
+        action();
+      } catch (error) {
+        thrown = { error };
+      }
       this.supervisor = undefined;
       // A request that V8 has not acted on yet must not outlive the step.
       if (this.isTerminating) this.terminate();
@@ -137,8 +143,9 @@ class Inspected implements NodeInternals {
     const place = frames.map(fileIn).find((each) => each !== undefined && !each.startsWith(SIMULATOR));
     const isOver = supervisor.interrupted(isOverdue, place);
     this.heap.guard(false);
-    const innermost = frames.find((frame) => frame.includes(`${LIBRARY_FILE}:`)
-      || !(frame.includes('node:') || frame.includes('(<anonymous>')));
+    const innermost = frames.find(
+      (frame) => frame.includes(`${LIBRARY_FILE}:`) || !(frame.includes('node:') || frame.includes('(<anonymous>')),
+    );
     this.isTerminating ||= isOver && (innermost?.includes(SIMULATOR) !== true || ++this.deferrals > DEFERRALS_MAX);
     return this.isTerminating;
   }

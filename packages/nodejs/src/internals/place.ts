@@ -5,8 +5,9 @@ import { dirname, join } from 'node:path';
 declare const NETREEL_BUNDLE: string | undefined;
 
 /** The folder of the bundled command, or of all packages. */
-export const SIMULATOR = `${typeof NETREEL_BUNDLE === 'undefined' ? dirname(join(__dirname, '..', '..', '..'))
-  : __dirname}/`;
+export const SIMULATOR = `${
+  typeof NETREEL_BUNDLE === 'undefined' ? dirname(join(__dirname, '..', '..', '..')) : __dirname
+}/`;
 
 /** What V8 calls the one script that holds all files of Node's library. */
 export const LIBRARY_FILE = 'node:internal';

@@ -18,13 +18,20 @@ export const PLAINLY = [-1, false, false, false];
 
 const HELD = 'netreel$held';
 
-const BOOTSTRAP: readonly string[] = ['internal/bootstrap/node', 'internal/bootstrap/web/exposed-wildcard',
-  'internal/bootstrap/web/exposed-window-or-worker'];
+const BOOTSTRAP: readonly string[] = [
+  'internal/bootstrap/node',
+  'internal/bootstrap/web/exposed-wildcard',
+  'internal/bootstrap/web/exposed-window-or-worker',
+];
 /** Of the main thread, and of those that it starts. */
-const MAIN_THREAD: readonly string[] = ['internal/bootstrap/switches/is_main_thread',
-  'internal/bootstrap/switches/does_own_process_state'];
-const OTHER_THREAD: readonly string[] = ['internal/bootstrap/switches/is_not_main_thread',
-  'internal/bootstrap/switches/does_not_own_process_state'];
+const MAIN_THREAD: readonly string[] = [
+  'internal/bootstrap/switches/is_main_thread',
+  'internal/bootstrap/switches/does_own_process_state',
+];
+const OTHER_THREAD: readonly string[] = [
+  'internal/bootstrap/switches/is_not_main_thread',
+  'internal/bootstrap/switches/does_not_own_process_state',
+];
 
 /** Of a context that has a microtask queue of its own. */
 export function runMicrotasksOf(context: vm.Context): void {
@@ -50,10 +57,18 @@ export class Realm {
 
   /** `prepare` may change the new context before any code of the library runs there. `name`: of the context
    * in the inspector. */
-  constructor(private readonly node: NodeInternals, private readonly library: Library,
-    prepare: (realm: Realm) => void, readonly name: string, isDebugged: boolean) {
-    this.context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate',
-      name, ...(isDebugged ? { origin: PROGRAM_ORIGIN } : {}) });
+  constructor(
+    private readonly node: NodeInternals,
+    private readonly library: Library,
+    prepare: (realm: Realm) => void,
+    readonly name: string,
+    isDebugged: boolean,
+  ) {
+    this.context = vm.createContext(vm.constants.DONT_CONTEXTIFY, {
+      microtaskMode: 'afterEvaluate',
+      name,
+      ...(isDebugged ? { origin: PROGRAM_ORIGIN } : {}),
+    });
     this.global = foreign(this.context);
     // Debuggers show the container's name, which later contexts may have too.
     if (isDebugged) this.contextId = node.inspector.contextIds().get(name);
@@ -64,8 +79,12 @@ export class Realm {
     this.primordials = this.evaluate('({})');
     this.perContext = this.evaluate('({})');
     for (const name of ['primordials', 'domexception', 'messageport']) {
-      this.functions[`internal/per_context/${name}`]!(this.perContext, this.primordials, privateSymbols,
-        node.binding('symbols'));
+      this.functions[`internal/per_context/${name}`]!(
+        this.perContext,
+        this.primordials,
+        privateSymbols,
+        node.binding('symbols'),
+      );
     }
     this.process = this.evaluate('new (function process() {})()');
   }
@@ -74,17 +93,29 @@ export class Realm {
   boot(bindingOf: (name: string) => Binding, isMainThread = true): void {
     const { natives, ...others } = this.library.builtins;
     let ownNatives: object | undefined;
-    const builtins: Binding = { ...others, hasCachedBuiltins: () => true,
-      get natives() { return ownNatives ??= { ...natives }; },
-      getCacheUsage: () => ({}), compileFunction: (id: string) => this.functions[id],
+    const builtins: Binding = {
+      ...others,
+      hasCachedBuiltins: () => true,
+      get natives() {
+        return (ownNatives ??= { ...natives });
+      },
+      getCacheUsage: () => ({}),
+      compileFunction: (id: string) => this.functions[id],
       setInternalLoaders: (internalBinding: Foreign, require: Foreign) => {
         this.internalBinding = internalBinding;
         this.require = require;
-      } };
-    const noAddon = (): never => { throw new Error('no linked bindings'); };
-    this.functions['internal/bootstrap/realm']!(this.process, noAddon,
-      (name: string) => (name === 'builtins' ? builtins : bindingOf(name)), this.primordials);
-    for (const id of [...BOOTSTRAP, ...isMainThread ? MAIN_THREAD : OTHER_THREAD]) this.run(id);
+      },
+    };
+    const noAddon = (): never => {
+      throw new Error('no linked bindings');
+    };
+    this.functions['internal/bootstrap/realm']!(
+      this.process,
+      noAddon,
+      (name: string) => (name === 'builtins' ? builtins : bindingOf(name)),
+      this.primordials,
+    );
+    for (const id of [...BOOTSTRAP, ...(isMainThread ? MAIN_THREAD : OTHER_THREAD)]) this.run(id);
     this.adoption.buffer = this.require('internal/buffer')['FastBuffer'];
   }
 
@@ -110,10 +141,16 @@ export class Realm {
     let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
     Reflect.set(this.global, HELD, () => {
       Reflect.deleteProperty(this.global, HELD);
-      try { outcome = { value: action() }; } catch (error) { outcome = { error }; }
+      try {
+        outcome = { value: action() };
+      } catch (error) {
+        outcome = { error };
+      }
     });
-    inspector.post('Runtime.evaluate', { expression: `${HELD}()\n//# sourceURL=${HELD_FILE}`,
-      contextId: this.contextId ??= inspector.contextIds().get(this.name) });
+    inspector.post('Runtime.evaluate', {
+      expression: `${HELD}()\n//# sourceURL=${HELD_FILE}`,
+      contextId: (this.contextId ??= inspector.contextIds().get(this.name)),
+    });
     // The program has frozen its global object.
     if (outcome === undefined && !Object.isExtensible(this.global)) return action();
     // Termination stops at the evaluation.

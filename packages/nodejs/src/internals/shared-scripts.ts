@@ -38,7 +38,8 @@ export class SharedScripts {
       made = thrown;
     }
     // A text with a stray brace can end the function early and still be a script.
-    const isWhole = typeof made === 'function'
+    const isWhole =
+      typeof made === 'function'
       && Function.prototype.toString.call(made).length === HEAD.length + text.length + TAIL.length;
     if (!isWhole) return undefined;
     return { function: made, sourceMapURL: script['sourceMapURL'], sourceURL: script['sourceURL'] };

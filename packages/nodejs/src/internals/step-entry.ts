@@ -15,8 +15,12 @@ const SETTER = Symbol.for('netreel.setStep');
 
 type Setter = (step: (() => void) | undefined) => void;
 
-const request = (timeout?: number): string => JSON.stringify({ id: 1, method: 'Runtime.evaluate',
-  params: { expression: `${VARIABLE}()//# sourceURL=${STEP_FILE}`, timeout } });
+const request = (timeout?: number): string =>
+  JSON.stringify({
+    id: 1,
+    method: 'Runtime.evaluate',
+    params: { expression: `${VARIABLE}()//# sourceURL=${STEP_FILE}`, timeout },
+  });
 const UNTIMED = request();
 /** Far more than any step takes, on however busy a machine. */
 const TIMED = request(900_000);
@@ -24,8 +28,10 @@ const TIMED = request(900_000);
 export class StepEntry {
   /** Below `inspector.Session`, whose JSON encoding and decoding would double the cost of a step. */
   private readonly connection: Foreign;
-  private readonly setStep = (slots[SETTER]
-    ??= vm.runInThisContext(`let ${VARIABLE}; (step) => { ${VARIABLE} = step; }`, 'node:internal/set-step')) as Setter;
+  private readonly setStep = (slots[SETTER] ??= vm.runInThisContext(
+    `let ${VARIABLE}; (step) => { ${VARIABLE} = step; }`,
+    'node:internal/set-step',
+  )) as Setter;
 
   constructor(inspector: Binding) {
     this.connection = new (foreign(inspector['Connection']))(() => undefined);

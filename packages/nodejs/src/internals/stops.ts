@@ -47,8 +47,13 @@ export class Stops {
   /** A file that is about to be compiled shall stop at its first line. To step there from the start of a program would
    * take V8 a second for each hundred calls of Node.js. */
   atFirstLineOf(url: string): void {
-    this.session['post']!('Debugger.setBreakpointByUrl', { url, lineNumber: 0 },
-      (_: unknown, { breakpointId }: { breakpointId: string }) => { this.breakpointId = breakpointId; });
+    this.session['post']!(
+      'Debugger.setBreakpointByUrl',
+      { url, lineNumber: 0 },
+      (_: unknown, { breakpointId }: { breakpointId: string }) => {
+        this.breakpointId = breakpointId;
+      },
+    );
   }
 
   /** Behind the step, whatever ended it. */
@@ -94,4 +99,4 @@ const isNews = (line: string): boolean => line.includes('(node:inspector:');
 let stops: Stops | undefined;
 
 /** Those of this thread, once a program is debugged. */
-export const theStops = (): Stops => stops ??= new Stops();
+export const theStops = (): Stops => (stops ??= new Stops());

@@ -25,14 +25,19 @@ export function ownFrames(trace: Foreign, places: LibraryPlaces): unknown[] {
   });
 }
 
-interface CallSite { scriptId: string; scriptName: string; lineNumber: number }
+interface CallSite {
+  scriptId: string;
+  scriptName: string;
+  lineNumber: number;
+}
 
 /** The same for `util.getCallSites`. V8 numbers the scripts of the whole thread, so their ids are left out. */
 export function ownCallSites(all: Foreign, places: LibraryPlaces): unknown[] {
   const sites = all as unknown as CallSite[];
   // The entry of a step has no name here, and calls the simulator.
-  const end = sites.findIndex(({ scriptName }, index) =>
-    scriptName === '' && sites[index - 1]?.scriptName.startsWith(SIMULATOR) === true);
+  const end = sites.findIndex(
+    ({ scriptName }, index) => scriptName === '' && sites[index - 1]?.scriptName.startsWith(SIMULATOR) === true,
+  );
   return sites.slice(0, end < 0 ? sites.length : end).flatMap((site) => {
     site.scriptId = '0';
     if (site.scriptName !== LIBRARY_FILE) return isSimulators(site.scriptName) ? [] : [site];
@@ -61,9 +66,14 @@ function shown(text: string, file: string, line: number): string {
 function libraryFrame(frame: Frame, places: LibraryPlaces): unknown {
   const { file, line } = places.of(frame.getLineNumber()!);
   const own: Record<string, unknown> = {
-    getFileName: () => file, getScriptNameOrSourceURL: () => file, getLineNumber: () => line,
+    getFileName: () => file,
+    getScriptNameOrSourceURL: () => file,
+    getLineNumber: () => line,
     toString: () => shown(frame.toString(), file, line),
   };
-  return new Proxy(frame, { get: (target, name) => own[name as string]
-    ?? (typeof foreign(target)[name] === 'function' ? foreign(target)[name]!.bind(target) : foreign(target)[name]) });
+  return new Proxy(frame, {
+    get: (target, name) =>
+      own[name as string]
+      ?? (typeof foreign(target)[name] === 'function' ? foreign(target)[name]!.bind(target) : foreign(target)[name]),
+  });
 }

@@ -91,8 +91,13 @@ export class Watch {
       Atomics.store(seen, STATE, TERMINATE);
       Atomics.wait(seen, STATE, TERMINATE);
     };
-    new Worker(WATCHER, { eval: true, env: {}, execArgv: [], trackUnmanagedFds: false,
-      workerData: { seen, task: taskOfThread() } }).unref();
+    new Worker(WATCHER, {
+      eval: true,
+      env: {},
+      execArgv: [],
+      trackUnmanagedFds: false,
+      workerData: { seen, task: taskOfThread() },
+    }).unref();
   }
 
   begin(): void {

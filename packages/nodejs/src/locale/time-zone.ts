@@ -12,14 +12,19 @@ export class TimeZone {
   /** Programs ask for the parts of one date in a row. */
   private last = { at: NaN, offsetMs: 0 };
 
-  private constructor(readonly id: string, private readonly offsets?: Intl.DateTimeFormat) {}
+  private constructor(
+    readonly id: string,
+    private readonly offsets?: Intl.DateTimeFormat,
+  ) {}
 
   /** From the variable `TZ`. As in the C library, an unknown name means UTC. */
   static of(variable: string | undefined): TimeZone {
     if (!variable || variable === 'UTC') return TimeZone.UTC;
     try {
-      const offsets = new Intl.DateTimeFormat('en-US',
-        { timeZone: variable.replace(/^:/, ''), timeZoneName: 'longOffset' });
+      const offsets = new Intl.DateTimeFormat('en-US', {
+        timeZone: variable.replace(/^:/, ''),
+        timeZoneName: 'longOffset',
+      });
       return new TimeZone(offsets.resolvedOptions().timeZone, offsets);
     } catch {
       return TimeZone.UTC;
@@ -50,7 +55,7 @@ export class TimeZone {
   /** As in `Date.prototype.toString`: `GMT+0900 (Korean Standard Time)`. */
   describe(at: number): string {
     const minutes = Math.trunc(Math.abs(this.offsetMs(at)) / 60_000);
-    const digits = String(Math.trunc(minutes / 60) * 100 + minutes % 60).padStart(4, '0');
+    const digits = String(Math.trunc(minutes / 60) * 100 + (minutes % 60)).padStart(4, '0');
     return `GMT${this.offsetMs(at) < 0 ? '-' : '+'}${digits} (${this.nameAt(at)})`;
   }
 

@@ -19,8 +19,9 @@ const memory = (place: string): CutOff => ({ limit: 'memory', place });
 const inMib = (bytes: number): string => `${Math.round(bytes / MIB)} MiB`;
 
 export const OBJECT_TOO_LARGE = memory(`one array, table or string is larger than ${inMib(OBJECT_BYTES_MAX)}`);
-export const LAB_HEAP_FULL =
-  memory('the heap of the lab is full; start the lab with a larger NODE_OPTIONS=--max-old-space-size');
+export const LAB_HEAP_FULL = memory(
+  'the heap of the lab is full; start the lab with a larger NODE_OPTIONS=--max-old-space-size',
+);
 const MACHINE_FULL = memory('the machine that runs the lab has no memory left');
 const OVER_DEFAULT = memory(`the default limit is ${inMib(DEFAULT_LIMIT_BYTES)}; set another with --memory`);
 
@@ -46,8 +47,11 @@ export class Account {
 
   /** `group`: undefined for a program that only the lab's own memory limits. `heapLimitBytes`: its
    * `--max-old-space-size`. */
-  constructor(private readonly machine: Machine, private readonly group: MemoryGroup | undefined,
-    private readonly heapLimitBytes = Infinity) {
+  constructor(
+    private readonly machine: Machine,
+    private readonly group: MemoryGroup | undefined,
+    private readonly heapLimitBytes = Infinity,
+  ) {
     this.siblings = ((group && containers.get(group)) ?? new Set<Account>()).add(this);
     if (group !== undefined) containers.set(group, this.siblings);
     this.gainAtCountBytes = machine.ledger.externalGainBytes;
@@ -71,7 +75,7 @@ export class Account {
 
   /** At the end of a step: whether it can do without an {@link update}, as many short steps share one reading. */
   skipsReading(): boolean {
-    return this.isUnread = !this.hasOwnLimit && this.machine.ledger.isFresh;
+    return (this.isUnread = !this.hasOwnLimit && this.machine.ledger.isFresh);
   }
 
   /** Within a step or at its end. */
@@ -107,12 +111,13 @@ export class Account {
   }
 
   private get limitBytes(): number {
-    return this.group === undefined ? Infinity : this.group.memoryLimitBytes ?? DEFAULT_LIMIT_BYTES;
+    return this.group === undefined ? Infinity : (this.group.memoryLimitBytes ?? DEFAULT_LIMIT_BYTES);
   }
 
   /** The programs that share the limit. */
   private get sharers(): readonly Account[] {
-    return this.group?.memoryLimitBytes === undefined ? [this]
+    return this.group?.memoryLimitBytes === undefined
+      ? [this]
       : [...this.siblings].filter(({ verdict }) => verdict === undefined);
   }
 
@@ -136,10 +141,14 @@ export class Account {
     const { sharers, limitBytes, heapLimitBytes, heapBytes } = this;
     const heldBytes = sum(sharers, (each) => each.heldBytes);
     const uncountedBytes = sum(sharers, (each) => each.uncountedBytes);
-    return heldBytes > limitBytes || heapBytes > heapLimitBytes || heapGrowthBytes > OBJECT_BYTES_MAX
+    return (
+      heldBytes > limitBytes
+      || heapBytes > heapLimitBytes
+      || heapGrowthBytes > OBJECT_BYTES_MAX
       || mayPass(heapLimitBytes, heapBytes, heapGrowthBytes)
       || mayPass(limitBytes, heldBytes, uncountedBytes)
-      || mayPass(limitBytes, heldBytes + uncountedBytes, heapGrowthBytes + externalGrowthBytes);
+      || mayPass(limitBytes, heldBytes + uncountedBytes, heapGrowthBytes + externalGrowthBytes)
+    );
   }
 
   private measure(): void {
@@ -147,8 +156,10 @@ export class Account {
     const { sharers, limitBytes } = this;
     ledger.collect();
     const isOver = (bytesOf: (each: Account) => number): boolean => sum(sharers, bytesOf) > limitBytes;
-    if (isOver((each) => each.heldBytes + each.uncountedBytes)
-      && !isOver((each) => each.heldBytes - each.bufferBytes)) {
+    if (
+      isOver((each) => each.heldBytes + each.uncountedBytes)
+      && !isOver((each) => each.heldBytes - each.bufferBytes)
+    ) {
       for (const each of sharers) each.countBuffers();
     }
     this.resume();
@@ -156,8 +167,10 @@ export class Account {
       this.verdict = { limit: 'heap', place: '' };
     } else if (isOver((each) => each.heldBytes)) {
       const largest = sharers.reduce((most, each) => (each.heldBytes > most.heldBytes ? each : most), this);
-      largest.verdict = this.group?.memoryLimitBytes === undefined ? OVER_DEFAULT
-        : memory(`the container's limit is ${inMib(limitBytes)}`);
+      largest.verdict =
+        this.group?.memoryLimitBytes === undefined
+          ? OVER_DEFAULT
+          : memory(`the container's limit is ${inMib(limitBytes)}`);
     } else if ((ledger.holdingOf(this.owner.name)?.largestBytes ?? 0) > OBJECT_BYTES_MAX) {
       this.verdict = OBJECT_TOO_LARGE;
     }

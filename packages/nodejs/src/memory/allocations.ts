@@ -56,12 +56,17 @@ const EXTERNAL_LENGTH = 0xfbee9;
 
 /** The functions behind `buffer.toString`, with results that are always on the heap. */
 export function heapSlices(native: Binding): Binding {
-  return Object.fromEntries(['ascii', 'base64', 'base64url', 'hex', 'latin1', 'ucs2', 'utf8'].map((encoding) => {
-    const slice = native[`${encoding}Slice`] as (...given: unknown[]) => string;
-    return [`${encoding}Slice`, function (this: unknown, ...given: unknown[]): string {
-      const text = slice.apply(this, given);
-      // Slicing a concatenation flattens it into a new string.
-      return text.length < EXTERNAL_LENGTH ? text : ` ${text}`.slice(1);
-    }];
-  }));
+  return Object.fromEntries(
+    ['ascii', 'base64', 'base64url', 'hex', 'latin1', 'ucs2', 'utf8'].map((encoding) => {
+      const slice = native[`${encoding}Slice`] as (...given: unknown[]) => string;
+      return [
+        `${encoding}Slice`,
+        function (this: unknown, ...given: unknown[]): string {
+          const text = slice.apply(this, given);
+          // Slicing a concatenation flattens it into a new string.
+          return text.length < EXTERNAL_LENGTH ? text : ` ${text}`.slice(1);
+        },
+      ];
+    }),
+  );
 }

@@ -32,7 +32,10 @@ export class Ledger {
   private readAtMs = -Infinity;
   private largest: string | undefined = undefined;
 
-  constructor(readonly heap: Heap, readonly owners: HeapOwners) {
+  constructor(
+    readonly heap: Heap,
+    readonly owners: HeapOwners,
+  ) {
     this.oldFloorBytes = heap.oldBytes;
     this.externalFloorBytes = heap.externalBytes;
     if (heap.limitBytes * LARGE < UNSAMPLED_BYTES) owners.startSampling();
@@ -47,11 +50,17 @@ export class Ledger {
     if (this.heapGrowthBytes > UNSAMPLED_BYTES) this.owners.startSampling();
   }
 
-  get isFresh(): boolean { return performance.now() - this.readAtMs < FRESH_MS; }
+  get isFresh(): boolean {
+    return performance.now() - this.readAtMs < FRESH_MS;
+  }
 
   /** Growth since the last collection, garbage included. */
-  get heapGrowthBytes(): number { return this.heap.oldBytes - this.oldFloorBytes; }
-  get externalGrowthBytes(): number { return this.heap.externalBytes - this.externalFloorBytes; }
+  get heapGrowthBytes(): number {
+    return this.heap.oldBytes - this.oldFloorBytes;
+  }
+  get externalGrowthBytes(): number {
+    return this.heap.externalBytes - this.externalFloorBytes;
+  }
 
   /** Whether the heap may be tight: a collection has to tell. */
   get isCollectionDue(): boolean {

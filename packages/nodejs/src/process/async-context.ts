@@ -24,16 +24,21 @@ export class AsyncContexts {
   capture(type = 'CALL'): AsyncContext | undefined {
     const { frames } = this;
     const frame = frames?.get();
-    if (frame !== undefined) return (action) => {
-      const before = frames!.get();
-      frames!.set(frame);
-      try { action(); } finally { frames!.set(before); }
-    };
+    if (frame !== undefined)
+      return (action) => {
+        const before = frames!.get();
+        frames!.set(frame);
+        try {
+          action();
+        } finally {
+          frames!.set(before);
+        }
+      };
     return this.node.hookFields[INIT]! > 0 ? this.resource(type) : undefined;
   }
 
   private resource(type: string): AsyncContext {
-    const hooks = this.hooks ??= this.node.realm.require('internal/async_hooks');
+    const hooks = (this.hooks ??= this.node.realm.require('internal/async_hooks'));
     const id = hooks['newAsyncId']!();
     const trigger = hooks['getDefaultTriggerAsyncId']!();
     const resource = this.node.realm.object();

@@ -6,8 +6,11 @@ import type { NodeProcess } from './node-process.js';
 
 /** Runs `work` and calls `ended` with its result, within the loop. Returns a function that gives the work up and
  * supplies the result instead. */
-export function beside<T>(node: NodeProcess, work: (sys: Sys) => Operation<T>,
-  ended: (result: T) => void): (result: T) => void {
+export function beside<T>(
+  node: NodeProcess,
+  work: (sys: Sys) => Operation<T>,
+  ended: (result: T) => void,
+): (result: T) => void {
   const { loop, digest } = node;
   loop.begin();
   const context = node.contexts.capture('GETADDRINFOREQWRAP');
@@ -30,9 +33,17 @@ export function beside<T>(node: NodeProcess, work: (sys: Sys) => Operation<T>,
 }
 
 function guestLoopOf({ sys, onEnd, loop, digest }: NodeProcess): GuestLoop {
-  return { sys, onEnd, alarm: (at, action) => loop.alarm(at, action),
-    soon: (action) => loop.mark({ held: false, poll: () => {
-      action();
-      digest.effect();
-    } }) };
+  return {
+    sys,
+    onEnd,
+    alarm: (at, action) => loop.alarm(at, action),
+    soon: (action) =>
+      loop.mark({
+        held: false,
+        poll: () => {
+          action();
+          digest.effect();
+        },
+      }),
+  };
 }

@@ -19,7 +19,10 @@ export class Clock {
   private lookedAt: SimTime = -1;
 
   /** `looked` hears of each look. */
-  constructor(private readonly sys: Sys, private readonly looked: () => void) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly looked: () => void,
+  ) {
     this.startedAt = sys.now();
   }
 

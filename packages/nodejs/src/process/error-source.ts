@@ -14,7 +14,7 @@ const MARK_COLUMNS_MAX = 1020;
  * or if no line is known. */
 export function sourceOf(node: NodeProcess, error: Foreign): string {
   const { arrow, decorated } = symbolsOf(node);
-  if (Reflect.get(error, decorated) as unknown === true) return '';
+  if ((Reflect.get(error, decorated) as unknown) === true) return '';
   const found: unknown = Reflect.get(error, arrow);
   if (typeof found === 'string') return programsOwn(node, found, String(error['stack']));
   return unhandledEventSource(node, error) ?? sourceOfTrace(node, String(error['stack']));
@@ -67,7 +67,8 @@ function marked(file: string, line: number, code: string, column: number): strin
 }
 
 function linesOf(node: NodeProcess, file: string): readonly string[] {
-  const text = file.startsWith('node:') ? node.machine.library.builtins.natives[file.slice('node:'.length)]
+  const text = file.startsWith('node:')
+    ? node.machine.library.builtins.natives[file.slice('node:'.length)]
     : node.sys.files.read(file.replace(/^file:\/\//, ''));
   return text?.split('\n') ?? [];
 }

@@ -16,7 +16,7 @@ export function handleUncaught(node: NodeProcess, error: unknown, fromPromise: b
   const { process } = node.realm;
   if (typeof process['_fatalException'] !== 'function') endWith(node, error, HANDLER_IS_NO_FUNCTION);
   try {
-    if (process['_fatalException']!(error, fromPromise) as unknown !== false) return;
+    if ((process['_fatalException']!(error, fromPromise) as unknown) !== false) return;
   } catch (second) {
     endWith(node, second, HANDLER_THREW);
   }

@@ -29,10 +29,16 @@ export class Limits implements Supervisor {
   private overdueInterrupts = 0;
   private isDeferring = false;
 
-  constructor(private readonly node: NodeProcess, settings: LimitSettings) {
+  constructor(
+    private readonly node: NodeProcess,
+    settings: LimitSettings,
+  ) {
     const { machine, sys, line } = node;
-    this.account = new Account(machine, settings.isBuiltIn ? undefined : sys.memoryGroup,
-      oldSpaceBytesIn(sys.env.get('NODE_OPTIONS'), line.options));
+    this.account = new Account(
+      machine,
+      settings.isBuiltIn ? undefined : sys.memoryGroup,
+      oldSpaceBytesIn(sys.env.get('NODE_OPTIONS'), line.options),
+    );
   }
 
   /** Before any code runs in the realm of a thread. */

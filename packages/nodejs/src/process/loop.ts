@@ -16,7 +16,10 @@ export interface Handle {
   poll?(): void;
 }
 
-interface Alarm { readonly at: SimTime; readonly wake: () => void }
+interface Alarm {
+  readonly at: SimTime;
+  readonly wake: () => void;
+}
 
 /** What the loop leans on. */
 export interface LoopOwner {
@@ -111,7 +114,9 @@ export class Loop {
   alarm(at: SimTime, wake: () => void): () => void {
     const alarm: Alarm = { at, wake };
     this.alarms.add(alarm);
-    return () => { this.alarms.delete(alarm); };
+    return () => {
+      this.alarms.delete(alarm);
+    };
   }
 
   setTimer(afterMs: number): void {
@@ -163,7 +168,9 @@ export class Loop {
    * native code: it comes to light behind it. */
   callback<T>(action: () => T, context?: AsyncContext): T | undefined {
     let result: T | undefined;
-    const step = (): void => { result = action(); };
+    const step = (): void => {
+      result = action();
+    };
     if (!this.isCalling) {
       this.call(step, context);
       return result;
@@ -172,7 +179,9 @@ export class Loop {
       if (context === undefined) step();
       else context(step);
     } catch (error) {
-      this.soon(() => { throw error; });
+      this.soon(() => {
+        throw error;
+      });
     }
     return result;
   }
@@ -189,7 +198,8 @@ export class Loop {
       }
       if (immediates[0]! > 0 && (isBusy || this.hasImmediates || this.wakesUp)) {
         isBusy ||= this.hasImmediates;
-        do this.call(() => this.processImmediate()); while (immediates[2] !== 0 && !owner.hasEnded);
+        do this.call(() => this.processImmediate());
+        while (immediates[2] !== 0 && !owner.hasEnded);
       }
       for (const closing of this.closings.splice(0)) {
         isBusy = true;

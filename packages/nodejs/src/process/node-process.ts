@@ -1,8 +1,15 @@
 // One process that runs `node`: its clock, its loop, and Node's library on bindings that lead to the simulated system.
 
 import { constants } from 'node:os';
-import { CallLog, type CutOff, type CutOffs, ProgramFailure, type Signal, type Sys,
-  absolutePath } from '@netreel/process';
+import {
+  CallLog,
+  type CutOff,
+  type CutOffs,
+  ProgramFailure,
+  type Signal,
+  type Sys,
+  absolutePath,
+} from '@netreel/process';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';
 import type { EngineCallbacks } from '../internals/callbacks.js';
@@ -36,8 +43,9 @@ const ENDINGS: Readonly<Record<CutOff['limit'], readonly [status: number, messag
 };
 
 /** By number. */
-const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
-  .map(([name, number]) => [number, name as Signal]));
+const SIGNALS: ReadonlyMap<number, Signal> = new Map(
+  Object.entries(constants.signals).map(([name, number]) => [number, name as Signal]),
+);
 
 export interface ProcessSettings extends LimitSettings {
   /** Of the recorded run that the lab re-executes. */
@@ -85,25 +93,44 @@ export class NodeProcess implements LoopOwner {
   private status: number | undefined = undefined;
   private lastAsyncId = 1;
 
-  constructor(readonly sys: Sys, readonly machine: Machine, readonly line: CommandLine,
+  constructor(
+    readonly sys: Sys,
+    readonly machine: Machine,
+    readonly line: CommandLine,
     private readonly bindingOf: (node: NodeProcess, name: string) => Binding,
-    private readonly settings: ProcessSettings, main?: NodeProcess, readonly thread?: ThreadOrigin,
-    readonly debugged: DebuggedProgram | undefined = main?.debugged) {
+    private readonly settings: ProcessSettings,
+    main?: NodeProcess,
+    readonly thread?: ThreadOrigin,
+    readonly debugged: DebuggedProgram | undefined = main?.debugged,
+  ) {
     this.main = main ?? this;
     this.exposesGc = line.values['--expose-gc'] === true;
     this.sources = debugged && new SourceUrls(debugged);
     this.threads = main?.threads ?? new Threads(this);
     this.budget = main?.budget ?? new Budget(this);
-    this.digest = main?.digest ?? new CallLog(sys, settings.cutOffs, () => this.program, () => this.limits.afterCall());
+    this.digest =
+      main?.digest
+      ?? new CallLog(
+        sys,
+        settings.cutOffs,
+        () => this.program,
+        () => this.limits.afterCall(),
+      );
     this.limits = main?.limits ?? new Limits(this, settings);
     this.clock = main?.clock ?? new Clock(sys, () => this.budget.looked());
     this.streams = new StreamState(machine.node.binding('stream_wrap')['streamBaseState'] as Int32Array);
     this.contexts = new AsyncContexts(this);
     this.loop = new Loop(this);
-    this.realm = new Realm(machine.node, machine.library, (realm) => {
-      bringAmbient(realm.global, this);
-      this.limits.cover(realm, this.onEnd);
-    }, debugged?.title ?? `${this.limits.account.owner.name}/${thread?.id ?? 0}`, debugged !== undefined);
+    this.realm = new Realm(
+      machine.node,
+      machine.library,
+      (realm) => {
+        bringAmbient(realm.global, this);
+        this.limits.cover(realm, this.onEnd);
+      },
+      debugged?.title ?? `${this.limits.account.owner.name}/${thread?.id ?? 0}`,
+      debugged !== undefined,
+    );
     const { node } = machine;
     this.evaluations = new Evaluations(this.realm, node);
     const process = this.realm.process;
@@ -111,10 +138,14 @@ export class NodeProcess implements LoopOwner {
       new Int32Array(3) as never;
     const { version, versions, release } = globalThis.process;
     const { JSON: json } = this.realm.global;
-    Object.assign(process, { version, arch: 'x64', platform: 'linux',
+    Object.assign(process, {
+      version,
+      arch: 'x64',
+      platform: 'linux',
       versions: json!['parse']!(JSON.stringify(versions)),
       release: json!['parse']!(JSON.stringify({ ...release, sourceUrl: undefined, headersUrl: undefined })),
-      env: environmentIn(this.realm.context, thread?.env ?? Object.fromEntries(sys.env)) });
+      env: environmentIn(this.realm.context, thread?.env ?? Object.fromEntries(sys.env)),
+    });
     this.realm.boot((name) => bindingOf(this, name), thread === undefined);
     restrictLegacyBindings(this);
   }
@@ -225,7 +256,10 @@ export class NodeProcess implements LoopOwner {
 
   /** Names the program in records. */
   private get program(): string {
-    const { rest: [file], values } = this.line;
+    const {
+      rest: [file],
+      values,
+    } = this.line;
     return values['[has_eval_string]'] === true || file === undefined || file === '-' ? '[eval]' : this.absolute(file);
   }
 
@@ -242,7 +276,8 @@ export class NodeProcess implements LoopOwner {
   // --- the system ---
 
   runMicrotasks(): void {
-    do this.realm.runMicrotasks(); while (this.evaluations.settle() || this.vmContexts.runMicrotasks());
+    do this.realm.runMicrotasks();
+    while (this.evaluations.settle() || this.vmContexts.runMicrotasks());
   }
 
   /** Standard output (1) or error (2). */

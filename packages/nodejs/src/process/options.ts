@@ -11,16 +11,26 @@ const STRING_LIST = 7;
 const TAKES_VALUE: ReadonlySet<number> = new Set([3, 4, STRING, 6, STRING_LIST]);
 
 /** Of the numbers and texts that the library acts on. Node.js does not tell their defaults. */
-const DEFAULTS = { '--max-http-header-size': 16_384, '--network-family-autoselection-attempt-timeout': 250,
-  '--stack-trace-limit': 10, '--test-concurrency': 0, '--test-timeout': 0,
-  '--tls-cipher-list': constants.defaultCoreCipherList };
+const DEFAULTS = {
+  '--max-http-header-size': 16_384,
+  '--network-family-autoselection-attempt-timeout': 250,
+  '--stack-trace-limit': 10,
+  '--test-concurrency': 0,
+  '--test-timeout': 0,
+  '--tls-cipher-list': constants.defaultCoreCipherList,
+};
 
 /** Node.js hands options that it does not know to V8. These are the ones that people use. */
-const OF_V8 = new RegExp('^--(no-?)?(expose-|harmony|trace-|experimental-wasm-|(initial|min|max)-[a-z-]+-size$'
-  + '|(stack-size|optimize-for-size|gc-interval|gc-global|opt|lazy|sparkplug|maglev|turbofan|predictable|use-strict'
-  + '|single-threaded(-gc)?|async-stack-traces|allow-natives-syntax|use-idle-notification|memory-reducer)$)');
+const OF_V8 = new RegExp(
+  '^--(no-?)?(expose-|harmony|trace-|experimental-wasm-|(initial|min|max)-[a-z-]+-size$'
+    + '|(stack-size|optimize-for-size|gc-interval|gc-global|opt|lazy|sparkplug|maglev|turbofan|predictable|use-strict'
+    + '|single-threaded(-gc)?|async-stack-traces|allow-natives-syntax|use-idle-notification|memory-reducer)$)',
+);
 
-interface OptionInfo { readonly type: number; readonly defaultIsTrue: boolean }
+interface OptionInfo {
+  readonly type: number;
+  readonly defaultIsTrue: boolean;
+}
 const V8_OPTION: OptionInfo = { type: 1, defaultIsTrue: false };
 interface OptionTable {
   readonly options: ReadonlyMap<string, OptionInfo>;
@@ -51,9 +61,12 @@ function optionsOf({ binding }: NodeInternals): NonNullable<typeof known> {
   return { table, values: defaults((native['getCLIOptionsValues'] as () => Record<string, unknown>)(), table) };
 }
 
-export function readCommandLine(node: NodeInternals, [name = 'node', ...words]: readonly string[],
-  variable: string | undefined): CommandLine {
-  const { table, values: given } = known ??= optionsOf(node);
+export function readCommandLine(
+  node: NodeInternals,
+  [name = 'node', ...words]: readonly string[],
+  variable: string | undefined,
+): CommandLine {
+  const { table, values: given } = (known ??= optionsOf(node));
   const values: Record<string, unknown> = { __proto__: null };
   // A program can write into the lists that its library has.
   for (const [name, value] of Object.entries(given)) values[name] = Array.isArray(value) ? value.slice() : value;
@@ -62,17 +75,26 @@ export function readCommandLine(node: NodeInternals, [name = 'node', ...words]: 
   const rest = reader.read(words);
   // With them a program could call C++ itself.
   values['--expose-internals'] = false;
-  const conflict = values['--tls-min-v1.3'] === true && values['--tls-max-v1.2'] === true
-    ? 'either --tls-min-v1.3 or --tls-max-v1.2 can be used, not both' : undefined;
-  return { name, values, options: words.slice(0, words.length - rest.length), rest, names: reader.names,
-    flaw: reader.flaw ?? conflict };
+  const conflict =
+    values['--tls-min-v1.3'] === true && values['--tls-max-v1.2'] === true
+      ? 'either --tls-min-v1.3 or --tls-max-v1.2 can be used, not both'
+      : undefined;
+  return {
+    name,
+    values,
+    options: words.slice(0, words.length - rest.length),
+    rest,
+    names: reader.names,
+    flaw: reader.flaw ?? conflict,
+  };
 }
 
 /** Double quotes keep spaces in a word, and within them a backslash keeps the next character. */
 function wordsOf(variable: string): readonly string[] {
   const unquoted = (quoted: string): string => quoted.slice(1, -1).replace(/\\(.)/g, '$1');
-  return (variable.match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? [])
-    .map((word) => word.replace(/"(?:\\.|[^"\\])*"/g, unquoted));
+  return (variable.match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? []).map((word) =>
+    word.replace(/"(?:\\.|[^"\\])*"/g, unquoted),
+  );
 }
 
 /** Those of the simulator's own `node` are no concern of its programs. */
@@ -95,7 +117,10 @@ class OptionReader {
   flaw: string | undefined = undefined;
   readonly names: string[] = [];
 
-  constructor(private readonly table: OptionTable, private readonly values: Record<string, unknown>) {}
+  constructor(
+    private readonly table: OptionTable,
+    private readonly values: Record<string, unknown>,
+  ) {}
 
   /** What follows the options. */
   read(words: readonly string[]): readonly string[] {
@@ -113,8 +138,10 @@ class OptionReader {
     const cut = word.startsWith('--') ? word.indexOf('=') : -1;
     const name = (cut < 0 ? word : word.slice(0, cut)).replaceAll('_', '-');
     const { aliases, options } = this.table;
-    const alias = (left[0] === undefined || left[0].startsWith('-') ? undefined : aliases.get(`${name} <arg>`))
-      ?? (cut < 0 ? undefined : aliases.get(`${name}=`)) ?? aliases.get(name);
+    const alias =
+      (left[0] === undefined || left[0].startsWith('-') ? undefined : aliases.get(`${name} <arg>`))
+      ?? (cut < 0 ? undefined : aliases.get(`${name}=`))
+      ?? aliases.get(name);
     if (alias !== undefined && !alias.includes(name)) {
       left.unshift(...alias.slice(0, -1), cut < 0 ? alias.at(-1)! : `${alias.at(-1)!}${word.slice(cut)}`);
       return;
@@ -140,7 +167,7 @@ class OptionReader {
   }
 
   private set(name: string, type: number, value: string): void {
-    if (type === STRING_LIST) this.values[name] = [...this.values[name] as string[], value];
+    if (type === STRING_LIST) this.values[name] = [...(this.values[name] as string[]), value];
     else this.values[name] = type === STRING || type === 6 ? value : Number(value);
   }
 }

@@ -53,11 +53,14 @@ export class SourceUrls {
     const name = own.getFileName();
     if (typeof url !== 'string' || typeof name !== 'string' || !this.given.has(url)) return frame;
     const changed: Record<string, unknown> = {
-      getScriptNameOrSourceURL: () => name, toString: () => own.toString().replaceAll(url, name),
+      getScriptNameOrSourceURL: () => name,
+      toString: () => own.toString().replaceAll(url, name),
     };
-    return new Proxy(own, { get: (target, key) => {
-      const value: unknown = changed[key as string] ?? Reflect.get(target, key);
-      return typeof value === 'function' ? value.bind(target) as unknown : value;
-    } });
+    return new Proxy(own, {
+      get: (target, key) => {
+        const value: unknown = changed[key as string] ?? Reflect.get(target, key);
+        return typeof value === 'function' ? (value.bind(target) as unknown) : value;
+      },
+    });
   }
 }

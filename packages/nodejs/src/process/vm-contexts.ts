@@ -38,11 +38,18 @@ export class VmContexts {
 
   /** The program's promise hooks, extended to count reactions: V8 does not tell whether a queue is empty. */
   counting(hooks: readonly (Foreign | undefined)[]): readonly (Foreign | undefined)[] {
-    const [init, before, after, settled] = this.programHooks = hooks;
-    return !this.isUsed ? hooks : [init, foreign((promise: unknown) => {
-      this.reactions++;
-      before?.(promise);
-    }), after, settled];
+    const [init, before, after, settled] = (this.programHooks = hooks);
+    return !this.isUsed
+      ? hooks
+      : [
+          init,
+          foreign((promise: unknown) => {
+            this.reactions++;
+            before?.(promise);
+          }),
+          after,
+          settled,
+        ];
   }
 
   /** Returns whether any ran. */

@@ -30,9 +30,11 @@ function certificateShape(realm: Realm, native: object): object {
   const own = realm.object();
   for (const name of Object.getOwnPropertyNames(native).filter((each) => each !== 'constructor')) {
     const method = (native as Record<string, (...given: unknown[]) => unknown>)[name]!;
-    own[name] = foreign(forLibrary(realm, name, function (this: object, ...given: unknown[]) {
-      return realm.guarded(() => adoptDeeply(realm, method.apply(this, given)));
-    }));
+    own[name] = foreign(
+      forLibrary(realm, name, function (this: object, ...given: unknown[]) {
+        return realm.guarded(() => adoptDeeply(realm, method.apply(this, given)));
+      }),
+    );
   }
   return own;
 }

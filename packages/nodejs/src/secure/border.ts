@@ -13,7 +13,10 @@ export class Border {
   private readonly supply: Supply;
   private readonly frames: NativeFrames;
 
-  private constructor(private readonly node: NodeProcess, private readonly ssl: OpenSsl) {
+  private constructor(
+    private readonly node: NodeProcess,
+    private readonly ssl: OpenSsl,
+  ) {
     this.supply = new Supply(() => node.sys.libraryDraws.word());
     this.frames = new NativeFrames(node.machine.node);
     node.onEnd.add(() => ssl.recover());

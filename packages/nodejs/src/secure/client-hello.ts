@@ -61,6 +61,10 @@ function fieldsOf(body: Buffer): ClientHello {
   }
   // The list's length, the name's type and the name's length come first.
   const servername = extensions.get(EXTENSION.serverName)?.toString('latin1', 5) ?? '';
-  return { sessionId, servername, hasTicket: (extensions.get(EXTENSION.sessionTicket)?.length ?? 0) > 0,
-    asksForOcsp: extensions.has(EXTENSION.statusRequest) };
+  return {
+    sessionId,
+    servername,
+    hasTicket: (extensions.get(EXTENSION.sessionTicket)?.length ?? 0) > 0,
+    asksForOcsp: extensions.has(EXTENSION.statusRequest),
+  };
 }

@@ -7,7 +7,10 @@ import type { NodeProcess } from '../process/node-process.js';
 import type { Border } from './border.js';
 import { asSynchronous, promised } from './web-crypto.js';
 
-interface Job { run(): unknown; ondone?: (error: unknown, result: unknown) => void }
+interface Job {
+  run(): unknown;
+  ondone?: (error: unknown, result: unknown) => void;
+}
 
 /** They look for primes, or test them: nobody knows beforehand how much they draw. */
 export const DRAWS_MUCH = /GenJob$|PrimeJob$|^DiffieHellman$/;
@@ -26,16 +29,23 @@ export function immediateJob(node: NodeProcess, border: Border | undefined, nati
       first = undefined;
       return job.run() as unknown[];
     };
-    const job: Job = { run: () => {
-      const answer = drawn(node, border, name, given, run).map((each) => node.realm.adopt(each));
-      return mode === webCrypto ? promised(node, name, asked, answer) : answered(node, job, mode === sync, answer);
-    } };
+    const job: Job = {
+      run: () => {
+        const answer = drawn(node, border, name, given, run).map((each) => node.realm.adopt(each));
+        return mode === webCrypto ? promised(node, name, asked, answer) : answered(node, job, mode === sync, answer);
+      },
+    };
     return job;
   };
 }
 
-function drawn(node: NodeProcess, border: Border | undefined, name: string, given: readonly unknown[],
-  run: () => unknown[]): unknown[] {
+function drawn(
+  node: NodeProcess,
+  border: Border | undefined,
+  name: string,
+  given: readonly unknown[],
+  run: () => unknown[],
+): unknown[] {
   if (!DRAWS_MUCH.test(name)) return border === undefined ? run() : border.native(run);
   if (border === undefined) throw refusal(node, 'making keys');
   // A secret key of any length is drawn at once; its length comes first, in bits.
@@ -52,12 +62,17 @@ export function randomBytesJob(node: NodeProcess, { kCryptoJobSync }: Binding): 
   return class RandomBytesJob implements Job {
     ondone?: (error: unknown, result: unknown) => void;
 
-    constructor(private readonly mode: number, private readonly target: ArrayBuffer | ArrayBufferView,
-      private readonly offset: number, private readonly sizeBytes: number) {}
+    constructor(
+      private readonly mode: number,
+      private readonly target: ArrayBuffer | ArrayBufferView,
+      private readonly offset: number,
+      private readonly sizeBytes: number,
+    ) {}
 
     run(): unknown {
       const { target, offset, sizeBytes } = this;
-      const bytes = ArrayBuffer.isView(target) ? new Uint8Array(target.buffer, target.byteOffset + offset, sizeBytes)
+      const bytes = ArrayBuffer.isView(target)
+        ? new Uint8Array(target.buffer, target.byteOffset + offset, sizeBytes)
         : new Uint8Array(target, offset, sizeBytes);
       node.drawBytes(bytes);
       return answered(node, this, this.mode === kCryptoJobSync, [undefined, undefined]);

@@ -16,21 +16,43 @@ import { Trust } from './trust.js';
 type Callable = (this: unknown, ...given: unknown[]) => unknown;
 
 /** Used much, and never in need of a draw. All others may draw, new ones of a later Node.js too. */
-const COMPUTES: ReadonlySet<string> = new Set(['Hash', 'Hmac', 'Verify', 'CipherBase', 'HashJob', 'HmacJob', 'HKDFJob',
-  'PBKDF2Job', 'ScryptJob', 'timingSafeEqual', 'oneShotDigest', 'getHashes', 'getCiphers', 'getCurves',
-  'getCachedAliases', 'getFipsCrypto', 'getCipherInfo']);
+const COMPUTES: ReadonlySet<string> = new Set([
+  'Hash',
+  'Hmac',
+  'Verify',
+  'CipherBase',
+  'HashJob',
+  'HmacJob',
+  'HKDFJob',
+  'PBKDF2Job',
+  'ScryptJob',
+  'timingSafeEqual',
+  'oneShotDigest',
+  'getHashes',
+  'getCiphers',
+  'getCurves',
+  'getCachedAliases',
+  'getFipsCrypto',
+  'getCipherInfo',
+]);
 
 export const crypto: BindingMaker = (node) => {
   const native = node.native('crypto');
   const border = Border.of(node);
   const trust = new Trust(node);
-  return { ...Object.fromEntries(Object.entries(native).map(([name, value]) =>
-    [name, own(node, COMPUTES.has(name) ? undefined : border, native, name, value)])),
+  return {
+    ...Object.fromEntries(
+      Object.entries(native).map(([name, value]) => [
+        name,
+        own(node, COMPUTES.has(name) ? undefined : border, native, name, value),
+      ]),
+    ),
     // C++ makes these classes once for a process: each program derives its own from them.
     createNativeKeyObjectClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'KeyObject')),
     createCryptoKeyClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'InternalCryptoKey')),
     createX509CertificateClass: (derive: (Base: unknown) => unknown) => derive(certificateBase(node)),
-    ...(border === undefined ? { SecureContext: refusedClass(node, withoutOpenSsl()) }
+    ...(border === undefined
+      ? { SecureContext: refusedClass(node, withoutOpenSsl()) }
       : { SecureContext: secureContext(node, border, native, trust) }),
     ...trust.binding(native),
     parseX509: (bytes: Uint8Array) =>
@@ -38,10 +60,15 @@ export const crypto: BindingMaker = (node) => {
     secureBuffer: (sizeBytes: number) => new node.realm.global['Uint8Array']!(sizeBytes),
     secureHeapUsed: nothing,
     // These would change OpenSSL for the whole process.
-    setFipsCrypto: (isOn: unknown) => { if (isOn) throw refusal(node, 'FIPS mode'); },
+    setFipsCrypto: (isOn: unknown) => {
+      if (isOn) throw refusal(node, 'FIPS mode');
+    },
     setupFipsIndicatorChannel: nothing,
-    setEngine: () => { throw refusal(node, 'OpenSSL engines'); },
-    RandomBytesJob: randomBytesJob(node, native) };
+    setEngine: () => {
+      throw refusal(node, 'OpenSSL engines');
+    },
+    RandomBytesJob: randomBytesJob(node, native),
+  };
 };
 
 /** What the machine's own class of that name is derived from. */
@@ -59,14 +86,16 @@ function certificateBase({ machine, realm }: NodeProcess): unknown {
 
 /** `toLegacy` answers with nested plain objects. The constructor's result has to keep its class. */
 const adoptPlainData = <T>(realm: NodeProcess['realm'], value: T): T =>
-  (typeof value === 'object' && value !== null && Object.hasOwn(value, 'fingerprint')
-    ? adoptDeeply(realm, value) as T : value);
+  typeof value === 'object' && value !== null && Object.hasOwn(value, 'fingerprint')
+    ? (adoptDeeply(realm, value) as T)
+    : value;
 
 function own(node: NodeProcess, border: Border | undefined, native: Binding, name: string, value: unknown): unknown {
   if (typeof value !== 'function') return value;
   if (name.endsWith('Job')) return immediateJob(node, border, native, name);
   const isClass = value.prototype !== undefined && Object.getOwnPropertyNames(value.prototype).length > 1;
   const within = DRAWS_MUCH.test(name) ? border?.nativeDrawingMuch : border?.native;
-  return isClass ? adoptingClass(node.realm, foreign(value), within)
+  return isClass
+    ? adoptingClass(node.realm, foreign(value), within)
     : adoptingCall(node.realm, value as Callable, within);
 }

@@ -23,9 +23,14 @@ export class HelloGate {
   private held: (() => void)[] | undefined = [];
 
   /** `handle`: the program's object. `inner`: the native one behind it. `stream`: the native stream below. */
-  constructor(private readonly node: NodeProcess, private readonly border: Border, private readonly handle: Foreign,
-    private readonly inner: Foreign, private readonly stream: Foreign,
-    private readonly context: AsyncContext | undefined) {}
+  constructor(
+    private readonly node: NodeProcess,
+    private readonly border: Border,
+    private readonly handle: Foreign,
+    private readonly inner: Foreign,
+    private readonly stream: Foreign,
+    private readonly context: AsyncContext | undefined,
+  ) {}
 
   install(): void {
     const { inner, stream } = this;
@@ -34,8 +39,12 @@ export class HelloGate {
     this.holdBack(inner, 'receive');
     const { onhandshakedone } = inner;
     Object.assign(inner, {
-      enableSessionCallbacks: () => { this.wantsSessions = true; },
-      enableCertCb: () => { this.wantsCertificate = true; },
+      enableSessionCallbacks: () => {
+        this.wantsSessions = true;
+      },
+      enableCertCb: () => {
+        this.wantsCertificate = true;
+      },
       clientHelloDone: () => this.askForCertificate(),
       certCbDone: () => this.useCertificate(),
       onhandshakedone: () => {
@@ -58,14 +67,17 @@ export class HelloGate {
   }
 
   private read(bytes: Buffer): void {
-    const hello = readClientHello(this.received = Buffer.concat([this.received, bytes]));
+    const hello = readClientHello((this.received = Buffer.concat([this.received, bytes])));
     if (hello === 'incomplete') return;
     if (hello === 'malformed') return this.open();
     this.hello = hello;
     if (!this.wantsSessions) return this.askForCertificate();
     const { sessionId, servername, hasTicket } = hello;
-    return this.tell('onclienthello',
-      { sessionId: this.node.realm.buffer(sessionId), servername, tlsTicket: hasTicket });
+    return this.tell('onclienthello', {
+      sessionId: this.node.realm.buffer(sessionId),
+      servername,
+      tlsTicket: hasTicket,
+    });
   }
 
   private askForCertificate(): void {

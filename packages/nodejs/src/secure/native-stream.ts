@@ -22,15 +22,22 @@ export interface StreamBase {
 }
 
 /** `failed`: the stream below broke, by this number of libuv. */
-export function nativeStream(node: NodeProcess, border: Border, below: StreamBase,
-  failed: (errno: number) => void): Foreign {
+export function nativeStream(
+  node: NodeProcess,
+  border: Border,
+  below: StreamBase,
+  failed: (errno: number) => void,
+): Foreign {
   const { JSStream } = node.native('js_stream') as Record<'JSStream', Foreign>;
   const stream = new JSStream!();
   // A stream of the program's own is its code.
   const isSocket = below instanceof StreamHandle;
   const ask = (action: () => number): number => (isSocket ? border.system(action) : border.program(action)) ?? 0;
-  const finished = (method: 'finishWrite' | 'finishShutdown', request: unknown): StreamRequest =>
-    ({ oncomplete: (status) => { border.native(() => stream[method]!(request, status)); } });
+  const finished = (method: 'finishWrite' | 'finishShutdown', request: unknown): StreamRequest => ({
+    oncomplete: (status) => {
+      border.native(() => stream[method]!(request, status));
+    },
+  });
   Object.assign(stream, {
     // C++ calls it with what is left to read when TLS is destroyed within a callback.
     onread: nothing,

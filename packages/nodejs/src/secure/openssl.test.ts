@@ -7,7 +7,7 @@ const ssl = openSsl()!;
 /** A program that draws the same as every other one of that seed. */
 const program = (seed: number): Supply => {
   let word = seed;
-  return new Supply(() => word = Math.imul(word, 1_664_525) + 1_013_904_223 >>> 0);
+  return new Supply(() => (word = (Math.imul(word, 1_664_525) + 1_013_904_223) >>> 0));
 };
 const bytes = (): string => randomBytes(16).toString('hex');
 
@@ -15,8 +15,14 @@ describe('OpenSSL at work for a program', () => {
   it('draws what follows from the program, each time something else', () => {
     const draw = (seed: number): string[] => {
       const own = program(seed);
-      return [bytes, bytes, () => sign('sha256', Buffer.from('x'), generateKeyPairSync('ec', { namedCurve: 'P-256' })
-        .privateKey).toString('hex')].map((action) => ssl.drawing(own, action));
+      return [
+        bytes,
+        bytes,
+        () =>
+          sign('sha256', Buffer.from('x'), generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey).toString(
+            'hex',
+          ),
+      ].map((action) => ssl.drawing(own, action));
     };
     expect(draw(1)).toEqual(draw(1));
     expect(new Set([...draw(1), ...draw(2)]).size).toBe(6);
@@ -28,7 +34,7 @@ describe('OpenSSL at work for a program', () => {
     expect(ssl.drawing(one, bytes)).toBe(ssl.drawing(other, bytes));
   });
 
-  it('draws the machine\'s numbers for what it calls, and goes on with new ones', () => {
+  it("draws the machine's numbers for what it calls, and goes on with new ones", () => {
     const live = (): string[] => {
       const own = program(1);
       return ssl.drawing(own, () => [bytes(), ssl.resting(bytes), bytes()]);
@@ -46,7 +52,12 @@ describe('OpenSSL at work for a program', () => {
     };
     const ends: readonly ((own: Supply) => void)[] = [
       (own) => ssl.drawing(own, bytes),
-      (own) => expect(() => ssl.drawing(own, () => { throw new Error('failed'); })).toThrow('failed'),
+      (own) =>
+        expect(() =>
+          ssl.drawing(own, () => {
+            throw new Error('failed');
+          }),
+        ).toThrow('failed'),
       (own) => ssl.drawingMuch(own, 4096, bytes),
       (own) => ssl.drawing(own, () => ssl.recover()),
     ];
@@ -59,13 +70,17 @@ describe('OpenSSL at work for a program', () => {
   });
 
   it('does not disturb other threads', async () => {
-    const worker = new Worker(`const { parentPort } = require('node:worker_threads');
+    const worker = new Worker(
+      `const { parentPort } = require('node:worker_threads');
       const { randomBytes } = require('node:crypto');
-      parentPort.on('message', () => parentPort.postMessage(randomBytes(16).toString('hex')));`, { eval: true });
-    const ask = (): Promise<string> => new Promise((done) => {
-      worker.once('message', done);
-      worker.postMessage('');
-    });
+      parentPort.on('message', () => parentPort.postMessage(randomBytes(16).toString('hex')));`,
+      { eval: true },
+    );
+    const ask = (): Promise<string> =>
+      new Promise((done) => {
+        worker.once('message', done);
+        worker.postMessage('');
+      });
     // Asked while this thread draws for a program, and answered by its own numbers.
     const asked = ssl.drawing(program(1), () => {
       const answer = ask();

@@ -73,10 +73,11 @@ class NodesOpenSsl implements OpenSsl {
     this.context = call<() => unknown>('void *OSSL_LIB_CTX_new()')();
     // Made for tests of OpenSSL itself: they hand out copies of what they are given.
     const isSet = call<(...given: unknown[]) => unknown>(
-      'int RAND_set_DRBG_type(void *context, str name, void *query, void *cipher, void *digest)')(
-      this.context, 'TEST-RAND', null, null, null);
-    this.generators = ['void *RAND_get0_public(void *context)', 'void *RAND_get0_private(void *context)']
-      .map((prototype) => call<(context: unknown) => unknown>(prototype)(this.context));
+      'int RAND_set_DRBG_type(void *context, str name, void *query, void *cipher, void *digest)',
+    )(this.context, 'TEST-RAND', null, null, null);
+    this.generators = ['void *RAND_get0_public(void *context)', 'void *RAND_get0_private(void *context)'].map(
+      (prototype) => call<(context: unknown) => unknown>(prototype)(this.context),
+    );
     if (isSet !== 1 || this.generators.includes(null)) throw new Error('OpenSSL has no deterministic generators');
     const strength = Buffer.alloc(4);
     strength.writeUInt32LE(STRENGTH_BITS);
@@ -155,8 +156,10 @@ class NodesOpenSsl implements OpenSsl {
   }
 
   private isNext(generator: number, expected: Buffer): boolean {
-    return this.draw[generator]!(this.next, this.next.length) === 1
-      && this.next.equals(expected.subarray(0, this.next.length));
+    return (
+      this.draw[generator]!(this.next, this.next.length) === 1
+      && this.next.equals(expected.subarray(0, this.next.length))
+    );
   }
 
   /** A generator that has too little for one draw still has it for smaller ones. */

@@ -22,25 +22,30 @@ const contexts = new WeakSet<object>();
 export const isSecureContext = (value: object): boolean => contexts.has(value);
 
 export function secureContext(node: NodeProcess, border: Border, native: Binding, trust: Trust): Foreign {
-  const Native = adoptingClass(node.realm, foreign(native['SecureContext']), border.native) as unknown as
-    new (...given: unknown[]) => NativeContext;
+  const Native = adoptingClass(node.realm, foreign(native['SecureContext']), border.native) as unknown as new (
+    ...given: unknown[]
+  ) => NativeContext;
   guardCalls(node, Native.prototype as object);
-  return foreign(class SecureContext extends Native {
-    constructor(...given: unknown[]) {
-      super(...given);
-      contexts.add(this);
-    }
+  return foreign(
+    class SecureContext extends Native {
+      constructor(...given: unknown[]) {
+        super(...given);
+        contexts.add(this);
+      }
 
-    override init(...given: unknown[]): void {
-      super.init(...given);
-      super.setOptions(NO_TICKET);
-    }
+      override init(...given: unknown[]): void {
+        super.init(...given);
+        super.setOptions(NO_TICKET);
+      }
 
-    override setOptions(options: number): void {
-      super.setOptions(options);
-      super.setOptions(NO_TICKET);
-    }
+      override setOptions(options: number): void {
+        super.setOptions(options);
+        super.setOptions(NO_TICKET);
+      }
 
-    addRootCerts(): void { for (const certificate of trust.roots) super.addCACert(certificate); }
-  });
+      addRootCerts(): void {
+        for (const certificate of trust.roots) super.addCACert(certificate);
+      }
+    },
+  );
 }

@@ -26,16 +26,43 @@ const protocols: Test = (value) => {
 };
 
 const SIGNATURES: Readonly<Record<string, readonly Test[]>> = {
-  init: [any, version, version], setKey: [any], setCert: [any], addCACert: [any], addCRL: [any], setDHParam: [any],
-  setCipherSuites: [text], setCiphers: [text], setSigalgs: [text], setECDHCurve: [text], setMaxProto: [version],
-  setMinProto: [version], getMaxProto: [], getMinProto: [], setOptions: [Number.isInteger], setSessionIdContext: [text],
-  setSessionTimeout: [whole], setClientCertEngine: [text], setEngineKey: [text, text],
+  init: [any, version, version],
+  setKey: [any],
+  setCert: [any],
+  addCACert: [any],
+  addCRL: [any],
+  setDHParam: [any],
+  setCipherSuites: [text],
+  setCiphers: [text],
+  setSigalgs: [text],
+  setECDHCurve: [text],
+  setMaxProto: [version],
+  setMinProto: [version],
+  getMaxProto: [],
+  getMinProto: [],
+  setOptions: [Number.isInteger],
+  setSessionIdContext: [text],
+  setSessionTimeout: [whole],
+  setClientCertEngine: [text],
+  setEngineKey: [text, text],
   setTicketKeys: [(value) => types.isUint8Array(value) && value.length === TICKET_KEYS_BYTES],
-  receive: [bytes], setALPNProtocols: [protocols], setServername: [text], setVerifyMode: [flag, flag],
-  exportKeyingMaterial: [integer, text, (value) => value === undefined || bytes(value)], setMaxSendFragment: [integer],
-  setPskIdentityHint: [text], useUserBuffer: [bytes], writeBuffer: [any, bytes],
-  writev: [any, Array.isArray], writeAsciiString: [any, text], writeUtf8String: [any, text],
-  writeUcs2String: [any, text], writeLatin1String: [any, text], readStart: [], readStop: [], verifyError: [],
+  receive: [bytes],
+  setALPNProtocols: [protocols],
+  setServername: [text],
+  setVerifyMode: [flag, flag],
+  exportKeyingMaterial: [integer, text, (value) => value === undefined || bytes(value)],
+  setMaxSendFragment: [integer],
+  setPskIdentityHint: [text],
+  useUserBuffer: [bytes],
+  writeBuffer: [any, bytes],
+  writev: [any, Array.isArray],
+  writeAsciiString: [any, text],
+  writeUtf8String: [any, text],
+  writeUcs2String: [any, text],
+  writeLatin1String: [any, text],
+  readStart: [],
+  readStop: [],
+  verifyError: [],
 };
 
 /** These take more, which need not be there. */
@@ -82,7 +109,10 @@ export function guardCalls(node: NodeProcess, shape: object): void {
       const own = rightArguments(node, name, given);
       return isReadyFor(this, name) ? method.apply(this, own) : undefined;
     };
-    Object.defineProperty(shape, name, { writable: true, configurable: true,
-      value: hasSignature(name) ? guarded : forLibrary(node.realm, name, guarded) });
+    Object.defineProperty(shape, name, {
+      writable: true,
+      configurable: true,
+      value: hasSignature(name) ? guarded : forLibrary(node.realm, name, guarded),
+    });
   }
 }

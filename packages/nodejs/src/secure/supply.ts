@@ -25,10 +25,13 @@ export class Supply {
   /** Any amount. Asked again for more, it begins with the same bytes. */
   much(sizeBytes: number): readonly Buffer[] {
     this.key ??= Buffer.from(Uint32Array.from({ length: KEY_WORDS }, () => this.word()).buffer);
-    return GENERATORS.map((generator) => createCipheriv('aes-256-ctr', this.key!, Buffer.alloc(16, generator))
-      .update(Buffer.alloc(sizeBytes)));
+    return GENERATORS.map((generator) =>
+      createCipheriv('aes-256-ctr', this.key!, Buffer.alloc(16, generator)).update(Buffer.alloc(sizeBytes)),
+    );
   }
 
   /** What there was has been used. */
-  spend(): void { this.key = undefined; }
+  spend(): void {
+    this.key = undefined;
+  }
 }

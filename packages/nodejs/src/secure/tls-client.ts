@@ -48,8 +48,9 @@ const feature = new OptionalFeature<Library>(() => {
   const generators = openSsl();
   if (generators === undefined) throw new Error(withoutOpenSsl());
   const executable = loadKoffi().load(null);
-  const calls = Object.fromEntries(Object.entries(PROTOTYPES)
-    .map(([name, prototype]) => [name, executable.func(prototype)])) as Calls;
+  const calls = Object.fromEntries(
+    Object.entries(PROTOTYPES).map(([name, prototype]) => [name, executable.func(prototype)]),
+  ) as Calls;
   // All labs share the context, so it must not draw from any of them. Only servers use the keys that it draws.
   const context = generators.drawing(new Supply(() => 0), () => calls.newContext(calls.clientMethod()));
   if (context === null) throw new Error('OpenSSL makes no context');
@@ -68,7 +69,11 @@ class OpenSslClient implements TlsClient {
   private readonly input: unknown;
   private readonly output: unknown;
 
-  constructor(private readonly library: Library, private readonly supply: Supply, serverName: string | undefined) {
+  constructor(
+    private readonly library: Library,
+    private readonly supply: Supply,
+    serverName: string | undefined,
+  ) {
     const { newBio, memoryMethod } = library.calls;
     this.input = newBio(memoryMethod());
     this.output = newBio(memoryMethod());

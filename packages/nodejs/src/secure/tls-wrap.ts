@@ -32,19 +32,28 @@ export const tlsWrap: BindingMaker = (node) => {
   const TLSWrap = handleClass(node, border, foreign(native['TLSWrap']));
   const open = trackOpen(node, foreign(TLSWrap.prototype));
   const wrap = (below: StreamBase, secureContext: Foreign, isServer: boolean, hasWrites: boolean): object => {
-    if (typeof isServer !== 'boolean' || typeof hasWrites !== 'boolean'
-      || !isSecureContext(secureContext)) {
+    if (typeof isServer !== 'boolean' || typeof hasWrites !== 'boolean' || !isSecureContext(secureContext)) {
       throw node.realm.error('ERR_INVALID_ARG_TYPE', 'no TLS without a context made by tls.createSecureContext');
     }
     border.setTime(secureContext as never);
     const handle = foreign(new TLSWrap());
     const context = node.contexts.capture('TLSWRAP');
     const isGated = isServer && defersHelloCallbacks(node);
-    const stream = (isGated ? undefined : natives.get(below)) ?? nativeStream(node, border, below, (errno) =>
-      heard(node, border, handle, 'onread', () => {
-        node.streams.read(errno);
-        return [undefined];
-      }, context));
+    const stream =
+      (isGated ? undefined : natives.get(below))
+      ?? nativeStream(node, border, below, (errno) =>
+        heard(
+          node,
+          border,
+          handle,
+          'onread',
+          () => {
+            node.streams.read(errno);
+            return [undefined];
+          },
+          context,
+        ),
+      );
     const inner = border.native(() => foreign(native['wrap'])(stream, secureContext, isServer, hasWrites));
     natives.set(handle, inner);
     open.add(handle);
@@ -78,36 +87,62 @@ function handleClass(node: NodeProcess, border: Border, Native: Foreign): new ()
   class TLSWrap {}
   const shape = TLSWrap.prototype;
   // Up to `Object.prototype`, whose own one is null.
-  for (let native = Native.prototype as object, next = prototypeOf(native); next !== null;
-    native = next, next = prototypeOf(next)) {
+  for (
+    let native = Native.prototype as object, next = prototypeOf(native);
+    next !== null;
+    native = next, next = prototypeOf(next)
+  ) {
     for (const name of Object.getOwnPropertyNames(native)) {
       if (Object.hasOwn(shape, name) || name === 'onread') continue;
       const { get, value } = Object.getOwnPropertyDescriptor(native, name)!;
-      Object.defineProperty(shape, name, typeof value === 'function'
-        ? { configurable: true, writable: true, value: hasSignature(name) ? forwarding(node, border, name)
-          : forLibrary(node.realm, name, forwarding(node, border, name)) }
-        : { configurable: true, get: get === undefined ? () => value as unknown : innerValue(name) });
+      Object.defineProperty(
+        shape,
+        name,
+        typeof value === 'function'
+          ? {
+              configurable: true,
+              writable: true,
+              value: hasSignature(name)
+                ? forwarding(node, border, name)
+                : forLibrary(node.realm, name, forwarding(node, border, name)),
+            }
+          : { configurable: true, get: get === undefined ? () => value as unknown : innerValue(name) },
+      );
     }
   }
   // The library puts it there for OpenSSL to find.
-  Object.defineProperty(shape, 'sni_context', { configurable: true, get: innerValue('sni_context'),
-    set(this: object, context: Foreign) { natives.get(this)!['sni_context'] = context; } });
+  Object.defineProperty(shape, 'sni_context', {
+    configurable: true,
+    get: innerValue('sni_context'),
+    set(this: object, context: Foreign) {
+      natives.get(this)!['sni_context'] = context;
+    },
+  });
   Object.assign(shape, differing(node));
   return TLSWrap;
 }
 
 const prototypeOf = (value: object): object | null => Object.getPrototypeOf(value) as object | null;
 
-const innerValue = (name: string) => function (this: object): unknown { return natives.get(this)?.[name]; };
+const innerValue = (name: string) =>
+  function (this: object): unknown {
+    return natives.get(this)?.[name];
+  };
 
 function forwarding(node: NodeProcess, border: Border, name: string): (this: object, ...given: unknown[]) => unknown {
-  const call = (inner: Foreign, given: readonly unknown[]): unknown => node.realm.guarded(() =>
-    adoptDeeply(node.realm, border.native(() => inner[name]!(...given))));
-  if (!ANSWERED_LATER.test(name)) return function (this: object, ...given: unknown[]) {
-    const own = rightArguments(node, name, given);
-    const inner = natives.get(this)!;
-    return isReadyFor(inner, name) ? call(inner, own) : undefined;
-  };
+  const call = (inner: Foreign, given: readonly unknown[]): unknown =>
+    node.realm.guarded(() =>
+      adoptDeeply(
+        node.realm,
+        border.native(() => inner[name]!(...given)),
+      ),
+    );
+  if (!ANSWERED_LATER.test(name))
+    return function (this: object, ...given: unknown[]) {
+      const own = rightArguments(node, name, given);
+      const inner = natives.get(this)!;
+      return isReadyFor(inner, name) ? call(inner, own) : undefined;
+    };
   return function (this: object, ...given: unknown[]) {
     const [request, ...rest] = rightArguments(node, name, given);
     const inner = natives.get(this)!;
@@ -125,15 +160,24 @@ const SHUTDOWN = 'shutdown';
 const writing = new WeakSet<object>();
 
 /** Native code writes into such an object; the program's own is told what came of it. */
-function nativeRequest(node: NodeProcess, border: Border, method: string, handle: object,
-  request: StreamRequest): Foreign {
+function nativeRequest(
+  node: NodeProcess,
+  border: Border,
+  method: string,
+  handle: object,
+  request: StreamRequest,
+): Foreign {
   const classes = node.native('stream_wrap') as Record<string, Foreign>;
   const inner = new classes[method === SHUTDOWN ? 'ShutdownWrap' : 'WriteWrap']!();
-  return Object.assign(inner, { oncomplete: (status: number) => natives.has(handle) && border.program(() => {
-    if (method !== SHUTDOWN) writing.delete(natives.get(handle)!);
-    if (inner['error'] !== undefined) Object.assign(request, { error: withoutThread(String(inner['error'])) });
-    request.oncomplete(status, handle, undefined);
-  }) });
+  return Object.assign(inner, {
+    oncomplete: (status: number) =>
+      natives.has(handle)
+      && border.program(() => {
+        if (method !== SHUTDOWN) writing.delete(natives.get(handle)!);
+        if (inner['error'] !== undefined) Object.assign(request, { error: withoutThread(String(inner['error'])) });
+        request.oncomplete(status, handle, undefined);
+      }),
+  });
 }
 
 /** A ticket holds the machine's time, and so does a client that comes back with one: every handshake is a whole one. */
@@ -142,12 +186,16 @@ const differing = (node: NodeProcess): object => ({
   getSession: () => node.realm.adopt(Buffer.alloc(32)),
   getTLSTicket() {},
   /** It would write to where the simulator does. */
-  enableTrace() { node.ignores('enableTrace of a TLS socket'); },
+  enableTrace() {
+    node.ignores('enableTrace of a TLS socket');
+  },
   /** The program's contexts are kept elsewhere. */
   asyncReset() {},
   /** The HTTP parser is given what JavaScript has read. */
   _consumed: true,
   isConsumed: false,
   /** Native code always tells them: the lab may want them, too. */
-  enableKeylogCallback(this: { wantsKeys?: boolean }) { this.wantsKeys = true; },
+  enableKeylogCallback(this: { wantsKeys?: boolean }) {
+    this.wantsKeys = true;
+  },
 });

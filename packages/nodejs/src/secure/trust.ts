@@ -16,9 +16,13 @@ export class Trust {
   constructor(private readonly node: NodeProcess) {}
 
   /** Each ends with a line's end, as OpenSSL wants it. */
-  get roots(): readonly string[] { return this.chosen ?? [...this.system, ...this.extra]; }
+  get roots(): readonly string[] {
+    return this.chosen ?? [...this.system, ...this.extra];
+  }
 
-  private get system(): readonly string[] { return this.read(TRUSTED) ?? []; }
+  private get system(): readonly string[] {
+    return this.read(TRUSTED) ?? [];
+  }
 
   private get extra(): readonly string[] {
     const path = this.node.sys.env.get('NODE_EXTRA_CA_CERTS');
@@ -46,7 +50,8 @@ export class Trust {
       isExtraRootCertsFileLoaded: () => this.extra.length > 0,
       resetRootCertStore: (chosen: readonly (string | Uint8Array)[]) => {
         this.chosen = chosen.flatMap((each) =>
-          certificatesOf(typeof each === 'string' ? each : Buffer.from(each).toString('latin1')));
+          certificatesOf(typeof each === 'string' ? each : Buffer.from(each).toString('latin1')),
+        );
       },
       startLoadingCertificatesOffThread: () => undefined,
     };

@@ -22,15 +22,25 @@ export function asSynchronous(name: string, given: readonly unknown[]): readonly
   return [...(name === 'EcKeyPairGenJob' ? [described[0], NAMED_CURVE] : described), ...NOT_ENCODED];
 }
 
-export function promised(node: NodeProcess, name: string, given: readonly unknown[],
-  [error, result]: readonly unknown[]): Foreign {
+export function promised(
+  node: NodeProcess,
+  name: string,
+  given: readonly unknown[],
+  [error, result]: readonly unknown[],
+): Foreign {
   const { realm, loop } = node;
-  return new realm.global['Promise']!((resolve: Foreign, reject: Foreign) => loop.complete(() => {
-    if (error === undefined) resolve(resultOf(node, name, given, foreign(result)));
-    else reject(realm.require('internal/util')['lazyDOMException']!(
-      'The operation failed for an operation-specific reason', Object.assign(realm.object(),
-        { name: 'OperationError', cause: error })));
-  }));
+  return new realm.global['Promise']!((resolve: Foreign, reject: Foreign) =>
+    loop.complete(() => {
+      if (error === undefined) resolve(resultOf(node, name, given, foreign(result)));
+      else
+        reject(
+          realm.require('internal/util')['lazyDOMException']!(
+            'The operation failed for an operation-specific reason',
+            Object.assign(realm.object(), { name: 'OperationError', cause: error }),
+          ),
+        );
+    }),
+  );
 }
 
 function resultOf({ realm }: NodeProcess, name: string, given: readonly unknown[], result: Foreign): unknown {
@@ -40,8 +50,10 @@ function resultOf({ realm }: NodeProcess, name: string, given: readonly unknown[
     const [algorithm, publicUses, privateUses, isExtractable] = given.slice(-OF_PAIR);
     return Object.assign(realm.object(), {
       publicKey: new InternalCryptoKey!(result[0], algorithm, publicUses, true),
-      privateKey: new InternalCryptoKey!(result[1], algorithm, privateUses, isExtractable) });
+      privateKey: new InternalCryptoKey!(result[1], algorithm, privateUses, isExtractable),
+    });
   }
-  return name === 'KEMEncapsulateJob' ? Object.assign(realm.object(), { sharedKey: result[0], ciphertext: result[1] })
+  return name === 'KEMEncapsulateJob'
+    ? Object.assign(realm.object(), { sharedKey: result[0], ciphertext: result[1] })
     : result;
 }

@@ -15,7 +15,9 @@ export interface Port extends Handle {
 
 class Peers extends Set<Port> {
   /** `isOpen`: further ones may come, and each closes for itself, as with BroadcastChannel. */
-  constructor(readonly isOpen = false) { super(); }
+  constructor(readonly isOpen = false) {
+    super();
+  }
 }
 
 type PortClass = abstract new () => Port;
@@ -26,7 +28,10 @@ export class Ports {
   /** By name: those of each BroadcastChannel of the program. */
   private readonly channels: Map<string, Peers>;
 
-  constructor(readonly node: NodeProcess, readonly cloner: Cloner) {
+  constructor(
+    readonly node: NodeProcess,
+    readonly cloner: Cloner,
+  ) {
     this.MessagePort = portClass(node);
     this.channels = portsOf.get(node.main)?.channels ?? new Map<string, Peers>();
     portsOf.set(node, this);
@@ -35,9 +40,12 @@ export class Ports {
   /** The library's own class has no constructor that could be called. */
   open(peers: Peers): Port {
     const { MessagePort, node } = this;
-    const port = Object.create(MessagePort.prototype as object, { inbox: { value: [] },
-      started: { value: false, writable: true }, held: { value: false, writable: true },
-      peers: { value: peers, writable: true } }) as Port;
+    const port = Object.create(MessagePort.prototype as object, {
+      inbox: { value: [] },
+      started: { value: false, writable: true },
+      held: { value: false, writable: true },
+      peers: { value: peers, writable: true },
+    }) as Port;
     homes.set(port, this);
     peers.add(port);
     node.loop.handles.add(port);
@@ -76,8 +84,11 @@ export class Ports {
   send(port: Port, value: unknown, list: readonly unknown[]): void {
     const ports = list.filter((each) => homes.has(each as Port)) as Port[];
     const clone = this.cloner.clone(value, list.filter((each) => !ports.includes(each as Port)) as ArrayBuffer[]);
-    port.inbox.push(ports.length === 0 ? clone
-      : replaced(value, clone, new Map(ports.map((each) => [each, this.take(each)])), new Set()));
+    port.inbox.push(
+      ports.length === 0
+        ? clone
+        : replaced(value, clone, new Map(ports.map((each) => [each, this.take(each)])), new Set()),
+    );
     if (port.started) this.hearSoon(port);
   }
 
@@ -104,9 +115,15 @@ function portClass(node: NodeProcess): PortClass {
   const { loop } = node;
   const { handle_onclose: onClose } = node.native('symbols') as Readonly<Record<string, symbol>>;
   class HandleWrap {
-    ref(this: Port): void { this.held = true; }
-    unref(this: Port): void { this.held = false; }
-    hasRef(this: Port): boolean { return this.held; }
+    ref(this: Port): void {
+      this.held = true;
+    }
+    unref(this: Port): void {
+      this.held = false;
+    }
+    hasRef(this: Port): boolean {
+      return this.held;
+    }
   }
   return class MessagePort extends HandleWrap {
     start(this: Port): void {
@@ -135,7 +152,7 @@ function portClass(node: NodeProcess): PortClass {
 /** `postMessage(value, list)` or `postMessage(value, { transfer: list })`. */
 function listOf(given: unknown): readonly unknown[] {
   const list = (given as { transfer?: unknown } | undefined | null)?.transfer ?? given;
-  return typeof list === 'object' && list !== null && Symbol.iterator in list ? [...list as Iterable<unknown>] : [];
+  return typeof list === 'object' && list !== null && Symbol.iterator in list ? [...(list as Iterable<unknown>)] : [];
 }
 
 /** A port is cloned as an empty object. Wherever `value` has one, its clone gets the port that stands for it there. */

@@ -4,7 +4,10 @@
 /** What `Atomics.wait` takes. */
 export type Words = Int32Array | BigInt64Array;
 
-interface Sleeper { readonly word: Int32Array; readonly wake: () => void }
+interface Sleeper {
+  readonly word: Int32Array;
+  readonly wake: () => void;
+}
 
 export class SharedWords {
   private sleepers: Sleeper[] = [];
@@ -13,7 +16,9 @@ export class SharedWords {
   sleep(words: Words, index: number, wake: () => void): () => void {
     const sleeper = { word: wordOf(words, index), wake };
     this.sleepers.push(sleeper);
-    return () => { this.sleepers = this.sleepers.filter((each) => each !== sleeper); };
+    return () => {
+      this.sleepers = this.sleepers.filter((each) => each !== sleeper);
+    };
   }
 
   /** How many were woken, of `most`: those that have waited longest. */

@@ -21,7 +21,10 @@ export interface Thread {
   ended(code: number): void;
 }
 
-interface Running extends Thread { hasBegun: boolean; isOnStack: boolean }
+interface Running extends Thread {
+  hasBegun: boolean;
+  isOnStack: boolean;
+}
 
 /** `exit` of a thread that was stopped. */
 const STOPPED = 1;
@@ -114,14 +117,20 @@ export class Threads {
   /** `node` stands still until another thread notifies of this word, or until `ms` have passed. */
   wait(node: NodeProcess, words: Words, index: number, ms: number): 'ok' | 'timed-out' {
     let isWoken = false;
-    const forget = this.words.sleep(words, index, () => { isWoken = true; });
+    const forget = this.words.sleep(words, index, () => {
+      isWoken = true;
+    });
     while (!isWoken && this.turn());
     forget();
     // The others may have ended the program meanwhile.
     if (this.main.hasEnded) node.machine.node.terminate();
     if (isWoken) return 'ok';
-    if (ms === Infinity) node.write(2, 'node: a thread waits by Atomics.wait for what only happens later, '
-      + 'and would stand still for ever in a simulated container\n');
+    if (ms === Infinity)
+      node.write(
+        2,
+        'node: a thread waits by Atomics.wait for what only happens later, '
+          + 'and would stand still for ever in a simulated container\n',
+      );
     node.clock.sleep(ms);
     return 'timed-out';
   }
@@ -134,10 +143,11 @@ export class Threads {
       stopAlarm();
       loop.soon(() => tell('ok'));
     });
-    if (ms < Infinity) stopAlarm = loop.alarm(clock.now() + Math.round(ms * 1e6), () => {
-      forget();
-      loop.soon(() => tell('timed-out'));
-    });
+    if (ms < Infinity)
+      stopAlarm = loop.alarm(clock.now() + Math.round(ms * 1e6), () => {
+        forget();
+        loop.soon(() => tell('timed-out'));
+      });
   }
 
   notify(words: Words, index: number, most: number): number {

@@ -23,18 +23,27 @@ class Worker implements Handle {
   /** Set by the library. */
   onexit: ((code: number, error: null, reason: null) => void) | null = null;
 
-  constructor(parent: NodeProcess, env: Readonly<Record<string, string>> | null,
-    execArgv: readonly string[] | undefined, isInternal: boolean, name: string) {
+  constructor(
+    parent: NodeProcess,
+    env: Readonly<Record<string, string>> | null,
+    execArgv: readonly string[] | undefined,
+    isInternal: boolean,
+    name: string,
+  ) {
     const { threads } = parent;
     this.#parent = parent;
     this.threadId = threads.newId();
     this.threadName = name;
-    const variables = { ...env ?? parent.realm.process['env'] } as Record<string, string>;
-    const line = execArgv === undefined ? parent.line
-      : readCommandLine(parent.machine.node, [parent.line.name, ...execArgv], variables['NODE_OPTIONS']);
+    const variables = { ...(env ?? parent.realm.process['env']) } as Record<string, string>;
+    const line =
+      execArgv === undefined
+        ? parent.line
+        : readCommandLine(parent.machine.node, [parent.line.name, ...execArgv], variables['NODE_OPTIONS']);
     if (line.flaw !== undefined) this.invalidExecArgv = parent.realm.array([line.flaw.replace('bad option: ', '')]);
-    this.#node = parent.newThread({ ...line, flaw: undefined, rest: [] },
-      { id: this.threadId, name, isInternal, env: variables });
+    this.#node = parent.newThread(
+      { ...line, flaw: undefined, rest: [] },
+      { id: this.threadId, name, isInternal, env: variables },
+    );
     const [near, far] = portsBetween(parent, this.#node);
     this.messagePort = near;
     this.#node.thread!.port = far;
@@ -44,20 +53,41 @@ class Worker implements Handle {
     const { clock, loop, sys, threads } = this.#parent;
     clock.aheadNs = Math.max(clock.aheadNs, sys.queueInterpreter());
     loop.handles.add(this);
-    threads.start({ node: this.#node, parent: this.#parent, ended: (code) => loop.soon(() => {
-      loop.forget(this);
-      this.onexit?.(code, null, null);
-    }) });
+    threads.start({
+      node: this.#node,
+      parent: this.#parent,
+      ended: (code) =>
+        loop.soon(() => {
+          loop.forget(this);
+          this.onexit?.(code, null, null);
+        }),
+    });
   }
 
-  stopThread(): void { this.#parent.threads.stop(this.#node); }
-  ref(): void { this.held = true; }
-  unref(): void { this.held = false; }
-  hasRef(): boolean { return this.held; }
-  getResourceLimits(): Float64Array { return new Float64Array(RESOURCE_LIMITS).fill(-1); }
-  loopStartTime(): number { return 0; }
-  loopIdleTime(): number { return 0; }
-  takeHeapSnapshot(): never { throw refusal(this.#parent, 'heap snapshots'); }
+  stopThread(): void {
+    this.#parent.threads.stop(this.#node);
+  }
+  ref(): void {
+    this.held = true;
+  }
+  unref(): void {
+    this.held = false;
+  }
+  hasRef(): boolean {
+    return this.held;
+  }
+  getResourceLimits(): Float64Array {
+    return new Float64Array(RESOURCE_LIMITS).fill(-1);
+  }
+  loopStartTime(): number {
+    return 0;
+  }
+  loopIdleTime(): number {
+    return 0;
+  }
+  takeHeapSnapshot(): never {
+    throw refusal(this.#parent, 'heap snapshots');
+  }
 }
 
 export const worker: BindingMaker = (node) => {
@@ -65,14 +95,24 @@ export const worker: BindingMaker = (node) => {
   return {
     ...node.native('worker'),
     Worker: class extends Worker {
-      constructor(_url: unknown, env: Readonly<Record<string, string>> | null, execArgv: readonly string[] | undefined,
-        _limits: unknown, _tracksFiles: unknown, isInternal: unknown, name: unknown) {
+      constructor(
+        _url: unknown,
+        env: Readonly<Record<string, string>> | null,
+        execArgv: readonly string[] | undefined,
+        _limits: unknown,
+        _tracksFiles: unknown,
+        isInternal: unknown,
+        name: unknown,
+      ) {
         super(node, env, execArgv, isInternal === true, typeof name === 'string' ? name : '');
       }
     },
     getEnvMessagePort: thread === undefined ? nothing : () => thread.port,
-    isMainThread: thread === undefined, ownsProcessState: thread === undefined,
-    isInternalThread: thread?.isInternal ?? false, threadId: thread?.id ?? 0, threadName: thread?.name ?? 'main',
+    isMainThread: thread === undefined,
+    ownsProcessState: thread === undefined,
+    isInternalThread: thread?.isInternal ?? false,
+    threadId: thread?.id ?? 0,
+    threadName: thread?.name ?? 'main',
     resourceLimits: new Float64Array(RESOURCE_LIMITS).fill(-1),
   };
 };

@@ -7,7 +7,11 @@ import { holds } from './edge.js';
 import { marked, type Marks } from './search.js';
 
 /** One way that is still to be tried. */
-interface Way { readonly at: number; readonly place: number; readonly marks: Marks }
+interface Way {
+  readonly at: number;
+  readonly place: number;
+  readonly marks: Marks;
+}
 
 export class Backtracking {
   private readonly unmarked: Marks;
@@ -44,10 +48,17 @@ export class Backtracking {
           }
           break;
         }
-        case 'jump': ways.push({ at: instruction.to, place, marks }); break;
-        case 'mark': ways.push({ at: at + 1, place, marks: marked(marks, instruction.slot, place) }); break;
-        case 'edge': if (holds(instruction.edge, text, place)) ways.push({ at: at + 1, place, marks }); break;
-        case 'character': case 'set': {
+        case 'jump':
+          ways.push({ at: instruction.to, place, marks });
+          break;
+        case 'mark':
+          ways.push({ at: at + 1, place, marks: marked(marks, instruction.slot, place) });
+          break;
+        case 'edge':
+          if (holds(instruction.edge, text, place)) ways.push({ at: at + 1, place, marks });
+          break;
+        case 'character':
+        case 'set': {
           const found = text.codePointAt(place);
           if (found === undefined) break;
           if (instruction.does === 'set' ? instruction.set.has(found) : instruction.code === found) {
@@ -63,7 +74,8 @@ export class Backtracking {
           }
           break;
         }
-        case 'match': if (best === undefined || marks[1]! > best[1]!) best = marks;
+        case 'match':
+          if (best === undefined || marks[1]! > best[1]!) best = marks;
       }
     }
     return best;

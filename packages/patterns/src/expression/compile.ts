@@ -30,7 +30,8 @@ export function compile({ root, groups, refersBack }: Tree): Compiled | PatternF
   const writer = new Writer();
   writer.mark(0, root);
   writer.add({ does: 'match' });
-  return writer.isFull ? { flaw: 'Regular expression too big' }
+  return writer.isFull
+    ? { flaw: 'Regular expression too big' }
     : { code: writer.code, slots: 2 * (groups + 1), loops: writer.loops, refersBack };
 }
 
@@ -56,14 +57,30 @@ class Writer {
   write(node: Node): void {
     if (this.isFull) return;
     switch (node.kind) {
-      case 'character': this.add({ does: 'character', code: node.code }); return;
-      case 'set': this.add({ does: 'set', set: node.set }); return;
-      case 'edge': this.add({ does: 'edge', edge: node.edge }); return;
-      case 'again': this.add({ does: 'again', number: node.number }); return;
-      case 'group': this.mark(node.number, node.item); return;
-      case 'sequence': for (const item of node.items) this.write(item); return;
-      case 'choice': this.choice(node.items); return;
-      case 'repeat': this.repeat(node.item, node.least, node.most); return;
+      case 'character':
+        this.add({ does: 'character', code: node.code });
+        return;
+      case 'set':
+        this.add({ does: 'set', set: node.set });
+        return;
+      case 'edge':
+        this.add({ does: 'edge', edge: node.edge });
+        return;
+      case 'again':
+        this.add({ does: 'again', number: node.number });
+        return;
+      case 'group':
+        this.mark(node.number, node.item);
+        return;
+      case 'sequence':
+        for (const item of node.items) this.write(item);
+        return;
+      case 'choice':
+        this.choice(node.items);
+        return;
+      case 'repeat':
+        this.repeat(node.item, node.least, node.most);
+        return;
     }
   }
 

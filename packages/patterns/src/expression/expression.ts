@@ -16,7 +16,10 @@ export interface Match {
 }
 
 export class Expression {
-  private constructor(private readonly search: Search | Backtracking, readonly groups: number) {}
+  private constructor(
+    private readonly search: Search | Backtracking,
+    readonly groups: number,
+  ) {}
 
   static of(tree: Tree): Expression | PatternFlaw {
     const compiled = compile(tree);
@@ -51,7 +54,10 @@ export class Expression {
 }
 
 class Found implements Match {
-  constructor(private readonly source: string, private readonly marks: Marks) {}
+  constructor(
+    private readonly source: string,
+    private readonly marks: Marks,
+  ) {}
 
   get text(): string {
     return this.source.slice(this.from, this.to);

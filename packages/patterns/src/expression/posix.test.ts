@@ -14,10 +14,21 @@ function marked(source: string, text: string, options: PosixOptions = {}): strin
 
 describe('basic expressions', () => {
   it.each([
-    ['a*', 'baa', '<>baa'], ['*a', 'b*a', 'b<*a>'], ['\\(*a\\)', 'b*a', 'b<*a>'], ['a\\|b', 'cb', 'c<b>'],
-    ['a\\{2\\}', 'aaa', '<aa>a'], ['a{2}', 'a{2}', '<a{2}>'], ['a^b$c', 'a^b$c', '<a^b$c>'], ['^a$', 'a', '<a>'],
-    ['[]a]*', 'a]b', '<a]>b'], ['[^]a]', ']ab', ']a<b>'], ['[[:digit:]x]*', '1x2y', '<1x2>y'], ['[%--]', '+', '<+>'],
-    ['\\<b\\w*', 'ab bc', 'ab <bc>'], ['\\(a\\)\\1', 'abaa', 'ab<aa>'], ['\\(a*\\)*\\1b', 'aab', '<aab>'],
+    ['a*', 'baa', '<>baa'],
+    ['*a', 'b*a', 'b<*a>'],
+    ['\\(*a\\)', 'b*a', 'b<*a>'],
+    ['a\\|b', 'cb', 'c<b>'],
+    ['a\\{2\\}', 'aaa', '<aa>a'],
+    ['a{2}', 'a{2}', '<a{2}>'],
+    ['a^b$c', 'a^b$c', '<a^b$c>'],
+    ['^a$', 'a', '<a>'],
+    ['[]a]*', 'a]b', '<a]>b'],
+    ['[^]a]', ']ab', ']a<b>'],
+    ['[[:digit:]x]*', '1x2y', '<1x2>y'],
+    ['[%--]', '+', '<+>'],
+    ['\\<b\\w*', 'ab bc', 'ab <bc>'],
+    ['\\(a\\)\\1', 'abaa', 'ab<aa>'],
+    ['\\(a*\\)*\\1b', 'aab', '<aab>'],
   ])('%s in %s', (source, text, shown) => {
     expect(marked(source, text)).toBe(shown);
   });
@@ -25,19 +36,36 @@ describe('basic expressions', () => {
 
 describe('extended expressions', () => {
   it.each([
-    ['(a|ab)(c|bcd)', 'abcd', '<abcd>'], ['a+', 'baab', 'b<aa>b'], ['()', 'a', '<>a'], ['a)', 'a)', '<a)>'],
-    ['x{,2}y', 'xxxy', 'x<xxy>'], ['.', '\u{1f600}', '<\u{1f600}>'], ['a$', 'a\na', 'a\n<a>'],
+    ['(a|ab)(c|bcd)', 'abcd', '<abcd>'],
+    ['a+', 'baab', 'b<aa>b'],
+    ['()', 'a', '<>a'],
+    ['a)', 'a)', '<a)>'],
+    ['x{,2}y', 'xxxy', 'x<xxy>'],
+    ['.', '\u{1f600}', '<\u{1f600}>'],
+    ['a$', 'a\na', 'a\n<a>'],
   ])('%s in %s', (source, text, shown) => {
     expect(marked(source, text, extended)).toBe(shown);
   });
 });
 
 it('complains in the words of the GNU library', () => {
-  expect(['[z-a]', '[a', '\\(a', 'a\\)', 'a\\', '[[:x:]]', '\\1', 'a\\{2,1\\}', 'a\\{1', 'a\\{99999\\}', '\\{1\\}']
-    .map((source) => marked(source, ''))).toEqual(['Invalid range end', 'Unmatched [, [^, [:, [., or [=',
-    'Unmatched ( or \\(', 'Unmatched ( or \\(', 'Trailing backslash', 'Invalid character class name',
-    'Invalid back reference', 'Invalid content of \\{\\}', 'Unmatched \\{', 'Regular expression too big',
-    'Invalid preceding regular expression']);
+  expect(
+    ['[z-a]', '[a', '\\(a', 'a\\)', 'a\\', '[[:x:]]', '\\1', 'a\\{2,1\\}', 'a\\{1', 'a\\{99999\\}', '\\{1\\}'].map(
+      (source) => marked(source, ''),
+    ),
+  ).toEqual([
+    'Invalid range end',
+    'Unmatched [, [^, [:, [., or [=',
+    'Unmatched ( or \\(',
+    'Unmatched ( or \\(',
+    'Trailing backslash',
+    'Invalid character class name',
+    'Invalid back reference',
+    'Invalid content of \\{\\}',
+    'Unmatched \\{',
+    'Regular expression too big',
+    'Invalid preceding regular expression',
+  ]);
 });
 
 it('refuses what is nested or repeated without measure', () => {
@@ -51,7 +79,12 @@ it('takes a time that grows with the text alone, whatever the expression', () =>
     let spent = 0;
     const expression = posixExpression('(a+)+(a|aa)*$', extended);
     if ('flaw' in expression) throw new Error(expression.flaw);
-    const effort = { spend: (more: number) => { spent += more; return true; } };
+    const effort = {
+      spend: (more: number) => {
+        spent += more;
+        return true;
+      },
+    };
     expect(expression.matches(`${'a'.repeat(length)}b`, effort)).toBe(false);
     return spent;
   };

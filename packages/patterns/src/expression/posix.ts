@@ -22,23 +22,34 @@ const REPEAT_MAX = 32_767;
 const INTERVAL_LENGTH_MAX = 100;
 const TOO_BIG = 'Regular expression too big';
 
-const EDGES: ReadonlyMap<string, Edge> = new Map([['b', 'word edge'], ['B', 'no word edge'], ['<', 'word start'],
-  ['>', 'word end'], ['`', 'text start'], ["'", 'text end']]);
-const SETS: ReadonlyMap<string, CharacterSet> = new Map([['w', new CharacterSet(WORD)],
-  ['W', new CharacterSet(WORD, true)], ['s', new CharacterSet(SPACE)], ['S', new CharacterSet(SPACE, true)]]);
+const EDGES: ReadonlyMap<string, Edge> = new Map([
+  ['b', 'word edge'],
+  ['B', 'no word edge'],
+  ['<', 'word start'],
+  ['>', 'word end'],
+  ['`', 'text start'],
+  ["'", 'text end'],
+]);
+const SETS: ReadonlyMap<string, CharacterSet> = new Map([
+  ['w', new CharacterSet(WORD)],
+  ['W', new CharacterSet(WORD, true)],
+  ['s', new CharacterSet(SPACE)],
+  ['S', new CharacterSet(SPACE, true)],
+]);
 const ANY = new CharacterSet([], true);
 
 export function parsePosix(source: string, options: PosixOptions = {}): Tree | PatternFlaw {
   const parser = new PosixParser(source, options);
   const root = within(options.fixed === true ? parser.fixed() : parser.whole(), options.whole);
-  return parser.flaw === undefined ? { root, groups: parser.groups, refersBack: parser.refersBack }
+  return parser.flaw === undefined
+    ? { root, groups: parser.groups, refersBack: parser.refersBack }
     : { flaw: parser.flaw };
 }
 
 function within(item: Node, whole: PosixOptions['whole']): Node {
   if (whole === undefined) return item;
-  const [before, after]: [Edge, Edge] = whole === 'line' ? ['text start', 'text end']
-    : ['no word before', 'no word after'];
+  const [before, after]: [Edge, Edge] =
+    whole === 'line' ? ['text start', 'text end'] : ['no word before', 'no word after'];
   return { kind: 'sequence', items: [{ kind: 'edge', edge: before }, item, { kind: 'edge', edge: after }] };
 }
 
@@ -51,7 +62,10 @@ class PosixParser {
   /** Groups that are over in this branch, a bit each: only these can be referred to. */
   private closed = 0;
 
-  constructor(private readonly source: string, private readonly options: PosixOptions) {}
+  constructor(
+    private readonly source: string,
+    private readonly options: PosixOptions,
+  ) {}
 
   whole(): Node {
     const root = this.choice();
@@ -91,8 +105,12 @@ class PosixParser {
 
   private sequence(): Node {
     const items: Node[] = [];
-    while (this.flaw === undefined && this.at < this.source.length && !this.sees('|')
-      && !(this.sees(')') && (this.depth > 0 || this.options.extended !== true))) {
+    while (
+      this.flaw === undefined
+      && this.at < this.source.length
+      && !this.sees('|')
+      && !(this.sees(')') && (this.depth > 0 || this.options.extended !== true))
+    ) {
       // Behind ^ and its like there is as little to repeat as at the beginning.
       const last = items.at(-1);
       const item = this.item(last === undefined || last === NOTHING || last.kind === 'edge', last === undefined);
@@ -110,8 +128,10 @@ class PosixParser {
     if (extended !== true && char === '*') return this.literal();
     if (this.sees('{') && this.options.lenient !== true) return this.fail('Invalid preceding regular expression');
     switch (char) {
-      case '\\': return this.escape();
-      case '[': return this.bracket();
+      case '\\':
+        return this.escape();
+      case '[':
+        return this.bracket();
       case '.':
         this.at++;
         return { kind: 'set', set: ANY };
@@ -123,7 +143,8 @@ class PosixParser {
         if (extended !== true && !this.endsBranch(this.at + 1)) return this.literal();
         this.at++;
         return { kind: 'edge', edge: 'text end' };
-      default: return this.literal();
+      default:
+        return this.literal();
     }
   }
 
@@ -194,8 +215,11 @@ class PosixParser {
       const bounds = this.bounds();
       if (bounds === undefined) break;
       node = nested(node, bounds[0], bounds[1]);
-      if (this.options.extended !== true && this.options.lenient !== true
-        && (this.source[this.at] === '*' || this.sees('{'))) {
+      if (
+        this.options.extended !== true
+        && this.options.lenient !== true
+        && (this.source[this.at] === '*' || this.sees('{'))
+      ) {
         this.fail('Invalid preceding regular expression');
       }
     }
@@ -207,7 +231,10 @@ class PosixParser {
       this.at++;
       return [0, Infinity];
     }
-    for (const [sign, least, most] of [['+', 1, Infinity], ['?', 0, 1]] as const) {
+    for (const [sign, least, most] of [
+      ['+', 1, Infinity],
+      ['?', 0, 1],
+    ] as const) {
       if (!this.sees(sign)) continue;
       this.skip(sign);
       return [least, most];
@@ -225,13 +252,15 @@ class PosixParser {
   }
 
   /** What stands between braces. `isText`: grep takes it as it stands. */
-  private interval(): { readonly least: number; readonly most: number; readonly end: number }
+  private interval():
+    | { readonly least: number; readonly most: number; readonly end: number }
     | { readonly flaw: string; readonly isText: boolean } {
     const width = this.options.extended === true ? 1 : 2;
     const closing = this.options.extended === true ? '}' : '\\}';
     const inside = this.at + width;
-    const [text, first, comma, second] = /^(\d*)(,?)(\d*)/
-      .exec(this.source.slice(inside, inside + INTERVAL_LENGTH_MAX))!;
+    const [text, first, comma, second] = /^(\d*)(,?)(\d*)/.exec(
+      this.source.slice(inside, inside + INTERVAL_LENGTH_MAX),
+    )!;
     const end = inside + text.length;
     if (!this.source.startsWith(closing, end)) {
       const closes = this.source.includes(closing, inside) || (comma === '' && this.source.includes(',', inside));

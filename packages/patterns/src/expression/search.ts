@@ -123,8 +123,11 @@ export class Search {
       const instruction = this.code[at]!;
       if (instruction.does === 'match') {
         if (known === undefined || marks[0]! < known[0]! || marks[1]! > known[1]!) better = marks;
-      } else if (instruction.does === 'character' ? instruction.code === code
-        : instruction.does === 'set' && code >= 0 && instruction.set.has(code)) {
+      } else if (
+        instruction.does === 'character'
+          ? instruction.code === code
+          : instruction.does === 'set' && code >= 0 && instruction.set.has(code)
+      ) {
         this.follow(next, at + 1, marks, text, after);
       }
     }
@@ -160,7 +163,8 @@ export class Search {
           pendingAt.push(at + 1);
           pendingMarks.push(marks);
           break;
-        default: ways.add(at, marks);
+        default:
+          ways.add(at, marks);
       }
     }
   }

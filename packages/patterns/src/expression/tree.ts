@@ -2,8 +2,17 @@
 
 import type { CharacterSet } from '../character-set.js';
 
-export type Edge = 'line start' | 'line end' | 'text start' | 'text end' | 'word edge' | 'no word edge' | 'word start'
-  | 'word end' | 'no word before' | 'no word after';
+export type Edge =
+  | 'line start'
+  | 'line end'
+  | 'text start'
+  | 'text end'
+  | 'word edge'
+  | 'no word edge'
+  | 'word start'
+  | 'word end'
+  | 'no word before'
+  | 'no word after';
 
 export type Node =
   | { readonly kind: 'character'; readonly code: number }

@@ -9,12 +9,32 @@ const REPEAT_MAX = 1000;
 const NEWLINE = 0x0a;
 const LAST = 0x10ffff;
 /** \s of Go has no vertical tab, unlike [:space:]. */
-const PERL: ReadonlyMap<string, readonly Range[]> = new Map([['d', DIGIT], ['w', WORD],
-  ['s', [[9, 10], [12, 13], [32, 32]]]]);
-const CONTROLS: ReadonlyMap<string, number> = new Map([['a', 7], ['f', 12], ['t', 9], ['n', 10], ['r', 13],
-  ['v', 11]]);
-const EDGES: ReadonlyMap<string, Edge> = new Map([['A', 'text start'], ['z', 'text end'], ['b', 'word edge'],
-  ['B', 'no word edge']]);
+const PERL: ReadonlyMap<string, readonly Range[]> = new Map([
+  ['d', DIGIT],
+  ['w', WORD],
+  [
+    's',
+    [
+      [9, 10],
+      [12, 13],
+      [32, 32],
+    ],
+  ],
+]);
+const CONTROLS: ReadonlyMap<string, number> = new Map([
+  ['a', 7],
+  ['f', 12],
+  ['t', 9],
+  ['n', 10],
+  ['r', 13],
+  ['v', 11],
+]);
+const EDGES: ReadonlyMap<string, Edge> = new Map([
+  ['A', 'text start'],
+  ['z', 'text end'],
+  ['b', 'word edge'],
+  ['B', 'no word edge'],
+]);
 
 /** Undefined when Go would not take it. */
 export function goExpression(source: string): Expression | undefined {
@@ -25,7 +45,11 @@ export function goExpression(source: string): Expression | undefined {
   return expression instanceof Expression ? expression : undefined;
 }
 
-interface Flags { readonly i: boolean; readonly m: boolean; readonly s: boolean }
+interface Flags {
+  readonly i: boolean;
+  readonly m: boolean;
+  readonly s: boolean;
+}
 
 class GoParser {
   isWrong = false;
@@ -73,11 +97,18 @@ class GoParser {
   private item(): Node {
     const char = this.source[this.at]!;
     switch (char) {
-      case '(': return this.group();
-      case '[': return this.bracket();
-      case '\\': return this.escape();
-      case '*': case '+': case '?': return this.fail();
-      default: if (this.take(/(?=\{\d+,?\d*\})/y) !== undefined) return this.fail();
+      case '(':
+        return this.group();
+      case '[':
+        return this.bracket();
+      case '\\':
+        return this.escape();
+      case '*':
+      case '+':
+      case '?':
+        return this.fail();
+      default:
+        if (this.take(/(?=\{\d+,?\d*\})/y) !== undefined) return this.fail();
     }
     const code = this.source.codePointAt(this.at)!;
     this.at += code > 0xffff ? 2 : 1;
@@ -134,8 +165,12 @@ class GoParser {
     }
     const number = this.take(/\\(?:x([0-9A-Fa-f]{2})|x\{([0-9A-Fa-f]{1,8})\}|(0[0-7]{0,2}|[1-7][0-7]{1,2}))/y);
     const plain = number === undefined ? this.take(/\\([aftnrv]|[^A-Za-z0-9\x80-\u{10ffff}])/uy)?.[1] : undefined;
-    const code = number === undefined ? CONTROLS.get(plain ?? '') ?? plain?.codePointAt(0)
-      : number[3] === undefined ? Number.parseInt(number[1] ?? number[2]!, 16) : Number.parseInt(number[3], 8);
+    const code =
+      number === undefined
+        ? (CONTROLS.get(plain ?? '') ?? plain?.codePointAt(0))
+        : number[3] === undefined
+          ? Number.parseInt(number[1] ?? number[2]!, 16)
+          : Number.parseInt(number[3], 8);
     return code === undefined || code > LAST ? undefined : [[code, code]];
   }
 
@@ -181,8 +216,16 @@ class GoParser {
     if (sign === undefined) return item;
     if (this.take(/(?=[*+?]|\{\d+,?\d*\})/y) !== undefined) return this.fail();
     const least = sign[2] === undefined ? (sign[1] === '+' ? 1 : 0) : Number(sign[2]);
-    const most = sign[2] === undefined ? (sign[1] === '?' ? 1 : Infinity)
-      : sign[3] === '' ? least : sign[4] === '' ? Infinity : Number(sign[4]);
+    const most =
+      sign[2] === undefined
+        ? sign[1] === '?'
+          ? 1
+          : Infinity
+        : sign[3] === ''
+          ? least
+          : sign[4] === ''
+            ? Infinity
+            : Number(sign[4]);
     const highest = most === Infinity ? least : most;
     return highest > REPEAT_MAX || most < least ? this.fail() : { kind: 'repeat', item, least, most };
   }

@@ -23,7 +23,10 @@ export function readIgnore(file: string): IgnoreRules | string {
   return new IgnoreRules(rules);
 }
 
-interface IgnoreRule { readonly pattern: FileMatch; readonly keeps: boolean }
+interface IgnoreRule {
+  readonly pattern: FileMatch;
+  readonly keeps: boolean;
+}
 
 export class IgnoreRules {
   private readonly effort: Effort = new Steps(SEARCH_STEPS_MAX);

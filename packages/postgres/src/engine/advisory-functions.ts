@@ -12,7 +12,10 @@ export interface AdvisoryLock {
 }
 
 /** In milliseconds; 0 for none. */
-export interface Timeouts { readonly lockMs: number; readonly statementMs: number }
+export interface Timeouts {
+  readonly lockMs: number;
+  readonly statementMs: number;
+}
 
 /** Speaks for the connection whose statement runs. */
 export interface LockTable {
@@ -31,8 +34,13 @@ export interface LockTable {
 }
 
 /** Object ids of `pg_proc.dat`, for keys of one and of two numbers. The function for shared locks follows each. */
-const OIDS = { lock: [2880, 2886], tryLock: [2882, 2888], unlock: [2884, 2890], transactionLock: [3089, 3093],
-  tryTransactionLock: [3091, 3095] } as const;
+const OIDS = {
+  lock: [2880, 2886],
+  tryLock: [2882, 2888],
+  unlock: [2884, 2890],
+  transactionLock: [3089, 3093],
+  tryTransactionLock: [3091, 3095],
+} as const;
 const UNLOCK_ALL = 2892;
 /** `XACT_EVENT_COMMIT` of `xact.h`. */
 const COMMIT_EVENT = 0;
@@ -46,8 +54,13 @@ export class AdvisoryFunctions {
     const { builtins } = this;
     const wait = (lock: AdvisoryLock): void => {
       if (!locks.conflicts(lock)) return;
-      builtins.report('ERROR', locks.blocked(lock, { lockMs: Number(builtins.setting('lock_timeout')),
-        statementMs: Number(builtins.setting('statement_timeout')) }));
+      builtins.report(
+        'ERROR',
+        locks.blocked(lock, {
+          lockMs: Number(builtins.setting('lock_timeout')),
+          statementMs: Number(builtins.setting('statement_timeout')),
+        }),
+      );
     };
     this.replaceEach('lock', (lock) => {
       wait(lock);
@@ -60,8 +73,10 @@ export class AdvisoryFunctions {
     });
     this.replaceEach('unlock', (lock) => {
       if (locks.release(lock)) return true;
-      builtins.report('WARNING',
-        { code: '01000', text: `you don't own a lock of type ${lock.isShared ? 'Share' : 'Exclusive'}Lock` });
+      builtins.report('WARNING', {
+        code: '01000',
+        text: `you don't own a lock of type ${lock.isShared ? 'Share' : 'Exclusive'}Lock`,
+      });
       return false;
     });
     // A transaction's locks end before another connection has its turn.
@@ -77,7 +92,11 @@ export class AdvisoryFunctions {
     });
     this.replaceOne(UNLOCK_ALL, () => locks.releaseAll());
     builtins.exports['RegisterXactCallback']!(
-      builtins.module.addFunction((event) => { if (event === COMMIT_EVENT) locks.committed(); }, 'vip'), 0);
+      builtins.module.addFunction((event) => {
+        if (event === COMMIT_EVENT) locks.committed();
+      }, 'vip'),
+      0,
+    );
   }
 
   /** Calls PostgreSQL's own function. */
@@ -89,8 +108,10 @@ export class AdvisoryFunctions {
     OIDS[name].forEach((oid, form) => {
       for (const isShared of [false, true]) {
         this.replaceOne(oid + Number(isShared), (call) => {
-          const key = form === 0 ? [this.builtins.argument(call, 0)]
-            : [0, 1].map((index) => BigInt(this.builtins.integer(call, index)));
+          const key =
+            form === 0
+              ? [this.builtins.argument(call, 0)]
+              : [0, 1].map((index) => BigInt(this.builtins.integer(call, index)));
           return replacement({ key, isShared });
         });
       }
@@ -98,6 +119,9 @@ export class AdvisoryFunctions {
   }
 
   private replaceOne(oid: number, replacement: (call: number) => boolean | void): void {
-    this.originals.set(oid, this.builtins.replace(oid, (call) => (replacement(call) === true ? 1n : 0n)));
+    this.originals.set(
+      oid,
+      this.builtins.replace(oid, (call) => (replacement(call) === true ? 1n : 0n)),
+    );
   }
 }

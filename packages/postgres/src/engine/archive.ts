@@ -17,8 +17,13 @@ export function filesOf(archive: Buffer): Changes {
     const sizeBytes = Number.parseInt(text(at + 124, at + 136), 8) || 0;
     const from = at + BLOCK;
     if (archive[at + 156] === FOLDER) folders.push(path);
-    else files.push({ path, sizeBytes, isNew: true,
-      pieces: sizeBytes === 0 ? [] : [{ at: 0, bytes: archive.subarray(from, from + sizeBytes) }] });
+    else
+      files.push({
+        path,
+        sizeBytes,
+        isNew: true,
+        pieces: sizeBytes === 0 ? [] : [{ at: 0, bytes: archive.subarray(from, from + sizeBytes) }],
+      });
     at = from + Math.ceil(sizeBytes / BLOCK) * BLOCK;
   }
   return { removed: [], folders: folders.filter((path) => path !== ''), files };

@@ -22,7 +22,10 @@ export class Builtins {
   /** Room for the arguments of a call, or for an `FmgrInfo`. */
   private readonly scratch: number;
 
-  constructor(readonly module: PostgresModule, { exports }: WasmInstance) {
+  constructor(
+    readonly module: PostgresModule,
+    { exports }: WasmInstance,
+  ) {
     this.exports = exports as Record<string, Exported>;
     this.table = exports['__indirect_function_table'] as WasmTable;
     this.scratch = this.exports['malloc']!(ARGUMENTS_AT + 2 * ARGUMENT_BYTES);

@@ -13,13 +13,22 @@ interface Listing {
 }
 
 export function writeRecord({ removed, folders, files }: Changes): Buffer {
-  const listing: Listing = { removed, folders, files: files.map(({ path, sizeBytes, isNew, pieces }) =>
-    [path, sizeBytes, isNew ? 1 : 0, ...pieces.flatMap(({ at, bytes }) => [at, bytes.length])]) };
+  const listing: Listing = {
+    removed,
+    folders,
+    files: files.map(({ path, sizeBytes, isNew, pieces }) => [
+      path,
+      sizeBytes,
+      isNew ? 1 : 0,
+      ...pieces.flatMap(({ at, bytes }) => [at, bytes.length]),
+    ]),
+  };
   const text = Buffer.from(JSON.stringify(listing));
   const head = Buffer.alloc(HEAD_BYTES);
   head.writeUInt32LE(text.length);
-  return deflateRawSync(Buffer.concat([head, text,
-    ...files.flatMap(({ pieces }) => pieces.map(({ bytes }) => bytes))]));
+  return deflateRawSync(
+    Buffer.concat([head, text, ...files.flatMap(({ pieces }) => pieces.map(({ bytes }) => bytes))]),
+  );
 }
 
 /** The pieces are parts of one buffer. */
@@ -27,11 +36,15 @@ export function readRecord(record: Uint8Array): Changes {
   const bytes = inflateRawSync(record);
   let from = HEAD_BYTES + bytes.readUInt32LE();
   const { removed, folders, files } = JSON.parse(bytes.toString('utf8', HEAD_BYTES, from)) as Listing;
-  return { removed, folders, files: files.map(([path, sizeBytes, isNew, ...numbers]): FileChange => {
-    const pieces: { at: number; bytes: Uint8Array }[] = [];
-    for (let place = 0; place < numbers.length; place += 2) {
-      pieces.push({ at: numbers[place]!, bytes: bytes.subarray(from, from += numbers[place + 1]!) });
-    }
-    return { path, sizeBytes, isNew: isNew === 1, pieces };
-  }) };
+  return {
+    removed,
+    folders,
+    files: files.map(([path, sizeBytes, isNew, ...numbers]): FileChange => {
+      const pieces: { at: number; bytes: Uint8Array }[] = [];
+      for (let place = 0; place < numbers.length; place += 2) {
+        pieces.push({ at: numbers[place]!, bytes: bytes.subarray(from, (from += numbers[place + 1]!)) });
+      }
+      return { path, sizeBytes, isNew: isNew === 1, pieces };
+    }),
+  };
 }

@@ -38,12 +38,14 @@ export class EngineClock {
         return 0;
       },
     });
-    Object.assign(wasi!, { clock_time_get: (clock: number, _precision: bigint, at: number) => {
-      if (clock < 0 || clock > 3) return EINVAL;
-      const ms = clock === MONOTONIC ? this.watched() : this.now();
-      this.memory().setBigInt64(at, BigInt(Math.round(ms * 1e6)), true);
-      return 0;
-    } });
+    Object.assign(wasi!, {
+      clock_time_get: (clock: number, _precision: bigint, at: number) => {
+        if (clock < 0 || clock > 3) return EINVAL;
+        const ms = clock === MONOTONIC ? this.watched() : this.now();
+        this.memory().setBigInt64(at, BigInt(Math.round(ms * 1e6)), true);
+        return 0;
+      },
+    });
   }
 
   /** Runs `action` with the date standing still at `ms`. */
@@ -65,8 +67,8 @@ export class EngineClock {
   /** Only `usleep` looks at this clock, again and again. */
   private watched(): number {
     if (++this.looks === 1) this.sleepsFromMs = this.aheadMs;
-    if (this.looks > LOOKS) this.aheadMs += Math.max(STEP_MS,
-      Math.floor((this.aheadMs - this.sleepsFromMs) / STEP_PART));
+    if (this.looks > LOOKS)
+      this.aheadMs += Math.max(STEP_MS, Math.floor((this.aheadMs - this.sleepsFromMs) / STEP_PART));
     const ms = this.elapsed();
     if (ms < this.alarmAtMs) return ms;
     this.alarmAtMs = Infinity;

@@ -25,8 +25,9 @@ describe('a data directory', () => {
     const { folder, file, known } = folderWith('x'.repeat(3 * PAGE_BYTES));
     write(folder, file, 'new', PAGE_BYTES + 5);
     const changes = folder.takeChanges()!;
-    expect(changes.files.map(({ pieces }) => pieces.map(({ at, bytes }) => [at, bytes.length])))
-      .toEqual([[[PAGE_BYTES, PAGE_BYTES]]]);
+    expect(changes.files.map(({ pieces }) => pieces.map(({ at, bytes }) => [at, bytes.length]))).toEqual([
+      [[PAGE_BYTES, PAGE_BYTES]],
+    ]);
     expect(folder.takeChanges()).toBeUndefined();
     known.apply(readRecord(writeRecord(changes)));
     expect(contentOf(known)).toEqual(contentOf(folder));

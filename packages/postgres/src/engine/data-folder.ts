@@ -21,7 +21,10 @@ export interface FileChange {
 export type Entry = Folder | DataFile;
 
 abstract class Placed {
-  constructor(public name: string, public parent: Folder | undefined) {}
+  constructor(
+    public name: string,
+    public parent: Folder | undefined,
+  ) {}
 
   /** From the data directory on: `/base/5/1259`. */
   get path(): string {
@@ -54,8 +57,9 @@ export class DataFile extends Placed {
   resize(sizeBytes: number): void {
     const room = this.bytes.length;
     if (this.isShared || sizeBytes > room) {
-      const bytes = new Uint8Array(sizeBytes <= room ? room
-        : Math.max(sizeBytes, Math.min(2 * room, room + (1 << 20))));
+      const bytes = new Uint8Array(
+        sizeBytes <= room ? room : Math.max(sizeBytes, Math.min(2 * room, room + (1 << 20))),
+      );
       bytes.set(this.bytes.subarray(0, Math.min(this.sizeBytes, sizeBytes)));
       Object.assign(this, { bytes, isShared: false });
     } else if (sizeBytes < this.sizeBytes) {
@@ -99,9 +103,11 @@ export class DataFolder {
   /** What has changed since the last call; undefined when nothing has. */
   takeChanges(): Changes | undefined {
     if (this.removed.length === 0 && this.made.size === 0 && this.written.size === 0) return undefined;
-    const changes = { removed: this.removed,
+    const changes = {
+      removed: this.removed,
       folders: [...this.made].filter((each) => this.isThere(each)).map(({ path }) => path),
-      files: [...this.written].filter((each) => this.isThere(each)).map(changeOf) };
+      files: [...this.written].filter((each) => this.isThere(each)).map(changeOf),
+    };
     this.removed = [];
     this.made = new Set();
     this.written = new Set();
@@ -132,12 +138,14 @@ export class DataFolder {
     const known = new Map(image.files.map((file) => [file.path, file]));
     const { folders, files } = this.whole();
     const there = new Set([...folders, ...files.map(({ path }) => path)]);
-    return { removed: [...image.folders, ...known.keys()].filter((path) => !there.has(path)),
+    return {
+      removed: [...image.folders, ...known.keys()].filter((path) => !there.has(path)),
       folders: folders.filter((path) => !image.folders.includes(path)),
       files: files.flatMap((file) => {
         const before = known.get(file.path);
         return before === undefined ? [file] : differingPages(file, before);
-      }) };
+      }),
+    };
   }
 
   wrote(file: DataFile, from: number, to: number): void {
@@ -162,8 +170,7 @@ export class DataFolder {
   }
 
   private isThere(entry: Entry): boolean {
-    return entry.parent === undefined
-      || (entry.parent.entries.get(entry.name) === entry && this.isThere(entry.parent));
+    return entry.parent === undefined || (entry.parent.entries.get(entry.name) === entry && this.isThere(entry.parent));
   }
 
   /** The folder that holds a path, and the name in it; folders on the way are made. */
@@ -173,7 +180,7 @@ export class DataFolder {
     let place = this.root;
     for (const part of parts) {
       let next = place.entries.get(part);
-      if (!(next instanceof Folder)) place.entries.set(part, next = new Folder(part, place));
+      if (!(next instanceof Folder)) place.entries.set(part, (next = new Folder(part, place)));
       place = next;
     }
     return [place, name];

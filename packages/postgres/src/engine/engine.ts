@@ -39,14 +39,39 @@ const STAYS = 99;
 const LONG_JUMP = 100;
 
 /** Single-user mode, without processes of its own. Every flush is whole: pages cannot be torn. */
-const FIXED_WORDS = ['--single', '-F', '-O', '-j', ...['exit_on_error=false', 'log_checkpoints=false',
-  'max_worker_processes=0', 'max_parallel_workers=0', 'max_parallel_workers_per_gather=0',
-  'max_parallel_maintenance_workers=0', 'io_method=sync', 'full_page_writes=off', 'wal_init_zero=off',
-  'wal_recycle=off'].flatMap((setting) => ['-c', setting])];
+const FIXED_WORDS = [
+  '--single',
+  '-F',
+  '-O',
+  '-j',
+  ...[
+    'exit_on_error=false',
+    'log_checkpoints=false',
+    'max_worker_processes=0',
+    'max_parallel_workers=0',
+    'max_parallel_workers_per_gather=0',
+    'max_parallel_maintenance_workers=0',
+    'io_method=sync',
+    'full_page_writes=off',
+    'wal_init_zero=off',
+    'wal_recycle=off',
+  ].flatMap((setting) => ['-c', setting]),
+];
 
-const ENVIRONMENT = { HOME: '/home/postgres', USER: 'postgres', LOGNAME: 'postgres', PGUSER: 'postgres', PGDATA: DATA,
-  LANG: 'en_US.UTF-8', LC_COLLATE: 'en_US.UTF-8', LC_CTYPE: 'en_US.UTF-8', TZ: 'UTC', PGTZ: 'UTC',
-  PGCLIENTENCODING: 'UTF8', ICU_DATA: `${ROOT}/icu` };
+const ENVIRONMENT = {
+  HOME: '/home/postgres',
+  USER: 'postgres',
+  LOGNAME: 'postgres',
+  PGUSER: 'postgres',
+  PGDATA: DATA,
+  LANG: 'en_US.UTF-8',
+  LC_COLLATE: 'en_US.UTF-8',
+  LC_CTYPE: 'en_US.UTF-8',
+  TZ: 'UTC',
+  PGTZ: 'UTC',
+  PGCLIENTENCODING: 'UTF8',
+  ICU_DATA: `${ROOT}/icu`,
+};
 
 /** What a statement is told that has taken too long. */
 export const STATEMENT_TIMEOUT: Complaint = { code: '57014', text: 'canceling statement due to statement timeout' };
@@ -60,7 +85,11 @@ export class Engine {
   readonly extensions: Extensions;
   readonly builtins: Builtins;
 
-  private constructor(private readonly module: PostgresModule, instance: WasmInstance, readonly clock: EngineClock) {
+  private constructor(
+    private readonly module: PostgresModule,
+    instance: WasmInstance,
+    readonly clock: EngineClock,
+  ) {
     this.builtins = new Builtins(module, instance);
     this.extensions = new Extensions(module.FS, ROOT, packageFolder());
     const read = module.addFunction((at, lengthMax) => {
@@ -80,9 +109,13 @@ export class Engine {
     const memory = new (webAssembly().Memory)({ initial: WASM_PAGES, maximum: WASM_PAGES_MAX });
     const clock = new EngineClock(() => new DataView(memory.buffer));
     let engine: Engine | undefined = undefined;
-    const { module, instance } = await load(parts, memory, { clock, alarm: () => engine?.alarm(), log: (line) => {
-      if (engine?.isMuted !== true) log(line);
-    } });
+    const { module, instance } = await load(parts, memory, {
+      clock,
+      alarm: () => engine?.alarm(),
+      log: (line) => {
+        if (engine?.isMuted !== true) log(line);
+      },
+    });
     module.FS.mkdirTree(DATA, 0o700);
     module.FS.mount(mountable(module.FS, data), {}, DATA);
     engine = new Engine(module, instance, clock);
@@ -182,8 +215,11 @@ interface ModulePorts {
   readonly log: (line: string) => void;
 }
 
-async function load({ module: code, head, files }: EngineOptions['parts'], memory: WasmMemory,
-  { clock, alarm, log }: ModulePorts): Promise<{ readonly module: PostgresModule; readonly instance: WasmInstance }> {
+async function load(
+  { module: code, head, files }: EngineOptions['parts'],
+  memory: WasmMemory,
+  { clock, alarm, log }: ModulePorts,
+): Promise<{ readonly module: PostgresModule; readonly instance: WasmInstance }> {
   const factory = moduleFactory(join(packageFolder(), 'pglite.cjs'));
   let instance: WasmInstance;
   const instantiateWasm: ModuleOptions['instantiateWasm'] = (imports: Imports, done) => {
@@ -192,14 +228,33 @@ async function load({ module: code, head, files }: EngineOptions['parts'], memor
     done(instance, head);
     return {};
   };
-  const module = await factory({ thisProgram: PROGRAM, arguments: [], noExitRuntime: true, wasmMemory: memory,
-    WASM_PREFIX: ROOT, pg_extensions: {}, stdin: () => null, print: log, printErr: log, instantiateWasm,
-    getPreloadedPackage: () => files, preRun: [(loaded) => { Object.assign(loaded.ENV, ENVIRONMENT); }] });
+  const module = await factory({
+    thisProgram: PROGRAM,
+    arguments: [],
+    noExitRuntime: true,
+    wasmMemory: memory,
+    WASM_PREFIX: ROOT,
+    pg_extensions: {},
+    stdin: () => null,
+    print: log,
+    printErr: log,
+    instantiateWasm,
+    getPreloadedPackage: () => files,
+    preRun: [
+      (loaded) => {
+        Object.assign(loaded.ENV, ENVIRONMENT);
+      },
+    ],
+  });
   module.FS.chmod('/home/postgres/.pgpass', 0o600);
   module.FS.chmod(PROGRAM, 0o555);
   // PostgreSQL asks `locale -a` for the names of locales.
-  module._pgl_set_popen_fn(module.addFunction(() =>
-    module._fopen(module.stringToUTF8OnStack(`${ROOT}/locale-a`), module.stringToUTF8OnStack('r')), 'ppp'));
+  module._pgl_set_popen_fn(
+    module.addFunction(
+      () => module._fopen(module.stringToUTF8OnStack(`${ROOT}/locale-a`), module.stringToUTF8OnStack('r')),
+      'ppp',
+    ),
+  );
   module._pgl_set_pclose_fn(module.addFunction((stream) => module._fclose(stream) & 0, 'pi'));
   return { module, instance: instance! };
 }

@@ -12,7 +12,11 @@ const CREATED = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?"?([\w-]+)/gi;
 export class Extensions {
   private readonly known = new Set<string>();
 
-  constructor(private readonly FS: EmscriptenFs, private readonly root: string, private readonly folder: string) {}
+  constructor(
+    private readonly FS: EmscriptenFs,
+    private readonly root: string,
+    private readonly folder: string,
+  ) {}
 
   /** Makes those available that this text creates. */
   prepareFor(sql: string): void {

@@ -14,13 +14,22 @@ const EINVAL = 28;
 const SEEK_CURRENT = 1;
 const SEEK_END = 2;
 
-interface DataNode extends FsNode { entry: Entry }
-interface DataStream extends FsStream { readonly node: DataNode }
-interface Attributes { readonly mode?: number; readonly size?: number }
+interface DataNode extends FsNode {
+  entry: Entry;
+}
+interface DataStream extends FsStream {
+  readonly node: DataNode;
+}
+interface Attributes {
+  readonly mode?: number;
+  readonly size?: number;
+}
 
 /** What `FS.mount` takes. */
 export function mountable(FS: EmscriptenFs, data: DataFolder): { mount(): FsNode } {
-  const fail = (errno: number): never => { throw new FS.ErrnoError(errno); };
+  const fail = (errno: number): never => {
+    throw new FS.ErrnoError(errno);
+  };
   const nodeOf = (parent: DataNode | null, name: string, entry: Entry): DataNode => {
     const mode = entry instanceof Folder ? S_IFDIR | 0o700 : S_IFREG | 0o600;
     return Object.assign(FS.createNode(parent, name, mode, 0), { entry, node_ops: nodes, stream_ops: streams });
@@ -29,8 +38,21 @@ export function mountable(FS: EmscriptenFs, data: DataFolder): { mount(): FsNode
     getattr: ({ entry, id, mode }: DataNode) => {
       const size = entry instanceof DataFile ? entry.sizeBytes : 0;
       const date = new Date(0);
-      return { dev: 1, ino: id, mode, nlink: 1, uid: 0, gid: 0, rdev: 0, size, atime: date, mtime: date, ctime: date,
-        blksize: 4096, blocks: Math.ceil(size / 512) };
+      return {
+        dev: 1,
+        ino: id,
+        mode,
+        nlink: 1,
+        uid: 0,
+        gid: 0,
+        rdev: 0,
+        size,
+        atime: date,
+        mtime: date,
+        ctime: date,
+        blksize: 4096,
+        blocks: Math.ceil(size / 512),
+      };
     },
     setattr(node: DataNode, { mode, size }: Attributes): void {
       if (mode !== undefined && mode !== null) node.mode = (node.mode & S_IFMT) | (mode & ~S_IFMT);
@@ -68,14 +90,24 @@ export function mountable(FS: EmscriptenFs, data: DataFolder): { mount(): FsNode
     readdir: ({ entry }: DataNode) => ['.', '..', ...(entry as Folder).entries.keys()],
   };
   const streams = {
-    read({ node: { entry } }: DataStream, buffer: Uint8Array, offset: number, length: number,
-      position: number): number {
+    read(
+      { node: { entry } }: DataStream,
+      buffer: Uint8Array,
+      offset: number,
+      length: number,
+      position: number,
+    ): number {
       const bytes = (entry as DataFile).content.subarray(position, position + length);
       buffer.set(bytes, offset);
       return bytes.length;
     },
-    write({ node: { entry } }: DataStream, buffer: Uint8Array, offset: number, length: number,
-      position: number): number {
+    write(
+      { node: { entry } }: DataStream,
+      buffer: Uint8Array,
+      offset: number,
+      length: number,
+      position: number,
+    ): number {
       const file = entry as DataFile;
       const before = file.sizeBytes;
       file.write(buffer.subarray(offset, offset + length), position);

@@ -24,19 +24,22 @@ const IMAGE = 'cluster.image';
 const HEAD_BYTES = 65_536;
 
 /** Where PGlite lies: at a fixed place in a simulated container. */
-export const packageFolder = (): string => (existsSync(PGLITE_FOLDER) ? PGLITE_FOLDER
-  : dirname(createRequire(__filename).resolve('@electric-sql/pglite')));
+export const packageFolder = (): string =>
+  existsSync(PGLITE_FOLDER) ? PGLITE_FOLDER : dirname(createRequire(__filename).resolve('@electric-sql/pglite'));
 
 let parts = (globalThis as { [GIVEN_PARTS]?: EngineParts })[GIVEN_PARTS];
 
 /** `folder` holds the image. */
 export function engineParts(folder: string): EngineParts {
-  return parts ??= { ...codeAndFiles(), image: readRecord(readFileSync(join(folder, IMAGE))) };
+  return (parts ??= { ...codeAndFiles(), image: readRecord(readFileSync(join(folder, IMAGE))) });
 }
 
 export function codeAndFiles(): Omit<EngineParts, 'image'> {
   const folder = packageFolder();
   const code = readFileSync(join(folder, 'pglite.wasm'));
-  return { module: new (webAssembly().Module)(code), head: code.subarray(0, HEAD_BYTES),
-    files: new Uint8Array(readFileSync(join(folder, 'pglite.data'))).buffer };
+  return {
+    module: new (webAssembly().Module)(code),
+    head: code.subarray(0, HEAD_BYTES),
+    files: new Uint8Array(readFileSync(join(folder, 'pglite.data'))).buffer,
+  };
 }

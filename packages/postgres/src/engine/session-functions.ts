@@ -19,8 +19,16 @@ export interface SessionTable {
 }
 
 /** Object ids of `pg_proc.dat`. */
-const OIDS = { now: 1299, backendActivity: 1940, backendPid: 2026, setConfig: 2078, terminate: 2096, cancel: 2171,
-  reload: 2621, notify: 3036 } as const;
+const OIDS = {
+  now: 1299,
+  backendActivity: 1940,
+  backendPid: 2026,
+  setConfig: 2078,
+  terminate: 2096,
+  cancel: 2171,
+  reload: 2621,
+  notify: 3036,
+} as const;
 /** With this argument `pg_stat_get_backend_activity` returns all rows: the image's `pg_stat_activity` calls it so. */
 export const ALL_BACKENDS = -1;
 /** Timestamps count microseconds from 2000. */
@@ -30,9 +38,11 @@ const EPOCH_MS = 946_684_800_000;
 export function replaceSessionFunctions(builtins: Builtins, sessions: SessionTable): void {
   builtins.replace(OIDS.backendPid, () => BigInt(sessions.pid));
   const ownActivity = builtins.replace(OIDS.backendActivity, (call) =>
-    (builtins.integer(call, 0) === ALL_BACKENDS ? builtins.text(sessions.activity()) : ownActivity(call)));
+    builtins.integer(call, 0) === ALL_BACKENDS ? builtins.text(sessions.activity()) : ownActivity(call),
+  );
   const transactionStart = builtins.replace(OIDS.now, (call) =>
-    (sessions.isVisiting ? BigInt(Date.now() - EPOCH_MS) * 1000n : transactionStart(call)));
+    sessions.isVisiting ? BigInt(Date.now() - EPOCH_MS) * 1000n : transactionStart(call),
+  );
   for (const kind of ['cancel', 'terminate'] as const) {
     builtins.replace(OIDS[kind], (call) => signal(builtins, sessions, builtins.integer(call, 0), kind));
   }

@@ -1,9 +1,18 @@
 // What the engine needs of WebAssembly, which Node's own types do not describe.
 
-export interface WasmMemory { readonly buffer: ArrayBuffer }
-export interface WasmModule { readonly WasmModule?: never }
-export interface WasmTable { get(index: number): unknown; set(index: number, entry: unknown): void }
-export interface WasmInstance { readonly exports: Readonly<Record<string, unknown>> }
+export interface WasmMemory {
+  readonly buffer: ArrayBuffer;
+}
+export interface WasmModule {
+  readonly WasmModule?: never;
+}
+export interface WasmTable {
+  get(index: number): unknown;
+  set(index: number, entry: unknown): void;
+}
+export interface WasmInstance {
+  readonly exports: Readonly<Record<string, unknown>>;
+}
 
 interface WebAssemblyObject {
   readonly Memory: new (pages: { readonly initial: number; readonly maximum: number }) => WasmMemory;

@@ -13,8 +13,11 @@ const define = (name: string, parameters: string, refusal: string, body: string)
     ${body} end $$;`;
 
 export const DATABASE_FUNCTIONS = [
-  define('netreel_create_database', 'wanted name, owner name, unless_there boolean',
-    'permission denied to create database', `
+  define(
+    'netreel_create_database',
+    'wanted name, owner name, unless_there boolean',
+    'permission denied to create database',
+    `
     if ${exists('wanted')} then
       if unless_there then return; end if;
       ${fail('42P04', 'database "%s" already exists', 'wanted')}
@@ -24,19 +27,30 @@ export const DATABASE_FUNCTIONS = [
       encoding, datlocprovider, false, true, dathasloginevt, datconnlimit,
       datfrozenxid,
       datminmxid, dattablespace, datcollate, datctype, datlocale, daticurules, datcollversion, null
-      from pg_database where datname = 'template1';`),
-  define('netreel_drop_database', 'wanted name, unless_there boolean', 'must be owner of database %s', `
+      from pg_database where datname = 'template1';`,
+  ),
+  define(
+    'netreel_drop_database',
+    'wanted name, unless_there boolean',
+    'must be owner of database %s',
+    `
     if not ${exists('wanted')} then
       if not unless_there then ${fail('3D000', 'database "%s" does not exist', 'wanted')} end if;
       raise notice 'database "%" does not exist, skipping', wanted;
     end if;
     if wanted = current_database() then ${fail('55006', 'cannot drop the currently open database%s', "''")} end if;
-    delete from pg_database where datname = wanted;`),
-  define('netreel_rename_database', 'wanted name, new_name name', 'must be owner of database %s', `
+    delete from pg_database where datname = wanted;`,
+  ),
+  define(
+    'netreel_rename_database',
+    'wanted name, new_name name',
+    'must be owner of database %s',
+    `
     if not ${exists('wanted')} then ${fail('3D000', 'database "%s" does not exist', 'wanted')} end if;
     if ${exists('new_name')} then ${fail('42P04', 'database "%s" already exists', 'new_name')} end if;
     if wanted = current_database() then ${fail('0A000', 'current database cannot be renamed%s', "''")} end if;
-    update pg_database set datname = new_name where datname = wanted;`),
+    update pg_database set datname = new_name where datname = wanted;`,
+  ),
 ].join('\n');
 
 /** PGlite's own view has one row. This one has a row for each connection of the server. */

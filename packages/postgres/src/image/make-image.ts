@@ -35,8 +35,13 @@ export async function makeImage(): Promise<Buffer> {
   await first.close();
   const data = new DataFolder();
   data.apply(without(filesOf(archive), (path) => TEMPLATES.test(path)));
-  const engine = await Engine.start({ parts: codeAndFiles(), data, database: DATABASE,
-    settings: ['shared_buffers=16MB'], log: () => undefined });
+  const engine = await Engine.start({
+    parts: codeAndFiles(),
+    data,
+    database: DATABASE,
+    settings: ['shared_buffers=16MB'],
+    log: () => undefined,
+  });
   engine.run(simpleQuery(DATABASE_FUNCTIONS));
   engine.run(simpleQuery(ACTIVITY_VIEW));
   engine.run(simpleQuery('vacuum (freeze, analyze)'));
@@ -47,14 +52,16 @@ export async function makeImage(): Promise<Buffer> {
   return writeRecord(without(data.whole(), (path) => path.startsWith('/pg_wal/0') && !path.endsWith(segment)));
 }
 
-const without = ({ removed, folders, files }: Changes, isMeant: (path: string) => boolean): Changes => ({ removed,
-  folders: folders.filter((path) => !isMeant(path)), files: files.filter(({ path }) => !isMeant(path)) });
+const without = ({ removed, folders, files }: Changes, isMeant: (path: string) => boolean): Changes => ({
+  removed,
+  folders: folders.filter((path) => !isMeant(path)),
+  files: files.filter(({ path }) => !isMeant(path)),
+});
 
 function stopTimeAndChance(): void {
   const crypto = createRequire(__filename)('node:crypto') as Record<string, unknown>;
   let drawn = 0;
-  crypto['randomFillSync'] = (view: Uint8Array) =>
-    view.map((_, at) => (view[at] = (drawn = (drawn * 75 + 74) % 65_537)));
+  crypto['randomFillSync'] = (view: Uint8Array) => view.map((_, at) => (view[at] = drawn = (drawn * 75 + 74) % 65_537));
   Date.now = () => NOW;
   performance.now = () => 0;
 }

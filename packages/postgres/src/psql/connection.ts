@@ -12,7 +12,10 @@ export interface Line {
   on(event: 'close' | 'error', hear: (error?: Error) => void): unknown;
 }
 
-export interface Column { readonly name: string; readonly type: number }
+export interface Column {
+  readonly name: string;
+  readonly type: number;
+}
 
 export type Fields = ReadonlyMap<string, string>;
 
@@ -48,7 +51,10 @@ export class Connection {
   /** `I`, `T` or `E`. */
   status = 'I';
 
-  constructor(private readonly line: Line, private readonly ports: Ports) {
+  constructor(
+    private readonly line: Line,
+    private readonly ports: Ports,
+  ) {
     this.reader.hasStarted = true;
     line.on('data', (bytes) => {
       this.reader.add(bytes);
@@ -81,8 +87,11 @@ export class Connection {
 
   async logIn(user: string, password: string | undefined, settings: Readonly<Record<string, string>>): Promise<void> {
     const words: Part[] = Object.entries({ user, ...settings }).flat();
-    const body = Buffer.concat([int32(PROTOCOL), ...words.map((word) => Buffer.from(`${word as string}\0`)),
-      Buffer.alloc(1)]);
+    const body = Buffer.concat([
+      int32(PROTOCOL),
+      ...words.map((word) => Buffer.from(`${word as string}\0`)),
+      Buffer.alloc(1),
+    ]);
     this.line.write(Buffer.concat([int32(body.length + 4), body]));
     let scram: ScramClient | undefined;
     for (;;) {

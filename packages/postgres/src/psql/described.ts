@@ -5,15 +5,30 @@ import type { Result } from './connection.js';
 
 export type Ask = (sql: string) => Promise<Result>;
 
-const KINDS: Readonly<Record<string, string>> = { r: 'Table', p: 'Partitioned table', v: 'View', m: 'Materialized view',
-  S: 'Sequence', i: 'Index', I: 'Partitioned index', f: 'Foreign table', c: 'Composite type' };
+const KINDS: Readonly<Record<string, string>> = {
+  r: 'Table',
+  p: 'Partitioned table',
+  v: 'View',
+  m: 'Materialized view',
+  S: 'Sequence',
+  i: 'Index',
+  I: 'Partitioned index',
+  f: 'Foreign table',
+  c: 'Composite type',
+};
 
 /** A table to print, and lines below it. */
-export interface Description { readonly title: string; readonly result: Result; readonly footer: readonly string[] }
+export interface Description {
+  readonly title: string;
+  readonly result: Result;
+  readonly footer: readonly string[];
+}
 
 /** Undefined when there is nothing of that name. */
 export async function describe(ask: Ask, name: string): Promise<Description | undefined> {
-  const { rows: [found] } = await ask(`select c.oid, n.nspname, c.relname, c.relkind from pg_class c
+  const {
+    rows: [found],
+  } = await ask(`select c.oid, n.nspname, c.relname, c.relkind from pg_class c
     join pg_namespace n on n.oid = c.relnamespace where c.oid = to_regclass(${quotedText(name)})`);
   if (found === undefined) return undefined;
   const [id, schema, table, kind] = found as [string, string, string, string];
@@ -36,23 +51,38 @@ async function belongings(ask: Ask, id: string): Promise<string[]> {
     return rows.length === 0 ? [] : [`${title}:`, ...rows.map(([text]) => `    ${text}`)];
   };
   return [
-    ...await part('Indexes', `select '"' || c.relname || '" ' || concat_ws(', ', case when i.indisprimary then
+    ...(await part(
+      'Indexes',
+      `select '"' || c.relname || '" ' || concat_ws(', ', case when i.indisprimary then
     'PRIMARY KEY'
       when k.contype = 'u' then 'UNIQUE CONSTRAINT' when i.indisunique then 'UNIQUE' end,
       substring(pg_get_indexdef(i.indexrelid) from ' USING (.*)$')) from pg_index i join pg_class c on c.oid =
       i.indexrelid
       left join pg_constraint k on k.conindid = i.indexrelid and k.contype in ('p', 'u')
-      where i.indrelid = ${id} order by i.indisprimary desc, c.relname`),
-    ...await part('Check constraints', `select '"' || conname || '" ' || pg_get_constraintdef(oid, true) from
+      where i.indrelid = ${id} order by i.indisprimary desc, c.relname`,
+    )),
+    ...(await part(
+      'Check constraints',
+      `select '"' || conname || '" ' || pg_get_constraintdef(oid, true) from
     pg_constraint
-      where conrelid = ${id} and contype = 'c' order by 1`),
-    ...await part('Foreign-key constraints', `select '"' || conname || '" ' || pg_get_constraintdef(oid, true) from
+      where conrelid = ${id} and contype = 'c' order by 1`,
+    )),
+    ...(await part(
+      'Foreign-key constraints',
+      `select '"' || conname || '" ' || pg_get_constraintdef(oid, true) from
     pg_constraint
-      where conrelid = ${id} and contype = 'f' order by 1`),
-    ...await part('Referenced by', `select 'TABLE "' || conrelid::regclass || '" CONSTRAINT "' || conname || '" '
-      || pg_get_constraintdef(oid, true) from pg_constraint where confrelid = ${id} and contype = 'f' order by 1`),
-    ...await part('Triggers', `select regexp_replace(pg_get_triggerdef(oid), '^CREATE (CONSTRAINT )?TRIGGER ', '')
+      where conrelid = ${id} and contype = 'f' order by 1`,
+    )),
+    ...(await part(
+      'Referenced by',
+      `select 'TABLE "' || conrelid::regclass || '" CONSTRAINT "' || conname || '" '
+      || pg_get_constraintdef(oid, true) from pg_constraint where confrelid = ${id} and contype = 'f' order by 1`,
+    )),
+    ...(await part(
+      'Triggers',
+      `select regexp_replace(pg_get_triggerdef(oid), '^CREATE (CONSTRAINT )?TRIGGER ', '')
     from pg_trigger
-      where tgrelid = ${id} and not tgisinternal order by 1`),
+      where tgrelid = ${id} and not tgisinternal order by 1`,
+    )),
   ];
 }

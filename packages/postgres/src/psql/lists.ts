@@ -12,8 +12,14 @@ export interface List {
 }
 
 /** By the letter after \d, kinds of pg_class. */
-const KINDS: Readonly<Record<string, string>> = { t: "'r','p'", v: "'v'", m: "'m'", i: "'i','I'", s: "'S'",
-  '': "'r','p','v','m','S','f'" };
+const KINDS: Readonly<Record<string, string>> = {
+  't': "'r','p'",
+  'v': "'v'",
+  'm': "'m'",
+  'i': "'i','I'",
+  's': "'S'",
+  '': "'r','p','v','m','S','f'",
+};
 const OWN_SCHEMAS = "n.nspname !~ '^pg_' and n.nspname <> 'information_schema'";
 
 /** `\dt shop.*`: names as patterns, `*` for anything; without one, what can be named without its schema. */
@@ -21,11 +27,13 @@ function matches(pattern: string | undefined, name: string, visible: string): st
   if (pattern === undefined) return `${visible} and ${OWN_SCHEMAS}`;
   const parts = pattern.match(/"(?:[^"]|"")*"|[^.]+/g) ?? [];
   const like = (column: string, part: string): string => {
-    const expression = part.startsWith('"') ? part.slice(1, -1).replaceAll('""', '"')
+    const expression = part.startsWith('"')
+      ? part.slice(1, -1).replaceAll('""', '"')
       : part.toLowerCase().replaceAll('*', '.*').replaceAll('?', '.');
     return `${column} ~ ${quotedText(`^(${expression})$`)}`;
   };
-  return parts.length === 1 ? `${like(name, parts[0]!)} and ${visible}`
+  return parts.length === 1
+    ? `${like(name, parts[0]!)} and ${visible}`
     : `${like('n.nspname', parts[0]!)} and ${like(name, parts[1]!)}`;
 }
 
@@ -34,8 +42,12 @@ const relations = (kinds: string, pattern: string | undefined): string => `
     case c.relkind when 'r' then 'table' when 'v' then 'view' when 'm' then 'materialized view' when 'i' then 'index'
       when 'S' then 'sequence' when 'f' then 'foreign table' when 'p' then 'partitioned table'
       when 'I' then 'partitioned index' end as "Type",
-    pg_get_userbyid(c.relowner) as "Owner"${kinds !== KINDS['i'] ? '' : `,
-    (select t.relname from pg_index x join pg_class t on t.oid = x.indrelid where x.indexrelid = c.oid) as "Table"`}
+    pg_get_userbyid(c.relowner) as "Owner"${
+      kinds !== KINDS['i']
+        ? ''
+        : `,
+    (select t.relname from pg_index x join pg_class t on t.oid = x.indrelid where x.indexrelid = c.oid) as "Table"`
+    }
   from pg_class c join pg_namespace n on n.oid = c.relnamespace
   where c.relkind in (${kinds}) and ${matches(pattern, 'c.relname', 'pg_table_is_visible(c.oid)')} order by 1, 2`;
 
@@ -68,16 +80,27 @@ const functions = (pattern: string | undefined): string => `
 
 /** Undefined when the command lists nothing. `name` is without `S` and `+`. */
 export function listFor(name: string, pattern: string | undefined): List | undefined {
-  const list = (title: string, sql: string, isCounted = true): List => ({ title: `List of ${title}`, sql, isCounted,
-    none: `Did not find any ${title}${pattern === undefined ? '' : ` named "${pattern}"`}.` });
+  const list = (title: string, sql: string, isCounted = true): List => ({
+    title: `List of ${title}`,
+    sql,
+    isCounted,
+    none: `Did not find any ${title}${pattern === undefined ? '' : ` named "${pattern}"`}.`,
+  });
   const kinds = /^d[tvmis]?$/.test(name) ? KINDS[name.slice(1)] : undefined;
   if (kinds !== undefined) return list('relations', relations(kinds, pattern));
   switch (name) {
-    case 'l': return list('databases', DATABASES);
-    case 'du': case 'dg': return list('roles', ROLES, false);
-    case 'dn': return list('schemas', SCHEMAS);
-    case 'dx': return list('installed extensions', EXTENSIONS);
-    case 'df': return list('functions', functions(pattern));
-    default: return undefined;
+    case 'l':
+      return list('databases', DATABASES);
+    case 'du':
+    case 'dg':
+      return list('roles', ROLES, false);
+    case 'dn':
+      return list('schemas', SCHEMAS);
+    case 'dx':
+      return list('installed extensions', EXTENSIONS);
+    case 'df':
+      return list('functions', functions(pattern));
+    default:
+      return undefined;
   }
 }

@@ -7,14 +7,23 @@ import type { Options } from './options.js';
 export type Place = Pick<Options, 'host' | 'port' | 'user' | 'password' | 'database'>;
 
 /** Connects and logs in. */
-export async function open({ host = '127.0.0.1', port, user, password, database }: Place, ports: Ports,
-  program = 'psql'): Promise<Connection> {
+export async function open(
+  { host = '127.0.0.1', port, user, password, database }: Place,
+  ports: Ports,
+  program = 'psql',
+): Promise<Connection> {
   const place = `connection to server at "${host}"`;
   const socket = connect({ host, port });
   await new Promise<void>((done, failed) => {
     socket.once('connect', done);
-    socket.once('error', (error) => failed(new ConnectionFailure(`${place}, port ${port} failed: ${reasonOf(error)}\n`
-      + '\tIs the server running on that host and accepting TCP/IP connections?')));
+    socket.once('error', (error) =>
+      failed(
+        new ConnectionFailure(
+          `${place}, port ${port} failed: ${reasonOf(error)}\n`
+            + '\tIs the server running on that host and accepting TCP/IP connections?',
+        ),
+      ),
+    );
   });
   const connection = new Connection(socket as Line, ports);
   try {
@@ -26,8 +35,11 @@ export async function open({ host = '127.0.0.1', port, user, password, database 
   return connection;
 }
 
-const REASONS: Readonly<Record<string, string>> = { ECONNREFUSED: 'Connection refused',
+const REASONS: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'Connection refused',
   ETIMEDOUT: 'Connection timed out',
-  EHOSTUNREACH: 'No route to host', ENETUNREACH: 'Network is unreachable' };
+  EHOSTUNREACH: 'No route to host',
+  ENETUNREACH: 'Network is unreachable',
+};
 
 const reasonOf = (error: Error & { code?: string }): string => REASONS[error.code ?? ''] ?? error.message;

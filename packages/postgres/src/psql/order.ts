@@ -24,11 +24,11 @@ interface Order {
   readonly sql: (wanted: Wanted) => readonly string[];
 }
 
-const VALUED: Letters = { host: 'h', port: 'p', username: 'U', 'maintenance-db': 'M' };
-const SWITCHES: Letters = { 'no-password': 'w', password: 'W', echo: 'e', version: 'V' };
+const VALUED: Letters = { 'host': 'h', 'port': 'p', 'username': 'U', 'maintenance-db': 'M' };
+const SWITCHES: Letters = { 'no-password': 'w', 'password': 'W', 'echo': 'e', 'version': 'V' };
 
 export async function runOrder(order: Order): Promise<void> {
-  process.exitCode = await carriedOut(order) ? 0 : 1;
+  process.exitCode = (await carriedOut(order)) ? 0 : 1;
 }
 
 async function carriedOut({ name, failure, valued, switches, needsName = false, sql }: Order): Promise<boolean> {
@@ -36,8 +36,11 @@ async function carriedOut({ name, failure, valued, switches, needsName = false, 
     process.stderr.write(`${name}: error: ${text}\n`);
     return false;
   };
-  const { given, rest, flaw } = lettersOf(process.argv.slice(2), { ...VALUED, ...valued },
-    { ...SWITCHES, ...switches });
+  const { given, rest, flaw } = lettersOf(
+    process.argv.slice(2),
+    { ...VALUED, ...valued },
+    { ...SWITCHES, ...switches },
+  );
   const hint = `\n${name}: hint: Try "${name} --help" for more information.`;
   if (flaw !== undefined) return complain(flaw + hint);
   if (needsName && rest.length === 0) return complain(`missing required argument database name${hint}`);
@@ -45,9 +48,15 @@ async function carriedOut({ name, failure, valued, switches, needsName = false, 
   const place = placeOf(given, process.env);
   const texts = sql({ database: rest[0] ?? process.env['PGDATABASE'] ?? place.user, rest, last });
   try {
-    const connection = await open({ ...place, database: last('M') ?? 'postgres' },
-      { notice: (fields) => void process.stderr.write(`${fields.get('S')}:  ${fields.get('M')}\n`),
-        copied: () => undefined, copyData: () => Buffer.alloc(0) }, name);
+    const connection = await open(
+      { ...place, database: last('M') ?? 'postgres' },
+      {
+        notice: (fields) => void process.stderr.write(`${fields.get('S')}:  ${fields.get('M')}\n`),
+        copied: () => undefined,
+        copyData: () => Buffer.alloc(0),
+      },
+      name,
+    );
     let error: string | undefined;
     for (const text of texts) {
       if (last('e') !== undefined) process.stdout.write(`${text}\n`);

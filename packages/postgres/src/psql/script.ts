@@ -2,7 +2,8 @@
 
 import { nextPiece } from '../wire/sql.js';
 
-export type Command = { readonly kind: 'sql'; readonly text: string; readonly line: number; readonly ending?: string }
+export type Command =
+  | { readonly kind: 'sql'; readonly text: string; readonly line: number; readonly ending?: string }
   | { readonly kind: 'meta'; readonly name: string; readonly words: readonly string[]; readonly line: number };
 
 /** Commands that carry out the statement before them. */
@@ -12,7 +13,10 @@ export class Script {
   private at = 0;
 
   /** `name` is what errors call it. */
-  constructor(private readonly text: string, readonly name?: string) {}
+  constructor(
+    private readonly text: string,
+    readonly name?: string,
+  ) {}
 
   get line(): number {
     return this.text.slice(0, this.at).split('\n').length;
@@ -65,8 +69,12 @@ export class Script {
     const end = this.lineEnd(this.at);
     const [name = '', ...words] = this.text.slice(this.at + 1, end).match(/'(?:[^']|'')*'|"[^"]*"|\S+/g) ?? [];
     this.at = end;
-    return { kind: 'meta', name, line,
-      words: words.map((word) => word.replace(/^'(.*)'$/s, '$1').replaceAll("''", "'")) };
+    return {
+      kind: 'meta',
+      name,
+      line,
+      words: words.map((word) => word.replace(/^'(.*)'$/s, '$1').replaceAll("''", "'")),
+    };
   }
 
   private lineEnd(from: number): number {

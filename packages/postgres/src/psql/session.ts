@@ -30,13 +30,16 @@ export class Session {
   private script = new Script('');
   private hasQuit = false;
 
-  constructor(private readonly options: SessionOptions, private readonly output: Output) {
+  constructor(
+    private readonly options: SessionOptions,
+    private readonly output: Output,
+  ) {
     this.format = options.format;
   }
 
   private readonly ports: Ports = {
-    notice: (fields) => this.output.err(this.place()
-      + complaint(new Map([...fields].filter(([letter]) => letter !== 'W')))),
+    notice: (fields) =>
+      this.output.err(this.place() + complaint(new Map([...fields].filter(([letter]) => letter !== 'W')))),
     copied: (bytes) => this.output.out(bytes.toString()),
     copyData: () => this.script.copyData(),
   };
@@ -87,19 +90,24 @@ export class Session {
 
   /** `:name`, `:'name'` and `:"name"` stand for variables. */
   private withVariables(text: string): string {
-    return text.replace(/'(?:[^']|'')*'|::|:(['"]?)(\w+)\1/g,
+    return text.replace(
+      /'(?:[^']|'')*'|::|:(['"]?)(\w+)\1/g,
       (all, quote: string | undefined, name: string | undefined) => {
-      const value = name === undefined ? undefined : this.options.variables.get(name);
-      if (value === undefined) return all;
-      return quote === "'" ? quotedText(value) : quote === '"' ? quotedName(value) : value;
-    });
+        const value = name === undefined ? undefined : this.options.variables.get(name);
+        if (value === undefined) return all;
+        return quote === "'" ? quotedText(value) : quote === '"' ? quotedName(value) : value;
+      },
+    );
   }
 
   private show(result: Result, sql: string): void {
     const { columns, tag, error, hasCopied } = result;
     if (error !== undefined) this.output.err(this.place() + complaint(error, sql));
     else if (columns !== undefined) this.output.out(tableOf(result, this.format));
-    const isSaid = tag !== '' && !this.options.isQuiet && !hasCopied
+    const isSaid =
+      tag !== ''
+      && !this.options.isQuiet
+      && !hasCopied
       && (columns === undefined || !/^(?:SELECT|SHOW|FETCH|EXPLAIN)\b/.test(tag));
     if (isSaid) this.output.out(`${tag}\n`);
   }
@@ -123,21 +131,48 @@ export class Session {
     return this.own(name, first, second, words);
   }
 
-  private async own(name: string, first: string | undefined, second: string | undefined, words: readonly string[])
-    : Promise<boolean> {
+  private async own(
+    name: string,
+    first: string | undefined,
+    second: string | undefined,
+    words: readonly string[],
+  ): Promise<boolean> {
     switch (name) {
-      case 'q': this.hasQuit = true; return true;
-      case 'c': case 'connect': return this.reconnect(first, second);
-      case 'i': case 'include': return this.include(first ?? '', false);
-      case 'ir': case 'include_relative': return this.include(first ?? '', true);
-      case 'echo': this.output.out(`${this.withVariables(words.join(' '))}\n`); return true;
-      case 'set': this.options.variables.set(first ?? '', words.slice(1).join('')); return true;
-      case 'unset': this.options.variables.delete(first ?? ''); return true;
-      case 'x': return this.toggle('isExpanded', 'Expanded display is on.', 'Expanded display is off.');
-      case 't': return this.toggle('tuplesOnly', 'Tuples only is on.', 'Tuples only is off.');
-      case 'a': return this.toggle('isAligned', 'Output format is aligned.', 'Output format is unaligned.');
+      case 'q':
+        this.hasQuit = true;
+        return true;
+      case 'c':
+      case 'connect':
+        return this.reconnect(first, second);
+      case 'i':
+      case 'include':
+        return this.include(first ?? '', false);
+      case 'ir':
+      case 'include_relative':
+        return this.include(first ?? '', true);
+      case 'echo':
+        this.output.out(`${this.withVariables(words.join(' '))}\n`);
+        return true;
+      case 'set':
+        this.options.variables.set(first ?? '', words.slice(1).join(''));
+        return true;
+      case 'unset':
+        this.options.variables.delete(first ?? '');
+        return true;
+      case 'x':
+        return this.toggle('isExpanded', 'Expanded display is on.', 'Expanded display is off.');
+      case 't':
+        return this.toggle('tuplesOnly', 'Tuples only is on.', 'Tuples only is off.');
+      case 'a':
+        return this.toggle('isAligned', 'Output format is aligned.', 'Output format is unaligned.');
       // They change how psql looks, or guard scripts against being changed.
-      case 'timing': case 'pset': case 'encoding': case 'restrict': case 'unrestrict': case 'r': return true;
+      case 'timing':
+      case 'pset':
+      case 'encoding':
+      case 'restrict':
+      case 'unrestrict':
+      case 'r':
+        return true;
       default:
         this.output.err(`${this.place()}error: invalid command \\${name}\n`);
         return false;
@@ -175,20 +210,26 @@ export class Session {
 }
 
 const listed = (table: string, isCounted: boolean): string =>
-  (isCounted ? table : table.replace(/\(\d+ rows?\)\n/, ''));
+  isCounted ? table : table.replace(/\(\d+ rows?\)\n/, '');
 
 /** An error or a notice, with the line it points at. */
 function complaint(fields: Fields, sql?: string): string {
-  const more = (letter: string, title: string): string => (fields.has(letter) ? `${title}:  ${fields.get(letter)}\n`
-    : '');
-  return `${fields.get('S')}:  ${fields.get('M')}\n${sql === undefined ? ''
-    : pointer(sql, Number(fields.get('P') ?? 0))}`
-    + more('D', 'DETAIL') + more('H', 'HINT') + more('W', 'CONTEXT');
+  const more = (letter: string, title: string): string =>
+    fields.has(letter) ? `${title}:  ${fields.get(letter)}\n` : '';
+  return (
+    `${fields.get('S')}:  ${fields.get('M')}\n${sql === undefined ? '' : pointer(sql, Number(fields.get('P') ?? 0))}`
+    + more('D', 'DETAIL')
+    + more('H', 'HINT')
+    + more('W', 'CONTEXT')
+  );
 }
 
 function pointer(sql: string, position: number): string {
   if (position === 0) return '';
-  const before = [...sql].slice(0, position - 1).join('').split('\n');
+  const before = [...sql]
+    .slice(0, position - 1)
+    .join('')
+    .split('\n');
   const head = `LINE ${before.length}: `;
   return `${head}${sql.split('\n')[before.length - 1]}\n${' '.repeat(head.length + before.at(-1)!.length)}^\n`;
 }

@@ -36,7 +36,7 @@ export class Activity {
     if (type !== 'Q' && type !== 'P' && type !== 'B') return;
     const [first, next] = textAt(body, 0);
     if (type === 'P') this.prepared.set(first, textAt(body, next)[0]);
-    this.query = type === 'Q' ? first : this.prepared.get(type === 'P' ? first : textAt(body, next)[0]) ?? '';
+    this.query = type === 'Q' ? first : (this.prepared.get(type === 'P' ? first : textAt(body, next)[0]) ?? '');
     this.isActive = true;
     this.queryAt = this.changedAt = Date.now();
     this.transactionAt ??= this.queryAt;
@@ -53,16 +53,29 @@ export class Activity {
 /** The row of a connection, by column. `isVisible`: whoever asks may see what it does. */
 export function activityRow(client: Client, isVisible: boolean): Record<string, unknown> {
   const { activity, login, pid, status } = client;
-  const known = { datname: login?.database, pid, usename: login?.role.name,
-    application_name: activity.applicationName };
+  const known = {
+    datname: login?.database,
+    pid,
+    usename: login?.role.name,
+    application_name: activity.applicationName,
+  };
   if (!isVisible) return { ...known, query: '<insufficient privilege>' };
   const date = (ms: number | undefined): Date | undefined => (ms === undefined ? undefined : new Date(ms));
   const [waitType, wait] = waitOf(client);
-  return { ...known, client_addr: login?.address, client_port: login?.port ?? -1,
-    backend_start: date(activity.connectedAt), xact_start: date(activity.transactionAt),
-    query_start: date(activity.queryAt), state_change: date(activity.changedAt), wait_event_type: waitType,
-    wait_event: wait, state: activity.isActive ? 'active' : IDLE_STATES[status],
-    query: activity.query.slice(0, QUERY_LENGTH_MAX).replace(/\p{Surrogate}/u, ''), backend_type: 'client backend' };
+  return {
+    ...known,
+    client_addr: login?.address,
+    client_port: login?.port ?? -1,
+    backend_start: date(activity.connectedAt),
+    xact_start: date(activity.transactionAt),
+    query_start: date(activity.queryAt),
+    state_change: date(activity.changedAt),
+    wait_event_type: waitType,
+    wait_event: wait,
+    state: activity.isActive ? 'active' : IDLE_STATES[status],
+    query: activity.query.slice(0, QUERY_LENGTH_MAX).replace(/\p{Surrogate}/u, ''),
+    backend_type: 'client backend',
+  };
 }
 
 function waitOf({ activity, isAsleep, inbox }: Client): readonly [type?: string, event?: string] {

@@ -18,8 +18,22 @@ export const TERMINATED: Complaint = { code: '57P01', text: 'terminating connect
 
 const CONCERNS_OTHERS = /\bpg_(?:stat_activity|(?:terminate|cancel)_backend)\b/i;
 /** The words that may stand before a parenthesis, and after FROM or JOIN, in a statement that reads no table. */
-const CALLS = new RegExp(`^(?:${['pg_(?:terminate|cancel)_backend', 'pg_backend_pid', 'current_database', 'now',
-  'count', 'min', 'max', 'age', 'left', 'coalesce', 'select|from|where|and|or|not|in|any'].join('|')})$`, 'i');
+const CALLS = new RegExp(
+  `^(?:${[
+    'pg_(?:terminate|cancel)_backend',
+    'pg_backend_pid',
+    'current_database',
+    'now',
+    'count',
+    'min',
+    'max',
+    'age',
+    'left',
+    'coalesce',
+    'select|from|where|and|or|not|in|any',
+  ].join('|')})$`,
+  'i',
+);
 /** These would see the holder's time or user, or write. */
 const BOUND_TO_SESSION = /\b(?:current_|local)(?:time|date|user)|\binto\b/i;
 const SOURCES = /^(?:\(|(?:pg_catalog\.)?pg_stat_activity)$/i;
@@ -31,8 +45,13 @@ export function isAboutConnections(sql: string): boolean {
   const words = statement.replace(/'[^']*'/g, "''");
   const allMatch = (found: RegExp, allowed: RegExp): boolean =>
     [...words.matchAll(found)].every(([, word]) => allowed.test(word!));
-  return more.length === 0 && /^select\b/i.test(words) && !BOUND_TO_SESSION.test(words)
-    && allMatch(/\b(\w+)\s*\(/g, CALLS) && allMatch(/\b(?:from|join)\s*(\(|[\w."]+)/gi, SOURCES);
+  return (
+    more.length === 0
+    && /^select\b/i.test(words)
+    && !BOUND_TO_SESSION.test(words)
+    && allMatch(/\b(\w+)\s*\(/g, CALLS)
+    && allMatch(/\b(?:from|join)\s*(\(|[\w."]+)/gi, SOURCES)
+  );
 }
 
 /** Answers for the connection whose statement runs in one database. */
@@ -63,8 +82,13 @@ export class Administration implements SessionTable {
 
   activity(): string {
     const role = this.caller?.login?.role;
-    return JSON.stringify(this.postmaster.connections().map((client) =>
-      activityRow(client, role === undefined || role.readsAllStatistics || client.login?.role.name === role.name)));
+    return JSON.stringify(
+      this.postmaster
+        .connections()
+        .map((client) =>
+          activityRow(client, role === undefined || role.readsAllStatistics || client.login?.role.name === role.name),
+        ),
+    );
   }
 
   signal(pid: number, kind: 'cancel' | 'terminate'): boolean | Complaint {

@@ -8,8 +8,14 @@ import type { Complaint } from '../wire/write.js';
 import type { Client } from './client.js';
 import { ONE_AT_A_TIME } from './waiting.js';
 
-interface Hold { readonly client: Client; readonly lock: AdvisoryLock }
-interface Wait { readonly lock: AdvisoryLock; readonly timer: NodeJS.Timeout | undefined }
+interface Hold {
+  readonly client: Client;
+  readonly lock: AdvisoryLock;
+}
+interface Wait {
+  readonly lock: AdvisoryLock;
+  readonly timer: NodeJS.Timeout | undefined;
+}
 interface Run {
   readonly client: Client;
   readonly hasOpenWork: boolean;
@@ -32,7 +38,10 @@ export class AdvisoryLocks implements LockTable {
   private run: Run | undefined;
 
   /** `mute` keeps PostgreSQL from logging the error of a statement that will run again. */
-  constructor(private readonly functions: AdvisoryFunctions, private readonly mute: () => void) {
+  constructor(
+    private readonly functions: AdvisoryFunctions,
+    private readonly mute: () => void,
+  ) {
     functions.replace(this);
   }
 
@@ -87,8 +96,10 @@ export class AdvisoryLocks implements LockTable {
     const blockers = this.blockersOf(run.client, lock);
     if (this.waitFor(blockers, run.client)) return DEADLOCK;
     const where = run.hasCommitted ? 'after a commit in the same query' : 'within a transaction';
-    const refusal =
-      { text: `cannot wait ${where} for the advisory lock of ${blockers[0]!.name}`, detail: ONE_AT_A_TIME };
+    const refusal = {
+      text: `cannot wait ${where} for the advisory lock of ${blockers[0]!.name}`,
+      detail: ONE_AT_A_TIME,
+    };
     if (run.hasOpenWork || run.hasCommitted) {
       reportCaveat('approximation', `a statement of postgres failed instead of waiting ${where} for an advisory lock`);
       return { ...refusal, code: '55P03' };
@@ -112,7 +123,8 @@ export class AdvisoryLocks implements LockTable {
   }
 
   release({ key, isShared }: AdvisoryLock): boolean {
-    const hold = this.holds.get(key.join())
+    const hold = this.holds
+      .get(key.join())
       ?.find(({ client, lock }) => client === this.run?.client && lock.isShared === isShared);
     if (hold === undefined) return false;
     this.remove(hold);
@@ -132,7 +144,7 @@ export class AdvisoryLocks implements LockTable {
     // First, as PostgreSQL's table may be full.
     this.functions.call('lock', hold.lock);
     const key = hold.lock.key.join();
-    this.holds.set(key, [...this.holds.get(key) ?? [], hold]);
+    this.holds.set(key, [...(this.holds.get(key) ?? []), hold]);
   }
 
   private remove(hold: Hold): void {
@@ -145,7 +157,8 @@ export class AdvisoryLocks implements LockTable {
 
   private blockersOf(asking: Client, { key, isShared }: AdvisoryLock): readonly Client[] {
     return (this.holds.get(key.join()) ?? [])
-      .filter(({ client, lock }) => client !== asking && !(isShared && lock.isShared)).map(({ client }) => client);
+      .filter(({ client, lock }) => client !== asking && !(isShared && lock.isShared))
+      .map(({ client }) => client);
   }
 
   /** Whether one of these waits for `client`, directly or through others. */

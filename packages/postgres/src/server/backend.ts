@@ -122,7 +122,7 @@ export class Backend {
     this.doDue();
     const [next] = this.queue;
     if (next !== undefined) this.dequeue(next);
-    return this.holder = next;
+    return (this.holder = next);
   }
 
   private release(client: Client): void {
@@ -147,8 +147,10 @@ export class Backend {
       return true;
     }
     if ((holder.hasOpenWork || holder.isAsleep) && this.queue.some(({ isGone }) => !isGone)) {
-      reportCaveat('approximation',
-        'a statement of postgres waited for the transaction of another connection, because PGlite has one session');
+      reportCaveat(
+        'approximation',
+        'a statement of postgres waited for the transaction of another connection, because PGlite has one session',
+      );
     }
     return false;
   }
@@ -169,7 +171,7 @@ export class Backend {
     waiting.rests();
     if (client.settings !== this.settings) this.query(resetting(this.ports.superuser) + client.settings);
     this.settings = client.settings;
-    const transaction = client.transaction ??= new Transaction();
+    const transaction = (client.transaction ??= new Transaction());
     transaction.resume(client.status, engine, this.query);
     const { hasOpenWork } = client;
     const order = client.nextOrder();
@@ -225,8 +227,10 @@ export class Backend {
   private completed(client: Client, tag: string): void {
     if (tag === 'DISCARD ALL') this.locks.discarded(client);
     if (tag === 'ALTER SYSTEM') this.ports.alteredSystem();
-    if (LOCKS_READERS_OUT.test(tag)
-      && [...this.clients].some(({ transaction }) => transaction?.isSuspended === true && transaction.hasRead)) {
+    if (
+      LOCKS_READERS_OUT.test(tag)
+      && [...this.clients].some(({ transaction }) => transaction?.isSuspended === true && transaction.hasRead)
+    ) {
       reportCaveat('approximation', `${tag} of postgres did not wait for open transactions that had only read`);
     }
   }

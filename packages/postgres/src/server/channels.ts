@@ -41,9 +41,16 @@ export class Channels {
 }
 
 /** Hands a notification to all who listen to its channel, as the work of the connection `pid`. */
-export function notify({ body }: Message, pid: number,
-  listeners: Iterable<{ readonly notes: { readonly channels: Channels }; write(bytes: Buffer): void }>): void {
+export function notify(
+  { body }: Message,
+  pid: number,
+  listeners: Iterable<{ readonly notes: { readonly channels: Channels }; write(bytes: Buffer): void }>,
+): void {
   const [channel] = textAt(body, 4);
   const notification = message('A', pid, body.subarray(4));
-  for (const { notes: { channels }, write } of listeners) if (channels.has(channel)) write(notification);
+  for (const {
+    notes: { channels },
+    write,
+  } of listeners)
+    if (channels.has(channel)) write(notification);
 }

@@ -1,8 +1,16 @@
 // One connection after its log-in: what it asks, as PGlite's one session takes it, and what it hears.
 
 import { fieldsOf, type Message, messagesIn } from '../wire/read.js';
-import { closeStatement, type Complaint, copyIn, errorResponse, message, readyForQuery, simpleQuery,
-  sync } from '../wire/write.js';
+import {
+  closeStatement,
+  type Complaint,
+  copyIn,
+  errorResponse,
+  message,
+  readyForQuery,
+  simpleQuery,
+  sync,
+} from '../wire/write.js';
 import { Activity, type Login } from './activity.js';
 import type { Backend } from './backend.js';
 import { IdleTimers } from './idle-timers.js';
@@ -30,7 +38,10 @@ export interface Order {
 }
 
 /** An answer as the client gets it, and the notifications in it, which are for all. */
-export interface Reply { readonly bytes: Buffer; readonly notifications: readonly Message[] }
+export interface Reply {
+  readonly bytes: Buffer;
+  readonly notifications: readonly Message[];
+}
 
 export const CANCELLED: Complaint = { code: '57014', text: 'canceling statement due to user request' };
 
@@ -54,8 +65,13 @@ export class Client {
   private wakeUp: ((isCancelled: boolean) => void) | undefined;
 
   /** `name` is for the log. The server's own connections have no `login`. */
-  constructor(readonly pid: number, readonly name: string, private readonly line: Line,
-    private readonly backend: Backend, readonly login?: Login) {
+  constructor(
+    readonly pid: number,
+    readonly name: string,
+    private readonly line: Line,
+    private readonly backend: Backend,
+    readonly login?: Login,
+  ) {
     this.names = new StatementNames(pid);
   }
 
@@ -132,8 +148,13 @@ export class Client {
       taken.push(this.inbox.shift()!.bytes);
     }
     this.isInSeries = true;
-    return { messages: Buffer.concat(taken), received, needsUnnamed, setsUnnamed,
-      extending: this.notes.takeExtending() };
+    return {
+      messages: Buffer.concat(taken),
+      received,
+      needsUnnamed,
+      setsUnnamed,
+      extending: this.notes.takeExtending(),
+    };
   }
 
   /** An order has failed with `answer`, and shall run again. Returns what takes it back in PostgreSQL. */
@@ -209,8 +230,9 @@ export class Client {
   /** Answers so many series with one error, which fails an open transaction. */
   replyWithFailure(complaint: Complaint, series: number): void {
     if (this.status === 'T') this.status = 'E';
-    this.reply(Buffer.concat([errorResponse(complaint),
-      ...Array.from({ length: series }, () => readyForQuery(this.status))]));
+    this.reply(
+      Buffer.concat([errorResponse(complaint), ...Array.from({ length: series }, () => readyForQuery(this.status))]),
+    );
   }
 
   /** Hangs up, and says why in the log. */
@@ -240,12 +262,19 @@ export class Client {
   /** What PostgreSQL has to hear when the connection is no more. */
   farewell(): Buffer {
     const isOpen = this.isInTransaction && this.transaction?.isSuspended !== true;
-    return Buffer.concat([...(this.isInSeries ? [sync] : []), ...(isOpen ? [simpleQuery('rollback')] : []),
-      ...this.names.all().map(closeStatement), sync]);
+    return Buffer.concat([
+      ...(this.isInSeries ? [sync] : []),
+      ...(isOpen ? [simpleQuery('rollback')] : []),
+      ...this.names.all().map(closeStatement),
+      sync,
+    ]);
   }
 }
 
 /** An error without the functions that it came from. */
 const withoutContext = ({ body }: Message): Buffer =>
-  message('E', ...[...fieldsOf(body)].filter(([letter]) => letter !== 'W').map(([letter, text]) => letter + text),
-    Buffer.alloc(1));
+  message(
+    'E',
+    ...[...fieldsOf(body)].filter(([letter]) => letter !== 'W').map(([letter, text]) => letter + text),
+    Buffer.alloc(1),
+  );

@@ -27,7 +27,11 @@ export class DataFile {
   private syncTimer: NodeJS.Timeout | undefined = undefined;
 
   /** `syncs`: the setting `fsync`. */
-  constructor(readonly path: string, private readonly image: Changes, private readonly syncs: boolean) {
+  constructor(
+    readonly path: string,
+    private readonly image: Changes,
+    private readonly syncs: boolean,
+  ) {
     this.data.apply(image);
     if (!existsSync(path)) {
       this.draft = [];

@@ -33,8 +33,10 @@ function callFor(sql: string): readonly [tag: string, call: string] | undefined 
   const [, created, options = ''] = CREATE.exec(sql) ?? [];
   if (created !== undefined) {
     const [, owner] = OWNER.exec(options) ?? [];
-    return ['CREATE DATABASE', `create_database(${text(created)}, ${owner === undefined ? 'null'
-      : text(owner)}, false)`];
+    return [
+      'CREATE DATABASE',
+      `create_database(${text(created)}, ${owner === undefined ? 'null' : text(owner)}, false)`,
+    ];
   }
   const [, unlessThere, dropped] = DROP.exec(sql) ?? [];
   if (dropped !== undefined) return ['DROP DATABASE', `drop_database(${text(dropped)}, ${unlessThere !== undefined})`];

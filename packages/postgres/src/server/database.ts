@@ -37,9 +37,23 @@ export interface DatabaseOptions {
 const LOG_BYTES_MAX = 16 * 2 ** 20;
 
 /** Every session is told these. */
-const REPORTED = ['application_name', 'client_encoding', 'DateStyle', 'default_transaction_read_only', 'in_hot_standby',
-  'integer_datetimes', 'IntervalStyle', 'is_superuser', 'scram_iterations', 'search_path', 'server_encoding',
-  'server_version', 'session_authorization', 'standard_conforming_strings', 'TimeZone'];
+const REPORTED = [
+  'application_name',
+  'client_encoding',
+  'DateStyle',
+  'default_transaction_read_only',
+  'in_hot_standby',
+  'integer_datetimes',
+  'IntervalStyle',
+  'is_superuser',
+  'scram_iterations',
+  'search_path',
+  'server_encoding',
+  'server_version',
+  'session_authorization',
+  'standard_conforming_strings',
+  'TimeZone',
+];
 
 export class Database {
   readonly backend: Backend;
@@ -50,12 +64,24 @@ export class Database {
   /** Whether `synchronous_commit` was on after the last statement. */
   private wasSynchronous = true;
 
-  private constructor(readonly name: string, private readonly engine: Engine, private readonly file: DataFile,
-    { superuser, log, changedShared, postmaster, alteredSystem }: DatabaseOptions) {
+  private constructor(
+    readonly name: string,
+    private readonly engine: Engine,
+    private readonly file: DataFile,
+    { superuser, log, changedShared, postmaster, alteredSystem }: DatabaseOptions,
+  ) {
     const save = (): void => this.saveCommits();
-    this.backend = new Backend({ engine, superuser, log, save, waiting: new Waiting(WAITING, log),
-      changedShared: () => changedShared(this), rested: () => this.keepLogShort(), postmaster,
-      alteredSystem: () => alteredSystem(engine.systemSettings) });
+    this.backend = new Backend({
+      engine,
+      superuser,
+      log,
+      save,
+      waiting: new Waiting(WAITING, log),
+      changedShared: () => changedShared(this),
+      rested: () => this.keepLogShort(),
+      postmaster,
+      alteredSystem: () => alteredSystem(engine.systemSettings),
+    });
     for (const [name] of this.rows('select extname from pg_extension')) engine.extensions.add(name!);
     this.readDefaults();
   }
@@ -63,8 +89,14 @@ export class Database {
   static async start(options: DatabaseOptions): Promise<Database> {
     const { path, parts, knownAs, settings, systemSettings, hear } = options;
     const file = new DataFile(path, parts.image, options.syncs);
-    const engine = await Engine.start({ parts, data: file.data, database: knownAs, settings, systemSettings,
-      log: hear });
+    const engine = await Engine.start({
+      parts,
+      data: file.data,
+      database: knownAs,
+      settings,
+      systemSettings,
+      log: hear,
+    });
     const database = new Database(options.name, engine, file, options);
     file.save();
     return database;
@@ -103,8 +135,11 @@ export class Database {
   }
 
   private readDefaults(): void {
-    this.parameters = new Map(this.rows(`select name, setting from pg_settings where name in (${
-      REPORTED.map(quotedText).join()}) order by lower(name)`) as [string, string][]);
+    this.parameters = new Map(
+      this.rows(
+        `select name, setting from pg_settings where name in (${REPORTED.map(quotedText).join()}) order by lower(name)`,
+      ) as [string, string][],
+    );
     this.idleSessionTimeout = this.engine.builtins.setting('idle_session_timeout');
   }
 

@@ -68,8 +68,10 @@ async function firstWords(socket: Socket, mailbox: Mailbox, host: Host): Promise
     return undefined;
   }
   if (code >>> 16 !== PROTOCOL) {
-    throw new Refusal('0A000', `unsupported frontend protocol ${code >>> 16}.${code & 0xffff}: `
-      + 'server supports 3.0 to 3.0');
+    throw new Refusal(
+      '0A000',
+      `unsupported frontend protocol ${code >>> 16}.${code & 0xffff}: ` + 'server supports 3.0 to 3.0',
+    );
   }
   mailbox.sessionBegins();
   const words = body.toString('utf8', 4).split('\0');
@@ -82,7 +84,7 @@ async function logIn(socket: Socket, mailbox: Mailbox, host: Host, wanted: Wante
   const user = wanted.get('user') ?? '';
   if (user === '') throw new Refusal('28000', 'no PostgreSQL user name specified in startup packet');
   const role = host.roles.get(user);
-  if (!await isProved(socket, mailbox, host.methodFor(socket.remoteAddress), role?.password)) {
+  if (!(await isProved(socket, mailbox, host.methodFor(socket.remoteAddress), role?.password))) {
     throw new Refusal('28P01', `password authentication failed for user "${user}"`);
   }
   if (role === undefined) throw new Refusal('28000', `role "${user}" does not exist`);
@@ -94,17 +96,27 @@ async function logIn(socket: Socket, mailbox: Mailbox, host: Host, wanted: Wante
   return admit(socket, host, database, role, settingsIn(wanted));
 }
 
-function admit(socket: Socket, host: Host, database: Database, role: Role,
-  own: readonly (readonly [string, string])[]): Client {
+function admit(
+  socket: Socket,
+  host: Host,
+  database: Database,
+  role: Role,
+  own: readonly (readonly [string, string])[],
+): Client {
   const { backend, parameters } = database;
   const pid = host.nextPid();
   const secret = randomBytes(4).readInt32BE(0);
   const address = socket.remoteAddress?.replace(/^::ffff:/, '');
-  const client = new Client(pid, `connection ${pid} (${role.name}@${address ?? 'local'})`, socket, backend,
-    { role, database: database.name, address, port: socket.remotePort });
-  client.settings = role.settings + own.map(([name, value]) => setting(name, value)).join('')
-    + userSetting(role.name, host.superuser);
-  const told = new Map(parameters).set('is_superuser', role.isSuperuser ? 'on' : 'off')
+  const client = new Client(pid, `connection ${pid} (${role.name}@${address ?? 'local'})`, socket, backend, {
+    role,
+    database: database.name,
+    address,
+    port: socket.remotePort,
+  });
+  client.settings =
+    role.settings + own.map(([name, value]) => setting(name, value)).join('') + userSetting(role.name, host.superuser);
+  const told = new Map(parameters)
+    .set('is_superuser', role.isSuperuser ? 'on' : 'off')
     .set('session_authorization', role.name);
   for (const [name, value] of own) {
     reportSetting(name.toLowerCase(), value);
@@ -117,14 +129,22 @@ function admit(socket: Socket, host: Host, database: Database, role: Role,
   client.timers.timeouts = { sessionMs: parseTimeout(idleTimeout), inTransactionMs: 0, transactionMs: 0 };
   backend.clients.add(client);
   host.admit(client, secret);
-  client.reply(Buffer.concat([authentication(OK), ...[...told].map(([name, value]) => parameterStatus(name, value)),
-    keyData(pid, secret), readyForQuery('I')]));
+  client.reply(
+    Buffer.concat([
+      authentication(OK),
+      ...[...told].map(([name, value]) => parameterStatus(name, value)),
+      keyData(pid, secret),
+      readyForQuery('I'),
+    ]),
+  );
   return client;
 }
 
 /** Settings of the first message, also those in `options`: `-c search_path=shop`. */
 function settingsIn(wanted: Wanted): (readonly [string, string])[] {
   const options = (wanted.get('options') ?? '').matchAll(/(?:-c\s*|--)([\w.-]+)=((?:\\[^]|[^\s\\])*)/g);
-  return [...[...wanted].filter(([name]) => !NO_SETTINGS.test(name)),
-    ...[...options].map(([, name, value]) => [name!.replaceAll('-', '_'), value!.replace(/\\([^])/g, '$1')] as const)];
+  return [
+    ...[...wanted].filter(([name]) => !NO_SETTINGS.test(name)),
+    ...[...options].map(([, name, value]) => [name!.replaceAll('-', '_'), value!.replace(/\\([^])/g, '$1')] as const),
+  ];
 }

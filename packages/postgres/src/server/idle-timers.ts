@@ -12,16 +12,27 @@ export interface IdleTimeouts {
 
 const SESSION: Complaint = { code: '57P05', text: 'terminating connection due to idle-session timeout' };
 /** What a connection is told that was idle in a transaction for too long. */
-export const IDLE_IN_TRANSACTION: Complaint =
-  { code: '25P03', text: 'terminating connection due to idle-in-transaction timeout' };
+export const IDLE_IN_TRANSACTION: Complaint = {
+  code: '25P03',
+  text: 'terminating connection due to idle-in-transaction timeout',
+};
 const TRANSACTION: Complaint = { code: '25P04', text: 'terminating connection due to transaction timeout' };
-const UNIT_MS: Readonly<Record<string, number>> =
-  { us: 0.001, ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
+const UNIT_MS: Readonly<Record<string, number>> = {
+  us: 0.001,
+  ms: 1,
+  s: 1000,
+  min: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
 
 /** The timeouts that are in force, by a function that reads a setting. */
 export function idleTimeouts(setting: (name: string) => string): IdleTimeouts {
-  return { sessionMs: Number(setting('idle_session_timeout')), transactionMs: Number(setting('transaction_timeout')),
-    inTransactionMs: Number(setting('idle_in_transaction_session_timeout')) };
+  return {
+    sessionMs: Number(setting('idle_session_timeout')),
+    transactionMs: Number(setting('transaction_timeout')),
+    inTransactionMs: Number(setting('idle_in_transaction_session_timeout')),
+  };
 }
 
 /** A time as a setting writes it, such as `5min`; 0 if it is none. */

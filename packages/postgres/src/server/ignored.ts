@@ -3,10 +3,23 @@
 import { reportCaveat } from '../caveat.js';
 
 /** Settings of the postmaster, of sockets, and of processes beside the sessions. */
-const SETTINGS = new RegExp(`^(?:${['ssl', '(?:config|hba|ident)_file', 'shared_preload_libraries', 'wal_level',
-  'archive_mode', 'synchronous_standby_names', 'primary_conninfo', 'tcp_keepalives_\\w+', 'tcp_user_timeout',
-  'client_connection_check_interval', 'authentication_timeout', '(?:superuser_)?reserved_connections',
-  'listen_addresses'].join('|')})$`);
+const SETTINGS = new RegExp(
+  `^(?:${[
+    'ssl',
+    '(?:config|hba|ident)_file',
+    'shared_preload_libraries',
+    'wal_level',
+    'archive_mode',
+    'synchronous_standby_names',
+    'primary_conninfo',
+    'tcp_keepalives_\\w+',
+    'tcp_user_timeout',
+    'client_connection_check_interval',
+    'authentication_timeout',
+    '(?:superuser_)?reserved_connections',
+    'listen_addresses',
+  ].join('|')})$`,
+);
 /** These values say what the server does anyway. */
 const USUAL = /^(?:ssl=off|archive_mode=off|wal_level=(?:replica|minimal)|listen_addresses=(?:\*|0\.0\.0\.0))$/;
 /** The server reads these from its command line alone. */

@@ -10,8 +10,17 @@ export function innerLine({ backend }: Database, pid: number): Line {
   const reader = new MessageReader();
   reader.hasStarted = true;
   const hearers: ((bytes: Buffer) => void)[] = [];
-  const client = new Client(pid, 'the server itself', {
-    write: (bytes) => { for (const hear of hearers) hear(Buffer.from(bytes)); }, end: () => undefined }, backend);
+  const client = new Client(
+    pid,
+    'the server itself',
+    {
+      write: (bytes) => {
+        for (const hear of hearers) hear(Buffer.from(bytes));
+      },
+      end: () => undefined,
+    },
+    backend,
+  );
   backend.clients.add(client);
   return {
     write: (bytes) => {

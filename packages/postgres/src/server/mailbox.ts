@@ -14,7 +14,12 @@ export interface Receiver {
 
 /** Why a connection is refused or ended. */
 export class Refusal extends Error {
-  constructor(readonly code: string, text: string) { super(text); }
+  constructor(
+    readonly code: string,
+    text: string,
+  ) {
+    super(text);
+  }
 }
 
 export class Mailbox {

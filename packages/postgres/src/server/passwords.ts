@@ -18,17 +18,23 @@ const salted = (password: string, salt: Uint8Array, iterations: number): Buffer 
   pbkdf2Sync(password.normalize('NFKC'), salt, iterations, 32, 'sha256');
 
 /** What PostgreSQL keeps of a password. */
-export function scramSecret(password: string, salt: Uint8Array = randomBytes(SALT_BYTES),
-  iterations = ITERATIONS): string {
+export function scramSecret(
+  password: string,
+  salt: Uint8Array = randomBytes(SALT_BYTES),
+  iterations = ITERATIONS,
+): string {
   const key = salted(password, salt, iterations);
-  return `SCRAM-SHA-256$${iterations}:${Buffer.from(salt).toString('base64')}$`
-    + `${sha256(hmac(key, 'Client Key')).toString('base64')}:${hmac(key, 'Server Key').toString('base64')}`;
+  return (
+    `SCRAM-SHA-256$${iterations}:${Buffer.from(salt).toString('base64')}$`
+    + `${sha256(hmac(key, 'Client Key')).toString('base64')}:${hmac(key, 'Server Key').toString('base64')}`
+  );
 }
 
 /** Whether this is the password, which came as it is. */
 export function isPasswordOf(secret: string, password: string): boolean {
   const [, iterations, salt] = SECRET.exec(secret) ?? [];
-  return salt === undefined ? secret === password
+  return salt === undefined
+    ? secret === password
     : secret === scramSecret(password, Buffer.from(salt, 'base64'), Number(iterations));
 }
 
@@ -42,8 +48,13 @@ export class ScramExchange {
   private nonce = '';
 
   constructor(secret: string | undefined) {
-    this.secret = SECRET.exec(secret ?? '') ?? ['', String(ITERATIONS), randomBytes(SALT_BYTES).toString('base64'), '',
-      ''];
+    this.secret = SECRET.exec(secret ?? '') ?? [
+      '',
+      String(ITERATIONS),
+      randomBytes(SALT_BYTES).toString('base64'),
+      '',
+      '',
+    ];
   }
 
   /** `n,,n=user,r=nonce` */

@@ -13,8 +13,12 @@ const [CLEARTEXT, MD5, SASL, SASL_CONTINUE, SASL_FINAL] = [3, 5, 10, 11, 12] as 
 const MECHANISM = 'SCRAM-SHA-256';
 
 /** `secret` is what PostgreSQL keeps of the password. */
-export async function isProved(socket: Socket, mailbox: Mailbox, method: Method, secret: string | undefined)
-  : Promise<boolean> {
+export async function isProved(
+  socket: Socket,
+  mailbox: Mailbox,
+  method: Method,
+  secret: string | undefined,
+): Promise<boolean> {
   if (method === 'trust') return true;
   if (method === 'reject') return false;
   if (method === 'password') return byCleartext(socket, mailbox, secret);

@@ -24,11 +24,23 @@ export const ROLES = `select rolname, rolcanlogin, rolsuper, rolpassword,
   pg_has_role(oid, 'pg_signal_backend', 'usage'), pg_has_role(oid, 'pg_read_all_stats', 'usage') from pg_authid`;
 
 export function rolesFrom(answer: Buffer): Map<string, Role> {
-  return new Map(rowsOf(answer).map(([name, canLogIn, isSuperuser, password, settings, signals, reads]) => [name!, {
-    name: name!, signalsBackends: signals === 't', readsAllStatistics: reads === 't',
-    canLogIn: canLogIn === 't', isSuperuser: isSuperuser === 't', password: password ?? undefined,
-    settings: (JSON.parse(settings ?? '[]') as string[]).map((text) => {
-      const [, key, value] = /^([^=]*)=(.*)$/s.exec(text)!;
-      return setting(key!, value!);
-    }).join('') }]));
+  return new Map(
+    rowsOf(answer).map(([name, canLogIn, isSuperuser, password, settings, signals, reads]) => [
+      name!,
+      {
+        name: name!,
+        signalsBackends: signals === 't',
+        readsAllStatistics: reads === 't',
+        canLogIn: canLogIn === 't',
+        isSuperuser: isSuperuser === 't',
+        password: password ?? undefined,
+        settings: (JSON.parse(settings ?? '[]') as string[])
+          .map((text) => {
+            const [, key, value] = /^([^=]*)=(.*)$/s.exec(text)!;
+            return setting(key!, value!);
+          })
+          .join(''),
+      },
+    ]),
+  );
 }

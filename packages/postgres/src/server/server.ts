@@ -12,8 +12,10 @@ import type { Method } from './proof.js';
 import { type Role, ROLES, rolesFrom } from './roles.js';
 import type { SharedCatalogue } from './shared-catalogue.js';
 
-export interface ServerOptions
-  extends Pick<DatabaseOptions, 'parts' | 'superuser' | 'settings' | 'syncs' | 'log' | 'hear'> {
+export interface ServerOptions extends Pick<
+  DatabaseOptions,
+  'parts' | 'superuser' | 'settings' | 'syncs' | 'log' | 'hear'
+> {
   /** Where databases are kept: a file for each, and one for what they share. */
   readonly folder: string;
   readonly connectionsMax: number;
@@ -67,7 +69,7 @@ export class PostgresServer implements Host, Postmaster {
   open(name: string): Promise<Database> | undefined {
     if (this.shared !== undefined && !this.shared.databases.includes(name)) return undefined;
     let database = this.databases.get(name);
-    if (database === undefined) this.databases.set(name, database = this.start(name));
+    if (database === undefined) this.databases.set(name, (database = this.start(name)));
     return database;
   }
 
@@ -75,13 +77,19 @@ export class PostgresServer implements Host, Postmaster {
     const path = this.pathOf(name);
     const isNew = !existsSync(path);
     const settingsPath = join(this.options.folder, SYSTEM_SETTINGS);
-    const database = await Database.start({ ...this.options, name, path, knownAs: isNew ? UNNAMED : name,
-      changedShared: (by) => this.tellAll(by), postmaster: this,
+    const database = await Database.start({
+      ...this.options,
+      name,
+      path,
+      knownAs: isNew ? UNNAMED : name,
+      changedShared: (by) => this.tellAll(by),
+      postmaster: this,
       systemSettings: existsSync(settingsPath) ? readFileSync(settingsPath) : undefined,
       alteredSystem: (bytes) => {
         replaceFile(settingsPath, bytes, this.options.syncs);
         for (const each of this.started.values()) each.keepSystemSettings(bytes);
-      } });
+      },
+    });
     this.started.set(name, database);
     if (this.shared !== undefined) database.learn(this.shared);
     database.create();

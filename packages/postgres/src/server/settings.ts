@@ -23,12 +23,15 @@ export const valueIn = (settings: string, name: string): string | undefined =>
 
 /** `superuser` is whose session it is when nobody has set anything. */
 export const userSetting = (user: string, superuser: string): string =>
-  (user === superuser ? '' : `set session authorization ${quotedName(user)};`);
+  user === superuser ? '' : `set session authorization ${quotedName(user)};`;
 
 /** The answer to CHANGED_SETTINGS. */
 export function settingsFrom(answer: Buffer, superuser: string): string {
   const rows = rowsOf(answer) as [string, string][];
   const [[, user], [, role]] = rows.splice(-2) as [[string, string], [string, string]];
-  return rows.map(([name, value]) => setting(name, value)).join('') + userSetting(user, superuser)
-    + (role === 'none' ? '' : `set role ${quotedName(role)};`);
+  return (
+    rows.map(([name, value]) => setting(name, value)).join('')
+    + userSetting(user, superuser)
+    + (role === 'none' ? '' : `set role ${quotedName(role)};`)
+  );
 }

@@ -26,8 +26,14 @@ export class StatementNames {
 
   /** A message as the session takes it, and the statement that it names, if it names one. */
   translate({ type, body, bytes }: Message): { readonly bytes: Buffer; readonly name: string | undefined } {
-    const at = type === 'P' ? 0 : type === 'B' ? textAt(body, 0)[1]
-      : (type === 'D' || type === 'C') && body[0] === STATEMENT ? 1 : undefined;
+    const at =
+      type === 'P'
+        ? 0
+        : type === 'B'
+          ? textAt(body, 0)[1]
+          : (type === 'D' || type === 'C') && body[0] === STATEMENT
+            ? 1
+            : undefined;
     if (at === undefined) return { bytes, name: undefined };
     const [name, end] = textAt(body, at);
     if (name === '') return { bytes, name };

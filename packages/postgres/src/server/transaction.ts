@@ -48,8 +48,10 @@ export class Transaction {
     if (this.isPinned) return false;
     // A transaction that has failed holds no rows any more.
     if (status === 'E') return true;
-    return !this.hasWritten && (status === 'I' || !this.hasRead
-      || engine.builtins.setting('transaction_isolation').startsWith('read '));
+    return (
+      !this.hasWritten
+      && (status === 'I' || !this.hasRead || engine.builtins.setting('transaction_isolation').startsWith('read '))
+    );
   }
 
   suspend(status: Status, { builtins }: Engine, query: Query): void {

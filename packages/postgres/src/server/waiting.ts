@@ -24,12 +24,22 @@ export class Waiting {
   private readonly timers = new Map<Client, NodeJS.Timeout[]>();
   private idle: { readonly holder: Client; readonly timer: NodeJS.Timeout } | undefined;
 
-  constructor(private readonly times: WaitingTimes, private readonly log: Log) {}
+  constructor(
+    private readonly times: WaitingTimes,
+    private readonly log: Log,
+  ) {}
 
   begins(client: Client, holder: Client): void {
     const { toldAfterMs, failsAfterMs } = this.times;
-    const told = setTimeout(() => this.log(client.pid, 'LOG', `${client.name} has waited ${toldAfterMs} ms for the `
-      + `transaction of ${holder.name}. ${ONE_AT_A_TIME}`), toldAfterMs);
+    const told = setTimeout(
+      () =>
+        this.log(
+          client.pid,
+          'LOG',
+          `${client.name} has waited ${toldAfterMs} ms for the ` + `transaction of ${holder.name}. ${ONE_AT_A_TIME}`,
+        ),
+      toldAfterMs,
+    );
     const fails = setTimeout(() => client.fail(tooLong(holder, failsAfterMs)), failsAfterMs);
     this.timers.set(client, [told, fails]);
     this.watch(holder);
@@ -60,6 +70,9 @@ export class Waiting {
   }
 }
 
-const tooLong = ({ name }: Client, ms: number): Complaint => ({ code: '55P03',
-  text: `canceling statement: ${name} has kept a transaction open for more than ${ms / 1000} s`, detail: ONE_AT_A_TIME,
-  hint: 'A program that waits for a second connection while its first one is in a transaction waits for itself.' });
+const tooLong = ({ name }: Client, ms: number): Complaint => ({
+  code: '55P03',
+  text: `canceling statement: ${name} has kept a transaction open for more than ${ms / 1000} s`,
+  detail: ONE_AT_A_TIME,
+  hint: 'A program that waits for a second connection while its first one is in a transaction waits for itself.',
+});

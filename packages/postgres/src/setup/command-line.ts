@@ -1,11 +1,21 @@
 // The command line of `postgres`. PostgreSQL 19, reference of postgres.
 
 /** Options with a letter that stand for a setting. */
-const LETTERS: Readonly<Record<string, string>> = { B: 'shared_buffers', h: 'listen_addresses',
+const LETTERS: Readonly<Record<string, string>> = {
+  B: 'shared_buffers',
+  h: 'listen_addresses',
   k: 'unix_socket_directories',
-  N: 'max_connections', p: 'port', S: 'work_mem', d: 'log_min_messages' };
-const SWITCHES: Readonly<Record<string, string>> = { F: 'fsync=off', i: 'listen_addresses=*', l: 'ssl=on',
-  e: 'datestyle=european' };
+  N: 'max_connections',
+  p: 'port',
+  S: 'work_mem',
+  d: 'log_min_messages',
+};
+const SWITCHES: Readonly<Record<string, string>> = {
+  F: 'fsync=off',
+  i: 'listen_addresses=*',
+  l: 'ssl=on',
+  e: 'datestyle=european',
+};
 
 export interface CommandLine {
   /** By name, as SHOW knows them. */
@@ -27,8 +37,8 @@ export function readCommandLine(words: readonly string[]): CommandLine {
     const [, letter = '', attached = ''] = /^-([A-Za-z])(.*)$/s.exec(word) ?? [];
     const named = word.startsWith('--') ? word.slice(2) : letter === 'c' ? attached || rest.shift() || '' : undefined;
     if (named !== undefined) {
-      if (!named.includes('=')) return { settings, folder, flaw: `${word.startsWith('--') ? word
-        : `-c ${named}`} requires a value` };
+      if (!named.includes('='))
+        return { settings, folder, flaw: `${word.startsWith('--') ? word : `-c ${named}`} requires a value` };
       set(named);
     } else if (letter === 'D') {
       folder = attached || rest.shift();

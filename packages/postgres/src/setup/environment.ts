@@ -18,7 +18,11 @@ export function wishesIn(environment: Readonly<Record<string, string | undefined
   };
   const user = value('POSTGRES_USER') ?? 'postgres';
   const method = environment['POSTGRES_HOST_AUTH_METHOD'] ?? '';
-  return { user, password: value('POSTGRES_PASSWORD'), database: value('POSTGRES_DB') ?? user,
+  return {
+    user,
+    password: value('POSTGRES_PASSWORD'),
+    database: value('POSTGRES_DB') ?? user,
     method: METHODS.find((each) => each === method) ?? 'scram-sha-256',
-    folder: environment['PGDATA'] ?? '/var/lib/postgresql/data' };
+    folder: environment['PGDATA'] ?? '/var/lib/postgresql/data',
+  };
 }

@@ -22,8 +22,12 @@ export async function runInitFiles(server: PostgresServer, wishes: Wishes): Prom
     const path = join(FOLDER, name);
     const read = READERS.find(([ending]) => name.endsWith(ending))?.[1];
     process.stdout.write(`${SAYS} ${read === undefined && !name.endsWith('.sh') ? 'ignoring' : 'running'} ${path}\n`);
-    const isWell = read !== undefined ? await runSql(server, wishes, new Script(read(path), path))
-      : name.endsWith('.sh') ? await runShell(path, wishes) : true;
+    const isWell =
+      read !== undefined
+        ? await runSql(server, wishes, new Script(read(path), path))
+        : name.endsWith('.sh')
+          ? await runShell(path, wishes)
+          : true;
     process.stdout.write('\n');
     if (!isWell) return false;
   }
@@ -38,12 +42,19 @@ const READERS: readonly (readonly [ending: string, read: (path: string) => strin
 /** As `psql -v ON_ERROR_STOP=1 --no-password --no-psqlrc` does. */
 async function runSql(server: PostgresServer, { database: own }: Wishes, script: Script): Promise<boolean> {
   const format = { isAligned: true, tuplesOnly: false, isExpanded: false, separator: '|', isCsv: false, nullText: '' };
-  const session = new Session({ format, isQuiet: false, variables: new Map([['ON_ERROR_STOP', '1']]),
-    connect: async (ports, name = own) => {
-      const database = await server.open(name);
-      if (database === undefined) throw new Error(`FATAL:  database "${name}" does not exist`);
-      return new Connection(innerLine(database, server.nextPid()), ports);
-    } }, { out: (text) => void process.stdout.write(text), err: (text) => void process.stderr.write(text) });
+  const session = new Session(
+    {
+      format,
+      isQuiet: false,
+      variables: new Map([['ON_ERROR_STOP', '1']]),
+      connect: async (ports, name = own) => {
+        const database = await server.open(name);
+        if (database === undefined) throw new Error(`FATAL:  database "${name}" does not exist`);
+        return new Connection(innerLine(database, server.nextPid()), ports);
+      },
+    },
+    { out: (text) => void process.stdout.write(text), err: (text) => void process.stderr.write(text) },
+  );
   await session.connect();
   const isWell = await session.run(script);
   session.end();

@@ -53,8 +53,11 @@ export class MessageReader {
 export function* messagesIn(answer: Buffer): Generator<Message> {
   for (let at = 0; at < answer.length;) {
     const end = at + 1 + answer.readInt32BE(at + 1);
-    yield { type: String.fromCharCode(answer[at]!), body: answer.subarray(at + 5, end),
-      bytes: answer.subarray(at, end) };
+    yield {
+      type: String.fromCharCode(answer[at]!),
+      body: answer.subarray(at + 5, end),
+      bytes: answer.subarray(at, end),
+    };
     at = end;
   }
 }
@@ -79,12 +82,17 @@ export function columnsOf(body: Buffer): (string | null)[] {
   return Array.from({ length: body.readInt16BE(0) }, () => {
     const length = body.readInt32BE(at);
     at += 4;
-    return length < 0 ? null : body.toString('utf8', at, at += length);
+    return length < 0 ? null : body.toString('utf8', at, (at += length));
   });
 }
 
 /** The fields of an ErrorResponse or NoticeResponse by their letters. */
 export function fieldsOf(body: Buffer): Map<string, string> {
-  return new Map(body.toString('utf8').split('\0').filter((field) => field !== '').map((field) =>
-    [field[0]!, field.slice(1)]));
+  return new Map(
+    body
+      .toString('utf8')
+      .split('\0')
+      .filter((field) => field !== '')
+      .map((field) => [field[0]!, field.slice(1)]),
+  );
 }

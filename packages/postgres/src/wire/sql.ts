@@ -1,15 +1,18 @@
 // Where statements of SQL begin and end. PostgreSQL 19, 4.1 Lexical Structure.
 
 /** A comment, a quoted text or name, a text between dollar signs, a semicolon, or a backslash, which is psql's. */
-const PIECES = new RegExp([
-  String.raw`--[^\n]*`,
-  String.raw`/\*`,
-  String.raw`\b[eE]'(?:[^'\\]|\\[^]|'')*'`,
-  String.raw`'(?:[^']|'')*'`,
-  String.raw`"(?:[^"]|"")*"`,
-  String.raw`(?<![\w$])\$(?:[A-Za-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$`,
-  String.raw`[;\\]`,
-].join('|'), 'g');
+const PIECES = new RegExp(
+  [
+    String.raw`--[^\n]*`,
+    String.raw`/\*`,
+    String.raw`\b[eE]'(?:[^'\\]|\\[^]|'')*'`,
+    String.raw`'(?:[^']|'')*'`,
+    String.raw`"(?:[^"]|"")*"`,
+    String.raw`(?<![\w$])\$(?:[A-Za-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$`,
+    String.raw`[;\\]`,
+  ].join('|'),
+  'g',
+);
 
 /** Single statements, without comments around them and without semicolons. */
 export function statementsOf(sql: string): string[] {
@@ -32,7 +35,11 @@ export function statementsOf(sql: string): string[] {
 }
 
 /** `text` is what it begins with; a comment or a quoted text ends at `end`. */
-export interface Piece { readonly at: number; readonly end: number; readonly text: string }
+export interface Piece {
+  readonly at: number;
+  readonly end: number;
+  readonly text: string;
+}
 
 export function nextPiece(sql: string, from: number): Piece | undefined {
   PIECES.lastIndex = from;
@@ -40,8 +47,12 @@ export function nextPiece(sql: string, from: number): Piece | undefined {
   if (found === null) return undefined;
   const [text] = found;
   const at = found.index;
-  const end = text === '/*' ? commentEnd(sql, at) : text.startsWith('$') ? closedBy(sql, text, at + text.length)
-    : at + text.length;
+  const end =
+    text === '/*'
+      ? commentEnd(sql, at)
+      : text.startsWith('$')
+        ? closedBy(sql, text, at + text.length)
+        : at + text.length;
   return { at, end, text };
 }
 
@@ -62,13 +73,14 @@ function closedBy(sql: string, mark: string, from: number): number {
 
 /** `"My Table"` stands for itself, a plain name for its small letters. */
 export const nameOf = (written: string): string =>
-  (written.startsWith('"') ? written.slice(1, -1).replaceAll('""', '"') : written.toLowerCase());
+  written.startsWith('"') ? written.slice(1, -1).replaceAll('""', '"') : written.toLowerCase();
 
 export const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 /** A text as SQL has it, whatever `standard_conforming_strings` says. */
 export const quotedText = (text: string): string =>
-  (text.includes('\\') ? ` E'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
-    : `'${text.replaceAll("'", "''")}'`);
+  text.includes('\\')
+    ? ` E'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
+    : `'${text.replaceAll("'", "''")}'`;
 
 export const COPY_FROM_CLIENT = /^copy\b[^]*\bfrom\s+stdin\b/i;

@@ -9,8 +9,12 @@ export const int32 = (value: number): Buffer => {
   return bytes;
 };
 
-const joined = (parts: readonly Part[]): Buffer => Buffer.concat(parts.map((part) =>
-  (typeof part === 'string' ? Buffer.from(`${part}\0`) : typeof part === 'number' ? int32(part) : part)));
+const joined = (parts: readonly Part[]): Buffer =>
+  Buffer.concat(
+    parts.map((part) =>
+      typeof part === 'string' ? Buffer.from(`${part}\0`) : typeof part === 'number' ? int32(part) : part,
+    ),
+  );
 
 export function message(type: string, ...parts: readonly Part[]): Buffer {
   const body = joined(parts);
@@ -42,8 +46,13 @@ export interface Complaint {
 }
 
 export function errorResponse({ severity = 'ERROR', code, text, detail, hint }: Complaint): Buffer {
-  const fields = [`S${severity}`, `V${severity}`, `C${code}`, `M${text}`,
+  const fields = [
+    `S${severity}`,
+    `V${severity}`,
+    `C${code}`,
+    `M${text}`,
     ...(detail === undefined ? [] : [`D${detail}`]),
-    ...(hint === undefined ? [] : [`H${hint}`])];
+    ...(hint === undefined ? [] : [`H${hint}`]),
+  ];
   return message('E', ...fields, Buffer.alloc(1));
 }

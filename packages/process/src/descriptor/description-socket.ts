@@ -22,8 +22,12 @@ export class DescriptionSocket implements StreamSocket {
     });
   }
 
-  readable(): boolean { return (this.description.poll() & (POLL.IN | POLL.HUP)) !== 0; }
-  writable(): boolean { return (this.description.poll() & (POLL.OUT | POLL.ERR)) !== 0; }
+  readable(): boolean {
+    return (this.description.poll() & (POLL.IN | POLL.HUP)) !== 0;
+  }
+  writable(): boolean {
+    return (this.description.poll() & (POLL.OUT | POLL.ERR)) !== 0;
+  }
 
   receive(mostBytes = PIECE_BYTES): Uint8Array | undefined {
     const bytes = this.description.read(mostBytes);
@@ -33,8 +37,8 @@ export class DescriptionSocket implements StreamSocket {
   }
 
   send(bytes: Uint8Array): number | SocketErrno {
-    const count = this.blocking ? this.description.writeAll(bytes) ?? bytes.length : this.description.write(bytes);
-    return count === 'EAGAIN' ? 0 : count as number | SocketErrno;
+    const count = this.blocking ? (this.description.writeAll(bytes) ?? bytes.length) : this.description.write(bytes);
+    return count === 'EAGAIN' ? 0 : (count as number | SocketErrno);
   }
 
   /** Errors of files pass through under their own names. */

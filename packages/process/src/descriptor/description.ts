@@ -91,7 +91,9 @@ export abstract class Description {
   subscribe(listener: () => void): () => void {
     const own = (): void => listener();
     this.listeners = [...this.listeners, own];
-    return () => { this.listeners = this.listeners.filter((each) => each !== own); };
+    return () => {
+      this.listeners = this.listeners.filter((each) => each !== own);
+    };
   }
 
   /** Tells the listeners that {@link poll} may have changed. */
@@ -129,12 +131,12 @@ export abstract class Description {
 
   /** This description as the standard input of a simulated program. */
   asTextSource(): TextSource {
-    return this.reading ??= new TextReading(this, (mostBytes) => (this.closed ? 'EBADF' : this.receive(mostBytes)));
+    return (this.reading ??= new TextReading(this, (mostBytes) => (this.closed ? 'EBADF' : this.receive(mostBytes))));
   }
 
   /** This description as the standard output or error of a simulated program. */
   asTextOutput(): TextOutput {
-    return this.writing ??= new TextWriting(this);
+    return (this.writing ??= new TextWriting(this));
   }
 
   private sendObserved(bytes: Uint8Array): number | Errno {

@@ -22,8 +22,12 @@ export function tableOf(streams: Streams, port: ProcessPort): DescriptorTable {
 
 /** The table that a new program begins with, after fork(2) and execve(2); undefined if it needs none. `streams`: the
  * text streams that follow from `options`. */
-export function inheritedTable(parent: DescriptorTable | undefined, streams: Streams, options: RunOptions,
-  port: ProcessPort): DescriptorTable | undefined {
+export function inheritedTable(
+  parent: DescriptorTable | undefined,
+  streams: Streams,
+  options: RunOptions,
+  port: ProcessPort,
+): DescriptorTable | undefined {
   if (parent === undefined && options.descriptors === undefined) return undefined;
   const inherits = options.closesOthers !== true;
   const table = (inherits ? parent?.copy() : undefined) ?? new DescriptorTable();
@@ -31,7 +35,9 @@ export function inheritedTable(parent: DescriptorTable | undefined, streams: Str
   for (const number of inherits ? STANDARD : []) {
     if (parent === undefined || given[number] !== undefined) table.put(number, descriptionOf(streams, number, port));
   }
-  options.descriptors?.forEach((description, number) => { if (description) table.put(number, description); });
+  options.descriptors?.forEach((description, number) => {
+    if (description) table.put(number, description);
+  });
   if (options.isCopy !== true) table.closeForExec();
   return table;
 }
@@ -41,7 +47,9 @@ export function streamsIn(table: DescriptorTable): Streams {
   const standard = STANDARD.map((number) => table.get(number));
   const output = standard[1]?.asTextOutput() ?? NOWHERE;
   return {
-    stdin: standard[0]?.asTextSource() ?? Pipe.of(''), stdout: output.sink, outlet: output.outlet,
+    stdin: standard[0]?.asTextSource() ?? Pipe.of(''),
+    stdout: output.sink,
+    outlet: output.outlet,
     stderr: (standard[2]?.asTextOutput() ?? NOWHERE).sink,
     onTerminal: standard.map((each) => each?.kind === 'terminal'),
     direct: standard.map((each) => each instanceof TextStream && each.isDirect),

@@ -31,8 +31,11 @@ describe('a pipe', () => {
     const [reader, writer] = createPipe();
     expect(writer.write(new Uint8Array(100_000))).toBe(65_536);
     reader.read(100);
-    expect([writer.poll(), writer.write(new Uint8Array(101)), writer.write(new Uint8Array(5000))])
-      .toEqual([0, 'EAGAIN', 100]);
+    expect([writer.poll(), writer.write(new Uint8Array(101)), writer.write(new Uint8Array(5000))]).toEqual([
+      0,
+      'EAGAIN',
+      100,
+    ]);
   });
 
   it('refuses writes without a reader, and each end refuses the other direction', () => {
@@ -48,7 +51,9 @@ describe('a pipe', () => {
     expect(writer.write(bytesOf('x'))).toBe('EAGAIN');
     writer.release();
     let received = '';
-    reader.subscribe(() => { while ((reader.poll() & POLL.IN) !== 0) received += read(reader, 10_000); });
+    reader.subscribe(() => {
+      while ((reader.poll() & POLL.IN) !== 0) received += read(reader, 10_000);
+    });
     reader.notify();
     expect([received.length, reader.poll()]).toEqual([200_000, POLL.HUP]);
   });
@@ -57,8 +62,12 @@ describe('a pipe', () => {
     const [reader, writer] = createPipe();
     writer.write(bytesOf('first\nsecond\nthird'));
     const text = reader.asTextSource();
-    expect([text.takeLine(), read(reader, 3), text.takeLine(), text.takeLine()])
-      .toEqual([{ line: 'first' }, 'sec', { line: 'ond' }, 'wait']);
+    expect([text.takeLine(), read(reader, 3), text.takeLine(), text.takeLine()]).toEqual([
+      { line: 'first' },
+      'sec',
+      { line: 'ond' },
+      'wait',
+    ]);
     expect(read(reader)).toBe('third');
   });
 

@@ -27,7 +27,9 @@ class Side {
   ever = 0;
   private ends: readonly PipeEnd[] = [];
 
-  get open(): number { return this.ends.length; }
+  get open(): number {
+    return this.ends.length;
+  }
 
   add(end: PipeEnd): void {
     this.ends = [...this.ends, end];
@@ -52,7 +54,9 @@ export class PipeChannel {
 
   constructor(readonly file?: PipeFile) {}
 
-  get roomBytes(): number { return this.capacityBytes - this.queue.sizeBytes; }
+  get roomBytes(): number {
+    return this.capacityBytes - this.queue.sizeBytes;
+  }
 }
 
 /** One description of a pipe. */
@@ -61,7 +65,11 @@ export class PipeEnd extends Description {
   /** A reader that was opened alone sees no hang-up until a writer has come and gone. */
   private readonly formerWriters: number;
 
-  constructor(readonly channel: PipeChannel, readonly reads: boolean, readonly writes: boolean) {
+  constructor(
+    readonly channel: PipeChannel,
+    readonly reads: boolean,
+    readonly writes: boolean,
+  ) {
     super();
     const { readers, writers } = channel;
     this.formerWriters = writers.ever - writers.open;
@@ -71,8 +79,12 @@ export class PipeEnd extends Description {
     if (reads && writes) readers.notify();
   }
 
-  override status(): FileStatus | Errno { return this.channel.file?.status() ?? super.status(); }
-  override unreadBytes(): number { return this.channel.queue.sizeBytes; }
+  override status(): FileStatus | Errno {
+    return this.channel.file?.status() ?? super.status();
+  }
+  override unreadBytes(): number {
+    return this.channel.queue.sizeBytes;
+  }
 
   /** The first of the bytes that a read would take. They stay in the pipe. */
   peek(mostBytes: number): Uint8Array | Errno {
@@ -100,8 +112,10 @@ export class PipeEnd extends Description {
   protected readiness(): number {
     const { queue, readers, writers, roomBytes } = this.channel;
     const isHungUp = writers.open === 0 && writers.ever > this.formerWriters;
-    return (this.reads ? (queue.sizeBytes > 0 ? POLL.IN : 0) | (isHungUp ? POLL.HUP : 0) : 0)
-      | (this.writes ? (roomBytes >= ATOMIC_BYTES ? POLL.OUT : 0) | (readers.open === 0 ? POLL.ERR : 0) : 0);
+    return (
+      (this.reads ? (queue.sizeBytes > 0 ? POLL.IN : 0) | (isHungUp ? POLL.HUP : 0) : 0)
+      | (this.writes ? (roomBytes >= ATOMIC_BYTES ? POLL.OUT : 0) | (readers.open === 0 ? POLL.ERR : 0) : 0)
+    );
   }
 
   protected close(): void {

@@ -5,11 +5,19 @@ import { DescriptorTable } from './table.js';
 describe('a descriptor table', () => {
   it('gives out the lowest free number', () => {
     const table = new DescriptorTable();
-    expect([table.add(createPipe()[0]), table.duplicate(0), table.duplicate(0), table.duplicate(0, { least: 10 })])
-      .toEqual([0, 1, 2, 10]);
+    expect([
+      table.add(createPipe()[0]),
+      table.duplicate(0),
+      table.duplicate(0),
+      table.duplicate(0, { least: 10 }),
+    ]).toEqual([0, 1, 2, 10]);
     table.close(1);
-    expect([table.duplicate(0), table.duplicate(0), table.duplicate(7), table.close(7)])
-      .toEqual([1, 3, 'EBADF', 'EBADF']);
+    expect([table.duplicate(0), table.duplicate(0), table.duplicate(7), table.close(7)]).toEqual([
+      1,
+      3,
+      'EBADF',
+      'EBADF',
+    ]);
   });
 
   it('closes a description with its last descriptor in any table', () => {

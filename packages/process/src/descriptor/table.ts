@@ -121,7 +121,8 @@ export class DescriptorTable {
   private get limit(): number {
     const { owner } = this;
     if (owner?.limits !== undefined) return limitOf(owner.limits, OPEN_FILES).soft ?? Infinity;
-    return owner === undefined ? Infinity
-      : this.containerLimit ??= limitOf(owner.seen().limits, OPEN_FILES).soft ?? Infinity;
+    return owner === undefined
+      ? Infinity
+      : (this.containerLimit ??= limitOf(owner.seen().limits, OPEN_FILES).soft ?? Infinity);
   }
 }

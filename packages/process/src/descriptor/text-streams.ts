@@ -13,7 +13,10 @@ export abstract class TextStream extends Description {
   readonly kind: 'terminal' | 'pipe';
 
   /** `isDirect`: see `Sys.isDirect`. */
-  constructor(isTerminal: boolean, readonly isDirect: boolean) {
+  constructor(
+    isTerminal: boolean,
+    readonly isDirect: boolean,
+  ) {
     super();
     this.kind = isTerminal ? 'terminal' : 'pipe';
   }
@@ -26,8 +29,12 @@ export class TextInputStream extends TextStream {
   private nextAt: SimTime = 0;
   private readonly wake = (): void => this.notify();
 
-  constructor(private readonly source: TextSource, private readonly port: ProcessPort, isTerminal: boolean,
-    isDirect: boolean) {
+  constructor(
+    private readonly source: TextSource,
+    private readonly port: ProcessPort,
+    isTerminal: boolean,
+    isDirect: boolean,
+  ) {
     super(isTerminal, isDirect);
   }
 
@@ -42,7 +49,9 @@ export class TextInputStream extends TextStream {
     return this.held.take(mostBytes);
   }
 
-  protected send(): Errno { return 'EBADF'; }
+  protected send(): Errno {
+    return 'EBADF';
+  }
 
   protected readiness(): number {
     if (this.held.sizeBytes === 0 && !this.hasEnded && this.port.now() >= this.nextAt) this.pull();
@@ -70,13 +79,21 @@ export class TextInputStream extends TextStream {
 export class TextOutputStream extends TextStream {
   private awaitsRoom = false;
 
-  constructor(private readonly output: TextOutput, isTerminal: boolean, isDirect: boolean) {
+  constructor(
+    private readonly output: TextOutput,
+    isTerminal: boolean,
+    isDirect: boolean,
+  ) {
     super(isTerminal, isDirect);
   }
 
-  override asTextOutput(): TextOutput { return this.output; }
+  override asTextOutput(): TextOutput {
+    return this.output;
+  }
 
-  protected receive(): Errno { return 'EBADF'; }
+  protected receive(): Errno {
+    return 'EBADF';
+  }
 
   /** A sink takes any amount; only `poll` says that its reader lags behind. */
   protected send(bytes: Uint8Array): number | Errno {

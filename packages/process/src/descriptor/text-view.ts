@@ -24,16 +24,29 @@ export class TextReading implements TextSource {
   /** Was read ahead, and comes before anything that is still to be received. Empty while `text` holds any. */
   private readonly bytes = new ByteQueue();
 
-  constructor(description: Description, private readonly receive: (mostBytes: number) => Uint8Array | Errno) {
+  constructor(
+    description: Description,
+    private readonly receive: (mostBytes: number) => Uint8Array | Errno,
+  ) {
     descriptions.set(this, description);
-    description.subscribe(() => { if ((description.poll() & ~POLL.OUT) !== 0) this.onReadable?.(); });
+    description.subscribe(() => {
+      if ((description.poll() & ~POLL.OUT) !== 0) this.onReadable?.();
+    });
   }
 
-  get heldBytes(): number { return this.text.heldBytes; }
-  get hasReadAhead(): boolean { return this.text.heldBytes + this.bytes.sizeBytes > 0; }
+  get heldBytes(): number {
+    return this.text.heldBytes;
+  }
+  get hasReadAhead(): boolean {
+    return this.text.heldBytes + this.bytes.sizeBytes > 0;
+  }
 
-  takeLine(): { readonly line: string } | 'wait' | undefined { return this.take(() => this.text.takeLine()); }
-  takeAll(): string | 'wait' { return this.take(() => this.text.takeAll()); }
+  takeLine(): { readonly line: string } | 'wait' | undefined {
+    return this.take(() => this.text.takeLine());
+  }
+  takeAll(): string | 'wait' {
+    return this.take(() => this.text.takeAll());
+  }
 
   takeSome(length?: (text: string) => number): string | 'wait' | undefined {
     return this.take(() => this.text.takeSome(length));
@@ -88,7 +101,9 @@ export class TextWriting implements TextOutput, Outlet {
 
   readonly sink = (text: string): boolean => this.description.writeAll(bytesOf(text)) !== 'EPIPE';
 
-  get outlet(): Outlet { return this; }
+  get outlet(): Outlet {
+    return this;
+  }
 
   get full(): boolean {
     return (this.description.poll() & ~POLL.IN) === 0;

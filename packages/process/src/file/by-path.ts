@@ -34,13 +34,23 @@ class PathInode implements Inode {
   private readonly endless: TextSource | undefined;
   private readonly drawn = new ByteQueue();
 
-  constructor(private readonly tree: FileTree, private readonly path: string, private readonly onDisk?: Inode) {
+  constructor(
+    private readonly tree: FileTree,
+    private readonly path: string,
+    private readonly onDisk?: Inode,
+  ) {
     this.endless = tree.endless?.(path);
   }
 
-  location(): string { return this.path; }
-  status(): FileStatus | string { return this.tree.status(this.path, true); }
-  sizeBytes(): number { return this.tree.stat(this.path)?.sizeBytes ?? 0; }
+  location(): string {
+    return this.path;
+  }
+  status(): FileStatus | string {
+    return this.tree.status(this.path, true);
+  }
+  sizeBytes(): number {
+    return this.tree.stat(this.path)?.sizeBytes ?? 0;
+  }
 
   read(at: number, mostBytes: number): Uint8Array {
     const { endless, drawn } = this;
@@ -50,12 +60,28 @@ class PathInode implements Inode {
     return drawn.take(size);
   }
 
-  write(at: number, bytes: Uint8Array): string | undefined { return this.tree.writeBytes(this.path, at, bytes); }
-  resize(sizeBytes: number): string | undefined { return this.tree.resize(this.path, sizeBytes); }
-  setMode(mode: number): string | undefined { return this.tree.setMode(this.path, mode); }
-  setTimes(times: FileTimes): string | undefined { return this.tree.setTimes(this.path, times, true); }
-  list(): readonly string[] | string { return this.tree.list(this.path) ?? errnoText('ENOENT'); }
-  sync(hasWaited?: boolean): string | undefined { return this.onDisk?.sync(hasWaited); }
-  syncDelayNs(): number { return this.onDisk?.syncDelayNs?.() ?? 0; }
-  close(): void { this.onDisk?.close(); }
+  write(at: number, bytes: Uint8Array): string | undefined {
+    return this.tree.writeBytes(this.path, at, bytes);
+  }
+  resize(sizeBytes: number): string | undefined {
+    return this.tree.resize(this.path, sizeBytes);
+  }
+  setMode(mode: number): string | undefined {
+    return this.tree.setMode(this.path, mode);
+  }
+  setTimes(times: FileTimes): string | undefined {
+    return this.tree.setTimes(this.path, times, true);
+  }
+  list(): readonly string[] | string {
+    return this.tree.list(this.path) ?? errnoText('ENOENT');
+  }
+  sync(hasWaited?: boolean): string | undefined {
+    return this.onDisk?.sync(hasWaited);
+  }
+  syncDelayNs(): number {
+    return this.onDisk?.syncDelayNs?.() ?? 0;
+  }
+  close(): void {
+    this.onDisk?.close();
+  }
 }

@@ -20,23 +20,28 @@ const OWN_DESCRIPTOR = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/;
 const STANDARD_STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
 /** A path as a result, which a bare text could not be beside an errno. */
-export interface PathResult { readonly path: string }
+export interface PathResult {
+  readonly path: string;
+}
 
 export class FileSystem {
   constructor(private readonly sys: Sys) {}
 
   /** open(2), with {@link OPEN} flags. The caller gives the description a descriptor, or closes it. */
   open(typed: string, flags: number, mode = 0o666): Description | Errno {
-    return this.at(typed, (path) => this.openStream(path, flags) ?? this.prepare(path, typed, flags, mode)
-      ?? this.openInode(path, flags));
+    return this.at(
+      typed,
+      (path) => this.openStream(path, flags) ?? this.prepare(path, typed, flags, mode) ?? this.openInode(path, flags),
+    );
   }
 
   /** stat(2) and lstat(2). */
   status(typed: string, followsLink = true): FileStatus | Errno {
     return this.at(typed, (path) => {
       const number = followsLink ? descriptorAt(path) : undefined;
-      return number === undefined ? this.statusAt(path, followsLink || typed.endsWith('/'))
-        : this.sys.descriptors.get(number)?.status() ?? 'ENOENT';
+      return number === undefined
+        ? this.statusAt(path, followsLink || typed.endsWith('/'))
+        : (this.sys.descriptors.get(number)?.status() ?? 'ENOENT');
     });
   }
 
@@ -47,8 +52,10 @@ export class FileSystem {
       const status = this.statusAt(path, true);
       if (typeof status === 'string') return status;
       if ((wanted & ACCESS.EXECUTE) !== 0 && (status.mode & 0o111) === 0) return 'EACCES';
-      return errnoOf(((wanted & ACCESS.READ) === 0 ? undefined : files.trouble(path))
-        ?? ((wanted & ACCESS.WRITE) === 0 ? undefined : files.writeRefusal(path)));
+      return errnoOf(
+        ((wanted & ACCESS.READ) === 0 ? undefined : files.trouble(path))
+          ?? ((wanted & ACCESS.WRITE) === 0 ? undefined : files.writeRefusal(path)),
+      );
     });
   }
 
@@ -61,7 +68,7 @@ export class FileSystem {
   readLink(typed: string): PathResult | Errno {
     return this.at(typed, (path) => {
       const target = this.sys.files.readLink(path);
-      return target === undefined ? this.missing(path) ?? 'EINVAL' : { path: target };
+      return target === undefined ? (this.missing(path) ?? 'EINVAL') : { path: target };
     });
   }
 
@@ -80,8 +87,11 @@ export class FileSystem {
 
   /** mkdir(2). */
   makeFolder(typed: string, mode: number): Errno | undefined {
-    return this.at(typed.replace(/(?<=[^/])\/+$/, ''), (path) => (typeof this.statusAt(path, false) === 'string'
-      ? errnoOf(this.sys.files.makeFolder(path, mode & ~this.sys.umask)) : 'EEXIST'));
+    return this.at(typed.replace(/(?<=[^/])\/+$/, ''), (path) =>
+      typeof this.statusAt(path, false) === 'string'
+        ? errnoOf(this.sys.files.makeFolder(path, mode & ~this.sys.umask))
+        : 'EEXIST',
+    );
   }
 
   /** rmdir(2). */
@@ -146,8 +156,10 @@ export class FileSystem {
 
   /** utimensat(2). */
   setTimes(typed: string, times: FileTimes, followsLink = true): Errno | undefined {
-    return this.at(typed, (path) =>
-      this.missing(path, followsLink) ?? errnoOf(this.sys.files.setTimes(path, times, followsLink)));
+    return this.at(
+      typed,
+      (path) => this.missing(path, followsLink) ?? errnoOf(this.sys.files.setTimes(path, times, followsLink)),
+    );
   }
 
   /** chown(2) of something that exists. Files have no owners, so only a change to root or to oneself is true. */
@@ -164,10 +176,12 @@ export class FileSystem {
     return this.at(typed, (path) => {
       const stop = sys.files.watch(path, report);
       if (typeof stop === 'string') return errnoOf(stop);
-      const watch = sys.own({ close: () => {
-        sys.disown(watch);
-        stop();
-      } });
+      const watch = sys.own({
+        close: () => {
+          sys.disown(watch);
+          stop();
+        },
+      });
       return watch;
     });
   }
@@ -253,8 +267,12 @@ export class FileSystem {
     const inode = files.open(path);
     if (typeof inode === 'string') return errnoOf(inode);
     const { kind } = inode.status() as FileStatus;
-    return new OpenFile(inode, { kind: kind === 'folder' || kind === 'device' ? kind : 'file', flags,
-      isOwner: mayChange(this.sys, path), endless: kind === 'device' ? files.endless?.(path) : undefined });
+    return new OpenFile(inode, {
+      kind: kind === 'folder' || kind === 'device' ? kind : 'file',
+      flags,
+      isOwner: mayChange(this.sys, path),
+      endless: kind === 'device' ? files.endless?.(path) : undefined,
+    });
   }
 }
 

@@ -74,8 +74,14 @@ export interface Inode {
 }
 
 /** S_IFMT of inode(7). */
-const TYPE_BITS: Readonly<Record<FileKind, number>> = { file: 0o100_000, folder: 0o040_000, socket: 0o140_000,
-  link: 0o120_000, device: 0o020_000, pipe: 0o010_000 };
+const TYPE_BITS: Readonly<Record<FileKind, number>> = {
+  file: 0o100_000,
+  folder: 0o040_000,
+  socket: 0o140_000,
+  link: 0o120_000,
+  device: 0o020_000,
+  pipe: 0o010_000,
+};
 
 /** `st_blksize`. */
 export const BLOCK_BYTES = 4096;
@@ -110,6 +116,16 @@ export function fromTimespec(seconds: number, nanoseconds: number): SimTime {
 export function virtualStatus(kind: FileKind, mode: number, name: string, sizeBytes = 0, at: SimTime = 0): FileStatus {
   let hash = 0x811c_9dc5;
   for (let index = 0; index < name.length; index++) hash = Math.imul(hash ^ name.charCodeAt(index), 0x0100_0193);
-  return { kind, mode, sizeBytes, device: 0, inode: hash >>> 0, links: kind === 'folder' ? 2 : 1, createdAt: 0,
-    accessedAt: at, modifiedAt: at, changedAt: at };
+  return {
+    kind,
+    mode,
+    sizeBytes,
+    device: 0,
+    inode: hash >>> 0,
+    links: kind === 'folder' ? 2 : 1,
+    createdAt: 0,
+    accessedAt: at,
+    modifiedAt: at,
+    changedAt: at,
+  };
 }

@@ -7,8 +7,19 @@ import type { FileStatus, FileTimes, Inode } from './inode.js';
 
 /** Flags of open(2), with their values on Linux for x86-64. */
 export const OPEN = {
-  RDONLY: 0, WRONLY: 0o1, RDWR: 0o2, ACCMODE: 0o3, CREAT: 0o100, EXCL: 0o200, TRUNC: 0o1000, APPEND: 0o2000,
-  NONBLOCK: 0o4000, DSYNC: 0o10_000, DIRECTORY: 0o200_000, NOFOLLOW: 0o400_000, CLOEXEC: 0o2_000_000,
+  RDONLY: 0,
+  WRONLY: 0o1,
+  RDWR: 0o2,
+  ACCMODE: 0o3,
+  CREAT: 0o100,
+  EXCL: 0o200,
+  TRUNC: 0o1000,
+  APPEND: 0o2000,
+  NONBLOCK: 0o4000,
+  DSYNC: 0o10_000,
+  DIRECTORY: 0o200_000,
+  NOFOLLOW: 0o400_000,
+  CLOEXEC: 0o2_000_000,
   SYNC: 0o4_010_000,
 } as const;
 
@@ -31,7 +42,10 @@ export class OpenFile extends Description {
   /** Where the next `read` or `write` begins. In a folder it counts entries. */
   offset = 0;
 
-  constructor(readonly inode: Inode, private readonly opening: Opening) {
+  constructor(
+    readonly inode: Inode,
+    private readonly opening: Opening,
+  ) {
     super();
     this.kind = opening.kind;
     this.flags = opening.flags & KEPT_FLAGS;
@@ -39,7 +53,9 @@ export class OpenFile extends Description {
   }
 
   /** A path at which it can be found now, if there is one. */
-  get path(): string | undefined { return this.inode.location(); }
+  get path(): string | undefined {
+    return this.inode.location();
+  }
 
   override status(): FileStatus | Errno {
     const status = this.inode.status();
@@ -62,7 +78,7 @@ export class OpenFile extends Description {
   seek(distance: number, from: 'start' | 'current' | 'end'): number | Errno {
     const offset = distance + (from === 'start' ? 0 : from === 'current' ? this.offset : this.inode.sizeBytes());
     if (!isOffset(offset)) return 'EINVAL';
-    return this.offset = offset;
+    return (this.offset = offset);
   }
 
   /** ftruncate(2). */
@@ -76,7 +92,9 @@ export class OpenFile extends Description {
   }
 
   /** How long a sync takes, which is not 0 only on a slow disk. */
-  get syncDelayNs(): number { return this.inode.syncDelayNs?.() ?? 0; }
+  get syncDelayNs(): number {
+    return this.inode.syncDelayNs?.() ?? 0;
+  }
 
   /** fchmod(2). */
   setMode(mode: number): Errno | undefined {
@@ -112,16 +130,27 @@ export class OpenFile extends Description {
     return count;
   }
 
-  protected readiness(): number { return POLL.IN | POLL.OUT; }
-  protected close(): void { this.inode.close(); }
+  protected readiness(): number {
+    return POLL.IN | POLL.OUT;
+  }
+  protected close(): void {
+    this.inode.close();
+  }
 
-  private get writes(): boolean { return (this.flags & OPEN.ACCMODE) !== OPEN.RDONLY; }
-  private get appends(): boolean { return (this.flags & OPEN.APPEND) !== 0; }
+  private get writes(): boolean {
+    return (this.flags & OPEN.ACCMODE) !== OPEN.RDONLY;
+  }
+  private get appends(): boolean {
+    return (this.flags & OPEN.APPEND) !== 0;
+  }
 
   protected put(at: number, bytes: Uint8Array): number | Errno {
     if (!this.writes) return 'EBADF';
-    const refused = this.inode.write(at, bytes) ?? ((this.flags & OPEN.DSYNC) === 0 ? undefined
-      : this.inode.sync(false, (this.flags & OPEN.SYNC) === OPEN.DSYNC));
+    const refused =
+      this.inode.write(at, bytes)
+      ?? ((this.flags & OPEN.DSYNC) === 0
+        ? undefined
+        : this.inode.sync(false, (this.flags & OPEN.SYNC) === OPEN.DSYNC));
     return errnoOf(refused) ?? bytes.length;
   }
 }

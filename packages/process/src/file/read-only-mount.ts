@@ -19,13 +19,18 @@ export interface ReadOnlyFiles {
 const FOLDER: FileStat = { kind: 'folder', mode: 0o755, sizeBytes: BLOCK_BYTES, modifiedAt: 0 };
 
 export class ReadOnlyMount extends FilteredFiles {
-  constructor(below: FileTree, private readonly target: string, private readonly files: ReadOnlyFiles) {
+  constructor(
+    below: FileTree,
+    private readonly target: string,
+    private readonly files: ReadOnlyFiles,
+  ) {
     super(below);
   }
 
   protected refusal(path: string): string | undefined {
     const folder = path.slice(0, path.lastIndexOf('/'));
-    return this.isMounted(path) || (this.inner(folder) !== undefined && this.isMounted(folder)) ? errnoText('EROFS')
+    return this.isMounted(path) || (this.inner(folder) !== undefined && this.isMounted(folder))
+      ? errnoText('EROFS')
       : undefined;
   }
 
@@ -47,7 +52,7 @@ export class ReadOnlyMount extends FilteredFiles {
   override list(path: string): readonly string[] | undefined {
     const own = super.list(path);
     const mounted = this.names(path);
-    return mounted === undefined ? own : [...new Set([...mounted, ...own ?? []])].sort();
+    return mounted === undefined ? own : [...new Set([...mounted, ...(own ?? [])])].sort();
   }
 
   override stat(path: string): FileStat | undefined {

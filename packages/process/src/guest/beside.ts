@@ -17,8 +17,11 @@ export interface GuestLoop {
 }
 
 /** Starts `work`, and passes its result to `returned`. Returns a function that abandons the work. */
-export function runBeside<T>(loop: GuestLoop, work: (sys: Sys) => Operation<T>, returned: (result: T) => void):
-() => void {
+export function runBeside<T>(
+  loop: GuestLoop,
+  work: (sys: Sys) => Operation<T>,
+  returned: (result: T) => void,
+): () => void {
   const sys = Object.create(loop.sys, {
     random: { value: loop.sys.draws },
     waitReadable: { value: (sources: readonly Waitable[], until: SimTime) => waitReadable(loop, sources, until) },
@@ -29,10 +32,12 @@ export function runBeside<T>(loop: GuestLoop, work: (sys: Sys) => Operation<T>, 
     running?.abandon();
   };
   loop.onEnd.add(abandon);
-  running = runOperation(work(sys), { returned: (result) => {
-    loop.onEnd.delete(abandon);
-    returned(result);
-  } });
+  running = runOperation(work(sys), {
+    returned: (result) => {
+      loop.onEnd.delete(abandon);
+      returned(result);
+    },
+  });
   return abandon;
 }
 
@@ -45,7 +50,9 @@ function* waitReadable(loop: GuestLoop, sources: readonly Waitable[], until: Sim
   const cancelAlarm = until === NEVER ? undefined : loop.alarm(until, wake);
   for (const source of sources) source.onReadable = wake;
   try {
-    yield* suspended<void>((goOn) => { resume = goOn; });
+    yield* suspended<void>((goOn) => {
+      resume = goOn;
+    });
   } finally {
     resume = undefined;
     cancelAlarm?.();

@@ -3,7 +3,7 @@
 
 import type { SimTime } from '@netreel/sim';
 
-const FACTOR = 0x9E37_79B1;
+const FACTOR = 0x9e37_79b1;
 const WORD_BYTES = 4;
 
 export class CallDigest {
@@ -12,15 +12,20 @@ export class CallDigest {
   private state = 0;
 
   /** `whose`: no other program of the lab has the same. `called` hears of each call, once it is done. */
-  constructor(whose: string, private readonly called: () => void) {
+  constructor(
+    whose: string,
+    private readonly called: () => void,
+  ) {
     this.state = mixedText(0, whose);
   }
 
-  get value(): number { return this.state >>> 0; }
+  get value(): number {
+    return this.state >>> 0;
+  }
 
   /** The loop goes on at this moment. */
   moment(at: SimTime): void {
-    this.state = mixed(mixed(this.state, at | 0), at / 0x1_0000_0000 | 0);
+    this.state = mixed(mixed(this.state, at | 0), (at / 0x1_0000_0000) | 0);
   }
 
   /** Sets the end of a step apart from the last call in it. */
@@ -60,7 +65,7 @@ export class CallDigest {
 
 function mixed(state: number, word: number): number {
   const product = Math.imul(state ^ word, FACTOR);
-  return product ^ product >>> 15;
+  return product ^ (product >>> 15);
 }
 
 function mixedText(before: number, text: string): number {

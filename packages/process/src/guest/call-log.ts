@@ -17,8 +17,12 @@ export class CallLog extends CallDigest {
   private hasEnded = false;
 
   /** `program` names the guest in records. `called` runs after each call. */
-  constructor(private readonly sys: Sys, private readonly cutOffs: CutOffs, private readonly program: () => string,
-    called: () => void = () => undefined) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly cutOffs: CutOffs,
+    private readonly program: () => string,
+    called: () => void = () => undefined,
+  ) {
     super(`${sys.net.netns}/${sys.pid}`, called);
     this.markedAt = sys.now();
   }
@@ -64,8 +68,17 @@ export class CallLog extends CallDigest {
   private mark(ended: boolean, { limit, place }: Pick<ProgramMark, 'limit' | 'place'>): void {
     if (this.hasEnded) return;
     const { sys, calls } = this;
-    sys.mark({ pid: sys.pid, program: this.program(), since: this.markedAt, calls, digest: this.value, ended, limit,
-      place, ...this.takeTrail() });
+    sys.mark({
+      pid: sys.pid,
+      program: this.program(),
+      since: this.markedAt,
+      calls,
+      digest: this.value,
+      ended,
+      limit,
+      place,
+      ...this.takeTrail(),
+    });
     this.hasEnded = ended;
     this.markedAt = sys.now();
     this.markedCalls = calls;

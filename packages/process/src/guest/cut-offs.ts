@@ -40,11 +40,16 @@ export class CutOffs {
   private readonly known: Map<string, CutOff | Charge | RecordedImage>;
 
   /** `until`: the end of the recorded past. */
-  constructor(rows: CutOffRows = [], private until: SimTime = 0) {
+  constructor(
+    rows: CutOffRows = [],
+    private until: SimTime = 0,
+  ) {
     this.known = new Map(rows);
   }
 
-  get rows(): CutOffRows { return [...this.known]; }
+  get rows(): CutOffRows {
+    return [...this.known];
+  }
 
   /** For a run that leaves the recorded one at `at`. */
   forkedAt(at: SimTime): CutOffs {
@@ -78,11 +83,11 @@ export class CutOffs {
 
   /** Of the program that has made so many calls, with this digest. */
   at(calls: number, digest: number): CutOff | undefined {
-    return this.known.size === 0 ? undefined : this.known.get(`${calls}/${digest}`) as CutOff | undefined;
+    return this.known.size === 0 ? undefined : (this.known.get(`${calls}/${digest}`) as CutOff | undefined);
   }
 
   chargeAt(calls: number, digest: number): Charge | undefined {
-    return this.known.size === 0 ? undefined : this.known.get(`charge ${calls}/${digest}`) as Charge | undefined;
+    return this.known.size === 0 ? undefined : (this.known.get(`charge ${calls}/${digest}`) as Charge | undefined);
   }
 
   /** What the recorded run was answered. */

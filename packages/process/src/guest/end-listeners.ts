@@ -12,7 +12,9 @@ export class EndListeners {
   add(process: object, listener: Listener): () => void {
     const listeners = this.byProcess.get(process) ?? new Set();
     this.byProcess.set(process, listeners.add(listener));
-    return () => { listeners.delete(listener); };
+    return () => {
+      listeners.delete(listener);
+    };
   }
 
   /** Calls the listeners of one process, and forgets them. */

@@ -39,8 +39,18 @@ export function spawnOptions(sys: Sys, request: SpawnRequest): RunOptions | Errn
     request.ended?.();
     sys.kill(sys.pid, 'SIGCHLD');
   };
-  return { file: found.file, env, cwd, credentials, descriptors, closesOthers: true, lasting: true,
-    background: newSession, newGroup: newSession, ended };
+  return {
+    file: found.file,
+    env,
+    cwd,
+    credentials,
+    descriptors,
+    closesOthers: true,
+    lasting: true,
+    background: newSession,
+    newGroup: newSession,
+    ended,
+  };
 }
 
 /** The path of the file that `name` stands for in a child with this PATH and working directory. */

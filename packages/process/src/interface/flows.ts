@@ -10,13 +10,22 @@ export function flowLine(net: NetView, row: FlowRow, withFamily: boolean): strin
   const { original, reply, state, replied } = row;
   const { protocol } = original;
   const isTcp = protocol === PROTOCOL.tcp;
-  const name = protocol === PROTOCOL.icmpv6 ? 'icmpv6' : nameOf(PROTOCOL_NAMES, protocol) ?? 'unknown';
+  const name = protocol === PROTOCOL.icmpv6 ? 'icmpv6' : (nameOf(PROTOCOL_NAMES, protocol) ?? 'unknown');
   const isAssured = isTcp ? replied && !state.startsWith('SYN') : state === 'STREAM';
-  return [!withFamily ? '' : typeof original.source === 'number' ? 'ipv4     2' : 'ipv6     10', name.padEnd(8),
+  return [
+    !withFamily ? '' : typeof original.source === 'number' ? 'ipv4     2' : 'ipv6     10',
+    name.padEnd(8),
     protocol,
-    Math.max(0, Math.floor((net.gauges.restOfFlow(row) - 1) / SECOND)), isTcp ? state : '', tupleText(original),
-    replied ? '' : '[UNREPLIED]', tupleText(reply), isAssured ? '[ASSURED]' : '', 'mark=0',
-  ].filter((word) => word !== '').join(' ');
+    Math.max(0, Math.floor((net.gauges.restOfFlow(row) - 1) / SECOND)),
+    isTcp ? state : '',
+    tupleText(original),
+    replied ? '' : '[UNREPLIED]',
+    tupleText(reply),
+    isAssured ? '[ASSURED]' : '',
+    'mark=0',
+  ]
+    .filter((word) => word !== '')
+    .join(' ');
 }
 
 function tupleText({ protocol, source, target, sourcePort, targetPort }: Tuple): string {
@@ -24,6 +33,7 @@ function tupleText({ protocol, source, target, sourcePort, targetPort }: Tuple):
   if (protocol === PROTOCOL.tcp || protocol === PROTOCOL.udp) {
     return `${addresses} sport=${sourcePort} dport=${targetPort}`;
   }
-  return protocol !== PROTOCOL.icmp && protocol !== PROTOCOL.icmpv6 ? addresses
+  return protocol !== PROTOCOL.icmp && protocol !== PROTOCOL.icmpv6
+    ? addresses
     : `${addresses} type=${targetPort >> 8} code=${targetPort & 0xff} id=${sourcePort}`;
 }

@@ -12,7 +12,10 @@ export interface Route6Words {
 }
 
 /** The word that is wrong, and what was expected in its place. */
-export interface Flaw6 { readonly expected: 'prefix' | 'address' | 'device' | 'number'; readonly word: string }
+export interface Flaw6 {
+  readonly expected: 'prefix' | 'address' | 'device' | 'number';
+  readonly word: string;
+}
 
 const DEFAULT: Cidr6 = { address: IPV6_UNSPECIFIED, prefix: 0 };
 
@@ -33,7 +36,7 @@ export function readRoute6(net: NetView, words: readonly string[]): Route6Words 
   for (let at = 0; at < words.length; at++) {
     const key = words[at]!;
     if (['to', 'onlink', 'unicast', 'all'].includes(key)) continue;
-    const word = ['dev', 'via', 'metric', 'proto', 'scope', 'pref'].includes(key) ? words[++at] ?? '' : key;
+    const word = ['dev', 'via', 'metric', 'proto', 'scope', 'pref'].includes(key) ? (words[++at] ?? '') : key;
     const flaw = readWord(net, route, key, word);
     if (flaw !== undefined) return { expected: flaw, word };
   }
@@ -42,7 +45,10 @@ export function readRoute6(net: NetView, words: readonly string[]): Route6Words 
 
 function readWord(net: NetView, route: Route6Words, key: string, word: string): Flaw6['expected'] | undefined {
   switch (key) {
-    case 'proto': case 'scope': case 'pref': return undefined;
+    case 'proto':
+    case 'scope':
+    case 'pref':
+      return undefined;
     case 'dev': {
       const link = net.links().find(({ name }) => name === word);
       if (link !== undefined) route.link = link;
@@ -63,8 +69,12 @@ function readWord(net: NetView, route: Route6Words, key: string, word: string): 
 }
 
 /** Asks the kernel; its refusal, if any. */
-export function changeRoute6(control: NetControl, netns: string, verb: 'add' | 'del' | 'replace',
-  { target: { address: destination, prefix } = DEFAULT, gateway, link, metric }: Route6Words): unknown {
+export function changeRoute6(
+  control: NetControl,
+  netns: string,
+  verb: 'add' | 'del' | 'replace',
+  { target: { address: destination, prefix } = DEFAULT, gateway, link, metric }: Route6Words,
+): unknown {
   const route = { netns, destination, prefix, gateway, link: link ?? 0, ...(metric ? { metric } : {}) };
   if (verb === 'del') return control.deleteRoute6(route);
   if (verb === 'replace') control.deleteRoute6({ ...route, gateway: IPV6_UNSPECIFIED, link: 0 });

@@ -12,8 +12,11 @@ export interface Operands {
 }
 
 /** Binary operators by how tightly they bind. */
-const PRECEDENCE: ReadonlyMap<string, number> = new Map(['||', '&&', '|', '^', '&', '== !=', '<= >= < >', '<< >>',
-  '+ -', '* / %', '**'].flatMap((level, rank) => level.split(' ').map((operator) => [operator, rank] as const)));
+const PRECEDENCE: ReadonlyMap<string, number> = new Map(
+  ['||', '&&', '|', '^', '&', '== !=', '<= >= < >', '<< >>', '+ -', '* / %', '**'].flatMap((level, rank) =>
+    level.split(' ').map((operator) => [operator, rank] as const),
+  ),
+);
 const BINARY = /\s*(\|\||&&|\*\*|<<|>>|[=!<>]=|[-+*/%<>&|^])/y;
 const NAME = String.raw`[A-Za-z_]\w*(?:\[(?:[^[\]]|\[[^[\]]*\])*\])?`;
 const ASSIGNMENT = new RegExp(String.raw`\s*(${NAME})\s*(<<|>>|[-+*/%&|^]|)=(?!=)`, 'y');
@@ -34,8 +37,11 @@ class Calculation {
   /** In the branch of `&&`, `||` or `?:` that is not taken, nothing is read, assigned or divided. */
   private isSkipped = false;
 
-  constructor(private readonly source: string, private readonly operands: Operands,
-    private readonly nesting: Nesting) {}
+  constructor(
+    private readonly source: string,
+    private readonly operands: Operands,
+    private readonly nesting: Nesting,
+  ) {}
 
   whole(): bigint {
     const value = this.sequence();
@@ -59,7 +65,9 @@ class Calculation {
   private nested(read: () => bigint, isSkipped = false): bigint {
     const before = this.isSkipped;
     this.isSkipped ||= isSkipped;
-    const value = this.nesting.within(read, () => { throw new ShellError(TOO_DEEP); });
+    const value = this.nesting.within(read, () => {
+      throw new ShellError(TOO_DEEP);
+    });
     this.isSkipped = before;
     return value;
   }
@@ -95,7 +103,11 @@ class Calculation {
         return value;
       }
       const isDecided = operator === (value === 0n ? '&&' : '||');
-      value = this.apply(operator, value, this.nested(() => this.binary(rank + Number(operator !== '**')), isDecided));
+      value = this.apply(
+        operator,
+        value,
+        this.nested(() => this.binary(rank + Number(operator !== '**')), isDecided),
+      );
     }
   }
 
@@ -119,8 +131,12 @@ class Calculation {
     if (this.isSkipped) return 0n;
     const text = this.operands.get(name) ?? '';
     if (/[A-Za-z_]/.test(text)) this.operands.effort.spend(INNER_EXPRESSION_STEPS);
-    return this.nesting.within(() => evaluateArithmetic(text, this.operands, this.nesting),
-      () => { throw new ShellError('expression recursion loop detected'); });
+    return this.nesting.within(
+      () => evaluateArithmetic(text, this.operands, this.nesting),
+      () => {
+        throw new ShellError('expression recursion loop detected');
+      },
+    );
   }
 
   private assign(name: string, value: bigint): bigint {
@@ -131,23 +147,40 @@ class Calculation {
   private apply(operator: string, a: bigint, b: bigint): bigint {
     if (this.isSkipped) return 0n;
     switch (operator) {
-      case '||': return truth(a !== 0n || b !== 0n);
-      case '&&': return truth(a !== 0n && b !== 0n);
-      case '|': return a | b;
-      case '^': return a ^ b;
-      case '&': return a & b;
-      case '==': return truth(a === b);
-      case '!=': return truth(a !== b);
-      case '<=': return truth(a <= b);
-      case '>=': return truth(a >= b);
-      case '<': return truth(a < b);
-      case '>': return truth(a > b);
-      case '<<': return wrapped(a << (b & 63n));
-      case '>>': return a >> (b & 63n);
-      case '+': return wrapped(a + b);
-      case '-': return wrapped(a - b);
-      case '*': return wrapped(a * b);
-      case '**': return power(a, b);
+      case '||':
+        return truth(a !== 0n || b !== 0n);
+      case '&&':
+        return truth(a !== 0n && b !== 0n);
+      case '|':
+        return a | b;
+      case '^':
+        return a ^ b;
+      case '&':
+        return a & b;
+      case '==':
+        return truth(a === b);
+      case '!=':
+        return truth(a !== b);
+      case '<=':
+        return truth(a <= b);
+      case '>=':
+        return truth(a >= b);
+      case '<':
+        return truth(a < b);
+      case '>':
+        return truth(a > b);
+      case '<<':
+        return wrapped(a << (b & 63n));
+      case '>>':
+        return a >> (b & 63n);
+      case '+':
+        return wrapped(a + b);
+      case '-':
+        return wrapped(a - b);
+      case '*':
+        return wrapped(a * b);
+      case '**':
+        return power(a, b);
       default:
         if (b === 0n) throw new ShellError('divide by zero');
         return wrapped(operator === '/' ? a / b : a % b);

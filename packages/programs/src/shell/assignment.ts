@@ -11,8 +11,8 @@ import { isName } from './variables.js';
 export function assignmentOf(word: Word, isBash: boolean): Assignment | undefined {
   const [first, ...rest] = word;
   if (first?.kind !== 'text' || first.quoted) return undefined;
-  const [, name, sign, text] = (isBash ? /^([A-Za-z_]\w*)(\+?=|(?=\[))([^]*)$/ : /^([A-Za-z_]\w*)(=)([^]*)$/)
-    .exec(first.text) ?? [];
+  const [, name, sign, text] =
+    (isBash ? /^([A-Za-z_]\w*)(\+?=|(?=\[))([^]*)$/ : /^([A-Za-z_]\w*)(=)([^]*)$/).exec(first.text) ?? [];
   if (name === undefined) return undefined;
   const value = text === '' ? rest : [{ ...first, text: text! }, ...rest];
   if (sign !== '') return { name, value, appends: sign === '+=' };
@@ -28,9 +28,11 @@ function elementOf(word: Word): { readonly index: Word; readonly value: Word; re
   for (const [place, part] of parts.entries()) {
     const end = part.kind === 'text' && !part.quoted ? /\]\+?=/.exec(part.text) : null;
     if (end === null || part.kind !== 'text') continue;
-    return { index: [...parts.slice(0, place), { ...part, text: part.text.slice(0, end.index) }],
+    return {
+      index: [...parts.slice(0, place), { ...part, text: part.text.slice(0, end.index) }],
       value: [{ ...part, text: part.text.slice(end.index + end[0].length) }, ...parts.slice(place + 1)],
-      appends: end[0] === ']+=' };
+      appends: end[0] === ']+=',
+    };
   }
   return undefined;
 }
@@ -62,8 +64,9 @@ export function assignText(expander: Expander, target: string, text: string, app
   if (!isName(name)) throw new ShellError(`${target}: bad variable name`);
   const array = subscript === undefined ? undefined : variables.arrayOf(variables.writable(name));
   const key = array === undefined ? '' : expander.keyIn(array, subscript!);
-  const before = !appends ? '' : (array === undefined ? variables.get(name) : array.get(key)) ?? '';
-  const value = variables.has(name, 'i') ? String(expander.calculate(before) + expander.calculate(text))
+  const before = !appends ? '' : ((array === undefined ? variables.get(name) : array.get(key)) ?? '');
+  const value = variables.has(name, 'i')
+    ? String(expander.calculate(before) + expander.calculate(text))
     : before + text;
   array?.set(key, value);
   variables.set(name, array ?? value, flags);
@@ -76,8 +79,11 @@ export function subscripted(text: string): readonly [name: string, subscript?: s
 }
 
 /** The elements between the parentheses of `name=(…)`. An associative array may list keys and values in turn. */
-function* entriesOf(expander: Expander, words: readonly Word[], isAssociative: boolean):
-  Operation<(readonly [key: string | undefined, value: string])[]> {
+function* entriesOf(
+  expander: Expander,
+  words: readonly Word[],
+  isAssociative: boolean,
+): Operation<(readonly [key: string | undefined, value: string])[]> {
   const entries: (readonly [string | undefined, string])[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;

@@ -12,8 +12,14 @@ const PART_BYTES = 8;
 
 export function expandBraces(word: Word, memory: Memory): readonly Word[] {
   if (!word.some((part) => isPlain(part) && part.text.includes('{'))) return [word];
-  const parts = word.flatMap((part) => (isPlain(part) ? part.text.split(/([{,}])/).filter(Boolean).map(plain)
-    : [part]));
+  const parts = word.flatMap((part) =>
+    isPlain(part)
+      ? part.text
+          .split(/([{,}])/)
+          .filter(Boolean)
+          .map(plain)
+      : [part],
+  );
   return new Braces(parts, memory).expand(0, parts.length);
 }
 
@@ -23,13 +29,16 @@ class Braces {
   private readonly nesting = new Nesting();
 
   /** Each brace and comma is one of the `parts`. */
-  constructor(private readonly parts: Word, private readonly memory: Memory) {
+  constructor(
+    private readonly parts: Word,
+    private readonly memory: Memory,
+  ) {
     const open: number[][] = [];
     parts.forEach((part, place) => {
       const text = isPlain(part) ? part.text : '';
       if (text === '{') open.push([place]);
       if (text === ',' || text === '}') open.at(-1)?.push(place);
-      const [start, ...marks] = text === '}' ? open.pop() ?? [] : [];
+      const [start, ...marks] = text === '}' ? (open.pop() ?? []) : [];
       if (start !== undefined) this.marks.set(start, marks);
     });
   }
@@ -57,8 +66,12 @@ class Braces {
   private choicesAt(at: number): Word[] | undefined {
     const marks = this.marks.get(at) ?? [];
     if (marks.length > 1) {
-      return this.nesting.within(() => marks.flatMap((end, place) => this.expand((marks[place - 1] ?? at) + 1, end)),
-        () => { throw new ShellError(`braces are ${TOO_DEEP}`); });
+      return this.nesting.within(
+        () => marks.flatMap((end, place) => this.expand((marks[place - 1] ?? at) + 1, end)),
+        () => {
+          throw new ShellError(`braces are ${TOO_DEEP}`);
+        },
+      );
     }
     const inner = marks[0] === at + 2 ? this.parts[at + 1] : undefined;
     const range = isPlain(inner) ? RANGE.exec(inner.text) : null;
@@ -71,8 +84,13 @@ class Braces {
     const length = Math.floor((to - from) / stride) + 1;
     const width = /^0\d/.test(first) || /^0\d/.test(last) ? Math.max(first.length, last.length) : 0;
     this.memory.ask(length * WORD_BYTES);
-    return Array.from({ length }, (_, place) => [plain(firstLetter === undefined
-      ? String(from + place * stride).padStart(width, '0') : String.fromCharCode(from + place * stride))]);
+    return Array.from({ length }, (_, place) => [
+      plain(
+        firstLetter === undefined
+          ? String(from + place * stride).padStart(width, '0')
+          : String.fromCharCode(from + place * stride),
+      ),
+    ]);
   }
 }
 

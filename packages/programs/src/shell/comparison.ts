@@ -25,12 +25,19 @@ export function* compare(shell: Shell, words: readonly Word[]): Operation<number
 }
 
 function* matchExpression({ expander, state }: Shell, text: string, word: Word): Operation<number> {
-  const source = (yield* expander.pieces(word, 'word')).map((piece) =>
-    (piece.kind === 'quoted' && state.isBash ? piece.text.replace(/[\\.*+?^$|(){}[]/g, '\\$&') : piece.text)).join('');
+  const source = (yield* expander.pieces(word, 'word'))
+    .map((piece) =>
+      piece.kind === 'quoted' && state.isBash ? piece.text.replace(/[\\.*+?^$|(){}[]/g, '\\$&') : piece.text,
+    )
+    .join('');
   const expression = posixExpression(source, { extended: true, ignoreCase: state.options.has('nocasematch') });
   if ('flaw' in expression) return 2;
   const match = expression.find(text, expander.effort);
-  state.variables.put('BASH_REMATCH', ShellArray.of(match === undefined ? []
-    : Array.from({ length: expression.groups + 1 }, (_, group) => match.group(group) ?? '')));
+  state.variables.put(
+    'BASH_REMATCH',
+    ShellArray.of(
+      match === undefined ? [] : Array.from({ length: expression.groups + 1 }, (_, group) => match.group(group) ?? ''),
+    ),
+  );
   return Number(match === undefined);
 }

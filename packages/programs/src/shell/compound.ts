@@ -21,8 +21,10 @@ export class CompoundCommands {
     const { shell } = this;
     const { state } = shell;
     switch (command.kind) {
-      case 'group': return yield* shell.list(command.body, false);
-      case 'test': return yield* shell.condition(command.body);
+      case 'group':
+        return yield* shell.list(command.body, false);
+      case 'test':
+        return yield* shell.condition(command.body);
       case 'subshell':
         // In a process of its own that ends with it, it needs no further one.
         if (tail && !shell.traps.hasCommands && state.jobs.isEmpty) return yield* shell.list(command.body, true);
@@ -35,7 +37,8 @@ export class CompoundCommands {
         }
         return yield* shell.list(command.otherwise, false);
       }
-      case 'loop': case 'for': {
+      case 'loop':
+      case 'for': {
         state.loopDepth++;
         try {
           return yield* command.kind === 'for' ? this.forEach(command) : this.loop(command);
@@ -43,12 +46,18 @@ export class CompoundCommands {
           state.loopDepth--;
         }
       }
-      case 'case': return yield* this.caseOf(command);
-      case 'comparison': return yield* compare(shell, command.words);
+      case 'case':
+        return yield* this.caseOf(command);
+      case 'comparison':
+        return yield* compare(shell, command.words);
       case 'function': {
         const { name, body, text } = command;
-        state.functions.set(name, { body, text, file: state.calls.at(-1)?.file ?? 'environment',
-          isExported: state.functions.get(name)?.isExported === true });
+        state.functions.set(name, {
+          body,
+          text,
+          file: state.calls.at(-1)?.file ?? 'environment',
+          isExported: state.functions.get(name)?.isExported === true,
+        });
         return 0;
       }
     }

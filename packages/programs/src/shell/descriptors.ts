@@ -29,8 +29,11 @@ export class Descriptors {
   private readonly replaced = new Set<Replaced>();
 
   static of({ stdin, sinks: { stdout, stderr } }: Sys): Descriptors {
-    return new Descriptors().copy([[0, { source: stdin, references: 0 }], [1, { sink: stdout, references: 0 }],
-      [2, { sink: stderr, references: 0 }]]);
+    return new Descriptors().copy([
+      [0, { source: stdin, references: 0 }],
+      [1, { sink: stdout, references: 0 }],
+      [2, { sink: stderr, references: 0 }],
+    ]);
   }
 
   get(number: number): OpenFile | undefined {
@@ -91,9 +94,9 @@ export class Descriptors {
   streams(table: Descriptors = this): RunOptions {
     const [input, output, errors] = [0, 1, 2].map((number) => table.get(number));
     return {
-      ...input === this.standard[0] ? {} : { stdin: input?.source ?? Pipe.of('') },
-      ...output === this.standard[1] ? {} : { stdout: output?.sink ?? discard, outlet: output?.outlet },
-      ...errors === this.standard[2] ? {} : { stderr: errors?.sink ?? discard },
+      ...(input === this.standard[0] ? {} : { stdin: input?.source ?? Pipe.of('') }),
+      ...(output === this.standard[1] ? {} : { stdout: output?.sink ?? discard, outlet: output?.outlet }),
+      ...(errors === this.standard[2] ? {} : { stderr: errors?.sink ?? discard }),
     };
   }
 }
@@ -101,8 +104,10 @@ export class Descriptors {
 /** The two ends of a new pipe. */
 export function openPipe(): readonly [reading: OpenFile, writing: OpenFile] {
   const pipe = new Pipe();
-  return [{ source: pipe, close: () => pipe.abandon(), references: 0 },
-    { sink: (text) => pipe.write(text), outlet: pipe, close: () => pipe.end(), references: 0 }];
+  return [
+    { source: pipe, close: () => pipe.abandon(), references: 0 },
+    { sink: (text) => pipe.write(text), outlet: pipe, close: () => pipe.end(), references: 0 },
+  ];
 }
 
 /** A file to read that holds `text`. */

@@ -5,7 +5,8 @@ import type { Effort, Glob } from '@netreel/patterns';
 /** Takes the shortest or longest match off one end. */
 export function stripped(value: string, glob: Glob, operator: string, effort: Effort): string {
   const longest = operator.length === 2;
-  return operator.startsWith('#') ? value.slice(glob.beginning(value, longest, effort) ?? 0)
+  return operator.startsWith('#')
+    ? value.slice(glob.beginning(value, longest, effort) ?? 0)
     : value.slice(0, value.length - (glob.ending(value, longest, effort) ?? 0));
 }
 
@@ -32,13 +33,17 @@ export function aroundMatches(value: string, glob: Glob, operator: string, effor
 
 /** Changes the case of the first character (`^`, `,`) or of all (`^^`, `,,`), as far as they are `chosen`. */
 export function recased(value: string, operator: string, chosen: (char: string) => boolean = () => true): string {
-  return value.replace(operator.length === 2 ? /[^]/gu : /^[^]/u,
-    (char) => (!chosen(char) ? char : operator.startsWith('^') ? char.toUpperCase() : char.toLowerCase()));
+  return value.replace(operator.length === 2 ? /[^]/gu : /^[^]/u, (char) =>
+    !chosen(char) ? char : operator.startsWith('^') ? char.toUpperCase() : char.toLowerCase(),
+  );
 }
 
 /** Negative numbers count from the end. */
-export function sliced(value: string | readonly string[], offset: number, length: number | undefined):
-  string | readonly string[] {
+export function sliced(
+  value: string | readonly string[],
+  offset: number,
+  length: number | undefined,
+): string | readonly string[] {
   const from = offset < 0 ? value.length + offset : offset;
   if (from < 0) return value.slice(0, 0);
   return value.slice(from, length === undefined || length < 0 ? length : from + length);

@@ -40,7 +40,11 @@ export class Shell {
   readonly traps: Traps;
   private readonly compound = new CompoundCommands(this);
 
-  constructor(readonly sys: Sys, readonly state: ShellState, readonly descriptors: Descriptors = Descriptors.of(sys)) {
+  constructor(
+    readonly sys: Sys,
+    readonly state: ShellState,
+    readonly descriptors: Descriptors = Descriptors.of(sys),
+  ) {
     state.variables.memory = sys.memory;
     this.expander = new Expander(sys, state, this.substitutions);
     this.traps = new Traps(sys);
@@ -118,7 +122,8 @@ export class Shell {
       const isLast = index === item.rest.length;
       const only = commands.length === 1 ? commands[0] : undefined;
       state.tested = tested || !isLast || negated;
-      const status = yield* only === undefined ? this.pipeline(pipeline)
+      const status = yield* only === undefined
+        ? this.pipeline(pipeline)
         : this.command(only, tail && isLast && !negated);
       state.status = negated && state.flow === undefined ? Number(status === 0) : status;
       const isJudged = only !== undefined && JUDGED_WITHIN.has(only.kind);
@@ -147,8 +152,10 @@ export class Shell {
     let input: OpenFile | undefined;
     const children = commands.map((command, index) => {
       const [reading, writing] = index === commands.length - 1 ? [] : openPipe();
-      const changes: Replaced = [...input === undefined ? [] : [[0, input] as const],
-        ...writing === undefined ? [] : [[1, writing] as const]];
+      const changes: Replaced = [
+        ...(input === undefined ? [] : [[0, input] as const]),
+        ...(writing === undefined ? [] : [[1, writing] as const]),
+      ];
       input = reading;
       return this.subshell((shell) => shell.command(command, true), changes);
     });
@@ -159,8 +166,11 @@ export class Shell {
   }
 
   /** Starts a copy of this shell in which some descriptors are changed. */
-  subshell(body: (shell: Shell) => Operation<number>, changes: Replaced = [],
-    { listsTraps = false, ...options }: SubshellOptions = {}): Child {
+  subshell(
+    body: (shell: Shell) => Operation<number>,
+    changes: Replaced = [],
+    { listsTraps = false, ...options }: SubshellOptions = {},
+  ): Child {
     const state = this.state.copy();
     const descriptors = this.descriptors.copy(changes);
     const traps = this.traps.list();
@@ -170,10 +180,14 @@ export class Shell {
       return yield* shell.exit(yield* body(shell));
     };
     this.sys.usesProcessor(Math.floor(state.variables.count / VARIABLES_A_STEP));
-    return this.sys.fork(program, [state.name], { ...options, ...this.descriptors.streams(descriptors), ended: () => {
-      descriptors.closeAll();
-      options.ended?.();
-    } });
+    return this.sys.fork(program, [state.name], {
+      ...options,
+      ...this.descriptors.streams(descriptors),
+      ended: () => {
+        descriptors.closeAll();
+        options.ended?.();
+      },
+    });
   }
 
   /** Waits for a child in the foreground, and names the signal that ended it. */
@@ -186,12 +200,16 @@ export class Shell {
 
   private background(item: AndOr): void {
     const { state } = this;
-    const child = this.subshell((shell) => {
-      shell.state.tested = false;
-      return shell.list([{ ...item, background: false }], true);
-    }, [[0, openText('')]], { background: true, lasting: true, ended: () => state.jobs.onEnd?.() });
+    const child = this.subshell(
+      (shell) => {
+        shell.state.tested = false;
+        return shell.list([{ ...item, background: false }], true);
+      },
+      [[0, openText('')]],
+      { background: true, lasting: true, ended: () => state.jobs.onEnd?.() },
+    );
     if (!state.interactive) state.jobs.unlistEnded();
-    state.jobs.add(child, state.interactive ? item.text ?? '' : '');
+    state.jobs.add(child, state.interactive ? (item.text ?? '') : '');
     state.lastBackground = String(child.pid);
     state.status = 0;
   }
@@ -230,7 +248,7 @@ export class Shell {
     try {
       if (state.depth >= DEPTH_MAX) throw new ShellError('commands are nested too deeply');
       state.depth += depth;
-      state.line = 'line' in command ? command.line : command.redirections[0]?.line ?? state.line;
+      state.line = 'line' in command ? command.line : (command.redirections[0]?.line ?? state.line);
       if (command.kind === 'simple') status = yield* this.simple.run(command, replaced, tail);
       else if (yield* redirect(this, command.redirections, replaced)) status = yield* this.compound.run(command, tail);
       else if (state.isBash && JUDGED_WITHIN.has(command.kind)) {

@@ -35,7 +35,11 @@ export class Expander {
   steps = 0;
   private nesting = new Nesting();
 
-  constructor(readonly sys: Sys, readonly state: ShellState, private readonly substitutions: Substitutions) {
+  constructor(
+    readonly sys: Sys,
+    readonly state: ShellState,
+    private readonly substitutions: Substitutions,
+  ) {
     this.effort = searching({ usesProcessor: (steps) => this.work(steps) });
   }
 
@@ -50,7 +54,7 @@ export class Expander {
         splitFields(pieces, state.variables.get('IFS') ?? DEFAULT_SEPARATORS, (field) => {
           for (const text of this.filesOf(field) ?? [textOf(field)]) {
             all.push(text);
-            this.checkSize(sizeBytes += text.length + WORD_BYTES);
+            this.checkSize((sizeBytes += text.length + WORD_BYTES));
           }
         });
       }
@@ -80,7 +84,10 @@ export class Expander {
 
   /** Undefined for a field that stays as it is. */
   private filesOf(field: readonly Piece[]): readonly string[] | undefined {
-    const { state: { options }, sys } = this;
+    const {
+      state: { options },
+      sys,
+    } = this;
     if (options.has('f') || !field.some(({ kind, text }) => kind === 'typed' && /[*?[]/.test(text))) return undefined;
     const pattern = patternOf(field);
     const files = matchingFiles(sys.files, sys.cwd, pattern, this.effort, options);
@@ -93,9 +100,12 @@ export class Expander {
     const pieces: Piece[] = [];
     let sizeBytes = 0;
     for (const [index, part] of word.entries()) {
-      const more = part.kind === 'text' ? this.typed(part, place, index === 0, index === word.length - 1)
-        : part.kind === 'parameter' ? yield* expandParameter(this, part)
-          : [{ kind: part.quoted ? 'quoted' : 'expanded', text: yield* this.substituted(part) } as const];
+      const more =
+        part.kind === 'text'
+          ? this.typed(part, place, index === 0, index === word.length - 1)
+          : part.kind === 'parameter'
+            ? yield* expandParameter(this, part)
+            : [{ kind: part.quoted ? 'quoted' : 'expanded', text: yield* this.substituted(part) } as const];
       for (const piece of more) {
         pieces.push(piece);
         sizeBytes += piece.text.length + WORD_BYTES;
@@ -114,8 +124,12 @@ export class Expander {
       const [prefix = '', user] = (isFirst || index > 0 ? TILDE.exec(path) : null) ?? [];
       const isWhole = isLast || prefix !== path || index < paths.length - 1;
       const home = user === undefined || !isWhole ? undefined : this.homeOf(user);
-      return home === undefined ? [{ kind, text: path }]
-        : [{ kind: 'quoted', text: home }, { kind, text: path.slice(prefix.length) }];
+      return home === undefined
+        ? [{ kind, text: path }]
+        : [
+            { kind: 'quoted', text: home },
+            { kind, text: path.slice(prefix.length) },
+          ];
     });
   }
 
@@ -126,21 +140,25 @@ export class Expander {
 
   private *substituted(part: Exclude<Part, { kind: 'text' | 'parameter' }>): Operation<string> {
     switch (part.kind) {
-      case 'command': return yield* this.substitutions.outputOf(part.list);
-      case 'process': return yield* this.substitutions.fileFor(part.list, part.writes);
-      case 'assignment': return `${part.name}=${yield* this.assigned(part.word)}`;
-      case 'arithmetic': return String(this.calculate(yield* this.text(part.word)));
+      case 'command':
+        return yield* this.substitutions.outputOf(part.list);
+      case 'process':
+        return yield* this.substitutions.fileFor(part.list, part.writes);
+      case 'assignment':
+        return `${part.name}=${yield* this.assigned(part.word)}`;
+      case 'arithmetic':
+        return String(this.calculate(yield* this.text(part.word)));
     }
   }
 
   /** The value of an arithmetic expression. */
   calculate(source: string): bigint {
     try {
-      return evaluateArithmetic(this.state.isBash ? source.replaceAll('"', '') : source, {
-        get: (name) => this.lookUp(name),
-        set: (name, value) => assignText(this, name, value),
-        effort: this.effort,
-      }, this.nesting);
+      return evaluateArithmetic(
+        this.state.isBash ? source.replaceAll('"', '') : source,
+        { get: (name) => this.lookUp(name), set: (name, value) => assignText(this, name, value), effort: this.effort },
+        this.nesting,
+      );
     } catch (error) {
       this.nesting = new Nesting();
       throw error;

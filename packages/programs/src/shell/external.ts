@@ -26,9 +26,12 @@ export function* runProgram(shell: Shell, argv: readonly string[], tail: boolean
 }
 
 /** The shell's process goes on as the program of {@link runnable}, with the shell's standard descriptors. */
-export function become({ sys, descriptors }: Shell, words: readonly string[], environment: ReadonlyMap<string, string>):
-  Operation<number> {
-  const file = environment.get('PATH') === sys.env.get('PATH') ? words[0]! : sys.locate(words[0]!) ?? words[0]!;
+export function become(
+  { sys, descriptors }: Shell,
+  words: readonly string[],
+  environment: ReadonlyMap<string, string>,
+): Operation<number> {
+  const file = environment.get('PATH') === sys.env.get('PATH') ? words[0]! : (sys.locate(words[0]!) ?? words[0]!);
   const streams = descriptors.streams();
   sys.env.clear();
   for (const [name, value] of environment) sys.env.set(name, value);
@@ -40,15 +43,18 @@ export function runnable(shell: Shell, argv: readonly string[]): readonly string
   const { sys } = shell;
   const name = argv[0]!;
   const isFound = isProgram(shell, name);
-  const path = name.includes('/') ? absolutePath(sys.cwd, name) : isFound ? undefined
-    : locate(name, { files: sys.files, cwd: sys.cwd, path: sys.env.get('PATH') ?? '', packages: [] });
+  const path = name.includes('/')
+    ? absolutePath(sys.cwd, name)
+    : isFound
+      ? undefined
+      : locate(name, { files: sys.files, cwd: sys.cwd, path: sys.env.get('PATH') ?? '', packages: [] });
   if (path !== undefined && isPlainScript(sys, path)) {
     return ['/bin/sh', name.includes('/') ? name : path, ...argv.slice(1)];
   }
   if (isFound) return argv;
   const found = path === undefined ? undefined : sys.files.stat(path);
-  const isDenied = found !== undefined
-    && (found.kind !== 'file' || (found.mode & 0o111) === 0 || found.isNoExec === true);
+  const isDenied =
+    found !== undefined && (found.kind !== 'file' || (found.mode & 0o111) === 0 || found.isNoExec === true);
   shell.complain(`${name}: ${isDenied || name === '' ? 'Permission denied' : 'not found'}`);
   return isDenied ? NOT_EXECUTABLE : NOT_FOUND;
 }
@@ -65,6 +71,6 @@ export function isProgram({ sys, state }: Shell, name: string): boolean {
 function isPlainScript({ files }: Sys, path: string): boolean {
   const found = files.stat(path);
   if (found?.kind !== 'file' || (found.mode & 0o111) === 0 || found.isNoExec === true) return false;
-  const start = String.fromCharCode(...files.bytes(path, 0, START_BYTES) ?? []);
+  const start = String.fromCharCode(...(files.bytes(path, 0, START_BYTES) ?? []));
   return !start.startsWith('\x7fELF') && !start.includes('\0') && !start.startsWith('#!');
 }

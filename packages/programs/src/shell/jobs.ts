@@ -55,8 +55,14 @@ export class JobTable {
   lineOf(job: Job, withPid = false): string {
     const { exitCode, endedBy, pid } = job.child;
     const mark = job === this.listed.at(-1) ? '+' : job === this.listed.at(-2) ? '-' : ' ';
-    const how = exitCode === undefined ? 'Running' : endedBy !== undefined ? signalText(endedBy) ?? ''
-      : exitCode === 0 ? 'Done' : `Done(${exitCode})`;
+    const how =
+      exitCode === undefined
+        ? 'Running'
+        : endedBy !== undefined
+          ? (signalText(endedBy) ?? '')
+          : exitCode === 0
+            ? 'Done'
+            : `Done(${exitCode})`;
     return `[${job.number}]${mark}  ${`${withPid ? `${pid} ` : ''}${how}`.padEnd(TEXT_COLUMN)}${job.text}\n`;
   }
 }

@@ -11,8 +11,11 @@ test.each([
   ['long local variables', 'f() { local x=$x$x; f; }; x=a; f', /out of memory/],
   ['braces', `echo ${'{a,b}'.repeat(40)}`, /out of memory/],
   ['braces within braces', `echo ${'{a,'.repeat(5000)}b${'}'.repeat(5000)}`, /nested too deeply/],
-  ['aliases that double', `${doubled(40, (place) => `alias a${place}='a${place + 1}; a${place + 1}'`)}\na0`,
-    /too many aliases/],
+  [
+    'aliases that double',
+    `${doubled(40, (place) => `alias a${place}='a${place + 1}; a${place + 1}'`)}\na0`,
+    /too many aliases/,
+  ],
   ['a script that reads itself', 'echo ". /tmp/s" > /tmp/s; . /tmp/s', /nested too deeply/],
   ['a trap that raises itself', 'trap "kill $$; :" TERM; kill $$', /nested too deeply/],
   ['process substitutions', `cat ${'<(cat '.repeat(5000)}${')'.repeat(5000)}`, /nested too deeply/],
@@ -21,15 +24,19 @@ test.each([
   ['a line without end', 'read x < /dev/zero', /out of memory/],
 ])('the shell alone ends at %s', (_name, script, message) => {
   const lab = alone();
-  lab.machine.onFailure = ({ error }) => { throw error; };
+  lab.machine.onFailure = ({ error }) => {
+    throw error;
+  };
   const ran = lab.run('alone', ['bash', '-c', script], { pidns: 'box', limits: { memoryBytes: 2 ** 19 } });
   expect(ran.exitCode === 137 ? 'out of memory' : ran.stderr).toMatch(message);
 });
 
 test.each([
   ['a pattern that goes up and down', `echo /${'*/../'.repeat(30)}*`],
-  ['variables that double an expression',
-    `${doubled(60, (place) => `v${place}=v${place + 1}+v${place + 1}`)}\n: $((v0))`],
+  [
+    'variables that double an expression',
+    `${doubled(60, (place) => `v${place}=v${place + 1}+v${place + 1}`)}\n: $((v0))`,
+  ],
 ])('%s uses up the processor, and is ended', (_name, script) => {
   expect(alone().run('alone', ['sh', '-c', script]).exitCode).toBe(152);
 });

@@ -9,17 +9,45 @@ type Names = ReadonlyMap<string, string>;
 const namesOf = (text: string): Names =>
   new Map(text.split(' ').map((word) => [word.split('=')[0]!, word.split('=').at(-1)!]));
 
-const ASH_OPTIONS = namesOf('errexit=e noglob=f ignoreeof=I monitor=m noexec=n xtrace=x verbose=v noclobber=C '
-  + 'allexport=a notify=b nounset=u errtrace=E vi pipefail');
-const BASH_OPTIONS = namesOf('allexport=a braceexpand=B emacs errexit=e errtrace=E functrace=T hashall=h histexpand=H '
-  + 'history ignoreeof interactive-comments monitor=m noclobber=C noexec=n noglob=f nolog notify=b nounset=u '
-  + 'physical=P pipefail posix privileged=p verbose=v vi xtrace=x');
+const ASH_OPTIONS = namesOf(
+  'errexit=e noglob=f ignoreeof=I monitor=m noexec=n xtrace=x verbose=v noclobber=C '
+    + 'allexport=a notify=b nounset=u errtrace=E vi pipefail',
+);
+const BASH_OPTIONS = namesOf(
+  'allexport=a braceexpand=B emacs errexit=e errtrace=E functrace=T hashall=h histexpand=H '
+    + 'history ignoreeof interactive-comments monitor=m noclobber=C noexec=n noglob=f nolog notify=b nounset=u '
+    + 'physical=P pipefail posix privileged=p verbose=v vi xtrace=x',
+);
 
 /** The options of `shopt` that are simulated, or that only concern a prompt. */
-export const SHOPT_OPTIONS: readonly string[] = ['autocd', 'cdspell', 'checkhash', 'checkjobs', 'checkwinsize',
-  'cmdhist', 'dirspell', 'dotglob', 'expand_aliases', 'extglob', 'failglob', 'globstar', 'histappend', 'histreedit',
-  'histverify', 'inherit_errexit', 'interactive_comments', 'lithist', 'login_shell', 'no_empty_cmd_completion',
-  'nocaseglob', 'nocasematch', 'nullglob', 'progcomp', 'promptvars', 'sourcepath'];
+export const SHOPT_OPTIONS: readonly string[] = [
+  'autocd',
+  'cdspell',
+  'checkhash',
+  'checkjobs',
+  'checkwinsize',
+  'cmdhist',
+  'dirspell',
+  'dotglob',
+  'expand_aliases',
+  'extglob',
+  'failglob',
+  'globstar',
+  'histappend',
+  'histreedit',
+  'histverify',
+  'inherit_errexit',
+  'interactive_comments',
+  'lithist',
+  'login_shell',
+  'no_empty_cmd_completion',
+  'nocaseglob',
+  'nocasematch',
+  'nullglob',
+  'progcomp',
+  'promptvars',
+  'sourcepath',
+];
 
 /** By the names that `set -o` takes. */
 export const optionNames = ({ isBash }: ShellState): Names => (isBash ? BASH_OPTIONS : ASH_OPTIONS);
@@ -36,9 +64,13 @@ export function switchOption({ options }: ShellState, option: string, isOn: bool
 export function setOptions(state: ShellState, word: string, rest: string[], more = ''): void {
   const names = optionNames(state);
   for (const letter of word.slice(1)) {
-    const name = letter === 'o' ? rest.shift() ?? '' : undefined;
-    const option = name !== undefined ? names.get(name)
-      : more.includes(letter) || [...names.values()].includes(letter) ? letter : undefined;
+    const name = letter === 'o' ? (rest.shift() ?? '') : undefined;
+    const option =
+      name !== undefined
+        ? names.get(name)
+        : more.includes(letter) || [...names.values()].includes(letter)
+          ? letter
+          : undefined;
     if (option === undefined) {
       throw new ShellError(`illegal option ${word[0]!}${letter}${name === undefined ? '' : ` ${name}`}`);
     }

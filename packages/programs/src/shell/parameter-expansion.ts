@@ -56,12 +56,13 @@ function subjectOf(expander: Expander, part: Parameter, subscript: string | unde
   const isAll = (text: string | undefined): boolean => text === '@' || text === '*';
   const typed = subscript === undefined ? part.name : `${part.name}[${subscript}]`;
   if (part.operator === 'names') {
-    const names = state.variables.names().filter((name) => name.startsWith(typed)
-      && state.variables.own(name)?.value !== undefined);
+    const names = state.variables
+      .names()
+      .filter((name) => name.startsWith(typed) && state.variables.own(name)?.value !== undefined);
     return { name: typed, value: names, isJoined: literalText(part.word) === '*' };
   }
   const listsKeys = part.indirect === true && isAll(subscript);
-  const name = part.indirect === true && !listsKeys ? expander.lookUp(typed) ?? '' : typed;
+  const name = part.indirect === true && !listsKeys ? (expander.lookUp(typed) ?? '') : typed;
   if (isAll(name)) {
     const value = part.operator === ':' && state.isBash ? [state.name, ...state.positional] : state.positional;
     return { name, value, isJoined: name === '*' };
@@ -80,52 +81,78 @@ function piecesOf({ state }: Expander, { isJoined }: Subject, value: Value | und
   if (quoted && isJoined) return [{ kind, text: value.join(text) }];
   const boundary: Piece = { kind: 'boundary', text };
   return value.flatMap((each, place): Piece[] =>
-    (place === 0 ? [{ kind, text: each }] : [boundary, { kind, text: each }]));
+    place === 0 ? [{ kind, text: each }] : [boundary, { kind, text: each }],
+  );
 }
 
-function* edited(expander: Expander, { operator, word, second }: Parameter, value: Value | undefined):
-  Operation<Value> {
+function* edited(
+  expander: Expander,
+  { operator, word, second }: Parameter,
+  value: Value | undefined,
+): Operation<Value> {
   const { effort, state } = expander;
   const each = (edit: (text: string) => string): Value =>
-    (value === undefined ? '' : typeof value === 'string' ? edit(value) : value.map(edit));
+    value === undefined ? '' : typeof value === 'string' ? edit(value) : value.map(edit);
   // Only bash works on the elements of `$@`.
-  const whole = typeof value === 'object' && !state.isBash ? value.join(' ') : value ?? '';
+  const whole = typeof value === 'object' && !state.isBash ? value.join(' ') : (value ?? '');
   if (typeof value === 'string') expander.spend(value.length);
   switch (operator) {
-    case 'length': return String(typeof whole === 'string' ? characterCount(whole) : whole.length);
-    case '#': case '##': case '%': case '%%': {
+    case 'length':
+      return String(typeof whole === 'string' ? characterCount(whole) : whole.length);
+    case '#':
+    case '##':
+    case '%':
+    case '%%': {
       const glob = yield* expander.glob(word);
       return each((text) => stripped(text, glob, operator, effort));
     }
-    case '/': case '//': case '/#': case '/%': {
+    case '/':
+    case '//':
+    case '/#':
+    case '/%': {
       const glob = yield* expander.glob(word);
       const replacement = yield* expander.text(second ?? []);
       let sizeBytes = 0;
       return each((text) => {
         const pieces = aroundMatches(text, glob, operator, effort);
-        expander.checkSize(sizeBytes += pieces.length * replacement.length);
+        expander.checkSize((sizeBytes += pieces.length * replacement.length));
         return pieces.join(replacement);
       });
     }
-    case '^': case '^^': case ',': case ',,': {
+    case '^':
+    case '^^':
+    case ',':
+    case ',,': {
       const glob = word.length === 0 ? undefined : yield* expander.glob(word);
       return each((text) => recased(text, operator, (char) => glob?.matches(char, effort) ?? true));
     }
-    case ':': return sliced(whole, Number(expander.calculate(yield* expander.text(word))),
-      second === undefined ? undefined : Number(expander.calculate(yield* expander.text(second))));
-    case '@': return each(transformation(literalText(word)));
-    default: return whole;
+    case ':':
+      return sliced(
+        whole,
+        Number(expander.calculate(yield* expander.text(word))),
+        second === undefined ? undefined : Number(expander.calculate(yield* expander.text(second))),
+      );
+    case '@':
+      return each(transformation(literalText(word)));
+    default:
+      return whole;
   }
 }
 
 function transformation(letter: string): (text: string) => string {
   switch (letter) {
-    case 'Q': return singleQuoted;
-    case 'E': return (text) => unescaped(text, 'quoted').out;
-    case 'U': return (text) => recased(text, '^^');
-    case 'u': return (text) => recased(text, '^');
-    case 'L': return (text) => recased(text, ',,');
-    default: throw new ShellError(BAD_SUBSTITUTION);
+    case 'Q':
+      return singleQuoted;
+    case 'E':
+      return (text) => unescaped(text, 'quoted').out;
+    case 'U':
+      return (text) => recased(text, '^^');
+    case 'u':
+      return (text) => recased(text, '^');
+    case 'L':
+      return (text) => recased(text, ',,');
+    default:
+      throw new ShellError(BAD_SUBSTITUTION);
   }
 }
 

@@ -8,16 +8,30 @@ import type { ShellState } from './state.js';
 /** Undefined for a parameter that is not set. */
 export function parameterText(sys: Sys, state: ShellState, name: string): string | undefined {
   switch (name) {
-    case '?': return String(state.status);
-    case '#': return String(state.positional.length);
-    case '$': return String(state.pid);
-    case '!': return state.lastBackground === '' ? undefined : state.lastBackground;
-    case '-': return [...state.options].filter(({ length }) => length === 1).sort().join('');
-    case 'LINENO': return String(state.line);
-    case 'RANDOM': return String(sys.draws.below(32_768));
-    case 'EPOCHSECONDS': return String(calendarAt(sys.wallTime()).unixSeconds);
-    case 'EPOCHREALTIME': return `${parameterText(sys, state, 'EPOCHSECONDS')!}.`
-      + String(Math.floor(nanosecondsOf(sys.wallTime()) / MICROSECOND)).padStart(6, '0');
+    case '?':
+      return String(state.status);
+    case '#':
+      return String(state.positional.length);
+    case '$':
+      return String(state.pid);
+    case '!':
+      return state.lastBackground === '' ? undefined : state.lastBackground;
+    case '-':
+      return [...state.options]
+        .filter(({ length }) => length === 1)
+        .sort()
+        .join('');
+    case 'LINENO':
+      return String(state.line);
+    case 'RANDOM':
+      return String(sys.draws.below(32_768));
+    case 'EPOCHSECONDS':
+      return String(calendarAt(sys.wallTime()).unixSeconds);
+    case 'EPOCHREALTIME':
+      return (
+        `${parameterText(sys, state, 'EPOCHSECONDS')!}.`
+        + String(Math.floor(nanosecondsOf(sys.wallTime()) / MICROSECOND)).padStart(6, '0')
+      );
     default:
       if (/^\d/.test(name)) return Number(name) === 0 ? state.name : state.positional[Number(name) - 1];
       return (state.isBash ? bashText(sys, state, name) : undefined) ?? state.variables.get(name);
@@ -26,14 +40,17 @@ export function parameterText(sys: Sys, state: ShellState, name: string): string
 
 function bashText(sys: Sys, state: ShellState, name: string): string | undefined {
   switch (name) {
-    case '_': return state.lastArgument;
-    case 'BASHPID': return String(sys.pid);
+    case '_':
+      return state.lastArgument;
+    case 'BASHPID':
+      return String(sys.pid);
     case 'SECONDS': {
       // An assignment sets the counter.
       const assigned = state.variables.get(name);
       return String((Number(assigned) || 0) + Math.floor((sys.now() - state.startedAt) / SECOND));
     }
-    default: return bashList(state, name)?.[0];
+    default:
+      return bashList(state, name)?.[0];
   }
 }
 
@@ -45,9 +62,13 @@ export function parameterArray(state: ShellState, name: string): ShellArray {
 
 function bashList(state: ShellState, name: string): readonly string[] | undefined {
   switch (name) {
-    case 'PIPESTATUS': return state.pipeStatus.map(String);
-    case 'FUNCNAME': return state.currentFunction === undefined ? [] : state.calls.map((call) => call.name).reverse();
-    case 'BASH_SOURCE': return state.calls.map(({ file }) => file).reverse();
-    default: return undefined;
+    case 'PIPESTATUS':
+      return state.pipeStatus.map(String);
+    case 'FUNCNAME':
+      return state.currentFunction === undefined ? [] : state.calls.map((call) => call.name).reverse();
+    case 'BASH_SOURCE':
+      return state.calls.map(({ file }) => file).reverse();
+    default:
+      return undefined;
   }
 }

@@ -65,8 +65,14 @@ export abstract class SimpleCommandReader extends WordReader {
         declared.push(assignment);
       }
       const [only] = word;
-      if (words.length === 1 && assignments.length === 0 && word.length === 1 && only?.kind === 'text' && !only.quoted
-        && this.takeOperator('(') !== undefined) {
+      if (
+        words.length === 1
+        && assignments.length === 0
+        && word.length === 1
+        && only?.kind === 'text'
+        && !only.quoted
+        && this.takeOperator('(') !== undefined
+      ) {
         this.expectOperator(')');
         return this.functionBody(only.text);
       }

@@ -3,8 +3,17 @@
 import { Nesting, TOO_DEEP } from '../nesting.js';
 import { SimpleCommandReader } from './parse-simple.js';
 import { type Dialect, endsInEscape } from './scanner.js';
-import { type AndOr, type CaseArm, type Command, type List, type Parsed, type Pipeline, type Word, literalText,
-  textWord } from './syntax.js';
+import {
+  type AndOr,
+  type CaseArm,
+  type Command,
+  type List,
+  type Parsed,
+  type Pipeline,
+  type Word,
+  literalText,
+  textWord,
+} from './syntax.js';
 import { BAD_SUBSTITUTION, type WordReader } from './words.js';
 
 /** The reserved words that begin a command. */
@@ -20,7 +29,8 @@ export function parseCommands(source: string, dialect: Dialect = { isBash: false
   const parser = new Parser(source, dialect, 1);
   const list = parser.whole();
   const flaw = parser.flaw ?? (parser.hasBadSubstitution ? BAD_SUBSTITUTION : undefined);
-  return flaw === undefined ? { ok: true, list, incomplete: parser.incomplete }
+  return flaw === undefined
+    ? { ok: true, list, incomplete: parser.incomplete }
     : { ok: false, flaw, incomplete: parser.incomplete };
 }
 
@@ -74,8 +84,11 @@ export class Parser extends SimpleCommandReader {
       if (this.flaw !== undefined) return list;
       const end = this.at;
       const separator = this.takeOperator(';', '&', '\n');
-      list.push(separator === '&' ? { first, rest, background: true, text: this.source.slice(before, end).trim() }
-        : { first, rest, background: false });
+      list.push(
+        separator === '&'
+          ? { first, rest, background: true, text: this.source.slice(before, end).trim() }
+          : { first, rest, background: false },
+      );
       if (isOneLine && separator === undefined && !this.ended) this.unexpected();
       if (separator === undefined || (isOneLine && separator === '\n')) return list;
     }
@@ -100,7 +113,8 @@ export class Parser extends SimpleCommandReader {
 
   /** Moves to where a command may begin. */
   private toCommand(): void {
-    do this.substituteAliases(); while (this.takeOperator('\n') !== undefined);
+    do this.substituteAliases();
+    while (this.takeOperator('\n') !== undefined);
   }
 
   private pipeline(): Pipeline {
@@ -111,8 +125,17 @@ export class Parser extends SimpleCommandReader {
     for (;;) {
       const command = this.command();
       const bar = this.takeOperator('|', '|&');
-      commands.push(bar !== '|&' ? command : { ...command, redirections: [...command.redirections,
-        { descriptor: 2, operator: '>&', target: textWord('1'), line: this.line }] });
+      commands.push(
+        bar !== '|&'
+          ? command
+          : {
+              ...command,
+              redirections: [
+                ...command.redirections,
+                { descriptor: 2, operator: '>&', target: textWord('1'), line: this.line },
+              ],
+            },
+      );
       if (bar === undefined) return { negated, commands };
       this.toCommand();
     }
@@ -148,10 +171,14 @@ export class Parser extends SimpleCommandReader {
 
   private compound(word: string): Command {
     switch (word) {
-      case 'if': return this.conditional();
-      case 'for': return this.forLoop();
-      case 'case': return this.caseOf();
-      case '{': return groupOf(this.listUntil('}'));
+      case 'if':
+        return this.conditional();
+      case 'for':
+        return this.forLoop();
+      case 'case':
+        return this.caseOf();
+      case '{':
+        return groupOf(this.listUntil('}'));
       case '[[': {
         const test = this.comparisons('||');
         if (!this.take(']]')) this.unexpected(']]');
@@ -162,8 +189,14 @@ export class Parser extends SimpleCommandReader {
         this.takeMatch(/[ \t]*\([ \t]*\)/y);
         return this.functionBody(name);
       }
-      default: return { kind: 'loop', until: word === 'until', condition: this.listUntil('do'),
-        body: this.listUntil('done'), redirections: [] };
+      default:
+        return {
+          kind: 'loop',
+          until: word === 'until',
+          condition: this.listUntil('do'),
+          body: this.listUntil('done'),
+          redirections: [],
+        };
     }
   }
 
@@ -191,8 +224,14 @@ export class Parser extends SimpleCommandReader {
     for (;;) {
       this.skipNewlines();
       const sign = this.takeOperator('<', '>');
-      const word = sign !== undefined ? textWord(sign) : this.peekPlainWord() === ']]' ? undefined
-        : words.length === 2 && literalText(words[1]) === '=~' ? this.readExpression() : this.readWord();
+      const word =
+        sign !== undefined
+          ? textWord(sign)
+          : this.peekPlainWord() === ']]'
+            ? undefined
+            : words.length === 2 && literalText(words[1]) === '=~'
+              ? this.readExpression()
+              : this.readWord();
       if (word === undefined) return pipelineOf({ kind: 'comparison', words, redirections: [], line }, negated);
       words.push(word);
     }
@@ -200,16 +239,27 @@ export class Parser extends SimpleCommandReader {
 
   /** `((text))` is `let "text"`. */
   private calculation(text: string): Command {
-    return { kind: 'simple', assignments: [], words: [textWord('let'), [...textWord(''), ...this.wordOf(text)]],
-      redirections: [], line: this.line };
+    return {
+      kind: 'simple',
+      assignments: [],
+      words: [textWord('let'), [...textWord(''), ...this.wordOf(text)]],
+      redirections: [],
+      line: this.line,
+    };
   }
 
   private countingLoop(header: string): Command {
     const [start = '', test = '', next = ''] = header.split(';');
     // Negated, so that `set -e` does not take a value of 0 for a failure.
     const effect = (text: string): List => listOf(pipelineOf(this.calculation(text), true));
-    const loop: Command = { kind: 'loop', until: false, step: effect(next), redirections: [],
-      condition: listOf(pipelineOf(this.calculation(test.trim() || '1'))), body: this.loopBody() };
+    const loop: Command = {
+      kind: 'loop',
+      until: false,
+      step: effect(next),
+      redirections: [],
+      condition: listOf(pipelineOf(this.calculation(test.trim() || '1'))),
+      body: this.loopBody(),
+    };
     return groupOf([...effect(start), ...listOf(pipelineOf(loop))]);
   }
 
@@ -221,7 +271,8 @@ export class Parser extends SimpleCommandReader {
 
   private conditional(): Command {
     const branches: { condition: List; body: List }[] = [];
-    do branches.push({ condition: this.listUntil('then'), body: this.listUntil() }); while (this.takeReserved('elif'));
+    do branches.push({ condition: this.listUntil('then'), body: this.listUntil() });
+    while (this.takeReserved('elif'));
     const otherwise = this.takeReserved('else') ? this.listUntil() : [];
     this.expect('fi');
     return { kind: 'if', branches, otherwise, redirections: [] };
@@ -291,8 +342,8 @@ export class Parser extends SimpleCommandReader {
     const expecting = expected === undefined ? '' : ` (expecting "${expected}")`;
     const token = this.peekOperator() ?? this.peekPlainWord() ?? '';
     if (this.ended) return this.fail(`syntax error: unexpected end of file${expecting}`, true);
-    const found = token === '\n' ? 'newline' : isReserved(token) || this.peekOperator() !== undefined ? `"${token}"`
-      : 'word';
+    const found =
+      token === '\n' ? 'newline' : isReserved(token) || this.peekOperator() !== undefined ? `"${token}"` : 'word';
     this.fail(`syntax error: unexpected ${found}${expecting}`);
   }
 }

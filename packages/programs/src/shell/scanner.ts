@@ -33,8 +33,12 @@ export class Scanner {
   /** The first newline that {@link line} has not counted. */
   private nextNewline: number;
 
-  constructor(protected source: string, protected readonly dialect: Dialect, private countedLines: number,
-    protected readonly nesting: Nesting) {
+  constructor(
+    protected source: string,
+    protected readonly dialect: Dialect,
+    private countedLines: number,
+    protected readonly nesting: Nesting,
+  ) {
     this.nextNewline = source.indexOf('\n');
   }
 

@@ -15,14 +15,23 @@ const BASH_VERSION = ['5', '2', '15', '1', 'release', 'x86_64-pc-linux-gnu'];
 const USAGE_ERROR = 2;
 const LONG_COMMAND = 4096;
 /** The long options that are short ones, or that turn off what is not simulated. */
-const LONG_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([['--login', ['-l']], ['--verbose', ['-v']],
-  ['--posix', ['-o', 'posix']], ['--norc', []], ['--noprofile', []], ['--noediting', []]]);
+const LONG_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['--login', ['-l']],
+  ['--verbose', ['-v']],
+  ['--posix', ['-o', 'posix']],
+  ['--norc', []],
+  ['--noprofile', []],
+  ['--noediting', []],
+]);
 
 export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
   const asBash = argv[0]!.endsWith('bash');
   const program = asBash ? '/bin/sh' : argv[0]!;
-  const state = ShellState.fromEnvironment(program, asBash
-    || (program === '/bin/sh' && hasScriptForBash(sys.files)), sys);
+  const state = ShellState.fromEnvironment(
+    program,
+    asBash || (program === '/bin/sh' && hasScriptForBash(sys.files)),
+    sys,
+  );
   const shell = new Shell(sys, state);
   if (state.isBash) setUpBash(sys, state);
   if (state.isBash && argv[1] === '--version') {
@@ -43,9 +52,15 @@ export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
 function setUpBash(sys: Sys, state: ShellState): void {
   const { variables } = state;
   const uid = String(sys.credentials.uid);
-  for (const [name, value] of Object.entries({ BASH: '/bin/bash', BASH_VERSION: '5.2.15(1)-release', UID: uid,
+  for (const [name, value] of Object.entries({
+    BASH: '/bin/bash',
+    BASH_VERSION: '5.2.15(1)-release',
+    UID: uid,
     EUID: uid,
-    OSTYPE: 'linux-gnu', HOSTTYPE: 'x86_64' })) if (!sys.env.has(name)) variables.set(name, value);
+    OSTYPE: 'linux-gnu',
+    HOSTTYPE: 'x86_64',
+  }))
+    if (!sys.env.has(name)) variables.set(name, value);
   variables.set('BASH_VERSINFO', ShellArray.of(BASH_VERSION));
   state.options.add('B').add('h');
   for (const [variable, text] of sys.env) {
@@ -73,10 +88,14 @@ function takeOptions(state: ShellState, words: string[]): void {
 
 /** What a login shell reads first. */
 function* readProfiles(shell: Shell): Operation<void> {
-  const { sys: { files }, state } = shell;
+  const {
+    sys: { files },
+    state,
+  } = shell;
   const own = (state.isBash ? ['.bash_profile', '.bash_login', '.profile'] : ['.profile'])
-    .map((name) => `${state.variables.get('HOME') ?? ''}/${name}`).find((path) => files.stat(path) !== undefined);
-  for (const path of ['/etc/profile', ...own === undefined ? [] : [own]]) {
+    .map((name) => `${state.variables.get('HOME') ?? ''}/${name}`)
+    .find((path) => files.stat(path) !== undefined);
+  for (const path of ['/etc/profile', ...(own === undefined ? [] : [own])]) {
     yield* shell.script(files.read(path) ?? '', 1);
     if (state.flow?.kind !== 'exit') state.flow = undefined;
   }
@@ -122,7 +141,7 @@ function* fromInput(shell: Shell): Operation<void> {
     // A long command is not read anew for each of its lines while more of them are waiting.
     const isEarly = parsedLength > LONG_COMMAND && source.length < 2 * parsedLength;
     if (isEarly && line !== undefined && sys.stdin.takeSome(() => 0) === '') continue;
-    shell.expander.effort.spend(parsedLength = source.length);
+    shell.expander.effort.spend((parsedLength = source.length));
     if (line !== undefined && !isComplete(source, state)) continue;
     if (/^\s*[^\s#]/m.test(source)) state.status = yield* shell.script(source, firstLine);
     if (line === undefined) return;

@@ -38,8 +38,8 @@ export class SimpleCommands {
       return 1;
     }
     // The assignments in front of a command last as long as that, unless it is a special builtin.
-    const scope: Scope | undefined = name === undefined || (special && (name !== 'exec' || argv.length === 1))
-      ? undefined : new Map();
+    const scope: Scope | undefined =
+      name === undefined || (special && (name !== 'exec' || argv.length === 1)) ? undefined : new Map();
     try {
       const assigned: string[] = [];
       for (const assignment of command.assignments) {
@@ -52,7 +52,8 @@ export class SimpleCommands {
       if (name === undefined) return substitutions.status ?? 0;
       if (argv.at(-1) === 'exec' && argv.length === (name === 'command' ? 2 : 1)) descriptors.keep(replaced);
       const defined = state.functions.get(name);
-      const status = yield* defined !== undefined ? this.callFunction(defined, argv)
+      const status = yield* defined !== undefined
+        ? this.callFunction(defined, argv)
         : this.invoke(argv, special, tail && replaced.length === 0 && substitutions.files.length === 0);
       if (status === 0) for (const assignment of command.declared ?? []) yield* this.assignDeclared(assignment);
       state.lastArgument = argv.at(-1)!;
@@ -69,7 +70,10 @@ export class SimpleCommands {
 
   /** The array of `declare -r name=(…)` is assigned although the builtin has made its name read-only. */
   private *assignDeclared(assignment: Assignment): Operation<void> {
-    const { state: { variables }, expander } = this.shell;
+    const {
+      state: { variables },
+      expander,
+    } = this.shell;
     const flag = variables.has(assignment.name, 'r') ? 'r' : '';
     variables.changeFlags(assignment.name, '', flag);
     yield* assign(expander, assignment);
@@ -92,7 +96,15 @@ export class SimpleCommands {
     let status: number;
     state.context = argv[0]!;
     try {
-      const result = builtin({ shell, sys, state, argv, print: (text) => { isWritten &&= shell.write(1, text); } });
+      const result = builtin({
+        shell,
+        sys,
+        state,
+        argv,
+        print: (text) => {
+          isWritten &&= shell.write(1, text);
+        },
+      });
       status = typeof result === 'number' ? result : yield* result;
     } catch (error) {
       status = shell.report(error);

@@ -32,7 +32,10 @@ export interface Call {
   options?: readonly string[];
 }
 
-const PROMPTS = [['PS2', '> '], ['PS4', '+ ']] as const;
+const PROMPTS = [
+  ['PS2', '> '],
+  ['PS4', '+ '],
+] as const;
 const OWN_PATH = '/sbin:/usr/sbin:/bin:/usr/bin';
 /** bash hands a function to its children in a variable of this name. */
 export const EXPORTED_FUNCTION = /^BASH_FUNC_(.+)%%$/;
@@ -75,7 +78,12 @@ export class ShellState {
   name: string;
 
   /** `program` is the name that the shell was started by, and `pid` is `$$`, which subshells keep. */
-  constructor(readonly program: string, readonly isBash: boolean, readonly pid: number, public startedAt: number) {
+  constructor(
+    readonly program: string,
+    readonly isBash: boolean,
+    readonly pid: number,
+    public startedAt: number,
+  ) {
     this.name = program;
   }
 
@@ -122,10 +130,32 @@ export class ShellState {
     for (const option of this.options) copy.options.add(option);
     copy.jobs.inherited = this.jobs.listed;
     copy.calls = this.calls.map((call) => (call.scope === undefined ? call : { ...call, scope: new Map(call.scope) }));
-    const { name, positional, status, pipeStatus, lastBackground, folders, line, context, optionPlace, loopDepth,
-      tested } = this;
-    return Object.assign(copy, { name, positional, status, pipeStatus, lastBackground, folders, line, context,
-      optionPlace, loopDepth, tested });
+    const {
+      name,
+      positional,
+      status,
+      pipeStatus,
+      lastBackground,
+      folders,
+      line,
+      context,
+      optionPlace,
+      loopDepth,
+      tested,
+    } = this;
+    return Object.assign(copy, {
+      name,
+      positional,
+      status,
+      pipeStatus,
+      lastBackground,
+      folders,
+      line,
+      context,
+      optionPlace,
+      loopDepth,
+      tested,
+    });
   }
 
   /** What a child gets. */

@@ -37,11 +37,17 @@ export class Substitutions {
       text += more;
       if (text.length > LONG_TEXT) memory.hold(list, text.length);
     };
-    this.status = yield* shell.subshell((inner) => {
-      const { options } = inner.state;
-      if (!options.has('inherit_errexit') && !options.has('posix')) options.delete('e');
-      return inner.list(list, true);
-    }, [[1, { sink, references: 0 }]], { listsTraps: true }).wait();
+    this.status = yield* shell
+      .subshell(
+        (inner) => {
+          const { options } = inner.state;
+          if (!options.has('inherit_errexit') && !options.has('posix')) options.delete('e');
+          return inner.list(list, true);
+        },
+        [[1, { sink, references: 0 }]],
+        { listsTraps: true },
+      )
+      .wait();
     if (text.length > LONG_TEXT) memory.hold(list, 0);
     return text;
   }
@@ -61,8 +67,9 @@ export class Substitutions {
   *fileFor(list: List, writes: boolean): Operation<string> {
     const { sys } = this.shell;
     const text = writes ? yield* this.capture(list) : '';
-    const path = FOLDERS.map((folder) => `${folder}/sh-np.${sys.pid}.${this.files.length}`)
-      .find((each) => sys.files.write(each, text) === undefined);
+    const path = FOLDERS.map((folder) => `${folder}/sh-np.${sys.pid}.${this.files.length}`).find(
+      (each) => sys.files.write(each, text) === undefined,
+    );
     if (path === undefined) throw new ShellError(`process substitution needs room in ${FOLDERS.join(' or ')}`);
     this.files.push({ path, reader: writes ? undefined : list });
     return path;

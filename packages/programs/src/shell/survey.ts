@@ -24,8 +24,16 @@ export function plainCommand(source: string): readonly PlainWord[] | undefined {
   if (!parsed.ok || parsed.list.length !== 1) return undefined;
   const { first, rest, background } = parsed.list[0]!;
   const [command] = first.commands;
-  if (rest.length > 0 || background || first.negated || first.commands.length !== 1 || command?.kind !== 'simple'
-    || command.assignments.length > 0 || command.redirections.length > 0) return undefined;
+  if (
+    rest.length > 0
+    || background
+    || first.negated
+    || first.commands.length !== 1
+    || command?.kind !== 'simple'
+    || command.assignments.length > 0
+    || command.redirections.length > 0
+  )
+    return undefined;
   const words = command.words.map(plainWord);
   return words.every((word) => word !== undefined) ? words : undefined;
 }
@@ -101,8 +109,12 @@ class Survey implements LineVariables {
         if (literalText(command.words[0]) !== 'read') return;
         for (const word of command.words.slice(1)) this.own.add(literalText(word));
         return;
-      case 'comparison': return this.word(command.words.flat());
-      case 'group': case 'subshell': case 'test': return this.list(command.body);
+      case 'comparison':
+        return this.word(command.words.flat());
+      case 'group':
+      case 'subshell':
+      case 'test':
+        return this.list(command.body);
       case 'if':
         for (const { condition, body } of command.branches) {
           this.list(condition);
@@ -123,7 +135,8 @@ class Survey implements LineVariables {
           this.list(body);
         }
         return;
-      case 'function': return this.command(command.body);
+      case 'function':
+        return this.command(command.body);
     }
   }
 
@@ -136,6 +149,6 @@ class Survey implements LineVariables {
     if (part.kind === 'arithmetic' || part.kind === 'assignment') this.word(part.word);
     if (part.kind !== 'parameter') return;
     this.read.add(part.name);
-    this.word([...part.word, ...part.second ?? []]);
+    this.word([...part.word, ...(part.second ?? [])]);
   }
 }

@@ -37,13 +37,15 @@ export class Traps {
     if (command === undefined) this.commands.delete(condition);
     else this.commands.set(condition, command);
     if (condition === 'EXIT' || condition === 'ERR' || condition === 'SIGSTOP') return;
-    this.sys.catchSignal(condition,
-      command === undefined ? undefined : command === '' ? 'ignore' : () => void this.due.add(condition));
+    this.sys.catchSignal(
+      condition,
+      command === undefined ? undefined : command === '' ? 'ignore' : () => void this.due.add(condition),
+    );
   }
 
   /** In the order of their numbers. */
   list(): (readonly [Condition, string])[] {
-    return [...this.shown ?? this.commands].sort(([a], [b]) => numberOf(a) - numberOf(b));
+    return [...(this.shown ?? this.commands)].sort(([a], [b]) => numberOf(a) - numberOf(b));
   }
 
   /** A subshell goes on ignoring signals and, with `set -E`, keeps the trap for failures. */
@@ -56,4 +58,4 @@ export class Traps {
 }
 
 const numberOf = (condition: Condition): number =>
-  (condition === 'EXIT' ? 0 : condition === 'ERR' ? SIGNAL_NAMES.length : signalNumber(condition));
+  condition === 'EXIT' ? 0 : condition === 'ERR' ? SIGNAL_NAMES.length : signalNumber(condition);

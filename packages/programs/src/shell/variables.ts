@@ -78,8 +78,14 @@ export class Variables {
   set(name: string, value: string | ShellArray, more = ''): void {
     const target = this.writable(name);
     const { value: before, flags = '' } = this.all.get(target) ?? {};
-    const cased = typeof value !== 'string' ? value
-      : flags.includes('l') ? value.toLowerCase() : flags.includes('u') ? value.toUpperCase() : value;
+    const cased =
+      typeof value !== 'string'
+        ? value
+        : flags.includes('l')
+          ? value.toLowerCase()
+          : flags.includes('u')
+            ? value.toUpperCase()
+            : value;
     const isElement = typeof cased === 'string' && before instanceof ShellArray;
     if (isElement) before.set('0', cased);
     this.put(target, isElement ? before : cased, joined(flags, this.options.has('a') ? `${more}x` : more));
@@ -98,7 +104,8 @@ export class Variables {
 
   /** Replaces a variable, whatever its attributes are. */
   put(name: string, value: Variable['value'], flags = ''): void {
-    const sizeBytes = VARIABLE_BYTES + name.length + (typeof value === 'string' ? value.length : value?.sizeBytes ?? 0);
+    const sizeBytes =
+      VARIABLE_BYTES + name.length + (typeof value === 'string' ? value.length : (value?.sizeBytes ?? 0));
     this.store(name, { value, flags, sizeBytes });
   }
 

@@ -6,10 +6,33 @@ import { DELIMITERS, Scanner, endsInEscape } from './scanner.js';
 import type { List, ParameterOperator, Part, Redirection, Word } from './syntax.js';
 
 const SPECIAL_PARAMETERS = '@*#?$!-';
-const OPERATORS_IN_BRACES: readonly ParameterOperator[] = [':-', ':=', ':+', ':?', '-', '=', '+', '?', '##', '#', '%%',
-  '%', ':', '//', '/'];
-const BASH_OPERATORS_IN_BRACES: readonly ParameterOperator[] = ['/#', '/%', ...OPERATORS_IN_BRACES, '^^', '^', ',,',
-  ',', '@'];
+const OPERATORS_IN_BRACES: readonly ParameterOperator[] = [
+  ':-',
+  ':=',
+  ':+',
+  ':?',
+  '-',
+  '=',
+  '+',
+  '?',
+  '##',
+  '#',
+  '%%',
+  '%',
+  ':',
+  '//',
+  '/',
+];
+const BASH_OPERATORS_IN_BRACES: readonly ParameterOperator[] = [
+  '/#',
+  '/%',
+  ...OPERATORS_IN_BRACES,
+  '^^',
+  '^',
+  ',,',
+  ',',
+  '@',
+];
 const PLAIN_TEXT = /[^'"\\$` \t\r\n;&|()<>}\]/:]+|[^]/y;
 const QUOTED_TEXT = /[^"\\$`}]+|[^]/y;
 export const BAD_SUBSTITUTION = 'syntax error: bad substitution';
@@ -113,7 +136,10 @@ export abstract class WordReader extends Scanner {
   }
 
   private readExpansion(parts: Part[], quoted: boolean): void {
-    this.nesting.within(() => this.expansion(parts, quoted), () => this.fail(`syntax error: ${TOO_DEEP}`));
+    this.nesting.within(
+      () => this.expansion(parts, quoted),
+      () => this.fail(`syntax error: ${TOO_DEEP}`),
+    );
   }
 
   private expansion(parts: Part[], quoted: boolean): void {
@@ -136,10 +162,13 @@ export abstract class WordReader extends Scanner {
   private readSubstituted(): List {
     const announced = this.hereDocuments;
     this.hereDocuments = [];
-    const list = this.nesting.within(() => this.commandList(), () => {
-      this.fail(`syntax error: ${TOO_DEEP}`);
-      return [];
-    });
+    const list = this.nesting.within(
+      () => this.commandList(),
+      () => {
+        this.fail(`syntax error: ${TOO_DEEP}`);
+        return [];
+      },
+    );
     this.expectOperator(')');
     this.hereDocuments = [...announced, ...this.hereDocuments];
     return list;
@@ -162,7 +191,7 @@ export abstract class WordReader extends Scanner {
       depth += Number(this.peek() === '(') - Number(this.peek() === ')');
     }
     const text = this.source.slice(from, this.at);
-    if (this.ended) this.fail('syntax error: missing \'))\'', true);
+    if (this.ended) this.fail("syntax error: missing '))'", true);
     else if (!this.take('))')) {
       this.at = before;
       return undefined;
@@ -190,23 +219,41 @@ export abstract class WordReader extends Scanner {
   }
 
   private readBraced(parts: Part[], quoted: boolean): void {
-    const counts = this.lookAhead(() => this.take('#') && (/\w/.test(this.peek())
-      || (this.takeCharacterOf(SPECIAL_PARAMETERS) !== undefined && this.peek() === '}'))) && this.take('#');
+    const counts =
+      this.lookAhead(
+        () =>
+          this.take('#')
+          && (/\w/.test(this.peek())
+            || (this.takeCharacterOf(SPECIAL_PARAMETERS) !== undefined && this.peek() === '}')),
+      ) && this.take('#');
     const indirect = this.isBash && this.lookAhead(() => this.take('!') && /[\w#]/.test(this.peek())) && this.take('!');
     const name = this.takeName() ?? (this.takeRun(/\d+/y) || this.takeCharacterOf(SPECIAL_PARAMETERS));
     const index = this.isBash && this.take('[') ? this.readUntil(']') : undefined;
     if (index !== undefined) this.take(']');
     const listing = indirect && this.lookAhead(() => this.takeAny(['@}', '*}'])) !== undefined;
-    const operator = counts ? 'length' : listing ? 'names'
-      : (this.takeAny(this.isBash ? BASH_OPERATORS_IN_BRACES : OPERATORS_IN_BRACES) ?? '') as ParameterOperator;
+    const operator = counts
+      ? 'length'
+      : listing
+        ? 'names'
+        : ((this.takeAny(this.isBash ? BASH_OPERATORS_IN_BRACES : OPERATORS_IN_BRACES) ?? '') as ParameterOperator);
     const word = this.readOperand(operator, quoted);
     const second = this.takeCharacterOf(':/') === undefined ? undefined : this.readUntil('}');
-    if (!this.take('}')) return this.fail('syntax error: missing \'}\'', true);
-    const isBad = name === undefined || ((operator === '' || counts) && word.length > 0)
+    if (!this.take('}')) return this.fail("syntax error: missing '}'", true);
+    const isBad =
+      name === undefined
+      || ((operator === '' || counts) && word.length > 0)
       || (operator === ':' && word.length === 0 && second === undefined);
     this.hasBadSubstitution ||= isBad;
-    parts.push({ kind: 'parameter', name: name ?? '', operator: isBad ? 'bad' : operator, word, index, indirect, second,
-      quoted });
+    parts.push({
+      kind: 'parameter',
+      name: name ?? '',
+      operator: isBad ? 'bad' : operator,
+      word,
+      index,
+      indirect,
+      second,
+      quoted,
+    });
   }
 
   private readOperand(operator: ParameterOperator, quoted: boolean): Word {
@@ -243,9 +290,10 @@ export abstract class WordReader extends Scanner {
   /** `typed` is the delimiter with its quotes. */
   protected announceHereDocument(redirection: Redirection, typed: string, indented: boolean): void {
     const joined = typed.replaceAll('\\\n', '').trimStart();
-    const delimiter = joined.replace(/'([^']*)'|"([^"]*)"|\\([^])/g,
-      (_all, single?: string, double?: string, char?: string) => single ?? char
-        ?? double!.replace(/\\([$`\\])/g, '$1'));
+    const delimiter = joined.replace(
+      /'([^']*)'|"([^"]*)"|\\([^])/g,
+      (_all, single?: string, double?: string, char?: string) => single ?? char ?? double!.replace(/\\([$`\\])/g, '$1'),
+    );
     this.hereDocuments.push({ redirection, delimiter, indented, quoted: delimiter !== joined });
   }
 

@@ -9,47 +9,64 @@ import type { ProjectContext } from '../context.js';
 import type { DrillOptions } from './drill.js';
 
 const savedTable = z.object({
-  lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
+  lastingNs: z.int(),
+  withinNs: z.int(),
+  delayNs: z.int(),
   services: z.array(z.string()).optional(),
-  cells: z.array(z.object({
-    service: z.string(), fault: z.string(),
-    state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
-    isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
-    requests: z.array(z.object({ workload: z.string(), outageNs: z.number(),
-      intervalNs: z.number().optional() })),
-    isAccepted: z.boolean().optional(),
-    silent: z.array(z.string()).optional(),
-    troubled: z.array(z.object({ service: z.string() })),
-    failedChecks: z.array(z.object({ check: z.string() })),
-  })),
+  cells: z.array(
+    z.object({
+      service: z.string(),
+      fault: z.string(),
+      state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
+      isStillFailing: z.boolean(),
+      recoveryNs: z.number().optional(),
+      doubts: z.array(z.string()),
+      requests: z.array(z.object({ workload: z.string(), outageNs: z.number(), intervalNs: z.number().optional() })),
+      isAccepted: z.boolean().optional(),
+      silent: z.array(z.string()).optional(),
+      troubled: z.array(z.object({ service: z.string() })),
+      failedChecks: z.array(z.object({ check: z.string() })),
+    }),
+  ),
 });
 
 const OPTIONS = { lastingNs: '--lasting', withinNs: '--within', delayNs: '--delay' } as const;
 
 /** The saved cells, without those that the command line leaves out of this drill. */
-export function readBaseline({ notice }: ProjectContext, file: string, settings: DrillOptions,
-  chosen: readonly string[] | undefined): readonly SavedCell[] {
+export function readBaseline(
+  { notice }: ProjectContext,
+  file: string,
+  settings: DrillOptions,
+  chosen: readonly string[] | undefined,
+): readonly SavedCell[] {
   const parsed = savedTable.safeParse(jsonOf(file));
   if (!parsed.success) {
     const path = parsed.error.issues[0]!.path.join('.');
-    throw new UserError(EXIT.wrong,
-      `${file} is not a table that drill --json printed${path === '' ? '' : `: ${path} is missing or wrong`}`);
+    throw new UserError(
+      EXIT.wrong,
+      `${file} is not a table that drill --json printed${path === '' ? '' : `: ${path} is missing or wrong`}`,
+    );
   }
   for (const key of Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]) {
     if (parsed.data[key] === settings[key]) continue;
     const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
     notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
   }
-  const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false
-    && parsed.data.cells.some(({ service }) => service === row);
+  const isHost = (row: string): boolean =>
+    parsed.data.services?.includes(row) === false && parsed.data.cells.some(({ service }) => service === row);
   const isAmong = (names: readonly string[] | undefined, row: string): boolean | undefined =>
-    names?.some((name) => name === row || row.startsWith(`${name}:`)
-      || (settings.plan.preset.hasAllRows && name === serviceOfRow(row)));
+    names?.some(
+      (name) =>
+        name === row || row.startsWith(`${name}:`) || (settings.plan.preset.hasAllRows && name === serviceOfRow(row)),
+    );
   // A chosen service brings the rows of its hosts along.
-  const isChosen = (row: string): boolean =>
-    isAmong(chosen, row) !== false || (isHost(row) && !chosen!.every(isHost));
-  return parsed.data.cells.filter(({ service, fault }) => isChosen(service)
-    && isAmong(settings.excluded, service) !== true && settings.faults?.some((each) => each === fault) !== false);
+  const isChosen = (row: string): boolean => isAmong(chosen, row) !== false || (isHost(row) && !chosen!.every(isHost));
+  return parsed.data.cells.filter(
+    ({ service, fault }) =>
+      isChosen(service)
+      && isAmong(settings.excluded, service) !== true
+      && settings.faults?.some((each) => each === fault) !== false,
+  );
 }
 
 /** The whole file as JSON, else its last line, as in a saved log. */

@@ -13,16 +13,22 @@ export function withFiles({ judged }: DrillResult, source: WrittenScenario, fold
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   for (const name of readdirSync(folder)) if (name.endsWith('.yaml')) rmSync(join(folder, name));
   const taken = new Set<string>();
-  return judged.map((variants) => variants.map((run) => {
-    const { variant: { name }, cell, scenario } = run;
-    if (scenario === undefined) return run;
-    const wish = [slugOf(cell.service) || 'service', cell.fault, slugOf(name) || []].flat().join('-');
-    const stem = taken.has(wish) ? `${wish}-${taken.size}` : wish;
-    taken.add(stem);
-    const file = join(folder, `${stem}.yaml`);
-    const about = `A cell of netreel drill ${source.name}: ${cell.action}.`;
-    const noted = { ...scenario, ...(run.facts && { drill: { cell: cellRecordOf(run.facts) } }) };
-    writeUserFile(file, writeScenario(movedTo(file, source.name, noted, source.files), [about]));
-    return { ...run, cell: { ...cell, file: relative(process.cwd(), file) } };
-  }));
+  return judged.map((variants) =>
+    variants.map((run) => {
+      const {
+        variant: { name },
+        cell,
+        scenario,
+      } = run;
+      if (scenario === undefined) return run;
+      const wish = [slugOf(cell.service) || 'service', cell.fault, slugOf(name) || []].flat().join('-');
+      const stem = taken.has(wish) ? `${wish}-${taken.size}` : wish;
+      taken.add(stem);
+      const file = join(folder, `${stem}.yaml`);
+      const about = `A cell of netreel drill ${source.name}: ${cell.action}.`;
+      const noted = { ...scenario, ...(run.facts && { drill: { cell: cellRecordOf(run.facts) } }) };
+      writeUserFile(file, writeScenario(movedTo(file, source.name, noted, source.files), [about]));
+      return { ...run, cell: { ...cell, file: relative(process.cwd(), file) } };
+    }),
+  );
 }

@@ -1,7 +1,17 @@
 // Chooses and runs the variants of one cell.
 
-import { type Subject, type Variant, costOf, failsUnaccepted, faultOf, isOpenFailure,
-  longestReplacementNs, priorityOf, ruleOf, withOwnBlame } from '@netreel/drill';
+import {
+  type Subject,
+  type Variant,
+  costOf,
+  failsUnaccepted,
+  faultOf,
+  isOpenFailure,
+  longestReplacementNs,
+  priorityOf,
+  ruleOf,
+  withOwnBlame,
+} from '@netreel/drill';
 import { SOON_NS } from './confirm-harm.js';
 import { Forecast } from './forecast.js';
 import { Interrupted } from './run-queue.js';
@@ -23,10 +33,7 @@ export class CellRun {
     private readonly forecast: Forecast,
     private readonly onJudged: (each: VariantRun) => void,
   ) {
-    this.plan = {
-      ...subject.plan,
-      withinNs: subject.plan.withinNs + longestReplacementNs(subject),
-    };
+    this.plan = { ...subject.plan, withinNs: subject.plan.withinNs + longestReplacementNs(subject) };
   }
 
   /** After an interruption, the variants that are done. */
@@ -36,20 +43,14 @@ export class CellRun {
     const { notes, isPartial } = this;
     return withOwnBlame(this.done()).map((each) => ({
       ...each,
-      cell: {
-        ...each.cell,
-        notes: [...each.cell.notes, ...notes],
-        ...(isPartial && { isPartial }),
-      },
+      cell: { ...each.cell, notes: [...each.cell.notes, ...notes], ...(isPartial && { isPartial }) },
     }));
   }
 
   private async runOthers({ facts, causes, cell, variant: plain }: VariantRun): Promise<void> {
     const { subject, plan } = this;
     const fault = faultOf(subject);
-    const isConclusive = causes.some(
-      (cause) => isOpenFailure(cause) && ruleOf(cause.rule)?.isConclusive,
-    );
+    const isConclusive = causes.some((cause) => isOpenFailure(cause) && ruleOf(cause.rule)?.isConclusive);
     const varies = plan.preset.triesVariants || fault.alwaysVaries;
     if (facts === undefined || isConclusive || !varies) return;
     // A cell that has lost a job for good need not wait as long again.
@@ -63,13 +64,8 @@ export class CellRun {
     const results = await Promise.all(variants.map((each) => this.runVariant(each, true)));
     this.notes = variants
       .filter((each) => this.infeasible.has(each))
-      .map(
-        ({ name }) =>
-          `the variant ${name} is left out: the workloads do not run that way even without a fault`,
-      );
-    const followUps = results.flatMap(
-      (each) => (each?.facts && fault.followUps?.(each.facts)) ?? [],
-    );
+      .map(({ name }) => `the variant ${name} is left out: the workloads do not run that way even without a fault`);
+    const followUps = results.flatMap((each) => (each?.facts && fault.followUps?.(each.facts)) ?? []);
     await Promise.all(followUps.map((each) => this.runVariant(each)));
     for (const variant of fault.inWrite?.(subject) ?? []) {
       if (hasRecovered && !this.done().some(showsHarm)) await this.runVariant(variant);
@@ -84,10 +80,7 @@ export class CellRun {
     const runner = this.runs.runnerFor({ priority: priorityOf(subject, place), started });
     try {
       if (isOptional && !(await isFeasible(runner, subject, variant))) this.infeasible.add(variant);
-      else
-        this.onJudged(
-          (this.results[place] = await runAndAttribute(runner, { ...subject, plan }, variant)),
-        );
+      else this.onJudged((this.results[place] = await runAndAttribute(runner, { ...subject, plan }, variant)));
       ended();
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
@@ -107,11 +100,7 @@ const showsHarm = ({ cell, variant: { at } }: VariantRun): boolean =>
 /**
  * Some servers and workloads cannot do with slow requests or kept connections even without a fault.
  */
-async function isFeasible(
-  runs: VariantRunner,
-  { control }: Subject,
-  { conditions }: Variant,
-): Promise<boolean> {
+async function isFeasible(runs: VariantRunner, { control }: Subject, { conditions }: Variant): Promise<boolean> {
   if (conditions?.slowNs === undefined && conditions?.keepsAlive === undefined) return true;
   if (!runs.script.hasSteadyWorkload) return false;
   const { facts } = await runs.run(control.timing, undefined, conditions);

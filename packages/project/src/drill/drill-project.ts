@@ -1,8 +1,20 @@
 // A drill from its scenario file to its report.
 
 import { join } from 'node:path';
-import { type CellFacts, type DrillReport, type DrillTable, PRESETS, type WorkShare, type Written, cellsOf,
-  compareTables, findingsOf, reportOf, unusedAcceptances, worstOf } from '@netreel/drill';
+import {
+  type CellFacts,
+  type DrillReport,
+  type DrillTable,
+  PRESETS,
+  type WorkShare,
+  type Written,
+  cellsOf,
+  compareTables,
+  findingsOf,
+  reportOf,
+  unusedAcceptances,
+  worstOf,
+} from '@netreel/drill';
 import { Deadline, type WorkerPool } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
 import { ReportRedaction, missedFolders } from '@netreel/share';
@@ -47,22 +59,37 @@ export interface FinishedDrill {
   readonly profile: readonly WorkShare[];
 }
 
-export function drillProject(context: ProjectContext, request: DrillRequest, runner: DrillRunner):
-  Promise<FinishedDrill> {
+export function drillProject(
+  context: ProjectContext,
+  request: DrillRequest,
+  runner: DrillRunner,
+): Promise<FinishedDrill> {
   const deadline = new Deadline(request.timeMs);
   return withPinnedImages(async () => {
     const prepared = prepareDrill(context, request);
-    const { file, slug, scenario, script, script: { written } } = prepared;
+    const {
+      file,
+      slug,
+      scenario,
+      script,
+      script: { written },
+    } = prepared;
     const { baseline, strict = false, lastingNs, delayNs, withinNs } = request;
     const { name, lab } = scenario;
     const folder = join(context.paths.home, 'drills', slug);
     const only = request.onlyFailed ? failedCellsIn(folder) : undefined;
     const options = { ...prepared.options, only };
     missedFolders(file, scenario).forEach(context.notice);
-    const saved = baseline === undefined ? undefined : readBaseline(context, baseline, options, request.services)
-      .filter((cell) => only === undefined || hasCell(only, cell));
-    const imageWarnings = options.project === undefined || runner.isRemote ? []
-      : await requireImages(context, options.project, lab.images, file);
+    const saved =
+      baseline === undefined
+        ? undefined
+        : readBaseline(context, baseline, options, request.services).filter(
+            (cell) => only === undefined || hasCell(only, cell),
+          );
+    const imageWarnings =
+      options.project === undefined || runner.isRemote
+        ? []
+        : await requireImages(context, options.project, lab.images, file);
     offerPreset(context, prepared);
     const redaction = new ReportRedaction(scenario);
     const cache = request.cache === false ? undefined : new RunCache(context.paths, prepared, runner.isRemote);
@@ -70,12 +97,17 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(currentLab) });
     try {
       runner.began?.('cells');
-      const result = await runDrill(script, options,
-        { ...runner, queue, found: (cause) => runner.found?.(maskDrill(redaction, cause)) }).catch(redaction.rethrow);
+      const result = await runDrill(script, options, {
+        ...runner,
+        queue,
+        found: (cause) => runner.found?.(maskDrill(redaction, cause)),
+      }).catch(redaction.rethrow);
       const isWhole = !(request.services ?? request.excluded ?? request.faults ?? only) && !queue.hasEnded;
       const judged = withFiles(result, written, folder);
-      const findings = findingsOf(judged.flat())
-        .map((each) => ({ ...each, location: options.project && locationOf(options.project, each) }));
+      const findings = findingsOf(judged.flat()).map((each) => ({
+        ...each,
+        location: options.project && locationOf(options.project, each),
+      }));
       const remedied = await tryRemedies(context, prepared, findings, folder, async (mended) => {
         if (!queue.hasEnded) runner.began?.('remedies');
         currentLab = mended.scenario.lab;
@@ -84,23 +116,53 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
       });
       const { services, faults, rows, nodes, images, notes, caveats, coverage } = result;
       const unused = isWhole ? unusedAcceptances(options.plan.accepted, findings) : [];
-      const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows,
-        images, cells: cellsOf(judged, rows), ...remedied, caveats, coverage, nodes,
-        notes: [...imageWarnings, ...notes, ...unused, ...(only ? onlyFailedNotes(only, rows) : [])] };
+      const table: DrillTable = {
+        name,
+        seed: written.seed,
+        lastingNs,
+        delayNs,
+        withinNs,
+        services,
+        faults,
+        rows,
+        images,
+        cells: cellsOf(judged, rows),
+        ...remedied,
+        caveats,
+        coverage,
+        nodes,
+        notes: [...imageWarnings, ...notes, ...unused, ...(only ? onlyFailedNotes(only, rows) : [])],
+      };
       const masked = maskDrill(redaction, table);
       const changes = saved && compareTables(maskDrill(redaction, saved), masked);
       const report = reportOf(masked, changes, { strict, failsUntested: options.failsUntested });
       saveFailedCells(folder, report, isWhole);
-      return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).scenario),
-        facts: judged.flat().flatMap(({ facts }) => facts ?? []), redaction, cache, profile: queue.profile,
-        report: report.interrupted && queue.isOutOfTime ? { ...report, isOutOfTime: true } : report };
+      return {
+        lab,
+        folder,
+        files: written.files,
+        scenarios: judged.map((variants) => worstOf(variants).scenario),
+        facts: judged.flat().flatMap(({ facts }) => facts ?? []),
+        redaction,
+        cache,
+        profile: queue.profile,
+        report: report.interrupted && queue.isOutOfTime ? { ...report, isOutOfTime: true } : report,
+      };
     } finally {
       await queue.close();
     }
   });
 }
 
-function offerPreset({ progress }: ProjectContext, { file, options: { plan: { preset } } }: PreparedDrill): void {
+function offerPreset(
+  { progress }: ProjectContext,
+  {
+    file,
+    options: {
+      plan: { preset },
+    },
+  }: PreparedDrill,
+): void {
   if (preset === PRESETS.basic) {
     progress?.(`For redeploys, idle times, start orders and more, write \`drill: { preset: full }\` in ${file}.`);
   } else if (!preset.judgesHarm) {

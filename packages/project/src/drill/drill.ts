@@ -1,9 +1,27 @@
 // A drill: each service and host under each fault. A cell is a function of the scenario and its seed, whatever runs it.
 
-import { type Cause, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
-  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
-  plannedCostOf, rowOf, serviceImagesOf, servicesOf, skippedVariant, targetsOf, withContrast,
-  writeNotes } from '@netreel/drill';
+import {
+  type Cause,
+  type Control,
+  type DrillFaultName,
+  type DrillPlan,
+  type DrillTable,
+  type Subject,
+  clusterNodesOf,
+  columnsOf,
+  drillCoverageOf,
+  isOfService,
+  isWanted,
+  keyOf,
+  plannedCostOf,
+  rowOf,
+  serviceImagesOf,
+  servicesOf,
+  skippedVariant,
+  targetsOf,
+  withContrast,
+  writeNotes,
+} from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
@@ -34,8 +52,10 @@ export interface DrillHost {
   found?(cause: Cause): void;
 }
 
-export interface DrillResult extends
-  Pick<DrillTable, 'services' | 'faults' | 'rows' | 'nodes' | 'images' | 'notes' | 'caveats' | 'coverage'> {
+export interface DrillResult extends Pick<
+  DrillTable,
+  'services' | 'faults' | 'rows' | 'nodes' | 'images' | 'notes' | 'caveats' | 'coverage'
+> {
   /** The variants of each cell that is done. */
   readonly judged: readonly (readonly VariantRun[])[];
 }
@@ -48,57 +68,72 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const control = await runs.findControl(cells).catch((error: unknown) => {
     if (!(error instanceof Interrupted)) throw error;
     if (options.isRemedied) throw new UserError(EXIT.interrupted, 'interrupted');
-    throw host.queue.isOutOfTime ? new UserError(EXIT.failed, 'out of time before the first cell; nothing was tried')
+    throw host.queue.isOutOfTime
+      ? new UserError(EXIT.failed, 'out of time before the first cell; nothing was tried')
       : new UserError(EXIT.interrupted, 'interrupted before the first cell');
   });
   const { plan, only } = options;
   const { targets, notes } = targetsOf(control, plan.preset, options, script.clients);
   const faults = DRILL_FAULT_NAMES.filter((fault) => options.columns.includes(fault));
-  const rows = targets.map((target) => ({ target, faults: columnsOf(target, plan.preset, faults)
-    .filter((fault) => only === undefined || hasCell(only, { service: rowOf(target).name, fault })) }))
+  const rows = targets
+    .map((target) => ({
+      target,
+      faults: columnsOf(target, plan.preset, faults).filter(
+        (fault) => only === undefined || hasCell(only, { service: rowOf(target).name, fault }),
+      ),
+    }))
     .filter((row) => row.faults.length > 0);
   if (rows.length === 0) {
     if (only !== undefined) throw new UserError(EXIT.wrong, 'this drill has none of the cells that have failed');
     const hint = plan.preset.hasAllRows ? '' : ', whose drill has the preset basic';
     throw new UserError(EXIT.wrong, `${faults.join(', ')} has nothing to act on in this scenario${hint}`);
   }
-  const subjects = rows.flatMap(({ target, ...row }) => row.faults
-    .map((fault): Subject => ({ target, fault, plan, control })));
+  const subjects = rows.flatMap(({ target, ...row }) =>
+    row.faults.map((fault): Subject => ({ target, fault, plan, control })),
+  );
   const judged = withContrast(await judgeAll(runs, subjects, host));
   const caveats = caveatsOf(control, judged.flat());
   const drilled = control.containers.filter(({ name }) => !script.clients.includes(name));
-  const services = new Set([...rows.map(({ target }) => target).filter(isOfService),
-    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside' || kind === 'group')]);
-  return { services: [...services].map((each) => rowOf(each).name), images: serviceImagesOf(drilled, caveats), caveats,
+  const services = new Set([
+    ...rows.map(({ target }) => target).filter(isOfService),
+    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside' || kind === 'group'),
+  ]);
+  return {
+    services: [...services].map((each) => rowOf(each).name),
+    images: serviceImagesOf(drilled, caveats),
+    caveats,
     faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
     coverage: drillCoverageOf({ control, plan }, judged.flat(), script.clients),
     nodes: clusterNodesOf(control, options),
     notes: [...notes, ...startTimeNotes(control, plan), ...writeNotes(control)],
-    rows: rows.map((row) => ({ ...rowOf(row.target), faults: row.faults })), judged };
+    rows: rows.map((row) => ({ ...rowOf(row.target), faults: row.faults })),
+    judged,
+  };
 }
 
 /** Each new task of a swarm would repeat the caveats of its predecessor under another name. */
-function caveatsOf({ caveats: usual, swarm }: Control, variants: readonly VariantRun[]):
-  DrillTable['caveats'] {
-  const more = variants.flatMap(({ facts }) => facts?.run.caveats ?? [])
+function caveatsOf({ caveats: usual, swarm }: Control, variants: readonly VariantRun[]): DrillTable['caveats'] {
+  const more = variants
+    .flatMap(({ facts }) => facts?.run.caveats ?? [])
     .filter(({ detail }) => swarm === undefined || !usual.some((each) => each.detail === detail));
   return mergeCaveats([...usual, ...more]);
 }
 
 function startTimeNotes(control: Control, { startTimesNs }: DrillPlan): string[] {
   const timed = Object.keys(startTimesNs);
-  const untimed = control.containers.filter(({ owner, service, names }) =>
-    owner !== 'none' && isWanted(control, service) && timed.length > 0
-    && !names.some((name) => timed.includes(name)));
+  const untimed = control.containers.filter(
+    ({ owner, service, names }) =>
+      owner !== 'none' && isWanted(control, service) && timed.length > 0 && !names.some((name) => timed.includes(name)),
+  );
   return [
-    ...timed.filter((name) => !control.containers.some(({ names }) => names.includes(name)))
+    ...timed
+      .filter((name) => !control.containers.some(({ names }) => names.includes(name)))
       .map((name) => `start-times has no effect for ${name}: nothing has this name`),
     ...servicesOf({ containers: untimed }).map((name) => `start-times lacks ${name}, which therefore starts at once`),
   ];
 }
 
-async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], host: DrillHost):
-  Promise<VariantRun[][]> {
+async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], host: DrillHost): Promise<VariantRun[][]> {
   const told = new Set<string>();
   const tell = ({ causes }: VariantRun): void => {
     for (const cause of causes) {
@@ -107,15 +142,18 @@ async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], host: Dri
     }
   };
   const skipped = new Map(subjects.map((subject) => [subject, skippedVariant(subject)]));
-  const forecast = new Forecast(new Map(subjects.filter((subject) => !skipped.get(subject))
-    .map((subject) => [subject, plannedCostOf(subject)])));
+  const forecast = new Forecast(
+    new Map(subjects.filter((subject) => !skipped.get(subject)).map((subject) => [subject, plannedCostOf(subject)])),
+  );
   host.planned?.(() => forecast.progress());
-  const judged = await Promise.all(subjects.map(async (subject) => {
-    const needless = skipped.get(subject);
-    if (needless !== undefined) return [needless];
-    const variants = await new CellRun(runs, subject, forecast, tell).run();
-    forecast.finish(subject);
-    return variants;
-  }));
+  const judged = await Promise.all(
+    subjects.map(async (subject) => {
+      const needless = skipped.get(subject);
+      if (needless !== undefined) return [needless];
+      const variants = await new CellRun(runs, subject, forecast, tell).run();
+      forecast.finish(subject);
+      return variants;
+    }),
+  );
   return judged.filter(({ length }) => length > 0);
 }

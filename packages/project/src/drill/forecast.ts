@@ -64,10 +64,7 @@ export class Forecast {
   progress(): DrillProgress {
     const { cells, doneCost } = this;
     // A cell may call for variants that were not planned.
-    const leftCost = Math.max(
-      sum([...this.left.values()]),
-      sum([...this.running].map(({ cost }) => cost)),
-    );
+    const leftCost = Math.max(sum([...this.left.values()]), sum([...this.running].map(({ cost }) => cost)));
     const share = doneCost / (doneCost + leftCost || 1);
     return { cells, cellsDone: cells - this.left.size, share, leftMs: this.timeFor(leftCost) };
   }
@@ -82,9 +79,7 @@ export class Forecast {
     );
     if (isOverdue) return undefined;
     // The last variants of a cell run in turn, so the last cells leave workers idle.
-    return (
-      leftCost * Math.max((nowMs - this.firstMs!) / samples.cost, msPerCost / (this.left.size || 1))
-    );
+    return leftCost * Math.max((nowMs - this.firstMs!) / samples.cost, msPerCost / (this.left.size || 1));
   }
 }
 

@@ -12,14 +12,18 @@ const FILES_MAX = 50;
 const FILE_BYTES_MAX = 200_000;
 
 /** Where the service's own files name its peer; else its key, or the service itself, in the Compose files. */
-export function locationOf({ services, composeFiles }: ProjectSummary, { service, peer, key, remedy }: Cause):
-  Location {
+export function locationOf(
+  { services, composeFiles }: ProjectSummary,
+  { service, peer, key, remedy }: Cause,
+): Location {
   if (remedy === undefined) return undefined;
   const binds = services.find(({ name }) => name === service)?.binds ?? [];
-  return firstIn(peer === undefined ? [] : binds.flatMap(filesAt), (file) => lineNaming(file, peer!))
+  return (
+    firstIn(peer === undefined ? [] : binds.flatMap(filesAt), (file) => lineNaming(file, peer!))
     // A later file overrides a key, and an earlier one defines the service.
     ?? firstIn([...composeFiles].reverse(), (file) => lineOfKey(file, ['services', service], key))
-    ?? firstIn(composeFiles, (file) => lineOfKey(file, ['services'], service));
+    ?? firstIn(composeFiles, (file) => lineOfKey(file, ['services'], service))
+  );
 }
 
 function firstIn(files: readonly string[], lineIn: (file: string) => number | undefined): Location {
@@ -41,7 +45,12 @@ function unlessUnreadable<T>(read: () => T): T | undefined {
 
 function filesAt(path: string): string[] {
   const names = unlessUnreadable(() => readdirSync(path))?.filter((name) => !/\.(md|txt|ya?ml)$|^\./.test(name));
-  return names?.sort().slice(0, FILES_MAX).map((name) => join(path, name)) ?? [path];
+  return (
+    names
+      ?.sort()
+      .slice(0, FILES_MAX)
+      .map((name) => join(path, name)) ?? [path]
+  );
 }
 
 /** The first line with the name as a host: in a URL, before a port, after `host=`, or as an argument. */
@@ -59,7 +68,9 @@ function lineOfKey(file: string, parent: readonly string[], name: string | undef
   const lineCounter = new LineCounter();
   const options = { lineCounter, schema: 'failsafe', uniqueKeys: false };
   const mapping = parseDocument(readTextFile(file), options).getIn(parent);
-  const key = (isMap(mapping) ? mapping.items : []).map((item) => item.key).filter(isScalar)
+  const key = (isMap(mapping) ? mapping.items : [])
+    .map((item) => item.key)
+    .filter(isScalar)
     .find(({ value }) => value === name);
   return key?.range ? lineCounter.linePos(key.range[0]).line : undefined;
 }

@@ -3,12 +3,27 @@
 import type { ReportRedaction } from '@netreel/share';
 
 /** Names, keywords and paths, beside those that every report has, such as `service` and `state`. */
-const EXEMPT_FIELDS = ['name', 'services', 'peer', 'silent', 'row', 'tasks', 'role', 'workload',
-  'fault', 'faults', 'rule', 'severity', 'key', 'timeline', 'overrideFile', 'lostNode'];
+const EXEMPT_FIELDS = [
+  'name',
+  'services',
+  'peer',
+  'silent',
+  'row',
+  'tasks',
+  'role',
+  'workload',
+  'fault',
+  'faults',
+  'rule',
+  'severity',
+  'key',
+  'timeline',
+  'overrideFile',
+  'lostNode',
+];
 
 /**
  * For a table, a cause, or the cells of a baseline. An older baseline holds secrets in the names of
  * its checks, so both sides of a comparison are masked.
  */
-export const maskDrill = <T>(redaction: ReportRedaction, value: T): T =>
-  redaction.mask(value, EXEMPT_FIELDS);
+export const maskDrill = <T>(redaction: ReportRedaction, value: T): T => redaction.mask(value, EXEMPT_FIELDS);

@@ -2,8 +2,16 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { type DrillTable, type Finding, type RemedyTrial, UNEXPLAINED, type Written, failsUnaccepted,
-  keyOf, ruleOf } from '@netreel/drill';
+import {
+  type DrillTable,
+  type Finding,
+  type RemedyTrial,
+  UNEXPLAINED,
+  type Written,
+  failsUnaccepted,
+  keyOf,
+  ruleOf,
+} from '@netreel/drill';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import { movedTo, writeScenario } from '@netreel/explore';
 import { type ProjectSummary, projectKeyOf } from '@netreel/scenario';
@@ -17,13 +25,18 @@ const OVERRIDE_FILE = 'compose.override.yaml';
 const SCENARIO_FILE = 'remedied.yaml';
 
 /** All remedies are tried together, since a cell may need several. The file keeps those that helped. */
-export async function tryRemedies(context: ProjectContext, drill: PreparedDrill, findings: readonly Finding[],
-  folder: string, execute: (mended: PreparedDrill) => Promise<DrillResult>):
-  Promise<Pick<DrillTable, 'findings' | 'overrideFile'>> {
+export async function tryRemedies(
+  context: ProjectContext,
+  drill: PreparedDrill,
+  findings: readonly Finding[],
+  folder: string,
+  execute: (mended: PreparedDrill) => Promise<DrillResult>,
+): Promise<Pick<DrillTable, 'findings' | 'overrideFile'>> {
   const { triesRemedies, project } = drill.options;
-  const tried = findings.filter(({ override, service, accepted }) =>
-    override !== undefined && accepted === undefined
-    && project?.services.some(({ name }) => name === service));
+  const tried = findings.filter(
+    ({ override, service, accepted }) =>
+      override !== undefined && accepted === undefined && project?.services.some(({ name }) => name === service),
+  );
   if (!triesRemedies || tried.length === 0) return { findings };
   const [overrideFile, scenarioFile] = [join(folder, OVERRIDE_FILE), join(folder, SCENARIO_FILE)];
   writeUserFile(scenarioFile, remediedScenario(drill, scenarioFile, folder));
@@ -86,10 +99,15 @@ function overrideText(findings: readonly Finding[], { stackVersion }: ProjectSum
 
 function merged(base: Written, more: Written): Written {
   const isMapping = (value: unknown): value is Written => typeof value === 'object' && !Array.isArray(value);
-  return { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => {
-    const known = base[key];
-    return [key, isMapping(known) && isMapping(value) ? merged(known, value) : value];
-  })) };
+  return {
+    ...base,
+    ...Object.fromEntries(
+      Object.entries(more).map(([key, value]) => {
+        const known = base[key];
+        return [key, isMapping(known) && isMapping(value) ? merged(known, value) : value];
+      }),
+    ),
+  };
 }
 
 function remediedScenario({ script: { written }, options, file }: PreparedDrill, copy: string, folder: string): string {
@@ -97,21 +115,28 @@ function remediedScenario({ script: { written }, options, file }: PreparedDrill,
   const { name, composeFiles } = options.project!;
   const files = [...composeFiles.map((path) => relative(folder, path)), OVERRIDE_FILE];
   const key = projectKeyOf(content)!;
-  return writeScenario({ ...content, [key]: { ...content[key] as Written, project: name, files } },
-    [`${file} with the remedies of ${OVERRIDE_FILE}.`]);
+  return writeScenario({ ...content, [key]: { ...(content[key] as Written), project: name, files } }, [
+    `${file} with the remedies of ${OVERRIDE_FILE}.`,
+  ]);
 }
 
 function judgeRemedy(finding: Finding, known: readonly Finding[], { judged }: DrillResult): RemedyTrial {
   const own = judged.filter(([first]) =>
-    finding.cells.some(({ service, fault }) => service === first!.cell.service && fault === first!.cell.fault));
-  const causes = new Map(own.flat().flatMap((variant) => variant.causes).map((cause) => [keyOf(cause), cause]));
+    finding.cells.some(({ service, fault }) => service === first!.cell.service && fault === first!.cell.fault),
+  );
+  const causes = new Map(
+    own
+      .flat()
+      .flatMap((variant) => variant.causes)
+      .map((cause) => [keyOf(cause), cause]),
+  );
   if (own.length < finding.cells.length || own.flat().some(({ cell }) => cell.isPartial)) {
     return { helps: false, passed: 0, uncovered: [], obstacle: 'interrupted' };
   }
   const passed = own.filter((variants) => !variants.some(({ cell }) => failsUnaccepted(cell))).length;
   const uncovered = [...causes.values()].filter((cause) => !known.some((each) => keyOf(each) === keyOf(cause)));
   // The same failure may go on in a form that its rule does not recognise.
-  const isDisguised = passed === 0 && !ruleOf(finding.rule)?.isConclusive
-    && uncovered.some(({ rule }) => rule === UNEXPLAINED);
+  const isDisguised =
+    passed === 0 && !ruleOf(finding.rule)?.isConclusive && uncovered.some(({ rule }) => rule === UNEXPLAINED);
   return { helps: !causes.has(keyOf(finding)) && !isDisguised, passed, uncovered };
 }

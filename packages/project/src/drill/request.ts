@@ -6,9 +6,21 @@ import { type DrillFaultName, type DrillPlan, PRESETS, mustBeRule } from '@netre
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, slugOf } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
-import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillPresetOf,
-  drillShape, exploreShape, failsUntested, projectKeyOf, readScenarioFile, scenarioOf,
-  summariseProject } from '@netreel/scenario';
+import {
+  DRILL_FAULT_NAMES,
+  ScenarioText,
+  type Variables,
+  composeFileIn,
+  didYouMean,
+  drillPresetOf,
+  drillShape,
+  exploreShape,
+  failsUntested,
+  projectKeyOf,
+  readScenarioFile,
+  scenarioOf,
+  summariseProject,
+} from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -62,14 +74,33 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const project = projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env);
   const script = new DrillScript(new WrittenScenario(source, scenario.lab));
   const { lastingNs, delayNs, withinNs } = request;
-  const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle, redeliveryNs: shape.redelivery,
-    accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {}, networks: project?.networks,
-    services: project?.services.filter(({ name }) => !project.selection.tests?.includes(name))
-      .map(({ name, settings }) => ({ name, settings })) ?? [] };
-  const options: DrillOptions = { ...request, hosts, plan, project, faults,
-    columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
+  const plan: DrillPlan = {
+    lastingNs,
+    delayNs,
+    withinNs,
+    preset,
+    idleNs: shape.idle,
+    redeliveryNs: shape.redelivery,
+    accepted: shape.accept,
+    startTimesNs: scenario.lab.startTimes ?? {},
+    networks: project?.networks,
+    services:
+      project?.services
+        .filter(({ name }) => !project.selection.tests?.includes(name))
+        .map(({ name, settings }) => ({ name, settings })) ?? [],
+  };
+  const options: DrillOptions = {
+    ...request,
+    hosts,
+    plan,
+    project,
+    faults,
+    columns: faults ?? shape.faults ?? preset.faults,
+    services: request.services ?? targets,
     takesShortcuts: request.shortcuts ?? preset === PRESETS.deep,
-    triesRemedies: shape.remedies ?? preset.triesRemedies, failsUntested: failsUntested(source.value) };
+    triesRemedies: shape.remedies ?? preset.triesRemedies,
+    failsUntested: failsUntested(source.value),
+  };
   return { file, scenario, options, script, slug: slugOf(scenario.name) || 'scenario' };
 }
 
@@ -79,14 +110,21 @@ function scenarioFile(given: string | undefined): string {
   if (given !== undefined && !COMPOSE_FILE.test(basename(given))) return given;
   if (given === undefined && existsSync(SCENARIO_FILE)) return SCENARIO_FILE;
   const compose = given ?? composeFileIn('.');
-  throw new UserError(EXIT.wrong, compose === undefined
-    ? `there is no ${SCENARIO_FILE} here; name a scenario, or run ${init} beside a compose file`
-    : `a drill needs a scenario; ${init} writes ${SCENARIO_FILE} from ${compose}`);
+  throw new UserError(
+    EXIT.wrong,
+    compose === undefined
+      ? `there is no ${SCENARIO_FILE} here; name a scenario, or run ${init} beside a compose file`
+      : `a drill needs a scenario; ${init} writes ${SCENARIO_FILE} from ${compose}`,
+  );
 }
 
 function faultNamed(name: string): DrillFaultName {
   const fault = DRILL_FAULT_NAMES.find((each) => each === name);
   if (fault !== undefined) return fault;
-  throw new UserError(EXIT.wrong, `no fault ${JSON.stringify(name)} in a drill; there are `
-    + DRILL_FAULT_NAMES.join(', ') + didYouMean(name, DRILL_FAULT_NAMES));
+  throw new UserError(
+    EXIT.wrong,
+    `no fault ${JSON.stringify(name)} in a drill; there are `
+      + DRILL_FAULT_NAMES.join(', ')
+      + didYouMean(name, DRILL_FAULT_NAMES),
+  );
 }

@@ -47,10 +47,7 @@ export class RunCache {
       written.files,
       { lastingNs, withinNs, delayNs, runTimeMs, takesShortcuts },
     ]);
-    this.entries = new ResultCache(
-      join(paths.home, 'cache', 'drills', `${slug}.jsonl`),
-      this.inputs,
-    );
+    this.entries = new ResultCache(join(paths.home, 'cache', 'drills', `${slug}.jsonl`), this.inputs);
   }
 
   /** Only a run knows which images it uses, so their names are looked up again. */
@@ -66,17 +63,14 @@ export class RunCache {
     const { failures, caveats = [], imageIds = [] } = entry.verdict;
     for (const [name, id] of imageIds) this.imageIds.set(name, id);
     const dependsOnLoad =
-      failures.some(({ check }) => check === TIMED_OUT.check)
-      || caveats.some(({ kind }) => kind === 'limit');
+      failures.some(({ check }) => check === TIMED_OUT.check) || caveats.some(({ kind }) => kind === 'limit');
     if (!dependsOnLoad) this.write(this.keyOf(job), entry);
   }
 
   /** The recorded run of a cell's scenario, if it is still there. */
   recallRecording(content: Written): string | undefined {
     const entry = this.entries.recall(this.recordingKeyOf(content));
-    return entry && 'run' in entry && entry.writtenMs === this.writtenMsOf(entry.run)
-      ? entry.run
-      : undefined;
+    return entry && 'run' in entry && entry.writtenMs === this.writtenMsOf(entry.run) ? entry.run : undefined;
   }
 
   keepRecording(content: Written, run: string): void {
@@ -103,8 +97,7 @@ export class RunCache {
   }
 
   private imageIdOf(name: string): string {
-    const id =
-      this.imageIds.get(name) ?? imageIdOf(name, this.drill.scenario.lab.images, this.paths.home);
+    const id = this.imageIds.get(name) ?? imageIdOf(name, this.drill.scenario.lab.images, this.paths.home);
     this.imageIds.set(name, id);
     return id;
   }

@@ -112,9 +112,7 @@ export class RunQueue {
   }
 
   private async unlessEnded<T>(work: () => Promise<T | undefined>): Promise<T> {
-    const result = this.hasEnded
-      ? undefined
-      : await this.parts.deadline.race(Promise.race([this.aborted, work()]));
+    const result = this.hasEnded ? undefined : await this.parts.deadline.race(Promise.race([this.aborted, work()]));
     if (result === undefined || this.isOutOfTime) throw new Interrupted();
     return result;
   }

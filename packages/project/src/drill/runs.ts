@@ -1,8 +1,23 @@
 // Executes the runs of a drill, each only once, and finds the healthy one that all others are compared with.
 
-import { type Conditions, type Control, type DrillSettings, type RunFacts, SHOWN_WARMUP_NS,
-  STEADY_NS, type Subject, type TargetChoice, type Timing, type Written, controlOf, describeCheck,
-  fittedTo, isNeeded, warmupFor, withConditions } from '@netreel/drill';
+import {
+  type Conditions,
+  type Control,
+  type DrillSettings,
+  type RunFacts,
+  SHOWN_WARMUP_NS,
+  STEADY_NS,
+  type Subject,
+  type TargetChoice,
+  type Timing,
+  type Written,
+  controlOf,
+  describeCheck,
+  fittedTo,
+  isNeeded,
+  warmupFor,
+  withConditions,
+} from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Failure, Job } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
@@ -52,7 +67,11 @@ export class DrillRuns {
   private readonly runs = new Map<string, { readonly ticket: Ticket; readonly result: Promise<TimedVerdict> }>();
   private limitMs: number;
 
-  constructor(readonly script: DrillScript, private readonly options: RunsOptions, private readonly queue: RunQueue) {
+  constructor(
+    readonly script: DrillScript,
+    private readonly options: RunsOptions,
+    private readonly queue: RunQueue,
+  ) {
     this.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
   }
 
@@ -63,8 +82,14 @@ export class DrillRuns {
   async findControl(cells: number): Promise<Control> {
     const { lastingNs, withinNs, runTimeMs, plan } = this.options;
     const readBack = plan.preset.judgesHarm && { readBackNs: FIRST_READ_BACK_NS };
-    let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
-      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: [], ...readBack };
+    let timing: Timing = {
+      warmupNs: SHOWN_WARMUP_NS + SECOND,
+      lastingNs,
+      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS),
+      tailNs: 2 * SECOND,
+      leadsNs: [],
+      ...readBack,
+    };
     for (let attempt = 1; ; attempt++) {
       const ticket: Ticket = { priority: 0, part: 'no fault', workers: attempt === 1 ? cells : 1 };
       const { facts, failures, wallMs } = await this.run(ticket, timing);
@@ -86,16 +111,24 @@ export class DrillRuns {
 
   runnerFor(turn: Pick<Ticket, 'priority' | 'started'>): VariantRunner {
     let struck = 0;
-    return { script: this.script, takesShortcuts: this.options.takesShortcuts,
+    return {
+      script: this.script,
+      takesShortcuts: this.options.takesShortcuts,
       controlOf: (facts) => this.controlOf(facts),
       run: (timing, injections, ...rest) => {
         const part = injections === undefined ? 'no fault' : struck++ === 0 ? 'cells' : 'repeats';
         return this.run({ ...turn, part }, timing, injections, ...rest);
-      } };
+      },
+    };
   }
 
-  private async run(given: Ticket, timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions,
-    seed?: number): Promise<Run> {
+  private async run(
+    given: Ticket,
+    timing: Timing,
+    injections: readonly Injection[] = [],
+    conditions?: Conditions,
+    seed?: number,
+  ): Promise<Run> {
     const content = withConditions(this.script.content(timing, injections, seed), conditions);
     const key = JSON.stringify(content);
     if (!this.runs.has(key)) {
@@ -104,9 +137,16 @@ export class DrillRuns {
     }
     const { ticket, result } = this.runs.get(key)!;
     ticket.priority = Math.min(ticket.priority, given.priority);
-    const { verdict: { observation, failures, caveats = [] }, wallMs } = await result;
-    const failedChecks = failures.map(({ check, detail, kind, container }) =>
-      ({ check, detail, ...(kind && { kind }), ...(container && { container }) }));
+    const {
+      verdict: { observation, failures, caveats = [] },
+      wallMs,
+    } = await result;
+    const failedChecks = failures.map(({ check, detail, kind, container }) => ({
+      check,
+      detail,
+      ...(kind && { kind }),
+      ...(container && { container }),
+    }));
     const facts = observation && { ...observation, timing, failedChecks, caveats };
     return { content, wallMs, failures, facts };
   }
@@ -119,8 +159,13 @@ export class DrillRuns {
     const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
     const harm = readBackNs > 0 && { harm: { writers: readers, afterNs } };
-    return { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
-      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach, ...harm } };
+    return {
+      scenario: content,
+      files: script.written.files,
+      limitMs,
+      setupSteps: script.setupSteps,
+      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach, ...harm },
+    };
   }
 
   controlOf(facts: RunFacts): Control {
@@ -128,7 +173,8 @@ export class DrillRuns {
   }
 
   private unhealthy(problems: readonly string[]): UserError {
-    const hint = this.script.hasOwnFaults ? 'The scenario has faults of its own, which a drill keeps.'
+    const hint = this.script.hasOwnFaults
+      ? 'The scenario has faults of its own, which a drill keeps.'
       : 'Mend that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
     const listed = [...new Set(problems)].map((each) => `  ${each}`);
     const lines = ['the system is not healthy even without a fault:', ...listed, hint];

@@ -41,8 +41,11 @@ export class DrillScript {
     const { steps, meanwhile } = written.trial;
     const workloads = steps.flatMap((step, place) => (workloadOf(step) === undefined ? [] : [place]));
     if (workloads.length === 0) {
-      throw new UserError(EXIT.wrong, 'a drill needs requests, and the scenario has no workload; add a step such as ' +
-        'workload: { name: visitors, from: router, to: "http://host1:8080/", for: 60s }');
+      throw new UserError(
+        EXIT.wrong,
+        'a drill needs requests, and the scenario has no workload; add a step such as '
+          + 'workload: { name: visitors, from: router, to: "http://host1:8080/", for: 60s }',
+      );
     }
     const waitsNs = steps.map((step, place) => (place > workloads[0]! ? waitOf(step) : 0));
     const longestNs = waitsNs.reduce((a, b) => Math.max(a, b));
@@ -55,10 +58,14 @@ export class DrillScript {
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
     this.workloads = this.before.map(workloadOf).filter((each) => each !== undefined);
     this.hasSteadyWorkload = !this.workloads.every(hasOperations);
-    const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
+    const isUsed =
+      this.after.length > 0
+      || meanwhile.length > 0
+      || FINAL_CHECKS.some((key) => key in content)
       || this.workloads.some(hasOperations);
     this.leastWaitNs = isUsed ? longestNs : 0;
-    this.clients = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
+    this.clients = [...steps, ...meanwhile]
+      .flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));
     this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
     const needsAll = this.hasOwnFaults || meanwhile.length > 0 || 'availability' in content;
@@ -76,31 +83,44 @@ export class DrillScript {
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       const idle = timing.isIdle ? { afterNs: 0, forNs: timing.lastingNs } : timing.pause;
       const stride = new Map(timing.sparse?.strides).get(String(workload['name']));
-      const sparse = stride !== undefined
-        && { sparse: { 'after': writeDuration(leadNs + timing.warmupNs + timing.sparse!.afterNs), 'one-in': stride } };
+      const sparse = stride !== undefined && {
+        sparse: { 'after': writeDuration(leadNs + timing.warmupNs + timing.sparse!.afterNs), 'one-in': stride },
+      };
       if (!idle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs), ...sparse } };
       const pause = { after: writeDuration(leadNs + timing.warmupNs + idle.afterNs), for: writeDuration(idle.forNs) };
       return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - idle.forNs), pause } };
     });
     const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
     const added = injections.map(({ at, step }) => ({ at: writeDuration(at), ...step }));
-    const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
-      steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
+    const content = this.written.with(
+      {
+        ...trial,
+        meanwhile: [...trial.meanwhile, ...added],
+        steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after],
+      },
+      seed,
+    );
     // What fails a drill must be possible on a real disk, whatever the scenario's generation.
     // Where writes are read back, a power loss that spared some programs' files would be a false pass.
     const disk = content['disk'] ?? (timing.readBackNs && { unsynced: 'lost' });
-    return Object.fromEntries(Object.entries({ ...content, ...(disk && { disk }), 'ext4-journal': true })
-      .filter(([key]) => key !== 'explore' && key !== 'drill'));
+    return Object.fromEntries(
+      Object.entries({ ...content, ...(disk && { disk }), 'ext4-journal': true }).filter(
+        ([key]) => key !== 'explore' && key !== 'drill',
+      ),
+    );
   }
 }
 
 /** The workload's own check knows nothing of paging, so the drill judges the read-back. */
 function withContentKeys(workload: Written, { readBackNs }: Timing): Written {
   if (readBackNs === undefined || !asksForPages(workload)) return workload;
-  const own = typeof workload['read-back'] === 'object' ? workload['read-back'] as Written : {};
+  const own = typeof workload['read-back'] === 'object' ? (workload['read-back'] as Written) : {};
   const readBack = { ...own, for: writeDuration(readBackNs), check: false };
-  return { ...workload, 'describe-answers': !isOff(workload['describe-answers']),
-    ...(canReadBack(workload) && { 'read-back': readBack }) };
+  return {
+    ...workload,
+    'describe-answers': !isOff(workload['describe-answers']),
+    ...(canReadBack(workload) && { 'read-back': readBack }),
+  };
 }
 
 /** The same run, which `netreel run` then fails for these workloads' writes. */
@@ -108,13 +128,14 @@ export function withCheckedReadBack(content: Written, names: readonly string[]):
   const steps = (content['steps'] as readonly WrittenStep[]).map((step) => {
     const workload = workloadOf(step);
     if (workload === undefined || !names.includes(String(workload['name']))) return step;
-    return { ...step, workload: { ...workload, 'read-back': { ...workload['read-back'] as Written, check: true } } };
+    return { ...step, workload: { ...workload, 'read-back': { ...(workload['read-back'] as Written), check: true } } };
   });
   return names.length === 0 ? content : { ...content, steps };
 }
 
 const isPlainReader = (workload: Written): boolean =>
-  !isWriting(workload) && /^(https?|tcp):/.test(String(workload['to']))
+  !isWriting(workload)
+  && /^(https?|tcp):/.test(String(workload['to']))
   && !['stream', 'pause', 'sparse'].some((key) => key in workload);
 
 const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;

@@ -1,10 +1,30 @@
 // Runs one variant: a short run first, and a long one only if the system has not recovered by then
 // and still could.
 
-import { type CellFacts, type JudgedVariant, STEADY_NS, type Subject, type Timing, UNEXPLAINED,
-  type Variant, type Written, describeCheck, faultMoment, hasFailed, hitsNothing, isRunning,
-  judgeRun, judgeVariant, ofKind, skipsShortRun, supersedes, thinnedTooEarly, unfinishedVariant,
-  usualTimingOf, withSparseEnd } from '@netreel/drill';
+import {
+  type CellFacts,
+  type JudgedVariant,
+  STEADY_NS,
+  type Subject,
+  type Timing,
+  UNEXPLAINED,
+  type Variant,
+  type Written,
+  describeCheck,
+  faultMoment,
+  hasFailed,
+  hitsNothing,
+  isRunning,
+  judgeRun,
+  judgeVariant,
+  ofKind,
+  skipsShortRun,
+  supersedes,
+  thinnedTooEarly,
+  unfinishedVariant,
+  usualTimingOf,
+  withSparseEnd,
+} from '@netreel/drill';
 import { type QuirkName, SECOND } from '@netreel/sim';
 import { readBackTimeOf, withComparisons } from './confirm-harm.js';
 import { bugBehind } from './known-bugs.js';
@@ -19,16 +39,10 @@ export interface VariantRun extends JudgedVariant {
 }
 
 /** Where a known bug of Docker would be the better explanation, further runs look for one. */
-export async function runAndAttribute(
-  runs: VariantRunner,
-  subject: Subject,
-  variant: Variant,
-): Promise<VariantRun> {
+export async function runAndAttribute(runs: VariantRunner, subject: Subject, variant: Variant): Promise<VariantRun> {
   const result = await runVariant(runs, subject, variant);
   const { facts, causes } = result;
-  const mayBeBug = causes.some(
-    ({ rule }) => rule === UNEXPLAINED || supersedes('docker-bug', rule),
-  );
+  const mayBeBug = causes.some(({ rule }) => rule === UNEXPLAINED || supersedes('docker-bug', rule));
   if (!subject.plan.preset.judgesSwarm || facts?.run.swarm === undefined || !mayBeBug) {
     return result;
   }
@@ -57,11 +71,7 @@ async function runVariant(
   const misread = ofKind(judgeRun(facts).harms, 'harmed-write')
     .filter(({ harm }) => harm === 'missing' || harm === 'doubled')
     .map(({ writes }) => writes[0]!.workload);
-  return {
-    ...judgeVariant(facts),
-    facts,
-    scenario: withCheckedReadBack(result.scenario!, misread),
-  };
+  return { ...judgeVariant(facts), facts, scenario: withCheckedReadBack(result.scenario!, misread) };
 }
 
 async function runUntilRecovery(
@@ -73,21 +83,13 @@ async function runUntilRecovery(
   const { control, plan } = subject;
   const { isIdle, graceNs = 0, conditions, reactionNs = { usual: 0, longest: 0 } } = variant;
   const endNs =
-    variant.at === undefined
-      ? 0
-      : Math.ceil((variant.at + variant.lastingNs - control.faultAt) / SECOND) * SECOND;
+    variant.at === undefined ? 0 : Math.ceil((variant.at + variant.lastingNs - control.faultAt) / SECOND) * SECOND;
   const lastingNs = isIdle
     ? variant.lastingNs
     : Math.max(plan.lastingNs, variant.lastingNs, graceNs, reactionNs.usual, endNs);
   const tailNs = Math.max(control.timing.tailNs, variant.tailNs ?? 0);
   const idling = isIdle ? { isIdle } : variant.pause && { pause: variant.pause };
-  const shortTiming: Timing = {
-    ...control.timing,
-    lastingNs,
-    tailNs,
-    ...idling,
-    ...readBackTimeOf(subject, variant),
-  };
+  const shortTiming: Timing = { ...control.timing, lastingNs, tailNs, ...idling, ...readBackTimeOf(subject, variant) };
   if (mayBeShort) {
     const short = judged(subject, variant, await execute(runs, subject, variant, shortTiming));
     if (isFinal(short)) return short;
@@ -113,12 +115,7 @@ async function runUntilRecovery(
 }
 
 /** One run with the variant's fault. A shortcut that turns out to be unsafe is not taken. */
-async function execute(
-  runs: VariantRunner,
-  subject: Subject,
-  variant: Variant,
-  timing: Timing,
-): Promise<Run> {
+async function execute(runs: VariantRunner, subject: Subject, variant: Variant, timing: Timing): Promise<Run> {
   const injections = injectionsOf(subject, variant);
   const run = (each: Timing): Promise<Run> => runs.run(each, injections, variant.conditions);
   if (!runs.takesShortcuts) return run(timing);
@@ -137,8 +134,7 @@ function injectionsOf(subject: Subject, variant: Variant): Injection[] {
   return variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
 }
 
-const hasChanged = (facts: CellFacts): boolean =>
-  ofKind(judgeRun(facts).harms, 'change').length > 0;
+const hasChanged = (facts: CellFacts): boolean => ofKind(judgeRun(facts).harms, 'change').length > 0;
 
 function judged(subject: Subject, variant: Variant, run: Run): VariantRun {
   const scenario = run.content;
@@ -159,12 +155,6 @@ function isFinal({ cell, causes, facts, variant }: VariantRun): boolean {
   const isStopping = variant.graceNs !== undefined && commands.length === 0;
   const mayBeStarted = containers.some((each) => each.reachesEngine && isRunning(each));
   // Beside a service that may stay down, the others get their whole time to recover.
-  const isPartlyAccepted =
-    !cell.isAccepted && causes.some(({ accepted }) => accepted !== undefined);
-  return (
-    cell.troubled.some((each) => each.staysDown)
-    && !isStopping
-    && !mayBeStarted
-    && !isPartlyAccepted
-  );
+  const isPartlyAccepted = !cell.isAccepted && causes.some(({ accepted }) => accepted !== undefined);
+  return cell.troubled.some((each) => each.staysDown) && !isStopping && !mayBeStarted && !isPartlyAccepted;
 }

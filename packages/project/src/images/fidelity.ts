@@ -10,7 +10,9 @@ const WITHOUT_PROTOCOL = ['mysql', 'mariadb'];
 export function simulatedFidelity(image: string): Fidelity {
   const { repository } = parseReference(image);
   const row = catalogueImage(image, true)?.row;
-  const isStandIn = row === undefined || WITHOUT_PROTOCOL.includes(repository)
+  const isStandIn =
+    row === undefined
+    || WITHOUT_PROTOCOL.includes(repository)
     || STAND_INS.some(({ names, programs }) => names.includes(repository) && programs === undefined);
   return isStandIn ? 'stand-in' : imageKindOf(row);
 }

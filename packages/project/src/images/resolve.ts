@@ -7,8 +7,7 @@ import type { LabImages } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 
 export type ImageStatus =
-  | { readonly kind: 'found'; readonly source: 'engine' | 'store' | 'registry';
-    readonly warnings: readonly string[] }
+  | { readonly kind: 'found'; readonly source: 'engine' | 'store' | 'registry'; readonly warnings: readonly string[] }
   /** The lab has what it needs to try the Dockerfile itself. */
   | { readonly kind: 'buildable' }
   | { readonly kind: 'simulated' }
@@ -18,14 +17,43 @@ export interface ResolvedService extends ServiceSummary {
   readonly status: ImageStatus;
 }
 
-const TOOLS = ['apk', 'apt', 'apt-get', 'bundle', 'cargo', 'composer', 'curl', 'dnf', 'dotnet', 'gem', 'git', 'go',
-  'gradle', 'gradlew', 'mix', 'mvn', 'mvnw', 'npm', 'pip', 'pip3', 'pnpm', 'poetry', 'uv', 'wget', 'yarn', 'yum'];
+const TOOLS = [
+  'apk',
+  'apt',
+  'apt-get',
+  'bundle',
+  'cargo',
+  'composer',
+  'curl',
+  'dnf',
+  'dotnet',
+  'gem',
+  'git',
+  'go',
+  'gradle',
+  'gradlew',
+  'mix',
+  'mvn',
+  'mvnw',
+  'npm',
+  'pip',
+  'pip3',
+  'pnpm',
+  'poetry',
+  'uv',
+  'wget',
+  'yarn',
+  'yum',
+];
 /** A command that usually needs the internet, which a lab lacks. */
 const DOWNLOADS = new RegExp(`\\b(?:${TOOLS.join('|')})(?:\\s|$)`);
 
 /** Within `withPinnedImages`, later labs get the same answers. */
-export async function resolveServices(context: ProjectContext, services: readonly ServiceSummary[],
-  images: LabImages | undefined): Promise<ResolvedService[]> {
+export async function resolveServices(
+  context: ProjectContext,
+  services: readonly ServiceSummary[],
+  images: LabImages | undefined,
+): Promise<ResolvedService[]> {
   const resolved: ResolvedService[] = [];
   for (const service of services) {
     // A service may use the image that another one builds.
@@ -35,8 +63,11 @@ export async function resolveServices(context: ProjectContext, services: readonl
   return resolved;
 }
 
-async function statusOf(context: ProjectContext, { image, settings, build }: ServiceSummary,
-  images: LabImages | undefined): Promise<ImageStatus> {
+async function statusOf(
+  context: ProjectContext,
+  { image, settings, build }: ServiceSummary,
+  images: LabImages | undefined,
+): Promise<ImageStatus> {
   const own = await lookUp(context, image, images, settings.image === undefined);
   if (own.kind !== 'missing' || build === undefined) return own;
   // A base is not worth its download if the lab's builder would fail on it.
@@ -47,14 +78,21 @@ async function statusOf(context: ProjectContext, { image, settings, build }: Ser
   return { kind: 'buildable' };
 }
 
-async function lookUp(context: ProjectContext, name: string, images: LabImages | undefined, isLocal: boolean):
-  Promise<ImageStatus> {
+async function lookUp(
+  context: ProjectContext,
+  name: string,
+  images: LabImages | undefined,
+  isLocal: boolean,
+): Promise<ImageStatus> {
   if (!isRealName(name, images)) return { kind: 'simulated' };
   const flaw = referenceFlaw(name);
   if (flaw !== undefined) return { kind: 'missing', reason: flaw };
   const { missingImageError, openStoreOf, pinImages } = await loadStoreCode();
-  const pinned = await pinImages(openStoreOf(context.paths.home), [{ name, isLocal }],
-    { order: images?.lookup ?? 'store-first', notice: context.notice, onProgress: context.onDownload });
+  const pinned = await pinImages(openStoreOf(context.paths.home), [{ name, isLocal }], {
+    order: images?.lookup ?? 'store-first',
+    notice: context.notice,
+    onProgress: context.onDownload,
+  });
   pinned.release();
   const resolution = pinned.resolutions.get(name)!;
   if (resolution.isFound) return { kind: 'found', source: resolution.source, warnings: resolution.warnings };

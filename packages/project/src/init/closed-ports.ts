@@ -17,8 +17,7 @@ export function portInUse(endpoint: Endpoint, flows: readonly Flow[]): number | 
   if (endpoint.publishedPort !== undefined) return undefined;
   const guessed = endpoint.innerPort ?? endpoint.port;
   return flows.find(
-    ({ server, port, exchanges }) =>
-      server === endpoint.service && port !== guessed && exchanges.length > 0,
+    ({ server, port, exchanges }) => server === endpoint.service && port !== guessed && exchanges.length > 0,
   )?.port;
 }
 
@@ -32,10 +31,7 @@ export function* logsOfClosed(
   const logs = new Map<string, readonly string[]>();
   for (const { name, hosts, containers } of services) {
     if (!closed.includes(name) || containers.length === 0) continue;
-    const { stdout } = yield* lab.command(
-      hosts[0]!,
-      `docker logs --tail 50 ${shellWord(containers[0]!)} 2>&1`,
-    );
+    const { stdout } = yield* lab.command(hosts[0]!, `docker logs --tail 50 ${shellWord(containers[0]!)} 2>&1`);
     logs.set(name, lastLinesOf(mask(stdout)));
   }
   return logs;

@@ -32,24 +32,32 @@ const ROLE = 'node.role';
 const HOSTNAME = 'node.hostname';
 /** No two nodes have the same value. */
 const UNIQUE_KEYS = [HOSTNAME, 'node.id'];
-const OF_EVERY_NODE: Node = new Map([['node.platform.os', 'linux'], ['node.platform.arch', 'x86_64']]);
+const OF_EVERY_NODE: Node = new Map([
+  ['node.platform.os', 'linux'],
+  ['node.platform.arch', 'x86_64'],
+]);
 
 /** `hostCount`: exactly so many nodes. */
 export function planCluster(services: readonly Service[], hostCount?: number): ClusterPlan {
   const demands = services.map(demandOf).sort((a, b) => Number(b.isPinned) - Number(a.isPinned));
   const limit = hostCount ?? HOSTS_MAX;
-  const needsWorker = demands.some(({ constraints }) => constraints.some((each) => each.key === ROLE
-    && !holds(newNode('manager'), each)));
+  const needsWorker = demands.some(({ constraints }) =>
+    constraints.some((each) => each.key === ROLE && !holds(newNode('manager'), each)),
+  );
   const managers = limit >= MANAGERS + Number(needsWorker) ? MANAGERS : 1;
-  let nodes = Array.from({ length: hostCount ?? managers },
-    (_, index) => newNode(index < managers ? 'manager' : 'worker'));
+  let nodes = Array.from({ length: hostCount ?? managers }, (_, index) =>
+    newNode(index < managers ? 'manager' : 'worker'),
+  );
   for (const goal of ['least', 'wanted'] as const) {
     for (const demand of demands) nodes = grown(nodes, demand, demand[goal], demands, limit);
   }
   const unmet = demands.find((demand) => countOf(nodes, demand) < demand.least);
   if (unmet !== undefined) {
-    throw new UserError(EXIT.wrong, `no swarm of ${hostCount ?? `up to ${limit}`} nodes has room for ${unmet.service}, `
-      + `which needs ${unmet.least} that meet its placement`);
+    throw new UserError(
+      EXIT.wrong,
+      `no swarm of ${hostCount ?? `up to ${limit}`} nodes has room for ${unmet.service}, `
+        + `which needs ${unmet.least} that meet its placement`,
+    );
   }
   return planOf(nodes);
 }
@@ -63,9 +71,13 @@ function demandOf({ name, settings: { deploy = {}, volumes = [], ports = [] } }:
   });
   const hasHostPort = ports.some((port) => port.mode === 'host' && port.published);
   const least = Math.ceil(replicas / (hasHostPort ? 1 : placement.max_replicas_per_node || replicas));
-  const hasData = volumes.some(({ source, read_only: isReadOnly }) =>
-    source && !isReadOnly && !source.endsWith('.sock'));
-  const isPinned = hasData && replicas === 1 && mode === 'replicated'
+  const hasData = volumes.some(
+    ({ source, read_only: isReadOnly }) => source && !isReadOnly && !source.endsWith('.sock'),
+  );
+  const isPinned =
+    hasData
+    && replicas === 1
+    && mode === 'replicated'
     && constraints.some(({ key, isEqual }) => isEqual && key !== ROLE && !OF_EVERY_NODE.has(key));
   return { service: name, constraints, least, wanted: isPinned ? 1 : Math.max(least, 2), isPinned };
 }
@@ -81,11 +93,13 @@ const countOf = (nodes: readonly Node[], { constraints }: Demand): number =>
 /** Labels nodes, or adds some, until `goal` of them meet the demand or no more can without harm to another. */
 function grown(nodes: Node[], demand: Demand, goal: number, all: readonly Demand[], limit: number): Node[] {
   if (countOf(nodes, demand) >= goal) return nodes;
-  const wishes = demand.constraints.filter(({ key, isEqual, value }) => isEqual && OF_EVERY_NODE.get(key) !== value)
+  const wishes = demand.constraints
+    .filter(({ key, isEqual, value }) => isEqual && OF_EVERY_NODE.get(key) !== value)
     .map(({ key, value }) => [key, value] as const);
   const extended = (node: Node): Node => new Map([...wishes, ...node]);
   const options = [
-    ...[...nodes].sort((a, b) => a.size - b.size)
+    ...[...nodes]
+      .sort((a, b) => a.size - b.size)
       .map((node) => nodes.map((each) => (each === node ? extended(node) : each))),
     ...(nodes.length < limit ? ['worker', 'manager'] : []).map((role) => [...nodes, extended(newNode(role))]),
   ];
@@ -94,15 +108,20 @@ function grown(nodes: Node[], demand: Demand, goal: number, all: readonly Demand
     const mayUnpin = countOf(nodes, demand) < demand.least;
     return after >= Math.min(before, other.wanted) && (!other.isPinned || mayUnpin || after <= Math.max(before, 1));
   };
-  const next = options.find((option) => countOf(option, demand) > countOf(nodes, demand) && hasUniqueNames(option)
-    && all.every((other) => spares(option, other)));
+  const next = options.find(
+    (option) =>
+      countOf(option, demand) > countOf(nodes, demand)
+      && hasUniqueNames(option)
+      && all.every((other) => spares(option, other)),
+  );
   return next === undefined ? nodes : grown(next, demand, goal, all, limit);
 }
 
-const hasUniqueNames = (nodes: readonly Node[]): boolean => UNIQUE_KEYS.every((key) => {
-  const values = nodes.flatMap((node) => node.get(key) ?? []);
-  return new Set(values).size === values.length;
-});
+const hasUniqueNames = (nodes: readonly Node[]): boolean =>
+  UNIQUE_KEYS.every((key) => {
+    const values = nodes.flatMap((node) => node.get(key) ?? []);
+    return new Set(values).size === values.length;
+  });
 
 /** What a lab's node cannot have, such as an id or a name with dots, becomes a label under the constraint's key. */
 function planOf(unsorted: readonly Node[]): ClusterPlan {
@@ -113,10 +132,13 @@ function planOf(unsorted: readonly Node[]): ClusterPlan {
   const free = nodes.map((_, index) => `host${index + 1}`).filter((name) => !usesNames || !given.includes(name));
   const hosts = nodes.map((node) => (usesNames ? node.get(HOSTNAME) : undefined) ?? free.shift()!);
   const labels = nodes.flatMap((node, index) => {
-    const own = [...node].filter(([key]) => key !== ROLE && !(usesNames && key === HOSTNAME))
+    const own = [...node]
+      .filter(([key]) => key !== ROLE && !(usesNames && key === HOSTNAME))
       .map(([key, value]) => [nodeLabelOf(key) ?? key, value] as const);
     return own.length === 0 ? [] : [[hosts[index]!, Object.fromEntries(own)] as const];
   });
-  return { hosts,
-    swarm: { managers: managers.length, ...(labels.length > 0 && { labels: Object.fromEntries(labels) }) } };
+  return {
+    hosts,
+    swarm: { managers: managers.length, ...(labels.length > 0 && { labels: Object.fromEntries(labels) }) },
+  };
 }

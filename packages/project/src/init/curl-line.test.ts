@@ -1,14 +1,8 @@
 import { readCurlLine } from './curl-line.js';
 
 it.each([
-  [
-    'Chrome for cmd',
-    'curl ^"http://a/?b=1^&c=^%^20^" ^\r\n  --data-raw ^"^{^\\^"a^\\^":^\\^"ä^\\^\\n^\\^"^}^"',
-  ],
-  [
-    'Firefox for cmd',
-    String.raw`curl "http://a/?b=1&c="%"20" -X POST --data-raw "{""a"":""ä\\n""}"`,
-  ],
+  ['Chrome for cmd', 'curl ^"http://a/?b=1^&c=^%^20^" ^\r\n  --data-raw ^"^{^\\^"a^\\^":^\\^"ä^\\^\\n^\\^"^}^"'],
+  ['Firefox for cmd', String.raw`curl "http://a/?b=1&c="%"20" -X POST --data-raw "{""a"":""ä\\n""}"`],
   ['a manual for cmd', 'curl.exe "a?b=1&c=%20" ^\n -d "{\\"a\\":\\"ä\\n\\"}" | jq'],
   ['Firefox', String.raw`curl 'http://a/?b=1&c=%20' -X POST --data-raw $'{"a":"\xe4\\n"}'`],
   ['Safari', `curl 'http://a/?b=1&c=%20' \\\n-X 'POST' \\\n--data-binary $'{"a":"\\u00e4\\\\n"}'`],

@@ -14,15 +14,12 @@ const HEADER = /^([\w!#$%&'*+.^`|~-]+)(?::(.*)|;)$/;
 export function readCurlLine(line: string): HarRequest {
   if (line.length > LINE_LENGTH_MAX) refuse('the line is longer than 1 MB');
   const { words, input } = readCommand(line);
-  if (!/(?:^|\/)curl(?:\.exe)?$/.test(words[0] ?? ''))
-    refuse('expected a line that begins with curl');
+  if (!/(?:^|\/)curl(?:\.exe)?$/.test(words[0] ?? '')) refuse('expected a line that begins with curl');
   // The shell's parser gives a byte that is no UTF-8 as a lone surrogate. Firefox means Latin-1.
   const options = readOptions(
     words
       .slice(1)
-      .map((word) =>
-        word.replace(/[\udc80-\udcff]/gu, (byte) => String.fromCharCode(byte.charCodeAt(0) & 0xff)),
-      ),
+      .map((word) => word.replace(/[\udc80-\udcff]/gu, (byte) => String.fromCharCode(byte.charCodeAt(0) & 0xff))),
   );
   const reader = new BodyReader(input);
   const content = reader.bodyOf(options);
@@ -34,13 +31,9 @@ export function readCurlLine(line: string): HarRequest {
   );
   url.search = [url.search, ...(isInQuery ? [content.text] : queries)].filter(Boolean).join('&');
   const given = valuesOf(options, 'header')
-    .flatMap((value) =>
-      value.startsWith('@') ? reader.file(value.slice(1), 'header').trim().split(/\r?\n/) : value,
-    )
+    .flatMap((value) => (value.startsWith('@') ? reader.file(value.slice(1), 'header').trim().split(/\r?\n/) : value))
     // Manuals name the type of a form without its boundary.
-    .filter(
-      (header) => body?.kind !== 'form' || !/^content-type:\s*multipart\/form-data/i.test(header),
-    );
+    .filter((header) => body?.kind !== 'form' || !/^content-type:\s*multipart\/form-data/i.test(header));
   const headers = headersOf({ ...impliedHeaders(options, url), 'content-type': body?.type }, given);
   Object.assign(url, { username: '', password: '', hash: '' });
   const mimeType = headers.find(({ name }) => name === 'content-type')?.value ?? '';
@@ -65,9 +58,7 @@ function urlOf(options: readonly CurlOption[]): URL {
   const all = valuesOf(options, 'url');
   if (all.length === 0) refuse('the line has no URL');
   if (all.length > 1) {
-    refuse(
-      `expected one URL, but ${all.length} words belong to no option; check the quotes and dashes`,
-    );
+    refuse(`expected one URL, but ${all.length} words belong to no option; check the quotes and dashes`);
   }
   let text = all[0]!;
   if (valuesOf(options, 'globoff').length === 0) {
@@ -77,12 +68,10 @@ function urlOf(options: readonly CurlOption[]): URL {
     text = text.replace(/\\([[\]{}])/g, '$1');
   }
   if (!/^\w+:\/\//.test(text)) text = `http://${text}`;
-  if (!/^https?:\/\/[^/]/i.test(text) || !URL.canParse(text))
-    refuse('expected a URL of http or https');
+  if (!/^https?:\/\/[^/]/i.test(text) || !URL.canParse(text)) refuse('expected a URL of http or https');
   const url = new URL(text);
   const [file = '-'] = valuesOf(options, 'upload-file');
-  if (file !== '-' && url.pathname.endsWith('/'))
-    url.pathname += encodeURIComponent(basename(file));
+  if (file !== '-' && url.pathname.endsWith('/')) url.pathname += encodeURIComponent(basename(file));
   return url;
 }
 
@@ -94,28 +83,21 @@ function impliedHeaders(
   const user = last('user') ?? ((username || password) && decoded(`${username}:${password}`));
   if (user !== '' && !user.includes(':')) refuse('--user takes USER:PASSWORD');
   const cookies = valuesOf(options, 'cookie').filter(Boolean);
-  if (!cookies.every((each) => each.includes('=')))
-    refuse('--cookie takes NAME=VALUE, and no file');
+  if (!cookies.every((each) => each.includes('='))) refuse('--cookie takes NAME=VALUE, and no file');
   const token = last('oauth2-bearer');
   return {
-    authorization: token
-      ? `Bearer ${token}`
-      : user && `Basic ${Buffer.from(user).toString('base64')}`,
-    cookie: cookies.join('; '),
+    'authorization': token ? `Bearer ${token}` : user && `Basic ${Buffer.from(user).toString('base64')}`,
+    'cookie': cookies.join('; '),
     'user-agent': last('user-agent'),
-    referer: last('referer')?.replace(/;auto$/, ''),
-    accept: last('json') && 'application/json',
+    'referer': last('referer')?.replace(/;auto$/, ''),
+    'accept': last('json') && 'application/json',
   };
 }
 
 /** `NAME:` removes a field, and `NAME;` sends it empty. */
-function headersOf(
-  implied: Record<string, string | undefined>,
-  lines: readonly string[],
-): HarHeader[] {
+function headersOf(implied: Record<string, string | undefined>, lines: readonly string[]): HarHeader[] {
   const read = (line: string) => {
-    const [, name, value] =
-      HEADER.exec(line.trim()) ?? refuse("expected each header as 'NAME: VALUE', on one line");
+    const [, name, value] = HEADER.exec(line.trim()) ?? refuse("expected each header as 'NAME: VALUE', on one line");
     return { name: name!.toLowerCase(), value: value?.trim() };
   };
   const given = lines.map(read);

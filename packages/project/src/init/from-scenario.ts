@@ -4,8 +4,14 @@ import { statSync } from 'node:fs';
 import { type Observation, type Written, describeCheck, isRunning, servicesOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
-import { NEWEST_GENERATION, ScenarioData, ScenarioText, readScenarioFile, readTextFile,
-  scenarioOf } from '@netreel/scenario';
+import {
+  NEWEST_GENERATION,
+  ScenarioData,
+  ScenarioText,
+  readScenarioFile,
+  readTextFile,
+  scenarioOf,
+} from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
@@ -22,29 +28,37 @@ export async function fromScenario(context: ProjectContext, file: string): Promi
   const { scenario, text } = readScenarioFile(file, undefined, sharing(context));
   const written = new WrittenScenario(new ScenarioText(file, text, {}), scenario.lab);
   const steps = withoutInnerWorkloads(written.trial.steps, written.trial.hosts);
-  const contentWith = (more: readonly object[]): Written => ({ defaults: NEWEST_GENERATION,
-    ...written.with({ ...written.trial, steps: [...steps, ...more as WrittenStep[]] }, written.seed) });
+  const contentWith = (more: readonly object[]): Written => ({
+    defaults: NEWEST_GENERATION,
+    ...written.with({ ...written.trial, steps: [...steps, ...(more as WrittenStep[])] }, written.seed),
+  });
   const observe = (more: readonly object[]): Promise<Observation> =>
     observed(contentWith([...more, { wait: '5s' }]), written);
 
   context.progress?.(`Starting ${file}, to see what answers`);
   const seen = await observe([]);
   const requests = requestsOf(await answersOf(endpointsIn(seen), observe));
-  const workloads = requests.map(({ name, endpoint, path, rate }) =>
-    ({ workload: { name, ...targetKeys(endpoint, path), rate, for: LASTING } }));
+  const workloads = requests.map(({ name, endpoint, path, rate }) => ({
+    workload: { name, ...targetKeys(endpoint, path), rate, for: LASTING },
+  }));
   const content = contentWith([...workloads, { wait: LASTING }]);
   const running = servicesOf({ containers: seen.containers.filter(isRunning) });
-  const startTimes = { ...Object.fromEntries(running.map((name) => [name, ASSUMED_START])),
-    ...content['start-times'] as Written };
+  const startTimes = {
+    ...Object.fromEntries(running.map((name) => [name, ASSUMED_START])),
+    ...(content['start-times'] as Written),
+  };
   const drilled = { ...content, 'start-times': startTimes, 'drill': content['drill'] ?? { idle: CLUSTER_IDLE } };
   return {
-    text: writeScenario(movedTo(SCENARIO_FILE, file, drilled, written.files),
-      [`${file}, with requests for netreel drill.`]),
+    text: writeScenario(movedTo(SCENARIO_FILE, file, drilled, written.files), [
+      `${file}, with requests for netreel drill.`,
+    ]),
     notes: [
-      requests.length === 0 ? `No published port answers; add a workload to ${SCENARIO_FILE} before a drill`
+      requests.length === 0
+        ? `No published port answers; add a workload to ${SCENARIO_FILE} before a drill`
         : `Requests go to ${requests.map(({ endpoint, path }) => urlOf(endpoint, path)).join(', ')}`,
       ...(steps.length < written.trial.steps.length
-        ? ['The workloads that containers send are left out, since a fault would end them'] : []),
+        ? ['The workloads that containers send are left out, since a fault would end them']
+        : []),
       `The start times are not measured; put yours under start-times in ${SCENARIO_FILE}`,
     ],
   };
@@ -56,8 +70,11 @@ function withoutInnerWorkloads(steps: readonly WrittenStep[], hosts: readonly st
     const from = (step?.['workload'] as { from?: string } | undefined)?.from;
     return ['router', ...hosts].some((host) => host === from) ? undefined : from;
   };
-  return steps.filter((step, index) => innerSenderOf(step) === undefined
-    && !(step['save'] === 'task' && innerSenderOf(steps[index + 1])?.endsWith('${task}')));
+  return steps.filter(
+    (step, index) =>
+      innerSenderOf(step) === undefined
+      && !(step['save'] === 'task' && innerSenderOf(steps[index + 1])?.endsWith('${task}')),
+  );
 }
 
 /** What the lab is like at the end of its last step, a wait. */
@@ -72,21 +89,37 @@ async function observed(scenario: Written, { files, name }: WrittenScenario): Pr
 function endpointsIn({ swarm, containers }: Observation): Endpoint[] {
   const via = (swarm?.nodes ?? []).filter(({ isReady }) => isReady).map(({ host }) => host);
   const ofServices = (swarm?.services ?? []).flatMap(({ name, ports }) =>
-    ports.map(({ protocol, published }) => ({ service: name, host: via[0]!, via, protocol, port: published })));
-  const ofContainers = containers.filter(({ owner }) => owner !== 'swarm').flatMap(({ service, host, ports }) =>
-    ports.map(({ protocol, hostPort }) => ({ service, host, protocol, port: hostPort })));
-  return [...ofServices, ...ofContainers].filter(({ protocol, port }) => protocol === 'tcp' && port > 0)
+    ports.map(({ protocol, published }) => ({ service: name, host: via[0]!, via, protocol, port: published })),
+  );
+  const ofContainers = containers
+    .filter(({ owner }) => owner !== 'swarm')
+    .flatMap(({ service, host, ports }) =>
+      ports.map(({ protocol, hostPort }) => ({ service, host, protocol, port: hostPort })),
+    );
+  return [...ofServices, ...ofContainers]
+    .filter(({ protocol, port }) => protocol === 'tcp' && port > 0)
     .map((each) => ({ ...each, network: undefined, isHttp: undefined, healthPath: undefined }));
 }
 
-async function answersOf(endpoints: readonly Endpoint[], observe: (steps: object[]) => Promise<Observation>):
-  Promise<Map<Endpoint, Answers>> {
-  const probe = (name: string, endpoint: Endpoint, path?: string): object =>
-    ({ workload: { name, ...targetKeys(endpoint, path), rate: '1/s', for: '2s' } });
-  const { workloads } = await observe(endpoints.flatMap((endpoint, index) =>
-    [probe(`probe-tcp-${index}`, endpoint), probe(`probe-http-${index}`, endpoint, '/')]));
+async function answersOf(
+  endpoints: readonly Endpoint[],
+  observe: (steps: object[]) => Promise<Observation>,
+): Promise<Map<Endpoint, Answers>> {
+  const probe = (name: string, endpoint: Endpoint, path?: string): object => ({
+    workload: { name, ...targetKeys(endpoint, path), rate: '1/s', for: '2s' },
+  });
+  const { workloads } = await observe(
+    endpoints.flatMap((endpoint, index) => [
+      probe(`probe-tcp-${index}`, endpoint),
+      probe(`probe-http-${index}`, endpoint, '/'),
+    ]),
+  );
   const passed = (name: string): boolean =>
     workloads.some((each) => each.name === name && each.load?.requests.some((latency) => latency >= 0));
-  return new Map(endpoints.map((endpoint, index) =>
-    [endpoint, { accepts: passed(`probe-tcp-${index}`), paths: passed(`probe-http-${index}`) ? ['/'] : [] }]));
+  return new Map(
+    endpoints.map((endpoint, index) => [
+      endpoint,
+      { accepts: passed(`probe-tcp-${index}`), paths: passed(`probe-http-${index}`) ? ['/'] : [] },
+    ]),
+  );
 }

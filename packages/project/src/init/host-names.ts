@@ -22,9 +22,18 @@ const CADDYFILE_BYTES_MAX = 1_000_000;
 
 /** `endpoints`, and one more for each host name at each web port of its proxy. */
 export function withHostNames(services: readonly Service[], endpoints: readonly Endpoint[]): Endpoint[] {
-  const named = services.flatMap((service) => routesOf(service).flatMap(({ proxy, host, path }) =>
-    proxyPorts(proxy, services, endpoints).map((endpoint): Endpoint => ({ ...endpoint, host, isHttp: true,
-      via: endpoint.via ?? [endpoint.host], healthPath: undefined, site: { service: service.name, path } }))));
+  const named = services.flatMap((service) =>
+    routesOf(service).flatMap(({ proxy, host, path }) =>
+      proxyPorts(proxy, services, endpoints).map((endpoint): Endpoint => ({
+        ...endpoint,
+        host,
+        isHttp: true,
+        via: endpoint.via ?? [endpoint.host],
+        healthPath: undefined,
+        site: { service: service.name, path },
+      })),
+    ),
+  );
   return [...named, ...endpoints];
 }
 
@@ -40,12 +49,17 @@ function routesOf(service: Service): Route[] {
   const all = Object.entries({ ...labels, ...deploy?.labels });
   const labelled = (key: RegExp): string[] => all.filter(([name]) => key.test(name)).map(([, value]) => value);
   const isHidden = labelled(/^traefik\.enable$/).includes('false');
-  const virtualHost = environment['VIRTUAL_HOST']?.split(',').map((each) => each.trim()).find(isHostName) ?? '';
+  const virtualHost =
+    environment['VIRTUAL_HOST']
+      ?.split(',')
+      .map((each) => each.trim())
+      .find(isHostName) ?? '';
   const routes = [
     ...(isHidden ? [] : labelled(/^traefik\.(?:http\.routers\.[^.]+|(?:.+\.)?frontend)\.rule$/i)).map(traefikRoute),
     ...[...labelled(/^caddy(?:_\d+)?$/), ...caddySites(service)].flatMap(caddyRoute),
     { proxy: /nginx|proxy/, host: virtualHost, path: environment['VIRTUAL_PATH'] ?? '/' },
-  ].filter(({ host, path }) => isHostName(host) && PATH.test(path))
+  ]
+    .filter(({ host, path }) => isHostName(host) && PATH.test(path))
     .map((route) => ({ ...route, host: route.host.toLowerCase() }));
   return [...new Map(routes.map((route) => [route.host + route.path, route])).values()].slice(0, ROUTES_PER_SERVICE);
 }
@@ -63,17 +77,27 @@ function traefikRoute(rule: string): Route {
 
 /** The first of a site's addresses that has a name. */
 function caddyRoute(addresses: string): Route[] {
-  const host = addresses.split(/[\s,]+/).map((each) => each.replace(/^https?:\/\/|[:/].*/g, '')).find(isHostName);
+  const host = addresses
+    .split(/[\s,]+/)
+    .map((each) => each.replace(/^https?:\/\/|[:/].*/g, ''))
+    .find(isHostName);
   return host === undefined ? [] : [{ proxy: /caddy/, host, path: '/' }];
 }
 
 /** The addresses of the sites in a Caddyfile that the service binds, and of `caddy reverse-proxy --from`. */
 function caddySites({ binds, settings: { command = [], environment = {} } }: Service): string[] {
-  const text = binds.map(caddyfileAt).join('\n').replace(/(?:^|\s)#.*/g, '')
+  const text = binds
+    .map(caddyfileAt)
+    .join('\n')
+    .replace(/(?:^|\s)#.*/g, '')
     .replace(/\{\$(\w+)(?::([^}]*))?\}/g, (_, name: string, usual?: string) => environment[name] ?? usual ?? '');
   const sites: string[] = [];
   let depth = 0;
-  for (const line of text.replace(/,\s+/g, ',').split('\n').map((each) => each.trim()).filter(Boolean)) {
+  for (const line of text
+    .replace(/,\s+/g, ',')
+    .split('\n')
+    .map((each) => each.trim())
+    .filter(Boolean)) {
     const isAddress = depth === 0 && !/^(?:[{(&]|import\s)/.test(line);
     if (isAddress) sites.push(line);
     // A single site needs no braces.

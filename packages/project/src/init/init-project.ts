@@ -81,15 +81,15 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const written = keepsScenario ? [] : [SCENARIO_FILE];
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath(request.ci)])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
-  const hasChoices = request.files.length > 0
-    || (request.profiles ?? request.envFiles ?? request.har ?? request.test) !== undefined;
+  const hasChoices =
+    request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har ?? request.test) !== undefined;
   if (keepsScenario && (hasChoices || hasHints(request))) {
     context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and options for one have no effect`);
   }
   const isScenario = !keepsScenario && request.files.length === 1 && isScenarioFile(request.files[0]!);
   const ownNotes = isScenario ? await writeFromScenario(context, request) : [];
-  const inspection = keepsScenario || isScenario ? undefined
-    : await withPinnedImages(() => writeScenario(context, request));
+  const inspection =
+    keepsScenario || isScenario ? undefined : await withPinnedImages(() => writeScenario(context, request));
   if (request.ci === undefined) return { written, inspection, notes: ownNotes };
   const { files, notes } = await workflowFor(request.ci);
   for (const [path, content] of files) create(path, content);
@@ -98,8 +98,12 @@ export async function initProject(context: ProjectContext, request: InitRequest)
 
 async function writeFromScenario(context: ProjectContext, request: InitRequest): Promise<string[]> {
   const { files, images, trial, profiles, envFiles, hosts, swarm, har } = request;
-  if (images !== 'real' || !trial || hasHints(request)
-    || (profiles ?? envFiles ?? hosts ?? swarm ?? har ?? request.test) !== undefined) {
+  if (
+    images !== 'real'
+    || !trial
+    || hasHints(request)
+    || (profiles ?? envFiles ?? hosts ?? swarm ?? har ?? request.test) !== undefined
+  ) {
     context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
   }
   const { text, notes } = await withPinnedImages(() => fromScenario(context, files[0]!));
@@ -117,18 +121,26 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const cluster = project.selection.isStack ? planCluster(project.services, request.hosts) : undefined;
   if (project.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   context.progress?.(`Read ${project.name} from ${project.files.join(' and ')}`);
-  const endpoints = withHostNames(project.services,
-    cluster ? stackEndpointsOf(project, cluster.hosts) : endpointsOf(project));
-  const recording = har === undefined ? undefined
-    : recordingOf(har, readHarFile(har), endpoints, readSecrets(SECRETS_FILE));
+  const endpoints = withHostNames(
+    project.services,
+    cluster ? stackEndpointsOf(project, cluster.hosts) : endpointsOf(project),
+  );
+  const recording =
+    har === undefined ? undefined : recordingOf(har, readHarFile(har), endpoints, readSecrets(SECRETS_FILE));
   const wantsReal = request.images === 'real';
   const obstacle = wantsReal ? realImagesObstacle() : undefined;
   const images = wantsReal && obstacle === undefined ? REAL_IMAGES : undefined;
   const services = await resolveServices(context, project.services, images);
-  const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
-    'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
-    'image-lookup': 'engine-first', cluster,
-    settings: { ...settings, ...ownersKey(project.services, projectOwner()) } };
+  const keys: LabKeys = {
+    'name': project.name,
+    'engine': ENGINE,
+    'images': wantsReal ? 'real' : 'any',
+    'began': { earliest: new Date().toISOString().split('T')[0]! },
+    'share-owner': projectOwner(),
+    'image-lookup': 'engine-first',
+    cluster,
+    'settings': { ...settings, ...ownersKey(project.services, projectOwner()) },
+  };
   let trial: Awaited<ReturnType<typeof surveyWithGroups>> | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
@@ -136,14 +148,28 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
     const newMeter = (placed: ProjectSummary) =>
       new StartMeter(onHostsOf(placed, real), cluster && { name: project.name, manager: cluster.hosts[0]! });
-    trial = await surveyWithGroups(context, { project, keys, imageOptions, endpoints, recording, hints, newMeter,
-      clients: new Clients(project, endpoints) });
+    trial = await surveyWithGroups(context, {
+      project,
+      keys,
+      imageOptions,
+      endpoints,
+      recording,
+      hints,
+      newMeter,
+      clients: new Clients(project, endpoints),
+    });
   }
-  const inspection: Inspection = { project: trial?.project ?? project, cluster, obstacle, trial, recording,
+  const inspection: Inspection = {
+    project: trial?.project ?? project,
+    cluster,
+    obstacle,
+    trial,
+    recording,
     services: onHostsOf(trial?.project ?? project, services).map((each) => afterTrial(each, trial)),
     stubs: trial?.stubs ?? NO_STUBS,
     requests: trial?.requests ?? guessesOf(endpoints, new Map()),
-    traffic: [...(recording ? [trafficOf(recording)] : []), ...trial?.traffic ?? [untriedTests(project)]] };
+    traffic: [...(recording ? [trafficOf(recording)] : []), ...(trial?.traffic ?? [untriedTests(project)])],
+  };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
   create(SCENARIO_FILE, scenarioText(inspection, keys));
   return inspection;
@@ -158,8 +184,11 @@ function hintsOf(request: InitRequest): Hints | undefined {
   if (request.test !== undefined && !hasHints(request)) return undefined;
   if (request.trial && request.visit !== false && request.har === undefined) return readHints(request);
   if (!hasHints(request)) return undefined;
-  throw new UserError(EXIT.wrong, '--login, --header, --openapi and --request are for the visitor, '
-    + 'which does not run with --har, --no-visit or --no-trial');
+  throw new UserError(
+    EXIT.wrong,
+    '--login, --header, --openapi and --request are for the visitor, '
+      + 'which does not run with --har, --no-visit or --no-trial',
+  );
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */

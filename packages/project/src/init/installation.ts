@@ -48,8 +48,7 @@ const LOCKED = /(?:^|[\s"'/{])netreel(?:@|["']?:)/m;
 /** `path`: where a copy goes in the repository. `checkout`: the runner's variable for that folder. */
 export function findInstallation(path: string, checkout: string): Installation {
   const copy = join(repositoryTop(), path);
-  return lockedInstallation()
-    ?? { lines: [`npm install --global "$${checkout}/${path}"`], command: 'netreel', copy };
+  return lockedInstallation() ?? { lines: [`npm install --global "$${checkout}/${path}"`], command: 'netreel', copy };
 }
 
 function lockedInstallation(): Installation | undefined {

@@ -33,15 +33,21 @@ const placeholdersFor = (names: readonly string[]): object =>
   Object.fromEntries(names.map((name) => [name, PLACEHOLDER]));
 
 /** Repeats a trial with more placeholders than `known`, until it meets no new name. `run` gets the key `outside`. */
-export async function tryWithStubs<T extends Tried>(context: ProjectContext, project: ProjectSummary,
-  endpoints: readonly Endpoint[], known: Stubs, run: (outside: object) => Promise<T>):
-  Promise<{ readonly trial: T; readonly stubs: Stubs }> {
+export async function tryWithStubs<T extends Tried>(
+  context: ProjectContext,
+  project: ProjectSummary,
+  endpoints: readonly Endpoint[],
+  known: Stubs,
+  run: (outside: object) => Promise<T>,
+): Promise<{ readonly trial: T; readonly stubs: Stubs }> {
   let { names } = known;
   let trial = await run(placeholdersFor(names));
   // The names that a failed build has asked for are those of package registries.
   for (let round = 0; round < RETRIALS_MAX && trial.failure?.kind !== 'no-image'; round++) {
-    const added = trial.missedNames.filter((name) => isOutside(project, endpoints, name))
-      .filter((name) => !known.harmful.includes(name)).slice(0, NAMES_MAX - names.length);
+    const added = trial.missedNames
+      .filter((name) => isOutside(project, endpoints, name))
+      .filter((name) => !known.harmful.includes(name))
+      .slice(0, NAMES_MAX - names.length);
     if (added.length === 0) break;
     context.progress?.(`Starting it again, with answers from ${added.join(', ')}`);
     const all = [...names, ...added].sort();
@@ -54,11 +60,19 @@ export async function tryWithStubs<T extends Tried>(context: ProjectContext, pro
 
 /** Docker passes on the name of a container that is not running yet, too. */
 function isOutside({ services }: ProjectSummary, endpoints: readonly Endpoint[], name: string): boolean {
-  const own = services.flatMap(({ name: service, settings: { hostname, container_name: container, networks = {} } }) =>
-    [service, `tasks.${service}`, hostname, container, ...Object.entries(networks)
-      .flatMap(([network, joined]) => [`${service}.${network}`, ...joined?.aliases ?? []])]);
-  return !LOCAL_NAME.test(name)
-    && ![...own, ...endpoints.map(({ host }) => host)].some((each) => String(each).toLowerCase() === name);
+  const own = services.flatMap(
+    ({ name: service, settings: { hostname, container_name: container, networks = {} } }) => [
+      service,
+      `tasks.${service}`,
+      hostname,
+      container,
+      ...Object.entries(networks).flatMap(([network, joined]) => [`${service}.${network}`, ...(joined?.aliases ?? [])]),
+    ],
+  );
+  return (
+    !LOCAL_NAME.test(name)
+    && ![...own, ...endpoints.map(({ host }) => host)].some((each) => String(each).toLowerCase() === name)
+  );
 }
 
 export function stubLines({ names, harmful }: Stubs): string[] {
@@ -69,15 +83,22 @@ export function stubLines({ names, harmful }: Stubs): string[] {
     '      "* /*": { status: 200, body: {} }',
   ];
   if (names.length + harmful.length === 0) return [];
-  return ['outside:   # services that the project calls; nothing leaves the lab', ...names.flatMap(linesOf),
-    ...harmful.flatMap(linesOf).map((line) => `#${line}`)];
+  return [
+    'outside:   # services that the project calls; nothing leaves the lab',
+    ...names.flatMap(linesOf),
+    ...harmful.flatMap(linesOf).map((line) => `#${line}`),
+  ];
 }
 
 export function stubAdvice({ names, harmful }: Stubs): string[] {
   const remedy = `write the real answers under outside in ${SCENARIO_FILE}`;
   return [
     ...(names.length === 0 ? [] : [`Outside services: ${names.join(', ')}\nEach answers 200 with {}; ${remedy}.`]),
-    ...(harmful.length === 0 ? [] : [`Outside services that are commented out: ${harmful.join(', ')}\n`
-      + `The project fails if they answer {}; ${remedy}.`]),
+    ...(harmful.length === 0
+      ? []
+      : [
+          `Outside services that are commented out: ${harmful.join(', ')}\n`
+            + `The project fails if they answer {}; ${remedy}.`,
+        ]),
   ];
 }

@@ -20,8 +20,11 @@ const CONTENTS: Readonly<Record<string, RegExp>> = {
 export function packOwnPackage(): Promise<Buffer> {
   const root = packageRoot(__dirname);
   const archive = pack();
-  const add = (path: string, content: string | Buffer): unknown => archive.entry(
-    { name: join('package', path), mode: path === LAUNCHER ? 0o755 : 0o644, mtime: new Date(0) }, content);
+  const add = (path: string, content: string | Buffer): unknown =>
+    archive.entry(
+      { name: join('package', path), mode: path === LAUNCHER ? 0o755 : 0o644, mtime: new Date(0) },
+      content,
+    );
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as object;
   add('package.json', JSON.stringify({ ...manifest, scripts: undefined, devDependencies: undefined }, null, 2));
   for (const [folder, pattern] of Object.entries(CONTENTS)) {

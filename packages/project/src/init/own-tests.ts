@@ -40,11 +40,7 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
     yield* view.lab.run(...setUp);
     first = yield* runTests(view, service);
   }
-  const unproven = (note: string): OwnTests => ({
-    ...untriedTests(project),
-    isBroken: true,
-    notes: [note],
-  });
+  const unproven = (note: string): OwnTests => ({ ...untriedTests(project), isBroken: true, notes: [note] });
   if (view.standIns().includes(name)) {
     return unproven(`${name} ran no test, as the lab lacks its image or its program`);
   }
@@ -74,9 +70,7 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
     );
   }
   if (lengthNs > REPEATED_MAX_NS) {
-    return once(
-      `They take ${seconds}s, and traffic during a fault may take ${writeDuration(REPEATED_MAX_NS)}`,
-    );
+    return once(`They take ${seconds}s, and traffic during a fault may take ${writeDuration(REPEATED_MAX_NS)}`);
   }
   const note =
     `The tests of ${name} take ${seconds}s. A fault meets only a part of them, `
@@ -85,11 +79,7 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
 }
 
 /** Leaves out tests that pass without the project. It stops all services, and so ends a trial. */
-export function* unlessVacuous(
-  view: TrialView,
-  project: ProjectSummary,
-  tests: OwnTests,
-): LabScript<OwnTests> {
+export function* unlessVacuous(view: TrialView, project: ProjectSummary, tests: OwnTests): LabScript<OwnTests> {
   if (tests.reach === undefined) return tests;
   const service = testServiceOf(project)!;
   for (const host of new Set(project.services.flatMap(({ hosts }) => hosts))) {
@@ -111,17 +101,12 @@ function trafficOf({ name, hosts }: ServiceSummary, timeoutNs: number): Traffic 
   return {
     ...NO_TRAFFIC,
     comment: 'Your tests, again and again. Each run counts as one request.',
-    workloads: [
-      { name: 'own-tests', from, test: name, rate: '20/m', timeout: writeDuration(timeoutNs) },
-    ],
+    workloads: [{ name: 'own-tests', from, test: name, rate: '20/m', timeout: writeDuration(timeoutNs) }],
     checks: [{ [from]: testCommand(name, timeoutNs) }],
   };
 }
 
-function* runTests(
-  { lab, mask }: TrialView,
-  { name, hosts }: ServiceSummary,
-): LabScript<StepResult> {
+function* runTests({ lab, mask }: TrialView, { name, hosts }: ServiceSummary): LabScript<StepResult> {
   const result = yield* lab.command(hosts[0]!, testCommand(name, RUN_MAX_NS));
   return { ...result, stdout: mask(result.stdout), stderr: mask(result.stderr) };
 }

@@ -29,12 +29,17 @@ export function waitCommand(endpoint: Endpoint, all: readonly Endpoint[]): strin
   const connects = `nc -z -w 1 ${host} ${port}`;
   const status = `$(curl -s -m 5 -o /dev/null -w %{http_code} ${urlOf({ ...endpoint, host }, '/')})`;
   // A proxy answers 404 until it knows a site.
-  const test = isTls || site ? `${answerCommand(endpoint, frontPathOf(endpoint))} 2>/dev/null && break`
-    : `case ${status} in [1-4]*) break;; esac`;
+  const test =
+    isTls || site
+      ? `${answerCommand(endpoint, frontPathOf(endpoint))} 2>/dev/null && break`
+      : `case ${status} in [1-4]*) break;; esac`;
   const lacksName = site === undefined && all.some((each) => each.site && each.service === endpoint.service);
   const answers = retried((isTls ?? isHttp) === true && !lacksName ? PATIENCE_SECONDS : 2, test);
-  const lines = [retried(PATIENCE_SECONDS, `${connects} && break`),
-    ...(isHttp === false && !isTls ? [] : [`${connects} && ${answers}`]), 'exit 0'];
+  const lines = [
+    retried(PATIENCE_SECONDS, `${connects} && break`),
+    ...(isHttp === false && !isTls ? [] : [`${connects} && ${answers}`]),
+    'exit 0',
+  ];
   return `sh -c '${lines.join('; ')}'`;
 }
 
@@ -49,20 +54,33 @@ export class Probes {
   private readonly probes: readonly Probe[];
 
   constructor(private readonly endpoints: readonly Endpoint[]) {
-    const mayRedirect = ({ isTls, isHttp, service, port }: Endpoint): boolean => !isTls && isHttp !== false
-      && endpoints.some((each) => each.service === service && each.port !== port);
-    this.probes = endpoints.flatMap((endpoint): Omit<Probe, 'name'>[] => [
-      ...[undefined, ...pathsToTry(endpoint)].map((path) => ({ endpoint, path })),
-      ...(mayRedirect(endpoint) ? [{ endpoint, path: frontPathOf(endpoint), followsRedirects: true } as const] : []),
-    ]).map((probe, index) => ({ ...probe, name: `probe-${index + 1}` }));
+    const mayRedirect = ({ isTls, isHttp, service, port }: Endpoint): boolean =>
+      !isTls && isHttp !== false && endpoints.some((each) => each.service === service && each.port !== port);
+    this.probes = endpoints
+      .flatMap((endpoint): Omit<Probe, 'name'>[] => [
+        ...[undefined, ...pathsToTry(endpoint)].map((path) => ({ endpoint, path })),
+        ...(mayRedirect(endpoint) ? [{ endpoint, path: frontPathOf(endpoint), followsRedirects: true } as const] : []),
+      ])
+      .map((probe, index) => ({ ...probe, name: `probe-${index + 1}` }));
   }
 
   steps(): object[] {
-    return [...this.probes.flatMap(({ name, endpoint, path, followsRedirects }) => [
-      { workload: { name, ...targetKeys(endpoint, path), rate: '1/s', for: '1s', timeout: PROBE_TIMEOUT,
-        ...(followsRedirects && { redirects: true, via: endpoint.via ?? endpoint.host }) } },
-      { wait: PROBE_GAP },
-    ]), { wait: PROBE_TIMEOUT }];
+    return [
+      ...this.probes.flatMap(({ name, endpoint, path, followsRedirects }) => [
+        {
+          workload: {
+            name,
+            ...targetKeys(endpoint, path),
+            rate: '1/s',
+            for: '1s',
+            timeout: PROBE_TIMEOUT,
+            ...(followsRedirects && { redirects: true, via: endpoint.via ?? endpoint.host }),
+          },
+        },
+        { wait: PROBE_GAP },
+      ]),
+      { wait: PROBE_TIMEOUT },
+    ];
   }
 
   /** An HTTPS address that answers after a redirect becomes a further endpoint. */
@@ -78,14 +96,20 @@ export class Probes {
       const answered = own.filter(({ failure, followsRedirects }) => failure === undefined && !followsRedirects);
       const front = own.find(({ path }) => path !== undefined);
       const secure = endpoint.isTls ? undefined : httpsUrl(front?.load.redirect);
-      answers.set(endpoint, { accepts: answered.length > 0, paths: answered.flatMap(({ path }) => path ?? []),
-        loads: new Map(answered.map(({ path, load }) => [path, load])), failure: front?.failure,
-        redirectsToHttps: secure !== undefined });
+      answers.set(endpoint, {
+        accepts: answered.length > 0,
+        paths: answered.flatMap(({ path }) => path ?? []),
+        loads: new Map(answered.map(({ path, load }) => [path, load])),
+        failure: front?.failure,
+        redirectsToHttps: secure !== undefined,
+      });
       const followed = own.find(({ followsRedirects, failure }) => followsRedirects && failure === undefined);
       if (secure === undefined || followed === undefined) continue;
       const place = { host: secure.hostname, port: portOf(secure), via: endpoint.via ?? [endpoint.host] };
-      redirected.set({ ...endpoint, ...place, innerPort: undefined, isTls: true },
-        { accepts: true, paths: [secure.pathname], loads: new Map([[secure.pathname, followed.load]]) });
+      redirected.set(
+        { ...endpoint, ...place, innerPort: undefined, isTls: true },
+        { accepts: true, paths: [secure.pathname], loads: new Map([[secure.pathname, followed.load]]) },
+      );
     }
     return new Map([...answers, ...redirected]);
   }

@@ -13,6 +13,7 @@ export function proxiedPortOf({ labels, deploy, environment }: ServiceSummary['s
     if (name.startsWith('caddy')) return CADDY_PORT.exec(value)?.[1];
     return TRAEFIK_PORT.test(name) && all['traefik.enable'] !== 'false' ? value : undefined;
   });
-  return [...labelled, environment?.['VIRTUAL_PORT']].map(Number)
+  return [...labelled, environment?.['VIRTUAL_PORT']]
+    .map(Number)
     .find((port) => Number.isInteger(port) && port > 0 && port <= 65_535);
 }

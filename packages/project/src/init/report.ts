@@ -33,9 +33,13 @@ export function serviceReports(inspection: Inspection): ServiceReport[] {
   return inspection.services.map((service) => {
     const { name, hosts } = service;
     const own = inspection.requests.filter(({ endpoint }) => servedBy(endpoint) === name);
-    return { name, hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)], ...fidelityOf(service, inspection),
+    return {
+      name,
+      hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)],
+      ...fidelityOf(service, inspection),
       coverage: coverage.find((each) => each.service === name),
-      urls: own.length > 0 ? own.map(({ endpoint, path }) => urlOf(endpoint, path)) : otherUrlsOf(inspection, name) };
+      urls: own.length > 0 ? own.map(({ endpoint, path }) => urlOf(endpoint, path)) : otherUrlsOf(inspection, name),
+    };
   });
 }
 
@@ -44,8 +48,10 @@ function otherUrlsOf({ traffic }: Inspection, service: string): string[] {
   return [...new Set(endpoints.map((each) => urlOf(each, each.isHttp ? frontPathOf(each) : undefined)))];
 }
 
-function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: Inspection):
-  Pick<ServiceReport, 'kind' | 'detail'> {
+function fidelityOf(
+  { name, image, build, status }: ResolvedService,
+  { trial }: Inspection,
+): Pick<ServiceReport, 'kind' | 'detail'> {
   const base = build?.finalBase ?? image;
   if (status.kind === 'missing') return { kind: 'missing', detail: image };
   if (status.kind === 'found') return { kind: 'real', detail: `${image} from ${SOURCES[status.source]}` };
@@ -59,9 +65,14 @@ function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: 
 /** Whether a plain `netreel drill` can follow. */
 export function isReady(inspection: Inspection): boolean {
   const { services, obstacle, trial } = inspection;
-  return obstacle === undefined && missingOf(services).length === 0 && trial?.failure === undefined
-    && hasWorkloads(inspection) && trial?.recorded?.failure === undefined
-    && !inspection.traffic.some(({ isBroken }) => isBroken);
+  return (
+    obstacle === undefined
+    && missingOf(services).length === 0
+    && trial?.failure === undefined
+    && hasWorkloads(inspection)
+    && trial?.recorded?.failure === undefined
+    && !inspection.traffic.some(({ isBroken }) => isBroken)
+  );
 }
 
 const hasWorkloads = ({ requests, traffic }: Pick<Inspection, 'requests' | 'traffic'>): boolean =>
@@ -70,15 +81,26 @@ const hasWorkloads = ({ requests, traffic }: Pick<Inspection, 'requests' | 'traf
 /** Each entry is one matter. Its later lines belong to the first. */
 export function adviceOf(inspection: Inspection): string[] {
   const images = imageAdvice(inspection).join('\n');
-  return [...(images === '' ? [] : [images]), ...clusterAdvice(inspection), ...inspection.project.warnings,
-    ...trialAdvice(inspection), ...requestAdvice(inspection), ...stubAdvice(inspection.stubs)];
+  return [
+    ...(images === '' ? [] : [images]),
+    ...clusterAdvice(inspection),
+    ...inspection.project.warnings,
+    ...trialAdvice(inspection),
+    ...requestAdvice(inspection),
+    ...stubAdvice(inspection.stubs),
+  ];
 }
 
 function clusterAdvice({ cluster }: Inspection): string[] {
   if (cluster === undefined) return [];
-  const { hosts, swarm: { managers } } = cluster;
-  return [`The swarm has ${counted(managers, 'manager')} and ${counted(hosts.length - managers, 'worker')}. `
-    + `If yours differs, change hosts and swarm in ${SCENARIO_FILE}`];
+  const {
+    hosts,
+    swarm: { managers },
+  } = cluster;
+  return [
+    `The swarm has ${counted(managers, 'manager')} and ${counted(hosts.length - managers, 'worker')}. `
+      + `If yours differs, change hosts and swarm in ${SCENARIO_FILE}`,
+  ];
 }
 
 function imageAdvice(inspection: Inspection): string[] {
@@ -89,15 +111,19 @@ function imageAdvice(inspection: Inspection): string[] {
   }
   const missing = missingOf(services);
   if (missing.length > 0) {
-    return [`${wanted}, and a drill fails until it has these:`,
-      ...missingAdvice(project, missing, SCENARIO_FILE, true)];
+    return [
+      `${wanted}, and a drill fails until it has these:`,
+      ...missingAdvice(project, missing, SCENARIO_FILE, true),
+    ];
   }
   const unreal = serviceReports(inspection).filter(({ kind }) => kind !== 'real');
   if (unreal.length === 0) return [];
   const hasStandIn = unreal.some(({ kind }) => kind === 'stand-in');
-  return [`Not real: ${unreal.map(({ name }) => name).join(', ')}`,
-    ...(hasStandIn ? ['A stand-in does none of its program\'s work, so a drill says nothing about that program.'] : []),
-    `To run the real images, write \`images: real\` in ${SCENARIO_FILE}.`];
+  return [
+    `Not real: ${unreal.map(({ name }) => name).join(', ')}`,
+    ...(hasStandIn ? ["A stand-in does none of its program's work, so a drill says nothing about that program."] : []),
+    `To run the real images, write \`images: real\` in ${SCENARIO_FILE}.`,
+  ];
 }
 
 function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspection): string[] {
@@ -106,8 +132,13 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
   const isImitated = obstacle !== undefined || missingOf(services).length > 0;
   if (trial.failure !== undefined) {
     const output = trial.failure.output.trimEnd().split(/\r?\n/).slice(-OUTPUT_LINES_SHOWN);
-    return [[`The project did not start (run ${trial.run}):`, ...output.map((line) => `  ${line}`),
-      `The requests are therefore guesses. ${again}`].join('\n')];
+    return [
+      [
+        `The project did not start (run ${trial.run}):`,
+        ...output.map((line) => `  ${line}`),
+        `The requests are therefore guesses. ${again}`,
+      ].join('\n'),
+    ];
   }
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins.
@@ -117,16 +148,24 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
     ...closedEndpointsOf(trial.answers).map((endpoint) => {
       const port = portInUse(endpoint, trial.flows);
       if (port !== undefined) {
-        return `${endpoint.service} gets no requests of its own, as it listens on ${port}, `
-          + `not on ${endpoint.innerPort ?? endpoint.port}`;
+        return (
+          `${endpoint.service} gets no requests of its own, as it listens on ${port}, `
+          + `not on ${endpoint.innerPort ?? endpoint.port}`
+        );
       }
-      return [`${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
-        ...trial.logs?.get(endpoint.service) ?? []].join('\n  ');
+      return [
+        `${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
+        ...(trial.logs?.get(endpoint.service) ?? []),
+      ].join('\n  ');
     }),
-    ...plain.map(({ name, endpoint }) => `${name} gets only connections, as no usual path gave a status below 400 `
-      + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); `
-      + 'put a URL into its workload'),
-    ...(hasWorkloads({ requests, traffic }) ? []
+    ...plain.map(
+      ({ name, endpoint }) =>
+        `${name} gets only connections, as no usual path gave a status below 400 `
+        + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); `
+        + 'put a URL into its workload',
+    ),
+    ...(hasWorkloads({ requests, traffic })
+      ? []
       : [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`]),
     ...summariseCaveats(caveats, SUBJECTS_SHOWN),
   ];

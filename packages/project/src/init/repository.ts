@@ -20,8 +20,11 @@ export const repositoryTop = (): string => foldersUpToTop().at(-1)!;
 export function notCheckedOut(paths: readonly string[]): string[] {
   const top = repositoryTop();
   const inside = paths.filter((path) => relative(top, path).split('/')[0] !== '..');
-  const { stdout } = spawnSync('git', ['check-ignore', '--stdin', '-z'],
-    { cwd: top, input: inside.join('\0'), encoding: 'utf8' });
+  const { stdout } = spawnSync('git', ['check-ignore', '--stdin', '-z'], {
+    cwd: top,
+    input: inside.join('\0'),
+    encoding: 'utf8',
+  });
   // Without Git there is no output at all.
   const ignored = (stdout as string | null)?.split('\0') ?? [];
   return [...new Set(paths)].filter((path) => !inside.includes(path) || ignored.includes(path));

@@ -42,9 +42,7 @@ function recordingAdvice({ trial }: Inspection): string[] {
 
 function siteAdvice({ requests, trial, traffic }: Inspection): string[] {
   const answers = [...(trial?.answers ?? [])];
-  const redirected = requests.filter(
-    ({ endpoint }) => trial?.answers.get(endpoint)?.redirectsToHttps,
-  );
+  const redirected = requests.filter(({ endpoint }) => trial?.answers.get(endpoint)?.redirectsToHttps);
   const served = requests
     .filter((each) => each.path !== undefined && !redirected.includes(each))
     .map(({ endpoint }) => endpoint)
@@ -58,9 +56,7 @@ function siteAdvice({ requests, trial, traffic }: Inspection): string[] {
       && !served.includes(servedBy(endpoint)),
   );
   return [
-    ...failed.map(
-      ([endpoint, { failure }]) => `${urlOf(endpoint, frontPathOf(endpoint))} fails: ${failure!}`,
-    ),
+    ...failed.map(([endpoint, { failure }]) => `${urlOf(endpoint, frontPathOf(endpoint))} fails: ${failure!}`),
     ...redirected.map(
       ({ name }) =>
         `${name} gets only a redirect to HTTPS, which does not answer. `

@@ -2,14 +2,36 @@ import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import { endpointsOf, guessedAnswers, requestsOf, Clients, urlOf } from './requests.js';
 
 function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>>): ProjectSummary {
-  const summaries = Object.entries(services).map(([name, settings]) => ({ name, settings, image: settings.image ?? 'x',
-    hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [],
-      bindSources: {}, secretFiles: {},
-    startRank: 0, containers: [],
-    isInternal: false, hasOverlay: false }));
-  return { networks: {}, name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
-    selection: { files: '.', wait: false, isStack: false }, stackVersion: undefined,
-    variables: [], composeFiles: [], inputs: [] };
+  const summaries = Object.entries(services).map(([name, settings]) => ({
+    name,
+    settings,
+    image: settings.image ?? 'x',
+    hosts: ['host2'],
+    networks: ['net'],
+    isJob: false,
+    build: undefined,
+    binds: [],
+    bindSources: {},
+    secretFiles: {},
+    startRank: 0,
+    containers: [],
+    isInternal: false,
+    hasOverlay: false,
+  }));
+  return {
+    networks: {},
+    name: 'shop',
+    files: [],
+    hostCount: 2,
+    warnings: [],
+    services: summaries,
+    isRenamed: false,
+    selection: { files: '.', wait: false, isStack: false },
+    stackVersion: undefined,
+    variables: [],
+    composeFiles: [],
+    inputs: [],
+  };
 }
 
 const port = (target: number, more = {}) => ({ target, published: `1${target}`, protocol: 'tcp', ...more });
@@ -20,10 +42,20 @@ function guessedUrls(project: ProjectSummary): readonly string[] {
 }
 
 test('published ports get HTTP where their number or a health check suggests it, and debuggers nothing', () => {
-  expect(guessedUrls(projectOf({ web: { ports: [port(443), port(80)] }, db: { ports: [port(5432)] },
-    api: { ports: [port(7000)], healthcheck: { test: ['CMD-SHELL', 'curl -f http://localhost:7000/up || exit 1'] } },
-    worker: { ports: [port(9229), port(53, { protocol: 'udp' })] }, cache: { image: 'redis' } })))
-    .toEqual(['http://host2:180/', 'tcp://host2:15432', 'http://host2:17000/up']);
+  expect(
+    guessedUrls(
+      projectOf({
+        web: { ports: [port(443), port(80)] },
+        db: { ports: [port(5432)] },
+        api: {
+          ports: [port(7000)],
+          healthcheck: { test: ['CMD-SHELL', 'curl -f http://localhost:7000/up || exit 1'] },
+        },
+        worker: { ports: [port(9229), port(53, { protocol: 'udp' })] },
+        cache: { image: 'redis' },
+      }),
+    ),
+  ).toEqual(['http://host2:180/', 'tcp://host2:15432', 'http://host2:17000/up']);
 });
 
 test('a port on the loopback, or a project without published ports, is reached by a client on its own host', () => {

@@ -55,8 +55,10 @@ export interface Requests {
   readonly rate: string;
 }
 
-const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222,
-  5432, 5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
+const OTHER_PROTOCOLS = new Set([
+  21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222, 5432, 5671, 5672, 6379, 8443, 8883,
+  9042, 9092, 9443, 11211, 26379, 27017, 50051,
+]);
 const USUAL_HTTPS = new Set([443, 4443, 8443, 9443]);
 const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
 /** Applications listen on these too. */
@@ -76,15 +78,20 @@ export function endpointsOf({ services, hostCount }: ProjectSummary): readonly E
 }
 
 /** A client on the project's only host would lose its power with it, so the router sends where it can. */
-export function publishedInLab(endpoints: readonly Endpoint[], services: readonly ServiceSummary[],
-  after = LAB_PORTS_FROM): Endpoint[] {
-  const ranges = services.flatMap(({ settings }) => settings.ports ?? [])
+export function publishedInLab(
+  endpoints: readonly Endpoint[],
+  services: readonly ServiceSummary[],
+  after = LAB_PORTS_FROM,
+): Endpoint[] {
+  const ranges = services
+    .flatMap(({ settings }) => settings.ports ?? [])
     .map(({ published = '0' }) => published.split('-').map(Number));
   let port = after;
   return endpoints.map((endpoint) => {
     const { hosts, isInternal } = services.find(({ name }) => name === endpoint.service)!;
     if (endpoint.network === undefined || hosts.length > 1 || isInternal) return endpoint;
-    do port++; while (ranges.some((range) => port >= range[0]! && port <= range.at(-1)!));
+    do port++;
+    while (ranges.some((range) => port >= range[0]! && port <= range.at(-1)!));
     return { ...endpoint, host: hosts[0]!, port, innerPort: endpoint.port, network: undefined };
   });
 }
@@ -92,8 +99,9 @@ export function publishedInLab(endpoints: readonly Endpoint[], services: readonl
 /** The key of `compose` that publishes these endpoints in the lab. */
 export function publishKey(endpoints: readonly Endpoint[]): { publish?: Record<string, string[]> } {
   const added = [...new Set(endpoints)].filter(({ innerPort }) => innerPort !== undefined);
-  const portsOf = (name: string): string[] =>
-    [...new Set(added.filter(({ service }) => service === name).map(({ port, innerPort }) => `${port}:${innerPort}`))];
+  const portsOf = (name: string): string[] => [
+    ...new Set(added.filter(({ service }) => service === name).map(({ port, innerPort }) => `${port}:${innerPort}`)),
+  ];
   if (added.length === 0) return {};
   return { publish: Object.fromEntries(added.map(({ service }) => [service, portsOf(service)])) };
 }
@@ -102,23 +110,35 @@ function publishedOf(service: ServiceSummary): readonly Endpoint[] {
   if (service.settings.network_mode === 'host') return unpublishedOf(service);
   const all = (service.settings.ports ?? []).filter(({ protocol }) => protocol === 'tcp');
   // A debugger would stop its program for a client.
-  const ports = all.filter(({ target }) =>
-    !DEBUGGERS.has(target) || (all.length === 1 && NOT_ONLY_DEBUGGERS.has(target)));
-  return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
-    const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
-    const { isTls: isUsualTls, ...usual } = endpointOf(service, target);
-    const isTls = protocol ? protocol === 'https' : isUsualTls ?? (published === '443' && usual.isHttp !== true);
-    const inner = { ...usual, publishedPort: Number(published), ...(protocol && { isHttp: protocol === 'http' }),
-      ...(isTls && { isTls }) };
-    if (address === '0.0.0.0' && /^[1-9]\d*$/.test(published)) {
-      return [{ ...inner, host: service.hosts[0]!, port: Number(published), network: undefined }];
-    }
-    return inner.network === undefined ? [] : [inner];
-  }).slice(0, PORTS_PER_SERVICE);
+  const ports = all.filter(
+    ({ target }) => !DEBUGGERS.has(target) || (all.length === 1 && NOT_ONLY_DEBUGGERS.has(target)),
+  );
+  return [...new Map(ports.map((port) => [port.target, port])).values()]
+    .flatMap((port): Endpoint[] => {
+      const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
+      const { isTls: isUsualTls, ...usual } = endpointOf(service, target);
+      const isTls = protocol ? protocol === 'https' : (isUsualTls ?? (published === '443' && usual.isHttp !== true));
+      const inner = {
+        ...usual,
+        publishedPort: Number(published),
+        ...(protocol && { isHttp: protocol === 'http' }),
+        ...(isTls && { isTls }),
+      };
+      if (address === '0.0.0.0' && /^[1-9]\d*$/.test(published)) {
+        return [{ ...inner, host: service.hosts[0]!, port: Number(published), network: undefined }];
+      }
+      return inner.network === undefined ? [] : [inner];
+    })
+    .slice(0, PORTS_PER_SERVICE);
 }
 
 function unpublishedOf(service: ServiceSummary): readonly Endpoint[] {
-  const { settings: { expose = [], network_mode: mode }, image, networks, hosts } = service;
+  const {
+    settings: { expose = [], network_mode: mode },
+    image,
+    networks,
+    hosts,
+  } = service;
   const ofImage = Object.keys(catalogueImage(image, true)?.row.config.ExposedPorts ?? {});
   const known = [proxiedPortOf(service.settings), healthOf(service)?.port, ...expose, ...ofImage];
   const [port] = known.map((each) => Number(/^(\d+)(?:\/tcp)?$/.exec(String(each))?.[1])).filter((each) => each > 0);
@@ -130,10 +150,21 @@ function endpointOf(service: ServiceSummary, port: number): Endpoint {
   const health = healthOf(service);
   const healthPath = health?.port === port ? health.path : undefined;
   const isProxied = port === proxiedPortOf(service.settings) && !OTHER_PROTOCOLS.has(port);
-  const isHttp = healthPath !== undefined || isProxied || USUAL_HTTP.test(String(port)) ? true
-    : OTHER_PROTOCOLS.has(port) ? false : undefined;
-  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp,
-    ...(USUAL_HTTPS.has(port) && healthPath === undefined && { isTls: true }) };
+  const isHttp =
+    healthPath !== undefined || isProxied || USUAL_HTTP.test(String(port))
+      ? true
+      : OTHER_PROTOCOLS.has(port)
+        ? false
+        : undefined;
+  return {
+    service: service.name,
+    host: service.name,
+    port,
+    network: service.networks[0],
+    healthPath,
+    isHttp,
+    ...(USUAL_HTTPS.has(port) && healthPath === undefined && { isTls: true }),
+  };
 }
 
 function healthOf({ settings }: ServiceSummary): { readonly port: number; readonly path: string } | undefined {
@@ -155,15 +186,19 @@ export const frontPathOf = ({ site }: Endpoint): string => site?.path ?? '/';
 export const servedBy = ({ site, service }: Endpoint): string => site?.service ?? service;
 
 /** What an endpoint probably answers, where no trial has asked it. */
-export const guessedAnswers = (endpoint: Endpoint): Answers =>
-  ({ accepts: true, paths: endpoint.isHttp === true ? [endpoint.healthPath ?? frontPathOf(endpoint)] : [] });
+export const guessedAnswers = (endpoint: Endpoint): Answers => ({
+  accepts: true,
+  paths: endpoint.isHttp === true ? [endpoint.healthPath ?? frontPathOf(endpoint)] : [],
+});
 
 /** For each service: its front page and its health check over HTTP, or else connections to its first open port. */
 export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Requests[] {
   const sites = [...answers].filter(([{ site }, { paths }]) => site !== undefined && paths.length > 0);
   // Without a name, a proxy answers by itself.
-  const others = [...answers].filter(([{ site, service }, { accepts }]) => accepts && site === undefined
-    && !sites.some(([proxy]) => proxy.service === service));
+  const others = [...answers].filter(
+    ([{ site, service }, { accepts }]) =>
+      accepts && site === undefined && !sites.some(([proxy]) => proxy.service === service),
+  );
   const open = [...sites, ...others];
   const names = new Set<string>();
   const named = (wish: string): string => {
@@ -182,8 +217,10 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
     const service = servedBy(endpoint);
     const [path] = paths;
     const health = paths.slice(1).filter((each) => each === endpoint.healthPath);
-    return [{ name: named(service), endpoint, path, rate: path === undefined ? '1/s' : rate },
-      ...health.map((each) => ({ name: named(`${service}-health`), endpoint, path: each, rate: '1/s' }))];
+    return [
+      { name: named(service), endpoint, path, rate: path === undefined ? '1/s' : rate },
+      ...health.map((each) => ({ name: named(`${service}-health`), endpoint, path: each, rate: '1/s' })),
+    ];
   });
 }
 
@@ -201,13 +238,16 @@ function worthOf({ isTls, site }: Endpoint, { paths, redirectsToHttps }: Answers
 
 /** The URL of a path at an endpoint. */
 export const urlOf = ({ host, port, isTls, origin }: Endpoint, path: string | undefined): string =>
-  (path === undefined ? `tcp://${host}:${port}` : (origin ?? `${isTls ? 'https' : 'http'}://${host}:${port}`) + path);
+  path === undefined ? `tcp://${host}:${port}` : (origin ?? `${isTls ? 'https' : 'http'}://${host}:${port}`) + path;
 
 export const clientOf = ({ network }: Endpoint): string => (network === undefined ? 'router' : CLIENT);
 
 /** The keys of a workload that say where its requests go. */
-export const targetKeys = (endpoint: Endpoint, path: string | undefined): object =>
-  ({ from: clientOf(endpoint), to: urlOf(endpoint, path), ...(endpoint.via && { via: endpoint.via }) });
+export const targetKeys = (endpoint: Endpoint, path: string | undefined): object => ({
+  from: clientOf(endpoint),
+  to: urlOf(endpoint, path),
+  ...(endpoint.via && { via: endpoint.via }),
+});
 
 /** A command that succeeds if the endpoint answers, at any of its hosts. */
 export function answerCommand(endpoint: Endpoint, path: string | undefined): string {
@@ -230,9 +270,13 @@ export class Clients {
 
   /** The steps that start the client. */
   setUp(): readonly Record<string, string>[] {
-    return this.networks.map((network, place) => this.onClientHost(place > 0
-      ? `docker network connect ${network} ${CLIENT}`
-      : `docker run -ditq --name ${CLIENT} --restart always --network ${network} ${CLIENT_IMAGE}`));
+    return this.networks.map((network, place) =>
+      this.onClientHost(
+        place > 0
+          ? `docker network connect ${network} ${CLIENT}`
+          : `docker run -ditq --name ${CLIENT} --restart always --network ${network} ${CLIENT_IMAGE}`,
+      ),
+    );
   }
 
   /** A step that runs a command where the endpoint can be reached. */

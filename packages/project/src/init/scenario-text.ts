@@ -35,12 +35,15 @@ const flow = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
-export function scenarioText({ project, requests, recording, traffic, trial, stubs }: Inspection, keys: LabKeys):
-  string {
+export function scenarioText(
+  { project, requests, recording, traffic, trial, stubs }: Inspection,
+  keys: LabKeys,
+): string {
   const endpoints = [...requests.map(({ endpoint }) => endpoint), ...traffic.flatMap((each) => each.endpoints)];
   const clients = new Clients(project, endpoints);
-  const placement = project.services.map(({ name, hosts }) =>
-    `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
+  const placement = project.services.map(
+    ({ name, hosts }) => `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`,
+  );
   const { publish } = publishKey(endpoints);
   const asked = requests.length > 0;
   return `${[
@@ -54,35 +57,52 @@ export function scenarioText({ project, requests, recording, traffic, trial, stu
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
     `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
     `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
-    ...keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:'],
+    ...(keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:']),
     ...Object.entries(keys.settings).map(([key, value]) => `  ${key}: ${flow(value)}`),
-    ...publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`],
-    ...project.hostCount === 1 || keys.cluster ? []
-      : ['  placement:   # services that share a volume need the same host', ...placement],
-    ...traffic.some(({ setUp }) => setUp.some((step) => OUTSIDE_HOST in step))
-      ? [`outside-host: true   # clients run on ${OUTSIDE_HOST}, which no fault hits`] : [],
+    ...(publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`]),
+    ...(project.hostCount === 1 || keys.cluster
+      ? []
+      : ['  placement:   # services that share a volume need the same host', ...placement]),
+    ...(traffic.some(({ setUp }) => setUp.some((step) => OUTSIDE_HOST in step))
+      ? [`outside-host: true   # clients run on ${OUTSIDE_HOST}, which no fault hits`]
+      : []),
     ...stubLines(stubs),
     'start-times:   # how long each service computes until it is ready',
-    ...project.services.filter(({ isJob }) => !isJob)
-      .map(({ name }) => startLine(name, trial?.startTimesNs.get(name))),
-    `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `
-      + '# the longest time without requests to survive',
-    ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
+    ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, trial?.startTimesNs.get(name))),
+    `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   ` + '# the longest time without requests to survive',
+    ...(asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : []),
     '',
     'steps:',
     ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
-    ...stepLines('Sets the application up, once for all faults.', traffic.flatMap(({ setUp }) => setUp)),
-    ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.'] : [],
-    ...asked || traffic.some(({ workloads }) => workloads.length > 0) ? []
-      : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
-        '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
-    ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
-      ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`),
+    ...stepLines(
+      'Sets the application up, once for all faults.',
+      traffic.flatMap(({ setUp }) => setUp),
+    ),
+    ...(asked
+      ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
+      : []),
+    ...(asked || traffic.some(({ workloads }) => workloads.length > 0)
+      ? []
+      : [
+          '  # No port was found to send requests to, and netreel drill needs some, such as:',
+          '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }',
+        ]),
+    ...requests.map(
+      ({ name, endpoint, path, rate }) =>
+        `  - workload: ${flow({ name, ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`,
+    ),
     ...traffic.flatMap(({ comment, workloads }) =>
-      stepLines(comment, workloads.map(({ name, ...rest }) => ({ workload: { name, for: LASTING, ...rest } })))),
+      stepLines(
+        comment,
+        workloads.map(({ name, ...rest }) => ({ workload: { name, for: LASTING, ...rest } })),
+      ),
+    ),
     `  - wait: ${LASTING}`,
-    ...asked ? ['  - use: answers'] : [],
-    ...stepLines('These must succeed after every fault.', traffic.flatMap(({ checks }) => checks)),
+    ...(asked ? ['  - use: answers'] : []),
+    ...stepLines(
+      'These must succeed after every fault.',
+      traffic.flatMap(({ checks }) => checks),
+    ),
     '  # Your own test goes here. It must exit with 0 after every fault.',
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
@@ -91,11 +111,13 @@ export function scenarioText({ project, requests, recording, traffic, trial, stu
 function stepLines(comment: string, steps: readonly object[]): string[] {
   if (steps.length === 0) return [];
   const document = new Document(steps, { version: '1.1', aliasDuplicateObjects: false });
-  visit(document, { Collection(_, node, parents) {
-    const json = JSON.stringify(node.toJSON());
-    // The list and its steps stay blocks.
-    node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
-  } });
+  visit(document, {
+    Collection(_, node, parents) {
+      const json = JSON.stringify(node.toJSON());
+      // The list and its steps stay blocks.
+      node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
+    },
+  });
   const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedAsJSON: true, directives: false });
   return [`# ${comment}`, ...text.trimEnd().split('\n')].map((line) => `  ${line}`);
 }
@@ -109,13 +131,18 @@ const clusterLines = ({ hosts, swarm }: ClusterPlan): string[] => [
 const startLine = (service: string, ns: number | undefined): string =>
   `  ${flow(service)}: ${ns === undefined ? `${ASSUMED_START}   # not measured` : writeDuration(ns)}`;
 
-const answerStep = (clients: Clients) => ({ endpoint, path }: Requests): readonly string[] => [
-  `    - ${stepLine(clients.step(endpoint, answerCommand(endpoint, path)))}`,
-  '      within: 1m'];
+const answerStep =
+  (clients: Clients) =>
+  ({ endpoint, path }: Requests): readonly string[] => [
+    `    - ${stepLine(clients.step(endpoint, answerCommand(endpoint, path)))}`,
+    '      within: 1m',
+  ];
 
 function testExample({ services }: ProjectSummary, requests: readonly Requests[]): string {
   const running = services.filter(({ isJob }) => !isJob);
-  const { name, hosts } = running.find(({ settings }) => settings.build !== undefined)
-    ?? running.find((each) => each.name === requests[0]?.endpoint.service) ?? services[0]!;
+  const { name, hosts } =
+    running.find(({ settings }) => settings.build !== undefined)
+    ?? running.find((each) => each.name === requests[0]?.endpoint.service)
+    ?? services[0]!;
   return `${hosts[0]}: docker compose exec ${name} ./run-tests`;
 }

@@ -18,13 +18,20 @@ const STACK_NAME = /(?<!full)(^|[._-])(stack|swarm)[._-]/i;
 const SWARM_KEYS = ['placement', 'update_config', 'rollback_config', 'endpoint_mode', 'labels'];
 
 export function selectProject({ notice }: ProjectContext, request: InitRequest): SelectedProject {
-  const { files: [first = '.'], swarm, envFiles } = request;
+  const {
+    files: [first = '.'],
+    swarm,
+    envFiles,
+  } = request;
   const [composeFile, stackFile] = [composeFileIn(first), stackFileIn(first)];
-  const isNamed = request.files.length > 0 || envFiles !== undefined
-    || existsSync('.env') || 'COMPOSE_FILE' in process.env;
+  const isNamed =
+    request.files.length > 0 || envFiles !== undefined || existsSync('.env') || 'COMPOSE_FILE' in process.env;
   if (!isNamed && (composeFile ?? stackFile) === undefined) {
-    throw new UserError(EXIT.missing, 'this folder has no compose.yaml or docker-compose.yml, and no docker-stack.yml; '
-      + `name the file, as in: ${netreelLine('init', 'deploy/compose.yaml')}`);
+    throw new UserError(
+      EXIT.missing,
+      'this folder has no compose.yaml or docker-compose.yml, and no docker-stack.yml; '
+        + `name the file, as in: ${netreelLine('init', 'deploy/compose.yaml')}`,
+    );
   }
   const takesStackFile = stackFile !== undefined && request.files.length < 2 && (swarm || composeFile === undefined);
   const files = takesStackFile ? [stackFile] : request.files;
@@ -51,8 +58,12 @@ function readAs(key: 'compose' | 'stack', { files, profiles, envFiles, hosts, te
     throw new UserError(EXIT.wrong, '--test takes a service of a Compose project; add --no-swarm');
   }
   // With the folder, Compose's own rules apply, such as COMPOSE_FILE in .env.
-  const settings = { files: files.length > 1 ? files : files[0] ?? '.', ...(profiles && { profiles }),
-    ...(envFiles && { 'env-file': envFiles }), ...(test !== undefined && { tests: test }) };
+  const settings = {
+    files: files.length > 1 ? files : (files[0] ?? '.'),
+    ...(profiles && { profiles }),
+    ...(envFiles && { 'env-file': envFiles }),
+    ...(test !== undefined && { tests: test }),
+  };
   const project = summariseProject({ [key]: settings }, '.', process.env, hosts);
   // Networks and built images are named after the project, so its name must not follow that of another checkout.
   return { project, settings: { ...settings, project: project.name } };
@@ -70,7 +81,10 @@ function attempt(read: () => SelectedProject): SelectedProject | UserError {
 /** A key that only a swarm honours. */
 function swarmKeyOf(selected: SelectedProject | UserError): string | undefined {
   if (selected instanceof UserError) return undefined;
-  for (const { settings: { deploy = {} }, hasOverlay } of selected.project.services) {
+  for (const {
+    settings: { deploy = {} },
+    hasOverlay,
+  } of selected.project.services) {
     const key = (deploy.mode ?? 'replicated') === 'replicated' ? SWARM_KEYS.find((each) => each in deploy) : 'mode';
     if (key !== undefined) return `deploy.${key}`;
     if (hasOverlay) return 'an overlay network';

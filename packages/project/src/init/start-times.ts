@@ -20,8 +20,10 @@ export class StartMeter {
   private readonly services: readonly ServiceSummary[];
 
   /** `services`: those with real images. */
-  constructor(services: readonly ServiceSummary[],
-    private readonly stack?: { readonly name: string; readonly manager: string }) {
+  constructor(
+    services: readonly ServiceSummary[],
+    private readonly stack?: { readonly name: string; readonly manager: string },
+  ) {
     // Dependents come first, so that each is measured while all that it needs is undisturbed.
     this.services = services.filter(({ isJob }) => !isJob).sort((a, b) => b.startRank - a.startRank);
   }
@@ -47,20 +49,27 @@ export class StartMeter {
 
   /** By service, in rounded nanoseconds. */
   times(results: readonly StepResult[]): Map<string, number> {
-    return new Map(this.services.map((service) => {
-      const { name, containers: [container] } = service;
-      const samples = this.samples.get(container ?? this.newestTask(name)) ?? [];
-      const cpuMs = (from: SimTime, until: SimTime): number =>
-        samples.filter(({ at }) => at >= from && at < until).reduce((sum, each) => sum + each.cpuMs, 0);
-      const startMs = (from: SimTime): number =>
-        cpuMs(from, from + SPAN_NS) - cpuMs(from + SPAN_NS, from + 2 * SPAN_NS);
-      if (container === undefined) return [name, rounded(startMs(samples[0]?.at ?? 0))];
-      const restart = results.find(({ step }) => step.kind === 'command' && step.command === lineOf('start', service));
-      if (restart?.exit !== 0) return [name, rounded(cpuMs(0, Infinity))];
-      const from = restart.startedAt;
-      // A second start that takes longer than all before it has failed, and was repeated.
-      return [name, rounded(Math.min(startMs(from), cpuMs(0, from)))];
-    }));
+    return new Map(
+      this.services.map((service) => {
+        const {
+          name,
+          containers: [container],
+        } = service;
+        const samples = this.samples.get(container ?? this.newestTask(name)) ?? [];
+        const cpuMs = (from: SimTime, until: SimTime): number =>
+          samples.filter(({ at }) => at >= from && at < until).reduce((sum, each) => sum + each.cpuMs, 0);
+        const startMs = (from: SimTime): number =>
+          cpuMs(from, from + SPAN_NS) - cpuMs(from + SPAN_NS, from + 2 * SPAN_NS);
+        if (container === undefined) return [name, rounded(startMs(samples[0]?.at ?? 0))];
+        const restart = results.find(
+          ({ step }) => step.kind === 'command' && step.command === lineOf('start', service),
+        );
+        if (restart?.exit !== 0) return [name, rounded(cpuMs(0, Infinity))];
+        const from = restart.startedAt;
+        // A second start that takes longer than all before it has failed, and was repeated.
+        return [name, rounded(Math.min(startMs(from), cpuMs(0, from)))];
+      }),
+    );
   }
 
   private newestTask(service: string): string {
@@ -71,6 +80,6 @@ export class StartMeter {
 function rounded(measuredMs: number): number {
   const ms = Math.max(measuredMs, LEAST_MS);
   const decade = 10 ** Math.floor(Math.log10(ms));
-  const distance = (figure: number): number => Math.abs(Math.log(figure * decade / ms));
+  const distance = (figure: number): number => Math.abs(Math.log((figure * decade) / ms));
   return [...ROUND_FIGURES].sort((a, b) => distance(a) - distance(b))[0]! * decade * MILLISECOND;
 }

@@ -12,8 +12,15 @@ import { isWrite } from './har/select.js';
 import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
 import { tryTests, unlessVacuous, untriedTests } from './own-tests.js';
 import { type Load, Probes, firstFailure } from './probes.js';
-import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy,
-  speaksHttp } from './requests.js';
+import {
+  type Answers,
+  type Endpoint,
+  type Requests,
+  guessedAnswers,
+  requestsOf,
+  servedBy,
+  speaksHttp,
+} from './requests.js';
 import { askServers } from './servers/ask-servers.js';
 import { StartMeter } from './start-times.js';
 import type { Traffic } from './traffic.js';
@@ -40,8 +47,7 @@ export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
   /** Of the services that accepted no connection. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** What came of the requests of a HAR file. */
-  readonly recorded:
-    { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
+  readonly recorded: { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
   readonly stubs: Stubs;
 }
 
@@ -72,20 +78,15 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
     scriptOf: (view: TrialView, meter: StartMeter) => LabScript<T>,
   ) => {
     const meter = plan.newMeter(project);
-    return tryProject(
-      context,
-      { ...plan, keys: { ...keys, outside }, secrets, computed: meter.computed },
-      (view) => scriptOf(view, meter),
+    return tryProject(context, { ...plan, keys: { ...keys, outside }, secrets, computed: meter.computed }, (view) =>
+      scriptOf(view, meter),
     );
   };
   const first = await tryWithStubs(context, project, endpoints, NO_STUBS, async (outside) => {
     const ran = await trial(outside, recording?.secrets ?? new Map(), function* (view, meter) {
       if (plan.prepare && !(yield* plan.prepare(view))) return undefined;
       const explored = yield* explore(context, plan, view);
-      return {
-        ...explored,
-        findings: explored.isChanged ? undefined : yield* conclude(plan, view, explored, meter),
-      };
+      return { ...explored, findings: explored.isChanged ? undefined : yield* conclude(plan, view, explored, meter) };
     });
     const missedNames = ran.missedNames.filter((name) => !ran.result?.spareNames.includes(name));
     // Where the visitor got through, the second trial shows what the chosen requests call.
@@ -100,13 +101,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
     startTimesNs: new Map(),
   };
   if (explored === undefined)
-    return {
-      ...first.trial,
-      ...unproven,
-      answers: new Map(),
-      recorded: undefined,
-      stubs: first.stubs,
-    };
+    return { ...first.trial, ...unproven, answers: new Map(), recorded: undefined, stubs: first.stubs };
   const { answers, logs, recorded, findings } = explored;
   if (findings !== undefined) {
     return { ...first.trial, ...findings, answers, logs, recorded, stubs: first.stubs };
@@ -118,14 +113,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
     );
     return { ...ran, success: ran.result?.reaches.length ?? -1 };
   });
-  return {
-    ...second.trial,
-    ...(second.trial.result ?? unproven),
-    answers,
-    logs,
-    recorded,
-    stubs: second.stubs,
-  };
+  return { ...second.trial, ...(second.trial.result ?? unproven), answers, logs, recorded, stubs: second.stubs };
 }
 
 /** An endpoint without `answers` is taken to answer as its port suggests. */
@@ -134,12 +122,7 @@ export function guessesOf(
   answers: ReadonlyMap<Endpoint, Answers>,
 ): readonly Requests[] {
   return requestsOf(
-    new Map(
-      [...endpoints, ...answers.keys()].map((each) => [
-        each,
-        answers.get(each) ?? guessedAnswers(each),
-      ]),
-    ),
+    new Map([...endpoints, ...answers.keys()].map((each) => [each, answers.get(each) ?? guessedAnswers(each)])),
   );
 }
 
@@ -157,9 +140,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
   const recorded = recording && mask(yield* tryRecording(lab, recording));
   const probes = new Probes(endpoints);
   const probed = [...probes.answers(yield* lab.run(...probes.steps()))];
-  const answers = new Map(
-    probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]),
-  );
+  const answers = new Map(probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]));
   const logs = yield* logsOfClosed(view, plan.project, answers);
   // A stand-in answers every path, which says nothing about the real program.
   const standIns = view.standIns();
@@ -168,8 +149,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
   const spareNames: string[] = [];
   let [knownNames, isChanged] = [missedNames.length, false];
   const onExchange = (exchange: Visited): void => {
-    if (isAccepted(exchange) && !isWrite(exchange))
-      spareNames.push(...missedNames.slice(knownNames));
+    if (isAccepted(exchange) && !isWrite(exchange)) spareNames.push(...missedNames.slice(knownNames));
     knownNames = missedNames.length;
     isChanged ||= isWrite(exchange);
   };
@@ -178,12 +158,8 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
     ? yield* visitSites({ ...plan, lab, log, hints, tell, onExchange }, webSitesOf(real, guesses))
     : [];
   const candidates = candidatesOf(visits, readSecrets(SECRETS_FILE));
-  const unvisited = guesses.filter(
-    ({ endpoint }) => !candidates.all.some(({ site }) => site.endpoint === endpoint),
-  );
-  const loads = unvisited.flatMap(
-    ({ endpoint, path }) => answers.get(endpoint)?.loads?.get(path) ?? [],
-  );
+  const unvisited = guesses.filter(({ endpoint }) => !candidates.all.some(({ site }) => site.endpoint === endpoint));
+  const loads = unvisited.flatMap(({ endpoint, path }) => answers.get(endpoint)?.loads?.get(path) ?? []);
   const reaches = [
     ...loads.map((load) => log.ofWorkload(load, false, 0)),
     ...(recorded?.load ? [log.ofWorkload(recorded.load, isWriting(recording!.workload), 0)] : []),
@@ -207,18 +183,13 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
 }
 
 /** The endpoints that speak HTTP. Of the ways to one route of a proxy, only the best counts. */
-function webSitesOf(
-  answers: ReadonlyMap<Endpoint, Answers>,
-  guesses: readonly Requests[],
-): Map<Endpoint, Answers> {
+function webSitesOf(answers: ReadonlyMap<Endpoint, Answers>, guesses: readonly Requests[]): Map<Endpoint, Answers> {
   const isSameRoute = (a: Endpoint, b: Endpoint): boolean =>
     a !== b && a.site !== undefined && a.host === b.host && a.site.path === b.site?.path;
   return new Map(
     [...answers].filter(
       ([endpoint, own]) =>
-        speaksHttp(own)
-        && !own.redirectsToHttps
-        && !guesses.some((guess) => isSameRoute(endpoint, guess.endpoint)),
+        speaksHttp(own) && !own.redirectsToHttps && !guesses.some((guess) => isSameRoute(endpoint, guess.endpoint)),
     ),
   );
 }
@@ -241,25 +212,19 @@ function* conclude(
 ): LabScript<Findings> {
   const { lab, log, mask, serverSecrets, standIns } = view;
   const choice = yield* new Chooser(lab, log, explored.candidates).choose(explored.guesses);
-  const open = [...explored.answers].filter(
-    ([{ service }, { accepts }]) => accepts && !standIns().includes(service),
-  );
+  const open = [...explored.answers].filter(([{ service }, { accepts }]) => accepts && !standIns().includes(service));
   const pages = choice.requests.filter(({ path }) => path !== undefined);
   const servers = yield* askServers(lab, project, new Map(open), {
     clients,
     secrets: serverSecrets,
     visited: [...pages.map(({ endpoint }) => endpoint), ...choice.traffic.endpoints],
   });
-  const traffic = [
-    { ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] },
-    servers,
-  ];
+  const traffic = [{ ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] }, servers];
   const asked = traffic.flatMap(({ endpoints }) => endpoints);
-  const requests = choice.requests.filter(
-    ({ endpoint, path }) =>
-      path === undefined
-        ? !asked.some(({ service }) => service === endpoint.service)
-        : !servers.endpoints.includes(endpoint),
+  const requests = choice.requests.filter(({ endpoint, path }) =>
+    path === undefined
+      ? !asked.some(({ service }) => service === endpoint.service)
+      : !servers.endpoints.includes(endpoint),
   );
   const tried = yield* tryTests(view, project);
   yield* lab.run(...meter.steps());

@@ -26,5 +26,12 @@ export interface Traffic {
   readonly isBroken?: true;
 }
 
-export const NO_TRAFFIC: Traffic =
-  { comment: '', setUp: [], workloads: [], checks: [], endpoints: [], secrets: new Map(), notes: [] };
+export const NO_TRAFFIC: Traffic = {
+  comment: '',
+  setUp: [],
+  workloads: [],
+  checks: [],
+  endpoints: [],
+  secrets: new Map(),
+  notes: [],
+};

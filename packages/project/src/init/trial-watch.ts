@@ -11,10 +11,7 @@ import { missedNamesIn } from './outside-stubs.js';
 import { WRITE_SUFFIX } from './visitor/action.js';
 
 export class TrialWatch {
-  readonly log = new ReachLog(
-    () => this.fold!(),
-    [WRITE_SUFFIX, RECORDED_WORKLOAD].map(idPattern).join('|'),
-  );
+  readonly log = new ReachLog(() => this.fold!(), [WRITE_SUFFIX, RECORDED_WORKLOAD].map(idPattern).join('|'));
   readonly flows = new FlowTally(() => this.fold!(), this.log);
   readonly missedNames: string[] = [];
   census: (() => Census) | undefined;
@@ -53,9 +50,7 @@ export class TrialWatch {
         .flatMap(({ containers = [] }) => containers)
         .filter(({ name }) => name.startsWith(`${project}_${service}.`));
     return services
-      .filter(
-        ({ name, containers }) => standInsOf(caveats, [...containers, ...tasksOf(name)]).length > 0,
-      )
+      .filter(({ name, containers }) => standInsOf(caveats, [...containers, ...tasksOf(name)]).length > 0)
       .map(({ name }) => name);
   }
 }

@@ -46,8 +46,7 @@ export interface TrialRun<T> {
   readonly run: string;
   /** Why the project did not start. `output` is that of Compose. */
   readonly failure:
-    | { readonly kind: FailureKind; readonly service: string | undefined; readonly output: string }
-    | undefined;
+    { readonly kind: FailureKind; readonly service: string | undefined; readonly output: string } | undefined;
   /** What the script returned; undefined after a failure. */
   readonly result: T | undefined;
   readonly flows: readonly Flow[];
@@ -71,12 +70,7 @@ export async function tryProject<T>(
   const { log, missedNames } = watch;
   let result: T | undefined;
   const script = (function* (): LabScript<void> {
-    if (
-      lab.results.some(
-        ({ index, complaints }) => index < deployment.stepCount && complaints.length > 0,
-      )
-    )
-      return;
+    if (lab.results.some(({ index, complaints }) => index < deployment.stepCount && complaints.length > 0)) return;
     result = yield* scriptOf({
       lab,
       serverSecrets,
@@ -96,24 +90,14 @@ export async function tryProject<T>(
   });
   const { run, caveats = [] } = redaction.mask(outcome, ['name']);
   const failure = redaction.mask(failureOf(deployment, outcome, lab.results));
-  return {
-    run,
-    caveats,
-    failure,
-    result,
-    missedNames,
-    standIns: watch.standIns(),
-    flows: watch.flows.all(),
-  };
+  return { run, caveats, failure, result, missedNames, standIns: watch.standIns(), flows: watch.flows.all() };
 }
 
 function readTrial(
   context: ProjectContext,
   { keys, imageOptions, clients, endpoints, memberEndpoints = [], project: { services } }: TrialPlan,
 ): { scenario: Scenario; text: string } {
-  const waits = endpoints.map((endpoint) =>
-    clients.step(endpoint, waitCommand(endpoint, endpoints)),
-  );
+  const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint, endpoints)));
   const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }])];
   mkdirSync(context.paths.home, { recursive: true });
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
@@ -128,13 +112,11 @@ function readTrial(
       SCENARIO_FILE,
       file,
     );
-    const place = cluster
-      ? { ...cluster, stack: project }
-      : { hosts: clients.hostCount, compose: project };
+    const place = cluster ? { ...cluster, stack: project } : { hosts: clients.hostCount, compose: project };
     const content = {
       ...shared,
-      name: `${keys.name}-init`,
-      defaults: NEWEST_GENERATION,
+      'name': `${keys.name}-init`,
+      'defaults': NEWEST_GENERATION,
       'outside-host': true,
       steps,
       ...place,
@@ -155,8 +137,6 @@ function failureOf(
   const failed = checks.find(({ step = Infinity }) => step <= stepCount);
   if (failed === undefined) return undefined;
   const { stdout, stderr } = results.find(({ index }) => index + 1 === failed.step)!;
-  const service = services.find(({ containers }) =>
-    containers.some(({ name }) => name === failed.container),
-  );
+  const service = services.find(({ containers }) => containers.some(({ name }) => name === failed.container));
   return { kind: failed.kind!, service: service?.name, output: stdout + stderr };
 }

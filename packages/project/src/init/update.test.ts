@@ -31,11 +31,13 @@ it.each([
   expect(fs.readFileSync(file, 'utf8')).toBe(after);
 });
 
-it.each(Object.entries({
-  'UTF-8': (text: string) => Buffer.from(text),
-  'UTF-16LE': (text: string) => Buffer.from(text, 'utf16le'),
-  'UTF-16BE': (text: string) => Buffer.from(text, 'utf16le').swap16(),
-}))('keeps %s with its byte-order mark', (_, encode) => {
+it.each(
+  Object.entries({
+    'UTF-8': (text: string) => Buffer.from(text),
+    'UTF-16LE': (text: string) => Buffer.from(text, 'utf16le'),
+    'UTF-16BE': (text: string) => Buffer.from(text, 'utf16le').swap16(),
+  }),
+)('keeps %s with its byte-order mark', (_, encode) => {
   update(encode('\uFEFFhosts: 1 # é😀\n'));
   expect(fs.readFileSync(file)).toEqual(encode(`\uFEFFhosts: 1 # é😀\n${LINE}\n`));
 });
@@ -52,17 +54,23 @@ it('writes through a symbolic link, and keeps the mode', () => {
 it.each([
   ['start-times: {}\ndrill: {}', ['drill: { preset: full }']],
   ['start-times: {}', ['drill: { preset: basic }']],
-  ['drill: {}\nrising-source-ports: false\ntask-stop-delay: true',
-    ['drill: { preset: full }', 'random-restart-order: false', 'runtime-start-delay: false']],
+  [
+    'drill: {}\nrising-source-ports: false\ntask-stop-delay: true',
+    ['drill: { preset: full }', 'random-restart-order: false', 'runtime-start-delay: false'],
+  ],
 ])('names what changes for %j', (keys, undoing) => {
-  expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo))
-    .toEqual([...undoing, 'ext4-journal: false', 'drill: { fail-untested: false }']);
+  expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo)).toEqual([
+    ...undoing,
+    'ext4-journal: false',
+    'drill: { fail-untested: false }',
+  ]);
 });
 
 it('names the keys of init that a project lacks', () => {
   fs.writeFileSync(join(folder, 'compose.yaml'), 'services: { web: { image: nginx } }');
-  expect(update('hosts: 1\ncompose: .\nbegan: 2026-01-01\nshare-owner: 1\nstart-times: {}').notes)
-    .toEqual([expect.stringContaining('no image-lookup')]);
+  expect(update('hosts: 1\ncompose: .\nbegan: 2026-01-01\nshare-owner: 1\nstart-times: {}').notes).toEqual([
+    expect.stringContaining('no image-lookup'),
+  ]);
 });
 
 it.each([

@@ -2,8 +2,17 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT, UserError } from '@netreel/errors';
-import { NEWEST_GENERATION, SETTING_EFFECTS, ScenarioText, drillPresetOf, labSettingsOf,
-  failsUntested, projectKeyOf, readScenarioFile, readTextFile } from '@netreel/scenario';
+import {
+  NEWEST_GENERATION,
+  SETTING_EFFECTS,
+  ScenarioText,
+  drillPresetOf,
+  labSettingsOf,
+  failsUntested,
+  projectKeyOf,
+  readScenarioFile,
+  readTextFile,
+} from '@netreel/scenario';
 import { LAB_SETTINGS } from '@netreel/sim';
 import { rewriteFile } from './rewrite-file.js';
 import { DEFAULTS_COMMENT } from './scenario-text.js';
@@ -31,8 +40,7 @@ export function updateScenario(file: string): Update {
   const text = readTextFile(file);
   // The reader appends the files that the scenario includes.
   const carried = readScenarioFile(file).text.slice(text.length);
-  const valueOf = (own: string) =>
-    new ScenarioText(file, own + carried).value as Readonly<Record<string, unknown>>;
+  const valueOf = (own: string) => new ScenarioText(file, own + carried).value as Readonly<Record<string, unknown>>;
   const before = valueOf(text);
   if (Number(before['defaults']) === generation) {
     return { isWritten: false, generation, changes: [], notes: [] };
@@ -40,20 +48,21 @@ export function updateScenario(file: string): Update {
   const after = { ...before, defaults: generation };
   const updated = withKey(text, 'defaults', generation, DEFAULTS_COMMENT);
   if (!isDeepStrictEqual(valueOf(updated), after)) {
-    throw new UserError(EXIT.wrong,
-      `${file}: other keys would change too; write defaults: ${generation} yourself`);
+    throw new UserError(EXIT.wrong, `${file}: other keys would change too; write defaults: ${generation} yourself`);
   }
   rewriteFile(file, updated);
   const notes = Object.entries(projectKeyOf(before) ? PROJECT_KEYS : {})
-    .filter(([key]) => !(key in before)).map(([key, use]) => `It has no ${key}: ${use}`);
+    .filter(([key]) => !(key in before))
+    .map(([key, use]) => `It has no ${key}: ${use}`);
   return { isWritten: true, generation, changes: changesBetween(before, after), notes };
 }
 
 function changesBetween(before: object, after: object): Update['changes'] {
   const [wereOn, areOn] = [labSettingsOf(before), labSettingsOf(after)];
-  const others = LAB_SETTINGS.filter((name) => wereOn.includes(name) !== areOn.includes(name))
-    .map((name) => ({ effect: `${areOn.includes(name) ? '' : 'No longer: '}${SETTING_EFFECTS[name]}`,
-      undo: `${name}: ${wereOn.includes(name)}` }));
+  const others = LAB_SETTINGS.filter((name) => wereOn.includes(name) !== areOn.includes(name)).map((name) => ({
+    effect: `${areOn.includes(name) ? '' : 'No longer: '}${SETTING_EFFECTS[name]}`,
+    undo: `${name}: ${wereOn.includes(name)}`,
+  }));
   if (failsUntested(after) && !failsUntested(before)) {
     others.push({ effect: 'A drill fails if no cell tests anything', undo: 'drill: { fail-untested: false }' });
   }

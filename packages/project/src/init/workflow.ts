@@ -34,7 +34,7 @@ export async function workflowFor(serviceName: ServiceName): Promise<Workflow> {
   const files = new Map<string, string | Uint8Array>();
   const secrets = Object.keys(scenario.lab.privateVariables ?? {}).filter((name) => !project?.variables.includes(name));
   files.set(workflowPath(serviceName), service.textOf({ project, installation, imageOptions, secrets }));
-  const notes = [...service.notes?.() ?? [], ...(project === undefined ? [] : missingOnRunner(project, service))];
+  const notes = [...(service.notes?.() ?? []), ...(project === undefined ? [] : missingOnRunner(project, service))];
   if (secrets.length > 0) notes.push(`Add ${secrets.join(', ')} to ${service.secretsPlace}`);
   if (imageOptions.length > 0) notes.push(`${SCENARIO_FILE} chooses imitations; the workflow drills the real images`);
   if (installation.copy !== undefined) {
@@ -52,15 +52,19 @@ export async function workflowFor(serviceName: ServiceName): Promise<Workflow> {
 /** A runner has Docker, so a job must not pass on the imitations that a laptop has chosen. */
 function optionsForRealImages(images: LabImages | undefined): string[] {
   const imitated = Object.entries(images?.chosen ?? {}).filter(([, choice]) => choice === 'simulated');
-  return [...(images?.real === true ? [] : ['real']), ...imitated.map(([name]) => `${name}=real`)]
-    .map((value) => `--images ${shellWord(value)}`);
+  return [...(images?.real === true ? [] : ['real']), ...imitated.map(([name]) => `${name}=real`)].map(
+    (value) => `--images ${shellWord(value)}`,
+  );
 }
 
 function missingOnRunner({ composeFiles, inputs, variables }: ProjectSummary, service: CiService): string[] {
   const paths = notCheckedOut([...composeFiles, ...inputs].filter((path) => existsSync(path)));
   return [
-    ...paths.map((path) => `The project reads ${relative('.', path)}, which a checkout lacks, as Git ignores it or `
-      + 'it lies outside the repository; let the workflow create it'),
+    ...paths.map(
+      (path) =>
+        `The project reads ${relative('.', path)}, which a checkout lacks, as Git ignores it or `
+        + 'it lies outside the repository; let the workflow create it',
+    ),
     ...variables.map((name) => `The project takes ${name} from your shell; set it ${service.variablesPlace}`),
   ];
 }

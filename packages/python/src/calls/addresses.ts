@@ -15,16 +15,19 @@ const GROUPS = 8;
 export function bytesOfAddress(address: Address): number[] {
   if (typeof address === 'number') return [24, 16, 8, 0].map((shift) => (address >>> shift) & 255);
   const [head = '', tail] = address.split('::');
-  const numbers = (text: string | undefined): number[] => (text === undefined || text === '' ? []
-    : text.split(':').flatMap((part) => (part.includes('.')
-      ? pairs(part.split('.').map(Number)) : [Number.parseInt(part, 16)])));
+  const numbers = (text: string | undefined): number[] =>
+    text === undefined || text === ''
+      ? []
+      : text
+          .split(':')
+          .flatMap((part) => (part.includes('.') ? pairs(part.split('.').map(Number)) : [Number.parseInt(part, 16)]));
   const first = numbers(head);
   const last = numbers(tail);
   const groups = [...first, ...Array.from({ length: GROUPS - first.length - last.length }, () => 0), ...last];
   return groups.flatMap((group) => [group >>> 8, group & 255]);
 }
 
-const pairs = ([a = 0, b = 0, c = 0, d = 0]: readonly number[]): number[] => [a << 8 | b, c << 8 | d];
+const pairs = ([a = 0, b = 0, c = 0, d = 0]: readonly number[]): number[] => [(a << 8) | b, (c << 8) | d];
 
 /** Reads a socket address; undefined for an unknown family. */
 export function readName(space: AddressSpace, at: number, size: number): SocketAddress | undefined {
@@ -36,12 +39,13 @@ export function readName(space: AddressSpace, at: number, size: number): SocketA
   }
   if (family !== INET6) return undefined;
   const address = readIpv6(space, at + 8);
-  return { address: typeof address === 'string' ? mappedIpv4(address) ?? address : address, port };
+  return { address: typeof address === 'string' ? (mappedIpv4(address) ?? address) : address, port };
 }
 
 export function readIpv6(space: AddressSpace, at: number): Address {
-  const groups = Array.from({ length: GROUPS }, (_, index) => space.view.getUint16((at >>> 0) + 2 * index, false)
-    .toString(16));
+  const groups = Array.from({ length: GROUPS }, (_, index) =>
+    space.view.getUint16((at >>> 0) + 2 * index, false).toString(16),
+  );
   return parseAddress(groups.join(':'))!;
 }
 
@@ -61,6 +65,7 @@ export function nameBytes(name: SocketAddress, family: number): number[] {
   const shown = family === INET6 && typeof address === 'number' ? mappedOf(address) : address;
   const bytes = bytesOfAddress(shown);
   const head = [port >>> 8, port & 255];
-  return bytes.length === IPV4_BYTES ? [INET, 0, ...head, ...bytes, ...Array.from({ length: 8 }, () => 0)]
+  return bytes.length === IPV4_BYTES
+    ? [INET, 0, ...head, ...bytes, ...Array.from({ length: 8 }, () => 0)]
     : [INET6, 0, ...head, 0, 0, 0, 0, ...bytes, 0, 0, 0, 0];
 }

@@ -1,7 +1,13 @@
 // Starting child processes and waiting for them.
 
-import { type Child, type Description, type Errno, type RunOptions, signalNumber,
-  spawnOptions } from '@netreel/process';
+import {
+  type Child,
+  type Description,
+  type Errno,
+  type RunOptions,
+  signalNumber,
+  spawnOptions,
+} from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
 import { type CallResult, whenReady } from './call.js';
 import { ERRORS, resultOf } from './errors.js';
@@ -10,8 +16,15 @@ import { ERRORS, resultOf } from './errors.js';
 const NO_HANG = 1;
 
 /** The lists that describe a child. */
-export type SpawnRequest = [argv: string[], paths: string[], env: string[], standard: string[], kept: string[],
-  cwd: string[], settings: string[]];
+export type SpawnRequest = [
+  argv: string[],
+  paths: string[],
+  env: string[],
+  standard: string[],
+  kept: string[],
+  cwd: string[],
+  settings: string[],
+];
 
 /** Returns the child's pid. */
 export function spawn(process: PythonProcess, request: SpawnRequest): number {
@@ -28,8 +41,10 @@ export function spawn(process: PythonProcess, request: SpawnRequest): number {
 }
 
 /** Tries each path, as execvp(3) does. */
-function optionsFor(process: PythonProcess, [, paths, variables, standard, kept, [cwd], settings]: SpawnRequest):
-RunOptions | Errno {
+function optionsFor(
+  process: PythonProcess,
+  [, paths, variables, standard, kept, [cwd], settings]: SpawnRequest,
+): RunOptions | Errno {
   const { sys } = process;
   const [closesOthers, newSession, uid = -1, gid = -1] = settings.map(Number);
   const table = sys.descriptors;
@@ -41,8 +56,16 @@ RunOptions | Errno {
   const env = new Map(variables.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
   let failure: Errno = 'ENOENT';
   for (const file of paths) {
-    const options = spawnOptions(sys, { file, env, cwd, descriptors, newSession: newSession === 1,
-      uid: uid < 0 ? undefined : uid, gid: gid < 0 ? undefined : gid, ended: () => process.wake() });
+    const options = spawnOptions(sys, {
+      file,
+      env,
+      cwd,
+      descriptors,
+      newSession: newSession === 1,
+      uid: uid < 0 ? undefined : uid,
+      gid: gid < 0 ? undefined : gid,
+      ended: () => process.wake(),
+    });
     if (typeof options !== 'string') return options;
     if (failure === 'ENOENT') failure = options;
   }
@@ -50,16 +73,19 @@ RunOptions | Errno {
 }
 
 /** waitpid(2). A call returns one number, so the call `status` fetches the status. */
-export const wait = ({ children, waitStatuses }: PythonProcess, pid: number, options: number):
-CallResult => whenReady(() => {
-  const awaited = [...children.values()].filter((child) => pid <= 0 || child.pid === pid);
-  if (awaited.length === 0) return -ERRORS.ECHILD;
-  const ended = awaited.find((child) => child.exitCode !== undefined);
-  if (ended === undefined) return (options & NO_HANG) === 0 ? undefined : 0;
-  children.delete(ended.pid);
-  waitStatuses.set(ended.pid, waitStatusOf(ended));
-  return ended.pid;
-}, { interrupted: -ERRORS.EINTR });
+export const wait = ({ children, waitStatuses }: PythonProcess, pid: number, options: number): CallResult =>
+  whenReady(
+    () => {
+      const awaited = [...children.values()].filter((child) => pid <= 0 || child.pid === pid);
+      if (awaited.length === 0) return -ERRORS.ECHILD;
+      const ended = awaited.find((child) => child.exitCode !== undefined);
+      if (ended === undefined) return (options & NO_HANG) === 0 ? undefined : 0;
+      children.delete(ended.pid);
+      waitStatuses.set(ended.pid, waitStatusOf(ended));
+      return ended.pid;
+    },
+    { interrupted: -ERRORS.EINTR },
+  );
 
 const waitStatusOf = ({ endedBy, exitCode }: Child): number =>
-  (endedBy === undefined ? exitCode! << 8 : signalNumber(endedBy));
+  endedBy === undefined ? exitCode! << 8 : signalNumber(endedBy);

@@ -28,8 +28,12 @@ function onPath({ space, sys }: PythonProcess, folder: number, name: number, cal
 }
 
 /** Makes a call on an open file. `otherwise`: the result for pipes and sockets. */
-export function onFile({ sys }: PythonProcess, number: number, call: (file: OpenFile) => Result,
-  otherwise?: Errno): number {
+export function onFile(
+  { sys }: PythonProcess,
+  number: number,
+  call: (file: OpenFile) => Result,
+  otherwise?: Errno,
+): number {
   const open = sys.descriptors.get(number);
   return resultOf(open === undefined ? 'EBADF' : open instanceof OpenFile ? call(open) : otherwise);
 }
@@ -39,11 +43,13 @@ function tellOf(process: PythonProcess, folder: number, name: number, target: nu
   return onPath(process, folder, name, (path) => putStat(space, target, files.status(path, followsLink)));
 }
 
-const open: Call = (process, [folder = 0, name = 0, flags = 0, rest = 0]) => onPath(process, folder, name, (path) => {
-  const description = process.files.open(path, flags, rest === 0 ? 0o666 : process.space.int(rest));
-  return typeof description === 'string' ? description
-    : process.sys.descriptors.add(description, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 });
-});
+const open: Call = (process, [folder = 0, name = 0, flags = 0, rest = 0]) =>
+  onPath(process, folder, name, (path) => {
+    const description = process.files.open(path, flags, rest === 0 ? 0o666 : process.space.int(rest));
+    return typeof description === 'string'
+      ? description
+      : process.sys.descriptors.add(description, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 });
+  });
 
 const readLink: Call = (process, [folder = 0, name = 0, target = 0, size = 0]) =>
   onPath(process, folder, name, (path) => {
@@ -62,7 +68,8 @@ const setTimes: Call = (process, [folder = 0, name = 0, at = 0, flags = 0]) => {
     return nanoseconds === AS_IT_IS ? undefined : fromTimespec(space.long(at + offset), nanoseconds);
   };
   const times: FileTimes = { accessedAt: timeAt(0), modifiedAt: timeAt(TIMESPEC_BYTES) };
-  return name === 0 ? onFile(process, folder, (file) => file.setTimes(times))
+  return name === 0
+    ? onFile(process, folder, (file) => file.setTimes(times))
     : onPath(process, folder, name, (path) => files.setTimes(path, times, (flags & LINK_ITSELF) === 0));
 };
 
@@ -84,12 +91,15 @@ export const FILE_CALLS = {
   __syscall_mkdirat: (process, [folder = 0, name = 0, mode = 0]) =>
     onPath(process, folder, name, (path) => process.files.makeFolder(path, mode)),
   __syscall_mknodat: () => -ERRORS.EPERM,
-  __syscall_unlinkat: (process, [folder = 0, name = 0, flags = 0]) => onPath(process, folder, name, (path) =>
-    ((flags & REMOVE_FOLDER) === 0 ? process.files.unlink(path) : process.files.removeFolder(path))),
+  __syscall_unlinkat: (process, [folder = 0, name = 0, flags = 0]) =>
+    onPath(process, folder, name, (path) =>
+      (flags & REMOVE_FOLDER) === 0 ? process.files.unlink(path) : process.files.removeFolder(path),
+    ),
   __syscall_rmdir: (process, [name = 0]) => onPath(process, HERE, name, (path) => process.files.removeFolder(path)),
   __syscall_renameat: (process, [fromFolder = 0, from = 0, toFolder = 0, to = 0]) =>
     onPath(process, fromFolder, from, (old) =>
-      onPath(process, toFolder, to, (path) => process.files.rename(old, path))),
+      onPath(process, toFolder, to, (path) => process.files.rename(old, path)),
+    ),
   __syscall_symlinkat: (process, [target = 0, folder = 0, name = 0]) =>
     onPath(process, folder, name, (path) => process.files.symlink(process.space.text(target), path)),
   __syscall_readlinkat: readLink,
@@ -108,7 +118,7 @@ export const FILE_CALLS = {
   __syscall_fchdir: (process, [number = 0]) =>
     onFile(process, number, (file) => process.files.enter(file.path ?? ''), 'ENOTDIR'),
   __syscall_getcwd: ({ space, sys }, [target = 0, size = 0]) =>
-    (Buffer.byteLength(sys.cwd) >= size ? -ERRORS.ERANGE : space.putText(target, sys.cwd, size) + 1),
+    Buffer.byteLength(sys.cwd) >= size ? -ERRORS.ERANGE : space.putText(target, sys.cwd, size) + 1,
   __syscall_umask_js: ({ sys }, [mask = 0]) => {
     const before = sys.umask;
     sys.umask = mask & 0o777;

@@ -9,7 +9,8 @@ import { ERRORS, resultOf } from './errors.js';
 
 type Request = (process: PythonProcess, numbers: readonly number[], lists: string[][]) => CallResult;
 
-const onUnixSocket = (call: (socket: UnixDescription, path: string, process: PythonProcess) => CallResult): Request =>
+const onUnixSocket =
+  (call: (socket: UnixDescription, path: string, process: PythonProcess) => CallResult): Request =>
   (process, [number = -1], [[path = ''] = []]) => {
     const socket = process.sys.descriptors.get(number);
     return socket instanceof UnixDescription ? call(socket, path, process) : -ERRORS.EBADF;
@@ -36,7 +37,14 @@ const REQUESTS: Readonly<Record<string, Request>> = {
 /** The text holds lists separated by `;`, in which each item is hexadecimal and ends with `,`. The first list has the
  * name of the request and its numbers. */
 export const system: Call = (process, [address = 0]) => {
-  const [[name = '', ...numbers] = [], ...lists] = process.space.text(address).split(';').map((list) =>
-    list.split(',').slice(0, -1).map((item) => textOf(Buffer.from(item, 'hex'))));
+  const [[name = '', ...numbers] = [], ...lists] = process.space
+    .text(address)
+    .split(';')
+    .map((list) =>
+      list
+        .split(',')
+        .slice(0, -1)
+        .map((item) => textOf(Buffer.from(item, 'hex'))),
+    );
   return Object.hasOwn(REQUESTS, name) ? REQUESTS[name]!(process, numbers.map(Number), lists) : -ERRORS.ENOSYS;
 };

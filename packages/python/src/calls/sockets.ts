@@ -1,7 +1,14 @@
 // Calls about sockets.
 
-import { OPEN, SocketDescription, type SocketFamily, type SocketOptions, TcpDescription, UdpDescription,
-  UnixDescription } from '@netreel/process';
+import {
+  OPEN,
+  SocketDescription,
+  type SocketFamily,
+  type SocketOptions,
+  TcpDescription,
+  UdpDescription,
+  UnixDescription,
+} from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
 import { INET, INET6, UNIX, putName, readName } from './addresses.js';
@@ -9,8 +16,13 @@ import { type CallResult, type Call, whenReady } from './call.js';
 import { reading, writing } from './descriptors.js';
 import { ERRORS, resultOf } from './errors.js';
 
-const FAMILIES: Readonly<Record<SocketFamily, number>> = { unix: UNIX, ipv4: INET, ipv6: INET6, netlink: 16,
-  packet: 17 };
+const FAMILIES: Readonly<Record<SocketFamily, number>> = {
+  unix: UNIX,
+  ipv4: INET,
+  ipv6: INET6,
+  netlink: 16,
+  packet: 17,
+};
 const SHUTDOWNS = ['read', 'write', 'both'] as const;
 const STREAM = 1;
 const DATAGRAM = 2;
@@ -30,23 +42,31 @@ const PROTOCOLS = { stream: 6, datagram: 17, seqpacket: 0, raw: 0 } as const;
 const BUFFER_BYTES = 212_992;
 
 /** The options that have an effect, by level and number. */
-const OPTIONS: ReadonlyMap<string, keyof SocketOptions> = new Map([['6/1', 'noDelay'], ['1/9', 'keepalive'],
-  ['41/26', 'v6only']]);
+const OPTIONS: ReadonlyMap<string, keyof SocketOptions> = new Map([
+  ['6/1', 'noDelay'],
+  ['1/9', 'keepalive'],
+  ['41/26', 'v6only'],
+]);
 
 /** TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT, with the unit of their values. */
-const KEEPALIVE_OPTIONS: ReadonlyMap<string, readonly [name: string, unit: number]> =
-  new Map([['6/4', ['idleNs', SECOND]], ['6/5', ['intervalNs', SECOND]], ['6/6', ['probes', 1]]]);
+const KEEPALIVE_OPTIONS: ReadonlyMap<string, readonly [name: string, unit: number]> = new Map([
+  ['6/4', ['idleNs', SECOND]],
+  ['6/5', ['intervalNs', SECOND]],
+  ['6/6', ['probes', 1]],
+]);
 
 /** All options as they were set, for `getsockopt`. */
 const setOptions = new WeakMap<SocketDescription, Map<string, number>>();
 
 type SocketCall = (socket: SocketDescription, args: Int32Array, process: PythonProcess) => CallResult;
 
-const onSocket = (call: SocketCall): Call => (process, args) => {
-  const open = process.sys.descriptors.get(args[0]!);
-  if (open === undefined) return -ERRORS.EBADF;
-  return open instanceof SocketDescription ? call(open, args, process) : -ERRORS.ENOTSOCK;
-};
+const onSocket =
+  (call: SocketCall): Call =>
+  (process, args) => {
+    const open = process.sys.descriptors.get(args[0]!);
+    if (open === undefined) return -ERRORS.EBADF;
+    return open instanceof SocketDescription ? call(open, args, process) : -ERRORS.ENOTSOCK;
+  };
 
 /** SOCK_NONBLOCK and SOCK_CLOEXEC have the values of the flags of open(2). */
 function add({ sys }: PythonProcess, socket: SocketDescription, flags: number): number {
@@ -60,27 +80,42 @@ const create: Call = (process, [number = 0, type = 0]) => {
   const family = number === UNIX ? 'unix' : number === INET ? 'ipv4' : number === INET6 ? 'ipv6' : undefined;
   if (family === undefined) return -ERRORS.EAFNOSUPPORT;
   if (kind !== STREAM && (kind !== DATAGRAM || family === 'unix')) return -ERRORS.ENOTSUP;
-  return add(process, family === 'unix' ? new UnixDescription(sys)
-    : kind === STREAM ? new TcpDescription(sys, family) : new UdpDescription(sys, family), type);
+  return add(
+    process,
+    family === 'unix'
+      ? new UnixDescription(sys)
+      : kind === STREAM
+        ? new TcpDescription(sys, family)
+        : new UdpDescription(sys, family),
+    type,
+  );
 };
 
 const connect: SocketCall = (socket, [, at = 0, size = 0], process) => {
   const name = readName(process.space, at, size);
   if (name === undefined) return -ERRORS.EAFNOSUPPORT;
-  return whenReady(() => {
-    const error = socket.connect(name);
-    return (error === 'EINPROGRESS' || error === 'EAGAIN') && !socket.nonblocking ? process.wakeOn(socket)
-      : resultOf(error);
-  }, { interrupted: -ERRORS.EINTR });
+  return whenReady(
+    () => {
+      const error = socket.connect(name);
+      return (error === 'EINPROGRESS' || error === 'EAGAIN') && !socket.nonblocking
+        ? process.wakeOn(socket)
+        : resultOf(error);
+    },
+    { interrupted: -ERRORS.EINTR },
+  );
 };
 
-const accept: SocketCall = (socket, [, at = 0, sizeAt = 0, flags = 0], process) => whenReady(() => {
-  const client = socket.accept();
-  if (client === 'EAGAIN' && !socket.nonblocking) return process.wakeOn(socket);
-  if (typeof client === 'string') return resultOf(client);
-  putName(process.space, at, sizeAt, client.peerAddress ?? client.localAddress, FAMILIES[client.family]);
-  return add(process, client, flags);
-}, { interrupted: -ERRORS.EINTR });
+const accept: SocketCall = (socket, [, at = 0, sizeAt = 0, flags = 0], process) =>
+  whenReady(
+    () => {
+      const client = socket.accept();
+      if (client === 'EAGAIN' && !socket.nonblocking) return process.wakeOn(socket);
+      if (typeof client === 'string') return resultOf(client);
+      putName(process.space, at, sizeAt, client.peerAddress ?? client.localAddress, FAMILIES[client.family]);
+      return add(process, client, flags);
+    },
+    { interrupted: -ERRORS.EINTR },
+  );
 
 const waits = (socket: SocketDescription, flags: number): boolean => !socket.nonblocking && (flags & DONT_WAIT) === 0;
 
@@ -92,15 +127,27 @@ function putSender({ space }: PythonProcess, socket: SocketDescription, at: numb
 
 const receive: SocketCall = (socket, [, target = 0, size = 0, flags = 0, at = 0, sizeAt = 0], process) => {
   if ((flags & PEEK) !== 0) return -ERRORS.ENOTSUP;
-  return reading(process, socket, size, (bytes) => {
-    process.space.put(target, bytes);
-    putSender(process, socket, at, sizeAt);
-    return bytes.length;
-  }, waits(socket, flags));
+  return reading(
+    process,
+    socket,
+    size,
+    (bytes) => {
+      process.space.put(target, bytes);
+      putSender(process, socket, at, sizeAt);
+      return bytes.length;
+    },
+    waits(socket, flags),
+  );
 };
 
-function sending(socket: SocketDescription, bytes: Uint8Array, flags: number, at: number, size: number,
-  process: PythonProcess): CallResult {
+function sending(
+  socket: SocketDescription,
+  bytes: Uint8Array,
+  flags: number,
+  at: number,
+  size: number,
+  process: PythonProcess,
+): CallResult {
   if (!(socket instanceof UdpDescription)) return writing(process, socket, bytes, waits(socket, flags));
   process.logInput(bytes);
   return resultOf(socket.sendMessage(bytes, { to: at === 0 ? undefined : readName(process.space, at, size) }));
@@ -108,10 +155,13 @@ function sending(socket: SocketDescription, bytes: Uint8Array, flags: number, at
 
 const getOption: SocketCall = (socket, [, level = 0, option = 0, target = 0, sizeAt = 0], { space }) => {
   const values: Readonly<Record<number, () => number>> = {
-    [TYPE]: () => (socket.type === 'stream' ? STREAM : DATAGRAM), [ERROR]: () => -resultOf(socket.takeError()),
-    [DOMAIN]: () => FAMILIES[socket.family], [PROTOCOL]: () => (socket.family === 'unix' ? 0 : PROTOCOLS[socket.type]),
+    [TYPE]: () => (socket.type === 'stream' ? STREAM : DATAGRAM),
+    [ERROR]: () => -resultOf(socket.takeError()),
+    [DOMAIN]: () => FAMILIES[socket.family],
+    [PROTOCOL]: () => (socket.family === 'unix' ? 0 : PROTOCOLS[socket.type]),
     [ACCEPTS]: () => (socket.isListening ? 1 : 0),
-    [SEND_BUFFER]: () => BUFFER_BYTES, [RECEIVE_BUFFER]: () => BUFFER_BYTES,
+    [SEND_BUFFER]: () => BUFFER_BYTES,
+    [RECEIVE_BUFFER]: () => BUFFER_BYTES,
   };
   const known = level === SOCKET ? values[option]?.() : undefined;
   space.putInt(target, known ?? setOptions.get(socket)?.get(`${level}/${option}`) ?? 0);
@@ -153,27 +203,41 @@ export const SOCKET_CALLS = {
   __syscall_getsockopt: onSocket(getOption),
   setsockopt: onSocket(setOption),
   shutdown: onSocket((socket, [, how = 0]) =>
-    resultOf(SHUTDOWNS[how] === undefined ? 'EINVAL' : socket.shutdown(SHUTDOWNS[how]))),
+    resultOf(SHUTDOWNS[how] === undefined ? 'EINVAL' : socket.shutdown(SHUTDOWNS[how])),
+  ),
   __syscall_recvfrom: onSocket(receive),
   __syscall_sendto: onSocket((socket, [, from = 0, size = 0, flags = 0, at = 0, nameSize = 0], process) =>
-    sending(socket, process.space.slice(from, size), flags, at, nameSize, process)),
+    sending(socket, process.space.slice(from, size), flags, at, nameSize, process),
+  ),
   // `struct msghdr`: name, its size, iovecs, their count, control data, its size, flags.
   __syscall_sendmsg: onSocket((socket, [, message = 0, flags = 0], process) => {
     const { space } = process;
-    return sending(socket, space.gather(space.int(message + 8), space.int(message + 12)), flags, space.int(message),
-      space.int(message + 4), process);
+    return sending(
+      socket,
+      space.gather(space.int(message + 8), space.int(message + 12)),
+      flags,
+      space.int(message),
+      space.int(message + 4),
+      process,
+    );
   }),
   __syscall_recvmsg: onSocket((socket, [, message = 0, flags = 0], process) => {
     const { space } = process;
     const pieces = space.int(message + 8);
     const count = space.int(message + 12);
     const size = space.pieces(pieces, count).reduce((sum, piece) => sum + piece.size, 0);
-    return reading(process, socket, size, (bytes) => {
-      space.scatter(pieces, count, bytes);
-      putSender(process, socket, space.int(message), message + 4);
-      space.putInt(message + 20, 0);
-      space.putInt(message + 24, 0);
-      return bytes.length;
-    }, waits(socket, flags));
+    return reading(
+      process,
+      socket,
+      size,
+      (bytes) => {
+        space.scatter(pieces, count, bytes);
+        putSender(process, socket, space.int(message), message + 4);
+        space.putInt(message + 20, 0);
+        space.putInt(message + 24, 0);
+        return bytes.length;
+      },
+      waits(socket, flags),
+    );
   }),
 } satisfies Record<string, Call>;

@@ -5,7 +5,11 @@ import type { AddressSpace } from '../process/address-space.js';
 import { resultOf } from './errors.js';
 
 const STAT_BYTES = 96;
-const TIMES = [[40, 'accessedAt'], [56, 'modifiedAt'], [72, 'changedAt']] as const;
+const TIMES = [
+  [40, 'accessedAt'],
+  [56, 'modifiedAt'],
+  [72, 'changedAt'],
+] as const;
 
 /** Returns the result of the system call. */
 export function putStat(space: AddressSpace, at: number, status: FileStatus | Errno): number {

@@ -50,15 +50,28 @@ function kill({ sys, signals, signalOf, children }: PythonProcess, pid: number, 
 }
 
 /** The program has already printed the reason for an abort. */
-const abort: Call = (process) => { process.status ??= 134; };
-const exit: Call = (process, [status = 0]) => { process.status ??= status & 255; };
+const abort: Call = (process) => {
+  process.status ??= 134;
+};
+const exit: Call = (process, [status = 0]) => {
+  process.status ??= status & 255;
+};
 
 const putTime: Call = ({ space }, [low = 0, high = 0, target = 0]) => {
   const date = new Date(long(low, high) * 1000);
   const first = Date.UTC(date.getUTCFullYear(), 0, 1);
-  [date.getUTCSeconds(), date.getUTCMinutes(), date.getUTCHours(), date.getUTCDate(), date.getUTCMonth(),
-    date.getUTCFullYear() - 1900, date.getUTCDay(), Math.floor((date.getTime() - first) / 86_400_000), 0, 0]
-    .forEach((value, place) => space.putInt(target + 4 * place, value));
+  [
+    date.getUTCSeconds(),
+    date.getUTCMinutes(),
+    date.getUTCHours(),
+    date.getUTCDate(),
+    date.getUTCMonth(),
+    date.getUTCFullYear() - 1900,
+    date.getUTCDay(),
+    Math.floor((date.getTime() - first) / 86_400_000),
+    0,
+    0,
+  ].forEach((value, place) => space.putInt(target + 4 * place, value));
 };
 
 export const SYSTEM_CALLS = {
@@ -85,8 +98,9 @@ export const SYSTEM_CALLS = {
   },
   // `struct utsname` has six strings of 65 bytes.
   uname: ({ space, sys }, [target = 0]) => {
-    ['Linux', sys.hostname, '5.15.0', '#1 SMP', 'x86_64', '(none)']
-      .forEach((text, place) => space.putText(target + 65 * place, text, 65));
+    ['Linux', sys.hostname, '5.15.0', '#1 SMP', 'x86_64', '(none)'].forEach((text, place) =>
+      space.putText(target + 65 * place, text, 65),
+    );
     return 0;
   },
   random_get: (process, [target = 0, size = 0]) => {
@@ -95,7 +109,10 @@ export const SYSTEM_CALLS = {
   },
   environ_sizes_get: ({ environment, space }, [count = 0, size = 0]) => {
     space.putInt(count, environment.length);
-    space.putInt(size, environment.reduce((sum, { length }) => sum + length, 0));
+    space.putInt(
+      size,
+      environment.reduce((sum, { length }) => sum + length, 0),
+    );
     return 0;
   },
   environ_get: ({ environment, space }, [list = 0, texts = 0]) => {
@@ -119,14 +136,19 @@ export const SYSTEM_CALLS = {
   },
   _gmtime_js: putTime,
   _localtime_js: putTime,
-  exit, proc_exit: exit, _abort_js: abort, __assert_fail: abort,
+  exit,
+  proc_exit: exit,
+  _abort_js: abort,
+  __assert_fail: abort,
 
   // --- threads ---
 
   /** Returns the stack of an ended thread for reuse, or 0. */
   stack: ({ stacks }) => stacks.pop() ?? 0,
-  PyThread_start_joinable_thread: (process, [routine = 0, argument = 0, identity = 0, handle = 0, stack = 0,
-    stackBytes = 0]) => {
+  PyThread_start_joinable_thread: (
+    process,
+    [routine = 0, argument = 0, identity = 0, handle = 0, stack = 0, stackBytes = 0],
+  ) => {
     const number = process.addThread({ begin: [routine, argument, stack + stackBytes, stackBytes] });
     process.space.putLong(identity, number);
     process.space.putInt(handle, number);
@@ -136,11 +158,16 @@ export const SYSTEM_CALLS = {
   _PySemaphore_Wait: ({ space, sys }, [at = 0, low = 0, high = 0]) => {
     const ns = long(low, high);
     const count = at + SEMAPHORE_COUNT;
-    return { until: ns < 0 ? NEVER : sys.now() + ns, timedOut: TIMED_OUT, interrupted: INTERRUPTED, attempt: () => {
-      const left = space.int(count);
-      if (left <= 0) return undefined;
-      space.putInt(count, left - 1);
-      return 0;
-    } };
+    return {
+      until: ns < 0 ? NEVER : sys.now() + ns,
+      timedOut: TIMED_OUT,
+      interrupted: INTERRUPTED,
+      attempt: () => {
+        const left = space.int(count);
+        if (left <= 0) return undefined;
+        space.putInt(count, left - 1);
+        return 0;
+      },
+    };
   },
 } satisfies Record<string, Call>;

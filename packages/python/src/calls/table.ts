@@ -9,5 +9,11 @@ import { system } from './requests.js';
 import { SOCKET_CALLS } from './sockets.js';
 import { SYSTEM_CALLS } from './system.js';
 
-export const TABLE: { readonly [K in CallName]?: Call } = { ...FILE_CALLS, ...DESCRIPTOR_CALLS, ...SOCKET_CALLS,
-  ...NAME_CALLS, ...SYSTEM_CALLS, system };
+export const TABLE: { readonly [K in CallName]?: Call } = {
+  ...FILE_CALLS,
+  ...DESCRIPTOR_CALLS,
+  ...SOCKET_CALLS,
+  ...NAME_CALLS,
+  ...SYSTEM_CALLS,
+  system,
+};

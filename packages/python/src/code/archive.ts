@@ -26,8 +26,11 @@ export class Archive {
     for (let count = bytes.readUInt16LE(end + 10); count > 0; count--) {
       const nameBytes = bytes.readUInt16LE(at + 28);
       const name = bytes.toString('utf8', at + ENTRY_BYTES, at + ENTRY_BYTES + nameBytes);
-      this.entries.set(name, { method: bytes.readUInt16LE(at + 10), packedBytes: bytes.readUInt32LE(at + 20),
-        at: bytes.readUInt32LE(at + 42) });
+      this.entries.set(name, {
+        method: bytes.readUInt16LE(at + 10),
+        packedBytes: bytes.readUInt32LE(at + 20),
+        at: bytes.readUInt32LE(at + 42),
+      });
       at += ENTRY_BYTES + nameBytes + bytes.readUInt16LE(at + 30) + bytes.readUInt16LE(at + 32);
     }
   }

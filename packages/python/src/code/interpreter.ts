@@ -11,8 +11,16 @@ import { PYODIDE_VERSION, type Pyodide, isSupported } from './pyodide.js';
 import { rebuild } from './rebuild.js';
 import { Module, type WasmModule } from './web-assembly.js';
 
-const KEPT = ['malloc', 'free', '__wasm_call_ctors', 'Py_BytesMain', 'emscripten_stack_set_limits', '__stack_pointer',
-  '__indirect_function_table', '__errno_location'];
+const KEPT = [
+  'malloc',
+  'free',
+  '__wasm_call_ctors',
+  'Py_BytesMain',
+  'emscripten_stack_set_limits',
+  '__stack_pointer',
+  '__indirect_function_table',
+  '__errno_location',
+];
 
 export interface Interpreter {
   readonly module: WasmModule;
@@ -26,11 +34,18 @@ export function loadInterpreter({ folder, version }: Pyodide): Interpreter | str
   if (!isSupported(version)) return `pyodide ${version} in ${folder} is not supported: ${remedy}`;
   try {
     const { code, data } = rebuild(readFileSync(join(folder, 'pyodide.asm.wasm')), {
-      kept: new Set(KEPT), redirected: REDIRECTED, firstNumber: REDIRECTED_FROM, trampoline: '__syscall_recvfrom',
-      memoryPages: PAGES_MAX, failure: 'Failed joining thread' });
-    return { module: new Module(code),
+      kept: new Set(KEPT),
+      redirected: REDIRECTED,
+      firstNumber: REDIRECTED_FROM,
+      trampoline: '__syscall_recvfrom',
+      memoryPages: PAGES_MAX,
+      failure: 'Failed joining thread',
+    });
+    return {
+      module: new Module(code),
       library: new Library(new Archive(readFileSync(join(folder, 'python_stdlib.zip')))),
-      memories: new MemoryPool(data) };
+      memories: new MemoryPool(data),
+    };
   } catch (error) {
     return `pyodide ${version} in ${folder} cannot be loaded (${(error as Error).message}): ${remedy}`;
   }

@@ -15,7 +15,7 @@ let found: Pyodide | undefined;
 
 /** Undefined where the package is not installed. */
 export function findPyodide(): Pyodide | undefined {
-  return found ??= findFrom(__filename) ?? findFrom(join(process.cwd(), 'package.json'));
+  return (found ??= findFrom(__filename) ?? findFrom(join(process.cwd(), 'package.json')));
 }
 
 function findFrom(file: string): Pyodide | undefined {

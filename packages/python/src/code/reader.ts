@@ -3,7 +3,10 @@
 const MORE = 128;
 
 export class Reader {
-  constructor(readonly bytes: Uint8Array, public at = 0) {}
+  constructor(
+    readonly bytes: Uint8Array,
+    public at = 0,
+  ) {}
 
   byte(): number {
     return this.bytes[this.at++]!;
@@ -33,7 +36,7 @@ export function numberBytes(value: number): number[] {
   const bytes: number[] = [];
   for (let rest = value; ; rest = Math.floor(rest / MORE)) {
     if (rest < MORE) return [...bytes, rest];
-    bytes.push(rest % MORE + MORE);
+    bytes.push((rest % MORE) + MORE);
   }
 }
 

@@ -1,8 +1,25 @@
 // Rewrites Pyodide's module, which is linked for one thread in a browser. The new module imports a shared memory, and
 // functions that were stubs make system calls. `pyodide.ts` names the release that this was written for.
 
-import { type Exported, type FunctionType, type Section, CODE, DATA, DATA_COUNT, EXPORTS, FUNCTIONS, IMPORTS, MEMORY,
-  MEMORY_KIND, TYPES, entries, exportsOf, importedFunctions, sectionsOf, typesOf } from './sections.js';
+import {
+  type Exported,
+  type FunctionType,
+  type Section,
+  CODE,
+  DATA,
+  DATA_COUNT,
+  EXPORTS,
+  FUNCTIONS,
+  IMPORTS,
+  MEMORY,
+  MEMORY_KIND,
+  TYPES,
+  entries,
+  exportsOf,
+  importedFunctions,
+  sectionsOf,
+  typesOf,
+} from './sections.js';
 import { Reader, nameBytes, numberBytes, signedBytes } from './reader.js';
 
 export interface Rebuilt {
@@ -50,11 +67,13 @@ export function rebuild(original: Uint8Array, options: RebuildOptions): Rebuilt 
   const types = typesOf(find(TYPES));
   const typeOf = entries(find(FUNCTIONS), (reader) => reader.number());
   const trampoline = imported.indexOf(options.trampoline);
-  const bodies = new Map(options.redirected.map((name, place) => {
-    const { index } = exported.find((each) => each.name === name) ?? missing(name);
-    const type = types[typeOf[index - imported.length]!]!;
-    return [index - imported.length, bodyThatCalls(trampoline, options.firstNumber - place, type)];
-  }));
+  const bodies = new Map(
+    options.redirected.map((name, place) => {
+      const { index } = exported.find((each) => each.name === name) ?? missing(name);
+      const type = types[typeOf[index - imported.length]!]!;
+      return [index - imported.length, bodyThatCalls(trampoline, options.firstNumber - place, type)];
+    }),
+  );
   const data = dataOf(find(DATA));
   bodies.set(functionWith(find(CODE), placeOf(data, options.failure)), [0, I32_CONST, 0, END]);
   const [initialPages] = entries(find(MEMORY), (reader) => {
@@ -64,11 +83,21 @@ export function rebuild(original: Uint8Array, options: RebuildOptions): Rebuilt 
   const parts: Uint8Array[] = [original.subarray(0, 8)];
   for (const section of sections) {
     switch (section.id) {
-      case MEMORY: case DATA: case DATA_COUNT: break;
-      case IMPORTS: parts.push(withMemory(section, initialPages!, options.memoryPages)); break;
-      case EXPORTS: parts.push(exportSection(exported.filter(({ name }) => options.kept.has(name)))); break;
-      case CODE: parts.push(codeSection(section, bodies)); break;
-      default: parts.push(section.whole);
+      case MEMORY:
+      case DATA:
+      case DATA_COUNT:
+        break;
+      case IMPORTS:
+        parts.push(withMemory(section, initialPages!, options.memoryPages));
+        break;
+      case EXPORTS:
+        parts.push(exportSection(exported.filter(({ name }) => options.kept.has(name))));
+        break;
+      case CODE:
+        parts.push(codeSection(section, bodies));
+        break;
+      default:
+        parts.push(section.whole);
     }
   }
   return { code: Buffer.concat(parts), data, initialPages: initialPages! };
@@ -86,12 +115,25 @@ function sectionOf(id: number, parts: readonly (Uint8Array | readonly number[])[
 function withMemory({ content }: Section, initialPages: number, mostPages: number): Uint8Array {
   const reader = new Reader(content);
   const count = reader.number();
-  return sectionOf(IMPORTS, [numberBytes(count + 1), content.subarray(reader.at), [...nameBytes('env'),
-    ...nameBytes('memory'), MEMORY_KIND, SHARED, ...numberBytes(initialPages), ...numberBytes(mostPages)]]);
+  return sectionOf(IMPORTS, [
+    numberBytes(count + 1),
+    content.subarray(reader.at),
+    [
+      ...nameBytes('env'),
+      ...nameBytes('memory'),
+      MEMORY_KIND,
+      SHARED,
+      ...numberBytes(initialPages),
+      ...numberBytes(mostPages),
+    ],
+  ]);
 }
 
-const exportSection = (exported: readonly Exported[]): Uint8Array => sectionOf(EXPORTS, [numberBytes(exported.length),
-  exported.flatMap(({ name, kind, index }) => [...nameBytes(name), kind, ...numberBytes(index)])]);
+const exportSection = (exported: readonly Exported[]): Uint8Array =>
+  sectionOf(EXPORTS, [
+    numberBytes(exported.length),
+    exported.flatMap(({ name, kind, index }) => [...nameBytes(name), kind, ...numberBytes(index)]),
+  ]);
 
 /** Replaces the bodies of the functions whose indexes are in `bodies`. */
 function codeSection(section: Section, bodies: ReadonlyMap<number, readonly number[]>): Uint8Array {
@@ -122,8 +164,9 @@ function placeOf(data: Rebuilt['data'], text: string): number {
 /** The index of the only function that has this address as a constant. */
 function functionWith(section: Section, place: number): number {
   const { content } = section;
-  const wanted = Buffer.from(content.buffer, content.byteOffset, content.length)
-    .indexOf(Uint8Array.from([I32_CONST, ...signedBytes(place)]));
+  const wanted = Buffer.from(content.buffer, content.byteOffset, content.length).indexOf(
+    Uint8Array.from([I32_CONST, ...signedBytes(place)]),
+  );
   const reader = new Reader(content);
   const count = reader.number();
   for (let index = 0; index < count; index++) {
@@ -138,8 +181,12 @@ function functionWith(section: Section, place: number): number {
 function bodyThatCalls(trampoline: number, number: number, { takes, gives }: FunctionType): number[] {
   const values = takes.flatMap((type, place): number[][] => {
     const value = [LOCAL_GET, ...numberBytes(place)];
-    return type !== I64 ? [value]
-      : [[...value, I32_WRAP_I64], [...value, I64_CONST, HALF_BITS, I64_SHR_S, I32_WRAP_I64]];
+    return type !== I64
+      ? [value]
+      : [
+          [...value, I32_WRAP_I64],
+          [...value, I64_CONST, HALF_BITS, I64_SHR_S, I32_WRAP_I64],
+        ];
   });
   if (takes.some((type) => type !== I32 && type !== I64) || values.length >= TRAMPOLINE_ARGUMENTS) {
     throw new Error('a redirected function has an unexpected signature');

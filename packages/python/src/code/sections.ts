@@ -24,9 +24,16 @@ export interface Section {
   readonly content: Uint8Array;
 }
 
-export interface FunctionType { readonly takes: readonly number[]; readonly gives: readonly number[] }
+export interface FunctionType {
+  readonly takes: readonly number[];
+  readonly gives: readonly number[];
+}
 
-export interface Exported { readonly name: string; readonly kind: number; readonly index: number }
+export interface Exported {
+  readonly name: string;
+  readonly kind: number;
+  readonly index: number;
+}
 
 export function sectionsOf(code: Uint8Array): Section[] {
   const reader = new Reader(code, HEADER_BYTES);

@@ -4,11 +4,16 @@ export interface WasmMemory {
   readonly buffer: SharedArrayBuffer;
   grow(pages: number): number;
 }
-export interface WasmModule { readonly WasmModule?: never }
+export interface WasmModule {
+  readonly WasmModule?: never;
+}
 
 interface WebAssemblyObject {
-  readonly Memory: new (pages: { readonly initial: number; readonly maximum: number; readonly shared: true })
-    => WasmMemory;
+  readonly Memory: new (pages: {
+    readonly initial: number;
+    readonly maximum: number;
+    readonly shared: true;
+  }) => WasmMemory;
   readonly Module: new (bytes: Uint8Array) => WasmModule;
 }
 

@@ -4,10 +4,15 @@
 /** `encodings` is what Python imports first. */
 export const STARTED_WITH: ReadonlyMap<string, (text: string) => string> = new Map([
   ['encodings/__init__.py', (text: string): string => `${text}\nimport _simulated\n`],
-  ['_sysconfigdata__linux_wasm32-emscripten.py', (): string =>
-    'build_time_vars = __import__("_sysconfigdata__emscripten_wasm32-emscripten").build_time_vars\n'],
-  ['socket.py', (text: string): string =>
-    `${text.replace('__slots__ = [', '__slots__ = ["_path", "_peer_path", ')}\n${UNIX_SOCKETS}`],
+  [
+    '_sysconfigdata__linux_wasm32-emscripten.py',
+    (): string => 'build_time_vars = __import__("_sysconfigdata__emscripten_wasm32-emscripten").build_time_vars\n',
+  ],
+  [
+    'socket.py',
+    (text: string): string =>
+      `${text.replace('__slots__ = [', '__slots__ = ["_path", "_peer_path", ')}\n${UNIX_SOCKETS}`,
+  ],
   ['_simulated.py', (): string => SIMULATED],
 ]);
 

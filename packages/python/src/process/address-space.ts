@@ -13,8 +13,12 @@ export class AddressSpace {
     if (this.seen === undefined || this.memory.buffer.byteLength !== this.seen.bytes.byteLength) this.seen = undefined;
   }
 
-  get bytes(): Uint8Array { return this.now.bytes; }
-  get view(): DataView { return this.now.view; }
+  get bytes(): Uint8Array {
+    return this.now.bytes;
+  }
+  get view(): DataView {
+    return this.now.view;
+  }
 
   private get now(): NonNullable<typeof this.seen> {
     if (this.seen === undefined) {
@@ -49,11 +53,21 @@ export class AddressSpace {
     return bytes.length;
   }
 
-  int(at: number): number { return this.view.getInt32(at >>> 0, true); }
-  putInt(at: number, value: number): void { this.view.setInt32(at >>> 0, value, true); }
-  putShort(at: number, value: number): void { this.view.setUint16(at >>> 0, value, true); }
-  long(at: number): number { return Number(this.view.getBigInt64(at >>> 0, true)); }
-  putLong(at: number, value: number): void { this.view.setBigInt64(at >>> 0, BigInt(Math.round(value)), true); }
+  int(at: number): number {
+    return this.view.getInt32(at >>> 0, true);
+  }
+  putInt(at: number, value: number): void {
+    this.view.setInt32(at >>> 0, value, true);
+  }
+  putShort(at: number, value: number): void {
+    this.view.setUint16(at >>> 0, value, true);
+  }
+  long(at: number): number {
+    return Number(this.view.getBigInt64(at >>> 0, true));
+  }
+  putLong(at: number, value: number): void {
+    this.view.setBigInt64(at >>> 0, BigInt(Math.round(value)), true);
+  }
 
   zero(at: number, size: number): void {
     this.bytes.fill(0, at >>> 0, (at >>> 0) + size);
@@ -61,8 +75,10 @@ export class AddressSpace {
 
   /** Reads an array of `struct iovec`. */
   pieces(list: number, count: number): { readonly at: number; readonly size: number }[] {
-    return Array.from({ length: count }, (_, index) => ({ at: this.int(list + 8 * index) >>> 0,
-      size: this.int(list + 8 * index + 4) >>> 0 }));
+    return Array.from({ length: count }, (_, index) => ({
+      at: this.int(list + 8 * index) >>> 0,
+      size: this.int(list + 8 * index + 4) >>> 0,
+    }));
   }
 
   gather(list: number, count: number): Uint8Array {

@@ -12,9 +12,15 @@ export class ProgramThread {
   hasEnded = false;
 
   /** The arguments of the thread's pending system call. */
-  get args(): Int32Array { return this.handle.numbers.subarray(SLOTS.arguments, SLOTS.result); }
+  get args(): Int32Array {
+    return this.handle.numbers.subarray(SLOTS.arguments, SLOTS.result);
+  }
 
   /** `stack` is the address of the thread's stack; the main thread uses the module's. `begin` starts the thread. */
-  constructor(readonly number: number, readonly handle: ThreadHandle, readonly stack: number | undefined,
-    public begin: (() => ThreadStop) | undefined) {}
+  constructor(
+    readonly number: number,
+    readonly handle: ThreadHandle,
+    readonly stack: number | undefined,
+    public begin: (() => ThreadStop) | undefined,
+  ) {}
 }

@@ -3,8 +3,19 @@
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { CallLog, type Child, type CutOff, type CutOffs, type Description, FileSystem, type GuestLoop, type Signal,
-  type Sys, absolutePath, bytesOf } from '@netreel/process';
+import {
+  CallLog,
+  type Child,
+  type CutOff,
+  type CutOffs,
+  type Description,
+  FileSystem,
+  type GuestLoop,
+  type Signal,
+  type Sys,
+  absolutePath,
+  bytesOf,
+} from '@netreel/process';
 import type { CallResult } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';
@@ -23,8 +34,9 @@ const TRAP_STATUS = 134;
 /** The program yields after writing this many bytes, so that readers can take them. */
 const WRITTEN_AT_ONCE = 65_536;
 
-const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
-  .map(([name, number]) => [number, name as Signal]));
+const SIGNALS: ReadonlyMap<number, Signal> = new Map(
+  Object.entries(constants.signals).map(([name, number]) => [number, name as Signal]),
+);
 
 let programs = 0;
 
@@ -58,8 +70,12 @@ export class PythonProcess implements GuestLoop {
   private threadsMade = 0;
   private last = 0;
 
-  constructor(readonly sys: Sys, private readonly python: Interpreter, private readonly argv: readonly string[],
-    cutOffs: CutOffs) {
+  constructor(
+    readonly sys: Sys,
+    private readonly python: Interpreter,
+    private readonly argv: readonly string[],
+    cutOffs: CutOffs,
+  ) {
     this.space = new AddressSpace(python.memories.take());
     this.digest = new CallLog(sys, cutOffs, () => this.program);
     sys.files.mount(LIBRARY_FOLDER, python.library);
@@ -73,8 +89,13 @@ export class PythonProcess implements GuestLoop {
   addThread(what: Pick<ThreadTask, 'argv' | 'begin'>): number {
     const number = ++this.threadsMade;
     const handle = ThreadHandle.take(this.number);
-    const task: ThreadTask = { program: this.number, thread: number, module: this.python.module,
-      memory: this.space.memory, ...what };
+    const task: ThreadTask = {
+      program: this.number,
+      thread: number,
+      module: this.python.module,
+      memory: this.space.memory,
+      ...what,
+    };
     this.threads.push(new ProgramThread(number, handle, stackOf(task), () => handle.begin(task, this.sys)));
     return number;
   }
@@ -192,20 +213,27 @@ export class PythonProcess implements GuestLoop {
   alarm(at: SimTime, wake: () => void): () => void {
     const alarm = { at, wake };
     this.alarms.add(alarm);
-    return () => { this.alarms.delete(alarm); };
+    return () => {
+      this.alarms.delete(alarm);
+    };
   }
 
   /** Wakes the program at the next change of the description. Returns undefined, as a blocked call's `attempt` does. */
   wakeOn(description: Description): undefined {
     if (this.awaited.has(description)) return;
-    this.awaited.set(description, description.subscribe(() => {
-      this.awaited.get(description)?.();
-      this.awaited.delete(description);
-      this.wake();
-    }));
+    this.awaited.set(
+      description,
+      description.subscribe(() => {
+        this.awaited.get(description)?.();
+        this.awaited.delete(description);
+        this.wake();
+      }),
+    );
   }
 
-  readable(): boolean { return this.isAwake; }
+  readable(): boolean {
+    return this.isAwake;
+  }
 
   get nextAt(): SimTime {
     let next = NEVER;
@@ -215,7 +243,9 @@ export class PythonProcess implements GuestLoop {
   }
 
   /** Whether the program has used up its time slice, or written so much that readers should run. */
-  get mustYield(): boolean { return this.isExhausted || this.written > WRITTEN_AT_ONCE; }
+  get mustYield(): boolean {
+    return this.isExhausted || this.written > WRITTEN_AT_ONCE;
+  }
 
   takeExhausted(): boolean {
     const { isExhausted } = this;
@@ -235,8 +265,12 @@ export class PythonProcess implements GuestLoop {
     this.digest.bytes(bytes);
   }
 
-  absolute(path: string): string { return absolutePath(this.sys.cwd, path); }
-  signalOf(number: number): Signal | undefined { return SIGNALS.get(number); }
+  absolute(path: string): string {
+    return absolutePath(this.sys.cwd, path);
+  }
+  signalOf(number: number): Signal | undefined {
+    return SIGNALS.get(number);
+  }
 
   draw(size: number): Uint8Array {
     return Uint8Array.from({ length: size }, () => this.sys.draws.word() >>> 24);

@@ -51,7 +51,10 @@ export class ThreadBody {
 
   /** Runs one task after another. */
   serve(receive: (port: any) => { readonly message: ThreadTask }, threadId: number): never {
-    const { numbers, data: { slots, port } } = this;
+    const {
+      numbers,
+      data: { slots, port },
+    } = this;
     numbers[slots.threadId] = threadId;
     for (;;) {
       while (Atomics.load(numbers, slots.turn) === 0) Atomics.wait(numbers, slots.turn, 0);
@@ -82,7 +85,7 @@ export class ThreadBody {
       const [routine, argument, stackTop, stackBytes] = task.begin!;
       exported.emscripten_stack_set_limits(stackTop, stackTop - stackBytes);
       // The ABI requires a stack pointer that is a multiple of 16.
-      exported.__stack_pointer.value = stackTop - stackTop % 16;
+      exported.__stack_pointer.value = stackTop - (stackTop % 16);
       exported.__indirect_function_table.get(routine)(argument);
       return 0;
     }
@@ -95,10 +98,13 @@ export class ThreadBody {
 
   private instantiate(module: any): any {
     const wasm = (globalThis as any).WebAssembly;
-    const { imports: own, data: { calls } } = this;
+    const {
+      imports: own,
+      data: { calls },
+    } = this;
     const imports: Record<string, Record<string, unknown>> = {};
     for (const { module: namespace, name, kind } of wasm.Module.imports(module)) {
-      const target = imports[namespace] ??= {};
+      const target = (imports[namespace] ??= {});
       if (kind === 'memory') target[name] = this.memory;
       else if (kind === 'global') target[name] = new wasm.Global({ value: 'i32', mutable: true }, 0);
       else if (own[name] !== undefined) target[name] = own[name];
@@ -118,7 +124,10 @@ export class ThreadBody {
   }
 
   private systemCall(call: number, args: readonly (number | bigint)[]): number {
-    const { numbers, data: { slots } } = this;
+    const {
+      numbers,
+      data: { slots },
+    } = this;
     // The program may make further calls while it unwinds.
     if (numbers[slots.unwind] !== 0) throw this.unwinding;
     numbers[slots.call] = call;
@@ -152,12 +161,17 @@ export class ThreadBody {
   }
 
   private clocks(): ThreadBody['imports'] {
-    const { times, data: { floats } } = this;
+    const {
+      times,
+      data: { floats },
+    } = this;
     return {
       clock_time_get: (clock: number, _precision: bigint, target: number) => {
         this.countClockRead();
-        const time = clock === 0 ? BigInt(times[floats.epoch]!) * 1_000_000_000n + BigInt(times[floats.wallTime]!)
-          : BigInt(times[floats.now]!);
+        const time =
+          clock === 0
+            ? BigInt(times[floats.epoch]!) * 1_000_000_000n + BigInt(times[floats.wallTime]!)
+            : BigInt(times[floats.now]!);
         new DataView(this.memory.buffer).setBigInt64(target >>> 0, time, true);
         return 0;
       },
@@ -188,15 +202,18 @@ export class ThreadBody {
         if (answer !== 0) this.exported.free(list);
         return answer;
       },
-      __syscall_recvfrom: (descriptor: number, ...args: number[]) => (descriptor <= this.data.redirected
-        ? this.redirected(descriptor, args) : this.systemCall(calls['__syscall_recvfrom']!, [descriptor, ...args])),
+      __syscall_recvfrom: (descriptor: number, ...args: number[]) =>
+        descriptor <= this.data.redirected
+          ? this.redirected(descriptor, args)
+          : this.systemCall(calls['__syscall_recvfrom']!, [descriptor, ...args]),
     };
   }
 
   private redirected(call: number, args: readonly number[]): number {
     switch (call) {
       case this.data.calls['PyThread_get_thread_ident']:
-      case this.data.calls['PyThread_get_thread_ident_ex']: return this.identity;
+      case this.data.calls['PyThread_get_thread_ident_ex']:
+        return this.identity;
       case this.data.calls['freeaddrinfo']:
         this.exported.free(args[0]);
         return 0;

@@ -18,8 +18,8 @@ const POLL_MS = 500;
 const STACK_MB = 64;
 
 /** Why a thread stopped running: a system call, its exit, a trap, or the CPU limit. */
-export type ThreadStop = { readonly call: number } | { readonly ended: number }
-  | { readonly trapped: string } | 'overdue';
+export type ThreadStop =
+  { readonly call: number } | { readonly ended: number } | { readonly trapped: string } | 'overdue';
 
 /** A worker ends after this time without a program. Jest loads the package anew for each test file, and a worker
  * keeps its copy alive. */
@@ -49,10 +49,25 @@ export class ThreadHandle {
     this.floats = new Float64Array(block);
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
-    const data: ThreadData = { block, slots: SLOTS, floats: FLOAT_SLOTS, calls: CALLS, port: port2,
-      redirected: REDIRECTED_FROM, setsErrno: SETS_ERRNO.map((name) => CALLS[name]) };
-    this.worker = new Worker(threadCode(), { eval: true, env: {}, execArgv: [], stdin: false,
-      workerData: data, transferList: [port2], trackUnmanagedFds: false, resourceLimits: { stackSizeMb: STACK_MB } });
+    const data: ThreadData = {
+      block,
+      slots: SLOTS,
+      floats: FLOAT_SLOTS,
+      calls: CALLS,
+      port: port2,
+      redirected: REDIRECTED_FROM,
+      setsErrno: SETS_ERRNO.map((name) => CALLS[name]),
+    };
+    this.worker = new Worker(threadCode(), {
+      eval: true,
+      env: {},
+      execArgv: [],
+      stdin: false,
+      workerData: data,
+      transferList: [port2],
+      trackUnmanagedFds: false,
+      resourceLimits: { stackSizeMb: STACK_MB },
+    });
     this.worker.on('error', (error) => process.emitWarning(`a worker thread for Python failed: ${error.message}`));
     this.worker.unref();
     port1.unref();

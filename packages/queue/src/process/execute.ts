@@ -4,8 +4,16 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TrialBatch, type WorkerPool, executeBatch, fastPool } from '@netreel/explore';
-import { LiveService, type Paths, type RunObserver, conductAndRecord, runAndRecord, testBed, withJournal,
-  orderControl } from '@netreel/lab';
+import {
+  LiveService,
+  type Paths,
+  type RunObserver,
+  conductAndRecord,
+  runAndRecord,
+  testBed,
+  withJournal,
+  orderControl,
+} from '@netreel/lab';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { ScenarioData, readScenario, scenarioOf } from '@netreel/scenario';
 import { type PackedRun, packRun } from '@netreel/run-store';
@@ -22,43 +30,71 @@ export async function execute(request: ProcessRequest, send: Send): Promise<Proc
   if (paths.isScratch === true) process.env['NETREEL_IMAGE_STORE'] = join(paths.home, 'images');
   for (const digest of files) if (!isKept(digest)) keepBundle(digest, readFileSync(join(filesFolder, digest)));
   switch (task.kind) {
-    case 'run': return executeRun(task, request, send);
-    case 'trials': return isOfDrill(task) ? executeDrillRuns(task.batch, send) : executeBatch(task.batch);
-    case 'lab': return executeLab(task, request, send);
+    case 'run':
+      return executeRun(task, request, send);
+    case 'trials':
+      return isOfDrill(task) ? executeDrillRuns(task.batch, send) : executeBatch(task.batch);
+    case 'lab':
+      return executeLab(task, request, send);
   }
 }
 
 function executeDrillRuns({ jobs }: TrialBatch, send: Send): Promise<ProcessResults['trials']> {
   const { scenario, files } = jobs[0]!;
-  const pool = drillPool ??=
-    fastPool(scenarioOf(new ScenarioData(scenario, files)).lab, (text) => send({ type: 'notice', text }), 1);
+  const pool = (drillPool ??= fastPool(
+    scenarioOf(new ScenarioData(scenario, files)).lab,
+    (text) => send({ type: 'notice', text }),
+    1,
+  ));
   return Promise.all(jobs.map(async (job) => (await pool.run(job))!)).catch((error: Error) => {
     // The pool's worker has died. The code lets another attempt take the task.
     throw Object.assign(error, { code: 'ECHILD' });
   });
 }
 
-async function executeRun({ name, lab, text, mode, steps }: RunTask, { paths, forStore }: ProcessRequest,
-  send: Send): Promise<ProcessResults['run']> {
+async function executeRun(
+  { name, lab, text, mode, steps }: RunTask,
+  { paths, forStore }: ProcessRequest,
+  send: Send,
+): Promise<ProcessResults['run']> {
   const notice = (line: string): void => send({ type: 'notice', text: line });
   const scenario = { ...readScenario(name, text, lab.seed), lab };
   let windows = 0;
-  const observer: RunObserver = { notice, result: (result) => { if (steps) send({ type: 'step', result }); },
-    simulated: (count) => { windows = count; } };
+  const observer: RunObserver = {
+    notice,
+    result: (result) => {
+      if (steps) send({ type: 'step', result });
+    },
+    simulated: (count) => {
+      windows = count;
+    },
+  };
   const record = mode === 'embedded' ? runAndRecord : conductAndRecord;
-  const outcome = await record({ paths, notice, ...(forStore ? { suffix: uniqueSuffix() } : {}) }, scenario, text,
-    observer);
+  const outcome = await record(
+    { paths, notice, ...(forStore ? { suffix: uniqueSuffix() } : {}) },
+    scenario,
+    text,
+    observer,
+  );
   return { outcome, windows, ...(forStore ? { packed: await pack(paths, outcome.run) } : {}) };
 }
 
 /** Resolves when the lab is down: by a client's order, or by SIGTERM. */
-async function executeLab({ name, lab, text, playsSteps, options }: LabTask, { paths, listen }: ProcessRequest,
-  send: Send): Promise<ProcessResults['lab']> {
+async function executeLab(
+  { name, lab, text, playsSteps, options }: LabTask,
+  { paths, listen }: ProcessRequest,
+  send: Send,
+): Promise<ProcessResults['lab']> {
   const notice = (line: string): void => send({ type: 'notice', text: line });
-  const scenario = { ...(playsSteps ? readScenario(name, text, lab.seed) : testBed(1, lab.seed)), lab,
-    name: `${name.slice(0, 30)}${uniqueSuffix()}` };
+  const scenario = {
+    ...(playsSteps ? readScenario(name, text, lab.seed) : testBed(1, lab.seed)),
+    lab,
+    name: `${name.slice(0, 30)}${uniqueSuffix()}`,
+  };
   const service = await LiveService.start(paths, scenario, text, { ...options, ...listen, console: true }, notice);
-  process.on('SIGTERM', () => { void service.down(); });
+  process.on('SIGTERM', () => {
+    void service.down();
+  });
   for (const failure of service.state.steps?.failures ?? []) notice(`a step failed: ${failure}`);
   const status = await orderControl(service.state.control, { do: 'status' });
   send({ type: 'ready', run: service.state.run, console: status.console! });

@@ -8,7 +8,9 @@ import type { ProcessMessage, ProcessRequest } from './request.js';
 const WRITES_MAX = 200;
 const WRITE_CHARACTERS_MAX = 10_000;
 
-const send = (message: ProcessMessage): void => { process.send!(message); };
+const send = (message: ProcessMessage): void => {
+  process.send!(message);
+};
 
 let writes = 0;
 
@@ -16,20 +18,28 @@ let writes = 0;
 for (const stream of [process.stdout, process.stderr]) {
   stream.write = (chunk: string | Uint8Array): boolean => {
     if (++writes > WRITES_MAX + 1) return true;
-    send({ type: 'notice', text: writes > WRITES_MAX ? 'further output of this job is dropped'
-      : Buffer.from(chunk).toString().slice(0, WRITE_CHARACTERS_MAX).trimEnd() });
+    send({
+      type: 'notice',
+      text:
+        writes > WRITES_MAX
+          ? 'further output of this job is dropped'
+          : Buffer.from(chunk).toString().slice(0, WRITE_CHARACTERS_MAX).trimEnd(),
+    });
     return true;
   };
 }
 
 process.on('message', (request: ProcessRequest) => {
   writes = 0;
-  void execute(request, send).then((value) => send({ type: 'done', value }), (error: Error) => {
-    if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
-    // An error with a code, such as a full disk, is this machine's. The process ends, and a worker retries the job.
-    if ('code' in error) throw error;
-    send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${sourceTrace(error.stack ?? '')}` });
-  });
+  void execute(request, send).then(
+    (value) => send({ type: 'done', value }),
+    (error: Error) => {
+      if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
+      // An error with a code, such as a full disk, is this machine's. The process ends, and a worker retries the job.
+      if ('code' in error) throw error;
+      send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${sourceTrace(error.stack ?? '')}` });
+    },
+  );
 });
 
 // The parent died. This process leads a group, which includes all that it started.

@@ -18,18 +18,27 @@ export class JobProcess {
     // A task in an endless loop would not notice that its parent was killed.
     const [execPath, ...execArgv] = [...endsWithParent(), process.execPath, ...process.execArgv];
     // In a group of its own, Ctrl-C reaches only the parent, which decides what happens to the task.
-    this.child = fork(join(__dirname, 'job-main.js'),
-      { execPath: execPath!, execArgv, env: environment, detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+    this.child = fork(join(__dirname, 'job-main.js'), {
+      execPath: execPath!,
+      execArgv,
+      env: environment,
+      detached: true,
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    });
     let stderr = '';
-    this.child.stderr?.on('data', (chunk: Buffer) => { stderr = `${stderr}${chunk}`.slice(-STDERR_CHARACTERS); });
+    this.child.stderr?.on('data', (chunk: Buffer) => {
+      stderr = `${stderr}${chunk}`.slice(-STDERR_CHARACTERS);
+    });
     this.child.on('message', (message: ProcessMessage) => this.current?.receive(message));
     this.child.on('error', (error) => this.current?.fail(error));
     this.child.on('exit', () => this.killGroup());
-    this.ended = new Promise((resolve) => this.child.on('close', (status, signal) => {
-      const [, cause] = /^(?:FATAL ERROR|\w*(?:Error|Fault))[^:\n]*(: .*)$/m.exec(stderr) ?? [];
-      this.current?.fail(new Error(`the job's process ended with ${signal ?? `status ${status}`}${cause ?? ''}`));
-      resolve();
-    }));
+    this.ended = new Promise((resolve) =>
+      this.child.on('close', (status, signal) => {
+        const [, cause] = /^(?:FATAL ERROR|\w*(?:Error|Fault))[^:\n]*(: .*)$/m.exec(stderr) ?? [];
+        this.current?.fail(new Error(`the job's process ended with ${signal ?? `status ${status}`}${cause ?? ''}`));
+        resolve();
+      }),
+    );
   }
 
   get isAlive(): boolean {
@@ -40,10 +49,16 @@ export class JobProcess {
    * Rejects with a `UserError` if the task is at fault, and with another error if the process died. `signal` kills the
    * process and rejects with its reason.
    */
-  async execute<T extends Task>(request: ProcessRequest<T>, progress: (progress: Progress) => void,
-    signal: AbortSignal, ready?: (lab: LabReady) => void): Promise<ProcessResults[T['kind']]> {
+  async execute<T extends Task>(
+    request: ProcessRequest<T>,
+    progress: (progress: Progress) => void,
+    signal: AbortSignal,
+    ready?: (lab: LabReady) => void,
+  ): Promise<ProcessResults[T['kind']]> {
     signal.throwIfAborted();
-    const kill = (): void => { void this.kill(); };
+    const kill = (): void => {
+      void this.kill();
+    };
     signal.addEventListener('abort', kill);
     try {
       return await new Promise((resolve, reject) => {

@@ -9,15 +9,24 @@ export class ProcessPool {
   /** Least recently used first. */
   private readonly idle = new Map<JobProcess, { readonly owner: string; readonly timer: NodeJS.Timeout }>();
 
-  constructor(private readonly idleMax: number, private readonly environment: NodeJS.ProcessEnv) {}
+  constructor(
+    private readonly idleMax: number,
+    private readonly environment: NodeJS.ProcessEnv,
+  ) {}
 
   async use<T>(owner: string, work: (child: JobProcess) => Promise<T>): Promise<T> {
-    const child = [...this.idle].find(([each, state]) => state.owner === owner && each.isAlive)?.[0]
+    const child =
+      [...this.idle].find(([each, state]) => state.owner === owner && each.isAlive)?.[0]
       ?? new JobProcess(this.environment);
     this.take(child);
     try {
       const result = await work(child);
-      this.idle.set(child, { owner, timer: setTimeout(() => { void this.take(child).kill(); }, IDLE_MS) });
+      this.idle.set(child, {
+        owner,
+        timer: setTimeout(() => {
+          void this.take(child).kill();
+        }, IDLE_MS),
+      });
       if (this.idle.size > this.idleMax) void this.take(this.idle.keys().next().value!).kill();
       return result;
     } catch (error) {

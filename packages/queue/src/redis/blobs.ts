@@ -20,8 +20,11 @@ export async function putBlob(redis: Redis, key: string, bytes: Uint8Array): Pro
 
 /** Extends the blob's life. False if it is missing or incomplete. */
 export async function touchBlob(redis: Redis, key: string): Promise<boolean> {
-  const [, pieces, fields] = await Promise.all([redis.expire(key, TRANSIT_SECONDS), redis.hget(key, 'pieces'),
-    redis.hlen(key)]);
+  const [, pieces, fields] = await Promise.all([
+    redis.expire(key, TRANSIT_SECONDS),
+    redis.hget(key, 'pieces'),
+    redis.hlen(key),
+  ]);
   return pieces !== null && fields === Number(pieces) + 1;
 }
 

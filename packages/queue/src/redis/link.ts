@@ -23,7 +23,7 @@ export async function openLink(url: string): Promise<RedisLink> {
   // Hides the password from the process list.
   if (/@|Password=/.test(url)) process.title = 'netreel';
   try {
-    return { shown: redisAddress(url).shown, redis: await connectRedis(url) as Redis };
+    return { shown: redisAddress(url).shown, redis: (await connectRedis(url)) as Redis };
   } catch (error) {
     throw error instanceof WrongAddress ? new UserError(EXIT.wrong, error.message) : error;
   }
@@ -43,7 +43,7 @@ export function refusalOf({ shown }: RedisLink, { message }: Error): UserError |
 
 /** What Redis lacks, if it rejects writes only until somebody makes room. */
 export const shortageOf = ({ message }: Error): 'memory' | 'disk space' | undefined =>
-  (/\bOOM /.test(message) ? 'memory' : message.includes('MISCONF') ? 'disk space' : undefined);
+  /\bOOM /.test(message) ? 'memory' : message.includes('MISCONF') ? 'disk space' : undefined;
 
 /** Repeats `write` while Redis is full or its Cluster fails over. `signal` ends the wait with its reason. */
 export async function untilAccepted(write: () => Promise<void>, signal: AbortSignal): Promise<void> {

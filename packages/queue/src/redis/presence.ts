@@ -5,8 +5,17 @@ import { z } from 'zod';
 import { KEYS } from './keys.js';
 
 /** Other builds read this too: fields may only be added. */
-const workerShape = z.object({ name: z.string(), build: z.string(), node: z.string(), jobs: z.number(),
-  jobsMax: z.number(), labs: z.number(), labsMax: z.number(), waiting: z.number(), store: z.string() });
+const workerShape = z.object({
+  name: z.string(),
+  build: z.string(),
+  node: z.string(),
+  jobs: z.number(),
+  jobsMax: z.number(),
+  labs: z.number(),
+  labsMax: z.number(),
+  waiting: z.number(),
+  store: z.string(),
+});
 
 export type WorkerInfo = z.infer<typeof workerShape>;
 
@@ -17,7 +26,7 @@ export async function announce(redis: Redis, id: string, info: WorkerInfo): Prom
   await redis.set(KEYS.worker(id), JSON.stringify(info), 'EX', PRESENCE_SECONDS);
   await redis.sadd(KEYS.workers, id);
   const other = await redis.srandmember(KEYS.workers);
-  if (other !== null && await redis.exists(KEYS.worker(other)) === 0) await redis.srem(KEYS.workers, other);
+  if (other !== null && (await redis.exists(KEYS.worker(other))) === 0) await redis.srem(KEYS.workers, other);
 }
 
 export async function withdraw(redis: Redis, id: string): Promise<void> {
@@ -28,11 +37,13 @@ export async function withdraw(redis: Redis, id: string): Promise<void> {
 export async function listWorkers(redis: Redis): Promise<WorkerInfo[]> {
   const ids = await redis.smembers(KEYS.workers);
   const texts = ids.length === 0 ? [] : await redis.mget(ids.map(KEYS.worker));
-  return texts.flatMap((text) => {
-    try {
-      return [workerShape.parse(JSON.parse(text ?? ''))];
-    } catch {
-      return [];
-    }
-  }).sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  return texts
+    .flatMap((text) => {
+      try {
+        return [workerShape.parse(JSON.parse(text ?? ''))];
+      } catch {
+        return [];
+      }
+    })
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
 }

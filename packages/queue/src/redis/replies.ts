@@ -13,8 +13,11 @@ export async function sendReply(redis: Redis, submission: string, job: string, r
 }
 
 /** Blocks the connection until there are replies or a few seconds have passed. A reply may be delivered twice. */
-export async function takeReplies(redis: Redis, submission: string,
-  receive: (job: string, reply: Reply) => void): Promise<void> {
+export async function takeReplies(
+  redis: Redis,
+  submission: string,
+  receive: (job: string, reply: Reply) => void,
+): Promise<void> {
   const key = KEYS.replies(submission);
   // Always from the start: after a failover, new entries may have lower ids than those already read.
   const entries = (await redis.xread('COUNT', 200, 'BLOCK', 5_000, 'STREAMS', key, '0'))?.[0]?.[1] ?? [];

@@ -2,8 +2,18 @@ import { buildName } from '../build.js';
 import type { WorkerInfo } from '../redis/presence.js';
 import { Availability } from './availability.js';
 
-const worker = (changes: Partial<WorkerInfo> = {}): WorkerInfo => ({ name: 'w', build: buildName(),
-  node: process.version, jobs: 2, jobsMax: 2, labs: 0, labsMax: 0, waiting: 0, store: '', ...changes });
+const worker = (changes: Partial<WorkerInfo> = {}): WorkerInfo => ({
+  name: 'w',
+  build: buildName(),
+  node: process.version,
+  jobs: 2,
+  jobsMax: 2,
+  labs: 0,
+  labsMax: 0,
+  waiting: 0,
+  store: '',
+  ...changes,
+});
 
 function watch(workers: readonly WorkerInfo[], waitMs?: number, forLab = false) {
   const notice = jest.fn();

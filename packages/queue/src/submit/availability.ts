@@ -27,7 +27,10 @@ export class Availability {
   private readonly nodeVersions = new Set([process.version]);
 
   /** Throws if all workers run other builds: waiting rarely fixes that, so it needs an explicit `waitMs`. */
-  constructor(private readonly demand: Demand, workers: readonly WorkerInfo[]) {
+  constructor(
+    private readonly demand: Demand,
+    workers: readonly WorkerInfo[],
+  ) {
     this.saw(workers);
     if (demand.waitMs === undefined && workers.length > 0 && this.matching().length === 0) {
       throw new UserError(EXIT.unreachable, `${this.obstacle()}; install the same build on both, or pass --wait`);
@@ -43,8 +46,10 @@ export class Availability {
     for (const { name, node } of this.matching()) {
       if (this.nodeVersions.has(node)) continue;
       this.nodeVersions.add(node);
-      this.demand.notice(`worker ${name} runs Node ${node}, this machine ${process.version}: scenarios with Node.js ` +
-        'programs may have other histories there');
+      this.demand.notice(
+        `worker ${name} runs Node ${node}, this machine ${process.version}: scenarios with Node.js `
+          + 'programs may have other histories there',
+      );
     }
   }
 
@@ -59,8 +64,11 @@ export class Availability {
     }
     if (obstacle === this.told) return;
     this.told = obstacle;
-    notice(obstacle === undefined ? 'Redis and a worker are available; continuing'
-      : `${obstacle}; waiting up to ${(waitMs - this.waitedMs) / 1000} s`);
+    notice(
+      obstacle === undefined
+        ? 'Redis and a worker are available; continuing'
+        : `${obstacle}; waiting up to ${(waitMs - this.waitedMs) / 1000} s`,
+    );
   }
 
   private obstacle(): string | undefined {
@@ -70,12 +78,14 @@ export class Availability {
     if (this.shortage !== undefined) return `Redis at ${shown} is out of ${this.shortage}`;
     if (this.workers.length === 0) return `no worker is connected to ${shown} (\`netreel worker\` starts one)`;
     if (matching.length === 0) {
-      return `this is build ${buildName()}, but the workers at ${shown} run ${
-        [...new Set(this.workers.map(({ build }) => build))].join(', ')}`;
+      return `this is build ${buildName()}, but the workers at ${shown} run ${[
+        ...new Set(this.workers.map(({ build }) => build)),
+      ].join(', ')}`;
     }
     if (!forLab) return this.slots > 0 ? undefined : `the workers at ${shown} host only labs`;
     if (matching.some(({ labs, labsMax }) => labs < labsMax)) return undefined;
-    return matching.some(({ labsMax }) => labsMax > 0) ? `all lab slots at ${shown} are taken`
+    return matching.some(({ labsMax }) => labsMax > 0)
+      ? `all lab slots at ${shown} are taken`
       : `no worker at ${shown} hosts labs (\`netreel worker --labs N\` does)`;
   }
 

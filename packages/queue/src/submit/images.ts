@@ -9,8 +9,11 @@ import { type LabSpec, hasRealImages } from '@netreel/sim';
 let lastOffer: Promise<unknown> = Promise.resolve();
 
 /** Undefined for a lab without real images. */
-export async function imagesFor(lab: LabSpec, text: string, notice: (text: string) => void):
-  Promise<ImageOffer | undefined> {
+export async function imagesFor(
+  lab: LabSpec,
+  text: string,
+  notice: (text: string) => void,
+): Promise<ImageOffer | undefined> {
   if (!hasRealImages(lab.images)) return undefined;
   const { offerImages, openStoreOf } = await loadStoreCode();
   const files = bundlesOf({ lab }).map((digest) => {

@@ -23,10 +23,15 @@ export async function remoteRunner(options: SubmitOptions, paths: Paths | undefi
   return {
     async run(task, progress) {
       const report = acrossAttempts(progress);
-      const result = await submission.submit(task, await needsOf(task, options), (each) => {
-        clearTimeout(queued);
-        report(each);
-      }, paths !== undefined);
+      const result = await submission.submit(
+        task,
+        await needsOf(task, options),
+        (each) => {
+          clearTimeout(queued);
+          report(each);
+        },
+        paths !== undefined,
+      );
       if (paths === undefined) return result;
       const { run } = result.outcome;
       checkName('run', run);
@@ -66,17 +71,26 @@ function acrossAttempts(progress: (progress: Progress) => void): (progress: Prog
 }
 
 /** `parallel`: the most jobs in the queue at once. */
-export async function remoteExecutor(options: SubmitOptions, lab: Scenario['lab'],
-  parallel?: number): Promise<TrialExecutor> {
+export async function remoteExecutor(
+  options: SubmitOptions,
+  lab: Scenario['lab'],
+  parallel?: number,
+): Promise<TrialExecutor> {
   const submission = await Submission.open('trials', options);
   let needs: Promise<Needs> | undefined;
   return {
     // One job waits for each that runs: workers stay busy, and an autoscaler sees the demand.
-    get concurrency() { return parallel ?? submission.availability.slots * 2; },
+    get concurrency() {
+      return parallel ?? submission.availability.slots * 2;
+    },
     batchSize: TRIALS_PER_JOB,
     // The first batch is the scenario without faults.
-    execute: async (batch) => submission.submit({ kind: 'trials', batch },
-      await (needs ??= needsOf({ lab, text: JSON.stringify(batch) }, options)), noticesTo(options)),
+    execute: async (batch) =>
+      submission.submit(
+        { kind: 'trials', batch },
+        await (needs ??= needsOf({ lab, text: JSON.stringify(batch) }, options)),
+        noticesTo(options),
+      ),
     close: () => submission.close(),
   };
 }
@@ -92,6 +106,8 @@ async function needsOf({ lab, text }: Pick<LabTask, 'lab' | 'text'>, { notice }:
   return { files: bundlesOf({ lab }), images: await imagesFor(lab, text, notice) };
 }
 
-const noticesTo = ({ notice }: SubmitOptions) => (progress: Progress): void => {
-  if (progress.type === 'notice') notice(progress.text);
-};
+const noticesTo =
+  ({ notice }: SubmitOptions) =>
+  (progress: Progress): void => {
+    if (progress.type === 'notice') notice(progress.text);
+  };

@@ -53,12 +53,18 @@ export class Submission {
   private readonly reader: Redis;
   private count = 0;
 
-  private constructor(private readonly link: RedisLink, kind: Task['kind'], private readonly options: SubmitOptions,
-    readonly availability: Availability) {
+  private constructor(
+    private readonly link: RedisLink,
+    kind: Task['kind'],
+    private readonly options: SubmitOptions,
+    readonly availability: Availability,
+  ) {
     setMaxListeners(0, this.ended.signal);
     options.signal.addEventListener('abort', () => this.ended.abort(options.signal.reason));
-    this.queue = new Queue<JobData>(queueName(kind), { connection: link.redis, prefix: QUEUE_PREFIX })
-      .on('error', (error) => this.onError(error));
+    this.queue = new Queue<JobData>(queueName(kind), { connection: link.redis, prefix: QUEUE_PREFIX }).on(
+      'error',
+      (error) => this.onError(error),
+    );
     this.reader = link.redis.duplicate().on('error', (error) => this.onError(error));
     void this.repeat(0, () => takeReplies(this.reader, this.id, (job, reply) => this.pending.get(job)?.receive(reply)));
     void this.repeat(TICK_MS, async () => availability.advance(TICK_MS));
@@ -79,30 +85,44 @@ export class Submission {
   }
 
   /** This process has loaded the bundles of `needs`. A job that is retried repeats its progress. */
-  async submit<T extends Task>(task: T, needs: Needs, progress: (progress: Progress) => void,
-    fetch = false): Promise<Results[T['kind']]> {
+  async submit<T extends Task>(
+    task: T,
+    needs: Needs,
+    progress: (progress: Progress) => void,
+    fetch = false,
+  ): Promise<Results[T['kind']]> {
     this.ended.signal.throwIfAborted();
     if (JSON.stringify(task).length > JOB_MEGABYTES_MAX * 1e6) {
       throw new UserError(EXIT.wrong, `the scenario and its includes exceed the ${JOB_MEGABYTES_MAX} MB of a job`);
     }
     const id = `${this.id}-${++this.count}`;
     const data = { submission: this.id, task, ...needs, fetch };
-    return abortable(new Promise((resolve, reject) => {
-      const job: PendingJob = { data, state: 'sending', receive: (reply) => {
-        if (reply.type === 'done') resolve(reply.value as Results[T['kind']]);
-        else if (reply.type === 'error') reject(new UserError(reply.exit, reply.message));
-        else return progress(reply);
-        this.pending.delete(id);
-      } };
-      this.pending.set(id, job);
-      void this.send(id, job);
-    }), this.ended.signal);
+    return abortable(
+      new Promise((resolve, reject) => {
+        const job: PendingJob = {
+          data,
+          state: 'sending',
+          receive: (reply) => {
+            if (reply.type === 'done') resolve(reply.value as Results[T['kind']]);
+            else if (reply.type === 'error') reject(new UserError(reply.exit, reply.message));
+            else return progress(reply);
+            this.pending.delete(id);
+          },
+        };
+        this.pending.set(id, job);
+        void this.send(id, job);
+      }),
+      this.ended.signal,
+    );
   }
 
   /** The .reel file that a worker left for this submitter. */
   async takeHistory(run: string): Promise<Buffer | undefined> {
     const { redis } = this.link;
-    const bytes = await abortable(getBlob(redis, KEYS.history(run)).catch(() => undefined), this.ended.signal);
+    const bytes = await abortable(
+      getBlob(redis, KEYS.history(run)).catch(() => undefined),
+      this.ended.signal,
+    );
     redis.del(KEYS.history(run)).catch(() => undefined);
     return bytes;
   }
@@ -112,8 +132,13 @@ export class Submission {
     const { redis } = this.link;
     this.ended.abort(new UserError(EXIT.interrupted, 'cancelled'));
     this.reader.disconnect();
-    await bestEffort(Promise.all([redis.del(KEYS.lease(this.id)), redis.del(KEYS.replies(this.id)),
-      ...[...this.pending.keys()].map((id) => this.queue.remove(id))]).then(() => this.queue.close()));
+    await bestEffort(
+      Promise.all([
+        redis.del(KEYS.lease(this.id)),
+        redis.del(KEYS.replies(this.id)),
+        ...[...this.pending.keys()].map((id) => this.queue.remove(id)),
+      ]).then(() => this.queue.close()),
+    );
     redis.disconnect();
   }
 
@@ -122,8 +147,14 @@ export class Submission {
     try {
       await this.provide([job.data]);
       this.ended.signal.throwIfAborted();
-      await this.queue.add(job.data.task.kind, job.data, { jobId: id, priority: this.options.priority, attempts: 3,
-        backoff: 1_000, removeOnComplete: true, removeOnFail: { age: 86_400, count: 1_000 } });
+      await this.queue.add(job.data.task.kind, job.data, {
+        jobId: id,
+        priority: this.options.priority,
+        attempts: 3,
+        backoff: 1_000,
+        removeOnComplete: true,
+        removeOnFail: { age: 86_400, count: 1_000 },
+      });
       job.state = 'queued';
     } catch (error) {
       job.state = 'missing';
@@ -133,8 +164,11 @@ export class Submission {
 
   /** Writes or renews what a worker needs beside the job: the files, the images and the lease. */
   private async provide(needs: readonly Needs[]): Promise<void> {
-    await Promise.all([...new Set(needs.flatMap(({ files }) => files))]
-      .map((digest) => this.upload(digest, async () => keptBundle(digest)!)));
+    await Promise.all(
+      [...new Set(needs.flatMap(({ files }) => files))].map((digest) =>
+        this.upload(digest, async () => keptBundle(digest)!),
+      ),
+    );
     // One at a time, since each is read into memory.
     for (const parcel of new Set(needs.flatMap(({ images }) => images?.parcels ?? []))) {
       await this.upload(parcel, () => readParcel(parcel));
@@ -145,9 +179,11 @@ export class Submission {
 
   private upload(name: string, read: () => Promise<Uint8Array>): Promise<void> {
     const [{ redis }, key] = [this.link, KEYS.files(name)];
-    const upload = this.uploads.get(name) ?? touchBlob(redis, key)
-      .then(async (isThere) => (isThere ? undefined : putBlob(redis, key, await read())))
-      .finally(() => this.uploads.delete(name));
+    const upload =
+      this.uploads.get(name)
+      ?? touchBlob(redis, key)
+        .then(async (isThere) => (isThere ? undefined : putBlob(redis, key, await read())))
+        .finally(() => this.uploads.delete(name));
     this.uploads.set(name, upload);
     return upload;
   }
@@ -156,18 +192,23 @@ export class Submission {
     const jobs = [...this.pending].filter(([, { state }]) => state !== 'sending');
     await this.provide(jobs.map(([, { data }]) => data));
     this.availability.shortage = undefined;
-    await Promise.all(jobs.slice(0, CHECKED_PER_TICK).map(async ([id, job]) => {
-      const state = await this.queue.getJobState(id);
-      if (state === 'failed') {
-        const failed = await this.queue.getJob(id);
-        job.receive({ type: 'error', exit: EXIT.unreachable,
-          message: `the job failed on every attempt: ${failed?.failedReason ?? 'it was removed'}` });
-      } else if (state !== 'unknown') job.state = 'queued';
-      else if (job.state === 'queued') job.state = 'missing';
-      else if (await this.link.redis.xlen(KEYS.replies(this.id)) === 0 && this.pending.has(id)) {
-        await this.send(id, job);
-      }
-    }));
+    await Promise.all(
+      jobs.slice(0, CHECKED_PER_TICK).map(async ([id, job]) => {
+        const state = await this.queue.getJobState(id);
+        if (state === 'failed') {
+          const failed = await this.queue.getJob(id);
+          job.receive({
+            type: 'error',
+            exit: EXIT.unreachable,
+            message: `the job failed on every attempt: ${failed?.failedReason ?? 'it was removed'}`,
+          });
+        } else if (state !== 'unknown') job.state = 'queued';
+        else if (job.state === 'queued') job.state = 'missing';
+        else if ((await this.link.redis.xlen(KEYS.replies(this.id))) === 0 && this.pending.has(id)) {
+          await this.send(id, job);
+        }
+      }),
+    );
   }
 
   private async repeat(pauseMs: number, work: () => Promise<void>): Promise<void> {

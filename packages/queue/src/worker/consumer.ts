@@ -27,12 +27,22 @@ export class Consumer {
   private readonly attempts = new Set<AbortController>();
 
   /** `handle` rejects with a `UserError` to end the job, and with any other error to have it retried. */
-  constructor(queue: string, concurrency: number, private readonly parts: WorkerParts,
-    private readonly handle: (attempt: Attempt) => Promise<unknown>) {
+  constructor(
+    queue: string,
+    concurrency: number,
+    private readonly parts: WorkerParts,
+    private readonly handle: (attempt: Attempt) => Promise<unknown>,
+  ) {
     const { log, stallTimeoutMs } = parts.settings;
-    this.worker = new Worker<JobData>(queue, (job, token) => this.attempt(job, token), { connection: parts.redis,
-      prefix: QUEUE_PREFIX, concurrency, lockDuration: stallTimeoutMs, stalledInterval: STALL_CHECK_MS,
-      maxStalledCount: 3, runRetryDelay: 1_000 });
+    this.worker = new Worker<JobData>(queue, (job, token) => this.attempt(job, token), {
+      connection: parts.redis,
+      prefix: QUEUE_PREFIX,
+      concurrency,
+      lockDuration: stallTimeoutMs,
+      stalledInterval: STALL_CHECK_MS,
+      maxStalledCount: 3,
+      runRetryDelay: 1_000,
+    });
     // An outage of Redis is logged once, by the heartbeat.
     this.worker.on('error', (error) => log['syscall' in error ? 'debug' : 'warn'](error.message));
     this.worker.on('stalled', (job) => log.warn({ job }, 'requeued the job of a silent worker'));
@@ -63,13 +73,30 @@ export class Consumer {
     const { signal } = control;
     const send = (message: Reply): Promise<void> => sendReply(redis, submission, job.id!, message);
     const reply = (message: Reply): Promise<void> => untilAccepted(() => send(message), signal);
-    const progress = (message: Progress): void => { send(message).catch(() => undefined); };
+    const progress = (message: Progress): void => {
+      send(message).catch(() => undefined);
+    };
     let isCancellable = true;
-    const checkLease = (): Promise<void> => redis.exists(KEYS.lease(submission))
-      .then((count) => { if (count === 0 && isCancellable) control.abort(CANCELLED); }, () => undefined);
-    const watch = setInterval(() => { void checkLease(); }, LEASE_CHECK_MS);
-    const limit = setTimeout(() => control.abort(new UserError(EXIT.unreachable, `worker ${settings.name} ended the ` +
-      `job after ${settings.jobTimeoutMs / 1000} s, its --job-timeout`)), settings.jobTimeoutMs);
+    const checkLease = (): Promise<void> =>
+      redis.exists(KEYS.lease(submission)).then(
+        (count) => {
+          if (count === 0 && isCancellable) control.abort(CANCELLED);
+        },
+        () => undefined,
+      );
+    const watch = setInterval(() => {
+      void checkLease();
+    }, LEASE_CHECK_MS);
+    const limit = setTimeout(
+      () =>
+        control.abort(
+          new UserError(
+            EXIT.unreachable,
+            `worker ${settings.name} ended the ` + `job after ${settings.jobTimeoutMs / 1000} s, its --job-timeout`,
+          ),
+        ),
+      settings.jobTimeoutMs,
+    );
     const startedMs = Date.now();
     const ended = (result: string, error?: Error): void => {
       const seconds = (Date.now() - startedMs) / 1000;

@@ -19,8 +19,10 @@ export function handleJob(parts: WorkerParts, pool: ProcessPool, attempt: Attemp
   const { workspace, metrics, settings } = parts;
   const { submission, files, progress, signal, log } = attempt;
   const work = async (paths: Paths): Promise<Results['run' | 'trials']> => {
-    const execute = <T extends Task>(task: T) => pool.use(submission, (child) =>
-      child.execute({ task, paths, files, filesFolder: workspace.folder, forStore: true }, progress, signal));
+    const execute = <T extends Task>(task: T) =>
+      pool.use(submission, (child) =>
+        child.execute({ task, paths, files, filesFolder: workspace.folder, forStore: true }, progress, signal),
+      );
     if (attempt.task.kind === 'trials') {
       const reports = await execute(attempt.task);
       metrics?.tried(reports.length);
@@ -34,19 +36,24 @@ export function handleJob(parts: WorkerParts, pool: ProcessPool, attempt: Attemp
     log.info({ run, verdict, history }, 'run finished');
     const isStored = await abortable(storeRun(parts, attempt, packed!), signal);
     if (attempt.fetch) {
-      await untilAccepted(() => sendHistory(parts, run, join(paths.runs, `${run}.reel`)), signal)
-        .catch(({ message }: Error) => progress({ type: 'notice', text: message }));
+      await untilAccepted(() => sendHistory(parts, run, join(paths.runs, `${run}.reel`)), signal).catch(
+        ({ message }: Error) => progress({ type: 'notice', text: message }),
+      );
       signal.throwIfAborted();
     }
     return { outcome, worker: settings.name, ...(isStored ? { store: settings.store.location } : {}) };
   };
-  return isOfDrill(attempt.task) ? workspace.sharedHome(submission, attempt.images).then(work)
+  return isOfDrill(attempt.task)
+    ? workspace.sharedHome(submission, attempt.images).then(work)
     : workspace.withHome(attempt.images, work);
 }
 
 /** A store that fails does not change a verdict. */
-export async function storeRun({ settings, metrics }: WorkerParts, { log, progress }: Attempt,
-  packed: PackedRun): Promise<boolean> {
+export async function storeRun(
+  { settings, metrics }: WorkerParts,
+  { log, progress }: Attempt,
+  packed: PackedRun,
+): Promise<boolean> {
   const startedMs = Date.now();
   try {
     await settings.store.upload(packed);

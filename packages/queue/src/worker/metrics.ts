@@ -30,7 +30,13 @@ export type QueueState = Readonly<Record<'waiting' | 'active' | 'demand' | 'ageS
 
 export function workerMetrics(monitoring: Monitoring, state: () => WorkerState): WorkerMetrics {
   const gauge = (name: string, help: string, read: (now: WorkerState) => number): void => {
-    monitoring.gauge({ name, help, collect() { this.set(read(state())); } });
+    monitoring.gauge({
+      name,
+      help,
+      collect() {
+        this.set(read(state()));
+      },
+    });
   };
   gauge('netreel_worker_ready', '1 while the worker takes jobs', ({ ready }) => Number(ready));
   gauge('netreel_worker_jobs', 'Jobs running on this worker', ({ jobs }) => jobs);
@@ -46,8 +52,12 @@ export function workerMetrics(monitoring: Monitoring, state: () => WorkerState):
   const waits = counter('netreel_waits_total', 'Waits', 'cause');
   const waitSeconds = counter('netreel_wait_seconds_total', 'Time spent waiting', 'cause');
   const storeErrors = counter('netreel_store_errors_total', 'Runs that could not be stored');
-  const jobs = monitoring.histogram({ name: 'netreel_job_seconds', help: 'Duration of attempts at jobs',
-    labelNames: ['kind', 'result'], buckets: [0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3600] });
+  const jobs = monitoring.histogram({
+    name: 'netreel_job_seconds',
+    help: 'Duration of attempts at jobs',
+    labelNames: ['kind', 'result'],
+    buckets: [0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3600],
+  });
   // Prometheus sees the first failure as an increase only if the series existed before.
   for (const verdict of ['held', 'failed']) runs.inc({ verdict }, 0);
   for (const cause of WAIT_CAUSES) for (const each of [waits, waitSeconds]) each.inc({ cause }, 0);

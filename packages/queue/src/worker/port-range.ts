@@ -6,13 +6,17 @@ import { createServer } from 'node:net';
 export class PortRange {
   private readonly reserved = new Set<number>();
 
-  constructor(private readonly address: string, private readonly first: number, private readonly last: number) {}
+  constructor(
+    private readonly address: string,
+    private readonly first: number,
+    private readonly last: number,
+  ) {}
 
   /** Skips ports that other processes listen on. Calls must not overlap. */
   async reserve(count: number): Promise<readonly number[]> {
     let ports: number[] = [];
     for (let port = this.first; port <= this.last && ports.length < count; port++) {
-      ports = !this.reserved.has(port) && await this.isFree(port) ? [...ports, port] : [];
+      ports = !this.reserved.has(port) && (await this.isFree(port)) ? [...ports, port] : [];
     }
     if (ports.length < count) {
       throw new Error(`--lab-ports ${this.first}-${this.last} has no ${count} consecutive free ports`);

@@ -45,9 +45,13 @@ export interface WorkerParts {
 
 /** The environment of job processes, without the worker's credentials. */
 export function jobEnvironment(): NodeJS.ProcessEnv {
-  const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) =>
-    /^(PATH|HOME|TMPDIR|LD_LIBRARY_PATH|NODE_(OPTIONS|PATH))$/.test(name)
-    || /^NETREEL_(UNBUNDLED|PAYLOAD_MB|\w+_SERVER|REGISTRIES|REGISTRY_MIRRORS)$/.test(name)));
+  const inherited = Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) =>
+        /^(PATH|HOME|TMPDIR|LD_LIBRARY_PATH|NODE_(OPTIONS|PATH))$/.test(name)
+        || /^NETREEL_(UNBUNDLED|PAYLOAD_MB|\w+_SERVER|REGISTRIES|REGISTRY_MIRRORS)$/.test(name),
+    ),
+  );
   // A job reads only an engine that the worker's operator has named.
   return { ...inherited, NETREEL_FROM_ENGINE: process.env['NETREEL_FROM_ENGINE']?.trim() || 'none' };
 }

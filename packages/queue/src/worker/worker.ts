@@ -36,12 +36,17 @@ export class QueueWorker {
   private isRedisAway = false;
   private isStopping = false;
 
-  private constructor(private readonly settings: WorkerSettings, private readonly link: RedisLink,
-    private readonly workspace: Workspace) {
+  private constructor(
+    private readonly settings: WorkerSettings,
+    private readonly link: RedisLink,
+    private readonly workspace: Workspace,
+  ) {
     // A job's home is deleted at once, so the console's index would be wasted.
     this.pool = new ProcessPool(settings.parallel * 2, { ...jobEnvironment(), NETREEL_INDEX: 'off' });
-    this.queue = new Queue(queueName('run'), { connection: link.redis, prefix: QUEUE_PREFIX })
-      .on('error', ({ message }) => settings.log.debug(message));
+    this.queue = new Queue(queueName('run'), { connection: link.redis, prefix: QUEUE_PREFIX }).on(
+      'error',
+      ({ message }) => settings.log.debug(message),
+    );
   }
 
   static async start(settings: WorkerSettings): Promise<QueueWorker> {
@@ -71,9 +76,13 @@ export class QueueWorker {
     const { name, parallel, labs, store, log } = settings;
     const build = buildName();
     if (settings.metrics !== undefined) {
-      this.monitoring = await startMonitoring({ listen: settings.metrics, labels: { worker: name, build },
-        health: () => ({ ...this.state(), build }) })
-        .catch(({ message }: Error) => { throw new UserError(EXIT.wrong, message); });
+      this.monitoring = await startMonitoring({
+        listen: settings.metrics,
+        labels: { worker: name, build },
+        health: () => ({ ...this.state(), build }),
+      }).catch(({ message }: Error) => {
+        throw new UserError(EXIT.wrong, message);
+      });
       this.metrics = workerMetrics(this.monitoring, () => this.state());
     }
     await this.beat();
@@ -86,22 +95,36 @@ export class QueueWorker {
     void this.repeat(HEARTBEAT_MS, async () => this.watchRedis());
     void this.repeat(SWEEP_MS, () => workspace.sweep());
     void this.repeat(SWEEP_MS, () => this.applyRetention());
-    log.info({ build, redis: link.shown, parallel, labs: labs.max, store: store.location,
-      metrics: this.monitoring?.url }, 'worker ready');
+    log.info(
+      { build, redis: link.shown, parallel, labs: labs.max, store: store.location, metrics: this.monitoring?.url },
+      'worker ready',
+    );
   }
 
   private state(): WorkerState {
     const { parallel, labs } = this.settings;
-    return { ready: !this.isRedisAway && !this.isStopping, jobs: this.jobs?.active ?? 0, jobsMax: parallel,
-      labs: this.labs?.active ?? 0, labsMax: labs.max, queue: this.queueState };
+    return {
+      ready: !this.isRedisAway && !this.isStopping,
+      jobs: this.jobs?.active ?? 0,
+      jobsMax: parallel,
+      labs: this.labs?.active ?? 0,
+      labsMax: labs.max,
+      queue: this.queueState,
+    };
   }
 
   private async beat(): Promise<void> {
     const { name, store, log } = this.settings;
     this.queueState = await this.readQueue();
     if (this.stopped.signal.aborted) return;
-    await announce(this.link.redis, this.id, { ...this.state(), name, build: buildName(), node: process.version,
-      waiting: this.queueState.waiting, store: store.location });
+    await announce(this.link.redis, this.id, {
+      ...this.state(),
+      name,
+      build: buildName(),
+      node: process.version,
+      waiting: this.queueState.waiting,
+      store: store.location,
+    });
     if (this.isRedisAway) {
       this.metrics?.waited('redis', this.answeredMs);
       log.info('Redis answers again');
@@ -112,12 +135,19 @@ export class QueueWorker {
 
   private async readQueue(): Promise<QueueState> {
     const { queue } = this;
-    const [waiting, active, [next]] = await Promise.all([queue.count(), queue.getActiveCount(),
-      queue.getRanges(['wait', 'prioritized'], 0, 0, true)]);
+    const [waiting, active, [next]] = await Promise.all([
+      queue.count(),
+      queue.getActiveCount(),
+      queue.getRanges(['wait', 'prioritized'], 0, 0, true),
+    ]);
     // `getJob` would also load the scenario.
     const addedMs = next === undefined ? null : await this.link.redis.hget(queue.toKey(next), 'timestamp');
-    return { waiting, active, demand: waiting + active,
-      ageSeconds: addedMs === null ? 0 : Math.max(Date.now() - Number(addedMs), 0) / 1000 };
+    return {
+      waiting,
+      active,
+      demand: waiting + active,
+      ageSeconds: addedMs === null ? 0 : Math.max(Date.now() - Number(addedMs), 0) / 1000,
+    };
   }
 
   private watchRedis(): void {
@@ -141,7 +171,9 @@ export class QueueWorker {
   private async repeat(pauseMs: number, work: () => Promise<void>): Promise<void> {
     const { signal } = this.stopped;
     while (!signal.aborted) {
-      await work().catch(({ message }: Error) => { if (!signal.aborted) this.settings.log.warn(message); });
+      await work().catch(({ message }: Error) => {
+        if (!signal.aborted) this.settings.log.warn(message);
+      });
       await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }

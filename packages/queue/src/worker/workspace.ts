@@ -14,7 +14,10 @@ const UNUSED_MS = 3_600_000;
 export class Workspace {
   private readonly cached = new Map<string, { readonly loaded: Promise<void>; readonly usedMs: number }>();
 
-  private constructor(readonly folder: string, private readonly root: string) {}
+  private constructor(
+    readonly folder: string,
+    private readonly root: string,
+  ) {}
 
   static async create({ home, root }: Paths): Promise<Workspace> {
     await mkdir(join(home, 'workers'), { recursive: true, mode: 0o700 });

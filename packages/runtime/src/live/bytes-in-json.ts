@@ -7,14 +7,22 @@ interface Encoded {
 }
 
 export function jsonOf(record: object): Json {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) =>
-    [key, value instanceof Uint8Array ? { bytesInBase64: Buffer.from(value).toString('base64') } : value])) as Json;
+  return Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [
+      key,
+      value instanceof Uint8Array ? { bytesInBase64: Buffer.from(value).toString('base64') } : value,
+    ]),
+  ) as Json;
 }
 
 /** What `jsonOf` was given. */
 export function recordOf<R extends object>(json: object): R {
-  return Object.fromEntries(Object.entries(json).map(([key, value]) =>
-    [key, isEncoded(value) ? Buffer.from(value.bytesInBase64, 'base64') : value])) as R;
+  return Object.fromEntries(
+    Object.entries(json).map(([key, value]) => [
+      key,
+      isEncoded(value) ? Buffer.from(value.bytesInBase64, 'base64') : value,
+    ]),
+  ) as R;
 }
 
 function isEncoded(value: unknown): value is Encoded {

@@ -26,7 +26,10 @@ export class Appender {
   private opening: Promise<unknown> | undefined;
   private readonly recent = new RecentCommits();
 
-  constructor(private readonly node: string, private writer: NodeWriter) {
+  constructor(
+    private readonly node: string,
+    private writer: NodeWriter,
+  ) {
     this.chain = genesisHash(node);
   }
 
@@ -50,7 +53,9 @@ export class Appender {
 
   /** Appends wait for this writer from now on: the old one may be fenced. */
   replaceWriter(opened: Promise<NodeWriter>): void {
-    this.opening = opened.then((writer) => { this.writer = writer; });
+    this.opening = opened.then((writer) => {
+      this.writer = writer;
+    });
     // A failure is thrown where the promise is awaited.
     this.opening.catch(() => undefined);
   }
@@ -97,8 +102,10 @@ export class Appender {
       const result = await this.writer.append(commits);
       if (result.kind === 'fenced') throw new Replaced(`another process has taken over ${node}`);
       if (result.kind === 'diverged') {
-        throw new HistoryDiffers(`commit ${result.number} of ${node} is recorded with other bytes: another build ` +
-          'wrote it, or something is not deterministic');
+        throw new HistoryDiffers(
+          `commit ${result.number} of ${node} is recorded with other bytes: another build `
+            + 'wrote it, or something is not deterministic',
+        );
       }
       after = result.kind === 'regressed' || result.kind === 'hole' ? result.last.number : undefined;
     }
@@ -107,8 +114,13 @@ export class Appender {
     if (added <= this.stored) return;
     // The writer has linked them already, but tells only the newest link that it knows.
     const { last } = this.writer;
-    this.chain = last.number === added ? last.chain : this.recent.after(this.stored)!.slice(0, added - this.stored)
-      .reduce((chain, { bytes }) => chainHash(chain, bytes), this.chain);
+    this.chain =
+      last.number === added
+        ? last.chain
+        : this.recent
+            .after(this.stored)!
+            .slice(0, added - this.stored)
+            .reduce((chain, { bytes }) => chainHash(chain, bytes), this.chain);
     this.stored = added;
     this.storedBytes = addedBytes;
   }

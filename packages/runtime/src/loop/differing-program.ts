@@ -17,7 +17,9 @@ interface Mark {
   readonly callChecks?: Uint8Array;
 }
 
-interface PlacedMark extends Mark { readonly at: SimTime }
+interface PlacedMark extends Mark {
+  readonly at: SimTime;
+}
 
 export interface DifferingProgram {
   readonly container: string;
@@ -49,7 +51,7 @@ export class ProgramComparison {
   /** Both executions of a node are told from the same commit on, in order. */
   add(side: Side, node: number, { records }: Commit): void {
     for (const { at, body } of records) {
-      if (body.type === 'ProgramMarked') this.compare(side, node, { ...body as unknown as Mark, at });
+      if (body.type === 'ProgramMarked') this.compare(side, node, { ...(body as unknown as Mark), at });
     }
   }
 
@@ -79,7 +81,7 @@ export class ProgramComparison {
   }
 
   private differs({ container, program, since, limit }: Mark, until: SimTime, call?: DifferingCall): void {
-    this.found ??= { container, program, since, until, limit, ...call && { call } };
+    this.found ??= { container, program, since, until, limit, ...(call && { call }) };
   }
 }
 
@@ -87,13 +89,17 @@ export class ProgramComparison {
 function firstDifferingCall(recorded: Mark, again: Mark): DifferingCall | undefined {
   const callsOf = ({ callNames = '', callChecks = new Uint8Array() }: Mark) => {
     const names = callNames.split(',');
-    return Array.from({ length: callChecks.length / 2 },
-      (_, index) => ({ name: names[callChecks[2 * index]!], check: callChecks[2 * index + 1] }));
+    return Array.from({ length: callChecks.length / 2 }, (_, index) => ({
+      name: names[callChecks[2 * index]!],
+      check: callChecks[2 * index + 1],
+    }));
   };
   const [old, present] = [callsOf(recorded), callsOf(again)];
-  const index = (old.length > present.length ? old : present).findIndex((_, place) =>
-    old[place]?.name !== present[place]?.name || old[place]?.check !== present[place]?.check);
-  return index < 0 ? undefined
+  const index = (old.length > present.length ? old : present).findIndex(
+    (_, place) => old[place]?.name !== present[place]?.name || old[place]?.check !== present[place]?.check,
+  );
+  return index < 0
+    ? undefined
     : { number: recorded.calls - old.length + index + 1, recorded: old[index]?.name, again: present[index]?.name };
 }
 
@@ -105,13 +111,19 @@ const SHORTAGES: Readonly<Record<string, string>> = {
 /** As a sentence, with the cause where it is known. */
 export function describeProgram({ container, program, since, until, limit, call }: DifferingProgram): string {
   const cause = SHORTAGES[limit];
-  return `${container}'s program ${program} did not do the same between ${formatTime(since)} and ${formatTime(until)}` +
-    (cause !== undefined ? `: in one execution it ${cause}, and was ended`
-      : call === undefined ? '' : callClause(call));
+  return (
+    `${container}'s program ${program} did not do the same between ${formatTime(since)} and ${formatTime(until)}`
+    + (cause !== undefined
+      ? `: in one execution it ${cause}, and was ended`
+      : call === undefined
+        ? ''
+        : callClause(call))
+  );
 }
 
 function callClause({ number, recorded, again }: DifferingCall): string {
-  return recorded === again ? `: its system call ${number}, ${again!}, had another time, content or result`
+  return recorded === again
+    ? `: its system call ${number}, ${again!}, had another time, content or result`
     : `: its system call ${number} was ${recorded ?? 'not made'} in the recording and is ${again ?? 'not made'} now`;
 }
 

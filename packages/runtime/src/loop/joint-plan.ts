@@ -20,7 +20,10 @@ export class JointPlan {
   private horizon: SimTime;
   private readonly self: number;
 
-  constructor(private readonly grant: Grant, node: number) {
+  constructor(
+    private readonly grant: Grant,
+    node: number,
+  ) {
     ({ from: this.from, until: this.until, horizon: this.horizon } = grant);
     this.expected = [...grant.expected];
     this.due = [...grant.due];
@@ -37,8 +40,13 @@ export class JointPlan {
   }
 
   /** What the others need to know of this node's current window. `sent`: envelopes to each node so far. */
-  reportOf(window: WindowReport, nextAt: SimTime, sent: readonly number[], commits: number,
-    isLast: boolean): WindowEnded {
+  reportOf(
+    window: WindowReport,
+    nextAt: SimTime,
+    sent: readonly number[],
+    commits: number,
+    isLast: boolean,
+  ): WindowEnded {
     const { members } = this.grant;
     const arrivals: SimTime[] = [];
     const counts: number[] = [];
@@ -54,8 +62,17 @@ export class JointPlan {
         leavesAt = at;
       }
     }
-    return { type: 'WindowEnded', window: this.grant.window, index: this.index, nextAt, sent: counts, arrivals,
-      leavesAt, commits, isLast };
+    return {
+      type: 'WindowEnded',
+      window: this.grant.window,
+      index: this.index,
+      nextAt,
+      sent: counts,
+      arrivals,
+      leavesAt,
+      commits,
+      isLast,
+    };
   }
 
   /** Takes the reports of all who took part, by member. Goes on to the next window; false if the grant has none. */

@@ -23,8 +23,12 @@ export interface JointResult {
  * The runner has executed the first window, if it takes part in it. Where the grant ends follows from the reports
  * alone, so a successor that replays it gives the same answer. Undefined if a newer order came first.
  */
-export async function runJointly(runner: NodeRunner, grant: Grant, peers: Peers,
-  onBusy: () => void): Promise<JointResult | undefined> {
+export async function runJointly(
+  runner: NodeRunner,
+  grant: Grant,
+  peers: Peers,
+  onBusy: () => void,
+): Promise<JointResult | undefined> {
   const { machine, appender, channels } = runner;
   const plan = new JointPlan(grant, machine.index);
   const report = new WindowReport(grant.from, grant.until, 0);
@@ -34,8 +38,8 @@ export async function runJointly(runner: NodeRunner, grant: Grant, peers: Peers,
   for (;;) {
     if (plan.takesPart()) {
       if (plan.index > 0) {
-        if (!channels.complete(plan.expected) && !await runner.fill(plan.expected, grant.window)) return undefined;
-        if (!runner.isBehindJournal || !await runner.follow(plan.from)) {
+        if (!channels.complete(plan.expected) && !(await runner.fill(plan.expected, grant.window))) return undefined;
+        if (!runner.isBehindJournal || !(await runner.follow(plan.from))) {
           runner.execute(plan.from, plan.until, grant.window);
         }
       }
@@ -55,7 +59,7 @@ export async function runJointly(runner: NodeRunner, grant: Grant, peers: Peers,
       await nextTurn();
       storeAtMs = wallClock.nowMs() + STORE_EVERY_MS;
     }
-    const reports = peers.reportsOf(plan) ?? await peers.waitFor(plan);
+    const reports = peers.reportsOf(plan) ?? (await peers.waitFor(plan));
     if (reports === undefined) return undefined;
     if (!plan.advance(reports)) break;
   }

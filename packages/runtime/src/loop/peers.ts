@@ -103,12 +103,16 @@ export class Peers {
   private note(source: number, report: WindowEnded): void {
     const { window } = report;
     let heard = this.heard.get(source);
-    if (heard === undefined || heard.window < window) this.heard.set(source, heard = { window, reports: [] });
+    if (heard === undefined || heard.window < window) this.heard.set(source, (heard = { window, reports: [] }));
     if (heard.window === window) heard.reports[report.index] = report;
   }
 
   private look(): void {
-    const { waiting, window, options: { send, onLate, isStale } } = this;
+    const {
+      waiting,
+      window,
+      options: { send, onLate, isStale },
+    } = this;
     if (waiting === undefined) return;
     if (isStale(window)) return this.endWait(undefined);
     this.timer!.refresh();

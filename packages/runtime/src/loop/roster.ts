@@ -48,10 +48,13 @@ export class Roster {
   }
 
   describe(nodes: readonly string[]): string {
-    const named = nodes.slice(0, NAMED_MAX).map((node) => {
-      const machine = this.machines.get(node);
-      return machine === undefined ? `${node} (not connected yet)` : `${node} on ${machine}`;
-    }).join(', ');
+    const named = nodes
+      .slice(0, NAMED_MAX)
+      .map((node) => {
+        const machine = this.machines.get(node);
+        return machine === undefined ? `${node} (not connected yet)` : `${node} on ${machine}`;
+      })
+      .join(', ');
     return nodes.length > NAMED_MAX ? `${named} and ${nodes.length - NAMED_MAX} more` : named;
   }
 }

@@ -19,8 +19,16 @@ import { HistoryDiffers, Replaced } from './trouble.js';
 import { type WaitListener, Waits } from './waits.js';
 
 /** Exit statuses; deploy/README.md says after which of them a restart helps. */
-export const SERVICE_EXIT = { ended: 0, failed: 1, settings: 2, replaced: 3, differs: 4, unreachable: 5, crashed: 70,
-  terminated: 143 } as const;
+export const SERVICE_EXIT = {
+  ended: 0,
+  failed: 1,
+  settings: 2,
+  replaced: 3,
+  differs: 4,
+  unreachable: 5,
+  crashed: 70,
+  terminated: 143,
+} as const;
 
 const SERVER_PATIENCE_MS = 30_000;
 const RUN_POLL_MS = 500;
@@ -67,7 +75,10 @@ export async function runService(role: Role, load: () => ServiceConfig): Promise
     const config = load();
     log = createLog(role.name, config.logLevel, { ...labelsOf(role, config), machine: hostname() });
     if (config.endsWithInput) {
-      process.stdin.on('end', () => process.exit(SERVICE_EXIT.ended)).on('error', () => undefined).resume();
+      process.stdin
+        .on('end', () => process.exit(SERVICE_EXIT.ended))
+        .on('error', () => undefined)
+        .resume();
     }
     await exit(await connectAndWork(role, config, log, fail));
   } catch (error) {
@@ -75,19 +86,28 @@ export async function runService(role: Role, load: () => ServiceConfig): Promise
   }
 }
 
-const labelsOf = ({ name }: Role, { run, nodes }: ServiceConfig): Record<string, string> =>
-  ({ run, node: nodes.join(',') || name });
+const labelsOf = ({ name }: Role, { run, nodes }: ServiceConfig): Record<string, string> => ({
+  run,
+  node: nodes.join(',') || name,
+});
 
-async function connectAndWork(role: Role, config: ServiceConfig, log: Log, refused: (error: Error) => void):
-  Promise<number> {
+async function connectAndWork(
+  role: Role,
+  config: ServiceConfig,
+  log: Log,
+  refused: (error: Error) => void,
+): Promise<number> {
   const { run, patienceMs = SERVER_PATIENCE_MS } = config;
   const { waits, progress } = await observe(role, config, log);
-  const journal = redisJournal(config.redisUrl, { patienceMs, report: (trouble) => log.debug(trouble),
+  const journal = redisJournal(config.redisUrl, {
+    patienceMs,
+    report: (trouble) => log.debug(trouble),
     waits: (reason) => {
-      const wait = reason === undefined ? undefined : { cause: 'redis', reason } as const;
+      const wait = reason === undefined ? undefined : ({ cause: 'redis', reason } as const);
       waits.set('redis', wait);
       role.onRedisWait?.(wait);
-    } });
+    },
+  });
   const manifest = await waitForRun(journal, run, patienceMs, waits);
   const summary = await journal.summary(run);
   if (summary !== undefined) {
@@ -96,12 +116,17 @@ async function connectAndWork(role: Role, config: ServiceConfig, log: Log, refus
   }
   const { build = buildHash() } = manifest;
   if (build !== buildHash()) {
-    throw new HistoryDiffers(`run ${run} was prepared by netreel ${manifest.codeVersion}, build ${build}; this ` +
-      `process is of build ${buildHash()}`);
+    throw new HistoryDiffers(
+      `run ${run} was prepared by netreel ${manifest.codeVersion}, build ${build}; this `
+        + `process is of build ${buildHash()}`,
+    );
   }
   const cut = { cause: 'nats', reason: `no connection to NATS at ${natsAddress(config.natsUrl).shown}` } as const;
-  const bus = await natsBus(config.natsUrl, { patienceMs, refused,
-    connected: (is) => waits.set('nats', is ? undefined : cut) });
+  const bus = await natsBus(config.natsUrl, {
+    patienceMs,
+    refused,
+    connected: (is) => waits.set('nats', is ? undefined : cut),
+  });
   log.info('connected');
   try {
     return await role.work({ config, log, journal, bus, manifest, waits, progress });
@@ -112,8 +137,11 @@ async function connectAndWork(role: Role, config: ServiceConfig, log: Log, refus
 }
 
 /** Connects the state of the process to its log and, if configured, to the monitoring server. */
-async function observe(role: Role, config: ServiceConfig, log: Log):
-  Promise<Pick<ServiceContext, 'waits' | 'progress'>> {
+async function observe(
+  role: Role,
+  config: ServiceConfig,
+  log: Log,
+): Promise<Pick<ServiceContext, 'waits' | 'progress'>> {
   const progress: Progress = { windows: 0, grants: 0, until: 0 };
   const waits = new Waits();
   waits.onChange((wait) => {
@@ -123,8 +151,11 @@ async function observe(role: Role, config: ServiceConfig, log: Log):
   });
   if (config.metricsAt !== '') {
     const labels = labelsOf(role, config);
-    const monitoring = await startMonitoring({ listen: config.metricsAt, labels,
-      health: () => ({ ready: waits.current.length === 0, ...labels, waits: waits.current }) });
+    const monitoring = await startMonitoring({
+      listen: config.metricsAt,
+      labels,
+      health: () => ({ ready: waits.current.length === 0, ...labels, waits: waits.current }),
+    });
     exportMetrics(monitoring, progress, waits);
     log.info({ url: monitoring.url }, 'serving health and metrics');
   }
@@ -146,14 +177,22 @@ async function waitForRun(journal: Journal, run: string, patienceMs: number, wai
 
 /** Exits once the pipes have taken all output. A forked process has no threads and must not wait for any. */
 async function exit(status: number): Promise<never> {
-  await Promise.all([process.stdout, process.stderr].map((stream) => new Promise<void>((resolve) => {
-    stream.on('error', () => resolve()).write('', () => resolve());
-  })));
+  await Promise.all(
+    [process.stdout, process.stderr].map(
+      (stream) =>
+        new Promise<void>((resolve) => {
+          stream.on('error', () => resolve()).write('', () => resolve());
+        }),
+    ),
+  );
   process.exit(status);
 }
 
-const JOURNAL_STATUS: Partial<Record<JournalFault['code'], number>> = { refused: SERVICE_EXIT.settings,
-  unavailable: SERVICE_EXIT.unreachable, 'not-now': SERVICE_EXIT.unreachable };
+const JOURNAL_STATUS: Partial<Record<JournalFault['code'], number>> = {
+  'refused': SERVICE_EXIT.settings,
+  'unavailable': SERVICE_EXIT.unreachable,
+  'not-now': SERVICE_EXIT.unreachable,
+};
 
 function statusOf(error: unknown): number | undefined {
   if (error instanceof JournalFault) return JOURNAL_STATUS[error.code];

@@ -18,7 +18,11 @@ export class WindowReport {
   isInternal = true;
   private sizeBytes = 0;
 
-  constructor(readonly from: SimTime, public until: SimTime, public windows = 1) {}
+  constructor(
+    readonly from: SimTime,
+    public until: SimTime,
+    public windows = 1,
+  ) {}
 
   static of({ from, until, records }: Commit, sizeBytes: number): WindowReport {
     const report = new WindowReport(from, until);

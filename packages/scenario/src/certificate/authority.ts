@@ -18,10 +18,16 @@ const SERIAL_BYTES = 16;
 /** RFC 5280, 4.2.1.3: bits from the left. */
 const KeyUsage = { DIGITAL_SIGNATURE: 0x80, KEY_SIGN: 0x04, CRL_SIGN: 0x02 } as const;
 
-interface Issuer { readonly name: string; readonly key: Key }
+interface Issuer {
+  readonly name: string;
+  readonly key: Key;
+}
 
 /** In seconds since 1970. */
-interface Validity { readonly from: number; readonly until: number }
+interface Validity {
+  readonly from: number;
+  readonly until: number;
+}
 
 interface Content extends Validity {
   readonly subject: string;
@@ -29,7 +35,10 @@ interface Content extends Validity {
   readonly extensions: readonly Buffer[];
 }
 
-export interface Issued { readonly certificate: string; readonly key: string }
+export interface Issued {
+  readonly certificate: string;
+  readonly key: string;
+}
 
 /** The authority's own certificate. */
 export function authorityCertificate(): string {
@@ -38,11 +47,16 @@ export function authorityCertificate(): string {
 
 export function selfSigned(issuer: Issuer, validity: Validity): string {
   const { name, key } = issuer;
-  return signed(issuer, { subject: name, key, ...validity, extensions: [
-    extension('2.5.29.19', sequence(boolean(true)), true),
-    extension('2.5.29.15', bits(Buffer.from([KeyUsage.KEY_SIGN | KeyUsage.CRL_SIGN]), 1), true),
-    extension('2.5.29.14', bytes(identifierOf(key))),
-  ] });
+  return signed(issuer, {
+    subject: name,
+    key,
+    ...validity,
+    extensions: [
+      extension('2.5.29.19', sequence(boolean(true)), true),
+      extension('2.5.29.15', bits(Buffer.from([KeyUsage.KEY_SIGN | KeyUsage.CRL_SIGN]), 1), true),
+      extension('2.5.29.14', bytes(identifierOf(key))),
+    ],
+  });
 }
 
 /** A certificate for servers and clients. `names`: DNS names, also with `*.`, and addresses. */
@@ -51,14 +65,22 @@ export function issue(names: readonly string[], from = VALID_FROM, until = VALID
 }
 
 export function certify(issuer: Issuer, names: readonly string[], key: Key, validity: Validity): Issued {
-  return { key: key.pem, certificate: signed(issuer, { subject: names[0]!, key, ...validity, extensions: [
-    extension('2.5.29.19', sequence(), true),
-    extension('2.5.29.15', bits(Buffer.from([KeyUsage.DIGITAL_SIGNATURE]), 7), true),
-    extension('2.5.29.37', sequence(objectId('1.3.6.1.5.5.7.3.1'), objectId('1.3.6.1.5.5.7.3.2'))),
-    extension('2.5.29.17', sequence(...names.map(alternativeName))),
-    extension('2.5.29.14', bytes(identifierOf(key))),
-    extension('2.5.29.35', sequence(tagged(0x80, identifierOf(issuer.key)))),
-  ] }) };
+  return {
+    key: key.pem,
+    certificate: signed(issuer, {
+      subject: names[0]!,
+      key,
+      ...validity,
+      extensions: [
+        extension('2.5.29.19', sequence(), true),
+        extension('2.5.29.15', bits(Buffer.from([KeyUsage.DIGITAL_SIGNATURE]), 7), true),
+        extension('2.5.29.37', sequence(objectId('1.3.6.1.5.5.7.3.1'), objectId('1.3.6.1.5.5.7.3.2'))),
+        extension('2.5.29.17', sequence(...names.map(alternativeName))),
+        extension('2.5.29.14', bytes(identifierOf(key))),
+        extension('2.5.29.35', sequence(tagged(0x80, identifierOf(issuer.key)))),
+      ],
+    }),
+  };
 }
 
 const labAuthority = (): Issuer => ({ name: AUTHORITY, key: keyFrom(AUTHORITY) });
@@ -67,8 +89,14 @@ function signed(issuer: Issuer, { subject, key, from, until, extensions }: Conte
   const algorithm = sequence(objectId(ECDSA_WITH_SHA256));
   const curve = sequence(objectId('1.2.840.10045.2.1'), objectId('1.2.840.10045.3.1.7'));
   const publicKey = sequence(curve, bits(key.publicBytes));
-  const rest = [algorithm, nameOf(issuer.name), sequence(time(from), time(until)), nameOf(subject), publicKey,
-    tagged(0xa3, sequence(...extensions))];
+  const rest = [
+    algorithm,
+    nameOf(issuer.name),
+    sequence(time(from), time(until)),
+    nameOf(subject),
+    publicKey,
+    tagged(0xa3, sequence(...extensions)),
+  ];
   const serial = createHash('sha256').update(Buffer.concat(rest)).digest().subarray(0, SERIAL_BYTES);
   const body = sequence(tagged(0xa0, integer(Buffer.from([2]))), integer(serial), ...rest);
   const whole = sequence(body, algorithm, bits(issuer.key.sign(body)));
@@ -85,15 +113,22 @@ const identifierOf = ({ publicBytes }: Key): Buffer => createHash('sha1').update
 
 function alternativeName(name: string): Buffer {
   switch (isIP(name)) {
-    case 4: return tagged(0x87, Buffer.from(name.split('.').map(Number)));
-    case 6: return tagged(0x87, ipv6Bytes(name));
-    default: return tagged(0x82, Buffer.from(name));
+    case 4:
+      return tagged(0x87, Buffer.from(name.split('.').map(Number)));
+    case 6:
+      return tagged(0x87, ipv6Bytes(name));
+    default:
+      return tagged(0x82, Buffer.from(name));
   }
 }
 
 function ipv6Bytes(address: string): Buffer {
   const [head = '', tail] = new URL(`http://[${address}]`).hostname.slice(1, -1).split('::');
-  const words = (part: string): number[] => part.split(':').filter(Boolean).map((word) => parseInt(word, 16));
+  const words = (part: string): number[] =>
+    part
+      .split(':')
+      .filter(Boolean)
+      .map((word) => parseInt(word, 16));
   const [front, back] = [words(head), words(tail ?? '')];
   const all = [...front, ...Array.from({ length: 8 - front.length - back.length }, () => 0), ...back];
   return Buffer.from(all.flatMap((word) => [word >> 8, word & 0xff]));

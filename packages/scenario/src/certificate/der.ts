@@ -30,7 +30,8 @@ export const bits = (value: Uint8Array, unused = 0): Buffer => tagged(BIT_STRING
 /** Until 2049 years have two digits: RFC 5280, 4.1.2.5. */
 export function time(epochSeconds: number): Buffer {
   const digits = `${new Date(epochSeconds * 1000).toISOString().replace(/[-:T]/g, '').slice(0, 14)}Z`;
-  return digits < '2050' ? tagged(UTC_TIME, Buffer.from(digits.slice(2)))
+  return digits < '2050'
+    ? tagged(UTC_TIME, Buffer.from(digits.slice(2)))
     : tagged(GENERALIZED_TIME, Buffer.from(digits));
 }
 
@@ -47,7 +48,7 @@ export function objectId(dotted: string): Buffer {
   const [first, second, ...rest] = dotted.split('.').map(Number);
   const encoded = [first! * 40 + second!, ...rest].flatMap((part) => {
     const groups = [part & 0x7f];
-    for (let left = part >> 7; left > 0; left >>= 7) groups.unshift(left & 0x7f | 0x80);
+    for (let left = part >> 7; left > 0; left >>= 7) groups.unshift((left & 0x7f) | 0x80);
     return groups;
   });
   return tagged(OBJECT_ID, Buffer.from(encoded));

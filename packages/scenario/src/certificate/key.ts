@@ -22,10 +22,21 @@ export function keyFrom(seed: string): Key {
   const secret = numberFrom(createHash('sha256').update(`netreel key ${seed}`).digest());
   const publicBytes = pointOf(secret);
   const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
-  const key = createPrivateKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', d: base64(bytesOf(secret)),
-    x: base64(publicBytes.subarray(1, 33)), y: base64(publicBytes.subarray(33)) } });
-  return { publicBytes, pem: key.export({ type: 'pkcs8', format: 'pem' }) as string,
-    sign: (message) => signatureOf(secret, message) };
+  const key = createPrivateKey({
+    format: 'jwk',
+    key: {
+      kty: 'EC',
+      crv: 'P-256',
+      d: base64(bytesOf(secret)),
+      x: base64(publicBytes.subarray(1, 33)),
+      y: base64(publicBytes.subarray(33)),
+    },
+  });
+  return {
+    publicBytes,
+    pem: key.export({ type: 'pkcs8', format: 'pem' }) as string,
+    sign: (message) => signatureOf(secret, message),
+  };
 }
 
 /** A usual signature draws a number for each one; this one derives it from key and message, as RFC 6979 proposes. */
@@ -33,7 +44,7 @@ function signatureOf(secret: bigint, message: Uint8Array): Buffer {
   const digest = createHash('sha256').update(message).digest();
   const chosen = numberFrom(createHmac('sha256', bytesOf(secret)).update(digest).digest());
   const first = BigInt(`0x${pointOf(chosen).subarray(1, 33).toString('hex')}`) % ORDER;
-  const second = inverse(chosen) * (BigInt(`0x${digest.toString('hex')}`) + first * secret) % ORDER;
+  const second = (inverse(chosen) * (BigInt(`0x${digest.toString('hex')}`) + first * secret)) % ORDER;
   return sequence(integer(bytesOf(first)), integer(bytesOf(second)));
 }
 
@@ -43,7 +54,7 @@ function pointOf(secret: bigint): Buffer {
   return curve.getPublicKey();
 }
 
-const numberFrom = (bytes: Buffer): bigint => BigInt(`0x${bytes.toString('hex')}`) % (ORDER - 1n) + 1n;
+const numberFrom = (bytes: Buffer): bigint => (BigInt(`0x${bytes.toString('hex')}`) % (ORDER - 1n)) + 1n;
 const bytesOf = (value: bigint): Buffer => Buffer.from(value.toString(16).padStart(NUMBER_BYTES * 2, '0'), 'hex');
 
 /** What `value` times gives 1 around the curve: the extended Euclidean algorithm. */
@@ -55,5 +66,5 @@ function inverse(value: bigint): bigint {
     [rest, next] = [next, rest - times * next];
     [before, factor] = [factor, before - times * factor];
   }
-  return (factor % ORDER + ORDER) % ORDER;
+  return ((factor % ORDER) + ORDER) % ORDER;
 }

@@ -19,8 +19,14 @@ export function privateCredentials(name: string): Issued & { readonly authority:
 }
 
 function randomKey(): Key {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1',
-    publicKeyEncoding: { type: 'spki', format: 'der' }, privateKeyEncoding: { type: 'pkcs8', format: 'pem' } });
-  return { publicBytes: publicKey.subarray(-POINT_BYTES), pem: privateKey,
-    sign: (message) => sign('sha256', message, privateKey) };
+  const { publicKey, privateKey } = generateKeyPairSync('ec', {
+    namedCurve: 'prime256v1',
+    publicKeyEncoding: { type: 'spki', format: 'der' },
+    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+  });
+  return {
+    publicBytes: publicKey.subarray(-POINT_BYTES),
+    pem: privateKey,
+    sign: (message) => sign('sha256', message, privateKey),
+  };
 }

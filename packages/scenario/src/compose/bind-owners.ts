@@ -7,10 +7,7 @@ import { projectKeyOf } from './shape.js';
 import { type Snapshot, selectionOf } from './snapshot.js';
 
 /** An entry has no effect once its mount is a volume, as after a remedy of the drill. */
-export function bindOwnersOf(
-  source: ScenarioSource,
-  { project: { services } }: Snapshot,
-): Pick<LabSpec, 'bindOwners'> {
+export function bindOwnersOf(source: ScenarioSource, { project: { services } }: Snapshot): Pick<LabSpec, 'bindOwners'> {
   const entries = Object.entries(selectionOf(source).owners ?? {}).flatMap(([name, owners]) =>
     Object.entries(owners).flatMap(([target, owner]) => {
       const mount = services[name]?.volumes?.find((each) => each.target === target);

@@ -24,8 +24,12 @@ export function snapshotText(source: ScenarioSource, file: string, environment: 
   return JSON.stringify(snapshot);
 }
 
-const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [value]
-  : typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : []);
+const textsIn = (value: unknown): string[] =>
+  typeof value === 'string'
+    ? [value]
+    : typeof value === 'object' && value !== null
+      ? Object.values(value).flatMap(textsIn)
+      : [];
 
 /** The files and folders that the project binds or builds from. */
 export function composeFolders(source: ScenarioSource, shape: ScenarioShape): readonly WantedFolder[] {

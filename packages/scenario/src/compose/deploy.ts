@@ -44,8 +44,11 @@ function atKey<T>(source: ScenarioSource, read: () => T): T {
 }
 
 /** Undefined for a scenario without the key. */
-export function deploy(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined):
-  Deployed | undefined {
+export function deploy(
+  source: ScenarioSource,
+  shape: ScenarioShape,
+  images: LabImages | undefined,
+): Deployed | undefined {
   const { compose, coordinator } = shape;
   if (compose === undefined) return undefined;
   const snapshot = withPublished(source, snapshotOf(source), compose.publish);
@@ -55,15 +58,20 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
     throw source.error(['coordinator'], 'a project on several hosts needs the coordinator for its overlay networks');
   }
   const project = spreadProject(snapshot, placement, images, coordinator && hosts.length > 1);
-  const names = [...placement.keys()]
-    .filter((name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name));
+  const names = [...placement.keys()].filter(
+    (name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name),
+  );
   if (names.length === 0) throw source.error(['compose'], 'the project has no service to start; choose profiles');
   const line = source.lineOf(['compose']);
   const steps = roundsOf(project, names, placement, compose.wait).flatMap((round) => stepsOf(round, line));
   const order = startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : []));
-  return deployedOf(source, shape, snapshot, { steps, order, file: HOST_FILE,
+  return deployedOf(source, shape, snapshot, {
+    steps,
+    order,
+    file: HOST_FILE,
     text: `${JSON.stringify(writtenProject(project), null, 1)}\n`,
-    services: names.map((name) => describe(project, name, placement.get(name)!)) });
+    services: names.map((name) => describe(project, name, placement.get(name)!)),
+  });
 }
 
 interface DeployPlan extends Pick<Deployment, 'order' | 'services'> {
@@ -73,57 +81,96 @@ interface DeployPlan extends Pick<Deployment, 'order' | 'services'> {
   readonly text: string;
 }
 
-export function deployedOf(source: ScenarioSource, shape: ScenarioShape, snapshot: Snapshot, plan: DeployPlan):
-  Deployed {
+export function deployedOf(
+  source: ScenarioSource,
+  shape: ScenarioShape,
+  snapshot: Snapshot,
+  plan: DeployPlan,
+): Deployed {
   const { steps, file, text, order, services } = plan;
   if (Object.keys(shape.files ?? {}).some((path) => path.replace(/^\.?\//, '') === file)) {
-    throw source.error(['files'],
-      `the hosts get the project of ${keyOf(source)} as ${file}; give this file another name`);
+    throw source.error(
+      ['files'],
+      `the hosts get the project of ${keyOf(source)} as ${file}; give this file another name`,
+    );
   }
   const { project, privateVariables = {} } = snapshot;
-  return { steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
+  return {
+    steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
     files: { ...shape.files, [file]: text },
-    lab: { ...(Object.keys(privateVariables).length > 0 && { privateVariables }),
-      ...bindOwnersOf(source, snapshot) },
-    deployment: { project: project.name, stepCount: steps.length, order, services,
-      settings: settingsOf(snapshot, shape) } };
+    lab: { ...(Object.keys(privateVariables).length > 0 && { privateVariables }), ...bindOwnersOf(source, snapshot) },
+    deployment: {
+      project: project.name,
+      stepCount: steps.length,
+      order,
+      services,
+      settings: settingsOf(snapshot, shape),
+    },
+  };
 }
 
-export function withPublished(source: ScenarioSource, snapshot: Snapshot, publish: ComposeShape['publish'] = {}):
-  Snapshot {
+export function withPublished(
+  source: ScenarioSource,
+  snapshot: Snapshot,
+  publish: ComposeShape['publish'] = {},
+): Snapshot {
   const services = { ...snapshot.project.services };
   for (const [name, pairs] of Object.entries(publish)) {
     if (!Object.hasOwn(services, name)) throw source.error([keyOf(source), 'publish'], `there is no service ${name}`);
-    const added = pairs.map((pair) => pair.split(':') as [string, string])
+    const added = pairs
+      .map((pair) => pair.split(':') as [string, string])
       .map(([published, target]) => ({ published, target: Number(target), protocol: 'tcp' }));
-    services[name] = { ...services[name], ports: [...services[name]!.ports ?? [], ...added] };
+    services[name] = { ...services[name], ports: [...(services[name]!.ports ?? []), ...added] };
   }
   return { ...snapshot, project: { ...snapshot.project, services } };
 }
 
-function roundsOf(project: ComposeProject, names: readonly string[], placement: Placement, waitNs: number | false):
-  readonly Round[] {
+function roundsOf(
+  project: ComposeProject,
+  names: readonly string[],
+  placement: Placement,
+  waitNs: number | false,
+): readonly Round[] {
   const round = (hosts: readonly string[], verb: (host: string) => string): Round =>
     new Map(hosts.map((host) => [host, `docker compose ${verb(host)}`]));
   const hosts = hostsOf(placement, names);
   const timeout = waitNs === false || waitNs === 5 * MINUTE ? '' : ` --timeout ${writeDuration(waitNs)}`;
-  const starts = startOrder(project, names).map((action) => (action.kind === 'start'
-    ? round(hostsOf(placement, action.services), (host) =>
-      `start ${action.services.filter((name) => placement.get(name)!.includes(host)).join(' ')}`)
-    : round(hostsOf(placement, [action.service]), () =>
-      `await --condition ${action.condition}${action.required ? '' : ' --optional'}${timeout} ${action.service}`)));
+  const starts = startOrder(project, names).map((action) =>
+    action.kind === 'start'
+      ? round(
+          hostsOf(placement, action.services),
+          (host) => `start ${action.services.filter((name) => placement.get(name)!.includes(host)).join(' ')}`,
+        )
+      : round(
+          hostsOf(placement, [action.service]),
+          () =>
+            `await --condition ${action.condition}${action.required ? '' : ' --optional'}${timeout} ${action.service}`,
+        ),
+  );
   // The first host creates the networks for all. The last round syncs what the services wrote at their first start,
   // such as a database's configuration: a project that has run for a minute would have it on disk.
-  return [round(hosts.slice(0, 1), () => 'create'), round(hosts.slice(1), () => 'create'), ...starts,
-    round(waitNs === false ? [] : hosts, () => `await${timeout} && sync`)];
+  return [
+    round(hosts.slice(0, 1), () => 'create'),
+    round(hosts.slice(1), () => 'create'),
+    ...starts,
+    round(waitNs === false ? [] : hosts, () => `await${timeout} && sync`),
+  ];
 }
 
 export function stepsOf(round: Round, line: number): Step[] {
-  const commands = [...round].map(([host, command]): CommandStep =>
-    ({ line, title: '', kind: 'command', host, command, background: false }));
+  const commands = [...round].map(([host, command]): CommandStep => ({
+    line,
+    title: '',
+    kind: 'command',
+    host,
+    command,
+    background: false,
+  }));
   if (commands.length < 2) return commands;
-  return [...commands.map((step) => ({ ...step, background: true, abreast: true, expect: {} })),
-    { line, title: '', kind: 'gather' }];
+  return [
+    ...commands.map((step) => ({ ...step, background: true, abreast: true, expect: {} })),
+    { line, title: '', kind: 'gather' },
+  ];
 }
 
 function titleOf({ project, files, variables, warnings }: Snapshot): string {
@@ -133,9 +180,18 @@ function titleOf({ project, files, variables, warnings }: Snapshot): string {
 
 export function describe(project: ComposeProject, name: string, hosts: readonly string[]): DeployedService {
   const { image = '', ports = [], networks = {}, depends_on: dependencies = {} } = project.services[name]!;
-  return { name, image, isJob: isJob(project, name), dependsOn: Object.keys(dependencies),
+  return {
+    name,
+    image,
+    isJob: isJob(project, name),
+    dependsOn: Object.keys(dependencies),
     containers: hosts.map((host, index) => ({ name: containerNameOf(project, name, index + 1), host })),
     networks: Object.keys(networks).map((key) => project.networks[key]!.name),
-    ports: ports.map(({ host_ip: address = '', published = '', target, protocol }) =>
-      ({ address: address === '0.0.0.0' ? '' : address, published: parseInt(published, 10) || 0, target, protocol })) };
+    ports: ports.map(({ host_ip: address = '', published = '', target, protocol }) => ({
+      address: address === '0.0.0.0' ? '' : address,
+      published: parseInt(published, 10) || 0,
+      target,
+      protocol,
+    })),
+  };
 }

@@ -2,8 +2,14 @@
 
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { type ComposeProject, type ComposeService, type LoadedProject, mapNamed, type ProjectFiles, ComposeError }
-  from '@netreel/compose';
+import {
+  type ComposeProject,
+  type ComposeService,
+  type LoadedProject,
+  mapNamed,
+  type ProjectFiles,
+  ComposeError,
+} from '@netreel/compose';
 
 /** A file or a folder of this machine that the project uses. */
 export interface UsedPath {
@@ -25,8 +31,10 @@ const SYSTEM_PATH = /^\/(?:(?:var\/)?run\/docker\.sock|etc\/(?:localtime|timezon
 /** Paths of which a host has a version of its own, with what that holds. */
 const REPLACED_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^\/etc\/(?:passwd|group)$/, 'has only a few system accounts and the owner of the project'],
-  [/^\/etc\/(?:ssl(?:\/certs(?:\/ca-certificates\.crt)?)?|pki(?:\/tls(?:\/certs(?:\/ca-bundle\.crt)?)?)?)\/?$/,
-    'lacks the certificate authorities of your machine'],
+  [
+    /^\/etc\/(?:ssl(?:\/certs(?:\/ca-certificates\.crt)?)?|pki(?:\/tls(?:\/certs(?:\/ca-bundle\.crt)?)?)?)\/?$/,
+    'lacks the certificate authorities of your machine',
+  ],
   [/^\/(?:proc|sys)(?:\/|$)/, 'has constant figures, which only real images can read'],
 ];
 
@@ -43,17 +51,22 @@ export class HostPaths {
   /** The folder of this machine that becomes /srv/PROJECT. */
   private root: string;
 
-  constructor(private readonly loaded: LoadedProject, private readonly kindOf: ProjectFiles['kindOf']) {
+  constructor(
+    private readonly loaded: LoadedProject,
+    private readonly kindOf: ProjectFiles['kindOf'],
+  ) {
     const { project, folder, relativePaths, envFiles } = loaded;
     this.root = folder;
     for (const path of relativePaths) while (!isWithin(path, this.root)) this.root = dirname(this.root);
     // No container needs these. As shared files, they are named as secrets and masked in an export without secrets.
     for (const path of envFiles) this.moved(path);
-    this.project = { ...project,
+    this.project = {
+      ...project,
       services: mapNamed(project.services, (service, name) => this.withBuild(this.withBinds(service), name)),
       volumes: mapNamed(project.volumes, (volume) => this.withDevice(volume)),
       secrets: mapNamed(project.secrets, (source) => this.withFile(source)),
-      configs: mapNamed(project.configs, (source) => this.withFile(source)) };
+      configs: mapNamed(project.configs, (source) => this.withFile(source)),
+    };
   }
 
   private withBinds(service: ComposeService): ComposeService {

@@ -18,8 +18,9 @@ interface Unit {
 }
 
 /** The hosts that have a container of these services. */
-export const hostsOf = (placement: Placement, services: readonly string[]): readonly string[] =>
-  [...new Set(services.flatMap((name) => placement.get(name)!))];
+export const hostsOf = (placement: Placement, services: readonly string[]): readonly string[] => [
+  ...new Set(services.flatMap((name) => placement.get(name)!)),
+];
 
 /** Wishes come first; then each unit goes to the host with the fewest containers of its service, and of all. */
 export function place(snapshot: Snapshot, hosts: readonly string[], wishes: Wishes = {}): Placement {
@@ -46,11 +47,17 @@ const weightOf = ({ project, onDemand }: Snapshot, { containers }: Unit): number
   containers.filter(([name]) => !isJob(project, name) && !onDemand.includes(name)).length;
 
 function wishOf({ containers, ties }: Unit, wishes: Wishes): string | undefined {
-  const wanted = new Set(containers.flatMap(([name, index]) =>
-    (Object.hasOwn(wishes, name) ? [wishes[name]![index % wishes[name]!.length]!] : [])));
+  const wanted = new Set(
+    containers.flatMap(([name, index]) =>
+      Object.hasOwn(wishes, name) ? [wishes[name]![index % wishes[name]!.length]!] : [],
+    ),
+  );
   if (wanted.size > 1) {
-    wrong(`the containers of ${[...new Set(containers.map(([name]) => name))].join(', ')} need one host, as they ${
-      [...new Set(ties.map(({ reason }) => reason))].join(' and ')}`);
+    wrong(
+      `the containers of ${[...new Set(containers.map(([name]) => name))].join(', ')} need one host, as they ${[
+        ...new Set(ties.map(({ reason }) => reason)),
+      ].join(' and ')}`,
+    );
   }
   return [...wanted][0];
 }
@@ -72,8 +79,10 @@ function unitsOf(snapshot: Snapshot, wishes: Wishes): readonly Unit[] {
       }
     }
     const containers = [...group].flatMap((name) =>
-      Array.from({ length: replicasOf(services[name]!) }, (_, index) => [name, index] as const));
-    return own.size > 0 && containers.length > 0 ? [{ containers, ties: [...own] }]
+      Array.from({ length: replicasOf(services[name]!) }, (_, index) => [name, index] as const),
+    );
+    return own.size > 0 && containers.length > 0
+      ? [{ containers, ties: [...own] }]
       : containers.map((container) => ({ containers: [container], ties: [] }));
   });
 }

@@ -8,8 +8,7 @@ export function settingsOf(snapshot: Snapshot, { compose, stack }: ScenarioShape
   const { project, privateVariables, fileVariables = [] } = snapshot;
   const secrets = Object.values(project.secrets);
   return {
-    values: [...fileVariables,
-      ...textsIn('', [project, privateVariables, (compose ?? stack)?.environment])],
+    values: [...fileVariables, ...textsIn('', [project, privateVariables, (compose ?? stack)?.environment])],
     secrets: [...secrets.flatMap(({ content }) => content ?? []), ...Object.values(stack?.secrets ?? {})],
     secretFiles: secrets.flatMap(({ file }) => file ?? []),
   };

@@ -10,40 +10,56 @@ const words = word.transform((one) => [one]).or(z.array(word).min(1));
 const files = word.or(z.array(word).min(1));
 
 const isPort = (given: string): boolean => /^[1-9]\d*$/.test(given) && Number(given) < 2 ** 16;
-const portPair = z.string().refine((pair) => pair.split(':').length === 2 && pair.split(':').every(isPort),
-  'expected the host\'s port and the container\'s, such as "18001:3000"');
+const portPair = z
+  .string()
+  .refine(
+    (pair) => pair.split(':').length === 2 && pair.split(':').every(isPort),
+    'expected the host\'s port and the container\'s, such as "18001:3000"',
+  );
 
 const settings = z.strictObject({
-  files: files.default('.')
+  'files': files
+    .default('.')
     .describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
-  project: word.optional().describe('Name of the project (default: its name:, else its folder\'s)'),
-  profiles: words.optional().describe('Profiles to enable'),
-  tests: words.optional().describe('Services that run tests. They are not started, but what they depend on is'),
+  'project': word.optional().describe("Name of the project (default: its name:, else its folder's)"),
+  'profiles': words.optional().describe('Profiles to enable'),
+  'tests': words.optional().describe('Services that run tests. They are not started, but what they depend on is'),
   'env-file': words.optional().describe('Files with variables, instead of .env'),
-  environment: z.record(z.string(), text).optional().describe('Variables for interpolation, before all others'),
-  placement: z.record(z.string(), words).optional()
+  'environment': z.record(z.string(), text).optional().describe('Variables for interpolation, before all others'),
+  'placement': z
+    .record(z.string(), words)
+    .optional()
     .describe('The host of a service, or hosts for its replicas (default: spread evenly)'),
-  publish: z.record(z.string(), words.pipe(z.array(portPair))).optional()
+  'publish': z
+    .record(z.string(), words.pipe(z.array(portPair)))
+    .optional()
     .describe('By service: more ports to publish in the lab, such as "18001:3000"'),
-  owners: z.record(z.string(), z.record(z.string(), ownerShape)).optional()
-    .describe('By service and path in it: the UID:GID of a bind that is not the share-owner\'s'),
-  wait: z.literal(false).or(duration).default(5 * MINUTE)
+  'owners': z
+    .record(z.string(), z.record(z.string(), ownerShape))
+    .optional()
+    .describe("By service and path in it: the UID:GID of a bind that is not the share-owner's"),
+  'wait': z
+    .literal(false)
+    .or(duration)
+    .default(5 * MINUTE)
     .describe('How long services may take to be running and healthy, or false (default: 5m)'),
 });
 
 /** A file, a list of files, or settings. */
 export const composeShape = files.transform((given) => settings.parse({ files: given })).or(settings);
 
-const contents = (kind: string) => z.record(z.string(), text).optional()
-  .describe(`The contents of external ${kind}, by name (default: a placeholder)`);
+const contents = (kind: string) =>
+  z.record(z.string(), text).optional().describe(`The contents of external ${kind}, by name (default: a placeholder)`);
 
-const stackSettings = settings.pick({ environment: true, publish: true, owners: true, wait: true }).extend({
-  files: files.default('.').describe('A stack file, its folder, or a list of files as with -c (default: .)'),
-  project: word.optional().describe('Name of the stack (default: its folder\'s)'),
-  'env-file': words.optional().describe('Files with variables for interpolation. Like Docker, a stack ignores .env'),
-  secrets: contents('secrets'),
-  configs: contents('configs'),
-});
+const stackSettings = settings
+  .pick({ environment: true, publish: true, owners: true, wait: true })
+  .extend({
+    'files': files.default('.').describe('A stack file, its folder, or a list of files as with -c (default: .)'),
+    'project': word.optional().describe("Name of the stack (default: its folder's)"),
+    'env-file': words.optional().describe('Files with variables for interpolation. Like Docker, a stack ignores .env'),
+    'secrets': contents('secrets'),
+    'configs': contents('configs'),
+  });
 
 export const stackShape = files.transform((given) => stackSettings.parse({ files: given })).or(stackSettings);
 
@@ -58,9 +74,17 @@ export type ComposeShape = z.output<typeof composeShape>;
 
 /** Rewrites the key `compose` or `stack` of the scenario `file` for a copy of it in another folder. */
 export function composeElsewhere(compose: unknown, file: string, copy: string): Json {
-  const moved = (given: unknown): unknown => (Array.isArray(given) ? given.map(moved)
-    : relative(resolve(dirname(copy)), resolve(dirname(file), String(given))) || '.');
-  const { files: paths = '.', 'env-file': envFiles, ...rest } =
-    (typeof compose === 'object' && !Array.isArray(compose) ? compose : { files: compose }) as Record<string, unknown>;
+  const moved = (given: unknown): unknown =>
+    Array.isArray(given)
+      ? given.map(moved)
+      : relative(resolve(dirname(copy)), resolve(dirname(file), String(given))) || '.';
+  const {
+    'files': paths = '.',
+    'env-file': envFiles,
+    ...rest
+  } = (typeof compose === 'object' && !Array.isArray(compose) ? compose : { files: compose }) as Record<
+    string,
+    unknown
+  >;
   return { files: moved(paths), ...(envFiles === undefined ? {} : { 'env-file': moved(envFiles) }), ...rest } as Json;
 }

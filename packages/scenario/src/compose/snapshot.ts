@@ -5,8 +5,17 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, ComposeError,
-  mapNamed, withOverride } from '@netreel/compose';
+import {
+  COMPOSE_FILES,
+  type ComposeProject,
+  imageOf,
+  type LoadedProject,
+  loadProject,
+  type ProjectFiles,
+  ComposeError,
+  mapNamed,
+  withOverride,
+} from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { checked } from '../checked.js';
 import type { ScenarioSource } from '../position.js';
@@ -52,10 +61,14 @@ const kindOf: ProjectFiles['kindOf'] = (path) => {
   }
 };
 
-const DISK: ProjectFiles = { kindOf, read: (path) => {
-  if (statSync(path).size > FILE_BYTES_MAX) throw new ComposeError(`${path} is larger than ${FILE_BYTES_MAX / 1e6} MB`);
-  return readFileSync(path);
-} };
+const DISK: ProjectFiles = {
+  kindOf,
+  read: (path) => {
+    if (statSync(path).size > FILE_BYTES_MAX)
+      throw new ComposeError(`${path} is larger than ${FILE_BYTES_MAX / 1e6} MB`);
+    return readFileSync(path);
+  },
+};
 
 /** The compose file that `docker compose` would take in a folder. */
 export const composeFileIn = (folder: string): string | undefined =>
@@ -69,7 +82,8 @@ export type Selection = ComposeShape & { readonly isStack: boolean };
 
 export function selectionOf(source: ScenarioSource): Selection {
   const { compose, stack } = source.value as Record<string, unknown>;
-  return stack === undefined ? { ...checked(source, ['compose'], composeShape, compose), isStack: false }
+  return stack === undefined
+    ? { ...checked(source, ['compose'], composeShape, compose), isStack: false }
     : { ...checked(source, ['stack'], stackShape, stack), isStack: true };
 }
 
@@ -77,10 +91,15 @@ export function selectionOf(source: ScenarioSource): Selection {
  * The snapshot, and the folder on this machine from which its `files` count. `folder`: the scenario's. `lines`: its
  * commands, in which `docker compose run` may name a service of a profile.
  */
-export function readProject(shape: Selection, folder: string, environment: NodeJS.ProcessEnv,
-  lines: readonly string[] = []): { readonly snapshot: Snapshot; readonly projectFolder: string } {
+export function readProject(
+  shape: Selection,
+  folder: string,
+  environment: NodeJS.ProcessEnv,
+  lines: readonly string[] = [],
+): { readonly snapshot: Snapshot; readonly projectFolder: string } {
   const variables = new Set<string>();
-  const choice = shape.isStack ? { folder, files: stackFilesOf(shape.files, folder, DISK) }
+  const choice = shape.isStack
+    ? { folder, files: stackFilesOf(shape.files, folder, DISK) }
     : filesOf(shape.files, folder);
   const envFiles = shape['env-file']?.map((path) => resolve(folder, path));
   // PWD is the project's folder, wherever the scenario lies and whoever runs it.
@@ -92,8 +111,11 @@ export function readProject(shape: Selection, folder: string, environment: NodeJ
     return environment[name];
   };
   try {
-    const load = (wanted: readonly string[]): LoadedProject => loadProject({ ...choice, wanted,
-      name: shape.project, profiles: shape.profiles, envFiles, environment: lookUp }, DISK);
+    const load = (wanted: readonly string[]): LoadedProject =>
+      loadProject(
+        { ...choice, wanted, name: shape.project, profiles: shape.profiles, envFiles, environment: lookUp },
+        DISK,
+      );
     const stack = shape.isStack ? loadStack(choice.files!, envFiles ?? [], shape.project, lookUp, DISK) : undefined;
     const { tests = [] } = shape;
     const active = stack ?? load(tests);
@@ -103,16 +125,23 @@ export function readProject(shape: Selection, folder: string, environment: NodeJ
     const wanted = active.inactive.filter((name) => named.has(name));
     const loaded = wanted.length === 0 ? active : load([...tests, ...wanted]);
     const paths = new HostPaths(loaded, kindOf);
-    const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) =>
-      [...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])])]);
-    const snapshot = { project: withOneOfEach(paths.project, tests), used: paths.used, images,
+    const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) => [
+      ...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])]),
+    ]);
+    const snapshot = {
+      project: withOneOfEach(paths.project, tests),
+      used: paths.used,
+      images,
       ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
       fileVariables: [...loaded.envFiles].flatMap((file) => usedVariablesOf(file, paths.project)),
       onDemand: [...tests, ...active.inactive.filter((name) => !loaded.inactive.includes(name))],
-      ...(tests.length > 0 && { tests }), variables: [...variables].sort(),
-      privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
+      ...(tests.length > 0 && { tests }),
+      variables: [...variables].sort(),
+      privateVariables: privateOf([...variables].sort(), environment, paths.project),
+      warnings: loaded.warnings,
+    };
     return { snapshot, projectFolder: loaded.folder };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
@@ -128,21 +157,28 @@ function checkTests({ project: { services } }: LoadedProject, name: string): voi
 /** Some projects keep their tests from starting by `replicas: 0`. They need a host all the same. */
 function withOneOfEach(project: ComposeProject, names: readonly string[]): ComposeProject {
   const services = mapNamed(project.services, (service, name) =>
-    (names.includes(name) ? { ...service, scale: 1, deploy: { ...service.deploy, replicas: 1 } } : service));
+    names.includes(name) ? { ...service, scale: 1, deploy: { ...service.deploy, replicas: 1 } } : service,
+  );
   return { ...project, services };
 }
 
 function usedVariablesOf(file: string, project: ComposeProject): [string, string][] {
-  const variables = kindOf(file) === 'file' ? parseEnv(readFileSync(file, 'utf8')) as NodeJS.ProcessEnv : {};
+  const variables = kindOf(file) === 'file' ? (parseEnv(readFileSync(file, 'utf8')) as NodeJS.ProcessEnv) : {};
   return Object.entries(privateOf(Object.keys(variables), variables, project));
 }
 
-function privateOf(names: readonly string[], environment: NodeJS.ProcessEnv, project: ComposeProject):
-  Record<string, string> {
+function privateOf(
+  names: readonly string[],
+  environment: NodeJS.ProcessEnv,
+  project: ComposeProject,
+): Record<string, string> {
   const text = JSON.stringify(project);
-  return Object.fromEntries(names.filter((name) => name !== 'HOME' && !name.startsWith('COMPOSE_'))
-    .map((name) => [name, environment[name] ?? ''] as const)
-    .filter(([, value]) => value !== '' && text.includes(JSON.stringify(value).slice(1, -1))));
+  return Object.fromEntries(
+    names
+      .filter((name) => name !== 'HOME' && !name.startsWith('COMPOSE_'))
+      .map((name) => [name, environment[name] ?? ''] as const)
+      .filter(([, value]) => value !== '' && text.includes(JSON.stringify(value).slice(1, -1))),
+  );
 }
 
 function filesOf(given: ComposeShape['files'], folder: string): { folder: string; files?: readonly string[] } {

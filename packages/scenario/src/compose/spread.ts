@@ -11,29 +11,48 @@ import { tiesOf, usesEngine } from './ties.js';
 const ON_DEMAND = 'netreel-on-demand';
 
 /** `overlays`: whether bridge networks become overlay networks. What is external is created like the rest. */
-export function spreadProject(snapshot: Snapshot, placement: Placement, images: LabImages | undefined,
-  overlays: boolean): ComposeProject {
+export function spreadProject(
+  snapshot: Snapshot,
+  placement: Placement,
+  images: LabImages | undefined,
+  overlays: boolean,
+): ComposeProject {
   const { project, onDemand } = snapshot;
   const isSpread = hostsOf(placement, [...placement.keys()]).length > 1;
   const broken = tiesOf(snapshot).filter(({ services }) => hostsOf(placement, services).length > 1);
   const services = mapNamed(project.services, (service, name): ComposeService => {
-    const caveats = [...service['x-netreel-caveats'] ?? [],
+    const caveats = [
+      ...(service['x-netreel-caveats'] ?? []),
       ...externalsOf(project, service).map((external) => `the external ${external} was created anew, and is empty`),
-      ...broken.filter((tie) => tie.services[0] === name)
+      ...broken
+        .filter((tie) => tie.services[0] === name)
         .map((tie) => `${tie.services.join(', ')} ${tie.reason}, but their containers are on several hosts`),
-      ...isSpread && usesEngine(service) ? ['the Docker socket shows only the containers of one host'] : []];
+      ...(isSpread && usesEngine(service) ? ['the Docker socket shows only the containers of one host'] : []),
+    ];
     // A stand-in finds out that it is a job from the containers beside it, which may now be elsewhere.
-    const labels = { ...(isSpread && isJob(project, name) && { [STAND_IN_LABEL]: 'job' }), ...service.labels,
-      ...(snapshot.tests?.includes(name) && { [TESTS_LABEL]: 'true' }) };
-    return { ...service, ...imageChoice(project, name, images), labels,
+    const labels = {
+      ...(isSpread && isJob(project, name) && { [STAND_IN_LABEL]: 'job' }),
+      ...service.labels,
+      ...(snapshot.tests?.includes(name) && { [TESTS_LABEL]: 'true' }),
+    };
+    return {
+      ...service,
+      ...imageChoice(project, name, images),
+      labels,
       'profiles': onDemand.includes(name) ? [ON_DEMAND] : [],
-      'x-netreel-hosts': placement.get(name)!, 'x-netreel-caveats': caveats };
+      'x-netreel-hosts': placement.get(name)!,
+      'x-netreel-caveats': caveats,
+    };
   });
   const networks = mapNamed(project.networks, (network) => {
     const { driver = 'bridge', labels } = network;
     const spans = overlays && ['bridge', 'overlay'].includes(driver);
-    return { ...network, external: false, ...(spans && { driver: 'overlay', attachable: true }),
-      ...(spans && driver === 'bridge' && { labels: { ...labels, [SPREAD_BRIDGE_LABEL]: 'true' } }) };
+    return {
+      ...network,
+      external: false,
+      ...(spans && { driver: 'overlay', attachable: true }),
+      ...(spans && driver === 'bridge' && { labels: { ...labels, [SPREAD_BRIDGE_LABEL]: 'true' } }),
+    };
   });
   const volumes = mapNamed(project.volumes, (volume) => ({ ...volume, external: false }));
   return { ...project, services, networks, volumes };
@@ -42,7 +61,8 @@ export function spreadProject(snapshot: Snapshot, placement: Placement, images: 
 function externalsOf(project: ComposeProject, { networks = {}, volumes = [] }: ComposeService): readonly string[] {
   const mounted = volumes.flatMap(({ type, source }) => (type === 'volume' && source ? [source] : []));
   return [...Object.keys(networks).map((key) => project.networks[key]!), ...mounted.map((key) => project.volumes[key]!)]
-    .filter(({ external }) => external === true).map(({ name }) => name);
+    .filter(({ external }) => external === true)
+    .map(({ name }) => name);
 }
 
 /**

@@ -59,39 +59,65 @@ export interface ProjectSummary {
 }
 
 /** `scenario` lies in `folder`, and has the key `compose` or `stack`. */
-export function summariseProject(scenario: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1,
-  wishes?: Wishes): ProjectSummary {
+export function summariseProject(
+  scenario: unknown,
+  folder: string,
+  environment: NodeJS.ProcessEnv,
+  hostCount = 1,
+  wishes?: Wishes,
+): ProjectSummary {
   const selection = selectionOf(new ScenarioData(scenario));
   const { snapshot, projectFolder } = readProject(selection, folder, environment);
   const absolute = (path: string): string => resolve(projectFolder, path);
   const { project, files, warnings } = snapshot;
   const order = startOrder(project, Object.keys(project.services));
-  const placement = selection.isStack ? Object.keys(project.services).map((name) => [name, []] as const)
+  const placement = selection.isStack
+    ? Object.keys(project.services).map((name) => [name, []] as const)
     : [...place(snapshot, hostNames(hostCount), wishes)];
-  const services = placement.filter(([name]) => replicasOf(project.services[name]!) > 0)
+  const services = placement
+    .filter(([name]) => replicasOf(project.services[name]!) > 0)
     .map(([name, hosts]): ServiceSummary => {
       const settings = project.services[name]!;
       const networks = Object.keys(settings.networks ?? {}).map((key) => project.networks[key]!);
-      return { name, settings, hosts, image: imageOf(project, name),
+      return {
+        name,
+        settings,
+        hosts,
+        image: imageOf(project, name),
         isJob: selection.isStack ? isStackJob(settings) : isJob(project, name) || snapshot.onDemand.includes(name),
         startRank: order.findIndex((action) => action.kind === 'start' && action.services.includes(name)),
         containers: hosts.map((_, index) => containerNameOf(project, name, index + 1)),
         networks: networks.map((each) => each.name),
         hasOverlay: networks.some(({ driver }) => driver === 'overlay'),
         isInternal: networks.every(({ internal, driver = 'bridge' }) => internal === true || driver !== 'bridge'),
-        build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings),
-        bindSources: bindSourcesOf(snapshot, settings), secretFiles: secretFilesOf(snapshot, settings) };
+        build: buildOf(snapshot, settings),
+        binds: bindsOf(snapshot, settings),
+        bindSources: bindSourcesOf(snapshot, settings),
+        secretFiles: secretFilesOf(snapshot, settings),
+      };
     });
-  return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
-    networks: Object.fromEntries(Object.entries(project.networks).map(([key, { external, ipam }]) => {
-      const subnet = ipam?.config?.find((each) => each.subnet?.includes('.'))?.subnet;
-      return [key, { isExternal: Boolean(external), ...(subnet && { subnet }) }];
-    })),
+  return {
+    name: project.name,
+    files: files.map((file) => basename(file)),
+    services,
+    hostCount,
+    warnings,
+    selection,
+    networks: Object.fromEntries(
+      Object.entries(project.networks).map(([key, { external, ipam }]) => {
+        const subnet = ipam?.config?.find((each) => each.subnet?.includes('.'))?.subnet;
+        return [key, { isExternal: Boolean(external), ...(subnet && { subnet }) }];
+      }),
+    ),
     stackVersion: snapshot.stack?.version,
-    isRenamed: !selection.isStack && selection.project !== undefined
+    isRenamed:
+      !selection.isStack
+      && selection.project !== undefined
       && ownNameOf(selection, folder, environment) !== project.name,
-    variables: Object.keys(snapshot.privateVariables ?? {}), composeFiles: files.map(absolute),
-    inputs: [...snapshot.envFiles ?? [], ...snapshot.used.map(({ source }) => source)].map(absolute) };
+    variables: Object.keys(snapshot.privateVariables ?? {}),
+    composeFiles: files.map(absolute),
+    inputs: [...(snapshot.envFiles ?? []), ...snapshot.used.map(({ source }) => source)].map(absolute),
+  };
 }
 
 function ownNameOf(selection: Selection, folder: string, environment: NodeJS.ProcessEnv): string | undefined {
@@ -109,16 +135,22 @@ function bindsOf({ used }: Snapshot, { volumes = [] }: ComposeService): string[]
 }
 
 function bindSourcesOf({ used }: Snapshot, { volumes = [] }: ComposeService): Record<string, string> {
-  return Object.fromEntries(volumes.flatMap(({ type, source = '', target, read_only: isReadOnly }) => {
-    const own = used.find(({ place: path }) => path === source)?.source;
-    return type === 'bind' && (own !== undefined || !isReadOnly) ? [[target, own ?? source]] : [];
-  }));
+  return Object.fromEntries(
+    volumes.flatMap(({ type, source = '', target, read_only: isReadOnly }) => {
+      const own = used.find(({ place: path }) => path === source)?.source;
+      return type === 'bind' && (own !== undefined || !isReadOnly) ? [[target, own ?? source]] : [];
+    }),
+  );
 }
 
 function secretFilesOf({ used, project }: Snapshot, { secrets = [] }: ComposeService): Record<string, string> {
-  return Object.fromEntries(secrets.flatMap(({ source, target = source }) =>
-    used.filter(({ place: path, isFile }) => isFile && path === project.secrets[source]?.file)
-      .map((file) => [posix.resolve('/run/secrets', target), file.source])));
+  return Object.fromEntries(
+    secrets.flatMap(({ source, target = source }) =>
+      used
+        .filter(({ place: path, isFile }) => isFile && path === project.secrets[source]?.file)
+        .map((file) => [posix.resolve('/run/secrets', target), file.source]),
+    ),
+  );
 }
 
 function buildOf({ used }: Snapshot, { build }: ComposeService): BuildOutline | undefined {

@@ -8,7 +8,10 @@ export class Attachments {
   private readonly contents = new Map<string, Buffer>();
   private sizeBytes = 0;
 
-  constructor(private readonly harFile: string, private readonly megabytesMax: number) {}
+  constructor(
+    private readonly harFile: string,
+    private readonly megabytesMax: number,
+  ) {}
 
   /** Undefined if there is no such file. */
   read(name: string): Buffer | undefined {
@@ -26,7 +29,12 @@ export class Attachments {
     const path = realpathSync(resolve(folder, name.replaceAll('\0', '')));
     const entry = statSync(path);
     // Bodies reach scenarios and recordings, so a HAR file must not fetch `../key` or `.env`.
-    if (!entry.isFile() || relative(folder, path).split(sep).some((part) => part.startsWith('.'))) {
+    if (
+      !entry.isFile()
+      || relative(folder, path)
+        .split(sep)
+        .some((part) => part.startsWith('.'))
+    ) {
       this.refuse(`the body ${JSON.stringify(name)} must be a file in its folder, and not a hidden one`);
     }
     this.sizeBytes += entry.size;

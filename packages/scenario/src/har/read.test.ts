@@ -9,22 +9,49 @@ const get = (url: string, more: object = {}): object => ({ request: { method: 'G
 
 describe('readHar', () => {
   it('orders requests by their start, and leaves out other schemes', () => {
-    const entries = readHar(`\uFEFF${har([get('https://a.test/late#top', { startedDateTime: '2026-01-01T10:00:01Z' }),
-      get('data:text/plain,a'), get('http://a.test/early', { startedDateTime: '2026-01-01T11:00:00+01:00' })])}`, 'a');
-    expect(entries.map(({ number, request }) => [number, request.url.href]))
-      .toEqual([[3, 'http://a.test/early'], [1, 'https://a.test/late']]);
+    const entries = readHar(
+      `\uFEFF${har([
+        get('https://a.test/late#top', { startedDateTime: '2026-01-01T10:00:01Z' }),
+        get('data:text/plain,a'),
+        get('http://a.test/early', { startedDateTime: '2026-01-01T11:00:00+01:00' }),
+      ])}`,
+      'a',
+    );
+    expect(entries.map(({ number, request }) => [number, request.url.href])).toEqual([
+      [3, 'http://a.test/early'],
+      [1, 'https://a.test/late'],
+    ]);
   });
 
   it('decodes bodies and headers', () => {
-    const { request, response } = readHar(har([{
-      request: { method: 'post', url: 'http://a.test/', headers: [{ name: ':path', value: '/' }],
-        postData: { mimeType: 'application/x-www-form-urlencoded', params: [{ name: 'a', value: 'b&c' }] } },
-      response: { status: 302, redirectURL: '/next', headers: [{ name: 'Set-Cookie', value: 'a=1\nb=2' }],
-        content: { mimeType: 'Text/Plain; charset=utf-8', encoding: 'base64', text: 'w6Q=' } },
-    }], '1.1'), 'a')[0]!;
+    const { request, response } = readHar(
+      har(
+        [
+          {
+            request: {
+              method: 'post',
+              url: 'http://a.test/',
+              headers: [{ name: ':path', value: '/' }],
+              postData: { mimeType: 'application/x-www-form-urlencoded', params: [{ name: 'a', value: 'b&c' }] },
+            },
+            response: {
+              status: 302,
+              redirectURL: '/next',
+              headers: [{ name: 'Set-Cookie', value: 'a=1\nb=2' }],
+              content: { mimeType: 'Text/Plain; charset=utf-8', encoding: 'base64', text: 'w6Q=' },
+            },
+          },
+        ],
+        '1.1',
+      ),
+      'a',
+    )[0]!;
     expect([request.method, request.headers, request.body!.text]).toEqual(['POST', [], 'a=b%26c']);
-    expect([response!.mediaType, response!.body!.text, headerOf(response!, 'location')])
-      .toEqual(['text/plain', 'ä', '/next']);
+    expect([response!.mediaType, response!.body!.text, headerOf(response!, 'location')]).toEqual([
+      'text/plain',
+      'ä',
+      '/next',
+    ]);
     expect(response!.headers.filter(({ name }) => name === 'set-cookie')).toHaveLength(2);
   });
 
@@ -63,14 +90,23 @@ describe('a body in a file', () => {
   afterAll(() => rmSync(top, { recursive: true }));
 
   function bodies(name: string): unknown[] {
-    const { request, response } = readHar(har([{ response: { status: 200, content: { _file: name } },
-      request: { method: 'PUT', url: 'http://a.test/', postData: { text: '', _file: name } } }]),
-    join(top, 'visit/a.har'))[0]!;
+    const { request, response } = readHar(
+      har([
+        {
+          response: { status: 200, content: { _file: name } },
+          request: { method: 'PUT', url: 'http://a.test/', postData: { text: '', _file: name } },
+        },
+      ]),
+      join(top, 'visit/a.har'),
+    )[0]!;
     return [request.body?.text, response!.body?.text];
   }
 
   it('is read from the folder of the HAR file, if it is there', () => {
-    expect([bodies('1.json'), bodies('2.json')]).toEqual([['{}', '{}'], ['', undefined]]);
+    expect([bodies('1.json'), bodies('2.json')]).toEqual([
+      ['{}', '{}'],
+      ['', undefined],
+    ]);
   });
 
   it.each(['../key', 'link', '.env', '.'])('is not taken from %s', (name) => {

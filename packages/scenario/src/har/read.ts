@@ -16,12 +16,29 @@ const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/;
 const FORM = 'application/x-www-form-urlencoded';
 
 const optionalText = z.string().nullish();
-const pairs = z.array(z.object({ name: z.string(), value: z.string().or(z.number()).nullish(),
-  fileName: optionalText, contentType: optionalText })).nullish();
-const content = z.object({ mimeType: optionalText, text: optionalText, encoding: optionalText, params: pairs,
-  _file: optionalText });
-const responseShape = z.object({ status: z.number().nullish(), headers: pairs, content: content.nullish(),
-  redirectURL: optionalText });
+const pairs = z
+  .array(
+    z.object({
+      name: z.string(),
+      value: z.string().or(z.number()).nullish(),
+      fileName: optionalText,
+      contentType: optionalText,
+    }),
+  )
+  .nullish();
+const content = z.object({
+  mimeType: optionalText,
+  text: optionalText,
+  encoding: optionalText,
+  params: pairs,
+  _file: optionalText,
+});
+const responseShape = z.object({
+  status: z.number().nullish(),
+  headers: pairs,
+  content: content.nullish(),
+  redirectURL: optionalText,
+});
 const entryShape = z.object({
   startedDateTime: optionalText,
   request: z.object({ method: z.string(), url: z.string(), headers: pairs, postData: content.nullish() }),
@@ -41,8 +58,9 @@ export const readHarFile = (file: string): readonly HarEntry[] =>
 export function readHar(text: string, file: string): readonly HarEntry[] {
   const refuse: Refuse = (problem) => new UserError(EXIT.wrong, `${file}: ${problem}`);
   const files = new Attachments(file, MEGABYTES_MAX);
-  const entries = writtenEntries(text, refuse).flatMap((written, index) =>
-    entryOf(written, index + 1, files, (problem) => refuse(`entry ${index + 1}: ${problem}`)) ?? []);
+  const entries = writtenEntries(text, refuse).flatMap(
+    (written, index) => entryOf(written, index + 1, files, (problem) => refuse(`entry ${index + 1}: ${problem}`)) ?? [],
+  );
   // The format does not promise an order.
   if (entries.every(({ startedMs }) => !Number.isNaN(startedMs))) entries.sort((a, b) => a.startedMs - b.startedMs);
   return entries.map(({ entry }) => entry);
@@ -80,8 +98,12 @@ function parseJson(text: string, refuse: Refuse): unknown {
 }
 
 /** Undefined for other schemes, such as data:, ws: and those of browser extensions. */
-function entryOf(written: unknown, number: number, files: Attachments, refuse: Refuse):
-  { readonly entry: HarEntry; readonly startedMs: number } | undefined {
+function entryOf(
+  written: unknown,
+  number: number,
+  files: Attachments,
+  refuse: Refuse,
+): { readonly entry: HarEntry; readonly startedMs: number } | undefined {
   const read = entryShape.safeParse(written);
   if (!read.success) {
     const { at, problem } = problemsOf(read.error.issues, entryShape, written)[0]!;
@@ -93,13 +115,20 @@ function entryOf(written: unknown, number: number, files: Attachments, refuse: R
   if (!TOKEN.test(request.method)) throw refuse('request.method is no HTTP method');
   const url = new URL(request.url);
   url.hash = '';
-  return { startedMs: Date.parse(startedDateTime ?? ''), entry: {
-    number,
-    request: { method: request.method.toUpperCase(), url, headers: headersOf(request.headers),
-      body: bodyOf(request.postData ?? {}, files) },
-    response: responseOf(response ?? {}, files),
-    resourceType: resourceType?.toLowerCase(),
-  } };
+  return {
+    startedMs: Date.parse(startedDateTime ?? ''),
+    entry: {
+      number,
+      request: {
+        method: request.method.toUpperCase(),
+        url,
+        headers: headersOf(request.headers),
+        body: bodyOf(request.postData ?? {}, files),
+      },
+      response: responseOf(response ?? {}, files),
+      resourceType: resourceType?.toLowerCase(),
+    },
+  };
 }
 
 function responseOf(written: z.output<typeof responseShape>, files: Attachments): HarResponse | undefined {
@@ -110,35 +139,66 @@ function responseOf(written: z.output<typeof responseShape>, files: Attachments)
     headers.push(...headersOf([{ name: 'location', value: written.redirectURL }]));
   }
   const type = headers.find(({ name }) => name === 'content-type')?.value ?? written.content?.mimeType ?? '';
-  return { status, headers, mediaType: type.split(';')[0]!.trim().toLowerCase(),
-    body: bodyOf(written.content ?? {}, files) };
+  return {
+    status,
+    headers,
+    mediaType: type.split(';')[0]!.trim().toLowerCase(),
+    body: bodyOf(written.content ?? {}, files),
+  };
 }
 
 /** Browsers join repeated fields, such as Set-Cookie, by line breaks. */
 function headersOf(written: z.output<typeof pairs>): HarHeader[] {
-  return (written ?? []).filter(({ name }) => TOKEN.test(name)).flatMap(({ name, value }) =>
-    String(value ?? '').trim().split(/[\r\n\0]+/).map((line) => ({ name: name.toLowerCase(), value: line })));
+  return (written ?? [])
+    .filter(({ name }) => TOKEN.test(name))
+    .flatMap(({ name, value }) =>
+      String(value ?? '')
+        .trim()
+        .split(/[\r\n\0]+/)
+        .map((line) => ({ name: name.toLowerCase(), value: line })),
+    );
 }
 
-function bodyOf({ mimeType, text, encoding, params, _file: file }: z.output<typeof content>,
-  files: Attachments): HarBody | undefined {
+function bodyOf(
+  { mimeType, text, encoding, params, _file: file }: z.output<typeof content>,
+  files: Attachments,
+): HarBody | undefined {
   const type = mimeType ?? '';
   const attached = file && !text ? files.read(file) : undefined;
   if (attached !== undefined) return binaryBody(type, attached);
   if (!text && params?.length && type.startsWith('multipart/form-data')) {
-    const form = multipartBody(params.map(({ name, value, fileName, contentType }) => ({ field: name,
-      name: fileName ?? undefined, type: contentType ?? undefined, text: String(value ?? '') })));
+    const form = multipartBody(
+      params.map(({ name, value, fileName, contentType }) => ({
+        field: name,
+        name: fileName ?? undefined,
+        type: contentType ?? undefined,
+        text: String(value ?? ''),
+      })),
+    );
     return binaryBody(form.type, Buffer.from(form.text));
   }
   const written = !text && params && type.startsWith(FORM) ? formOf(params) : text;
   if (typeof written !== 'string') return undefined;
-  if (encoding !== 'base64') return { mimeType: type, text: written, get bytes() { return Buffer.from(written); } };
+  if (encoding !== 'base64')
+    return {
+      mimeType: type,
+      text: written,
+      get bytes() {
+        return Buffer.from(written);
+      },
+    };
   return binaryBody(type, Buffer.from(written, 'base64'));
 }
 
 function binaryBody(mimeType: string, bytes: Buffer): HarBody {
   let text: string | undefined;
-  return { mimeType, bytes, get text() { return text ??= isUtf8(bytes) ? bytes.toString() : undefined; } };
+  return {
+    mimeType,
+    bytes,
+    get text() {
+      return (text ??= isUtf8(bytes) ? bytes.toString() : undefined);
+    },
+  };
 }
 
 const formOf = (params: NonNullable<z.output<typeof pairs>>): string =>

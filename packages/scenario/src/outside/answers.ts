@@ -19,11 +19,15 @@ export const isValidField = (name: string, value: string): boolean =>
 export function patternOf(source: ScenarioSource, path: Path, written: string): RequestPattern {
   const [, method = '*', target] = REQUEST.exec(written.trim()) ?? [];
   if (target === undefined || !METHODS.includes(method.toUpperCase())) {
-    throw source.error(path, 'expected a method and a path, such as POST /v1/charges or GET /v1/*, '
-      + `not ${JSON.stringify(written)}`);
+    throw source.error(
+      path,
+      'expected a method and a path, such as POST /v1/charges or GET /v1/*, ' + `not ${JSON.stringify(written)}`,
+    );
   }
-  return { method: method.toUpperCase(),
-    target: target.replace(/[^ -~]+/g, (letters) => encodeURI(Buffer.from(letters).toString())) };
+  return {
+    method: method.toUpperCase(),
+    target: target.replace(/[^ -~]+/g, (letters) => encodeURI(Buffer.from(letters).toString())),
+  };
 }
 
 export function answerOf(source: ScenarioSource, path: Path, given: AnswerShape): OutsideAnswer {

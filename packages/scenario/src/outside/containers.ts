@@ -11,18 +11,19 @@ const START_SECONDS_MAX = 300;
 export const hasContainers = (outside: OutsideShape = {}): boolean =>
   Object.values(outside).some(({ container }) => container !== undefined);
 
-const portsOf = (container: ContainerShape | undefined): number[] =>
-  [...new Set([container?.port ?? [], Object.values(container?.tcp ?? {})].flat())];
+const portsOf = (container: ContainerShape | undefined): number[] => [
+  ...new Set([container?.port ?? [], Object.values(container?.tcp ?? {})].flat()),
+];
 
 /** The port of the host at which a service's container has `port`. */
 export function publishedPort(outside: OutsideShape, service: string, port: number): number {
-  const all = Object.entries(outside)
-    .flatMap(([name, { container }]) => portsOf(container).map((each) => `${name}:${each}`));
+  const all = Object.entries(outside).flatMap(([name, { container }]) =>
+    portsOf(container).map((each) => `${name}:${each}`),
+  );
   return FIRST_PORT + all.indexOf(`${service}:${port}`);
 }
 
-const quoted = (word: string): string =>
-  (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`);
+const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** Start each container, and wait until it listens. `address` is the host's. */
 export function containerSteps(outside: OutsideShape, address: string, line: number): Step[] {
@@ -30,14 +31,33 @@ export function containerSteps(outside: OutsideShape, address: string, line: num
     if (container === undefined) return [];
     const name = service.toLowerCase().replace('*', 'any');
     const published = (port: number): number => publishedPort(outside, service, port);
-    const run = ['docker', 'run', '-d', '--name', name, '--restart', 'always',
+    const run = [
+      'docker',
+      'run',
+      '-d',
+      '--name',
+      name,
+      '--restart',
+      'always',
       ...portsOf(container).flatMap((port) => ['-p', `${published(port)}:${port}`]),
       ...Object.entries(container.environment).flatMap(([key, value]) => ['-e', `${key}=${value}`]),
-      ...container.volumes.flatMap((bind) => ['-v', bind]), container.image, ...container.command];
-    const waits = portsOf(container).map((port) => `for try in $(seq ${START_SECONDS_MAX}); do `
-      + `nc -z ${address} ${published(port)} && exit; sleep 1; done; `
-      + `docker logs --tail 10 ${name}; echo ${name} does not listen on port ${port} >&2; exit 1`);
-    return [run.map(quoted).join(' '), ...waits].map((command, index): Step => ({ kind: 'command', line, command,
-      title: index === 0 ? `Start the outside service ${service}` : '', host: OUTSIDE_HOST, background: false }));
+      ...container.volumes.flatMap((bind) => ['-v', bind]),
+      container.image,
+      ...container.command,
+    ];
+    const waits = portsOf(container).map(
+      (port) =>
+        `for try in $(seq ${START_SECONDS_MAX}); do `
+        + `nc -z ${address} ${published(port)} && exit; sleep 1; done; `
+        + `docker logs --tail 10 ${name}; echo ${name} does not listen on port ${port} >&2; exit 1`,
+    );
+    return [run.map(quoted).join(' '), ...waits].map((command, index): Step => ({
+      kind: 'command',
+      line,
+      command,
+      title: index === 0 ? `Start the outside service ${service}` : '',
+      host: OUTSIDE_HOST,
+      background: false,
+    }));
   });
 }

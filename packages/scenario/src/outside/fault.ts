@@ -8,10 +8,19 @@ import { oneOf, whole } from '../values.js';
 const SLOW_ANSWER_NS = 2 * SECOND;
 
 export const OUTSIDE_FAULT = row({
-  scope: 'host', example: 'hang', parameters: ['by'], selectors: ['about', 'chance', 'times'],
+  scope: 'host',
+  example: 'hang',
+  parameters: ['by'],
+  selectors: ['about', 'chance', 'times'],
   description: 'Break the outside service in about, or all: hang, refuse, slow, lose-answer, or a status such as 503',
-  value: z.union([oneOf(['hang', 'refuse', 'slow', 'lose-answer']), whole(400, 599)],
-    'expected hang, refuse, slow, lose-answer, or a status from 400 to 599'),
-  rules: (failure, { about = '', by = SLOW_ANSWER_NS }) => [{ from: ['router'],
-    effect: { kind: 'outside', service: about.toLowerCase(), failure, delayNs: failure === 'slow' ? by : 0 } }],
+  value: z.union(
+    [oneOf(['hang', 'refuse', 'slow', 'lose-answer']), whole(400, 599)],
+    'expected hang, refuse, slow, lose-answer, or a status from 400 to 599',
+  ),
+  rules: (failure, { about = '', by = SLOW_ANSWER_NS }) => [
+    {
+      from: ['router'],
+      effect: { kind: 'outside', service: about.toLowerCase(), failure, delayNs: failure === 'slow' ? by : 0 },
+    },
+  ],
 });

@@ -33,8 +33,10 @@ it.each([
 });
 
 it('carries the answers of a HAR file, and none of its requests, cookies or other sites', () => {
-  const entry = (url: string, text: string) => ({ request: { method: 'POST', url, postData: { text: 'secret' } },
-    response: { status: 200, headers: [{ name: 'Set-Cookie', value: 'secret' }], content: { text } } });
+  const entry = (url: string, text: string) => ({
+    request: { method: 'POST', url, postData: { text: 'secret' } },
+    response: { status: 200, headers: [{ name: 'Set-Cookie', value: 'secret' }], content: { text } },
+  });
   const entries = [entry('https://a.test/x?secret', 'hi'), entry('https://b.test/secret', '')];
   writeFileSync(join(folder, 'a.har'), JSON.stringify({ log: { entries } }));
   const { scenario, text } = read('a.test: { har: a.har }');

@@ -33,18 +33,24 @@ export function recordedAnswers(source: ScenarioSource, service: string, file: s
 /** For each HAR file that the scenario in `file` names, a function that gives the text to carry. */
 export function harReaders(scenario: unknown, file: string): ReadonlyMap<string, () => string> {
   const outside = outsideShape.safeParse((scenario as { outside?: unknown } | undefined)?.outside).data ?? {};
-  return new Map(Object.values(outside).flatMap(({ har }) => har ?? []).map((har) => {
-    const services = Object.keys(outside).filter((name) => outside[name]!.har === har);
-    return [har, () => carriedText(isAbsolute(har) ? har : join(dirname(file), har), services)];
-  }));
+  return new Map(
+    Object.values(outside)
+      .flatMap(({ har }) => har ?? [])
+      .map((har) => {
+        const services = Object.keys(outside).filter((name) => outside[name]!.har === har);
+        return [har, () => carriedText(isAbsolute(har) ? har : join(dirname(file), har), services)];
+      }),
+  );
 }
 
 function carriedText(file: string, services: readonly string[]): string {
   const entries = readHarFile(file);
   const text = JSON.stringify(Object.fromEntries(services.map((name) => [name, answersOf(file, entries, name)])));
   if (Buffer.byteLength(text) <= CARRIED_MEGABYTES_MAX * 1e6) return text;
-  throw new UserError(EXIT.wrong,
-    `${file}: the answers of ${services.join(', ')} have more than ${CARRIED_MEGABYTES_MAX} MB; record fewer`);
+  throw new UserError(
+    EXIT.wrong,
+    `${file}: the answers of ${services.join(', ')} have more than ${CARRIED_MEGABYTES_MAX} MB; record fewer`,
+  );
 }
 
 function answersOf(file: string, entries: readonly HarEntry[], service: string): RecordedAnswer[] {
@@ -56,9 +62,12 @@ function answersOf(file: string, entries: readonly HarEntry[], service: string):
   }
   if (answers.size > 0) return [...answers.values()];
   const hosts = [...new Set(entries.map(({ request }) => request.url.hostname))];
-  throw new UserError(EXIT.wrong, own.length > 0
-    ? `${file} has no whole answer of ${service}; save it with content, and without the browser's cache`
-    : `${file} has no request to ${service}; it has ${choices(hosts) || 'none'}`);
+  throw new UserError(
+    EXIT.wrong,
+    own.length > 0
+      ? `${file} has no whole answer of ${service}; save it with content, and without the browser's cache`
+      : `${file} has no request to ${service}; it has ${choices(hosts) || 'none'}`,
+  );
 }
 
 const digestOf = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('hex');
@@ -73,13 +82,24 @@ function answerOf({ request, response }: HarEntry): RecordedAnswer | undefined {
   const status = isCached ? 200 : response.status;
   const headers = response.headers.map(({ name, value }): [string, string] => [name, value]);
   const has = (field: string): boolean => headers.some(([name]) => name === field);
-  const isEmpty = method === 'HEAD' || status === 204 || status >= 300 || !has('content-type')
+  const isEmpty =
+    method === 'HEAD'
+    || status === 204
+    || status >= 300
+    || !has('content-type')
     || headers.some(([name, value]) => name === 'content-length' && value === '0');
   if (!body?.bytes.length && (isCached || !isEmpty)) return undefined;
   if (!has('content-type') && mediaType.includes('/')) headers.push(['content-type', mediaType]);
-  return { method, path: url.pathname, status,
-    queryDigest: digestOf(url.search.slice(1)), bodyDigest: digestOf(request.body?.bytes ?? ''),
-    headers: headers.filter(([name, value]) =>
-      isValidField(name, value) && !FRAMING_FIELD.test(name) && !DROPPED_FIELD.test(name)),
-    body: Buffer.from(body?.bytes ?? []).toString('base64'), encoding: 'base64' };
+  return {
+    method,
+    path: url.pathname,
+    status,
+    queryDigest: digestOf(url.search.slice(1)),
+    bodyDigest: digestOf(request.body?.bytes ?? ''),
+    headers: headers.filter(
+      ([name, value]) => isValidField(name, value) && !FRAMING_FIELD.test(name) && !DROPPED_FIELD.test(name),
+    ),
+    body: Buffer.from(body?.bytes ?? []).toString('base64'),
+    encoding: 'base64',
+  };
 }

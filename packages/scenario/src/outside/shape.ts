@@ -13,7 +13,10 @@ const ports = port.transform((one) => [one]).or(z.array(port).max(20));
 const answerShape = z.strictObject({
   status: whole(200, 599).default(200).describe('Status of the answer (default: 200)'),
   headers: z.record(z.string(), text).default({}).describe('Its header fields'),
-  body: text.or(z.record(z.string(), z.unknown())).or(z.array(z.unknown())).default('')
+  body: text
+    .or(z.record(z.string(), z.unknown()))
+    .or(z.array(z.unknown()))
+    .default('')
     .describe('Its body: a text, or a mapping or list that is sent as JSON'),
 });
 
@@ -21,31 +24,45 @@ const containerShape = z.strictObject({
   image: word.describe('Its image'),
   command: z.array(text).default([]).describe('Its arguments, as a list'),
   environment: z.record(z.string(), text).default({}).describe('Its variables'),
-  volumes: z.array(word.refine((bind) => /^\/[^:]*:\//.test(bind),
-    'expected two absolute paths, such as /stubs:/home/wiremock; share: ./stubs gives the first'))
-    .default([]).describe('Shared folders to mount, such as /stubs:/home/wiremock'),
+  volumes: z
+    .array(
+      word.refine(
+        (bind) => /^\/[^:]*:\//.test(bind),
+        'expected two absolute paths, such as /stubs:/home/wiremock; share: ./stubs gives the first',
+      ),
+    )
+    .default([])
+    .describe('Shared folders to mount, such as /stubs:/home/wiremock'),
   port: port.optional().describe('Its port for plain HTTP, which gets the requests without another answer'),
-  tcp: z.record(z.string(), port).default({})
+  tcp: z
+    .record(z.string(), port)
+    .default({})
     .describe('Ports of the service that lead to its own unchanged, such as { 587: 1025 }'),
 });
 
 const serviceShape = z.strictObject({
-  answers: z.record(z.string(), answerShape).default({})
+  'answers': z
+    .record(z.string(), answerShape)
+    .default({})
     .describe('Answers by method and path, such as POST /v1/charges or GET /v1/*; the first that matches'),
-  har: word.optional().describe('A HAR file with answers of this name'),
-  container: containerShape.optional().describe('A container that plays the service, on the host internet'),
-  http: ports.optional().describe('Ports for HTTP (default: 80)'),
-  https: ports.optional().describe('Ports for HTTPS (default: 443)'),
-  latency: duration.default(20 * MILLISECOND).describe('Time that it takes for an answer (default: 20ms)'),
-  idempotent: names.default([]).describe('Requests that may arrive twice, such as POST /oauth/token'),
-  'idempotency-key': word.optional()
+  'har': word.optional().describe('A HAR file with answers of this name'),
+  'container': containerShape.optional().describe('A container that plays the service, on the host internet'),
+  'http': ports.optional().describe('Ports for HTTP (default: 80)'),
+  'https': ports.optional().describe('Ports for HTTPS (default: 443)'),
+  'latency': duration.default(20 * MILLISECOND).describe('Time that it takes for an answer (default: 20ms)'),
+  'idempotent': names.default([]).describe('Requests that may arrive twice, such as POST /oauth/token'),
+  'idempotency-key': word
+    .optional()
     .describe('The header or field by which it recognises a repeated write (default: the usual names)'),
-  placeholder: flag.default(false).describe('Marks answers that are yet to be written; a call is then a caveat'),
+  'placeholder': flag.default(false).describe('Marks answers that are yet to be written; a call is then a caveat'),
 });
 
-export const outsideShape = z.record(z.string(), serviceShape)
-  .refine((services) => Object.keys(services).length <= SERVICES_MAX,
-    `a lab has at most ${SERVICES_MAX} outside services`);
+export const outsideShape = z
+  .record(z.string(), serviceShape)
+  .refine(
+    (services) => Object.keys(services).length <= SERVICES_MAX,
+    `a lab has at most ${SERVICES_MAX} outside services`,
+  );
 
 export type AnswerShape = z.output<typeof answerShape>;
 export type ContainerShape = z.output<typeof containerShape>;

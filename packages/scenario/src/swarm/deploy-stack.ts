@@ -28,33 +28,47 @@ export function deployStack(source: ScenarioSource, shape: ScenarioShape, manage
     stepsOf(new Map(Object.keys(shape.hosts).map((host) => [host, command])), line);
   // A swarm rejects a task whose bind has no source on its node.
   const folders = snapshot.stack!.unsharedBinds.map(commandWord).map((path) => `[ -e ${path} ] || mkdir -p ${path}`);
-  const commands = [...externalNetworks(project), ...externalFiles(source, project, stack),
+  const commands = [
+    ...externalNetworks(project),
+    ...externalFiles(source, project, stack),
     `docker stack deploy --detach --resolve-image never -c ${HOST_FILE} ${project.name}`,
-    ...(stack.wait === false ? [] : [`docker stack await --timeout ${writeDuration(stack.wait)} ${project.name}`])];
-  const steps = [...(folders.length === 0 ? [] : everywhere(folders.join('; '))),
+    ...(stack.wait === false ? [] : [`docker stack await --timeout ${writeDuration(stack.wait)} ${project.name}`]),
+  ];
+  const steps = [
+    ...(folders.length === 0 ? [] : everywhere(folders.join('; '))),
     ...commands.map((command) => commandStep(line, manager, command)),
-    ...(stack.wait === false ? [] : everywhere('sync'))];
-  return deployedOf(source, shape, snapshot, { steps, file: HOST_FILE, text: labStackText(project, shape),
-    order: names, services: names.map((name) => describe(project, name, [])) });
+    ...(stack.wait === false ? [] : everywhere('sync')),
+  ];
+  return deployedOf(source, shape, snapshot, {
+    steps,
+    file: HOST_FILE,
+    text: labStackText(project, shape),
+    order: names,
+    services: names.map((name) => describe(project, name, [])),
+  });
 }
 
 /** A volume's key in the stack file would silently match nothing. */
-function refuseVolumeKeys(source: ScenarioSource, { volumes }: ComposeProject,
-  shared: readonly string[] = []): void {
+function refuseVolumeKeys(source: ScenarioSource, { volumes }: ComposeProject, shared: readonly string[] = []): void {
   const names = Object.values(volumes).map(({ name }) => name);
   for (const [index, entry] of shared.entries()) {
     if (!Object.hasOwn(volumes, entry) || names.includes(entry)) continue;
-    throw source.error(['shared-storage', index],
-      `Docker's name of this volume is ${volumes[entry]!.name}`);
+    throw source.error(['shared-storage', index], `Docker's name of this volume is ${volumes[entry]!.name}`);
   }
 }
 
-const externalNames = (section: ComposeProject['volumes']): string[] =>
-  [...new Set(Object.values(section).filter(({ external }) => external).map(({ name }) => name))];
+const externalNames = (section: ComposeProject['volumes']): string[] => [
+  ...new Set(
+    Object.values(section)
+      .filter(({ external }) => external)
+      .map(({ name }) => name),
+  ),
+];
 
-const externalNetworks = ({ networks }: ComposeProject): string[] => externalNames(networks)
-  .filter((name) => !BUILT_IN_NETWORKS.includes(name))
-  .map((name) => `docker network create -d overlay --attachable ${commandWord(name)}`);
+const externalNetworks = ({ networks }: ComposeProject): string[] =>
+  externalNames(networks)
+    .filter((name) => !BUILT_IN_NETWORKS.includes(name))
+    .map((name) => `docker network create -d overlay --attachable ${commandWord(name)}`);
 
 function externalFiles(source: ScenarioSource, project: ComposeProject, stack: StackShape): string[] {
   return FILE_KINDS.flatMap((section) => {
@@ -62,10 +76,14 @@ function externalFiles(source: ScenarioSource, project: ComposeProject, stack: S
     const given = new Map(Object.entries(stack[section] ?? {}));
     const unknown = [...given.keys()].find((name) => !names.includes(name));
     if (unknown !== undefined) {
-      throw source.error(['stack', section, unknown],
-        `the stack has no such external ${kind}${didYouMean(unknown, names)}`);
+      throw source.error(
+        ['stack', section, unknown],
+        `the stack has no such external ${kind}${didYouMean(unknown, names)}`,
+      );
     }
-    return names.map((name) =>
-      `printf %s ${commandWord(given.get(name) ?? PLACEHOLDER)} | docker ${kind} create ${commandWord(name)} -`);
+    return names.map(
+      (name) =>
+        `printf %s ${commandWord(given.get(name) ?? PLACEHOLDER)} | docker ${kind} create ${commandWord(name)} -`,
+    );
   });
 }

@@ -11,14 +11,23 @@ const TOKEN = 'netreel_join_token';
 
 /** A text as one word of a shell. */
 export const commandWord = (text: string): string =>
-  (/^[\w./=:-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+  /^[\w./=:-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
-export const commandStep = (line: number, host: string, command: string): CommandStep =>
-  ({ line, title: '', kind: 'command', host, command, background: false });
+export const commandStep = (line: number, host: string, command: string): CommandStep => ({
+  line,
+  title: '',
+  kind: 'command',
+  host,
+  command,
+  background: false,
+});
 
 /** The managers, of which the first leads. Throws if the key names a host that the scenario lacks. */
-export function votersOf(source: ScenarioSource, { managers, labels }: SwarmShape, hosts: readonly string[]):
-  readonly string[] {
+export function votersOf(
+  source: ScenarioSource,
+  { managers, labels }: SwarmShape,
+  hosts: readonly string[],
+): readonly string[] {
   if (typeof managers === 'number' && managers > hosts.length) {
     throw source.error(['swarm', 'managers'], `${managers} managers need as many hosts, and there are ${hosts.length}`);
   }
@@ -26,25 +35,41 @@ export function votersOf(source: ScenarioSource, { managers, labels }: SwarmShap
   for (const [key, names] of Object.entries({ managers: named, labels: Object.keys(labels) })) {
     const unknown = names.find((name) => !hosts.includes(name));
     if (unknown === undefined) continue;
-    throw source.error(['swarm', key],
-      `no host ${JSON.stringify(unknown)} in this scenario; there are ${choices(hosts)}${didYouMean(unknown, hosts)}`);
+    throw source.error(
+      ['swarm', key],
+      `no host ${JSON.stringify(unknown)} in this scenario; there are ${choices(hosts)}${didYouMean(unknown, hosts)}`,
+    );
   }
   return named;
 }
 
-export function swarmSteps({ nodes }: LabSpec, managers: readonly string[], labels: SwarmShape['labels'] = {},
-  line = 0): CommandStep[] {
+export function swarmSteps(
+  { nodes }: LabSpec,
+  managers: readonly string[],
+  labels: SwarmShape['labels'] = {},
+  line = 0,
+): CommandStep[] {
   const leader = nodes.find(({ name }) => name === managers[0])!;
   const address = formatIpv4(leader.address);
   const onLeader = (command: string): CommandStep => commandStep(line, leader.name, command);
   const joins = ['manager', 'worker'].flatMap((role) => {
-    const joining = nodes.filter((node) =>
-      isClusterHost(node) && node !== leader && managers.includes(node.name) === (role === 'manager'));
-    return joining.length === 0 ? [] : [{ ...onLeader(`docker swarm join-token -q ${role}`), save: TOKEN },
-      ...joining.map(({ name }) => commandStep(line, name, `docker swarm join --token \${${TOKEN}} ${address}:2377`))];
+    const joining = nodes.filter(
+      (node) => isClusterHost(node) && node !== leader && managers.includes(node.name) === (role === 'manager'),
+    );
+    return joining.length === 0
+      ? []
+      : [
+          { ...onLeader(`docker swarm join-token -q ${role}`), save: TOKEN },
+          ...joining.map(({ name }) =>
+            commandStep(line, name, `docker swarm join --token \${${TOKEN}} ${address}:2377`),
+          ),
+        ];
   });
-  const labelling = Object.entries(labels).flatMap(([host, own]) => Object.entries(own)
-    .map(([name, value]) => onLeader(`docker node update --label-add ${commandWord(`${name}=${value}`)} ${host}`)));
+  const labelling = Object.entries(labels).flatMap(([host, own]) =>
+    Object.entries(own).map(([name, value]) =>
+      onLeader(`docker node update --label-add ${commandWord(`${name}=${value}`)} ${host}`),
+    ),
+  );
   const advertised = leader.interfaces === undefined ? '' : ` --advertise-addr ${address}`;
   return [{ ...onLeader(`docker swarm init${advertised}`), title: 'Form a swarm' }, ...joins, ...labelling];
 }

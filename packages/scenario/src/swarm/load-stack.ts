@@ -1,14 +1,32 @@
 // Loads a stack with the reader of `docker stack deploy`, and gives it the form of a Compose project.
 
 import { basename, dirname, join, resolve } from 'node:path';
-import { COMPOSE_FILES, ComposeError, type ComposeProject, type ComposeService, FileReader, type LoadedProject,
-  type Named, type ProjectFiles, mapNamed } from '@netreel/compose';
+import {
+  COMPOSE_FILES,
+  ComposeError,
+  type ComposeProject,
+  type ComposeService,
+  FileReader,
+  type LoadedProject,
+  type Named,
+  type ProjectFiles,
+  mapNamed,
+} from '@netreel/compose';
 import { readStack } from '@netreel/docker-cli';
 import type { ComposeShape } from '../compose/shape.js';
 
-export const STACK_FILES = ['docker-stack', 'stack', 'docker-swarm', 'swarm', 'docker-compose.stack',
-  'docker-compose.swarm', 'docker-compose-stack', 'docker-compose-swarm', 'compose.stack', 'compose.swarm']
-  .flatMap((stem) => [`${stem}.yml`, `${stem}.yaml`]);
+export const STACK_FILES = [
+  'docker-stack',
+  'stack',
+  'docker-swarm',
+  'swarm',
+  'docker-compose.stack',
+  'docker-compose.swarm',
+  'docker-compose-stack',
+  'docker-compose-swarm',
+  'compose.stack',
+  'compose.swarm',
+].flatMap((stem) => [`${stem}.yml`, `${stem}.yaml`]);
 
 /** The name of a service, which begins with that of its stack, has at most 63 characters. */
 const NAME_MAX = 24;
@@ -27,8 +45,13 @@ export function stackFilesOf(given: ComposeShape['files'], folder: string, { kin
 }
 
 /** All paths are absolute. */
-export function loadStack(files: readonly string[], envFiles: readonly string[], name: string | undefined,
-  lookUp: LookUp, disk: ProjectFiles): LoadedProject & { readonly version: string } {
+export function loadStack(
+  files: readonly string[],
+  envFiles: readonly string[],
+  name: string | undefined,
+  lookUp: LookUp,
+  disk: ProjectFiles,
+): LoadedProject & { readonly version: string } {
   const folder = dirname(files[0]!);
   const reader = new FileReader(disk);
   const text = files.map((file) => reader.text(file, 'the stack file')).join('\n');
@@ -41,22 +64,35 @@ export function loadStack(files: readonly string[], envFiles: readonly string[],
   };
   const { composition, ignoredKeys } = readStack(files, get, disk);
   const written = composition as unknown as ComposeProject;
-  const unset = [...new Set([...text.matchAll(VARIABLE_WITHOUT_DEFAULT)].map(([, braced, bare]) => braced ?? bare!))]
-    .filter((variable) => asked.has(variable) && variables.get(variable) === undefined);
-  const ofServices = Object.values(written.services).flatMap((each) => each.env_file as unknown as string[] ?? []);
-  return { project: projectOf(written, nameOf(name, folder)), folder, files, inactive: [], removesOrphans: false,
+  const unset = [
+    ...new Set([...text.matchAll(VARIABLE_WITHOUT_DEFAULT)].map(([, braced, bare]) => braced ?? bare!)),
+  ].filter((variable) => asked.has(variable) && variables.get(variable) === undefined);
+  const ofServices = Object.values(written.services).flatMap((each) => (each.env_file as unknown as string[]) ?? []);
+  return {
+    project: projectOf(written, nameOf(name, folder)),
+    folder,
+    files,
+    inactive: [],
+    removesOrphans: false,
     version: composition.version,
     relativePaths: new Set((text.match(RELATIVE_PATH) ?? []).map((path) => resolve(folder, path))),
     envFiles: new Set([...reader.envFiles, ...ofServices.map((path) => resolve(folder, path))]),
     warnings: [
       ...(unset.length === 0 ? [] : [`Not set, and so empty: ${unset.join(', ')}. A stack reads no .env by itself`]),
       ...(ignoredKeys.length === 0 ? [] : [`A swarm ignores ${ignoredKeys.join(', ')}`]),
-    ] };
+    ],
+  };
 }
 
 function nameOf(given: string | undefined, folder: string): string {
-  const name = given ?? (basename(folder).toLowerCase().replace(/[^\w-]/g, '').slice(0, NAME_MAX)
-    .replace(/^[_-]+|[_-]+$/g, '') || 'stack');
+  const name =
+    given
+    ?? (basename(folder)
+      .toLowerCase()
+      .replace(/[^\w-]/g, '')
+      .slice(0, NAME_MAX)
+      .replace(/^[_-]+|[_-]+$/g, '')
+      || 'stack');
   if (/^[a-z\d][\w-]*$/i.test(name)) return name;
   throw new ComposeError(`the name of a stack consists of letters, digits, - and _, unlike ${JSON.stringify(name)}`);
 }
@@ -64,17 +100,31 @@ function nameOf(given: string | undefined, folder: string): string {
 function projectOf({ services, networks, volumes, secrets, configs }: ComposeProject, name: string): ComposeProject {
   const named = <T extends { readonly name?: string }>(section: Named<T>) =>
     mapNamed(section, (each, key) => ({ ...each, name: each.name ?? `${name}_${key}` }));
-  return { name, services: mapNamed(services, serviceOf), networks: named({ default: {}, ...networks }),
-    volumes: named(volumes), secrets: named(secrets), configs: named(configs) };
+  return {
+    name,
+    services: mapNamed(services, serviceOf),
+    networks: named({ default: {}, ...networks }),
+    volumes: named(volumes),
+    secrets: named(secrets),
+    configs: named(configs),
+  };
 }
 
 /** `build` only tells that the user builds the image. */
 function serviceOf(written: ComposeService): ComposeService {
-  const service: ComposeService =
-    Object.fromEntries(Object.entries(written).filter(([key]) => !DROPPED_KEYS.includes(key)));
-  return { networks: { default: null }, ...service, ...(service.build && { build: { context: '.' } }),
-    ports: (service.ports ?? []).map((port) =>
-      ({ ...port, protocol: port.protocol || 'tcp', published: String(port.published ?? '') })) };
+  const service: ComposeService = Object.fromEntries(
+    Object.entries(written).filter(([key]) => !DROPPED_KEYS.includes(key)),
+  );
+  return {
+    networks: { default: null },
+    ...service,
+    ...(service.build && { build: { context: '.' } }),
+    ports: (service.ports ?? []).map((port) => ({
+      ...port,
+      protocol: port.protocol || 'tcp',
+      published: String(port.published ?? ''),
+    })),
+  };
 }
 
 /** Whether a service is meant to end. */

@@ -22,8 +22,12 @@ export class Server {
   private connections: TcpSocket[] = [];
 
   /** `port` is undefined if the server uses the port to which the client connected. */
-  constructor(readonly name: string, readonly host: string, readonly port: number | undefined,
-    private readonly options: Line) {}
+  constructor(
+    readonly name: string,
+    readonly host: string,
+    readonly port: number | undefined,
+    private readonly options: Line,
+  ) {}
 
   has(option: string): boolean {
     return this.options.words.lastIndexOf(option) > this.options.words.lastIndexOf(`no-${option}`);
@@ -65,12 +69,15 @@ export class Backend {
       const { host, port } = splitAddress(address) ?? { host: address, port: undefined };
       return new Server(name, host, port, { words: [...defaults, ...options], place });
     };
-    this.servers = [...section.all('server').map(({ words, place }) => server(words[0] ?? '', words.slice(1), place)),
+    this.servers = [
+      ...section.all('server').map(({ words, place }) => server(words[0] ?? '', words.slice(1), place)),
       ...section.all('server-template').flatMap(({ words: [prefix = '', range = '', ...rest], place }) => {
         const [first = 1, last = 0] = (range.includes('-') ? range : `1-${range}`).split('-').map(Number);
-        return Array.from({ length: Math.min(TEMPLATE_SERVERS_MAX, last - first + 1) },
-          (_, at) => server(`${prefix}${first + at}`, rest, place));
-      })];
+        return Array.from({ length: Math.min(TEMPLATE_SERVERS_MAX, last - first + 1) }, (_, at) =>
+          server(`${prefix}${first + at}`, rest, place),
+        );
+      }),
+    ];
   }
 
   /**
@@ -80,13 +87,15 @@ export class Backend {
   *resolveNames(sys: Sys, servers: readonly Server[]): Operation<void> {
     for (const host of new Set(servers.map((server) => server.host))) {
       const named = servers.filter((server) => server.host === host);
-      const found = yield* (named[0]!.mayBeMissing ? resolve(sys, host) : resolveAtStart(sys, host));
+      const found = yield* named[0]!.mayBeMissing ? resolve(sys, host) : resolveAtStart(sys, host);
       if (!found.ok && found.failure === 'try-again') continue;
       const addresses = found.ok ? found.addresses.map(formatAddress) : [];
       for (const server of named) if (!addresses.includes(server.address ?? '')) server.address = undefined;
       for (const server of named) {
-        server.address ??= addresses.find((address) => !server.has('resolvers')
-          || !named.some((other) => other.address === address && other.port === server.port));
+        server.address ??= addresses.find(
+          (address) =>
+            !server.has('resolvers') || !named.some((other) => other.address === address && other.port === server.port),
+        );
       }
     }
   }
@@ -116,8 +125,9 @@ export class Backend {
   private choose(client: string, failed?: Server): Server | undefined {
     const up = this.servers.filter((server) => server.isUp && server.weight > 0);
     const active = up.filter((server) => !server.has('backup'));
-    const usable = (active.length > 0 ? active : up.slice(0, this.section.option('allbackups') ? undefined : 1))
-      .filter((server) => server !== failed);
+    const usable = (active.length > 0 ? active : up.slice(0, this.section.option('allbackups') ? undefined : 1)).filter(
+      (server) => server !== failed,
+    );
     const algorithm = this.section.last('balance')?.[0];
     if (algorithm === 'first') return usable[0];
     if (algorithm === 'source') {

@@ -35,8 +35,11 @@ function* keepChecking(sys: Sys, section: Section, server: Server): Operation<vo
     against = (failure === undefined) === server.isHealthy ? 0 : against + 1;
     if (against < (server.isHealthy ? fall : rise)) continue;
     [server.isHealthy, against] = [!server.isHealthy, 0];
-    sys.stderr(`[WARNING]  (${sys.pid}) : Server ${section.name}/${server.name} is ${
-      failure === undefined ? 'UP' : `DOWN, reason: ${failure}`}.\n`);
+    sys.stderr(
+      `[WARNING]  (${sys.pid}) : Server ${section.name}/${server.name} is ${
+        failure === undefined ? 'UP' : `DOWN, reason: ${failure}`
+      }.\n`,
+    );
   }
 }
 

@@ -8,8 +8,24 @@ export interface Line {
   readonly place: string;
 }
 
-const SECTIONS = ['global', 'defaults', 'frontend', 'backend', 'listen', 'resolvers', 'userlist', 'peers', 'mailers',
-  'cache', 'program', 'ring', 'http-errors', 'log-forward', 'fcgi-app', 'crt-store'];
+const SECTIONS = [
+  'global',
+  'defaults',
+  'frontend',
+  'backend',
+  'listen',
+  'resolvers',
+  'userlist',
+  'peers',
+  'mailers',
+  'cache',
+  'program',
+  'ring',
+  'http-errors',
+  'log-forward',
+  'fcgi-app',
+  'crt-store',
+];
 const WORD = /#.*|(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^\s"'#\\])+/g;
 const PART = /"((?:[^"\\]|\\.)*)"|'([^']*)'|\\([ #"'\\])/g;
 const VARIABLE = /\$\{(\w+)(?:-([^}]*))?\}|\$(\w+)/g;
@@ -17,13 +33,20 @@ const VARIABLE = /\$\{(\w+)(?:-([^}]*))?\}|\$(\w+)/g;
 export class Section {
   readonly lines: Line[] = [];
 
-  constructor(readonly kind: string, readonly name: string, private readonly defaults: Section | undefined) {}
+  constructor(
+    readonly kind: string,
+    readonly name: string,
+    private readonly defaults: Section | undefined,
+  ) {}
 
   /** The lines that begin with `keywords`, without those words. Lines of the defaults come first. */
   all(...keywords: readonly string[]): readonly Line[] {
-    return [...this.defaults?.all(...keywords) ?? [],
-      ...this.lines.filter(({ words }) => keywords.every((keyword, at) => words[at] === keyword))
-        .map(({ words, place }) => ({ words: words.slice(keywords.length), place }))];
+    return [
+      ...(this.defaults?.all(...keywords) ?? []),
+      ...this.lines
+        .filter(({ words }) => keywords.every((keyword, at) => words[at] === keyword))
+        .map(({ words, place }) => ({ words: words.slice(keywords.length), place })),
+    ];
   }
 
   last(...keywords: readonly string[]): readonly string[] | undefined {
@@ -32,8 +55,12 @@ export class Section {
 
   /** What follows `option NAME`; undefined if that is off. */
   option(name: string): readonly string[] | undefined {
-    const words = this.lines.filter((line) => /^(?:no )?option$/.test(line.words.slice(0, line.words.indexOf(name))
-      .join(' ')) && line.words.includes(name)).at(-1)?.words;
+    const words = this.lines
+      .filter(
+        (line) =>
+          /^(?:no )?option$/.test(line.words.slice(0, line.words.indexOf(name)).join(' ')) && line.words.includes(name),
+      )
+      .at(-1)?.words;
     return words === undefined ? this.defaults?.option(name) : words[0] === 'no' ? undefined : words.slice(2);
   }
 
@@ -49,13 +76,16 @@ export function durationOf(text = ''): number | undefined {
 }
 
 /** Parses the files, which are given by path. Returns an error message if one is invalid. */
-export function readSections(files: ReadonlyMap<string, string>, environment: ReadonlyMap<string, string>):
-  readonly Section[] | string {
+export function readSections(
+  files: ReadonlyMap<string, string>,
+  environment: ReadonlyMap<string, string>,
+): readonly Section[] | string {
   const sections: Section[] = [];
   let defaults: Section | undefined;
   for (const [path, text] of files) {
     for (const [at, line] of text.split('\n').entries()) {
-      const words = (line.match(WORD) ?? []).filter((word) => !word.startsWith('#'))
+      const words = (line.match(WORD) ?? [])
+        .filter((word) => !word.startsWith('#'))
         .map((word) => unquoted(word, environment));
       const [keyword, name = ''] = words;
       const place = `${path}:${at + 1}`;
@@ -76,9 +106,14 @@ export function readSections(files: ReadonlyMap<string, string>, environment: Re
 
 /** Variables are expanded within double quotes, and in addresses, where they may also stand bare. */
 function unquoted(word: string, environment: ReadonlyMap<string, string>): string {
-  const plain = word.replace(PART, (_, double?: string, single?: string, escaped?: string) =>
-    double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped!);
-  if (word.startsWith('\'')) return plain;
-  return plain.replace(VARIABLE, (_, name?: string, otherwise?: string, bare?: string) =>
-    environment.get(name ?? bare!) ?? otherwise ?? '');
+  const plain = word.replace(
+    PART,
+    (_, double?: string, single?: string, escaped?: string) =>
+      double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped!,
+  );
+  if (word.startsWith("'")) return plain;
+  return plain.replace(
+    VARIABLE,
+    (_, name?: string, otherwise?: string, bare?: string) => environment.get(name ?? bare!) ?? otherwise ?? '',
+  );
 }

@@ -17,7 +17,7 @@ const PAGES: Readonly<Record<number, readonly [title: string, text: string]>> = 
   403: ['Forbidden', 'Request forbidden by administrative rules.'],
   502: ['Bad Gateway', 'The server returned an invalid or incomplete response.'],
   503: ['Service Unavailable', 'No server is available to handle this request.'],
-  504: ['Gateway Time-out', 'The server didn\'t respond in time.'],
+  504: ['Gateway Time-out', "The server didn't respond in time."],
 };
 
 function page(status: number): OwnAnswer {
@@ -26,13 +26,20 @@ function page(status: number): OwnAnswer {
 }
 
 export class Frontend {
-  constructor(private readonly section: Section, private readonly backends: ReadonlyMap<string, Backend>) {}
+  constructor(
+    private readonly section: Section,
+    private readonly backends: ReadonlyMap<string, Backend>,
+  ) {}
 
   *serve(sys: Sys, socket: TcpSocket, isTls: boolean): Operation<void> {
     const { section } = this;
-    const subjectOf = (request: ProxyRequest): Subject => ({ port: socket.localPort, isTls, effort: searching(sys),
+    const subjectOf = (request: ProxyRequest): Subject => ({
+      port: socket.localPort,
+      isTls,
+      effort: searching(sys),
       visit: { ...request, client: formatAddress(socket.remoteAddress) },
-      serversUp: (name) => this.backends.get(name)?.servers.filter(({ isUp }) => isUp).length ?? 0 });
+      serversUp: (name) => this.backends.get(name)?.servers.filter(({ isUp }) => isUp).length ?? 0,
+    });
     const clientNs = section.timeoutNs('client') ?? NEVER;
     const subject = subjectOf(plainRequest('', '', ''));
     const backend = this.backendFor(subject);
@@ -41,13 +48,20 @@ export class Frontend {
     }
     const server = backend && (yield* backend.connect(sys, subject.visit.client, subject.port));
     if (server === undefined) return;
-    yield* tunnel(sys, socket, server,
-      backend!.section.timeoutNs('tunnel') ?? Math.min(clientNs, backend!.section.timeoutNs('server') ?? NEVER));
+    yield* tunnel(
+      sys,
+      socket,
+      server,
+      backend!.section.timeoutNs('tunnel') ?? Math.min(clientNs, backend!.section.timeoutNs('server') ?? NEVER),
+    );
   }
 
   private backendFor(subject: Subject): Backend | undefined {
     const { section } = this;
-    const chosen = section.all('use_backend').map(({ words }) => applying(words, section, subject)).find(Boolean);
+    const chosen = section
+      .all('use_backend')
+      .map(({ words }) => applying(words, section, subject))
+      .find(Boolean);
     return this.backends.get(formatted((chosen ?? section.last('default_backend'))?.[0] ?? section.name, subject));
   }
 
@@ -77,11 +91,14 @@ export class Frontend {
   private applyRules(section: Section, subject: Subject): OwnAnswer | undefined {
     const { visit } = subject;
     if (section.last('monitor-uri')?.[0] === pathOf(visit)) {
-      return section.all('monitor', 'fail').some(({ words }) => applying(words, section, subject)) ? page(503)
+      return section.all('monitor', 'fail').some(({ words }) => applying(words, section, subject))
+        ? page(503)
         : ownAnswer(200, '<html><body><h1>200 OK</h1>\nService ready.\n</body></html>\n', 'text/html');
     }
-    const rules = [...section.all('http-request').map(({ words }) => words),
-      ...section.all('redirect').map(({ words }) => ['redirect', ...words])];
+    const rules = [
+      ...section.all('http-request').map(({ words }) => words),
+      ...section.all('redirect').map(({ words }) => ['redirect', ...words]),
+    ];
     for (const rule of rules) {
       const words = applying(rule, section, subject) ?? [];
       if (words[0] === 'allow') break;
@@ -93,8 +110,9 @@ export class Frontend {
   }
 
   private statistics(): OwnAnswer {
-    const rows = [...this.backends].flatMap(([name, { servers }]) => servers.map((server) =>
-      `${name},${server.name},${server.isUp ? 'UP' : server.isHealthy ? 'MAINT' : 'DOWN'}\n`));
+    const rows = [...this.backends].flatMap(([name, { servers }]) =>
+      servers.map((server) => `${name},${server.name},${server.isUp ? 'UP' : server.isHealthy ? 'MAINT' : 'DOWN'}\n`),
+    );
     return ownAnswer(200, `# pxname,svname,status\n${rows.join('')}`);
   }
 }
@@ -102,28 +120,37 @@ export class Frontend {
 function act(words: readonly string[], subject: Subject): OwnAnswer | undefined {
   const { visit } = subject;
   const after = (word: string): string | undefined =>
-    (words.includes(word) ? words[words.indexOf(word) + 1] : undefined);
+    words.includes(word) ? words[words.indexOf(word) + 1] : undefined;
   switch (words[0]) {
-    case 'deny': return page(Number(after('deny_status') ?? after('status')) || 403);
+    case 'deny':
+      return page(Number(after('deny_status') ?? after('status')) || 403);
     case 'return':
-      return ownAnswer(Number(after('status')) || 200, after('string') ?? formatted(after('lf-string') ?? '', subject),
-        after('content-type'));
+      return ownAnswer(
+        Number(after('status')) || 200,
+        after('string') ?? formatted(after('lf-string') ?? '', subject),
+        after('content-type'),
+      );
     case 'redirect': {
       const given = formatted(words[2] ?? '', subject);
-      return redirect(Number(after('code')) || 302, words[1] === 'location' ? given
-        : `${words[1] === 'scheme' ? `${given}://${visit.headers.get('host') ?? ''}` : given}${visit.target}`);
+      return redirect(
+        Number(after('code')) || 302,
+        words[1] === 'location'
+          ? given
+          : `${words[1] === 'scheme' ? `${given}://${visit.headers.get('host') ?? ''}` : given}${visit.target}`,
+      );
     }
     case 'set-path':
       visit.target = pathFrom(words[1] ?? '', subject) + visit.target.slice(pathOf(visit).length);
       return undefined;
-    default: return void changeHeaders(visit.headers, words, subject);
+    default:
+      return void changeHeaders(visit.headers, words, subject);
   }
 }
 
 /** Also supports `%[path,regsub(^/prefix,text)]`, the usual way to strip a prefix. */
 function pathFrom(format: string, subject: Subject): string {
-  const [, prefix, isSlashOptional, text = ''] = /^%\[path,regsub\(\^([\w/-]+?)(\/\?)?,([^,)]*)[^)]*\)\]$/
-    .exec(format) ?? [];
+  const [, prefix, isSlashOptional, text = ''] =
+    /^%\[path,regsub\(\^([\w/-]+?)(\/\?)?,([^,)]*)[^)]*\)\]$/.exec(format) ?? [];
   if (prefix === undefined) return formatted(format, subject);
   const path = pathOf(subject.visit);
   const rest = path.slice(prefix.length);

@@ -15,11 +15,17 @@ export function* haproxy(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stdout('HAProxy version simulated\n');
     return 0;
   }
-  const files = filesOf(sys, argv.filter((_, at) => argv[at - 1] === '-f'));
+  const files = filesOf(
+    sys,
+    argv.filter((_, at) => argv[at - 1] === '-f'),
+  );
   const sections = typeof files === 'string' ? files : readSections(files, sys.env);
   if (typeof sections === 'string') return alert(sys, sections);
-  const backends = new Map(sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
-    .map((section) => [section.name, new Backend(section)]));
+  const backends = new Map(
+    sections
+      .filter(({ kind }) => kind === 'backend' || kind === 'listen')
+      .map((section) => [section.name, new Backend(section)]),
+  );
   const frontends = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen');
   const flaw = missingBackend(frontends, backends) ?? (yield* resolveServers(sys, backends, argv.includes('-dr')));
   if (flaw !== undefined) return alert(sys, flaw);
@@ -45,7 +51,10 @@ function alert(sys: Sys, text: string): number {
 function filesOf({ files, cwd }: Sys, given: readonly string[]): ReadonlyMap<string, string> | string {
   const texts = new Map<string, string>();
   for (const path of given.map((each) => absolutePath(cwd, each))) {
-    const names = files.list(path)?.filter((name) => name.endsWith('.cfg')).sort();
+    const names = files
+      .list(path)
+      ?.filter((name) => name.endsWith('.cfg'))
+      .sort();
     for (const file of names?.map((name) => `${path}/${name}`) ?? [path]) {
       const text = files.read(file);
       if (text === undefined) return `Cannot open configuration file/directory ${file} : No such file or directory`;
@@ -58,7 +67,9 @@ function filesOf({ files, cwd }: Sys, given: readonly string[]): ReadonlyMap<str
 function missingBackend(frontends: readonly Section[], backends: ReadonlyMap<string, Backend>): string | undefined {
   for (const section of frontends) {
     for (const keyword of ['default_backend', 'use_backend']) {
-      const name = section.all(keyword).map(({ words }) => words[0] ?? '')
+      const name = section
+        .all(keyword)
+        .map(({ words }) => words[0] ?? '')
         .find((each) => !backends.has(each) && !each.includes('%['));
       if (name !== undefined) return `Proxy '${section.name}': unable to find required ${keyword}: '${name}'.`;
     }
@@ -67,12 +78,19 @@ function missingBackend(frontends: readonly Section[], backends: ReadonlyMap<str
 }
 
 /** A lab cannot resolve internet names, so a server with an unknown dotted name is down and does not fail the start. */
-function* resolveServers(sys: Sys, backends: ReadonlyMap<string, Backend>, isLenient: boolean):
-  Operation<string | undefined> {
+function* resolveServers(
+  sys: Sys,
+  backends: ReadonlyMap<string, Backend>,
+  isLenient: boolean,
+): Operation<string | undefined> {
   for (const [name, backend] of backends) {
     yield* backend.resolveNames(sys, backend.servers);
-    const lost = backend.servers.find(({ host, address }) => !host.includes('.') && address === undefined
-      && !backend.servers.some((other) => other.host === host && other.address !== undefined));
+    const lost = backend.servers.find(
+      ({ host, address }) =>
+        !host.includes('.')
+        && address === undefined
+        && !backend.servers.some((other) => other.host === host && other.address !== undefined),
+    );
     if (lost === undefined || isLenient || lost.mayBeMissing) continue;
     return `[${lost.place}] : 'server ${name}/${lost.name}' : could not resolve address '${lost.host}'.`;
   }
@@ -80,8 +98,11 @@ function* resolveServers(sys: Sys, backends: ReadonlyMap<string, Backend>, isLen
 }
 
 /** A port is bound once, for all addresses. */
-function bind(listeners: Listeners, frontends: readonly Section[], backends: ReadonlyMap<string, Backend>):
-  string | undefined {
+function bind(
+  listeners: Listeners,
+  frontends: readonly Section[],
+  backends: ReadonlyMap<string, Backend>,
+): string | undefined {
   const ports = new Set<number>();
   for (const section of frontends) {
     const frontend = new Frontend(section, backends);
@@ -89,12 +110,13 @@ function bind(listeners: Listeners, frontends: readonly Section[], backends: Rea
       for (const address of (words[0] ?? '').split(',').filter((each) => !/^(?:\/|unix@|abns@|quic)/.test(each))) {
         const port = splitAddress(address)?.port;
         if (port === undefined) return `parsing [${place}] : 'bind' : missing or invalid port in '${address}'`;
-        const refused = ports.has(port) ? undefined
+        const refused = ports.has(port)
+          ? undefined
           : listeners.listen(port, (own, socket) => frontend.serve(own, socket, words.includes('ssl')));
         if (refused !== undefined) return `Binding [${place}] for ${section.name}: cannot bind socket (${refused})`;
         ports.add(port);
       }
     }
   }
-  return ports.size === 0 ? 'No enabled listener found (check for \'bind\' directives) ! Exiting.' : undefined;
+  return ports.size === 0 ? "No enabled listener found (check for 'bind' directives) ! Exiting." : undefined;
 }

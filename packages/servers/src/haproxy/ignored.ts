@@ -6,36 +6,102 @@ import type { Line, Section } from './configuration.js';
 const HEADER_ACTIONS = '(?:set|add|del)-header';
 
 /** Each pattern matches the beginning of a line. */
-const EFFECTIVE = startingWith('bind', 'mode', 'default_backend', 'use_backend', 'acl', 'redirect', 'retries',
-  'server', 'server-template', 'default-server', 'monitor-uri', 'monitor fail', 'stats (?:enable|uri)',
-  'balance (?:roundrobin|static-rr|leastconn|source|first)', 'timeout (?:connect|client|server|tunnel|check)',
-  'option (?:forwardfor|httpchk|redispatch|allbackups)', 'http-check (?:send|expect status|connect$)',
-  `http-request (?:allow|deny|return|redirect|set-path|${HEADER_ACTIONS})`, `http-response ${HEADER_ACTIONS}`);
+const EFFECTIVE = startingWith(
+  'bind',
+  'mode',
+  'default_backend',
+  'use_backend',
+  'acl',
+  'redirect',
+  'retries',
+  'server',
+  'server-template',
+  'default-server',
+  'monitor-uri',
+  'monitor fail',
+  'stats (?:enable|uri)',
+  'balance (?:roundrobin|static-rr|leastconn|source|first)',
+  'timeout (?:connect|client|server|tunnel|check)',
+  'option (?:forwardfor|httpchk|redispatch|allbackups)',
+  'http-check (?:send|expect status|connect$)',
+  `http-request (?:allow|deny|return|redirect|set-path|${HEADER_ACTIONS})`,
+  `http-response ${HEADER_ACTIONS}`,
+);
 /** Processes, logs, compression and pages. What concerns TLS is reported once, with its `bind` or `server`. */
-const HARMLESS = startingWith('no option', 'log\\S*', 'user', 'group', '[ug]id', 'chroot', 'pidfile', 'daemon',
-  'master-worker', 'nbthread', 'nbproc', 'cpu-map', 'tune\\.\\S+', 'ssl-\\S+', '(?:ca|crt)-base', 'description',
-  'node', 'capture', 'compression', 'errorfiles?', 'unique-id-format', 'stats (?!auth)\\S+', 'maxconn \\d{4,}',
-  'option (?:\\S*log\\S*|http-server-close|http-keep-alive|splice-\\S+|contstats|socket-stats)');
+const HARMLESS = startingWith(
+  'no option',
+  'log\\S*',
+  'user',
+  'group',
+  '[ug]id',
+  'chroot',
+  'pidfile',
+  'daemon',
+  'master-worker',
+  'nbthread',
+  'nbproc',
+  'cpu-map',
+  'tune\\.\\S+',
+  'ssl-\\S+',
+  '(?:ca|crt)-base',
+  'description',
+  'node',
+  'capture',
+  'compression',
+  'errorfiles?',
+  'unique-id-format',
+  'stats (?!auth)\\S+',
+  'maxconn \\d{4,}',
+  'option (?:\\S*log\\S*|http-server-close|http-keep-alive|splice-\\S+|contstats|socket-stats)',
+);
 /** Here the container's own resolver is asked every second. */
 const RESOLVER_LINES = startingWith('nameserver', 'parse-resolv-conf', 'accepted_payload_size');
 
 /** The options of `server` and `bind`, each with the number of its values. */
 const OPTIONS: ReadonlyMap<string, number> = new Map([
   ...['check', 'no-check', 'backup', 'no-backup', 'disabled', 'v4v6', 'v6only'].map((name) => [name, 0] as const),
-  ...['inter', 'rise', 'fall', 'port', 'weight', 'resolvers', 'resolve-prefer', 'init-addr', 'id', 'name', 'crt',
-    'alpn', 'verify', 'ca-file', 'sni'].map((name) => [name, 1] as const)]);
+  ...[
+    'inter',
+    'rise',
+    'fall',
+    'port',
+    'weight',
+    'resolvers',
+    'resolve-prefer',
+    'init-addr',
+    'id',
+    'name',
+    'crt',
+    'alpn',
+    'verify',
+    'ca-file',
+    'sni',
+  ].map((name) => [name, 1] as const),
+]);
 /** How many words stand before the options. */
-const OPTIONS_AT: ReadonlyMap<string, number> =
-  new Map([['default-server', 1], ['bind', 2], ['server', 3], ['server-template', 4]]);
-const SAMPLES = anyOf('(?:path|url|base|hdr|req\\.f?hdr)(?:_(?:beg|end|sub|reg|dom|dir))?(?:\\(.*\\))?(?:,lower)?',
-  'method', 'src', 'dst_port', 'nbsrv\\(.*\\)', 'ssl_fc', 'always_(?:true|false)');
+const OPTIONS_AT: ReadonlyMap<string, number> = new Map([
+  ['default-server', 1],
+  ['bind', 2],
+  ['server', 3],
+  ['server-template', 4],
+]);
+const SAMPLES = anyOf(
+  '(?:path|url|base|hdr|req\\.f?hdr)(?:_(?:beg|end|sub|reg|dom|dir))?(?:\\(.*\\))?(?:,lower)?',
+  'method',
+  'src',
+  'dst_port',
+  'nbsrv\\(.*\\)',
+  'ssl_fc',
+  'always_(?:true|false)',
+);
 
 /** In the order of the files. */
 export function ignoredLines(sections: readonly Section[]): string[] {
   return sections.flatMap(({ kind, lines }) => {
     if (['global', 'defaults', 'frontend', 'backend', 'listen'].includes(kind)) return lines.flatMap(ignoredIn);
     if (kind !== 'resolvers') return [kind];
-    return lines.filter(({ words }) => !RESOLVER_LINES.test(words.join(' ')))
+    return lines
+      .filter(({ words }) => !RESOLVER_LINES.test(words.join(' ')))
       .map(({ words }) => `resolvers … ${words[0]!}`);
   });
 }
@@ -44,8 +110,10 @@ function ignoredIn({ words }: Line): string[] {
   const line = words.join(' ');
   if (!EFFECTIVE.test(line)) return HARMLESS.test(line) ? [] : [words.slice(0, 2).join(' ')];
   const samples = words.filter((_, at) => words[at - 1] === '{' || (words[0] === 'acl' && at === 2));
-  return [...samples.filter((sample) => !SAMPLES.test(sample)).map((sample) => `acl … ${sample}`),
-    ...unknownOptions(words).map((option) => `${words[0]!} … ${option}`)];
+  return [
+    ...samples.filter((sample) => !SAMPLES.test(sample)).map((sample) => `acl … ${sample}`),
+    ...unknownOptions(words).map((option) => `${words[0]!} … ${option}`),
+  ];
 }
 
 /** Whether an unknown option has a value is unknown too, so each comes with all that follows, up to a known one. */

@@ -7,8 +7,11 @@ import { LuaError, NOTHING, Table, type Value, isTrue } from './value.js';
 
 export class ExpressionCompiler {
   /** `chunk` is the program's name in error messages. */
-  constructor(protected readonly machine: Machine, protected readonly chunk: string,
-    private readonly compileFunction: (body: FunctionBody) => (frame: Frame) => Value) {}
+  constructor(
+    protected readonly machine: Machine,
+    protected readonly chunk: string,
+    private readonly compileFunction: (body: FunctionBody) => (frame: Frame) => Value,
+  ) {}
 
   /** Calls `run`, and adds the line to an error that it throws. */
   private located<T>(line: number, run: () => T): T {
@@ -40,17 +43,25 @@ export class ExpressionCompiler {
         const { globals } = machine;
         return () => globals.get(name) ?? this.located(line, () => machine.index(globals, name));
       }
-      case 'rest': return ({ rest }) => rest[0];
-      case 'single': return this.one(expression.inner);
-      case 'function': return this.compileFunction(expression.body);
-      case 'index': return this.index(expression);
-      case 'call': case 'method': {
+      case 'rest':
+        return ({ rest }) => rest[0];
+      case 'single':
+        return this.one(expression.inner);
+      case 'function':
+        return this.compileFunction(expression.body);
+      case 'index':
+        return this.index(expression);
+      case 'call':
+      case 'method': {
         const call = this.all(expression);
         return (frame) => call(frame)[0];
       }
-      case 'one': return this.unary(expression);
-      case 'both': return this.binary(expression);
-      case 'table': return this.table(expression);
+      case 'one':
+        return this.unary(expression);
+      case 'both':
+        return this.binary(expression);
+      case 'table':
+        return this.table(expression);
     }
   }
 
@@ -69,16 +80,18 @@ export class ExpressionCompiler {
     const { machine } = this;
     if (operator === 'not') return (frame) => !isTrue(read(frame));
     const named = nameOf(operand);
-    if (operator === '#') return (frame) => {
-      const value = read(frame);
-      return this.located(line, () => machine.lengthOf(value, named));
-    };
+    if (operator === '#')
+      return (frame) => {
+        const value = read(frame);
+        return this.located(line, () => machine.lengthOf(value, named));
+      };
     return (frame) => {
       const value = read(frame);
       if (typeof value === 'number') return -value;
       const meta = value instanceof Table ? value.metatable?.get('__unm') : undefined;
-      return this.located(line, () => (meta === undefined ? machine.arithmetic('*', value, -1, named)
-        : machine.call(meta, [value])[0]));
+      return this.located(line, () =>
+        meta === undefined ? machine.arithmetic('*', value, -1, named) : machine.call(meta, [value])[0],
+      );
     };
   }
 
@@ -86,29 +99,45 @@ export class ExpressionCompiler {
     const { machine } = this;
     const [a, b] = [this.one(left), this.one(right)];
     switch (operator) {
-      case 'and': return (frame) => {
-        const value = a(frame);
-        return isTrue(value) ? b(frame) : value;
-      };
-      case 'or': return (frame) => {
-        const value = a(frame);
-        return isTrue(value) ? value : b(frame);
-      };
-      case '==': return (frame) => machine.equals(a(frame), b(frame));
-      case '~=': return (frame) => !machine.equals(a(frame), b(frame));
-      case '<': case '<=': return this.comparison(a, b, operator === '<=', line);
-      case '>': case '>=': return this.comparison(b, a, operator === '>=', line);
-      case '..': return (frame) => {
-        const [first, second] = [a(frame), b(frame)];
-        return this.located(line, () => machine.concat(first, second, nameOfWrong(left, right, typeof first === 'string'
-          || typeof first === 'number')));
-      };
-      default: return (frame) => {
-        const [first, second] = [a(frame), b(frame)];
-        if (typeof first === 'number' && typeof second === 'number') return calculated(operator, first, second);
-        return this.located(line, () => machine.arithmetic(operator, first, second, nameOfWrong(left, right,
-          typeof first === 'number')));
-      };
+      case 'and':
+        return (frame) => {
+          const value = a(frame);
+          return isTrue(value) ? b(frame) : value;
+        };
+      case 'or':
+        return (frame) => {
+          const value = a(frame);
+          return isTrue(value) ? value : b(frame);
+        };
+      case '==':
+        return (frame) => machine.equals(a(frame), b(frame));
+      case '~=':
+        return (frame) => !machine.equals(a(frame), b(frame));
+      case '<':
+      case '<=':
+        return this.comparison(a, b, operator === '<=', line);
+      case '>':
+      case '>=':
+        return this.comparison(b, a, operator === '>=', line);
+      case '..':
+        return (frame) => {
+          const [first, second] = [a(frame), b(frame)];
+          return this.located(line, () =>
+            machine.concat(
+              first,
+              second,
+              nameOfWrong(left, right, typeof first === 'string' || typeof first === 'number'),
+            ),
+          );
+        };
+      default:
+        return (frame) => {
+          const [first, second] = [a(frame), b(frame)];
+          if (typeof first === 'number' && typeof second === 'number') return calculated(operator, first, second);
+          return this.located(line, () =>
+            machine.arithmetic(operator, first, second, nameOfWrong(left, right, typeof first === 'number')),
+          );
+        };
     }
   }
 
@@ -183,12 +212,20 @@ export class ExpressionCompiler {
 /** The start of an error message about an expression, such as `global 'x' (`. */
 export function nameOf(expression: Expression): string {
   switch (expression.kind) {
-    case 'global': return `global '${expression.name}' (`;
-    case 'local': return `local '${expression.local.name}' (`;
-    case 'outer': return `upvalue '${expression.name}' (`;
-    case 'index': return expression.key.kind === 'constant' && typeof expression.key.value === 'string'
-      ? `field '${expression.key.value}' (` : expression.key.kind === 'constant' ? "field '?' (" : "field '?' (";
-    default: return '';
+    case 'global':
+      return `global '${expression.name}' (`;
+    case 'local':
+      return `local '${expression.local.name}' (`;
+    case 'outer':
+      return `upvalue '${expression.name}' (`;
+    case 'index':
+      return expression.key.kind === 'constant' && typeof expression.key.value === 'string'
+        ? `field '${expression.key.value}' (`
+        : expression.key.kind === 'constant'
+          ? "field '?' ("
+          : "field '?' (";
+    default:
+      return '';
   }
 }
 

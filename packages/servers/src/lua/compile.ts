@@ -12,7 +12,10 @@ const CALL_STACK_COST = 4;
 class Compiler {
   private readonly expressions: ExpressionCompiler;
 
-  constructor(private readonly machine: Machine, private readonly chunk: string) {
+  constructor(
+    private readonly machine: Machine,
+    private readonly chunk: string,
+  ) {
     this.expressions = new ExpressionCompiler(machine, chunk, (body) => this.closure(body));
   }
 
@@ -24,8 +27,9 @@ class Compiler {
     const run = this.block(body.statements);
     const shared = parameters.some(({ isShared }) => isShared);
     return (frame) => {
-      const cells = outer.map((from) => ('local' in from ? frame.slots[from.local.slot] as Cell
-        : frame.outer[from.index]!));
+      const cells = outer.map((from) =>
+        'local' in from ? (frame.slots[from.local.slot] as Cell) : frame.outer[from.index]!,
+      );
       return (values) => {
         const locals = new Array<Value | Cell>(slots);
         for (let place = 0; place < parameters.length; place++) {
@@ -54,7 +58,8 @@ class Compiler {
   private statement(statement: Statement): Execute {
     const { expressions } = this;
     switch (statement.kind) {
-      case 'local': return this.declaration(statement.locals, statement.values);
+      case 'local':
+        return this.declaration(statement.locals, statement.values);
       case 'local function': {
         const { local } = statement;
         const value = expressions.one(statement.value);
@@ -66,7 +71,8 @@ class Compiler {
           return GO_ON;
         };
       }
-      case 'assign': return this.assignment(statement.targets, statement.values);
+      case 'assign':
+        return this.assignment(statement.targets, statement.values);
       case 'call': {
         const call = expressions.all(statement.call);
         return (frame) => {
@@ -74,16 +80,23 @@ class Compiler {
           return GO_ON;
         };
       }
-      case 'do': return this.block(statement.body);
-      case 'if': return this.condition(statement);
-      case 'while': case 'repeat': return this.repetition(statement);
-      case 'count': return this.counting(statement);
-      case 'each': return this.iteration(statement);
+      case 'do':
+        return this.block(statement.body);
+      case 'if':
+        return this.condition(statement);
+      case 'while':
+      case 'repeat':
+        return this.repetition(statement);
+      case 'count':
+        return this.counting(statement);
+      case 'each':
+        return this.iteration(statement);
       case 'return': {
         const values = expressions.many(statement.values);
         return values;
       }
-      case 'break': return () => BREAK;
+      case 'break':
+        return () => BREAK;
     }
   }
 
@@ -129,17 +142,25 @@ class Compiler {
     switch (target.kind) {
       case 'local': {
         const { slot, isShared } = target.local;
-        return ({ slots }) => (value) => {
-          if (isShared) (slots[slot] as Cell).value = value;
-          else slots[slot] = value;
-        };
+        return ({ slots }) =>
+          (value) => {
+            if (isShared) (slots[slot] as Cell).value = value;
+            else slots[slot] = value;
+          };
       }
-      case 'outer': return ({ outer }) => (value) => { outer[target.index]!.value = value; };
-      case 'global': return () => (value) => this.located(target.line, () =>
-        machine.store(machine.globals, target.name, value));
+      case 'outer':
+        return ({ outer }) =>
+          (value) => {
+            outer[target.index]!.value = value;
+          };
+      case 'global':
+        return () => (value) => this.located(target.line, () => machine.store(machine.globals, target.name, value));
       case 'index': {
-        const [object, key, named] = [this.expressions.one(target.object), this.expressions.one(target.key),
-          nameOf(target.object)];
+        const [object, key, named] = [
+          this.expressions.one(target.object),
+          this.expressions.one(target.key),
+          nameOf(target.object),
+        ];
         return (frame) => {
           const [into, name] = [object(frame), key(frame)];
           return (value) => {
@@ -151,7 +172,8 @@ class Compiler {
           };
         };
       }
-      default: throw new LuaError('syntax error');
+      default:
+        throw new LuaError('syntax error');
     }
   }
 
@@ -191,13 +213,16 @@ class Compiler {
 
   private counting({ local, from, to, step, body, line }: Statement & { kind: 'count' }): Execute {
     const { machine } = this;
-    const bounds = [from, to, step ?? { kind: 'constant', value: 1 } as const].map((each) =>
-      this.expressions.one(each)) as
-      [Evaluate, Evaluate, Evaluate];
+    const bounds = [from, to, step ?? ({ kind: 'constant', value: 1 } as const)].map((each) =>
+      this.expressions.one(each),
+    ) as [Evaluate, Evaluate, Evaluate];
     const run = this.block(body);
     const bound = (value: Value, name: string): number => {
       const number = toNumber(value);
-      if (number === undefined) this.located(line, () => { throw new LuaError(`'for' ${name} must be a number`); });
+      if (number === undefined)
+        this.located(line, () => {
+          throw new LuaError(`'for' ${name} must be a number`);
+        });
       return number!;
     };
     return (frame) => {
@@ -222,7 +247,9 @@ class Compiler {
       for (let control = first; ;) {
         machine.work(1);
         let given = NOTHING;
-        this.located(line, () => { given = machine.call(next, [state, control]); });
+        this.located(line, () => {
+          given = machine.call(next, [state, control]);
+        });
         [control] = given;
         if (control === undefined) return GO_ON;
         for (let place = 0; place < locals.length; place++) frame.begin(locals[place]!, given[place]);

@@ -6,8 +6,21 @@ import type { Expression, Local, Statement } from './tree.js';
 
 /** The left and right binding power of each operator. */
 const PRIORITIES: Readonly<Record<string, readonly [number, number]>> = {
-  'or': [1, 1], 'and': [2, 2], '<': [3, 3], '>': [3, 3], '<=': [3, 3], '>=': [3, 3], '~=': [3, 3], '==': [3, 3],
-  '..': [5, 4], '+': [6, 6], '-': [6, 6], '*': [7, 7], '/': [7, 7], '%': [7, 7], '^': [10, 9],
+  'or': [1, 1],
+  'and': [2, 2],
+  '<': [3, 3],
+  '>': [3, 3],
+  '<=': [3, 3],
+  '>=': [3, 3],
+  '~=': [3, 3],
+  '==': [3, 3],
+  '..': [5, 4],
+  '+': [6, 6],
+  '-': [6, 6],
+  '*': [7, 7],
+  '/': [7, 7],
+  '%': [7, 7],
+  '^': [10, 9],
 };
 const UNARY_PRIORITY = 8;
 const NESTING_MAX = 190;
@@ -34,7 +47,7 @@ export abstract class ExpressionParser {
   }
 
   private peek(): Token {
-    return this.ahead ??= this.lexer.next();
+    return (this.ahead ??= this.lexer.next());
   }
 
   protected accept(kind: string): boolean {
@@ -50,8 +63,9 @@ export abstract class ExpressionParser {
   /** Expects the token that closes `opening`, which began at `line`. */
   protected match(kind: string, opening: string, line: number): void {
     if (this.accept(kind)) return;
-    this.flaw(line === this.token.line ? `'${kind}' expected`
-      : `'${kind}' expected (to close '${opening}' at line ${line})`);
+    this.flaw(
+      line === this.token.line ? `'${kind}' expected` : `'${kind}' expected (to close '${opening}' at line ${line})`,
+    );
   }
 
   protected flaw(text: string): never {
@@ -93,8 +107,11 @@ export abstract class ExpressionParser {
       } else {
         left = this.simple();
       }
-      for (let priority = PRIORITIES[this.token.kind]; priority !== undefined && priority[0] > limit;
-        priority = PRIORITIES[this.token.kind]) {
+      for (
+        let priority = PRIORITIES[this.token.kind];
+        priority !== undefined && priority[0] > limit;
+        priority = PRIORITIES[this.token.kind]
+      ) {
         const { kind: operator, line: at } = this.token;
         this.advance();
         left = { kind: 'both', operator, left, right: this.expression(priority[1]), line: at };
@@ -110,20 +127,27 @@ export abstract class ExpressionParser {
       return { kind: 'constant', value: content };
     };
     switch (kind) {
-      case '<number>': return constant(value);
-      case '<string>': return constant(text);
-      case 'nil': return constant(undefined);
-      case 'true': return constant(true);
-      case 'false': return constant(false);
+      case '<number>':
+        return constant(value);
+      case '<string>':
+        return constant(text);
+      case 'nil':
+        return constant(undefined);
+      case 'true':
+        return constant(true);
+      case 'false':
+        return constant(false);
       case '...':
         if (!this.scope.takesRest) this.flaw("cannot use '...' outside a vararg function");
         this.advance();
         return { kind: 'rest' };
-      case '{': return this.table();
+      case '{':
+        return this.table();
       case 'function':
         this.advance();
         return this.functionBody('anonymous', false, line);
-      default: return this.suffixed();
+      default:
+        return this.suffixed();
     }
   }
 
@@ -210,15 +234,16 @@ export abstract class ExpressionParser {
     this.expect(')');
     const [outside, outer, start] = [this.scope, this.deepest, this.depth];
     this.deepest = start;
-    const scope = this.scope = new Scope(outside, takesRest);
+    const scope = (this.scope = new Scope(outside, takesRest));
     const parameters = names.map((each) => this.declare(each));
     const statements = this.block();
     this.match('end', 'function', line);
     this.scope = outside;
     const depth = this.deepest - start;
     this.deepest = outer;
-    return { kind: 'function', body: { name, parameters, takesRest, statements, slots: scope.slots, depth,
-      outer: scope.outer,
-      line } };
+    return {
+      kind: 'function',
+      body: { name, parameters, takesRest, statements, slots: scope.slots, depth, outer: scope.outer, line },
+    };
   }
 }

@@ -9,7 +9,11 @@ export class Cell {
 }
 
 export class Frame {
-  constructor(readonly slots: (Value | Cell)[], readonly outer: readonly Cell[], readonly rest: readonly Value[]) {}
+  constructor(
+    readonly slots: (Value | Cell)[],
+    readonly outer: readonly Cell[],
+    readonly rest: readonly Value[],
+  ) {}
 
   begin({ slot, isShared }: Local, value: Value): void {
     this.slots[slot] = isShared ? new Cell(value) : value;

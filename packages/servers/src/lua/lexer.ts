@@ -12,11 +12,35 @@ export interface Token {
 
 /** A syntax error with its position. */
 export class LuaSyntaxError {
-  constructor(readonly line: number, readonly text: string) {}
+  constructor(
+    readonly line: number,
+    readonly text: string,
+  ) {}
 }
 
-const RESERVED: ReadonlySet<string> = new Set(['and', 'break', 'do', 'else', 'elseif', 'end', 'false', 'for',
-  'function', 'if', 'in', 'local', 'nil', 'not', 'or', 'repeat', 'return', 'then', 'true', 'until', 'while']);
+const RESERVED: ReadonlySet<string> = new Set([
+  'and',
+  'break',
+  'do',
+  'else',
+  'elseif',
+  'end',
+  'false',
+  'for',
+  'function',
+  'if',
+  'in',
+  'local',
+  'nil',
+  'not',
+  'or',
+  'repeat',
+  'return',
+  'then',
+  'true',
+  'until',
+  'while',
+]);
 const WORD = /[A-Za-z_][A-Za-z0-9_]*/y;
 const NUMBER = /(?:0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d*)?)[A-Za-z0-9_.]*/y;
 const SIGN = /\.\.\.|\.\.|==|~=|<=|>=|[-+*/%^#<>=(){}[\];:,.]/y;
@@ -99,8 +123,10 @@ export class Lexer {
     for (;;) {
       const char = source[this.at];
       if (char === undefined || char === '\n') {
-        throw new LuaSyntaxError(line,
-          `unfinished string near '${char === undefined ? '<eof>' : source.slice(from - 1, this.at)}'`);
+        throw new LuaSyntaxError(
+          line,
+          `unfinished string near '${char === undefined ? '<eof>' : source.slice(from - 1, this.at)}'`,
+        );
       }
       if (char === quote) {
         parts.push(source.slice(from, this.at++));

@@ -25,7 +25,7 @@ class Drand48 {
 
   next(): number {
     this.state = BigInt.asUintN(STATE_BITS, this.state * FACTOR + 0xbn);
-    return Number(this.state >> 17n) % LARGEST / LARGEST;
+    return (Number(this.state >> 17n) % LARGEST) / LARGEST;
   }
 }
 
@@ -58,8 +58,8 @@ export class Lua {
     try {
       return compileProgram(this.machine, new Parser(source).program(), chunk);
     } catch (error) {
-      if (error instanceof LuaSyntaxError) throw new LuaError(`${chunk}:${error.line}: ${error.text}`, true,
-        `${chunk}:${error.line}`);
+      if (error instanceof LuaSyntaxError)
+        throw new LuaError(`${chunk}:${error.line}: ${error.text}`, true, `${chunk}:${error.line}`);
       throw error;
     }
   }

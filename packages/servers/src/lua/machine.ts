@@ -66,8 +66,8 @@ export class Machine {
   call(callee: Value, values: readonly Value[], named = ''): readonly Value[] {
     if (typeof callee === 'function') return callee(values);
     const meta = this.handler(callee, '__call');
-    if (typeof meta !== 'function') throw new LuaError(`attempt to call ${named}a ${typeName(callee)} `
-      + `value${named === '' ? '' : ')'}`);
+    if (typeof meta !== 'function')
+      throw new LuaError(`attempt to call ${named}a ${typeName(callee)} ` + `value${named === '' ? '' : ')'}`);
     return meta([callee, ...values]);
   }
 
@@ -92,8 +92,8 @@ export class Machine {
       throw new LuaError(`attempt to index ${named}a ${typeName(object)} value${named === '' ? '' : ')'}`);
     }
     if (object.isReadOnly) throw new LuaError('Attempt to modify a readonly table');
-    const handler = object.metatable !== undefined && object.get(key) === undefined ? object.metatable.get('__newindex')
-      : undefined;
+    const handler =
+      object.metatable !== undefined && object.get(key) === undefined ? object.metatable.get('__newindex') : undefined;
     if (typeof handler === 'function') {
       handler([object, key, value]);
       return;
@@ -114,8 +114,10 @@ export class Machine {
   }
 
   concat(left: Value, right: Value, named = ''): Value {
-    if ((typeof left === 'string' || typeof left === 'number')
-      && (typeof right === 'string' || typeof right === 'number')) {
+    if (
+      (typeof left === 'string' || typeof left === 'number')
+      && (typeof right === 'string' || typeof right === 'number')
+    ) {
       const text = toText(left) + toText(right);
       if (text.length > STRING_MAX) throw new LuaError('not enough memory');
       this.work(text.length >>> 10);
@@ -137,21 +139,25 @@ export class Machine {
     if (left === right) return true;
     if (!(left instanceof Table) || !(right instanceof Table)) return false;
     const handler = left.metatable?.get('__eq');
-    return handler !== undefined && handler === right.metatable?.get('__eq')
-      && isTrue(this.call(handler, [left, right])[0]);
+    return (
+      handler !== undefined && handler === right.metatable?.get('__eq') && isTrue(this.call(handler, [left, right])[0])
+    );
   }
 
   less(left: Value, right: Value, orEqual: boolean): boolean {
-    if ((typeof left === 'number' && typeof right === 'number')
-      || (typeof left === 'string' && typeof right === 'string')) {
+    if (
+      (typeof left === 'number' && typeof right === 'number')
+      || (typeof left === 'string' && typeof right === 'string')
+    ) {
       return orEqual ? left <= right : left < right;
     }
     const event = orEqual ? '__le' : '__lt';
     const handler = this.handler(left, event) ?? this.handler(right, event);
     if (handler !== undefined) return isTrue(this.call(handler, [left, right])[0]);
     const [first, second] = [typeName(left), typeName(right)];
-    throw new LuaError(first === second ? `attempt to compare two ${first} values`
-      : `attempt to compare ${first} with ${second}`);
+    throw new LuaError(
+      first === second ? `attempt to compare two ${first} values` : `attempt to compare ${first} with ${second}`,
+    );
   }
 
   lengthOf(value: Value, named = ''): Value {
@@ -172,7 +178,7 @@ export class Machine {
   /** Tables and functions get their addresses in the order in which they are first printed. */
   private addressOf(value: Table | LuaFunction): string {
     let number = this.addresses.get(value);
-    if (number === undefined) this.addresses.set(value, number = this.addresses.size + 1);
+    if (number === undefined) this.addresses.set(value, (number = this.addresses.size + 1));
     return `0x${(number * 32).toString(16).padStart(12, '0')}`;
   }
 
@@ -181,17 +187,29 @@ export class Machine {
   }
 }
 
-const EVENTS: Readonly<Record<string, string>> = { '+': '__add', '-': '__sub', '*': '__mul', '/': '__div', '%': '__mod',
-  '^': '__pow' };
+const EVENTS: Readonly<Record<string, string>> = {
+  '+': '__add',
+  '-': '__sub',
+  '*': '__mul',
+  '/': '__div',
+  '%': '__mod',
+  '^': '__pow',
+};
 
 export function calculated(operator: string, a: number, b: number): number {
   switch (operator) {
-    case '+': return a + b;
-    case '-': return a - b;
-    case '*': return a * b;
-    case '/': return a / b;
-    case '%': return a - Math.floor(a / b) * b;
-    default: return power(a, b);
+    case '+':
+      return a + b;
+    case '-':
+      return a - b;
+    case '*':
+      return a * b;
+    case '/':
+      return a / b;
+    case '%':
+      return a - Math.floor(a / b) * b;
+    default:
+      return power(a, b);
   }
 }
 
@@ -259,4 +277,3 @@ export function toNumber(value: Value): number | undefined {
 export function toText(value: string | number): string {
   return typeof value === 'string' ? value : luaNumber(value);
 }
-

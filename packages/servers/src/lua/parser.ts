@@ -12,9 +12,16 @@ export class Parser extends ExpressionParser {
     this.scope = new Scope(undefined, true);
     const statements = this.block();
     if (this.token.kind !== '<eof>') this.flaw("'<eof>' expected");
-    return { name: 'main chunk', parameters: [], takesRest: true, statements, slots: this.scope.slots, depth: 0,
+    return {
+      name: 'main chunk',
+      parameters: [],
+      takesRest: true,
+      statements,
+      slots: this.scope.slots,
+      depth: 0,
       outer: [],
-      line: 0 };
+      line: 0,
+    };
   }
 
   protected override block(): Statement[] {
@@ -40,7 +47,8 @@ export class Parser extends ExpressionParser {
   private statement(): Statement {
     const { kind, line } = this.token;
     switch (kind) {
-      case 'if': return this.condition(line);
+      case 'if':
+        return this.condition(line);
       case 'while': {
         this.advance();
         const condition = this.expression();
@@ -50,18 +58,25 @@ export class Parser extends ExpressionParser {
       case 'do':
         this.advance();
         return this.closed({ kind: 'do', body: this.inner() }, 'do', line);
-      case 'for': return this.loop(line);
-      case 'repeat': return this.repetition(line);
-      case 'function': return this.namedFunction();
-      case 'local': return this.declaration();
+      case 'for':
+        return this.loop(line);
+      case 'repeat':
+        return this.repetition(line);
+      case 'function':
+        return this.namedFunction();
+      case 'local':
+        return this.declaration();
       case 'return':
         this.advance();
-        return { kind: 'return', values: ENDINGS.has(this.token.kind) || this.token.kind === ';' ? []
-          : this.expressions() };
+        return {
+          kind: 'return',
+          values: ENDINGS.has(this.token.kind) || this.token.kind === ';' ? [] : this.expressions(),
+        };
       case 'break':
         this.advance();
         return { kind: 'break' };
-      default: return this.assignment();
+      default:
+        return this.assignment();
     }
   }
 

@@ -12,7 +12,10 @@ export class Scope {
   private readonly blocks: Map<string, Local>[] = [new Map()];
   private used = 0;
 
-  constructor(readonly parent: Scope | undefined, readonly takesRest: boolean) {}
+  constructor(
+    readonly parent: Scope | undefined,
+    readonly takesRest: boolean,
+  ) {}
 
   open(): void {
     this.blocks.push(new Map());

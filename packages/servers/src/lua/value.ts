@@ -10,7 +10,11 @@ export const NOTHING: readonly Value[] = [];
 /** The exception of `error`, which can carry any value. */
 export class LuaError {
   /** With `isBare`, the message gets no position in front. `position` is where the error occurred. */
-  constructor(readonly value: Value, readonly isBare = false, readonly position = '') {}
+  constructor(
+    readonly value: Value,
+    readonly isBare = false,
+    readonly position = '',
+  ) {}
 
   /** Returns this error with its position. */
   at(chunk: string, line: number): LuaError {
@@ -46,8 +50,8 @@ export class Table {
   }
 
   get(key: Value): Value {
-    if (typeof key === 'number' && key >= 1 && key <= this.list.length && Number.isInteger(key)) return this.list[key
-      - 1];
+    if (typeof key === 'number' && key >= 1 && key <= this.list.length && Number.isInteger(key))
+      return this.list[key - 1];
     return this.rest?.get(key);
   }
 
@@ -90,14 +94,14 @@ export class Table {
       if (this.list[place] !== undefined) return [place + 1, this.list[place]];
     }
     if (this.rest === undefined) return [];
-    const walk = this.walk = { iterator: this.rest.entries(), key: undefined as Value };
+    const walk = (this.walk = { iterator: this.rest.entries(), key: undefined as Value });
     return this.step(walk);
   }
 
   private nextOfRest(key: Value): readonly [Value, Value] | readonly [] | undefined {
     if (this.walk !== undefined && this.walk.key === key) return this.step(this.walk);
     if (this.rest?.has(key) !== true) return undefined;
-    const walk = this.walk = { iterator: this.rest.entries(), key: undefined as Value };
+    const walk = (this.walk = { iterator: this.rest.entries(), key: undefined as Value });
     while (this.step(walk).length > 0) if (walk.key === key) return this.step(walk);
     return [];
   }

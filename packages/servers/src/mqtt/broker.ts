@@ -13,7 +13,10 @@ export interface BrokerPort {
 }
 
 /** A client's will message, which is published when its connection is lost. */
-export interface Will { readonly message: MqttMessage; readonly delayNs: number }
+export interface Will {
+  readonly message: MqttMessage;
+  readonly delayNs: number;
+}
 
 const FOREVER_S = 0xffff_ffff;
 
@@ -27,7 +30,10 @@ export class Broker {
   steps = 0;
   private nextClient = 1;
 
-  constructor(readonly port: BrokerPort, readonly settings: MosquittoSettings) {}
+  constructor(
+    readonly port: BrokerPort,
+    readonly settings: MosquittoSettings,
+  ) {}
 
   open(peer: string): MqttClient {
     const client = new MqttClient(this, peer);
@@ -108,8 +114,12 @@ export class Broker {
     this.steps += this.retained.size / 100;
     for (const message of this.retained.values()) {
       if (!covers(subscription.filter, message.topic) || message.expiresAt <= now) continue;
-      subscription.session.deliver({ message: { ...message, isRetained: true }, subscriptionId: subscription.id,
-        qos: Math.min(message.qos, subscription.qos), isReleased: false });
+      subscription.session.deliver({
+        message: { ...message, isRetained: true },
+        subscriptionId: subscription.id,
+        qos: Math.min(message.qos, subscription.qos),
+        isReleased: false,
+      });
     }
   }
 
@@ -126,7 +136,7 @@ export class Broker {
       const { session, group } = subscription;
       if (group !== '') {
         const key = `${group}\0${plainFilter(subscription.filter)}`;
-        groups.set(key, [...groups.get(key) ?? [], subscription]);
+        groups.set(key, [...(groups.get(key) ?? []), subscription]);
       } else if (!told.has(session) && !(subscription.noLocal && session.id === message.from)) {
         told.add(session);
         this.tell(subscription, message);
@@ -143,8 +153,12 @@ export class Broker {
   private tell(subscription: MqttSubscription, message: MqttMessage): void {
     this.steps += 0.1;
     const shown = subscription.keepsRetained || !message.isRetained ? message : { ...message, isRetained: false };
-    const isKept = subscription.session.deliver({ message: shown, qos: Math.min(message.qos, subscription.qos),
-      subscriptionId: subscription.id, isReleased: false });
+    const isKept = subscription.session.deliver({
+      message: shown,
+      qos: Math.min(message.qos, subscription.qos),
+      subscriptionId: subscription.id,
+      isReleased: false,
+    });
     if (!isKept) this.port.log(`Outgoing messages are being dropped for client ${subscription.session.id}.`);
   }
 

@@ -3,11 +3,44 @@
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import type { Broker, Will } from './broker.js';
 import { type ConnectPacket, readConnect } from './connecting.js';
-import { CONNACK, CONNECT, DISCONNECT, MALFORMED, MqttProtocolError, PINGREQ, PINGRESP, PROTOCOL_ERROR, PUBACK, PUBCOMP,
-  PUBLISH, PUBREC, PUBREL, type Packet, type PacketReader, Packets, SUBACK, SUBSCRIBE, UNSUBACK, UNSUBSCRIBE, packet,
-  short, sized } from './packet.js';
-import { ALIAS, ALIAS_MAXIMUM, ASSIGNED_ID, EXPIRY, type Property, RECEIVE_MAXIMUM, SESSION_EXPIRY, SUBSCRIPTION_ID,
-  numberOf, readProperties, writeProperties } from './properties.js';
+import {
+  CONNACK,
+  CONNECT,
+  DISCONNECT,
+  MALFORMED,
+  MqttProtocolError,
+  PINGREQ,
+  PINGRESP,
+  PROTOCOL_ERROR,
+  PUBACK,
+  PUBCOMP,
+  PUBLISH,
+  PUBREC,
+  PUBREL,
+  type Packet,
+  type PacketReader,
+  Packets,
+  SUBACK,
+  SUBSCRIBE,
+  UNSUBACK,
+  UNSUBSCRIBE,
+  packet,
+  short,
+  sized,
+} from './packet.js';
+import {
+  ALIAS,
+  ALIAS_MAXIMUM,
+  ASSIGNED_ID,
+  EXPIRY,
+  type Property,
+  RECEIVE_MAXIMUM,
+  SESSION_EXPIRY,
+  SUBSCRIPTION_ID,
+  numberOf,
+  readProperties,
+  writeProperties,
+} from './properties.js';
 import type { MqttMessage, MqttSession, Outgoing } from './session.js';
 import { plainFilter } from './broker.js';
 import { isFilter, isTopic } from './topics.js';
@@ -31,7 +64,10 @@ export class MqttClient {
   private will: Will | undefined = undefined;
   private readonly aliases = new Map<number, string>();
 
-  constructor(private readonly broker: Broker, readonly peer: string) {
+  constructor(
+    private readonly broker: Broker,
+    readonly peer: string,
+  ) {
     this.wakesAt = broker.port.now() + CONNECT_TIMEOUT_NS;
   }
 
@@ -51,8 +87,8 @@ export class MqttClient {
   }
 
   private end(reason?: number): void {
-    if (this.isFive && reason !== undefined && !this.isClosing) this.send(packet(DISCONNECT,
-      String.fromCharCode(reason)));
+    if (this.isFive && reason !== undefined && !this.isClosing)
+      this.send(packet(DISCONNECT, String.fromCharCode(reason)));
     this.isClosing = true;
     this.broker.withOutput.add(this);
   }
@@ -64,8 +100,11 @@ export class MqttClient {
 
   closed(): void {
     const name = this.session?.id ?? '<unknown>';
-    this.broker.port.log(this.connecting === undefined || this.will !== undefined
-      ? `Client ${name} closed its connection.` : `Client ${name} disconnected.`);
+    this.broker.port.log(
+      this.connecting === undefined || this.will !== undefined
+        ? `Client ${name} closed its connection.`
+        : `Client ${name} disconnected.`,
+    );
     this.broker.leave(this, this.will);
   }
 
@@ -95,20 +134,29 @@ export class MqttClient {
     if (type === CONNECT) return this.connect(body);
     const { session } = this;
     if (session === undefined) return this.end();
-    if (type !== PUBLISH && flags !== (type === PUBREL || type === SUBSCRIBE || type === UNSUBSCRIBE ? 2
-      : 0)) throw MALFORMED;
+    if (type !== PUBLISH && flags !== (type === PUBREL || type === SUBSCRIBE || type === UNSUBSCRIBE ? 2 : 0))
+      throw MALFORMED;
     switch (type) {
-      case PUBLISH: return this.published(session, flags, body);
-      case PUBACK: case PUBCOMP:
+      case PUBLISH:
+        return this.published(session, flags, body);
+      case PUBACK:
+      case PUBCOMP:
         session.inflight.delete(body.short());
         return session.goOn(this.broker.port.now());
-      case PUBREC: return this.received(session, body.short());
-      case PUBREL: return this.released(session, body.short());
-      case SUBSCRIBE: return this.subscribe(session, body);
-      case UNSUBSCRIBE: return this.unsubscribe(session, body);
-      case PINGREQ: return this.send(packet(PINGRESP, ''));
-      case DISCONNECT: return this.disconnect(session, body);
-      default: throw MALFORMED;
+      case PUBREC:
+        return this.received(session, body.short());
+      case PUBREL:
+        return this.released(session, body.short());
+      case SUBSCRIBE:
+        return this.subscribe(session, body);
+      case UNSUBSCRIBE:
+        return this.unsubscribe(session, body);
+      case PINGREQ:
+        return this.send(packet(PINGRESP, ''));
+      case DISCONNECT:
+        return this.disconnect(session, body);
+      default:
+        throw MALFORMED;
     }
   }
 
@@ -122,8 +170,9 @@ export class MqttClient {
     }
     const { version, isClean, user, password, properties, keepalive } = connecting;
     const refuse = (old: number, reason: number): void => {
-      this.send(packet(CONNACK, version === 5 ? `\0${String.fromCharCode(reason)}\0`
-        : `\0${String.fromCharCode(old)}`));
+      this.send(
+        packet(CONNACK, version === 5 ? `\0${String.fromCharCode(reason)}\0` : `\0${String.fromCharCode(old)}`),
+      );
       this.end();
     };
     if (!broker.settings.authenticates(user, password)) return refuse(5, 0x87);
@@ -131,15 +180,22 @@ export class MqttClient {
     if (!isNamed && !isClean && version !== 5) return refuse(2, 0x85);
     this.connecting = connecting;
     const id = isNamed ? connecting.id : broker.newClientId();
-    this.will = connecting.will === undefined ? undefined
-      : { ...connecting.will, message: { ...connecting.will.message, from: id } };
+    this.will =
+      connecting.will === undefined
+        ? undefined
+        : { ...connecting.will, message: { ...connecting.will.message, from: id } };
     this.receiveMaximum = Math.min(numberOf(properties, RECEIVE_MAXIMUM) ?? INFLIGHT_MAX, INFLIGHT_MAX);
-    const expiry = version === 5 ? numberOf(properties, SESSION_EXPIRY) ?? 0 : isClean ? 0 : 0xffff_ffff;
+    const expiry = version === 5 ? (numberOf(properties, SESSION_EXPIRY) ?? 0) : isClean ? 0 : 0xffff_ffff;
     const isThere = broker.enter(this, id, isClean, expiry);
-    broker.port.log(`New client connected from ${this.peer} as ${id} (p${version === 3 ? 1 : version === 4 ? 2 : 5}, `
-      + `c${isClean ? 1 : 0}, k${keepalive}${user === undefined ? '' : `, u'${user}'`}).`);
-    const answers: Property[] = [[ALIAS_MAXIMUM, ALIASES_MAX], ...(isNamed ? [] : [[ASSIGNED_ID, id] as const]),
-      [RECEIVE_MAXIMUM, INFLIGHT_MAX]];
+    broker.port.log(
+      `New client connected from ${this.peer} as ${id} (p${version === 3 ? 1 : version === 4 ? 2 : 5}, `
+        + `c${isClean ? 1 : 0}, k${keepalive}${user === undefined ? '' : `, u'${user}'`}).`,
+    );
+    const answers: Property[] = [
+      [ALIAS_MAXIMUM, ALIASES_MAX],
+      ...(isNamed ? [] : [[ASSIGNED_ID, id] as const]),
+      [RECEIVE_MAXIMUM, INFLIGHT_MAX],
+    ];
     this.send(packet(CONNACK, `${isThere ? '\x01' : '\0'}\0${version === 5 ? writeProperties(answers) : ''}`));
     if (isThere) this.session!.resume(broker.port.now());
   }
@@ -162,17 +218,23 @@ export class MqttClient {
     const topic = this.topicOf(named, numberOf(properties, ALIAS));
     if (!isTopic(topic)) throw PROTOCOL_ERROR;
     const expiry = numberOf(properties, EXPIRY);
-    const message: MqttMessage = { topic, payload: body.rest(), qos, isRetained: (flags & 1) === 1, from: session.id,
+    const message: MqttMessage = {
+      topic,
+      payload: body.rest(),
+      qos,
+      isRetained: (flags & 1) === 1,
+      from: session.id,
       properties: properties.filter(([each]) => each !== ALIAS && each !== EXPIRY),
-      expiresAt: expiry === undefined ? Infinity : this.broker.port.now() + expiry * SECOND };
+      expiresAt: expiry === undefined ? Infinity : this.broker.port.now() + expiry * SECOND,
+    };
     if (qos === 2) {
       session.incoming.set(id, message);
       this.send(packet(PUBREC, short(id)));
       return;
     }
     const count = this.broker.publish(message);
-    if (qos === 1) this.send(packet(PUBACK, short(id) + (this.isFive && count === 0 ? String.fromCharCode(NOBODY)
-      : '')));
+    if (qos === 1)
+      this.send(packet(PUBACK, short(id) + (this.isFive && count === 0 ? String.fromCharCode(NOBODY) : '')));
   }
 
   private topicOf(named: string, alias: number | undefined): string {
@@ -210,12 +272,18 @@ export class MqttClient {
       const filter = body.sized();
       const options = body.byte();
       const [qos, handling] = [options & 3, (options >> 4) & 3];
-      if (qos === 3 || handling === 3 || !isFilter(plainFilter(filter))
-        || (!this.isFive && options > 2)) throw MALFORMED;
+      if (qos === 3 || handling === 3 || !isFilter(plainFilter(filter)) || (!this.isFive && options > 2))
+        throw MALFORMED;
       const group = filter.startsWith('$share/') ? filter.split('/')[1]! : '';
-      const subscription = { session, filter, qos, group, noLocal: (options & 4) !== 0, keepsRetained: (options & 8)
-        !== 0,
-        id: numberOf(properties, SUBSCRIPTION_ID) };
+      const subscription = {
+        session,
+        filter,
+        qos,
+        group,
+        noLocal: (options & 4) !== 0,
+        keepsRetained: (options & 8) !== 0,
+        id: numberOf(properties, SUBSCRIPTION_ID),
+      };
       const isNew = this.broker.subscribe(subscription);
       // Retain handling 1 sends retained messages only for a new subscription, and 2 never does.
       if (group === '' && (handling === 0 || (handling === 1 && isNew))) {
@@ -240,11 +308,20 @@ export class MqttClient {
   publish({ message, qos, subscriptionId }: Outgoing, id: number, isRepeated: boolean): void {
     const left = message.expiresAt - this.broker.port.now();
     if (left <= 0) return;
-    const properties: Property[] = [...message.properties,
+    const properties: Property[] = [
+      ...message.properties,
       ...(left === Infinity ? [] : [[EXPIRY, Math.ceil(left / SECOND)] as const]),
-      ...(subscriptionId === undefined ? [] : [[SUBSCRIPTION_ID, subscriptionId] as const])];
-    this.send(packet(PUBLISH, sized(message.topic) + (qos > 0 ? short(id) : '')
-      + (this.isFive ? writeProperties(properties)
-      : '') + message.payload, (isRepeated ? 8 : 0) | (qos << 1) | (message.isRetained ? 1 : 0)));
+      ...(subscriptionId === undefined ? [] : [[SUBSCRIPTION_ID, subscriptionId] as const]),
+    ];
+    this.send(
+      packet(
+        PUBLISH,
+        sized(message.topic)
+          + (qos > 0 ? short(id) : '')
+          + (this.isFive ? writeProperties(properties) : '')
+          + message.payload,
+        (isRepeated ? 8 : 0) | (qos << 1) | (message.isRetained ? 1 : 0),
+      ),
+    );
   }
 }

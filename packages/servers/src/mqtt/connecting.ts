@@ -44,7 +44,16 @@ function readWill(body: PacketReader, version: number, qos: number, isRetained: 
   const topic = body.sized();
   if (!isTopic(topic)) throw MALFORMED;
   const expiry = numberOf(properties, EXPIRY);
-  return { delayNs: (numberOf(properties, WILL_DELAY) ?? 0) * SECOND, message: { topic, payload: body.sized(), qos,
-    isRetained, from: '', properties: properties.filter(([id]) => id !== WILL_DELAY && id !== EXPIRY),
-    expiresAt: expiry === undefined ? Infinity : now + expiry * SECOND } };
+  return {
+    delayNs: (numberOf(properties, WILL_DELAY) ?? 0) * SECOND,
+    message: {
+      topic,
+      payload: body.sized(),
+      qos,
+      isRetained,
+      from: '',
+      properties: properties.filter(([id]) => id !== WILL_DELAY && id !== EXPIRY),
+      expiresAt: expiry === undefined ? Infinity : now + expiry * SECOND,
+    },
+  };
 }

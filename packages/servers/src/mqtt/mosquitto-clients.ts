@@ -5,8 +5,23 @@ import { type Sys, absolutePath } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { resolve, errorText, connectTo, sendAll } from '@netreel/programs';
 import { packed, packedText, shownText, unpacked } from '../redis/bytes.js';
-import { CONNACK, CONNECT, DISCONNECT, PINGREQ, PUBACK, PUBCOMP, PUBLISH, PUBREC, PUBREL, type Packet, Packets,
-  SUBSCRIBE, packet, short, sized } from './packet.js';
+import {
+  CONNACK,
+  CONNECT,
+  DISCONNECT,
+  PINGREQ,
+  PUBACK,
+  PUBCOMP,
+  PUBLISH,
+  PUBREC,
+  PUBREL,
+  type Packet,
+  Packets,
+  SUBSCRIBE,
+  packet,
+  short,
+  sized,
+} from './packet.js';
 import { readProperties } from './properties.js';
 import { hashedPassword } from './password.js';
 import { isFilter, isTopic } from './topics.js';
@@ -15,7 +30,10 @@ import { isFilter, isTopic } from './topics.js';
 const VALUED = /^-(?:[hptmqikuPfCWVLxMIABDUFT]|-(?:will-(?:topic|payload|qos)|repeat(?:-delay)?|id|url))$/;
 const PLAIN = /^-(?:[rnlsvcNdR1E2]|-(?:will-retain|quiet|retained-only|remove-retained|nodelay))$/;
 
-interface Options { readonly values: ReadonlyMap<string, readonly string[]>; readonly flags: ReadonlySet<string> }
+interface Options {
+  readonly values: ReadonlyMap<string, readonly string[]>;
+  readonly flags: ReadonlySet<string>;
+}
 
 function readOptions(argv: readonly string[]): Options | string {
   const values = new Map<string, string[]>();
@@ -25,7 +43,7 @@ function readOptions(argv: readonly string[]): Options | string {
     if (PLAIN.test(word)) flags.add(word);
     else if (!VALUED.test(word)) return `Error: Unknown option '${word}'.`;
     else if (at + 1 >= argv.length) return `Error: ${word} argument given but no value specified.`;
-    else values.set(word, [...values.get(word) ?? [], argv[++at]!]);
+    else values.set(word, [...(values.get(word) ?? []), argv[++at]!]);
   }
   const url = /^mqtt:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]*)(?::(\d+))?\/(.+)$/.exec(values.get('-L')?.[0] ?? '');
   url?.slice(1).forEach((part, place) => {
@@ -34,16 +52,24 @@ function readOptions(argv: readonly string[]): Options | string {
   return { values, flags };
 }
 
-const REFUSALS: Readonly<Record<number, string>> = { 1: 'unacceptable protocol version', 2: 'identifier rejected',
-  3: 'broker unavailable', 4: 'bad user name or password', 5: 'not authorised' };
+const REFUSALS: Readonly<Record<number, string>> = {
+  1: 'unacceptable protocol version',
+  2: 'identifier rejected',
+  3: 'broker unavailable',
+  4: 'bad user name or password',
+  5: 'not authorised',
+};
 
 class BrokerConnection {
   private readonly packets = new Packets();
   private nextId = 1;
   readonly version: number;
 
-  private constructor(private readonly sys: Sys, private readonly socket: TcpSocket,
-    private readonly options: Options) {
+  private constructor(
+    private readonly sys: Sys,
+    private readonly socket: TcpSocket,
+    private readonly options: Options,
+  ) {
     const name = options.values.get('-V')?.[0] ?? '';
     this.version = /5$/.test(name) ? 5 : /31$/.test(name) ? 3 : 4;
   }
@@ -52,26 +78,43 @@ class BrokerConnection {
   static *begin(sys: Sys, options: Options): Operation<BrokerConnection | number> {
     const { values, flags } = options;
     const found = yield* resolve(sys, values.get('-h')?.[0] ?? 'localhost');
-    const socket = found.ok ? yield* connectTo(sys, found.addresses[0]!, Number(values.get('-p')?.[0] ?? 1883))
+    const socket = found.ok
+      ? yield* connectTo(sys, found.addresses[0]!, Number(values.get('-p')?.[0] ?? 1883))
       : undefined;
     if (socket === undefined || typeof socket === 'string') {
-      sys.stderr(socket === undefined ? 'Unable to connect (Lookup error.).\n'
-        : `Error: ${socket === 'timeout' ? 'Connection timed out' : errorText(socket)}\n`);
+      sys.stderr(
+        socket === undefined
+          ? 'Unable to connect (Lookup error.).\n'
+          : `Error: ${socket === 'timeout' ? 'Connection timed out' : errorText(socket)}\n`,
+      );
       return 1;
     }
     const conversation = new BrokerConnection(sys, socket, options);
     const value = (name: string): string | undefined => values.get(name)?.[0];
     const [user, password, will] = [value('-u'), value('-P'), value('--will-topic')];
-    const bits = (user === undefined ? 0 : 128) | (password === undefined ? 0 : 64) | (flags.has('-c') ? 0 : 2)
+    const bits =
+      (user === undefined ? 0 : 128)
+      | (password === undefined ? 0 : 64)
+      | (flags.has('-c') ? 0 : 2)
       | (will === undefined ? 0 : 4 | (Number(value('--will-qos') ?? 0) << 3) | (flags.has('--will-retain') ? 32 : 0));
     const { version } = conversation;
-    const fields = [value('-i') ?? '', ...(will === undefined ? [] : [will, value('--will-payload') ?? '']),
-      ...(user === undefined ? [] : [user]), ...(password === undefined ? [] : [password])].map((text) =>
-      sized(packedText(text)));
+    const fields = [
+      value('-i') ?? '',
+      ...(will === undefined ? [] : [will, value('--will-payload') ?? '']),
+      ...(user === undefined ? [] : [user]),
+      ...(password === undefined ? [] : [password]),
+    ].map((text) => sized(packedText(text)));
     if (version === 5 && will !== undefined) fields[0] += '\0';
-    yield* conversation.send(packet(CONNECT, sized(version === 3 ? 'MQIsdp' : 'MQTT')
-      + String.fromCharCode(version, bits)
-      + short(Number(value('-k') ?? 60)) + (version === 5 ? '\0' : '') + fields.join('')));
+    yield* conversation.send(
+      packet(
+        CONNECT,
+        sized(version === 3 ? 'MQIsdp' : 'MQTT')
+          + String.fromCharCode(version, bits)
+          + short(Number(value('-k') ?? 60))
+          + (version === 5 ? '\0' : '')
+          + fields.join(''),
+      ),
+    );
     const answer = yield* conversation.next(NEVER);
     if (answer?.type !== CONNACK) {
       sys.stderr('Error: The connection was lost.\n');
@@ -80,8 +123,10 @@ class BrokerConnection {
     answer.body.byte();
     const code = answer.body.byte();
     if (code === 0) return conversation;
-    sys.stderr(`Connection error: Connection Refused: `
-      + `${REFUSALS[code] ?? (code === 0x87 ? 'not authorised' : 'unknown reason')}.\n`);
+    sys.stderr(
+      `Connection error: Connection Refused: `
+        + `${REFUSALS[code] ?? (code === 0x87 ? 'not authorised' : 'unknown reason')}.\n`,
+    );
     return code;
   }
 
@@ -110,9 +155,13 @@ class BrokerConnection {
 
   *publish(topic: string, payload: string, qos: number, isRetained: boolean): Operation<void> {
     const id = this.nextId++;
-    yield* this.send(packet(PUBLISH, sized(packedText(topic)) + (qos > 0 ? short(id) : '')
-      + (this.version === 5 ? '\0' : '')
-      + payload, (qos << 1) | (isRetained ? 1 : 0)));
+    yield* this.send(
+      packet(
+        PUBLISH,
+        sized(packedText(topic)) + (qos > 0 ? short(id) : '') + (this.version === 5 ? '\0' : '') + payload,
+        (qos << 1) | (isRetained ? 1 : 0),
+      ),
+    );
     for (let awaited = qos === 0 ? 0 : qos === 1 ? PUBACK : PUBREC; awaited !== 0;) {
       const answer = yield* this.next(NEVER);
       if (answer === undefined) return;
@@ -123,8 +172,15 @@ class BrokerConnection {
   }
 
   *subscribe(filters: readonly string[], qos: number): Operation<void> {
-    yield* this.send(packet(SUBSCRIBE, short(this.nextId++) + (this.version === 5 ? '\0' : '') + filters.map((filter) =>
-      sized(packedText(filter)) + String.fromCharCode(qos)).join(''), 2));
+    yield* this.send(
+      packet(
+        SUBSCRIBE,
+        short(this.nextId++)
+          + (this.version === 5 ? '\0' : '')
+          + filters.map((filter) => sized(packedText(filter)) + String.fromCharCode(qos)).join(''),
+        2,
+      ),
+    );
   }
 
   *end(): Operation<void> {
@@ -142,8 +198,13 @@ export function* mosquittoPub(sys: Sys, argv: readonly string[]): Operation<numb
   const { values, flags } = options;
   const topic = values.get('-t')?.[0];
   const file = values.get('-f')?.[0];
-  const text = flags.has('-n') ? '' : flags.has('-s') ? yield* sys.readAll()
-    : file === undefined ? values.get('-m')?.[0] : sys.files.read(absolutePath(sys.cwd, file));
+  const text = flags.has('-n')
+    ? ''
+    : flags.has('-s')
+      ? yield* sys.readAll()
+      : file === undefined
+        ? values.get('-m')?.[0]
+        : sys.files.read(absolutePath(sys.cwd, file));
   if (topic === undefined || (text === undefined && !flags.has('-l'))) {
     sys.stderr('Error: Both topic and message must be supplied.\n');
     return 1;
@@ -160,8 +221,11 @@ export function* mosquittoPub(sys: Sys, argv: readonly string[]): Operation<numb
     yield* conversation.publish(topic, packedText(text), qos, isRetained);
     if (turn > 1) yield* sys.sleep(Number(values.get('--repeat-delay')?.[0] ?? 0) * SECOND);
   }
-  for (let line = flags.has('-l') ? yield* sys.readLine() : undefined; line
-    !== undefined; line = yield* sys.readLine()) {
+  for (
+    let line = flags.has('-l') ? yield* sys.readLine() : undefined;
+    line !== undefined;
+    line = yield* sys.readLine()
+  ) {
     yield* conversation.publish(topic, packedText(line), qos, isRetained);
   }
   yield* conversation.end();
@@ -172,9 +236,13 @@ const TIMED_OUT = 27;
 
 export function* mosquittoSub(sys: Sys, argv: readonly string[]): Operation<number> {
   const options = readOptions(argv);
-  const filters = typeof options === 'string' ? [] : options.values.get('-t') ?? [];
-  const wrong = typeof options === 'string' ? options : filters.length === 0
-    ? 'Error: You must specify a topic to subscribe to (-t <topic>).' : undefined;
+  const filters = typeof options === 'string' ? [] : (options.values.get('-t') ?? []);
+  const wrong =
+    typeof options === 'string'
+      ? options
+      : filters.length === 0
+        ? 'Error: You must specify a topic to subscribe to (-t <topic>).'
+        : undefined;
   if (typeof options === 'string' || wrong !== undefined) {
     sys.stderr(`${wrong!}\n\nUse 'mosquitto_sub --help' to see usage.\n`);
     return 1;
@@ -216,7 +284,10 @@ export function* mosquittoSub(sys: Sys, argv: readonly string[]): Operation<numb
 /** Edits a password file: `-b FILE USER PASSWORD`; `-c` creates the file, and `-D` removes a user. */
 export function* mosquittoPasswd(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = argv.slice(1).filter((word) => !word.startsWith('-'));
-  const flags = argv.slice(1).filter((word) => word.startsWith('-')).join('');
+  const flags = argv
+    .slice(1)
+    .filter((word) => word.startsWith('-'))
+    .join('');
   const [file, user, typed] = words;
   if (file === undefined || user === undefined) {
     sys.stderr('Error: Empty password file or user name.\n');
@@ -224,8 +295,9 @@ export function* mosquittoPasswd(sys: Sys, argv: readonly string[]): Operation<n
   }
   const password = typed ?? (flags.includes('D') ? '' : yield* sys.readLine()) ?? '';
   const path = absolutePath(sys.cwd, file);
-  const lines = flags.includes('c') ? [] : (sys.files.read(path) ?? '').split('\n').filter((line) => line !== ''
-    && !line.startsWith(`${user}:`));
+  const lines = flags.includes('c')
+    ? []
+    : (sys.files.read(path) ?? '').split('\n').filter((line) => line !== '' && !line.startsWith(`${user}:`));
   const salt = Uint8Array.from({ length: 12 }, () => sys.random.below(256));
   if (!flags.includes('D')) lines.push(`${user}:${hashedPassword(unpacked(packedText(password)), salt)}`);
   const refused = sys.files.write(path, `${lines.join('\n')}\n`);

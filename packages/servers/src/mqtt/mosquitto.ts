@@ -19,8 +19,10 @@ const PENDING_MAX = 67_108_864;
 export function* mosquitto(sys: Sys, argv: readonly string[]): Operation<number> {
   const version = sys.env.get('VERSION') ?? DEFAULT_VERSION;
   if (argv.includes('-h') || argv.includes('--help')) {
-    sys.stdout(`mosquitto version ${version}\n\nmosquitto is an MQTT v5.0/v3.1.1/v3.1 broker.\n\n`
-      + 'Usage: mosquitto [-c config_file] [-d] [-h] [-p port]\n');
+    sys.stdout(
+      `mosquitto version ${version}\n\nmosquitto is an MQTT v5.0/v3.1.1/v3.1 broker.\n\n`
+        + 'Usage: mosquitto [-c config_file] [-d] [-h] [-p port]\n',
+    );
     return 0;
   }
   const settings = readMosquittoSettings(sys, argv);
@@ -41,10 +43,15 @@ class MosquittoProgram implements ConnectionService {
   private state = '';
   private changes = 0;
 
-  constructor(private readonly sys: Sys, private readonly settings: MosquittoSettings,
-    private readonly version: string) {
-    this.broker = new Broker({ now: () => sys.now(), below: (bound) => sys.random.below(bound), log: (text) =>
-      this.log(text) }, settings);
+  constructor(
+    private readonly sys: Sys,
+    private readonly settings: MosquittoSettings,
+    private readonly version: string,
+  ) {
+    this.broker = new Broker(
+      { now: () => sys.now(), below: (bound) => sys.random.below(bound), log: (text) => this.log(text) },
+      settings,
+    );
     this.connections = new Connections(sys, this);
     this.savedAt = sys.now();
   }
@@ -107,10 +114,13 @@ class MosquittoProgram implements ConnectionService {
   open(connection: Connection): Talk {
     const client = this.broker.open(connection.peer);
     this.byClient.set(client, connection);
-    return { receive: (bytes) => client.receive(packed(bytes)), closed: () => {
-      this.byClient.delete(client);
-      client.closed();
-    } };
+    return {
+      receive: (bytes) => client.receive(packed(bytes)),
+      closed: () => {
+        this.byClient.delete(client);
+        client.closed();
+      },
+    };
   }
 
   goOn(): SimTime {

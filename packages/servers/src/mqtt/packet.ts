@@ -23,7 +23,11 @@ export class MqttProtocolError {
 export const MALFORMED = new MqttProtocolError(0x81);
 export const PROTOCOL_ERROR = new MqttProtocolError(0x82);
 
-export interface Packet { readonly type: number; readonly flags: number; readonly body: PacketReader }
+export interface Packet {
+  readonly type: number;
+  readonly flags: number;
+  readonly body: PacketReader;
+}
 
 export function short(value: number): string {
   return String.fromCharCode((value >> 8) & 255, value & 255);

@@ -10,8 +10,8 @@ const KNOWN_MAX = 1000;
 
 function keyOf(hash: string, password: Uint8Array): string | undefined {
   const [, kind, first = '', second = '', third = ''] = hash.split('$');
-  if (kind === '6') return toBase64(sha512(Uint8Array.of(...password, ...fromBase64(first)))) === second ? second
-    : undefined;
+  if (kind === '6')
+    return toBase64(sha512(Uint8Array.of(...password, ...fromBase64(first)))) === second ? second : undefined;
   const iterations = Number(first);
   if (kind !== '7' || !Number.isInteger(iterations) || iterations < 1 || iterations > ITERATIONS_MAX) return undefined;
   return toBase64(passwordKey(password, fromBase64(second), iterations)) === third ? third : undefined;

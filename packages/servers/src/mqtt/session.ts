@@ -55,7 +55,8 @@ export class MqttSession {
   constructor(readonly id: string) {}
 
   packetId(): number {
-    do this.nextPacket = this.nextPacket % 65_535 + 1; while (this.inflight.has(this.nextPacket));
+    do this.nextPacket = (this.nextPacket % 65_535) + 1;
+    while (this.inflight.has(this.nextPacket));
     return this.nextPacket;
   }
 

@@ -5,18 +5,41 @@ import { anyOf, reportIgnored } from '../ignored.js';
 import { packedText, unpacked } from '../redis/bytes.js';
 import { passwordMatches } from './password.js';
 
-export interface Listener { readonly port: number; readonly address: string }
+export interface Listener {
+  readonly port: number;
+  readonly address: string;
+}
 
 /** Settings that are accepted and have no effect. */
-const IDLE: ReadonlySet<string> = new Set(['user', 'pid_file', 'connection_messages', 'sys_interval', 'set_tcp_nodelay',
-  'retain_available', 'persistent_client_expiration', 'allow_zero_length_clientid', 'queue_qos0_messages',
-  'per_listener_settings', 'socket_domain', 'message_size_limit', 'memory_limit', 'upgrade_outgoing_qos']);
+const IDLE: ReadonlySet<string> = new Set([
+  'user',
+  'pid_file',
+  'connection_messages',
+  'sys_interval',
+  'set_tcp_nodelay',
+  'retain_available',
+  'persistent_client_expiration',
+  'allow_zero_length_clientid',
+  'queue_qos0_messages',
+  'per_listener_settings',
+  'socket_domain',
+  'message_size_limit',
+  'memory_limit',
+  'upgrade_outgoing_qos',
+]);
 const IDLE_FAMILY = /^(?:log|max)_/;
 /** Those lines among them that no client could notice, or that say what the broker does anyway. */
-const HARMLESS = anyOf('(?:user|pid_file|connection_messages|sys_interval|set_tcp_nodelay|socket_domain|log_\\w+) .*',
-  'max_connections -1', 'max_inflight_messages 20', 'max_queued_messages 1000', 'max_qos 2', 'retain_available true',
-  '(?:message_size_limit|memory_limit|max_(?:inflight|queued)_bytes) 0', 'allow_zero_length_clientid true',
-  '(?:queue_qos0_messages|per_listener_settings|upgrade_outgoing_qos) false');
+const HARMLESS = anyOf(
+  '(?:user|pid_file|connection_messages|sys_interval|set_tcp_nodelay|socket_domain|log_\\w+) .*',
+  'max_connections -1',
+  'max_inflight_messages 20',
+  'max_queued_messages 1000',
+  'max_qos 2',
+  'retain_available true',
+  '(?:message_size_limit|memory_limit|max_(?:inflight|queued)_bytes) 0',
+  'allow_zero_length_clientid true',
+  '(?:queue_qos0_messages|per_listener_settings|upgrade_outgoing_qos) false',
+);
 
 export class MosquittoSettings {
   readonly listeners: Listener[] = [];
@@ -44,8 +67,8 @@ export class MosquittoSettings {
 /** Returns an error message if the settings are invalid. */
 export function readMosquittoSettings(sys: Sys, argv: readonly string[]): MosquittoSettings | string {
   const settings = new MosquittoSettings();
-  const value = (letter: string): string | undefined => (argv.includes(letter) ? argv[argv.indexOf(letter) + 1]
-    : undefined);
+  const value = (letter: string): string | undefined =>
+    argv.includes(letter) ? argv[argv.indexOf(letter) + 1] : undefined;
   const file = value('-c');
   if (file !== undefined) {
     const text = sys.files.read(absolutePath(sys.cwd, file));
@@ -65,21 +88,34 @@ export function readMosquittoSettings(sys: Sys, argv: readonly string[]): Mosqui
 function follow(sys: Sys, settings: MosquittoSettings, name: string, words: readonly string[]): string | undefined {
   const [first = ''] = words;
   switch (name) {
-    case 'listener': case 'port': {
+    case 'listener':
+    case 'port': {
       if (!/^\d{1,5}$/.test(first)) return `Invalid ${name} value (${first}).`;
       settings.listeners.push({ port: Number(first), address: words[1] ?? '' });
       return undefined;
     }
-    case 'bind_address': settings.listeners.push({ port: 1883, address: first }); return undefined;
-    case 'allow_anonymous': settings.allowsAnonymous = first === 'true'; return undefined;
-    case 'persistence': settings.persists = first === 'true'; return undefined;
-    case 'persistence_location': settings.folder = first; return undefined;
+    case 'bind_address':
+      settings.listeners.push({ port: 1883, address: first });
+      return undefined;
+    case 'allow_anonymous':
+      settings.allowsAnonymous = first === 'true';
+      return undefined;
+    case 'persistence':
+      settings.persists = first === 'true';
+      return undefined;
+    case 'persistence_location':
+      settings.folder = first;
+      return undefined;
     case 'autosave_interval':
       settings.autosaveInterval = Number(first);
       return /^\d+$/.test(first) ? undefined : `Invalid ${name} value (${first}).`;
-    case 'autosave_on_changes': settings.savesOnChanges = first === 'true'; return undefined;
-    case 'protocol': return first === 'mqtt' ? undefined : `protocol ${first} is not part of the simulated mosquitto`;
-    case 'password_file': return readPasswords(sys, settings, first);
+    case 'autosave_on_changes':
+      settings.savesOnChanges = first === 'true';
+      return undefined;
+    case 'protocol':
+      return first === 'mqtt' ? undefined : `protocol ${first} is not part of the simulated mosquitto`;
+    case 'password_file':
+      return readPasswords(sys, settings, first);
     default:
       if (!IDLE.has(name) && !IDLE_FAMILY.test(name)) return `${name} is not part of the simulated mosquitto`;
       if (!HARMLESS.test(`${name} ${first}`)) reportIgnored(sys, 'mosquitto', [name]);

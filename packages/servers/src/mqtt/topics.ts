@@ -6,8 +6,13 @@ export function isTopic(topic: string): boolean {
 
 export function isFilter(filter: string): boolean {
   const levels = filter.split('/');
-  return filter !== '' && !filter.includes('\0') && levels.every((level, place) => !/[+#]/.test(level)
-    || level === '+' || (level === '#' && place === levels.length - 1));
+  return (
+    filter !== ''
+    && !filter.includes('\0')
+    && levels.every(
+      (level, place) => !/[+#]/.test(level) || level === '+' || (level === '#' && place === levels.length - 1),
+    )
+  );
 }
 
 export function covers(filter: string, topic: string): boolean {
@@ -33,7 +38,7 @@ export class Filters<T> {
     let level = this.root;
     for (const part of filter.split('/')) {
       let next = level.levels.get(part);
-      if (next === undefined) level.levels.set(part, next = new Level());
+      if (next === undefined) level.levels.set(part, (next = new Level()));
       level = next;
     }
     level.rows.set(name, row);

@@ -11,9 +11,19 @@ const AUTHORIZATION_NS = 2 * SECOND;
 /** A client with this many unsent bytes is a slow consumer and is disconnected. */
 const PENDING_MAX = 67_108_864;
 
-interface Introduction { readonly verbose?: boolean; readonly pedantic?: boolean; readonly echo?: boolean;
-  readonly headers?: boolean; readonly no_responders?: boolean; readonly user?: string; readonly pass?: string;
-  readonly auth_token?: string; readonly name?: string; readonly lang?: string; readonly version?: string }
+interface Introduction {
+  readonly verbose?: boolean;
+  readonly pedantic?: boolean;
+  readonly echo?: boolean;
+  readonly headers?: boolean;
+  readonly no_responders?: boolean;
+  readonly user?: string;
+  readonly pass?: string;
+  readonly auth_token?: string;
+  readonly name?: string;
+  readonly lang?: string;
+  readonly version?: string;
+}
 
 export class NatsClient {
   readonly subscriptions = new Map<string, Subscription>();
@@ -27,7 +37,11 @@ export class NatsClient {
   private pings = 0;
   wakesAt: number;
 
-  constructor(private readonly server: NatsServer, readonly id: number, readonly peer: string) {
+  constructor(
+    private readonly server: NatsServer,
+    readonly id: number,
+    readonly peer: string,
+  ) {
     this.startedAt = this.heardAt = server.port.now();
     this.wakesAt = this.startedAt + (server.options.needsAuthorization ? AUTHORIZATION_NS : PING_NS);
   }
@@ -93,19 +107,34 @@ export class NatsClient {
   /** Executes one operation. Returns false if its payload has not arrived yet. */
   private follow(name: string, rest: string): boolean {
     switch (name) {
-      case 'PING': this.send('PONG\r\n'); return true;
-      case 'PONG': case 'INFO': case '': return true;
-      case 'CONNECT': this.connect(rest); return true;
-      case 'SUB': this.subscribe(rest.split(/\s+/)); return true;
-      case 'UNSUB': this.unsubscribe(rest.split(/\s+/)); return true;
-      case 'PUB': case 'HPUB': return this.publish(rest.split(/\s+/), name === 'HPUB');
-      default: this.fail('Unknown Protocol Operation'); return true;
+      case 'PING':
+        this.send('PONG\r\n');
+        return true;
+      case 'PONG':
+      case 'INFO':
+      case '':
+        return true;
+      case 'CONNECT':
+        this.connect(rest);
+        return true;
+      case 'SUB':
+        this.subscribe(rest.split(/\s+/));
+        return true;
+      case 'UNSUB':
+        this.unsubscribe(rest.split(/\s+/));
+        return true;
+      case 'PUB':
+      case 'HPUB':
+        return this.publish(rest.split(/\s+/), name === 'HPUB');
+      default:
+        this.fail('Unknown Protocol Operation');
+        return true;
     }
   }
 
   private connect(text: string): void {
     try {
-      this.introduction = { verbose: true, pedantic: true, ...JSON.parse(text) as Introduction };
+      this.introduction = { verbose: true, pedantic: true, ...(JSON.parse(text) as Introduction) };
     } catch {
       return this.end();
     }
@@ -185,8 +214,10 @@ export class NatsClient {
   }
 
   deliver(subscription: Subscription, message: Message): void {
-    const shown = message.headerLength > 0 && this.introduction.headers !== true
-      ? { ...message, payload: message.payload.slice(message.headerLength), headerLength: 0 } : message;
+    const shown =
+      message.headerLength > 0 && this.introduction.headers !== true
+        ? { ...message, payload: message.payload.slice(message.headerLength), headerLength: 0 }
+        : message;
     this.send(delivered(subscription.id, shown));
     if (subscription.most > 0 && subscription.received >= subscription.most) this.forget(subscription);
   }
@@ -195,8 +226,9 @@ export class NatsClient {
   keepsPace(pendingBytes: number): boolean {
     if (pendingBytes <= PENDING_MAX) return true;
     this.server.counts.slowConsumers++;
-    this.server.port.log(`${this.peer} - cid:${this.id} - Slow Consumer Detected: MaxPending of ${PENDING_MAX} `
-      + `Exceeded`);
+    this.server.port.log(
+      `${this.peer} - cid:${this.id} - Slow Consumer Detected: MaxPending of ${PENDING_MAX} ` + `Exceeded`,
+    );
     this.fail('Slow Consumer');
     return false;
   }

@@ -8,8 +8,12 @@ import { Route } from './route.js';
 import { Interests } from './subjects.js';
 
 /** A subscription of another server's clients. */
-export interface RemoteInterest { readonly route: Route; readonly subject: string; readonly queue: string;
-  weight: number }
+export interface RemoteInterest {
+  readonly route: Route;
+  readonly subject: string;
+  readonly queue: string;
+  weight: number;
+}
 
 export class Cluster {
   /** By the other server's id. */
@@ -85,12 +89,13 @@ export class Cluster {
     const queues = new Map<string, RemoteInterest[]>();
     const orderFor = (route: Route): { forAll: boolean; readonly queues: string[] } => {
       let order = byRoute.get(route);
-      if (order === undefined) byRoute.set(route, order = { forAll: false, queues: [] });
+      if (order === undefined) byRoute.set(route, (order = { forAll: false, queues: [] }));
       return order;
     };
     for (const interest of this.remote.matching(to)) {
       if (interest.queue === '') orderFor(interest.route).forAll = true;
-      else if (!served.has(interest.queue)) queues.set(interest.queue, [...queues.get(interest.queue) ?? [], interest]);
+      else if (!served.has(interest.queue))
+        queues.set(interest.queue, [...(queues.get(interest.queue) ?? []), interest]);
     }
     for (const [queue, interests] of queues) orderFor(this.drawn(interests).route).queues.push(queue);
     for (const [route, { forAll, queues: named }] of byRoute) route.forward(message, to, forAll, named);

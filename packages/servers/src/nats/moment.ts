@@ -6,7 +6,10 @@ import { type SimTime, nanosecondsOf } from '@netreel/sim';
 /** `2024-01-01T00:00:01.5Z` (RFC 3339). */
 export function momentText(at: SimTime): string {
   const date = calendarAt(at);
-  const part = String(nanosecondsOf(at)).padStart(9, '0').replace(/0+$/, '').replace(/^(?=.)/, '.');
+  const part = String(nanosecondsOf(at))
+    .padStart(9, '0')
+    .replace(/0+$/, '')
+    .replace(/^(?=.)/, '.');
   return `${date.year}-${twoDigits(date.month + 1)}-${twoDigits(date.day)}T${clockText(date)}${part}Z`;
 }
 

@@ -6,8 +6,22 @@ import { type ProgramsUnderTest, type Ran, twoContainers } from '../testing.js';
 /** Two servers that know each other. */
 function cluster(): { readonly lab: ProgramsUnderTest; readonly servers: readonly Ran[] } {
   const lab = twoContainers();
-  const servers = [['a', '172.18.0.3'], ['b', '172.18.0.2']].map(([place, other]) => lab.start(place!, ['nats-server',
-    '-m', '8222', '--cluster', 'nats://0.0.0.0:6222', '--cluster_name', 'c', '--routes', `nats://${other!}:6222`]));
+  const servers = [
+    ['a', '172.18.0.3'],
+    ['b', '172.18.0.2'],
+  ].map(([place, other]) =>
+    lab.start(place!, [
+      'nats-server',
+      '-m',
+      '8222',
+      '--cluster',
+      'nats://0.0.0.0:6222',
+      '--cluster_name',
+      'c',
+      '--routes',
+      `nats://${other!}:6222`,
+    ]),
+  );
   lab.pass(3 * SECOND);
   return { lab, servers };
 }
@@ -28,10 +42,17 @@ describe('JetStream', () => {
     const lab = twoContainers();
     const server = lab.start('a', ['nats-server', '-js']);
     lab.pass(SECOND);
-    const first = talk(lab, 'a', publish('$JS.API.STREAM.CREATE.orders', '{"name":"orders","subjects":["orders"]}')
-      + publish('$JS.API.CONSUMER.DURABLE.CREATE.orders.packer',
-        '{"stream_name":"orders","config":{"durable_name":"packer","ack_policy":"explicit"}}')
-      + publish('orders', 'book') + PULL);
+    const first = talk(
+      lab,
+      'a',
+      publish('$JS.API.STREAM.CREATE.orders', '{"name":"orders","subjects":["orders"]}')
+        + publish(
+          '$JS.API.CONSUMER.DURABLE.CREATE.orders.packer',
+          '{"stream_name":"orders","config":{"durable_name":"packer","ack_policy":"explicit"}}',
+        )
+        + publish('orders', 'book')
+        + PULL,
+    );
     lab.pass(200 * SECOND);
     const second = talk(lab, 'a', PULL);
     lab.pass(5 * SECOND);
@@ -44,15 +65,19 @@ describe('JetStream', () => {
 describe('a cluster of nats-server', () => {
   it('hands on to clients of other servers, and one of each queue', () => {
     const { lab } = cluster();
-    const [near, far, first, second] = [talk(lab, 'a', 'SUB news.* 1\\r\\n', 4),
+    const [near, far, first, second] = [
+      talk(lab, 'a', 'SUB news.* 1\\r\\n', 4),
       talk(lab, 'b', 'SUB news.> 1\\r\\n', 4),
-      talk(lab, 'a', 'SUB work q 1\\r\\n', 4), talk(lab, 'b', 'SUB work q 1\\r\\n', 4)];
+      talk(lab, 'a', 'SUB work q 1\\r\\n', 4),
+      talk(lab, 'b', 'SUB work q 1\\r\\n', 4),
+    ];
     lab.pass(SECOND);
     talk(lab, 'a', 'PUB news.today 2\\r\\nhi\\r\\nPUB work 1\\r\\nx\\r\\nPUB work 1\\r\\ny\\r\\n');
     lab.pass(5 * SECOND);
-    expect([near.stdout, far.stdout].map((text) => text.split('\r\n').slice(-3)))
-      .toEqual([['MSG news.today 1 2', 'hi', ''],
-      ['MSG news.today 1 2', 'hi', '']]);
+    expect([near.stdout, far.stdout].map((text) => text.split('\r\n').slice(-3))).toEqual([
+      ['MSG news.today 1 2', 'hi', ''],
+      ['MSG news.today 1 2', 'hi', ''],
+    ]);
     expect((first.stdout + second.stdout).match(/MSG work/g)).toHaveLength(2);
   });
 
@@ -92,8 +117,11 @@ describe('a cluster of nats-server', () => {
     };
     const server = start();
     const ask = (text: string): string => {
-      const said = lab.start('a',
-        ['sh', '-c', `(printf '${HELLO}SUB in 1\\r\\n${text}'; sleep 1) | nc 172.18.0.3 4222`]);
+      const said = lab.start('a', [
+        'sh',
+        '-c',
+        `(printf '${HELLO}SUB in 1\\r\\n${text}'; sleep 1) | nc 172.18.0.3 4222`,
+      ]);
       lab.pass(2 * SECOND);
       return said.stdout;
     };
@@ -105,14 +133,15 @@ describe('a cluster of nats-server', () => {
     start();
     const pull = '{"config":{"durable_name":"C","ack_policy":"explicit"}}';
     ask(`PUB $JS.API.CONSUMER.CREATE.S.C in ${pull.length}\\r\\n${pull}\\r\\n`);
-    expect(ask('PUB $JS.API.CONSUMER.MSG.NEXT.S.C in 1\\r\\n2\\r\\n'))
-      .toMatch(/MSG s\.a 1 \$JS\.ACK\.S\.C\.1\.1\.1\.\d+\.1 2/);
+    expect(ask('PUB $JS.API.CONSUMER.MSG.NEXT.S.C in 1\\r\\n2\\r\\n')).toMatch(
+      /MSG s\.a 1 \$JS\.ACK\.S\.C\.1\.1\.1\.\d+\.1 2/,
+    );
   });
 
   it('tells how it is', () => {
     const { lab } = cluster();
-    const page = (path: string): string => lab.run('b', ['wget', '-qO-', `http://172.18.0.2:8222${path}`], {}, 2)
-      .stdout;
+    const page = (path: string): string =>
+      lab.run('b', ['wget', '-qO-', `http://172.18.0.2:8222${path}`], {}, 2).stdout;
     expect(page('/healthz')).toBe('{"status":"ok"}');
     expect(JSON.parse(page('/routez'))).toMatchObject({ num_routes: 1, routes: [{ ip: '172.18.0.3', port: 6222 }] });
   });
@@ -120,9 +149,13 @@ describe('a cluster of nats-server', () => {
   it('complains of what it does not have', () => {
     const lab = twoContainers();
     lab.files.write('/n.conf', 'port: 4222\nleafnodes { port: 7422 }\n');
-    expect(lab.run('a', ['nats-server', '-c', '/n.conf'])).toMatchObject({ exitCode: 1,
-      stderr: 'nats-server: leafnodes is not part of the simulated nats-server\n' });
-    expect(lab.run('a', ['nats-server', '--foo'])).toMatchObject({ exitCode: 1,
-      stderr: 'flag provided but not defined: -foo\n' });
+    expect(lab.run('a', ['nats-server', '-c', '/n.conf'])).toMatchObject({
+      exitCode: 1,
+      stderr: 'nats-server: leafnodes is not part of the simulated nats-server\n',
+    });
+    expect(lab.run('a', ['nats-server', '--foo'])).toMatchObject({
+      exitCode: 1,
+      stderr: 'flag provided but not defined: -foo\n',
+    });
   });
 });

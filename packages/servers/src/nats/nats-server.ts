@@ -53,14 +53,26 @@ class NatsProgram implements ConnectionService {
   private readonly neighbours: Neighbour[] = [];
   private storage: StreamStorage | undefined = undefined;
 
-  constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
-    this.server = new NatsServer({ now: () => sys.now(), wallTime: (at) => sys.wallTime(at),
-      below: (bound) => sys.random.below(bound),
-      ignores: (settings) => reportIgnored(sys, 'nats-server', settings),
-      log: (text, level) => this.log(text, level), addresses: () => this.addresses() }, options, version);
+  constructor(
+    private readonly sys: Sys,
+    private readonly options: NatsOptions,
+    version: string,
+  ) {
+    this.server = new NatsServer(
+      {
+        now: () => sys.now(),
+        wallTime: (at) => sys.wallTime(at),
+        below: (bound) => sys.random.below(bound),
+        ignores: (settings) => reportIgnored(sys, 'nats-server', settings),
+        log: (text, level) => this.log(text, level),
+        addresses: () => this.addresses(),
+      },
+      options,
+      version,
+    );
     this.connections = new Connections(sys, this);
     if (options.cluster !== undefined) {
-      const cluster = this.server.cluster = new Cluster(this.server);
+      const cluster = (this.server.cluster = new Cluster(this.server));
       for (const place of options.routes) this.meet(place, true);
       cluster.onPlace = (place) => this.meet(place, false);
     }
@@ -69,11 +81,13 @@ class NatsProgram implements ConnectionService {
   }
 
   private meet(place: Place, isConfigured: boolean): void {
-    const isKnown = this.neighbours.some((each) => each.place.host === place.host && each.place.port === place.port)
-      || [...this.server.cluster!.routes.values()].some((route) => route.place.host === place.host
-        && route.place.port === place.port);
-    if (!isKnown) this.neighbours.push({ place, isConfigured, route: undefined, isDialling: false, retryAt: 0,
-      remoteId: '' });
+    const isKnown =
+      this.neighbours.some((each) => each.place.host === place.host && each.place.port === place.port)
+      || [...this.server.cluster!.routes.values()].some(
+        (route) => route.place.host === place.host && route.place.port === place.port,
+      );
+    if (!isKnown)
+      this.neighbours.push({ place, isConfigured, route: undefined, isDialling: false, retryAt: 0, remoteId: '' });
   }
 
   private log(text: string, level = 'INF'): void {
@@ -82,8 +96,10 @@ class NatsProgram implements ConnectionService {
 
   /** The addresses at which others reach this container. */
   private addresses(): string[] {
-    return this.sys.net.links().filter(({ name }) => name !== 'lo').flatMap(({ addresses }) =>
-      addresses.map(({ address }) => formatAddress(address)));
+    return this.sys.net
+      .links()
+      .filter(({ name }) => name !== 'lo')
+      .flatMap(({ addresses }) => addresses.map(({ address }) => formatAddress(address)));
   }
 
   *run(): Operation<number> {
@@ -106,8 +122,10 @@ class NatsProgram implements ConnectionService {
     for (const [host, port, text] of ports) {
       const refused = connections.listen(port, parseAddress(host === '0.0.0.0' ? '' : host));
       if (refused !== undefined) {
-        this.log(`Error listening on port: ${host}:${port}, "listen tcp ${host}:${port}: bind: `
-          + `${refused.toLowerCase()}"`, 'FTL');
+        this.log(
+          `Error listening on port: ${host}:${port}, "listen tcp ${host}:${port}: bind: ` + `${refused.toLowerCase()}"`,
+          'FTL',
+        );
         return 1;
       }
       this.log(`${text} ${host}:${port}`);
@@ -122,7 +140,10 @@ class NatsProgram implements ConnectionService {
   }
 
   private loadStreams(jetStream: JetStream): void {
-    const { sys, options: { storeFolder } } = this;
+    const {
+      sys,
+      options: { storeFolder },
+    } = this;
     makeFolders(sys.files, storeFolder);
     this.storage = new StreamStorage(sys, jetStream, `${storeFolder.replace(/\/$/, '')}/streams.json`);
     this.mustBeStored(this.storage.load());
@@ -144,37 +165,46 @@ class NatsProgram implements ConnectionService {
   private client(connection: Connection): Talk {
     const client: NatsClient = this.server.open(connection.peer);
     this.bySpeaker.set(client, connection);
-    return { receive: (bytes) => client.receive(packed(bytes)), closed: () => {
-      this.bySpeaker.delete(client);
-      this.server.close(client);
-    } };
+    return {
+      receive: (bytes) => client.receive(packed(bytes)),
+      closed: () => {
+        this.bySpeaker.delete(client);
+        this.server.close(client);
+      },
+    };
   }
 
   private route(connection: Connection, neighbour: Neighbour | undefined): Talk {
     const route = this.server.cluster!.open(connection.peer, neighbour !== undefined);
     this.bySpeaker.set(route, connection);
     if (neighbour !== undefined) neighbour.route = route;
-    return { receive: (bytes) => route.receive(packed(bytes)), closed: () => {
-      this.bySpeaker.delete(route);
-      route.closed();
-      if (neighbour?.route !== route) return;
-      neighbour.route = undefined;
-      neighbour.remoteId = route.remoteId;
-      neighbour.retryAt = this.sys.now() + RETRY_NS;
-      // A server that was only discovered, not configured, is forgotten with its connection.
-      if (!neighbour.isConfigured) this.neighbours.splice(this.neighbours.indexOf(neighbour), 1);
-    } };
+    return {
+      receive: (bytes) => route.receive(packed(bytes)),
+      closed: () => {
+        this.bySpeaker.delete(route);
+        route.closed();
+        if (neighbour?.route !== route) return;
+        neighbour.route = undefined;
+        neighbour.remoteId = route.remoteId;
+        neighbour.retryAt = this.sys.now() + RETRY_NS;
+        // A server that was only discovered, not configured, is forgotten with its connection.
+        if (!neighbour.isConfigured) this.neighbours.splice(this.neighbours.indexOf(neighbour), 1);
+      },
+    };
   }
 
   private monitor(connection: Connection): Talk {
     let text = '';
-    return { closed: () => undefined, receive: (bytes) => {
-      text += packed(bytes);
-      const answer = monitorAnswer(this.server, text);
-      if (answer === undefined) return;
-      connection.send(unpacked(answer));
-      connection.hangUp();
-    } };
+    return {
+      closed: () => undefined,
+      receive: (bytes) => {
+        text += packed(bytes);
+        const answer = monitorAnswer(this.server, text);
+        if (answer === undefined) return;
+        connection.send(unpacked(answer));
+        connection.hangUp();
+      },
+    };
   }
 
   goOn(): SimTime {
@@ -190,7 +220,7 @@ class NatsProgram implements ConnectionService {
     for (const speaker of server.withOutput) waiting += this.tell(speaker as NatsClient | Route);
     server.withOutput.clear();
     sys.memory.hold(server, waiting + server.interests.size * 200 + (server.jetStream?.heldBytes ?? 0));
-    const routesWake = [...server.cluster?.routes.values() ?? []].map(({ wakesAt }) => wakesAt);
+    const routesWake = [...(server.cluster?.routes.values() ?? [])].map(({ wakesAt }) => wakesAt);
     return Math.min(server.wakesAt, retryAt, this.storage?.dueAt ?? Infinity, ...routesWake);
   }
 
@@ -217,8 +247,10 @@ class NatsProgram implements ConnectionService {
       this.connections.dial(host, port, now + DIAL_NS, (reached) => {
         neighbour.isDialling = false;
         if (typeof reached !== 'string') return this.route(reached, neighbour);
-        this.log(`Error trying to connect to route (attempt 1): dial tcp ${host}:${port}: ${reached.toLowerCase()}`,
-          'ERR');
+        this.log(
+          `Error trying to connect to route (attempt 1): dial tcp ${host}:${port}: ${reached.toLowerCase()}`,
+          'ERR',
+        );
         neighbour.retryAt = this.sys.now() + RETRY_NS;
         return undefined;
       });

@@ -47,7 +47,11 @@ export class NatsServer {
   steps = 0;
   private nextId = 1;
 
-  constructor(readonly port: NatsPort, readonly options: NatsOptions, readonly version: string) {
+  constructor(
+    readonly port: NatsPort,
+    readonly options: NatsOptions,
+    readonly version: string,
+  ) {
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
     this.id = `N${Array.from({ length: 55 }, () => letters[port.below(32)]!).join('')}`;
     this.name = options.name === '' ? this.id : options.name;
@@ -93,7 +97,8 @@ export class NatsServer {
    */
   publish(message: Message, from?: { readonly id: number; readonly echoes: boolean }, to = message.subject): number {
     this.steps++;
-    const found = this.interests.matching(to)
+    const found = this.interests
+      .matching(to)
       .filter((each) => from === undefined || from.echoes || each.client.id !== from.id);
     const queues = new Map<string, Subscription[]>();
     let count = 0;
@@ -142,18 +147,27 @@ export class NatsServer {
   /** The server's INFO. The first one on a connection also describes `client`. */
   information(client?: NatsClient): string {
     const { options, cluster } = this;
-    return JSON.stringify({ server_id: this.id, server_name: this.name, version: this.version, proto: 1, go: 'go1.21.5',
-      host: options.host, port: options.port, headers: true,
-        ...(options.needsAuthorization ? { auth_required: true } : {}),
-      max_payload: options.maxPayload, ...(options.jetStream ? { jetstream: true } : {}),
+    return JSON.stringify({
+      server_id: this.id,
+      server_name: this.name,
+      version: this.version,
+      proto: 1,
+      go: 'go1.21.5',
+      host: options.host,
+      port: options.port,
+      headers: true,
+      ...(options.needsAuthorization ? { auth_required: true } : {}),
+      max_payload: options.maxPayload,
+      ...(options.jetStream ? { jetstream: true } : {}),
       ...(client === undefined ? {} : { client_id: client.id, client_ip: client.peer.replace(/:\d+$/, '') }),
-      ...(cluster === undefined ? {} : { cluster: cluster.name, connect_urls: cluster.clientUrls() }) });
+      ...(cluster === undefined ? {} : { cluster: cluster.name, connect_urls: cluster.clientUrls() }),
+    });
   }
 
   /** Sends INFO to the clients after the cluster has changed. */
   tellClients(): void {
-    for (const client of this.clients.values()) if (client.isConnected) client.send(`INFO `
-      + `${this.information(client)}\r\n`);
+    for (const client of this.clients.values())
+      if (client.isConnected) client.send(`INFO ` + `${this.information(client)}\r\n`);
   }
 
   // --- time ---

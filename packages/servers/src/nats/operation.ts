@@ -12,7 +12,10 @@ export interface Message {
   readonly headerLength: number;
 }
 
-export interface Line { readonly name: string; readonly rest: string }
+export interface Line {
+  readonly name: string;
+  readonly rest: string;
+}
 
 /** A control line, or a protocol error. */
 export type ParsedLine = Line | { readonly flaw: string };
@@ -71,9 +74,10 @@ export class Operations {
 }
 
 /** Parses the sizes of `PUB` or `HPUB` and the words before them; undefined if they are invalid. */
-export function sizesOf(words: readonly string[],
-  hasHeaders: boolean): { readonly total: number; readonly header: number }
-  | undefined {
+export function sizesOf(
+  words: readonly string[],
+  hasHeaders: boolean,
+): { readonly total: number; readonly header: number } | undefined {
   const sizes = words.slice(hasHeaders ? -2 : -1);
   if (sizes.length < (hasHeaders ? 2 : 1) || sizes.some((size) => !/^\d{1,9}$/.test(size))) return undefined;
   const [header, total] = hasHeaders ? [Number(sizes[0]), Number(sizes[1])] : [0, Number(sizes[0])];
@@ -83,6 +87,7 @@ export function sizesOf(words: readonly string[],
 /** Encodes a message for a subscriber. */
 export function delivered(id: string, { subject, reply, payload, headerLength }: Message): string {
   const to = `${subject} ${id} ${reply === '' ? '' : `${reply} `}`;
-  return headerLength > 0 ? `HMSG ${to}${headerLength} ${payload.length}\r\n${payload}\r\n`
+  return headerLength > 0
+    ? `HMSG ${to}${headerLength} ${payload.length}\r\n${payload}\r\n`
     : `MSG ${to}${payload.length}\r\n${payload}\r\n`;
 }

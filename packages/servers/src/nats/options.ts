@@ -5,23 +5,44 @@ import { HOUR, MILLISECOND, MINUTE, SECOND } from '@netreel/sim';
 import { anyOf, reportIgnored } from '../ignored.js';
 import { type Block, type Setting, ConfigSyntaxError, readSettings } from './settings-file.js';
 
-export interface Account { readonly user: string; readonly password: string }
-export interface Place { readonly host: string; readonly port: number }
+export interface Account {
+  readonly user: string;
+  readonly password: string;
+}
+export interface Place {
+  readonly host: string;
+  readonly port: number;
+}
 
 const UNITS_NS: Readonly<Record<string, number>> = { ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR };
 
-const UNSUPPORTED: ReadonlySet<string> = new Set(['accounts', 'operator', 'resolver', 'leafnodes', 'gateway', 'tls',
-  'mqtt', 'websocket', 'include']);
+const UNSUPPORTED: ReadonlySet<string> = new Set([
+  'accounts',
+  'operator',
+  'resolver',
+  'leafnodes',
+  'gateway',
+  'tls',
+  'mqtt',
+  'websocket',
+  'include',
+]);
 
 /** The keys of a file that have their effect, then those of logs and labels. A dot leads into a block. */
-const KNOWN = anyOf('host|net|port|listen|server_name|http|http_port|monitor_port|max_payload',
+const KNOWN = anyOf(
+  'host|net|port|listen|server_name|http|http_port|monitor_port|max_payload',
   'jetstream(?:\\.(?:store_dir|sync|sync_interval))?',
   'authorization(?:\\.users)?(?:\\.(?:token|user|pass|password))?',
   'cluster(?:\\.(?:name|listen|host|port|routes))?',
-  'debug|trace\\w*|log\\w*|syslog|remote_syslog|pid_?file|prof_port|server_tags|max_traced_msg_len');
+  'debug|trace\\w*|log\\w*|syslog|remote_syslog|pid_?file|prof_port|server_tags|max_traced_msg_len',
+);
 
 /** The credentials in a client's CONNECT. */
-interface Credentials { readonly user?: string; readonly pass?: string; readonly auth_token?: string }
+interface Credentials {
+  readonly user?: string;
+  readonly pass?: string;
+  readonly auth_token?: string;
+}
 
 export class NatsOptions {
   host = '0.0.0.0';
@@ -51,21 +72,57 @@ export class NatsOptions {
 }
 
 const VALUED: Readonly<Record<string, (options: NatsOptions, value: string) => void>> = {
-  addr: (options, value) => { options.host = value; }, port: (options, value) => { options.port = Number(value); },
-  name: (options, value) => { options.name = value; }, http_port: (options, value) =>
-    { options.httpPort = Number(value); },
-  user: (options, value) => { options.accounts.push({ user: value, password: options.accounts.pop()?.password
-    ?? '' }); },
-  pass: (options, value) => { options.accounts.push({ user: options.accounts.pop()?.user ?? '', password: value }); },
-  auth: (options, value) => { options.token = value; }, store_dir: (options, value) => { options.storeFolder = value; },
-  cluster: (options, value) => { options.cluster = { name: options.cluster?.name ?? '', ...placeOf(value, 6222) }; },
-  cluster_name: (options, value) => { options.cluster = { host: '0.0.0.0', port: 6222, ...options.cluster,
-    name: value }; },
-  routes: (options, value) => { for (const route of value.split(',')) options.routes.push(placeOf(route, 6222)); },
-  log: () => undefined, pid: () => undefined, profile: () => undefined,
+  addr: (options, value) => {
+    options.host = value;
+  },
+  port: (options, value) => {
+    options.port = Number(value);
+  },
+  name: (options, value) => {
+    options.name = value;
+  },
+  http_port: (options, value) => {
+    options.httpPort = Number(value);
+  },
+  user: (options, value) => {
+    options.accounts.push({ user: value, password: options.accounts.pop()?.password ?? '' });
+  },
+  pass: (options, value) => {
+    options.accounts.push({ user: options.accounts.pop()?.user ?? '', password: value });
+  },
+  auth: (options, value) => {
+    options.token = value;
+  },
+  store_dir: (options, value) => {
+    options.storeFolder = value;
+  },
+  cluster: (options, value) => {
+    options.cluster = { name: options.cluster?.name ?? '', ...placeOf(value, 6222) };
+  },
+  cluster_name: (options, value) => {
+    options.cluster = { host: '0.0.0.0', port: 6222, ...options.cluster, name: value };
+  },
+  routes: (options, value) => {
+    for (const route of value.split(',')) options.routes.push(placeOf(route, 6222));
+  },
+  log: () => undefined,
+  pid: () => undefined,
+  profile: () => undefined,
 };
-const SHORT: Readonly<Record<string, string>> = { a: 'addr', net: 'addr', p: 'port', n: 'name', server_name: 'name',
-  m: 'http_port', l: 'log', P: 'pid', sd: 'store_dir', c: 'config', js: 'jetstream', cluster_listen: 'cluster' };
+const SHORT: Readonly<Record<string, string>> = {
+  a: 'addr',
+  net: 'addr',
+  p: 'port',
+  n: 'name',
+  server_name: 'name',
+  m: 'http_port',
+  l: 'log',
+  P: 'pid',
+  sd: 'store_dir',
+  c: 'config',
+  js: 'jetstream',
+  cluster_listen: 'cluster',
+};
 const PLAIN: ReadonlySet<string> = new Set(['D', 'V', 'DV', 'VV', 'DVV', 'debug', 'trace', 'T', 'logtime']);
 
 /** `nats://user:password@host:port`, or parts of it. */
@@ -115,14 +172,14 @@ function readFile(sys: Sys, options: NatsOptions, file: string): string | undefi
   }
 }
 
-const blockOf = (value: Setting | undefined): Block => (typeof value === 'object' && !Array.isArray(value)
-  ? value as Block : {});
+const blockOf = (value: Setting | undefined): Block =>
+  typeof value === 'object' && !Array.isArray(value) ? (value as Block) : {};
 
 /** A key that is unknown stands for all below it. */
 function unknownKeys(block: Block, prefix: string): string[] {
   return Object.entries(block).flatMap(([name, value]) => {
     const key = prefix + name;
-    const children = Array.isArray(value) ? value as readonly Setting[] : [value];
+    const children = Array.isArray(value) ? (value as readonly Setting[]) : [value];
     return KNOWN.test(key) ? children.flatMap((child) => unknownKeys(blockOf(child), `${key}.`)) : [key];
   });
 }
@@ -132,20 +189,40 @@ function follow(options: NatsOptions, settings: Block): string | undefined {
     const name = typed.toLowerCase();
     if (UNSUPPORTED.has(name)) return `${name} is not part of the simulated nats-server`;
     switch (name) {
-      case 'host': case 'net': options.host = String(value); break;
-      case 'port': options.port = Number(value); break;
-      case 'listen': ({ host: options.host, port: options.port } = placeOf(String(value), options.port)); break;
-      case 'server_name': options.name = String(value); break;
-      case 'http_port': case 'monitor_port': options.httpPort = Number(value); break;
-      case 'http': options.httpPort = placeOf(String(value), Number(value) || 8222).port; break;
-      case 'max_payload': options.maxPayload = Number(value); break;
+      case 'host':
+      case 'net':
+        options.host = String(value);
+        break;
+      case 'port':
+        options.port = Number(value);
+        break;
+      case 'listen':
+        ({ host: options.host, port: options.port } = placeOf(String(value), options.port));
+        break;
+      case 'server_name':
+        options.name = String(value);
+        break;
+      case 'http_port':
+      case 'monitor_port':
+        options.httpPort = Number(value);
+        break;
+      case 'http':
+        options.httpPort = placeOf(String(value), Number(value) || 8222).port;
+        break;
+      case 'max_payload':
+        options.maxPayload = Number(value);
+        break;
       case 'jetstream':
         options.jetStream = value !== false && value !== 'disabled';
         options.storeFolder = String(blockOf(value)['store_dir'] ?? options.storeFolder);
         options.syncEveryNs = syncIntervalOf(blockOf(value)) ?? options.syncEveryNs;
         break;
-      case 'authorization': authorize(options, blockOf(value)); break;
-      case 'cluster': join(options, blockOf(value)); break;
+      case 'authorization':
+        authorize(options, blockOf(value));
+        break;
+      case 'cluster':
+        join(options, blockOf(value));
+        break;
     }
   }
   return undefined;
@@ -164,13 +241,17 @@ function syncIntervalOf({ sync, sync_interval: interval = sync }: Block): number
 function authorize(options: NatsOptions, { token, user, password, pass, users }: Block): void {
   if (token !== undefined) options.token = String(token);
   if (user !== undefined) options.accounts.push({ user: String(user), password: String(password ?? pass ?? '') });
-  for (const each of Array.isArray(users) ? users as readonly Setting[] : []) authorize(options, blockOf(each));
+  for (const each of Array.isArray(users) ? (users as readonly Setting[]) : []) authorize(options, blockOf(each));
 }
 
 function join(options: NatsOptions, { name, listen, host, port, routes }: Block): void {
-  options.cluster = { name: String(name ?? ''), host: String(host ?? '0.0.0.0'), port: Number(port ?? 6222),
-    ...(listen === undefined ? {} : placeOf(String(listen), 6222)) };
-  for (const route of Array.isArray(routes) ? routes as readonly Setting[] : []) {
+  options.cluster = {
+    name: String(name ?? ''),
+    host: String(host ?? '0.0.0.0'),
+    port: Number(port ?? 6222),
+    ...(listen === undefined ? {} : placeOf(String(listen), 6222)),
+  };
+  for (const route of Array.isArray(routes) ? (routes as readonly Setting[]) : []) {
     options.routes.push(placeOf(String(route), 6222));
   }
 }

@@ -10,9 +10,15 @@ const PINGS_MAX = 2;
 /** Separates the subject used for matching from the subject that the message carries. */
 const BEHIND = '\x01';
 
-interface RouteInformation { readonly server_id: string; readonly cluster?: string;
-  readonly connect_urls?: readonly string[]; readonly ip?: string; readonly port?: number; readonly implicit?: Place;
-  readonly jetstream?: boolean }
+interface RouteInformation {
+  readonly server_id: string;
+  readonly cluster?: string;
+  readonly connect_urls?: readonly string[];
+  readonly ip?: string;
+  readonly port?: number;
+  readonly implicit?: Place;
+  readonly jetstream?: boolean;
+}
 
 export class Route {
   readonly id: number;
@@ -27,21 +33,31 @@ export class Route {
   wakesAt: number;
 
   /** `isDialled` is true if this server opened the connection. */
-  constructor(private readonly cluster: Cluster, readonly peer: string, readonly isDialled: boolean) {
+  constructor(
+    private readonly cluster: Cluster,
+    readonly peer: string,
+    readonly isDialled: boolean,
+  ) {
     const { server } = cluster;
     this.id = server.newClientId();
     this.wakesAt = server.port.now() + PING_NS;
     const { options, port } = server;
-    const information: RouteInformation & Record<string, unknown> = { server_id: server.id, server_name: server.name,
-      version: server.version, cluster: cluster.name, port: options.cluster!.port, ip: port.addresses()[0] ?? '',
+    const information: RouteInformation & Record<string, unknown> = {
+      server_id: server.id,
+      server_name: server.name,
+      version: server.version,
+      cluster: cluster.name,
+      port: options.cluster!.port,
+      ip: port.addresses()[0] ?? '',
       ...(server.jetStream === undefined ? {} : { jetstream: true }),
-        connect_urls: port.addresses().map((address) => `${address}:${options.port}`) };
+      connect_urls: port.addresses().map((address) => `${address}:${options.port}`),
+    };
     this.send(`INFO ${JSON.stringify(information)}\r\n`);
   }
 
   /** Of two connections between the same servers, both keep the one that the server with the lower id dialled. */
   get isPreferred(): boolean {
-    return this.isDialled === (this.cluster.server.id < this.remoteId);
+    return this.isDialled === this.cluster.server.id < this.remoteId;
   }
 
   send(text: string): void {
@@ -71,8 +87,12 @@ export class Route {
     this.send(`INFO ${JSON.stringify({ server_id: '', implicit: place })}\r\n`);
   }
 
-  forward({ subject, reply, payload, headerLength }: Message, target: string, forAll: boolean,
-    queues: readonly string[]): void {
+  forward(
+    { subject, reply, payload, headerLength }: Message,
+    target: string,
+    forAll: boolean,
+    queues: readonly string[],
+  ): void {
     // `+` precedes a reply subject and queues; `|` precedes queues only.
     const to = queues.length === 0 ? reply : [...(reply === '' ? ['|'] : ['+', reply]), ...queues].join(' ');
     const sizes = headerLength > 0 ? `${headerLength} ${payload.length}` : String(payload.length);
@@ -107,16 +127,26 @@ export class Route {
     this.informed(information);
   }
 
-  private informed({ server_id: id, cluster, connect_urls: urls = [], ip = '', port = 0,
-    implicit, jetstream: hasStreams }: RouteInformation): void {
+  private informed({
+    server_id: id,
+    cluster,
+    connect_urls: urls = [],
+    ip = '',
+    port = 0,
+    implicit,
+    jetstream: hasStreams,
+  }: RouteInformation): void {
     if (implicit !== undefined) {
       this.cluster.onPlace?.(implicit);
       return;
     }
     const { server } = this.cluster;
     if (hasStreams === true && server.jetStream !== undefined && id !== server.id) {
-      server.port.log(`${this.peer} - rid:${this.id} - Rejecting connection: both servers have JetStream, which the `
-        + 'simulated nats-server does not replicate; start one of them with it', 'ERR');
+      server.port.log(
+        `${this.peer} - rid:${this.id} - Rejecting connection: both servers have JetStream, which the `
+          + 'simulated nats-server does not replicate; start one of them with it',
+        'ERR',
+      );
       return this.end();
     }
     const isDynamic = server.options.cluster!.name === '';
@@ -125,9 +155,12 @@ export class Route {
       // A server without a configured cluster name adopts the other's. Of two generated names the lower one wins.
       if (isDynamic && (cluster < this.cluster.name || !/^[A-Z2-7]{22}$/.test(cluster))) this.cluster.name = cluster;
       else if (!/^[A-Z2-7]{22}$/.test(cluster)) {
-        server.port.log(`${this.peer} - rid:${this.id} - Rejecting connection, cluster name "${cluster}" does not `
-          + `match `
-          + `"${this.cluster.name}"`, 'ERR');
+        server.port.log(
+          `${this.peer} - rid:${this.id} - Rejecting connection, cluster name "${cluster}" does not `
+            + `match `
+            + `"${this.cluster.name}"`,
+          'ERR',
+        );
         return this.end();
       }
     }
@@ -159,11 +192,15 @@ export class Route {
     const payload = this.operations.payload(sizes.total);
     if (payload === undefined || payload === 'flaw') return false;
     const words = rest.slice(0, hasHeaders ? -2 : -1);
-    const [reply = '', queues] = words[0] === '+' ? [words[1], words.slice(2)] : words[0] === '|' ? ['', words.slice(1)]
-      : [words[0], []];
+    const [reply = '', queues] =
+      words[0] === '+' ? [words[1], words.slice(2)] : words[0] === '|' ? ['', words.slice(1)] : [words[0], []];
     const [target = '', subject = target] = place.split(BEHIND);
-    this.cluster.server.deliver({ subject, reply, payload, headerLength: sizes.header }, target, queues, account
-      === '$G');
+    this.cluster.server.deliver(
+      { subject, reply, payload, headerLength: sizes.header },
+      target,
+      queues,
+      account === '$G',
+    );
     return true;
   }
 

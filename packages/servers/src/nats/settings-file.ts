@@ -4,19 +4,43 @@
 import { Nesting, TOO_DEEP } from '@netreel/programs';
 
 export type Setting = string | number | boolean | readonly Setting[] | Block;
-export interface Block { readonly [name: string]: Setting }
-
-export class ConfigSyntaxError {
-  constructor(readonly line: number, readonly text: string) {}
+export interface Block {
+  readonly [name: string]: Setting;
 }
 
-const TOKEN = new RegExp([/#[^\n]*|\/\/[^\n]*/, /"((?:[^"\\]|\\.)*)"|'([^']*)'/, /[{}[\],:=\n;]/,
-  // A colon within a word belongs to it: 10.0.0.1:4222.
-  /[^\s{}[\],:=;"'#]+(?::[^\s{}[\],;"'#]+)*/].map(({ source }) => source).join('|'), 'g');
-const SIZES: Readonly<Record<string, number>> = { k: 1000, kb: 1024, m: 1_000_000, mb: 1_048_576, g: 1e9,
-  gb: 1_073_741_824 };
+export class ConfigSyntaxError {
+  constructor(
+    readonly line: number,
+    readonly text: string,
+  ) {}
+}
 
-interface Token { readonly text: string; readonly isQuoted: boolean; readonly line: number }
+const TOKEN = new RegExp(
+  [
+    /#[^\n]*|\/\/[^\n]*/,
+    /"((?:[^"\\]|\\.)*)"|'([^']*)'/,
+    /[{}[\],:=\n;]/,
+    // A colon within a word belongs to it: 10.0.0.1:4222.
+    /[^\s{}[\],:=;"'#]+(?::[^\s{}[\],;"'#]+)*/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'g',
+);
+const SIZES: Readonly<Record<string, number>> = {
+  k: 1000,
+  kb: 1024,
+  m: 1_000_000,
+  mb: 1_048_576,
+  g: 1e9,
+  gb: 1_073_741_824,
+};
+
+interface Token {
+  readonly text: string;
+  readonly isQuoted: boolean;
+  readonly line: number;
+}
 
 /** Throws a ConfigSyntaxError. `variables` has the values for `$NAME`. */
 export function readSettings(source: string, variables: ReadonlyMap<string, string>): Block {
@@ -25,8 +49,8 @@ export function readSettings(source: string, variables: ReadonlyMap<string, stri
   for (const found of source.matchAll(TOKEN)) {
     const [text, double, single] = found;
     if (text === '\n') line++;
-    else if (double !== undefined || single !== undefined) tokens.push({ text: double ?? single!, isQuoted: true,
-      line });
+    else if (double !== undefined || single !== undefined)
+      tokens.push({ text: double ?? single!, isQuoted: true, line });
     else if (!/^(?:#|\/\/|[,;]$)/.test(text)) tokens.push({ text, isQuoted: false, line });
   }
   return new Reader(tokens, variables).block(false);
@@ -36,7 +60,10 @@ class Reader {
   private at = 0;
   private readonly nesting = new Nesting();
 
-  constructor(private readonly tokens: readonly Token[], private readonly variables: ReadonlyMap<string, string>) {}
+  constructor(
+    private readonly tokens: readonly Token[],
+    private readonly variables: ReadonlyMap<string, string>,
+  ) {}
 
   private isSign(text: string): boolean {
     const token = this.tokens[this.at];
@@ -66,11 +93,17 @@ class Reader {
     this.at++;
     if (token.isQuoted) return token.text;
     if (token.text === '{' || token.text === '[') {
-      return this.nesting.within(() => (token.text === '{' ? this.block(true) : this.list()),
-        () => this.flaw(TOO_DEEP));
+      return this.nesting.within(
+        () => (token.text === '{' ? this.block(true) : this.list()),
+        () => this.flaw(TOO_DEEP),
+      );
     }
-    return plain(token.text.startsWith('$') ? this.variables.get(token.text.slice(1))
-      ?? this.flaw(`variable reference for '${token.text.slice(1)}' can not be found`) : token.text);
+    return plain(
+      token.text.startsWith('$')
+        ? (this.variables.get(token.text.slice(1))
+            ?? this.flaw(`variable reference for '${token.text.slice(1)}' can not be found`))
+        : token.text,
+    );
   }
 
   private list(): Setting[] {

@@ -2,8 +2,9 @@
 
 export function isSubject(subject: string): boolean {
   const tokens = subject.split('.');
-  return tokens.every((token, place) => token !== '' && !/\s/.test(token)
-    && (token !== '>' || place === tokens.length - 1));
+  return tokens.every(
+    (token, place) => token !== '' && !/\s/.test(token) && (token !== '>' || place === tokens.length - 1),
+  );
 }
 
 export function isLiteral(subject: string): boolean {
@@ -34,7 +35,7 @@ export class Interests<T> {
     let branch = this.root;
     for (const token of subject.split('.')) {
       let next = branch.branches.get(token);
-      if (next === undefined) branch.branches.set(token, next = new Branch());
+      if (next === undefined) branch.branches.set(token, (next = new Branch()));
       branch = next;
     }
     branch.interests.add(interest);

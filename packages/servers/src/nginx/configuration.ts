@@ -34,7 +34,10 @@ export function readConfiguration(sys: Sys, file: string): readonly Directive[] 
 class Reader {
   private includes = 0;
 
-  constructor(private readonly sys: Sys, private readonly folder: string) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly folder: string,
+  ) {}
 
   read(file: string, text: string, into: Directive[], depth: number): string | undefined {
     const open = [into];
@@ -90,7 +93,9 @@ export function renderTemplates({ files, env }: Sys): void {
   for (const name of files.list(`${FOLDER}/templates`) ?? []) {
     if (!name.endsWith('.template')) continue;
     makeFolders(files, output);
-    files.write(`${output}/${name.slice(0, -'.template'.length)}`,
-      substituted(files.read(`${FOLDER}/templates/${name}`) ?? '', (variable) => env.get(variable)));
+    files.write(
+      `${output}/${name.slice(0, -'.template'.length)}`,
+      substituted(files.read(`${FOLDER}/templates/${name}`) ?? '', (variable) => env.get(variable)),
+    );
   }
 }

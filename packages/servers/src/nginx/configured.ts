@@ -3,8 +3,17 @@
 import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import { HEAD_MAX, type HttpReply, type HttpRequest, readHead, written, type Connection, type ConnectionService,
-  Connections, type Talk } from '@netreel/programs';
+import {
+  HEAD_MAX,
+  type HttpReply,
+  type HttpRequest,
+  readHead,
+  written,
+  type Connection,
+  type ConnectionService,
+  Connections,
+  type Talk,
+} from '@netreel/programs';
 import { reportIgnored } from '../ignored.js';
 import { readConfiguration } from './configuration.js';
 import { Handler } from './handler.js';
@@ -39,7 +48,11 @@ export class ConfiguredServer implements ConnectionService {
   private readonly ports = new Set<number>();
   private readonly relays = new Set<Relay>();
 
-  constructor(private readonly sys: Sys, private readonly site: Site, private loaded: Loaded) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly site: Site,
+    private loaded: Loaded,
+  ) {
     this.connections = new Connections(sys, this);
   }
 
@@ -87,8 +100,13 @@ export class ConfiguredServer implements ConnectionService {
     const scope = listeners[0]?.scope;
     if (scope === undefined) client.hangUp();
     if (scope?.at(-1)!.name !== 'stream') return this.httpTalk(client, listeners);
-    return this.relay(inherited(scope, 'proxy_pass')[0]?.words[0] ?? '',
-      { client, scope, isIdempotent: false, answered: () => undefined, failed: () => undefined });
+    return this.relay(inherited(scope, 'proxy_pass')[0]?.words[0] ?? '', {
+      client,
+      scope,
+      isIdempotent: false,
+      answered: () => undefined,
+      failed: () => undefined,
+    });
   }
 
   private relay(authority: string, request: Omit<RelayRequest, 'upstream'>): Relay {
@@ -127,10 +145,13 @@ export class ConfiguredServer implements ConnectionService {
     const address = formatAddress(client.socket.remoteAddress);
     const outcome = new Handler(sys, site, listeners, request, address).handle();
     if ('status' in outcome) return void this.reply(client, request, outcome);
-    const relay = this.relay(outcome.authority, { client, scope: outcome.scope,
+    const relay = this.relay(outcome.authority, {
+      client,
+      scope: outcome.scope,
       isIdempotent: !['POST', 'PATCH', 'LOCK'].includes(request.method),
       answered: (bytes) => site.log(address, request.line, Number(String.fromCharCode(...bytes.subarray(9, 12))) || 0),
-      failed: (status) => this.reply(client, request, site.failure(status)) });
+      failed: (status) => this.reply(client, request, site.failure(status)),
+    });
     relay.receive(bytesOf(outcome.head));
     return relay;
   }

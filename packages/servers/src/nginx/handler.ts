@@ -21,17 +21,33 @@ export class Handler {
   private readonly server: Scope;
   private readonly close: boolean;
 
-  constructor(private readonly sys: Sys, private readonly site: Site, listeners: readonly Listener[],
-    private readonly request: HttpRequest, client: string) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly site: Site,
+    listeners: readonly Listener[],
+    private readonly request: HttpRequest,
+    client: string,
+  ) {
     const host = (request.field('host') ?? '').replace(/:\d+$/, '').toLowerCase();
     const args = request.target.replace(/^[^?]*\??/, '');
     this.server = serverFor(listeners, host, searching(sys));
     this.close = !wantsToStay(request);
-    this.variables = new Map(Object.entries({ host, args, query_string: args, is_args: args === '' ? '' : '?',
-      request_uri: request.target, request_method: request.method, scheme: 'http', remote_addr: client,
-      hostname: sys.hostname, server_port: String(listeners[0]!.port),
-      server_name: inherited(this.server, 'server_name')[0]?.words[0] ?? '',
-      proxy_add_x_forwarded_for: [request.field('x-forwarded-for') ?? [], client].flat().join(', ') }));
+    this.variables = new Map(
+      Object.entries({
+        host,
+        args,
+        query_string: args,
+        is_args: args === '' ? '' : '?',
+        request_uri: request.target,
+        request_method: request.method,
+        scheme: 'http',
+        remote_addr: client,
+        hostname: sys.hostname,
+        server_port: String(listeners[0]!.port),
+        server_name: inherited(this.server, 'server_name')[0]?.words[0] ?? '',
+        proxy_add_x_forwarded_for: [request.field('x-forwarded-for') ?? [], client].flat().join(', '),
+      }),
+    );
   }
 
   /** `target` is the request's, or that of an internal redirect. */
@@ -57,21 +73,30 @@ export class Handler {
     const pass = own.find(({ name }) => PASSES.includes(name));
     if (pass !== undefined) return this.passed(pass.words[0] ?? '', scope);
     const served = found === `${path}/` ? path : found;
-    const index = !served.endsWith('/') ? undefined : (inherited(scope, 'index')[0]?.words ?? ['index.html'])
-      .find((name) => this.exists(scope, served + name));
-    return index === undefined ? site.file(this.request, served, this.fileOf(scope, served))
+    const index = !served.endsWith('/')
+      ? undefined
+      : (inherited(scope, 'index')[0]?.words ?? ['index.html']).find((name) => this.exists(scope, served + name));
+    return index === undefined
+      ? site.file(this.request, served, this.fileOf(scope, served))
       : this.handle(served + index, redirects + 1);
   }
 
   private filled(text = ''): string {
-    return substituted(text, (name) => this.variables.get(name)
-      ?? (name.startsWith('http_') ? this.request.field(name.slice(5).replaceAll('_', '-')) : undefined) ?? '');
+    return substituted(
+      text,
+      (name) =>
+        this.variables.get(name)
+        ?? (name.startsWith('http_') ? this.request.field(name.slice(5).replaceAll('_', '-')) : undefined)
+        ?? '',
+    );
   }
 
   private fileOf(scope: Scope, path: string): string {
     const alias = named(scope[0]!.block, 'alias')[0]?.words[0];
-    const file = alias === undefined ? this.filled(inherited(scope, 'root')[0]?.words[0] ?? 'html') + path
-      : this.filled(alias) + path.slice(prefixOf(scope[0]!)?.length ?? path.length);
+    const file =
+      alias === undefined
+        ? this.filled(inherited(scope, 'root')[0]?.words[0] ?? 'html') + path
+        : this.filled(alias) + path.slice(prefixOf(scope[0]!)?.length ?? path.length);
     return absolutePath('/etc/nginx', file) + (path.endsWith('/') ? '/' : '');
   }
 
@@ -84,21 +109,41 @@ export class Handler {
     const status = Number(code);
     if (/^30[12378]$/.test(code!)) return this.site.failure(status, this.close, [['Location', this.filled(text)]]);
     if (text === undefined && status >= 400) return this.site.failure(status, this.close);
-    return this.site.text(status, inherited(scope, 'default_type')[0]?.words[0] ?? 'text/plain', this.filled(text),
-      this.close);
+    return this.site.text(
+      status,
+      inherited(scope, 'default_type')[0]?.words[0] ?? 'text/plain',
+      this.filled(text),
+      this.close,
+    );
   }
 
   private passed(given: string, scope: Scope): Pass {
     const { method, target, fields } = this.request;
     const [authority, path] = splitTarget(this.filled(given));
     const sent = path === '' ? target : given.includes('$') ? path : path + target.slice(prefixOf(scope[0]!)?.length);
-    const set = [['Host', authority], ['Upgrade', ''], ...inherited(scope, 'proxy_set_header')
-      .map(({ words: [name = '', value] }) => [name, this.filled(value)] as const)] as const;
+    const set = [
+      ['Host', authority],
+      ['Upgrade', ''],
+      ...inherited(scope, 'proxy_set_header').map(
+        ({ words: [name = '', value] }) => [name, this.filled(value)] as const,
+      ),
+    ] as const;
     const own = new Map(set.map(([name, value]) => [name.toLowerCase(), value === '' ? [] : [`${name}: ${value}`]]));
     own.set('connection', [`Connection: ${own.get('upgrade')!.length > 0 ? 'upgrade' : 'close'}`]);
-    const version = this.request.field('transfer-encoding') !== undefined ? '1.1'
-      : inherited(scope, 'proxy_http_version')[0]?.words[0] ?? '1.0';
-    return { authority, scope, head: [`${method} ${sent} HTTP/${version}`, ...[...own.values()].flat(),
-      ...fields.filter((line) => !own.has(line.split(':')[0]!.toLowerCase())), '', ''].join('\r\n') };
+    const version =
+      this.request.field('transfer-encoding') !== undefined
+        ? '1.1'
+        : (inherited(scope, 'proxy_http_version')[0]?.words[0] ?? '1.0');
+    return {
+      authority,
+      scope,
+      head: [
+        `${method} ${sent} HTTP/${version}`,
+        ...[...own.values()].flat(),
+        ...fields.filter((line) => !own.has(line.split(':')[0]!.toLowerCase())),
+        '',
+        '',
+      ].join('\r\n'),
+    };
   }
 }

@@ -21,14 +21,27 @@ const BACK = 'http { server { listen 81; listen 82; return 200 "$server_port $re
 describe('nginx with a configuration', () => {
   const lab = twoContainers();
   const run = (line: string): string => lab.run('a', ['sh', '-c', line], {}, 4).stdout;
-  for (const [path, text] of Object.entries({ '/etc/nginx/nginx.conf': FRONT, '/etc/nginx/sites/a.conf': SITE,
-    '/back.conf': BACK, '/srv/index.html': 'home', '/srv/a.txt': 'a' })) lab.files.put(path, text);
+  for (const [path, text] of Object.entries({
+    '/etc/nginx/nginx.conf': FRONT,
+    '/etc/nginx/sites/a.conf': SITE,
+    '/back.conf': BACK,
+    '/srv/index.html': 'home',
+    '/srv/a.txt': 'a',
+  }))
+    lab.files.put(path, text);
   lab.start('b', ['sh', '-c', 'nc -ll -p 83 -e sleep 100 & nginx -c /back.conf']);
   const front = lab.start('a', ['nginx']);
   lab.pass(SECOND);
 
-  test.each([['/', 'home'], ['/a.txt', 'a'], ['/no/such', 'home'], ['/files/a.txt', 'a'], ['/files/b', '404 Not Found'],
-    ['/api/x.PHP', '403 Forbidden'], ['/down', '502 Bad Gateway'], ['/slow', '504 Gateway Time-out'],
+  test.each([
+    ['/', 'home'],
+    ['/a.txt', 'a'],
+    ['/no/such', 'home'],
+    ['/files/a.txt', 'a'],
+    ['/files/b', '404 Not Found'],
+    ['/api/x.PHP', '403 Forbidden'],
+    ['/down', '502 Bad Gateway'],
+    ['/slow', '504 Gateway Time-out'],
   ])('answers %s with %s', (path, text) => {
     expect(run(`curl -s 127.0.0.1:8080${path}`).replace(/^[^]*<title>(.*)<\/title>[^]*$/, '$1')).toBe(text);
   });
@@ -50,7 +63,9 @@ describe('nginx with a configuration', () => {
     expect(run('sleep 1; curl -s 127.0.0.1:8081')).toBe('new');
   });
 
-  test.each([['http {\n listen 80 }', 'unexpected "}" in /bad.conf:2'], ['include bad.conf;', 'more than 20 levels'],
+  test.each([
+    ['http {\n listen 80 }', 'unexpected "}" in /bad.conf:2'],
+    ['include bad.conf;', 'more than 20 levels'],
     ['http { server { location / { proxy_pass http://gone; } } }', 'host not found in upstream "gone"'],
   ])('refuses %j', (text, message) => {
     lab.files.put('/bad.conf', text);

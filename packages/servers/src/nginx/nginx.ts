@@ -41,8 +41,9 @@ export function* nginx(sys: Sys, argv: readonly string[]): Operation<number> {
   const loaded = isConfigured ? yield* loadConfiguration(sys, file) : undefined;
   if (typeof loaded === 'string') return emergency(sys, `[emerg] ${loaded}`);
   if (test) {
-    sys.stderr(`nginx: the configuration file ${file} syntax is ok\n`
-      + `nginx: configuration file ${file} test is successful\n`);
+    sys.stderr(
+      `nginx: the configuration file ${file} syntax is ok\n` + `nginx: configuration file ${file} test is successful\n`,
+    );
     return 0;
   }
   sys.files.write(PID_FILE, `${sys.pid}\n`);
@@ -51,9 +52,16 @@ export function* nginx(sys: Sys, argv: readonly string[]): Operation<number> {
     const flaw = yield* new ConfiguredServer(sys, site, loaded).run(file);
     return flaw === undefined ? 0 : emergency(sys, `[emerg] ${flaw}`);
   }
-  return yield* serve(sys, { port: 80, answer: (text, socket) => site.answer(text, formatAddress(socket.remoteAddress)),
-    refused: (reason) => `nginx: [emerg] ${bindFailure(80, reason)}` },
-  ['SIGQUIT', 'SIGTERM', 'SIGINT'], ['SIGHUP', 'SIGUSR1', 'SIGUSR2']);
+  return yield* serve(
+    sys,
+    {
+      port: 80,
+      answer: (text, socket) => site.answer(text, formatAddress(socket.remoteAddress)),
+      refused: (reason) => `nginx: [emerg] ${bindFailure(80, reason)}`,
+    },
+    ['SIGQUIT', 'SIGTERM', 'SIGINT'],
+    ['SIGHUP', 'SIGUSR1', 'SIGUSR2'],
+  );
 }
 
 function emergency(sys: Sys, text: string): number {
@@ -68,7 +76,10 @@ function signal(sys: Sys, name: string | undefined): number {
   if (wanted === undefined) return emergency(sys, `invalid option: "-s ${name}"`);
   const pid = Number((sys.files.read(PID_FILE) ?? '').trim());
   if (pid > 0 && sys.kill(pid, wanted)) return 0;
-  sys.stderr(pid === 0 ? `nginx: [error] open() "${PID_FILE}" failed (2: No such file or directory)\n`
-    : `nginx: [error] kill(${pid}, ${wanted === 'SIGTERM' ? 15 : 3}) failed (3: No such process)\n`);
+  sys.stderr(
+    pid === 0
+      ? `nginx: [error] open() "${PID_FILE}" failed (2: No such file or directory)\n`
+      : `nginx: [error] kill(${pid}, ${wanted === 'SIGTERM' ? 15 : 3}) failed (3: No such process)\n`,
+  );
   return 1;
 }

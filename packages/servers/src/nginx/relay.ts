@@ -31,12 +31,15 @@ export class Relay implements Talk {
   private sent: Uint8Array[] | undefined = [];
   private sentBytes = 0;
 
-  constructor(private readonly sys: Sys, private readonly connections: Connections,
-    private readonly request: RelayRequest) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly connections: Connections,
+    private readonly request: RelayRequest,
+  ) {}
 
   /** Tries the next server; `status` is the answer if none is left. */
   connect(status: 502 | 504 = 502): void {
-    const peer = this.peer = this.request.upstream.next(this.sys.now(), this.tried);
+    const peer = (this.peer = this.request.upstream.next(this.sys.now(), this.tried));
     if (peer === undefined) return this.end(status);
     this.tried.add(peer);
     this.connections.dial(peer.host, peer.port, this.after('proxy_connect_timeout'), (server) => {
@@ -45,8 +48,12 @@ export class Relay implements Talk {
       this.server = server;
       this.deadline = this.after('proxy_read_timeout');
       for (const bytes of this.sent!) server.send(bytes);
-      return { receive: (bytes) => this.answer(bytes),
-        closed: () => { if (this.server === server) this.fail('upstream prematurely closed connection'); } };
+      return {
+        receive: (bytes) => this.answer(bytes),
+        closed: () => {
+          if (this.server === server) this.fail('upstream prematurely closed connection');
+        },
+      };
     });
   }
 
@@ -54,7 +61,7 @@ export class Relay implements Talk {
     const copy = bytes.slice();
     this.sent?.push(copy);
     this.server?.send(copy);
-    this.sentBytes = this.sent === undefined ? this.server?.pendingBytes ?? 0 : this.sentBytes + bytes.length;
+    this.sentBytes = this.sent === undefined ? (this.server?.pendingBytes ?? 0) : this.sentBytes + bytes.length;
     if (this.sentBytes > BUFFER_BYTES_MAX) this.end();
   }
 

@@ -17,10 +17,15 @@ export function listenersOf(configuration: readonly Directive[]): readonly Liste
   return [...named(configuration, 'http'), ...named(configuration, 'stream')].flatMap((outer) =>
     named(outer.block, 'server').flatMap((server) => {
       const given = named(server.block, 'listen').map(({ words }) => words);
-      return (given.length === 0 ? [['80']] : given).filter((words) => !words.includes('udp')).map((words) => ({
-        port: Number(/(?:^|:)(\d+)$/.exec(words[0] ?? '')?.[1] ?? 80), isDefault: words.includes('default_server'),
-        scope: [server, outer] }));
-    }));
+      return (given.length === 0 ? [['80']] : given)
+        .filter((words) => !words.includes('udp'))
+        .map((words) => ({
+          port: Number(/(?:^|:)(\d+)$/.exec(words[0] ?? '')?.[1] ?? 80),
+          isDefault: words.includes('default_server'),
+          scope: [server, outer],
+        }));
+    }),
+  );
 }
 
 /** The directives of a name in the innermost block that has any. */
@@ -30,21 +35,29 @@ export function inherited(scope: Scope, name: string): readonly Directive[] {
 
 /** Chooses among the listeners of one port: by exact name, then by wildcard, then the default. */
 export function serverFor(listeners: readonly Listener[], host: string, effort: Effort): Scope {
-  const called = (matches: (name: string) => boolean): Listener | undefined => listeners.find(({ scope }) =>
-    inherited(scope, 'server_name').some(({ words }) => words.some(matches)));
-  return (called((name) => name.toLowerCase() === host) ?? called((name) => new Glob(name).matches(host, effort))
-    ?? listeners.find(({ isDefault }) => isDefault) ?? listeners[0]!).scope;
+  const called = (matches: (name: string) => boolean): Listener | undefined =>
+    listeners.find(({ scope }) => inherited(scope, 'server_name').some(({ words }) => words.some(matches)));
+  return (
+    called((name) => name.toLowerCase() === host)
+    ?? called((name) => new Glob(name).matches(host, effort))
+    ?? listeners.find(({ isDefault }) => isDefault)
+    ?? listeners[0]!
+  ).scope;
 }
 
 /** An exact match; else the first regular expression, unless the longest prefix has `^~`; else that prefix. */
 export function locationFor(scope: Scope, path: string, effort: Effort): Scope {
   const all = named(scope[0]!.block, 'location');
-  const [longest] = all.filter((each) => path.startsWith(prefixOf(each) ?? '\0') && each.words[0] !== '=')
+  const [longest] = all
+    .filter((each) => path.startsWith(prefixOf(each) ?? '\0') && each.words[0] !== '=')
     .sort((a, b) => prefixOf(b)!.length - prefixOf(a)!.length);
-  const matches = ({ words: [sign, source] }: Directive): boolean => (sign === '~' || sign === '~*')
+  const matches = ({ words: [sign, source] }: Directive): boolean =>
+    (sign === '~' || sign === '~*')
     && goExpression(`${sign === '~*' ? '(?i)' : ''}${source}`)?.matches(path, effort) === true;
-  const found = all.find(({ words }) => words[0] === '=' && words[1] === path)
-    ?? (longest?.words[0] === '^~' || path.startsWith('@') ? undefined : all.find(matches)) ?? longest;
+  const found =
+    all.find(({ words }) => words[0] === '=' && words[1] === path)
+    ?? (longest?.words[0] === '^~' || path.startsWith('@') ? undefined : all.find(matches))
+    ?? longest;
   return found === undefined ? scope : locationFor([found, ...scope], path, effort);
 }
 

@@ -27,8 +27,14 @@ export class Upstream {
 
   /** Smooth weighted round robin over the peers that have not failed lately. A single peer is always tried. */
   next(now: SimTime, tried: ReadonlySet<Peer>): Peer | undefined {
-    const live = this.peers.filter((peer) => !tried.has(peer) && (this.peers.length === 1 || peer.failsMax === 0
-      || peer.fails < peer.failsMax || now - peer.failedAt > peer.failTimeoutNs));
+    const live = this.peers.filter(
+      (peer) =>
+        !tried.has(peer)
+        && (this.peers.length === 1
+          || peer.failsMax === 0
+          || peer.fails < peer.failsMax
+          || now - peer.failedAt > peer.failTimeoutNs),
+    );
     const group = live.every(({ isBackup }) => isBackup) ? live : live.filter(({ isBackup }) => !isBackup);
     return nextByWeight(group);
   }
@@ -37,11 +43,19 @@ export class Upstream {
 /** `HOST[:PORT]` with the options of a `server` line. */
 export function peerOf([address = '', ...options]: readonly string[]): Peer {
   const [, host = '', port = '80'] = /^\[?([^]*?)\]?(?::(\d+))?$/.exec(address)!;
-  const option = (name: string): string | undefined => options.find((each) => each.startsWith(`${name}=`))
-    ?.split('=')[1];
-  return { host, port: Number(port), weight: Number(option('weight')) || 1, isBackup: options.includes('backup'),
-    failsMax: Number(option('max_fails') ?? 1), failTimeoutNs: spanOf(option('fail_timeout')) ?? 10 * SECOND,
-    credit: 0, fails: 0, failedAt: 0 };
+  const option = (name: string): string | undefined =>
+    options.find((each) => each.startsWith(`${name}=`))?.split('=')[1];
+  return {
+    host,
+    port: Number(port),
+    weight: Number(option('weight')) || 1,
+    isBackup: options.includes('backup'),
+    failsMax: Number(option('max_fails') ?? 1),
+    failTimeoutNs: spanOf(option('fail_timeout')) ?? 10 * SECOND,
+    credit: 0,
+    fails: 0,
+    failedAt: 0,
+  };
 }
 
 const UNITS: Readonly<Record<string, number>> = { 'ms': 0.001, '': 1, 's': 1, 'm': 60, 'h': 3600, 'd': 86_400 };
@@ -58,8 +72,10 @@ export function splitTarget(target: string): readonly [authority: string, path: 
 }
 
 /** The upstreams by their name in `proxy_pass`, or an error message if a host does not resolve. */
-export function* resolveUpstreams(sys: Sys, configuration: readonly Directive[]):
-  Operation<ReadonlyMap<string, Upstream> | string> {
+export function* resolveUpstreams(
+  sys: Sys,
+  configuration: readonly Directive[],
+): Operation<ReadonlyMap<string, Upstream> | string> {
   const all = flattened(configuration);
   const groups = new Map(named(all, 'upstream').map(({ words, block }) => [words[0] ?? '', named(block, 'server')]));
   for (const pass of all.filter(({ name }) => PASSES.includes(name))) {

@@ -39,8 +39,12 @@ export function* dial(sys: Sys, host: string, port: number, timeoutNs: number): 
 }
 
 /** Sends a request and closes the connection on failure. `silenceNs` is how long the server may send nothing. */
-export function* forward(sys: Sys, socket: StreamSocket, request: ProxyRequest, silenceNs = NEVER):
-  Operation<ServerAnswer | ForwardFailure> {
+export function* forward(
+  sys: Sys,
+  socket: StreamSocket,
+  request: ProxyRequest,
+  silenceNs = NEVER,
+): Operation<ServerAnswer | ForwardFailure> {
   const { method, target, headers, body } = request;
   const isUpgrade = headers.get('upgrade') !== undefined;
   const head = headers.set('Connection', isUpgrade ? 'Upgrade' : 'close').after(`${method} ${target} HTTP/1.1`);
@@ -49,8 +53,13 @@ export function* forward(sys: Sys, socket: StreamSocket, request: ProxyRequest, 
   const reader = new AnswerReader(sys, socket, () => Math.min(NEVER, sys.now() + silenceNs));
   const answer = yield* reader.head(method === 'HEAD', isUpgrade);
   if (typeof answer !== 'string') {
-    return { status: answer.status, reason: answer.statusLine.replace(/^\S+ \d+ ?/, ''),
-      headers: new Headers(answer.lines.slice(1)), reader, socket };
+    return {
+      status: answer.status,
+      reason: answer.statusLine.replace(/^\S+ \d+ ?/, ''),
+      headers: new Headers(answer.lines.slice(1)),
+      reader,
+      socket,
+    };
   }
   release(sys, socket);
   return answer === 'timeout' ? 'timeout' : 'broken';
@@ -62,8 +71,12 @@ export function plainRequest(method: string, target: string, host: string): Prox
 }
 
 /** The status with which a server answers a health check. */
-export function* statusOf(sys: Sys, socket: StreamSocket | ForwardFailure, request: ProxyRequest, silenceNs: number):
-  Operation<number | ForwardFailure> {
+export function* statusOf(
+  sys: Sys,
+  socket: StreamSocket | ForwardFailure,
+  request: ProxyRequest,
+  silenceNs: number,
+): Operation<number | ForwardFailure> {
   const answer = typeof socket === 'string' ? socket : yield* forward(sys, socket, request, silenceNs);
   if (typeof answer === 'string') return answer;
   release(sys, answer.socket);

@@ -8,7 +8,8 @@ export class Headers {
 
   /** Takes the lines of a head, and drops the hop-by-hop fields. */
   constructor(lines: readonly string[] = []) {
-    this.fields = lines.map((line) => [line.split(':')[0]!, line.slice(line.indexOf(':') + 1).trim()] as const)
+    this.fields = lines
+      .map((line) => [line.split(':')[0]!, line.slice(line.indexOf(':') + 1).trim()] as const)
       .filter(([name]) => !HOP_BY_HOP.includes(name.toLowerCase()));
   }
 

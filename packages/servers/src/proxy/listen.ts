@@ -14,7 +14,10 @@ const BACKLOG = 4096;
 export class Listeners {
   private readonly handlers = new Map<TcpListener, ConnectionHandler>();
 
-  constructor(private readonly sys: Sys, private readonly name: string) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly name: string,
+  ) {}
 
   /** Returns an error message if the port cannot be bound. */
   listen(port: number, handler: ConnectionHandler): string | undefined {
@@ -29,7 +32,10 @@ export class Listeners {
     const { sys } = this;
     const listeners = [...this.handlers.keys()];
     let isStopped = false;
-    for (const signal of signals) sys.catchSignal(signal, () => { isStopped = true; });
+    for (const signal of signals)
+      sys.catchSignal(signal, () => {
+        isStopped = true;
+      });
     while (!isStopped && listeners.every((listener) => listener.takeError() === undefined)) {
       for (const [listener, handler] of this.handlers) {
         for (let socket = listener.accept(); socket !== undefined; socket = listener.accept()) {
@@ -51,10 +57,14 @@ export class Listeners {
 
 /** Runs `work` concurrently, like a thread of the real program, until the program ends. */
 export function beside(sys: Sys, name: string, work: (own: Sys) => Operation<void>): void {
-  sys.fork(function* (own) {
-    yield* work(own);
-    return 0;
-  }, [name], { background: true });
+  sys.fork(
+    function* (own) {
+      yield* work(own);
+      return 0;
+    },
+    [name],
+    { background: true },
+  );
 }
 
 /** `HOST:PORT`, where an IPv6 address has brackets. Undefined if the port is missing and has no default. */

@@ -29,8 +29,12 @@ export function redirect(status: number, location: string): OwnAnswer {
 }
 
 /** `idleNs` is how long the client may send nothing. */
-export function* serveHttp(sys: Sys, client: TcpSocket, idleNs: number,
-  route: (request: ProxyRequest) => Operation<ProxyAnswer>): Operation<void> {
+export function* serveHttp(
+  sys: Sys,
+  client: TcpSocket,
+  idleNs: number,
+  route: (request: ProxyRequest) => Operation<ProxyAnswer>,
+): Operation<void> {
   const reader = new AnswerReader(sys, client, () => Math.min(NEVER, sys.now() + idleNs));
   for (;;) {
     const head = yield* reader.request();
@@ -45,8 +49,9 @@ export function* serveHttp(sys: Sys, client: TcpSocket, idleNs: number,
     if ('body' in answer) {
       yield* sendOwn(sys, client, answer, head.method, wantsToStay(head));
     } else {
-      const isWhole = yield* (answer.status === 101 ? switchOver(sys, client, reader, answer)
-        : relay(sys, client, head, answer));
+      const isWhole = yield* answer.status === 101
+        ? switchOver(sys, client, reader, answer)
+        : relay(sys, client, head, answer);
       release(sys, answer.socket);
       if (!isWhole) return;
     }
@@ -65,10 +70,17 @@ function* readBody(reader: AnswerReader): Operation<readonly Uint8Array[] | unde
   }
 }
 
-function* sendOwn(sys: Sys, client: TcpSocket, { status, headers, body }: OwnAnswer, method: string, stays: boolean):
-  Operation<void> {
-  const head = headers.set('Content-Length', String(bytesOf(body).length))
-    .set('Connection', stays ? 'keep-alive' : 'close').after(`HTTP/1.1 ${status} ${REASONS[status] ?? ''}`);
+function* sendOwn(
+  sys: Sys,
+  client: TcpSocket,
+  { status, headers, body }: OwnAnswer,
+  method: string,
+  stays: boolean,
+): Operation<void> {
+  const head = headers
+    .set('Content-Length', String(bytesOf(body).length))
+    .set('Connection', stays ? 'keep-alive' : 'close')
+    .after(`HTTP/1.1 ${status} ${REASONS[status] ?? ''}`);
   yield* sendAll(sys, client, bytesOf(method === 'HEAD' ? head : head + body));
 }
 
@@ -79,8 +91,12 @@ function* relay(sys: Sys, client: TcpSocket, request: HttpRequest, answer: Serve
   const isChunked = !isDelimited && request.version === '1.1';
   const stays = wantsToStay(request) && (isDelimited || isChunked);
   const send = (text: string): ReturnType<typeof sendAll> => sendAll(sys, client, bytesOf(text));
-  yield* send(headers.set('Transfer-Encoding', isChunked ? 'chunked' : '')
-    .set('Connection', stays ? 'keep-alive' : 'close').after(`HTTP/1.1 ${status} ${reason}`));
+  yield* send(
+    headers
+      .set('Transfer-Encoding', isChunked ? 'chunked' : '')
+      .set('Connection', stays ? 'keep-alive' : 'close')
+      .after(`HTTP/1.1 ${status} ${reason}`),
+  );
   for (;;) {
     const piece = yield* reader.piece();
     if (typeof piece === 'string') return false;

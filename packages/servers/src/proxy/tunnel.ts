@@ -7,7 +7,10 @@ import { receiveSome, sendAll } from '@netreel/programs';
 
 /** Relays until both sides have ended, one fails, or neither has sent anything for `idleNs`. */
 export function* tunnel(sys: Sys, client: StreamSocket, server: StreamSocket, idleNs = NEVER): Operation<void> {
-  const open = new Map([[client, server], [server, client]]);
+  const open = new Map([
+    [client, server],
+    [server, client],
+  ]);
   while (open.size > 0) {
     if (!(yield* sys.waitReadable([...open.keys()], Math.min(NEVER, sys.now() + idleNs)))) return;
     for (const [from, to] of open) {

@@ -6,7 +6,7 @@ import { root } from '../lua/machine.js';
 const PI = 3.141592653589793;
 const HALF = PI / 2;
 
-export const radians = (degrees: number): number => degrees * PI / 180;
+export const radians = (degrees: number): number => (degrees * PI) / 180;
 
 /** Accurate for angles of up to a few turns. */
 export function sine(angle: number): number {
@@ -17,7 +17,7 @@ export function sine(angle: number): number {
   if (rest < -HALF) rest = -PI - rest;
   let [term, sum] = [rest, rest];
   for (let order = 2; order < 26; order += 2) {
-    term *= -rest * rest / (order * (order + 1));
+    term *= (-rest * rest) / (order * (order + 1));
     sum += term;
   }
   return sum;

@@ -9,14 +9,16 @@ export type Style = 'raw' | 'typed' | 'csv' | 'json';
 
 export function answerText(reply: Reply, style: Style): string {
   switch (style) {
-    case 'raw': return `${plain(reply)}\n`;
-    case 'typed': return reply instanceof Verbatim || isInformation(reply) ? `${textOf(reply)}\n`
-      : `${typed(reply, '')}\n`;
+    case 'raw':
+      return `${plain(reply)}\n`;
+    case 'typed':
+      return reply instanceof Verbatim || isInformation(reply) ? `${textOf(reply)}\n` : `${typed(reply, '')}\n`;
     case 'csv': {
       const items = flat(reply).map((item) => (typeof item === 'string' ? quoted(item) : plain(item) || 'NULL'));
       return `${items.join(',')}\n`;
     }
-    case 'json': return `${json(reply)}\n`;
+    case 'json':
+      return `${json(reply)}\n`;
   }
 }
 
@@ -38,8 +40,8 @@ function itemsOf(reply: Reply): readonly Reply[] | undefined {
 
 function plain(reply: Reply): string {
   if (reply instanceof Pairs) {
-    return reply.items.map((item, place) => plain(item) + (place === reply.items.length - 1 ? '' : place % 2 === 0 ? ' '
-      : '\n'))
+    return reply.items
+      .map((item, place) => plain(item) + (place === reply.items.length - 1 ? '' : place % 2 === 0 ? ' ' : '\n'))
       .join('');
   }
   const items = itemsOf(reply);
@@ -48,16 +50,28 @@ function plain(reply: Reply): string {
   if (reply instanceof Refusal) return `${shownText(reply.text)}\n`;
   if (reply instanceof Status || reply instanceof Verbatim) return shownText(reply.text);
   if (reply instanceof Real) return shortestText(reply.value);
-  return typeof reply === 'string' ? shownText(reply) : typeof reply === 'boolean' ? `(${String(reply)})`
-    : String(reply);
+  return typeof reply === 'string'
+    ? shownText(reply)
+    : typeof reply === 'boolean'
+      ? `(${String(reply)})`
+      : String(reply);
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t', '\x07': '\\a', '\b': '\\b',
-  '"': '\\"', '\\': '\\\\' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\x07': '\\a',
+  '\b': '\\b',
+  '"': '\\"',
+  '\\': '\\\\',
+};
 
 function quoted(text: string): string {
-  return `"${text.replace(/[^ !#-[\]-~]/g, (sign) => ESCAPES[sign]
-    ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`)}"`;
+  return `"${text.replace(
+    /[^ !#-[\]-~]/g,
+    (sign) => ESCAPES[sign] ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  )}"`;
 }
 
 function typed(reply: Reply, indent: string): string {
@@ -78,8 +92,12 @@ function typed(reply: Reply, indent: string): string {
   for (let at = 0; at < items.length; at += step) {
     const mark = `${String(at / step + 1).padStart(width)}${sign} `;
     const inner = indent + ' '.repeat(mark.length);
-    lines.push((at === 0 ? '' : indent) + mark + typed(items[at]!, inner)
-      + (step === 2 ? ` => ${typed(items[at + 1]!, inner)}` : ''));
+    lines.push(
+      (at === 0 ? '' : indent)
+        + mark
+        + typed(items[at]!, inner)
+        + (step === 2 ? ` => ${typed(items[at + 1]!, inner)}` : ''),
+    );
   }
   return lines.join('\n');
 }
@@ -100,6 +118,7 @@ function json(reply: Reply): string {
   if (items !== undefined) return `[${items.map(json).join(',')}]`;
   if (reply === null) return 'null';
   if (reply instanceof Refusal) return `{"error":${JSON.stringify(shownText(reply.text))}}`;
-  return typeof reply === 'number' || typeof reply === 'bigint' || typeof reply === 'boolean' ? String(reply)
+  return typeof reply === 'number' || typeof reply === 'bigint' || typeof reply === 'boolean'
+    ? String(reply)
     : JSON.stringify(plain(reply));
 }

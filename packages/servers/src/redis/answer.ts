@@ -3,7 +3,10 @@
 import { Refusal } from './refusal.js';
 import { Members, Pairs, Push, Real, type Reply, Status, Verbatim } from './reply.js';
 
-export interface Answer { readonly value: Reply; readonly end: number }
+export interface Answer {
+  readonly value: Reply;
+  readonly end: number;
+}
 
 /** The reply that begins at `at`; undefined while it is incomplete. */
 export function readAnswer(text: string, at: number): Answer | undefined {
@@ -12,18 +15,31 @@ export function readAnswer(text: string, at: number): Answer | undefined {
   const line = text.slice(at + 1, cut);
   const end = cut + 2;
   switch (text[at]) {
-    case '+': return { value: new Status(line), end };
-    case '-': return { value: new Refusal(line), end };
-    case ':': return { value: Number.isSafeInteger(Number(line)) ? Number(line) : BigInt(line), end };
-    case '_': return { value: null, end };
-    case '#': return { value: line === 't', end };
-    case ',': return { value: new Real(Number(line.replace('inf', 'Infinity'))), end };
-    case '$': case '=': return bulk(text, Number(line), end, text[at] === '=');
-    case '*': return list(text, Number(line), end, (items) => items);
-    case '~': return list(text, Number(line), end, (items) => new Members(items));
-    case '>': return list(text, Number(line), end, (items) => new Push(items));
-    case '%': return list(text, Number(line) * 2, end, (items) => new Pairs(items));
-    default: return { value: new Refusal(`Protocol error, got ${JSON.stringify(text[at])} as reply type byte`), end };
+    case '+':
+      return { value: new Status(line), end };
+    case '-':
+      return { value: new Refusal(line), end };
+    case ':':
+      return { value: Number.isSafeInteger(Number(line)) ? Number(line) : BigInt(line), end };
+    case '_':
+      return { value: null, end };
+    case '#':
+      return { value: line === 't', end };
+    case ',':
+      return { value: new Real(Number(line.replace('inf', 'Infinity'))), end };
+    case '$':
+    case '=':
+      return bulk(text, Number(line), end, text[at] === '=');
+    case '*':
+      return list(text, Number(line), end, (items) => items);
+    case '~':
+      return list(text, Number(line), end, (items) => new Members(items));
+    case '>':
+      return list(text, Number(line), end, (items) => new Push(items));
+    case '%':
+      return list(text, Number(line) * 2, end, (items) => new Pairs(items));
+    default:
+      return { value: new Refusal(`Protocol error, got ${JSON.stringify(text[at])} as reply type byte`), end };
   }
 }
 

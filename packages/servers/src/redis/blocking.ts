@@ -19,7 +19,7 @@ export class Blocking {
   add(session: Session, { database, keys }: Wait): void {
     this.sessions.add(session);
     let waiting = this.byKey.get(database);
-    if (waiting === undefined) this.byKey.set(database, waiting = new Map<string, Set<Session>>());
+    if (waiting === undefined) this.byKey.set(database, (waiting = new Map<string, Set<Session>>()));
     for (const key of keys) {
       const others = waiting.get(key);
       if (others === undefined) waiting.set(key, new Set([session]));
@@ -59,13 +59,15 @@ export class Blocking {
   }
 
   /** Serves every session that can continue. `run` calls its command's attempt, and `answer` sends the result. */
-  serve(run: (session: Session, wait: Wait) => Reply | undefined,
-    answer: (session: Session, reply: Reply) => void): void {
+  serve(
+    run: (session: Session, wait: Wait) => Reply | undefined,
+    answer: (session: Session, reply: Reply) => void,
+  ): void {
     while (this.ready.length > 0) {
       const { ready } = this;
       this.ready = [];
       for (const { database, key } of ready) {
-        for (const session of [...this.byKey.get(database)?.get(key) ?? []]) {
+        for (const session of [...(this.byKey.get(database)?.get(key) ?? [])]) {
           const { wait } = session;
           if (wait === undefined || wait.keys.length === 0) continue;
           const reply = run(session, wait);

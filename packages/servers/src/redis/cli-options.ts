@@ -27,22 +27,69 @@ export interface CliOptions {
 type Reader = (options: CliOptions, value: string) => void;
 
 const VALUED: Readonly<Record<string, Reader>> = {
-  '-h': (options, value) => { options.host = value; }, '-p': (options, value) => { options.port = Number(value); },
-  '-n': (options, value) => { options.database = Number(value); }, '-a': setPassword, '--pass': setPassword,
-  '--user': (options, value) => { options.user = value; }, '-u': readUri,
-  '-r': (options, value) => { options.repeat = Number(value) < 0 ? Infinity : Number(value); },
-  '-i': (options, value) => { options.intervalSeconds = Number(value); },
-  '--pattern': (options, value) => { options.pattern = value; },
-    '--eval': (options, value) => { options.script = value; },
-  '-t': () => undefined, '--show-pushes': () => undefined, '-d': () => undefined, '-D': () => undefined,
+  '-h': (options, value) => {
+    options.host = value;
+  },
+  '-p': (options, value) => {
+    options.port = Number(value);
+  },
+  '-n': (options, value) => {
+    options.database = Number(value);
+  },
+  '-a': setPassword,
+  '--pass': setPassword,
+  '--user': (options, value) => {
+    options.user = value;
+  },
+  '-u': readUri,
+  '-r': (options, value) => {
+    options.repeat = Number(value) < 0 ? Infinity : Number(value);
+  },
+  '-i': (options, value) => {
+    options.intervalSeconds = Number(value);
+  },
+  '--pattern': (options, value) => {
+    options.pattern = value;
+  },
+  '--eval': (options, value) => {
+    options.script = value;
+  },
+  '-t': () => undefined,
+  '--show-pushes': () => undefined,
+  '-d': () => undefined,
+  '-D': () => undefined,
 };
 const PLAIN: Readonly<Record<string, (options: CliOptions) => void>> = {
-  '--raw': (options) => { options.style = 'raw'; }, '--no-raw': (options) => { options.style = 'typed'; },
-  '--csv': (options) => { options.style = 'csv'; },
-  '--json': (options) => { [options.style, options.protocol] = ['json', 3]; },
-  '-2': (options) => { options.protocol = 2; }, '-3': (options) => { options.protocol = 3; },
-  '-x': (options) => { options.takesInput = true; }, '-e': (options) => { options.failsOnErrors = true; },
-  '--no-auth-warning': (options) => { options.warns = false; }, '--scan': (options) => { options.scans = true; },
+  '--raw': (options) => {
+    options.style = 'raw';
+  },
+  '--no-raw': (options) => {
+    options.style = 'typed';
+  },
+  '--csv': (options) => {
+    options.style = 'csv';
+  },
+  '--json': (options) => {
+    [options.style, options.protocol] = ['json', 3];
+  },
+  '-2': (options) => {
+    options.protocol = 2;
+  },
+  '-3': (options) => {
+    options.protocol = 3;
+  },
+  '-x': (options) => {
+    options.takesInput = true;
+  },
+  '-e': (options) => {
+    options.failsOnErrors = true;
+  },
+  '--no-auth-warning': (options) => {
+    options.warns = false;
+  },
+  '--scan': (options) => {
+    options.scans = true;
+  },
   '-c': () => undefined,
 };
 
@@ -63,10 +110,24 @@ function readUri(options: CliOptions, value: string): void {
 
 /** Returns an unknown option as a string. */
 export function readCliOptions(sys: Sys, argv: readonly string[]): CliOptions | string {
-  const options: CliOptions = { host: '127.0.0.1', port: 6379, database: 0, user: '', style: undefined, protocol: 2,
-    password: sys.env.get('REDISCLI_AUTH') ?? '', repeat: 1, intervalSeconds: 0, takesInput: false,
-      failsOnErrors: false,
-    warns: false, scans: false, pattern: '*', script: undefined, words: [] };
+  const options: CliOptions = {
+    host: '127.0.0.1',
+    port: 6379,
+    database: 0,
+    user: '',
+    style: undefined,
+    protocol: 2,
+    password: sys.env.get('REDISCLI_AUTH') ?? '',
+    repeat: 1,
+    intervalSeconds: 0,
+    takesInput: false,
+    failsOnErrors: false,
+    warns: false,
+    scans: false,
+    pattern: '*',
+    script: undefined,
+    words: [],
+  };
   let [at, mayWarn] = [1, true];
   for (; at < argv.length && argv[at]!.startsWith('-'); at++) {
     const word = argv[at]!;

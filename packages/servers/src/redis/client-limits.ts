@@ -11,8 +11,13 @@ const FIXED_BUFFER_BYTES = 16_384;
 export function idleDeadline(session: Session): number {
   const { settings, monitors } = session.server;
   const seconds = settings.number('timeout');
-  const isExempt = seconds === 0 || session.isReplica || session.isSubscriber || monitors.has(session)
-    || session.wait !== undefined || session.postponed !== undefined;
+  const isExempt =
+    seconds === 0
+    || session.isReplica
+    || session.isSubscriber
+    || monitors.has(session)
+    || session.wait !== undefined
+    || session.postponed !== undefined;
   return isExempt ? Infinity : afterMoreThan(seconds, session.usedAt);
 }
 
@@ -26,7 +31,7 @@ export function outputDeadline(session: Session, unsentBytes: number): number {
   const { nowMs } = session.server;
   const { hardBytes, softBytes, softSeconds } = limitOf(session);
   if (hardBytes > 0 && bytes >= hardBytes) return nowMs;
-  session.overSoftLimitAt = softBytes > 0 && bytes >= softBytes ? session.overSoftLimitAt ?? nowMs : undefined;
+  session.overSoftLimitAt = softBytes > 0 && bytes >= softBytes ? (session.overSoftLimitAt ?? nowMs) : undefined;
   return afterMoreThan(softSeconds, session.overSoftLimitAt ?? Infinity);
 }
 

@@ -11,7 +11,10 @@ export type Commands = Readonly<Record<string, Run>>;
 
 /** Reads the options after a command's arguments, one after the other. */
 export class Options {
-  constructor(private readonly words: Words, private at: number) {}
+  constructor(
+    private readonly words: Words,
+    private at: number,
+  ) {}
 
   get left(): number {
     return this.words.length - this.at;
@@ -52,8 +55,11 @@ export function expiryOf(option: string, text: string, now: number, command: str
   const amount = integer(text);
   const inSeconds = option === 'EX' || option === 'EXAT';
   const from = option === 'EX' || option === 'PX' ? now : 0;
-  if ((isPositive && amount <= 0) || (inSeconds && Math.abs(amount) > SECONDS_MAX)
-    || Math.abs(amount * (inSeconds ? 1000 : 1) + from) > SECONDS_MAX * 1000) {
+  if (
+    (isPositive && amount <= 0)
+    || (inSeconds && Math.abs(amount) > SECONDS_MAX)
+    || Math.abs(amount * (inSeconds ? 1000 : 1) + from) > SECONDS_MAX * 1000
+  ) {
     return refuse(`ERR invalid expire time in '${command.toLowerCase()}' command`);
   }
   return from + amount * (inSeconds ? 1000 : 1);

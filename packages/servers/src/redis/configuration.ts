@@ -7,13 +7,23 @@ import { splitWords } from './request.js';
 import { Settings } from './settings.js';
 
 /** Directives that may be repeated or have several arguments. */
-const WHOLE_LINE: ReadonlySet<string> = new Set(['save', 'bind', 'client-output-buffer-limit', 'oom-score-adj-values',
-  'replicaof', 'slaveof', 'latency-tracking-info-percentiles']);
+const WHOLE_LINE: ReadonlySet<string> = new Set([
+  'save',
+  'bind',
+  'client-output-buffer-limit',
+  'oom-score-adj-values',
+  'replicaof',
+  'slaveof',
+  'latency-tracking-info-percentiles',
+]);
 /** Directives that CONFIG does not show. */
 const OTHERS: ReadonlySet<string> = new Set(['include', 'loadmodule', 'user', 'rename-command', 'sentinel']);
 /** Directives of earlier versions, which Redis still accepts and ignores. */
-const OBSOLETE: ReadonlySet<string> = new Set(['list-max-ziplist-entries', 'list-max-ziplist-value',
-  'lua-replicate-commands']);
+const OBSOLETE: ReadonlySet<string> = new Set([
+  'list-max-ziplist-entries',
+  'list-max-ziplist-value',
+  'lua-replicate-commands',
+]);
 
 export interface Configuration {
   readonly settings: Settings;
@@ -29,8 +39,8 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
   if (file !== undefined && !file.startsWith('-')) {
     const text = sys.files.read(absolutePath(sys.cwd, file));
     if (text === undefined) return `Fatal error, can't open config file '${file}': No such file or directory\n`;
-    for (const line of text.split('\n')) if (!/^\s*(?:#|$)/.test(line)) lines.push(splitWords(packedText(line))
-      ?? [line]);
+    for (const line of text.split('\n'))
+      if (!/^\s*(?:#|$)/.test(line)) lines.push(splitWords(packedText(line)) ?? [line]);
     words.shift();
   }
   for (const word of words) {
@@ -46,12 +56,18 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
     if (directive === 'user') users.push(values);
     if (flaw === undefined) continue;
     const typed = [name, ...values.map((value) => `"${value}"`)].join(' ');
-    return `\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line `
+    return (
+      `\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line `
       + `${place + 2}\n`
-      + `>>> '${typed}'\n${flaw}\n`;
+      + `>>> '${typed}'\n${flaw}\n`
+    );
   }
   const names = lines.map(([name = '']) => name.toLowerCase());
-  reportIgnored(sys, 'redis', names.filter((name) => settings.has(name) && settings.isIgnored(name, 'start')));
+  reportIgnored(
+    sys,
+    'redis',
+    names.filter((name) => settings.has(name) && settings.isIgnored(name, 'start')),
+  );
   return { settings, users };
 }
 
@@ -59,8 +75,8 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
 function follow(settings: Settings, name: string, values: readonly string[], saves: string[]): string | undefined {
   if (OBSOLETE.has(name)) return undefined;
   if (OTHERS.has(name)) return `${name} is not part of the simulated redis-server`;
-  if (name === 'cluster-enabled' && values[0]?.toLowerCase()
-    === 'yes') return 'The simulated redis-server has no cluster mode';
+  if (name === 'cluster-enabled' && values[0]?.toLowerCase() === 'yes')
+    return 'The simulated redis-server has no cluster mode';
   if (!settings.has(name) || values.length === 0 || (values.length > 1 && !WHOLE_LINE.has(name))) {
     return 'Bad directive or wrong number of arguments';
   }

@@ -1,7 +1,11 @@
 // The cursors of SCAN and its relatives. Each is a live iterator of the collection, so an element that is present from
 // the first call to the last is returned, whatever else changes meanwhile.
 
-interface Place { readonly cursor: number; readonly of: object; readonly iterator: Iterator<unknown> }
+interface Place {
+  readonly cursor: number;
+  readonly of: object;
+  readonly iterator: Iterator<unknown>;
+}
 
 const PLACES_MAX = 1024;
 
@@ -10,8 +14,11 @@ export class Cursors {
   private next = 0;
 
   /** Continues at `cursor`. If its iterator was evicted, the position is found again by counting. */
-  open<T>(of: object, cursor: number, begin: () =>
-    Iterator<T>): { readonly iterator: Iterator<T>; readonly seen: number } {
+  open<T>(
+    of: object,
+    cursor: number,
+    begin: () => Iterator<T>,
+  ): { readonly iterator: Iterator<T>; readonly seen: number } {
     const place = this.places[cursor % PLACES_MAX];
     const seen = Math.floor(cursor / PLACES_MAX);
     if (cursor !== 0 && place?.cursor === cursor && place.of === of) {

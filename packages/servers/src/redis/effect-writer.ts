@@ -14,11 +14,13 @@ export class EffectWriter {
 
   /** Encodes the effects of one command. Several effects are applied atomically. */
   write(effects: readonly Effect[]): string {
-    const text = effects.map(({ database, words }) => {
-      const select = database === this.database ? '' : encodeCommand(['SELECT', String(database)]);
-      this.database = database;
-      return select + encodeCommand(words);
-    }).join('');
+    const text = effects
+      .map(({ database, words }) => {
+        const select = database === this.database ? '' : encodeCommand(['SELECT', String(database)]);
+        this.database = database;
+        return select + encodeCommand(words);
+      })
+      .join('');
     return effects.length === 1 ? text : `${encodeCommand(['MULTI'])}${text}${encodeCommand(['EXEC'])}`;
   }
 }

@@ -24,11 +24,15 @@ export function evictIfNeeded(server: RedisServer): boolean {
   return true;
 }
 
-interface Candidate { readonly database: Database; readonly key: string; readonly entry: Entry }
+interface Candidate {
+  readonly database: Database;
+  readonly key: string;
+  readonly entry: Entry;
+}
 
 function chosen(server: RedisServer, policy: string): Candidate | undefined {
   const [scope, way] = policy.split('-') as [string, string];
-  const weight = ({ usedAt, expiresAt }: Entry): number => (way === 'ttl' ? expiresAt ?? Infinity : usedAt);
+  const weight = ({ usedAt, expiresAt }: Entry): number => (way === 'ttl' ? (expiresAt ?? Infinity) : usedAt);
   let best: Candidate | undefined;
   for (const database of server.keyspace.databases) {
     let samples = 0;
@@ -36,8 +40,8 @@ function chosen(server: RedisServer, policy: string): Candidate | undefined {
       const [key, entry] = database.nextInTurn()!;
       if (scope !== 'allkeys' && entry.expiresAt === undefined) continue;
       samples++;
-      if (best === undefined || (way !== 'random' && weight(entry) < weight(best.entry))) best = { database, key,
-        entry };
+      if (best === undefined || (way !== 'random' && weight(entry) < weight(best.entry)))
+        best = { database, key, entry };
     }
   }
   return best;

@@ -13,8 +13,17 @@ import { type Specification, specificationOf } from './specification.js';
 const NO_ROOM = new Refusal("OOM command not allowed when used memory > 'maxmemory'.");
 /** The commands that run at once within MULTI. */
 const AT_ONCE: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
-const FOR_SUBSCRIBERS: ReadonlySet<string> = new Set(['subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe',
-  'ssubscribe', 'sunsubscribe', 'ping', 'quit', 'reset']);
+const FOR_SUBSCRIBERS: ReadonlySet<string> = new Set([
+  'subscribe',
+  'unsubscribe',
+  'psubscribe',
+  'punsubscribe',
+  'ssubscribe',
+  'sunsubscribe',
+  'ping',
+  'quit',
+  'reset',
+]);
 
 export function execute(server: RedisServer, session: Session, words: Words): void {
   server.counts.commands++;
@@ -65,9 +74,11 @@ function hindrance(server: RedisServer, session: Session, command: Specification
   const denied = denial(session, command, words);
   if (denied !== undefined) return denied;
   if (session.isSubscriber && session.protocol === 2 && !FOR_SUBSCRIBERS.has(command.name)) {
-    return new Refusal(`ERR Can't execute '${command.name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / `
-      + `RESET `
-      + 'are allowed in this context');
+    return new Refusal(
+      `ERR Can't execute '${command.name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / `
+        + `RESET `
+        + 'are allowed in this context',
+    );
   }
   const refusal = command.writes && !session.isReplica ? server.replication.writeRefusal : undefined;
   if (refusal !== undefined) return refusal;
@@ -86,9 +97,11 @@ export function perform(server: RedisServer, session: Session, words: Words): Re
 export function performInScript(server: RedisServer, session: Session, words: Words, readsOnly: boolean): Reply {
   const command = described(server, words);
   if (command instanceof Refusal) {
-    return new Refusal(command.text.startsWith('ERR wrong')
-      ? 'ERR Wrong number of args calling Redis command from script'
-      : 'ERR Unknown Redis command called from script');
+    return new Refusal(
+      command.text.startsWith('ERR wrong')
+        ? 'ERR Wrong number of args calling Redis command from script'
+        : 'ERR Unknown Redis command called from script',
+    );
   }
   if (command.flags.has('noscript')) return new Refusal('ERR This Redis command is not allowed from script');
   if (denial(session, command, words) !== undefined) {
@@ -126,15 +139,18 @@ function run(server: RedisServer, session: Session, specification: Specification
 
 /** The reply to a command's HELP: the list of its subcommands. */
 function explained(name: string): Reply {
-  return [`${name.toUpperCase()} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`,
-    ...[...specificationOf(name)!.parts!.keys()].map((part) => part.toUpperCase())].map((line) => new Status(line));
+  return [
+    `${name.toUpperCase()} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`,
+    ...[...specificationOf(name)!.parts!.keys()].map((part) => part.toUpperCase()),
+  ].map((line) => new Status(line));
 }
 
 function showMonitors(server: RedisServer, session: Session, words: Words): void {
   if (server.monitors.size === 0) return;
   const now = server.port.nowUs();
   const from = `${session.database.index} ${session.address}`;
-  const line = `+${Math.floor(now / 1e6)}.${String(now % 1e6).padStart(6, '0')} [${from}] `
+  const line =
+    `+${Math.floor(now / 1e6)}.${String(now % 1e6).padStart(6, '0')} [${from}] `
     + `${words.map((word) => JSON.stringify(word)).join(' ')}\r\n`;
   for (const monitor of server.monitors) monitor.sendRaw(line);
 }

@@ -1,6 +1,10 @@
 // The expiry times of keys, earliest first. A changed expiry leaves its old row behind until that is due.
 
-export interface Expiry { readonly at: number; readonly database: number; readonly key: string }
+export interface Expiry {
+  readonly at: number;
+  readonly database: number;
+  readonly key: string;
+}
 
 export class Expiries {
   private readonly heap: Expiry[] = [];

@@ -25,14 +25,17 @@ function serving(...options) {
     };
     return { read };
   };
-  const caveats = () => lab.machine.takeCommit(0, 1)!.records
-    .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
+  const caveats = () =>
+    lab.machine.takeCommit(0, 1)!.records.flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
   return { lab, server, ask, connect, caveats };
 }
 
 /** Publishes so many megabytes on the channel `news`. */
-const flood = (megabytes) =>
-  ['eval', `for i = 1, ${megabytes} do redis.call('publish', 'news', string.rep('x', 1000000)) end`, '0'];
+const flood = (megabytes) => [
+  'eval',
+  `for i = 1, ${megabytes} do redis.call('publish', 'news', string.rep('x', 1000000)) end`,
+  '0',
+];
 
 describe('redis-server', () => {
   it('disconnects idle clients after `timeout`, but none that subscribe or block', () => {
@@ -65,8 +68,11 @@ describe('redis-server', () => {
 
   it('takes writes only while enough replicas answer', () => {
     const lab = twoContainers();
-    lab.start('a', ['sh', '-c', 'printf "min-slaves-to-write 1\\nmin-replicas-max-lag 3\\n" > /redis.conf; '
-      + 'redis-server /redis.conf']);
+    lab.start('a', [
+      'sh',
+      '-c',
+      'printf "min-slaves-to-write 1\\nmin-replicas-max-lag 3\\n" > /redis.conf; ' + 'redis-server /redis.conf',
+    ]);
     lab.pass(SECOND);
     const write = (...words) => lab.run('a', ['redis-cli', ...words], {}, 0.1).stdout.trim();
     expect(write('set', 'key', '1')).toBe('NOREPLICAS Not enough good replicas to write.');
@@ -84,8 +90,10 @@ describe('redis-server', () => {
     const { ask, connect } = serving();
     const [blocked, idle] = [connect('brpoplpush jobs active 0', 'ping'), connect()];
     expect(ask('replicaof', '127.0.0.1', '1')).toBe('OK');
-    expect([blocked.read(), idle.read()]).toEqual(['-UNBLOCKED force unblock from blocking operation, instance state '
-      + 'changed (master -> replica?)\r\n(closed)', '']);
+    expect([blocked.read(), idle.read()]).toEqual([
+      '-UNBLOCKED force unblock from blocking operation, instance state ' + 'changed (master -> replica?)\r\n(closed)',
+      '',
+    ]);
     expect(ask('replicaof', '127.0.0.1', '1')).toBe('OK Already connected to specified master');
   });
 
@@ -104,12 +112,27 @@ describe('redis-server', () => {
   });
 
   it('reports what it accepts and ignores, if a client could tell', () => {
-    const { ask, caveats } = serving('--repl-timeout', '5', '--loglevel', 'debug', '--proto-max-bulk-len', '512mb',
-      '--appendonly', 'yes', '--protected-mode', 'no', '--timeout', '9');
+    const { ask, caveats } = serving(
+      '--repl-timeout',
+      '5',
+      '--loglevel',
+      'debug',
+      '--proto-max-bulk-len',
+      '512mb',
+      '--appendonly',
+      'yes',
+      '--protected-mode',
+      'no',
+      '--timeout',
+      '9',
+    );
     ask('config', 'set', 'slave-read-only', 'no', 'appendonly', 'no', 'maxmemory', '1gb');
     ask('debug', 'sleep', '1');
-    expect(caveats()).toEqual(['redis setting repl-timeout has no effect',
-      ...['CONFIG SET slave-read-only', 'CONFIG SET appendonly', 'DEBUG SLEEP']
-        .map((command) => `redis command ${command} has no effect`)]);
+    expect(caveats()).toEqual([
+      'redis setting repl-timeout has no effect',
+      ...['CONFIG SET slave-read-only', 'CONFIG SET appendonly', 'DEBUG SLEEP'].map(
+        (command) => `redis command ${command} has no effect`,
+      ),
+    ]);
   });
 });

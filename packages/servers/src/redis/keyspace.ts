@@ -10,7 +10,12 @@ import { SortedSet } from './value/sorted-set.js';
 import { Stream } from './value/stream.js';
 import { type Collection, type Value, sizeOf } from './value/value.js';
 
-export interface Entry { value: Value; expiresAt: number | undefined; usedAt: number; sizeBytes: number }
+export interface Entry {
+  value: Value;
+  expiresAt: number | undefined;
+  usedAt: number;
+  sizeBytes: number;
+}
 
 /** Letters of `notify-keyspace-events`. */
 export type EventClass = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e' | 'n';
@@ -34,7 +39,11 @@ export class Keyspace {
   dirty = 0;
   usedBytes = 0;
 
-  constructor(count: number, readonly nowMs: () => number, readonly listener: Listener) {
+  constructor(
+    count: number,
+    readonly nowMs: () => number,
+    readonly listener: Listener,
+  ) {
     this.databases = Array.from({ length: count }, (_, index) => new Database(index, this));
   }
 }
@@ -43,7 +52,10 @@ export class Database {
   entries = new Map<string, Entry>();
   private round = this.entries.entries();
 
-  constructor(readonly index: number, private readonly keyspace: Keyspace) {}
+  constructor(
+    readonly index: number,
+    private readonly keyspace: Keyspace,
+  ) {}
 
   get now(): number {
     return this.keyspace.nowMs();
@@ -84,11 +96,21 @@ export class Database {
     return value;
   }
 
-  list(key: string): List | undefined { return this.collection(key, List); }
-  hash(key: string): Hash | undefined { return this.collection(key, Hash); }
-  set(key: string): MemberSet | undefined { return this.collection(key, MemberSet); }
-  sorted(key: string): SortedSet | undefined { return this.collection(key, SortedSet); }
-  stream(key: string): Stream | undefined { return this.collection(key, Stream); }
+  list(key: string): List | undefined {
+    return this.collection(key, List);
+  }
+  hash(key: string): Hash | undefined {
+    return this.collection(key, Hash);
+  }
+  set(key: string): MemberSet | undefined {
+    return this.collection(key, MemberSet);
+  }
+  sorted(key: string): SortedSet | undefined {
+    return this.collection(key, SortedSet);
+  }
+  stream(key: string): Stream | undefined {
+    return this.collection(key, Stream);
+  }
 
   private collection<T extends Collection>(key: string, kind: new () => T): T | undefined {
     const value = this.get(key);
@@ -97,11 +119,21 @@ export class Database {
     return value;
   }
 
-  listFor(key: string): List { return this.list(key) ?? this.fresh(key, new List()); }
-  hashFor(key: string): Hash { return this.hash(key) ?? this.fresh(key, new Hash()); }
-  setFor(key: string): MemberSet { return this.set(key) ?? this.fresh(key, new MemberSet()); }
-  sortedFor(key: string): SortedSet { return this.sorted(key) ?? this.fresh(key, new SortedSet()); }
-  streamFor(key: string): Stream { return this.stream(key) ?? this.fresh(key, new Stream()); }
+  listFor(key: string): List {
+    return this.list(key) ?? this.fresh(key, new List());
+  }
+  hashFor(key: string): Hash {
+    return this.hash(key) ?? this.fresh(key, new Hash());
+  }
+  setFor(key: string): MemberSet {
+    return this.set(key) ?? this.fresh(key, new MemberSet());
+  }
+  sortedFor(key: string): SortedSet {
+    return this.sorted(key) ?? this.fresh(key, new SortedSet());
+  }
+  streamFor(key: string): Stream {
+    return this.stream(key) ?? this.fresh(key, new Stream());
+  }
 
   private fresh<T extends Collection>(key: string, value: T): T {
     this.store(key, value, undefined);

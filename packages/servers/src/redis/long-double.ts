@@ -7,7 +7,10 @@ const DECIMAL = /^([+-]?)(\d*)\.?(\d*)(?:[eE]([+-]?\d+))?$/;
 const EXPONENT_MAX = 400;
 
 /** `digits` times 2 to the power of `exponent`. */
-interface Binary { readonly digits: bigint; readonly exponent: number }
+interface Binary {
+  readonly digits: bigint;
+  readonly exponent: number;
+}
 
 /** Returns undefined if either text is not a finite decimal number. */
 export function decimalSum(left: string, right: string): string | undefined {

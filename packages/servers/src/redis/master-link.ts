@@ -23,8 +23,11 @@ export class MasterLink {
   private toldAt: SimTime = 0;
   private pingedAt: SimTime = 0;
 
-  constructor(private readonly server: RedisServer, private readonly connections: Connections,
-    private readonly now: () => SimTime) {}
+  constructor(
+    private readonly server: RedisServer,
+    private readonly connections: Connections,
+    private readonly now: () => SimTime,
+  ) {}
 
   /** Does the work that is due, and returns the time of the next. */
   goOn(): SimTime {
@@ -101,9 +104,13 @@ export class MasterLink {
   private handshake(connection: Connection): Talk {
     const { server } = this;
     const password = server.settings.get('masterauth');
-    const questions = [['PING'], ...(password === '' ? [] : [['AUTH', password]]),
-      ['REPLCONF', 'listening-port', server.settings.get('port')], ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
-      ['PSYNC', '?', '-1']];
+    const questions = [
+      ['PING'],
+      ...(password === '' ? [] : [['AUTH', password]]),
+      ['REPLCONF', 'listening-port', server.settings.get('port')],
+      ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
+      ['PSYNC', '?', '-1'],
+    ];
     const ask = (): void => connection.send(unpacked(encodeCommand(questions.shift()!)));
     let [text, wanted, session]: [string, number, Session | undefined] = ['', -1, undefined];
     ask();
@@ -118,8 +125,8 @@ export class MasterLink {
             const line = text.slice(0, end);
             text = text.slice(end + 2);
             if (line.startsWith('$')) wanted = Number(line.slice(1));
-            else if (line.startsWith('+FULLRESYNC')) [server.replication.id, server.replication.offset] =
-              syncPoint(line);
+            else if (line.startsWith('+FULLRESYNC'))
+              [server.replication.id, server.replication.offset] = syncPoint(line);
             // A master with a password refuses the PING that comes before AUTH.
             else if (line.startsWith('-NOAUTH') && questions[0]?.[0] === 'AUTH') ask();
             else if (line.startsWith('-')) return this.refused(connection, line);
@@ -150,8 +157,11 @@ export class MasterLink {
   private copied(snapshot: string): Session {
     const { server } = this;
     for (const database of server.keyspace.databases) database.clear();
-    const session = Object.assign(new Session(server, 0, 'master'), { isReplica: true, replies: 'OFF',
-      user: server.users.all.get('default') });
+    const session = Object.assign(new Session(server, 0, 'master'), {
+      isReplica: true,
+      replies: 'OFF',
+      user: server.users.all.get('default'),
+    });
     server.replay(session, snapshot);
     server.replication.isFollowing = true;
     server.log('MASTER <-> REPLICA sync: Finished with success');

@@ -52,8 +52,16 @@ export function shortestText(value: number): string {
   return String(value).replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
-const UNIT_BYTES: ReadonlyMap<string, number> = new Map([['', 1], ['b', 1], ['k', 1e3], ['kb', 1024], ['m', 1e6],
-  ['mb', 1_048_576], ['g', 1e9], ['gb', 1_073_741_824]]);
+const UNIT_BYTES: ReadonlyMap<string, number> = new Map([
+  ['', 1],
+  ['b', 1],
+  ['k', 1e3],
+  ['kb', 1024],
+  ['m', 1e6],
+  ['mb', 1_048_576],
+  ['g', 1e9],
+  ['gb', 1_073_741_824],
+]);
 
 /** A size as redis.conf writes it, such as `64mb`; undefined if it is none. */
 export function memoryBytes(text: string): number | undefined {

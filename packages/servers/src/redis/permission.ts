@@ -20,14 +20,16 @@ export function described(server: RedisServer, words: Words): Specification | Re
       if (shown.length >= ARGUMENTS_SHOWN) break;
       shown += `'${word.slice(0, ARGUMENTS_SHOWN - shown.length)}' `;
     }
-    return new Refusal(`ERR unknown command '${words[0]!.slice(0, ARGUMENTS_SHOWN)}', with args beginning with: `
-      + `${shown}`);
+    return new Refusal(
+      `ERR unknown command '${words[0]!.slice(0, ARGUMENTS_SHOWN)}', with args beginning with: ` + `${shown}`,
+    );
   }
   if (command.parts === undefined || words.length < 2) return fits(command, words) ? command : wrongArity(name);
   const part = command.parts.get(words[1]!.toLowerCase());
   if (part === undefined || (SINCE_7_2.has(part.name) && !server.isSince(7, 2))) {
-    return new Refusal(`ERR unknown subcommand '${words[1]!.slice(0, ARGUMENTS_SHOWN)}'. Try ${name.toUpperCase()} `
-      + `HELP.`);
+    return new Refusal(
+      `ERR unknown subcommand '${words[1]!.slice(0, ARGUMENTS_SHOWN)}'. Try ${name.toUpperCase()} ` + `HELP.`,
+    );
   }
   return fits(part, words) ? part : wrongArity(part.name);
 }
@@ -41,8 +43,12 @@ export function denial({ user }: Session, command: Specification, words: Words):
   if (!user.mayUse('keyPatterns', keysOf(command, words))) {
     return new Refusal('NOPERM this user has no permissions to access one of the keys used as arguments');
   }
-  const channels = /^[ps]?subscribe$/.test(command.name) ? words.slice(1)
-    : /^s?publish$/.test(command.name) ? [words[1]!] : [];
-  return user.mayUse('channelPatterns', channels) ? undefined
+  const channels = /^[ps]?subscribe$/.test(command.name)
+    ? words.slice(1)
+    : /^s?publish$/.test(command.name)
+      ? [words[1]!]
+      : [];
+  return user.mayUse('channelPatterns', channels)
+    ? undefined
     : new Refusal('NOPERM this user has no permissions to access one of the channels used as arguments');
 }

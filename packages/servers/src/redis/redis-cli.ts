@@ -51,7 +51,7 @@ function* connected(sys: Sys, { host, port }: CliOptions): Operation<TcpSocket |
   const found = yield* resolve(sys, host);
   const socket = found.ok ? yield* connectTo(sys, found.addresses[0]!, port) : undefined;
   if (socket === undefined) return 'Name or service not known';
-  return typeof socket === 'string' ? socket === 'timeout' ? 'Connection timed out' : errorText(socket) : socket;
+  return typeof socket === 'string' ? (socket === 'timeout' ? 'Connection timed out' : errorText(socket)) : socket;
 }
 
 /** The command from the arguments, or the one that `--eval FILE key… , value…` stands for. */
@@ -99,7 +99,11 @@ class Client {
   database = 0;
   private text = '';
 
-  constructor(private readonly sys: Sys, private readonly socket: TcpSocket, private readonly style: Style) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly socket: TcpSocket,
+    private readonly style: Style,
+  ) {}
 
   print(reply: Reply): void {
     this.sys.stdout(answerText(reply, this.style));

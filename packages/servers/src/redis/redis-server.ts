@@ -43,18 +43,29 @@ class RedisProgram implements ConnectionService {
   /** Whether the server saves on shutdown. */
   private savesAtEnd: boolean | undefined = undefined;
 
-  constructor(private readonly sys: Sys, { settings, users }: Configuration, version: string) {
+  constructor(
+    private readonly sys: Sys,
+    { settings, users }: Configuration,
+    version: string,
+  ) {
     this.isQuiet = version === DEFAULT_VERSION;
     const epochUs = calendarAt(0).unixSeconds * 1_000_000;
-    this.server = new RedisServer({
-      nowUs: () => epochUs + Math.floor(sys.wallTime() / MICROSECOND), below: (bound) => sys.random.below(bound),
-      asksMemory: (sizeBytes) => sys.memory.ask(sizeBytes), log: (text, sign) => this.log(text, sign),
-      ignores: (command) => sys.caveat('no-effect', `redis command ${command} has no effect`),
-      save: () => this.save(), shutDown: (saves) => {
-        this.savesAtEnd = saves;
-        this.connections.isStopped = true;
+    this.server = new RedisServer(
+      {
+        nowUs: () => epochUs + Math.floor(sys.wallTime() / MICROSECOND),
+        below: (bound) => sys.random.below(bound),
+        asksMemory: (sizeBytes) => sys.memory.ask(sizeBytes),
+        log: (text, sign) => this.log(text, sign),
+        ignores: (command) => sys.caveat('no-effect', `redis command ${command} has no effect`),
+        save: () => this.save(),
+        shutDown: (saves) => {
+          this.savesAtEnd = saves;
+          this.connections.isStopped = true;
+        },
       },
-    }, settings, version);
+      settings,
+      version,
+    );
     for (const [name = '', ...rules] of users) for (const rule of rules) this.server.users.userFor(name).follow(rule);
     this.storage = new Storage(sys, this.server);
     this.connections = new Connections(sys, this);
@@ -66,9 +77,11 @@ class RedisProgram implements ConnectionService {
     const date = calendarAt(this.sys.wallTime());
     const ms = String(Math.floor(nanosecondsOf(this.sys.wallTime()) / MILLISECOND)).padStart(3, '0');
     const role = this.server.replication.master === undefined ? 'M' : 'S';
-    this.sys.stdout(`${this.sys.pid}:${role} ${twoDigits(date.day)} ${MONTHS[date.month]!} ${date.year} `
-      + `${clockText(date)}.${ms} `
-      + `${sign} ${text}\n`);
+    this.sys.stdout(
+      `${this.sys.pid}:${role} ${twoDigits(date.day)} ${MONTHS[date.month]!} ${date.year} `
+        + `${clockText(date)}.${ms} `
+        + `${sign} ${text}\n`,
+    );
   }
 
   private save(): boolean {
@@ -86,7 +99,10 @@ class RedisProgram implements ConnectionService {
       return 1;
     }
     const port = settings.number('port');
-    const [address = ''] = settings.get('bind').split(' ').map((each) => each.replace(/^-/, ''));
+    const [address = ''] = settings
+      .get('bind')
+      .split(' ')
+      .map((each) => each.replace(/^-/, ''));
     const refused = port === 0 ? undefined : connections.listen(port, parseAddress(address));
     if (refused !== undefined) {
       this.sys.stdout(`Could not create server TCP listening socket *:${port}: bind: ${refused}\n`);
@@ -148,8 +164,10 @@ class RedisProgram implements ConnectionService {
     const { server } = this;
     server.logFailure = this.storage.flushLog();
     if (server.logFailure === undefined || server.settings.get('appendfsync') !== 'always') return;
-    this.sys.stdout(`Error writing to the AOF file: ${server.logFailure}\n`
-      + 'Can\'t recover from AOF write error when the AOF fsync policy is \'always\'. Exiting...\n');
+    this.sys.stdout(
+      `Error writing to the AOF file: ${server.logFailure}\n`
+        + "Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...\n",
+    );
     throw new ProgramFailure(undefined, 1);
   }
 

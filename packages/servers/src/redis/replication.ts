@@ -7,8 +7,15 @@ import { Refusal } from './refusal.js';
 import { encodeCommand } from './reply.js';
 import { snapshotOf } from './snapshot.js';
 
-export interface Replica { port: string; offset: number; heardAt: number }
-export interface Master { readonly host: string; readonly port: number }
+export interface Replica {
+  port: string;
+  offset: number;
+  heardAt: number;
+}
+export interface Master {
+  readonly host: string;
+  readonly port: number;
+}
 
 const READ_ONLY = new Refusal("READONLY You can't write against a read only replica.");
 const NO_REPLICAS = new Refusal('NOREPLICAS Not enough good replicas to write.');
@@ -43,8 +50,11 @@ export class Replication {
   begin(session: Session): void {
     session.isReplica = true;
     const snapshot = snapshotOf(this.server.keyspace);
-    this.replicas.set(session, { port: this.replicas.get(session)?.port ?? '0', offset: this.offset,
-      heardAt: this.server.nowMs });
+    this.replicas.set(session, {
+      port: this.replicas.get(session)?.port ?? '0',
+      offset: this.offset,
+      heardAt: this.server.nowMs,
+    });
     session.sendRaw(`+FULLRESYNC ${this.id} ${this.offset}\r\n$${snapshot.length}\r\n${snapshot}`);
     // Redis sends the snapshot from a file, so the limit of output does not count it.
     session.replyBytes = 0;

@@ -3,8 +3,23 @@
 import { Refusal } from './refusal.js';
 
 /** A text is a bulk string, `null` is nil, a list an array; the rest are the classes below. */
-export type Reply = string | number | bigint | null | boolean | Status | Refusal | Real | Pairs | Members | PairList
-  | Verbatim | Push | typeof NIL_LIST | typeof SILENCE | readonly Reply[];
+export type Reply =
+  | string
+  | number
+  | bigint
+  | null
+  | boolean
+  | Status
+  | Refusal
+  | Real
+  | Pairs
+  | Members
+  | PairList
+  | Verbatim
+  | Push
+  | typeof NIL_LIST
+  | typeof SILENCE
+  | readonly Reply[];
 
 /** A short text without line ends, such as OK. */
 export class Status {
@@ -60,11 +75,11 @@ export function encode(reply: Reply, protocol: Protocol, realText: (value: numbe
     if (value instanceof Status) return `+${value.text}\r\n`;
     if (value instanceof Refusal) return `-${value.text.replace(/[\r\n]/g, ' ')}\r\n`;
     if (value instanceof Real) return protocol === 3 ? `,${realText(value.value)}\r\n` : bulk(realText(value.value));
-    if (value instanceof Verbatim) return protocol === 3 ? `=${value.text.length + 4}\r\ntxt:${value.text}\r\n`
-      : bulk(value.text);
+    if (value instanceof Verbatim)
+      return protocol === 3 ? `=${value.text.length + 4}\r\ntxt:${value.text}\r\n` : bulk(value.text);
     if (value instanceof PairList) return couples(value.items);
-    if (value instanceof Pairs) return protocol === 3 ? all('%', value.items.length / 2, value.items)
-      : all('*', value.items.length, value.items);
+    if (value instanceof Pairs)
+      return protocol === 3 ? all('%', value.items.length / 2, value.items) : all('*', value.items.length, value.items);
     if (value instanceof Members) return all(protocol === 3 ? '~' : '*', value.items.length, value.items);
     if (value instanceof Push) return all(protocol === 3 ? '>' : '*', value.items.length, value.items);
     return all('*', (value as readonly Reply[]).length, value as readonly Reply[]);

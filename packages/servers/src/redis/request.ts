@@ -116,8 +116,12 @@ export function splitWords(line: string): string[] | undefined {
     const [, double, single, plain] = found;
     if (plain !== undefined) words.push(plain);
     else if (single !== undefined) words.push(single.replaceAll("\\'", "'"));
-    else words.push(double!.replace(/\\(?:x([0-9a-fA-F]{2})|(.))/gs, (_all, code: string | undefined, sign: string) =>
-      (code !== undefined ? String.fromCharCode(parseInt(code, 16)) : ESCAPES[sign] ?? sign)));
+    else
+      words.push(
+        double!.replace(/\\(?:x([0-9a-fA-F]{2})|(.))/gs, (_all, code: string | undefined, sign: string) =>
+          code !== undefined ? String.fromCharCode(parseInt(code, 16)) : (ESCAPES[sign] ?? sign),
+        ),
+      );
   }
   return words;
 }

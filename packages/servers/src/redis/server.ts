@@ -35,7 +35,10 @@ export interface ServerPort {
 }
 
 /** One change, for the append-only file and for replicas. */
-export interface Effect { readonly database: number; readonly words: Words }
+export interface Effect {
+  readonly database: number;
+  readonly words: Words;
+}
 
 /** The interval at which expired keys are deleted. */
 const CYCLE_MS = 100;
@@ -74,7 +77,11 @@ export class RedisServer implements Listener {
   private nextId = 1;
   private readonly watchers = new Map<Database, Map<string, Set<Session>>>();
 
-  constructor(readonly port: ServerPort, readonly settings: Settings, readonly version: string) {
+  constructor(
+    readonly port: ServerPort,
+    readonly settings: Settings,
+    readonly version: string,
+  ) {
     this.keyspace = new Keyspace(settings.number('databases'), () => this.nowMs, this);
     this.users = new Users(settings.get('requirepass'));
     this.scripts = new Scripts(this);
@@ -176,11 +183,14 @@ export class RedisServer implements Listener {
   /** Runs after a command: propagates its changes, and serves the clients that were blocked on them. */
   private settle(): void {
     this.handOn();
-    this.blocking.serve((session, wait) => this.attempt(session, wait), (session, reply) => {
-      session.send(reply);
-      this.handOn();
-      this.resumed.push(session);
-    });
+    this.blocking.serve(
+      (session, wait) => this.attempt(session, wait),
+      (session, reply) => {
+        session.send(reply);
+        this.handOn();
+        this.resumed.push(session);
+      },
+    );
     for (let session = this.resumed.shift(); session !== undefined; session = this.resumed.shift()) this.goOn(session);
   }
 
@@ -192,8 +202,8 @@ export class RedisServer implements Listener {
     this.current = words;
     try {
       const reply = attempt();
-      if (this.keyspace.dirty > dirty) this.effects.push({ database: session.database.index, words: session.effect
-        ?? words });
+      if (this.keyspace.dirty > dirty)
+        this.effects.push({ database: session.database.index, words: session.effect ?? words });
       return reply;
     } catch (error) {
       if (error instanceof Refusal) return error;
@@ -278,7 +288,7 @@ export class RedisServer implements Listener {
 
   watch(session: Session, database: Database, key: string): void {
     let keys = this.watchers.get(database);
-    if (keys === undefined) this.watchers.set(database, keys = new Map<string, Set<Session>>());
+    if (keys === undefined) this.watchers.set(database, (keys = new Map<string, Set<Session>>()));
     const sessions = keys.get(key);
     if (sessions === undefined) keys.set(key, new Set([session]));
     else sessions.add(session);

@@ -69,7 +69,11 @@ export class Session {
   readonly createdAt: number;
   private output = '';
 
-  constructor(readonly server: RedisServer, readonly id: number, readonly address: string) {
+  constructor(
+    readonly server: RedisServer,
+    readonly id: number,
+    readonly address: string,
+  ) {
     this.database = server.keyspace.databases[0]!;
     this.user = server.users.first();
     this.createdAt = this.usedAt = server.keyspace.nowMs();
@@ -97,8 +101,8 @@ export class Session {
     return output;
   }
 
-  readonly realText = (value: number): string => (this.server.isSince(7, 2) ? shortestText(value)
-    : generalText(value, 17));
+  readonly realText = (value: number): string =>
+    this.server.isSince(7, 2) ? shortestText(value) : generalText(value, 17);
 
   // --- what commands ask for ---
 

@@ -6,32 +6,110 @@ import { generalText, memoryBytes } from './numbers.js';
 import { DEFAULT_OUTPUT_LIMITS, formatOutputLimits, parseOutputLimits } from './output-limits.js';
 
 const NUMBERS: Readonly<Record<string, readonly [least: number, most: number]>> = {
-  'port': [0, 65_535], 'databases': [1, 2_147_483_647], 'timeout': [0, 2_147_483_647], 'maxclients': [1, 4_294_967_295],
-  'tcp-keepalive': [0, 2_147_483_647], 'tcp-backlog': [0, 2_147_483_647], 'hz': [0, 2_147_483_647],
-  'replica-priority': [0, 2_147_483_647], 'min-replicas-to-write': [0, 2_147_483_647],
+  'port': [0, 65_535],
+  'databases': [1, 2_147_483_647],
+  'timeout': [0, 2_147_483_647],
+  'maxclients': [1, 4_294_967_295],
+  'tcp-keepalive': [0, 2_147_483_647],
+  'tcp-backlog': [0, 2_147_483_647],
+  'hz': [0, 2_147_483_647],
+  'replica-priority': [0, 2_147_483_647],
+  'min-replicas-to-write': [0, 2_147_483_647],
   'min-replicas-max-lag': [0, 2_147_483_647],
 };
 const CHOICES: Readonly<Record<string, readonly string[]>> = {
-  'maxmemory-policy': ['volatile-lru', 'volatile-lfu', 'volatile-random', 'volatile-ttl', 'allkeys-lru', 'allkeys-lfu',
-    'allkeys-random', 'noeviction'],
+  'maxmemory-policy': [
+    'volatile-lru',
+    'volatile-lfu',
+    'volatile-random',
+    'volatile-ttl',
+    'allkeys-lru',
+    'allkeys-lfu',
+    'allkeys-random',
+    'noeviction',
+  ],
   'appendfsync': ['everysec', 'always', 'no'],
 };
-const FIXED: ReadonlySet<string> = new Set(['databases', 'dir', 'daemonize', 'tcp-backlog', 'logfile', 'appendfilename',
-  'appenddirname', 'cluster-enabled', 'supervised', 'pidfile', 'unixsocket', 'aclfile', 'enable-debug-command']);
+const FIXED: ReadonlySet<string> = new Set([
+  'databases',
+  'dir',
+  'daemonize',
+  'tcp-backlog',
+  'logfile',
+  'appendfilename',
+  'appenddirname',
+  'cluster-enabled',
+  'supervised',
+  'pidfile',
+  'unixsocket',
+  'aclfile',
+  'enable-debug-command',
+]);
 const DEFAULTS: Readonly<Record<string, string>> = data;
 
 /** Settings that the server acts on, and those that it reads only when it starts. */
-const EFFECTIVE: ReadonlySet<string> = new Set(['requirepass', 'dbfilename', 'save', 'maxclients', 'maxmemory',
-  'maxmemory-policy', 'notify-keyspace-events', 'masterauth', 'timeout', 'tcp-keepalive', 'client-output-buffer-limit',
-  'min-replicas-to-write', 'min-replicas-max-lag', 'appendfsync']);
-const EFFECTIVE_AT_START: ReadonlySet<string> = new Set(['port', 'bind', 'dir', 'databases', 'appendonly',
-  'appenddirname', 'appendfilename', 'replicaof']);
+const EFFECTIVE: ReadonlySet<string> = new Set([
+  'requirepass',
+  'dbfilename',
+  'save',
+  'maxclients',
+  'maxmemory',
+  'maxmemory-policy',
+  'notify-keyspace-events',
+  'masterauth',
+  'timeout',
+  'tcp-keepalive',
+  'client-output-buffer-limit',
+  'min-replicas-to-write',
+  'min-replicas-max-lag',
+  'appendfsync',
+]);
+const EFFECTIVE_AT_START: ReadonlySet<string> = new Set([
+  'port',
+  'bind',
+  'dir',
+  'databases',
+  'appendonly',
+  'appenddirname',
+  'appendfilename',
+  'replicaof',
+]);
 /** Logs, memory layout, speed, and details of what the server refuses altogether: no client can tell. */
-const HARMLESS = anyOf('active.*', 'always-show-logo', 'aof[-_].*', 'auto-aof-.*', '.*_cpulist',
-  'cluster-.*', 'crash-.*', 'disable-thp', 'dynamic-hz', 'hz', 'enable-.*', '.*-max-(?:listpack|ziplist|intset)-.*',
-  'hll-.*', 'ignore-warnings', 'io-threads.*', 'jemalloc-.*', 'latency-.*', '.*lazy.*', 'list-compress-depth', 'log.*',
-  'syslog-.*', 'slowlog-.*', 'acllog-.*', 'maxmemory-samples', 'no-appendfsync-on-rewrite', 'oom-score-.*', 'pidfile',
-  '.*proc-title.*', 'rdb.*', 'replica-priority', 'supervised', 'tls-(?!port|replication).*', 'unixsocketperm');
+const HARMLESS = anyOf(
+  'active.*',
+  'always-show-logo',
+  'aof[-_].*',
+  'auto-aof-.*',
+  '.*_cpulist',
+  'cluster-.*',
+  'crash-.*',
+  'disable-thp',
+  'dynamic-hz',
+  'hz',
+  'enable-.*',
+  '.*-max-(?:listpack|ziplist|intset)-.*',
+  'hll-.*',
+  'ignore-warnings',
+  'io-threads.*',
+  'jemalloc-.*',
+  'latency-.*',
+  '.*lazy.*',
+  'list-compress-depth',
+  'log.*',
+  'syslog-.*',
+  'slowlog-.*',
+  'acllog-.*',
+  'maxmemory-samples',
+  'no-appendfsync-on-rewrite',
+  'oom-score-.*',
+  'pidfile',
+  '.*proc-title.*',
+  'rdb.*',
+  'replica-priority',
+  'supervised',
+  'tls-(?!port|replication).*',
+  'unixsocketperm',
+);
 
 /** Redis 5 renamed `slave` to `replica`, and keeps both names. */
 function currentName(name: string): string {
@@ -85,7 +163,7 @@ export class Settings {
     const range = NUMBERS[name];
     let kept = value;
     if (range !== undefined) {
-      if (!/^-?\d+$/.test(value)) return 'argument couldn\'t be parsed into an integer';
+      if (!/^-?\d+$/.test(value)) return "argument couldn't be parsed into an integer";
       if (Number(value) < range[0] || Number(value) > range[1]) {
         return `argument must be between ${range[0]} and ${range[1]} inclusive`;
       }

@@ -26,12 +26,19 @@ export function snapshotOf(keyspace: Keyspace): string {
 function* making(key: string, value: Value): Iterable<readonly string[]> {
   if (typeof value === 'string') return yield ['SET', key, value];
   switch (value.type) {
-    case 'list': return yield* portions(['RPUSH', key], value.slice(0, value.length));
-    case 'set': return yield* portions(['SADD', key], [...value]);
-    case 'hash': return yield* portions(['HSET', key], [...value.fields].flat());
-    case 'zset': return yield* portions(['ZADD', key], value.rows.flatMap(({ member, score }) =>
-      [generalText(score, 17), member]));
-    case 'stream': return yield* makingStream(key, value);
+    case 'list':
+      return yield* portions(['RPUSH', key], value.slice(0, value.length));
+    case 'set':
+      return yield* portions(['SADD', key], [...value]);
+    case 'hash':
+      return yield* portions(['HSET', key], [...value.fields].flat());
+    case 'zset':
+      return yield* portions(
+        ['ZADD', key],
+        value.rows.flatMap(({ member, score }) => [generalText(score, 17), member]),
+      );
+    case 'stream':
+      return yield* makingStream(key, value);
   }
 }
 
@@ -43,15 +50,40 @@ function* makingStream(key: string, stream: Stream): Iterable<readonly string[]>
   // An empty stream is created by adding an entry and trimming it at once.
   if (stream.length === 0) yield ['XADD', key, 'MAXLEN', '0', '0-1', 'x', 'y'];
   for (const { id, fields } of stream.entries) yield ['XADD', key, idText(id), ...fields];
-  yield ['XSETID', key, idText(stream.lastId), 'ENTRIESADDED', String(stream.entriesAdded), 'MAXDELETEDID',
-    idText(stream.maxDeletedId)];
+  yield [
+    'XSETID',
+    key,
+    idText(stream.lastId),
+    'ENTRIESADDED',
+    String(stream.entriesAdded),
+    'MAXDELETEDID',
+    idText(stream.maxDeletedId),
+  ];
   for (const group of stream.groups.values()) {
-    yield ['XGROUP', 'CREATE', key, group.name, idText(group.lastId),
-      ...(group.entriesRead === undefined ? [] : ['ENTRIESREAD', String(group.entriesRead)])];
+    yield [
+      'XGROUP',
+      'CREATE',
+      key,
+      group.name,
+      idText(group.lastId),
+      ...(group.entriesRead === undefined ? [] : ['ENTRIESREAD', String(group.entriesRead)]),
+    ];
     for (const { name } of group.consumers.values()) yield ['XGROUP', 'CREATECONSUMER', key, group.name, name];
     for (const { id, consumer, deliveredAt, deliveries } of group.pending.values()) {
-      yield ['XCLAIM', key, group.name, consumer.name, '0', idText(id), 'TIME', String(deliveredAt), 'RETRYCOUNT',
-        String(deliveries), 'FORCE', 'JUSTID'];
+      yield [
+        'XCLAIM',
+        key,
+        group.name,
+        consumer.name,
+        '0',
+        idText(id),
+        'TIME',
+        String(deliveredAt),
+        'RETRYCOUNT',
+        String(deliveries),
+        'FORCE',
+        'JUSTID',
+      ];
     }
   }
 }

@@ -3,8 +3,15 @@
 import data from './commands.json';
 import type { Words } from './command.js';
 
-type Row = readonly [arity: number, flags: string, first: number, last: number, step: number, categories: string,
-  parts?: Readonly<Record<string, unknown>>];
+type Row = readonly [
+  arity: number,
+  flags: string,
+  first: number,
+  last: number,
+  step: number,
+  categories: string,
+  parts?: Readonly<Record<string, unknown>>,
+];
 
 export interface Specification {
   /** A subcommand has a name such as `config|get`. */
@@ -27,7 +34,7 @@ export function specificationOf(name: string): Specification | undefined {
   if (found !== undefined) return found;
   const row = Object.hasOwn(data, name) ? (data as unknown as Readonly<Record<string, Row>>)[name] : undefined;
   if (row === undefined) return undefined;
-  made.set(name, found = specified(name, row));
+  made.set(name, (found = specified(name, row)));
   return found;
 }
 
@@ -37,19 +44,42 @@ export function commandNames(): readonly string[] {
 
 function specified(name: string, [arity, flags, first, last, step, categories, parts]: Row): Specification {
   const kinds = new Set(flags.split(' ').filter((flag) => flag !== ''));
-  return { name, arity, flags: kinds, keys: [first, last, step], categories: new Set(categories.split(' ')),
-    writes: kinds.has('write'), needsMemory: kinds.has('denyoom'),
-    parts: parts === undefined ? undefined : new Map(Object.entries(parts).map(([part, row]) =>
-      [part, specified(`${name}|${part}`, row as Row)])) };
+  return {
+    name,
+    arity,
+    flags: kinds,
+    keys: [first, last, step],
+    categories: new Set(categories.split(' ')),
+    writes: kinds.has('write'),
+    needsMemory: kinds.has('denyoom'),
+    parts:
+      parts === undefined
+        ? undefined
+        : new Map(Object.entries(parts).map(([part, row]) => [part, specified(`${name}|${part}`, row as Row)])),
+  };
 }
 
 export function fits({ arity }: Specification, words: Words): boolean {
   return arity > 0 ? words.length === arity : words.length >= -arity;
 }
 
-const NUMKEYS: Readonly<Record<string, number>> = { eval: 2, evalsha: 2, eval_ro: 2, evalsha_ro: 2, fcall: 2,
+const NUMKEYS: Readonly<Record<string, number>> = {
+  eval: 2,
+  evalsha: 2,
+  eval_ro: 2,
+  evalsha_ro: 2,
+  fcall: 2,
   fcall_ro: 2,
-  zunion: 1, zinter: 1, zdiff: 1, zintercard: 1, sintercard: 1, lmpop: 1, zmpop: 1, blmpop: 2, bzmpop: 2 };
+  zunion: 1,
+  zinter: 1,
+  zdiff: 1,
+  zintercard: 1,
+  sintercard: 1,
+  lmpop: 1,
+  zmpop: 1,
+  blmpop: 2,
+  bzmpop: 2,
+};
 
 /** The keys that a call names. */
 export function keysOf({ name, keys: [first, last, step] }: Specification, words: Words): string[] {

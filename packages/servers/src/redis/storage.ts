@@ -19,7 +19,10 @@ export class Storage {
   /** Undefined without `appendonly`. */
   private log: AppendLog | undefined = undefined;
 
-  constructor(private readonly sys: Sys, private readonly server: RedisServer) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly server: RedisServer,
+  ) {
     this.folder = absolutePath(sys.cwd, server.settings.get('dir'));
   }
 
@@ -45,9 +48,11 @@ export class Storage {
     const keepsLog = this.server.settings.isOn('appendonly');
     const text = files.read(keepsLog ? this.logPath : this.snapshotPath);
     if (text !== undefined && REAL_SNAPSHOT.test(text)) {
-      return `${this.snapshotPath} was written by a real Redis: the simulated one reads what it wrote itself, and `
+      return (
+        `${this.snapshotPath} was written by a real Redis: the simulated one reads what it wrote itself, and `
         + `append only `
-        + 'files without a preamble';
+        + 'files without a preamble'
+      );
     }
     const commands = packedText(text ?? '');
     const length = keepsLog ? completeLength(commands) : commands.length;
@@ -56,7 +61,7 @@ export class Storage {
     if (length > 0) this.replay(commands.slice(0, length));
     if (!keepsLog) return undefined;
     if (files.stat(this.logFolder) === undefined) files.makeFolder(this.logFolder);
-    const log = this.log = new AppendLog(this.sys, this.logPath);
+    const log = (this.log = new AppendLog(this.sys, this.logPath));
     this.server.onEffects = (change) => log.add(shownText(change));
     return undefined;
   }
@@ -84,8 +89,11 @@ export class Storage {
 
   private replay(text: string): void {
     const { server } = this;
-    const session = Object.assign(new Session(server, 0, 'storage'),
-      { isReplica: true, replies: 'OFF', user: server.users.all.get('default') });
+    const session = Object.assign(new Session(server, 0, 'storage'), {
+      isReplica: true,
+      replies: 'OFF',
+      user: server.users.all.get('default'),
+    });
     server.replay(session, text);
     server.keyspace.dirty = 0;
   }

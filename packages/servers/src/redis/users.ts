@@ -27,36 +27,85 @@ export class User {
     const wrong = (why: string): never => refuse(`ERR Error in ACL SETUSER modifier '${rule}': ${why}`);
     const rest = rule.slice(1);
     switch (rule.toLowerCase()) {
-      case 'on': this.isOn = true; return;
-      case 'off': this.isOn = false; return;
-      case 'nopass': this.needsNoPassword = true; this.passwords.clear(); return;
-      case 'resetpass': this.needsNoPassword = false; this.passwords.clear(); return;
-      case 'allkeys': this.keyPatterns = ['*']; return;
-      case 'resetkeys': this.keyPatterns = []; return;
-      case 'allchannels': this.channelPatterns = ['*']; return;
-      case 'resetchannels': this.channelPatterns = []; return;
-      case 'allcommands': this.followCommand('+@all', wrong); return;
-      case 'nocommands': this.followCommand('-@all', wrong); return;
-      case 'sanitize-payload': case 'skip-sanitize-payload': case 'clearselectors': return;
+      case 'on':
+        this.isOn = true;
+        return;
+      case 'off':
+        this.isOn = false;
+        return;
+      case 'nopass':
+        this.needsNoPassword = true;
+        this.passwords.clear();
+        return;
+      case 'resetpass':
+        this.needsNoPassword = false;
+        this.passwords.clear();
+        return;
+      case 'allkeys':
+        this.keyPatterns = ['*'];
+        return;
+      case 'resetkeys':
+        this.keyPatterns = [];
+        return;
+      case 'allchannels':
+        this.channelPatterns = ['*'];
+        return;
+      case 'resetchannels':
+        this.channelPatterns = [];
+        return;
+      case 'allcommands':
+        this.followCommand('+@all', wrong);
+        return;
+      case 'nocommands':
+        this.followCommand('-@all', wrong);
+        return;
+      case 'sanitize-payload':
+      case 'skip-sanitize-payload':
+      case 'clearselectors':
+        return;
       case 'reset':
         for (const each of ['off', 'resetpass', 'resetkeys', 'resetchannels', '-@all']) this.follow(each);
         return;
     }
     switch (rule[0]) {
-      case '>': this.passwords.add(hashed(rest)); this.needsNoPassword = false; return;
-      case '<': if (!this.passwords.delete(hashed(rest))) wrong('The password you are trying to remove from the user '
-        + 'does '
-        + 'not exist'); return;
-      case '#': if (!/^[0-9a-f]{64}$/.test(rest)) wrong('The provided password hash must be exactly 64 characters and '
-        + 'contain only lowercase hexadecimal characters'); this.passwords.add(rest); return;
-      case '!': this.passwords.delete(rest); return;
-      case '~': this.keyPatterns = this.keyPatterns.includes('*') && rest !== '*'
-        ? wrong('Adding a pattern after the * '
-        + "pattern (or the 'allkeys' flag) is not valid and does not have any effect. Try 'resetkeys' to start with an "
-        + 'empty list of patterns') : [...this.keyPatterns, rest]; return;
-      case '&': this.channelPatterns = [...this.channelPatterns, rest]; return;
-      case '+': case '-': this.followCommand(rule.toLowerCase(), wrong); return;
-      default: wrong('Syntax error');
+      case '>':
+        this.passwords.add(hashed(rest));
+        this.needsNoPassword = false;
+        return;
+      case '<':
+        if (!this.passwords.delete(hashed(rest)))
+          wrong('The password you are trying to remove from the user ' + 'does ' + 'not exist');
+        return;
+      case '#':
+        if (!/^[0-9a-f]{64}$/.test(rest))
+          wrong(
+            'The provided password hash must be exactly 64 characters and '
+              + 'contain only lowercase hexadecimal characters',
+          );
+        this.passwords.add(rest);
+        return;
+      case '!':
+        this.passwords.delete(rest);
+        return;
+      case '~':
+        this.keyPatterns =
+          this.keyPatterns.includes('*') && rest !== '*'
+            ? wrong(
+                'Adding a pattern after the * '
+                  + "pattern (or the 'allkeys' flag) is not valid and does not have any effect. Try 'resetkeys' to start with an "
+                  + 'empty list of patterns',
+              )
+            : [...this.keyPatterns, rest];
+        return;
+      case '&':
+        this.channelPatterns = [...this.channelPatterns, rest];
+        return;
+      case '+':
+      case '-':
+        this.followCommand(rule.toLowerCase(), wrong);
+        return;
+      default:
+        wrong('Syntax error');
     }
   }
 
@@ -111,9 +160,15 @@ export class User {
   get line(): string {
     const patterns = (sign: string, rows: readonly string[]): string[] => rows.map((row) => `${sign}${row}`);
     const channels = patterns('&', this.channelPatterns);
-    return ['user', this.name, ...this.flags, ...[...this.passwords].map((hash) => `#${hash}`),
-      ...patterns('~', this.keyPatterns), ...(channels.length === 0 ? ['resetchannels'] : channels), this.commandRules]
-      .join(' ');
+    return [
+      'user',
+      this.name,
+      ...this.flags,
+      ...[...this.passwords].map((hash) => `#${hash}`),
+      ...patterns('~', this.keyPatterns),
+      ...(channels.length === 0 ? ['resetchannels'] : channels),
+      this.commandRules,
+    ].join(' ');
   }
 }
 
@@ -122,7 +177,9 @@ function hashed(password: string): string {
 }
 
 function ofCategory(category: string): Specification[] {
-  return commandNames().map((name) => specificationOf(name)!).flatMap((each) => [each, ...each.parts?.values() ?? []])
+  return commandNames()
+    .map((name) => specificationOf(name)!)
+    .flatMap((each) => [each, ...(each.parts?.values() ?? [])])
     .filter(({ categories }) => categories.has(category));
 }
 
@@ -151,7 +208,7 @@ export class Users {
 
   userFor(name: string): User {
     let user = this.all.get(name);
-    if (user === undefined) this.all.set(name, user = new User(name));
+    if (user === undefined) this.all.set(name, (user = new User(name)));
     return user;
   }
 

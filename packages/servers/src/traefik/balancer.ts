@@ -18,7 +18,10 @@ export class Balancer {
   private turn = 0;
   private isRetired = false;
 
-  constructor(sys: Sys, private readonly settings: Settings) {
+  constructor(
+    sys: Sys,
+    private readonly settings: Settings,
+  ) {
     const own = settings.under('loadBalancer');
     this.passesHost = own.isOn('passHostHeader', true);
     this.servers = [...own.sections('servers').values()].flatMap((server) => {

@@ -46,19 +46,32 @@ const EVENTS = `/events${filters({ type: ['container'], event: ['start', 'die', 
 
 /** Its methods return an error message in place of a result if the engine cannot be read. */
 export class EngineClient {
-  constructor(private readonly sys: Sys, private readonly endpoint: string) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly endpoint: string,
+  ) {}
 
   *containers(): Operation<readonly Instance[] | string> {
     const containers = yield* this.list<ApiContainer>('/containers/json');
-    return typeof containers === 'string' ? containers : containers.map((container) => {
-      const { 'com.docker.compose.service': service, 'com.docker.compose.project': project } = container.Labels ?? {};
-      const own = container.Names.find((name) => name.lastIndexOf('/') === 0) ?? '';
-      return { name: service !== undefined && project !== undefined ? `${service}_${project}` : own.slice(1),
-        labels: container.Labels ?? {}, isReady: !/\((?:unhealthy|health: starting)\)/.test(container.Status),
-        ports: (container.Ports ?? []).filter(({ Type }) => Type === 'tcp').map(({ PrivatePort }) => PrivatePort),
-        addresses: new Map(Object.entries(container.NetworkSettings.Networks ?? {})
-          .map(([name, { IPAddress }]) => [name, name === 'host' ? '127.0.0.1' : IPAddress])) };
-    });
+    return typeof containers === 'string'
+      ? containers
+      : containers.map((container) => {
+          const { 'com.docker.compose.service': service, 'com.docker.compose.project': project } =
+            container.Labels ?? {};
+          const own = container.Names.find((name) => name.lastIndexOf('/') === 0) ?? '';
+          return {
+            name: service !== undefined && project !== undefined ? `${service}_${project}` : own.slice(1),
+            labels: container.Labels ?? {},
+            isReady: !/\((?:unhealthy|health: starting)\)/.test(container.Status),
+            ports: (container.Ports ?? []).filter(({ Type }) => Type === 'tcp').map(({ PrivatePort }) => PrivatePort),
+            addresses: new Map(
+              Object.entries(container.NetworkSettings.Networks ?? {}).map(([name, { IPAddress }]) => [
+                name,
+                name === 'host' ? '127.0.0.1' : IPAddress,
+              ]),
+            ),
+          };
+        });
   }
 
   *tasks(): Operation<readonly Instance[] | string> {
@@ -67,16 +80,24 @@ export class EngineClient {
     const tasks = yield* this.list<ApiTask>(`/tasks${filters({ 'desired-state': ['running'] })}`);
     if (typeof tasks === 'string') return tasks;
     const byId = new Map(services.map((service) => [service.ID, service]));
-    return tasks.filter(({ ServiceID, Status }) => byId.has(ServiceID) && Status.State === 'running').map((task) => {
-      const { Spec, Endpoint } = byId.get(task.ServiceID)!;
-      const attached = (task.NetworksAttachments ?? []).filter(({ Network }) => Network.Spec.Ingress !== true);
-      const byName = (addressOf: (each: typeof attached[number]) => string | undefined): Map<string, string> =>
-        new Map(attached.map((each) => [each.Network.Spec.Name, addressOf(each)?.split('/')[0] ?? '']));
-      return { name: Spec.Name, labels: Spec.Labels ?? {}, ports: [], isReady: true,
-        addresses: byName(({ Addresses }) => Addresses?.[0]),
-        virtualAddresses: byName(({ Network }) =>
-          Endpoint?.VirtualIPs?.find(({ NetworkID }) => NetworkID === Network.ID)?.Addr) };
-    });
+    return tasks
+      .filter(({ ServiceID, Status }) => byId.has(ServiceID) && Status.State === 'running')
+      .map((task) => {
+        const { Spec, Endpoint } = byId.get(task.ServiceID)!;
+        const attached = (task.NetworksAttachments ?? []).filter(({ Network }) => Network.Spec.Ingress !== true);
+        const byName = (addressOf: (each: (typeof attached)[number]) => string | undefined): Map<string, string> =>
+          new Map(attached.map((each) => [each.Network.Spec.Name, addressOf(each)?.split('/')[0] ?? '']));
+        return {
+          name: Spec.Name,
+          labels: Spec.Labels ?? {},
+          ports: [],
+          isReady: true,
+          addresses: byName(({ Addresses }) => Addresses?.[0]),
+          virtualAddresses: byName(
+            ({ Network }) => Endpoint?.VirtualIPs?.find(({ NetworkID }) => NetworkID === Network.ID)?.Addr,
+          ),
+        };
+      });
   }
 
   /** Calls `changed` at once and after containers have changed, until that or the connection fails. */

@@ -23,8 +23,12 @@ export class EntryPoint {
   private readonly logsAccess: boolean;
 
   /** `options` is the static configuration. */
-  constructor(private readonly name: string, private readonly port: number, private readonly options: Settings,
-    private readonly routing: Routing) {
+  constructor(
+    private readonly name: string,
+    private readonly port: number,
+    private readonly options: Settings,
+    private readonly routing: Routing,
+  ) {
     this.settings = options.under(`entryPoints.${name}`);
     const timeouts = options.under('serversTransport.forwardingTimeouts');
     this.dialNs = timeouts.durationNs('dialTimeout', 30 * SECOND);
@@ -51,7 +55,8 @@ export class EntryPoint {
   private *answer(sys: Sys, visit: Visit): Operation<ProxyAnswer> {
     const line = `${visit.method} ${visit.target}`;
     const router = this.routerFor(sys, 'http', visit);
-    const answer = (router?.name === 'ping@internal' ? undefined : this.redirection(visit))
+    const answer =
+      (router?.name === 'ping@internal' ? undefined : this.redirection(visit))
       ?? (router === undefined ? notFound() : yield* this.route(sys, router, visit));
     if (this.logsAccess) {
       const time = logTime(sys.wallTime());
@@ -75,20 +80,26 @@ export class EntryPoint {
       if (answer !== undefined) return answer;
     }
     visit.target = visit.target.replace(/^(?=\?|$)/, '/');
-    const answer = router.service.endsWith('@internal') ? internalAnswer(router.service, visit, this.routing)
+    const answer = router.service.endsWith('@internal')
+      ? internalAnswer(router.service, visit, this.routing)
       : yield* this.pass(sys, router, visit);
     for (const middleware of router.middlewares) afterService(middleware, answer);
     return answer;
   }
 
   private addForwardedHeaders(sys: Sys, router: Router, { headers, client }: Visit): void {
-    const isTrusted = this.settings.isOn('forwardedHeaders.insecure')
+    const isTrusted =
+      this.settings.isOn('forwardedHeaders.insecure')
       || this.settings.list('forwardedHeaders.trustedIPs').some((range) => isWithin(client, range));
     const given = (name: string): string | undefined => (isTrusted ? headers.get(name) : undefined);
     const isTls = router.isTls || this.settings.isOn('http.tls');
     const host = headers.get('host') ?? '';
-    const own = { 'X-Forwarded-Host': host, 'X-Forwarded-Port': /:(\d+)$/.exec(host)?.[1] ?? (isTls ? '443' : '80'),
-      'X-Forwarded-Proto': isTls ? 'https' : 'http', 'X-Real-Ip': client };
+    const own = {
+      'X-Forwarded-Host': host,
+      'X-Forwarded-Port': /:(\d+)$/.exec(host)?.[1] ?? (isTls ? '443' : '80'),
+      'X-Forwarded-Proto': isTls ? 'https' : 'http',
+      'X-Real-Ip': client,
+    };
     headers.set('X-Forwarded-For', [given('x-forwarded-for') ?? [], client].flat().join(', '));
     headers.set('X-Forwarded-Server', sys.hostname);
     for (const [name, value] of Object.entries(own)) headers.set(name, given(name) ?? value);

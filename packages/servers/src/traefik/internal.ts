@@ -16,11 +16,14 @@ export const pingEntryPoint = (options: Settings): string =>
 /** The routers that the static configuration implies. */
 export function internalSettings(options: Settings): Settings {
   const router = (name: string, rule: string, entryPoint: string, priority: string): Entry[] =>
-    Object.entries({ rule, priority, entryPoints: entryPoint, service: name })
-      .map(([key, value]) => [`http.routers.${name}.${key}`, value]);
+    Object.entries({ rule, priority, entryPoints: entryPoint, service: name }).map(([key, value]) => [
+      `http.routers.${name}.${key}`,
+      value,
+    ]);
   return new Settings([
-    ...options.isOn('ping') ? router('ping', 'PathPrefix(`/ping`)', pingEntryPoint(options), FIRST) : [],
-    ...options.isOn('api.insecure') ? router('api', 'PathPrefix(`/`)', 'traefik', '1') : []]);
+    ...(options.isOn('ping') ? router('ping', 'PathPrefix(`/ping`)', pingEntryPoint(options), FIRST) : []),
+    ...(options.isOn('api.insecure') ? router('api', 'PathPrefix(`/`)', 'traefik', '1') : []),
+  ]);
 }
 
 export function internalAnswer(service: string, visit: Visit, routing: Routing): OwnAnswer {
@@ -31,11 +34,26 @@ export function internalAnswer(service: string, visit: Visit, routing: Routing):
   if (path === '/dashboard/') return ownAnswer(200, 'netreel: the dashboard is not simulated; see /api/http/routers\n');
   const [, protocol, kind] = /^\/api\/(http|tcp)\/(routers|services)$/.exec(path) ?? [];
   if (kind === undefined) return notFound();
-  const rows = kind === 'routers'
-    ? routing.routers.filter((router) => router.protocol === protocol).map(({ name, rule, priority, entryPoints,
-      service: target }) => ({ name, rule, priority, entryPoints, service: target, status: 'enabled' }))
-    : [...routing.services].filter(([key]) => key.startsWith(`${protocol!}/`)).map(([key, { servers }]) => ({
-      name: key.slice(protocol!.length + 1), status: 'enabled', serverStatus: Object.fromEntries(servers
-        .map(({ host, port, isUp }) => [`${protocol!}://${host}:${port}`, isUp ? 'UP' : 'DOWN'])) }));
+  const rows =
+    kind === 'routers'
+      ? routing.routers
+          .filter((router) => router.protocol === protocol)
+          .map(({ name, rule, priority, entryPoints, service: target }) => ({
+            name,
+            rule,
+            priority,
+            entryPoints,
+            service: target,
+            status: 'enabled',
+          }))
+      : [...routing.services]
+          .filter(([key]) => key.startsWith(`${protocol!}/`))
+          .map(([key, { servers }]) => ({
+            name: key.slice(protocol!.length + 1),
+            status: 'enabled',
+            serverStatus: Object.fromEntries(
+              servers.map(({ host, port, isUp }) => [`${protocol!}://${host}:${port}`, isUp ? 'UP' : 'DOWN']),
+            ),
+          }));
   return ownAnswer(200, `${JSON.stringify(rows)}\n`, 'application/json');
 }

@@ -8,11 +8,19 @@ import { currentLabels } from './version-1.js';
 
 const DEFAULT_RULE = 'Host(`{{ normalize .Name }}`)';
 
-export const normalized = (name: string): string => name.split(/[^A-Za-z0-9]+/).filter(Boolean).join('-');
+export const normalized = (name: string): string =>
+  name
+    .split(/[^A-Za-z0-9]+/)
+    .filter(Boolean)
+    .join('-');
 
 /** Returns settings in the form of the file provider. `provider` is its section of the static configuration. */
-export function labelSettings(instances: readonly Instance[], provider: Settings, effort: Effort,
-  complain: (text: string) => void): Settings {
+export function labelSettings(
+  instances: readonly Instance[],
+  provider: Settings,
+  effort: Effort,
+  complain: (text: string) => void,
+): Settings {
   const constraints = provider.get('constraints') ?? '';
   const isAllowed = constraints === '' ? () => true : parseRule(constraints, CONSTRAINT_MATCHERS);
   if (typeof isAllowed === 'string') complain(`Error matching constraints expression: ${isAllowed}`);
@@ -47,8 +55,9 @@ function entriesOf(instance: Instance, labels: Settings, provider: Settings): re
       if (url === undefined && port === undefined) return `service "${service}" error: port is missing`;
       if (url === undefined && address === '') return `service "${service}" error: unable to find the IP address`;
       const key = `${protocol}.services.${service}.loadBalancer`;
-      entries.push(instance.isReady ? [`${key}.servers.${normalized(address)}.url`, url ?? `${address}:${port!}`]
-        : [key, 'true']);
+      entries.push(
+        instance.isReady ? [`${key}.servers.${normalized(address)}.url`, url ?? `${address}:${port!}`] : [key, 'true'],
+      );
     }
     const routers = labels.sections(`${protocol}.routers`);
     const isImplied = routers.size === 0 && protocol === 'http' && services.size === 1;
@@ -68,8 +77,12 @@ function addressOf(instance: Instance, labels: Settings, provider: Settings): st
   const wantsVirtual = labels.isOn('swarm.lbswarm') || labels.isOn('docker.lbswarm');
   const addresses = (wantsVirtual ? instance.virtualAddresses : undefined) ?? instance.addresses;
   const wanted = labels.get('swarm.network') ?? labels.get('docker.network') ?? provider.get('network') ?? '';
-  return addresses.get(wanted) ?? addresses.get(`${instance.labels['com.docker.compose.project']}_${wanted}`)
-    ?? addresses.get([...addresses.keys()].sort()[0] ?? '') ?? '';
+  return (
+    addresses.get(wanted)
+    ?? addresses.get(`${instance.labels['com.docker.compose.project']}_${wanted}`)
+    ?? addresses.get([...addresses.keys()].sort()[0] ?? '')
+    ?? ''
+  );
 }
 
 /** Expands the default rule. Of Go's templates it supports `.Name`, `normalize .Name` and `index .Labels "KEY"`. */

@@ -6,8 +6,17 @@ import { type Visit, isWithin } from '../proxy/visit.js';
 import { hostOf } from './rule.js';
 import type { Settings } from './settings.js';
 
-export const SIMULATED_MIDDLEWARES = ['stripPrefix', 'addPrefix', 'replacePath', 'redirectScheme', 'headers',
-  'ipAllowList', 'ipWhiteList', 'retry', 'chain'];
+export const SIMULATED_MIDDLEWARES = [
+  'stripPrefix',
+  'addPrefix',
+  'replacePath',
+  'redirectScheme',
+  'headers',
+  'ipAllowList',
+  'ipWhiteList',
+  'retry',
+  'chain',
+];
 
 /** Changes the request, or answers it. */
 export function beforeService(middleware: Settings, visit: Visit): OwnAnswer | undefined {
@@ -17,8 +26,12 @@ export function beforeService(middleware: Settings, visit: Visit): OwnAnswer | u
   if (ranges.length > 0 && !ranges.some((range) => isWithin(visit.client, range))) return ownAnswer(403, 'Forbidden');
   const scheme = middleware.get('redirectScheme.scheme');
   if (scheme !== undefined && scheme !== visit.headers.get('x-forwarded-proto')) {
-    return redirectTo(visit, scheme, middleware.get('redirectScheme.port'),
-      middleware.isOn('redirectScheme.permanent'));
+    return redirectTo(
+      visit,
+      scheme,
+      middleware.get('redirectScheme.port'),
+      middleware.isOn('redirectScheme.permanent'),
+    );
   }
   const prefix = middleware.list('stripPrefix.prefixes').find((each) => path.startsWith(each));
   if (prefix !== undefined) {
@@ -42,6 +55,6 @@ export function afterService(middleware: Settings, { headers }: ProxyAnswer): vo
 /** Only a GET may turn into another method on the way. */
 export function redirectTo(visit: Visit, scheme: string, port: string | undefined, isPermanent: boolean): OwnAnswer {
   const isUsual = port === undefined || port === (scheme === 'https' ? '443' : '80');
-  const status = visit.method === 'GET' ? (isPermanent ? 301 : 302) : (isPermanent ? 308 : 307);
+  const status = visit.method === 'GET' ? (isPermanent ? 301 : 302) : isPermanent ? 308 : 307;
   return redirect(status, `${scheme}://${hostOf(visit)}${isUsual ? '' : `:${port}`}${visit.target}`);
 }

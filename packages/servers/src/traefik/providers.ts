@@ -21,15 +21,20 @@ export function startProviders(sys: Sys, providers: Settings, routing: Routing):
 
 function readFiles({ files, cwd }: Sys, provider: Settings, routing: Routing): Settings {
   const folder = provider.get('directory');
-  const paths = folder === undefined ? provider.list('filename')
-    : (files.list(absolutePath(cwd, folder)) ?? []).filter((name) => /\.(?:toml|ya?ml)$/.test(name))
-      .map((name) => `${folder}/${name}`);
-  return new Settings(paths.flatMap((path) => {
-    const text = files.read(absolutePath(cwd, path));
-    const settings = text === undefined ? undefined : fileSettings(path, text);
-    if (settings === undefined) routing.complain(`Cannot start the file provider: ${path} is missing or invalid`);
-    return settings?.entries ?? [];
-  }));
+  const paths =
+    folder === undefined
+      ? provider.list('filename')
+      : (files.list(absolutePath(cwd, folder)) ?? [])
+          .filter((name) => /\.(?:toml|ya?ml)$/.test(name))
+          .map((name) => `${folder}/${name}`);
+  return new Settings(
+    paths.flatMap((path) => {
+      const text = files.read(absolutePath(cwd, path));
+      const settings = text === undefined ? undefined : fileSettings(path, text);
+      if (settings === undefined) routing.complain(`Cannot start the file provider: ${path} is missing or invalid`);
+      return settings?.entries ?? [];
+    }),
+  );
 }
 
 /** Containers are read after events, and a swarm, whose tasks have none, at intervals. */
@@ -37,20 +42,25 @@ function* followEngine(sys: Sys, name: string, providers: Settings, routing: Rou
   const provider = providers.under(name);
   const client = new EngineClient(sys, provider.get('endpoint') ?? 'unix:///var/run/docker.sock');
   const isSwarm = name === 'swarm' || provider.isOn('swarmMode');
-  const restNs = !provider.isOn('watch', true) ? NEVER
-    : !isSwarm ? providers.durationNs('providersThrottleDuration', 2 * SECOND)
+  const restNs = !provider.isOn('watch', true)
+    ? NEVER
+    : !isSwarm
+      ? providers.durationNs('providersThrottleDuration', 2 * SECOND)
       : provider.durationNs(name === 'swarm' ? 'refreshSeconds' : 'swarmModeRefreshSeconds', 15 * SECOND);
   let retryNs = RETRY_FIRST_NS;
   function* refresh(): Operation<string | undefined> {
-    const instances: readonly Instance[] | string = yield* (isSwarm ? client.tasks() : client.containers());
+    const instances: readonly Instance[] | string = yield* isSwarm ? client.tasks() : client.containers();
     if (typeof instances === 'string') return instances;
     retryNs = RETRY_FIRST_NS;
-    routing.update(name, labelSettings(instances, provider, searching(sys), (text) => routing.complain(text)));
+    routing.update(
+      name,
+      labelSettings(instances, provider, searching(sys), (text) => routing.complain(text)),
+    );
     yield* sys.sleep(restNs);
     return undefined;
   }
   for (;;) {
-    const failure = yield* (isSwarm ? refresh() : client.watch(refresh));
+    const failure = yield* isSwarm ? refresh() : client.watch(refresh);
     if (failure === undefined) continue;
     routing.complain(`Provider error, retrying: ${failure}`);
     yield* sys.sleep(retryNs);

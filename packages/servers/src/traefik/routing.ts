@@ -40,7 +40,10 @@ export class Routing {
   private readonly complaints = new Set<string>();
 
   /** `options` is the static configuration. */
-  constructor(private readonly sys: Sys, private readonly options: Settings) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly options: Settings,
+  ) {}
 
   update(provider: string, settings: Settings): void {
     if (JSON.stringify(this.providers.get(provider)) === JSON.stringify(settings)) return;
@@ -48,25 +51,36 @@ export class Routing {
     reportIgnored(this.sys, 'traefik', ignoredRouting(settings));
     const before = this.services;
     this.middlewares = new Map(this.all('http.middlewares'));
-    this.services = new Map((['http', 'tcp'] as const).flatMap((protocol) => this.all(`${protocol}.services`)
-      .map(([name, service]) => {
-        const key = `${protocol}/${name}`;
-        const known = before.get(key);
-        return [key, known?.isFor(service) === true ? known : new Balancer(this.sys, service)] as const;
-      })));
+    this.services = new Map(
+      (['http', 'tcp'] as const).flatMap((protocol) =>
+        this.all(`${protocol}.services`).map(([name, service]) => {
+          const key = `${protocol}/${name}`;
+          const known = before.get(key);
+          return [key, known?.isFor(service) === true ? known : new Balancer(this.sys, service)] as const;
+        }),
+      ),
+    );
     for (const [key, balancer] of before) if (this.services.get(key) !== balancer) balancer.retire();
-    this.routers = (['http', 'tcp'] as const).flatMap((protocol) => this.all(`${protocol}.routers`)
-      .flatMap(([name, router]) => {
-        const made = this.routerOf(name, protocol, router);
-        if (typeof made === 'string') this.complain(`${made}, routerName=${name}`);
-        return typeof made === 'string' ? [] : [made];
-      })).sort((a, b) => b.priority - a.priority);
+    this.routers = (['http', 'tcp'] as const)
+      .flatMap((protocol) =>
+        this.all(`${protocol}.routers`).flatMap(([name, router]) => {
+          const made = this.routerOf(name, protocol, router);
+          if (typeof made === 'string') this.complain(`${made}, routerName=${name}`);
+          return typeof made === 'string' ? [] : [made];
+        }),
+      )
+      .sort((a, b) => b.priority - a.priority);
   }
 
   /** There is no TLS, so routers that want it take plain requests, except on port 80. */
   routerFor(protocol: Protocol, entryPoint: string, port: number, visit: Visit, effort: Effort): Router | undefined {
-    return this.routers.find((router) => router.protocol === protocol && router.entryPoints.includes(entryPoint)
-      && !(router.isTls && port === 80) && router.matches(visit, effort));
+    return this.routers.find(
+      (router) =>
+        router.protocol === protocol
+        && router.entryPoints.includes(entryPoint)
+        && !(router.isTls && port === 80)
+        && router.matches(visit, effort),
+    );
   }
 
   /** Each complaint is logged once. */
@@ -78,7 +92,8 @@ export class Routing {
 
   private all(key: string): (readonly [string, Settings])[] {
     return [...this.providers].flatMap(([provider, settings]) =>
-      [...settings.sections(key)].map(([name, section]) => [`${name}@${provider}`, section] as const));
+      [...settings.sections(key)].map(([name, section]) => [`${name}@${provider}`, section] as const),
+    );
   }
 
   private routerOf(name: string, protocol: Protocol, router: Settings): Router | string {
@@ -91,13 +106,23 @@ export class Routing {
     if (typeof matches === 'string') return `error while parsing rule ${rule}: ${matches}`;
     const service = qualified(router.get('service') ?? '', provider);
     if (!service.endsWith('@internal') && !this.services.has(`${protocol}/${service}`)) {
-      return router.get('service') === undefined ? 'Router cannot be linked automatically with a service'
+      return router.get('service') === undefined
+        ? 'Router cannot be linked automatically with a service'
         : `the service "${service}" does not exist`;
     }
     const middlewares = protocol === 'http' ? this.chainOf(router.list('middlewares'), provider, 0) : [];
     if (typeof middlewares === 'string') return middlewares;
-    return { name, protocol, rule, matches, service, middlewares, isTls: router.isOn('tls'),
-      priority: Number(router.get('priority')) || rule.length, entryPoints: this.entryPointsOf(router) };
+    return {
+      name,
+      protocol,
+      rule,
+      matches,
+      service,
+      middlewares,
+      isTls: router.isOn('tls'),
+      priority: Number(router.get('priority')) || rule.length,
+      entryPoints: this.entryPointsOf(router),
+    };
   }
 
   private entryPointsOf(router: Settings): readonly string[] {

@@ -61,53 +61,93 @@ export const hostOf = ({ headers }: ProxyRequest): string =>
 
 const queryOf = ({ target }: Visit): readonly string[] => target.replace(/^[^?]*\??/, '').split('&');
 
-const anyOf = (test: (given: string, visit: Visit) => boolean) => (given: readonly string[]): Predicate<Visit> =>
-  (visit) => given.some((each) => test(each, visit));
+const anyOf =
+  (test: (given: string, visit: Visit) => boolean) =>
+  (given: readonly string[]): Predicate<Visit> =>
+  (visit) =>
+    given.some((each) => test(each, visit));
 
 function matching<T>(sources: readonly string[], textOf: (subject: T) => string | undefined): Predicate<T> | undefined {
   const expressions = sources.map(goExpression);
-  return expressions.includes(undefined) ? undefined : (subject, effort) => {
-    const text = textOf(subject);
-    return text !== undefined && expressions.some((expression) => expression!.matches(text, effort));
-  };
+  return expressions.includes(undefined)
+    ? undefined
+    : (subject, effort) => {
+        const text = textOf(subject);
+        return text !== undefined && expressions.some((expression) => expression!.matches(text, effort));
+      };
 }
 
 const TEMPLATE = /(\{[a-z_]\w*(?::(?:[^{}]|\{[^{}]*\})*)?\})/i;
 
 /** Version 2 has `{name:pattern}` within literal text. */
 function fromTemplate(template: string, segment: string): string {
-  return `^${template.split(TEMPLATE).map((part, at) => (at % 2 === 0 ? part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    : `(?:${part.slice(1, -1).replace(/^\w+:?/, '') || segment})`)).join('')}`;
+  return `^${template
+    .split(TEMPLATE)
+    .map((part, at) =>
+      at % 2 === 0
+        ? part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+        : `(?:${part.slice(1, -1).replace(/^\w+:?/, '') || segment})`,
+    )
+    .join('')}`;
 }
 
 const host = anyOf((given, visit) => hostOf(visit) === given.toLowerCase().replace(/\.$/, ''));
-const header = ([name = '', value]: readonly string[]): Predicate<Visit> =>
-  ({ headers }) => headers.get(name) === value;
+const header =
+  ([name = '', value]: readonly string[]): Predicate<Visit> =>
+  ({ headers }) =>
+    headers.get(name) === value;
 const headerPattern = ([name = '', source = '']: readonly string[]): Predicate<Visit> | undefined =>
   matching([source], ({ headers }: Visit) => headers.get(name));
 const clientAddress = anyOf((given, { client }) => isWithin(client, given));
 
-export const HTTP_MATCHERS: Matchers<Visit> = new Map(Object.entries({
-  host, hostheader: host, header, headers: header, headerregexp: headerPattern, headersregexp: headerPattern,
-  clientip: clientAddress,
-  hostregexp: (given: readonly string[]) =>
-    matching(given.map((each) => (TEMPLATE.test(each) ? `${fromTemplate(each, '[^.]+')}$` : each)), hostOf),
-  path: (given: readonly string[]) => matching(given.map((each) => `${fromTemplate(each, '[^/]+')}$`), pathOf),
-  pathprefix: (given: readonly string[]) => matching(given.map((each) => fromTemplate(each, '[^/]+')), pathOf),
-  pathregexp: (given: readonly string[]) => matching(given, pathOf),
-  method: anyOf((given, { method }) => method === given.toUpperCase()),
-  query: (given: readonly string[]): Predicate<Visit> => (visit) =>
-    (given[0]!.includes('=') ? given : [given.join('=')]).every((pair) => queryOf(visit).includes(pair)),
-}));
+export const HTTP_MATCHERS: Matchers<Visit> = new Map(
+  Object.entries({
+    host,
+    hostheader: host,
+    header,
+    headers: header,
+    headerregexp: headerPattern,
+    headersregexp: headerPattern,
+    clientip: clientAddress,
+    hostregexp: (given: readonly string[]) =>
+      matching(
+        given.map((each) => (TEMPLATE.test(each) ? `${fromTemplate(each, '[^.]+')}$` : each)),
+        hostOf,
+      ),
+    path: (given: readonly string[]) =>
+      matching(
+        given.map((each) => `${fromTemplate(each, '[^/]+')}$`),
+        pathOf,
+      ),
+    pathprefix: (given: readonly string[]) =>
+      matching(
+        given.map((each) => fromTemplate(each, '[^/]+')),
+        pathOf,
+      ),
+    pathregexp: (given: readonly string[]) => matching(given, pathOf),
+    method: anyOf((given, { method }) => method === given.toUpperCase()),
+    query:
+      (given: readonly string[]): Predicate<Visit> =>
+      (visit) =>
+        (given[0]!.includes('=') ? given : [given.join('=')]).every((pair) => queryOf(visit).includes(pair)),
+  }),
+);
 
 /** Without TLS a client names no server, so only `*` matches. */
-export const TCP_MATCHERS: Matchers<Visit> = new Map([['hostsni', anyOf((given) => given === '*')],
-  ['clientip', clientAddress]]);
+export const TCP_MATCHERS: Matchers<Visit> = new Map([
+  ['hostsni', anyOf((given) => given === '*')],
+  ['clientip', clientAddress],
+]);
 
 export type Labels = Readonly<Record<string, string>>;
 
-export const CONSTRAINT_MATCHERS: Matchers<Labels> = new Map(Object.entries({
-  label: ([name = '', value]: readonly string[]): Predicate<Labels> => (labels) => labels[name] === value,
-  labelregex: ([name = '', source = '']: readonly string[]) =>
-    matching([source], (labels: Labels) => (Object.hasOwn(labels, name) ? labels[name] : undefined)),
-}));
+export const CONSTRAINT_MATCHERS: Matchers<Labels> = new Map(
+  Object.entries({
+    label:
+      ([name = '', value]: readonly string[]): Predicate<Labels> =>
+      (labels) =>
+        labels[name] === value,
+    labelregex: ([name = '', source = '']: readonly string[]) =>
+      matching([source], (labels: Labels) => (Object.hasOwn(labels, name) ? labels[name] : undefined)),
+  }),
+);

@@ -20,7 +20,9 @@ export class Settings {
 
   /** The values of a repeated option, a list, or a comma-separated value. */
   list(key: string): readonly string[] {
-    return this.valuesOf(key).flatMap((value) => value.split(',')).map((item) => item.trim())
+    return this.valuesOf(key)
+      .flatMap((value) => value.split(','))
+      .map((item) => item.trim())
       .filter((item) => item !== '');
   }
 
@@ -39,8 +41,11 @@ export class Settings {
 
   under(key: string): Settings {
     const prefix = `${key.toLowerCase()}.`;
-    return new Settings(this.entries.filter(([each]) => each.toLowerCase().startsWith(prefix))
-      .map(([each, value]) => [each.slice(prefix.length), value]));
+    return new Settings(
+      this.entries
+        .filter(([each]) => each.toLowerCase().startsWith(prefix))
+        .map(([each, value]) => [each.slice(prefix.length), value]),
+    );
   }
 
   /** The sections one level below a key, by lower-case name. */
@@ -63,11 +68,13 @@ export class Settings {
 
 /** `--key=value`, `--key value` and `--key`. */
 export function optionSettings(words: readonly string[]): Settings {
-  return new Settings(words.flatMap((word, at): Entry[] => {
-    const [, key, value] = /^--?([^=]+)(?:=([^]*))?$/.exec(word.trim()) ?? [];
-    const next = words[at + 1];
-    return key === undefined ? [] : [[key, value ?? (next === undefined || next.startsWith('-') ? 'true' : next)]];
-  }));
+  return new Settings(
+    words.flatMap((word, at): Entry[] => {
+      const [, key, value] = /^--?([^=]+)(?:=([^]*))?$/.exec(word.trim()) ?? [];
+      const next = words[at + 1];
+      return key === undefined ? [] : [[key, value ?? (next === undefined || next.startsWith('-') ? 'true' : next)]];
+    }),
+  );
 }
 
 export function variableSettings(environment: ReadonlyMap<string, string>): Settings {
@@ -79,7 +86,8 @@ export function fileSettings(path: string, text: string): Settings | undefined {
   if (text.length > FILE_CHARACTERS_MAX) return undefined;
   const plain = text.replace(/^\uFEFF/, '');
   try {
-    const tree: unknown = path.endsWith('.toml') ? parseToml(plain)
+    const tree: unknown = path.endsWith('.toml')
+      ? parseToml(plain)
       : parseYaml(plain, { merge: true, logLevel: 'error' });
     return new Settings(flattened(tree, []));
   } catch {
@@ -93,5 +101,6 @@ function flattened(value: unknown, path: readonly string[]): readonly Entry[] {
   const children = Object.entries(value ?? {});
   if (children.length === 0) return Array.isArray(value) ? [] : [[path.join('.'), 'true']];
   return children.flatMap(([key, child]) =>
-    flattened(child, Array.isArray(value) && typeof child !== 'object' ? path : [...path, key]));
+    flattened(child, Array.isArray(value) && typeof child !== 'object' ? path : [...path, key]),
+  );
 }

@@ -13,8 +13,10 @@ import { Routing } from './routing.js';
 import { type Entry, Settings, fileSettings, optionSettings, variableSettings } from './settings.js';
 import { currentOptions } from './version-1.js';
 
-const placesOf = (home = ''): readonly string[] => ['/etc/traefik/traefik', `${home}/.config/traefik`, 'traefik']
-  .flatMap((place) => ['toml', 'yaml', 'yml'].map((ending) => `${place}.${ending}`));
+const placesOf = (home = ''): readonly string[] =>
+  ['/etc/traefik/traefik', `${home}/.config/traefik`, 'traefik'].flatMap((place) =>
+    ['toml', 'yaml', 'yml'].map((ending) => `${place}.${ending}`),
+  );
 const PING_TIMEOUT_NS = 5 * SECOND;
 
 export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
@@ -33,8 +35,10 @@ export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
     if (address.endsWith('/udp') || address === '') continue;
     const port = splitAddress(address.replace(/\/tcp$/, ''))?.port;
     const entryPoint = port === undefined ? undefined : new EntryPoint(name, port, options, routing);
-    const refused = entryPoint === undefined ? 'missing port in address'
-      : listeners.listen(port!, (own, socket) => entryPoint.serve(own, socket));
+    const refused =
+      entryPoint === undefined
+        ? 'missing port in address'
+        : listeners.listen(port!, (own, socket) => entryPoint.serve(own, socket));
     if (refused !== undefined) return fail(sys, `error while building entryPoint ${name}: ${address}: ${refused}`);
   }
   routing.update('internal', internalSettings(options));
@@ -51,13 +55,16 @@ function fail(sys: Sys, text: string): number {
 /** A file, options or variables: the first of these that is there. Only version 1 adds options to its file. */
 function staticConfiguration({ files, cwd, env }: Sys, words: readonly string[]): Settings | string {
   const options = optionSettings(words);
-  const path = [options.get('configFile') ?? options.get('c') ?? [], placesOf(env.get('HOME'))].flat()
-    .map((each) => absolutePath(cwd, each)).find((each) => files.stat(each)?.kind === 'file');
+  const path = [options.get('configFile') ?? options.get('c') ?? [], placesOf(env.get('HOME'))]
+    .flat()
+    .map((each) => absolutePath(cwd, each))
+    .find((each) => files.stat(each)?.kind === 'file');
   const file = path === undefined ? undefined : fileSettings(path, files.read(path) ?? '');
   if (path !== undefined && file === undefined) return `${path} is not valid YAML or TOML of at most 256 KB`;
-  const both = new Settings([...file?.entries ?? [], ...options.entries]);
-  const given = both.isOn('docker') ? currentOptions(both)
-    : file ?? (options.entries.length > 0 ? options : variableSettings(env));
+  const both = new Settings([...(file?.entries ?? []), ...options.entries]);
+  const given = both.isOn('docker')
+    ? currentOptions(both)
+    : (file ?? (options.entries.length > 0 ? options : variableSettings(env)));
   const implied: Entry[] = [];
   if (given.sections('entryPoints').size === 0) implied.push(['entryPoints.http.address', ':80']);
   if (given.isOn('api.insecure') || (given.isOn('ping') && pingEntryPoint(given) === 'traefik')) {

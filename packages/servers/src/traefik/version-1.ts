@@ -13,10 +13,15 @@ export function currentOptions(given: Settings): Settings {
     return name === undefined || address === undefined ? [] : [[`entryPoints.${name}.address`, address]];
   });
   const defaults = given.list('defaultEntryPoints');
-  return new Settings([['entryPoints.http.address', ':80'], ...given.entries, ...described,
+  return new Settings([
+    ['entryPoints.http.address', ':80'],
+    ...given.entries,
+    ...described,
     ...(defaults.length > 0 ? defaults : ['http']).map((name): Entry => [`entryPoints.${name}.asDefault`, 'true']),
     ...given.under('docker').entries.map(([key, value]): Entry => [`providers.docker.${key}`, value]),
-    ['providers.docker.version1', 'true'], ['api.insecure', String(given.isOn('api') || given.isOn('web'))]]);
+    ['providers.docker.version1', 'true'],
+    ['api.insecure', String(given.isOn('api') || given.isOn('web'))],
+  ]);
 }
 
 /** `name` is that of the container or service. A segment such as `traefik.admin.port` adds a router. */
@@ -26,17 +31,31 @@ export function currentLabels(labels: Settings, name: string, provider: Settings
   for (const segment of segments.length === 0 ? [''] : new Set(segments)) {
     const value = (key: string): string | undefined => labels.get(`${segment}.${key}`) ?? labels.get(key);
     const id = segment === '' ? name : `${name}-${segment}`;
-    const matchers = (value('frontend.rule') ?? `Host:${name}.${provider.get('domain') ?? ''}`).split(';')
-      .filter((part) => part.trim() !== '').map((part) => ({ kind: part.split(':')[0]!.trim(),
-        values: part.slice(part.indexOf(':') + 1).split(',').map((each) => each.trim()) }));
-    const stripped = matchers.filter(({ kind }) => kind.endsWith('Strip')).flatMap(({ values }) => values).join();
+    const matchers = (value('frontend.rule') ?? `Host:${name}.${provider.get('domain') ?? ''}`)
+      .split(';')
+      .filter((part) => part.trim() !== '')
+      .map((part) => ({
+        kind: part.split(':')[0]!.trim(),
+        values: part
+          .slice(part.indexOf(':') + 1)
+          .split(',')
+          .map((each) => each.trim()),
+      }));
+    const stripped = matchers
+      .filter(({ kind }) => kind.endsWith('Strip'))
+      .flatMap(({ values }) => values)
+      .join();
     const rule = matchers.map(({ kind, values }) => `${kind.replace(/Strip$/, '')}(\`${values.join('`,`')}\`)`);
-    const translated = { [`routers.${id}.rule`]: rule.join(' && '), [`routers.${id}.service`]: id,
+    const translated = {
+      [`routers.${id}.rule`]: rule.join(' && '),
+      [`routers.${id}.service`]: id,
       [`routers.${id}.entryPoints`]: value('frontend.entryPoints'),
       [`routers.${id}.priority`]: value('frontend.priority'),
-      [`routers.${id}.middlewares`]: id, [`middlewares.${id}.stripPrefix.prefixes`]: stripped,
+      [`routers.${id}.middlewares`]: id,
+      [`middlewares.${id}.stripPrefix.prefixes`]: stripped,
       [`services.${id}.loadBalancer.server.port`]: value('port'),
-      [`services.${id}.loadBalancer.passHostHeader`]: value('frontend.passHostHeader') ?? 'true' };
+      [`services.${id}.loadBalancer.passHostHeader`]: value('frontend.passHostHeader') ?? 'true',
+    };
     for (const [key, text] of Object.entries(translated)) if (text !== undefined) entries.push([`http.${key}`, text]);
   }
   return new Settings(entries);

@@ -15,12 +15,16 @@ export function isFixed(lab: Pick<LabSpec, 'fixed'>, name: QuirkName, engine = e
   if (lab.fixed !== undefined) return lab.fixed.includes(name);
   const { release } = engine;
   let bugs = bugsByRelease.get(release);
-  if (bugs === undefined) bugsByRelease.set(release, bugs = new Set(quirkNames.filter((bug) => isIn(bug, release))));
+  if (bugs === undefined) bugsByRelease.set(release, (bugs = new Set(quirkNames.filter((bug) => isIn(bug, release)))));
   return !bugs.has(name);
 }
 
 function isIn(name: QuirkName, release: string): boolean {
   const { since, fixedIn, onRequest }: Quirk = quirks[name];
-  return since !== undefined && onRequest !== true && isAtLeast(release, since)
-    && (fixedIn === undefined || !isAtLeast(release, fixedIn));
+  return (
+    since !== undefined
+    && onRequest !== true
+    && isAtLeast(release, since)
+    && (fixedIn === undefined || !isAtLeast(release, fixedIn))
+  );
 }

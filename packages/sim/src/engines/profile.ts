@@ -2,8 +2,14 @@
 // versions itself.
 
 import type { LabSpec } from '../lab.js';
-import { DEFAULT_ENGINE, type EngineRelease, type EngineVersion, engineOfApi, engineReleases,
-  isAtLeast } from './releases.js';
+import {
+  DEFAULT_ENGINE,
+  type EngineRelease,
+  type EngineVersion,
+  engineOfApi,
+  engineReleases,
+  isAtLeast,
+} from './releases.js';
 import type { Trait } from './trait.js';
 import { ADDRESS_TRAITS } from './traits/addresses.js';
 import { API_TRAITS } from './traits/api.js';
@@ -14,8 +20,15 @@ import { REACHABILITY_TRAITS } from './traits/reachability.js';
 import { SWARM_TRAITS } from './traits/swarm.js';
 
 /** All traits by name. */
-export const engineTraits = { ...REACHABILITY_TRAITS, ...IPV6_TRAITS, ...NAME_TRAITS, ...ENDPOINT_TRAITS,
-  ...ADDRESS_TRAITS, ...API_TRAITS, ...SWARM_TRAITS };
+export const engineTraits = {
+  ...REACHABILITY_TRAITS,
+  ...IPV6_TRAITS,
+  ...NAME_TRAITS,
+  ...ENDPOINT_TRAITS,
+  ...ADDRESS_TRAITS,
+  ...API_TRAITS,
+  ...SWARM_TRAITS,
+};
 
 export type TraitName = keyof typeof engineTraits;
 
@@ -39,22 +52,35 @@ export function engineProfile(version?: EngineVersion, api?: string): EngineProf
   const chosen = version ?? (api === undefined ? DEFAULT_ENGINE : engineOfApi(api));
   const key = api === undefined ? chosen : `${chosen} ${api}`;
   let profile = profiles.get(key);
-  if (profile === undefined) profiles.set(key, profile = newProfile(chosen, api));
+  if (profile === undefined) profiles.set(key, (profile = newProfile(chosen, api)));
   return profile;
 }
 
 /** The profile of a host. `upgradedTo` is absent while it runs the version that it started with. */
-export function hostProfile(lab: Pick<LabSpec, 'nodes' | 'engine' | 'apiVersion'>, node: number,
-  upgradedTo?: EngineVersion): EngineProfile {
+export function hostProfile(
+  lab: Pick<LabSpec, 'nodes' | 'engine' | 'apiVersion'>,
+  node: number,
+  upgradedTo?: EngineVersion,
+): EngineProfile {
   return engineProfile(upgradedTo ?? lab.nodes[node]?.engine ?? lab.engine, lab.apiVersion);
 }
 
 function newProfile(version: EngineVersion, offered: string | undefined): EngineProfile {
   const { release, api: own, oldestApi, toleratedApi = own }: EngineRelease = engineReleases[version];
   const api = offered === undefined || !isAtLeast(offered, oldestApi) ? own : offered;
-  const traits = new Set(Object.entries<Trait>(engineTraits)
-    .filter(([, { since, until }]) => isAtLeast(release, since) && (until === undefined || !isAtLeast(release, until)))
-    .map(([name]) => name));
-  return { version, release, api, oldestApi, newestApi: isAtLeast(api, toleratedApi) ? api : toleratedApi,
-    has: (trait) => traits.has(trait) };
+  const traits = new Set(
+    Object.entries<Trait>(engineTraits)
+      .filter(
+        ([, { since, until }]) => isAtLeast(release, since) && (until === undefined || !isAtLeast(release, until)),
+      )
+      .map(([name]) => name),
+  );
+  return {
+    version,
+    release,
+    api,
+    oldestApi,
+    newestApi: isAtLeast(api, toleratedApi) ? api : toleratedApi,
+    has: (trait) => traits.has(trait),
+  };
 }

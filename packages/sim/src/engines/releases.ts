@@ -16,8 +16,13 @@ export interface EngineRelease {
 
 /** By the name that users type. */
 export const engineReleases = {
-  '20.10': { release: '20.10.24', api: '1.41', oldestApi: '1.12', toleratedApi: '1.47',
-    from: { release: '1.0', api: '1.0' } },
+  '20.10': {
+    release: '20.10.24',
+    api: '1.41',
+    oldestApi: '1.12',
+    toleratedApi: '1.47',
+    from: { release: '1.0', api: '1.0' },
+  },
   '26': { release: '26.1.5', api: '1.45', oldestApi: '1.24', from: { release: '25.0', api: '1.44' } },
   '27': { release: '27.5.1', api: '1.47', oldestApi: '1.24', from: { release: '27.0', api: '1.46' } },
   '28': { release: '28.5.2', api: '1.51', oldestApi: '1.24', from: { release: '28.0', api: '1.48' } },
@@ -50,12 +55,13 @@ export function engineNamed(name: string): EngineVersion | undefined {
 
 /** The version that stands for any real release. 23 and 24 are nearest to 20.10, and 25 to 26. */
 export function engineOfRelease(release: string): EngineVersion {
-  return engineVersions.filter((version) => isAtLeast(release, engineReleases[version].from.release)).at(-1)
-    ?? DEFAULT_ENGINE;
+  return (
+    engineVersions.filter((version) => isAtLeast(release, engineReleases[version].from.release)).at(-1)
+    ?? DEFAULT_ENGINE
+  );
 }
 
 /** The engine that had this version of the API, or the nearest one. */
 export function engineOfApi(api: string): EngineVersion {
-  return engineVersions.filter((version) => isAtLeast(api, engineReleases[version].from.api)).at(-1)
-    ?? DEFAULT_ENGINE;
+  return engineVersions.filter((version) => isAtLeast(api, engineReleases[version].from.api)).at(-1) ?? DEFAULT_ENGINE;
 }

@@ -7,8 +7,9 @@ import { CALL as X86_64_CALL } from '../arch/x86-64/call-numbers.js';
 export type CallName = keyof typeof X86_64_CALL;
 
 /** Their numbers by name. arm64 lacks the calls that newer ones have replaced, such as open(2) and fork(2). */
-export const CALL: Readonly<Record<keyof typeof ARM64_CALL, number> & Partial<Record<CallName, number>>> =
-  IS_ARM64 ? ARM64_CALL : X86_64_CALL;
+export const CALL: Readonly<Record<keyof typeof ARM64_CALL, number> & Partial<Record<CallName, number>>> = IS_ARM64
+  ? ARM64_CALL
+  : X86_64_CALL;
 
 const NAMES: ReadonlyMap<number, string> = new Map(Object.entries(CALL).map(([name, number]) => [number, name]));
 

@@ -20,9 +20,25 @@ import { PRCTL_CALLS } from '../system/prctl.js';
 import { TIME_CALLS } from '../time/calls.js';
 import { TIMER_CALLS } from '../time/timers.js';
 
-const TABLES: readonly ThreadCalls[] = [FILE_CALLS, SOCKET_CALLS, EVENT_CALLS, MEMORY_CALLS, EXEC_CALLS, CLONE_CALLS,
-  FAMILY_CALLS, IDENTITY_CALLS, SIGNAL_CALLS, FUTEX_CALLS, TIME_CALLS, TIMER_CALLS, SYSTEM_CALLS, PRCTL_CALLS,
-  SHARED_MEMORY_CALLS, SEMAPHORE_CALLS, ARCH.calls];
+const TABLES: readonly ThreadCalls[] = [
+  FILE_CALLS,
+  SOCKET_CALLS,
+  EVENT_CALLS,
+  MEMORY_CALLS,
+  EXEC_CALLS,
+  CLONE_CALLS,
+  FAMILY_CALLS,
+  IDENTITY_CALLS,
+  SIGNAL_CALLS,
+  FUTEX_CALLS,
+  TIME_CALLS,
+  TIMER_CALLS,
+  SYSTEM_CALLS,
+  PRCTL_CALLS,
+  SHARED_MEMORY_CALLS,
+  SEMAPHORE_CALLS,
+  ARCH.calls,
+];
 
 /** Undefined for a call that is not simulated. */
 export const HANDLERS: readonly (ThreadHandler | undefined)[] = byNumber(TABLES);

@@ -26,7 +26,7 @@ const NESTING_MAX = 4;
 export const EPOLL_CALLS: CallTable = {
   epoll_create: (thread) => (thread.int(0) > 0 ? addAnonymous(thread, new Epoll(), 0) : 'EINVAL'),
   epoll_create1: (thread) =>
-    ((thread.int(0) & ~OPEN.CLOEXEC) === 0 ? addAnonymous(thread, new Epoll(), thread.int(0)) : 'EINVAL'),
+    (thread.int(0) & ~OPEN.CLOEXEC) === 0 ? addAnonymous(thread, new Epoll(), thread.int(0)) : 'EINVAL',
   epoll_ctl: control,
   epoll_wait: (thread) => wait(thread, deadlineAfter(thread, thread.int(3))),
   epoll_pwait(thread) {
@@ -52,17 +52,20 @@ function control(thread: Thread): Result {
   if (!isPollable) return 'EPERM';
   const epoll = anonymousOf(thread, Epoll);
   const events = event?.readInt32LE(0) ?? 0;
-  const mayBeExclusive = operation === OPERATION.ADD && !(description instanceof Epoll)
-    && (events & ~WITH_EXCLUSIVE) === 0;
+  const mayBeExclusive =
+    operation === OPERATION.ADD && !(description instanceof Epoll) && (events & ~WITH_EXCLUSIVE) === 0;
   if (description === epoll || ((events & EXCLUSIVE) !== 0 && !mayBeExclusive)) return 'EINVAL';
   const interest = epoll.find(descriptor, description);
   switch (operation) {
-    case OPERATION.ADD: return interest === undefined ? epoll.add(descriptor, description, event!) : 'EEXIST';
-    case OPERATION.DELETE: return interest === undefined ? 'ENOENT' : void epoll.remove(interest);
+    case OPERATION.ADD:
+      return interest === undefined ? epoll.add(descriptor, description, event!) : 'EEXIST';
+    case OPERATION.DELETE:
+      return interest === undefined ? 'ENOENT' : void epoll.remove(interest);
     case OPERATION.MODIFY:
       if (interest === undefined) return 'ENOENT';
       return (interest.events & EXCLUSIVE) === 0 ? void epoll.modify(interest, event!) : 'EINVAL';
-    default: return 'EINVAL';
+    default:
+      return 'EINVAL';
   }
 }
 
@@ -77,12 +80,18 @@ function wait(thread: Thread, until: SimTime): Result | Blocking {
   const epoll = anonymousOf(thread, Epoll);
   // Half of the calls of an event loop only look, and find nothing.
   if (epoll.isEmpty && until <= thread.container.clock.now) return 0;
-  return whenReady(thread, [epoll], until, () => epoll.poll() === POLL.IN, () => {
-    if (epoll.isEmpty) return 0;
-    const events = epoll.take(most);
-    if (events.length > 0) thread.memory.write(thread.long(1), events);
-    return events.length / EVENT_BYTES;
-  });
+  return whenReady(
+    thread,
+    [epoll],
+    until,
+    () => epoll.poll() === POLL.IN,
+    () => {
+      if (epoll.isEmpty) return 0;
+      const events = epoll.take(most);
+      if (events.length > 0) thread.memory.write(thread.long(1), events);
+      return events.length / EVENT_BYTES;
+    },
+  );
 }
 
 /** An entry of the interest list. It holds no reference, and ends with its description. */
@@ -105,7 +114,9 @@ class Epoll extends AnonymousDescription {
   /** Those that had an event when they were last looked at, oldest first. */
   private readonly ready = new Set<Interest>();
 
-  get isEmpty(): boolean { return this.ready.size === 0; }
+  get isEmpty(): boolean {
+    return this.ready.size === 0;
+  }
 
   find(descriptor: number, description: Description): Interest | undefined {
     return this.interests.get(descriptor)?.find((each) => each.description === description);
@@ -114,8 +125,13 @@ class Epoll extends AnonymousDescription {
   add(descriptor: number, description: Description, given: Buffer): Errno | undefined {
     if (description instanceof Epoll && description.reaches(this, NESTING_MAX)) return 'ELOOP';
     this.firstData ??= longAt(given, EVENT_BYTES - DATA_BYTES);
-    const interest: Interest = { descriptor, description, given, events: 0,
-      unsubscribe: description.subscribe(() => this.check(interest)) };
+    const interest: Interest = {
+      descriptor,
+      description,
+      given,
+      events: 0,
+      unsubscribe: description.subscribe(() => this.check(interest)),
+    };
     const open = (this.interests.get(descriptor) ?? []).filter((each) => each.description.poll() !== POLL.NVAL);
     this.interests.set(descriptor, [...open, interest]);
     this.modify(interest, given);
@@ -132,7 +148,10 @@ class Epoll extends AnonymousDescription {
     interest.unsubscribe();
     this.ready.delete(interest);
     const { descriptor } = interest;
-    this.interests.set(descriptor, this.interests.get(descriptor)!.filter((each) => each !== interest));
+    this.interests.set(
+      descriptor,
+      this.interests.get(descriptor)!.filter((each) => each !== interest),
+    );
   }
 
   /** Up to `most` events. A level-triggered one goes to the end of the list, so that none starves. */
@@ -155,8 +174,12 @@ class Epoll extends AnonymousDescription {
     return bytes.subarray(0, taken.length * EVENT_BYTES);
   }
 
-  protected receive(): Errno { return 'EINVAL'; }
-  protected send(): Errno { return 'EINVAL'; }
+  protected receive(): Errno {
+    return 'EINVAL';
+  }
+  protected send(): Errno {
+    return 'EINVAL';
+  }
 
   protected readiness(): number {
     for (const interest of this.ready) {
@@ -178,8 +201,16 @@ class Epoll extends AnonymousDescription {
 
   /** Whether `other` lies below this one, or the instances below it nest too deep. */
   private reaches(other: Epoll, depth: number): boolean {
-    return this === other || depth === 0 || [...this.interests.values()].flat().some(({ description }) =>
-      description instanceof Epoll && description.poll() !== POLL.NVAL && description.reaches(other, depth - 1));
+    return (
+      this === other
+      || depth === 0
+      || [...this.interests.values()]
+        .flat()
+        .some(
+          ({ description }) =>
+            description instanceof Epoll && description.poll() !== POLL.NVAL && description.reaches(other, depth - 1),
+        )
+    );
   }
 }
 

@@ -22,7 +22,12 @@ function create(thread: Thread, flags: number): Result {
 class EventCounter extends AnonymousDescription {
   readonly linkText = 'anon_inode:[eventfd]';
 
-  constructor(private count: bigint, private readonly isSemaphore: boolean) { super(); }
+  constructor(
+    private count: bigint,
+    private readonly isSemaphore: boolean,
+  ) {
+    super();
+  }
 
   protected receive(mostBytes: number): Uint8Array | Errno {
     if (mostBytes < COUNT_BYTES) return 'EINVAL';

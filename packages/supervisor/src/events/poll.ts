@@ -19,16 +19,18 @@ const SELECTED = [POLL.IN | POLL.HUP | POLL.ERR, POLL.OUT | POLL.ERR, PRI] as co
 /** Their handlers. */
 export const POLL_CALLS: CallTable = {
   poll: (thread) => poll(thread, deadlineAfter(thread, thread.int(2))),
-  ppoll: (thread) => timed(thread, thread.long(2), 1, (until) => {
-    maskDuringCall(thread, thread.long(3), thread.long(4));
-    return poll(thread, until);
-  }),
+  ppoll: (thread) =>
+    timed(thread, thread.long(2), 1, (until) => {
+      maskDuringCall(thread, thread.long(3), thread.long(4));
+      return poll(thread, until);
+    }),
   select: (thread) => timed(thread, thread.long(4), 1000, (until) => select(thread, until)),
-  pselect6: (thread) => timed(thread, thread.long(4), 1, (until) => {
-    const at = thread.long(5);
-    if (at !== 0) maskDuringCall(thread, thread.memory.readLong(at), thread.memory.readLong(at + 8));
-    return select(thread, until);
-  }),
+  pselect6: (thread) =>
+    timed(thread, thread.long(4), 1, (until) => {
+      const at = thread.long(5);
+      if (at !== 0) maskDuringCall(thread, thread.memory.readLong(at), thread.memory.readLong(at + 8));
+      return select(thread, until);
+    }),
 };
 
 /** The events of a description, with the second names that poll(2) has for input and output. */
@@ -56,8 +58,13 @@ export function maskDuringCall(thread: Thread, at: number, sizeBytes: number): v
 }
 
 /** Waits until `isReady` or the deadline, and returns what `report` gives. No signal restarts such a call. */
-export function whenReady(thread: Thread, sources: readonly WakeSource[], until: SimTime, isReady: () => boolean,
-  report: () => number): Result | Blocking {
+export function whenReady(
+  thread: Thread,
+  sources: readonly WakeSource[],
+  until: SimTime,
+  isReady: () => boolean,
+  report: () => number,
+): Result | Blocking {
   if (until <= thread.container.clock.now || isReady()) return report();
   return (function* (): Blocking {
     for (;;) {
@@ -70,11 +77,15 @@ export function whenReady(thread: Thread, sources: readonly WakeSource[], until:
 
 /** Linux writes back what is left of the timeout at `at`. */
 function* timed(thread: Thread, at: number, unitNs: number, call: (until: SimTime) => Result | Blocking): Blocking {
-  const { memory, container: { clock } } = thread;
+  const {
+    memory,
+    container: { clock },
+  } = thread;
   // select(2) takes a million microseconds and more.
-  const until = unitNs === 1 || at === 0 || memory.readLong(at) < 0 || memory.readLong(at + 8) < 0
-    ? deadlineAt(thread, at, unitNs)
-    : Math.min(NEVER, clock.now + (memory.readLong(at) * 1_000_000 + memory.readLong(at + 8)) * unitNs);
+  const until =
+    unitNs === 1 || at === 0 || memory.readLong(at) < 0 || memory.readLong(at + 8) < 0
+      ? deadlineAt(thread, at, unitNs)
+      : Math.min(NEVER, clock.now + (memory.readLong(at) * 1_000_000 + memory.readLong(at + 8)) * unitNs);
   const hasTime = until !== NEVER && until > clock.now;
   const outcome = call(until);
   const result = typeof outcome === 'object' ? yield* outcome : outcome;
@@ -91,15 +102,21 @@ function poll(thread: Thread, until: SimTime): Result | Blocking {
     const wanted = descriptor < 0 ? 0 : list.readUInt16LE(index * ENTRY_BYTES + 4) | POLL.ERR | POLL.HUP | POLL.NVAL;
     return { description: polledBy(thread, descriptor), wanted };
   });
-  const found = ({ description, wanted }: typeof entries[number]): number =>
+  const found = ({ description, wanted }: (typeof entries)[number]): number =>
     (description === undefined ? POLL.NVAL : eventsOf(description)) & wanted;
   const sources = entries.flatMap(({ description }) => description ?? []);
-  return whenReady(thread, sources, until, () => entries.some((entry) => found(entry) !== 0), () => {
-    const events = entries.map(found);
-    events.forEach((each, index) => list.writeUInt16LE(each, index * ENTRY_BYTES + 6));
-    thread.memory.write(thread.long(0), list);
-    return events.filter((each) => each !== 0).length;
-  });
+  return whenReady(
+    thread,
+    sources,
+    until,
+    () => entries.some((entry) => found(entry) !== 0),
+    () => {
+      const events = entries.map(found);
+      events.forEach((each, index) => list.writeUInt16LE(each, index * ENTRY_BYTES + 6));
+      thread.memory.write(thread.long(0), list);
+      return events.filter((each) => each !== 0).length;
+    },
+  );
 }
 
 function select(thread: Thread, until: SimTime): Result | Blocking {
@@ -110,7 +127,7 @@ function select(thread: Thread, until: SimTime): Result | Blocking {
     const at = thread.long(index);
     return { at, wanted: SELECTED[index - 1]!, bits: memory.read(at, at === 0 ? 0 : Math.ceil(count / 64) * 8) };
   });
-  const entries: { descriptor: number; description: Description; set: typeof sets[number] }[] = [];
+  const entries: { descriptor: number; description: Description; set: (typeof sets)[number] }[] = [];
   for (const set of sets) {
     for (let descriptor = 0; set.at !== 0 && descriptor < count; descriptor++) {
       if (((set.bits[descriptor >> 3]! >> (descriptor & 7)) & 1) === 0) continue;
@@ -119,12 +136,18 @@ function select(thread: Thread, until: SimTime): Result | Blocking {
       entries.push({ descriptor, description, set });
     }
   }
-  const isFound = ({ description, set }: typeof entries[number]): boolean => (description.poll() & set.wanted) !== 0;
-  return whenReady(thread, entries.map(({ description }) => description), until, () => entries.some(isFound), () => {
-    const found = entries.filter(isFound);
-    for (const { bits } of sets) bits.fill(0);
-    for (const { descriptor, set } of found) set.bits[descriptor >> 3]! |= 1 << (descriptor & 7);
-    for (const { at, bits } of sets) memory.write(at, bits);
-    return found.length;
-  });
+  const isFound = ({ description, set }: (typeof entries)[number]): boolean => (description.poll() & set.wanted) !== 0;
+  return whenReady(
+    thread,
+    entries.map(({ description }) => description),
+    until,
+    () => entries.some(isFound),
+    () => {
+      const found = entries.filter(isFound);
+      for (const { bits } of sets) bits.fill(0);
+      for (const { descriptor, set } of found) set.bits[descriptor >> 3]! |= 1 << (descriptor & 7);
+      for (const { at, bits } of sets) memory.write(at, bits);
+      return found.length;
+    },
+  );
 }

@@ -14,7 +14,10 @@ const SI_TIMER = -2;
 type Members = readonly (readonly [from: number, to: number, sizeBytes: number])[];
 
 const HEAD: Members = [[0, 0, 12]];
-const VALUE: Members = [[24, 44, 4], [24, 48, 8]];
+const VALUE: Members = [
+  [24, 44, 4],
+  [24, 48, 8],
+];
 const OF_SENDER: Members = [...HEAD, [16, 12, 8], ...VALUE];
 const OF_CHILD: Members = [...HEAD, [16, 12, 8], [24, 40, 4]];
 const OF_TIMER: Members = [...HEAD, [16, 24, 4], [20, 32, 4], ...VALUE];
@@ -40,19 +43,25 @@ export class SignalQueue extends AnonymousDescription {
   readonly linkText = 'anon_inode:[signalfd]';
   private readonly subscriptions = new Map<GuestProcess, () => void>();
 
-  constructor(public wanted: bigint, private user: Thread) {
+  constructor(
+    public wanted: bigint,
+    private user: Thread,
+  ) {
     super();
     this.usedBy(user);
   }
 
   /** To be called before a thread polls it. */
   usedBy(thread: Thread): void {
-    const { process } = this.user = thread;
+    const { process } = (this.user = thread);
     if (this.subscriptions.has(process)) return;
-    this.subscriptions.set(process, process.signalArrivals.subscribe(() => {
-      if (this.user.process !== process) this.user = process.threads[0]!;
-      this.notify();
-    }));
+    this.subscriptions.set(
+      process,
+      process.signalArrivals.subscribe(() => {
+        if (this.user.process !== process) this.user = process.threads[0]!;
+        this.notify();
+      }),
+    );
   }
 
   /** read(2). */
@@ -72,7 +81,9 @@ export class SignalQueue extends AnonymousDescription {
     return records.length === 0 ? 'EAGAIN' : Buffer.concat(records);
   }
 
-  protected send(): Errno { return 'EINVAL'; }
+  protected send(): Errno {
+    return 'EINVAL';
+  }
   protected readiness(): number {
     return (this.user.pendingSignals() & this.wanted) === 0n ? 0 : POLL.IN;
   }

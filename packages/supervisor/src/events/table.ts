@@ -8,5 +8,10 @@ import { SIGNALFD_CALLS } from './signalfd.js';
 import { TIMERFD_CALLS } from './timerfd.js';
 
 /** Their handlers. */
-export const EVENT_CALLS: CallTable =
-  { ...POLL_CALLS, ...EPOLL_CALLS, ...EVENTFD_CALLS, ...TIMERFD_CALLS, ...SIGNALFD_CALLS };
+export const EVENT_CALLS: CallTable = {
+  ...POLL_CALLS,
+  ...EPOLL_CALLS,
+  ...EVENTFD_CALLS,
+  ...TIMERFD_CALLS,
+  ...SIGNALFD_CALLS,
+};

@@ -14,11 +14,16 @@ const TIMESPEC_BYTES = 16;
 
 /** Their handlers. */
 export const TIMERFD_CALLS: CallTable = {
-  timerfd_create: (thread) => (CLOCKS.has(thread.int(0))
-    ? addAnonymous(thread, new Timer(thread.container.clock, thread.int(0)), thread.int(1)) : 'EINVAL'),
+  timerfd_create: (thread) =>
+    CLOCKS.has(thread.int(0))
+      ? addAnonymous(thread, new Timer(thread.container.clock, thread.int(0)), thread.int(1))
+      : 'EINVAL',
   timerfd_gettime: (thread) => void thread.memory.write(thread.long(1), anonymousOf(thread, Timer).setting()),
   timerfd_settime(thread) {
-    const { memory, container: { clock } } = thread;
+    const {
+      memory,
+      container: { clock },
+    } = thread;
     const flags = thread.int(1);
     const wanted = memory.read(thread.long(2), 2 * TIMESPEC_BYTES);
     const [intervalNs, valueNs] = [durationAt(wanted), durationAt(wanted, TIMESPEC_BYTES)];
@@ -26,8 +31,14 @@ export const TIMERFD_CALLS: CallTable = {
     const timer = anonymousOf(thread, Timer);
     if ((flags & CANCEL_ON_SET) !== 0) thread.sys.caveat('no-effect', 'a step of the clock cancels no timerfd');
     const before = timer.setting();
-    timer.set(valueNs === 0 ? NEVER : (flags & ABSOLUTE) === 0 ? Math.min(NEVER, clock.now + valueNs)
-      : clock.momentOf(timer.clockId, ...timespecAt(wanted, TIMESPEC_BYTES)), intervalNs);
+    timer.set(
+      valueNs === 0
+        ? NEVER
+        : (flags & ABSOLUTE) === 0
+          ? Math.min(NEVER, clock.now + valueNs)
+          : clock.momentOf(timer.clockId, ...timespecAt(wanted, TIMESPEC_BYTES)),
+      intervalNs,
+    );
     if (thread.long(3) !== 0) memory.write(thread.long(3), before);
     return undefined;
   },
@@ -41,16 +52,24 @@ class Timer extends AnonymousDescription {
   private intervalNs = 0;
   private cancel: (() => void) | undefined = undefined;
 
-  constructor(private readonly clock: Clock, readonly clockId: number) { super(); }
+  constructor(
+    private readonly clock: Clock,
+    readonly clockId: number,
+  ) {
+    super();
+  }
 
   set(dueAt: SimTime, intervalNs: number): void {
     this.cancel?.();
     this.dueAt = dueAt;
     this.intervalNs = intervalNs;
-    this.cancel = dueAt === NEVER ? undefined : this.clock.alarm(Math.max(dueAt, this.clock.now), () => {
-      this.cancel = undefined;
-      this.notify();
-    });
+    this.cancel =
+      dueAt === NEVER
+        ? undefined
+        : this.clock.alarm(Math.max(dueAt, this.clock.now), () => {
+            this.cancel = undefined;
+            this.notify();
+          });
   }
 
   /** `struct itimerspec`. */
@@ -67,9 +86,15 @@ class Timer extends AnonymousDescription {
     return longs(expiries);
   }
 
-  protected send(): Errno { return 'EINVAL'; }
-  protected readiness(): number { return this.expiries > 0 ? POLL.IN : 0; }
-  protected override close(): void { this.cancel?.(); }
+  protected send(): Errno {
+    return 'EINVAL';
+  }
+  protected readiness(): number {
+    return this.expiries > 0 ? POLL.IN : 0;
+  }
+  protected override close(): void {
+    this.cancel?.();
+  }
 
   private get expiries(): number {
     const lateNs = this.clock.now - this.dueAt;

@@ -41,8 +41,12 @@ const PATH_MAX = 4096;
 
 /** Whether a file that begins with these bytes is a program for this machine's architecture. */
 export function isProgram(head: Uint8Array): boolean {
-  return head.length >= ELF_BYTES.header && MAGIC.equals(head.subarray(0, MAGIC.length))
-    && (head[16] === ET.EXEC || head[16] === ET.DYN) && head[18] === ABI.elfMachine;
+  return (
+    head.length >= ELF_BYTES.header
+    && MAGIC.equals(head.subarray(0, MAGIC.length))
+    && (head[16] === ET.EXEC || head[16] === ET.DYN)
+    && head[18] === ABI.elfMachine
+  );
 }
 
 /** Undefined unless the file is a well-formed program for this machine's architecture. */
@@ -55,13 +59,23 @@ export function readElf(file: OpenFile): Elf | undefined {
   if (headerCount > HEADERS_MAX || table.length < headerCount * ELF_BYTES.programHeader) return undefined;
   const headers = Array.from({ length: headerCount }, (_, index) => table.subarray(index * ELF_BYTES.programHeader));
   const ofType = (type: number): Buffer[] => headers.filter((each) => each.readUInt32LE(0) === type);
-  const segments = ofType(PT.LOAD).map(segmentOf).filter(({ memoryBytes }) => memoryBytes !== 0);
+  const segments = ofType(PT.LOAD)
+    .map(segmentOf)
+    .filter(({ memoryBytes }) => memoryBytes !== 0);
   if (segments.length === 0 || !segments.every(isWellFormed)) return undefined;
   const [named] = ofType(PT.INTERP).map(segmentOf);
   return {
-    isMovable: header[16] === ET.DYN, entry: longAt(header, 24), headersOffset, headerCount, segments,
-    alignment: Math.max(PAGE_BYTES, ...ofType(PT.LOAD).map((each) => longAt(each, 48))
-      .filter((alignment) => Number.isInteger(Math.log2(alignment)))),
+    isMovable: header[16] === ET.DYN,
+    entry: longAt(header, 24),
+    headersOffset,
+    headerCount,
+    segments,
+    alignment: Math.max(
+      PAGE_BYTES,
+      ...ofType(PT.LOAD)
+        .map((each) => longAt(each, 48))
+        .filter((alignment) => Number.isInteger(Math.log2(alignment))),
+    ),
     interpreter: named && textOf(bytesAt(file, named.offset, Math.min(named.fileBytes, PATH_MAX))).split('\0')[0],
     hasExecutableStack: ofType(PT.GNU_STACK).some((each) => (each.readUInt32LE(4) & PF_X) !== 0),
   };
@@ -76,11 +90,21 @@ export function bytesAt(file: OpenFile, at: number, sizeBytes: number): Buffer {
 function segmentOf(header: Buffer): Segment {
   const flags = header.readUInt32LE(4);
   // ELF has the bits for reading and executing the other way round.
-  return { protection: (flags & 4) >> 2 | (flags & 2) | (flags & 1) << 2, offset: longAt(header, 8),
-    address: longAt(header, 16), fileBytes: longAt(header, 32), memoryBytes: longAt(header, 40) };
+  return {
+    protection: ((flags & 4) >> 2) | (flags & 2) | ((flags & 1) << 2),
+    offset: longAt(header, 8),
+    address: longAt(header, 16),
+    fileBytes: longAt(header, 32),
+    memoryBytes: longAt(header, 40),
+  };
 }
 
 function isWellFormed({ address, offset, fileBytes, memoryBytes }: Segment): boolean {
-  return address >= 0 && offset >= 0 && fileBytes >= 0 && memoryBytes >= fileBytes
-    && (fileBytes === 0 || (address - offset) % PAGE_BYTES === 0);
+  return (
+    address >= 0
+    && offset >= 0
+    && fileBytes >= 0
+    && memoryBytes >= fileBytes
+    && (fileBytes === 0 || (address - offset) % PAGE_BYTES === 0)
+  );
 }

@@ -32,10 +32,20 @@ const SIMULATED = '\x7fELF ';
 
 /** Their handlers. */
 export const EXEC_CALLS: ThreadCalls = {
-  execve: (thread) => execute(thread, { folder: AT_FDCWD, flags: 0, path: thread.memory.readText(thread.long(0)),
-    ...readStrings(thread, thread.long(1), thread.long(2)) }),
-  execveat: (thread) => execute(thread, { folder: thread.int(0), flags: thread.int(4),
-    path: thread.memory.readText(thread.long(1)), ...readStrings(thread, thread.long(2), thread.long(3)) }),
+  execve: (thread) =>
+    execute(thread, {
+      folder: AT_FDCWD,
+      flags: 0,
+      path: thread.memory.readText(thread.long(0)),
+      ...readStrings(thread, thread.long(1), thread.long(2)),
+    }),
+  execveat: (thread) =>
+    execute(thread, {
+      folder: thread.int(0),
+      flags: thread.int(4),
+      path: thread.memory.readText(thread.long(1)),
+      ...readStrings(thread, thread.long(2), thread.long(3)),
+    }),
 };
 
 /** Replaces the program of the thread's process. */
@@ -58,8 +68,11 @@ export function execute(thread: GuestThread, request: ExecRequest): Errno | unde
   }
 }
 
-function start(thread: GuestThread, request: ExecRequest,
-  open: (folder: number, path: string, flags: number) => OpenFile): void {
+function start(
+  thread: GuestThread,
+  request: ExecRequest,
+  open: (folder: number, path: string, flags: number) => OpenFile,
+): void {
   const { process, container } = thread;
   const { folder, env } = request;
   const isPlain = folder === AT_FDCWD || request.path.startsWith('/');
@@ -83,9 +96,14 @@ function start(thread: GuestThread, request: ExecRequest,
   const loaded = load(thread, { program, interpreter, path: bufferOf(called), argv, env, identity });
   const isCoarse = container.confines?.interleaving !== 'fine' && isGoProgram(file);
   if (isCoarse) container.settings.onCoarseProgram?.();
-  process.become(thread, loaded, { executable: file.path ?? path, name: called.slice(called.lastIndexOf('/') + 1),
-    argv: argv.map(textOf), env: env.map(textOf), identity,
-    goRuntime: isCoarse ? new GoRuntime(loaded.segments) : undefined });
+  process.become(thread, loaded, {
+    executable: file.path ?? path,
+    name: called.slice(called.lastIndexOf('/') + 1),
+    argv: argv.map(textOf),
+    env: env.map(textOf),
+    identity,
+    goRuntime: isCoarse ? new GoRuntime(loaded.segments) : undefined,
+  });
 }
 
 /** The bytes of a text, as C has them. */

@@ -11,8 +11,16 @@ import { AddressSpace, type Mapping } from '../memory/address-space.js';
 import { ANONYMOUS, type Source } from '../memory/ranges.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import type { Ids } from '../process/identity.js';
-import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, PROGRAM_BASE, STACK_TOP, VDSO, pageDown,
-  pageUp } from '../real/layout.js';
+import {
+  LOWEST_ADDRESS,
+  MAPPINGS_TOP,
+  PAGE_BYTES,
+  PROGRAM_BASE,
+  STACK_TOP,
+  VDSO,
+  pageDown,
+  pageUp,
+} from '../real/layout.js';
 import type { Stretch } from '../real/pages.js';
 import { ELF_BYTES, type Elf } from './elf.js';
 
@@ -43,9 +51,28 @@ export interface Loaded {
   readonly auxiliaryVector: Buffer;
 }
 
-const AT = { PHDR: 3, PHENT: 4, PHNUM: 5, PAGESZ: 6, BASE: 7, FLAGS: 8, ENTRY: 9, UID: 11, EUID: 12, GID: 13, EGID: 14,
-  PLATFORM: 15, HWCAP: 16, CLKTCK: 17, SECURE: 23, RANDOM: 25, HWCAP2: 26, EXECFN: 31, SYSINFO_EHDR: 33,
-  MINSIGSTKSZ: 51 } as const;
+const AT = {
+  PHDR: 3,
+  PHENT: 4,
+  PHNUM: 5,
+  PAGESZ: 6,
+  BASE: 7,
+  FLAGS: 8,
+  ENTRY: 9,
+  UID: 11,
+  EUID: 12,
+  GID: 13,
+  EGID: 14,
+  PLATFORM: 15,
+  HWCAP: 16,
+  CLKTCK: 17,
+  SECURE: 23,
+  RANDOM: 25,
+  HWCAP2: 26,
+  EXECFN: 31,
+  SYSINFO_EHDR: 33,
+  MINSIGSTKSZ: 51,
+} as const;
 const STACK: Source = { label: '[stack]' };
 const STACK_LIMIT = RESOURCES.find(({ name }) => name === 'stack')!;
 /** The stack is mapped whole, and the arguments must fit whatever its limit is. */
@@ -57,7 +84,10 @@ export function load(thread: GuestThread, launch: Launch): Loaded {
   const { program, interpreter } = launch;
   const base = program.elf.isMovable ? PROGRAM_BASE - (PROGRAM_BASE % program.elf.alignment) : 0;
   const interpreterBase = interpreter?.elf.isMovable === true ? MAPPINGS_TOP - endOf(interpreter.elf) : 0;
-  const parts = [{ ...program, base }, ...interpreter === undefined ? [] : [{ ...interpreter, base: interpreterBase }]];
+  const parts = [
+    { ...program, base },
+    ...(interpreter === undefined ? [] : [{ ...interpreter, base: interpreterBase }]),
+  ];
   const backings: Backing[] = [];
   const space = new AddressSpace(thread.container.processor);
   try {
@@ -68,8 +98,12 @@ export function load(thread: GuestThread, launch: Launch): Loaded {
     for (const part of parts) clearTails(space, part.elf, part.base);
     space.heapStart = space.heapEnd = base + endOf(program.elf);
     const entry = parts.at(-1)!.base + parts.at(-1)!.elf.entry;
-    return { space, entry, segments: { start: mappings[0]!.start, end: space.heapStart },
-      ...fillStack(thread, space, launch, programFacts(launch, base, interpreterBase)) };
+    return {
+      space,
+      entry,
+      segments: { start: mappings[0]!.start, end: space.heapStart },
+      ...fillStack(thread, space, launch, programFacts(launch, base, interpreterBase)),
+    };
   } catch (error) {
     space.release(false);
     throw error;
@@ -93,12 +127,16 @@ function endOf({ segments }: Elf): number {
 }
 
 function mappingsOf({ segments }: Elf, base: number, source: Source): Mapping[] {
-  return segments.flatMap(({ address, offset, fileBytes, memoryBytes, protection }) => {
-    const start = pageDown(base + address);
-    const fileEnd = fileBytes === 0 ? start : pageUp(base + address + fileBytes);
-    return [{ start, end: fileEnd, offset: pageDown(offset), protection, source },
-      { start: fileEnd, end: pageUp(base + address + memoryBytes), offset: 0, protection, source: ANONYMOUS }];
-  }).filter(({ start, end }) => end > start);
+  return segments
+    .flatMap(({ address, offset, fileBytes, memoryBytes, protection }) => {
+      const start = pageDown(base + address);
+      const fileEnd = fileBytes === 0 ? start : pageUp(base + address + fileBytes);
+      return [
+        { start, end: fileEnd, offset: pageDown(offset), protection, source },
+        { start: fileEnd, end: pageUp(base + address + memoryBytes), offset: 0, protection, source: ANONYMOUS },
+      ];
+    })
+    .filter(({ start, end }) => end > start);
 }
 
 /** Zeroes the part of a segment's last file page that belongs to its uninitialised data. */
@@ -114,34 +152,86 @@ function clearTails({ memory }: AddressSpace, { segments }: Elf, base: number): 
 function stackMapping({ sys }: GuestThread, { hasExecutableStack }: Elf): Mapping {
   const limitBytes = limitOf(sys.limits, STACK_LIMIT).soft ?? STACK_BYTES.most;
   const sizeBytes = pageUp(Math.min(Math.max(limitBytes, STACK_BYTES.least), STACK_BYTES.most));
-  return { start: STACK_TOP - sizeBytes, end: STACK_TOP, offset: 0, source: STACK,
-    protection: PROT.READ | PROT.WRITE | (hasExecutableStack ? PROT.EXEC : 0) };
+  return {
+    start: STACK_TOP - sizeBytes,
+    end: STACK_TOP,
+    offset: 0,
+    source: STACK,
+    protection: PROT.READ | PROT.WRITE | (hasExecutableStack ? PROT.EXEC : 0),
+  };
 }
 
 /** The entries of the auxiliary vector that point to nothing on the stack. */
-function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: Launch, base: number,
-  interpreterBase: number): number[] {
+function programFacts(
+  { program: { elf }, identity: { uid, gid, isElevated } }: Launch,
+  base: number,
+  interpreterBase: number,
+): number[] {
   const { headersOffset } = elf;
-  const holder = elf.segments.find(({ offset, fileBytes }) =>
-    offset <= headersOffset && headersOffset < offset + fileBytes);
+  const holder = elf.segments.find(
+    ({ offset, fileBytes }) => offset <= headersOffset && headersOffset < offset + fileBytes,
+  );
   const headers = holder === undefined ? 0 : base + holder.address + headersOffset - holder.offset;
-  return [AT.SYSINFO_EHDR, VDSO, AT.MINSIGSTKSZ, ARCH.frameBytes, AT.HWCAP, ARCH.hardwareCapabilities(),
-    AT.PAGESZ, PAGE_BYTES, AT.CLKTCK, 100,
-    AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
-    AT.BASE, interpreterBase, AT.FLAGS, 0, AT.ENTRY, base + elf.entry, AT.UID, uid.real, AT.EUID, uid.effective,
-    AT.GID, gid.real, AT.EGID, gid.effective, AT.HWCAP2, 0,
-    AT.SECURE, Number(isElevated)];
+  return [
+    AT.SYSINFO_EHDR,
+    VDSO,
+    AT.MINSIGSTKSZ,
+    ARCH.frameBytes,
+    AT.HWCAP,
+    ARCH.hardwareCapabilities(),
+    AT.PAGESZ,
+    PAGE_BYTES,
+    AT.CLKTCK,
+    100,
+    AT.PHDR,
+    headers,
+    AT.PHENT,
+    ELF_BYTES.programHeader,
+    AT.PHNUM,
+    elf.headerCount,
+    AT.BASE,
+    interpreterBase,
+    AT.FLAGS,
+    0,
+    AT.ENTRY,
+    base + elf.entry,
+    AT.UID,
+    uid.real,
+    AT.EUID,
+    uid.effective,
+    AT.GID,
+    gid.real,
+    AT.EGID,
+    gid.effective,
+    AT.HWCAP2,
+    0,
+    AT.SECURE,
+    Number(isElevated),
+  ];
 }
 
 /** Lays the stack out as Linux does: counts and pointers below, and the strings above in their order. */
-function fillStack({ container }: GuestThread, { memory }: AddressSpace, { argv, env, path }: Launch,
-  facts: readonly number[]): Pick<Loaded, 'stackPointer' | 'auxiliaryVector'> {
+function fillStack(
+  { container }: GuestThread,
+  { memory }: AddressSpace,
+  { argv, env, path }: Launch,
+  facts: readonly number[],
+): Pick<Loaded, 'stackPointer' | 'auxiliaryVector'> {
   const strings = [container.randomBytes(16), Buffer.from(ABI.machine), ...argv, ...env, path];
   const text = Buffer.concat([...strings.flatMap((each) => [each, NUL]), longs(0)]);
   let next = STACK_TOP - text.length;
   const addresses = strings.map(({ length }) => (next += length + 1) - length - 1);
-  const auxiliaryVector = longs(...facts, AT.RANDOM, addresses[0]!, AT.EXECFN, addresses.at(-1)!,
-    AT.PLATFORM, addresses[1]!, 0, 0);
+  const auxiliaryVector = longs(
+    ...facts,
+    AT.RANDOM,
+    addresses[0]!,
+    AT.EXECFN,
+    addresses.at(-1)!,
+    AT.PLATFORM,
+    addresses[1]!,
+    0,
+    0,
+  );
   const pointers = [argv.length, ...addresses.slice(2, 2 + argv.length), 0, ...addresses.slice(2 + argv.length, -1), 0];
   const table = Buffer.concat([...pointers.map((pointer) => longs(pointer)), auxiliaryVector]);
   const stackPointer = Math.floor((STACK_TOP - text.length - table.length) / 16) * 16;

@@ -35,8 +35,9 @@ function isValid(acl: Acl): boolean {
   const [users, groups] = [tagged(TAG.USER), tagged(TAG.GROUP)];
   const mask = users.length + groups.length > 0 || hasMask(acl) ? [TAG.MASK] : [];
   const order = [TAG.OWNER, ...users, TAG.OWNING_GROUP, ...groups, ...mask, TAG.OTHER];
-  return order.length === acl.length
-    && acl.every(({ tag, permissions }, at) => tag === order[at] && permissions <= RWX);
+  return (
+    order.length === acl.length && acl.every(({ tag, permissions }, at) => tag === order[at] && permissions <= RWX)
+  );
 }
 
 export function encodeAcl(acl: Acl): string {
@@ -61,24 +62,30 @@ export function accessAclOf({ attributes, mode }: FileStatus): Acl | undefined {
   const tags = modeTags(acl);
   return acl.map((entry) => {
     const digit = tags.indexOf(entry.tag);
-    return digit < 0 ? entry : { ...entry, permissions: (mode >> 3 * digit) & RWX };
+    return digit < 0 ? entry : { ...entry, permissions: (mode >> (3 * digit)) & RWX };
   });
 }
 
 export function permissionBitsOf(acl: Acl): number {
-  return modeTags(acl).reduce((bits, wanted, digit) =>
-    bits | acl.find(({ tag }) => tag === wanted)!.permissions << 3 * digit, 0);
+  return modeTags(acl).reduce(
+    (bits, wanted, digit) => bits | (acl.find(({ tag }) => tag === wanted)!.permissions << (3 * digit)),
+    0,
+  );
 }
 
 /** The tags of a mode's octal digits, the lowest first. */
 const modeTags = (acl: Acl): number[] => [TAG.OTHER, hasMask(acl) ? TAG.MASK : TAG.OWNING_GROUP, TAG.OWNER];
 
 /** What a folder's default list gives a new file or folder. Its `umask` replaces that of the process. */
-export function inheritedFrom(folder: FileStatus, isFolder: boolean):
-{ readonly umask: number; readonly attributes: Readonly<Record<string, string>> } | undefined {
+export function inheritedFrom(
+  folder: FileStatus,
+  isFolder: boolean,
+): { readonly umask: number; readonly attributes: Readonly<Record<string, string>> } | undefined {
   const value = folder.attributes?.[DEFAULT_ACL];
   if (value === undefined) return undefined;
   const acl = decodeAcl(value)!;
-  return { umask: 0o777 & ~permissionBitsOf(acl),
-    attributes: { ...hasMask(acl) && { [ACCESS_ACL]: value }, ...isFolder && { [DEFAULT_ACL]: value } } };
+  return {
+    umask: 0o777 & ~permissionBitsOf(acl),
+    attributes: { ...(hasMask(acl) && { [ACCESS_ACL]: value }), ...(isFolder && { [DEFAULT_ACL]: value }) },
+  };
 }

@@ -7,8 +7,17 @@ import { usable } from './guest-file.js';
 import { readFile, writeFile } from './transfer.js';
 
 /** `struct iocb`. */
-const REQUEST = { FLAGS_OF_CALL: 12, COMMAND: 16, DESCRIPTOR: 20, BUFFER: 24, SIZE: 32, OFFSET: 40, FLAGS: 56,
-  EVENTFD: 60, BYTES: 64 } as const;
+const REQUEST = {
+  FLAGS_OF_CALL: 12,
+  COMMAND: 16,
+  DESCRIPTOR: 20,
+  BUFFER: 24,
+  SIZE: 32,
+  OFFSET: 40,
+  FLAGS: 56,
+  EVENTFD: 60,
+  BYTES: 64,
+} as const;
 const COMMAND = { PREAD: 0, PWRITE: 1, FSYNC: 2, FDSYNC: 3, PREADV: 7, PWRITEV: 8 } as const;
 const IOCB_FLAG_RESFD = 1;
 /** RWF_DSYNC and RWF_SYNC. */
@@ -103,13 +112,19 @@ function submit(thread: Thread, { events, waiters }: Context, address: number): 
   const request = thread.memory.read(address, REQUEST.BYTES);
   const file = usable(thread, request.readInt32LE(REQUEST.DESCRIPTOR));
   if (!(file instanceof OpenFile)) throw new CallError('EINVAL');
-  const notified = (request.readInt32LE(REQUEST.FLAGS) & IOCB_FLAG_RESFD) === 0 ? undefined
-    : usable(thread, request.readInt32LE(REQUEST.EVENTFD));
+  const notified =
+    (request.readInt32LE(REQUEST.FLAGS) & IOCB_FLAG_RESFD) === 0
+      ? undefined
+      : usable(thread, request.readInt32LE(REQUEST.EVENTFD));
   const result = carryOut(thread, file, request);
   if (result === 'EBADF' || result === 'EINVAL') throw new CallError(result);
   if ((request.readInt32LE(REQUEST.FLAGS_OF_CALL) & SYNC_FLAGS) !== 0) file.sync();
-  events.push(Buffer.concat([request.subarray(0, 8),
-    longs(address, typeof result === 'string' ? -errnoNumber(result) : result, 0)]));
+  events.push(
+    Buffer.concat([
+      request.subarray(0, 8),
+      longs(address, typeof result === 'string' ? -errnoNumber(result) : result, 0),
+    ]),
+  );
   notified?.write(longs(1));
   for (const waiter of waiters) waiter.wake();
 }
@@ -118,12 +133,19 @@ function carryOut(thread: Thread, file: OpenFile, request: Buffer): number | Err
   const command = request.readUInt16LE(REQUEST.COMMAND);
   const [address, size, at] = [REQUEST.BUFFER, REQUEST.SIZE, REQUEST.OFFSET].map((field) => longAt(request, field));
   switch (command) {
-    case COMMAND.PREAD: return readFile(thread, file, [{ address: address!, sizeBytes: size! }], at);
-    case COMMAND.PWRITE: return writeFile(thread, file, [{ address: address!, sizeBytes: size! }], at);
-    case COMMAND.PREADV: return readFile(thread, file, thread.memory.readSpans(address!, size!), at);
-    case COMMAND.PWRITEV: return writeFile(thread, file, thread.memory.readSpans(address!, size!), at);
-    case COMMAND.FSYNC: return file.sync() ?? 0;
-    case COMMAND.FDSYNC: return file.sync(false, true) ?? 0;
-    default: return 'EINVAL';
+    case COMMAND.PREAD:
+      return readFile(thread, file, [{ address: address!, sizeBytes: size! }], at);
+    case COMMAND.PWRITE:
+      return writeFile(thread, file, [{ address: address!, sizeBytes: size! }], at);
+    case COMMAND.PREADV:
+      return readFile(thread, file, thread.memory.readSpans(address!, size!), at);
+    case COMMAND.PWRITEV:
+      return writeFile(thread, file, thread.memory.readSpans(address!, size!), at);
+    case COMMAND.FSYNC:
+      return file.sync() ?? 0;
+    case COMMAND.FDSYNC:
+      return file.sync(false, true) ?? 0;
+    default:
+      return 'EINVAL';
   }
 }

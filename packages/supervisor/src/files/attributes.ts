@@ -31,7 +31,8 @@ const ACTIONS: Readonly<Record<'set' | 'get' | 'list' | 'remove', Action>> = {
     if (isAcl(name)) return setAcl(thread, found, name, value);
     if (name === CAPABILITY_ATTRIBUTE && decodeCapabilities(value) === undefined) return 'EINVAL';
     const after = { ...attributes, [name]: value };
-    return Object.entries(after).flat().join('').length > VALUE_BYTES_MAX + NAME_BYTES_MAX ? 'ENOSPC'
+    return Object.entries(after).flat().join('').length > VALUE_BYTES_MAX + NAME_BYTES_MAX
+      ? 'ENOSPC'
       : store(thread, found, after);
   },
   get(thread, found, attributes) {
@@ -41,7 +42,14 @@ const ACTIONS: Readonly<Record<'set' | 'get' | 'list' | 'remove', Action>> = {
     return value === undefined ? 'ENODATA' : answer(thread, value, thread.long(2), thread.long(3));
   },
   list: (thread, _found, attributes) =>
-    answer(thread, Object.keys(attributes).map((name) => `${name}\0`).join(''), thread.long(1), thread.long(2)),
+    answer(
+      thread,
+      Object.keys(attributes)
+        .map((name) => `${name}\0`)
+        .join(''),
+      thread.long(1),
+      thread.long(2),
+    ),
   remove(thread, found, attributes) {
     const name = nameOf(thread, found, ACCESS.WRITE);
     if (!(name in attributes)) return isAcl(name) ? undefined : 'ENODATA';
@@ -49,16 +57,25 @@ const ACTIONS: Readonly<Record<'set' | 'get' | 'list' | 'remove', Action>> = {
   },
 };
 
-const FINDERS: Readonly<Record<string, (thread: Thread) => Existing | Errno>> =
-  { '': named, l: (thread) => named(thread, AT.SYMLINK_NOFOLLOW), f: described };
+const FINDERS: Readonly<Record<string, (thread: Thread) => Existing | Errno>> = {
+  '': named,
+  'l': (thread) => named(thread, AT.SYMLINK_NOFOLLOW),
+  'f': described,
+};
 
 /** The handlers of setxattr(2), getxattr(2), listxattr(2) and removexattr(2), each by path, link and descriptor. */
-export const ATTRIBUTE_CALLS: CallTable = Object.fromEntries(Object.entries(ACTIONS).flatMap(([verb, action]) =>
-  Object.entries(FINDERS).map(([prefix, find]) => [`${prefix}${verb}xattr`, (thread: Thread): Result => {
-    const found = find(thread);
-    if (typeof found === 'string') return found;
-    return action(thread, found, hasAttributes(found) ? found.status.attributes ?? {} : {});
-  }])));
+export const ATTRIBUTE_CALLS: CallTable = Object.fromEntries(
+  Object.entries(ACTIONS).flatMap(([verb, action]) =>
+    Object.entries(FINDERS).map(([prefix, find]) => [
+      `${prefix}${verb}xattr`,
+      (thread: Thread): Result => {
+        const found = find(thread);
+        if (typeof found === 'string') return found;
+        return action(thread, found, hasAttributes(found) ? (found.status.attributes ?? {}) : {});
+      },
+    ]),
+  ),
+);
 
 function hasAttributes({ path, node, status: { kind } }: Existing): boolean {
   return path !== '' && node === undefined && (kind === 'file' || kind === 'folder');

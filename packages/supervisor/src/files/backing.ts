@@ -35,8 +35,13 @@ export function backingOf(thread: Thread, file: Description, kind: MappingKind):
   const mayChange = kind.isShared && access === OPEN.RDWR;
   const realPath = mayChange || file.shared.mirror !== undefined ? undefined : file.inode.backingPath();
   if (realPath === undefined) return new MirroredMapping(thread, file, isStored);
-  return { realPath, name: file.path ?? file.lastPath, identity: file.shared, retain: () => undefined,
-    release: () => undefined };
+  return {
+    realPath,
+    name: file.path ?? file.lastPath,
+    identity: file.shared,
+    retain: () => undefined,
+    release: () => undefined,
+  };
 }
 
 /** Opens the file of execveat(2) for reading, if the thread may run it. The caller closes it. */
@@ -58,18 +63,28 @@ class MirroredMapping implements Backing {
   private readonly stopWatching: (() => void) | string;
   private cancelAlarm: (() => void) | undefined = undefined;
 
-  constructor(private readonly thread: Thread, private readonly file: GuestFile, isStored: boolean) {
+  constructor(
+    private readonly thread: Thread,
+    private readonly file: GuestFile,
+    isStored: boolean,
+  ) {
     const { inode, path } = file;
-    const mirror = this.identity = file.shared.mirror ??= new Mirror(inode);
+    const mirror = (this.identity = file.shared.mirror ??= new Mirror(inode));
     this.name = path ?? `${file.lastPath} (deleted)`;
     file.retain();
     mirror.users++;
-    this.stopWatching = path === undefined ? ''
-      : treeOf(thread.sys).watch(path, ({ kind }) => { if (kind === 'modified') mirror.refresh(inode); });
+    this.stopWatching =
+      path === undefined
+        ? ''
+        : treeOf(thread.sys).watch(path, ({ kind }) => {
+            if (kind === 'modified') mirror.refresh(inode);
+          });
     if (isStored) this.allowStores();
   }
 
-  get realPath(): string { return this.identity.realPath; }
+  get realPath(): string {
+    return this.identity.realPath;
+  }
 
   allowStores(): Errno | undefined {
     if ((this.file.flags & OPEN.ACCMODE) !== OPEN.RDWR) return 'EACCES';

@@ -21,9 +21,12 @@ export function decodeCapabilities(value: string | undefined): FileCapabilities 
   const bytes = Buffer.from(bytesOf(value));
   if (bytes.length !== BYTES_BY_REVISION[bytes[OFFSET.REVISION] ?? 0]) return undefined;
   const setAt = (at: number): bigint =>
-    BigInt(bytes.readUInt32LE(at)) | BigInt(bytes.readUInt32LE(at + OFFSET.HIGH_WORD)) << 32n;
-  return { permitted: setAt(OFFSET.PERMITTED), inheritable: setAt(OFFSET.INHERITABLE),
-    isEffective: (bytes[OFFSET.FLAGS]! & 1) !== 0 };
+    BigInt(bytes.readUInt32LE(at)) | (BigInt(bytes.readUInt32LE(at + OFFSET.HIGH_WORD)) << 32n);
+  return {
+    permitted: setAt(OFFSET.PERMITTED),
+    inheritable: setAt(OFFSET.INHERITABLE),
+    isEffective: (bytes[OFFSET.FLAGS]! & 1) !== 0,
+  };
 }
 
 /** A file loses its capabilities when its owner is set or its content is replaced. */

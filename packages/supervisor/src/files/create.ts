@@ -17,16 +17,23 @@ export function create(thread: Thread, found: Found, asked: number, make: Maker,
   if (found.endsInSlash && !isFolder) return 'ENOENT';
   const refused = entryFlaw(thread, found);
   if (refused !== undefined) return refused;
-  const { sys, process: { identity } } = thread;
+  const {
+    sys,
+    process: { identity },
+  } = thread;
   const inherits = (folder.mode & MODE.SETGID) !== 0;
   const owner = { uid: identity.uid.files, gid: inherits ? ownerOf(folder).gid : identity.gid.files };
   const keepsGroupBit = isInGroup(identity, owner.gid) || identity.can(CAPABILITY.FSETID);
-  const mode = isFolder ? (asked & 0o1777) | (folder.mode & MODE.SETGID)
+  const mode = isFolder
+    ? (asked & 0o1777) | (folder.mode & MODE.SETGID)
     : asked & (keepsGroupBit ? MODE.ALL : MODE.ALL & ~MODE.SETGID);
   const tree = treeOf(sys);
   const { umask = sys.umask, attributes } = inheritedFrom(folder, isFolder) ?? {};
-  return errnoOf(make(tree, path, mode & ~umask) ?? (attributes && tree.setTraits(path, { attributes }))
-    ?? (owner.uid === 0 && owner.gid === 0 ? undefined : tree.setTraits(path, { owner })));
+  return errnoOf(
+    make(tree, path, mode & ~umask)
+      ?? (attributes && tree.setTraits(path, { attributes }))
+      ?? (owner.uid === 0 && owner.gid === 0 ? undefined : tree.setTraits(path, { owner })),
+  );
 }
 
 /** Why the thread may not add, remove or replace this name in its folder. */

@@ -1,7 +1,14 @@
 // What fstat(2) and /proc/PID/fd tell of a description.
 
-import { type Description, type Errno, type FileStatus, OpenFile, PipeEnd, type Sys, TcpDescription }
-  from '@netreel/process';
+import {
+  type Description,
+  type Errno,
+  type FileStatus,
+  OpenFile,
+  PipeEnd,
+  type Sys,
+  TcpDescription,
+} from '@netreel/process';
 import type { Container, Thread } from '../contract.js';
 import { AnonymousDescription } from '../events/anonymous.js';
 import { terminalNodeAt, terminalPath } from '../events/terminal/pty.js';
@@ -21,7 +28,7 @@ const pipeAccess = new WeakMap<object, Access>();
 const STANDARD_STREAMS = [0, 1, 2];
 
 const inodeKeyOf = (description: Description): object =>
-  (description instanceof PipeEnd ? description.channel : description);
+  description instanceof PipeEnd ? description.channel : description;
 
 /** Sets who may open a pipe anew, through /proc/PID/fd. */
 export function setPipeAccess(description: Description, access: Access): void {
@@ -46,7 +53,10 @@ export function descriptionStatus(thread: Thread, description: Description): Fil
     return node === undefined ? status : kernelStatus(terminalPath(description), node);
   }
   if (description instanceof PipeEnd && description.channel.file !== undefined) return status;
-  const { container, process: { identity } } = thread;
+  const {
+    container,
+    process: { identity },
+  } = thread;
   const key = inodeKeyOf(description);
   if (!inodes.has(key)) {
     lastInodes.set(container, (lastInodes.get(container) ?? FIRST_INODE) + 1);
@@ -54,9 +64,14 @@ export function descriptionStatus(thread: Thread, description: Description): Fil
   }
   // ss and lsof find the process of a listener by its inode.
   const listed = description instanceof TcpDescription ? description.listedInode : undefined;
-  return { ...status, device: UNNAMED_DEVICE, inode: listed ?? inodes.get(key)!,
-    mode: status.kind === 'socket' ? 0o777 : status.mode, owner: { uid: identity.uid.files, gid: identity.gid.files },
-    ...pipeAccess.get(key) };
+  return {
+    ...status,
+    device: UNNAMED_DEVICE,
+    inode: listed ?? inodes.get(key)!,
+    mode: status.kind === 'socket' ? 0o777 : status.mode,
+    owner: { uid: identity.uid.files, gid: identity.gid.files },
+    ...pipeAccess.get(key),
+  };
 }
 
 /** The target of its link in /proc/PID/fd. */
@@ -69,6 +84,7 @@ export function descriptionName(thread: Thread, description: Description): strin
   const named = description instanceof PipeEnd ? description.channel.file?.location() : undefined;
   if (named !== undefined) return named;
   const { inode } = descriptionStatus(thread, description) as FileStatus;
-  return description.kind === 'pipe' || description.kind === 'socket' ? `${description.kind}:[${inode}]`
+  return description.kind === 'pipe' || description.kind === 'socket'
+    ? `${description.kind}:[${inode}]`
     : 'anon_inode:[event]';
 }

@@ -26,8 +26,10 @@ export const DESCRIPTOR_CALLS: CallTable = {
 
   dup: (thread) => thread.sys.descriptors.duplicate(thread.int(0)),
   dup2: (thread) => duplicate(thread, false),
-  dup3: (thread) => (thread.int(0) === thread.int(1) || (thread.int(2) & ~OPEN.CLOEXEC) !== 0 ? 'EINVAL'
-    : duplicate(thread, thread.int(2) !== 0)),
+  dup3: (thread) =>
+    thread.int(0) === thread.int(1) || (thread.int(2) & ~OPEN.CLOEXEC) !== 0
+      ? 'EINVAL'
+      : duplicate(thread, thread.int(2) !== 0),
   pipe: (thread) => pipe(thread, 0),
   pipe2: (thread) => pipe(thread, thread.int(1)),
 };

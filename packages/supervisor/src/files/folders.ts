@@ -16,21 +16,30 @@ const BUFFER_BYTES_MAX = 0x10_0000;
 export const FOLDER_CALLS: CallTable = {
   getdents: (thread) => readFolder(thread, false),
   getdents64: (thread) => readFolder(thread, true),
-  chdir: (thread) => enter(thread, named(thread), (path) => { thread.sys.cwd = path; }),
+  chdir: (thread) =>
+    enter(thread, named(thread), (path) => {
+      thread.sys.cwd = path;
+    }),
   fchdir: (thread) =>
-    enter(thread, opened(thread, thread.sys.descriptors.get(thread.int(0))), (path) => { thread.sys.cwd = path; }),
-  chroot: (thread) => enter(thread, named(thread), (path) => {
-    if (!thread.process.identity.can(CAPABILITY.SYS_CHROOT)) return 'EPERM';
-    thread.sys.files.root = path;
-    return undefined;
-  }),
+    enter(thread, opened(thread, thread.sys.descriptors.get(thread.int(0))), (path) => {
+      thread.sys.cwd = path;
+    }),
+  chroot: (thread) =>
+    enter(thread, named(thread), (path) => {
+      if (!thread.process.identity.can(CAPABILITY.SYS_CHROOT)) return 'EPERM';
+      thread.sys.files.root = path;
+      return undefined;
+    }),
 
   getcwd(thread) {
-    const { cwd, files: { root } } = thread.sys;
+    const {
+      cwd,
+      files: { root },
+    } = thread.sys;
     const found = lookUp(thread, cwd);
     if (typeof found === 'string' || found.status === undefined) return 'ENOENT';
-    const shown = root === '/' ? cwd : `${cwd}/`.startsWith(`${root}/`) ? cwd.slice(root.length) || '/'
-      : `(unreachable)${cwd}`;
+    const shown =
+      root === '/' ? cwd : `${cwd}/`.startsWith(`${root}/`) ? cwd.slice(root.length) || '/' : `(unreachable)${cwd}`;
     const bytes = bytesOf(`${shown}\0`);
     if (thread.long(1) >= 0 && bytes.length > thread.long(1)) return 'ERANGE';
     thread.memory.write(thread.long(0), bytes);
@@ -42,7 +51,7 @@ function enter(thread: Thread, found: Existing | Errno, change: (path: string) =
   if (typeof found === 'string') return found;
   if (found.status.kind !== 'folder') return 'ENOTDIR';
   if (found.path === '') return 'ENOENT';
-  return permits(thread.process.identity, found.status, ACCESS.EXECUTE) ? change(found.path) ?? undefined : 'EACCES';
+  return permits(thread.process.identity, found.status, ACCESS.EXECUTE) ? (change(found.path) ?? undefined) : 'EACCES';
 }
 
 /** An offset counts the entries of the listing, so removing names during the reading skips no others. */

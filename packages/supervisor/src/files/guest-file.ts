@@ -5,8 +5,14 @@ import { CallError, type Thread } from '../contract.js';
 import type { SharedFile } from './shared-file.js';
 
 /** The flags of open(2) that only real programs use. */
-export const O = { ASYNC: 0o20_000, DIRECT: 0o40_000, LARGEFILE: 0o100_000, NOATIME: 0o1_000_000, PATH: 0o10_000_000,
-  TMPFILE: 0o20_000_000 } as const;
+export const O = {
+  ASYNC: 0o20_000,
+  DIRECT: 0o40_000,
+  LARGEFILE: 0o100_000,
+  NOATIME: 0o1_000_000,
+  PATH: 0o10_000_000,
+  TMPFILE: 0o20_000_000,
+} as const;
 
 /** The bits of F_ADD_SEALS. */
 export const SEAL = { SEAL: 1, SHRINK: 2, GROW: 4, WRITE: 8, FUTURE_WRITE: 16 } as const;
@@ -23,10 +29,19 @@ export class GuestFile extends OpenFile {
   onUse: ((use: 'read' | 'closed') => void) | undefined = undefined;
 
   /** `origin`: the description whose inode this one shares. */
-  constructor(inode: Inode, readonly shared: SharedFile, { kind }: FileStatus, flags: number,
-    private readonly origin?: GuestFile) {
-    super(inode, { kind: kind === 'folder' || kind === 'device' ? kind : 'file', flags, isOwner: true,
-      endless: undefined });
+  constructor(
+    inode: Inode,
+    readonly shared: SharedFile,
+    { kind }: FileStatus,
+    flags: number,
+    private readonly origin?: GuestFile,
+  ) {
+    super(inode, {
+      kind: kind === 'folder' || kind === 'device' ? kind : 'file',
+      flags,
+      isOwner: true,
+      endless: undefined,
+    });
     this.isPlace = (flags & O.PATH) !== 0;
     this.lastPath = inode.location() ?? origin?.lastPath ?? '';
     origin?.retain();
@@ -53,8 +68,12 @@ export class GuestFile extends OpenFile {
 
   protected override put(at: number, bytes: Uint8Array): number | Errno {
     const { seals = 0, mirror } = this.shared;
-    if (seals !== 0 && ((seals & (SEAL.WRITE | SEAL.FUTURE_WRITE)) !== 0
-      || ((seals & SEAL.GROW) !== 0 && at + bytes.length > this.inode.sizeBytes()))) return 'EPERM';
+    if (
+      seals !== 0
+      && ((seals & (SEAL.WRITE | SEAL.FUTURE_WRITE)) !== 0
+        || ((seals & SEAL.GROW) !== 0 && at + bytes.length > this.inode.sizeBytes()))
+    )
+      return 'EPERM';
     return mirror === undefined ? super.put(at, bytes) : mirror.write(at, bytes, () => super.put(at, bytes));
   }
 
@@ -85,6 +104,7 @@ export function usable(thread: Thread, descriptor: number): Description {
 
 /** Gives a new description the lowest free descriptor. `flags`: of open(2). */
 export function install({ sys }: Thread, description: Description | Errno, flags: number): number | Errno {
-  return typeof description === 'string' ? description
+  return typeof description === 'string'
+    ? description
     : sys.descriptors.add(description, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 });
 }

@@ -1,7 +1,16 @@
 // inotify(7). Changes are reported whoever makes them; opening, reading and closing only when a real program does it.
 
-import { ACCESS, type Errno, type FileChange, type FileStatus, OPEN, POLL, type RealProgramFiles, bytesOf,
-  errnoOf } from '@netreel/process';
+import {
+  ACCESS,
+  type Errno,
+  type FileChange,
+  type FileStatus,
+  OPEN,
+  POLL,
+  type RealProgramFiles,
+  bytesOf,
+  errnoOf,
+} from '@netreel/process';
 import { ints } from '../abi/structs.js';
 import type { CallTable, Result, Thread } from '../contract.js';
 import { AnonymousDescription, addAnonymous, anonymousOf } from '../events/anonymous.js';
@@ -10,12 +19,37 @@ import { permits } from './permissions.js';
 import { AT, type Existing, existing, folderOf } from './resolve.js';
 import { keyOf, treeOf } from './trees.js';
 
-const IN = { ACCESS: 0x1, MODIFY: 0x2, ATTRIB: 0x4, CLOSE_WRITE: 0x8, CLOSE_NOWRITE: 0x10, OPEN: 0x20, MOVED_FROM: 0x40,
-  MOVED_TO: 0x80, CREATE: 0x100, DELETE: 0x200, DELETE_SELF: 0x400, MOVE_SELF: 0x800, ALL: 0xfff, OVERFLOW: 0x4000,
-  IGNORED: 0x8000, ONLYDIR: 0x100_0000, DONT_FOLLOW: 0x200_0000, MASK_CREATE: 0x1000_0000, MASK_ADD: 0x2000_0000,
-  ISDIR: 0x4000_0000, ONESHOT: 0x8000_0000 } as const;
-const EVENTS: Readonly<Record<FileChange['kind'], number>> = { created: IN.CREATE, removed: IN.DELETE,
-  'moved-from': IN.MOVED_FROM, 'moved-to': IN.MOVED_TO, modified: IN.MODIFY, attributes: IN.ATTRIB };
+const IN = {
+  ACCESS: 0x1,
+  MODIFY: 0x2,
+  ATTRIB: 0x4,
+  CLOSE_WRITE: 0x8,
+  CLOSE_NOWRITE: 0x10,
+  OPEN: 0x20,
+  MOVED_FROM: 0x40,
+  MOVED_TO: 0x80,
+  CREATE: 0x100,
+  DELETE: 0x200,
+  DELETE_SELF: 0x400,
+  MOVE_SELF: 0x800,
+  ALL: 0xfff,
+  OVERFLOW: 0x4000,
+  IGNORED: 0x8000,
+  ONLYDIR: 0x100_0000,
+  DONT_FOLLOW: 0x200_0000,
+  MASK_CREATE: 0x1000_0000,
+  MASK_ADD: 0x2000_0000,
+  ISDIR: 0x4000_0000,
+  ONESHOT: 0x8000_0000,
+} as const;
+const EVENTS: Readonly<Record<FileChange['kind'], number>> = {
+  'created': IN.CREATE,
+  'removed': IN.DELETE,
+  'moved-from': IN.MOVED_FROM,
+  'moved-to': IN.MOVED_TO,
+  'modified': IN.MODIFY,
+  'attributes': IN.ATTRIB,
+};
 /** fs.inotify.max_queued_events. */
 const QUEUED_MAX = 16_384;
 
@@ -37,8 +71,12 @@ export const INOTIFY_CALLS: CallTable = {
   inotify_add_watch(thread) {
     const [inotify, mask] = [anonymousOf(thread, Inotify), thread.int(2)];
     if ((mask & IN.ALL) === 0) return 'EINVAL';
-    const found = existing(thread, AT.FDCWD, thread.memory.readText(thread.long(1)),
-      (mask & IN.DONT_FOLLOW) === 0 ? 0 : AT.SYMLINK_NOFOLLOW);
+    const found = existing(
+      thread,
+      AT.FDCWD,
+      thread.memory.readText(thread.long(1)),
+      (mask & IN.DONT_FOLLOW) === 0 ? 0 : AT.SYMLINK_NOFOLLOW,
+    );
     if (typeof found === 'string') return found;
     if ((mask & IN.ONLYDIR) !== 0 && found.status.kind !== 'folder') return 'ENOTDIR';
     return permits(thread.process.identity, found.status, ACCESS.READ) ? inotify.add(found, mask) : 'EACCES';
@@ -58,15 +96,19 @@ export function reportUse({ sys }: Thread, file: GuestFile): void {
     const { path } = file;
     if (watches === undefined || watches.size === 0 || path === undefined) return;
     const mask = event | (file.kind === 'folder' ? IN.ISDIR : 0);
-    for (const [watched, name] of [[folderOf(path), path.slice(path.lastIndexOf('/') + 1)], [path, '']] as const) {
+    for (const [watched, name] of [
+      [folderOf(path), path.slice(path.lastIndexOf('/') + 1)],
+      [path, ''],
+    ] as const) {
       const status = tree.status(watched, false) as FileStatus;
       for (const watch of watches.get(keyOf(status)) ?? []) watch.inotify.report(watch, mask, name);
     }
   };
   report(IN.OPEN);
   file.onUse = (use) =>
-    report(use === 'read' ? IN.ACCESS : (file.flags & OPEN.ACCMODE) === OPEN.RDONLY ? IN.CLOSE_NOWRITE
-      : IN.CLOSE_WRITE);
+    report(
+      use === 'read' ? IN.ACCESS : (file.flags & OPEN.ACCMODE) === OPEN.RDONLY ? IN.CLOSE_NOWRITE : IN.CLOSE_WRITE,
+    );
 }
 
 class Inotify extends AnonymousDescription {
@@ -96,12 +138,14 @@ class Inotify extends AnonymousDescription {
       known.mask = (mask & IN.MASK_ADD) === 0 ? mask : known.mask | mask;
       return known.number;
     }
-    const stop = node !== undefined || path === '' || status.kind === 'link' ? (): void => undefined
-      : this.tree.watch(path, (change) => this.changed(watch, change));
+    const stop =
+      node !== undefined || path === '' || status.kind === 'link'
+        ? (): void => undefined
+        : this.tree.watch(path, (change) => this.changed(watch, change));
     if (typeof stop === 'string') return errnoOf(stop);
     const watch: Watch = { number: ++this.lastNumber, key, inotify: this, mask, stop };
     this.watches.set(watch.number, watch);
-    this.byFile.set(key, [...this.byFile.get(key) ?? [], watch]);
+    this.byFile.set(key, [...(this.byFile.get(key) ?? []), watch]);
     return watch.number;
   }
 
@@ -131,8 +175,12 @@ class Inotify extends AnonymousDescription {
     return count === 0 ? 'EINVAL' : Buffer.concat(queue.splice(0, count));
   }
 
-  protected send(): Errno { return 'EBADF'; }
-  protected readiness(): number { return this.queue.length > 0 ? POLL.IN : 0; }
+  protected send(): Errno {
+    return 'EBADF';
+  }
+  protected readiness(): number {
+    return this.queue.length > 0 ? POLL.IN : 0;
+  }
 
   protected override close(): void {
     for (const number of [...this.watches.keys()]) this.remove(number);
@@ -155,8 +203,10 @@ class Inotify extends AnonymousDescription {
     const text = bytesOf(name);
     const padded = Buffer.alloc(name === '' ? 0 : (text.length + 16) & ~15);
     padded.set(text);
-    const event = this.queue.length >= QUEUED_MAX ? ints(-1, IN.OVERFLOW, 0, 0)
-      : Buffer.concat([ints(number, mask, cookie, padded.length), padded]);
+    const event =
+      this.queue.length >= QUEUED_MAX
+        ? ints(-1, IN.OVERFLOW, 0, 0)
+        : Buffer.concat([ints(number, mask, cookie, padded.length), padded]);
     if (this.queue.at(-1)?.equals(event) === true) return;
     this.queue.push(event);
     this.notify();

@@ -29,13 +29,19 @@ export const IOCTL_CALLS: CallTable = {
     if (request === FIONBIO || request === FIOASYNC) {
       const flag = request === FIONBIO ? OPEN.NONBLOCK : O.ASYNC;
       const others = statusFlags(description) & ~flag;
-      return void setStatusFlags(thread, description, thread.memory.readInt(thread.long(2)) === 0 ? others
-        : others | flag);
+      return void setStatusFlags(
+        thread,
+        description,
+        thread.memory.readInt(thread.long(2)) === 0 ? others : others | flag,
+      );
     }
     const unread = request === FIONREAD ? unreadBytes(description) : undefined;
     if (unread !== undefined) return void thread.memory.writeInt(thread.long(2), unread);
     const control = description instanceof OpenFile ? undefined : DEVICE_CONTROLS[description.kind];
-    return control === undefined ? (LACKING.has(request) ? 'ENOTSUP' : 'ENOTTY')
+    return control === undefined
+      ? LACKING.has(request)
+        ? 'ENOTSUP'
+        : 'ENOTTY'
       : control(thread, description, request);
   },
 };
@@ -43,5 +49,6 @@ export const IOCTL_CALLS: CallTable = {
 function unreadBytes(description: Description): number | undefined {
   if (description.unreadBytes !== undefined) return description.unreadBytes();
   return description instanceof OpenFile && description.kind === 'file'
-    ? Math.min(description.inode.sizeBytes() - description.offset, 0x7fff_ffff) : undefined;
+    ? Math.min(description.inode.sizeBytes() - description.offset, 0x7fff_ffff)
+    : undefined;
 }

@@ -1,7 +1,18 @@
 // /proc, /sys and /dev as a guest sees them: what the process layer makes up, and what only real programs read.
 
-import { ASSERTION_FILE, type Description, type Errno, type FileStatus, type Inode, type Owner, bytesOf, errnoOf,
-  errnoText, textOf, virtualStatus } from '@netreel/process';
+import {
+  ASSERTION_FILE,
+  type Description,
+  type Errno,
+  type FileStatus,
+  type Inode,
+  type Owner,
+  bytesOf,
+  errnoOf,
+  errnoText,
+  textOf,
+  virtualStatus,
+} from '@netreel/process';
 import { ARCH } from '../arch/current.js';
 import type { Thread } from '../contract.js';
 import { deviceNodeAt } from './devices.js';
@@ -13,7 +24,8 @@ export type KernelNode = { readonly owner?: Owner } & (
   | { readonly kind: 'folder'; names(): readonly string[]; subfolders?(): number }
   | { readonly kind: 'link'; readonly target: string; readonly description?: Description }
   | { readonly kind: 'file'; read(): Uint8Array; readonly write?: (text: string) => Errno | undefined }
-  | { readonly kind: 'device'; readonly number: number; open(flags: number): Inode | Description | Errno });
+  | { readonly kind: 'device'; readonly number: number; open(flags: number): Inode | Description | Errno }
+);
 
 const KERNEL_PATH = /^\/(?:(?:proc|sys)(?:\/|$)|dev(?:$|\/(?!shm)))/;
 const MODES = { folder: 0o555, link: 0o777, file: 0o444, device: 0o666 } as const;
@@ -39,7 +51,7 @@ export function generalNodeAt({ sys: { files } }: Thread, path: string): KernelN
   if (typeof added === 'string') return textNode(() => added);
   const names = files.list(path);
   if (names !== undefined || added !== undefined) {
-    return { kind: 'folder', names: () => [...new Set([...names ?? [], ...added ?? []])] };
+    return { kind: 'folder', names: () => [...new Set([...(names ?? []), ...(added ?? [])])] };
   }
   const target = files.readLink(path);
   if (target !== undefined) return { kind: 'link', target };
@@ -62,9 +74,13 @@ export function textNode(text: () => string): Extract<KernelNode, { kind: 'file'
 /** stat(2) of it. As on Linux, its files have no size. */
 export function kernelStatus(path: string, node: KernelNode): FileStatus {
   const mode = path === '/dev' ? 0o755 : node.kind === 'file' && node.write !== undefined ? 0o644 : MODES[node.kind];
-  return { ...virtualStatus(node.kind, mode, path, node.kind === 'link' ? node.target.length : 0), owner: node.owner,
-    device: DEVICES[path.split('/', 2)[1] as keyof typeof DEVICES], ...node.kind === 'device'
-      && { number: node.number }, subfolders: subfoldersOf(node) };
+  return {
+    ...virtualStatus(node.kind, mode, path, node.kind === 'link' ? node.target.length : 0),
+    owner: node.owner,
+    device: DEVICES[path.split('/', 2)[1] as keyof typeof DEVICES],
+    ...(node.kind === 'device' && { number: node.number }),
+    subfolders: subfoldersOf(node),
+  };
 }
 
 function subfoldersOf(node: KernelNode): number | undefined {
@@ -76,7 +92,9 @@ export function kernelInode(path: string, status: FileStatus, node: KernelNode):
   let snapshot: Uint8Array | undefined;
   const refused = (): string => errnoText('EPERM');
   return {
-    location: () => path, status: () => ({ ...status, subfolders: subfoldersOf(node) }), sizeBytes: () => 0,
+    location: () => path,
+    status: () => ({ ...status, subfolders: subfoldersOf(node) }),
+    sizeBytes: () => 0,
     read(at, mostBytes) {
       if (at === 0 || snapshot === undefined) snapshot = node.kind === 'file' ? node.read() : new Uint8Array(0);
       return snapshot.subarray(at, at + mostBytes);
@@ -86,6 +104,10 @@ export function kernelInode(path: string, status: FileStatus, node: KernelNode):
       return errno && errnoText(errno);
     },
     list: () => (node.kind === 'folder' ? node.names() : []),
-    resize: () => undefined, setMode: refused, setTimes: refused, sync: () => undefined, close: () => undefined,
+    resize: () => undefined,
+    setMode: refused,
+    setTimes: refused,
+    sync: () => undefined,
+    close: () => undefined,
   };
 }

@@ -20,14 +20,20 @@ export class LockTable implements WakeSource {
 
   /** The first lock of another holder that is in the way. */
   conflict({ holder, isExclusive, from, to }: Lock): Lock | undefined {
-    return this.locks.find((lock) =>
-      lock.holder !== holder && (isExclusive || lock.isExclusive) && lock.from < to && from < lock.to);
+    return this.locks.find(
+      (lock) => lock.holder !== holder && (isExclusive || lock.isExclusive) && lock.from < to && from < lock.to,
+    );
   }
 
   /** Replaces what its holder has in its range, and joins it with neighbours of the same kind. */
   take(wanted: Lock): void {
-    const touching = this.locks.filter((lock) => lock.holder === wanted.holder
-      && lock.isExclusive === wanted.isExclusive && lock.from <= wanted.to && wanted.from <= lock.to);
+    const touching = this.locks.filter(
+      (lock) =>
+        lock.holder === wanted.holder
+        && lock.isExclusive === wanted.isExclusive
+        && lock.from <= wanted.to
+        && wanted.from <= lock.to,
+    );
     const from = Math.min(wanted.from, ...touching.map((lock) => lock.from));
     const to = Math.max(wanted.to, ...touching.map((lock) => lock.to));
     this.replace([...this.without(wanted.holder, from, to), { ...wanted, from, to }].sort((a, b) => a.from - b.from));
@@ -40,12 +46,20 @@ export class LockTable implements WakeSource {
 
   subscribe(listener: () => void): () => void {
     this.listeners = [...this.listeners, listener];
-    return () => { this.listeners = this.listeners.filter((each) => each !== listener); };
+    return () => {
+      this.listeners = this.listeners.filter((each) => each !== listener);
+    };
   }
 
   private without(holder: object, from: number, to: number): Lock[] {
-    return this.locks.flatMap((lock) => (lock.holder !== holder || lock.to <= from || to <= lock.from ? [lock]
-      : [{ ...lock, to: from }, { ...lock, from: to }].filter((rest) => rest.from < rest.to)));
+    return this.locks.flatMap((lock) =>
+      lock.holder !== holder || lock.to <= from || to <= lock.from
+        ? [lock]
+        : [
+            { ...lock, to: from },
+            { ...lock, from: to },
+          ].filter((rest) => rest.from < rest.to),
+    );
   }
 
   private replace(locks: readonly Lock[]): void {

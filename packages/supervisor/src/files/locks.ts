@@ -27,16 +27,25 @@ export const LOCK_CALLS: CallTable = {
 };
 
 /** F_GETLK, F_SETLK and F_SETLKW; with `ofDescription` their F_OFD_ forms. */
-export function recordLock(thread: Thread, file: Description, action: 'get' | 'set' | 'wait',
-  ofDescription: boolean): Result | Blocking {
+export function recordLock(
+  thread: Thread,
+  file: Description,
+  action: 'get' | 'set' | 'wait',
+  ofDescription: boolean,
+): Result | Blocking {
   const asked = thread.memory.read(thread.long(2), FLOCK.BYTES);
   const type = asked.readInt16LE(FLOCK.TYPE);
   const [from, to] = rangeOf(asked, file);
   if (type < F_RDLCK || type > (action === 'get' ? F_WRLCK : F_UNLCK)) return 'EINVAL';
   if (ofDescription && asked.readInt32LE(FLOCK.PID) !== 0) return 'EINVAL';
   const table = file instanceof GuestFile ? file.shared.recordLocks : new LockTable();
-  const lock = { holder: ofDescription ? file : thread.sys, pid: ofDescription ? -1 : thread.process.pid,
-    isExclusive: type === F_WRLCK, from, to };
+  const lock = {
+    holder: ofDescription ? file : thread.sys,
+    pid: ofDescription ? -1 : thread.process.pid,
+    isExclusive: type === F_WRLCK,
+    from,
+    to,
+  };
   if (action === 'get') return void thread.memory.write(thread.long(2), described(asked, table.conflict(lock)));
   if (type === F_UNLCK) return void table.free(lock.holder, from, to);
   if (!(file instanceof GuestFile)) return undefined;
@@ -60,7 +69,11 @@ function tablesOf(sys: Sys): Set<LockTable> {
   if (known !== undefined) return known;
   const tables = new Set<LockTable>();
   lockedTables.set(sys, tables);
-  sys.own({ close: () => { for (const table of tables) table.free(sys); } });
+  sys.own({
+    close: () => {
+      for (const table of tables) table.free(sys);
+    },
+  });
   return tables;
 }
 

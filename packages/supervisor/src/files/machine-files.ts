@@ -11,11 +11,20 @@ const VM_COUNTERS = ['nr_dirty', 'nr_writeback', 'pgpgin', 'pgpgout', 'pswpin', 
 
 const TEXTS: readonly (readonly [path: string, text: string])[] = [
   ...['online', 'possible', 'present'].map((name) => [`${CPU}/${name}`, ALL] as const),
-  ...Array.from({ length: PROCESSORS }, (_, index) => ([['online', 1], ['topology/core_id', index],
-    ['topology/physical_package_id', 0], ['topology/thread_siblings_list', index],
-    ['topology/thread_siblings', 1 << index], ['topology/core_siblings_list', ALL],
-    ['topology/core_siblings', (1 << PROCESSORS) - 1], ['cache/index0/coherency_line_size', 64]] as const)
-    .map(([name, value]) => [`${CPU}/cpu${index}/${name}`, String(value)] as const)).flat(),
+  ...Array.from({ length: PROCESSORS }, (_, index) =>
+    (
+      [
+        ['online', 1],
+        ['topology/core_id', index],
+        ['topology/physical_package_id', 0],
+        ['topology/thread_siblings_list', index],
+        ['topology/thread_siblings', 1 << index],
+        ['topology/core_siblings_list', ALL],
+        ['topology/core_siblings', (1 << PROCESSORS) - 1],
+        ['cache/index0/coherency_line_size', 64],
+      ] as const
+    ).map(([name, value]) => [`${CPU}/cpu${index}/${name}`, String(value)] as const),
+  ).flat(),
   ['/sys/devices/system/clocksource/clocksource0/current_clocksource', ABI.clockSource],
   ['/sys/devices/system/clocksource/clocksource0/available_clocksource', ABI.clockSource],
   [`${HUGE_PAGES}/enabled`, 'always [madvise] never'],
@@ -34,7 +43,7 @@ function withFolders(texts: typeof TEXTS): Map<string, string | readonly string[
     files.set(path, `${text}\n`);
     for (let cut = path.lastIndexOf('/'); cut > 0; cut = path.lastIndexOf('/', cut - 1)) {
       const [folder, name] = [path.slice(0, cut), path.slice(cut + 1).split('/', 1)[0]!];
-      files.set(folder, [...new Set([...files.get(folder) ?? [], name])]);
+      files.set(folder, [...new Set([...(files.get(folder) ?? []), name])]);
     }
   }
   return files;

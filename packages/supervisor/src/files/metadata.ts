@@ -19,8 +19,8 @@ type Target = Existing | Errno;
 
 /** The file of the descriptor in the first argument. */
 export const described = (thread: Thread): Target => opened(thread, usable(thread, thread.int(0)));
-const namedWith = (thread: Thread, flags: number): Target => ((flags & ~AT_FLAGS) === 0 ? namedAt(thread, flags)
-  : 'EINVAL');
+const namedWith = (thread: Thread, flags: number): Target =>
+  (flags & ~AT_FLAGS) === 0 ? namedAt(thread, flags) : 'EINVAL';
 
 /** Their handlers. */
 export const METADATA_CALLS: CallTable = {
@@ -39,10 +39,14 @@ export const METADATA_CALLS: CallTable = {
   fchownat: (thread) => setOwner(thread, namedWith(thread, thread.int(4)), thread.int(2), thread.int(3)),
   utime: (thread) => setTimes(thread, named(thread), timesAt(thread, thread.long(1), SECOND)),
   utimes: (thread) => setTimes(thread, named(thread), timesAt(thread, thread.long(1), 1000)),
-  futimesat: (thread) => setTimes(thread, thread.long(1) === 0 ? described(thread) : namedAt(thread),
-    timesAt(thread, thread.long(2), 1000)),
-  utimensat: (thread) => setTimes(thread, thread.long(1) === 0 && thread.int(0) !== AT.FDCWD ? described(thread)
-    : namedWith(thread, thread.int(3)), timesAt(thread, thread.long(2), 1)),
+  futimesat: (thread) =>
+    setTimes(thread, thread.long(1) === 0 ? described(thread) : namedAt(thread), timesAt(thread, thread.long(2), 1000)),
+  utimensat: (thread) =>
+    setTimes(
+      thread,
+      thread.long(1) === 0 && thread.int(0) !== AT.FDCWD ? described(thread) : namedWith(thread, thread.int(3)),
+      timesAt(thread, thread.long(2), 1),
+    ),
 };
 
 /** Makes a change by the file's path, or by its inode if it has no name. Sockets and devices keep nothing. */
@@ -51,12 +55,22 @@ function change({ sys }: Thread, { path, node, description }: Existing, what: Ch
   if (path === '') {
     if (description !== undefined && !('times' in what)) setPipeAccess(description, what);
     const inode = description instanceof OpenFile ? description.inode : undefined;
-    return errnoOf('mode' in what ? inode?.setMode(what.mode) : 'owner' in what ? inode?.setOwner?.(what.owner)
-      : inode?.setTimes(what.times));
+    return errnoOf(
+      'mode' in what
+        ? inode?.setMode(what.mode)
+        : 'owner' in what
+          ? inode?.setOwner?.(what.owner)
+          : inode?.setTimes(what.times),
+    );
   }
   const tree = treeOf(sys);
-  return errnoOf('mode' in what ? tree.setMode(path, what.mode) : 'owner' in what ? tree.setTraits(path, what)
-    : tree.setTimes(path, what.times, false));
+  return errnoOf(
+    'mode' in what
+      ? tree.setMode(path, what.mode)
+      : 'owner' in what
+        ? tree.setTraits(path, what)
+        : tree.setTimes(path, what.times, false),
+  );
 }
 
 type Change = { readonly mode: number } | { readonly owner: Owner } | { readonly times: FileTimes };
@@ -76,13 +90,16 @@ function setOwner(thread: Thread, found: Target, uid: number, gid: number): Resu
   const { kind, mode } = found.status;
   const before = ownerOf(found.status);
   const owner = { uid: uid === -1 ? before.uid : uid >>> 0, gid: gid === -1 ? before.gid : gid >>> 0 };
-  const isOwnChange = before.uid === identity.uid.files && owner.uid === before.uid
+  const isOwnChange =
+    before.uid === identity.uid.files
+    && owner.uid === before.uid
     && (owner.gid === before.gid || isInGroup(identity, owner.gid));
   if (!isOwnChange && (uid !== -1 || gid !== -1) && !identity.can(CAPABILITY.CHOWN)) return 'EPERM';
   dropCapabilities(thread, found.path, found.status);
   const dropped = kind === 'file' ? mode & (MODE.SETUID | ((mode & 0o010) === 0 ? 0 : MODE.SETGID)) : 0;
-  return change(thread, found, { owner }) ?? (dropped === 0 ? undefined
-    : change(thread, found, { mode: mode & ~dropped }));
+  return (
+    change(thread, found, { owner }) ?? (dropped === 0 ? undefined : change(thread, found, { mode: mode & ~dropped }))
+  );
 }
 
 type Time = SimTime | 'now' | undefined;

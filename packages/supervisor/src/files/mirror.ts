@@ -22,8 +22,12 @@ export class Mirror {
     this.fill(inode, true);
   }
 
-  get realPath(): string { return this.memory.realPath; }
-  private get descriptor(): number { return this.memory.descriptor; }
+  get realPath(): string {
+    return this.memory.realPath;
+  }
+  private get descriptor(): number {
+    return this.memory.descriptor;
+  }
 
   /** Undefined while the file itself is up to date. */
   read(at: number, sizeBytes: number): Uint8Array | undefined {

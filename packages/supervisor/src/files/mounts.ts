@@ -17,10 +17,13 @@ export function isOnNoExecMount({ sys }: Thread, path: string): boolean {
 }
 
 /** The kernel's path that is bound at `target`, if any. `rest`: the names that the caller goes on to, in reverse. */
-export function boundKernelPath({ container, sys }: Thread, target: string, rest: readonly string[]):
-string | undefined {
+export function boundKernelPath(
+  { container, sys }: Thread,
+  target: string,
+  rest: readonly string[],
+): string | undefined {
   let binds = kernelBinds.get(container);
-  if (binds === undefined) kernelBinds.set(container, binds = kernelBindsOf(container));
+  if (binds === undefined) kernelBinds.set(container, (binds = kernelBindsOf(container)));
   const source = binds.size === 0 ? undefined : binds.get(target);
   if (source !== undefined && NAMESPACED.test(posix.join(source, ...[...rest].reverse()))) {
     sys.caveat('approximation', `${target} shows the container's processes, links and control groups, not the host's`);
@@ -29,10 +32,12 @@ string | undefined {
 }
 
 function kernelBindsOf({ confines }: Container): ReadonlyMap<string, string> {
-  return new Map(confines?.mounts.flatMap(({ source, target }): [string, string][] => {
-    if (source === '') return [];
-    const path = posix.resolve('/', source);
-    if (path === '/') return KERNEL_ROOTS.map((root) => [posix.join(target, root), root]);
-    return KERNEL_ROOTS.some((root) => `${path}/`.startsWith(`${root}/`)) ? [[target, path]] : [];
-  }));
+  return new Map(
+    confines?.mounts.flatMap(({ source, target }): [string, string][] => {
+      if (source === '') return [];
+      const path = posix.resolve('/', source);
+      if (path === '/') return KERNEL_ROOTS.map((root) => [posix.join(target, root), root]);
+      return KERNEL_ROOTS.some((root) => `${path}/`.startsWith(`${root}/`)) ? [[target, path]] : [];
+    }),
+  );
 }

@@ -11,9 +11,12 @@ const RENAME = { NOREPLACE: 1, EXCHANGE: 2 } as const;
 const TYPE_MASK = 0o170_000;
 const DEVICE_TYPES = [0o020_000, 0o060_000];
 const makeFile: Maker = (tree, path, mode) => tree.write(path, '', mode);
-const MAKERS: ReadonlyMap<number, Maker> = new Map([[0, makeFile], [0o100_000, makeFile],
+const MAKERS: ReadonlyMap<number, Maker> = new Map([
+  [0, makeFile],
+  [0o100_000, makeFile],
   [0o010_000, (tree, path, mode) => tree.makePipe(path, mode)],
-  [0o140_000, (tree, path, mode) => tree.makeSocket(path, mode)]]);
+  [0o140_000, (tree, path, mode) => tree.makeSocket(path, mode)],
+]);
 
 type Entry = Found | Errno;
 
@@ -33,16 +36,19 @@ export const NAME_CALLS: CallTable = {
   linkat: (thread) => link(thread, thread.int(0), thread.long(1), entry(thread, 3, thread.int(2)), thread.int(4)),
   unlink: (thread) => remove(thread, entry(thread, 0), false),
   rmdir: (thread) => remove(thread, entry(thread, 0), true),
-  unlinkat: (thread) => ((thread.int(2) & ~AT.REMOVEDIR) !== 0 ? 'EINVAL'
-    : remove(thread, entry(thread, 1, thread.int(0)), thread.int(2) !== 0)),
+  unlinkat: (thread) =>
+    (thread.int(2) & ~AT.REMOVEDIR) !== 0
+      ? 'EINVAL'
+      : remove(thread, entry(thread, 1, thread.int(0)), thread.int(2) !== 0),
   rename: (thread) => rename(thread, entry(thread, 0), entry(thread, 1), 0),
   renameat: (thread) => rename(thread, entry(thread, 1, thread.int(0)), entry(thread, 3, thread.int(2)), 0),
-  renameat2: (thread) => rename(thread, entry(thread, 1, thread.int(0)), entry(thread, 3, thread.int(2)),
-    thread.int(4)),
+  renameat2: (thread) =>
+    rename(thread, entry(thread, 1, thread.int(0)), entry(thread, 3, thread.int(2)), thread.int(4)),
 };
 
 function makeFolder(thread: Thread, found: Entry, asked: number): Result {
-  return typeof found === 'string' ? found
+  return typeof found === 'string'
+    ? found
     : create(thread, found, asked, (tree, path, mode) => tree.makeFolder(path, mode), true);
 }
 
@@ -63,8 +69,12 @@ function makeLink(thread: Thread, found: Entry): Result {
 
 function link(thread: Thread, folder: number, pathAddress: number, to: Entry, flags: number): Result {
   if ((flags & ~(AT.SYMLINK_FOLLOW | AT.EMPTY_PATH)) !== 0) return 'EINVAL';
-  const from = existing(thread, folder, thread.memory.readText(pathAddress),
-    (flags & AT.SYMLINK_FOLLOW) === 0 ? flags | AT.SYMLINK_NOFOLLOW : flags);
+  const from = existing(
+    thread,
+    folder,
+    thread.memory.readText(pathAddress),
+    (flags & AT.SYMLINK_FOLLOW) === 0 ? flags | AT.SYMLINK_NOFOLLOW : flags,
+  );
   if (typeof from === 'string') return from;
   if (typeof to === 'string') return to;
   if (to.status !== undefined) return 'EEXIST';
@@ -81,8 +91,14 @@ function remove(thread: Thread, found: Entry, isFolder: boolean): Result {
     return !isFolder ? 'EISDIR' : name === '.' ? 'EINVAL' : name === '..' ? 'ENOTEMPTY' : 'EBUSY';
   }
   if (found.endsInSlash && status.kind !== 'folder') return 'ENOTDIR';
-  return entryFlaw(thread, found) ?? (isFolder !== (status.kind === 'folder') ? (isFolder ? 'ENOTDIR' : 'EISDIR')
-    : errnoOf(treeOf(thread.sys).remove(found.path)));
+  return (
+    entryFlaw(thread, found)
+    ?? (isFolder !== (status.kind === 'folder')
+      ? isFolder
+        ? 'ENOTDIR'
+        : 'EISDIR'
+      : errnoOf(treeOf(thread.sys).remove(found.path)))
+  );
 }
 
 function rename(thread: Thread, from: Entry, to: Entry, flags: number): Result {
@@ -96,10 +112,19 @@ function rename(thread: Thread, from: Entry, to: Entry, flags: number): Result {
   if (status.kind !== 'folder' && (from.endsInSlash || to.endsInSlash)) return 'ENOTDIR';
   if (from.path.startsWith(`${to.path}/`)) return flags === RENAME.EXCHANGE ? 'EINVAL' : 'ENOTEMPTY';
   // A folder that gets another parent has its `..` rewritten.
-  const isLocked = status.kind === 'folder' && folderOf(from.path) !== folderOf(to.path)
+  const isLocked =
+    status.kind === 'folder'
+    && folderOf(from.path) !== folderOf(to.path)
     && !permits(thread.process.identity, status, ACCESS.WRITE);
-  return entryFlaw(thread, from) ?? entryFlaw(thread, to) ?? (isLocked ? 'EACCES'
-    : flags === RENAME.EXCHANGE ? exchange(thread, from.path, to.path) : move(thread, from.path, to.path));
+  return (
+    entryFlaw(thread, from)
+    ?? entryFlaw(thread, to)
+    ?? (isLocked
+      ? 'EACCES'
+      : flags === RENAME.EXCHANGE
+        ? exchange(thread, from.path, to.path)
+        : move(thread, from.path, to.path))
+  );
 }
 
 /** Working directories follow the folder that they are in. */

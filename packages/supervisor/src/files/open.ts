@@ -1,7 +1,16 @@
 // open(2) and its relatives, and memfd_create(2).
 
-import { ACCESS, Description, type Errno, type FileStatus, type Inode, OPEN, PipeChannel, PipeEnd,
-  errnoOf } from '@netreel/process';
+import {
+  ACCESS,
+  Description,
+  type Errno,
+  type FileStatus,
+  type Inode,
+  OPEN,
+  PipeChannel,
+  PipeEnd,
+  errnoOf,
+} from '@netreel/process';
 import { longAt } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
@@ -60,10 +69,14 @@ export const OPEN_CALLS: CallTable = {
 /** A relative path without links and `..` meets all of `LINK_RULES`. */
 function isPlainDescent(thread: Thread, folder: number, pathAddress: number): boolean {
   const names = thread.memory.readText(pathAddress).split('/');
-  return names[0] !== '' && !names.includes('..') && names.every((_, index) => {
-    const found = resolve(thread, folder, names.slice(0, index + 1).join('/'), false);
-    return typeof found === 'string' || found.status?.kind !== 'link';
-  });
+  return (
+    names[0] !== ''
+    && !names.includes('..')
+    && names.every((_, index) => {
+      const found = resolve(thread, folder, names.slice(0, index + 1).join('/'), false);
+      return typeof found === 'string' || found.status?.kind !== 'link';
+    })
+  );
 }
 
 function open(thread: Thread, folder: number, pathAddress: number, given: number, mode: number): Result | Blocking {
@@ -86,8 +99,10 @@ function open(thread: Thread, folder: number, pathAddress: number, given: number
 }
 
 function openNew(thread: Thread, found: Found, flags: number, mode: number): Result {
-  return create(thread, found, mode, (tree, path, bits) => tree.write(path, '', bits))
-    ?? install(thread, openFound(thread, lookUp(thread, found.path) as Existing, flags), flags);
+  return (
+    create(thread, found, mode, (tree, path, bits) => tree.write(path, '', bits))
+    ?? install(thread, openFound(thread, lookUp(thread, found.path) as Existing, flags), flags)
+  );
 }
 
 /** Why the thread may not open something with these flags. */
@@ -98,9 +113,14 @@ export function openFlaw(thread: Thread, { path, status, node }: Existing, flags
   if (status.kind === 'link') return 'ELOOP';
   if (status.kind === 'folder' && (writes || (flags & OPEN.CREAT) !== 0)) return 'EISDIR';
   if (writes && status.kind === 'file' && path !== '') {
-    const refused = node === undefined ? errnoOf(treeOf(thread.sys).writeRefusal(path))
-      : /^\/(?:proc\/)?sys\//.test(path) ? errnoOf(thread.sys.files.writeRefusal(path))
-        : node.kind === 'file' && node.write === undefined ? 'EACCES' : undefined;
+    const refused =
+      node === undefined
+        ? errnoOf(treeOf(thread.sys).writeRefusal(path))
+        : /^\/(?:proc\/)?sys\//.test(path)
+          ? errnoOf(thread.sys.files.writeRefusal(path))
+          : node.kind === 'file' && node.write === undefined
+            ? 'EACCES'
+            : undefined;
     if (refused !== undefined) return refused;
   }
   if (!permits(identity, status, wanted)) return 'EACCES';
@@ -115,8 +135,13 @@ function openExisting(thread: Thread, found: Existing, flags: number): Result | 
   if (status.kind === 'pipe') return openPipe(thread, namedChannel(thread, found), flags, true);
   if (node?.kind === 'device') {
     const device = node.open(flags);
-    return install(thread, typeof device === 'string' || device instanceof Description ? device
-      : new GuestFile(device, sharedFileOf(thread.sys, status), status, flags), flags);
+    return install(
+      thread,
+      typeof device === 'string' || device instanceof Description
+        ? device
+        : new GuestFile(device, sharedFileOf(thread.sys, status), status, flags),
+      flags,
+    );
   }
   const file = openFound(thread, found, flags);
   if (typeof file !== 'string' && (flags & OPEN.TRUNC) !== 0 && status.kind === 'file') truncate(thread, found, 0);
@@ -128,8 +153,11 @@ export function openFound(thread: Thread, found: Existing, flags: number): Guest
   const { path, status, node, description } = found;
   const origin = path === '' && description instanceof GuestFile ? description : undefined;
   if (path === '' && origin === undefined) return 'ENXIO';
-  const inode = origin?.inode ?? (node !== undefined || status.kind === 'link'
-    ? kernelInode(path, status, node ?? { kind: 'link', target: '' }) : treeOf(thread.sys).open(path));
+  const inode =
+    origin?.inode
+    ?? (node !== undefined || status.kind === 'link'
+      ? kernelInode(path, status, node ?? { kind: 'link', target: '' })
+      : treeOf(thread.sys).open(path));
   if (typeof inode === 'string') return errnoOf(inode);
   const file = new GuestFile(inode, sharedFileOf(thread.sys, status), status, flags, origin);
   if (node === undefined && !file.isPlace) reportUse(thread, file);
@@ -151,13 +179,15 @@ function namedChannel(thread: Thread, { path, status }: Existing): PipeChannel {
   if (shared.channel !== undefined) return shared.channel;
   const inode = treeOf(thread.sys).open(path) as Inode;
   shared.opened();
-  return shared.channel = new PipeChannel({ location: () => inode.location(),
+  return (shared.channel = new PipeChannel({
+    location: () => inode.location(),
     status: () => inode.status() as FileStatus,
     close() {
       inode.close();
       shared.channel = undefined;
       shared.closed();
-    } });
+    },
+  }));
 }
 
 /** fifo(7): a reader or a writer alone waits until the other side has been opened. */

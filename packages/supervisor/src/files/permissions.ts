@@ -5,8 +5,16 @@ import type { Identity } from '../contract.js';
 import { TAG, accessAclOf } from './acl.js';
 
 /** The capabilities that concern files. */
-export const CAPABILITY = { CHOWN: 0, DAC_OVERRIDE: 1, DAC_READ_SEARCH: 2, FOWNER: 3, FSETID: 4,
-  SYS_CHROOT: 18, SYS_RESOURCE: 24, SETFCAP: 31 } as const;
+export const CAPABILITY = {
+  CHOWN: 0,
+  DAC_OVERRIDE: 1,
+  DAC_READ_SEARCH: 2,
+  FOWNER: 3,
+  FSETID: 4,
+  SYS_CHROOT: 18,
+  SYS_RESOURCE: 24,
+  SETFCAP: 31,
+} as const;
 
 /** The mode bits beside the permissions. */
 export const MODE = { SETUID: 0o4000, SETGID: 0o2000, STICKY: 0o1000, ALL: 0o7777 } as const;
@@ -24,8 +32,9 @@ export function permits(identity: Identity, status: FileStatus, wanted: number):
   const { mode } = status;
   const isFolder = status.kind === 'folder';
   if (identity.can(CAPABILITY.DAC_OVERRIDE)) return isFolder || (wanted & ACCESS.EXECUTE) === 0 || (mode & 0o111) !== 0;
-  return identity.can(CAPABILITY.DAC_READ_SEARCH) && (isFolder ? (wanted & ACCESS.WRITE) === 0
-    : wanted === ACCESS.READ);
+  return (
+    identity.can(CAPABILITY.DAC_READ_SEARCH) && (isFolder ? (wanted & ACCESS.WRITE) === 0 : wanted === ACCESS.READ)
+  );
 }
 
 /** The access check algorithm of acl(5). With a list, the group's permission bits are its mask. */
@@ -37,9 +46,14 @@ function isGranted(identity: Identity, status: FileStatus, wanted: number): bool
   const acl = accessAclOf(status);
   if (acl === undefined) return allows(isInGroup(identity, gid) ? mode >> 3 : mode);
   const user = acl.find(({ tag, id }) => tag === TAG.USER && id === identity.uid.files);
-  const entries = user !== undefined ? [user] : acl.filter(({ tag, id }) =>
-    (tag === TAG.OWNING_GROUP && isInGroup(identity, gid)) || (tag === TAG.GROUP && isInGroup(identity, id)));
-  return entries.length === 0 ? allows(mode) : entries.some(({ permissions }) => allows(permissions & mode >> 3));
+  const entries =
+    user !== undefined
+      ? [user]
+      : acl.filter(
+          ({ tag, id }) =>
+            (tag === TAG.OWNING_GROUP && isInGroup(identity, gid)) || (tag === TAG.GROUP && isInGroup(identity, id)),
+        );
+  return entries.length === 0 ? allows(mode) : entries.some(({ permissions }) => allows(permissions & (mode >> 3)));
 }
 
 /** Whether it may do what only a file's owner may. */
@@ -55,6 +69,10 @@ export function isInGroup(identity: Identity, gid: number): boolean {
 /** The identity by which access(2) judges: the real ids, and capabilities only for root. */
 export function realIdentity(identity: Identity): Identity {
   const { uid, gid, groups } = identity;
-  return { uid: { ...uid, files: uid.real }, gid: { ...gid, files: gid.real }, groups,
-    can: (capability) => uid.real === 0 && (uid.files !== 0 || identity.can(capability)) };
+  return {
+    uid: { ...uid, files: uid.real },
+    gid: { ...gid, files: gid.real },
+    groups,
+    can: (capability) => uid.real === 0 && (uid.files !== 0 || identity.can(capability)),
+  };
 }

@@ -9,8 +9,15 @@ import { descriptionStatus } from './description-status.js';
 import { treeOf } from './trees.js';
 
 /** The folder descriptor that stands for the working directory, and the flags of the calls that end in `at`. */
-export const AT = { FDCWD: -100, SYMLINK_NOFOLLOW: 0x100, REMOVEDIR: 0x200, EACCESS: 0x200, SYMLINK_FOLLOW: 0x400,
-  NO_AUTOMOUNT: 0x800, EMPTY_PATH: 0x1000 } as const;
+export const AT = {
+  FDCWD: -100,
+  SYMLINK_NOFOLLOW: 0x100,
+  REMOVEDIR: 0x200,
+  EACCESS: 0x200,
+  SYMLINK_FOLLOW: 0x400,
+  NO_AUTOMOUNT: 0x800,
+  EMPTY_PATH: 0x1000,
+} as const;
 
 const LINKS_MAX = 40;
 const NAME_BYTES_MAX = 255;
@@ -39,11 +46,15 @@ export type Existing = Found<FileStatus>;
 export function existing(thread: Thread, folder: number, typed: string, flags = 0): Existing | Errno {
   const isOwn = typed === '' && (flags & AT.EMPTY_PATH) !== 0;
   if (isOwn && folder !== AT.FDCWD) return opened(thread, thread.sys.descriptors.get(folder));
-  const found = resolve(thread, folder, isOwn ? '.' : typed, (flags & AT.SYMLINK_NOFOLLOW) === 0
-    || typed.endsWith('/'));
+  const found = resolve(
+    thread,
+    folder,
+    isOwn ? '.' : typed,
+    (flags & AT.SYMLINK_NOFOLLOW) === 0 || typed.endsWith('/'),
+  );
   if (typeof found === 'string') return found;
   if (found.status === undefined) return 'ENOENT';
-  return found.endsInSlash && found.status.kind !== 'folder' ? 'ENOTDIR' : found as Existing;
+  return found.endsInSlash && found.status.kind !== 'folder' ? 'ENOTDIR' : (found as Existing);
 }
 
 /** The file of a description. */
@@ -51,8 +62,15 @@ export function opened(thread: Thread, description: Description | undefined): Ex
   const status = description === undefined ? 'EBADF' : descriptionStatus(thread, description);
   if (typeof status === 'string') return status;
   const path = (description instanceof OpenFile ? description.path : undefined) ?? '';
-  return { path, status, folder: undefined, name: '', endsInSlash: false, description: description!,
-    node: isKernelPath(path) ? kernelNodeAt(thread, path) : undefined };
+  return {
+    path,
+    status,
+    folder: undefined,
+    name: '',
+    endsInSlash: false,
+    description: description!,
+    node: isKernelPath(path) ? kernelNodeAt(thread, path) : undefined,
+  };
 }
 
 /** A result, or its errno thrown. */
@@ -62,8 +80,13 @@ export function must<T extends object>(result: T | Errno): T {
 }
 
 /** Follows a path from the folder of a descriptor. Its last name need not exist. */
-export function resolve(thread: Thread, folder: number, typed: string, followsLink: boolean,
-  identity = thread.process.identity): Found | Errno {
+export function resolve(
+  thread: Thread,
+  folder: number,
+  typed: string,
+  followsLink: boolean,
+  identity = thread.process.identity,
+): Found | Errno {
   if (typed === '') return 'ENOENT';
   const { root } = thread.sys.files;
   let here = typed.startsWith('/') ? lookUp(thread, root) : startOf(thread, folder);
@@ -104,7 +127,7 @@ export function resolve(thread: Thread, folder: number, typed: string, followsLi
 
 /** What a symbolic link points to. */
 export function targetOf({ sys }: Thread, { path, node }: Found): string {
-  return node?.kind === 'link' ? node.target : treeOf(sys).readLink(path) ?? '';
+  return node?.kind === 'link' ? node.target : (treeOf(sys).readLink(path) ?? '');
 }
 
 /** What is at an absolute path without links, whoever asks. */

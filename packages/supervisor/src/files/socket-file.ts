@@ -8,14 +8,16 @@ import { AT, existing, resolve } from './resolve.js';
 import { treeOf } from './trees.js';
 
 /** By which name the host knows a socket. */
-interface SocketName { readonly name: string }
+interface SocketName {
+  readonly name: string;
+}
 
 /** bind(2). */
 export function makeSocketFile(thread: Thread, typed: string): SocketName | Errno {
   const found = resolve(thread, AT.FDCWD, typed, false);
   if (typeof found === 'string') return found;
   const refused = create(thread, found, 0o777, (tree, path, mode) => tree.makeSocket(path, mode));
-  return refused === 'EEXIST' ? 'EADDRINUSE' : refused ?? { name: treeOf(thread.sys).socketAt!(found.path)! };
+  return refused === 'EEXIST' ? 'EADDRINUSE' : (refused ?? { name: treeOf(thread.sys).socketAt!(found.path)! });
 }
 
 /** connect(2) and sendto(2). */

@@ -12,25 +12,32 @@ const SPLICE_F_NONBLOCK = 2;
 class Side {
   private at: number | undefined;
 
-  constructor(private readonly thread: Thread, readonly description: Description, private readonly offsetAddress = 0) {
+  constructor(
+    private readonly thread: Thread,
+    readonly description: Description,
+    private readonly offsetAddress = 0,
+  ) {
     if (offsetAddress === 0) return;
     if (!(description instanceof OpenFile)) throw new CallError('ESPIPE');
     this.at = thread.memory.readLong(offsetAddress);
     if (this.at < 0) throw new CallError('EINVAL');
   }
 
-  get offset(): number { return this.at ?? (this.description as OpenFile).offset; }
+  get offset(): number {
+    return this.at ?? (this.description as OpenFile).offset;
+  }
 
   /** The next bytes of a file or a pipe, which stay there. */
   peek(mostBytes: number): Uint8Array | Errno {
     const { description } = this;
-    return description instanceof PipeEnd ? description.peek(mostBytes)
+    return description instanceof PipeEnd
+      ? description.peek(mostBytes)
       : (description as OpenFile).readAt(this.offset, mostBytes);
   }
 
   advance(count: number): void {
     const { description } = this;
-    if (this.at !== undefined) this.thread.memory.writeLong(this.offsetAddress, this.at += count);
+    if (this.at !== undefined) this.thread.memory.writeLong(this.offsetAddress, (this.at += count));
     else if (description instanceof OpenFile) description.offset += count;
     else description.read(count);
   }
@@ -79,8 +86,11 @@ export const SPLICE_CALLS: CallTable = {
   tee(thread) {
     const [source, sink] = [usable(thread, thread.int(0)), usable(thread, thread.int(1))];
     if (!(source instanceof PipeEnd && sink instanceof PipeEnd)) return 'EINVAL';
-    return splice(thread, new Side(thread, source), new Side(thread, sink),
-      { mostBytes: thread.long(2), flags: thread.int(3), consumes: false });
+    return splice(thread, new Side(thread, source), new Side(thread, sink), {
+      mostBytes: thread.long(2),
+      flags: thread.int(3),
+      consumes: false,
+    });
   },
 };
 

@@ -1,7 +1,16 @@
 // What is told of files: stat(2), statx(2), statfs(2), access(2) and readlink(2).
 
-import { ACCESS, BLOCK_BYTES, type Errno, type FileStatus, bytesOf, errnoOf, modeBits, sectorCount,
-  toTimespec } from '@netreel/process';
+import {
+  ACCESS,
+  BLOCK_BYTES,
+  type Errno,
+  type FileStatus,
+  bytesOf,
+  errnoOf,
+  modeBits,
+  sectorCount,
+  toTimespec,
+} from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
 import { longs, putLong } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
@@ -16,8 +25,16 @@ const STATX_SYNC_TYPE = 0x6000;
 /** STATX_BASIC_STATS and STATX_BTIME. */
 const STATX_FILLED = 0xfff;
 const TERMINAL_NUMBER = 0x8800;
-const MAGIC = { overlay: 0x794c_7630, ext4: 0xef53, tmpfs: 0x0102_1994, proc: 0x9fa0, sysfs: 0x6265_6572,
-  cgroup: 0x27_e0eb, pipe: 0x5049_5045, socket: 0x534f_434b } as const;
+const MAGIC = {
+  overlay: 0x794c_7630,
+  ext4: 0xef53,
+  tmpfs: 0x0102_1994,
+  proc: 0x9fa0,
+  sysfs: 0x6265_6572,
+  cgroup: 0x27_e0eb,
+  pipe: 0x5049_5045,
+  socket: 0x534f_434b,
+} as const;
 /** The disk of /proc/partitions. */
 const [DISK_BLOCKS, FREE_BLOCKS, INODES] = [5_242_880, 4_718_592, 1_310_720];
 const [ST_RDONLY, ST_NOEXEC, ST_VALID, ST_NOATIME] = [1, 8, 0x20, 0x400];
@@ -35,10 +52,14 @@ export const STATUS_CALLS: CallTable = {
   stat: (thread) => tell(thread, named(thread), thread.long(1), stat),
   lstat: (thread) => tell(thread, named(thread, AT.SYMLINK_NOFOLLOW), thread.long(1), stat),
   fstat: (thread) => tell(thread, described(thread), thread.long(1), stat),
-  newfstatat: (thread) => ((thread.int(3) & ~(STAT_FLAGS | STATX_SYNC_TYPE)) !== 0 ? 'EINVAL'
-    : tell(thread, namedAt(thread, thread.int(3)), thread.long(2), stat)),
-  statx: (thread) => ((thread.int(2) & ~(STAT_FLAGS | STATX_SYNC_TYPE)) !== 0 || thread.int(3) < 0 ? 'EINVAL'
-    : tell(thread, namedAt(thread, thread.int(2)), thread.long(4), statx)),
+  newfstatat: (thread) =>
+    (thread.int(3) & ~(STAT_FLAGS | STATX_SYNC_TYPE)) !== 0
+      ? 'EINVAL'
+      : tell(thread, namedAt(thread, thread.int(3)), thread.long(2), stat),
+  statx: (thread) =>
+    (thread.int(2) & ~(STAT_FLAGS | STATX_SYNC_TYPE)) !== 0 || thread.int(3) < 0
+      ? 'EINVAL'
+      : tell(thread, namedAt(thread, thread.int(2)), thread.long(4), statx),
   statfs: (thread) => tell(thread, named(thread), thread.long(1), (found) => statfs(thread, found)),
   fstatfs: (thread) => tell(thread, described(thread), thread.long(1), (found) => statfs(thread, found)),
   access: (thread) => access(thread, AT.FDCWD, thread.long(0), thread.int(1), 0),
@@ -93,11 +114,13 @@ function statx(found: Existing): Buffer {
   const { status } = found;
   const { uid, gid } = ownerOf(status);
   const bytes = Buffer.allocUnsafe(256).fill(0);
-  [STATX_FILLED, BLOCK_BYTES, 0, 0, linksOf(status), uid, gid, modeBits(status)]
-    .forEach((value, index) => bytes.writeInt32LE(value | 0, 4 * index));
+  [STATX_FILLED, BLOCK_BYTES, 0, 0, linksOf(status), uid, gid, modeBits(status)].forEach((value, index) =>
+    bytes.writeInt32LE(value | 0, 4 * index),
+  );
   [status.inode, status.sizeBytes, sectorsOf(status)].forEach((value, index) => putLong(bytes, 32 + 8 * index, value));
-  [status.accessedAt, status.createdAt, status.changedAt, status.modifiedAt]
-    .forEach((time, index) => putTime(bytes, 64 + 16 * index, time));
+  [status.accessedAt, status.createdAt, status.changedAt, status.modifiedAt].forEach((time, index) =>
+    putTime(bytes, 64 + 16 * index, time),
+  );
   [numberOf(found), status.device].forEach((number, index) => {
     bytes.writeUInt32LE((number >> 8) & 0xfff, 128 + 8 * index);
     bytes.writeUInt32LE((number & 0xff) | ((number >> 12) & 0xf_ff00), 132 + 8 * index);
@@ -107,15 +130,36 @@ function statx(found: Existing): Buffer {
 
 function statfs(thread: Thread, { path, status }: Existing): Buffer {
   const tree = treeOf(thread.sys);
-  const type = path === '' && (status.kind === 'pipe' || status.kind === 'socket') ? status.kind
-    : path.startsWith('/sys/fs/cgroup/') ? 'cgroup' : /^\/(?:dev|sys\/fs\/cgroup)(?:\/|$)/.test(path) ? 'tmpfs'
-      : /^\/sys(?:\/|$)/.test(path) ? 'sysfs' : /^\/proc(?:\/|$)/.test(path) ? 'proc'
-        : status.device === (tree.status('/', false) as FileStatus).device ? 'overlay' : 'ext4';
+  const type =
+    path === '' && (status.kind === 'pipe' || status.kind === 'socket')
+      ? status.kind
+      : path.startsWith('/sys/fs/cgroup/')
+        ? 'cgroup'
+        : /^\/(?:dev|sys\/fs\/cgroup)(?:\/|$)/.test(path)
+          ? 'tmpfs'
+          : /^\/sys(?:\/|$)/.test(path)
+            ? 'sysfs'
+            : /^\/proc(?:\/|$)/.test(path)
+              ? 'proc'
+              : status.device === (tree.status('/', false) as FileStatus).device
+                ? 'overlay'
+                : 'ext4';
   const hasBlocks = type === 'overlay' || type === 'ext4' || type === 'tmpfs';
   const isReadOnly = errnoOf(tree.writeRefusal(path)) === 'EROFS';
   const counts = [DISK_BLOCKS, FREE_BLOCKS, FREE_BLOCKS, INODES, INODES].map((count) => (hasBlocks ? count : 0));
-  return longs(MAGIC[type], BLOCK_BYTES, ...counts, status.device, 255, BLOCK_BYTES,
-    ST_VALID | ST_NOATIME | (isReadOnly ? ST_RDONLY : 0) | (isOnNoExecMount(thread, path) ? ST_NOEXEC : 0), 0, 0, 0, 0);
+  return longs(
+    MAGIC[type],
+    BLOCK_BYTES,
+    ...counts,
+    status.device,
+    255,
+    BLOCK_BYTES,
+    ST_VALID | ST_NOATIME | (isReadOnly ? ST_RDONLY : 0) | (isOnNoExecMount(thread, path) ? ST_NOEXEC : 0),
+    0,
+    0,
+    0,
+    0,
+  );
 }
 
 function access(thread: Thread, folder: number, pathAddress: number, wanted: number, flags: number): Result {
@@ -124,14 +168,16 @@ function access(thread: Thread, folder: number, pathAddress: number, wanted: num
   const isSame = (flags & AT.EACCESS) !== 0 || (own.uid.real === own.uid.files && own.gid.real === own.gid.files);
   const identity = isSame ? own : realIdentity(own);
   const typed = thread.memory.readText(pathAddress);
-  const found = isSame || typed === '' ? existing(thread, folder, typed, flags)
-    : resolve(thread, folder, typed, (flags & AT.SYMLINK_NOFOLLOW) === 0, identity);
+  const found =
+    isSame || typed === ''
+      ? existing(thread, folder, typed, flags)
+      : resolve(thread, folder, typed, (flags & AT.SYMLINK_NOFOLLOW) === 0, identity);
   if (typeof found === 'string') return found;
   const { path, status, node } = found;
   if (status === undefined) return 'ENOENT';
   if ((wanted & ACCESS.WRITE) !== 0 && path !== '' && (status.kind === 'file' || status.kind === 'folder')) {
-    const files = node === undefined ? treeOf(thread.sys) : /^\/(?:proc\/)?sys/.test(path) ? thread.sys.files
-      : undefined;
+    const files =
+      node === undefined ? treeOf(thread.sys) : /^\/(?:proc\/)?sys/.test(path) ? thread.sys.files : undefined;
     if (errnoOf(files?.writeRefusal(path)) === 'EROFS') return 'EROFS';
   }
   if ((wanted & ACCESS.EXECUTE) !== 0 && status.kind === 'file' && isOnNoExecMount(thread, path)) return 'EACCES';

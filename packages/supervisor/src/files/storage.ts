@@ -36,8 +36,10 @@ export const STORAGE_CALLS: CallTable = {
     if ((file.flags & OPEN.ACCMODE) === OPEN.RDONLY) return 'EBADF';
     if (file.kind !== 'file') return 'ENODEV';
     const sizeBytes = file.inode.sizeBytes();
-    return (action === 0 ? undefined : zero(file, from, Math.min(from + length, sizeBytes)))
-      ?? (action === mode && from + length > sizeBytes ? file.resize(from + length) : undefined);
+    return (
+      (action === 0 ? undefined : zero(file, from, Math.min(from + length, sizeBytes)))
+      ?? (action === mode && from + length > sizeBytes ? file.resize(from + length) : undefined)
+    );
   },
 
   fsync: (thread) => sync(thread, false),
@@ -49,11 +51,19 @@ export const STORAGE_CALLS: CallTable = {
   },
 
   // These three only concern the page cache. Even sync_file_range(2) promises nothing after a power loss.
-  sync_file_range: (thread) => (!(usable(thread, thread.int(0)) instanceof OpenFile) ? 'ESPIPE'
-    : thread.long(1) < 0 || thread.long(2) < 0 || (thread.int(3) & ~7) !== 0 ? 'EINVAL' : undefined),
+  sync_file_range: (thread) =>
+    !(usable(thread, thread.int(0)) instanceof OpenFile)
+      ? 'ESPIPE'
+      : thread.long(1) < 0 || thread.long(2) < 0 || (thread.int(3) & ~7) !== 0
+        ? 'EINVAL'
+        : undefined,
   readahead: (thread) => (usable(thread, thread.int(0)).kind === 'file' ? undefined : 'EINVAL'),
-  fadvise64: (thread) => (usable(thread, thread.int(0)).kind === 'pipe' ? 'ESPIPE'
-    : thread.long(2) < 0 || thread.int(3) >>> 0 > ADVICE_MAX ? 'EINVAL' : undefined),
+  fadvise64: (thread) =>
+    usable(thread, thread.int(0)).kind === 'pipe'
+      ? 'ESPIPE'
+      : thread.long(2) < 0 || thread.int(3) >>> 0 > ADVICE_MAX
+        ? 'EINVAL'
+        : undefined,
 };
 
 function sync(thread: Thread, isDataOnly: boolean): Result | Blocking {

@@ -19,7 +19,9 @@ const [SEEK_DATA, SEEK_HOLE] = [3, 4];
 const ORIGINS = ['start', 'current', 'end'] as const;
 
 /** A description whose content depends on the thread that reads it, such as a signalfd. */
-interface ReadByThread { readBy?(thread: Thread, mostBytes: number): Uint8Array | Errno }
+interface ReadByThread {
+  readBy?(thread: Thread, mostBytes: number): Uint8Array | Errno;
+}
 
 const single = (thread: Thread): Span[] => [{ address: thread.long(1), sizeBytes: thread.long(2) }];
 const vector = (thread: Thread): Span[] => thread.memory.readSpans(thread.long(1), thread.int(2));
@@ -32,8 +34,10 @@ export const TRANSFER_CALLS: CallTable = {
   readv: (thread) => read(thread, usable(thread, thread.int(0)), vector(thread)),
   pread64: (thread) => read(thread, usable(thread, thread.int(0)), single(thread), thread.long(3)),
   preadv: (thread) => read(thread, usable(thread, thread.int(0)), vector(thread), thread.long(3)),
-  preadv2: (thread) => ((thread.int(5) & (~RWF.ALL | RWF.NOWAIT)) !== 0 ? 'ENOTSUP'
-    : read(thread, usable(thread, thread.int(0)), vector(thread), offsetOrOwn(thread))),
+  preadv2: (thread) =>
+    (thread.int(5) & (~RWF.ALL | RWF.NOWAIT)) !== 0
+      ? 'ENOTSUP'
+      : read(thread, usable(thread, thread.int(0)), vector(thread), offsetOrOwn(thread)),
   write: (thread) => write(thread, usable(thread, thread.int(0)), single(thread)),
   writev: (thread) => write(thread, usable(thread, thread.int(0)), vector(thread)),
   pwrite64: (thread) => write(thread, usable(thread, thread.int(0)), single(thread), thread.long(3)),
@@ -81,8 +85,8 @@ function read(thread: Thread, source: Description, spans: readonly Span[], at?: 
   if (at !== undefined) return at < 0 ? 'EINVAL' : 'ESPIPE';
   const mostBytes = sizeOf(spans);
   if (mostBytes === 0 && source.kind === 'socket') return 0;
-  const attempt = (): Uint8Array | Errno => (source as ReadByThread).readBy?.(thread, mostBytes)
-    ?? source.read(mostBytes);
+  const attempt = (): Uint8Array | Errno =>
+    (source as ReadByThread).readBy?.(thread, mostBytes) ?? source.read(mostBytes);
   const bytes = attempt();
   if (bytes !== 'EAGAIN' || source.nonblocking) return deliver(thread, spans, bytes);
   return (function* later(): Blocking {
@@ -106,8 +110,12 @@ function deliver({ memory }: Thread, spans: readonly Span[], bytes: Uint8Array |
 
 /** Waits for an event of a description and tries again, until the answer is not EAGAIN or a socket's timeout is over.
  * The description stays open meanwhile, even if another thread closes its descriptor. */
-export function* retry<T>(thread: Thread, description: Description, event: number,
-  attempt: () => T | Errno): Blocking<T | Errno | 'ERESTART'> {
+export function* retry<T>(
+  thread: Thread,
+  description: Description,
+  event: number,
+  attempt: () => T | Errno,
+): Blocking<T | Errno | 'ERESTART'> {
   const until = deadlineOf(thread, description, event);
   const isReady = (): boolean => (description.poll() & (event | POLL.ERR | POLL.HUP | POLL.NVAL)) !== 0;
   description.retain();
@@ -141,8 +149,13 @@ function write(thread: Thread, sink: Description, spans: readonly Span[], at?: n
 }
 
 /** Goes on with a write until all is taken. `attempt` sends what follows the bytes that are done. */
-export function* writeRest(thread: Thread, sink: Description, sentBytes: number, sizeBytes: number,
-  attempt: (done: number) => number | Errno): Blocking {
+export function* writeRest(
+  thread: Thread,
+  sink: Description,
+  sentBytes: number,
+  sizeBytes: number,
+  attempt: (done: number) => number | Errno,
+): Blocking {
   let done = sentBytes;
   do {
     let count: number | Errno | 'ERESTART' = attempt(done);

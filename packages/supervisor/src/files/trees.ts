@@ -31,6 +31,6 @@ export function sharedFileOf(sys: Sys, status: FileStatus): SharedFile {
   openFiles.set(disk, files);
   const key = keyOf(status);
   let file = files.get(key);
-  if (file === undefined) files.set(key, file = new SharedFile(() => files.delete(key)));
+  if (file === undefined) files.set(key, (file = new SharedFile(() => files.delete(key))));
   return file;
 }

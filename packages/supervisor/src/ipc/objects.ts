@@ -47,8 +47,11 @@ export abstract class IpcObject {
   check({ process: { identity } }: GuestThread, use: number): this {
     const { uid, gid, groups } = identity;
     const parties = [this.owner, this.creator];
-    const shift = parties.some((each) => each.uid === uid.effective) ? 6
-      : parties.some((each) => each.gid === gid.effective || groups.includes(each.gid)) ? 3 : 0;
+    const shift = parties.some((each) => each.uid === uid.effective)
+      ? 6
+      : parties.some((each) => each.gid === gid.effective || groups.includes(each.gid))
+        ? 3
+        : 0;
     if ((use & ~(this.mode >> shift)) !== 0 && !identity.can(CAPABILITY.IPC_OWNER)) throw new CallError('EACCES');
     return this;
   }
@@ -97,13 +100,13 @@ export class IpcTable<T extends IpcObject> {
     if (found !== undefined) {
       if ((flags & FLAG.CREATE) !== 0 && (flags & FLAG.EXCLUSIVE) !== 0) throw new CallError('EEXIST');
       if (size > found.size) throw new CallError('EINVAL');
-      return found.check(thread, (flags >> 6 | flags >> 3 | flags) & 7).id;
+      return found.check(thread, ((flags >> 6) | (flags >> 3) | flags) & 7).id;
     }
     if (key !== PRIVATE && (flags & FLAG.CREATE) === 0) throw new CallError('ENOENT');
     if (size <= 0) throw new CallError('EINVAL');
     if (this.byId.size >= this.most) throw new CallError('ENOSPC');
     const made = create();
-    this.byId.set(made.id = this.nextId++, made);
+    this.byId.set((made.id = this.nextId++), made);
     return made.id;
   }
 }

@@ -32,7 +32,10 @@ class SemaphoreSet extends IpcObject {
   /** What is added to each semaphore when a process ends. */
   private readonly undone = new Map<GuestProcess, Int32Array>();
 
-  constructor(thread: GuestThread, readonly size: number) {
+  constructor(
+    thread: GuestThread,
+    readonly size: number,
+  ) {
     super(thread);
     this.values = new Uint16Array(size);
     this.pids = new Int32Array(size);
@@ -83,7 +86,9 @@ class SemaphoreSet extends IpcObject {
     this.undone.set(process, changes);
     process.atEnd.add(() => {
       this.undone.delete(process);
-      changes.forEach((change, index) => { if (change !== 0) this.put(index, this.values[index]! + change, process); });
+      changes.forEach((change, index) => {
+        if (change !== 0) this.put(index, this.values[index]! + change, process);
+      });
     });
     return changes;
   }
@@ -93,8 +98,10 @@ const tables = new WeakMap<GuestContainer, IpcTable<SemaphoreSet>>();
 
 /** Their handlers. */
 export const SEMAPHORE_CALLS: ThreadCalls = {
-  semget: (thread) => (thread.int(1) >>> 0 > MAX.inSet ? 'EINVAL'
-    : tableOf(thread).open(thread, thread.int(1), () => new SemaphoreSet(thread, thread.int(1)))),
+  semget: (thread) =>
+    thread.int(1) >>> 0 > MAX.inSet
+      ? 'EINVAL'
+      : tableOf(thread).open(thread, thread.int(1), () => new SemaphoreSet(thread, thread.int(1))),
   semop: (thread) => operate(thread, NEVER),
   semtimedop: (thread) => operate(thread, deadlineAt(thread, thread.long(3))),
   semctl: control,
@@ -110,8 +117,11 @@ function* operate(thread: GuestThread, until: SimTime): Blocking {
   const count = thread.int(2) >>> 0;
   if (count === 0 || count > MAX.steps) return count === 0 ? 'EINVAL' : 'E2BIG';
   const bytes = thread.memory.read(thread.long(1), STEP_BYTES * count);
-  const steps = Array.from({ length: count }, (_, place): Step => ({ index: bytes.readUInt16LE(STEP_BYTES * place),
-    change: bytes.readInt16LE(STEP_BYTES * place + 2), flags: bytes.readUInt16LE(STEP_BYTES * place + 4) }));
+  const steps = Array.from({ length: count }, (_, place): Step => ({
+    index: bytes.readUInt16LE(STEP_BYTES * place),
+    change: bytes.readInt16LE(STEP_BYTES * place + 2),
+    flags: bytes.readUInt16LE(STEP_BYTES * place + 4),
+  }));
   const set = tableOf(thread).get(thread.int(0));
   if (steps.some(({ index }) => index >= set.size)) return 'EFBIG';
   set.check(thread, steps.some(({ change }) => change !== 0) ? USE.WRITE : USE.READ);
@@ -147,26 +157,41 @@ function control(thread: GuestThread): Result {
   }
   set.check(thread, command === COMMAND.SETVAL || command === COMMAND.SETALL ? USE.WRITE : USE.READ);
   switch (command) {
-    case IPC.STAT: return void memory.write(address,
-      Buffer.concat([set.permissions(), longs(...ABI.semaphoreStatus(set.operatedAt, set.changedAt, set.size))]));
-    case COMMAND.GETALL: return void memory.write(address, new Uint8Array(set.values.buffer));
+    case IPC.STAT:
+      return void memory.write(
+        address,
+        Buffer.concat([set.permissions(), longs(...ABI.semaphoreStatus(set.operatedAt, set.changedAt, set.size))]),
+      );
+    case COMMAND.GETALL:
+      return void memory.write(address, new Uint8Array(set.values.buffer));
     case COMMAND.SETALL: {
       const bytes = memory.read(address, 2 * set.size);
-      return void set.assign(0, Array.from(set.values, (_, index) => bytes.readUInt16LE(2 * index)), process);
+      return void set.assign(
+        0,
+        Array.from(set.values, (_, index) => bytes.readUInt16LE(2 * index)),
+        process,
+      );
     }
-    default: return controlOne(thread, set, thread.int(1), command);
+    default:
+      return controlOne(thread, set, thread.int(1), command);
   }
 }
 
 function controlOne(thread: GuestThread, set: SemaphoreSet, index: number, command: number): Result {
   if (index >>> 0 >= set.size) return 'EINVAL';
   switch (command) {
-    case COMMAND.GETPID: return set.pids[index];
-    case COMMAND.GETVAL: return set.values[index];
-    case COMMAND.SETVAL: return void set.assign(index, [thread.int(3)], thread.process);
-    case COMMAND.GETNCNT: case COMMAND.GETZCNT:
-      return [...set.waiting.values()].map((steps) => set.obstacle(steps))
+    case COMMAND.GETPID:
+      return set.pids[index];
+    case COMMAND.GETVAL:
+      return set.values[index];
+    case COMMAND.SETVAL:
+      return void set.assign(index, [thread.int(3)], thread.process);
+    case COMMAND.GETNCNT:
+    case COMMAND.GETZCNT:
+      return [...set.waiting.values()]
+        .map((steps) => set.obstacle(steps))
         .filter((step) => step?.index === index && (step.change === 0) === (command === COMMAND.GETZCNT)).length;
-    default: return 'EINVAL';
+    default:
+      return 'EINVAL';
   }
 }

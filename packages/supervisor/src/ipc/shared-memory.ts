@@ -10,8 +10,15 @@ import { MAPPINGS_TOP, pageDown, pageUp } from '../real/layout.js';
 import { MemoryFile } from '../real/memory-file.js';
 import { IPC, IpcObject, IpcTable, USE, secondsNow } from './objects.js';
 
-const SHM = { HUGETLB: 0o4000, RDONLY: 0o1_0000, RND: 0o2_0000, REMAP: 0o4_0000, EXEC: 0o10_0000, LOCK: 11,
-  UNLOCK: 12 } as const;
+const SHM = {
+  HUGETLB: 0o4000,
+  RDONLY: 0o1_0000,
+  RND: 0o2_0000,
+  REMAP: 0o4_0000,
+  EXEC: 0o10_0000,
+  LOCK: 11,
+  UNLOCK: 12,
+} as const;
 /** kernel.shmmni. */
 const SEGMENTS_MAX = 4096;
 
@@ -26,14 +33,20 @@ class Segment extends IpcObject implements Backing {
   private isRemoved = false;
   private file: MemoryFile | undefined;
 
-  constructor(thread: GuestThread, readonly size: number, private readonly table: IpcTable<Segment>) {
+  constructor(
+    thread: GuestThread,
+    readonly size: number,
+    private readonly table: IpcTable<Segment>,
+  ) {
     super(thread);
     this.creatorPid = thread.process.pid;
     this.file = new MemoryFile('segment', pageUp(size));
     this.name = `/SYSV${(this.key >>> 0).toString(16).padStart(8, '0')} (deleted)`;
   }
 
-  get realPath(): string { return this.file!.realPath; }
+  get realPath(): string {
+    return this.file!.realPath;
+  }
 
   retain(): void {
     this.attachments++;
@@ -56,8 +69,12 @@ class Segment extends IpcObject implements Backing {
 
   /** As `struct shmid64_ds`. */
   status(): Buffer {
-    return Buffer.concat([this.permissions(), longs(this.size, this.attachedAt, this.detachedAt, this.changedAt),
-      ints(this.creatorPid, this.lastPid), longs(this.attachments, 0, 0)]);
+    return Buffer.concat([
+      this.permissions(),
+      longs(this.size, this.attachedAt, this.detachedAt, this.changedAt),
+      ints(this.creatorPid, this.lastPid),
+      longs(this.attachments, 0, 0),
+    ]);
   }
 }
 
@@ -76,13 +93,18 @@ export const SHARED_MEMORY_CALLS: ThreadCalls = {
   shmctl(thread) {
     const segment = tableOf(thread).get(thread.int(0));
     switch (thread.int(1)) {
-      case IPC.STAT: return void thread.memory.write(thread.long(2), segment.check(thread, USE.READ).status());
-      case IPC.SET: return void segment.setPermissions(thread, thread.long(2));
+      case IPC.STAT:
+        return void thread.memory.write(thread.long(2), segment.check(thread, USE.READ).status());
+      case IPC.SET:
+        return void segment.setPermissions(thread, thread.long(2));
       case IPC.RMID:
         segment.checkOwner(thread);
         return void segment.remove();
-      case SHM.LOCK: case SHM.UNLOCK: return void segment.checkOwner(thread);
-      default: return 'EINVAL';
+      case SHM.LOCK:
+      case SHM.UNLOCK:
+        return void segment.checkOwner(thread);
+      default:
+        return 'EINVAL';
     }
   },
 };
@@ -92,14 +114,18 @@ function tableOf({ container }: GuestThread): IpcTable<Segment> {
   if (known !== undefined) return known;
   const table = new IpcTable<Segment>(SEGMENTS_MAX);
   tables.set(container, table);
-  container.onEnd(() => { for (const segment of [...table.byId.values()]) segment.remove(); });
+  container.onEnd(() => {
+    for (const segment of [...table.byId.values()]) segment.remove();
+  });
   return table;
 }
 
 function attach(thread: GuestThread): Result {
   const { space, pid } = thread.process;
   const has = (flag: number): boolean => (thread.int(2) & flag) !== 0;
-  const segment = tableOf(thread).get(thread.int(0)).check(thread, USE.READ | (has(SHM.RDONLY) ? 0 : USE.WRITE));
+  const segment = tableOf(thread)
+    .get(thread.int(0))
+    .check(thread, USE.READ | (has(SHM.RDONLY) ? 0 : USE.WRITE));
   const sizeBytes = pageUp(segment.size);
   const wanted = has(SHM.RND) ? pageDown(thread.long(1)) : thread.long(1);
   const start = placeFor(space, wanted, sizeBytes, wanted === 0 ? 0 : has(SHM.REMAP) ? MAP.FIXED : MAP.FIXED_NOREPLACE);
@@ -107,8 +133,10 @@ function attach(thread: GuestThread): Result {
   segment.attachedAt = secondsNow(thread.container);
   segment.lastPid = pid;
   const protection = PROT.READ | (has(SHM.RDONLY) ? 0 : PROT.WRITE) | (has(SHM.EXEC) ? PROT.EXEC : 0);
-  return space.map([{ start, end: start + sizeBytes, offset: 0, protection,
-    source: { backing: segment, shared: segment } }]) ?? start;
+  return (
+    space.map([{ start, end: start + sizeBytes, offset: 0, protection, source: { backing: segment, shared: segment } }])
+    ?? start
+  );
 }
 
 function detach(thread: GuestThread): Result {

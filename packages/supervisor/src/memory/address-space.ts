@@ -25,12 +25,18 @@ const AT_FDCWD = -100;
 const O_RDWR = 2;
 const MADV_WIPEONFORK = 18;
 const NAME_COLUMN = 73;
-const ERRORS: ReadonlyMap<number, Errno> = new Map([[1, 'EPERM'], [9, 'EACCES'], [13, 'EACCES'], [14, 'EFAULT'],
-  [19, 'ENODEV'], [22, 'EINVAL']]);
+const ERRORS: ReadonlyMap<number, Errno> = new Map([
+  [1, 'EPERM'],
+  [9, 'EACCES'],
+  [13, 'EACCES'],
+  [14, 'EFAULT'],
+  [19, 'ENODEV'],
+  [22, 'EINVAL'],
+]);
 
 /** The error of a real call on memory; undefined if it worked. */
 export function realError(result: number): Errno | undefined {
-  return result >= 0 ? undefined : ERRORS.get(-result) ?? 'ENOMEM';
+  return result >= 0 ? undefined : (ERRORS.get(-result) ?? 'ENOMEM');
 }
 
 /** Those that have a real process. */
@@ -51,8 +57,11 @@ export class AddressSpace {
   heapEnd = 0;
   private users = 1;
 
-  constructor(private readonly processor: ProcessorName, private real: Tracee | SavedMemory = emptyTracee(processor),
-    readonly ranges = new Ranges()) {
+  constructor(
+    private readonly processor: ProcessorName,
+    private real: Tracee | SavedMemory = emptyTracee(processor),
+    readonly ranges = new Ranges(),
+  ) {
     running.add(this);
     this.memory = new TraceeMemory(this);
   }
@@ -115,11 +124,13 @@ export class AddressSpace {
       }
     }
     lines.push({ start: VDSO, end: VDSO + PAGE_BYTES, offset: 0, source: { label: '[vdso]' }, permissions: 'r-xp' });
-    return lines.map(({ start, end, offset, source: { backing, label }, permissions }) => {
-      const head = `${hex(start)}-${hex(end)} ${permissions} ${hex(backing === undefined ? 0 : offset)} 00:00 0 `;
-      const name = backing?.name ?? label;
-      return `${name === undefined ? head : head.padEnd(NAME_COLUMN) + name}\n`;
-    }).join('');
+    return lines
+      .map(({ start, end, offset, source: { backing, label }, permissions }) => {
+        const head = `${hex(start)}-${hex(end)} ${permissions} ${hex(backing === undefined ? 0 : offset)} 00:00 0 `;
+        const name = backing?.name ?? label;
+        return `${name === undefined ? head : head.padEnd(NAME_COLUMN) + name}\n`;
+      })
+      .join('');
   }
 
   /** The anonymous and shared memory that the real process has touched. It is measured, and does not repeat. */
@@ -134,10 +145,13 @@ export class AddressSpace {
 
   private restore(saved: SavedMemory): Tracee {
     assert(this.users > 0, 'an address space is used after its end');
-    const tracee = this.real = emptyTracee(this.processor);
+    const tracee = (this.real = emptyTracee(this.processor));
     running.add(this);
-    const error = this.mapReally(saved.areas.flatMap(({ start, end, protection }) =>
-      this.ranges.within(start, end).map((range) => ({ ...range, protection }))));
+    const error = this.mapReally(
+      saved.areas.flatMap(({ start, end, protection }) =>
+        this.ranges.within(start, end).map((range) => ({ ...range, protection })),
+      ),
+    );
     assert(error === undefined, 'the machine refused to map the memory of a guest again');
     for (const { start, end, isWipedOnFork } of saved.areas) {
       if (isWipedOnFork) tracee.call(CALL.madvise, start, end - start, MADV_WIPEONFORK);

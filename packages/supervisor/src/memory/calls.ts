@@ -24,11 +24,17 @@ const HINTS: ReadonlySet<number> = new Set([0, 1, 2, 3, 10, 11, 12, 13, 14, 15, 
 
 /** Their handlers. */
 export const MEMORY_CALLS: ThreadCalls = {
-  mmap, mprotect, mremap, madvise, msync, brk,
+  mmap,
+  mprotect,
+  mremap,
+  madvise,
+  msync,
+  brk,
   munmap(thread) {
     const start = thread.long(0);
     const end = start + pageUp(thread.long(1));
-    return start % PAGE_BYTES !== 0 || start < 0 || end <= start ? 'EINVAL'
+    return start % PAGE_BYTES !== 0 || start < 0 || end <= start
+      ? 'EINVAL'
       : thread.process.space.unmap(start, Math.min(end, STACK_TOP));
   },
   mincore(thread) {
@@ -37,7 +43,9 @@ export const MEMORY_CALLS: ThreadCalls = {
     return error;
   },
   // Nothing is ever swapped out, and only one thread runs at a time.
-  mlock: lock, mlock2: lock, munlock: lock,
+  mlock: lock,
+  mlock2: lock,
+  munlock: lock,
   mlockall: () => 0,
   munlockall: () => 0,
   membarrier: (thread) => (thread.int(0) === 0 ? 0x7f : 0),
@@ -56,8 +64,9 @@ function mmap(thread: GuestThread): Result {
   if (typeof start === 'string') return start;
   const source = sourceOf(thread, flags, protection, sizeBytes);
   if (typeof source === 'string') return source;
-  const error = space.map([{ start, end: start + sizeBytes, protection, source,
-    offset: source.backing instanceof SharedPages ? 0 : offset }]);
+  const error = space.map([
+    { start, end: start + sizeBytes, protection, source, offset: source.backing instanceof SharedPages ? 0 : offset },
+  ]);
   source.backing?.release(false);
   return error ?? start;
 }
@@ -68,7 +77,7 @@ export function placeFor({ ranges }: AddressSpace, hint: number, sizeBytes: numb
   const fits = wanted >= LOWEST_ADDRESS && wanted + sizeBytes <= STACK_TOP;
   const isFree = fits && ranges.isFree(wanted, wanted + sizeBytes);
   if ((flags & (MAP.FIXED | MAP.FIXED_NOREPLACE)) === 0) {
-    return isFree ? wanted : ranges.findFree(sizeBytes, (flags & MAP.LOW) === 0 ? MAPPINGS_TOP : LOW_TOP) ?? 'ENOMEM';
+    return isFree ? wanted : (ranges.findFree(sizeBytes, (flags & MAP.LOW) === 0 ? MAPPINGS_TOP : LOW_TOP) ?? 'ENOMEM');
   }
   if (wanted !== hint) return 'EINVAL';
   if (!fits) return hint >= 0 && hint < LOWEST_ADDRESS ? 'EPERM' : 'ENOMEM';
@@ -86,8 +95,11 @@ function sourceOf(thread: GuestThread, flags: number, protection: number, sizeBy
   }
   // A program that gets it takes the file for persistent memory and never syncs, as InnoDB does with its log.
   if ((flags & MAP_SYNC) !== 0 && (flags & MAP.TYPE) === MAP_SHARED_VALIDATE) return 'ENOTSUP';
-  const backing = backingOf(thread, file, { isShared, isWritable: (protection & PROT.WRITE) !== 0,
-    isExecutable: (protection & PROT.EXEC) !== 0 });
+  const backing = backingOf(thread, file, {
+    isShared,
+    isWritable: (protection & PROT.WRITE) !== 0,
+    isExecutable: (protection & PROT.EXEC) !== 0,
+  });
   if (typeof backing === 'string') return backing === 'zero' ? anonymousSource(isShared, sizeBytes) : backing;
   return { backing, shared: isShared ? backing.identity : undefined };
 }
@@ -106,8 +118,12 @@ function mprotect(thread: GuestThread): Result {
   for (const { source } of ranges.within(start, start + thread.long(1))) {
     if (allowsWriting && source.shared !== undefined) error ??= source.backing?.allowStores?.();
   }
-  return error ?? realError(tracee.call(CALL.mprotect, start, thread.long(1),
-    thread.int(2) & (PROT.READ | PROT.WRITE | PROT.EXEC)));
+  return (
+    error
+    ?? realError(
+      tracee.call(CALL.mprotect, start, thread.long(1), thread.int(2) & (PROT.READ | PROT.WRITE | PROT.EXEC)),
+    )
+  );
 }
 
 function mremap(thread: GuestThread): Result {
@@ -144,8 +160,14 @@ function madvise(thread: GuestThread): Result {
   if (error !== undefined || HINTS.has(advice)) return error;
   if (!Object.values<number>(MADV).includes(advice)) return 'EINVAL';
   // After MADV_FREE, the machine's memory would decide what the pages hold.
-  return realError(thread.process.space.tracee.call(CALL.madvise, thread.long(0), thread.long(1),
-    advice === MADV.FREE ? MADV.DONTNEED : advice));
+  return realError(
+    thread.process.space.tracee.call(
+      CALL.madvise,
+      thread.long(0),
+      thread.long(1),
+      advice === MADV.FREE ? MADV.DONTNEED : advice,
+    ),
+  );
 }
 
 function msync(thread: GuestThread): Result {
@@ -169,8 +191,10 @@ function brk(thread: GuestThread): Result {
   const start = pageUp(space.heapEnd);
   const end = pageUp(wanted);
   if (end < start) space.unmap(end, start);
-  const isRefused = end > start && (!space.ranges.isFree(start, end)
-    || space.map([{ start, end, offset: 0, protection: PROT.READ | PROT.WRITE, source: HEAP }]) !== undefined);
+  const isRefused =
+    end > start
+    && (!space.ranges.isFree(start, end)
+      || space.map([{ start, end, offset: 0, protection: PROT.READ | PROT.WRITE, source: HEAP }]) !== undefined);
   if (!isRefused) space.heapEnd = wanted;
   return space.heapEnd;
 }

@@ -68,8 +68,11 @@ export class TraceeMemory implements GuestMemory {
   readString(address: number, mostBytes: number): Buffer | undefined {
     let before: Buffer | undefined;
     for (let at = 0; at < mostBytes;) {
-      const sizeBytes = Math.min(at === 0 ? FIRST_TEXT_BYTES : PAGE_BYTES, PAGE_BYTES - ((address + at) % PAGE_BYTES),
-        mostBytes - at);
+      const sizeBytes = Math.min(
+        at === 0 ? FIRST_TEXT_BYTES : PAGE_BYTES,
+        PAGE_BYTES - ((address + at) % PAGE_BYTES),
+        mostBytes - at,
+      );
       const part = this.read(address + at, sizeBytes);
       const end = part.indexOf(0);
       const own = end < 0 ? part : part.subarray(0, end);
@@ -96,13 +99,15 @@ export class TraceeMemory implements GuestMemory {
     const totalBytes = spans.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const bytes = Buffer.allocUnsafe(Math.max(0, Math.min(mostBytes, totalBytes - skippedBytes)));
     eachPart(spans, skippedBytes, bytes.length, (at, address, sizeBytes) =>
-      this.readInto(bytes, at, address, sizeBytes));
+      this.readInto(bytes, at, address, sizeBytes),
+    );
     return bytes;
   }
 
   scatter(spans: readonly Span[], bytes: Uint8Array, skippedBytes = 0): void {
     eachPart(spans, skippedBytes, bytes.length, (at, address, sizeBytes) =>
-      this.write(address, bytes.subarray(at, at + sizeBytes)));
+      this.write(address, bytes.subarray(at, at + sizeBytes)),
+    );
   }
 
   private readInto(bytes: Buffer, start: number, address: number, sizeBytes: number): void {
@@ -120,8 +125,12 @@ export class TraceeMemory implements GuestMemory {
 }
 
 /** Visits the parts of the spans that hold `countBytes` after the first `skippedBytes`. */
-function eachPart(spans: readonly Span[], skippedBytes: number, countBytes: number,
-  visit: (at: number, address: number, sizeBytes: number) => void): void {
+function eachPart(
+  spans: readonly Span[],
+  skippedBytes: number,
+  countBytes: number,
+  visit: (at: number, address: number, sizeBytes: number) => void,
+): void {
   let at = -skippedBytes;
   for (const { address, sizeBytes } of spans) {
     const from = Math.max(at, 0);

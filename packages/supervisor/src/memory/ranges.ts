@@ -29,7 +29,9 @@ export const ANONYMOUS: Source = {};
 export class Ranges {
   private list: Range[] = [];
 
-  get all(): readonly Range[] { return this.list; }
+  get all(): readonly Range[] {
+    return this.list;
+  }
 
   at(address: number): Range | undefined {
     const range = this.list[this.firstEndingAfter(address)];
@@ -75,14 +77,18 @@ export class Ranges {
     const joins = source.backing === undefined && source.shared === undefined;
     const joinsBefore = joins && before?.source === source && before.end === added.start;
     const joinsAfter = joins && after?.source === source && after.start === added.end;
-    this.list.splice(index - Number(joinsBefore), Number(joinsBefore) + Number(joinsAfter),
-      { ...added, start: joinsBefore ? before.start : added.start, end: joinsAfter ? after.end : added.end });
+    this.list.splice(index - Number(joinsBefore), Number(joinsBefore) + Number(joinsAfter), {
+      ...added,
+      start: joinsBefore ? before.start : added.start,
+      end: joinsAfter ? after.end : added.end,
+    });
   }
 
   remove(start: number, end: number): void {
     const first = this.firstEndingAfter(start);
     const touched = this.list.slice(first, first + this.within(start, end).length);
-    const kept = touched.flatMap((range) => [part(range, 0, start), part(range, end, Infinity)])
+    const kept = touched
+      .flatMap((range) => [part(range, 0, start), part(range, end, Infinity)])
       .filter((range) => range.start < range.end);
     this.list.splice(first, touched.length, ...kept);
     for (const { source } of kept) source.backing?.retain();

@@ -28,22 +28,28 @@ export function saveMemory(pid: number): SavedMemory {
   const areas: Area[] = [];
   const written: Area[] = [];
   for (const [, start, end, permissions, facts] of readFileSync(`/proc/${pid}/smaps`, 'latin1').matchAll(AREA)) {
-    const area = { start: parseInt(start!, 16), end: parseInt(end!, 16), isWipedOnFork: / wf\b/.test(facts!),
-      protection: protectionOf(permissions!) };
+    const area = {
+      start: parseInt(start!, 16),
+      end: parseInt(end!, 16),
+      isWipedOnFork: / wf\b/.test(facts!),
+      protection: protectionOf(permissions!),
+    };
     if (area.end > STACK_TOP) break;
     areas.push(area);
     // Runtimes reserve many gigabytes that they never touch.
     if (HAS_OWN_PAGES.test(facts!)) written.push(area);
   }
-  const pages = existingPages(pid, written, 'own', RUN_BYTES_MAX)
-    .map(({ start, end }) => ({ address: start, bytes: Buffer.allocUnsafeSlow(end - start) }));
+  const pages = existingPages(pid, written, 'own', RUN_BYTES_MAX).map(({ start, end }) => ({
+    address: start,
+    bytes: Buffer.allocUnsafeSlow(end - start),
+  }));
   movePages(pid, pages, readSync);
   return { areas, pages };
 }
 
 /** `rwx` stand in the order of the bits of mmap(2). */
 function protectionOf(permissions: string): number {
-  return [...'rwx'].reduce((bits, letter, place) => bits | Number(permissions[place] === letter) << place, 0);
+  return [...'rwx'].reduce((bits, letter, place) => bits | (Number(permissions[place] === letter) << place), 0);
 }
 
 /** Writes the saved pages into a process that has the areas mapped. */
@@ -52,8 +58,11 @@ export function restorePages(pid: number, { pages }: SavedMemory): void {
 }
 
 /** Unlike process_vm_readv(2), /proc/PID/mem reaches pages whatever their protection is. */
-function movePages(pid: number, pages: SavedMemory['pages'],
-  move: (file: number, bytes: Buffer, from: number, sizeBytes: number, at: number) => number): void {
+function movePages(
+  pid: number,
+  pages: SavedMemory['pages'],
+  move: (file: number, bytes: Buffer, from: number, sizeBytes: number, at: number) => number,
+): void {
   const memory = openSync(`/proc/${pid}/mem`, 'r+');
   try {
     for (const { address, bytes } of pages) {

@@ -14,7 +14,9 @@ export class SharedPages implements Backing {
     this.file = new MemoryFile('shared', sizeBytes);
   }
 
-  get realPath(): string { return this.file.realPath; }
+  get realPath(): string {
+    return this.file.realPath;
+  }
 
   retain(): void {
     this.references++;

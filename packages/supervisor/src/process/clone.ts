@@ -9,9 +9,22 @@ import { REGISTER, Registers } from '../real/registers.js';
 import { GuestProcess } from './guest-process.js';
 import { GuestThread, type ThreadCalls } from './guest-thread.js';
 
-const CLONE = { SIGNAL: 0xff, VM: 0x100, FS: 0x200, FILES: 0x400, SIGHAND: 0x800, PIDFD: 0x1000, VFORK: 0x4000,
-  PARENT: 0x8000, THREAD: 0x1_0000, SETTLS: 0x8_0000, PARENT_SETTID: 0x10_0000, CHILD_CLEARTID: 0x20_0000,
-  CHILD_SETTID: 0x100_0000, NAMESPACES: 0x7e02_0000 } as const;
+const CLONE = {
+  SIGNAL: 0xff,
+  VM: 0x100,
+  FS: 0x200,
+  FILES: 0x400,
+  SIGHAND: 0x800,
+  PIDFD: 0x1000,
+  VFORK: 0x4000,
+  PARENT: 0x8000,
+  THREAD: 0x1_0000,
+  SETTLS: 0x8_0000,
+  PARENT_SETTID: 0x10_0000,
+  CHILD_CLEARTID: 0x20_0000,
+  CHILD_SETTID: 0x100_0000,
+  NAMESPACES: 0x7e02_0000,
+} as const;
 /** In the upper half of clone3(2)'s flags. */
 const CLONE_CLEAR_SIGHAND = 1;
 const CLONE_ARGS_BYTES = 64;
@@ -32,15 +45,27 @@ interface Request {
 export const CLONE_CALLS: ThreadCalls = {
   fork: (thread) => clone(thread, { flags: 0, exitSignal: SIGNAL.CHLD }),
   vfork: (thread) => clone(thread, { flags: CLONE.VM | CLONE.VFORK, exitSignal: SIGNAL.CHLD }),
-  clone: (thread) => clone(thread, { flags: thread.int(0), exitSignal: thread.int(0) & CLONE.SIGNAL,
-    stackPointer: thread.long(1), parentTidAt: thread.long(2), childTidAt: thread.long(ABI.cloneArguments.childTid),
-    threadPointer: thread.long(ABI.cloneArguments.threadPointer) }),
+  clone: (thread) =>
+    clone(thread, {
+      flags: thread.int(0),
+      exitSignal: thread.int(0) & CLONE.SIGNAL,
+      stackPointer: thread.long(1),
+      parentTidAt: thread.long(2),
+      childTidAt: thread.long(ABI.cloneArguments.childTid),
+      threadPointer: thread.long(ABI.cloneArguments.threadPointer),
+    }),
   clone3(thread) {
     if (thread.long(1) < CLONE_ARGS_BYTES) return 'EINVAL';
     const given = thread.memory.read(thread.long(0), CLONE_ARGS_BYTES);
-    return clone(thread, { flags: given.readInt32LE(0), resetsHandlers: (given[4]! & CLONE_CLEAR_SIGHAND) !== 0,
-      childTidAt: longAt(given, 16), parentTidAt: longAt(given, 24), exitSignal: longAt(given, 32),
-      stackPointer: longAt(given, 40) + longAt(given, 48), threadPointer: longAt(given, 56) });
+    return clone(thread, {
+      flags: given.readInt32LE(0),
+      resetsHandlers: (given[4]! & CLONE_CLEAR_SIGHAND) !== 0,
+      childTidAt: longAt(given, 16),
+      parentTidAt: longAt(given, 24),
+      exitSignal: longAt(given, 32),
+      stackPointer: longAt(given, 40) + longAt(given, 48),
+      threadPointer: longAt(given, 56),
+    });
   },
   exit_group: exitGroup,
   exit(thread) {
@@ -61,8 +86,13 @@ function clone(thread: GuestThread, request: Request): Result | Blocking {
   const has = (flags: number): boolean => (request.flags & flags) !== 0;
   // Docker's default profile refuses new namespaces.
   if (has(CLONE.NAMESPACES)) return 'EPERM';
-  if ((has(CLONE.THREAD) && !has(CLONE.SIGHAND)) || (has(CLONE.SIGHAND) && !has(CLONE.VM)) || has(CLONE.PIDFD)
-    || request.exitSignal >>> 0 > SIGNAL_MAX) return 'EINVAL';
+  if (
+    (has(CLONE.THREAD) && !has(CLONE.SIGHAND))
+    || (has(CLONE.SIGHAND) && !has(CLONE.VM))
+    || has(CLONE.PIDFD)
+    || request.exitSignal >>> 0 > SIGNAL_MAX
+  )
+    return 'EINVAL';
   if (!has(CLONE.THREAD) && has(CLONE.FS | CLONE.FILES | CLONE.SIGHAND | CLONE.PARENT)) {
     thread.unsupported('a process that shares descriptors, folders, handlers or its parent with another');
     return 'EINVAL';
@@ -70,8 +100,12 @@ function clone(thread: GuestThread, request: Request): Result | Blocking {
   const { sys, container } = thread;
   if (!sys.canFork || container.threads.size >= (container.confines?.processes || THREADS_MAX)) return 'EAGAIN';
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread.process, request);
-  const child = new GuestThread(process, has(CLONE.THREAD) ? sys.control.namespace.next() : process.pid, thread.name,
-    childRegisters(thread, request));
+  const child = new GuestThread(
+    process,
+    has(CLONE.THREAD) ? sys.control.namespace.next() : process.pid,
+    thread.name,
+    childRegisters(thread, request),
+  );
   process.addThread(child);
   child.signals.mask = thread.signals.mask;
   if (!has(CLONE.VM) || has(CLONE.VFORK)) child.signals.stack = thread.signals.stack;
@@ -83,7 +117,10 @@ function clone(thread: GuestThread, request: Request): Result | Blocking {
 
 function forkProcess(parent: GuestProcess, { flags, exitSignal, resetsHandlers }: Request): GuestProcess {
   const space = (flags & CLONE.VM) === 0 ? parent.space.fork() : parent.space.share();
-  const sys = parent.sys.clone(() => child.run(), () => child.family.ended());
+  const sys = parent.sys.clone(
+    () => child.run(),
+    () => child.family.ended(),
+  );
   const child: GuestProcess = new GuestProcess(sys, parent.container, parent.identity, parent);
   child.space = space;
   child.executable = parent.executable;

@@ -32,8 +32,11 @@ export class GuestContainer implements Container {
   private readonly reported = new Set<string>();
 
   /** `first` is its first guest, whose standard error is the log. */
-  private constructor(private readonly first: Sys, readonly settings: SupervisorSettings,
-    readonly handlers: Handlers) {
+  private constructor(
+    private readonly first: Sys,
+    readonly settings: SupervisorSettings,
+    readonly handlers: Handlers,
+  ) {
     this.clock = new ContainerClock(first);
     this.draws = first.draws;
     this.confines = first.seen().confines;
@@ -50,8 +53,9 @@ export class GuestContainer implements Container {
 
   randomBytes(sizeBytes: number): Buffer {
     if (sizeBytes > DRAWN_BYTES_MAX) {
-      return createCipheriv('aes-128-ctr', this.randomBytes(KEY_BYTES), Buffer.alloc(KEY_BYTES))
-        .update(Buffer.alloc(sizeBytes));
+      return createCipheriv('aes-128-ctr', this.randomBytes(KEY_BYTES), Buffer.alloc(KEY_BYTES)).update(
+        Buffer.alloc(sizeBytes),
+      );
     }
     const words = Uint32Array.from({ length: Math.ceil(sizeBytes / 4) }, () => this.draws.word());
     return Buffer.from(words.buffer, 0, sizeBytes);

@@ -26,14 +26,18 @@ export const FAMILY_CALLS: ThreadCalls = {
   setpgid: setGroup,
   setsid({ process: { sys, pid } }) {
     if (pid !== 1 && sys.namespace.targets(-pid, sys).length > 0) return 'EPERM';
-    return sys.groupId === pid ? 'EPERM' : sys.sessionId = sys.groupId = pid;
+    return sys.groupId === pid ? 'EPERM' : (sys.sessionId = sys.groupId = pid);
   },
   *wait4(thread) {
     const pid = thread.int(0);
     const options = thread.int(2);
     if ((options & ~(WAIT.NOHANG | WAIT.stopped | WAIT.continued | WAIT.KINDS)) !== 0) return 'EINVAL';
-    const report = yield* awaitChild(thread, options | WAIT.ended, thread.long(3),
-      (child) => pid === -1 || (pid > 0 ? child.pid === pid : child.groupId === (-pid || thread.process.groupId)));
+    const report = yield* awaitChild(
+      thread,
+      options | WAIT.ended,
+      thread.long(3),
+      (child) => pid === -1 || (pid > 0 ? child.pid === pid : child.groupId === (-pid || thread.process.groupId)),
+    );
     if (typeof report !== 'object') return report;
     if (thread.long(1) !== 0) thread.memory.writeInt(thread.long(1), report.status);
     return report.child.process.pid;
@@ -41,8 +45,14 @@ export const FAMILY_CALLS: ThreadCalls = {
   *waitid(thread) {
     const [type, id, options] = [thread.int(0), thread.int(1), thread.int(3)];
     if (type >>> 0 > ID_TYPE.PGID || (options & (WAIT.ended | WAIT.stopped | WAIT.continued)) === 0) return 'EINVAL';
-    const report = yield* awaitChild(thread, options, thread.long(4), (child) => type === ID_TYPE.ALL
-      || (type === ID_TYPE.PID ? child.pid === id : child.groupId === (id || thread.process.groupId)));
+    const report = yield* awaitChild(
+      thread,
+      options,
+      thread.long(4),
+      (child) =>
+        type === ID_TYPE.ALL
+        || (type === ID_TYPE.PID ? child.pid === id : child.groupId === (id || thread.process.groupId)),
+    );
     if (typeof report === 'string') return report;
     const info = typeof report === 'object' ? report.child.infoOf(report.status) : Buffer.alloc(INFO_BYTES);
     if (thread.long(2) !== 0) thread.memory.write(thread.long(2), info);
@@ -53,8 +63,8 @@ export const FAMILY_CALLS: ThreadCalls = {
 function namedProcess(thread: GuestThread): { readonly groupId: number; readonly sessionId: number } {
   const { sys, pid, family } = thread.process;
   const wanted = thread.int(0) || pid;
-  const found = sys.namespace.find(wanted)
-    ?? [...family.children].find(({ process }) => process.pid === wanted)?.process;
+  const found =
+    sys.namespace.find(wanted) ?? [...family.children].find(({ process }) => process.pid === wanted)?.process;
   if (found === undefined) throw new CallError('ESRCH');
   return found;
 }
@@ -68,15 +78,22 @@ function setGroup(thread: GuestThread): Result {
   const target = relatives.find((each) => each.pid === pid);
   if (target === undefined) return 'ESRCH';
   const { sessionId, sys } = process;
-  const exists = groupId === pid || [...relatives, ...sys.namespace.targets(-groupId, sys)]
-    .some((member) => member.groupId === groupId && member.sessionId === sessionId);
+  const exists =
+    groupId === pid
+    || [...relatives, ...sys.namespace.targets(-groupId, sys)].some(
+      (member) => member.groupId === groupId && member.sessionId === sessionId,
+    );
   if (target.sessionId !== sessionId || target.sessionId === pid || !exists) return 'EPERM';
   target.sys.groupId = groupId;
   return 0;
 }
 
-function* awaitChild(thread: GuestThread, options: number, usageAt: number, isMeant: (child: GuestProcess) => boolean):
-Blocking<Report | Result> {
+function* awaitChild(
+  thread: GuestThread,
+  options: number,
+  usageAt: number,
+  isMeant: (child: GuestProcess) => boolean,
+): Blocking<Report | Result> {
   const { family } = thread.process;
   const meant = (): Family[] => [...family.children].filter((child) => isMeant(child.process));
   const hasNews = ({ news }: Family): boolean => news !== undefined && (options & WAIT[changeOf(news)]) !== 0;

@@ -31,19 +31,29 @@ export class Family {
   holdsParent = false;
 
   /** A process that a simulated program or the engine has started has no parent here. */
-  constructor(readonly process: GuestProcess, private parent: Family | undefined) {
+  constructor(
+    readonly process: GuestProcess,
+    private parent: Family | undefined,
+  ) {
     parent?.children.add(this);
   }
 
-  get parentPid(): number { return this.parent?.process.pid ?? this.process.sys.parentPid; }
+  get parentPid(): number {
+    return this.parent?.process.pid ?? this.process.sys.parentPid;
+  }
 
   /** The `siginfo_t` for a wait status. */
   infoOf(status: number, signal: number = SIGNAL.CHLD): Buffer {
     const change = changeOf(status);
     const killer = status & 0x7f;
-    const [code, value] = change === 'continued' ? [CLD.CONTINUED, SIGNAL.CONT]
-      : change === 'stopped' ? [CLD.STOPPED, status >> 8]
-      : killer === 0 ? [CLD.EXITED, status >> 8] : [CLD.KILLED, killer];
+    const [code, value] =
+      change === 'continued'
+        ? [CLD.CONTINUED, SIGNAL.CONT]
+        : change === 'stopped'
+          ? [CLD.STOPPED, status >> 8]
+          : killer === 0
+            ? [CLD.EXITED, status >> 8]
+            : [CLD.KILLED, killer];
     return signalInfo(signal, code, this.process.pid, this.process.identity.uid.real, value);
   }
 
@@ -64,7 +74,10 @@ export class Family {
 
   /** The process has ended, and its descriptors are closed. */
   ended(): void {
-    const { status, sys: { endedBy, exitCode } } = this.process;
+    const {
+      status,
+      sys: { endedBy, exitCode },
+    } = this.process;
     this.changed(status ?? (endedBy === undefined ? exitCode! << 8 : signalNumber(endedBy)));
   }
 

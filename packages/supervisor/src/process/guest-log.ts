@@ -21,7 +21,9 @@ export class GuestLog extends CallLog {
   private readonly places = new Map<number, number>();
 
   /** When the calls so far are to be marked. */
-  get markAt(): SimTime { return this.checks.length === 0 ? NEVER : this.earliestMark; }
+  get markAt(): SimTime {
+    return this.checks.length === 0 ? NEVER : this.earliestMark;
+  }
 
   /** Adds who made which call, when, and with which result. Other registers are left out: they may hold what CPUID
    * said about the real core. */
@@ -29,9 +31,9 @@ export class GuestLog extends CallLog {
     const { places, checks } = this;
     this.moment(thread.container.clock.now);
     this.moment(result);
-    this.number(thread.tid << 10 ^ number);
+    this.number((thread.tid << 10) ^ number);
     let place = places.get(number);
-    if (place === undefined) places.set(number, place = places.size);
+    if (place === undefined) places.set(number, (place = places.size));
     checks.push(place, this.value & 0xff);
     if (checks.length === 2 * TRAIL_CALLS_MAX || places.size === TRAIL_NAMES_MAX) this.markNow();
   }

@@ -1,8 +1,15 @@
 // One process of a guest. It is a program of the process layer, which lets its threads run in an order that the seed
 // chooses, and waits when they all do.
 
-import { PROCESSORS, type ProcessControl, ProgramFailure, SIGNAL_NAMES, type Signal, processorsIn, signalNumber }
-  from '@netreel/process';
+import {
+  PROCESSORS,
+  type ProcessControl,
+  ProgramFailure,
+  SIGNAL_NAMES,
+  type Signal,
+  processorsIn,
+  signalNumber,
+} from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import { ARCH } from '../arch/current.js';
@@ -74,8 +81,12 @@ export class GuestProcess implements contract.GuestProcess {
   /** The command of the simulated program that takes its place. */
   private successor: readonly string[] | undefined = undefined;
 
-  constructor(readonly sys: ProcessControl, readonly container: GuestContainer, private ids: Ids,
-    parent?: GuestProcess) {
+  constructor(
+    readonly sys: ProcessControl,
+    readonly container: GuestContainer,
+    private ids: Ids,
+    parent?: GuestProcess,
+  ) {
     this.pid = sys.pid;
     this.signals = parent?.signals.copyFor(this) ?? new ProcessSignals(this);
     this.family = new Family(this, parent?.family);
@@ -87,16 +98,30 @@ export class GuestProcess implements contract.GuestProcess {
   }
 
   /** With `--init` the container's command has the id 1, but Docker's own init has that role. */
-  get isInit(): boolean { return this.pid === 1 && this.container.confines?.hasInit !== true; }
-  get groupId(): number { return this.sys.groupId; }
-  get sessionId(): number { return this.sys.sessionId; }
-  get signalArrivals(): contract.WakeSource { return this.signals; }
-  get identity(): Ids { return this.ids; }
+  get isInit(): boolean {
+    return this.pid === 1 && this.container.confines?.hasInit !== true;
+  }
+  get groupId(): number {
+    return this.sys.groupId;
+  }
+  get sessionId(): number {
+    return this.sys.sessionId;
+  }
+  get signalArrivals(): contract.WakeSource {
+    return this.signals;
+  }
+  get identity(): Ids {
+    return this.ids;
+  }
 
   set identity(ids: Ids) {
     this.ids = ids;
-    this.sys.setCredentials({ uid: ids.uid.files, gid: ids.gid.files, groups: ids.groups,
-      rawSockets: ids.can(CAPABILITY.NET_RAW) });
+    this.sys.setCredentials({
+      uid: ids.uid.files,
+      gid: ids.gid.files,
+      groups: ids.groups,
+      rawSockets: ids.can(CAPABILITY.NET_RAW),
+    });
   }
 
   get cores(): readonly number[] {
@@ -104,8 +129,12 @@ export class GuestProcess implements contract.GuestProcess {
     return this.goRuntime === undefined ? allowed : allowed.slice(0, 1);
   }
 
-  signal(signal: number): void { this.signals.send(signalInfo(signal, SI.KERNEL)); }
-  maps(): string { return this.space.maps(); }
+  signal(signal: number): void {
+    this.signals.send(signalInfo(signal, SI.KERNEL));
+  }
+  maps(): string {
+    return this.space.maps();
+  }
 
   // --- scheduling ---
 
@@ -127,7 +156,9 @@ export class GuestProcess implements contract.GuestProcess {
     return signal === 0 ? this.status >> 8 : 128 + signal;
   }
 
-  readable(): boolean { return this.isAwake; }
+  readable(): boolean {
+    return this.isAwake;
+  }
 
   wake(): void {
     this.isAwake = true;
@@ -143,7 +174,10 @@ export class GuestProcess implements contract.GuestProcess {
   }
 
   private nextThread(): GuestThread | undefined {
-    const { clock: { now }, draws } = this.container;
+    const {
+      clock: { now },
+      draws,
+    } = this.container;
     const ready = this.threads.filter((thread) => thread.canRun(now));
     return ready[ready.length > 1 ? draws.below(ready.length) : 0];
   }
@@ -226,7 +260,7 @@ export class GuestProcess implements contract.GuestProcess {
     this.signals.resetHandlers();
     this.timers.deleteCreated();
     this.family.leftParentsMemory();
-    const registers = thread.registers = new Registers();
+    const registers = (thread.registers = new Registers());
     ARCH.initialiseRegisters(registers, space.tracee.machine.registers);
     registers.set(REGISTER.PC, entry);
     registers.set(REGISTER.SP, stackPointer);
@@ -257,7 +291,7 @@ export class GuestProcess implements contract.GuestProcess {
   stop(signal: number): void {
     this.isRunning = false;
     this.sys.waiting.halt();
-    this.family.changed(signal << 8 | 0x7f);
+    this.family.changed((signal << 8) | 0x7f);
   }
 
   continue(): void {

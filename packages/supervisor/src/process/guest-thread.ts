@@ -6,8 +6,15 @@ import { type CallName, callName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { ABI } from '../arch/abi.js';
 import { ARCH } from '../arch/current.js';
-import { type ArgumentIndex, type Blocking, CallError, type Result, type Thread, type WaitEnd,
-  type WaitOptions } from '../contract.js';
+import {
+  type ArgumentIndex,
+  type Blocking,
+  CallError,
+  type Result,
+  type Thread,
+  type WaitEnd,
+  type WaitOptions,
+} from '../contract.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';
 import { ARGUMENTS, REGISTER, type Registers } from '../real/registers.js';
 import { AT_CALL, AT_TICK } from '../real/tracee.js';
@@ -57,7 +64,12 @@ export class GuestThread implements Thread {
   /** The present call as the observer is to see it. */
   private observed: string | undefined = undefined;
 
-  constructor(readonly process: GuestProcess, public tid: number, public name: string, public registers: Registers) {
+  constructor(
+    readonly process: GuestProcess,
+    public tid: number,
+    public name: string,
+    public registers: Registers,
+  ) {
     this.sys = process.sys;
     this.container = process.container;
     this.calibration = new Calibration(process);
@@ -65,14 +77,29 @@ export class GuestThread implements Thread {
 
   // --- Thread ---
 
-  get memory(): TraceeMemory { return this.process.space.memory; }
-  int(index: ArgumentIndex): number { return this.registers.words[2 * ARGUMENTS[index]!]!; }
-  long(index: ArgumentIndex): number { return this.registers.get(ARGUMENTS[index]!); }
+  get memory(): TraceeMemory {
+    return this.process.space.memory;
+  }
+  int(index: ArgumentIndex): number {
+    return this.registers.words[2 * ARGUMENTS[index]!]!;
+  }
+  long(index: ArgumentIndex): number {
+    return this.registers.get(ARGUMENTS[index]!);
+  }
 
-  *wait(isReady: () => boolean, { sources = [], until = NEVER }: WaitOptions = {}, heedsSignals = true):
-  Blocking<WaitEnd> {
-    const endOf = (): WaitEnd | undefined => (isReady() ? 'ready' : until <= this.container.clock.now ? 'timeout'
-      : heedsSignals && this.signals.settle() !== undefined ? 'signal' : undefined);
+  *wait(
+    isReady: () => boolean,
+    { sources = [], until = NEVER }: WaitOptions = {},
+    heedsSignals = true,
+  ): Blocking<WaitEnd> {
+    const endOf = (): WaitEnd | undefined =>
+      isReady()
+        ? 'ready'
+        : until <= this.container.clock.now
+          ? 'timeout'
+          : heedsSignals && this.signals.settle() !== undefined
+            ? 'signal'
+            : undefined;
     let end = endOf();
     if (end !== undefined) return end;
     this.calibration.waited();
@@ -104,10 +131,18 @@ export class GuestThread implements Thread {
     process.signals.send(signalInfo(signal, SI.USER, process.pid, process.identity.uid.real), this);
   }
 
-  pendingSignals(): bigint { return this.signals.pending.set | this.process.signals.pending.set; }
-  takeSignal(wanted: bigint): Buffer | undefined { return this.signals.take(wanted); }
-  digest(bytes: Uint8Array): void { this.process.log.content(bytes); }
-  unsupported(what: string): void { this.container.reportUnsupported(this, what); }
+  pendingSignals(): bigint {
+    return this.signals.pending.set | this.process.signals.pending.set;
+  }
+  takeSignal(wanted: bigint): Buffer | undefined {
+    return this.signals.take(wanted);
+  }
+  digest(bytes: Uint8Array): void {
+    this.process.log.content(bytes);
+  }
+  unsupported(what: string): void {
+    this.container.reportUnsupported(this, what);
+  }
 
   // --- for the supervisor's own handlers ---
 
@@ -179,14 +214,20 @@ export class GuestThread implements Thread {
 
   /** Goes on from stops that the real machine causes, which must leave no trace. */
   private passInterruptions(first: number): number | 'spins' | 'ended' {
-    const { registers, process: { limits, space: { tracee } } } = this;
+    const {
+      registers,
+      process: {
+        limits,
+        space: { tracee },
+      },
+    } = this;
     let stop = first;
     for (let ticks = 0; ;) {
       if (stop === AT_TICK) this.calibration.tick(tracee.machine.shared.words, this.callNumber);
       const finding = stop === AT_TICK ? limits.tick(this, ++ticks) : stop;
       if (finding === 'spins' || finding === 'ended' || finding === AT_CALL) return finding;
       // A signal that the processor caused has a positive code.
-      const isFault = finding !== 'computes' && (FAULTS & setOf(finding >> 8 & 0xff)) !== 0n;
+      const isFault = finding !== 'computes' && (FAULTS & setOf((finding >> 8) & 0xff)) !== 0n;
       if (isFault && tracee.signalInfo().readInt32LE(8) > 0) return finding;
       stop = tracee.proceed(PTRACE.SYSEMU, registers);
     }
@@ -256,8 +297,12 @@ export class GuestThread implements Thread {
 
   private report(text: string): void {
     const { sys, container } = this;
-    container.settings.observer!.called({ at: sys.trueNow() + container.clock.now - sys.now(),
-      container: sys.container ?? '', tid: this.tid, text });
+    container.settings.observer!.called({
+      at: sys.trueNow() + container.clock.now - sys.now(),
+      container: sys.container ?? '',
+      tid: this.tid,
+      text,
+    });
   }
 }
 

@@ -30,12 +30,13 @@ const setTwo: Change = (old, [real, given], isPrivileged) => {
 
 const setThree: Change = (old, given, isPrivileged) => {
   const [real = old.real, effective = old.effective, saved = old.saved] = given;
-  return isPrivileged || given.every((id) => isHeld(old, id)) ? { real, effective, saved, files: effective }
+  return isPrivileged || given.every((id) => isHeld(old, id))
+    ? { real, effective, saved, files: effective }
     : undefined;
 };
 
 const setForFiles: Change = (old, [files = old.files], isPrivileged) =>
-  (isPrivileged || isHeld(old, files) ? { ...old, files } : old);
+  isPrivileged || isHeld(old, files) ? { ...old, files } : old;
 
 /** Their handlers. */
 export const IDENTITY_CALLS: ThreadCalls = {
@@ -112,8 +113,11 @@ function getCapabilities(thread: GuestThread): Result {
   if (parts === undefined || tid < 0) return 'EINVAL';
   const state = thread.container.threads.get(tid || thread.tid)?.process.identity.state;
   if (state === undefined) return 'ESRCH';
-  const words = [0n, 32n].slice(0, parts).flatMap((shift) =>
-    [state.effective, state.permitted, state.inheritable].map((set) => Number(BigInt.asUintN(32, set >> shift))));
+  const words = [0n, 32n]
+    .slice(0, parts)
+    .flatMap((shift) =>
+      [state.effective, state.permitted, state.inheritable].map((set) => Number(BigInt.asUintN(32, set >> shift))),
+    );
   thread.memory.write(thread.long(1), ints(...words));
   return 0;
 }
@@ -125,13 +129,17 @@ function setCapabilities(thread: GuestThread): Result {
   if (![0, thread.tid].includes(memory.readInt(thread.long(0) + 4))) return 'EPERM';
   const bytes = Buffer.concat([memory.read(thread.long(1), 12 * parts)], 24);
   const setAt = (at: number): bigint =>
-    (BigInt(bytes.readUInt32LE(at)) | BigInt(bytes.readUInt32LE(at + 12)) << 32n) & ALL_CAPABILITIES;
+    (BigInt(bytes.readUInt32LE(at)) | (BigInt(bytes.readUInt32LE(at + 12)) << 32n)) & ALL_CAPABILITIES;
   const [effective, permitted, inheritable] = [setAt(0), setAt(4), setAt(8)];
   const old = process.identity.state;
-  const mayInherit = old.inheritable
-    | (old.bounding & (process.identity.can(CAPABILITY.SETPCAP) ? ~0n : old.permitted));
-  if ((permitted & ~old.permitted | effective & ~permitted | inheritable & ~mayInherit) !== 0n) return 'EPERM';
-  process.identity = process.identity
-    .with({ effective, permitted, inheritable, ambient: old.ambient & permitted & inheritable });
+  const mayInherit =
+    old.inheritable | (old.bounding & (process.identity.can(CAPABILITY.SETPCAP) ? ~0n : old.permitted));
+  if (((permitted & ~old.permitted) | (effective & ~permitted) | (inheritable & ~mayInherit)) !== 0n) return 'EPERM';
+  process.identity = process.identity.with({
+    effective,
+    permitted,
+    inheritable,
+    ambient: old.ambient & permitted & inheritable,
+  });
   return 0;
 }

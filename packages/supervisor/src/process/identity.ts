@@ -5,8 +5,18 @@ import { CallError, type IdSet, type Identity } from '../contract.js';
 import { CAPABILITY_ATTRIBUTE, decodeCapabilities } from '../files/capabilities.js';
 
 /** The numbers of those that the supervisor asks for. */
-export const CAPABILITY = { KILL: 5, SETGID: 6, SETUID: 7, SETPCAP: 8, NET_RAW: 13, IPC_OWNER: 15, SYS_ADMIN: 21,
-  SYS_NICE: 23, SYS_RESOURCE: 24, LAST: 40 } as const;
+export const CAPABILITY = {
+  KILL: 5,
+  SETGID: 6,
+  SETUID: 7,
+  SETPCAP: 8,
+  NET_RAW: 13,
+  IPC_OWNER: 15,
+  SYS_ADMIN: 21,
+  SYS_NICE: 23,
+  SYS_RESOURCE: 24,
+  LAST: 40,
+} as const;
 
 /** All capabilities. */
 export const ALL_CAPABILITIES = (2n << BigInt(CAPABILITY.LAST)) - 1n;
@@ -35,20 +45,39 @@ export class Ids implements Identity {
   private constructor(readonly state: State) {}
 
   /** Of a process that the engine starts. `capabilities` are those of root in its container. */
-  static of({ uid, gid, groups }: Credentials, capabilities: readonly number[] | undefined,
-    gainsNothing: boolean): Ids {
-    const bounding = capabilities?.reduce((set, number) => set | 1n << BigInt(number), 0n) ?? ALL_CAPABILITIES;
+  static of(
+    { uid, gid, groups }: Credentials,
+    capabilities: readonly number[] | undefined,
+    gainsNothing: boolean,
+  ): Ids {
+    const bounding = capabilities?.reduce((set, number) => set | (1n << BigInt(number)), 0n) ?? ALL_CAPABILITIES;
     const held = uid === 0 ? bounding : 0n;
-    return new Ids({ uid: allOf(uid), gid: allOf(gid), groups, effective: held, permitted: bounding, inheritable: 0n,
-      bounding, ambient: 0n, keepsCapabilities: false, gainsNothing });
+    return new Ids({
+      uid: allOf(uid),
+      gid: allOf(gid),
+      groups,
+      effective: held,
+      permitted: bounding,
+      inheritable: 0n,
+      bounding,
+      ambient: 0n,
+      keepsCapabilities: false,
+      gainsNothing,
+    });
   }
 
-  get uid(): IdSet { return this.state.uid; }
-  get gid(): IdSet { return this.state.gid; }
-  get groups(): readonly number[] { return this.state.groups; }
+  get uid(): IdSet {
+    return this.state.uid;
+  }
+  get gid(): IdSet {
+    return this.state.gid;
+  }
+  get groups(): readonly number[] {
+    return this.state.groups;
+  }
 
   can(capability: number): boolean {
-    return (this.state.effective >> BigInt(capability) & 1n) !== 0n;
+    return ((this.state.effective >> BigInt(capability)) & 1n) !== 0n;
   }
 
   with(change: Partial<State>): Ids {
@@ -61,7 +90,7 @@ export class Ids implements Identity {
     const leavesRoot = hasRoot(old) && !hasRoot(uid);
     const permitted = leavesRoot && !keepsCapabilities ? 0n : this.state.permitted;
     const changesRoot = (old.effective === 0) !== (uid.effective === 0);
-    const effective = changesRoot ? uid.effective === 0 ? permitted : 0n : this.state.effective & permitted;
+    const effective = changesRoot ? (uid.effective === 0 ? permitted : 0n) : this.state.effective & permitted;
     return this.with({ uid, permitted, effective, ambient: leavesRoot ? 0n : this.state.ambient });
   }
 
@@ -69,8 +98,8 @@ export class Ids implements Identity {
   afterExec(status: FileStatus | Errno): Ids {
     const { uid, gid, inheritable, bounding, gainsNothing } = this.state;
     const { mode = 0, owner, attributes }: Partial<FileStatus> = typeof status === 'string' ? {} : status;
-    const user = gainsNothing || (mode & MODE.SETUID) === 0 ? uid.effective : owner?.uid ?? 0;
-    const group = gainsNothing || (mode & MODE.SETGID) !== MODE.SETGID ? gid.effective : owner?.gid ?? 0;
+    const user = gainsNothing || (mode & MODE.SETUID) === 0 ? uid.effective : (owner?.uid ?? 0);
+    const group = gainsNothing || (mode & MODE.SETGID) !== MODE.SETGID ? gid.effective : (owner?.gid ?? 0);
     const file = decodeCapabilities(attributes?.[CAPABILITY_ATTRIBUTE]);
     const ofFile = file === undefined ? 0n : (file.permitted & bounding) | (file.inheritable & inheritable);
     const isEffective = file?.isEffective === true;
@@ -78,8 +107,14 @@ export class Ids implements Identity {
     const ambient = file === undefined ? this.state.ambient : 0n;
     const offered = user === 0 || uid.real === 0 ? inheritable | bounding : ofFile;
     const permitted = (gainsNothing ? offered & this.state.permitted : offered) | ambient;
-    return this.with({ uid: { ...allOf(user), real: uid.real }, gid: { ...allOf(group), real: gid.real }, permitted,
-      effective: user === 0 || isEffective ? permitted : ambient, ambient, keepsCapabilities: false });
+    return this.with({
+      uid: { ...allOf(user), real: uid.real },
+      gid: { ...allOf(group), real: gid.real },
+      permitted,
+      effective: user === 0 || isEffective ? permitted : ambient,
+      ambient,
+      keepsCapabilities: false,
+    });
   }
 
   /** Whether the program that it has just started has more rights than its user: AT_SECURE of getauxval(3). */

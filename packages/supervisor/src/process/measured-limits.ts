@@ -36,9 +36,13 @@ export class MeasuredLimits {
   /** A thread has used another tick of CPU time, and so many since its last stop. */
   tick(thread: GuestThread, ticks: number): Finding | 'ended' {
     const { log, space, container, sys } = this.process;
-    container.settings.observer?.computed?.(
-      { at: sys.trueNow(), container: sys.container ?? '', isOfExec: isOfExec(this.process), cpuMs: TICK_MS,
-        program: basename(this.process.executable) });
+    container.settings.observer?.computed?.({
+      at: sys.trueNow(),
+      container: sys.container ?? '',
+      isOfExec: isOfExec(this.process),
+      cpuMs: TICK_MS,
+      program: basename(this.process.executable),
+    });
     const { isReplaying } = log;
     const place = ++this.ticks % TICKS_BETWEEN_MEASUREMENTS === 0 && !isReplaying ? this.exceededMemory() : undefined;
     if (place !== undefined) this.passed = { limit: 'memory', place };
@@ -51,7 +55,8 @@ export class MeasuredLimits {
     }
     const look = Math.log2(ticks);
     return look > 0 && Number.isInteger(look)
-      ? findSpin(space.tracee, thread.registers, FIRST_LOOK_STEPS * look * look) : 'computes';
+      ? findSpin(space.tracee, thread.registers, FIRST_LOOK_STEPS * look * look)
+      : 'computes';
   }
 
   cutOff(cutOff: CutOff): void {
@@ -67,13 +72,20 @@ export class MeasuredLimits {
 
   /** Which limit the container's processes exceed together. */
   private exceededMemory(): string | undefined {
-    const { sys: { memoryGroup: { memoryLimitBytes } }, container, space } = this.process;
+    const {
+      sys: {
+        memoryGroup: { memoryLimitBytes },
+      },
+      container,
+      space,
+    } = this.process;
     const limitBytes = memoryLimitBytes ?? MEMORY.totalKb * 1024;
     // Asking all processes is worth it only for one that has at least its share.
     if (space.residentBytes() <= limitBytes / container.processes.size) return undefined;
     const spaces = new Set([...container.processes.values()].map((process) => process.space));
     if ([...spaces].reduce((sum, each) => sum + each.proportionalBytes(), 0) <= limitBytes) return undefined;
-    return memoryLimitBytes === undefined ? `its container uses more than the host's ${MEMORY.totalKb / 1024} MiB`
+    return memoryLimitBytes === undefined
+      ? `its container uses more than the host's ${MEMORY.totalKb / 1024} MiB`
       : MEMORY_OPTION;
   }
 

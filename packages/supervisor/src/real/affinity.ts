@@ -28,7 +28,7 @@ export class Affinity {
 
   /** Keeps this thread on its present core, and moves a process there unless that is its `core`. Returns the core. */
   pin(pid: number, core: number | undefined): number {
-    const present = this.core ??= this.pinSelf();
+    const present = (this.core ??= this.pinSelf());
     if (core !== present) this.tracer.call(CALL.sched_setaffinity, pid, this.sizeBytes, this.one.address);
     return present;
   }

@@ -10,15 +10,22 @@ const SECTION_HEADER_BYTES = 64;
 
 /** `Elf64_Ehdr`, which program headers follow at once. */
 export function elfHeader(kind: 'program' | 'library', entry: number, programHeaders: number): Buffer {
-  return Buffer.concat([Buffer.from('\x7fELF\x02\x01\x01'.padEnd(16, '\0'), 'latin1'),
-    shorts(kind === 'program' ? 2 : 3, ABI.elfMachine), ints(1), longs(entry, HEADER_BYTES, 0), ints(0),
-    shorts(HEADER_BYTES, PROGRAM_HEADER_BYTES, programHeaders, SECTION_HEADER_BYTES, 0, 0)]);
+  return Buffer.concat([
+    Buffer.from('\x7fELF\x02\x01\x01'.padEnd(16, '\0'), 'latin1'),
+    shorts(kind === 'program' ? 2 : 3, ABI.elfMachine),
+    ints(1),
+    longs(entry, HEADER_BYTES, 0),
+    ints(0),
+    shorts(HEADER_BYTES, PROGRAM_HEADER_BYTES, programHeaders, SECTION_HEADER_BYTES, 0, 0),
+  ]);
 }
 
 /** `Elf64_Phdr` of code, or of a read-only dynamic section. */
 export function programHeader(kind: 'load' | 'dynamic', offset: number, address: number, sizeBytes: number): Buffer {
-  return Buffer.concat([kind === 'load' ? ints(1, 5) : ints(2, 4),
-    longs(offset, address, address, sizeBytes, sizeBytes, kind === 'load' ? PAGE_BYTES : 8)]);
+  return Buffer.concat([
+    kind === 'load' ? ints(1, 5) : ints(2, 4),
+    longs(offset, address, address, sizeBytes, sizeBytes, kind === 'load' ? PAGE_BYTES : 8),
+  ]);
 }
 
 /** 16-bit numbers, one after the other. */

@@ -16,8 +16,11 @@ const SECTION_BYTES_MAX = 1 << 30;
 const patchesByPath = new Map<string, readonly CodePatch[]>();
 
 /** Changes the instructions in a range of a real process that maps a file from `offset` on. */
-export function patchMappedFile(pid: number, path: string, { start, end, offset }:
-  { readonly start: number; readonly end: number; readonly offset: number }): void {
+export function patchMappedFile(
+  pid: number,
+  path: string,
+  { start, end, offset }: { readonly start: number; readonly end: number; readonly offset: number },
+): void {
   const patches = patchesByPath.get(path) ?? withFile(path, 'r', patchesOf);
   if (!path.startsWith('/proc/')) patchesByPath.set(path, patches);
   const mapped = patches.filter(({ at }) => at >= offset && at < offset + end - start);
@@ -34,8 +37,11 @@ function patchesOf(file: number): CodePatch[] {
     const bytes = Buffer.allocUnsafe(sizeBytes);
     return bytes.subarray(0, readSync(file, bytes, 0, sizeBytes, at));
   };
-  return readSections(read).filter(({ isCode }) => isCode).flatMap(({ offset, sizeBytes }) =>
-    ARCH.patchesIn(read(offset, sizeBytes)).map((patch) => ({ ...patch, at: offset + patch.at })));
+  return readSections(read)
+    .filter(({ isCode }) => isCode)
+    .flatMap(({ offset, sizeBytes }) =>
+      ARCH.patchesIn(read(offset, sizeBytes)).map((patch) => ({ ...patch, at: offset + patch.at })),
+    );
 }
 
 function withFile<T>(path: string, flags: string, action: (file: number) => T): T {

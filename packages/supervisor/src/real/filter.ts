@@ -6,8 +6,18 @@ import { ABI } from '../arch/abi.js';
 import { ARCH } from '../arch/current.js';
 
 /** What the stub may call for the supervisor. */
-const STUB_CALLS = [CALL.mmap, CALL.munmap, CALL.mremap, CALL.madvise, CALL.openat, CALL.close, CALL.clone,
-  CALL.setitimer, CALL.mprotect, CALL.arch_prctl].filter((number) => number !== undefined);
+const STUB_CALLS = [
+  CALL.mmap,
+  CALL.munmap,
+  CALL.mremap,
+  CALL.madvise,
+  CALL.openat,
+  CALL.close,
+  CALL.clone,
+  CALL.setitimer,
+  CALL.mprotect,
+  CALL.arch_prctl,
+].filter((number) => number !== undefined);
 
 /** Offsets in `struct seccomp_data`. */
 const DATA = { number: 0, architecture: 4, pointerLow: 8, pointerHigh: 12 } as const;
@@ -23,16 +33,24 @@ type Target = number | keyof typeof VERDICTS;
 type Instruction = readonly [code: number, value: number, ifTrue: Target, ifFalse: Target];
 
 const load = (offset: number): Instruction => [BPF.LOAD, offset, 0, 0];
-const test = (value: number, ifTrue: Target, ifFalse: Target): Instruction =>
-  [BPF.JUMP_IF_EQUAL, value, ifTrue, ifFalse];
+const test = (value: number, ifTrue: Target, ifFalse: Target): Instruction => [
+  BPF.JUMP_IF_EQUAL,
+  value,
+  ifTrue,
+  ifFalse,
+];
 
 /** The filter as an array of `struct sock_filter`. */
 export function filterProgram(): Buffer {
   return assembled([
-    load(DATA.architecture), test(AUDIT_ARCH, 0, 'enosys'),
-    load(DATA.pointerHigh), test(Math.floor(ARCH.stub.afterListedCall / WORD), 0, 'trace'),
-    load(DATA.pointerLow), test(ARCH.stub.afterListedCall % WORD, 0, 'trace'),
-    load(DATA.number), ...STUB_CALLS.map((number) => test(number, 'allow', 0)),
+    load(DATA.architecture),
+    test(AUDIT_ARCH, 0, 'enosys'),
+    load(DATA.pointerHigh),
+    test(Math.floor(ARCH.stub.afterListedCall / WORD), 0, 'trace'),
+    load(DATA.pointerLow),
+    test(ARCH.stub.afterListedCall % WORD, 0, 'trace'),
+    load(DATA.number),
+    ...STUB_CALLS.map((number) => test(number, 'allow', 0)),
   ]);
 }
 
@@ -41,7 +59,7 @@ function assembled(tests: readonly Instruction[]): Buffer {
   const program = Buffer.alloc(8 * all.length);
   all.forEach(([code, value, ifTrue, ifFalse], index) => {
     const distance = (target: Target): number =>
-      (typeof target === 'number' ? target : tests.length + Object.keys(VERDICTS).indexOf(target) - index - 1);
+      typeof target === 'number' ? target : tests.length + Object.keys(VERDICTS).indexOf(target) - index - 1;
     program.set([code, 0, distance(ifTrue), distance(ifFalse)], 8 * index);
     program.writeUInt32LE(value, 8 * index + 4);
   });

@@ -20,7 +20,10 @@ export class MemoryFile {
   private file: number;
   private generation = generation;
 
-  constructor(private readonly name: string, sizeBytes: number) {
+  constructor(
+    private readonly name: string,
+    sizeBytes: number,
+  ) {
     this.file = traceCalls.require().memoryFile(name);
     ftruncateSync(this.file, sizeBytes);
   }

@@ -18,8 +18,12 @@ export interface Stretch {
 
 /** The pages of some stretches that exist, joined into runs of at most `mostBytes`. `own`: only those that are no
  * file's. */
-export function existingPages(pid: number, stretches: readonly Stretch[], which: 'all' | 'own', mostBytes = Infinity):
-Stretch[] {
+export function existingPages(
+  pid: number,
+  stretches: readonly Stretch[],
+  which: 'all' | 'own',
+  mostBytes = Infinity,
+): Stretch[] {
   const unwanted = which === 'own' ? PAGE.SHARED : 0;
   const runs: { start: number; end: number }[] = [];
   const pagemap = openSync(`/proc/${pid}/pagemap`, 'r');

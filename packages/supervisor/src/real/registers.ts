@@ -35,6 +35,10 @@ export class Registers {
     if (original !== undefined) this.words.set(original.words);
   }
 
-  get(register: number): number { return longIn(this.words, register); }
-  set(register: number, value: number): void { setLong(this.words, register, value); }
+  get(register: number): number {
+    return longIn(this.words, register);
+  }
+  set(register: number, value: number): void {
+    setLong(this.words, register, value);
+  }
 }

@@ -59,14 +59,20 @@ function compareMemory(thread: SteppedThread, round: Round): Finding {
   if (departure !== undefined) return departure;
   if (clockPage() !== clockBefore) return 'computes';
   const changed = digestsOf(thread).filter(({ digest }, index) => digest !== before[index]?.digest);
-  return changed.length === 0 ? 'spins' : ARCH.stepping.settleCounters(thread, round, changed) ?? 'spins';
+  return changed.length === 0 ? 'spins' : (ARCH.stepping.settleCounters(thread, round, changed) ?? 'spins');
 }
 
 /** Of all writable pages that exist. */
 function digestsOf(thread: SteppedThread): (Stretch & { readonly digest: string })[] {
   const { pid } = thread.tracee;
-  const writable = [...readFileSync(`/proc/${pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) rw/gm)]
-    .map(([, from, to]) => ({ start: parseInt(from!, 16), end: Math.min(STUB, parseInt(to!, 16)) }));
-  return existingPages(pid, writable, 'all', TRANSFER_BYTES).map(({ start, end }) =>
-    ({ start, end, digest: createHash('sha1').update(thread.read(start, end - start)).digest('hex') }));
+  const writable = [...readFileSync(`/proc/${pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) rw/gm)].map(
+    ([, from, to]) => ({ start: parseInt(from!, 16), end: Math.min(STUB, parseInt(to!, 16)) }),
+  );
+  return existingPages(pid, writable, 'all', TRANSFER_BYTES).map(({ start, end }) => ({
+    start,
+    end,
+    digest: createHash('sha1')
+      .update(thread.read(start, end - start))
+      .digest('hex'),
+  }));
 }

@@ -21,7 +21,10 @@ export class SteppedThread {
   /** The first bytes of the instruction that ran last, in hexadecimal. */
   instruction = '';
 
-  constructor(readonly tracee: Tracee, readonly registers: Registers) {}
+  constructor(
+    readonly tracee: Tracee,
+    readonly registers: Registers,
+  ) {}
 
   /** Undefined if the thread has gone one instruction further. */
   step(): Departure | undefined {
@@ -44,13 +47,19 @@ export class SteppedThread {
 
   /** What can be read of at most `TRANSFER_BYTES`. It lasts until the tracer's next transfer. */
   read(address: number, sizeBytes: number): Buffer {
-    const { pid, machine: { tracer } } = this.tracee;
+    const {
+      pid,
+      machine: { tracer },
+    } = this.tracee;
     return tracer.data.bytes.subarray(0, Math.max(0, tracer.transfer(CALL.process_vm_readv, pid, address, sizeBytes)));
   }
 
   /** Returns whether the memory is writable. */
   write(address: number, bytes: Uint8Array): boolean {
-    const { pid, machine: { tracer } } = this.tracee;
+    const {
+      pid,
+      machine: { tracer },
+    } = this.tracee;
     tracer.data.bytes.set(bytes);
     return tracer.transfer(CALL.process_vm_writev, pid, address, bytes.length) === bytes.length;
   }

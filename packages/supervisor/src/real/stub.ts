@@ -14,8 +14,14 @@ export const SHARED_PATH = STUB + 0x200;
 export function stubFile(sharedPath: string): Buffer {
   const page = Buffer.alloc(PAGE_BYTES);
   // The second header is PT_GNU_STACK. Without it, old kernels make all readable memory executable.
-  page.set(Buffer.concat([elfHeader('program', STUB_CODE, 2), programHeader('load', 0, STUB, 2 * PAGE_BYTES),
-    ints(0x6474_e551, 6), longs(0, 0, 0, 0, 0, 16)]));
+  page.set(
+    Buffer.concat([
+      elfHeader('program', STUB_CODE, 2),
+      programHeader('load', 0, STUB, 2 * PAGE_BYTES),
+      ints(0x6474_e551, 6),
+      longs(0, 0, 0, 0, 0, 16),
+    ]),
+  );
   page.set(ARCH.stub.code, STUB_CODE - STUB);
   page.write(sharedPath, SHARED_PATH - STUB);
   return Buffer.concat([page, vdsoPage()]);

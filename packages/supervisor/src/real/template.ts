@@ -43,7 +43,7 @@ let present: Template | undefined;
 
 /** A new real process with an empty address space. Throws if this machine does not allow it. */
 export function emptyTracee(processor?: ProcessorName): Tracee {
-  present ??= new Template(tracer ??= new Tracer());
+  present ??= new Template((tracer ??= new Tracer()));
   const tracee = present.tracee.fork();
   if (processor === 'native' && present.traps.cpuid) ARCH.showProcessor?.(tracee);
   return tracee;
@@ -142,9 +142,12 @@ class Template implements RealMachine {
 
   /** A seccomp profile that denies one of these would change what guests are answered. */
   private checkStubCalls(): void {
-    const probes: readonly (readonly [CallName, ...number[]])[] = [['mprotect', SHARED, SHARED_AT.end, READ_WRITE],
-      ['madvise', SHARED, SHARED_AT.end, MADV_DONTNEED], ['mremap', SHARED, SHARED_AT.end, SHARED_AT.end],
-      ['setitimer', ITIMER_VIRTUAL, SHARED]];
+    const probes: readonly (readonly [CallName, ...number[]])[] = [
+      ['mprotect', SHARED, SHARED_AT.end, READ_WRITE],
+      ['madvise', SHARED, SHARED_AT.end, MADV_DONTNEED],
+      ['mremap', SHARED, SHARED_AT.end, SHARED_AT.end],
+      ['setitimer', ITIMER_VIRTUAL, SHARED],
+    ];
     for (const [name, ...values] of probes) {
       if (this.call(name, ...values) < 0) throw new Error(`${name} is not allowed`);
     }
@@ -156,8 +159,12 @@ class Template implements RealMachine {
     this.must('prctl', PR.SET_NAME, calls.place(Buffer.from(`${NAME}\0`)));
     this.must('setrlimit', RLIMIT_CORE, calls.place(longs(0, 0)));
     this.must('prctl', PR.SET_NO_NEW_PRIVS, 1);
-    this.must('seccomp', SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
-      calls.place(longs(filter.length / 8, calls.place(filter))));
+    this.must(
+      'seccomp',
+      SECCOMP_SET_MODE_FILTER,
+      SECCOMP_FILTER_FLAG_SPEC_ALLOW,
+      calls.place(longs(filter.length / 8, calls.place(filter))),
+    );
   }
 
   private must(name: CallName, ...values: readonly number[]): number {

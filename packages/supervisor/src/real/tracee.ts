@@ -30,7 +30,7 @@ export interface RealMachine {
 export const AT_CALL = 0x857f;
 const AT_VSYSCALL = 0x7_057f;
 /** The wait status of a stop for the timer that counts the guest's CPU time. */
-export const AT_TICK = SIGNAL.VTALRM << 8 | 0x7f;
+export const AT_TICK = (SIGNAL.VTALRM << 8) | 0x7f;
 /** The CPU time between two ticks. Linux rounds it up to its own tick. */
 export const TICK_MS = 4;
 
@@ -51,7 +51,10 @@ export class Tracee {
   private isReaped = false;
   private hasTicks = false;
 
-  constructor(readonly machine: RealMachine, readonly pid: number) {
+  constructor(
+    readonly machine: RealMachine,
+    readonly pid: number,
+  ) {
     this.thread = ARCH.realThread(machine.tracer, pid, () => this.runToTrap());
   }
 

@@ -6,9 +6,21 @@ import { SIGNAL } from '../abi/signals.js';
 import { longIn, setLong } from './registers.js';
 
 /** Requests of ptrace(2). */
-export const PTRACE = { PEEKUSER: 3, POKEUSER: 6, CONT: 7, GETREGS: 12, SETREGS: 13, SETFPREGS: 15, SYSEMU: 31,
-  SYSEMU_SINGLESTEP: 32, SETOPTIONS: 0x4200, GETSIGINFO: 0x4202, GETREGSET: 0x4204, SETREGSET: 0x4205,
-  SETSIGMASK: 0x420b } as const;
+export const PTRACE = {
+  PEEKUSER: 3,
+  POKEUSER: 6,
+  CONT: 7,
+  GETREGS: 12,
+  SETREGS: 13,
+  SETFPREGS: 15,
+  SYSEMU: 31,
+  SYSEMU_SINGLESTEP: 32,
+  SETOPTIONS: 0x4200,
+  GETSIGINFO: 0x4202,
+  GETREGSET: 0x4204,
+  SETREGSET: 0x4205,
+  SETSIGMASK: 0x420b,
+} as const;
 
 /** The most bytes that one transfer moves. */
 export const TRANSFER_BYTES = 1 << 18;

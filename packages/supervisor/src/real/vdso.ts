@@ -5,15 +5,31 @@ import { ARCH } from '../arch/current.js';
 import { elfHeader, programHeader, shorts } from './elf-writing.js';
 import { PAGE_BYTES } from './layout.js';
 
-const AT = { dynamic: 0x100, hash: 0x1c0, symbols: 0x200, versions: 0x280, definitions: 0x2a0, names: 0x300,
-  code: 0x400 } as const;
+const AT = {
+  dynamic: 0x100,
+  hash: 0x1c0,
+  symbols: 0x200,
+  versions: 0x280,
+  definitions: 0x2a0,
+  names: 0x300,
+  code: 0x400,
+} as const;
 const FUNCTION_BYTES = 0x80;
 const SYMBOL_BYTES = 24;
 
 const LIBRARY = 'linux-vdso.so.1';
 const VERSION = ARCH.vdso.version;
-const DT = { HASH: 4, STRTAB: 5, SYMTAB: 6, STRSZ: 10, SYMENT: 11, SONAME: 14, VERSYM: 0x6fff_fff0,
-  VERDEF: 0x6fff_fffc, VERDEFNUM: 0x6fff_fffd } as const;
+const DT = {
+  HASH: 4,
+  STRTAB: 5,
+  SYMTAB: 6,
+  STRSZ: 10,
+  SYMENT: 11,
+  SONAME: 14,
+  VERSYM: 0x6fff_fff0,
+  VERDEF: 0x6fff_fffc,
+  VERDEFNUM: 0x6fff_fffd,
+} as const;
 const GLOBAL_FUNCTION = 0x12;
 
 /** The vDSO as a shared object of one page. */
@@ -23,25 +39,57 @@ export function vdsoPage(): Buffer {
   const functions = Object.entries(ARCH.vdso.functions);
   const names = `\0${[LIBRARY, VERSION, ...Object.keys(ARCH.vdso.functions)].join('\0')}\0`;
   const nameAt = (name: string): number => names.indexOf(`\0${name}\0`) + 1;
-  const dynamic = longs(DT.HASH, AT.hash, DT.STRTAB, AT.names, DT.SYMTAB, AT.symbols, DT.STRSZ, names.length,
-    DT.SYMENT, SYMBOL_BYTES, DT.SONAME, nameAt(LIBRARY), DT.VERSYM, AT.versions, DT.VERDEF, AT.definitions,
-    DT.VERDEFNUM, 2, 0, 0);
-  put(0, elfHeader('library', 0, 2), programHeader('load', 0, 0, PAGE_BYTES),
-    programHeader('dynamic', AT.dynamic, AT.dynamic, dynamic.length));
+  const dynamic = longs(
+    DT.HASH,
+    AT.hash,
+    DT.STRTAB,
+    AT.names,
+    DT.SYMTAB,
+    AT.symbols,
+    DT.STRSZ,
+    names.length,
+    DT.SYMENT,
+    SYMBOL_BYTES,
+    DT.SONAME,
+    nameAt(LIBRARY),
+    DT.VERSYM,
+    AT.versions,
+    DT.VERDEF,
+    AT.definitions,
+    DT.VERDEFNUM,
+    2,
+    0,
+    0,
+  );
+  put(
+    0,
+    elfHeader('library', 0, 2),
+    programHeader('load', 0, 0, PAGE_BYTES),
+    programHeader('dynamic', AT.dynamic, AT.dynamic, dynamic.length),
+  );
   put(AT.dynamic, dynamic);
   // One bucket, whose chain runs from the last symbol to the first.
   put(AT.hash, ints(1, functions.length + 1, functions.length, 0, ...functions.keys()));
   // Go crashes on a vDSO without versions.
   put(AT.versions, shorts(0, ...functions.map(() => 2)));
-  put(AT.definitions, shorts(1, 1, 1, 1), ints(elfHash(LIBRARY), 20, 28, nameAt(LIBRARY), 0),
-    shorts(1, 0, 2, 1), ints(elfHash(VERSION), 20, 0, nameAt(VERSION), 0));
+  put(
+    AT.definitions,
+    shorts(1, 1, 1, 1),
+    ints(elfHash(LIBRARY), 20, 28, nameAt(LIBRARY), 0),
+    shorts(1, 0, 2, 1),
+    ints(elfHash(VERSION), 20, 0, nameAt(VERSION), 0),
+  );
   put(AT.names, Buffer.from(names));
   put(AT.code, ARCH.vdso.readClock);
   functions.forEach(([name, code], index) => {
     const at = AT.code + FUNCTION_BYTES * (index + 1);
     put(at, code);
-    put(AT.symbols + SYMBOL_BYTES * (index + 1), ints(nameAt(name)), shorts(GLOBAL_FUNCTION, 1),
-      longs(at, code.length));
+    put(
+      AT.symbols + SYMBOL_BYTES * (index + 1),
+      ints(nameAt(name)),
+      shorts(GLOBAL_FUNCTION, 1),
+      longs(at, code.length),
+    );
   });
   return page;
 }

@@ -50,22 +50,29 @@ export const SIGNAL_CALLS: ThreadCalls = {
   kill: (thread) => toProcesses(thread, thread.int(0), sentBy(thread, thread.int(1), SI.USER)),
   tkill: (thread) => toThread(thread, undefined, thread.int(0), sentBy(thread, thread.int(1), SI.TKILL)),
   tgkill: (thread) => toThread(thread, thread.int(0), thread.int(1), sentBy(thread, thread.int(2), SI.TKILL)),
-  rt_sigqueueinfo: (thread) => (thread.int(0) <= 0 ? 'ESRCH'
-    : toProcesses(thread, thread.int(0), queuedBy(thread, thread.int(1), thread.long(2)))),
+  rt_sigqueueinfo: (thread) =>
+    thread.int(0) <= 0 ? 'ESRCH' : toProcesses(thread, thread.int(0), queuedBy(thread, thread.int(1), thread.long(2))),
   rt_tgsigqueueinfo: (thread) =>
     toThread(thread, thread.int(0), thread.int(1), queuedBy(thread, thread.int(2), thread.long(3))),
 };
 
 function setAction(thread: GuestThread): Result {
-  const { memory, process: { signals } } = thread;
+  const {
+    memory,
+    process: { signals },
+  } = thread;
   const signal = thread.int(0);
   const given = thread.long(1) === 0 ? undefined : memory.read(thread.long(1), 32);
   if (signal < 1 || signal > SIGNAL_MAX || thread.long(3) !== SET_BYTES) return 'EINVAL';
   const old = signals.actionOf(signal);
   if (given !== undefined) {
     if (signal === SIGNAL.KILL || signal === SIGNAL.STOP) return 'EINVAL';
-    signals.setAction(signal,
-      { handler: longAt(given, 0), flags: given.readInt32LE(8), restorer: longAt(given, 16), mask: maskIn(given, 24) });
+    signals.setAction(signal, {
+      handler: longAt(given, 0),
+      flags: given.readInt32LE(8),
+      restorer: longAt(given, 16),
+      mask: maskIn(given, 24),
+    });
   }
   if (thread.long(2) === 0) return 0;
   const bytes = longs(old.handler, old.flags >>> 0, old.restorer, 0);
@@ -137,8 +144,10 @@ function toProcesses({ process, container, sys }: GuestThread, pid: number, info
     return [...process.family.children].some((child) => child.process.pid === pid) ? 0 : 'ESRCH';
   }
   const allowed = targets.filter((target) => {
-    const { real, saved } = container.processes.get(target.pid)?.identity.uid
-      ?? { real: target.credentials.uid, saved: target.credentials.uid };
+    const { real, saved } = container.processes.get(target.pid)?.identity.uid ?? {
+      real: target.credentials.uid,
+      saved: target.credentials.uid,
+    };
     return maySignal(process, real, saved) || (signal === SIGNAL.CONT && target.sessionId === process.sessionId);
   });
   for (const target of signal === 0 ? [] : allowed) {

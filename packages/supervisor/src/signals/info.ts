@@ -20,7 +20,7 @@ export function signalInfo(signal: number, code: number, ...fields: readonly num
 
 /** The set of these signals. */
 export function setOf(...signals: readonly number[]): bigint {
-  return signals.reduce((set, signal) => set | 1n << BigInt(signal - 1), 0n);
+  return signals.reduce((set, signal) => set | (1n << BigInt(signal - 1)), 0n);
 }
 
 const BLOCKABLE = BigInt.asUintN(64, ~setOf(SIGNAL.KILL, SIGNAL.STOP));
@@ -42,9 +42,15 @@ const QUEUED_MAX = 15_680;
 export class PendingSignals {
   private queue: Buffer[] = [];
 
-  get isEmpty(): boolean { return this.queue.length === 0; }
-  get isFull(): boolean { return this.queue.length >= QUEUED_MAX; }
-  get set(): bigint { return this.queue.reduce((set, info) => set | setOf(info[0]!), 0n); }
+  get isEmpty(): boolean {
+    return this.queue.length === 0;
+  }
+  get isFull(): boolean {
+    return this.queue.length >= QUEUED_MAX;
+  }
+  get set(): bigint {
+    return this.queue.reduce((set, info) => set | setOf(info[0]!), 0n);
+  }
 
   /** A standard signal is pending only once. */
   add(info: Buffer): void {

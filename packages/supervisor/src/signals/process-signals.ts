@@ -15,8 +15,14 @@ export interface Action {
 }
 
 /** Flags of an action. */
-export const SA = { NOCLDSTOP: 1, NOCLDWAIT: 2, ONSTACK: 0x800_0000, RESTART: 0x1000_0000, NODEFER: 0x4000_0000,
-  RESETHAND: 1 << 31 } as const;
+export const SA = {
+  NOCLDSTOP: 1,
+  NOCLDWAIT: 2,
+  ONSTACK: 0x800_0000,
+  RESTART: 0x1000_0000,
+  NODEFER: 0x4000_0000,
+  RESETHAND: 1 << 31,
+} as const;
 
 /** SIG_DFL. */
 export const DEFAULT: Action = { handler: 0, flags: 0, restorer: 0, mask: 0n };
@@ -31,7 +37,10 @@ export class ProcessSignals implements WakeSource {
   readonly pending = new PendingSignals();
   private readonly listeners = new Set<() => void>();
 
-  constructor(private readonly process: GuestProcess, private readonly actions = new Map<number, Action>()) {}
+  constructor(
+    private readonly process: GuestProcess,
+    private readonly actions = new Map<number, Action>(),
+  ) {}
 
   actionOf(signal: number): Action {
     return this.actions.get(signal) ?? DEFAULT;
@@ -71,7 +80,9 @@ export class ProcessSignals implements WakeSource {
   subscribe(listener: () => void): () => void {
     const own = (): void => listener();
     this.listeners.add(own);
-    return () => { this.listeners.delete(own); };
+    return () => {
+      this.listeners.delete(own);
+    };
   }
 
   /** The actions for a child. */

@@ -28,13 +28,18 @@ export function savedStack({ registers, signals: { stack } }: GuestThread): Buff
 }
 
 /** The addresses between which a new frame must lie. */
-export function roomForFrame({ registers, signals: { stack } }: GuestThread, action: Action, redZoneBytes: number):
-{ readonly bottom: number; readonly top: number } {
+export function roomForFrame(
+  { registers, signals: { stack } }: GuestThread,
+  action: Action,
+  redZoneBytes: number,
+): { readonly bottom: number; readonly top: number } {
   const pointer = registers.get(REGISTER.SP);
   const flags = stackFlags(stack, pointer);
   const switches = (action.flags & SA.ONSTACK) !== 0 && flags === 0;
-  return { bottom: switches || flags === SS.ONSTACK ? stack.address : 0,
-    top: switches ? stack.address + stack.sizeBytes : pointer - redZoneBytes };
+  return {
+    bottom: switches || flags === SS.ONSTACK ? stack.address : 0,
+    top: switches ? stack.address + stack.sizeBytes : pointer - redZoneBytes,
+  };
 }
 
 /** Returns false if the stack has no room. */

@@ -17,7 +17,9 @@ export class ThreadSignals {
 
   constructor(private readonly thread: GuestThread) {}
 
-  get mask(): bigint { return this.blocked; }
+  get mask(): bigint {
+    return this.blocked;
+  }
 
   set mask(mask: bigint) {
     const { signals, threads } = this.thread.process;

@@ -1,14 +1,25 @@
 // `struct sockaddr` of each family.
 
-import { type InternetAddress, type SocketAddress, type SocketFamily, bytesOf, linkNumber,
-  textOf } from '@netreel/process';
+import {
+  type InternetAddress,
+  type SocketAddress,
+  type SocketFamily,
+  bytesOf,
+  linkNumber,
+  textOf,
+} from '@netreel/process';
 import { type Address, inZone, mappedIpv4, mappedOf, readIpv6, withoutZone, writeIpv6, zoneOf } from '@netreel/wire';
 import { CallError, type Thread } from '../contract.js';
 import { AF_PACKET, type LinkAddress, decodeLinkAddress, encodeLinkAddress } from './raw/link-address.js';
 
 /** AF_UNIX and its relatives. */
-export const FAMILY: Readonly<Record<SocketFamily, number>> = { unix: 1, ipv4: 2, ipv6: 10, netlink: 16,
-  packet: AF_PACKET };
+export const FAMILY: Readonly<Record<SocketFamily, number>> = {
+  unix: 1,
+  ipv4: 2,
+  ipv6: 10,
+  netlink: 16,
+  packet: AF_PACKET,
+};
 
 const STORAGE_BYTES = 128;
 const UNIX_BYTES = 110;
@@ -19,8 +30,12 @@ const IPV6_BYTES_LEAST = 24;
 const NETLINK_BYTES = 12;
 
 /** Reads the address for a socket of `family`; undefined for AF_UNSPEC. Netlink's has its groups as `address`. */
-export function readAddress(thread: Thread, family: SocketFamily, at: number, sizeBytes: number):
-  SocketAddress | undefined {
+export function readAddress(
+  thread: Thread,
+  family: SocketFamily,
+  at: number,
+  sizeBytes: number,
+): SocketAddress | undefined {
   if (sizeBytes < 2 || sizeBytes > STORAGE_BYTES) throw new CallError('EINVAL');
   const bytes = thread.memory.read(at, sizeBytes);
   if (family === 'packet') return decodeLinkAddress(bytes);
@@ -29,7 +44,8 @@ export function readAddress(thread: Thread, family: SocketFamily, at: number, si
   if (family === 'unix' || family === 'netlink') {
     const hasSize = family === 'unix' ? sizeBytes <= UNIX_BYTES : sizeBytes >= NETLINK_BYTES;
     if (given !== FAMILY[family] || !hasSize) throw new CallError('EINVAL');
-    return family === 'unix' ? { path: pathOf(bytes.subarray(2)) }
+    return family === 'unix'
+      ? { path: pathOf(bytes.subarray(2)) }
       : { port: bytes.readUInt32LE(4), address: bytes.readUInt32LE(8) };
   }
   const isIpv6 = family === 'ipv6' && given !== FAMILY.ipv4;
@@ -53,8 +69,12 @@ function ipv6Of({ sys }: Thread, bytes: Buffer): Address {
 /** An address as a socket of `family` shows it. */
 export function encodeAddress(thread: Thread, family: SocketFamily, address: SocketAddress): Buffer {
   if (family === 'packet') return encodeLinkAddress(address as LinkAddress);
-  const bytes = 'path' in address ? encodePath(address.path) : family === 'netlink' ? encodeNetlink(address)
-    : encodeInternet(thread, family, address);
+  const bytes =
+    'path' in address
+      ? encodePath(address.path)
+      : family === 'netlink'
+        ? encodeNetlink(address)
+        : encodeInternet(thread, family, address);
   bytes.writeUInt16LE(FAMILY[family], 0);
   return bytes;
 }

@@ -16,16 +16,23 @@ export function socketOf(thread: Thread): SocketDescription {
 /** A thread as Unix sockets know it. */
 export function callerOf(thread: Thread): SocketCaller {
   const { pid, credentials } = thread.sys;
-  return { pid, credentials,
-    socketFiles: { create: (path) => makeSocketFile(thread, path), find: (path) => socketNameAt(thread, path) } };
+  return {
+    pid,
+    credentials,
+    socketFiles: { create: (path) => makeSocketFile(thread, path), find: (path) => socketNameAt(thread, path) },
+  };
 }
 
 /**
  * Makes an attempt, and another after each notice of the socket for as long as they fail with EAGAIN. `timeoutNs` is
  * SO_RCVTIMEO or SO_SNDTIMEO; undefined for a call that must not wait.
  */
-export function retried(thread: Thread, socket: SocketDescription, timeoutNs: number | undefined,
-  attempt: () => Result): Result | Blocking {
+export function retried(
+  thread: Thread,
+  socket: SocketDescription,
+  timeoutNs: number | undefined,
+  attempt: () => Result,
+): Result | Blocking {
   const result = attempt();
   if (result !== 'EAGAIN' || timeoutNs === undefined) return result;
   return retrying(thread, socket, timeoutNs === 0 ? NEVER : thread.container.clock.now + timeoutNs, attempt);
@@ -33,7 +40,15 @@ export function retried(thread: Thread, socket: SocketDescription, timeoutNs: nu
 
 function* retrying(thread: Thread, socket: SocketDescription, until: SimTime, attempt: () => Result): Blocking {
   let isNoticed = false;
-  const sources: WakeSource[] = [{ subscribe: (wake) => socket.subscribe(() => { isNoticed = true; wake(); }) }];
+  const sources: WakeSource[] = [
+    {
+      subscribe: (wake) =>
+        socket.subscribe(() => {
+          isNoticed = true;
+          wake();
+        }),
+    },
+  ];
   // The socket stays open while a call waits on it, even if another thread closes its descriptor.
   socket.retain();
   try {
@@ -57,5 +72,9 @@ export function* settled(outcome: Result | Blocking): Blocking {
 
 /** Passes the result of a call to `next`, and makes a generator only if the call waits. */
 export function andThen(outcome: Result | Blocking, next: (result: Result) => Result): Result | Blocking {
-  return typeof outcome === 'object' ? (function* (): Blocking { return next(yield* outcome); })() : next(outcome);
+  return typeof outcome === 'object'
+    ? (function* (): Blocking {
+        return next(yield* outcome);
+      })()
+    : next(outcome);
 }

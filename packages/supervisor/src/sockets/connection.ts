@@ -77,8 +77,11 @@ function connect(thread: Thread): Result | Blocking {
   checkDestination(thread, socket, address);
   const isTcp = socket instanceof TcpDescription;
   const unfinished = !isTcp ? 'EAGAIN' : socket.isConnecting ? 'EALREADY' : 'EINPROGRESS';
-  return andThen(retried(thread, socket, socket.nonblocking ? undefined : socket.options.sendTimeoutNs, () => {
-    const error = socket.connect(address, callerOf(thread));
-    return error === 'EINPROGRESS' ? 'EAGAIN' : error;
-  }), (result) => (result === 'EAGAIN' ? unfinished : result));
+  return andThen(
+    retried(thread, socket, socket.nonblocking ? undefined : socket.options.sendTimeoutNs, () => {
+      const error = socket.connect(address, callerOf(thread));
+      return error === 'EINPROGRESS' ? 'EAGAIN' : error;
+    }),
+    (result) => (result === 'EAGAIN' ? unfinished : result),
+  );
 }

@@ -1,8 +1,14 @@
 // Control messages, cmsg(3).
 
 import type { UdpNotice } from '@netreel/kernel';
-import { type Description, type Received, type Sending, type SocketDescription, errnoNumber,
-  linkNumber } from '@netreel/process';
+import {
+  type Description,
+  type Received,
+  type Sending,
+  type SocketDescription,
+  errnoNumber,
+  linkNumber,
+} from '@netreel/process';
 import { SECOND, epochSeconds } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, mappedIpv4, readIpv6, withoutZone } from '@netreel/wire';
 import { ints, longAt, longs } from '../abi/structs.js';
@@ -74,8 +80,11 @@ export class ControlWriter {
   usedBytes = 0;
   isCutOff = false;
 
-  constructor(private readonly thread: Thread, private readonly socket: SocketDescription,
-    private readonly room: Span) {}
+  constructor(
+    private readonly thread: Thread,
+    private readonly socket: SocketDescription,
+    private readonly room: Span,
+  ) {}
 
   /** Adds what the socket's options ask for, and gives the descriptions that came their descriptors. */
   addAll({ rights = [], credentials, target, ttl, interfaceNumber, packetData }: Received, flags: number): void {
@@ -100,8 +109,10 @@ export class ControlWriter {
   addError({ error, type, code, mtu, source }: Omit<UdpNotice, 'ttl'>): void {
     const { family } = this.socket;
     const origin = typeof source === 'number' ? ORIGIN.ipv4 : ORIGIN.ipv6;
-    const data = Buffer.concat([ints(errnoNumber(error), origin | type << 8 | code << 16, mtu, 0),
-      encodeAddress(this.thread, family, { address: source, port: 0 })]);
+    const data = Buffer.concat([
+      ints(errnoNumber(error), origin | (type << 8) | (code << 16), mtu, 0),
+      encodeAddress(this.thread, family, { address: source, port: 0 }),
+    ]);
     if (family === 'ipv4') this.add(LEVEL.ip, IP.RECVERR, data);
     else this.add(LEVEL.ipv6, IPV6.RECVERR, data);
   }
@@ -112,8 +123,11 @@ export class ControlWriter {
     if (!isPrecise && keptOption(this.socket, 'SO_TIMESTAMP') === 0) return;
     const ns = this.thread.sys.wallTime(this.thread.container.clock.now);
     const seconds = Math.floor(ns / SECOND);
-    this.add(LEVEL.socket, isPrecise ? SCM.TIMESTAMPNS : SCM.TIMESTAMP,
-      longs(epochSeconds() + seconds, Math.floor((ns - seconds * SECOND) / (isPrecise ? 1 : 1000))));
+    this.add(
+      LEVEL.socket,
+      isPrecise ? SCM.TIMESTAMPNS : SCM.TIMESTAMP,
+      longs(epochSeconds() + seconds, Math.floor((ns - seconds * SECOND) / (isPrecise ? 1 : 1000))),
+    );
   }
 
   private addArrival(target: Address, ttl: number, interfaceNumber: number | undefined): void {
@@ -139,12 +153,14 @@ export class ControlWriter {
     const plain = typeof target === 'number' ? target : withoutZone(target);
     const own = links.find((link) => [...link.addresses, ...link.addresses6].some(({ address }) => address === plain));
     const link = links.find((each) => linkNumber(each) === known) ?? own ?? links[1] ?? links[0]!;
-    return [linkNumber(link), own === undefined ? link.addresses[0]?.address ?? 0 : target];
+    return [linkNumber(link), own === undefined ? (link.addresses[0]?.address ?? 0) : target];
   }
 
   private addRights(rights: readonly Description[], closeOnExec: boolean): void {
     const fitting = Math.max(0, (this.room.sizeBytes - this.usedBytes - HEADER_BYTES) >> 2);
-    const numbers = rights.slice(0, fitting).map((each) => this.thread.sys.descriptors.add(each, { closeOnExec }))
+    const numbers = rights
+      .slice(0, fitting)
+      .map((each) => this.thread.sys.descriptors.add(each, { closeOnExec }))
       .filter((number) => typeof number === 'number');
     if (numbers.length > 0) this.add(LEVEL.socket, SCM.RIGHTS, ints(...numbers));
     this.isCutOff ||= numbers.length < rights.length;
@@ -155,8 +171,10 @@ export class ControlWriter {
     const sizeBytes = Math.min(HEADER_BYTES + data.length, leftBytes);
     this.isCutOff ||= sizeBytes < HEADER_BYTES + data.length;
     if (sizeBytes < HEADER_BYTES) return;
-    this.thread.memory.write(this.room.address + this.usedBytes,
-      Buffer.concat([longs(sizeBytes), ints(level, type), data], sizeBytes));
+    this.thread.memory.write(
+      this.room.address + this.usedBytes,
+      Buffer.concat([longs(sizeBytes), ints(level, type), data], sizeBytes),
+    );
     this.usedBytes += Math.min(aligned(sizeBytes), leftBytes);
   }
 }

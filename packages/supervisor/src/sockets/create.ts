@@ -1,7 +1,15 @@
 // socket(2) and socketpair(2).
 
-import { type Errno, IcmpDescription, OPEN, type SocketDescription, TcpDescription, UdpDescription,
-  UnixDescription, createSocketPair } from '@netreel/process';
+import {
+  type Errno,
+  IcmpDescription,
+  OPEN,
+  type SocketDescription,
+  TcpDescription,
+  UdpDescription,
+  UnixDescription,
+  createSocketPair,
+} from '@netreel/process';
 import { PROTOCOL } from '@netreel/wire';
 import { ints } from '../abi/structs.js';
 import type { Result, Thread } from '../contract.js';
@@ -24,8 +32,12 @@ const NETLINK_GENERIC = 16;
 /** Login programs ask for it, and go on where a kernel has no auditing. */
 const NETLINK_AUDIT = 9;
 const CAP_NET_RAW = 13;
-const UNIX_TYPES: ReadonlyMap<number, 'stream' | 'datagram' | 'seqpacket'> = new Map([[TYPE.stream, 'stream'],
-  [TYPE.datagram, 'datagram'], [TYPE.raw, 'datagram'], [TYPE.seqpacket, 'seqpacket']]);
+const UNIX_TYPES: ReadonlyMap<number, 'stream' | 'datagram' | 'seqpacket'> = new Map([
+  [TYPE.stream, 'stream'],
+  [TYPE.datagram, 'datagram'],
+  [TYPE.raw, 'datagram'],
+  [TYPE.seqpacket, 'seqpacket'],
+]);
 
 /** socket(2). */
 export function socket(thread: Thread): Result {
@@ -65,7 +77,8 @@ function create(thread: Thread): SocketDescription | Errno {
     case FAMILY.unix:
       if (protocol !== 0 && protocol !== FAMILY.unix) return 'EPROTONOSUPPORT';
       return UNIX_TYPES.has(type) ? new UnixDescription(thread.sys, UNIX_TYPES.get(type)) : 'ESOCKTNOSUPPORT';
-    case FAMILY.ipv4: case FAMILY.ipv6: {
+    case FAMILY.ipv4:
+    case FAMILY.ipv6: {
       const made = createInternet(thread, family === FAMILY.ipv4 ? 'ipv4' : 'ipv6', type, protocol);
       if (typeof made !== 'string') made.setOptions({ reuseAddress: false, broadcast: false });
       return made;
@@ -77,8 +90,10 @@ function create(thread: Thread): SocketDescription | Errno {
       }
       if (protocol !== NETLINK_AUDIT) thread.unsupported(`netlink protocol ${protocol}`);
       return 'EPROTONOSUPPORT';
-    case FAMILY.packet: return createPacket(thread, type, protocol);
-    default: return 'EAFNOSUPPORT';
+    case FAMILY.packet:
+      return createPacket(thread, type, protocol);
+    default:
+      return 'EAFNOSUPPORT';
   }
 }
 
@@ -91,8 +106,12 @@ function createPacket(thread: Thread, type: number, protocol: number): SocketDes
 }
 
 /** SCTP and Multipath TCP fail as in a kernel that was built without them. */
-function createInternet(thread: Thread, family: 'ipv4' | 'ipv6', type: number, protocol: number):
-  SocketDescription | Errno {
+function createInternet(
+  thread: Thread,
+  family: 'ipv4' | 'ipv6',
+  type: number,
+  protocol: number,
+): SocketDescription | Errno {
   const { sys } = thread;
   const isIcmp = protocol === (family === 'ipv4' ? PROTOCOL.icmp : PROTOCOL.icmpv6);
   switch (type) {
@@ -111,6 +130,7 @@ function createInternet(thread: Thread, family: 'ipv4' | 'ipv6', type: number, p
       }
       thread.unsupported('IPPROTO_RAW of IPv6');
       return 'EPROTONOSUPPORT';
-    default: return 'ESOCKTNOSUPPORT';
+    default:
+      return 'ESOCKTNOSUPPORT';
   }
 }

@@ -18,8 +18,11 @@ export function linkNumbered(net: NetView, number: number): LinkRow | undefined 
 
 /** IFF_UP and its relatives. */
 export function interfaceFlags(link: LinkRow): number {
-  return (link.kind === 'loopback' ? IFF.LOOPBACK : IFF.BROADCAST | IFF.MULTICAST) | (link.up ? IFF.UP : 0)
-    | (isRunning(link) ? IFF.RUNNING | IFF.LOWER_UP : 0);
+  return (
+    (link.kind === 'loopback' ? IFF.LOOPBACK : IFF.BROADCAST | IFF.MULTICAST)
+    | (link.up ? IFF.UP : 0)
+    | (isRunning(link) ? IFF.RUNNING | IFF.LOWER_UP : 0)
+  );
 }
 
 /** ARPHRD_ETHER or ARPHRD_LOOPBACK. */

@@ -7,8 +7,14 @@ import type { Result, Thread } from '../contract.js';
 import { encodeAddress } from './address.js';
 import { hardwareType, interfaceFlags, macBytes } from './interfaces.js';
 
-const REQUEST = { OUTQ: 0x5411, ATMARK: 0x8905, GIFNAME: 0x8910, GIFCONF: 0x8912, ETHTOOL: 0x8946,
-  GARP: 0x8954 } as const;
+const REQUEST = {
+  OUTQ: 0x5411,
+  ATMARK: 0x8905,
+  GIFNAME: 0x8910,
+  GIFCONF: 0x8912,
+  ETHTOOL: 0x8946,
+  GARP: 0x8954,
+} as const;
 /** The requests of sockets have this type. Those of other types, such as TCGETS, fail with ENOTTY. */
 const SOCKET_TYPE = 0x89;
 /** IFNAMSIZ, and the size of `struct ifreq`. */
@@ -35,21 +41,29 @@ const READERS: Readonly<Record<number, (link: LinkRow, thread: Thread) => Buffer
 
 /** ioctl(2) on a socket. `at` is its third argument. */
 export function socketIoctl(thread: Thread, socket: SocketDescription, request: number, at: number): Result {
-  const { memory, sys: { net } } = thread;
+  const {
+    memory,
+    sys: { net },
+  } = thread;
   switch (request) {
     case REQUEST.OUTQ:
-      return void memory.writeInt(at, socket instanceof TcpDescription ? socket.info()?.unacknowledgedBytes ?? 0 : 0);
-    case REQUEST.ATMARK: return socket.type === 'stream' ? void memory.writeInt(at, 0) : 'ENOTTY';
-    case REQUEST.GIFCONF: return void listAddresses(thread, at);
+      return void memory.writeInt(at, socket instanceof TcpDescription ? (socket.info()?.unacknowledgedBytes ?? 0) : 0);
+    case REQUEST.ATMARK:
+      return socket.type === 'stream' ? void memory.writeInt(at, 0) : 'ENOTTY';
+    case REQUEST.GIFCONF:
+      return void listAddresses(thread, at);
     // So answers a driver without statistics or settings, and programs such as MongoDB then do without them.
-    case REQUEST.ETHTOOL: return 'ENOTSUP';
-    case REQUEST.GARP: return readNeighbour(thread, at);
+    case REQUEST.ETHTOOL:
+      return 'ENOTSUP';
+    case REQUEST.GARP:
+      return readNeighbour(thread, at);
     case REQUEST.GIFNAME: {
       const number = memory.readInt(at + NAME_BYTES);
       const link = net.links().find((each) => linkNumber(each) === number);
       return link === undefined ? 'ENODEV' : void memory.write(at, nameBytes(link));
     }
-    default: return readInterface(thread, request, at);
+    default:
+      return readInterface(thread, request, at);
   }
 }
 
@@ -87,8 +101,13 @@ function hardwareAddress(link: LinkRow, mac: number): Buffer {
 /** Fills a `struct ifconf`. Without a buffer it only tells the size. */
 function listAddresses(thread: Thread, at: number): void {
   const { memory } = thread;
-  const entries = thread.sys.net.links().flatMap((link) => link.addresses.map(({ address }) =>
-    Buffer.concat([nameBytes(link), encodeAddress(thread, 'ipv4', { address, port: 0 })], REQUEST_BYTES)));
+  const entries = thread.sys.net
+    .links()
+    .flatMap((link) =>
+      link.addresses.map(({ address }) =>
+        Buffer.concat([nameBytes(link), encodeAddress(thread, 'ipv4', { address, port: 0 })], REQUEST_BYTES),
+      ),
+    );
   const buffer = memory.readLong(at + 8);
   const fitting = buffer === 0 ? entries : entries.slice(0, Math.max(0, memory.readInt(at) / REQUEST_BYTES));
   if (buffer !== 0) memory.write(buffer, Buffer.concat(fitting));

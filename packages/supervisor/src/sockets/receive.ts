@@ -1,7 +1,6 @@
 // recvfrom(2), recvmsg(2) and recvmmsg(2).
 
-import { DatagramDescription, POLL, type Received, type SocketAddress,
-  type SocketDescription } from '@netreel/process';
+import { DatagramDescription, POLL, type Received, type SocketAddress, type SocketDescription } from '@netreel/process';
 import { deadlineAt, timespec } from '../abi/structs.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { encodeAddress, putAddress } from './address.js';
@@ -57,8 +56,13 @@ function receiveMessage(thread: Thread, socket: SocketDescription, at: number, f
   });
 }
 
-function receive(thread: Thread, socket: SocketDescription, message: MessagePlaces, flags: number,
-  report: (receipt: Receipt) => void): Result | Blocking {
+function receive(
+  thread: Thread,
+  socket: SocketDescription,
+  message: MessagePlaces,
+  flags: number,
+  report: (receipt: Receipt) => void,
+): Result | Blocking {
   const isStream = socket.type === 'stream';
   if ((flags & MSG.OOB) !== 0) return isStream ? 'EINVAL' : 'ENOTSUP';
   const receipt: Receipt = { sender: undefined, flags: 0, control: new ControlWriter(thread, socket, message.control) };
@@ -75,7 +79,10 @@ function receive(thread: Thread, socket: SocketDescription, message: MessagePlac
     doneBytes = (peeks ? 0 : doneBytes) + bytes.length;
     if (sizeBytes > bytes.length) receipt.flags |= MSG.TRUNC;
     if (!isStream) return (flags & MSG.TRUNC) === 0 ? bytes.length : sizeBytes;
-    const wantsMore = (flags & MSG.WAITALL) !== 0 && doneBytes < message.sizeBytes && bytes.length > 0
+    const wantsMore =
+      (flags & MSG.WAITALL) !== 0
+      && doneBytes < message.sizeBytes
+      && bytes.length > 0
       && (received.rights?.length ?? 0) === 0;
     if (!wantsMore) return doneBytes;
     // The end of the stream may have come with these bytes, and no further notice follows it.
@@ -106,7 +113,12 @@ function receiveError(thread: Thread, socket: SocketDescription, message: Messag
   return bytes.length;
 }
 
-function putSender(thread: Thread, { family }: SocketDescription, at: number, sizeAt: number,
-  sender: SocketAddress | undefined): void {
+function putSender(
+  thread: Thread,
+  { family }: SocketDescription,
+  at: number,
+  sizeAt: number,
+  sender: SocketAddress | undefined,
+): void {
   putAddress(thread, at, sizeAt, sender === undefined ? NOTHING : encodeAddress(thread, family, sender));
 }

@@ -25,8 +25,13 @@ const begunDatagrams = new WeakMap<SocketDescription, Part>();
 
 /** Their handlers. */
 export const SEND_CALLS: CallTable = {
-  sendto: (thread) => send(thread, socketOf(thread),
-    plainMessage(thread, { address: thread.long(4), sizeBytes: thread.int(5) }), thread.int(3)),
+  sendto: (thread) =>
+    send(
+      thread,
+      socketOf(thread),
+      plainMessage(thread, { address: thread.long(4), sizeBytes: thread.int(5) }),
+      thread.int(3),
+    ),
   sendmsg: (thread) => send(thread, socketOf(thread), readHeader(thread, thread.long(1)), thread.int(2)),
   *sendmmsg(thread) {
     const socket = socketOf(thread);
@@ -59,30 +64,36 @@ function send(thread: Thread, socket: SocketDescription, message: MessagePlaces,
   const isAddressed = name.address !== 0 && name.sizeBytes !== 0 && (!isStream || socket.family === 'unix');
   const to = isAddressed ? readAddress(thread, socket.family, name.address, name.sizeBytes) : undefined;
   if (to !== undefined) checkDestination(thread, socket, to);
-  let sending: Sending = { to, caller: isAddressed ? callerOf(thread) : thread.sys,
-    ...readControl(thread, message.control) };
+  let sending: Sending = {
+    to,
+    caller: isAddressed ? callerOf(thread) : thread.sys,
+    ...readControl(thread, message.control),
+  };
   if (!isStream && socket.family !== 'unix' && ((flags & MSG.MORE) !== 0 || begunDatagrams.has(socket))) {
     return addToDatagram(thread, socket, { bytes: thread.memory.gather(spans, 0, sizeBytes), sending }, flags);
   }
   let sentBytes = 0;
   const waits = !socket.nonblocking && (flags & MSG.DONTWAIT) === 0;
-  return andThen(retried(thread, socket, waits ? socket.options.sendTimeoutNs : undefined, () => {
-    do {
-      const bytes = thread.memory.gather(spans, sentBytes, Math.min(PIECE_BYTES, sizeBytes - sentBytes));
-      const count = socket.sendMessage(bytes, sending);
-      if (typeof count === 'string') return count;
-      thread.digest(bytes.subarray(0, count));
-      sentBytes += count;
-      // Descriptors go with the first piece only.
-      if (sending.rights !== undefined) sending = { caller: thread.sys };
-      if (count < bytes.length) return 'EAGAIN';
-    } while (sentBytes < sizeBytes);
-    return sentBytes;
-  }), (result) => {
-    if (sentBytes > 0) return sentBytes;
-    if (result === 'EPIPE' && isStream && (flags & MSG.NOSIGNAL) === 0) thread.raise(SIGNAL.PIPE);
-    return result;
-  });
+  return andThen(
+    retried(thread, socket, waits ? socket.options.sendTimeoutNs : undefined, () => {
+      do {
+        const bytes = thread.memory.gather(spans, sentBytes, Math.min(PIECE_BYTES, sizeBytes - sentBytes));
+        const count = socket.sendMessage(bytes, sending);
+        if (typeof count === 'string') return count;
+        thread.digest(bytes.subarray(0, count));
+        sentBytes += count;
+        // Descriptors go with the first piece only.
+        if (sending.rights !== undefined) sending = { caller: thread.sys };
+        if (count < bytes.length) return 'EAGAIN';
+      } while (sentBytes < sizeBytes);
+      return sentBytes;
+    }),
+    (result) => {
+      if (sentBytes > 0) return sentBytes;
+      if (result === 'EPIPE' && isStream && (flags & MSG.NOSIGNAL) === 0) thread.raise(SIGNAL.PIPE);
+      return result;
+    },
+  );
 }
 
 /** udp(7): the parts leave as one datagram, with the first one that lacks MSG_MORE. */

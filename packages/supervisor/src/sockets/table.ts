@@ -9,5 +9,10 @@ import { SEND_CALLS } from './send.js';
 
 /** Their handlers. */
 export const SOCKET_CALLS: CallTable = {
-  socket, socketpair: socketPair, ...CONNECTION_CALLS, ...SEND_CALLS, ...RECEIVE_CALLS, ...OPTION_CALLS,
+  socket,
+  socketpair: socketPair,
+  ...CONNECTION_CALLS,
+  ...SEND_CALLS,
+  ...RECEIVE_CALLS,
+  ...OPTION_CALLS,
 };

@@ -7,8 +7,19 @@ import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { withSlack } from '../time/calls.js';
 import { CLOCK } from '../time/clock.js';
 
-const OPERATION = { WAIT: 0, WAKE: 1, REQUEUE: 3, CMP_REQUEUE: 4, WAKE_OP: 5, LOCK_PI: 6, UNLOCK_PI: 7, TRYLOCK_PI: 8,
-  WAIT_BITSET: 9, WAKE_BITSET: 10, LOCK_PI2: 13 } as const;
+const OPERATION = {
+  WAIT: 0,
+  WAKE: 1,
+  REQUEUE: 3,
+  CMP_REQUEUE: 4,
+  WAKE_OP: 5,
+  LOCK_PI: 6,
+  UNLOCK_PI: 7,
+  TRYLOCK_PI: 8,
+  WAIT_BITSET: 9,
+  WAKE_BITSET: 10,
+  LOCK_PI2: 13,
+} as const;
 const FLAG = { PRIVATE: 128, CLOCK_REALTIME: 256 } as const;
 /** The parts of the word of a lock that has an owner. */
 const LOCK = { WAITERS: 1 << 31, OWNER_DIED: 1 << 30, TID: 0x3fff_ffff } as const;
@@ -58,18 +69,28 @@ function futex(thread: GuestThread): Result | Blocking {
   const key = keyOf(thread, thread.long(0));
   const clockId = (thread.int(1) & FLAG.CLOCK_REALTIME) === 0 ? CLOCK.MONOTONIC : CLOCK.REALTIME;
   switch (operation) {
-    case OPERATION.WAIT: return wait(thread, key, ANY, deadlineAt(thread, thread.long(3)));
-    case OPERATION.WAIT_BITSET: return wait(thread, key, thread.int(5), absoluteDeadline(thread, clockId));
-    case OPERATION.WAKE: return wake(key, thread.int(2), ANY);
-    case OPERATION.WAKE_BITSET: return thread.int(5) === 0 ? 'EINVAL' : wake(key, thread.int(2), thread.int(5));
-    case OPERATION.REQUEUE: return requeue(thread, key);
+    case OPERATION.WAIT:
+      return wait(thread, key, ANY, deadlineAt(thread, thread.long(3)));
+    case OPERATION.WAIT_BITSET:
+      return wait(thread, key, thread.int(5), absoluteDeadline(thread, clockId));
+    case OPERATION.WAKE:
+      return wake(key, thread.int(2), ANY);
+    case OPERATION.WAKE_BITSET:
+      return thread.int(5) === 0 ? 'EINVAL' : wake(key, thread.int(2), thread.int(5));
+    case OPERATION.REQUEUE:
+      return requeue(thread, key);
     case OPERATION.CMP_REQUEUE:
       return thread.memory.readInt(thread.long(0)) === thread.int(5) ? requeue(thread, key) : 'EAGAIN';
-    case OPERATION.WAKE_OP: return wakeWithOperation(thread, key);
-    case OPERATION.LOCK_PI: return lock(thread, key, absoluteDeadline(thread, CLOCK.REALTIME));
-    case OPERATION.LOCK_PI2: return lock(thread, key, absoluteDeadline(thread, clockId));
-    case OPERATION.TRYLOCK_PI: return tryLock(thread, key);
-    case OPERATION.UNLOCK_PI: return unlock(thread, key);
+    case OPERATION.WAKE_OP:
+      return wakeWithOperation(thread, key);
+    case OPERATION.LOCK_PI:
+      return lock(thread, key, absoluteDeadline(thread, CLOCK.REALTIME));
+    case OPERATION.LOCK_PI2:
+      return lock(thread, key, absoluteDeadline(thread, clockId));
+    case OPERATION.TRYLOCK_PI:
+      return tryLock(thread, key);
+    case OPERATION.UNLOCK_PI:
+      return unlock(thread, key);
     default:
       thread.unsupported(`futex operation ${operation}`);
       return 'ENOSYS';
@@ -82,7 +103,7 @@ function keyOf({ process: { space } }: GuestThread, address: number): Key {
   const range = space.ranges.at(address);
   const shared = range?.source.shared;
   let queues = queuesByMemory.get(shared ?? space);
-  if (queues === undefined) queuesByMemory.set(shared ?? space, queues = new Map<number, Waiter[]>());
+  if (queues === undefined) queuesByMemory.set(shared ?? space, (queues = new Map<number, Waiter[]>()));
   return { queues, place: shared === undefined ? address : range!.offset + address - range!.start };
 }
 
@@ -125,7 +146,9 @@ function* sleep(thread: GuestThread, key: Key, bits: number, until: SimTime): Bl
 
 /** As on Linux, at least one is woken even if `most` is less. */
 function wake(key: Key, most: number, bits: number): number {
-  const woken = waitersOf(key).filter((waiter) => (waiter.bits & bits) !== 0).slice(0, Math.max(1, most));
+  const woken = waitersOf(key)
+    .filter((waiter) => (waiter.bits & bits) !== 0)
+    .slice(0, Math.max(1, most));
   for (const waiter of woken) {
     move(waiter, undefined);
     waiter.thread.wake();
@@ -145,12 +168,13 @@ function requeue(thread: GuestThread, key: Key): Result {
 function wakeWithOperation(thread: GuestThread, key: Key): Result {
   const address = thread.long(4);
   const code = thread.int(5);
-  const operand = code < 0 ? 1 << (code << 8 >> 20) : code << 8 >> 20;
-  const compared = code << 20 >> 20;
+  const operand = code < 0 ? 1 << ((code << 8) >> 20) : (code << 8) >> 20;
+  const compared = (code << 20) >> 20;
   const old = thread.memory.readInt(address);
-  const value = [operand, old + operand, old | operand, old & ~operand, old ^ operand][code >> 28 & 7];
-  const holds = [old === compared, old !== compared, old < compared, old <= compared, old > compared,
-    old >= compared][code >> 24 & 15];
+  const value = [operand, old + operand, old | operand, old & ~operand, old ^ operand][(code >> 28) & 7];
+  const holds = [old === compared, old !== compared, old < compared, old <= compared, old > compared, old >= compared][
+    (code >> 24) & 15
+  ];
   if (value === undefined || holds === undefined) return 'ENOSYS';
   thread.memory.writeInt(address, value);
   return wake(key, thread.int(2), ANY) + (holds ? wake(keyOf(thread, address), thread.int(3), ANY) : 0);
@@ -161,8 +185,10 @@ function tryLock(thread: GuestThread, key: Key): Result {
   const owner = word & LOCK.TID;
   if (owner === thread.tid) return 'EDEADLK';
   if (owner !== 0) return thread.container.threads.has(owner) ? 'EAGAIN' : 'ESRCH';
-  thread.memory.writeInt(thread.long(0),
-    thread.tid | word & LOCK.OWNER_DIED | (waitersOf(key).length > 0 ? LOCK.WAITERS : 0));
+  thread.memory.writeInt(
+    thread.long(0),
+    thread.tid | (word & LOCK.OWNER_DIED) | (waitersOf(key).length > 0 ? LOCK.WAITERS : 0),
+  );
   return 0;
 }
 
@@ -211,7 +237,7 @@ export function releaseFutexes(thread: GuestThread): void {
 function abandon(thread: GuestThread, address: number): void {
   const word = thread.memory.readInt(address);
   const owner = word & LOCK.TID;
-  if (owner === thread.tid) thread.memory.writeInt(address, word & LOCK.WAITERS | LOCK.OWNER_DIED);
+  if (owner === thread.tid) thread.memory.writeInt(address, (word & LOCK.WAITERS) | LOCK.OWNER_DIED);
   if (owner === thread.tid || owner === 0) wake(keyOf(thread, address), 1, ANY);
 }
 

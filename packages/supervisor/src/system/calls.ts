@@ -17,18 +17,74 @@ const SCHED = { FIFO: 1, RR: 2, BATCH: 3, IDLE: 5, RESET_ON_FORK: 0x4000_0000 } 
 const NICE = { least: -20, most: 19, offset: 20 } as const;
 const UNLIMITED = -1;
 /** By their numbers in getrlimit(2). */
-const RESOURCE_NAMES = ['cpu', 'fsize', 'data', 'stack', 'core', 'rss', 'nproc', 'nofile', 'memlock', 'as', 'locks',
-  'sigpending', 'msgqueue', 'nice', 'rtprio', 'rttime'];
+const RESOURCE_NAMES = [
+  'cpu',
+  'fsize',
+  'data',
+  'stack',
+  'core',
+  'rss',
+  'nproc',
+  'nofile',
+  'memlock',
+  'as',
+  'locks',
+  'sigpending',
+  'msgqueue',
+  'nice',
+  'rtprio',
+  'rttime',
+];
 
 /** Docker's default seccomp profile, or its default capabilities, refuse these. */
-export const REFUSED: readonly CallName[] = ['acct', 'add_key', 'bpf', 'delete_module', 'finit_module',
-  'clock_settime', 'settimeofday', 'get_mempolicy',
-  'init_module', 'io_uring_enter', 'io_uring_register', 'io_uring_setup', 'ioperm', 'iopl', 'kcmp', 'kexec_load',
-  'keyctl', 'mbind', 'migrate_pages', 'move_pages', 'perf_event_open', 'reboot', 'request_key', 'set_mempolicy',
-  'setdomainname', 'sethostname', 'setns', 'swapoff', 'swapon', 'syslog', 'unshare', 'userfaultfd'];
+export const REFUSED: readonly CallName[] = [
+  'acct',
+  'add_key',
+  'bpf',
+  'delete_module',
+  'finit_module',
+  'clock_settime',
+  'settimeofday',
+  'get_mempolicy',
+  'init_module',
+  'io_uring_enter',
+  'io_uring_register',
+  'io_uring_setup',
+  'ioperm',
+  'iopl',
+  'kcmp',
+  'kexec_load',
+  'keyctl',
+  'mbind',
+  'migrate_pages',
+  'move_pages',
+  'perf_event_open',
+  'reboot',
+  'request_key',
+  'set_mempolicy',
+  'setdomainname',
+  'sethostname',
+  'setns',
+  'swapoff',
+  'swapon',
+  'syslog',
+  'unshare',
+  'userfaultfd',
+];
 /** Programs probe for these and do without. rseq(2) would tell the real core. */
-export const ABSENT: readonly CallName[] = ['rseq', 'pidfd_open', 'pidfd_send_signal', 'pkey_alloc', 'futex_waitv',
-  'map_shadow_stack', 'mseal', 'landlock_create_ruleset', 'sched_getattr', 'sched_setattr', 'name_to_handle_at'];
+export const ABSENT: readonly CallName[] = [
+  'rseq',
+  'pidfd_open',
+  'pidfd_send_signal',
+  'pkey_alloc',
+  'futex_waitv',
+  'map_shadow_stack',
+  'mseal',
+  'landlock_create_ruleset',
+  'sched_getattr',
+  'sched_setattr',
+  'name_to_handle_at',
+];
 
 const niceness = new WeakMap<GuestThread, number>();
 
@@ -38,15 +94,33 @@ export const SYSTEM_CALLS: ThreadCalls = {
   ...Object.fromEntries(ABSENT.map((name) => [name, (): Result => 'ENOSYS'])),
   uname(thread) {
     const fields = ['Linux', thread.sys.hostname, KERNEL_RELEASE, KERNEL_VERSION, ABI.machine, '(none)'];
-    thread.memory.write(thread.long(0),
-      Buffer.concat(fields.map((field) =>
-        Buffer.concat([Buffer.from(field).subarray(0, NAME_BYTES - 1)], NAME_BYTES))));
+    thread.memory.write(
+      thread.long(0),
+      Buffer.concat(fields.map((field) => Buffer.concat([Buffer.from(field).subarray(0, NAME_BYTES - 1)], NAME_BYTES))),
+    );
     return 0;
   },
   sysinfo(thread) {
     const { clock, threads } = thread.container;
-    thread.memory.write(thread.long(0), longs(Math.ceil(clock.now / SECOND), 0, 0, 0, 1024 * MEMORY.totalKb,
-      1024 * MEMORY.freeKb, 1024 * MEMORY.sharedKb, 0, 0, 0, threads.size, 0, 0, 1));
+    thread.memory.write(
+      thread.long(0),
+      longs(
+        Math.ceil(clock.now / SECOND),
+        0,
+        0,
+        0,
+        1024 * MEMORY.totalKb,
+        1024 * MEMORY.freeKb,
+        1024 * MEMORY.sharedKb,
+        0,
+        0,
+        0,
+        threads.size,
+        0,
+        0,
+        1,
+      ),
+    );
     return 0;
   },
   getrandom(thread) {
@@ -111,7 +185,7 @@ const isRealTime = (policy: number): boolean => policy === SCHED.FIFO || policy 
 
 function namedThread(thread: GuestThread, tid: number): GuestThread {
   const { threads, processes } = thread.container;
-  const found = tid === 0 ? thread : threads.get(tid) ?? processes.get(tid)?.threads[0];
+  const found = tid === 0 ? thread : (threads.get(tid) ?? processes.get(tid)?.threads[0]);
   if (found === undefined) throw new CallError('ESRCH');
   return found;
 }
@@ -123,11 +197,16 @@ function prioritised(thread: GuestThread): GuestThread {
 }
 
 function processorMask({ process }: GuestThread): number {
-  return process.cores.reduce((mask, index) => mask | 1 << index, 0);
+  return process.cores.reduce((mask, index) => mask | (1 << index), 0);
 }
 
-function limit({ memory, process }: GuestThread, { sys }: GuestProcess, number: number, givenAt: number, oldAt: number):
-Result {
+function limit(
+  { memory, process }: GuestThread,
+  { sys }: GuestProcess,
+  number: number,
+  givenAt: number,
+  oldAt: number,
+): Result {
   const name = RESOURCE_NAMES[number];
   if (name === undefined) return 'EINVAL';
   const resource = RESOURCES.find((each) => each.name === name);

@@ -12,8 +12,14 @@ import { takenReadings } from './readings.js';
 
 /** A loop has run away when it takes this long, after it has twice grown by such a factor with few stops in between. */
 const RUNAWAY = { cpuMs: 1000, growthMin: 1.4, growthMax: 20, stopsBetweenMax: 16 } as const;
-const CLOCK_STOPS: ReadonlySet<number | undefined> = new Set([CALL.clock_gettime, CALL.gettimeofday, CALL.time,
-  CALL.times, CALL.getrusage, STOP.instruction]);
+const CLOCK_STOPS: ReadonlySet<number | undefined> = new Set([
+  CALL.clock_gettime,
+  CALL.gettimeofday,
+  CALL.time,
+  CALL.times,
+  CALL.getrusage,
+  STOP.instruction,
+]);
 
 /** Computing that begins with a clock reading, and has no other reading and no stop. */
 interface Span {
@@ -52,8 +58,11 @@ export class Calibration {
     this.unchargedMs = 0;
     if (cpuMs === 0) return 0;
     log.markCharge({ readings: takenReadings(page), cpuMs });
-    sys.caveat('approximation', `${executable} timed ever longer loops, so its real CPU time counted as virtual time; `
-      + 'this run verifies, but another with the same seed differs');
+    sys.caveat(
+      'approximation',
+      `${executable} timed ever longer loops, so its real CPU time counted as virtual time; `
+        + 'this run verifies, but another with the same seed differs',
+    );
     return cpuMs * MILLISECOND;
   }
 
@@ -68,13 +77,19 @@ export class Calibration {
     }
     const [present, last, earlier] = this.spans as [Span, Span?, Span?];
     present.cpuMs += TICK_MS;
-    return present.cpuMs >= RUNAWAY.cpuMs && last !== undefined && earlier !== undefined
-      && hasGrown(earlier, last) && hasGrown(last, present);
+    return (
+      present.cpuMs >= RUNAWAY.cpuMs
+      && last !== undefined
+      && earlier !== undefined
+      && hasGrown(earlier, last)
+      && hasGrown(last, present)
+    );
   }
 }
 
 function hasGrown(before: Span, after: Span): boolean {
   const growth = after.cpuMs / before.cpuMs;
-  return growth >= RUNAWAY.growthMin && growth <= RUNAWAY.growthMax
-    && after.stop - before.stop <= RUNAWAY.stopsBetweenMax;
+  return (
+    growth >= RUNAWAY.growthMin && growth <= RUNAWAY.growthMax && after.stop - before.stop <= RUNAWAY.stopsBetweenMax
+  );
 }

@@ -19,8 +19,10 @@ const NEVER_READY = (): boolean => false;
 export const TIME_CALLS: ThreadCalls = {
   clock_gettime(thread) {
     const id = thread.int(0);
-    thread.memory.write(thread.long(1),
-      isSystemClock(id) ? longs(...thread.container.clock.read(id)) : timespec(usedNs(thread, id)));
+    thread.memory.write(
+      thread.long(1),
+      isSystemClock(id) ? longs(...thread.container.clock.read(id)) : timespec(usedNs(thread, id)),
+    );
     return 0;
   },
   clock_getres(thread) {
@@ -40,7 +42,10 @@ export const TIME_CALLS: ThreadCalls = {
     return seconds;
   },
   times(thread) {
-    const { usedNs: own, family: { childrenUsedNs } } = thread.process;
+    const {
+      usedNs: own,
+      family: { childrenUsedNs },
+    } = thread.process;
     const [seconds, ns] = thread.container.clock.read(CLOCK.MONOTONIC);
     const ticks = longs(Math.floor(own / TICK_NS), 0, Math.floor(childrenUsedNs / TICK_NS), 0);
     if (thread.long(0) !== 0) thread.memory.write(thread.long(0), ticks);
@@ -51,9 +56,12 @@ export const TIME_CALLS: ThreadCalls = {
     const { process } = thread;
     const who = thread.int(0);
     if (who < RUSAGE.CHILDREN || who > RUSAGE.THREAD) return 'EINVAL';
-    thread.memory.write(thread.long(1),
-      resourceUsage(who === RUSAGE.CHILDREN ? process.family.childrenUsedNs
-        : (who === RUSAGE.SELF ? process : thread).usedNs));
+    thread.memory.write(
+      thread.long(1),
+      resourceUsage(
+        who === RUSAGE.CHILDREN ? process.family.childrenUsedNs : (who === RUSAGE.SELF ? process : thread).usedNs,
+      ),
+    );
     return 0;
   },
   *nanosleep(thread) {
@@ -88,9 +96,16 @@ export function withSlack({ container }: GuestThread, until: SimTime): SimTime {
 function usedNs(thread: GuestThread, clockId: number): number {
   const { container, process } = thread;
   const id = ~(clockId >> 3);
-  const owner = clockId === CLOCK.PROCESS ? process : clockId === CLOCK.THREAD ? thread : clockId >= 0 ? undefined
-    : (clockId & PER_THREAD) === 0 ? container.processes.get(id || process.pid)
-    : container.threads.get(id || thread.tid);
+  const owner =
+    clockId === CLOCK.PROCESS
+      ? process
+      : clockId === CLOCK.THREAD
+        ? thread
+        : clockId >= 0
+          ? undefined
+          : (clockId & PER_THREAD) === 0
+            ? container.processes.get(id || process.pid)
+            : container.threads.get(id || thread.tid);
   if (owner === undefined) throw new CallError('EINVAL');
   return owner.usedNs;
 }
@@ -110,7 +125,12 @@ function* sleep(thread: GuestThread, until: SimTime, restAt: number): Blocking {
 function adjust(thread: GuestThread, address: number): Result {
   if (thread.memory.readInt(address) !== 0) return 'EPERM';
   const [seconds, ns] = thread.container.clock.read(CLOCK.REALTIME);
-  thread.memory.write(address, Buffer.concat([longs(0, 0, 0, 0, 0, 0, 2, 1, 32_768_000, seconds,
-    Math.floor(ns / MICROSECOND), TICK_NS / MICROSECOND)], TIMEX_BYTES));
+  thread.memory.write(
+    address,
+    Buffer.concat(
+      [longs(0, 0, 0, 0, 0, 0, 2, 1, 32_768_000, seconds, Math.floor(ns / MICROSECOND), TICK_NS / MICROSECOND)],
+      TIMEX_BYTES,
+    ),
+  );
   return 0;
 }

@@ -8,12 +8,29 @@ import { setLong } from '../real/registers.js';
 import { CLOCK_WORD } from '../real/clock-page.js';
 
 /** Ids of clock_gettime(2). */
-export const CLOCK = { REALTIME: 0, MONOTONIC: 1, PROCESS: 2, THREAD: 3, MONOTONIC_RAW: 4, REALTIME_COARSE: 5,
-  MONOTONIC_COARSE: 6, BOOTTIME: 7, REALTIME_ALARM: 8, BOOTTIME_ALARM: 9, TAI: 11 } as const;
+export const CLOCK = {
+  REALTIME: 0,
+  MONOTONIC: 1,
+  PROCESS: 2,
+  THREAD: 3,
+  MONOTONIC_RAW: 4,
+  REALTIME_COARSE: 5,
+  MONOTONIC_COARSE: 6,
+  BOOTTIME: 7,
+  REALTIME_ALARM: 8,
+  BOOTTIME_ALARM: 9,
+  TAI: 11,
+} as const;
 
 const WALL_CLOCKS: readonly number[] = [CLOCK.REALTIME, CLOCK.REALTIME_COARSE, CLOCK.REALTIME_ALARM, CLOCK.TAI];
-const VDSO_CLOCKS: readonly number[] = [CLOCK.REALTIME, CLOCK.MONOTONIC, CLOCK.MONOTONIC_RAW, CLOCK.REALTIME_COARSE,
-  CLOCK.MONOTONIC_COARSE, CLOCK.BOOTTIME];
+const VDSO_CLOCKS: readonly number[] = [
+  CLOCK.REALTIME,
+  CLOCK.MONOTONIC,
+  CLOCK.MONOTONIC_RAW,
+  CLOCK.REALTIME_COARSE,
+  CLOCK.MONOTONIC_COARSE,
+  CLOCK.BOOTTIME,
+];
 /** What the monotonic clocks show when the lab begins. Programs take small values for "never". */
 export const BOOT_SECONDS = 1000;
 /** The unit of times(2). */
@@ -30,7 +47,9 @@ export class ContainerClock implements Clock {
 
   constructor(private readonly sys: Sys) {}
 
-  get now(): SimTime { return Math.max(this.reached, this.sys.now()); }
+  get now(): SimTime {
+    return Math.max(this.reached, this.sys.now());
+  }
 
   advance(ns: number): void {
     this.reached = this.now + ns;

@@ -46,8 +46,11 @@ const SIGNATURES: Readonly<Record<string, string>> = {
   'fsfs': 'renameat renameat2 linkat',
 };
 const UNKNOWN_SIGNATURE = 'xxxx';
-const SIGNATURE_BY_NAME: ReadonlyMap<string, string> = new Map(Object.entries(SIGNATURES)
-  .flatMap(([signature, names]) => names.split(' ').map((name) => [name as CallName, signature])));
+const SIGNATURE_BY_NAME: ReadonlyMap<string, string> = new Map(
+  Object.entries(SIGNATURES).flatMap(([signature, names]) =>
+    names.split(' ').map((name) => [name as CallName, signature]),
+  ),
+);
 
 const SHOWN_BYTES = 64;
 const AT_FDCWD = -100;
@@ -57,7 +60,7 @@ const DECIMAL_MAX = 0xffff_ffff;
 /** The call at which a thread stands, with its arguments. */
 export function callText(thread: Thread, number: number): string {
   const name = callName(number);
-  const signature = [...SIGNATURE_BY_NAME.get(name) ?? UNKNOWN_SIGNATURE];
+  const signature = [...(SIGNATURE_BY_NAME.get(name) ?? UNKNOWN_SIGNATURE)];
   return `${name}(${signature.map((kind, index) => argumentText(thread, kind, index as ArgumentIndex)).join(', ')})`;
 }
 
@@ -82,7 +85,7 @@ function argumentText(thread: Thread, kind: string, index: ArgumentIndex): strin
   try {
     if (kind === 's') return JSON.stringify(thread.memory.readText(value));
     if (kind !== 'b') return hex(value);
-    const sizeBytes = Math.max(0, thread.long(index + 1 as ArgumentIndex));
+    const sizeBytes = Math.max(0, thread.long((index + 1) as ArgumentIndex));
     const shown = thread.memory.read(value, Math.min(sizeBytes, SHOWN_BYTES)).toString('latin1');
     return `"${shown.replace(/[^ -~]|["\\]/g, escaped)}"${sizeBytes > SHOWN_BYTES ? '...' : ''}`;
   } catch (error) {
@@ -92,7 +95,8 @@ function argumentText(thread: Thread, kind: string, index: ArgumentIndex): strin
 }
 
 function escaped(character: string): string {
-  return '\n\r\t"\\'.includes(character) ? JSON.stringify(character).slice(1, -1)
+  return '\n\r\t"\\'.includes(character)
+    ? JSON.stringify(character).slice(1, -1)
     : `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
 }
 

@@ -9,10 +9,14 @@ import { heldBy } from '../store/tables.js';
 import { Allocator } from './allocator.js';
 
 /** A cluster with the networks `ov`, 10.1.0.0/24, and `small`, which has room for two. */
-function allocating(fixed: ConstructorParameters<typeof ControlBench>[1] = {
-  fixed: ['service-addresses-untold', 'tunnel-ids-anew'] }): ControlBench {
+function allocating(
+  fixed: ConstructorParameters<typeof ControlBench>[1] = { fixed: ['service-addresses-untold', 'tunnel-ids-anew'] },
+): ControlBench {
   const bench = new ControlBench((host) => [new Allocator(host)], fixed);
-  for (const [name, subnet] of [['ov', '10.1.0.0/24'], ['small', '10.2.0.0/29']] as const) {
+  for (const [name, subnet] of [
+    ['ov', '10.1.0.0/24'],
+    ['small', '10.2.0.0/29'],
+  ] as const) {
     bench.given(...network(bench, name, subnet));
   }
   bench.begin();
@@ -20,16 +24,28 @@ function allocating(fixed: ConstructorParameters<typeof ControlBench>[1] = {
 }
 
 function network(bench: ControlBench, name: string, ...subnets: readonly string[]): readonly StoreEvent[] {
-  return createNetwork(bench.tables, specOf(name, { subnets: subnets.map((subnet) =>
-    subnetOf(subnet)) }), { now: 0, host: 0,
-    request: 0, newId: () => '1', raftStatus: { voters: [0], leader: 0, unreachable: [] } }).events
-    // Its name is its id.
-    .map((event) => (event.type === 'StoreNetworkCreated' ? { ...event, id: name }
-      : event.type === 'StoreNetworkAllocated' ? { ...event, network: name } : event));
+  return (
+    createNetwork(bench.tables, specOf(name, { subnets: subnets.map((subnet) => subnetOf(subnet)) }), {
+      now: 0,
+      host: 0,
+      request: 0,
+      newId: () => '1',
+      raftStatus: { voters: [0], leader: 0, unreachable: [] },
+    })
+      .events// Its name is its id.
+      .map((event) =>
+        event.type === 'StoreNetworkCreated'
+          ? { ...event, id: name }
+          : event.type === 'StoreNetworkAllocated'
+            ? { ...event, network: name }
+            : event,
+      )
+  );
 }
 
-const on = (...names: readonly string[]): GivenService =>
-  ({ template: { Networks: names.map((Target) => ({ Target, Aliases: ['alias'] })) } });
+const on = (...names: readonly string[]): GivenService => ({
+  template: { Networks: names.map((Target) => ({ Target, Aliases: ['alias'] })) },
+});
 const published: JsonTable = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
 const held = (bench: ControlBench, owner: string): readonly string[] =>
   heldBy(bench.tables, owner).map(({ address }) => formatIpv4(address));
@@ -38,11 +54,17 @@ const task = { state: 'new' } as const;
 describe('a service', () => {
   it('has a virtual address on each of its networks, and on the mesh if it publishes ports', () => {
     const bench = allocating();
-    expect(bench.when(service('web', { ...on('ov', 'small'), more: published }))).toEqual(['StoreAddressTaken',
-      'StoreAddressTaken', 'StoreAddressTaken', 'allocate web']);
+    expect(bench.when(service('web', { ...on('ov', 'small'), more: published }))).toEqual([
+      'StoreAddressTaken',
+      'StoreAddressTaken',
+      'StoreAddressTaken',
+      'allocate web',
+    ]);
     expect(held(bench, 'web')).toEqual(['10.0.0.2', '10.1.0.2', '10.2.0.2']);
-    expect(bench.tables.services.get('web')!.endpoint).toMatchObject({ mode: 'vip', addresses: [{ prefix: 24 },
-      { network: 'ov', prefix: 24 }, { network: 'small', prefix: 29 }] });
+    expect(bench.tables.services.get('web')!.endpoint).toMatchObject({
+      mode: 'vip',
+      addresses: [{ prefix: 24 }, { network: 'ov', prefix: 24 }, { network: 'small', prefix: 29 }],
+    });
   });
 
   it('has none with dnsrr, nor for ports in host mode', () => {
@@ -56,8 +78,9 @@ describe('a service', () => {
   it('is looked at when nothing but its way to be found changes', () => {
     const bench = allocating();
     bench.when(service('web'));
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', { more: { EndpointSpec: { Mode: 'dnsrr' } } })))
-      .toEqual(['allocate web']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', { more: { EndpointSpec: { Mode: 'dnsrr' } } }))).toEqual([
+      'allocate web',
+    ]);
   });
 
   it('does without the mesh where it was removed', () => {
@@ -77,12 +100,14 @@ describe('a service', () => {
     const bench = allocating();
     bench.when(service('web', on('ov', 'small')));
     expect(bench.when(...serviceUpdate(bench.tables, 'web', { ...on('ov', 'small'), replicas: 9 }))).toEqual([]);
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', on('small'))))
-      .toEqual(['StoreAddressReleased', 'allocate web']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', on('small')))).toEqual([
+      'StoreAddressReleased',
+      'allocate web',
+    ]);
     expect(held(bench, 'web')).toEqual(['10.2.0.2']);
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', { ...on('small'),
-      more: { EndpointSpec: { Mode: 'dnsrr' } } })))
-      .toEqual(['StoreAddressReleased', 'allocate web']);
+    expect(
+      bench.when(...serviceUpdate(bench.tables, 'web', { ...on('small'), more: { EndpointSpec: { Mode: 'dnsrr' } } })),
+    ).toEqual(['StoreAddressReleased', 'allocate web']);
   });
 
   it('has no address of its own on the networks that every engine has', () => {
@@ -97,14 +122,22 @@ describe('a service', () => {
 
   it('without room on one network takes nothing on the others, and waits', () => {
     const bench = allocating();
-    bench.when(service('a', on('small')), service('b', on('small')), service('c', on('small')), service('d',
-      on('small')),
-      service('e', on('small')));
+    bench.when(
+      service('a', on('small')),
+      service('b', on('small')),
+      service('c', on('small')),
+      service('d', on('small')),
+      service('e', on('small')),
+    );
     expect(bench.when(service('late', on('ov', 'small')))).toEqual([]);
     expect(held(bench, 'late')).toEqual([]);
     expect(bench.whenTask('late.1', task)).toEqual([]);
-    expect(bench.when({ type: 'StoreServiceRemoved', id: 'a' })).toEqual(['StoreAddressReleased', 'StoreAddressTaken',
-      'StoreAddressTaken', 'allocate late']);
+    expect(bench.when({ type: 'StoreServiceRemoved', id: 'a' })).toEqual([
+      'StoreAddressReleased',
+      'StoreAddressTaken',
+      'StoreAddressTaken',
+      'allocate late',
+    ]);
     expect(held(bench, 'late')).toEqual(['10.1.0.2', '10.2.0.2']);
   });
 });
@@ -115,18 +148,34 @@ describe('a task', () => {
     bench.when(service('web', { ...on('ov'), more: published }));
     expect(bench.whenTask('web.1', task)).toEqual(['StoreAddressTaken', 'StoreAddressTaken', 'allocate web.1']);
     expect(held(bench, 'web.1')).toEqual(['10.0.0.3', '10.1.0.3']);
-    expect(bench.task('web.1').attachments[1]).toEqual({ network: 'ov', address: 0x0a010003, prefix: 24,
-      aliases: ['alias'] });
+    expect(bench.task('web.1').attachments[1]).toEqual({
+      network: 'ov',
+      address: 0x0a010003,
+      prefix: 24,
+      aliases: ['alias'],
+    });
   });
 
   it('gets its addresses in the same decision as its service', () => {
     const bench = allocating();
     bench.end();
-    bench.given(service('web', on('ov'))).givenTask('web.1', task).givenTask('web.2', task);
-    expect(bench.begin()).toEqual(['StoreAddressTaken', 'allocate web', 'StoreAddressTaken', 'allocate web.1',
-      'StoreAddressTaken', 'allocate web.2']);
-    expect([...held(bench, 'web'), ...held(bench, 'web.1'), ...held(bench, 'web.2')])
-      .toEqual(['10.1.0.2', '10.1.0.3', '10.1.0.4']);
+    bench
+      .given(service('web', on('ov')))
+      .givenTask('web.1', task)
+      .givenTask('web.2', task);
+    expect(bench.begin()).toEqual([
+      'StoreAddressTaken',
+      'allocate web',
+      'StoreAddressTaken',
+      'allocate web.1',
+      'StoreAddressTaken',
+      'allocate web.2',
+    ]);
+    expect([...held(bench, 'web'), ...held(bench, 'web.1'), ...held(bench, 'web.2')]).toEqual([
+      '10.1.0.2',
+      '10.1.0.3',
+      '10.1.0.4',
+    ]);
   });
 
   it('has an address of the next subnet where the first is full', () => {
@@ -158,8 +207,13 @@ describe('a task', () => {
     expect(bench.whenTask('web.7', task)).toEqual([]);
     expect(held(bench, 'web.6')).toEqual([]);
     bench.when({ type: 'StoreTaskDesired', id: 'web.6', desired: 'shutdown', at: 0 });
-    expect(bench.report('web.1', 'complete')).toEqual(['StoreAddressReleased', 'StoreAddressReleased',
-      'StoreAddressTaken', 'StoreAddressTaken', 'allocate web.7']);
+    expect(bench.report('web.1', 'complete')).toEqual([
+      'StoreAddressReleased',
+      'StoreAddressReleased',
+      'StoreAddressTaken',
+      'StoreAddressTaken',
+      'allocate web.7',
+    ]);
   });
 });
 
@@ -174,8 +228,10 @@ describe('a new leader', () => {
   });
 
   it('gives away virtual addresses of services unless that bug is fixed', () => {
-    for (const [fixed, expected] of [[['tunnel-ids-anew'], '10.1.0.2'],
-      [['tunnel-ids-anew', 'service-addresses-untold'], '10.1.0.3']] as const) {
+    for (const [fixed, expected] of [
+      [['tunnel-ids-anew'], '10.1.0.2'],
+      [['tunnel-ids-anew', 'service-addresses-untold'], '10.1.0.3'],
+    ] as const) {
       const bench = allocating({ fixed });
       bench.when(service('web', on('ov')));
       bench.end();

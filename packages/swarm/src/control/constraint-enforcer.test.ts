@@ -2,13 +2,16 @@ import { ControlBench } from '../../test/control-bench.js';
 import { node, nodeUpdate, service, serviceUpdate, type GivenService } from '../../test/control-objects.js';
 import { ConstraintEnforcer } from './constraint-enforcer.js';
 
-const onFast = (disk = 'ssd'): GivenService =>
-  ({ template: { Placement: { Constraints: [`node.labels.disk==${disk}`] } } });
+const onFast = (disk = 'ssd'): GivenService => ({
+  template: { Placement: { Constraints: [`node.labels.disk==${disk}`] } },
+});
 const fast = { Labels: { disk: 'ssd' } };
 
 function enforcing(): ControlBench {
-  return new ControlBench((host) => [new ConstraintEnforcer(host)]).given(...node('a', fast), ...node('b', fast),
-    service('web', onFast()), service('any')).givenTask('web.1', { node: 'a' }).givenTask('any.1', { node: 'a' });
+  return new ControlBench((host) => [new ConstraintEnforcer(host)])
+    .given(...node('a', fast), ...node('b', fast), service('web', onFast()), service('any'))
+    .givenTask('web.1', { node: 'a' })
+    .givenTask('any.1', { node: 'a' });
 }
 
 const REJECTED = 'web.1: rejected, assigned node no longer meets constraints';
@@ -47,12 +50,14 @@ describe('a task whose node does not meet its constraints any more', () => {
     bench.when(...serviceUpdate(bench.tables, 'web', {}));
     expect(bench.when(nodeUpdate('a', {}))).toEqual([]);
     bench.when(...serviceUpdate(bench.tables, 'any', onFast()));
-    expect(bench.when(nodeUpdate('a', { Labels: { x: 'y' } })))
-      .toEqual(['any.1: rejected, assigned node no longer meets constraints']);
+    expect(bench.when(nodeUpdate('a', { Labels: { x: 'y' } }))).toEqual([
+      'any.1: rejected, assigned node no longer meets constraints',
+    ]);
   });
 
   it('is left alone when it is over, or is to end', () => {
-    const bench = enforcing().givenTask('web.2', { node: 'a', state: 'complete' })
+    const bench = enforcing()
+      .givenTask('web.2', { node: 'a', state: 'complete' })
       .givenTask('web.3', { node: 'a', desired: 'shutdown' });
     bench.begin();
     expect(bench.when(nodeUpdate('a', {}))).toEqual([REJECTED]);

@@ -12,20 +12,39 @@ function meets(...constraints: readonly string[]): boolean {
 
 describe('a placement constraint', () => {
   it.each([
-    ['node.id==b', true], ['node.hostname==B', true], ['node.hostname!=b', false], ['node.role==worker', true],
-    ['node.role==manager', false], ['node.platform.os==linux', true], ['node.platform.arch==x86_64', true],
-    ['node.platform.arch==amd64', false], ['node.labels.zone==east', true], ['node.labels.Zone==east', false],
-    ['node.labels.Disk!=hdd', true], ['node.labels.none!=x', true], ['Node.Labels.zone == east', true],
-    ['engine.labels.gpu==1', false], ['engine.labels.gpu!=1', true], ['node.labels.==x', false], ['disk!=ssd', false],
+    ['node.id==b', true],
+    ['node.hostname==B', true],
+    ['node.hostname!=b', false],
+    ['node.role==worker', true],
+    ['node.role==manager', false],
+    ['node.platform.os==linux', true],
+    ['node.platform.arch==x86_64', true],
+    ['node.platform.arch==amd64', false],
+    ['node.labels.zone==east', true],
+    ['node.labels.Zone==east', false],
+    ['node.labels.Disk!=hdd', true],
+    ['node.labels.none!=x', true],
+    ['Node.Labels.zone == east', true],
+    ['engine.labels.gpu==1', false],
+    ['engine.labels.gpu!=1', true],
+    ['node.labels.==x', false],
+    ['disk!=ssd', false],
   ])('%s holds for a node: %s', (text, held) => {
     expect(meets(text)).toBe(held);
   });
 
   it.each([
-    ['node.ip==192.168.65.12', true], ['node.ip!=192.168.65.12', false], ['node.ip==192.168.65.11', false],
-    ['node.ip==192.168.65.0/24', true], ['node.ip!=192.168.65.0/24', false], ['node.ip!=10.0.0.0/8', true],
-    ['node.ip==fd00::1', false], ['node.ip!=fd00::1', true], ['node.ip!=fd00::/8', true],
-    ['node.ip==300.1.1.1', false], ['node.ip!=300.1.1.1', false],
+    ['node.ip==192.168.65.12', true],
+    ['node.ip!=192.168.65.12', false],
+    ['node.ip==192.168.65.11', false],
+    ['node.ip==192.168.65.0/24', true],
+    ['node.ip!=192.168.65.0/24', false],
+    ['node.ip!=10.0.0.0/8', true],
+    ['node.ip==fd00::1', false],
+    ['node.ip!=fd00::1', true],
+    ['node.ip!=fd00::/8', true],
+    ['node.ip==300.1.1.1', false],
+    ['node.ip!=300.1.1.1', false],
   ])('%s compares addresses and subnets: %s', (text, held) => {
     expect(meets(text)).toBe(held);
   });

@@ -3,13 +3,14 @@ import { node, service, serviceUpdate, type GivenService } from '../../test/cont
 import type { JsonTable } from '../store/swarm-objects.js';
 import { isDirty } from './dirty.js';
 
-const template = (more: JsonTable): GivenService =>
-  ({ template: { ForceUpdate: 0, ContainerSpec: { Image: 'a', Env: ['A=1'] },
-  ...more } });
+const template = (more: JsonTable): GivenService => ({
+  template: { ForceUpdate: 0, ContainerSpec: { Image: 'a', Env: ['A=1'] }, ...more },
+});
 
 /** Whether a task on the node `a` is outdated once its service, as it was `before`, is as it is `after`. */
 function isOutdated(before: GivenService, after: GivenService, on = 'a'): boolean {
-  const bench = new ControlBench(() => []).given(...node('a', { Labels: { disk: 'ssd' } }), service('web', before))
+  const bench = new ControlBench(() => [])
+    .given(...node('a', { Labels: { disk: 'ssd' } }), service('web', before))
     .givenTask('web.1', on === '' ? { state: 'pending' } : { node: on });
   bench.given(...serviceUpdate(bench.tables, 'web', after));
   return isDirty(bench.tables, bench.task('web.1'), bench.tables.services.get('web')!);
@@ -19,9 +20,11 @@ describe('a task is outdated', () => {
   it.each<[string, GivenService, boolean]>([
     ['nothing', template({}), false],
     ['the number of replicas', { ...template({}), replicas: 9 }, false],
-    ['the order in which a client writes it', { template: { ContainerSpec: { Env: ['A=1'], Image: 'a' },
-      ForceUpdate: 0 } },
-      false],
+    [
+      'the order in which a client writes it',
+      { template: { ContainerSpec: { Env: ['A=1'], Image: 'a' }, ForceUpdate: 0 } },
+      false,
+    ],
     ['the image', template({ ContainerSpec: { Image: 'b', Env: ['A=1'] } }), true],
     ['a part that is gone', template({ ContainerSpec: { Image: 'a' } }), true],
     ['a part that is new', template({ Resources: {} }), true],
@@ -42,8 +45,8 @@ describe('a task is outdated', () => {
 
   it('by another placement and other ports together not, as with Docker', () => {
     const ports = { EndpointSpec: { Ports: [{ TargetPort: 80 }] } };
-    expect(isOutdated(template({}), { ...template({ Placement: { Constraints: ['node.labels.disk==ssd'] } }),
-      more: ports }))
-      .toBe(false);
+    expect(
+      isOutdated(template({}), { ...template({ Placement: { Constraints: ['node.labels.disk==ssd'] } }), more: ports }),
+    ).toBe(false);
   });
 });

@@ -7,8 +7,14 @@ import { confirm, dispatching, lastSent, sentTypes, withSession } from '../../te
 import type { StoreEvent } from '../events.js';
 
 const rotated: StoreEvent = { type: 'StoreKeysRotated', keys: [{ subsystem: 'networking:gossip', key: 'QQ==' }] };
-const network = (id: string): StoreEvent =>
-  ({ type: 'StoreNetworkCreated', id, name: id, ingress: false, spec: {}, createdAt: 0 });
+const network = (id: string): StoreEvent => ({
+  type: 'StoreNetworkCreated',
+  id,
+  name: id,
+  ingress: false,
+  spec: {},
+  createdAt: 0,
+});
 
 /** What is sent while something happens. */
 function sentWhile(bench: ControlBench, act: () => unknown): readonly string[] {
@@ -68,11 +74,15 @@ describe('given a node with a session', () => {
     expect(sentWhile(bench, () => withSession(bench))).toEqual(['0 AgentSessionGiven', '0 AssignmentsSent']);
     expect(sentWhile(bench, () => bench.when({ type: 'StoreNetworkRemoved', id: 'ov' }))).toEqual([]);
     const mesh = [...bench.tables.networks.values()].find(({ ingress }) => ingress)!;
-    expect(sentWhile(bench, () => bench.when({ type: 'StoreNetworkRemoved', id: mesh.id })))
-      .toEqual(['0 AgentSessionGiven']);
+    expect(sentWhile(bench, () => bench.when({ type: 'StoreNetworkRemoved', id: mesh.id }))).toEqual([
+      '0 AgentSessionGiven',
+    ]);
     // Without a mesh the session is said twice: what is new in it, and that nothing is.
-    expect(sentWhile(bench, () => withSession(bench)))
-      .toEqual(['0 AgentSessionGiven', '0 AgentSessionGiven', '0 AssignmentsSent']);
+    expect(sentWhile(bench, () => withSession(bench))).toEqual([
+      '0 AgentSessionGiven',
+      '0 AgentSessionGiven',
+      '0 AssignmentsSent',
+    ]);
   });
 });
 
@@ -130,7 +140,7 @@ describe('given a node with a session and no task', () => {
     expect(sentWhile(bench, () => bench.wait(1))).toEqual(['0 AssignmentsSent']);
   });
 
-  it('when a task comes, then it hears of its service\'s endpoint, and of nothing that it does not want', () => {
+  it("when a task comes, then it hears of its service's endpoint, and of nothing that it does not want", () => {
     const bench = idle();
     confirm(bench);
     const endpoint = { mode: 'vip', addresses: [], ports: [] };
@@ -144,14 +154,18 @@ describe('given a node with a session and no task', () => {
   it('when its secret is a template, then it gets the labels that it may name', () => {
     const bench = dispatching().given(
       { type: 'StoreSecretCreated', id: 's', kind: 'secret', name: 's', spec: { Data: 'QQ==', Templating: {} }, at: 0 },
-      service('web', { template: { ContainerSpec: { Secrets: [{ SecretID: 's', SecretName: 's' }] } },
-        more: { Labels: { tier: 'front' } } }));
+      service('web', {
+        template: { ContainerSpec: { Secrets: [{ SecretID: 's', SecretName: 's' }] } },
+        more: { Labels: { tier: 'front' } },
+      }),
+    );
     bench.begin();
     withSession(bench);
     confirm(bench);
     bench.whenTask('web.1', { node: 'a', state: 'assigned' });
-    expect(lastSent(bench, 'AssignmentsSent').tasks)
-      .toMatchObject([{ secrets: { s: 'QQ==' }, templated: ['s'], serviceLabels: { tier: 'front' } }]);
+    expect(lastSent(bench, 'AssignmentsSent').tasks).toMatchObject([
+      { secrets: { s: 'QQ==' }, templated: ['s'], serviceLabels: { tier: 'front' } },
+    ]);
   });
 });
 
@@ -159,8 +173,10 @@ describe('given a cluster that needed no sessions so far', () => {
   it('when a service comes, then it invites workers without a session, and takes the silent ones for down', () => {
     const bench = dispatching(true).given(...node('c', { Role: 'manager' }));
     bench.begin();
-    expect(sentWhile(bench, () => bench.when(service('web'))))
-      .toEqual(['0 AgentSessionInvited', '1 AgentSessionInvited']);
+    expect(sentWhile(bench, () => bench.when(service('web')))).toEqual([
+      '0 AgentSessionInvited',
+      '1 AgentSessionInvited',
+    ]);
     expect(sentWhile(bench, () => bench.when(service('db')))).toEqual([]);
     bench.isFaultFree = true;
     withSession(bench);

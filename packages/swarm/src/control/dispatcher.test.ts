@@ -13,17 +13,20 @@ describe('a session of a node', () => {
     const { periodNs } = lastSent(bench, 'AgentSessionGiven');
     expect(periodNs).toBeGreaterThanOrEqual(4.5 * SECOND);
     expect(periodNs).toBeLessThan(5.5 * SECOND);
-    expect(lastSent(bench, 'AssignmentsSent')).toMatchObject({ session, assignment: 1, full: true, removed: [],
-      tasks: [{ task: { id: 'web.1' }, serviceName: 'web' }] });
+    expect(lastSent(bench, 'AssignmentsSent')).toMatchObject({
+      session,
+      assignment: 1,
+      full: true,
+      removed: [],
+      tasks: [{ task: { id: 'web.1' }, serviceName: 'web' }],
+    });
   });
 
   it('is refused to a node that the cluster does not know, or that is another host', () => {
     const bench = dispatching();
     bench.begin();
-    expect(bench.receive(0, { type: 'AgentSessionAsked', node: 'x', engine: '' }))
-      .toMatchObject([{ session: '' }]);
-    expect(bench.receive(1, { type: 'AgentSessionAsked', node: 'a', engine: '' }))
-      .toMatchObject([{ session: '' }]);
+    expect(bench.receive(0, { type: 'AgentSessionAsked', node: 'x', engine: '' })).toMatchObject([{ session: '' }]);
+    expect(bench.receive(1, { type: 'AgentSessionAsked', node: 'a', engine: '' })).toMatchObject([{ session: '' }]);
   });
 
   it('makes the node ready, and ends the one before', () => {
@@ -32,8 +35,9 @@ describe('a session of a node', () => {
     const first = withSession(bench);
     expect(bench.tables.nodes.get('a')!.state).toBe('ready');
     withSession(bench);
-    expect(bench.receive(0, { type: 'AgentHeartbeatSent', session: first, taken: 0 }))
-      .toEqual([{ type: 'AgentHeartbeatAnswered', session: first, known: false }]);
+    expect(bench.receive(0, { type: 'AgentHeartbeatSent', session: first, taken: 0 })).toEqual([
+      { type: 'AgentHeartbeatAnswered', session: first, known: false },
+    ]);
   });
 
   it('hears of a new role and of new managers, and ends when the node is removed', () => {
@@ -115,8 +119,12 @@ describe('assignments', () => {
   it('name what changed, and nothing else', () => {
     const bench = assigned();
     bench.whenTask('web.2', { node: 'a', state: 'assigned' });
-    expect(lastSent(bench, 'AssignmentsSent')).toMatchObject({ assignment: 2, full: false, removed: [],
-      tasks: [{ task: { id: 'web.2' } }] });
+    expect(lastSent(bench, 'AssignmentsSent')).toMatchObject({
+      assignment: 2,
+      full: false,
+      removed: [],
+      tasks: [{ task: { id: 'web.2' } }],
+    });
   });
 
   it('wait for the last ones to be taken, and then name all that changed since', () => {
@@ -140,15 +148,22 @@ describe('assignments', () => {
   });
 
   it('carry secrets, and labels of the service where a template wants them', () => {
-    const bench = dispatching().given(
-      { type: 'StoreSecretCreated', id: 's', kind: 'secret', name: 's', spec: { Data: 'QQ==' }, at: 0 },
-      service('web', { template: { ContainerSpec: { Env: ['L={{.Service.Labels}}'],
-        Secrets: [{ SecretID: 's', SecretName: 's' }] } }, more: { Labels: { tier: 'front' } } }))
+    const bench = dispatching()
+      .given(
+        { type: 'StoreSecretCreated', id: 's', kind: 'secret', name: 's', spec: { Data: 'QQ==' }, at: 0 },
+        service('web', {
+          template: {
+            ContainerSpec: { Env: ['L={{.Service.Labels}}'], Secrets: [{ SecretID: 's', SecretName: 's' }] },
+          },
+          more: { Labels: { tier: 'front' } },
+        }),
+      )
       .givenTask('web.1', { node: 'a', state: 'assigned' });
     bench.begin();
     withSession(bench);
-    expect(lastSent(bench, 'AssignmentsSent').tasks)
-      .toMatchObject([{ secrets: { s: 'QQ==' }, serviceLabels: { tier: 'front' } }]);
+    expect(lastSent(bench, 'AssignmentsSent').tasks).toMatchObject([
+      { secrets: { s: 'QQ==' }, serviceLabels: { tier: 'front' } },
+    ]);
   });
 
   it('follow a task as its node reports of it', () => {

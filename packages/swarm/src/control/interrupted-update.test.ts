@@ -6,8 +6,11 @@ import { node, service, serviceUpdate, type GivenService } from '../../test/cont
 import { Orchestrator } from './orchestrator.js';
 import { Updater } from './updater.js';
 
-const version = (ForceUpdate: number): GivenService => ({ replicas: 2, more: { UpdateConfig: { Delay: 3 * SECOND } },
-  template: { ForceUpdate, RestartPolicy: { Condition: 'none' } } });
+const version = (ForceUpdate: number): GivenService => ({
+  replicas: 2,
+  more: { UpdateConfig: { Delay: 3 * SECOND } },
+  template: { ForceUpdate, RestartPolicy: { Condition: 'none' } },
+});
 
 /** An update of two slots whose first one is done; the second one's turn comes after three seconds. */
 function halfWay(): ControlBench {

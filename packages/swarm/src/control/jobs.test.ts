@@ -14,8 +14,9 @@ const created = ({ tables }: ControlBench): readonly string[] =>
   [...tables.tasks.values()].map(({ slot, node: on, desired }) => `${on === '' ? slot : on} ${desired}`);
 
 describe('a replicated job', () => {
-  const replicated = (TotalCompletions: number, MaxConcurrent?: number): GivenService =>
-    ({ mode: { ReplicatedJob: { TotalCompletions, ...(MaxConcurrent === undefined ? {} : { MaxConcurrent }) } } });
+  const replicated = (TotalCompletions: number, MaxConcurrent?: number): GivenService => ({
+    mode: { ReplicatedJob: { TotalCompletions, ...(MaxConcurrent === undefined ? {} : { MaxConcurrent }) } },
+  });
 
   it('runs so many tasks at once, in slots from 0, until so many have ended well', () => {
     const bench = running(replicated(3, 2), node('a'));
@@ -41,8 +42,10 @@ describe('a replicated job', () => {
     const bench = running({ ...replicated(3, 2), template: { RestartPolicy: { Condition: 'none' } } }, node('a'));
     for (const task of ['job.0', 'job.1']) bench.run(task, 'a');
     expect(bench.report('job.0', 'failed')).toEqual(['job.0: desired shutdown']);
-    expect(bench.report('job.1', 'complete'))
-      .toEqual(['create job.0#2, desired complete', 'create job.2, desired complete']);
+    expect(bench.report('job.1', 'complete')).toEqual([
+      'create job.0#2, desired complete',
+      'create job.2, desired complete',
+    ]);
   });
 
   it('runs one at a time if nothing else is said', () => {
@@ -60,8 +63,11 @@ describe('a replicated job', () => {
     const bench = running(replicated(2, 2), node('a'));
     for (const task of ['job.0', 'job.1']) bench.run(task, 'a');
     bench.report('job.0', 'complete');
-    expect(bench.when(...serviceUpdate(bench.tables, 'job', replicated(2, 2)))).toEqual(['job.1: desired remove',
-      'create job.0#2, desired complete', 'create job.1#2, desired complete']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'job', replicated(2, 2)))).toEqual([
+      'job.1: desired remove',
+      'create job.0#2, desired complete',
+      'create job.1#2, desired complete',
+    ]);
   });
 
   it('keeps its tasks on a node that is drained', () => {
@@ -75,9 +81,15 @@ describe('a global job', () => {
   const everywhere: GivenService = { mode: { GlobalJob: {} } };
 
   it('runs once on each node that is ready, active and meets its constraints', () => {
-    const bench = running({ ...everywhere, template: { Placement: { Constraints: ['node.hostname!=e'] } } }, node('a'),
-      node('b', { Availability: 'pause' }), node('c', { state: 'unknown' }), node('d', { state: 'down' }), node('e'),
-      node('f'));
+    const bench = running(
+      { ...everywhere, template: { Placement: { Constraints: ['node.hostname!=e'] } } },
+      node('a'),
+      node('b', { Availability: 'pause' }),
+      node('c', { state: 'unknown' }),
+      node('d', { state: 'down' }),
+      node('e'),
+      node('f'),
+    );
     expect(created(bench)).toEqual(['a complete', 'f complete']);
     bench.run('job@a', 'a');
     expect(bench.report('job@a', 'complete')).toEqual([]);
@@ -116,7 +128,9 @@ describe('a global job', () => {
     const bench = running(everywhere, node('a'));
     bench.run('job@a', 'a');
     bench.report('job@a', 'complete');
-    expect(bench.when(...serviceUpdate(bench.tables, 'job', everywhere)))
-      .toEqual(['job@a: desired remove', 'create job@a#2, desired complete']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'job', everywhere))).toEqual([
+      'job@a: desired remove',
+      'create job@a#2, desired complete',
+    ]);
   });
 });

@@ -6,8 +6,12 @@ import { meetsAll } from './constraint.js';
 import { isInvalid, type Plan } from './plan.js';
 
 /** What a job lacks is made, of what an earlier run left nothing goes on. */
-export function reconcileJob(plan: Plan, service: ServiceRow, tasks: readonly TaskRow[],
-  nodes: Iterable<SwarmNodeRow>): void {
+export function reconcileJob(
+  plan: Plan,
+  service: ServiceRow,
+  tasks: readonly TaskRow[],
+  nodes: Iterable<SwarmNodeRow>,
+): void {
   const ofThisRun = tasks.filter(({ iteration }) => iteration === service.iteration);
   const isGlobal = replicasOf(service.spec) === undefined;
   for (const task of tasks) {
@@ -23,8 +27,9 @@ function fillSlots(plan: Plan, service: ServiceRow, tasks: readonly TaskRow[]): 
   const total = replicasOf(service.spec)!;
   const atOnce = numberAt(tableAt(service.spec, 'Mode', 'ReplicatedJob'), 'MaxConcurrent', 1);
   const completed = new Set(tasks.filter(({ status }) => status.state === 'complete').map(({ slot }) => slot));
-  const running = new Set(tasks.filter((task) => plan.isRunnable(task) && !completed.has(task.slot))
-    .map(({ slot }) => slot));
+  const running = new Set(
+    tasks.filter((task) => plan.isRunnable(task) && !completed.has(task.slot)).map(({ slot }) => slot),
+  );
   // Slots of jobs count from 0, unlike those of other services.
   for (let slot = 0; running.size < Math.min(atOnce, total - completed.size); slot++) {
     if (completed.has(slot) || running.has(slot)) continue;

@@ -4,8 +4,14 @@ import { specOf } from '../../test/store-bench.js';
 import type { StoreEvent } from '../events.js';
 import { KeyRing } from './key-ring.js';
 
-const network = (id: string, encrypted: boolean): StoreEvent =>
-  ({ type: 'StoreNetworkCreated', id, name: id, ingress: false, spec: { ...specOf(id), encrypted }, createdAt: 0 });
+const network = (id: string, encrypted: boolean): StoreEvent => ({
+  type: 'StoreNetworkCreated',
+  id,
+  name: id,
+  ingress: false,
+  spec: { ...specOf(id), encrypted },
+  createdAt: 0,
+});
 const tags = ({ tables }: ControlBench): readonly number[] => tables.keys.map(({ tag }) => tag);
 
 function leading(): ControlBench {

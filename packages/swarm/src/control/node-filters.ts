@@ -30,34 +30,65 @@ export function requirementsOf(task: TaskRow, tables: StoreTables): Requirements
   const eligible = known.get(key) ?? new Set([...tables.nodes.values()].filter(meeting(placement.constraints)));
   if (known.size >= CONSTRAINTS_KEPT) known.clear();
   known.set(key, eligible);
-  return { placement, reserved: reservationOf(task.spec), hostPorts: hostPortsOf(task), eligible,
-    hasPlugins: hasPlugins(task.spec), hasPlatform: hasPlatform(task.spec) };
+  return {
+    placement,
+    reserved: reservationOf(task.spec),
+    hostPorts: hostPortsOf(task),
+    eligible,
+    hasPlugins: hasPlugins(task.spec),
+    hasPlatform: hasPlatform(task.spec),
+  };
 }
 
 /** What every node of a lab offers. */
 const NANO_CPUS = 1_000_000_000;
 const MEMORY_BYTES = 4_294_967_296;
-export const LOG_DRIVERS = new Set(['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local',
-  'logentries', 'splunk', 'syslog', 'none', '']);
+export const LOG_DRIVERS = new Set([
+  'awslogs',
+  'fluentd',
+  'gcplogs',
+  'gelf',
+  'journald',
+  'json-file',
+  'local',
+  'logentries',
+  'splunk',
+  'syslog',
+  'none',
+  '',
+]);
 const VOLUME_DRIVERS = new Set(['local', '']);
 const ARCHITECTURES = new Set(['amd64', 'x86_64', '']);
 const SYSTEMS = new Set(['linux', '']);
 
 function hasPlugins(template: JsonTable): boolean {
-  return LOG_DRIVERS.has(textAt(tableAt(template, 'LogDriver'), 'Name'))
-    && listAt(tableAt(template, 'ContainerSpec'), 'Mounts').every((mount) => textAt(mount, 'Type') !== 'volume'
-      || VOLUME_DRIVERS.has(textAt(tableAt(mount, 'VolumeOptions', 'DriverConfig'), 'Name')));
+  return (
+    LOG_DRIVERS.has(textAt(tableAt(template, 'LogDriver'), 'Name'))
+    && listAt(tableAt(template, 'ContainerSpec'), 'Mounts').every(
+      (mount) =>
+        textAt(mount, 'Type') !== 'volume'
+        || VOLUME_DRIVERS.has(textAt(tableAt(mount, 'VolumeOptions', 'DriverConfig'), 'Name')),
+    )
+  );
 }
 
 function hasPlatform(template: JsonTable): boolean {
   const platforms = listAt(tableAt(template, 'Placement'), 'Platforms');
-  return platforms.length === 0 || platforms.some((platform) =>
-    ARCHITECTURES.has(textAt(platform, 'Architecture')) && SYSTEMS.has(textAt(platform, 'OS')));
+  return (
+    platforms.length === 0
+    || platforms.some(
+      (platform) => ARCHITECTURES.has(textAt(platform, 'Architecture')) && SYSTEMS.has(textAt(platform, 'OS')),
+    )
+  );
 }
 
 /** The first thing that keeps `task` off `node`; undefined when it may run there. */
-export function obstacleTo(task: TaskRow, node: SwarmNodeRow, load: NodeLoad,
-  required: Requirements): Filter | undefined {
+export function obstacleTo(
+  task: TaskRow,
+  node: SwarmNodeRow,
+  load: NodeLoad,
+  required: Requirements,
+): Filter | undefined {
   const { placement, reserved, hostPorts, eligible } = required;
   if (node.state !== 'ready' || node.spec.Availability !== 'active') return 'ready';
   // No node of a lab says that it has any.
@@ -88,6 +119,8 @@ const EXPLANATIONS: Readonly<Record<Filter, (count: number) => string>> = {
 /** Why no node fits: what keeps out most nodes comes first. `counts`: by filter. */
 export function explained(counts: ReadonlyMap<Filter, number>): string {
   const order = Object.keys(EXPLANATIONS);
-  return [...counts].sort(([one, a], [other, b]) => b - a || order.indexOf(one) - order.indexOf(other))
-    .map(([filter, count]) => EXPLANATIONS[filter](count)).join('; ');
+  return [...counts]
+    .sort(([one, a], [other, b]) => b - a || order.indexOf(one) - order.indexOf(other))
+    .map(([filter, count]) => EXPLANATIONS[filter](count))
+    .join('; ');
 }

@@ -1,7 +1,14 @@
 import { SECOND } from '@netreel/sim';
 import { ControlBench } from '../../test/control-bench.js';
-import { node, nodeState, nodeUpdate, reported, service, serviceUpdate,
-  type GivenService } from '../../test/control-objects.js';
+import {
+  node,
+  nodeState,
+  nodeUpdate,
+  reported,
+  service,
+  serviceUpdate,
+  type GivenService,
+} from '../../test/control-objects.js';
 import type { StoreEvent } from '../events.js';
 import { Orchestrator } from './orchestrator.js';
 
@@ -13,8 +20,9 @@ const removed = (id: string): StoreEvent => ({ type: 'StoreServiceRemoved', id }
 
 describe('a replicated service', () => {
   /** A service with these tasks: slot, node, whether it runs. */
-  function scaled(...tasks: readonly (readonly [slot: number, on: string,
-    state?: 'starting' | 'pending'])[]): ControlBench {
+  function scaled(
+    ...tasks: readonly (readonly [slot: number, on: string, state?: 'starting' | 'pending'])[]
+  ): ControlBench {
     const bench = orchestrating(node('a'), node('b'), service('web', { replicas: tasks.length }));
     for (const [slot, on, state = 'running'] of tasks) bench.givenTask(`web.${slot}`, { node: on, state });
     bench.begin();
@@ -26,20 +34,27 @@ describe('a replicated service', () => {
   it('gets a task for each replica, in slots from 1', () => {
     const bench = orchestrating();
     bench.begin();
-    expect(bench.when(service('web', { replicas: 3 })))
-      .toEqual(['create web.1, desired running', 'create web.2, desired running', 'create web.3, desired running']);
+    expect(bench.when(service('web', { replicas: 3 }))).toEqual([
+      'create web.1, desired running',
+      'create web.2, desired running',
+      'create web.3, desired running',
+    ]);
     expect(bench.task('web.2')).toMatchObject({ service: 'web', slot: 2, node: '' });
     expect(bench.when(service('none', { replicas: 0 }))).toEqual([]);
   });
 
   it('fills gaps first when it is scaled up', () => {
-    expect(scale(scaled([1, 'a'], [3, 'b']), 4))
-      .toEqual(['create web.2, desired running', 'create web.4, desired running']);
+    expect(scale(scaled([1, 'a'], [3, 'b']), 4)).toEqual([
+      'create web.2, desired running',
+      'create web.4, desired running',
+    ]);
   });
 
   it('leaves the nodes even when it is scaled down', () => {
-    expect(scale(scaled([1, 'a'], [2, 'a'], [3, 'a'], [4, 'b']), 2))
-      .toEqual(['web.3: desired remove', 'web.2: desired remove']);
+    expect(scale(scaled([1, 'a'], [2, 'a'], [3, 'a'], [4, 'b']), 2)).toEqual([
+      'web.3: desired remove',
+      'web.2: desired remove',
+    ]);
   });
 
   it('loses the highest slots where nodes are even', () => {
@@ -71,7 +86,8 @@ describe('a replicated service', () => {
 
   it('does not fill a slot whose task ended and is not to be restarted', () => {
     const once: GivenService = { replicas: 2, template: { RestartPolicy: { Condition: 'none' } } };
-    const bench = orchestrating(node('a'), service('web', once)).givenTask('web.1', { node: 'a' })
+    const bench = orchestrating(node('a'), service('web', once))
+      .givenTask('web.1', { node: 'a' })
       .givenTask('web.2', { node: 'a' });
     bench.begin();
     expect(bench.report('web.1', 'complete')).toEqual(['web.1: desired shutdown']);
@@ -84,39 +100,48 @@ describe('a replicated service', () => {
     const bench = scaled([1, 'a'], [2, 'b']);
     expect(bench.when(nodeUpdate('a', { Availability: 'pause' }))).toEqual([]);
     expect(bench.when(nodeState('a', 'unknown'))).toEqual([]);
-    expect(bench.when(nodeUpdate('a', { Availability: 'drain' })))
-      .toEqual(['web.1: desired shutdown', 'create web.1#2, desired ready']);
+    expect(bench.when(nodeUpdate('a', { Availability: 'drain' }))).toEqual([
+      'web.1: desired shutdown',
+      'create web.1#2, desired ready',
+    ]);
     expect(bench.when(nodeState('b', 'down'))).toEqual(['web.2: desired shutdown', 'create web.2#2, desired ready']);
     bench.wait(5 * SECOND);
     bench.run('web.2#2', 'b');
-    expect(bench.when({ type: 'StoreTaskRemoved', id: bench.task('web.2#2').id }, { type: 'StoreNodeRemoved',
-      id: 'b' }))
-      .toEqual(['create web.2#3, desired running']);
+    expect(
+      bench.when({ type: 'StoreTaskRemoved', id: bench.task('web.2#2').id }, { type: 'StoreNodeRemoved', id: 'b' }),
+    ).toEqual(['create web.2#3, desired running']);
   });
 });
 
 describe('tasks that end', () => {
   it('have successors though other services were removed', () => {
     const bench = orchestrating(node('a'), node('b'), service('gone'), service('web', { replicas: 2 }))
-      .givenTask('gone.1', { node: 'a' }).givenTask('gone.2', { node: 'b' }).givenTask('web.1', { node: 'a' })
+      .givenTask('gone.1', { node: 'a' })
+      .givenTask('gone.2', { node: 'b' })
+      .givenTask('web.1', { node: 'a' })
       .givenTask('web.2', { node: 'b' });
     bench.begin();
     bench.when(removed('gone'));
     expect(bench.when(nodeState('a', 'down'))).toEqual(['web.1: desired shutdown', 'create web.1#2, desired ready']);
-    expect(bench.when(reported(bench.task('gone.2'), 'failed', 0), reported(bench.task('web.2'), 'failed', 0)))
-      .toEqual(['web.2: desired shutdown', 'create web.2#2, desired ready']);
+    expect(bench.when(reported(bench.task('gone.2'), 'failed', 0), reported(bench.task('web.2'), 'failed', 0))).toEqual(
+      ['web.2: desired shutdown', 'create web.2#2, desired ready'],
+    );
   });
 
   it('have one successor, though their node is down too', () => {
     const bench = orchestrating(node('a'), service('web')).givenTask('web.1', { node: 'a' });
     bench.begin();
-    expect(bench.when(nodeState('a', 'down'), reported(bench.task('web.1'), 'failed', 0)))
-      .toEqual(['web.1: desired shutdown', 'create web.1#2, desired ready']);
+    expect(bench.when(nodeState('a', 'down'), reported(bench.task('web.1'), 'failed', 0))).toEqual([
+      'web.1: desired shutdown',
+      'create web.1#2, desired ready',
+    ]);
   });
 
   it('leave their slot taken or free as the newest one says', () => {
-    const bench = orchestrating(node('a'), service('web', { template: { RestartPolicy: { Condition: 'on-failure' } } }))
-      .givenTask('web.1', { node: 'a', state: 'failed', desired: 'shutdown' });
+    const bench = orchestrating(
+      node('a'),
+      service('web', { template: { RestartPolicy: { Condition: 'on-failure' } } }),
+    ).givenTask('web.1', { node: 'a', state: 'failed', desired: 'shutdown' });
     bench.wait(SECOND);
     bench.givenTask('web.1#2', { node: 'a', state: 'complete', desired: 'shutdown' });
     expect(bench.begin()).toEqual([]);
@@ -127,26 +152,36 @@ describe('tasks that end', () => {
   });
 
   it('are gone with their successors when the service is scaled down at the same moment', () => {
-    const bench = orchestrating(node('a'), service('web', { replicas: 2 })).givenTask('web.1', { node: 'a' })
+    const bench = orchestrating(node('a'), service('web', { replicas: 2 }))
+      .givenTask('web.1', { node: 'a' })
       .givenTask('web.2', { node: 'a' });
     bench.begin();
-    expect(bench.when(reported(bench.task('web.2'), 'failed', 0), ...serviceUpdate(bench.tables, 'web',
-      { replicas: 1 })))
-      .toEqual(['web.2: desired shutdown', 'create web.2#2, desired ready', 'web.2#2: desired remove']);
+    expect(
+      bench.when(reported(bench.task('web.2'), 'failed', 0), ...serviceUpdate(bench.tables, 'web', { replicas: 1 })),
+    ).toEqual(['web.2: desired shutdown', 'create web.2#2, desired ready', 'web.2#2: desired remove']);
   });
 });
 
 describe('a global service', () => {
   const everywhere: GivenService = { mode: { Global: {} } };
-  const onWorkers: GivenService = { ...everywhere,
-    template: { Placement: { Constraints: ['node.labels.disk==ssd'] } } };
+  const onWorkers: GivenService = {
+    ...everywhere,
+    template: { Placement: { Constraints: ['node.labels.disk==ssd'] } },
+  };
 
   it('has a task on each node that is there, not on paused, drained or dead ones', () => {
-    const bench = orchestrating(node('a'), node('b', { Availability: 'pause' }), node('c', { Availability: 'drain' }),
-      node('d', { state: 'down' }), node('e', { state: 'unknown' }));
+    const bench = orchestrating(
+      node('a'),
+      node('b', { Availability: 'pause' }),
+      node('c', { Availability: 'drain' }),
+      node('d', { state: 'down' }),
+      node('e', { state: 'unknown' }),
+    );
     bench.begin();
-    expect(bench.when(service('all', everywhere)))
-      .toEqual(['create all@a, desired running', 'create all@e, desired running']);
+    expect(bench.when(service('all', everywhere))).toEqual([
+      'create all@a, desired running',
+      'create all@e, desired running',
+    ]);
     expect(bench.when(nodeUpdate('b', {}))).toEqual(['create all@b, desired running']);
     expect(bench.when(...node('f'))).toEqual(['create all@f, desired running']);
   });
@@ -175,8 +210,10 @@ describe('a global service', () => {
   });
 
   it('does not begin again where it ended and is not to be restarted', () => {
-    const bench = orchestrating(node('a'), service('all', { ...everywhere,
-      template: { RestartPolicy: { Condition: 'on-failure' } } })).givenTask('all@a');
+    const bench = orchestrating(
+      node('a'),
+      service('all', { ...everywhere, template: { RestartPolicy: { Condition: 'on-failure' } } }),
+    ).givenTask('all@a');
     bench.begin();
     expect(bench.report('all@a', 'complete')).toEqual(['all@a: desired shutdown']);
     expect(bench.when(nodeUpdate('a', { Labels: { x: 'y' } }))).toEqual([]);
@@ -185,8 +222,9 @@ describe('a global service', () => {
   it('replaces outdated tasks at once on a node that is active again', () => {
     const bench = orchestrating(node('a', { Availability: 'pause' }), service('all', everywhere)).givenTask('all@a');
     bench.begin();
-    expect(bench.when(...serviceUpdate(bench.tables, 'all', { ...everywhere, template: { ForceUpdate: 1 } })))
-      .toEqual([]);
+    expect(bench.when(...serviceUpdate(bench.tables, 'all', { ...everywhere, template: { ForceUpdate: 1 } }))).toEqual(
+      [],
+    );
     expect(bench.when(nodeUpdate('a', {}))).toEqual(['create all@a#2, desired running', 'all@a: desired shutdown']);
     expect(bench.when(nodeUpdate('a', { Labels: { x: 'y' } }))).toEqual([]);
   });
@@ -195,41 +233,52 @@ describe('a global service', () => {
     const bench = orchestrating(node('a'), service('all', everywhere)).givenTask('all@a');
     bench.begin();
     bench.when(nodeUpdate('a', { Labels: { x: 'y' } }));
-    expect(bench.when(...serviceUpdate(bench.tables, 'all', { ...everywhere, template: { ForceUpdate: 1 } })))
-      .toEqual([]);
+    expect(bench.when(...serviceUpdate(bench.tables, 'all', { ...everywhere, template: { ForceUpdate: 1 } }))).toEqual(
+      [],
+    );
   });
 
   it('has one new task where an outdated one fails as its node becomes active', () => {
     const bench = orchestrating(node('a', { Availability: 'pause' }), service('all', everywhere)).givenTask('all@a');
     bench.begin();
     bench.when(...serviceUpdate(bench.tables, 'all', { ...everywhere, template: { ForceUpdate: 1 } }));
-    expect(bench.when(nodeUpdate('a', {}), reported(bench.task('all@a'), 'failed', 0)))
-      .toEqual(['all@a: desired shutdown', 'create all@a#2, desired ready']);
+    expect(bench.when(nodeUpdate('a', {}), reported(bench.task('all@a'), 'failed', 0))).toEqual([
+      'all@a: desired shutdown',
+      'create all@a#2, desired ready',
+    ]);
   });
 
   it('has no successor for a task that fails as its node becomes unfit', () => {
     const bench = orchestrating(node('a', { Labels: { disk: 'ssd' } }), service('all', onWorkers)).givenTask('all@a');
     bench.begin();
-    expect(bench.when(nodeUpdate('a', {}), reported(bench.task('all@a'), 'failed', 0)))
-      .toEqual(['all@a: desired shutdown']);
+    expect(bench.when(nodeUpdate('a', {}), reported(bench.task('all@a'), 'failed', 0))).toEqual([
+      'all@a: desired shutdown',
+    ]);
   });
 });
 
 describe('an orchestrator that begins to lead', () => {
   it('makes what is missing and removes what is too much', () => {
     const bench = orchestrating(node('a'), service('web', { replicas: 1 }), service('db'), service('gone'))
-      .givenTask('web.1', { node: 'a' }).givenTask('web.2', { node: 'a' }).givenTask('gone.1', { node: 'a' })
-      .givenTask('gone.2', { node: 'a', desired: 'remove' }).given(removed('gone'));
+      .givenTask('web.1', { node: 'a' })
+      .givenTask('web.2', { node: 'a' })
+      .givenTask('gone.1', { node: 'a' })
+      .givenTask('gone.2', { node: 'a', desired: 'remove' })
+      .given(removed('gone'));
     expect(bench.begin()).toEqual(['web.2: desired remove', 'gone.1: desired remove', 'create db.1, desired running']);
   });
 
   it('restarts what ended, or lost its node, while no manager led', () => {
     const bench = orchestrating(node('a'), node('b', { state: 'down' }), service('web', { replicas: 3 }))
-      .givenTask('web.1', { node: 'a', state: 'failed' }).givenTask('web.2', { node: 'b' })
+      .givenTask('web.1', { node: 'a', state: 'failed' })
+      .givenTask('web.2', { node: 'b' })
       .givenTask('web.3', { node: 'a' });
-    expect(bench.begin()).toEqual(['web.2: desired shutdown', 'create web.2#2, desired ready',
+    expect(bench.begin()).toEqual([
+      'web.2: desired shutdown',
+      'create web.2#2, desired ready',
       'web.1: desired shutdown',
-      'create web.1#2, desired ready']);
+      'create web.1#2, desired ready',
+    ]);
   });
 
   it('lets tasks run that the last leader delayed, when their time comes', () => {

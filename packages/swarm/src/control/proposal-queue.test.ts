@@ -18,10 +18,13 @@ describe('proposals of a leader', () => {
   it('are decided one after the other, each once the one before is committed', () => {
     const { queue, log, commit } = proposing();
     for (const id of ['a', 'b']) {
-      queue.submit(() => {
-        log.push(`decide ${id}`);
-        return [event(id)];
-      }, () => log.push(`done ${id}`));
+      queue.submit(
+        () => {
+          log.push(`decide ${id}`);
+          return [event(id)];
+        },
+        () => log.push(`done ${id}`),
+      );
     }
     expect(log).toEqual(['decide a', 'propose a']);
     commit();
@@ -32,13 +35,19 @@ describe('proposals of a leader', () => {
 
   it('that change nothing are done at once', () => {
     const { queue, log } = proposing();
-    queue.submit(() => [], () => log.push('done'));
+    queue.submit(
+      () => [],
+      () => log.push('done'),
+    );
     expect(log).toEqual(['done']);
   });
 
   it('that follow from a committed one come after those that wait', () => {
     const { queue, log, commit } = proposing();
-    queue.submit(() => [event('a')], () => queue.submit(() => [event('c')]));
+    queue.submit(
+      () => [event('a')],
+      () => queue.submit(() => [event('c')]),
+    );
     queue.submit(() => [event('b')]);
     commit();
     commit();
@@ -64,22 +73,36 @@ describe('proposals of a leader', () => {
 
   it('go on after one whose decision fails', () => {
     const { queue, log } = proposing();
-    whileListening((what) => log.push(`${what} failed`), () => {
-      queue.submit(() => { throw new Error('a bug in a controller'); }, () => log.push('never'));
-      queue.submit(() => [event('b')]);
-    });
+    whileListening(
+      (what) => log.push(`${what} failed`),
+      () => {
+        queue.submit(
+          () => {
+            throw new Error('a bug in a controller');
+          },
+          () => log.push('never'),
+        );
+        queue.submit(() => [event('b')]);
+      },
+    );
     expect(log).toEqual(['a transaction failed', 'propose b']);
   });
 
   it('are forgotten when another manager leads', () => {
     const { queue, log, commit } = proposing();
-    queue.submit(() => [event('a')], () => log.push('never'));
+    queue.submit(
+      () => [event('a')],
+      () => log.push('never'),
+    );
     queue.submit(() => [event('b')]);
     queue.abandon();
     commit();
     expect(log).toEqual(['propose a']);
     const refused = proposing(false);
-    refused.queue.submit(() => [event('a')], () => refused.log.push('never'));
+    refused.queue.submit(
+      () => [event('a')],
+      () => refused.log.push('never'),
+    );
     refused.queue.submit(() => [event('b')]);
     refused.commit();
     expect(refused.log).toEqual(['propose a', 'propose b']);

@@ -3,8 +3,12 @@ import { service, serviceUpdate, type GivenService } from '../../test/control-ob
 import type { JsonTable, ServicePort } from '../store/swarm-objects.js';
 import { Allocator } from './allocator.js';
 
-const port = (TargetPort: number, PublishedPort = 0, Protocol = 'tcp', PublishMode = 'ingress'): JsonTable =>
-  ({ TargetPort, PublishedPort, Protocol, PublishMode });
+const port = (TargetPort: number, PublishedPort = 0, Protocol = 'tcp', PublishMode = 'ingress'): JsonTable => ({
+  TargetPort,
+  PublishedPort,
+  Protocol,
+  PublishMode,
+});
 const publishing = (...Ports: readonly JsonTable[]): GivenService => ({ more: { EndpointSpec: { Ports } } });
 
 function allocating(): ControlBench {
@@ -14,8 +18,12 @@ function allocating(): ControlBench {
 }
 
 const portsOf = (bench: ControlBench, name: string): readonly string[] =>
-  bench.tables.services.get(name)!.endpoint!.ports.map(({ protocol, target, published, mode }: ServicePort) =>
-    `${published}:${target}/${protocol}${mode === 'host' ? ' host' : ''}`);
+  bench.tables.services
+    .get(name)!
+    .endpoint!.ports.map(
+      ({ protocol, target, published, mode }: ServicePort) =>
+        `${published}:${target}/${protocol}${mode === 'host' ? ' host' : ''}`,
+    );
 
 describe('a published port', () => {
   it('has the number that the user wants', () => {

@@ -30,13 +30,17 @@ export class PublishedPorts {
     const isNew = endpoint?.ports.length !== wished.length;
     if (isNew) return wished.map((port) => (isDynamic(port) ? this.choose(port) : port));
     const fixed = wished.filter((port) => !isDynamic(port));
-    const before = endpoint.ports.filter((port) => port.mode === 'ingress'
-      && !fixed.some((each) => keyOf(each) === keyOf(port)));
+    const before = endpoint.ports.filter(
+      (port) => port.mode === 'ingress' && !fixed.some((each) => keyOf(each) === keyOf(port)),
+    );
     // Docker lists them in this order then.
-    return [...fixed, ...wished.filter(isDynamic).map((port) => {
-      const place = before.findIndex(({ protocol, target }) => protocol === port.protocol && target === port.target);
-      return place < 0 ? this.choose(port) : before.splice(place, 1)[0]!;
-    })];
+    return [
+      ...fixed,
+      ...wished.filter(isDynamic).map((port) => {
+        const place = before.findIndex(({ protocol, target }) => protocol === port.protocol && target === port.target);
+        return place < 0 ? this.choose(port) : before.splice(place, 1)[0]!;
+      }),
+    ];
   }
 
   private choose(port: ServicePort): ServicePort {
@@ -60,12 +64,20 @@ export class PublishedPorts {
 /** Whether what a service has is what it wishes, whichever numbers were chosen for it. */
 export function hasPorts(held: readonly ServicePort[], wished: readonly ServicePort[]): boolean {
   const left = [...held];
-  return held.length === wished.length && wished.every((wish) => {
-    const place = left.findIndex((port) => port.protocol === wish.protocol && port.target === wish.target
-      && port.mode === wish.mode && (isDynamic(wish) || port.published === wish.published));
-    if (place >= 0) left.splice(place, 1);
-    return place >= 0;
-  });
+  return (
+    held.length === wished.length
+    && wished.every((wish) => {
+      const place = left.findIndex(
+        (port) =>
+          port.protocol === wish.protocol
+          && port.target === wish.target
+          && port.mode === wish.mode
+          && (isDynamic(wish) || port.published === wish.published),
+      );
+      if (place >= 0) left.splice(place, 1);
+      return place >= 0;
+    })
+  );
 }
 
 function isDynamic({ mode, published }: ServicePort): boolean {

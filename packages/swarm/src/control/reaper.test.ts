@@ -5,17 +5,21 @@ import { TaskReaper } from './reaper.js';
 
 /** A cluster that keeps so many old tasks of a slot; a slot with so many that failed. */
 function reaping(limit: number | undefined, failed: number, given: GivenService = {}): ControlBench {
-  const bench = new ControlBench((host, index) => [new TaskReaper(host, index)],
-    { cluster: limit === undefined ? {} : { Orchestration: { TaskHistoryRetentionLimit: limit } } })
-    .given(...node('a'), service('web', given));
+  const bench = new ControlBench((host, index) => [new TaskReaper(host, index)], {
+    cluster: limit === undefined ? {} : { Orchestration: { TaskHistoryRetentionLimit: limit } },
+  }).given(...node('a'), service('web', given));
   for (let count = 1; count <= failed; count++) {
     bench.givenTask(count === 1 ? 'web.1' : `web.1#${count}`, { node: 'a', state: 'failed', desired: 'shutdown' });
   }
   return bench;
 }
 
-const wish = (id: string, desired: 'shutdown' | 'remove'): StoreEvent =>
-  ({ type: 'StoreTaskDesired', id, desired, at: 0 });
+const wish = (id: string, desired: 'shutdown' | 'remove'): StoreEvent => ({
+  type: 'StoreTaskDesired',
+  id,
+  desired,
+  at: 0,
+});
 
 describe('the history of a slot', () => {
   it('is five tasks, or what the cluster says, with the one that runs', () => {
@@ -39,8 +43,9 @@ describe('the history of a slot', () => {
   });
 
   it('keeps what runs, however old it is', () => {
-    const bench = reaping(1, 0).givenTask('web.1', { node: 'a' }).givenTask('web.1#2', { node: 'a', state: 'failed',
-      desired: 'shutdown' });
+    const bench = reaping(1, 0)
+      .givenTask('web.1', { node: 'a' })
+      .givenTask('web.1#2', { node: 'a', state: 'failed', desired: 'shutdown' });
     expect(bench.begin()).toEqual(['remove web.1#2']);
   });
 
@@ -54,8 +59,9 @@ describe('the history of a slot', () => {
     expect(reaping(undefined, 4, counted).begin()).toEqual(['remove web.1']);
     expect(reaping(1, 3, counted).begin()).toEqual([]);
     expect(reaping(-1, 4, counted).begin()).toEqual(['remove web.1']);
-    expect(reaping(undefined, 3, { template: { RestartPolicy: { MaxAttempts: 1 } } }).begin())
-      .toEqual(['remove web.1']);
+    expect(reaping(undefined, 3, { template: { RestartPolicy: { MaxAttempts: 1 } } }).begin()).toEqual([
+      'remove web.1',
+    ]);
   });
 
   it('is looked at when a task ends or is told to', () => {
@@ -74,11 +80,14 @@ describe('the history of a slot', () => {
 
 describe('a task that is to be removed', () => {
   it('goes when nothing of it runs', () => {
-    const bench = reaping(undefined, 0).givenTask('web.1', { node: 'a' }).givenTask('web.2', { state: 'pending' })
+    const bench = reaping(undefined, 0)
+      .givenTask('web.1', { node: 'a' })
+      .givenTask('web.2', { state: 'pending' })
       .givenTask('web.3', { node: 'a', state: 'assigned' });
     bench.begin();
-    expect(bench.when(wish('web.1', 'remove'), wish('web.2', 'remove'), wish('web.3', 'remove')))
-      .toEqual(['remove web.2']);
+    expect(bench.when(wish('web.1', 'remove'), wish('web.2', 'remove'), wish('web.3', 'remove'))).toEqual([
+      'remove web.2',
+    ]);
     expect(bench.report('web.3', 'shutdown')).toEqual(['remove web.3']);
     expect(bench.report('web.1', 'shutdown')).toEqual(['remove web.1']);
   });

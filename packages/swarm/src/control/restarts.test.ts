@@ -4,13 +4,18 @@ import { node, nodeState, nodeUpdate, service, serviceUpdate, type GivenService 
 import type { JsonTable } from '../store/swarm-objects.js';
 import { Orchestrator } from './orchestrator.js';
 
-const withPolicy = (RestartPolicy: JsonTable, more: GivenService = {}): GivenService =>
-  ({ ...more, template: { RestartPolicy } });
+const withPolicy = (RestartPolicy: JsonTable, more: GivenService = {}): GivenService => ({
+  ...more,
+  template: { RestartPolicy },
+});
 
 /** The task `web.1` runs on `a`, one of two nodes. */
 function running(given: GivenService = {}): ControlBench {
-  const bench = new ControlBench((host, index) => [new Orchestrator(host, index)])
-    .given(...node('a'), ...node('b'), service('web', given));
+  const bench = new ControlBench((host, index) => [new Orchestrator(host, index)]).given(
+    ...node('a'),
+    ...node('b'),
+    service('web', given),
+  );
   bench.begin();
   bench.run('web.1', 'a');
   return bench;
@@ -31,12 +36,18 @@ function failures(bench: ControlBench, times: number, everyNs = 10 * SECOND): nu
 
 describe('a task that ends', () => {
   it.each([
-    ['any', 'failed', true], ['any', 'complete', true], ['any', 'rejected', true],
-    ['on-failure', 'failed', true], ['on-failure', 'complete', false],
-    ['none', 'failed', false], ['none', 'complete', false],
+    ['any', 'failed', true],
+    ['any', 'complete', true],
+    ['any', 'rejected', true],
+    ['on-failure', 'failed', true],
+    ['on-failure', 'complete', false],
+    ['none', 'failed', false],
+    ['none', 'complete', false],
   ] as const)('under the condition %s, %s: has a successor: %s', (Condition, state, hasSuccessor) => {
-    expect(running(withPolicy({ Condition })).report('web.1', state))
-      .toEqual(['web.1: desired shutdown', ...hasSuccessor ? ['create web.1#2, desired ready'] : []]);
+    expect(running(withPolicy({ Condition })).report('web.1', state)).toEqual([
+      'web.1: desired shutdown',
+      ...(hasSuccessor ? ['create web.1#2, desired ready'] : []),
+    ]);
   });
 
   it('is restarted under the rules that it was made with', () => {
@@ -153,8 +164,9 @@ describe('the number of restarts', () => {
   it('begins again when the service is changed', () => {
     const bench = running(withPolicy({ MaxAttempts: 1 }));
     expect(failures(bench, 2)).toBe(1);
-    bench.when(...serviceUpdate(bench.tables, 'web', { template: { RestartPolicy: { MaxAttempts: 1 },
-      ForceUpdate: 1 } }));
+    bench.when(
+      ...serviceUpdate(bench.tables, 'web', { template: { RestartPolicy: { MaxAttempts: 1 }, ForceUpdate: 1 } }),
+    );
     bench.whenTask('web.1#9', { node: 'a' });
     expect(failures(bench, 2)).toBe(1);
   });
@@ -183,17 +195,23 @@ describe('the number of restarts', () => {
     expect(bench.report('web.1#4', 'failed')).toEqual(['web.1#4: desired shutdown']);
   });
 
-  it.each<[string, JsonTable]>([['global service', { Global: {} }], ['replicated job', { ReplicatedJob: {} }]])(
-    'is limited for a %s', (_, mode) => {
-    const bench = new ControlBench((host, index) => [new Orchestrator(host, index)])
-      .given(...node('a'), service('web', withPolicy({ MaxAttempts: 1 }, { mode })));
+  it.each<[string, JsonTable]>([
+    ['global service', { Global: {} }],
+    ['replicated job', { ReplicatedJob: {} }],
+  ])('is limited for a %s', (_, mode) => {
+    const bench = new ControlBench((host, index) => [new Orchestrator(host, index)]).given(
+      ...node('a'),
+      service('web', withPolicy({ MaxAttempts: 1 }, { mode })),
+    );
     bench.begin();
     expect(failures(bench, 2)).toBe(1);
   });
 
   it('is not limited for global jobs, as Docker does not find their earlier restarts', () => {
-    const bench = new ControlBench((host, index) => [new Orchestrator(host, index)])
-      .given(...node('a'), service('job', withPolicy({ MaxAttempts: 1 }, { mode: { GlobalJob: {} } })));
+    const bench = new ControlBench((host, index) => [new Orchestrator(host, index)]).given(
+      ...node('a'),
+      service('job', withPolicy({ MaxAttempts: 1 }, { mode: { GlobalJob: {} } })),
+    );
     bench.begin();
     expect(failures(bench, 4)).toBe(4);
   });

@@ -13,16 +13,24 @@ class VotersBench {
   isBusy = false;
   readonly roles: RoleController;
 
-  constructor(readonly own: number, private voters: readonly number[], ...events: readonly (readonly StoreEvent[])[]) {
+  constructor(
+    readonly own: number,
+    private voters: readonly number[],
+    ...events: readonly (readonly StoreEvent[])[]
+  ) {
     for (const event of events.flat()) evolveStore(this.tables, event);
-    this.roles = new RoleController({ node: own, tables: this.tables, voters: () => this.voters,
+    this.roles = new RoleController({
+      node: own,
+      tables: this.tables,
+      voters: () => this.voters,
       changeVoters: (voters) => {
         if (this.isBusy) return false;
         this.asked.push(`voters ${voters.join(' ')}`);
         this.voters = voters;
         return true;
       },
-      transferLeadership: (target) => this.asked.push(`leader ${target}`) });
+      transferLeadership: (target) => this.asked.push(`leader ${target}`),
+    });
   }
 
   when(event: StoreEvent): readonly string[] {

@@ -17,8 +17,11 @@ function updating(given: GivenService, ...tasks: readonly string[]): ControlBenc
 }
 
 /** A service of so many replicas, in its version `ForceUpdate`. */
-const version = (ForceUpdate: number, replicas: number, UpdateConfig: JsonTable = {}): GivenService =>
-  ({ replicas, template: { ForceUpdate, RestartPolicy: { Condition: 'none' } }, more: { UpdateConfig } });
+const version = (ForceUpdate: number, replicas: number, UpdateConfig: JsonTable = {}): GivenService => ({
+  replicas,
+  template: { ForceUpdate, RestartPolicy: { Condition: 'none' } },
+  more: { UpdateConfig },
+});
 
 /** Three replicas of which a new version is wanted. */
 function three(config: JsonTable): { readonly bench: ControlBench; readonly begun: readonly string[] } {
@@ -42,8 +45,12 @@ describe('a rolling update', () => {
     expect(bench.run('web.3#2', 'b')).toEqual([]);
     expect(bench.wait(5 * SECOND - 1)).toEqual([]);
     expect(bench.wait(1)).toEqual(['web: completed']);
-    expect(status(bench)).toEqual({ State: 'completed', Message: 'update completed', StartedAt: 0,
-      CompletedAt: 5 * SECOND });
+    expect(status(bench)).toEqual({
+      State: 'completed',
+      Message: 'update completed',
+      StartedAt: 0,
+      CompletedAt: 5 * SECOND,
+    });
   });
 
   it('replaces as many at a time as it may', () => {
@@ -89,8 +96,10 @@ describe('a rolling update', () => {
   it('replaces a task that never found a node at once', () => {
     const bench = updating(version(0, 1)).givenTask('web.1#0', { state: 'pending' });
     bench.when(...serviceUpdate(bench.tables, 'web', version(1, 1)));
-    expect(bench.decided.slice(-2)).toMatchObject([{ type: 'StoreTaskCreated' },
-      { type: 'StoreTaskDesired', desired: 'running' }]);
+    expect(bench.decided.slice(-2)).toMatchObject([
+      { type: 'StoreTaskCreated' },
+      { type: 'StoreTaskDesired', desired: 'running' },
+    ]);
   });
 
   it('waits for ever for a new task that finds no node', () => {
@@ -103,14 +112,20 @@ describe('a rolling update', () => {
   it('has nothing to do where only the number of replicas changed', () => {
     const bench = updating(version(0, 2), 'web.1', 'web.2');
     expect(bench.when(...serviceUpdate(bench.tables, 'web', version(0, 3)))).toEqual(['create web.3, desired running']);
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(0, 1))))
-      .toEqual(['web.3: desired remove', 'web.2: desired remove']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(0, 1)))).toEqual([
+      'web.3: desired remove',
+      'web.2: desired remove',
+    ]);
   });
 
   it('does not replace what the new number of replicas removes', () => {
     const bench = updating(version(0, 3), 'web.1', 'web.2', 'web.3');
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(1, 1))))
-      .toEqual(['web.3: desired remove', 'web.2: desired remove', 'web: updating', ...replaced(1)]);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(1, 1)))).toEqual([
+      'web.3: desired remove',
+      'web.2: desired remove',
+      'web: updating',
+      ...replaced(1),
+    ]);
     bench.report('web.1', 'shutdown');
     bench.run('web.1#2', 'a');
     expect(bench.wait(5 * SECOND)).toEqual(['web: completed']);
@@ -119,16 +134,21 @@ describe('a rolling update', () => {
   it('also replaces a task that ended and was not to be restarted', () => {
     const bench = updating(version(0, 1), 'web.1');
     bench.report('web.1', 'complete');
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(1, 1))))
-      .toEqual(['web: updating', 'create web.1#2, desired ready', 'web.1#2: desired running']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(1, 1)))).toEqual([
+      'web: updating',
+      'create web.1#2, desired ready',
+      'web.1#2: desired running',
+    ]);
   });
 
   it('leaves jobs alone', () => {
     const job = (ForceUpdate: number): GivenService => ({ mode: { ReplicatedJob: {} }, template: { ForceUpdate } });
     const bench = updating(job(0));
     bench.run('web.0', 'a');
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', job(1))))
-      .toEqual(['web.0: desired remove', 'create web.0#2, desired complete']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', job(1)))).toEqual([
+      'web.0: desired remove',
+      'create web.0#2, desired complete',
+    ]);
   });
 });
 
@@ -138,8 +158,11 @@ describe('an update of a global service', () => {
   it('goes from node to node, past those that are paused', () => {
     const bench = updating(global(0), 'web@a', 'web@b');
     bench.when(nodeUpdate('a', { Availability: 'pause' }));
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', global(1))))
-      .toEqual(['web: updating', 'web@b: desired shutdown', 'create web@b#2, desired ready']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', global(1)))).toEqual([
+      'web: updating',
+      'web@b: desired shutdown',
+      'create web@b#2, desired ready',
+    ]);
     bench.report('web@b', 'shutdown');
     bench.run('web@b#2', 'b');
     expect(bench.wait(5 * SECOND)).toEqual(['web: completed']);
@@ -161,8 +184,9 @@ describe('an update whose tasks fail', () => {
   it('is paused, and nothing else is replaced', () => {
     const { bench, then } = failing({});
     expect(then).toEqual(['web.1#2: desired shutdown', 'web: paused']);
-    expect(status(bench)['Message'])
-      .toBe(`update paused due to failure or early termination of task ${bench.task('web.1#2').id}`);
+    expect(status(bench)['Message']).toBe(
+      `update paused due to failure or early termination of task ${bench.task('web.1#2').id}`,
+    );
     expect(bench.wait(10 * MINUTE)).toEqual([]);
   });
 
@@ -215,21 +239,30 @@ describe('an update whose tasks fail', () => {
 
   it('is rolled back if it is told to', () => {
     const { bench, then } = failing({ FailureAction: 'rollback' });
-    expect(then).toEqual(['web.1#2: desired shutdown', 'web: rollback_started', 'update web',
-      'create web.1#3, desired running', 'web: rollback_completed']);
-    expect(bench.decided.at(-4)).toMatchObject({ status: {
-      Message: `update rolled back due to failure or early termination of task ${bench.task('web.1#2').id}` } });
-    expect(bench.tables.services.get('web')).toMatchObject({ previous: null,
-      spec: { TaskTemplate: { ForceUpdate: 0 } } });
+    expect(then).toEqual([
+      'web.1#2: desired shutdown',
+      'web: rollback_started',
+      'update web',
+      'create web.1#3, desired running',
+      'web: rollback_completed',
+    ]);
+    expect(bench.decided.at(-4)).toMatchObject({
+      status: { Message: `update rolled back due to failure or early termination of task ${bench.task('web.1#2').id}` },
+    });
+    expect(bench.tables.services.get('web')).toMatchObject({
+      previous: null,
+      spec: { TaskTemplate: { ForceUpdate: 0 } },
+    });
     expect(status(bench)['Message']).toBe('rollback completed');
   });
 
   it('is not rolled back twice', () => {
     const config = { FailureAction: 'rollback' };
     const bench = updating(version(0, 1), 'web.1');
-    bench.when(...serviceUpdate(bench.tables, 'web', { ...version(1, 1), more: { RollbackConfig: config } }).slice(0,
-      1),
-      { type: 'StoreServiceProgressed', id: 'web', status: { State: 'rollback_started' }, at: 0 });
+    bench.when(
+      ...serviceUpdate(bench.tables, 'web', { ...version(1, 1), more: { RollbackConfig: config } }).slice(0, 1),
+      { type: 'StoreServiceProgressed', id: 'web', status: { State: 'rollback_started' }, at: 0 },
+    );
     bench.report('web.1', 'shutdown');
     expect(bench.report('web.1#2', 'failed')).toEqual(['web.1#2: desired shutdown', 'web: rollback_paused']);
     expect(status(bench)['Message']).toMatch(/^rollback paused due to/);
@@ -239,9 +272,12 @@ describe('an update whose tasks fail', () => {
 describe('an update that is broken off', () => {
   it('by a newer one begins again with that', () => {
     const { bench } = three({});
-    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(2, 3))))
-      .toEqual(['web: updating', 'web.1#2: desired shutdown', 'create web.1#3, desired ready',
-        'web.1#3: desired running']);
+    expect(bench.when(...serviceUpdate(bench.tables, 'web', version(2, 3)))).toEqual([
+      'web: updating',
+      'web.1#2: desired shutdown',
+      'create web.1#3, desired ready',
+      'web.1#3: desired running',
+    ]);
     expect(bench.report('web.1', 'shutdown')).toEqual([]);
     expect(bench.report('web.1#2', 'shutdown')).toEqual([]);
   });
@@ -270,7 +306,8 @@ describe('an update that is broken off', () => {
   it('keeps one of two tasks that are as they should be, rather the one that runs', () => {
     const bench = updating(version(0, 1), 'web.1');
     bench.end();
-    bench.givenTask('web.1#2', { node: 'a', state: 'ready', desired: 'ready' })
+    bench
+      .givenTask('web.1#2', { node: 'a', state: 'ready', desired: 'ready' })
       .given({ type: 'StoreServiceProgressed', id: 'web', status: { State: 'updating' }, at: 0 });
     expect(bench.begin()).toEqual(['web.1#2: desired shutdown']);
   });

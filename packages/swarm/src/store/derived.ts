@@ -21,13 +21,13 @@ const ofNetworks = new WeakMap<StoreTables['networks'], OfNetworks>();
 
 export function derivedFromNodes({ nodes }: StoreTables): OfNodes {
   let derived = ofNodes.get(nodes);
-  if (derived === undefined) ofNodes.set(nodes, derived = { eligible: new Map() });
+  if (derived === undefined) ofNodes.set(nodes, (derived = { eligible: new Map() }));
   return derived;
 }
 
 export function derivedFromNetworks({ networks }: StoreTables): OfNetworks {
   let derived = ofNetworks.get(networks);
-  if (derived === undefined) ofNetworks.set(networks, derived = {});
+  if (derived === undefined) ofNetworks.set(networks, (derived = {}));
   return derived;
 }
 
@@ -37,6 +37,8 @@ export function forgetDerived(tables: StoreTables, type: string): void {
   if (!type.startsWith('StoreNode')) return;
   // These two change a row in place, and never its index.
   const isInPlace = type === 'StoreNodeUpdated' || type === 'StoreNodeStatusChanged';
-  ofNodes.set(tables.nodes, { byIndex: isInPlace ? ofNodes.get(tables.nodes)?.byIndex : undefined,
-    eligible: new Map() });
+  ofNodes.set(tables.nodes, {
+    byIndex: isInPlace ? ofNodes.get(tables.nodes)?.byIndex : undefined,
+    eligible: new Map(),
+  });
 }

@@ -15,8 +15,13 @@ it('answers as real Node.js does', () => {
   try {
     const real = execFileSync(process.execPath, [OPERATIONS], { cwd: folder, encoding: 'utf8' });
     const files = new MemoryFiles({ 'operations.cjs': readFileSync(OPERATIONS, 'utf8') });
-    const { stdout, stderr } = new TestLab(labOf(1)).command('host1', 'docker pull -q node:20 > pulled; ' +
-      'docker run --rm -v /operations.cjs:/operations.cjs -w /work node:20 node /operations.cjs', 100 * SECOND, files)!;
+    const { stdout, stderr } = new TestLab(labOf(1)).command(
+      'host1',
+      'docker pull -q node:20 > pulled; '
+        + 'docker run --rm -v /operations.cjs:/operations.cjs -w /work node:20 node /operations.cjs',
+      100 * SECOND,
+      files,
+    )!;
     expect(stderr).toBe('');
     expect(stdout.split('\n')).toEqual(real.split('\n'));
   } finally {

@@ -15,12 +15,17 @@ async function main() {
 
   const lines = node('for (let line = 0; line < 100; line++) console.log(line)');
   let seen = '';
-  lines.stdout.on('data', (piece) => { seen += piece; });
+  lines.stdout.on('data', (piece) => {
+    seen += piece;
+  });
   await once(lines, 'exit');
   console.log('output before the exit:', seen.length);
 
-  console.log('maxBuffer:', spawnSync('echo', ['far too long'], { maxBuffer: 2 }).error.code,
-    summary(spawnSync('yes', { maxBuffer: 100, killSignal: 'SIGKILL' })));
+  console.log(
+    'maxBuffer:',
+    spawnSync('echo', ['far too long'], { maxBuffer: 2 }).error.code,
+    summary(spawnSync('yes', { maxBuffer: 100, killSignal: 'SIGKILL' })),
+  );
   console.log('argv0:', String(spawnSync(process.execPath, ['-p', 'process.argv0'], { argv0: 'worker' }).stdout));
   console.log('typed input:', String(spawnSync('cat', { input: new Uint32Array([0x41414141, 0x42424242]) }).stdout));
   const large = Buffer.alloc(600_000, 200);

@@ -26,10 +26,12 @@ function queues(name) {
     Promise.resolve().then(() => say(name, 'promise of a tick'));
     process.nextTick(() => say(name, 'tick of a tick'));
   });
-  Promise.resolve().then(() => {
-    say(name, 'promise');
-    process.nextTick(() => say(name, 'tick of a promise'));
-  }).then(() => say(name, 'second promise'));
+  Promise.resolve()
+    .then(() => {
+      say(name, 'promise');
+      process.nextTick(() => say(name, 'tick of a promise'));
+    })
+    .then(() => say(name, 'second promise'));
   queueMicrotask(() => say(name, 'microtask'));
   within(name);
   say(name, 'plain');

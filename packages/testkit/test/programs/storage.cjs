@@ -11,8 +11,8 @@ const { gzip } = require('node:zlib');
 const storage = new AsyncLocalStorage();
 
 /** What is kept when `start` calls back. */
-const kept = (name, start) => new Promise((done) => storage.run(name, () =>
-  start(() => done(console.log(name, storage.getStore())))));
+const kept = (name, start) =>
+  new Promise((done) => storage.run(name, () => start(() => done(console.log(name, storage.getStore())))));
 
 async function main() {
   await kept('timer', (done) => setTimeout(done, 1));
@@ -22,15 +22,23 @@ async function main() {
   await kept('lookup', (done) => dns.lookup('localhost', done));
   await kept('child', (done) => exec('true', done));
   await kept('refused', (done) => net.connect(1, '127.0.0.1').on('error', done));
-  const server = http.createServer((request, response) => {
-    storage.run(request.url, () => setTimeout(() => response.end(`${request.url} ${storage.getStore()}`), 1));
-  }).listen(0, '127.0.0.1');
+  const server = http
+    .createServer((request, response) => {
+      storage.run(request.url, () => setTimeout(() => response.end(`${request.url} ${storage.getStore()}`), 1));
+    })
+    .listen(0, '127.0.0.1');
   await new Promise((done) => server.on('listening', done));
   const { port } = server.address();
   const agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
-  await Promise.all(['/a', '/b'].map((path) => kept(`client ${path}`, (done) =>
-    http.get({ agent, path, port, host: '127.0.0.1' }, (response) =>
-      response.on('data', (piece) => console.log(String(piece))).on('end', done)))));
+  await Promise.all(
+    ['/a', '/b'].map((path) =>
+      kept(`client ${path}`, (done) =>
+        http.get({ agent, path, port, host: '127.0.0.1' }, (response) =>
+          response.on('data', (piece) => console.log(String(piece))).on('end', done),
+        ),
+      ),
+    ),
+  );
   agent.destroy();
   server.close();
   console.log(storage.getStore());

@@ -19,8 +19,13 @@ export function withoutPayload<R extends HistoryRecord>(record: R): R {
   }
   if (!isRealPayload(record)) return record;
   const { payload } = body as unknown as { readonly payload: Uint8Array };
-  return { ...record, body: { ...body, payload: body.type === 'InterfaceSent' ? headersOf(payload)
-    : new Uint8Array(payload.length) } as AnyRecord };
+  return {
+    ...record,
+    body: {
+      ...body,
+      payload: body.type === 'InterfaceSent' ? headersOf(payload) : new Uint8Array(payload.length),
+    } as AnyRecord,
+  };
 }
 
 /** A copy of a frame of which nothing is left but its headers, and those of a frame that it carries. */
@@ -44,5 +49,6 @@ function headerBytes(bytes: Uint8Array, start: number): number {
   if (protocol !== PROTOCOL.udp) return transport + UDP.LENGTH;
   const payload = transport + UDP.LENGTH;
   return read16(bytes, transport + UDP.TARGET_PORT) === VXLAN_PORT && payload + VXLAN.LENGTH < bytes.length
-    ? headerBytes(bytes, payload + VXLAN.LENGTH) : payload;
+    ? headerBytes(bytes, payload + VXLAN.LENGTH)
+    : payload;
 }

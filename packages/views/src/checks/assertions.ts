@@ -46,9 +46,11 @@ export class AssertionCheck implements LabCheck {
   }
 
   judgements(): readonly Judgement[] {
-    return [...this.failures,
+    return [
+      ...this.failures,
       ...[...this.invariants].flatMap(([name, held]) => (held ? [{ name, held, detail: '' }] : [])),
-      ...[...this.goals].map(([name, held]): Judgement => ({ name, held, detail: '', isGoal: true }))];
+      ...[...this.goals].map(([name, held]): Judgement => ({ name, held, detail: '', isGoal: true })),
+    ];
   }
 
   private failure(name: string, cause: Placed): Judgement {
@@ -56,7 +58,15 @@ export class AssertionCheck implements LabCheck {
     const { kind, container, file, line, details } = body as AssertionEvent;
     const trouble = kind === 'unreachable' ? 'reached' : 'failed';
     const place = file === '' ? '' : `, ${file}${line === 0 ? '' : `:${line}`}`;
-    return { name, held: false, at, cause, trouble, detail: `${trouble} in ${container} on ${
-      this.lab.nodes[cause.node]!.name} at ${formatTime(at)}${place}${details === '' ? '' : `: ${details}`}` };
+    return {
+      name,
+      held: false,
+      at,
+      cause,
+      trouble,
+      detail: `${trouble} in ${container} on ${
+        this.lab.nodes[cause.node]!.name
+      } at ${formatTime(at)}${place}${details === '' ? '' : `: ${details}`}`,
+    };
   }
 }

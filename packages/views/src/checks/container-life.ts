@@ -8,8 +8,16 @@ import { NODE_TRAILER, linesOf, uncaughtIn } from './stack-traces.js';
 const LAST_OUTPUT = { ns: SECOND, length: 32_768 } as const;
 
 /** By exit status. Other signals come from outside the program. */
-const FATAL_SIGNALS: ReadonlyMap<number, string> = new Map([[132, 'SIGILL'], [133, 'SIGTRAP'], [134, 'SIGABRT'],
-  [135, 'SIGBUS'], [136, 'SIGFPE'], [139, 'SIGSEGV'], [141, 'SIGPIPE'], [159, 'SIGSYS']]);
+const FATAL_SIGNALS: ReadonlyMap<number, string> = new Map([
+  [132, 'SIGILL'],
+  [133, 'SIGTRAP'],
+  [134, 'SIGABRT'],
+  [135, 'SIGBUS'],
+  [136, 'SIGFPE'],
+  [139, 'SIGSEGV'],
+  [141, 'SIGPIPE'],
+  [159, 'SIGSYS'],
+]);
 const isSignal = (exitCode: number): boolean => exitCode > 128 && exitCode <= 128 + 64;
 const KILLED = 137;
 
@@ -59,7 +67,9 @@ export class ContainerLife {
     const uncaught = uncaughtIn(output);
     if (uncaught !== undefined) return this.crash('exception', cause, uncaught.message, uncaught.place);
     // Indented lines and closing brackets belong to a stack trace or to an object above them.
-    const lastLine = linesOf(output).filter((line) => !/^[\s}\]]/.test(line)).at(-1);
+    const lastLine = linesOf(output)
+      .filter((line) => !/^[\s}\]]/.test(line))
+      .at(-1);
     const reason = lastLine === undefined ? '' : ` after "${lastLine}"`;
     if (signal === undefined) return this.crash('exit', cause, `exit status ${exitCode}${reason}`);
     // A program says why it aborts. Other signals come unannounced, so the last line is about something else.
@@ -72,6 +82,9 @@ export class ContainerLife {
 
   private lastOutput(now: SimTime): string {
     const recent = this.output.filter(({ at }) => now - at <= LAST_OUTPUT.ns);
-    return recent.map(({ text }) => text).join('').slice(-LAST_OUTPUT.length);
+    return recent
+      .map(({ text }) => text)
+      .join('')
+      .slice(-LAST_OUTPUT.length);
   }
 }

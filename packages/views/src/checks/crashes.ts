@@ -22,10 +22,29 @@ const FAILURES_MAX = 20;
 const RELOAD_SIGNALS: ReadonlySet<unknown> = new Set(['1', '10', '12']);
 
 /** How runtimes and drivers say that a server cannot be reached yet. */
-const UNREACHABLE = new RegExp(['ECONN(REFUSED|RESET)', 'E(HOST|NET)UNREACH', 'ETIMEDOUT', 'ENOTFOUND', 'EAI_AGAIN',
-  'gaierror', 'UnknownHost', 'refused', 'unreachable', 'no route to host', 'no such host', 'time(d )?out',
-  'fetch failed', '(not|n\'t|to) (connect|reach|resolve|translate)', 'starting up', 'shutting down', 'not ready',
-  'connection.{0,20}(terminated|closed|reset|lost|failed)'].join('|'), 'i');
+const UNREACHABLE = new RegExp(
+  [
+    'ECONN(REFUSED|RESET)',
+    'E(HOST|NET)UNREACH',
+    'ETIMEDOUT',
+    'ENOTFOUND',
+    'EAI_AGAIN',
+    'gaierror',
+    'UnknownHost',
+    'refused',
+    'unreachable',
+    'no route to host',
+    'no such host',
+    'time(d )?out',
+    'fetch failed',
+    "(not|n't|to) (connect|reach|resolve|translate)",
+    'starting up',
+    'shutting down',
+    'not ready',
+    'connection.{0,20}(terminated|closed|reset|lost|failed)',
+  ].join('|'),
+  'i',
+);
 
 const TASK_NAME = 'com.docker.swarm.task.name';
 
@@ -55,8 +74,10 @@ type Event<Type extends string> = Extract<EngineEvent, { type: Type }>;
 export class CrashCheck implements LabCheck {
   readonly name = 'no-crashes';
   readonly withinNs = 0;
-  readonly watches = new RegExp('^(Container(Created|Renamed|Removed|Started|Died|MemoryExhausted)|OutputWritten'
-    + '|NoticePosted|ProgramMarked|CaveatReported|PowerLost|EngineRestarted|Fault(Added|Removed))$');
+  readonly watches = new RegExp(
+    '^(Container(Created|Renamed|Removed|Started|Died|MemoryExhausted)|OutputWritten'
+      + '|NoticePosted|ProgramMarked|CaveatReported|PowerLost|EngineRestarted|Fault(Added|Removed))$',
+  );
   readonly failures: Judgement[] = [];
   private readonly containers = new Map<string, Container>();
   private readonly subjects = new Map<string, Subject>();
@@ -65,15 +86,22 @@ export class CrashCheck implements LabCheck {
   private readonly ofSetUp = new Set<string>();
 
   see(placed: Placed): void {
-    const { node, record: { at, kind } } = placed;
+    const {
+      node,
+      record: { at, kind },
+    } = placed;
     if (kind !== 'event') return;
     const event = placed.record.body as EngineEvent | HostEvent | CaveatEvent;
     this.disturbances.see(placed);
     switch (event.type) {
-      case 'ContainerCreated': return this.created(node, event);
-      case 'OutputWritten': return this.wrote(event, placed);
-      case 'NoticePosted': return this.noticed(event, at);
-      case 'PowerLost': return this.excuse(NEVER, node);
+      case 'ContainerCreated':
+        return this.created(node, event);
+      case 'OutputWritten':
+        return this.wrote(event, placed);
+      case 'NoticePosted':
+        return this.noticed(event, at);
+      case 'PowerLost':
+        return this.excuse(NEVER, node);
       case 'EngineRestarted':
         this.disturbances.happened(at);
         return this.excuse(at + ENDING_NS.byEngine, node);
@@ -83,8 +111,12 @@ export class CrashCheck implements LabCheck {
       case 'CaveatReported':
         if (event.kind === 'limit') this.excuse(at + ENDING_NS.byLimit, node, event.container);
         return;
-      case 'ContainerRenamed': case 'ContainerRemoved': case 'ContainerStarted': case 'ContainerDied':
-      case 'ContainerMemoryExhausted': return this.changed(event, placed);
+      case 'ContainerRenamed':
+      case 'ContainerRemoved':
+      case 'ContainerStarted':
+      case 'ContainerDied':
+      case 'ContainerMemoryExhausted':
+        return this.changed(event, placed);
       default:
     }
   }
@@ -216,8 +248,15 @@ export class CrashCheck implements LabCheck {
     const { kind, message, cause } = crash;
     const { at } = cause.record;
     const what = withPlace(kind === 'exception' ? `uncaught ${message}` : message, crash);
-    return { name: this.name, held: false, at, cause, trouble: troubleOf(crash), container: name,
-      detail: `${name} crashed at ${formatTime(at)}${lasting}: ${what}` };
+    return {
+      name: this.name,
+      held: false,
+      at,
+      cause,
+      trouble: troubleOf(crash),
+      container: name,
+      detail: `${name} crashed at ${formatTime(at)}${lasting}: ${what}`,
+    };
   }
 }
 

@@ -5,9 +5,19 @@ import { NEVER, type SimTime } from '@netreel/sim';
 import type { Placed } from '../lab-fold.js';
 
 /** Without an end, these are the conditions in which a lab works: they keep nobody from reaching a server. */
-const BEARABLE: ReadonlySet<string> =
-  new Set(['delay', 'duplicate', 'reorder', 'bandwidth', 'clock', 'date', 'slice', 'join', 'slow', 'slow-start',
-    'start-order']);
+const BEARABLE: ReadonlySet<string> = new Set([
+  'delay',
+  'duplicate',
+  'reorder',
+  'bandwidth',
+  'clock',
+  'date',
+  'slice',
+  'join',
+  'slow',
+  'slow-start',
+  'start-order',
+]);
 
 export class Disturbances {
   private firstAt = NEVER;

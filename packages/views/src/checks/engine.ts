@@ -40,14 +40,19 @@ export function uniqueNames(withinNs: number): LabCheck {
 /** Host ports and translated UDP flows are released with their container. */
 export function noLeaks(withinNs: number): LabCheck {
   const watches = /^(HostPort|Ports|Endpoint(Joined|Left)|FlowExpired|Power)/;
-  return hostCheck({ name: 'no-leaks', withinNs, watches },
-    (tables, host) => leakedPort(tables, host) ?? leakedFlow(tables, host));
+  return hostCheck(
+    { name: 'no-leaks', withinNs, watches },
+    (tables, host) => leakedPort(tables, host) ?? leakedFlow(tables, host),
+  );
 }
 
 function leakedPort({ engine }: HostTables, host: string): string | undefined {
   if (engine.hostPorts.size === 0) return undefined;
-  const used = new Set([...engine.endpoints.values()].flatMap(({ published }) =>
-    published.map(({ hostPort, protocol }) => `${hostPort}/${protocol}`)));
+  const used = new Set(
+    [...engine.endpoints.values()].flatMap(({ published }) =>
+      published.map(({ hostPort, protocol }) => `${hostPort}/${protocol}`),
+    ),
+  );
   for (const [space, ports] of engine.hostPorts) {
     for (const number of ports) {
       const port = `${number}${space.slice(space.lastIndexOf('/'))}`;
@@ -62,8 +67,10 @@ function leakedFlow({ engine, kernel }: HostTables, host: string): string | unde
     const { source } = reply;
     if (original.protocol !== UDP || source === original.target || typeof source !== 'number') continue;
     if ([...engine.networks.values()].some(({ addresses }) => addresses.has(source))) continue;
-    return `leaked flow: ${host} forwards port ${original.targetPort}/udp to ${formatIpv4(source)}, ` +
-      'which no container has';
+    return (
+      `leaked flow: ${host} forwards port ${original.targetPort}/udp to ${formatIpv4(source)}, `
+      + 'which no container has'
+    );
   }
   return undefined;
 }

@@ -37,7 +37,10 @@ export function deletesStick(): LabCheck {
         for (const entry of body.entries as unknown as readonly TableEntry[]) {
           const deletion = entry.value === null ? undefined : deletions.get(keyOf(node, entry));
           if (deletion === undefined || deletion.arrivesAt <= (excusedUntil.get(node) ?? 0)) continue;
-          const { tombstone: { lamport, goneAt }, arrivesAt } = deletion;
+          const {
+            tombstone: { lamport, goneAt },
+            arrivesAt,
+          } = deletion;
           if (entry.lamport < lamport && arrivesAt < record.at && record.at < goneAt) {
             revived.set(node, `endpoint ${entry.key.slice(0, 12)} of network ${body.network}`);
           }

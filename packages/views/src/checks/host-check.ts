@@ -3,8 +3,10 @@
 import type { HostTables } from '@netreel/host';
 import type { LabCheck } from '../check-watch.js';
 
-export function hostCheck(head: Omit<LabCheck, 'complaint'>,
-  inspect: (tables: HostTables, host: string) => string | undefined): LabCheck {
+export function hostCheck(
+  head: Omit<LabCheck, 'complaint'>,
+  inspect: (tables: HostTables, host: string) => string | undefined,
+): LabCheck {
   const complaints = new Map<number, string>();
   return {
     ...head,

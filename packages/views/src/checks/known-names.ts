@@ -58,8 +58,12 @@ export class KnownNames {
   }
 
   /** A host answers for the endpoints that run, wherever they do. `hostOf` finds the owner of a record. */
-  complaint(look: Look, host: FoldedHost, network: string, hostOf: (node: number) => FoldedHost | undefined):
-  string | undefined {
+  complaint(
+    look: Look,
+    host: FoldedHost,
+    network: string,
+    hostOf: (node: number) => FoldedHost | undefined,
+  ): string | undefined {
     const { gossip } = host.tables;
     const row = gossip.networks.get(network)!;
     let first: Running | undefined;
@@ -96,8 +100,10 @@ export class KnownNames {
       const running = this.running.get(id);
       const entry = row.entries.endpoint_table.get(id);
       const known = entry !== undefined && isLive(gossip, row, entry) ? entry : undefined;
-      const isRight = running?.network !== network ? known === undefined
-        : known?.node === running.host.node && known.value!.address === running.address;
+      const isRight =
+        running?.network !== network
+          ? known === undefined
+          : known?.node === running.host.node && known.value!.address === running.address;
       if (isRight) comparison.differing.delete(id);
       else comparison.differing.add(id);
     };

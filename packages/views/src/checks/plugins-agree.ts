@@ -18,8 +18,9 @@ export function pluginsAgree(withinNs: number): LabCheck {
     watches: /^(AgentRow|Address(Mapped|Unmapped)|Weave|LinkMacSet|Endpoint(Joined|Left)|Network(Created|Removed))/,
     complaint(fold) {
       for (const [driver, compare] of Object.entries(DRIVERS)) {
-        const hosts = fold.hosts().filter(({ tables }) =>
-          [...tables.engine.networks.values()].some((network) => network.driver === driver));
+        const hosts = fold
+          .hosts()
+          .filter(({ tables }) => [...tables.engine.networks.values()].some((network) => network.driver === driver));
         for (const host of hosts) {
           const complaint = compare(host, hosts, fold.hosts());
           if (complaint !== undefined) return complaint;
@@ -62,6 +63,7 @@ function weave(host: FoldedHost, hosts: readonly FoldedHost[], all: readonly Fol
   }
   // A router also runs, and gives address space away, on a host without the network.
   const routers = new Set(all.map(({ tables }) => tables.plugins.weave.self));
-  return tokens.size === 0 || [...tokens.values()].some(({ owner }) => routers.has(owner)) ? undefined
+  return tokens.size === 0 || [...tokens.values()].some(({ owner }) => routers.has(owner))
+    ? undefined
     : `no address range: all ranges that Weave on ${host.name} knows belong to routers that are gone`;
 }

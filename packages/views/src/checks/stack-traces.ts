@@ -20,7 +20,10 @@ export function uncaughtIn(output: string): Uncaught | undefined {
 
 /** The lines that are not empty, without colours and other control characters. */
 export function linesOf(output: string): readonly string[] {
-  return output.split('\n').map(printable).filter((line) => line !== '');
+  return output
+    .split('\n')
+    .map(printable)
+    .filter((line) => line !== '');
 }
 
 /** The lines from the last one that matches on; none if no line does. */
@@ -41,13 +44,15 @@ function ofNode(lines: readonly string[]): Uncaught | undefined {
   const before = lines.slice(0, end);
   const marked = fromLast(before, /^\s*\^+$/);
   const report = marked.length > 0 ? marked.slice(1) : fromLast(before, /^[\w[]/);
-  const source = marked.length > 0 ? before[before.length - marked.length - 2] ?? '' : '';
+  const source = marked.length > 0 ? (before[before.length - marked.length - 2] ?? '') : '';
   const frames = captures(report, /^\s+at (?:.*\()?(?:async )?(?:file:\/\/)?(\/[^()]*:\d+):\d+\)?(?: \{)?$/);
   // An AggregateError has no message, and a code instead.
   const [code] = captures(report, /^ {2}code: '(\w+)'/);
   const first = (report[0] ?? 'an exception').trim();
-  return { message: code === undefined || first.includes(code) ? first : `${first} (${code})`,
-    place: frames[0] ?? /^(?:file:\/\/)?(\/.*:\d+)$/.exec(source)?.[1] ?? '' };
+  return {
+    message: code === undefined || first.includes(code) ? first : `${first} (${code})`,
+    place: frames[0] ?? /^(?:file:\/\/)?(\/.*:\d+)$/.exec(source)?.[1] ?? '',
+  };
 }
 
 /** A traceback that a handler has logged begins at that handler, and one that nothing caught at the main module. */
@@ -56,8 +61,9 @@ function ofPython(lines: readonly string[]): Uncaught | undefined {
   if (!/, in (<module>|_run_module_as_main)$/.test(report[0] ?? '')) return undefined;
   const end = report.findIndex((line) => !line.startsWith(' '));
   if (end < 0) return undefined;
-  const frames = captures(report.slice(0, end), /^ {2}File "([^"]*", line \d+)/)
-    .map((frame) => frame.replace('", line ', ':'));
+  const frames = captures(report.slice(0, end), /^ {2}File "([^"]*", line \d+)/).map((frame) =>
+    frame.replace('", line ', ':'),
+  );
   const own = frames.filter((frame) => !/^<frozen|\/lib\/python[\d.]*(\.zip)?\/(?!(site|dist)-packages)/.test(frame));
   return { message: report[end]!, place: own.at(-1) ?? frames.at(-1) ?? '' };
 }
@@ -78,6 +84,8 @@ function ofRust(lines: readonly string[]): Uncaught | undefined {
 function ofJava(lines: readonly string[]): Uncaught | undefined {
   const report = fromLast(lines, /^Exception in thread "main" /);
   if (report.length === 0) return undefined;
-  return { message: report[0]!.replace('Exception in thread "main" ', ''),
-    place: captures(report, /^ at (?!java\.|jdk\.)[^(]*\((\S+:\d+)\)$/)[0] ?? '' };
+  return {
+    message: report[0]!.replace('Exception in thread "main" ', ''),
+    place: captures(report, /^ at (?!java\.|jdk\.)[^(]*\((\S+:\d+)\)$/)[0] ?? '',
+  };
 }

@@ -4,17 +4,25 @@
 import { type EngineTables, isHostMode } from '@netreel/engine';
 import type { HostTables } from '@netreel/host';
 import type { AnyRecord, LabSpec } from '@netreel/sim';
-import { type ApartMap, type EndpointMap, type HostMap, type NetworkMap, apartOf, endpointOf, headOf,
-  networkOf } from './host-map.js';
+import {
+  type ApartMap,
+  type EndpointMap,
+  type HostMap,
+  type NetworkMap,
+  apartOf,
+  endpointOf,
+  headOf,
+  networkOf,
+} from './host-map.js';
 
 /** A part of the picture. The parts of one kind stand in the order of their keys. */
 export type MapItem =
-  | { readonly kind: 'host' } & Omit<HostMap, 'networks' | 'apart'>
+  | ({ readonly kind: 'host' } & Omit<HostMap, 'networks' | 'apart'>)
   /** `isQuiet`: not drawn while nobody is on it. */
-  | { readonly kind: 'network'; readonly isQuiet: boolean } & Omit<NetworkMap, 'endpoints'>
+  | ({ readonly kind: 'network'; readonly isQuiet: boolean } & Omit<NetworkMap, 'endpoints'>)
   /** `network`: the key of its network. */
-  | { readonly kind: 'endpoint'; readonly network: number } & EndpointMap
-  | { readonly kind: 'apart' } & ApartMap;
+  | ({ readonly kind: 'endpoint'; readonly network: number } & EndpointMap)
+  | ({ readonly kind: 'apart' } & ApartMap);
 
 /** What a part looks like from now on; null for one that is gone. */
 export type ItemChange = readonly [key: number, item: MapItem | null];
@@ -33,15 +41,20 @@ export class HostPicture {
   /** Endpoints that left since the last call. */
   private left: ItemChange[] = [];
 
-  constructor(private readonly lab: LabSpec, private readonly node: number, private readonly tables: HostTables) {
+  constructor(
+    private readonly lab: LabSpec,
+    private readonly node: number,
+    private readonly tables: HostTables,
+  ) {
     for (const id of tables.engine.networks.keys()) this.networks.add(id);
     for (const id of tables.engine.containers.keys()) this.containers.add(id);
   }
 
   /** Notes what an event is about. It has been applied. */
   touch(event: AnyRecord): void {
-    const { type, id, container, network, netns } =
-      event as { readonly [field: string]: unknown } & { readonly type: string };
+    const { type, id, container, network, netns } = event as { readonly [field: string]: unknown } & {
+      readonly type: string;
+    };
     if (type.startsWith('Container')) this.containers.add(id as string);
     else if (typeof container === 'string') this.containers.add(container);
     if (type.startsWith('Endpoint') && typeof id === 'string') this.endpoints.add(id);
@@ -79,8 +92,10 @@ export class HostPicture {
     for (const id of this.containers) {
       const row = engine.containers.get(id);
       for (const endpoint of row?.endpoints ?? []) this.endpoints.add(endpoint.id);
-      draw(this.keyOf(id), row === undefined || row.endpoints.length > 0 ? null
-        : { kind: 'apart', ...apartOf(engine, row) });
+      draw(
+        this.keyOf(id),
+        row === undefined || row.endpoints.length > 0 ? null : { kind: 'apart', ...apartOf(engine, row) },
+      );
       if (row === undefined) this.keys.delete(id);
     }
     for (const id of this.endpoints) {
@@ -108,7 +123,7 @@ export class HostPicture {
 
   private keyOf(id: string): number {
     let key = this.keys.get(id);
-    if (key === undefined) this.keys.set(id, key = ++this.keysGiven);
+    if (key === undefined) this.keys.set(id, (key = ++this.keysGiven));
     return key;
   }
 }

@@ -22,8 +22,16 @@ export interface BalancedService extends Omit<ServiceItem, 'kind' | 'backends'> 
   readonly servers: readonly RealServerRow[];
 }
 
-const EVENTS = new Set(['VirtualServiceAdded', 'VirtualServiceDeleted', 'RealServerAdded', 'RealServerWeighted',
-  'RealServerDeleted', 'NetnsDeleted', 'NetworkRemoved', 'PowerLost']);
+const EVENTS = new Set([
+  'VirtualServiceAdded',
+  'VirtualServiceDeleted',
+  'RealServerAdded',
+  'RealServerWeighted',
+  'RealServerDeleted',
+  'NetnsDeleted',
+  'NetworkRemoved',
+  'PowerLost',
+]);
 
 export function balancedServices({ engine, kernel, gossip }: HostTables): BalancedService[] {
   return [...engine.networks.values()].flatMap((network) => {
@@ -34,10 +42,14 @@ export function balancedServices({ engine, kernel, gossip }: HostTables): Balanc
     for (const { mark, servers } of kernel.balancers.get(netns)?.services.values() ?? []) {
       const match = rules.find((rule) => rule.number === mark)?.matches[0]?.test;
       if (match?.kind !== 'address' || typeof match.address !== 'number') continue;
-      byAddress.set(match.address, [...byAddress.get(match.address) ?? [], ...servers]);
+      byAddress.set(match.address, [...(byAddress.get(match.address) ?? []), ...servers]);
     }
-    return [...byAddress].map(([vip, servers]) =>
-      ({ networkId: network.id, address: formatIpv4(vip), servers, ...announced(gossip, network.id, vip) }));
+    return [...byAddress].map(([vip, servers]) => ({
+      networkId: network.id,
+      address: formatIpv4(vip),
+      servers,
+      ...announced(gossip, network.id, vip),
+    }));
   });
 }
 
@@ -45,8 +57,10 @@ function announced(gossip: HostTables['gossip'], network: string, vip: Ipv4): Pi
   for (const { value } of gossip.networks.get(network)?.entries.endpoint_table.values() ?? []) {
     if (value?.vip !== vip) continue;
     // A task is named SERVICE.SLOT.ID.
-    return { name: value.name.split('.')[0]!,
-      ports: serviceRecordOf(value).ports.map((port) => port.replace(/^(\w+)\/(\d+):(\d+)$/, '$2->$3/$1')) };
+    return {
+      name: value.name.split('.')[0]!,
+      ports: serviceRecordOf(value).ports.map((port) => port.replace(/^(\w+)\/(\d+):(\d+)$/, '$2->$3/$1')),
+    };
   }
   return { name: formatIpv4(vip), ports: [] };
 }

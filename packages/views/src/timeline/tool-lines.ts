@@ -6,15 +6,23 @@ import { type Fields, type Names, cidr, ip } from './names.js';
 
 const hex = (number: unknown): string => Number(number).toString(16);
 
-const rule = (verb: string): Telling => (fields, names) => `${names.place(fields['netns'])}: ip rule ${verb} `
-  + `pref ${Number(fields['priority'])} ${formatRoutingRule(fields as unknown as RoutingRuleRow)}`;
+const rule =
+  (verb: string): Telling =>
+  (fields, names) =>
+    `${names.place(fields['netns'])}: ip rule ${verb} `
+    + `pref ${Number(fields['priority'])} ${formatRoutingRule(fields as unknown as RoutingRuleRow)}`;
 
-const route = (verb: string): Telling => (fields, names) => {
-  const { netns, kind, gateway, link, table } = fields;
-  const way = kind !== 'unicast' ? '' : `${Number(gateway) === 0 ? '' : ` via ${ip(gateway)}`} on ${names.link(link)}`;
-  return `${names.place(netns)}: ip route ${verb} ${String(kind)} ${cidr(fields)}${way} `
-    + `table ${formatTable(Number(table))}`;
-};
+const route =
+  (verb: string): Telling =>
+  (fields, names) => {
+    const { netns, kind, gateway, link, table } = fields;
+    const way =
+      kind !== 'unicast' ? '' : `${Number(gateway) === 0 ? '' : ` via ${ip(gateway)}`} on ${names.link(link)}`;
+    return (
+      `${names.place(netns)}: ip route ${verb} ${String(kind)} ${cidr(fields)}${way} `
+      + `table ${formatTable(Number(table))}`
+    );
+  };
 
 const tc = ({ link, handle }: Fields, names: Names, words: string, rest = ''): string =>
   `${names.link(link)}: tc ${words} ${hex(handle)}: ${rest}`.trimEnd();
@@ -25,13 +33,23 @@ export const TOOL_LINES: Readonly<Record<string, Telling>> = {
   RoutingRuleDeleted: rule('del'),
   PolicyRouteAdded: route('add'),
   PolicyRouteDeleted: route('del'),
-  QdiscAdded: (fields, names) => tc(fields, names,
-    Number(fields['parent']) === 0 ? 'qdisc add root handle'
-      : `qdisc add parent ${hex(fields['parent'])}:${hex(fields['band'])} handle`,
-    `${String(fields['kind'])} ${String(fields['options'])}`),
+  QdiscAdded: (fields, names) =>
+    tc(
+      fields,
+      names,
+      Number(fields['parent']) === 0
+        ? 'qdisc add root handle'
+        : `qdisc add parent ${hex(fields['parent'])}:${hex(fields['band'])} handle`,
+      `${String(fields['kind'])} ${String(fields['options'])}`,
+    ),
   QdiscChanged: (fields, names) => tc(fields, names, 'qdisc change handle', String(fields['options'])),
   QdiscDeleted: (fields, names) => tc(fields, names, 'qdisc del handle'),
-  TrafficFilterAdded: (fields, names) => tc(fields, names, 'filter add parent',
-    `prio ${Number(fields['priority'])} u32 match ${String(fields['keys'])} flowid :${hex(fields['band'])}`),
+  TrafficFilterAdded: (fields, names) =>
+    tc(
+      fields,
+      names,
+      'filter add parent',
+      `prio ${Number(fields['priority'])} u32 match ${String(fields['keys'])} flowid :${hex(fields['band'])}`,
+    ),
   TrafficFilterDeleted: (fields, names) => tc(fields, names, 'filter del parent', `prio ${Number(fields['priority'])}`),
 };

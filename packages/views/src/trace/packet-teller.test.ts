@@ -1,15 +1,22 @@
 import { PacketTeller } from './packet-teller.js';
 import { type Hop, type Trace, Traces } from './traces.js';
 
-const hop = (node: number, direction: Hop['direction'], place: string, reason = ''): Hop =>
-  ({ at: 0, node, direction, place, reason });
+const hop = (node: number, direction: Hop['direction'], place: string, reason = ''): Hop => ({
+  at: 0,
+  node,
+  direction,
+  place,
+  reason,
+});
 
 /** The receiver of a packet that is lost after one for the same address has reached `web` on host2. */
 function receiverOf(...hops: Hop[]): unknown {
   const traces = new Traces();
   const sent = hop(0, 'out', 'eth0 of client');
-  traces.all = [[sent, hop(1, 'in', 'eth0 of web')], [sent, ...hops]]
-    .map((each) => ({ hops: each, text: '', key: '', target: 7, cause: {} }) as Trace);
+  traces.all = [
+    [sent, hop(1, 'in', 'eth0 of web')],
+    [sent, ...hops],
+  ].map((each) => ({ hops: each, text: '', key: '', target: 7, cause: {} }) as Trace);
   return new PacketTeller(['host1', 'host2'], traces).takeUntil(0)[1]!.to;
 }
 

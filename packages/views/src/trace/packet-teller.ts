@@ -22,7 +22,10 @@ export class PacketTeller {
   /** By address, then by node: the container that took packets for it in. Bridges of all hosts share addresses. */
   private readonly holders = new Map<number, Map<number, Station>>();
 
-  constructor(private readonly names: readonly string[], private readonly traces: Traces) {}
+  constructor(
+    private readonly names: readonly string[],
+    private readonly traces: Traces,
+  ) {}
 
   /** Packets that set out by then, in that order; they are told once. */
   takeUntil(until: SimTime): Packet[] {
@@ -41,8 +44,15 @@ export class PacketTeller {
     const seen = all.filter((hop) => hop.direction !== 'lost' || hop === loss);
     const hops = seen.length === 0 ? all : seen;
     const to = loss === undefined ? stationOf(hops[hops.length - 1]!) : this.receiverOf(target, loss, hops);
-    return { at: hops[0]!.at, text, from: stationOf(hops[0]!), to, lost: loss?.reason ?? '', hops,
-      cause: { node: cause.causeNode, sequence: cause.causeSequence } };
+    return {
+      at: hops[0]!.at,
+      text,
+      from: stationOf(hops[0]!),
+      to,
+      lost: loss?.reason ?? '',
+      hops,
+      cause: { node: cause.causeNode, sequence: cause.causeSequence },
+    };
   }
 
   /** What a fault swallowed was on its way to another place than the last that saw it. */
@@ -55,8 +65,9 @@ export class PacketTeller {
     }
     const before = hops[hops.indexOf(loss) - 1];
     // A stack that refuses a packet names no device.
-    const here = stationOf(before?.direction === 'in' && before.node === loss.node && ownerOf(loss.place) === ''
-      ? before : loss);
+    const here = stationOf(
+      before?.direction === 'in' && before.node === loss.node && ownerOf(loss.place) === '' ? before : loss,
+    );
     if (loss.reason !== 'fault' || holders === undefined) return here;
     return holders.get(loss.node) ?? (holders.size === 1 ? [...holders.values()][0]! : here);
   }

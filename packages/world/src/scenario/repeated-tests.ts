@@ -37,23 +37,12 @@ export class RepeatedTests implements Session {
     const [beganAt, lastAt] = [sentAt[0]!, sentAt.at(-1)!];
     const hasPassed = result.exit === 0;
     if (hasPassed) this.passedNs = now - lastAt;
-    requests.push(
-      hasPassed ? Math.floor(this.passedNs / MICROSECOND) : this.failed(result, now - lastAt),
-    );
+    requests.push(hasPassed ? Math.floor(this.passedNs / MICROSECOND) : this.failed(result, now - lastAt));
     const nextAt = this.outsidePause(Math.max(now, lastAt + intervalNs));
     // A long run that fails says nothing about the end, as its cause may be over. One more follows.
     const isOver = (hasPassed ? nextAt : lastAt + intervalNs) >= beganAt + this.lastsNs;
     if (!isOver) return this.begin(nextAt, now);
-    const record = {
-      target: service,
-      isSerial: true,
-      beganAt,
-      intervalNs,
-      timeoutNs,
-      reasons,
-      requests,
-      sentAt,
-    };
+    const record = { target: service, isSerial: true, beganAt, intervalNs, timeoutNs, reasons, requests, sentAt };
     this.result = {
       exit: 0,
       stdout: `${JSON.stringify(record)}\n`,
@@ -79,9 +68,7 @@ export class RepeatedTests implements Session {
   private failed({ exit }: CommandResult, tookNs: number): number {
     const { timeoutNs } = this.plan;
     const reason =
-      tookNs >= timeoutNs
-        ? `Tests not finished in ${timeoutNs / SECOND}s`
-        : `Tests ended with exit status ${exit}`;
+      tookNs >= timeoutNs ? `Tests not finished in ${timeoutNs / SECOND}s` : `Tests ended with exit status ${exit}`;
     if (!this.reasons.includes(reason)) this.reasons.push(reason);
     return -1 - this.reasons.indexOf(reason);
   }

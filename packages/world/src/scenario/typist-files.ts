@@ -26,7 +26,10 @@ export class TypistFiles {
   private readonly hosts = new Map<number, FilesOnHost>();
 
   /** `isPartial`: the lab's hosts have folders that came from outside. */
-  constructor(files: MemoryFiles | { readonly [path: string]: string } = {}, private readonly isPartial = false) {
+  constructor(
+    files: MemoryFiles | { readonly [path: string]: string } = {},
+    private readonly isPartial = false,
+  ) {
     this.shared = files instanceof MemoryFiles ? files : new MemoryFiles(files);
   }
 
@@ -42,9 +45,12 @@ export class TypistFiles {
   private host(node: number): FilesOnHost {
     let host = this.hosts.get(node);
     if (host === undefined) {
-      this.hosts.set(node, host = new FilesOnHost(this.shared, this.isPartial, (name) => {
-        for (const each of this.hosts.values()) each.written(name);
-      }));
+      this.hosts.set(
+        node,
+        (host = new FilesOnHost(this.shared, this.isPartial, (name) => {
+          for (const each of this.hosts.values()) each.written(name);
+        })),
+      );
     }
     return host;
   }
@@ -66,8 +72,11 @@ class FilesOnHost implements HostFiles {
   private view: MemoryFiles | undefined = undefined;
 
   /** `wrote` is told of each name that docker's command line wrote here. */
-  constructor(private readonly shared: MemoryFiles, public isPartial: boolean,
-    private readonly wrote: (name: string) => void) {
+  constructor(
+    private readonly shared: MemoryFiles,
+    public isPartial: boolean,
+    private readonly wrote: (name: string) => void,
+  ) {
     this.wanting = new Set(shared.entries.keys());
   }
 
@@ -163,8 +172,12 @@ class FilesOnHost implements HostFiles {
       if (file === undefined) view.remove(name);
       else view.put(name, file.kind, file.mode, file.kind === 'file' ? bytesOf(file.text) : file.text);
     }
-    return this.view = view;
+    return (this.view = view);
   }
 }
 
-const nameOf = (path: string): string => path.split('/').filter((part) => part !== '' && part !== '.').join('/');
+const nameOf = (path: string): string =>
+  path
+    .split('/')
+    .filter((part) => part !== '' && part !== '.')
+    .join('/');

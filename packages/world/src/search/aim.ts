@@ -26,16 +26,35 @@ export interface Moment {
 }
 
 /** The patterns that do most in a short window, and how often each is taken. */
-const STRIKES = ['kill', 'kill', 'kill', 'power-loss', 'power-loss', 'blackout', 'freeze', 'freeze', 'isolate',
-  'cut-from-peers', 'cut-from-peers', 'deaf-or-mute', 'deaf-or-mute', 'reset', 'lag'];
+const STRIKES = [
+  'kill',
+  'kill',
+  'kill',
+  'power-loss',
+  'power-loss',
+  'blackout',
+  'freeze',
+  'freeze',
+  'isolate',
+  'cut-from-peers',
+  'cut-from-peers',
+  'deaf-or-mute',
+  'deaf-or-mute',
+  'reset',
+  'lag',
+];
 /** Where the strike lies: before the moment, before any answer, or when one from the same host has come. */
 const OFFSETS_NS = [-MICROSECOND, MICROSECOND, 100 * MICROSECOND, 100 * MICROSECOND];
 /** The most random faults behind the strike. */
 const FOLLOWING_MAX = 2;
 
 /** The past of `parent` before `moment`, a fault at it, and perhaps more. Undefined if the budget has no such fault. */
-export function aimedPlan(budget: Budget, parent: readonly WrittenStep[], moment: Moment, seed: number):
-Plan | undefined {
+export function aimedPlan(
+  budget: Budget,
+  parent: readonly WrittenStep[],
+  moment: Moment,
+  seed: number,
+): Plan | undefined {
   const stream = new RandomStream(seed, 'explore/aim');
   const strike = strikeAt(moment, stream, budget);
   if (strike === undefined) return undefined;
@@ -48,27 +67,39 @@ Plan | undefined {
   if (used > most) return undefined;
   const from = Math.ceil((at + 2 * MILLISECOND) / GRAIN_NS) * GRAIN_NS;
   const count = Math.max(least - used, Math.min(most - used, stream.below(FOLLOWING_MAX + 1)));
-  const following = from > budget.between[1] ? []
-    : drawSchedule({ ...budget, count: [count, count], between: [from, budget.between[1]] }, seed);
-  return [...past, strike, pinned({ seed }, at + MILLISECOND), ...following]
-    .map((step) => ({ step, at: momentOf(step), seed }));
+  const following =
+    from > budget.between[1]
+      ? []
+      : drawSchedule({ ...budget, count: [count, count], between: [from, budget.between[1]] }, seed);
+  return [...past, strike, pinned({ seed }, at + MILLISECOND), ...following].map((step) => ({
+    step,
+    at: momentOf(step),
+    seed,
+  }));
 }
 
 /** The step with its fault lifted soon after `at`, if it would last longer. */
 function endedBy(step: WrittenStep, at: SimTime): WrittenStep {
   const lengthNs = (Math.floor((at + MILLISECOND - momentOf(step)) / GRAIN_NS) + 1) * GRAIN_NS;
-  return endOf(step) <= momentOf(step) + lengthNs ? step
-    : { ...step, fault: { ...step['fault'] as WrittenFault, for: writeDuration(lengthNs) } };
+  return endOf(step) <= momentOf(step) + lengthNs
+    ? step
+    : { ...step, fault: { ...(step['fault'] as WrittenFault), for: writeDuration(lengthNs) } };
 }
 
 /** An aimed step at another moment with its label. */
 export function aimedAgain(step: WrittenStep, moment: Moment, budget: Budget): WrittenStep {
   const { offsetNs, container } = step['aim'] as { readonly offsetNs: number; readonly container: string };
   const hostOf = (name: string): string => budget.application?.targets.find((each) => each.name === name)?.host ?? '';
-  const swaps = new Map([[container, moment.container], [moment.container, container],
-    [hostOf(container), hostOf(moment.container)], [hostOf(moment.container), hostOf(container)]]);
-  const fault = JSON.parse(JSON.stringify(step['fault']), (_key, value: unknown) =>
-    (typeof value === 'string' && swaps.get(value)) || value) as WrittenFault;
+  const swaps = new Map([
+    [container, moment.container],
+    [moment.container, container],
+    [hostOf(container), hostOf(moment.container)],
+    [hostOf(moment.container), hostOf(container)],
+  ]);
+  const fault = JSON.parse(
+    JSON.stringify(step['fault']),
+    (_key, value: unknown) => (typeof value === 'string' && swaps.get(value)) || value,
+  ) as WrittenFault;
   return aimed(moment, offsetNs, moment.calls === undefined ? fault : { ...fault, 'after-file-calls': moment.calls });
 }
 
@@ -82,27 +113,34 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): Written
   // What a client does is the moment to hit a server.
   const target = own ?? (moment.kind === 'file' ? undefined : pick(stream, application.targets));
   if (target === undefined) return undefined;
-  const possible = kindsFor(budget.kinds, budget.cluster.hosts.length, application)
-    .filter(({ name }) => name !== 'power-loss' || application.ownHosts.includes(target.host));
+  const possible = kindsFor(budget.kinds, budget.cluster.hosts.length, application).filter(
+    ({ name }) => name !== 'power-loss' || application.ownHosts.includes(target.host),
+  );
   const names = moment.kind === 'file' ? ['kill', 'power-loss'] : STRIKES;
   const patterns = names.flatMap((name) => possible.filter((pattern) => pattern.name === name));
   if (patterns.length === 0) return undefined;
   const pattern = pick(stream, patterns);
   const offsetNs = moment.kind === 'file' ? -1 : pick(stream, OFFSETS_NS);
-  const fault = moment.kind === 'file' ? undoing(betweenFileCalls(pattern, target, moment.calls ?? 1), application)
-    : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
+  const fault =
+    moment.kind === 'file'
+      ? undoing(betweenFileCalls(pattern, target, moment.calls ?? 1), application)
+      : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
   const lengthNs = clippedLength(faultLength(stream, budget), moment.at + offsetNs, budget);
   return aimed(moment, offsetNs, { ...fault, for: writeDuration(lengthNs) });
 }
 
 function betweenFileCalls({ name }: Pattern, target: Target, calls: number): WrittenFault {
-  return { ...(name === 'kill' ? { kill: target.name } : { 'power-loss': [target.host], 'container': target.name }),
-    'after-file-calls': calls };
+  return {
+    ...(name === 'kill' ? { kill: target.name } : { 'power-loss': [target.host], 'container': target.name }),
+    'after-file-calls': calls,
+  };
 }
 
 function aimed(moment: Moment, offsetNs: number, fault: WrittenFault): WrittenStep {
   const { kind, label, state, text, container, at } = moment;
   const side = offsetNs < 0 && kind !== 'file' ? 'before' : 'after';
-  return pinned({ fault, title: `just ${side} ${container} ${text}`, aim: { label, state, offsetNs, container } },
-    at + offsetNs);
+  return pinned(
+    { fault, title: `just ${side} ${container} ${text}`, aim: { label, state, offsetNs, container } },
+    at + offsetNs,
+  );
 }

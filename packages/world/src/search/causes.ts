@@ -18,11 +18,20 @@ export function causesOf(step: WrittenStep, rolesOn: (host: string) => readonly 
   if (isSeed(step)) return [];
   const fault = step['fault'] as WrittenStep | undefined;
   if (fault === undefined) return [roleOf(String(Object.values(withoutKeys(step, 'at', 'undo', 'title'))[0]))];
-  const family = Object.keys(FAMILIES).find((name) => FAMILIES[name]!.some((kind) => kind in fault))
+  const family =
+    Object.keys(FAMILIES).find((name) => FAMILIES[name]!.some((kind) => kind in fault))
     ?? (['full', 'error'].includes(String(fault['disk'])) ? 'disk' : 'network');
   // Both ends of a connection feel what happens to it.
   if (family === 'network' || family === 'reads') return [family];
-  const names = [fault['kill'], fault['restart'], fault['power-loss'], fault['kill-engine'], fault['container'],
-    fault['from']].flat().filter((name) => typeof name === 'string');
+  const names = [
+    fault['kill'],
+    fault['restart'],
+    fault['power-loss'],
+    fault['kill-engine'],
+    fault['container'],
+    fault['from'],
+  ]
+    .flat()
+    .filter((name) => typeof name === 'string');
   return [...new Set(names.flatMap((name) => rolesOn(name) ?? [roleOf(name)]))].map((role) => `${family} ${role}`);
 }

@@ -58,14 +58,22 @@ function afterCommand(cluster: Cluster, host: string, line: string): Cluster {
   if (words === undefined) return cluster;
   const { containers, services, networks } = cluster;
   const last = words.at(-1)!;
-  const isOther = (name: string) => (each: Subject | Network): boolean => each.host !== host || each.name !== name;
+  const isOther =
+    (name: string) =>
+    (each: Subject | Network): boolean =>
+      each.host !== host || each.name !== name;
   switch (verb) {
     case 'rm':
       return { ...cluster, containers: containers.filter((each) => each.host !== host || !words.includes(each.name)) };
-    case 'service rm': return { ...cluster, services: services.filter(({ name }) => !words.includes(name)) };
+    case 'service rm':
+      return { ...cluster, services: services.filter(({ name }) => !words.includes(name)) };
     case 'rename':
-      return { ...cluster, containers: containers.map((each) => (isOther(words.at(-2)!)(each) ? each
-        : { ...each, name: last, line: renamed(each.line, last) })) };
+      return {
+        ...cluster,
+        containers: containers.map((each) =>
+          isOther(words.at(-2)!)(each) ? each : { ...each, name: last, line: renamed(each.line, last) },
+        ),
+      };
     case 'network create': {
       const [driver = 'bridge'] = valuesOf(words, '-d', '--driver');
       return { ...cluster, networks: [...networks.filter(isOther(last)), { host, name: last, driver }] };
@@ -83,6 +91,13 @@ function afterCommand(cluster: Cluster, host: string, line: string): Cluster {
 
 /** `--name web` and `--name=web`. */
 function valuesOf(words: readonly string[], ...flags: readonly string[]): string[] {
-  return flags.flatMap((flag) => words.flatMap((word, place) => (word === flag ? words.slice(place + 1, place + 2)
-    : word.startsWith(`${flag}=`) ? [word.slice(flag.length + 1)] : [])));
+  return flags.flatMap((flag) =>
+    words.flatMap((word, place) =>
+      word === flag
+        ? words.slice(place + 1, place + 2)
+        : word.startsWith(`${flag}=`)
+          ? [word.slice(flag.length + 1)]
+          : [],
+    ),
+  );
 }

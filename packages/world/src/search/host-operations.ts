@@ -29,24 +29,34 @@ const MAC_PREFIX = '5e:00:00:00:00';
 
 /** A network with a few containers. A plugin has one network, which every host creates. */
 function deployment(stream: RandomStream, driver: string, scope: Scope): readonly Typed[] {
-  const { hosts, cluster: { networks } } = scope;
+  const {
+    hosts,
+    cluster: { networks },
+  } = scope;
   const isPlugin = driver in PLUGINS;
   const known = networks.find((each) => each.driver === driver);
-  const name = isPlugin ? known?.name ?? `${driver}-net` : freshName(stream, 'net');
+  const name = isPlugin ? (known?.name ?? `${driver}-net`) : freshName(stream, 'net');
   const home = (driver === 'overlay' ? known?.host : undefined) ?? pick(stream, hosts);
   const creators = !isPlugin ? [home] : known === undefined ? scope.cluster.hosts : [];
   const create = `docker network create -d ${driver}${driver === 'overlay' ? ' --attachable' : ''} ${name}`;
-  return [...creators.map((host): Typed => [0, host, create]),
-    ...Array.from({ length: 1 + stream.below(4) }, (): Typed => [pause(stream, 4),
+  return [
+    ...creators.map((host): Typed => [0, host, create]),
+    ...Array.from({ length: 1 + stream.below(4) }, (): Typed => [
+      pause(stream, 4),
       driver === 'bridge' || stream.chance(1, 2) ? home : pick(stream, hosts),
-      `docker run -d --name ${freshName(stream, 'box')} ${pick(stream, ['', '--restart always '])}--network ${name} ${
-        idle(scope)}`])];
+      `docker run -d --name ${freshName(stream, 'box')} ${pick(stream, ['', '--restart always '])}--network ${name} ${idle(
+        scope,
+      )}`,
+    ]),
+  ];
 }
 
 /** The command on one host, or on several in turn as in a rolling upgrade. */
 function maintenance(stream: RandomStream, hosts: readonly string[], line: () => string): readonly Typed[] {
   const gapNs = pause(stream, 5);
-  return stream.shuffled(hosts).slice(0, stream.chance(1, 3) ? ROLLING_HOSTS_MAX : 1)
+  return stream
+    .shuffled(hosts)
+    .slice(0, stream.chance(1, 3) ? ROLLING_HOSTS_MAX : 1)
     .map((host, index) => [index * gapNs, host, line()]);
 }
 
@@ -61,15 +71,19 @@ function startAll(host: string, { cluster }: Scope): string {
 }
 
 /** Deploys the plugin first if the cluster does not use it yet. */
-function onPlugin(line: (stream: RandomStream, plugin: Plugin) => string,
-  isSuited: (plugin: Plugin) => boolean = () => true): Operation {
+function onPlugin(
+  line: (stream: RandomStream, plugin: Plugin) => string,
+  isSuited: (plugin: Plugin) => boolean = () => true,
+): Operation {
   const suited = ({ drivers }: Scope): string[] =>
     drivers.filter((each) => each in PLUGINS && isSuited(PLUGINS[each]!));
   return on(suited, (stream, driver, scope) => {
     const typed = maintenance(stream, scope.hosts, () => line(stream, PLUGINS[driver]!));
     if (scope.cluster.networks.some((each) => each.driver === driver)) return typed;
-    return [...deployment(stream, driver, scope),
-      ...typed.map(([afterNs, ...command]): Typed => [SET_UP_NS + afterNs, ...command])];
+    return [
+      ...deployment(stream, driver, scope),
+      ...typed.map(([afterNs, ...command]): Typed => [SET_UP_NS + afterNs, ...command]),
+    ];
   });
 }
 
@@ -80,12 +94,18 @@ export const hostOperations = {
     draw: (stream, scope) =>
       maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))
         // Stopping the containers can take until after the undoing, so the line starts them itself.
-        .map(([afterNs, host, line]) => (scope.application === undefined ? [afterNs, host, line] : [afterNs, host,
-          `${line}; ${startAll(host, scope)}`, `systemctl start docker; ${startAll(host, scope)}`])),
+        .map(([afterNs, host, line]) =>
+          scope.application === undefined
+            ? [afterNs, host, line]
+            : [afterNs, host, `${line}; ${startAll(host, scope)}`, `systemctl start docker; ${startAll(host, scope)}`],
+        ),
   },
   'restart-agent': onPlugin((stream, { unit }) => outage(stream, `systemctl stop ${unit}`, unit)),
-  'reset-agent': onPlugin((_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,
-    ({ reset }) => reset !== undefined),
-  'change-mac': onPlugin((stream, { tunnel }) =>
-    `ip link set dev ${tunnel} address ${MAC_PREFIX}:${(16 + stream.below(240)).toString(16)}`),
+  'reset-agent': onPlugin(
+    (_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,
+    ({ reset }) => reset !== undefined,
+  ),
+  'change-mac': onPlugin(
+    (stream, { tunnel }) => `ip link set dev ${tunnel} address ${MAC_PREFIX}:${(16 + stream.below(240)).toString(16)}`,
+  ),
 } satisfies Readonly<Record<string, Operation>>;

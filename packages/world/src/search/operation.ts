@@ -27,8 +27,10 @@ export interface Operation {
 }
 
 /** An operation on one of `subjects`. The newest is preferred, so that operations build on each other. */
-export function on<T>(subjects: (scope: Scope) => readonly T[],
-  draw: (stream: RandomStream, subject: T, scope: Scope) => readonly Typed[]): Operation {
+export function on<T>(
+  subjects: (scope: Scope) => readonly T[],
+  draw: (stream: RandomStream, subject: T, scope: Scope) => readonly Typed[],
+): Operation {
   return {
     isPossible: (scope) => subjects(scope).length > 0,
     draw(stream, scope) {
@@ -40,7 +42,7 @@ export function on<T>(subjects: (scope: Scope) => readonly T[],
 
 /** The name of a simulated image in this lab. */
 export const simulated = (image: string, { hasRealImages }: Scope): string =>
-  (hasRealImages === true ? SIMULATED_PREFIX + image : image);
+  hasRealImages === true ? SIMULATED_PREFIX + image : image;
 
 /** Image and command of a container that only has to exist. */
 export const idle = (scope: Scope): string => `${simulated('busybox', scope)} sleep 1000000`;

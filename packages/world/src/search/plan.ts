@@ -23,8 +23,8 @@ export interface Budget extends Scope {
   readonly drawStep?: (step: WrittenStep, stream: RandomStream) => WrittenStep;
 }
 
-type Choice = ({ readonly fault: Pattern } & Victims)
-  | { readonly operation: OperationKind } | { readonly step: WrittenStep };
+type Choice =
+  ({ readonly fault: Pattern } & Victims) | { readonly operation: OperationKind } | { readonly step: WrittenStep };
 
 /** `seed` decides the details. */
 export type Action = Choice & { readonly at: SimTime; readonly seed: number };
@@ -42,14 +42,23 @@ export function drawPlan(budget: Budget, seed: number): Plan {
   const victims = someOf(stream, budget.hosts);
   const faults = someOf(stream, kindsFor(budget.kinds, budget.cluster.hosts.length, budget.application));
   const targets = budget.application && { targets: someOf(stream, budget.application.targets) };
-  const operations = someOf(stream, budget.operations.filter((kind) => OPERATIONS[kind].isPossible(budget)));
-  const groups: Choice[][] = [faults.flatMap((fault) => weighted({ fault, victims, ...targets }, fault.weight)),
-    [...operations.flatMap((operation) => weighted({ operation }, WEIGHTS[operation])),
-      ...budget.steps.map((step) => ({ step }))],
+  const operations = someOf(
+    stream,
+    budget.operations.filter((kind) => OPERATIONS[kind].isPossible(budget)),
+  );
+  const groups: Choice[][] = [
+    faults.flatMap((fault) => weighted({ fault, victims, ...targets }, fault.weight)),
+    [
+      ...operations.flatMap((operation) => weighted({ operation }, WEIGHTS[operation])),
+      ...budget.steps.map((step) => ({ step })),
+    ],
   ].filter((group) => group.length > 0);
   const moment = momentsOf(stream, budget.between);
-  return Array.from({ length: groups.length === 0 ? 0 : between(stream, budget.count) },
-    () => ({ ...pick(stream, pick(stream, groups)), at: moment(), seed: stream.below(SEEDS) }));
+  return Array.from({ length: groups.length === 0 ? 0 : between(stream, budget.count) }, () => ({
+    ...pick(stream, pick(stream, groups)),
+    at: moment(),
+    seed: stream.below(SEEDS),
+  }));
 }
 
 /** `parent` after one to three changes: an action is added, taken from `donor`, redrawn, moved or removed. */
@@ -66,8 +75,8 @@ export function mutatePlan(budget: Budget, parent: Plan, donor: Plan, seed: numb
     else if (change === 'redraw') plan[index] = { ...action, seed: stream.below(SEEDS) };
     else if (change === 'move') plan[index] = { ...action, at };
     else {
-      const source = change === 'splice' && donor.length > 0 ? donor
-        : drawPlan({ ...budget, count: [1, 1] }, stream.below(SEEDS));
+      const source =
+        change === 'splice' && donor.length > 0 ? donor : drawPlan({ ...budget, count: [1, 1] }, stream.below(SEEDS));
       plan[plan.length < most ? plan.length : index] = { ...pick(stream, source), at };
     }
   }

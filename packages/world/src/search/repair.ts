@@ -11,17 +11,24 @@ export const AWAIT_ENGINE = 'until docker volume ls; do sleep 1; done';
 
 /** Lines for the hosts on which something may be missing, or too much. `after`: what there should be. */
 export function repairs(drawn: readonly WrittenStep[], after: Cluster): readonly WrittenStep[] {
-  const victims = drawn.flatMap(({ fault }) => ENDING.flatMap((kind) =>
-    (fault as { readonly [kind: string]: readonly string[] } | undefined)?.[kind] ?? []));
+  const victims = drawn.flatMap(({ fault }) =>
+    ENDING.flatMap((kind) => (fault as { readonly [kind: string]: readonly string[] } | undefined)?.[kind] ?? []),
+  );
   return after.hosts.flatMap((host) => {
     const typed = drawn.map((step) => step[host]).filter((line): line is string => typeof line === 'string');
     const own = after.containers.filter((each) => each.host === host);
-    const gone = [...new Set(typed.flatMap((line) => /^docker rm -f (\S+)$/.exec(line)?.[1] ?? []))]
-      .filter((name) => own.every((each) => each.name !== name));
-    const missing = own.filter(({ name }) => victims.includes(host)
-      || typed.some((line) => line.startsWith('systemctl stop docker') || line.split(/[ =]/).includes(name)));
-    const lines = [...gone.map((name) => `docker rm -f ${name}`),
-      ...missing.map(({ name, line }) => `docker start ${name}${line === '' ? '' : ` || ${line}`}`)];
+    const gone = [...new Set(typed.flatMap((line) => /^docker rm -f (\S+)$/.exec(line)?.[1] ?? []))].filter((name) =>
+      own.every((each) => each.name !== name),
+    );
+    const missing = own.filter(
+      ({ name }) =>
+        victims.includes(host)
+        || typed.some((line) => line.startsWith('systemctl stop docker') || line.split(/[ =]/).includes(name)),
+    );
+    const lines = [
+      ...gone.map((name) => `docker rm -f ${name}`),
+      ...missing.map(({ name, line }) => `docker start ${name}${line === '' ? '' : ` || ${line}`}`),
+    ];
     if (lines.length === 0) return [];
     return [{ [host]: (victims.includes(host) ? [AWAIT_ENGINE, ...lines] : lines).join('; ') }];
   });

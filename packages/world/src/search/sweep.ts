@@ -14,26 +14,38 @@ const EARLY_SHARE = 1 / 3;
 
 /** Plan number `place` of the sweep, in which kinds of greater weight come first; undefined behind the last. */
 export function sweepPlan(budget: Budget, place: number, seed: number): Plan | undefined {
-  const { application, count: [least, most], between: [from, to], hosts } = budget;
+  const {
+    application,
+    count: [least, most],
+    between: [from, to],
+    hosts,
+  } = budget;
   if (application === undefined || least > 1 || most < 1) return undefined;
-  const targetsOf = (kind: Pattern): readonly Target[] => ('hitsOutside' in kind ? application.outside ?? []
-    : application.targets.filter(({ host }) => 'drawFor' in kind || hosts.includes(host)));
-  const pair = [...budget.kinds].sort((a, b) => (b.weight ?? 1) - (a.weight ?? 1))
+  const targetsOf = (kind: Pattern): readonly Target[] =>
+    'hitsOutside' in kind
+      ? (application.outside ?? [])
+      : application.targets.filter(({ host }) => 'drawFor' in kind || hosts.includes(host));
+  const pair = [...budget.kinds]
+    .sort((a, b) => (b.weight ?? 1) - (a.weight ?? 1))
     .flatMap((kind) => targetsOf(kind).map((target) => ({ kind, target })))[place];
   if (pair === undefined) return undefined;
   const { kind, target } = pair;
   const stream = new RandomStream(seed, 'explore/sweep');
-  const longest = (fault: WrittenFault, at: SimTime): Action => ({ at, seed,
-    step: pinned({ fault: { ...fault, for: writeDuration(clippedLength(budget.lastingNs[1], at, budget)) } }, at) });
+  const longest = (fault: WrittenFault, at: SimTime): Action => ({
+    at,
+    seed,
+    step: pinned({ fault: { ...fault, for: writeDuration(clippedLength(budget.lastingNs[1], at, budget)) } }, at),
+  });
   const at = inGrains(stream, [from, from + (to - from) * EARLY_SHARE]);
   const fault = drawFault(kind, stream, budget, { victims: [target.host], targets: [target] });
   const setBack = most > 1 && ('isolate' in fault || 'freeze' in fault) ? dateSetBack(budget, target) : undefined;
-  return [longest(fault, at), ...setBack === undefined ? [] : [longest(setBack, Math.min(at + GRAIN_NS, to))]];
+  return [longest(fault, at), ...(setBack === undefined ? [] : [longest(setBack, Math.min(at + GRAIN_NS, to))])];
 }
 
 /** A wrong date does harm while a program hears nobody: one whose date has gone back thinks that its lease holds. */
 function dateSetBack({ application, kinds }: Budget, { host }: Target): WrittenFault | undefined {
   const { ownHosts, clocks } = application!;
   return kinds.some(({ name }) => name === 'date') && ownHosts.includes(host)
-    ? { from: [host], date: `-${writeDuration(clocks.stepNs)}` } : undefined;
+    ? { from: [host], date: `-${writeDuration(clocks.stepNs)}` }
+    : undefined;
 }

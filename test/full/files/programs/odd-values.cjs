@@ -2,10 +2,30 @@
 
 const fs = require('node:fs');
 
-const NUMBERS = [-1, -0, 0.5, NaN, Infinity, -Infinity, 2 ** 32 - 1, 2 ** 53 - 1, -(2 ** 53), 1e300, 2n ** 62n, -5n,
-  '7', null];
+const NUMBERS = [
+  -1,
+  -0,
+  0.5,
+  NaN,
+  Infinity,
+  -Infinity,
+  2 ** 32 - 1,
+  2 ** 53 - 1,
+  -(2 ** 53),
+  1e300,
+  2n ** 62n,
+  -5n,
+  '7',
+  null,
+];
 const NAMES = ['', 'a'.repeat(300), 'ä'.repeat(200), `${'a/'.repeat(3000)}b`, Buffer.of(0xff, 0xfe), '\ud800', '\n'];
-const attempt = (call) => { try { call(); } catch { /* Only the lab has to survive. */ } };
+const attempt = (call) => {
+  try {
+    call();
+  } catch {
+    /* Only the lab has to survive. */
+  }
+};
 
 process.chdir('/tmp');
 const descriptor = fs.openSync('file', 'w+');

@@ -13,38 +13,46 @@ const { join } = require('node:path');
 /** By name, what the present case has opened. */
 const named = new Map();
 const caught = [];
-const pause = (ms) => new Promise((done) => { setTimeout(done, ms); });
+const pause = (ms) =>
+  new Promise((done) => {
+    setTimeout(done, ms);
+  });
 
 const FILES = {
-  open: (name, path, mode) => { named.set(name, fs.openSync(path, mode)); },
-  close: (name) => fs.closeSync(named.get(name)),
-  write: (name, text, at) => fs.writeSync(named.get(name), text, at && Number(at)),
-  read: (name, size, at) => {
+  'open': (name, path, mode) => {
+    named.set(name, fs.openSync(path, mode));
+  },
+  'close': (name) => fs.closeSync(named.get(name)),
+  'write': (name, text, at) => fs.writeSync(named.get(name), text, at && Number(at)),
+  'read': (name, size, at) => {
     const buffer = Buffer.alloc(Number(size));
     return buffer.toString('utf8', 0, fs.readSync(named.get(name), buffer, 0, buffer.length, at ? Number(at) : null));
   },
-  truncate: (name, size) => fs.ftruncateSync(named.get(name), Number(size)),
-  fsync: (name) => fs.fsyncSync(named.get(name)),
-  fsize: (name) => fs.fstatSync(named.get(name)).size,
-  size: (path) => fs.statSync(path).size,
-  links: (name) => fs.fstatSync(named.get(name)).nlink,
+  'truncate': (name, size) => fs.ftruncateSync(named.get(name), Number(size)),
+  'fsync': (name) => fs.fsyncSync(named.get(name)),
+  'fsize': (name) => fs.fstatSync(named.get(name)).size,
+  'size': (path) => fs.statSync(path).size,
+  'links': (name) => fs.fstatSync(named.get(name)).nlink,
   'is-at': (name, path) => fs.fstatSync(named.get(name)).ino === fs.statSync(path).ino,
-  utime: (path, accessed, modified) => fs.utimesSync(path, Number(accessed), Number(modified)),
-  times: (path) => `${fs.statSync(path).atimeMs} ${fs.statSync(path).mtimeMs}`,
-  put: (path, text) => fs.writeFileSync(path, text),
-  get: (path) => fs.readFileSync(path, 'utf8'),
-  rename: (from, to) => fs.renameSync(from, to),
-  unlink: (path) => fs.unlinkSync(path),
-  mkdir: (path) => fs.mkdirSync(path),
-  rmdir: (path) => fs.rmdirSync(path),
-  list: (path) => fs.readdirSync(path).sort().join(' '),
-  symlink: (target, path) => fs.symlinkSync(target, path),
-  chmod: (path, mode) => fs.chmodSync(path, parseInt(mode, 8)),
+  'utime': (path, accessed, modified) => fs.utimesSync(path, Number(accessed), Number(modified)),
+  'times': (path) => `${fs.statSync(path).atimeMs} ${fs.statSync(path).mtimeMs}`,
+  'put': (path, text) => fs.writeFileSync(path, text),
+  'get': (path) => fs.readFileSync(path, 'utf8'),
+  'rename': (from, to) => fs.renameSync(from, to),
+  'unlink': (path) => fs.unlinkSync(path),
+  'mkdir': (path) => fs.mkdirSync(path),
+  'rmdir': (path) => fs.rmdirSync(path),
+  'list': (path) => fs.readdirSync(path).sort().join(' '),
+  'symlink': (target, path) => fs.symlinkSync(target, path),
+  'chmod': (path, mode) => fs.chmodSync(path, parseInt(mode, 8)),
 };
 
 /** Keeps a pipe or a connection. Its errors reach the step that causes them. */
 function keep(name, stream) {
-  named.set(name, stream.on('error', () => {}));
+  named.set(
+    name,
+    stream.on('error', () => {}),
+  );
   return stream;
 }
 
@@ -60,15 +68,17 @@ async function readUntil(name, isEnough) {
   return text;
 }
 
-const readable = (stream) => new Promise((done) => {
-  const go = () => done(stream.off('readable', go).off('end', go));
-  stream.on('readable', go).on('end', go);
-});
+const readable = (stream) =>
+  new Promise((done) => {
+    const go = () => done(stream.off('readable', go).off('end', go));
+    stream.on('readable', go).on('end', go);
+  });
 
 const never = () => false;
-const send = (name, bytes) => new Promise((done, fail) => {
-  named.get(name).write(bytes, (error) => (error ? fail(error) : done()));
-});
+const send = (name, bytes) =>
+  new Promise((done, fail) => {
+    named.get(name).write(bytes, (error) => (error ? fail(error) : done()));
+  });
 
 const STREAMS = {
   send,
@@ -76,12 +86,16 @@ const STREAMS = {
   line: async (name) => (await readUntil(name, (text) => text.endsWith('\n'))).trim(),
   drain: async (name) => (await readUntil(name, never)).trim(),
   count: async (name) => (await readUntil(name, never)).length,
-  end: (name) => new Promise((done) => { named.get(name).end(done); }),
-  drop: (name) => new Promise((done) => {
-    const socket = named.get(name).once('close', () => done());
-    if (socket.destroy) socket.destroy();
-    else socket.close();
-  }),
+  end: (name) =>
+    new Promise((done) => {
+      named.get(name).end(done);
+    }),
+  drop: (name) =>
+    new Promise((done) => {
+      const socket = named.get(name).once('close', () => done());
+      if (socket.destroy) socket.destroy();
+      else socket.close();
+    }),
 };
 
 const addressOf = (name) => named.get(`${name}.address`);
@@ -90,14 +104,17 @@ const SOCKETS = {
   listen: async (name, where) => {
     const waiting = [];
     const server = net.createServer({ allowHalfOpen: true, pauseOnConnect: true }, (socket) => waiting.push(socket));
-    await once(server.listen(where === 'tcp' ? { host: '127.0.0.1', port: 0 } : addressOf(where) ?? { path: where }),
-      'listening');
+    await once(
+      server.listen(where === 'tcp' ? { host: '127.0.0.1', port: 0 } : (addressOf(where) ?? { path: where })),
+      'listening',
+    );
     const address = server.address();
-    named.set(name, Object.assign(server, { waiting }))
+    named
+      .set(name, Object.assign(server, { waiting }))
       .set(`${name}.address`, address.port ? { host: address.address, port: address.port } : { path: where });
   },
   connect: async (name, to) => {
-    await once(keep(name, net.connect({ ...addressOf(to) ?? { path: to }, allowHalfOpen: true })), 'connect');
+    await once(keep(name, net.connect({ ...(addressOf(to) ?? { path: to }), allowHalfOpen: true })), 'connect');
   },
   accept: async (name, server) => {
     if (named.get(server).waiting.length === 0) await once(named.get(server), 'connection');
@@ -119,9 +136,15 @@ const SOCKETS = {
 async function start(name, [program, ...words], options) {
   const given = Object.fromEntries(options.map((option) => option.split('=')));
   const stdio = [0, 1, 2, 3].map((number) => named.get(given[number]) ?? given[number] ?? 'ignore');
-  const child = spawn(program, words, { stdio, cwd: given.cwd, detached: 'session' in given,
-    env: { PATH: process.env.PATH, ...given.env && { VALUE: given.env } } });
-  child.ended = new Promise((done) => { child.on('exit', (code, signal) => done(signal ?? code)); });
+  const child = spawn(program, words, {
+    stdio,
+    cwd: given.cwd,
+    detached: 'session' in given,
+    env: { PATH: process.env.PATH, ...(given.env && { VALUE: given.env }) },
+  });
+  child.ended = new Promise((done) => {
+    child.on('exit', (code, signal) => done(signal ?? code));
+  });
   await once(child, 'spawn');
   named.set(name, child);
   child.stdio.forEach((stream, number) => stream && keep(`${name}.${number}`, stream));
@@ -130,22 +153,32 @@ async function start(name, [program, ...words], options) {
 }
 
 const PROCESSES = {
-  spawn: (name, script, ...options) => start(name, ['sh', '-c', script], options),
-  run: (name, program, ...options) => start(name, [program], options),
-  self: (name, steps, ...options) => start(name, [process.execPath, __filename, steps], options),
-  wait: (name) => named.get(name).ended,
-  kill: (name, signal) => { process.kill(named.get(name).pid, signal); },
-  killgroup: (name, signal) => { process.kill(-named.get(name).pid, signal); },
+  'spawn': (name, script, ...options) => start(name, ['sh', '-c', script], options),
+  'run': (name, program, ...options) => start(name, [program], options),
+  'self': (name, steps, ...options) => start(name, [process.execPath, __filename, steps], options),
+  'wait': (name) => named.get(name).ended,
+  'kill': (name, signal) => {
+    process.kill(named.get(name).pid, signal);
+  },
+  'killgroup': (name, signal) => {
+    process.kill(-named.get(name).pid, signal);
+  },
   'is-pid': async (name, stream) => Number(await STREAMS.line(stream)) === named.get(name).pid,
-  catch: (signal) => { process.on(signal, () => caught.push(signal)); },
-  uncatch: (signal) => { process.removeAllListeners(signal); },
-  raise: (signal) => { process.kill(process.pid, signal); },
-  caught: async () => {
+  'catch': (signal) => {
+    process.on(signal, () => caught.push(signal));
+  },
+  'uncatch': (signal) => {
+    process.removeAllListeners(signal);
+  },
+  'raise': (signal) => {
+    process.kill(process.pid, signal);
+  },
+  'caught': async () => {
     while (caught.length === 0) await pause(5);
     return caught.shift();
   },
-  sleep: (ms) => pause(Number(ms)),
-  exit: (status) => process.exit(Number(status)),
+  'sleep': (ms) => pause(Number(ms)),
+  'exit': (status) => process.exit(Number(status)),
 };
 
 const OPERATIONS = { ...FILES, ...STREAMS, ...SOCKETS, ...PROCESSES };

@@ -15,14 +15,19 @@ check({
   'postgres': async () => {
     const { default: postgres } = await import('postgres');
     const sql = postgres(url, { onnotice: () => {} });
-    assert.deepEqual([...await sql`select n from numbers where n = any(${[1, 2]}) order by n`], [{ n: 1 }, { n: 2 }]);
-    const heard = new Promise((done) => { void sql.listen('news', done).then(() => sql.notify('news', 'now')); });
+    assert.deepEqual([...(await sql`select n from numbers where n = any(${[1, 2]}) order by n`)], [{ n: 1 }, { n: 2 }]);
+    const heard = new Promise((done) => {
+      void sql.listen('news', done).then(() => sql.notify('news', 'now'));
+    });
     assert.equal(await heard, 'now');
     await sql.end();
   },
   'knex': async () => {
     const knex = require('knex')({ client: 'pg', connection: url });
-    await knex.schema.createTable('words', (table) => { table.increments(); table.string('word'); });
+    await knex.schema.createTable('words', (table) => {
+      table.increments();
+      table.string('word');
+    });
     await knex.transaction((t) => t('words').insert([{ word: 'a' }, { word: 'b' }]));
     assert.deepEqual(await knex('words').where('word', 'like', 'b%').first(), { id: 2, word: 'b' });
     await knex.destroy();
@@ -37,8 +42,10 @@ check({
   },
   'typeorm': async () => {
     const { DataSource, EntitySchema } = require('typeorm');
-    const post = new EntitySchema({ name: 'post', columns: { id: { type: Number, primary: true, generated: true },
-      tags: { type: 'simple-array' } } });
+    const post = new EntitySchema({
+      name: 'post',
+      columns: { id: { type: Number, primary: true, generated: true }, tags: { type: 'simple-array' } },
+    });
     const source = await new DataSource({ type: 'postgres', url, synchronize: true, entities: [post] }).initialize();
     await source.getRepository('post').save({ tags: ['a', 'b'] });
     assert.deepEqual(await source.getRepository('post').find(), [{ id: 1, tags: ['a', 'b'] }]);

@@ -8,12 +8,19 @@ import { createSchema, createYoga } from 'graphql-yoga';
 import check from './check.cjs';
 
 const typeDefs = 'type Query { twice(n: Int!): Int } type Subscription { tick: Int }';
-const resolvers = { Query: { twice: (_root, { n }) => 2 * n }, Subscription: { tick: { subscribe: async function* () {
-  for (let tick = 0; tick < 3; tick++) {
-    yield { tick };
-    await asleep(1000);
-  }
-} } } };
+const resolvers = {
+  Query: { twice: (_root, { n }) => 2 * n },
+  Subscription: {
+    tick: {
+      subscribe: async function* () {
+        for (let tick = 0; tick < 3; tick++) {
+          yield { tick };
+          await asleep(1000);
+        }
+      },
+    },
+  },
+};
 
 async function asks(url) {
   const body = JSON.stringify({ query: 'query($n: Int!) { twice(n: $n) }', variables: { n: 2 } });
@@ -29,8 +36,9 @@ check({
   'graphql-yoga with a subscription': async () => {
     createServer(createYoga({ schema: createSchema({ typeDefs, resolvers }) })).listen(4001);
     await asks('http://localhost:4001/graphql');
-    const ticks = await fetch('http://localhost:4001/graphql?query=subscription{tick}',
-      { headers: { accept: 'text/event-stream' } });
+    const ticks = await fetch('http://localhost:4001/graphql?query=subscription{tick}', {
+      headers: { accept: 'text/event-stream' },
+    });
     assert.match(await ticks.text(), /"tick":2/);
   },
 });

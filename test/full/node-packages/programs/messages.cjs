@@ -8,11 +8,14 @@ async function socketServer(port) {
   const { createClient } = require('redis');
   const clients = await Promise.all([1, 2].map(() => createClient({ url: 'redis://redis' }).connect()));
   const server = new (require('socket.io').Server)(port, {
-    adapter: require('@socket.io/redis-adapter').createAdapter(...clients) });
-  server.on('connection', (socket) => socket.on('say', (text, heard) => {
-    socket.broadcast.emit('said', text);
-    heard();
-  }));
+    adapter: require('@socket.io/redis-adapter').createAdapter(...clients),
+  });
+  server.on('connection', (socket) =>
+    socket.on('say', (text, heard) => {
+      socket.broadcast.emit('said', text);
+      heard();
+    }),
+  );
 }
 
 check({
@@ -20,7 +23,10 @@ check({
     const redis = new (require('ioredis'))('redis://redis');
     redis.defineCommand('addTwo', { numberOfKeys: 1, lua: "return redis.call('INCRBY', KEYS[1], 2)" });
     assert.equal(await redis.addTwo('a'), 2);
-    assert.deepEqual(await redis.pipeline().get('a').expire('a', 10).exec(), [[null, '2'], [null, 1]]);
+    assert.deepEqual(await redis.pipeline().get('a').expire('a', 10).exec(), [
+      [null, '2'],
+      [null, 1],
+    ]);
     redis.disconnect();
   },
   'socket.io over two servers and Redis': async () => {
@@ -53,19 +59,31 @@ check({
     await client.endAsync();
   },
   'a gRPC service': async () => {
-    writeFileSync('/tmp/a.proto', `syntax = "proto3"; message Text { string text = 1; }
-      service Echo { rpc Say (Text) returns (Text); rpc Repeat (Text) returns (stream Text); }`);
+    writeFileSync(
+      '/tmp/a.proto',
+      `syntax = "proto3"; message Text { string text = 1; }
+      service Echo { rpc Say (Text) returns (Text); rpc Repeat (Text) returns (stream Text); }`,
+    );
     const grpc = require('@grpc/grpc-js');
     const { Echo } = grpc.loadPackageDefinition(require('@grpc/proto-loader').loadSync('/tmp/a.proto'));
     const server = new grpc.Server();
-    server.addService(Echo.service, { Say: ({ request }, done) => done(null, request), Repeat: (call) => {
-      for (let n = 0; n < 3; n++) call.write(call.request);
-      call.end();
-    } });
-    await new Promise((done) => { server.bindAsync('0.0.0.0:5000', grpc.ServerCredentials.createInsecure(), done); });
+    server.addService(Echo.service, {
+      Say: ({ request }, done) => done(null, request),
+      Repeat: (call) => {
+        for (let n = 0; n < 3; n++) call.write(call.request);
+        call.end();
+      },
+    });
+    await new Promise((done) => {
+      server.bindAsync('0.0.0.0:5000', grpc.ServerCredentials.createInsecure(), done);
+    });
     const client = new Echo('localhost:5000', grpc.credentials.createInsecure());
-    assert.deepEqual(await new Promise((done) => { client.Say({ text: 'a' }, (_error, answer) => done(answer)); }),
-      { text: 'a' });
+    assert.deepEqual(
+      await new Promise((done) => {
+        client.Say({ text: 'a' }, (_error, answer) => done(answer));
+      }),
+      { text: 'a' },
+    );
     assert.equal((await client.Repeat({ text: 'b' }).toArray()).length, 3);
   },
   'bullmq with jobs in processes and threads of their own': async () => {

@@ -15,12 +15,17 @@ const TRANSPORTS: Record<string, object> = {
 
 @Injectable()
 class Sums {
-  of(numbers: number[]): number { return numbers.reduce((sum, number) => sum + number); }
+  of(numbers: number[]): number {
+    return numbers.reduce((sum, number) => sum + number);
+  }
 }
 
 @Controller('sums')
 class SumsController {
-  constructor(private readonly sums: Sums, @Inject(ModuleRef) private readonly modules: ModuleRef) {}
+  constructor(
+    private readonly sums: Sums,
+    @Inject(ModuleRef) private readonly modules: ModuleRef,
+  ) {}
 
   @Get(':first/:transport')
   ask(@Param('first', ParseIntPipe) first: number, @Param('transport') transport: string): unknown {
@@ -28,11 +33,16 @@ class SumsController {
   }
 
   @MessagePattern('sum')
-  sum(@Payload() numbers: number[]): object { return { sum: this.sums.of(numbers) }; }
+  sum(@Payload() numbers: number[]): object {
+    return { sum: this.sums.of(numbers) };
+  }
 }
 
-@Module({ imports: [ClientsModule.register(Object.entries(TRANSPORTS).map(([name, each]) => ({ name, ...each })))],
-  controllers: [SumsController], providers: [Sums] })
+@Module({
+  imports: [ClientsModule.register(Object.entries(TRANSPORTS).map(([name, each]) => ({ name, ...each })))],
+  controllers: [SumsController],
+  providers: [Sums],
+})
 class App {}
 
 check({
@@ -42,8 +52,11 @@ check({
     await app.startAllMicroservices();
     await app.listen(3000);
   },
-  ...Object.fromEntries(Object.keys(TRANSPORTS).map((name) => [`a microservice over ${name}`, async () =>
-    assert.deepEqual(await (await fetch(`http://localhost:3000/sums/1/${name}`)).json(), { sum: 6 })])),
-  'a pipe that refuses': async () =>
-    assert.equal((await fetch('http://localhost:3000/sums/one/tcp')).status, 400),
+  ...Object.fromEntries(
+    Object.keys(TRANSPORTS).map((name) => [
+      `a microservice over ${name}`,
+      async () => assert.deepEqual(await (await fetch(`http://localhost:3000/sums/1/${name}`)).json(), { sum: 6 }),
+    ]),
+  ),
+  'a pipe that refuses': async () => assert.equal((await fetch('http://localhost:3000/sums/one/tcp')).status, 400),
 });

@@ -15,8 +15,11 @@ const { io } = require('socket.io-client');
 const { z } = require('zod');
 const check = require('./check.cjs');
 
-const log = pino({ base: null, timestamp: false,
-  transport: { target: 'pino/file', options: { destination: '/tmp/log' } } });
+const log = pino({
+  base: null,
+  timestamp: false,
+  transport: { target: 'pino/file', options: { destination: '/tmp/log' } },
+});
 const order = z.object({ what: z.string().min(2), count: z.coerce.number().int() });
 const connection = { host: 'redis' };
 
@@ -26,8 +29,10 @@ async function start() {
   await pool.query('create table orders (id serial primary key, what text, count int)');
   const mails = new Queue('mails', { connection });
   const app = express();
-  app.use(express.json(), session({ store: new RedisStore({ client: redis }), secret: 'any', resave: false,
-    saveUninitialized: false }));
+  app.use(
+    express.json(),
+    session({ store: new RedisStore({ client: redis }), secret: 'any', resave: false, saveUninitialized: false }),
+  );
   app.post('/orders', async (request, response) => {
     const { what, count } = order.parse(request.body);
     request.session.orders = (request.session.orders ?? 0) + 1;
@@ -45,12 +50,18 @@ async function start() {
   return new Server(server);
 }
 
-const post = (body, headers = {}) => fetch('http://localhost:3000/orders', { method: 'POST', body: JSON.stringify(body),
-  headers: { 'content-type': 'application/json', ...headers } });
+const post = (body, headers = {}) =>
+  fetch('http://localhost:3000/orders', {
+    method: 'POST',
+    body: JSON.stringify(body),
+    headers: { 'content-type': 'application/json', ...headers },
+  });
 let news;
 
 check({
-  'the shop starts': async () => { news = await start(); },
+  'the shop starts': async () => {
+    news = await start();
+  },
   'express, pg, zod and a session in Redis': async () => {
     const first = await post({ what: 'tea', count: '2' });
     assert.deepEqual(await first.json(), { id: 1, what: 'tea', count: 2, orders: 1 });
@@ -71,8 +82,12 @@ check({
   },
   'jsonwebtoken': () => assert.equal(jwt.verify(jwt.sign({ a: 1 }, 'word', { expiresIn: '1h' }), 'word').a, 1),
   'pino: a transport in a thread of its own': async () => {
-    await new Promise((done) => { log.flush(done); });
-    assert.equal(require('node:fs').readFileSync('/tmp/log', 'utf8').split('\n')[0],
-      '{"level":30,"id":1,"what":"tea","count":2,"msg":"ordered"}');
+    await new Promise((done) => {
+      log.flush(done);
+    });
+    assert.equal(
+      require('node:fs').readFileSync('/tmp/log', 'utf8').split('\n')[0],
+      '{"level":30,"id":1,"what":"tea","count":2,"msg":"ordered"}',
+    );
   },
 });

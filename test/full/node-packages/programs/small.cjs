@@ -9,7 +9,9 @@ check({
     const file = new transports.File({ filename: '/tmp/winston' });
     const log = createLogger({ format: format.json(), transports: [file] });
     log.info('a line').end();
-    await new Promise((done) => { log.on('finish', () => setTimeout(done, 100)); });
+    await new Promise((done) => {
+      log.on('finish', () => setTimeout(done, 100));
+    });
     assert.equal(readFileSync('/tmp/winston', 'utf8'), '{"level":"info","message":"a line"}\n');
   },
   'dotenv': () => {
@@ -23,7 +25,9 @@ check({
   },
   'node-cron': async () => {
     const { schedule } = require('node-cron');
-    await new Promise((done) => { const task = schedule('*/5 * * * * *', () => done(task.stop())); });
+    await new Promise((done) => {
+      const task = schedule('*/5 * * * * *', () => done(task.stop()));
+    });
     assert.equal(new Date().getSeconds() % 5, 0);
   },
   'p-queue': async () => {
@@ -33,7 +37,12 @@ check({
     assert.ok(Date.now() - from >= 2000);
   },
   'opossum': async () => {
-    const breaker = new (require('opossum'))(async () => { throw new Error('no'); }, { errorThresholdPercentage: 1 });
+    const breaker = new (require('opossum'))(
+      async () => {
+        throw new Error('no');
+      },
+      { errorThresholdPercentage: 1 },
+    );
     await assert.rejects(breaker.fire(), /no/);
     assert.equal(breaker.opened, true);
     breaker.shutdown();

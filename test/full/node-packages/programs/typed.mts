@@ -3,7 +3,10 @@ import assert from 'node:assert/strict';
 import { transformSync } from 'esbuild';
 import check from './check.cjs';
 
-enum Size { Small, Large }
+enum Size {
+  Small,
+  Large,
+}
 
 await check({
   tsx: () => assert.equal(Size[1], 'Large'),

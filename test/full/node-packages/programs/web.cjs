@@ -11,13 +11,22 @@ function expressApp() {
   passport.serializeUser(({ name }, done) => done(null, name));
   passport.deserializeUser((name, done) => done(null, { name }));
   const app = express();
-  app.use(require('helmet')(), require('cors')(), require('compression')(), require('cookie-parser')(), express.json(),
-    require('morgan')('tiny'), require('express-rate-limit').rateLimit({ windowMs: 1000, limit: 50 }),
-    require('express-session')({ secret: 'any', resave: false, saveUninitialized: false }), passport.session());
+  app.use(
+    require('helmet')(),
+    require('cors')(),
+    require('compression')(),
+    require('cookie-parser')(),
+    express.json(),
+    require('morgan')('tiny'),
+    require('express-rate-limit').rateLimit({ windowMs: 1000, limit: 50 }),
+    require('express-session')({ secret: 'any', resave: false, saveUninitialized: false }),
+    passport.session(),
+  );
   app.post('/login', passport.authenticate('local'), (request, response) => response.json(request.user));
   app.get('/me', (request, response) => response.json(request.user));
   app.post('/file', require('multer')({ dest: '/tmp/files' }).single('file'), ({ file }, response) =>
-    response.json({ name: file.originalname, size: readFileSync(file.path).length }));
+    response.json({ name: file.originalname, size: readFileSync(file.path).length }),
+  );
   app.use('/static', express.static(__dirname));
   return app;
 }
@@ -47,7 +56,9 @@ check({
   },
   'koa, asked by got, node-fetch and undici': async () => {
     const app = new (require('koa'))();
-    app.use((context) => { context.body = { at: context.path }; });
+    app.use((context) => {
+      context.body = { at: context.path };
+    });
     app.listen(3002);
     const url = 'http://localhost:3002/a';
     const { default: got } = await import('got');
@@ -58,22 +69,32 @@ check({
   },
   'hono with events sent by the server': async () => {
     const { streamSSE } = require('hono/streaming');
-    const app = new (require('hono').Hono)().get('/', (context) => streamSSE(context, async (stream) => {
-      for (const data of ['1', '2']) {
-        await stream.writeSSE({ data });
-        await stream.sleep(1000);
-      }
-    }));
+    const app = new (require('hono').Hono)().get('/', (context) =>
+      streamSSE(context, async (stream) => {
+        for (const data of ['1', '2']) {
+          await stream.writeSSE({ data });
+          await stream.sleep(1000);
+        }
+      }),
+    );
     require('@hono/node-server').serve({ fetch: app.fetch, port: 3003 });
     assert.equal(await (await fetch('http://localhost:3003/')).text(), 'data: 1\n\ndata: 2\n\n');
   },
   'ws': async () => {
     const { WebSocket, WebSocketServer } = require('ws');
     new WebSocketServer({ port: 3004, perMessageDeflate: true }).on('connection', (socket) =>
-      socket.on('message', (message) => socket.send(message)));
+      socket.on('message', (message) => socket.send(message)),
+    );
     const socket = new WebSocket('ws://localhost:3004');
     socket.on('open', () => socket.send('x'.repeat(5000)));
-    assert.equal((await new Promise((done) => { socket.on('message', done); })).length, 5000);
+    assert.equal(
+      (
+        await new Promise((done) => {
+          socket.on('message', done);
+        })
+      ).length,
+      5000,
+    );
   },
   'supertest': async () => assert.equal((await require('supertest')(expressApp()).get('/me')).status, 200),
 });

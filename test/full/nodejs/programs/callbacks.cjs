@@ -14,9 +14,15 @@ const { pair, listen } = require('./report.cjs');
 
 const [, , place, way] = process.argv;
 const end = {
-  throw() { throw new Error('mine'); },
-  exit() { process.exit(3); },
-  limit() { Array.from({ length: 1e9 }); },
+  throw() {
+    throw new Error('mine');
+  },
+  exit() {
+    process.exit(3);
+  },
+  limit() {
+    Array.from({ length: 1e9 });
+  },
 }[way];
 
 const ignore = () => undefined;
@@ -26,16 +32,23 @@ const psk = Buffer.alloc(16, 1);
 
 /** A write waits on both sides, so that C++ has more to do after each callback. */
 async function secure(serverOptions, clientOptions = {}) {
-  const server = tls.createServer({ ...pair('local'), ...serverOptions }, (peer) => peer.write('a'.repeat(40_000)))
-    .on('tlsClientError', ignore).unref();
+  const server = tls
+    .createServer({ ...pair('local'), ...serverOptions }, (peer) => peer.write('a'.repeat(40_000)))
+    .on('tlsClientError', ignore)
+    .unref();
   const socket = tls.connect({ ...client, port: await listen(server), ...clientOptions }).on('error', ignore);
   socket.write('hi');
   return { server, socket };
 }
 
 async function request(handler) {
-  net.connect(await listen(http.createServer(handler)), '127.0.0.1').end(('POST / HTTP/1.1\r\nHost: a\r\n'
-    + 'Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n1\r\nb\r\n0\r\nX: y\r\n\r\n').repeat(2));
+  net
+    .connect(await listen(http.createServer(handler)), '127.0.0.1')
+    .end(
+      (
+        'POST / HTTP/1.1\r\nHost: a\r\n' + 'Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n1\r\nb\r\n0\r\nX: y\r\n\r\n'
+      ).repeat(2),
+    );
 }
 
 function parse(callback) {
@@ -52,16 +65,16 @@ const PLACES = {
   data: async () => (await secure({})).socket.on('data', end),
   written: async () => (await secure({})).socket.write('more', end),
   keylog: async () => (await secure({})).socket.on('keylog', end),
-  tlsClientError: async () => (await secure({ minVersion: 'TLSv1.3' }, { maxVersion: 'TLSv1.2' })).server
-    .on('tlsClientError', end),
+  tlsClientError: async () =>
+    (await secure({ minVersion: 'TLSv1.3' }, { maxVersion: 'TLSv1.2' })).server.on('tlsClientError', end),
   newSession: async () => (await secure({ maxVersion: 'TLSv1.2' })).server.on('newSession', end),
   ocsp: async () => (await secure({}, { requestOCSP: true })).socket.on('OCSPResponse', end),
   sni: () => secure({ SNICallback: end }, { servername: 'localhost' }),
   alpn: () => secure({ ALPNCallback: end }, { ALPNProtocols: ['a'] }),
   psk: () => secure({ ...preshared, pskCallback: () => psk }, { ...preshared, pskCallback: end }),
   ownStream: () => tls.connect({ ...client, socket: new Duplex({ read: ignore, write: end }) }),
-  http2: async () => http2.connect(`https://127.0.0.1:${await listen(http2.createSecureServer(pair('local'), end))}`,
-    client).request(),
+  http2: async () =>
+    http2.connect(`https://127.0.0.1:${await listen(http2.createSecureServer(pair('local'), end))}`, client).request(),
   request: () => request(end),
   parserBegin: () => parse('kOnMessageBegin'),
   parserHeaders: () => parse('kOnHeaders'),
@@ -69,8 +82,18 @@ const PLACES = {
   parserComplete: () => parse('kOnMessageComplete'),
   zlib: () => Object.assign(zlib.createInflate(), { destroy: end }).write('no deflate'),
   serializer: () => Object.assign(new v8.DefaultSerializer(), { _writeHostObject: end }).writeValue(Buffer.alloc(1)),
-  clone: () => structuredClone({ get field() { return end(); } }),
-  interceptor: () => vm.runInNewContext('field', { get field() { return end(); } }),
+  clone: () =>
+    structuredClone({
+      get field() {
+        return end();
+      },
+    }),
+  interceptor: () =>
+    vm.runInNewContext('field', {
+      get field() {
+        return end();
+      },
+    }),
 };
 
 if (place === undefined) console.log(Object.keys(PLACES).join('\n'));

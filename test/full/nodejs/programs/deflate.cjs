@@ -4,7 +4,7 @@ const { once } = require('node:events');
 const { buffer } = require('node:stream/consumers');
 const zlib = require('node:zlib');
 
-const text = Buffer.from(Array.from({ length: 9000 }, (_, line) => `${line * line % 9973} squared\n`).join(''));
+const text = Buffer.from(Array.from({ length: 9000 }, (_, line) => `${(line * line) % 9973} squared\n`).join(''));
 const digests = createHash('sha256');
 
 function show(name, packed, unpacked, expected = text) {
@@ -14,9 +14,19 @@ function show(name, packed, unpacked, expected = text) {
 
 async function main() {
   const dictionary = Buffer.from('squared\n');
-  for (const [pack, unpack] of [['gzip', 'gunzip'], ['deflate', 'inflate'], ['deflateRaw', 'inflateRaw']]) {
-    for (const options of [{}, { level: 0 }, { level: 9, memLevel: 9 }, { windowBits: 9, chunkSize: 64 },
-      { strategy: zlib.constants.Z_RLE }, { dictionary }]) {
+  for (const [pack, unpack] of [
+    ['gzip', 'gunzip'],
+    ['deflate', 'inflate'],
+    ['deflateRaw', 'inflateRaw'],
+  ]) {
+    for (const options of [
+      {},
+      { level: 0 },
+      { level: 9, memLevel: 9 },
+      { windowBits: 9, chunkSize: 64 },
+      { strategy: zlib.constants.Z_RLE },
+      { dictionary },
+    ]) {
       const packed = zlib[`${pack}Sync`](text, options);
       show(`${pack} ${Object.keys(options)}`, packed, zlib[`${unpack}Sync`](packed, options));
     }

@@ -10,19 +10,21 @@ const { report, pair, ca, textOf } = require('./report.cjs');
 function line() {
   const ends = [];
   for (const place of [0, 1]) {
-    ends.push(new Duplex({
-      read() {},
-      write(piece, _, done) {
-        setImmediate(() => {
-          ends[1 - place].push(piece);
+    ends.push(
+      new Duplex({
+        read() {},
+        write(piece, _, done) {
+          setImmediate(() => {
+            ends[1 - place].push(piece);
+            done();
+          });
+        },
+        final(done) {
+          ends[1 - place].push(null);
           done();
-        });
-      },
-      final(done) {
-        ends[1 - place].push(null);
-        done();
-      },
-    }));
+        },
+      }),
+    );
   }
   return ends;
 }

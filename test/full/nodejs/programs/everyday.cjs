@@ -17,8 +17,11 @@ const CASES = {
   async contexts() {
     const sandbox = { Date: 'mine', Math, outer: async (n) => n + 1 };
     const counted = '(async () => { let n = 0; while (n < 9) n = await outer(n); return Date + n; })()';
-    return [isNow(vm.runInNewContext('Date.now()')), await vm.runInNewContext(counted, sandbox),
-      Object.keys(sandbox).sort()];
+    return [
+      isNow(vm.runInNewContext('Date.now()')),
+      await vm.runInNewContext(counted, sandbox),
+      Object.keys(sandbox).sort(),
+    ];
   },
   async requestTimeout() {
     const server = http.createServer({ headersTimeout: 300, requestTimeout: 300, connectionsCheckingInterval: 100 });
@@ -53,4 +56,6 @@ const CASES = {
   },
 };
 
-(async () => { for (const [name, action] of Object.entries(CASES)) console.log(name, await action()); })();
+(async () => {
+  for (const [name, action] of Object.entries(CASES)) console.log(name, await action());
+})();

@@ -8,8 +8,27 @@ const { once } = require('node:events');
 const net = require('node:net');
 const os = require('node:os');
 
-const VALUES = [-1, 0, 0.5, 65_536, 2 ** 31, 2 ** 53, 1e300, NaN, -Infinity, undefined, '', '\ud800',
-  'a'.repeat(70_000), '224.0.0.1', '255.255.255.255', '::', 'fe80::1%0', 'fe80::1%4294967296', '::ffff:0.0.0.0'];
+const VALUES = [
+  -1,
+  0,
+  0.5,
+  65_536,
+  2 ** 31,
+  2 ** 53,
+  1e300,
+  NaN,
+  -Infinity,
+  undefined,
+  '',
+  '\ud800',
+  'a'.repeat(70_000),
+  '224.0.0.1',
+  '255.255.255.255',
+  '::',
+  'fe80::1%0',
+  'fe80::1%4294967296',
+  '::ffff:0.0.0.0',
+];
 
 const ignore = () => undefined;
 const opened = [];
@@ -35,8 +54,14 @@ const CALLS = [
   (value) => quiet(net.connect({ port: 9, host: '127.0.0.1', localAddress: value })).setTimeout(value),
   (value) => quiet(dgram.createSocket('udp4')).bind(value),
   (value) => quiet(dgram.createSocket('udp6')).bind(0, value),
-  ...['setTTL', 'setMulticastTTL', 'setRecvBufferSize', 'setSendBufferSize', 'setMulticastInterface', 'addMembership']
-    .map((method) => ofUdp((socket, value) => socket[method](value))),
+  ...[
+    'setTTL',
+    'setMulticastTTL',
+    'setRecvBufferSize',
+    'setSendBufferSize',
+    'setMulticastInterface',
+    'addMembership',
+  ].map((method) => ofUdp((socket, value) => socket[method](value))),
   ofUdp((socket, value) => socket.send('a', 9, value, ignore)),
   ofUdp((socket, value) => socket.connect(9, value)),
   ofUdp((socket, value) => socket.send(value, 9, '127.0.0.1', ignore)),
@@ -54,7 +79,9 @@ const CALLS = [
   (value) => Atomics.waitAsync(words(), 0, 0, value),
   (value) => process.kill(value, 0),
   (value) => process.kill(99_999, value),
-  (value) => { process.title = value; },
+  (value) => {
+    process.title = value;
+  },
   (value) => process.umask(process.umask(value)),
   (value) => os.setPriority(value),
   (value) => process.stderr.write(String(value).slice(0, 10)),
@@ -64,11 +91,21 @@ const CALLS = [
 async function main() {
   for (const call of CALLS) {
     for (const value of VALUES) {
-      try { await call(value); } catch { /* A refusal is a right answer. */ }
+      try {
+        await call(value);
+      } catch {
+        /* A refusal is a right answer. */
+      }
     }
-    await new Promise((done) => { setTimeout(done, 10); });
+    await new Promise((done) => {
+      setTimeout(done, 10);
+    });
     for (const handle of opened.splice(0)) {
-      try { (handle.destroy ?? handle.close)?.call(handle); } catch { /* It never opened. */ }
+      try {
+        (handle.destroy ?? handle.close)?.call(handle);
+      } catch {
+        /* It never opened. */
+      }
     }
   }
   console.log('done');

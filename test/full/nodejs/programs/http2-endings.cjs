@@ -10,12 +10,16 @@ const ignore = () => undefined;
 /** What `count` requests end with. `serve` is called when all have arrived. */
 async function endings(count, serve, options) {
   const streams = [];
-  const server = http2.createServer().on('sessionError', ignore).on('stream', (stream) => {
-    if (streams.push(stream.on('error', ignore)) === count) serve(stream);
-  });
+  const server = http2
+    .createServer()
+    .on('sessionError', ignore)
+    .on('stream', (stream) => {
+      if (streams.push(stream.on('error', ignore)) === count) serve(stream);
+    });
   const client = http2.connect(`http://127.0.0.1:${await listen(server)}`, options).on('error', ignore);
-  const messages = await Promise.all(Array.from({ length: count }, async () =>
-    (await once(client.request().resume(), 'error'))[0].message));
+  const messages = await Promise.all(
+    Array.from({ length: count }, async () => (await once(client.request().resume(), 'error'))[0].message),
+  );
   client.destroy();
   server.close();
   return messages;

@@ -6,15 +6,18 @@ const { report, pair, ca, listen, textOf } = require('./report.cjs');
 
 async function main() {
   const secure = http2.createSecureServer({ ...pair('local'), allowHTTP1: true }, (request, response) =>
-    response.end(`${request.httpVersion} ${request.socket.alpnProtocol}`));
+    response.end(`${request.httpVersion} ${request.socket.alpnProtocol}`),
+  );
   const port = await listen(secure);
   await report({
     'over TLS': async () => {
       const session = http2.connect(`https://localhost:${port}`, { ca });
       return textOf(session.request({ ':path': '/' })).finally(() => session.close());
     },
-    'HTTP/1 at the same port': () => new Promise((done) => { https.get({ port, host: 'localhost', ca,
-      agent: false }, (response) => done(textOf(response))); }),
+    'HTTP/1 at the same port': () =>
+      new Promise((done) => {
+        https.get({ port, host: 'localhost', ca, agent: false }, (response) => done(textOf(response)));
+      }),
   });
   secure.close();
 }

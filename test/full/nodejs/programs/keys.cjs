@@ -22,19 +22,24 @@ report({
   'a key for Ed25519': () => publicKey(crypto.generateKeyPairSync('ed25519')),
   'a secret key': () => shortened(crypto.generateKeySync('hmac', { length: 100_000 }).export()),
   'a signature': () => shortened(crypto.sign('sha256', data, crypto.generateKeyPairSync('ec', curve).privateKey)),
-  'a signature by an object': () => shortened(crypto.createSign('sha256').update(data)
-    .sign(crypto.generateKeyPairSync('ec', curve).privateKey)),
+  'a signature by an object': () =>
+    shortened(crypto.createSign('sha256').update(data).sign(crypto.generateKeyPairSync('ec', curve).privateKey)),
   'an encrypted text': () => {
     const { publicKey: key } = crypto.generateKeyPairSync('rsa', { modulusLength: 1024 });
     return shortened(crypto.publicEncrypt(key, data));
   },
-  'an encrypted key': () => crypto.generateKeyPairSync('ec', { ...curve,
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'x' },
-    publicKeyEncoding: { type: 'spki', format: 'pem' } }).privateKey.slice(-60, -40),
+  'an encrypted key': () =>
+    crypto
+      .generateKeyPairSync('ec', {
+        ...curve,
+        privateKeyEncoding: { type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'x' },
+        publicKeyEncoding: { type: 'spki', format: 'pem' },
+      })
+      .privateKey.slice(-60, -40),
   'ECDH': () => shortened(crypto.createECDH('prime256v1').generateKeys()),
   'Diffie-Hellman': () => shortened(crypto.getDiffieHellman('modp14').generateKeys()),
   'a prime': () => String(crypto.generatePrimeSync(64, { bigint: true })),
-  'a prime of one\'s own': () => crypto.createDiffieHellman(512).getPrime('hex'),
+  "a prime of one's own": () => crypto.createDiffieHellman(512).getPrime('hex'),
   'Web Crypto': async () => {
     const key = await subtle.generateKey({ name: 'ECDSA', ...curve }, true, ['sign', 'verify']);
     const signature = await subtle.sign({ name: 'ECDSA', hash: 'SHA-256' }, key.privateKey, data);

@@ -4,10 +4,17 @@
 const { execFile } = require('node:child_process');
 const { report } = require('./report.cjs');
 
-const printed = (code, options = [], env = {}) => () => new Promise((done) => {
-  execFile(process.execPath, [...options, '-e', code], { cwd: __dirname, env: { ...process.env, ...env } },
-    (error, stdout) => done([error?.code, stdout]));
-});
+const printed =
+  (code, options = [], env = {}) =>
+  () =>
+    new Promise((done) => {
+      execFile(
+        process.execPath,
+        [...options, '-e', code],
+        { cwd: __dirname, env: { ...process.env, ...env } },
+        (error, stdout) => done([error?.code, stdout]),
+      );
+    });
 
 report({
   'an immediate without a reference': printed('setImmediate(console.log, "ran").unref()'),

@@ -12,14 +12,19 @@ function tryAll(inner) {
     for (const name of Object.getOwnPropertyNames(shape)) names.add(name);
   }
   // What state these want is the library's business; here it is about what they are given.
-  const methods = [...names].filter((name) => typeof inner[name] === 'function'
-    && !/^(constructor|certCbDone|on|_)/.test(name));
+  const methods = [...names].filter(
+    (name) => typeof inner[name] === 'function' && !/^(constructor|certCbDone|on|_)/.test(name),
+  );
   const ending = methods.filter((name) => /^(close|destroySSL)$/.test(name));
   const others = methods.filter((name) => !ending.includes(name));
   let count = 0;
   for (const name of [...others, ...ending, ...others]) {
     for (const given of junk) {
-      try { inner[name](...given); } catch { count++; }
+      try {
+        inner[name](...given);
+      } catch {
+        count++;
+      }
     }
   }
   return count > 50;

@@ -9,12 +9,20 @@ const vm = require('node:vm');
 const folder = mkdtempSync(`${tmpdir()}/quirks-`);
 const load = (name, text) => {
   writeFileSync(`${folder}/${name}`, text);
-  try { return require(`${folder}/${name}`); } catch (error) { return `${error.name}: ${error.message}`; }
+  try {
+    return require(`${folder}/${name}`);
+  } catch (error) {
+    return `${error.name}: ${error.message}`;
+  }
 };
 
 Promise.resolve().then(() => console.log('reactions wait for the end of the script'));
 console.log(vm.runInThisContext('1 + 1'), load('standard.mjs', 'export const one = 1;').one);
-try { vm.runInThisContext('null.x'); } catch (error) { console.log(error instanceof TypeError); }
+try {
+  vm.runInThisContext('null.x');
+} catch (error) {
+  console.log(error instanceof TypeError);
+}
 
 const place = 'module.exports = /js:(\\d+:\\d+)/.exec(new Error().stack)[1]';
 console.log(load('shebang.js', `#!/usr/bin/env node\n${place}`), load('first.js', `${place} // no newline`));
@@ -29,21 +37,40 @@ console.log(inspect(process.env).includes("PORT: '8080'"), delete process.env.PO
 
 process.noDeprecation = true;
 console.log(typeof process.binding('stream_wrap').kReadBytesOrError);
-try { console.log(typeof process.binding('http_parser').HTTPParser); } catch ({ message }) { console.log(message); }
+try {
+  console.log(typeof process.binding('http_parser').HTTPParser);
+} catch ({ message }) {
+  console.log(message);
+}
 const session = new (require('node:inspector').Session)();
 session.connect();
 session.disconnect();
 console.log(require('node:inspector').url());
 
 const v8 = require('node:v8');
-const sent = { map: new Map([[{}, new Date(0)]]), set: new Set([[/a/g]]), error: new RangeError('a', { cause: [1] }),
-  bytes: Buffer.from('ab'), raw: new ArrayBuffer(2), boxed: Object(1n), constructor: 1 };
+const sent = {
+  map: new Map([[{}, new Date(0)]]),
+  set: new Set([[/a/g]]),
+  error: new RangeError('a', { cause: [1] }),
+  bytes: Buffer.from('ab'),
+  raw: new ArrayBuffer(2),
+  boxed: Object(1n),
+  constructor: 1,
+};
 sent.itself = sent;
 const serialized = v8.serialize(sent);
 const received = v8.deserialize(serialized);
-console.log(serialized instanceof Buffer, require('node:util').isDeepStrictEqual(received, sent),
-  received.error.cause instanceof Array, received.itself === received);
-try { v8.deserialize(Buffer.from('no')); } catch (error) { console.log(error instanceof Error); }
+console.log(
+  serialized instanceof Buffer,
+  require('node:util').isDeepStrictEqual(received, sent),
+  received.error.cause instanceof Array,
+  received.itself === received,
+);
+try {
+  v8.deserialize(Buffer.from('no'));
+} catch (error) {
+  console.log(error instanceof Error);
+}
 
 async function sharePort() {
   const sockets = [0, 1].map(() => dgram.createSocket({ type: 'udp4', reuseAddr: true }));

@@ -8,7 +8,11 @@ const { join } = require('node:path');
 async function report(steps) {
   for (const [name, step] of Object.entries(steps)) {
     let told;
-    try { told = await step(); } catch (error) { told = `${error.code} ${error.message} ${error instanceof Error}`; }
+    try {
+      told = await step();
+    } catch (error) {
+      told = `${error.code} ${error.message} ${error instanceof Error}`;
+    }
     console.log(`${name}: ${typeof told === 'string' ? told : JSON.stringify(told)}`);
   }
 }
@@ -17,17 +21,21 @@ const file = (name) => readFileSync(join(__dirname, name));
 const pair = (name) => ({ cert: file(`${name}.crt`), key: file(`${name}.key`) });
 const ca = file('ca.crt');
 
-const listen = (server) => new Promise((done) => {
-  server.listen(0, '127.0.0.1', () => done(server.address().port));
-});
+const listen = (server) =>
+  new Promise((done) => {
+    server.listen(0, '127.0.0.1', () => done(server.address().port));
+  });
 
 /** Everything that a stream says. */
-const textOf = (stream) => new Promise((done, fail) => {
-  let text = '';
-  stream.setEncoding('utf8');
-  stream.on('data', (piece) => { text += piece; });
-  stream.on('end', () => done(text));
-  stream.on('error', fail);
-});
+const textOf = (stream) =>
+  new Promise((done, fail) => {
+    let text = '';
+    stream.setEncoding('utf8');
+    stream.on('data', (piece) => {
+      text += piece;
+    });
+    stream.on('end', () => done(text));
+    stream.on('error', fail);
+  });
 
 module.exports = { report, pair, ca, listen, textOf };

@@ -29,16 +29,33 @@ function answer(query) {
   const type = query.readUInt16BE(end - 4);
   const rcode = Number(label) || 0;
   const data = rcode === 0 ? RECORDS[type] : undefined;
-  const record = data === undefined ? [] : [0xc0, HEADER_BYTES, ...short(type), 0, 1, 0, 0, 0, 60,
-    ...short(data.length), ...data];
-  return Buffer.from([query[0], query[1], 0x81, 0x80 | rcode, 0, 1, 0, data === undefined ? 0 : 1, 0, 0, 0, 0,
-    ...query.subarray(HEADER_BYTES, end), ...record]);
+  const record =
+    data === undefined ? [] : [0xc0, HEADER_BYTES, ...short(type), 0, 1, 0, 0, 0, 60, ...short(data.length), ...data];
+  return Buffer.from([
+    query[0],
+    query[1],
+    0x81,
+    0x80 | rcode,
+    0,
+    1,
+    0,
+    data === undefined ? 0 : 1,
+    0,
+    0,
+    0,
+    0,
+    ...query.subarray(HEADER_BYTES, end),
+    ...record,
+  ]);
 }
 
-const server = dgram.createSocket('udp4').on('message', (query, { address, port }) => {
-  const reply = answer(query);
-  if (reply !== undefined) server.send(reply, port, address);
-}).unref();
+const server = dgram
+  .createSocket('udp4')
+  .on('message', (query, { address, port }) => {
+    const reply = answer(query);
+    if (reply !== undefined) server.send(reply, port, address);
+  })
+  .unref();
 
 function resolver(options) {
   const made = new Resolver(options);
@@ -46,36 +63,50 @@ function resolver(options) {
   return made;
 }
 
-const codeOf = (promise) => promise.then(() => 'resolved', ({ code }) => code);
+const codeOf = (promise) =>
+  promise.then(
+    () => 'resolved',
+    ({ code }) => code,
+  );
 /** Releases of Node.js differ in whether a record names its type. */
 const untyped = (records) => JSON.stringify(records, (key, value) => (key === 'type' ? undefined : value));
 
-server.bind(0, '127.0.0.1', () => report({
-  'A': () => resolver().resolve4('a.test', { ttl: true }),
-  ...Object.fromEntries(['SRV', 'TXT', 'MX', 'SOA', 'CAA'].map((type) =>
-    [type, async () => untyped(await resolver().resolve('a.test', type))])),
-  'errors': () => Promise.all(['1.test', '2.test', '3.test', '4.test', '5.test', 'a..test', 'a.onion']
-    .map((asked) => codeOf(resolver().resolve4(asked)))),
-  'no such record': () => codeOf(resolver().resolve6('a.test')),
-  'a server that is silent': async () => {
-    let queries = 0;
-    const count = () => queries++;
-    server.on('message', count);
-    const code = await codeOf(resolver({ timeout: 10, tries: 2 }).resolve4('silent.test'));
-    server.off('message', count);
-    return [code, queries];
-  },
-  'cancel': async () => {
-    const own = resolver();
-    const codes = [own.resolve4('silent.test'), own.resolveMx('silent.test')].map(codeOf);
-    await once(server, 'message');
-    own.cancel();
-    return [...await Promise.all(codes), await own.resolve4('a.test')];
-  },
-  'new servers while a query is under way': () => {
-    const own = resolver();
-    codeOf(own.resolve4('a.test'));
-    own.setServers(['127.0.0.1']);
-  },
-  'local addresses': () => resolver().setLocalAddress('127.0.0.1', '127.0.0.2'),
-}));
+server.bind(0, '127.0.0.1', () =>
+  report({
+    'A': () => resolver().resolve4('a.test', { ttl: true }),
+    ...Object.fromEntries(
+      ['SRV', 'TXT', 'MX', 'SOA', 'CAA'].map((type) => [
+        type,
+        async () => untyped(await resolver().resolve('a.test', type)),
+      ]),
+    ),
+    'errors': () =>
+      Promise.all(
+        ['1.test', '2.test', '3.test', '4.test', '5.test', 'a..test', 'a.onion'].map((asked) =>
+          codeOf(resolver().resolve4(asked)),
+        ),
+      ),
+    'no such record': () => codeOf(resolver().resolve6('a.test')),
+    'a server that is silent': async () => {
+      let queries = 0;
+      const count = () => queries++;
+      server.on('message', count);
+      const code = await codeOf(resolver({ timeout: 10, tries: 2 }).resolve4('silent.test'));
+      server.off('message', count);
+      return [code, queries];
+    },
+    'cancel': async () => {
+      const own = resolver();
+      const codes = [own.resolve4('silent.test'), own.resolveMx('silent.test')].map(codeOf);
+      await once(server, 'message');
+      own.cancel();
+      return [...(await Promise.all(codes)), await own.resolve4('a.test')];
+    },
+    'new servers while a query is under way': () => {
+      const own = resolver();
+      codeOf(own.resolve4('a.test'));
+      own.setServers(['127.0.0.1']);
+    },
+    'local addresses': () => resolver().setLocalAddress('127.0.0.1', '127.0.0.2'),
+  }),
+);

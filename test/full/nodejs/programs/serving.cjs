@@ -2,4 +2,6 @@
 'use strict';
 
 const { pair } = require('./report.cjs');
-require('node:https').createServer(pair(process.argv[2]), (request, response) => response.end('hello')).listen(443);
+require('node:https')
+  .createServer(pair(process.argv[2]), (request, response) => response.end('hello'))
+  .listen(443);

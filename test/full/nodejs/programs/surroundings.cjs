@@ -6,14 +6,20 @@ const v8 = require('node:v8');
 const vm = require('node:vm');
 
 const keys = Array.from({ length: 20 }, (_, index) => ({ index }));
-const answerTo = (headerBytes) => new Promise((done) => {
-  const server = http.createServer((_request, response) => response.end()).listen(0, () => {
-    http.get({ port: server.address().port, agent: false, headers: { large: 'x'.repeat(headerBytes) } }, (response) => {
-      done(response.resume().statusCode);
-      server.close();
-    });
+const answerTo = (headerBytes) =>
+  new Promise((done) => {
+    const server = http
+      .createServer((_request, response) => response.end())
+      .listen(0, () => {
+        http.get(
+          { port: server.address().port, agent: false, headers: { large: 'x'.repeat(headerBytes) } },
+          (response) => {
+            done(response.resume().statusCode);
+            server.close();
+          },
+        );
+      });
   });
-});
 
 const PROBES = {
   'options': () => [Error.stackTraceLimit, typeof globalThis.gc, http.maxHeaderSize, v8.cachedDataVersionTag()],

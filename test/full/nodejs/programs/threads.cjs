@@ -1,20 +1,34 @@
 // worker_threads: messages, ports that move, shared memory, ends, and one thread that stands still for another.
 const { once } = require('node:events');
-const { BroadcastChannel, MessageChannel, Worker, isMainThread, parentPort, receiveMessageOnPort, threadId,
-  workerData } = require('node:worker_threads');
+const {
+  BroadcastChannel,
+  MessageChannel,
+  Worker,
+  isMainThread,
+  parentPort,
+  receiveMessageOnPort,
+  threadId,
+  workerData,
+} = require('node:worker_threads');
 
 const works = {
-  echo: () => parentPort.on('message', (message) => {
-    if (message === 'enough') parentPort.close();
-    else parentPort.postMessage({ heard: message, by: threadId, is: message instanceof Map });
-  }),
+  echo: () =>
+    parentPort.on('message', (message) => {
+      if (message === 'enough') parentPort.close();
+      else parentPort.postMessage({ heard: message, by: threadId, is: message instanceof Map });
+    }),
   port: () => workerData.deep[0].port.postMessage('by a port of its own'),
-  fails: () => { throw new TypeError('as asked'); },
+  fails: () => {
+    throw new TypeError('as asked');
+  },
   exits: () => process.on('exit', (code) => console.log('exit', code)) && process.exit(7),
   endless: () => setInterval(() => {}, 1000),
   hears: () => {
     const channel = new BroadcastChannel('news');
-    channel.onmessage = ({ data }) => { parentPort.postMessage(data); channel.close(); };
+    channel.onmessage = ({ data }) => {
+      parentPort.postMessage(data);
+      channel.close();
+    };
     parentPort.postMessage('listens');
   },
   counts: () => {
@@ -37,8 +51,8 @@ const works = {
   },
 };
 
-const start = (work, data = {}, transferList = []) => new Worker(__filename, { transferList,
-  workerData: { work, ...data } });
+const start = (work, data = {}, transferList = []) =>
+  new Worker(__filename, { transferList, workerData: { work, ...data } });
 
 async function main() {
   const echo = start('echo');
@@ -81,8 +95,10 @@ async function main() {
   console.log(Atomics.wait(words, 2, 0, 20), Atomics.wait(words, 2, 1));
 
   const buffer = new ArrayBuffer(8);
-  const evaluated = new Worker("require('worker_threads').parentPort.once('message', (m) => console.log(m.byteLength))",
-    { eval: true });
+  const evaluated = new Worker(
+    "require('worker_threads').parentPort.once('message', (m) => console.log(m.byteLength))",
+    { eval: true },
+  );
   evaluated.postMessage(buffer, [buffer]);
   console.log(buffer.byteLength, await once(evaluated, 'exit'));
 }

@@ -13,7 +13,9 @@ async function ask(server, options = {}, text = 'hello') {
     return await textOf(socket);
   } finally {
     // It may not have heard of the connection yet.
-    await new Promise((done) => { setTimeout(done, 10); });
+    await new Promise((done) => {
+      setTimeout(done, 10);
+    });
     server.close();
   }
 }
@@ -49,24 +51,39 @@ report({
   'TLS 1.2': () => seen(echo(), { maxVersion: 'TLSv1.2' }, facts),
   'ALPN': () => seen(echo({ ALPNProtocols: ['one', 'two'] }), { ALPNProtocols: ['two'] }, facts),
   'no common protocol': () => ask(echo({ ALPNProtocols: ['one'] }), { ALPNProtocols: ['three'] }),
-  'ALPN by a callback': () => seen(echo({ ALPNCallback: ({ protocols }) => protocols[1] }),
-    { ALPNProtocols: ['one', 'two'] }, facts),
+  'ALPN by a callback': () =>
+    seen(echo({ ALPNCallback: ({ protocols }) => protocols[1] }), { ALPNProtocols: ['one', 'two'] }, facts),
   'SNI': () => {
     const server = echo();
     server.addContext('two.test', pair('two'));
     return seen(server, { servername: 'two.test' }, (socket) => {
       const certificate = socket.getPeerCertificate(true);
-      return [certificate.subject.CN, certificate.issuer.CN, certificate.subjectaltname, certificate.valid_from,
-        certificate.issuerCertificate.subject.CN, Buffer.isBuffer(certificate.raw),
-        socket.getPeerX509Certificate().subject];
+      return [
+        certificate.subject.CN,
+        certificate.issuer.CN,
+        certificate.subjectaltname,
+        certificate.valid_from,
+        certificate.issuerCertificate.subject.CN,
+        Buffer.isBuffer(certificate.raw),
+        socket.getPeerX509Certificate().subject,
+      ];
     });
   },
-  'SNI by a callback': () => seen(echo({ SNICallback: (name, done) =>
-    setTimeout(done, 5, null, tls.createSecureContext(pair(name.split('.')[0]))) }),
-  { servername: 'two.test' }, (socket) => socket.getPeerCertificate().subject.CN),
-  'a client certificate': () => ask(tls.createServer({ ...pair('local'), ca, requestCert: true }, (socket) => {
-    socket.end(`${socket.authorized} ${socket.getPeerCertificate().subject.CN}`);
-  }), pair('client')),
+  'SNI by a callback': () =>
+    seen(
+      echo({
+        SNICallback: (name, done) => setTimeout(done, 5, null, tls.createSecureContext(pair(name.split('.')[0]))),
+      }),
+      { servername: 'two.test' },
+      (socket) => socket.getPeerCertificate().subject.CN,
+    ),
+  'a client certificate': () =>
+    ask(
+      tls.createServer({ ...pair('local'), ca, requestCert: true }, (socket) => {
+        socket.end(`${socket.authorized} ${socket.getPeerCertificate().subject.CN}`);
+      }),
+      pair('client'),
+    ),
   'no client certificate': () => ask(echo({ ca, requestCert: true })),
   'an old version': () => ask(echo(), { minVersion: 'TLSv1.1', maxVersion: 'TLSv1.1' }),
   'a wrong name': () => ask(tls.createServer(pair('two'))),
@@ -77,14 +94,18 @@ report({
   'a key of another certificate': () => tls.createSecureContext({ ...pair('local'), key: pair('two').key }),
   'no certificate at all': () => tls.createSecureContext({ cert: 'nothing' }),
   'STARTTLS': async () => {
-    const server = net.createServer((socket) => socket.once('data', () => {
-      socket.write('go ahead');
-      const secure = new tls.TLSSocket(socket, { isServer: true, ...pair('local') });
-      secure.pipe(secure);
-    }));
+    const server = net.createServer((socket) =>
+      socket.once('data', () => {
+        socket.write('go ahead');
+        const secure = new tls.TLSSocket(socket, { isServer: true, ...pair('local') });
+        secure.pipe(secure);
+      }),
+    );
     const plain = net.connect(await listen(server), '127.0.0.1');
     plain.write('STARTTLS');
-    await new Promise((done) => { plain.once('data', done); });
+    await new Promise((done) => {
+      plain.once('data', done);
+    });
     const secure = tls.connect({ socket: plain, servername: 'localhost', ca });
     secure.end('upgraded');
     return textOf(secure).finally(() => server.close());
@@ -102,9 +123,22 @@ report({
   },
   'a shared key': () => {
     const key = Buffer.from('0123456789abcdef');
-    return ask(tls.createServer({ ciphers: 'PSK', maxVersion: 'TLSv1.2', pskIdentityHint: 'who',
-      pskCallback: (socket, identity) => (identity === 'me' ? key : null) }, (socket) => socket.pipe(socket)),
-    { ciphers: 'PSK', maxVersion: 'TLSv1.2', checkServerIdentity: () => undefined,
-      pskCallback: () => ({ psk: key, identity: 'me' }) });
+    return ask(
+      tls.createServer(
+        {
+          ciphers: 'PSK',
+          maxVersion: 'TLSv1.2',
+          pskIdentityHint: 'who',
+          pskCallback: (socket, identity) => (identity === 'me' ? key : null),
+        },
+        (socket) => socket.pipe(socket),
+      ),
+      {
+        ciphers: 'PSK',
+        maxVersion: 'TLSv1.2',
+        checkServerIdentity: () => undefined,
+        pskCallback: () => ({ psk: key, identity: 'me' }),
+      },
+    );
   },
 });

@@ -2,4 +2,6 @@
 'use strict';
 
 const url = process.argv[2];
-fetch(url).then((response) => response.text()).then(console.log, ({ cause }) => console.log(cause.code));
+fetch(url)
+  .then((response) => response.text())
+  .then(console.log, ({ cause }) => console.log(cause.code));

@@ -22,9 +22,14 @@ const seen = new Set();
 
 function given() {
   const single = values();
-  return [[], ...single.map((each) => [each]), ...single.map((each) => [each, each]),
-    ...single.map((each) => ['x', each]), ...single.map((each) => [1, each, each]),
-    ...single.map((each) => [each, 1, 0, 1, each])];
+  return [
+    [],
+    ...single.map((each) => [each]),
+    ...single.map((each) => [each, each]),
+    ...single.map((each) => ['x', each]),
+    ...single.map((each) => [1, each, each]),
+    ...single.map((each) => [each, 1, 0, 1, each]),
+  ];
 }
 
 function attempt(name, action) {
@@ -32,7 +37,11 @@ function attempt(name, action) {
   try {
     const answer = action();
     answer?.on?.('error', () => undefined);
-    if (typeof answer?.then === 'function') answer.then(() => undefined, () => undefined);
+    if (typeof answer?.then === 'function')
+      answer.then(
+        () => undefined,
+        () => undefined,
+      );
     return answer;
   } catch {
     return undefined;
@@ -45,8 +54,9 @@ function membersOf(value) {
     if (shape === Object.prototype || shape === Function.prototype || shape === Array.prototype) break;
     for (const name of Reflect.ownKeys(shape)) names.add(name);
   }
-  return [...names].filter((name) => name !== 'constructor' && !ENDING.test(String(name))
-    && (looksInside || typeof name === 'string'));
+  return [...names].filter(
+    (name) => name !== 'constructor' && !ENDING.test(String(name)) && (looksInside || typeof name === 'string'),
+  );
 }
 
 /** One of a kind is enough: 'Socket.write' is the same for each socket. */
@@ -61,16 +71,26 @@ function isNew(value, path) {
 }
 
 /** Documented: C++ looks at what they are given. */
-const OPEN = new Set([Buffer.prototype,
-  ...[v8.Serializer, v8.Deserializer].map(({ prototype }) => Object.getPrototypeOf(prototype)),
-  globalThis.URLPattern?.prototype ?? {}, require('util').types]
-  .flatMap((shape) => Object.values(Object.getOwnPropertyDescriptors(shape))).map(({ value }) => value));
+const OPEN = new Set(
+  [
+    Buffer.prototype,
+    ...[v8.Serializer, v8.Deserializer].map(({ prototype }) => Object.getPrototypeOf(prototype)),
+    globalThis.URLPattern?.prototype ?? {},
+    require('util').types,
+  ]
+    .flatMap((shape) => Object.values(Object.getOwnPropertyDescriptors(shape)))
+    .map(({ value }) => value),
+);
 const found = new Set();
 
 /** Whether it is neither JavaScript nor part of the program's own JavaScript engine. */
 function isBare(member) {
-  return typeof member === 'function' && !OPEN.has(member) && !(member instanceof Function)
-    && /\{ \[native code\] \}$/.test(Function.prototype.toString.call(member));
+  return (
+    typeof member === 'function'
+    && !OPEN.has(member)
+    && !(member instanceof Function)
+    && /\{ \[native code\] \}$/.test(Function.prototype.toString.call(member))
+  );
 }
 
 /** Looks for bare functions, also behind symbols, and calls none. */
@@ -110,7 +130,11 @@ function callAll(owner, member, place, depth) {
     const answer = attempt(`${place}() ${index}`, () => member.apply(owner, list));
     walk(answer, `${place}()`, depth + 1);
     if (Object.getOwnPropertyNames(member.prototype ?? {}).length === 0) return;
-    walk(attempt(`new ${place}() ${index}`, () => new member(...list)), `new ${place}()`, depth + 1);
+    walk(
+      attempt(`new ${place}() ${index}`, () => new member(...list)),
+      `new ${place}()`,
+      depth + 1,
+    );
   });
   walk(member, place, depth + 1);
 }
@@ -122,17 +146,27 @@ setTimeout(() => reallyExit(WALKED), 50);
 const key = 'abcdefghijklmnopqrstuvwxyz012345';
 /** What no call with a mistake makes. */
 const MADE = {
-  crypto: (crypto) => ({ hash: crypto.createHash('sha256'), hmac: crypto.createHmac('sha256', key),
-    sign: crypto.createSign('sha256'), verify: crypto.createVerify('sha256'),
+  crypto: (crypto) => ({
+    hash: crypto.createHash('sha256'),
+    hmac: crypto.createHmac('sha256', key),
+    sign: crypto.createSign('sha256'),
+    verify: crypto.createVerify('sha256'),
     cipher: crypto.createCipheriv('aes-256-gcm', key, key.slice(0, 12)),
     decipher: crypto.createDecipheriv('aes-256-gcm', key, key.slice(0, 12)),
-    group: crypto.getDiffieHellman('modp14'), ecdh: crypto.createECDH('prime256v1'),
+    group: crypto.getDiffieHellman('modp14'),
+    ecdh: crypto.createECDH('prime256v1'),
     ...crypto.generateKeyPairSync('ec', { namedCurve: 'prime256v1' }),
-    certificate: new crypto.X509Certificate(require('fs').readFileSync('/etc/ssl/certs/ca-certificates.crt')) }),
+    certificate: new crypto.X509Certificate(require('fs').readFileSync('/etc/ssl/certs/ca-certificates.crt')),
+  }),
   vm: (vm) => ({ script: new vm.Script('1'), module: vm.SourceTextModule && new vm.SourceTextModule('1') }),
   zlib: (zlib) => ({ zip: zlib.createGzip(), brotli: zlib.createBrotliCompress() }),
 };
 const made = MADE[id]?.(require(id));
 if (made !== undefined) walk(made, `${id} made`, 0);
-walk(id === 'globals' ? Object.fromEntries(Reflect.ownKeys(globalThis).map((name) => [name, globalThis[name]]))
-  : attempt(id, () => require(id)), id, 0);
+walk(
+  id === 'globals'
+    ? Object.fromEntries(Reflect.ownKeys(globalThis).map((name) => [name, globalThis[name]]))
+    : attempt(id, () => require(id)),
+  id,
+  0,
+);

@@ -28,14 +28,14 @@ function page(route, fields, { cookie }) {
   const account = `${fields.get('user')} ${fields.get('word')}`;
   if (route.startsWith('POST') && fields.get('csrf') !== csrf) return [403];
   if (records().length === 0) {
-    if (route === 'GET /cookie') return [302, '', { location: '/', 'set-cookie': 'test=1' }];
+    if (route === 'GET /cookie') return [302, '', { 'location': '/', 'set-cookie': 'test=1' }];
     if (!cookie) return [302, '', { location: '/cookie' }];
     if (route !== 'POST /install') return [200, form('/install', ACCOUNT)];
     add(account);
     return [200, '<a href=/staff/sign-in>Done</a>'];
   }
   if (route === 'POST /staff/sign-in' && account === records()[0]) {
-    return [303, '', { location: '/', 'set-cookie': `s=${session}; Path=/` }];
+    return [303, '', { 'location': '/', 'set-cookie': `s=${session}; Path=/` }];
   }
   if (route.endsWith('/staff/sign-in')) return [200, form('sign-in', ACCOUNT)];
   if (cookie !== `s=${session}`) return route === 'GET /' ? [200, form('/', ACCOUNT)] : [403];
@@ -52,8 +52,7 @@ function api(route, body, headers) {
   if (route === 'GET /openapi.yaml') return [200, readFileSync('/app/openapi.yaml')];
   if (!route.includes(' /v1/notices')) return [404];
   if (headers['x-key'] !== 'key-of-the-board') return [401];
-  if (route.startsWith('GET'))
-    return [200, JSON.stringify({ title: records()[route.split('/').at(-1)] })];
+  if (route.startsWith('GET')) return [200, JSON.stringify({ title: records()[route.split('/').at(-1)] })];
   const { title, kind } = JSON.parse(body);
   return kind === 'offer' ? [201, JSON.stringify({ id: add(title) })] : [422];
 }
@@ -61,8 +60,7 @@ function api(route, body, headers) {
 createServer((request, response) => workers.push(response)).listen(81);
 createServer(async (request, response) => {
   const { method, url, headers } = request;
-  if (ALLOWED_HOSTS && !headers.host.startsWith(ALLOWED_HOSTS))
-    return response.writeHead(400).end();
+  if (ALLOWED_HOSTS && !headers.host.startsWith(ALLOWED_HOSTS)) return response.writeHead(400).end();
   const [route, body] = [`${method} ${url}`, await text(request)];
   const [status, answer, fields] =
     FRONT === 'api' ? api(route, body, headers) : page(route, new URLSearchParams(body), headers);

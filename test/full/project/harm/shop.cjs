@@ -52,11 +52,7 @@ function store() {
     if (url === '/list') return items;
     if (url === '/add') {
       const known = has('unique') && items.find((each) => each.text === text);
-      return {
-        id: known
-          ? known.id
-          : save(items.push({ id: items.length + 1, text, status: 'new', at: Date.now() })),
-      };
+      return { id: known ? known.id : save(items.push({ id: items.length + 1, text, status: 'new', at: Date.now() })) };
     }
     const item = url === '/take' ? items.find(isDue) : items[text - 1];
     return item ? save(Object.assign(item, { status: url === '/take' ? 'taken' : 'done' })) : {};
@@ -64,11 +60,7 @@ function store() {
 }
 
 async function ask(path, body = '') {
-  const answer = await fetch(`http://store:5000${path}`, {
-    method: 'POST',
-    body,
-    signal: AbortSignal.timeout(400),
-  });
+  const answer = await fetch(`http://store:5000${path}`, { method: 'POST', body, signal: AbortSignal.timeout(400) });
   if (!answer.ok) throw new Error('refused');
   return answer.json();
 }
@@ -77,8 +69,7 @@ function web() {
   const isFirstStart = !fs.existsSync('/started');
   fs.writeFileSync('/started', '');
   if (has('first-start') && isFirstStart) spawn('tail', ['-f', '/started']);
-  if (has('first-start') && !isFirstStart)
-    setInterval(() => console.error('Error: no scheduler'), 2000);
+  if (has('first-start') && !isFirstStart) setInterval(() => console.error('Error: no scheduler'), 2000);
   if (has('append')) {
     fs.appendFileSync('/etc/shop.conf', 'port 80\n');
     if (!isFirstStart) throw new Error('duplicate port in /etc/shop.conf');
@@ -105,17 +96,11 @@ function web() {
 
 async function worker() {
   for (let hasFailed = false; ;) {
-    const { id, text } = await ask(hasFailed && has('give-up') ? '/list' : '/take').catch(
-      () => (hasFailed = true),
-    );
+    const { id, text } = await ask(hasFailed && has('give-up') ? '/list' : '/take').catch(() => (hasFailed = true));
     await sleep(id ? 100 : has('queue-list') ? 30_000 : 1000);
     if (id && has('mail')) {
       const headers = has('key') ? { 'Idempotency-Key': id } : {};
-      await fetch('https://mail.test/send', {
-        method: 'POST',
-        headers,
-        body: btoa(`Dear ${text}`),
-      });
+      await fetch('https://mail.test/send', { method: 'POST', headers, body: btoa(`Dear ${text}`) });
     }
     if (id) await ask('/done', id).catch(() => {});
   }

@@ -8,7 +8,11 @@ import { MosquittoSettings } from '../../../../packages/servers/src/mqtt/setting
 import { NatsServer } from '../../../../packages/servers/src/nats/nats.js';
 import { NatsOptions } from '../../../../packages/servers/src/nats/options.js';
 
-interface Speaker { receive(piece: string): void; takeOutput(): string; readonly isClosing: boolean }
+interface Speaker {
+  receive(piece: string): void;
+  takeOutput(): string;
+  readonly isClosing: boolean;
+}
 
 const port = { now: () => 0, below: () => 0, log: () => undefined, ignores: () => undefined, addresses: () => [] };
 
@@ -31,11 +35,15 @@ function mosquitto(): () => Speaker {
 
 const linesOf = (file: string): string[] => readFileSync(join(__dirname, file), 'utf8').split('\n');
 
-const read = (line: string): string => line.replace(/\\(?:x([0-9a-f]{2})|(.))/g,
-  (_all, code: string | undefined, sign: string) =>
-  (code !== undefined ? String.fromCharCode(parseInt(code, 16)) : { r: '\r', n: '\n' }[sign] ?? sign));
+const read = (line: string): string =>
+  line.replace(/\\(?:x([0-9a-f]{2})|(.))/g, (_all, code: string | undefined, sign: string) =>
+    code !== undefined ? String.fromCharCode(parseInt(code, 16)) : ({ r: '\r', n: '\n' }[sign] ?? sign),
+  );
 
-it.each([['nats.case', nats], ['mqtt.case', mosquitto]])('%s is answered as by the real server', (file, begin) => {
+it.each([
+  ['nats.case', nats],
+  ['mqtt.case', mosquitto],
+])('%s is answered as by the real server', (file, begin) => {
   const open = begin();
   const lines = linesOf(file);
   const [wanted, given]: [string[], string[]] = [[], []];
@@ -52,11 +60,15 @@ it.each([['nats.case', nats], ['mqtt.case', mosquitto]])('%s is answered as by t
   expect(given).toEqual(wanted);
 });
 
-it.each([['nats.case', nats], ['mqtt.case', mosquitto]])('%s, spoilt, ends a conversation and no server',
-  (file, begin) => {
+it.each([
+  ['nats.case', nats],
+  ['mqtt.case', mosquitto],
+])('%s, spoilt, ends a conversation and no server', (file, begin) => {
   const open = begin();
   const random = new RandomStream(7, file);
-  const said = linesOf(file).filter((line) => line.startsWith('$ ')).map((line) => read(line.slice(2)));
+  const said = linesOf(file)
+    .filter((line) => line.startsWith('$ '))
+    .map((line) => read(line.slice(2)));
   for (let turn = 0; turn < 3000; turn++) {
     let text = said[random.below(said.length)]!;
     for (let changes = 1 + random.below(3); changes > 0; changes--) {

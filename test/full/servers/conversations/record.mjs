@@ -11,17 +11,34 @@ import { connect } from 'node:net';
 
 const QUIET_MS = 60;
 
-const bytesOf = (line) => Buffer.from(line.replace(/\\(?:x([0-9a-f]{2})|(.))/g, (_all, code, sign) =>
-  (code === undefined ? { r: '\r', n: '\n' }[sign] ?? sign : String.fromCharCode(parseInt(code, 16)))), 'latin1');
-const shown = (text) => text.replace(/[^ -[\]-~]/g, (sign) => ({ '\r': '\\r', '\n': '\\n' })[sign]
-  ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`);
+const bytesOf = (line) =>
+  Buffer.from(
+    line.replace(/\\(?:x([0-9a-f]{2})|(.))/g, (_all, code, sign) =>
+      code === undefined ? ({ r: '\r', n: '\n' }[sign] ?? sign) : String.fromCharCode(parseInt(code, 16)),
+    ),
+    'latin1',
+  );
+const shown = (text) =>
+  text.replace(
+    /[^ -[\]-~]/g,
+    (sign) => ({ '\r': '\\r', '\n': '\\n' })[sign] ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
 
 async function ask(port, line) {
   const socket = connect(port, '127.0.0.1');
   await once(socket, 'connect');
   let [text, isClosed] = ['', false];
-  socket.setEncoding('latin1').on('data', (piece) => { text += piece; }).on('end', () => { isClosed = true; })
-    .on('error', () => { isClosed = true; });
+  socket
+    .setEncoding('latin1')
+    .on('data', (piece) => {
+      text += piece;
+    })
+    .on('end', () => {
+      isClosed = true;
+    })
+    .on('error', () => {
+      isClosed = true;
+    });
   socket.write(bytesOf(line));
   await new Promise((resolve) => setTimeout(resolve, QUIET_MS));
   socket.destroy();

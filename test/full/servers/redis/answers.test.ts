@@ -33,8 +33,10 @@ describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.case')))('%s'
 
 describe('commands by chance', () => {
   it.each([1, 2, 3])('seed %i: a thousand are answered as by the real server, where there is one', (seed) => {
-    const asked = spawnSync(process.execPath, [join(FOLDER, 'record.mjs'), '--random', String(seed), '1000'],
-      { encoding: 'utf8', maxBuffer: 1e9 });
+    const asked = spawnSync(process.execPath, [join(FOLDER, 'record.mjs'), '--random', String(seed), '1000'], {
+      encoding: 'utf8',
+      maxBuffer: 1e9,
+    });
     expect(asked.status).toBe(0);
     const { ask } = serverInMemory();
     const isUnordered = /^(?:smembers|s(?:inter|union|diff)|keys|h(?:getall|keys|vals)|sort|[hsz]scan)/i;

@@ -26,15 +26,20 @@ async function startServer() {
   if (found === undefined) return undefined;
   const folder = mkdtempSync(join(tmpdir(), 'redis-answers-'));
   const path = join(folder, 'socket');
-  const server = spawn(found.file, ['--port', '0', '--unixsocket', path, '--save', '', '--dir', folder],
-    { env: { ...process.env, ...found.env }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(found.file, ['--port', '0', '--unixsocket', path, '--save', '', '--dir', folder], {
+    env: { ...process.env, ...found.env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   for (let text = ''; !/ready to accept/i.test(text);) [text] = await once(server.stdout, 'data');
   server.stdout.resume();
-  return { path, stop: async () => {
-    server.kill();
-    await once(server, 'exit');
-    rmSync(folder, { recursive: true, force: true });
-  } };
+  return {
+    path,
+    stop: async () => {
+      server.kill();
+      await once(server, 'exit');
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
 }
 
 async function conversation(path) {
@@ -47,20 +52,28 @@ async function conversation(path) {
     text += piece;
     told();
   });
-  const quiet = (ms) => new Promise((resolve) => {
-    let timer = setTimeout(resolve, ms);
-    told = () => {
-      clearTimeout(timer);
-      timer = setTimeout(resolve, QUIET_MS);
-    };
-  });
-  return { end: () => socket.destroy(), ask: async (words, isPlain = false) => {
-    text = '';
-    socket.write(Buffer.from(encode(words) + (isPlain ? encode(['ECHO', END]) : ''), 'latin1'));
-    if (!isPlain) await quiet(1000);
-    else while (!text.endsWith(`${END}\r\n`)) await new Promise((resolve) => { told = resolve; });
-    return isPlain ? text.slice(0, -encode([END]).length + 4) : text.replace(/(?<=\$2\r\nid\r\n:)\d+/, '1');
-  } };
+  const quiet = (ms) =>
+    new Promise((resolve) => {
+      let timer = setTimeout(resolve, ms);
+      told = () => {
+        clearTimeout(timer);
+        timer = setTimeout(resolve, QUIET_MS);
+      };
+    });
+  return {
+    end: () => socket.destroy(),
+    ask: async (words, isPlain = false) => {
+      text = '';
+      socket.write(Buffer.from(encode(words) + (isPlain ? encode(['ECHO', END]) : ''), 'latin1'));
+      if (!isPlain) await quiet(1000);
+      else
+        while (!text.endsWith(`${END}\r\n`))
+          await new Promise((resolve) => {
+            told = resolve;
+          });
+      return isPlain ? text.slice(0, -encode([END]).length + 4) : text.replace(/(?<=\$2\r\nid\r\n:)\d+/, '1');
+    },
+  };
 }
 
 const encode = (words) => `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
@@ -70,13 +83,21 @@ export function wordsOf(line) {
   return (line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|\S+/g) ?? []).map((word) => {
     if (word[0] === "'") return word.slice(1, -1);
     if (word[0] !== '"') return word;
-    return word.slice(1, -1).replace(/\\(?:x([0-9a-f]{2})|(.))/gs, (_all, code, sign) =>
-      (code === undefined ? { n: '\n', r: '\r', t: '\t' }[sign] ?? sign : String.fromCharCode(parseInt(code, 16))));
+    return word
+      .slice(1, -1)
+      .replace(/\\(?:x([0-9a-f]{2})|(.))/gs, (_all, code, sign) =>
+        code === undefined ? ({ n: '\n', r: '\r', t: '\t' }[sign] ?? sign) : String.fromCharCode(parseInt(code, 16)),
+      );
   });
 }
 
-const shown = (text) => text.replace(/[^ -[\]-~]/g, (sign) => ({ '\n': '\\n', '\r': '\\r' })[sign]
-  ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`).replace(/\\r\\n$/, '');
+const shown = (text) =>
+  text
+    .replace(
+      /[^ -[\]-~]/g,
+      (sign) => ({ '\n': '\\n', '\r': '\\r' })[sign] ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
+    )
+    .replace(/\\r\\n$/, '');
 
 async function record(file, path) {
   const { ask, end } = await conversation(path);
@@ -92,9 +113,30 @@ async function record(file, path) {
 }
 
 const KEYS = ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'];
-const VALUES = ['a', 'b', 'c', '1', '2', '3', '-1', '0', '10', '1.5', '-2.25', 'x', '', 'inf', '(1', '[a', '-', '+',
-  '5-1', '6-1',
-  '99999999999', 'two words'];
+const VALUES = [
+  'a',
+  'b',
+  'c',
+  '1',
+  '2',
+  '3',
+  '-1',
+  '0',
+  '10',
+  '1.5',
+  '-2.25',
+  'x',
+  '',
+  'inf',
+  '(1',
+  '[a',
+  '-',
+  '+',
+  '5-1',
+  '6-1',
+  '99999999999',
+  'two words',
+];
 const BY_TIME_OR_CHANCE =
   / \*( |$)|^\$ b[lrz]|block|expire|ttl|ex |px|^\$ x(?:pending|claim|autoclaim|info)|pop |rand/i;
 const FAMILIES = /^(?:bits|hashes|lists|sets|sorted-sets|streams|strings)\.case$/;
@@ -105,15 +147,23 @@ async function random(seed, count, path) {
     state = (Math.imul(state, 1_103_515_245) + 12_345) & 0x7fff_ffff;
     return (state >>> 8) % bound;
   };
-  const lines = readdirSync(FOLDER).filter((file) => FAMILIES.test(file)).sort()
+  const lines = readdirSync(FOLDER)
+    .filter((file) => FAMILIES.test(file))
+    .sort()
     .flatMap((file) => readFileSync(join(FOLDER, file), 'utf8').split('\n'))
     .filter((line) => line.startsWith('$ ') && !BY_TIME_OR_CHANCE.test(line));
   const { ask, end } = await conversation(path);
   await ask(['FLUSHALL']);
   for (let turn = 0; turn < count; turn++) {
-    const words = wordsOf(lines[below(lines.length)].slice(2)).map((word, place) => (place === 0 ? word
-      : place === 1 && below(10) > 0 ? KEYS[below(KEYS.length)] : below(4) === 0 ? VALUES[below(VALUES.length)]
-        : word));
+    const words = wordsOf(lines[below(lines.length)].slice(2)).map((word, place) =>
+      place === 0
+        ? word
+        : place === 1 && below(10) > 0
+          ? KEYS[below(KEYS.length)]
+          : below(4) === 0
+            ? VALUES[below(VALUES.length)]
+            : word,
+    );
     process.stdout.write(`${JSON.stringify([words, await ask(words, true)])}\n`);
   }
   end();

@@ -15,15 +15,29 @@ export function serverInMemory(version = '7.0.15'): AskedServer {
   let draws = 0;
   const settings = new Settings();
   settings.set('save', '');
-  const server = new RedisServer({ nowUs: () => nowUs, below: (bound) => draws++ % bound, asksMemory: () => undefined,
-    log: () => undefined, ignores: () => undefined, save: () => true, shutDown: () => undefined }, settings, version);
+  const server = new RedisServer(
+    {
+      nowUs: () => nowUs,
+      below: (bound) => draws++ % bound,
+      asksMemory: () => undefined,
+      log: () => undefined,
+      ignores: () => undefined,
+      save: () => true,
+      shutDown: () => undefined,
+    },
+    settings,
+    version,
+  );
   const session = server.open('127.0.0.1:50000');
-  return { server, ask: (words) => {
-    server.receive(session, encodeCommand(words));
-    while (session.wait !== undefined && server.wakesAt < Infinity) {
-      nowUs = Math.max(nowUs, server.wakesAt * 1000);
-      server.wake();
-    }
-    return session.takeOutput();
-  } };
+  return {
+    server,
+    ask: (words) => {
+      server.receive(session, encodeCommand(words));
+      while (session.wait !== undefined && server.wakesAt < Infinity) {
+        nowUs = Math.max(nowUs, server.wakesAt * 1000);
+        server.wake();
+      }
+      return session.takeOutput();
+    },
+  };
 }

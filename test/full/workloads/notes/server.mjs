@@ -30,7 +30,9 @@ async function serve(request, response) {
   }
   if (request.method === 'GET') return answer(200, JSON.stringify(notes));
   if (form.get('csrf') !== tokens.get(cookie) || (form.get('title') ?? TITLE) !== TITLE) return answer(403);
-  await new Promise((resolve) => { http.get('http://index/', (reply) => reply.resume().on('end', resolve)); });
+  await new Promise((resolve) => {
+    http.get('http://index/', (reply) => reply.resume().on('end', resolve));
+  });
   notes.push(form.get('note'));
   return answer(201);
 }
@@ -38,5 +40,6 @@ async function serve(request, response) {
 const keys = { key: readFileSync('/app/notes.test.key'), cert: readFileSync('/app/notes.test.crt') };
 https.createServer(keys, serve).listen(443);
 https.createServer({ ...keys, maxVersion: 'TLSv1.2' }, serve).listen(444);
-http.createServer(({ url }, response) => response.writeHead(308, { location: `https://notes.test${url}` }).end())
+http
+  .createServer(({ url }, response) => response.writeHead(308, { location: `https://notes.test${url}` }).end())
   .listen(80);

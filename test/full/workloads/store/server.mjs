@@ -6,7 +6,10 @@ const values = new Map();
 const items = [];
 const balances = { alice: 10, bob: 10, carol: 10 };
 const queue = [];
-const work = () => new Promise((resolve) => { setTimeout(resolve, 2); });
+const work = () =>
+  new Promise((resolve) => {
+    setTimeout(resolve, 2);
+  });
 
 const routes = {
   'GET kv': ({ key }) => (values.has(key) ? [200, { node: { value: values.get(key) } }] : [404, 'no such key']),

@@ -68,8 +68,9 @@ async function runCommand(outside: Outside, job: Job): Promise<number> {
     pipeline(socket, outside.open('connection', event.connection), socket, () => undefined);
   });
   const printed = (['stdout', 'stderr'] as const).map((name) =>
-    once(child[name].pipe(outside.open(name)).resume(), 'end'));
-  const [status, signal] = await once(child, 'exit') as [number | null, NodeJS.Signals];
+    once(child[name].pipe(outside.open(name)).resume(), 'end'),
+  );
+  const [status, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
   await Promise.all(printed);
   return status ?? 128 + constants.signals[signal];
 }

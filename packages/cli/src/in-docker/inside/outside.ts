@@ -6,10 +6,14 @@ import { json } from 'node:stream/consumers';
 import { type Route, WINDOW_BYTES } from '../protocol.js';
 
 export class Outside {
-  private readonly session = connect('http://outside', {
-    createConnection: () => Duplex.from({ readable: process.stdin, writable: process.stdout }),
-    settings: { initialWindowSize: WINDOW_BYTES },
-  }, (session) => session.setLocalWindowSize(WINDOW_BYTES));
+  private readonly session = connect(
+    'http://outside',
+    {
+      createConnection: () => Duplex.from({ readable: process.stdin, writable: process.stdout }),
+      settings: { initialWindowSize: WINDOW_BYTES },
+    },
+    (session) => session.setLocalWindowSize(WINDOW_BYTES),
+  );
 
   constructor(onGone: () => void) {
     process.stdin.once('end', onGone);

@@ -39,7 +39,9 @@ export async function mirrorStore(outside: Outside, folder: string, socketPath: 
   }
 
   const server = createServer((socket) => {
-    createInterface(socket).on('error', () => undefined).once('line', (line) => void answer(socket, line));
+    createInterface(socket)
+      .on('error', () => undefined)
+      .once('line', (line) => void answer(socket, line));
     socket.on('error', () => undefined);
   });
   await once(server.listen(socketPath), 'listening');

@@ -1,27 +1,59 @@
 // A drill as JUnit XML: a suite for each service, and a test case for each fault.
 
-import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, imitationWords,
-  isOpenWarning, storyOf, toneOf, unnoticedWords, coverageLines, testedNothing } from '@netreel/drill';
+import {
+  type Cell,
+  type DrillReport,
+  changeOf,
+  consoleLineOf,
+  failsDrill,
+  imitationWords,
+  isOpenWarning,
+  storyOf,
+  toneOf,
+  unnoticedWords,
+  coverageLines,
+  testedNothing,
+} from '@netreel/drill';
 import { summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from '../junit.js';
 import { findingLines } from './terminal.js';
 
 /** Cells that tested nothing, were not reached, are accepted, or fail as the baseline does, count as skipped. */
 export function drillJunit(report: DrillReport): string {
-  const suites = report.rows.map(({ name: service, faults }): [string, TestCase[]] => [service, faults.map((fault) => {
-    const cell = report.cells.find((each) => each.service === service && each.fault === fault);
-    return cell !== undefined ? caseOf(report, cell)
-      : { name: fault, result: { element: 'skipped', message: 'the drill was interrupted' } };
-  })]);
+  const suites = report.rows.map(({ name: service, faults }): [string, TestCase[]] => [
+    service,
+    faults.map((fault) => {
+      const cell = report.cells.find((each) => each.service === service && each.fault === fault);
+      return cell !== undefined
+        ? caseOf(report, cell)
+        : { name: fault, result: { element: 'skipped', message: 'the drill was interrupted' } };
+    }),
+  ]);
   const remarks = [...report.notes, ...summariseCaveats(report.caveats)];
   if (remarks.length > 0) {
     const element = report.strict && report.caveats.length > 0 ? 'failure' : 'skipped';
-    suites.push(['coverage', [{ name: 'what the verdict does not cover', text: remarks.join('\n'),
-      result: { element, message: remarks[0]! } }]]);
+    suites.push([
+      'coverage',
+      [
+        {
+          name: 'what the verdict does not cover',
+          text: remarks.join('\n'),
+          result: { element, message: remarks[0]! },
+        },
+      ],
+    ]);
   }
   if (report.verdict === 'failed' && !report.interrupted && testedNothing(report)) {
-    suites.push(['drill', [{ name: 'some cell tests something', text: coverageLines(report.coverage).join('\n'),
-      result: { element: 'failure', message: 'no cell tested anything' } }]]);
+    suites.push([
+      'drill',
+      [
+        {
+          name: 'some cell tests something',
+          text: coverageLines(report.coverage).join('\n'),
+          result: { element: 'failure', message: 'no cell tested anything' },
+        },
+      ],
+    ]);
   }
   const named = suites.map(([service, cases]) => ({ name: `${report.name}.${service}`, cases }));
   return junitXml([...imitationSuites(report), ...named], report.wallMs);
@@ -36,14 +68,24 @@ function imitationSuites(report: DrillReport): TestSuite[] {
 function caseOf(report: DrillReport, cell: Cell): TestCase {
   const story = storyOf(cell);
   const name = cell.fault;
-  const findings = report.findings
-    .filter(({ cells }) => cells.some(({ service, fault }) => service === cell.service && fault === name));
-  const text = [imitationWords(report) ?? [], cell.action, ...story, ...cell.doubts, ...cell.notes,
-    consoleLineOf(cell) ?? [], ...findings.map(findingLines)].flat().join('\n');
+  const findings = report.findings.filter(({ cells }) =>
+    cells.some(({ service, fault }) => service === cell.service && fault === name),
+  );
+  const text = [
+    imitationWords(report) ?? [],
+    cell.action,
+    ...story,
+    ...cell.doubts,
+    ...cell.notes,
+    consoleLineOf(cell) ?? [],
+    ...findings.map(findingLines),
+  ]
+    .flat()
+    .join('\n');
   const change = changeOf(report, cell);
   const tone = toneOf(cell);
   const warning = report.strict ? findings.find(isOpenWarning) : undefined;
-  const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : cell.doubts[0] ?? unnoticedWords(cell.service);
+  const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : (cell.doubts[0] ?? unnoticedWords(cell.service));
   if (failsDrill(report, cell)) {
     return { name, text, result: { element: 'failure', message: change?.kind === 'worse' ? change.detail : why } };
   }
@@ -53,6 +95,7 @@ function caseOf(report: DrillReport, cell: Cell): TestCase {
     const reasons = new Set(findings.flatMap(({ accepted }) => accepted ?? []));
     return { name, text, result: { element: 'skipped', message: `accepted: ${[...reasons].join('; ')}` } };
   }
-  return tone === 'good' || tone === 'hurt' ? { name, text }
+  return tone === 'good' || tone === 'hurt'
+    ? { name, text }
     : { name, text, result: { element: 'skipped', message: tone === 'bad' ? `as in the baseline: ${why}` : why } };
 }

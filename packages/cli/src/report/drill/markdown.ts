@@ -1,12 +1,23 @@
 // A drill as GitHub's Markdown, for the summary of a job.
 
-import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, sectionsOf, toneOf,
-  verdictWords } from '@netreel/drill';
+import {
+  type DrillReport,
+  MARKS,
+  harmOf,
+  headlineOf,
+  imitationWords,
+  sectionsOf,
+  toneOf,
+  verdictWords,
+} from '@netreel/drill';
 import { visible } from '../visible.js';
 import { explanationLines } from './terminal.js';
 
 /** Names come from the user's files, and must not become markup. */
-const text = (given: string): string => visible(given).replace(/[\\`*_[\]<>|&~$#]/g, '\\$&').replace(/\s+/g, ' ');
+const text = (given: string): string =>
+  visible(given)
+    .replace(/[\\`*_[\]<>|&~$#]/g, '\\$&')
+    .replace(/\s+/g, ' ');
 
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 

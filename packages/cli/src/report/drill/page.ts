@@ -2,10 +2,31 @@
 // in the console.
 
 import type { EmbeddedConsole } from '@netreel/console';
-import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
-  consoleLineOf, describeImage, findingParts, harmOf, hasFailed, shownRecoveryNs, headlineOf, imitationWords, markOf,
-  roughly, sectionsOf, storyOf, toneOf, verdictWords,
-  coverageLines, verdictToneOf } from '@netreel/drill';
+import {
+  type Cell,
+  type DrillReport,
+  type Finding,
+  LEGEND,
+  MARKS,
+  type Tone,
+  changeOf,
+  consoleLineOf,
+  describeImage,
+  findingParts,
+  harmOf,
+  hasFailed,
+  shownRecoveryNs,
+  headlineOf,
+  imitationWords,
+  markOf,
+  roughly,
+  sectionsOf,
+  storyOf,
+  toneOf,
+  verdictWords,
+  coverageLines,
+  verdictToneOf,
+} from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { caveatSection } from '../caveats.js';
 import { escaped } from '../markup.js';
@@ -27,18 +48,24 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
   const verdict = verdictWords(report);
   const imitations = imitationWords(report);
-  const worstFirst = (['bad', 'accepted', 'hurt', 'good', 'unknown'] as const)
-    .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
+  const worstFirst = (['bad', 'accepted', 'hurt', 'good', 'unknown'] as const).flatMap((tone) =>
+    cells.filter((cell) => toneOf(cell) === tone),
+  );
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
-  const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone))
+  const tones = (Object.keys(MARKS) as Tone[])
+    .filter((tone) => cells.some((cell) => toneOf(cell) === tone))
     .map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
-  return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE + TRAIL_STYLE, `<header>
+  return htmlPage(
+    `${name}: ${verdict}`,
+    embedded.theme + STYLE + DRILL_STYLE + TRAIL_STYLE,
+    `<header>
 <p class="eyebrow">Netreel drill</p>
 <h1>${text(name)}</h1>
 <p class="verdict ${verdictToneOf(report) === 'unknown' ? 'unknown' : report.verdict}">${verdict}</p>
 ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p>`}
-<p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${
-  writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
+<p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${writeDuration(
+      lastingNs,
+    )}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
 </header>
 <main>
 ${matrix(report, first)}
@@ -48,13 +75,19 @@ ${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 ${list('What the requests do', coverageLines(report.coverage))}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
-${list('Compared with the baseline', changes.map(({ service, fault, kind, detail }) =>
-    `${service}, ${fault} (${kind}): ${detail}`))}
-${list('Images', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
+${list(
+  'Compared with the baseline',
+  changes.map(({ service, fault, kind, detail }) => `${service}, ${fault} (${kind}): ${detail}`),
+)}
+${list(
+  'Images',
+  report.images.map((each) => `${each.service}: ${describeImage(each)}`),
+)}
 ${caveatSection(report.caveats, report.notes)}
 ${shown.length === 0 ? '' : '<div id="console" hidden></div>'}
 </main>
-${shown.length === 0 ? '' : embedded.scripts}`);
+${shown.length === 0 ? '' : embedded.scripts}`,
+  );
 }
 
 const badge = (tone: Tone): string => `<span class="badge ${tone}" aria-hidden="true">${MARKS[tone]}</span>`;
@@ -63,26 +96,33 @@ const idOf = ({ cells }: DrillReport, cell: Cell): string => `cell-${cells.index
 
 function sectionTable(report: DrillReport, { kind, names, faults }: ReturnType<typeof sectionsOf>[number]): string {
   const width = Math.max(...report.rows.map((row) => row.faults.length));
-  const rows = names.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
-    const cell = report.cells.find((each) => each.service === service && each.fault === fault);
-    const content = cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell);
-    return `<td data-fault="${fault}">${content}</td>`;
-  }).join('')}</tr>`);
+  const rows = names.map(
+    (service) =>
+      `<tr><th scope="row">${text(service)}</th>${faults
+        .map((fault) => {
+          const cell = report.cells.find((each) => each.service === service && each.fault === fault);
+          const content = cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell);
+          return `<td data-fault="${fault}">${content}</td>`;
+        })
+        .join('')}</tr>`,
+  );
   const heads = [kind, ...faults];
-  return `<table class="matrix${width > ROOMY_COLUMNS_MAX ? ' dense' : ''}"><thead><tr>${
-    heads.map((head) => `<th scope="col">${head}</th>`).join('')}${'<td></td>'.repeat(width - faults.length)}
+  return `<table class="matrix${width > ROOMY_COLUMNS_MAX ? ' dense' : ''}"><thead><tr>${heads
+    .map((head) => `<th scope="col">${head}</th>`)
+    .join('')}${'<td></td>'.repeat(width - faults.length)}
 </tr></thead><tbody>${rows.join('\n')}</tbody></table>`;
 }
 
 function matrix(report: DrillReport, first: Cell | undefined): string {
   const { cells } = report;
   // The tile of the cell whose details are shown is outlined.
-  const chosen = cells.map((cell) => idOf(report, cell))
-    .map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
+  const chosen = cells.map((cell) => idOf(report, cell)).map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
   const atFirst = first === undefined ? [] : [`main:not(:has(.cell:target)) .tile[href="#${idOf(report, first)}"]`];
   const outlined = [...chosen, ...atFirst, '.tile:focus-visible'].join(',');
   return `<style>${outlined} { outline: 2px solid var(--accent); }</style>
-${sectionsOf(report).map((section) => sectionTable(report, section)).join('\n')}`;
+${sectionsOf(report)
+  .map((section) => sectionTable(report, section))
+  .join('\n')}`;
 }
 
 function findingCard(report: DrillReport, finding: Finding): string {
@@ -92,15 +132,21 @@ function findingCard(report: DrillReport, finding: Finding): string {
   const parts = findingParts(finding).map(([label, lines]) => {
     const shown = lines.map(text).join('<br>');
     const withCode = shown.replace(/`([^`]+)`/g, '<code>$1</code>');
-    const special: Readonly<Record<string, string>> = { cells: links.join(', '), open: `<code>${shown}</code>`,
-      output: `<pre>${shown}</pre>`, remedy: withCode, rule: withCode };
+    const special: Readonly<Record<string, string>> = {
+      cells: links.join(', '),
+      open: `<code>${shown}</code>`,
+      output: `<pre>${shown}</pre>`,
+      remedy: withCode,
+      rule: withCode,
+    };
     return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
   });
   const { severity, accepted, title, trail } = finding;
   const tone: Tone = severity === 'failure' ? 'bad' : 'hurt';
   return `<section class="finding ${accepted === undefined ? tone : 'accepted'}">
 <h2><span class="badge">${markOf(finding)}</span> ${text(title)}</h2><dl>${parts.join('')}</dl>${
-  trail ? trailDiagrams(trail) : ''}</section>`;
+    trail ? trailDiagrams(trail) : ''
+  }</section>`;
 }
 
 function variantRows({ variants = [] }: Cell): string[][] {
@@ -125,21 +171,39 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
   const since = (at: number): string => `+${((at - faultAt) / SECOND).toFixed(2)}s`;
   const times = (count: number): string => (count > 1 ? ` <span class="times">×${count}</span>` : '');
   const change = changeOf(report, cell);
-  const lines = [...storyOf(cell), ...doubts, ...notes,
-    ...(change === undefined ? [] : [`compared with the baseline: ${change.detail}`])];
+  const lines = [
+    ...storyOf(cell),
+    ...doubts,
+    ...notes,
+    ...(change === undefined ? [] : [`compared with the baseline: ${change.detail}`]),
+  ];
   const open = consoleLineOf(cell);
-  const link = run === undefined || !shown.includes(run) ? ''
-    : `<a class="open" href="#${idOf(report, cell)}" data-run="${text(run)}" data-at="${faultAt}">Show the run</a>`;
+  const link =
+    run === undefined || !shown.includes(run)
+      ? ''
+      : `<a class="open" href="#${idOf(report, cell)}" data-run="${text(run)}" data-at="${faultAt}">Show the run</a>`;
   return `<article id="${idOf(report, cell)}" class="cell${isFirst ? ' first' : ''}">
 <h2>${badge(toneOf(cell))} ${text(`${cell.service}, ${cell.fault}`)} <small>${text(action)}</small></h2>
 <ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
 ${evidence('Variants', variantRows(cell))}
-${evidence('New log lines', burstsOf(logs).map((burst) => [since(burst[0]!.at), text(burst[0]!.container),
-    burst.map((line) => `<code>${text(line.text)}</code>${times(line.count)}`).join('<br>')]))}
-${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.host}: ${loss.place}`),
-    `${text(loss.reason)}${times(loss.count)}<br><code>${text(loss.packet)}</code>`]))}
+${evidence(
+  'New log lines',
+  burstsOf(logs).map((burst) => [
+    since(burst[0]!.at),
+    text(burst[0]!.container),
+    burst.map((line) => `<code>${text(line.text)}</code>${times(line.count)}`).join('<br>'),
+  ]),
+)}
+${evidence(
+  'Lost packets',
+  losses.map((loss) => [
+    since(loss.at),
+    text(`${loss.host}: ${loss.place}`),
+    `${text(loss.reason)}${times(loss.count)}<br><code>${text(loss.packet)}</code>`,
+  ]),
+)}
 </article>`;
 }
 
@@ -154,11 +218,17 @@ function burstsOf(logs: Cell['logs']): Cell['logs'][] {
 
 /** Each row has a time, a place and what happened there, as HTML. */
 function evidence(heading: string, rows: readonly (readonly string[])[]): string {
-  return rows.length === 0 ? '' : `<h3>${heading}</h3><ol class="evidence">${
-    rows.map((row) => `<li>${row.map((part) => `<span>${part}</span>`).join('')}</li>`).join('\n')}</ol>`;
+  return rows.length === 0
+    ? ''
+    : `<h3>${heading}</h3><ol class="evidence">${rows
+        .map((row) => `<li>${row.map((part) => `<span>${part}</span>`).join('')}</li>`)
+        .join('\n')}</ol>`;
 }
 
 function list(heading: string, lines: readonly string[]): string {
-  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="changes">${
-    lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul></section>`;
+  return lines.length === 0
+    ? ''
+    : `<section><h2>${heading}</h2><ul class="changes">${lines
+        .map((line) => `<li>${text(line)}</li>`)
+        .join('')}</ul></section>`;
 }

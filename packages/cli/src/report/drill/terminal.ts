@@ -1,9 +1,27 @@
 // A drill in the terminal: the table, and below it what the table has no room for.
 
-import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
-  findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf, sectionsOf, toneOf,
-  unnoticedWords, untriedLines, verdictWords,
-  coverageLines, verdictToneOf } from '@netreel/drill';
+import {
+  type Cell,
+  type DrillReport,
+  type Finding,
+  LEGEND,
+  MARKS,
+  type Tone,
+  changeOf,
+  findingParts,
+  harmOf,
+  hasFailed,
+  headlineOf,
+  imitationWords,
+  markOf,
+  sectionsOf,
+  toneOf,
+  unnoticedWords,
+  untriedLines,
+  verdictWords,
+  coverageLines,
+  verdictToneOf,
+} from '@netreel/drill';
 import { caveatLines } from '../caveats.js';
 import { visible } from '../visible.js';
 
@@ -29,12 +47,24 @@ export function headLines(report: DrillReport): string[] {
 
 /** The table, with colours if asked. Columns that do not fit into `width` continue in a second table. */
 export function tableLines(report: DrillReport, colour: boolean, width: number): string[] {
-  return sectionsOf(report).flatMap(({ names, faults }) => sectionLines(report, names,
-    faults.map((fault) => columnOf(report, names, fault)), colour, Math.min(width, WIDTH_MAX)));
+  return sectionsOf(report).flatMap(({ names, faults }) =>
+    sectionLines(
+      report,
+      names,
+      faults.map((fault) => columnOf(report, names, fault)),
+      colour,
+      Math.min(width, WIDTH_MAX),
+    ),
+  );
 }
 
-function sectionLines({ rows }: DrillReport, names: readonly string[], all: readonly Column[], colour: boolean,
-  width: number): string[] {
+function sectionLines(
+  { rows }: DrillReport,
+  names: readonly string[],
+  all: readonly Column[],
+  colour: boolean,
+  width: number,
+): string[] {
   const services = names.map(visible);
   const nameWidth = Math.max(...rows.map(({ name }) => visible(name).length)) + GAP;
   const groups: Column[][] = [];
@@ -43,12 +73,15 @@ function sectionLines({ rows }: DrillReport, names: readonly string[], all: read
     if (used === undefined || used + column.width - GAP > width) groups.push([column]);
     else groups.at(-1)!.push(column);
   }
-  return groups.flatMap((columns) => [
-    ' '.repeat(nameWidth) + columns.map((column) => column.fault.padEnd(column.width)).join(''),
-    ...services.flatMap((service, row) => rowLines(columns, row, colour)
-      .map((line, place) => (place === 0 ? service : '').padEnd(nameWidth) + line)),
-    '',
-  ]).map((line) => line.trimEnd());
+  return groups
+    .flatMap((columns) => [
+      ' '.repeat(nameWidth) + columns.map((column) => column.fault.padEnd(column.width)).join(''),
+      ...services.flatMap((service, row) =>
+        rowLines(columns, row, colour).map((line, place) => (place === 0 ? service : '').padEnd(nameWidth) + line),
+      ),
+      '',
+    ])
+    .map((line) => line.trimEnd());
 }
 
 function columnOf(report: DrillReport, names: readonly string[], fault: string): Column {
@@ -66,12 +99,16 @@ function columnOf(report: DrillReport, names: readonly string[], fault: string):
 
 function rowLines(columns: readonly Column[], row: number, colour: boolean): string[] {
   const height = Math.max(...columns.map(({ cells }) => cells[row]!.lines.length));
-  return Array.from({ length: height }, (_, line) => columns.map(({ cells, width }) => {
-    const { lines, tone } = cells[row]!;
-    const text = lines[line] ?? '';
-    const shown = colour && line === 0 && tone !== undefined ? `\u001b[${COLOURS[tone]}m${text}\u001b[0m` : text;
-    return shown + ' '.repeat(width - text.length);
-  }).join(''));
+  return Array.from({ length: height }, (_, line) =>
+    columns
+      .map(({ cells, width }) => {
+        const { lines, tone } = cells[row]!;
+        const text = lines[line] ?? '';
+        const shown = colour && line === 0 && tone !== undefined ? `\u001b[${COLOURS[tone]}m${text}\u001b[0m` : text;
+        return shown + ' '.repeat(width - text.length);
+      })
+      .join(''),
+  );
 }
 
 /** The legend, the findings, what the table does not show, the changes, and the verdict. */
@@ -79,25 +116,42 @@ export function explanationLines(report: DrillReport): string[] {
   const { cells, changes = [], overrideFile } = report;
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone));
   const blocks = [
-    wrapped(tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`), '   ', WIDTH_MAX),
+    wrapped(
+      tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`),
+      '   ',
+      WIDTH_MAX,
+    ),
     ...report.findings.map(findingLines),
     overrideFile === undefined ? [] : [`The remedies that helped are in ${overrideFile}; your files are as they were.`],
-    [...remarks('?', cells, (cell) => [...cell.doubts,
-      ...(cell.state === 'skipped' && !cell.isNeedless ? cell.problems : []),
-      ...(cell.state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell.service)] : [])]),
-    ...remarks('!', cells.filter((cell) => !hasFailed(cell)), ({ notes }) => notes),
-    ...report.notes.map((note) => `! ${note}`), ...caveatLines(report.caveats)],
+    [
+      ...remarks('?', cells, (cell) => [
+        ...cell.doubts,
+        ...(cell.state === 'skipped' && !cell.isNeedless ? cell.problems : []),
+        ...(cell.state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell.service)] : []),
+      ]),
+      ...remarks(
+        '!',
+        cells.filter((cell) => !hasFailed(cell)),
+        ({ notes }) => notes,
+      ),
+      ...report.notes.map((note) => `! ${note}`),
+      ...caveatLines(report.caveats),
+    ],
     coverageLines(report.coverage).flatMap((line) => wrapped(line.split(' '), ' ', WIDTH_MAX)),
     untriedLines(report).flatMap((line) => wrapped(line.split(' '), ' ', WIDTH_MAX)),
     changes.map(({ service, fault, kind, detail }) => `${kind.padEnd(8)} ${service}, ${fault}: ${detail}`),
-    [`${MARKS[verdictToneOf(report)]} ${verdictWords(report)} (${(report.wallMs / 1000).toFixed(1)} s)`]];
+    [`${MARKS[verdictToneOf(report)]} ${verdictWords(report)} (${(report.wallMs / 1000).toFixed(1)} s)`],
+  ];
   return blocks.filter(({ length }) => length > 0).flatMap((lines, place) => (place === 0 ? lines : ['', ...lines]));
 }
 
 export function findingLines(finding: Finding): string[] {
-  const parts = findingParts(finding).flatMap(([label, texts]) => texts.flatMap((text) => text.split('\n'))
-    .flatMap((text) => (UNWRAPPED.includes(label) ? [text] : wrapped(text.split(' '), ' ', WIDTH_MAX - LABEL_WIDTH)))
-    .map((line, index) => (index === 0 ? `    ${label}` : '').padEnd(LABEL_WIDTH) + line));
+  const parts = findingParts(finding).flatMap(([label, texts]) =>
+    texts
+      .flatMap((text) => text.split('\n'))
+      .flatMap((text) => (UNWRAPPED.includes(label) ? [text] : wrapped(text.split(' '), ' ', WIDTH_MAX - LABEL_WIDTH)))
+      .map((line, index) => (index === 0 ? `    ${label}` : '').padEnd(LABEL_WIDTH) + line),
+  );
   return [`${markOf(finding)} ${finding.title}`, ...parts];
 }
 
@@ -114,8 +168,9 @@ function wrapped(words: readonly string[], gap: string, width: number): string[]
 function remarks(mark: string, cells: readonly Cell[], remarksOf: (cell: Cell) => readonly string[]): string[] {
   return [...new Set(cells.flatMap(remarksOf))].map((remark) => {
     const about = cells.filter((cell) => remarksOf(cell).includes(remark));
-    const [services, faults] = [about.map(({ service }) => service), about.map(({ fault }) => fault)]
-      .map((names) => [...new Set(names)].join(', '));
+    const [services, faults] = [about.map(({ service }) => service), about.map(({ fault }) => fault)].map((names) =>
+      [...new Set(names)].join(', '),
+    );
     return `${mark} ${services} (${faults}): ${remark}`;
   });
 }

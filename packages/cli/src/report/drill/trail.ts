@@ -8,11 +8,11 @@ import { visible } from '../visible.js';
 const text = (given: string): string => escaped(visible(given));
 
 export function trailDiagrams({ usual, harmed }: TrailPair): string {
-  const parties = [
-    ...new Set(['', ...[...usual, ...harmed].flatMap(({ from, to = from }) => [from, to])]),
-  ];
-  return '<div '
-    + `class="trails">${diagram('Without the fault', usual, parties)}${diagram('With it', harmed, parties)}</div>`;
+  const parties = [...new Set(['', ...[...usual, ...harmed].flatMap(({ from, to = from }) => [from, to])])];
+  return (
+    '<div '
+    + `class="trails">${diagram('Without the fault', usual, parties)}${diagram('With it', harmed, parties)}</div>`
+  );
 }
 
 /** The first column has the times. Each party has two more, with its lifeline between them. */

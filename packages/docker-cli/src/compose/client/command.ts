@@ -14,11 +14,13 @@ import { PROCESS_VERBS } from './process-verbs.js';
 import { ComposeSession } from './session.js';
 import { SHOWING_VERBS } from './showing-verbs.js';
 
-const VERBS = new Map(Object.entries({ ...LIFECYCLE_VERBS, ...SHOWING_VERBS, ...PROCESS_VERBS })
-  .sort(([a], [b]) => (a < b ? -1 : 1)));
+const VERBS = new Map(
+  Object.entries({ ...LIFECYCLE_VERBS, ...SHOWING_VERBS, ...PROCESS_VERBS }).sort(([a], [b]) => (a < b ? -1 : 1)),
+);
 
-const DETAILS = `Define and run multi-container applications\n\nCommands:${
-  [...VERBS].map(([name, { about }]) => `\n  ${name.padEnd(12)}${about}`).join('')}`;
+const DETAILS = `Define and run multi-container applications\n\nCommands:${[...VERBS]
+  .map(([name, { about }]) => `\n  ${name.padEnd(12)}${about}`)
+  .join('')}`;
 
 /** The command. */
 export const compose: Command = {
@@ -44,24 +46,38 @@ function* run({ flags: global, words: [name = '', ...line], context, output }: I
     output.line(`Docker Compose version v${COMPOSE_VERSION} (Netreel's built-in client)`);
     return 0;
   }
-  const verb = VERBS.get(name)
-    ?? refuse(`docker compose ${name}: the built-in client has only ${[...VERBS.keys()].join(', ')}`);
-  const command: Command = { paths: [`compose ${name}`], about: verb.about, flags: verb.flags,
+  const verb =
+    VERBS.get(name) ?? refuse(`docker compose ${name}: the built-in client has only ${[...VERBS.keys()].join(', ')}`);
+  const command: Command = {
+    paths: [`compose ${name}`],
+    about: verb.about,
+    flags: verb.flags,
     usage: verb.takesCommand ? '[OPTIONS] SERVICE [COMMAND] [ARG...]' : '[OPTIONS] [SERVICE...]',
-    words: verb.words ?? atLeast(0), endsAtFirstWord: verb.takesCommand === true,
+    words: verb.words ?? atLeast(0),
+    endsAtFirstWord: verb.takesCommand === true,
     run: ({ flags, words }) => {
       const loaded = load(context, global, verb.takesCommand ? words.slice(0, 1) : words);
       for (const warning of loaded.warnings) output.complain(`WARNING: ${warning}`);
       return verb.run(new ComposeSession(loaded, context, output), flags, words);
-    } };
+    },
+  };
   return yield* runCommand({ command, title: `docker compose ${name}` }, line, context, output);
 }
 
 function load(context: CliContext, flags: Flags, wanted: readonly string[]): LoadedProject {
   const real = (path: string): string => (baseOf(path) === '-' ? standardInput(context) : path);
-  return loadProject({ folder: context.files?.folder ?? '/', files: flags.list('file'), profiles: flags.list('profile'),
-    envFiles: flags.list('env-file'), name: flags.text('project-name') || undefined, wanted,
-    compatibility: flags.bool('compatibility'),
-    projectFolder: flags.text('project-directory') || undefined, environment: (name) => context.env?.get(name) },
-  { kindOf: (path) => context.files?.kindOf(real(path)), read: (path) => readFile(context, real(path)) });
+  return loadProject(
+    {
+      folder: context.files?.folder ?? '/',
+      files: flags.list('file'),
+      profiles: flags.list('profile'),
+      envFiles: flags.list('env-file'),
+      name: flags.text('project-name') || undefined,
+      wanted,
+      compatibility: flags.bool('compatibility'),
+      projectFolder: flags.text('project-directory') || undefined,
+      environment: (name) => context.env?.get(name),
+    },
+    { kindOf: (path) => context.files?.kindOf(real(path)), read: (path) => readFile(context, real(path)) },
+  );
 }

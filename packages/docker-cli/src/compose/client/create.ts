@@ -26,8 +26,11 @@ export interface CreateOptions {
 }
 
 /** Brings the containers of these services to what the project says, without starting them. */
-export function* createServices(session: ComposeSession, names: readonly string[], options: CreateOptions):
-  Conversation<void> {
+export function* createServices(
+  session: ComposeSession,
+  names: readonly string[],
+  options: CreateOptions,
+): Conversation<void> {
   const { project } = session;
   const members = yield* session.membersOf(names);
   yield* createNetworks(session);
@@ -38,15 +41,20 @@ export function* createServices(session: ComposeSession, names: readonly string[
     for (const surplus of own.filter(({ number }) => !numbers.includes(number))) yield* removeMember(session, surplus);
     for (const number of numbers) {
       const old = own.find((member) => member.number === number);
-      const isCurrent = dig(old?.summary, 'Labels', `${LABEL}.config-hash`) === hashOf(project.services[name]!)
+      const isCurrent =
+        dig(old?.summary, 'Labels', `${LABEL}.config-hash`) === hashOf(project.services[name]!)
         && dig(old?.summary, 'ImageID') === image;
       const isKept = options.recreates === 'never' || (options.recreates === 'changed' && isCurrent);
       if (old !== undefined && isKept) continue;
       if (old !== undefined) yield* removeMember(session, old);
       const container = containerNameOf(project, name, number);
-      yield* createContainer(session, container, { project, name, aliases: [container, name],
+      yield* createContainer(session, container, {
+        project,
+        name,
+        aliases: [container, name],
         service: withVolumesOf(old, project.services[name]!),
-        labels: { ...labelsOf(session, name, image), [`${LABEL}.container-number`]: String(number) } });
+        labels: { ...labelsOf(session, name, image), [`${LABEL}.container-number`]: String(number) },
+      });
       session.progress(`Container ${container}`, old === undefined ? 'Created' : 'Recreated');
     }
   }
@@ -64,8 +72,17 @@ export function* prepare(session: ComposeSession, name: string, rebuilds: boolea
     const { name: volume, external, driver = '', driver_opts: options = {}, labels } = project.volumes[key]!;
     if (succeeded(yield* ask(request('GET', `/volumes/${volume}`)))) continue;
     if (external === true) refuse(`external volume "${volume}" not found`);
-    yield* command('POST', '/volumes/create', {}, { Name: volume, Driver: driver, DriverOpts: options,
-      Labels: { ...labels, ...ownerLabels(session), [`${LABEL}.volume`]: key } });
+    yield* command(
+      'POST',
+      '/volumes/create',
+      {},
+      {
+        Name: volume,
+        Driver: driver,
+        DriverOpts: options,
+        Labels: { ...labels, ...ownerLabels(session), [`${LABEL}.volume`]: key },
+      },
+    );
     session.progress(`Volume ${volume}`, 'Created');
   }
   return yield* ensureImage(session, name, rebuilds);
@@ -76,21 +93,42 @@ function* createNetworks(session: ComposeSession): Conversation<void> {
   for (const [key, network] of Object.entries(session.project.networks)) {
     if (succeeded(yield* ask(request('GET', `/networks/${network.name}`)))) continue;
     if (network.external === true) refuse(`network ${network.name} declared as external, but could not be found`);
-    yield* command('POST', '/networks/create', {}, { ...networkSettings(network),
-      Labels: { ...network.labels, ...ownerLabels(session), [`${LABEL}.network`]: key } });
+    yield* command(
+      'POST',
+      '/networks/create',
+      {},
+      {
+        ...networkSettings(network),
+        Labels: { ...network.labels, ...ownerLabels(session), [`${LABEL}.network`]: key },
+      },
+    );
     session.progress(`Network ${network.name}`, 'Created');
   }
 }
 
-function networkSettings({ name, driver = '', driver_opts: options = {}, ipam = {}, ...flags }: Network):
-  { readonly [member: string]: Json } {
-  return { Name: name, CheckDuplicate: true, Driver: driver, Options: options, Internal: flags.internal ?? false,
+function networkSettings({ name, driver = '', driver_opts: options = {}, ipam = {}, ...flags }: Network): {
+  readonly [member: string]: Json;
+} {
+  return {
+    Name: name,
+    CheckDuplicate: true,
+    Driver: driver,
+    Options: options,
+    Internal: flags.internal ?? false,
     Attachable: flags.attachable ?? false,
     ...(flags.enable_ipv4 === undefined ? {} : { EnableIPv4: flags.enable_ipv4 }),
     ...(flags.enable_ipv6 === undefined ? {} : { EnableIPv6: flags.enable_ipv6 }),
-    IPAM: { Driver: ipam.driver ?? 'default', Options: ipam.options ?? null, Config: (ipam.config ?? []).map((pool) =>
-      ({ Subnet: pool.subnet ?? '', IPRange: pool.ip_range ?? '', Gateway: pool.gateway ?? '',
-        AuxiliaryAddresses: pool.aux_addresses ?? null })) } };
+    IPAM: {
+      Driver: ipam.driver ?? 'default',
+      Options: ipam.options ?? null,
+      Config: (ipam.config ?? []).map((pool) => ({
+        Subnet: pool.subnet ?? '',
+        IPRange: pool.ip_range ?? '',
+        Gateway: pool.gateway ?? '',
+        AuxiliaryAddresses: pool.aux_addresses ?? null,
+      })),
+    },
+  };
 }
 
 /** Creates one container on all its networks, with the secrets and configs that are no files. Returns its id. */
@@ -105,26 +143,56 @@ function* create({ context }: ComposeSession, name: string, wanted: Wanted): Con
   for (const [network, EndpointConfig] of endpointsOf(wanted).slice(1)) {
     yield* command('POST', `/networks/${network}/connect`, {}, { Container: id, EndpointConfig });
   }
-  for (const { path, use, source: { file, content = '' } } of filesOf(wanted.project, wanted.service)) {
+  for (const {
+    path,
+    use,
+    source: { file, content = '' },
+  } of filesOf(wanted.project, wanted.service)) {
     if (file !== undefined) continue;
-    demand(yield* ask({ ...request('PUT', `/containers/${id}/archive`, { path: '/' }), ...archived(context,
-      [{ name: path.slice(1), kind: 'file', mode: parseInt(use.mode ?? '0444', 8), seconds: 0, bytes: bytesOf(content),
-        target: '' }]) }));
+    demand(
+      yield* ask({
+        ...request('PUT', `/containers/${id}/archive`, { path: '/' }),
+        ...archived(context, [
+          {
+            name: path.slice(1),
+            kind: 'file',
+            mode: parseInt(use.mode ?? '0444', 8),
+            seconds: 0,
+            bytes: bytesOf(content),
+            target: '',
+          },
+        ]),
+      }),
+    );
   }
   return id;
 }
 
-export const ownerLabels = ({ project }: ComposeSession): Record<string, string> =>
-  ({ [`${LABEL}.project`]: project.name, [`${LABEL}.version`]: COMPOSE_VERSION });
+export const ownerLabels = ({ project }: ComposeSession): Record<string, string> => ({
+  [`${LABEL}.project`]: project.name,
+  [`${LABEL}.version`]: COMPOSE_VERSION,
+});
 
 /** The labels of every container of a service. */
 export function labelsOf(session: ComposeSession, name: string, image: string): Record<string, string> {
   const service = session.project.services[name]!;
-  const dependencies = Object.entries(service.depends_on ?? {})
-    .map(([other, { condition, restart = false }]) => `${other}:${condition}:${restart}`);
-  return { ...ownerLabels(session), ...Object.fromEntries(Object.entries({ service: name, oneoff: 'False', image,
-    'config-hash': hashOf(service), depends_on: dependencies.join(','), 'project.working_dir': session.loaded.folder,
-    'project.config_files': session.loaded.files.join(',') }).map(([key, value]) => [`${LABEL}.${key}`, value])) };
+  const dependencies = Object.entries(service.depends_on ?? {}).map(
+    ([other, { condition, restart = false }]) => `${other}:${condition}:${restart}`,
+  );
+  return {
+    ...ownerLabels(session),
+    ...Object.fromEntries(
+      Object.entries({
+        'service': name,
+        'oneoff': 'False',
+        image,
+        'config-hash': hashOf(service),
+        'depends_on': dependencies.join(','),
+        'project.working_dir': session.loaded.folder,
+        'project.config_files': session.loaded.files.join(','),
+      }).map(([key, value]) => [`${LABEL}.${key}`, value]),
+    ),
+  };
 }
 
 /** FNV-1a of the settings whose change needs a new container. It is not the hash that Compose computes. */
@@ -143,8 +211,10 @@ function withVolumesOf(old: Member | undefined, service: Service): Service {
   const isAnonymous = ({ type, source }: Mount): boolean => type === 'volume' && source === undefined;
   const kept = listOf(dig(old?.summary, 'Mounts'))
     .map((mount) => ({ type: 'volume', source: textOf(dig(mount, 'Name')), target: textOf(dig(mount, 'Destination')) }))
-    .filter(({ source, target }) => /^[0-9a-f]{64}$/.test(source)
-      && own.every((mount) => mount.target !== target || isAnonymous(mount)));
+    .filter(
+      ({ source, target }) =>
+        /^[0-9a-f]{64}$/.test(source) && own.every((mount) => mount.target !== target || isAnonymous(mount)),
+    );
   const others = own.filter(({ target }) => !kept.some((each) => each.target === target));
   return { ...service, volumes: [...others, ...kept] };
 }

@@ -13,9 +13,12 @@ const LOG_LINES = 10;
 export function* evidence(session: ComposeSession, id: string, state?: Json): Conversation<string> {
   const output = new Output();
   yield* attempted(session.docker(containerLogs, [`--tail=${LOG_LINES}`, id], output));
-  const log = output.chunks.map(({ text }) => text).join('').replaceAll('\r\n', '\n');
+  const log = output.chunks
+    .map(({ text }) => text)
+    .join('')
+    .replaceAll('\r\n', '\n');
   const check = textOf(dig(listOf(dig(state, 'Health', 'Log')).at(-1), 'Output'));
   const quoted = (title: string, text: string): string =>
-    (text.trim() === '' ? '' : `\n${title}:\n${text.trimEnd().replace(/^/gm, '  ')}`);
+    text.trim() === '' ? '' : `\n${title}:\n${text.trimEnd().replace(/^/gm, '  ')}`;
   return quoted('Its last health check', check) + quoted('The end of its log', log);
 }

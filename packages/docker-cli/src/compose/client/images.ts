@@ -48,9 +48,13 @@ export function* buildImage(session: ComposeSession, name: string): Conversation
   const image = imageOf(session.project, name);
   const output = new Output();
   const built = yield* attempted(build(session, name, output));
-  const lines = output.text('stdout').split('\n').filter((line) => line !== '');
+  const lines = output
+    .text('stdout')
+    .split('\n')
+    .filter((line) => line !== '');
   if (built instanceof Refusal) {
-    const advice = `service ${name}: the lab cannot build ${image}. Build it with your own engine: docker compose `
+    const advice =
+      `service ${name}: the lab cannot build ${image}. Build it with your own engine: docker compose `
       + `build ${name}. A lab takes it from there with images: real and image-lookup: engine-first`;
     refuse([advice, ...lines.slice(-LINES_SHOWN), built.text].join('\n'));
   }
@@ -64,16 +68,21 @@ function* build(session: ComposeSession, name: string, output: Output): Conversa
   if (isRemote(folder)) refuse(`the context ${folder} is no folder`);
   session.reportUnused(name, buildKeysWithoutEffect(project, name));
   const file = resolved(folder, dockerfile);
-  const added = inline !== undefined ? bytesOf(inline) : file.startsWith(`${folder}/`) ? undefined
-    : readFile(context, file);
-  const builder = added === undefined ? session
-    : new ComposeSession(session.loaded, { ...context, files: withDockerfile(filesOf(context), added) }, output);
+  const added =
+    inline !== undefined ? bytesOf(inline) : file.startsWith(`${folder}/`) ? undefined : readFile(context, file);
+  const builder =
+    added === undefined
+      ? session
+      : new ComposeSession(session.loaded, { ...context, files: withDockerfile(filesOf(context), added) }, output);
   const line = options({
-    'tag': [imageOf(project, name), ...wish.tags ?? []],
+    'tag': [imageOf(project, name), ...(wish.tags ?? [])],
     'file': added === undefined ? file : ADDED_DOCKERFILE,
     'build-arg': Object.fromEntries(Object.entries(wish.args ?? {}).filter(([, value]) => value !== null)),
     'label': { ...wish.labels, [`${LABEL}.project`]: project.name, [`${LABEL}.service`]: name },
-    'target': wish.target, 'network': wish.network, 'add-host': wish.extra_hosts, 'no-cache': wish.no_cache,
+    'target': wish.target,
+    'network': wish.network,
+    'add-host': wish.extra_hosts,
+    'no-cache': wish.no_cache,
   });
   return yield* builder.docker(imageBuild, [...line, folder], output);
 }

@@ -30,13 +30,19 @@ const secondsOf = (flags: Flags): string => (flags.changed('timeout') ? flags.te
 const chosen = (session: ComposeSession, words: readonly string[]): Conversation<readonly string[]> =>
   session.here(session.services(words), words);
 
-function* create(session: ComposeSession, flags: Flags, words: readonly string[], alone = false):
-  Conversation<readonly string[]> {
+function* create(
+  session: ComposeSession,
+  flags: Flags,
+  words: readonly string[],
+  alone = false,
+): Conversation<readonly string[]> {
   const typed = session.services(words);
   const names = yield* session.here(alone ? typed : withDependencies(session.project, typed), words);
   yield* removeOrphans(session, flags);
-  yield* createServices(session, names, { rebuilds: flags.bool('build'),
-    recreates: flags.bool('force-recreate') ? 'always' : flags.bool('no-recreate') ? 'never' : 'changed' });
+  yield* createServices(session, names, {
+    rebuilds: flags.bool('build'),
+    recreates: flags.bool('force-recreate') ? 'always' : flags.bool('no-recreate') ? 'never' : 'changed',
+  });
   return names;
 }
 
@@ -59,8 +65,11 @@ function* up(session: ComposeSession, flags: Flags, words: readonly string[]): C
   if (flags.bool('wait')) yield* awaitServices(session, names, 'ready', { limitNs, required: true });
   if (isDetached) return 0;
   const members = yield* session.membersOf(names);
-  const logs = yield* beginLogs(session,
-    members.filter(({ service }) => session.project.services[service]!['attach'] !== false), { follow: '1' });
+  const logs = yield* beginLogs(
+    session,
+    members.filter(({ service }) => session.project.services[service]!['attach'] !== false),
+    { follow: '1' },
+  );
   const last = members.find(({ service }) => service === decisive);
   const ended = last && (yield* command('POST', `/containers/${last.id}/wait`));
   if (last !== undefined) for (const member of yield* inStopOrder(session, names)) yield* stopMember(session, member);
@@ -72,7 +81,7 @@ function* down(session: ComposeSession, flags: Flags, words: readonly string[]):
   const names = yield* chosen(session, words);
   const oneOffs = (yield* session.members()).filter(({ isOneOff, service }) => isOneOff && names.includes(service));
   yield* removeOrphans(session, flags);
-  for (const member of [...oneOffs, ...yield* inStopOrder(session, names)]) {
+  for (const member of [...oneOffs, ...(yield* inStopOrder(session, names))]) {
     yield* removeMember(session, member, secondsOf(flags), flags.bool('volumes'));
   }
   if (words.length > 0) return 0;
@@ -95,8 +104,9 @@ function* start(session: ComposeSession, _flags: Flags, words: readonly string[]
 
 /** Only dependencies with `restart: true` count here, and `pre_start` does not run. */
 function* restart(session: ComposeSession, flags: Flags, words: readonly string[]): Conversation<number> {
-  const services = mapNamed(session.project.services, ({ depends_on: all = {} }) =>
-    ({ depends_on: Object.fromEntries(Object.entries(all).filter(([, dependency]) => dependency.restart)) }));
+  const services = mapNamed(session.project.services, ({ depends_on: all = {} }) => ({
+    depends_on: Object.fromEntries(Object.entries(all).filter(([, dependency]) => dependency.restart)),
+  }));
   const names = new Set(session.services(words));
   for (const name of names) {
     for (const [other, service] of Object.entries(services)) {
@@ -118,40 +128,61 @@ function* restart(session: ComposeSession, flags: Flags, words: readonly string[
 
 /** By name. */
 export const LIFECYCLE_VERBS: Readonly<Record<string, Verb>> = {
-  up: { about: 'Create and start containers', run: up, flags: flagTable(`${CREATE_FLAGS}
+  up: {
+    about: 'Create and start containers',
+    run: up,
+    flags: flagTable(`${CREATE_FLAGS}
   -d, --detach           Run containers in the background
       --exit-code-from string   Stop all when this service ends, and return its status
       --no-deps          Start no other services
       --wait             Wait until services are running or healthy
       --wait-timeout int   Seconds to wait at most
-`) },
-  create: { about: 'Create containers', flags: flagTable(`${CREATE_FLAGS}\n`),
+`),
+  },
+  create: {
+    about: 'Create containers',
+    flags: flagTable(`${CREATE_FLAGS}\n`),
     *run(session, flags, words) {
       yield* create(session, flags, words);
       return 0;
-    } },
-  build: { about: 'Build the images of services', flags: noFlags,
+    },
+  },
+  build: {
+    about: 'Build the images of services',
+    flags: noFlags,
     *run(session, _flags, words) {
       for (const name of yield* chosen(session, words)) {
         if (session.project.services[name]!.build !== undefined) yield* buildImage(session, name);
       }
       return 0;
-    } },
+    },
+  },
   start: { about: 'Start services', flags: noFlags, run: start },
   stop: { about: 'Stop services', flags: flagTable(TIMEOUT_FLAG), run: stop },
   restart: { about: 'Restart services', flags: flagTable(TIMEOUT_FLAG), run: restart },
-  await: { about: 'Wait until services meet a condition (only in Netreel)', flags: flagTable(`
+  await: {
+    about: 'Wait until services meet a condition (only in Netreel)',
+    flags: flagTable(`
       --condition string   ready, service_healthy or service_completed_successfully (default "ready")
       --optional           Only warn of a failure
       --timeout duration   How long to wait at most (default 5m0s)
-`), *run(session, flags, words) {
-    const condition = CONDITIONS.find((each) => each === flags.text('condition'))
-      ?? refuse(`--condition is one of ${CONDITIONS.join(', ')}`);
-    yield* awaitServices(session, yield* chosen(session, words), condition,
-      { limitNs: flags.integer('timeout'), required: !flags.bool('optional') });
-    return 0;
-  } },
-  down: { about: 'Stop and remove containers and networks', run: down, flags: flagTable(`
+`),
+    *run(session, flags, words) {
+      const condition =
+        CONDITIONS.find((each) => each === flags.text('condition'))
+        ?? refuse(`--condition is one of ${CONDITIONS.join(', ')}`);
+      yield* awaitServices(session, yield* chosen(session, words), condition, {
+        limitNs: flags.integer('timeout'),
+        required: !flags.bool('optional'),
+      });
+      return 0;
+    },
+  },
+  down: {
+    about: 'Stop and remove containers and networks',
+    run: down,
+    flags: flagTable(`
       --remove-orphans   Remove containers of services that the project lacks
-  -v, --volumes          Remove the project's volumes too${TIMEOUT_FLAG}`) },
+  -v, --volumes          Remove the project's volumes too${TIMEOUT_FLAG}`),
+  },
 };

@@ -6,13 +6,18 @@ import type { Conversation } from '../../step.js';
 import type { ComposeSession, Member } from './session.js';
 
 /** Starts to print logs; the result waits for their end. `query`: that of GET /containers/ID/logs. */
-export function* beginLogs({ project, output }: ComposeSession, members: readonly Member[],
-  query: Readonly<Record<string, string>>, hasPrefix = true): Conversation<Conversation<void>> {
+export function* beginLogs(
+  { project, output }: ComposeSession,
+  members: readonly Member[],
+  query: Readonly<Record<string, string>>,
+  hasPrefix = true,
+): Conversation<Conversation<void>> {
   const prefix = `${project.name}-`;
   const names = members.map(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : name));
   const width = Math.max(...names.map(({ length }) => length)) + 1;
-  const printers = names.map((name) => new LinePrinter(hasPrefix ? `${name.padEnd(width)} | ` : '',
-    (line) => output.line(line)));
+  const printers = names.map(
+    (name) => new LinePrinter(hasPrefix ? `${name.padEnd(width)} | ` : '', (line) => output.line(line)),
+  );
   const begin = function* (handle: number): Conversation<void> {
     const { id, service } = members[handle]!;
     const asked = request('GET', `/containers/${id}/logs`, { stdout: '1', stderr: '1', ...query });
@@ -33,7 +38,10 @@ export function* beginLogs({ project, output }: ComposeSession, members: readonl
 class LinePrinter {
   private rest = '';
 
-  constructor(private readonly prefix: string, private readonly print: (line: string) => void) {}
+  constructor(
+    private readonly prefix: string,
+    private readonly print: (line: string) => void,
+  ) {}
 
   take({ text }: OutputChunk): void {
     const lines = (this.rest + text).split('\n');

@@ -51,8 +51,13 @@ function* createStep(session: ComposeSession, replica: Member, hook: PreStartHoo
     [`${LABEL}.hook`]: 'pre_start',
     [STAND_IN_LABEL]: 'job',
   };
-  return yield* createContainer(session, `${replica.name}-pre-start`,
-    { project, name, service, labels, aliases: [name] });
+  return yield* createContainer(session, `${replica.name}-pre-start`, {
+    project,
+    name,
+    service,
+    labels,
+    aliases: [name],
+  });
 }
 
 function* remove(id: string): Conversation<void> {

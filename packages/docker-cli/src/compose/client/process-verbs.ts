@@ -43,8 +43,14 @@ function* run(session: ComposeSession, flags: Flags, [name = '', ...line]: reado
   const container = flags.text('name') || (yield* freeName(session, `${project.name}-${name}-run`));
   const autoRemove = flags.bool('rm');
   const labels = { ...labelsOf(session, name, image), [`${LABEL}.oneoff`]: 'True' };
-  const id = yield* createContainer(session, container,
-    { project, name, service, labels, aliases: [container], oneOff: { autoRemove } });
+  const id = yield* createContainer(session, container, {
+    project,
+    name,
+    service,
+    labels,
+    aliases: [container],
+    oneOff: { autoRemove },
+  });
   if (!flags.bool('detach')) {
     const attach = { stdin: flags.bool('interactive'), stdout: true, stderr: true };
     return yield* startAndStay(output, { id, attach, autoRemove, tty: wantsTerminal(context, flags), detachKeys: '' });
@@ -71,7 +77,10 @@ function* startDependencies(session: ComposeSession, name: string, alone: boolea
 /** The service with the changes of the command line, and without a restart policy. */
 function oneOff(service: Service, flags: Flags, line: readonly string[], context: CliContext): Service {
   const resources = service.deploy?.resources;
-  return { ...service, restart: 'no', deploy: resources === undefined ? {} : { resources },
+  return {
+    ...service,
+    restart: 'no',
+    deploy: resources === undefined ? {} : { resources },
     tty: wantsTerminal(context, flags),
     stdin_open: flags.bool('interactive') && !flags.bool('detach'),
     environment: { ...service.environment, ...variablesOf(flags) },
@@ -79,7 +88,8 @@ function oneOff(service: Service, flags: Flags, line: readonly string[], context
     ...(flags.changed('entrypoint') ? { entrypoint: commandWords(flags.text('entrypoint')).words, command: [] } : {}),
     ...(line.length > 0 ? { command: line } : {}),
     ...(flags.changed('user') ? { user: flags.text('user') } : {}),
-    ...(flags.changed('workdir') ? { working_dir: flags.text('workdir') } : {}) };
+    ...(flags.changed('workdir') ? { working_dir: flags.text('workdir') } : {}),
+  };
 }
 
 function* freeName(session: ComposeSession, stem: string): Conversation<string> {
@@ -89,23 +99,35 @@ function* freeName(session: ComposeSession, stem: string): Conversation<string> 
   return `${stem}-${number}`;
 }
 
-const processFlags = (more: string): FlagTable => flagTable(`
+const processFlags = (more: string): FlagTable =>
+  flagTable(
+    `
   -d, --detach           Run the command in the background
   -e, --env list         Set environment variables
   -i, --interactive      Keep standard input open (default true)
   -T, --no-tty           Allocate no terminal
   -u, --user string      Run the command as this user
   -w, --workdir string   Working directory of the command${more}`,
-{ checks: { env: environment }, hidden: { 'no-TTY': 'no-tty' } });
+    { checks: { env: environment }, hidden: { 'no-TTY': 'no-tty' } },
+  );
 
 /** By name. */
 export const PROCESS_VERBS: Readonly<Record<string, Verb>> = {
-  exec: { about: 'Execute a command in a running container', run: exec, takesCommand: true, words: atLeast(2),
+  exec: {
+    about: 'Execute a command in a running container',
+    run: exec,
+    takesCommand: true,
+    words: atLeast(2),
     flags: processFlags(`
       --index int        Number of the container, if the service has replicas
       --privileged       Give extended privileges to the process
-`) },
-  run: { about: 'Run a one-off command on a service', run, takesCommand: true, words: atLeast(1),
+`),
+  },
+  run: {
+    about: 'Run a one-off command on a service',
+    run,
+    takesCommand: true,
+    words: atLeast(1),
     flags: processFlags(`
       --build            Build the image before starting the container
       --entrypoint string   Override the entrypoint of the image
@@ -113,5 +135,6 @@ export const PROCESS_VERBS: Readonly<Record<string, Verb>> = {
       --no-deps          Start no other services
       --rm               Remove the container when it exits
   -P, --service-ports    Publish the service's ports
-`) },
+`),
+  },
 };

@@ -30,7 +30,11 @@ export class ComposeSession {
   readonly project: Project;
   private hostName: string | undefined;
 
-  constructor(readonly loaded: LoadedProject, readonly context: CliContext, readonly output: Output) {
+  constructor(
+    readonly loaded: LoadedProject,
+    readonly context: CliContext,
+    readonly output: Output,
+  ) {
     this.project = loaded.project;
   }
 
@@ -66,15 +70,27 @@ export class ComposeSession {
 
   /** The project's containers on this engine, by name. */
   *members(): Conversation<readonly Member[]> {
-    const { body } = yield* command('GET', '/containers/json',
-      { all: '1', ...filterQuery([`label=${LABEL}.project=${this.project.name}`]) });
-    return listOf(body).map((summary): Member => {
-      const label = (name: string): string => textOf(dig(summary, 'Labels', `${LABEL}.${name}`));
-      const name = listOf(dig(summary, 'Names')).map(textOf).find((each) => each.lastIndexOf('/') === 0) ?? '';
-      return { id: textOf(dig(summary, 'Id')), name: name.slice(1), service: label('service'),
-        number: Number(label('container-number')), summary,
-        isOneOff: label('oneoff') === 'True' || label('hook') !== '' };
-    }).sort((a, b) => (a.name < b.name ? -1 : 1));
+    const { body } = yield* command('GET', '/containers/json', {
+      all: '1',
+      ...filterQuery([`label=${LABEL}.project=${this.project.name}`]),
+    });
+    return listOf(body)
+      .map((summary): Member => {
+        const label = (name: string): string => textOf(dig(summary, 'Labels', `${LABEL}.${name}`));
+        const name =
+          listOf(dig(summary, 'Names'))
+            .map(textOf)
+            .find((each) => each.lastIndexOf('/') === 0) ?? '';
+        return {
+          id: textOf(dig(summary, 'Id')),
+          name: name.slice(1),
+          service: label('service'),
+          number: Number(label('container-number')),
+          summary,
+          isOneOff: label('oneoff') === 'True' || label('hook') !== '',
+        };
+      })
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
   /** The containers of these services, without those of `docker compose run`. */
@@ -84,8 +100,10 @@ export class ComposeSession {
 
   /** Runs a plain docker command. Its standard output is dropped unless `output` takes it. */
   *docker(verb: Command, line: readonly string[], output = this.errorsOnly()): Conversation<number> {
-    const { flags, words } = parseFlags(verb.flags, line,
-      { endsAtFirstWord: verb.endsAtFirstWord === true, env: new Map() });
+    const { flags, words } = parseFlags(verb.flags, line, {
+      endsAtFirstWord: verb.endsAtFirstWord === true,
+      env: new Map(),
+    });
     return yield* verb.run({ title: `docker ${verb.paths[0]}`, flags, words, context: this.context, output });
   }
 
@@ -118,6 +136,7 @@ function option(name: string, value: unknown): readonly string[] {
   if (value === undefined || value === null || value === '') return [];
   if (Array.isArray(value)) return value.flatMap((each) => option(name, each));
   if (typeof value !== 'object') return [`--${name}=${String(value)}`];
-  return Object.entries(value as Named<unknown>)
-    .map(([key, each]) => `--${name}=${key}${each === null ? '' : `=${String(each)}`}`);
+  return Object.entries(value as Named<unknown>).map(
+    ([key, each]) => `--${name}=${key}${each === null ? '' : `=${String(each)}`}`,
+  );
 }

@@ -19,8 +19,11 @@ const PS_TABLE = '{{.Name}}\t{{.Image}}\t{{.Command}}\t{{.Service}}\t{{.RunningF
 const HEALTH_IN_STATUS = /\((?:health: )?(\w*healthy|starting)\)/;
 
 function* ps(session: ComposeSession, flags: Flags, words: readonly string[]): Conversation<number> {
-  const states = flags.changed('status') ? flags.list('status')
-    : flags.bool('all') ? undefined : ['running', 'restarting', 'paused'];
+  const states = flags.changed('status')
+    ? flags.list('status')
+    : flags.bool('all')
+      ? undefined
+      : ['running', 'restarting', 'paused'];
   const members = (yield* session.members())
     .filter(({ service }) => words.length === 0 || words.includes(service))
     .filter(({ summary }) => states?.includes(textOf(dig(summary, 'State'))) ?? true);
@@ -42,16 +45,22 @@ function listingOf({ context, project }: ComposeSession): Listing<Member> {
     Project: () => project.name,
     Health: ({ summary }) => HEALTH_IN_STATUS.exec(textOf(dig(summary, 'Status')))?.[1] ?? '',
   });
-  return { type: plain.type,
+  return {
+    type: plain.type,
     titles: new Map([...plain.titles, ...added.map(([key]) => [key, key.toUpperCase()] as const)]),
-    columns: (member) => new Map([...plain.columns(member.summary),
-      ...added.map(([key, text]) => [key, column(() => text(member))] as const)]) };
+    columns: (member) =>
+      new Map([
+        ...plain.columns(member.summary),
+        ...added.map(([key, text]) => [key, column(() => text(member))] as const),
+      ]),
+  };
 }
 
 function* logs(session: ComposeSession, flags: Flags, words: readonly string[]): Conversation<number> {
   const members = yield* session.membersOf(yield* session.here(session.services(words), words));
-  const moments = ['since', 'until'].filter((name) => flags.changed(name)).map((name) =>
-    [name, momentQuery(flags.text(name), session.context.now) ?? refuse(`invalid value for "${name}"`)]);
+  const moments = ['since', 'until']
+    .filter((name) => flags.changed(name))
+    .map((name) => [name, momentQuery(flags.text(name), session.context.now) ?? refuse(`invalid value for "${name}"`)]);
   const switches = ['follow', 'timestamps'].filter((name) => flags.bool(name)).map((name) => [name, '1']);
   const query = { tail: flags.text('tail'), ...Object.fromEntries([...moments, ...switches]) };
   const rest = yield* beginLogs(session, members, query, !flags.bool('no-log-prefix'));
@@ -79,14 +88,21 @@ function configText(project: Project, flags: Flags): string {
 
 /** By name. */
 export const SHOWING_VERBS: Readonly<Record<string, Verb>> = {
-  ps: { about: 'List containers', run: ps, flags: flagTable(`
+  ps: {
+    about: 'List containers',
+    run: ps,
+    flags: flagTable(`
   -a, --all             Show stopped containers too
       --format string   table, json or a Go template
   -q, --quiet           Only display IDs
       --services        Display services
       --status list     Show only containers in this state
-`) },
-  logs: { about: 'View output from containers', run: logs, flags: flagTable(`
+`),
+  },
+  logs: {
+    about: 'View output from containers',
+    run: logs,
+    flags: flagTable(`
   -f, --follow          Follow log output
       --no-color        Produce monochrome output, as always here
       --no-log-prefix   Print no names before lines
@@ -94,12 +110,18 @@ export const SHOWING_VERBS: Readonly<Record<string, Verb>> = {
   -n, --tail string     Number of lines from the end of each log (default "all")
   -t, --timestamps      Show timestamps
       --until string    Show logs before a timestamp or a time ago
-`) },
-  config: { about: 'Print the resolved project', run: config, words: none, flags: flagTable(`
+`),
+  },
+  config: {
+    about: 'Print the resolved project',
+    run: config,
+    words: none,
+    flags: flagTable(`
       --format string   yaml or json (default "yaml")
       --images          Print the names of images
   -q, --quiet           Only validate the project
       --services        Print the names of services
       --volumes         Print the names of volumes
-`) },
+`),
+  },
 };

@@ -18,8 +18,11 @@ const POLL_NS = 500 * MILLISECOND;
 export type Awaited = Condition | 'ready';
 
 /** Starts the containers of these services. Other services count as ready. */
-export function* startServices(session: ComposeSession, names: readonly string[], limitNs = Infinity):
-  Conversation<void> {
+export function* startServices(
+  session: ComposeSession,
+  names: readonly string[],
+  limitNs = Infinity,
+): Conversation<void> {
   const members = yield* session.membersOf(names);
   for (const action of startOrder(session.project, names)) {
     if (action.kind === 'wait') {
@@ -46,8 +49,11 @@ export function* runHooks(session: ComposeSession, member: Member, key: 'post_st
   for (const hook of session.project.services[member.service]?.[key] ?? []) {
     const { user, privileged, environment: env, working_dir: workdir } = hook;
     const line = hook.command ?? refuse(`service ${member.service}: a hook of ${key} needs a command`);
-    const exit = yield* session.docker(containerExec,
-      [...options({ user, privileged, env, workdir }), member.id, ...line]);
+    const exit = yield* session.docker(containerExec, [
+      ...options({ user, privileged, env, workdir }),
+      member.id,
+      ...line,
+    ]);
     if (exit !== 0) refuse(`${member.service} hook exited with status ${exit}`);
   }
 }
@@ -66,12 +72,20 @@ interface Look {
   readonly verdict: string;
 }
 
-const MET: Readonly<Record<Awaited, string>> = { ready: 'Ready', service_started: 'Started', service_healthy: 'Healthy',
-  service_completed_successfully: 'Exited' };
+const MET: Readonly<Record<Awaited, string>> = {
+  ready: 'Ready',
+  service_started: 'Started',
+  service_healthy: 'Healthy',
+  service_completed_successfully: 'Exited',
+};
 
 /** Waits until all containers of the services meet a condition. A failure shows the end of the container's log. */
-export function* awaitServices(session: ComposeSession, names: readonly string[], condition: Awaited,
-  { limitNs, required }: Patience): Conversation<void> {
+export function* awaitServices(
+  session: ComposeSession,
+  names: readonly string[],
+  condition: Awaited,
+  { limitNs, required }: Patience,
+): Conversation<void> {
   const members = yield* session.membersOf(names);
   const missing = names.find((name) => !members.some(({ service }) => service === name));
   if (missing !== undefined) refuse(`service "${missing}" has no container`);
@@ -87,8 +101,12 @@ export function* awaitServices(session: ComposeSession, names: readonly string[]
   session.output.complain(`WARNING: optional dependency failed to start: ${failure}`);
 }
 
-function* firstFailure(session: ComposeSession, members: readonly Member[], condition: Awaited, limitNs: number):
-  Conversation<Look | undefined> {
+function* firstFailure(
+  session: ComposeSession,
+  members: readonly Member[],
+  condition: Awaited,
+  limitNs: number,
+): Conversation<Look | undefined> {
   let before = '';
   for (let waitedNs = 0; ; waitedNs += POLL_NS) {
     const looks: Look[] = [];

@@ -10,8 +10,10 @@ import { runHooks } from './start.js';
 /** The containers of these services, each before those that it depends on. */
 export function* inStopOrder(session: ComposeSession, names: readonly string[]): Conversation<readonly Member[]> {
   const members = yield* session.membersOf(names);
-  return startOrder(session.project, names).flatMap((action) => (action.kind === 'start' ? action.services : []))
-    .reverse().flatMap((name) => members.filter(({ service }) => service === name));
+  return startOrder(session.project, names)
+    .flatMap((action) => (action.kind === 'start' ? action.services : []))
+    .reverse()
+    .flatMap((name) => members.filter(({ service }) => service === name));
 }
 
 /** `seconds`: the time until the container is killed; its own if empty. */
@@ -22,8 +24,12 @@ export function* stopMember(session: ComposeSession, member: Member, seconds = '
 }
 
 /** Stops and removes a container; with `volumes`, its anonymous volumes too. */
-export function* removeMember(session: ComposeSession, member: Member, seconds = '', volumes = false):
-  Conversation<void> {
+export function* removeMember(
+  session: ComposeSession,
+  member: Member,
+  seconds = '',
+  volumes = false,
+): Conversation<void> {
   yield* stopMember(session, member, seconds);
   yield* command('DELETE', `/containers/${member.id}`, { force: '1', ...(volumes ? { v: '1' } : {}) });
   session.progress(`Container ${member.name}`, 'Removed');
@@ -35,7 +41,9 @@ export function* removeResources(session: ComposeSession, section: 'networks' | 
     const found = yield* ask(request('GET', `/${section}/${name}`));
     if (external === true || textOf(dig(found.body, 'Labels', `${LABEL}.project`)) !== session.project.name) continue;
     const answer = yield* ask(request('DELETE', `/${section}/${name}`));
-    session.progress(`${section === 'networks' ? 'Network' : 'Volume'} ${name}`,
-      succeeded(answer) ? 'Removed' : `Not removed: ${refusalOf(answer).text}`);
+    session.progress(
+      `${section === 'networks' ? 'Network' : 'Volume'} ${name}`,
+      succeeded(answer) ? 'Removed' : `Not removed: ${refusalOf(answer).text}`,
+    );
   }
 }

@@ -11,12 +11,18 @@ function variablesOf(text: string): readonly string[] | string {
 
 describe('a file of variables', () => {
   it('has one a line, as it stands, and takes names alone from the client', () => {
-    expect(variablesOf('# first\n\n  A=1 # one \nB="2"\nOWN\nNOBODYS\nC=\n'))
-      .toEqual(['A=1 # one ', 'B="2"', 'OWN=mine', 'C=']);
+    expect(variablesOf('# first\n\n  A=1 # one \nB="2"\nOWN\nNOBODYS\nC=\n')).toEqual([
+      'A=1 # one ',
+      'B="2"',
+      'OWN=mine',
+      'C=',
+    ]);
   });
 
   it.each([
-    ['Windows', '\ufeffA=1\r\nB=2\r\n'], ['Unix', 'A=1\nB=2'], ['old Macs', 'A=1\rB=2\r'],
+    ['Windows', '\ufeffA=1\r\nB=2\r\n'],
+    ['Unix', 'A=1\nB=2'],
+    ['old Macs', 'A=1\rB=2\r'],
   ])('may come from %s', (_system, text) => expect(variablesOf(text)).toEqual(['A=1', 'B=2']));
 
   it('keeps a carriage return within a line, as docker does', () => {

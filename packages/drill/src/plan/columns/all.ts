@@ -24,7 +24,7 @@ const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   disk,
   'power-loss': powerLoss,
   lost,
-  link: {},
+  'link': {},
   drain,
   leader,
   quorum,

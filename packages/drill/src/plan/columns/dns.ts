@@ -8,22 +8,14 @@ import { type Subject, servicesOf } from '../subject.js';
 import { type Variant, faultStep, lasting } from '../variant.js';
 
 export const dns: Column = {
-  service: {
-    plain: failingLookups,
-    obstacle: withoutOwnNetwork,
-    skipReason: withoutLookups,
-    doubt: askedNoName,
-  },
+  service: { plain: failingLookups, obstacle: withoutOwnNetwork, skipReason: withoutLookups, doubt: askedNoName },
   replica: WHOLE_SERVICE_ONLY,
 };
 
 /** A client that keeps its connections looks up no name, so they are reset. */
 function failingLookups(subject: Subject): Variant {
   const { name } = subject.target;
-  const plain = lasting(subject, `the name lookups of ${name} fail`, {
-    dns: 'servfail',
-    container: name,
-  });
+  const plain = lasting(subject, `the name lookups of ${name} fail`, { dns: 'servfail', container: name });
   const port = serverPortsOf(subject);
   if (!subject.plan.preset.resetsConnections || port.length === 0) return plain;
   return {

@@ -3,25 +3,12 @@
 import { shellWord } from '@netreel/lab';
 import { SECOND, writeDuration } from '@netreel/sim';
 import { STEADY_NS, runningOf } from '../../facts/control.js';
-import {
-  containersOfMembers,
-  followersAt,
-  groupIn,
-  groupsOf,
-  leaderAt,
-} from '../../facts/groups.js';
+import { containersOfMembers, followersAt, groupIn, groupsOf, leaderAt } from '../../facts/groups.js';
 import type { ObservedGroup } from '../../observe/groups.js';
 import type { Column, Fault } from '../column.js';
 import { hostSendsRequests, withoutOwnNetwork } from '../preconditions.js';
 import { otherOrders } from '../starts.js';
-import {
-  type DrillFaultName,
-  type Subject,
-  hostsOf,
-  longestGraceNs,
-  servicesOf,
-  startTimeNs,
-} from '../subject.js';
+import { type DrillFaultName, type Subject, hostsOf, longestGraceNs, servicesOf, startTimeNs } from '../subject.js';
 import { INSTANT_NS, type Variant, faultStep, lasting } from '../variant.js';
 import { powerLoss } from './power-loss.js';
 
@@ -30,8 +17,7 @@ type Absence = (subject: Subject, lastingNs: number) => Variant;
 /** Hosts that boot in turn do so this far apart. */
 const BOOT_GAP_NS = 3 * SECOND;
 
-const groupOf = ({ control, target }: Subject): ObservedGroup =>
-  groupIn(control, target.group!.name)!;
+const groupOf = ({ control, target }: Subject): ObservedGroup => groupIn(control, target.group!.name)!;
 const whoIs = ({ target: { name, group } }: Subject): string => `the ${group!.role} ${name}`;
 const shortNs = ({ plan }: Subject): number => 2 * plan.lastingNs;
 const longNs = ({ plan }: Subject): number => plan.withinNs + plan.lastingNs;
@@ -41,12 +27,7 @@ const frozen: Absence = (subject, lastingNs) =>
 
 const cutOff: Absence = (subject, lastingNs) => {
   const fault = { isolate: subject.target.name, from: peersOf(subject) };
-  return lasting(
-    subject,
-    `${whoIs(subject)} is cut off from all but its clients`,
-    fault,
-    lastingNs,
-  );
+  return lasting(subject, `${whoIs(subject)} is cut off from all but its clients`, fault, lastingNs);
 };
 
 const hostOff: Absence = (subject, lastingNs) => {
@@ -58,9 +39,7 @@ const hostOff: Absence = (subject, lastingNs) => {
 const lost: Fault = {
   plain: lostForGood,
   obstacle: ({ target }) =>
-    target.containers.some(({ owner }) => owner === 'swarm')
-      ? 'a swarm replaces a lost task'
-      : undefined,
+    target.containers.some(({ owner }) => owner === 'swarm') ? 'a swarm replaces a lost task' : undefined,
 };
 const link: Fault = { plain: brokenLink, variants: oneWayLinks, obstacle: withoutOwnNetwork };
 const ownHost: Fault = {
@@ -72,29 +51,24 @@ const LEFT_TO_LEADER = "the leader's row has this fault";
 const leftToLeader = ({ plain }: Fault): Fault => ({ plain, skipReason: () => LEFT_TO_LEADER });
 
 export const GROUP_COLUMNS: Readonly<Partial<Record<DrillFaultName, Column>>> = {
-  freeze: { leader: outlastingElection(frozen) },
-  partition: {
+  'freeze': { leader: outlastingElection(frozen) },
+  'partition': {
     leader: { ...outlastingElection(cutOff), obstacle: withoutOwnNetwork },
-    follower: {
-      plain: (subject) => absent(cutOff, subject, longNs(subject)),
-      obstacle: withoutOwnNetwork,
-    },
+    follower: { plain: (subject) => absent(cutOff, subject, longNs(subject)), obstacle: withoutOwnNetwork },
   },
-  restarts: { group: { plain: restartsInTurn } },
+  'restarts': { group: { plain: restartsInTurn } },
   'power-loss': {
     leader: ownHost,
     follower: leftToLeader(ownHost),
     group: {
       plain: (subject) => powerLoss.host!.plain(subject),
       variants: (subject, plain, run) =>
-        plain.poweredOff!.length > 1
-          ? [bootsInTurn(subject, plain)]
-          : otherOrders(subject, plain, run),
+        plain.poweredOff!.length > 1 ? [bootsInTurn(subject, plain)] : otherOrders(subject, plain, run),
       obstacle: hostSendsRequests,
     },
   },
-  lost: { leader: lost, follower: lost },
-  link: { leader: link, follower: leftToLeader(link) },
+  'lost': { leader: lost, follower: lost },
+  'link': { leader: link, follower: leftToLeader(link) },
 };
 
 /** A follower has to rejoin after a crash and a redeploy. Other faults matter to its own callers. */
@@ -103,13 +77,9 @@ export function asFollower(fault: Fault, name: DrillFaultName): Fault {
   const isNeeded = ({ control, target }: Subject): boolean =>
     target.containers.some(
       ({ service, restartLimit }) =>
-        restartLimit > 0
-        || control.workloads.some(({ group, reach }) => !group && reach?.reached.includes(service)),
+        restartLimit > 0 || control.workloads.some(({ group, reach }) => !group && reach?.reached.includes(service)),
     );
-  return {
-    ...fault,
-    skipReason: (subject) => (isNeeded(subject) ? fault.skipReason?.(subject) : LEFT_TO_LEADER),
-  };
+  return { ...fault, skipReason: (subject) => (isNeeded(subject) ? fault.skipReason?.(subject) : LEFT_TO_LEADER) };
 }
 
 /** The fault is repeated for the whole time to recover, unless another member has taken over. */
@@ -137,21 +107,16 @@ const absent = (absence: Absence, subject: Subject, lastingNs: number): Variant 
 function peersOf({ control, target }: Subject): string[] {
   const clients = groupsOf(control).map(({ client }) => client);
   const containers = runningOf(control).filter(
-    (each) =>
-      each.hasOwnNetwork && !clients.includes(each.name) && !target.containers.includes(each),
+    (each) => each.hasOwnNetwork && !clients.includes(each.name) && !target.containers.includes(each),
   );
   const own = servicesOf(target);
-  return [
-    ...new Set(containers.map(({ name, service }) => (own.includes(service) ? name : service))),
-  ];
+  return [...new Set(containers.map(({ name, service }) => (own.includes(service) ? name : service)))];
 }
 
 function sharesHost(subject: Subject): string | undefined {
   const hosts = hostsOf(subject.target);
   const members = containersOfMembers(subject.control, groupOf(subject).members);
-  return members.every(({ host }) => hosts.includes(host))
-    ? 'all members have one host'
-    : undefined;
+  return members.every(({ host }) => hosts.includes(host)) ? 'all members have one host' : undefined;
 }
 
 /** No restart policy starts a container after `docker kill`. */
@@ -162,22 +127,14 @@ function lostForGood(subject: Subject): Variant {
     action: `${whoIs(subject)} is lost for good`,
     lastingNs: 0,
     absentMember: { name, isGone: true },
-    steps: containers.map((each) => ({
-      afterNs: 0,
-      step: { [each.host]: `docker kill ${shellWord(each.name)}` },
-    })),
+    steps: containers.map((each) => ({ afterNs: 0, step: { [each.host]: `docker kill ${shellWord(each.name)}` } })),
   };
 }
 
 function brokenLink(subject: Subject): Variant {
   const follower = followersAt(groupOf(subject), subject.control.faultAt)[0]!;
   const words = `only the link between ${whoIs(subject)} and ${follower} is down`;
-  return lasting(
-    subject,
-    words,
-    { isolate: subject.target.name, from: follower },
-    shortNs(subject),
-  );
+  return lasting(subject, words, { isolate: subject.target.name, from: follower }, shortNs(subject));
 }
 
 function oneWayLinks(subject: Subject): Variant[] {
@@ -208,9 +165,7 @@ function restartsInTurn(subject: Subject): Variant {
     action: `${order.join(', ')} are restarted in turn, ${writeDuration(apartNs)} apart`,
     lastingNs,
     reactionNs: { usual: lastingNs + downNs, longest: lastingNs + downNs },
-    steps: order.map((member, index) =>
-      faultStep({ restart: member }, INSTANT_NS, index * apartNs),
-    ),
+    steps: order.map((member, index) => faultStep({ restart: member }, INSTANT_NS, index * apartNs)),
   };
 }
 
@@ -224,8 +179,6 @@ function bootsInTurn({ target }: Subject, plain: Variant): Variant {
     name: 'rotated',
     action: `${plain.action}, and they boot in the order ${order.join(', ')}`,
     lastingNs: plain.lastingNs + others.length * BOOT_GAP_NS,
-    steps: order.map((host, index) =>
-      faultStep({ 'power-loss': host }, plain.lastingNs + index * BOOT_GAP_NS),
-    ),
+    steps: order.map((host, index) => faultStep({ 'power-loss': host }, plain.lastingNs + index * BOOT_GAP_NS)),
   };
 }

@@ -1,7 +1,6 @@
 // The columns in which a swarm loses nodes or its quorum.
 
-import { GOSSIP_DELAY_NS, NODE_DOWN_NS, longestReplacementNs, votersOf }
-  from '../../facts/tasks.js';
+import { GOSSIP_DELAY_NS, NODE_DOWN_NS, longestReplacementNs, votersOf } from '../../facts/tasks.js';
 import type { Column } from '../column.js';
 import { leaderOf, longNs } from '../nodes.js';
 import { hostSendsRequests, withOneNode } from '../preconditions.js';
@@ -22,8 +21,7 @@ export const drain: Column = {
   node: {
     plain: drained,
     obstacle: hostSendsRequests,
-    skipReason: (subject) =>
-      subject.target.containers.length === 0 ? 'it runs no task' : withOneNode(subject),
+    skipReason: (subject) => (subject.target.containers.length === 0 ? 'it runs no task' : withOneNode(subject)),
   },
 };
 
@@ -49,8 +47,7 @@ export const quorum: Column = {
       return [{ ...variant, name: 'off', poweredOff: off }];
     },
     obstacle: hostSendsRequests,
-    skipReason: ({ control }) =>
-      votersOf(control).length === 1 ? 'the swarm has one manager' : undefined,
+    skipReason: ({ control }) => (votersOf(control).length === 1 ? 'the swarm has one manager' : undefined),
   },
 };
 
@@ -65,7 +62,7 @@ function lostForGood(subject: Subject, host: string): Variant {
     effect: 'node-loss',
     goneHost: host,
     reactionNs: { usual: downNs + longestReplacementNs(subject), longest: downNs },
-    steps: [{ afterNs: 0, step: { fault: { 'power-loss': [host], id: 'drill' } } }],
+    steps: [{ afterNs: 0, step: { fault: { 'power-loss': [host], 'id': 'drill' } } }],
   };
 }
 
@@ -77,11 +74,6 @@ function drained(subject: Subject): Variant {
     lastingNs: 0,
     goneHost: target.name,
     graceNs: GOSSIP_DELAY_NS + longestGraceNs(target),
-    steps: [
-      {
-        afterNs: 0,
-        step: { [leaderOf(subject)]: `docker node update --availability drain ${target.name}` },
-      },
-    ],
+    steps: [{ afterNs: 0, step: { [leaderOf(subject)]: `docker node update --availability drain ${target.name}` } }],
   };
 }

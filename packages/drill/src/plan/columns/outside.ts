@@ -23,31 +23,19 @@ export const refuse: Column = {
 };
 
 export const slow: Column = {
-  outside: faultOnCalls(
-    `answers ${SLOWER} late`,
-    { outside: 'slow', by: SLOWER },
-    { effect: 'unconfirmed-calls' },
-  ),
+  outside: faultOnCalls(`answers ${SLOWER} late`, { outside: 'slow', by: SLOWER }, { effect: 'unconfirmed-calls' }),
 };
 
 export const answerStatus = (status: number): Column => ({
   outside: {
-    ...(status >= 500 ? outage : faultOnCalls)(
-      `answers ${status}`,
-      { outside: status },
-      { effect: 'rejected-calls' },
-    ),
+    ...(status >= 500 ? outage : faultOnCalls)(`answers ${status}`, { outside: status }, { effect: 'rejected-calls' }),
     skipReason: withoutHttp,
   },
 });
 
 export const loseAnswer: Column = {
   outside: {
-    ...faultOnCalls(
-      'acts and loses its answers',
-      { outside: 'lose-answer' },
-      { effect: 'unconfirmed-calls' },
-    ),
+    ...faultOnCalls('acts and loses its answers', { outside: 'lose-answer' }, { effect: 'unconfirmed-calls' }),
     skipReason: withoutHttp,
   },
 };

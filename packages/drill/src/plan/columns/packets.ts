@@ -3,8 +3,7 @@
 import { MILLISECOND, writeDuration } from '@netreel/sim';
 import { type Column, forServiceAndReplica } from '../column.js';
 import { nodesOf, shortAndLong } from '../nodes.js';
-import { awaitedOf, droppedNothing, withOneNode, withoutOwnNetwork, withoutTraffic }
-  from '../preconditions.js';
+import { awaitedOf, droppedNothing, withOneNode, withoutOwnNetwork, withoutTraffic } from '../preconditions.js';
 import type { Subject } from '../subject.js';
 import { type Variant, lasting } from '../variant.js';
 import { lostAnswersInWrite } from '../write-steps.js';

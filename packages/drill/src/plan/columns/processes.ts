@@ -37,8 +37,7 @@ export const kill = forServiceAndReplica({
 });
 
 export const freeze = forServiceAndReplica({
-  plain: (subject) =>
-    lasting(subject, `${subject.target.name} is frozen`, { freeze: subject.target.name }),
+  plain: (subject) => lasting(subject, `${subject.target.name} is frozen`, { freeze: subject.target.name }),
   doubt: withoutTraffic,
 });
 

@@ -19,13 +19,11 @@ const PLACEHOLDER = 'netreel-placeholder';
 
 export const redeploy: Column = {
   service: {
-    plain: (subject) =>
-      swarmServiceOf(subject) ? rollingUpdate(subject) : recreation(subject, false),
+    plain: (subject) => (swarmServiceOf(subject) ? rollingUpdate(subject) : recreation(subject, false)),
     variants(subject, plain) {
       if (swarmServiceOf(subject)) return updateVariants(subject, plain);
       const canMove = subject.target.containers.some(
-        ({ hasOwnNetwork, networks }) =>
-          hasOwnNetwork && networks.some((each) => each.fixedAddress === ''),
+        ({ hasOwnNetwork, networks }) => hasOwnNetwork && networks.some((each) => each.fixedAddress === ''),
       );
       const moved = canMove && awaitedOf(subject).length > 0 ? [recreation(subject, true)] : [];
       return [...moved, ...downAndUp(subject)];
@@ -46,10 +44,7 @@ function recreation(subject: Subject, moves: boolean): Variant {
     lastingNs: 0,
     action: `${target.name} is stopped, removed and created anew${moves ? ', at another address' : ''}`,
     graceNs: longestGraceNs(target),
-    steps: hostsOf(target).map((host) => ({
-      afterNs: 0,
-      step: { [host]: commandOf(subject, moves) },
-    })),
+    steps: hostsOf(target).map((host) => ({ afterNs: 0, step: { [host]: commandOf(subject, moves) } })),
   };
 }
 
@@ -57,18 +52,14 @@ function commandOf({ target, plan }: Subject, moves: boolean): string {
   const [service] = servicesOf(target) as [string];
   const others = plan.services;
   const sidecars = others.filter(({ settings }) => settings.network_mode === `service:${service}`);
-  const followers = others.filter(
-    (each) => each.settings.depends_on?.[service]?.restart && !sidecars.includes(each),
-  );
+  const followers = others.filter((each) => each.settings.depends_on?.[service]?.restart && !sidecars.includes(each));
   const compose = (verb: string, services: readonly { readonly name: string }[]): string[] =>
-    services.length === 0
-      ? []
-      : [`docker compose ${verb} ${services.map(({ name }) => shellWord(name)).join(' ')}`];
+    services.length === 0 ? [] : [`docker compose ${verb} ${services.map(({ name }) => shellWord(name)).join(' ')}`];
   const replaced = [{ name: service }, ...sidecars];
   const recreate = compose('up -d --no-deps --force-recreate', replaced);
-  const [first, ...more] = target.containers[0]!.networks.filter(
-    ({ fixedAddress }) => fixedAddress === '',
-  ).map(({ name }) => shellWord(name));
+  const [first, ...more] = target.containers[0]!.networks.filter(({ fixedAddress }) => fixedAddress === '').map(
+    ({ name }) => shellWord(name),
+  );
   const lines = !moves
     ? recreate
     : [

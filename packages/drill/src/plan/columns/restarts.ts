@@ -26,11 +26,7 @@ export const restarts: Column = {
 };
 
 export const idle: Column = {
-  service: {
-    plain: idleRestart,
-    skipReason: withoutClients,
-    doubt: withoutTraffic,
-  },
+  service: { plain: idleRestart, skipReason: withoutClients, doubt: withoutTraffic },
   replica: WHOLE_SERVICE_ONLY,
   host: { plain: longIdle, doubt: withoutTraffic },
   cluster: { plain: longIdle },
@@ -47,18 +43,14 @@ const longestStartNs = ({ plan }: Subject): number =>
 function restartsInARow(subject: Subject): Variant {
   const { name } = subject.target;
   const service = swarmServiceOf(subject);
-  const apartNs =
-    RESTARTS.apartNs + longestStartNs(subject) + (service ? replacementNs(subject, service) : 0);
+  const apartNs = RESTARTS.apartNs + longestStartNs(subject) + (service ? replacementNs(subject, service) : 0);
   // Docker's growing pause between restarts would let the later kills hit nothing.
-  const fault =
-    service || hasRestartLimit(subject) ? { kill: name } : { kill: name, restore: true };
+  const fault = service || hasRestartLimit(subject) ? { kill: name } : { kill: name, restore: true };
   return {
     name: '',
     action: `${name} crashes ${RESTARTS.count} times, ${writeDuration(apartNs)} apart`,
     lastingNs: (RESTARTS.count - 1) * apartNs,
-    steps: Array.from({ length: RESTARTS.count }, (_, index) =>
-      faultStep(fault, INSTANT_NS, index * apartNs),
-    ),
+    steps: Array.from({ length: RESTARTS.count }, (_, index) => faultStep(fault, INSTANT_NS, index * apartNs)),
   };
 }
 
@@ -83,23 +75,11 @@ function idleRestart(subject: Subject): Variant {
     action: `${name} is restarted while no requests come`,
     isIdle: true,
     lastingNs: IDLE_RESTART.beforeNs + graceNs + 2 * longestStartNs(subject) + IDLE_RESTART.afterNs,
-    steps: [
-      faultStep(
-        { [service ? 'kill' : 'restart']: name, id: 'drill' },
-        INSTANT_NS,
-        IDLE_RESTART.beforeNs,
-      ),
-    ],
+    steps: [faultStep({ [service ? 'kill' : 'restart']: name, id: 'drill' }, INSTANT_NS, IDLE_RESTART.beforeNs)],
   };
 }
 
 function longIdle({ plan }: Subject): Variant {
   const lastingNs = plan.idleNs;
-  return {
-    name: '',
-    action: `no request comes for ${writeDuration(lastingNs)}`,
-    isIdle: true,
-    lastingNs,
-    steps: [],
-  };
+  return { name: '', action: `no request comes for ${writeDuration(lastingNs)}`, isIdle: true, lastingNs, steps: [] };
 }

@@ -20,10 +20,7 @@ export const vxlan: Column = {
 };
 
 export const gossip: Column = {
-  cluster: {
-    plain: (subject) => blocked(subject, GOSSIP_PORT, longNs(subject)),
-    skipReason: withOneNode,
-  },
+  cluster: { plain: (subject) => blocked(subject, GOSSIP_PORT, longNs(subject)), skipReason: withOneNode },
 };
 
 export const mtu: Column = {
@@ -50,9 +47,7 @@ function busiestPair(subject: Subject): readonly string[] {
   const nodes = nodesOf(subject);
   const hostsOfService = (name: string): string[] =>
     hostsOf({ ...target, containers: target.containers.filter(({ service }) => service === name) });
-  const published = control.swarm!.services.filter(({ ports }) =>
-    ports.some(({ mode }) => mode === 'ingress'),
-  );
+  const published = control.swarm!.services.filter(({ ports }) => ports.some(({ mode }) => mode === 'ingress'));
   const paths = [
     ...connectionsOf(control).map(({ client, server }) => ({
       from: hostsOfService(client),

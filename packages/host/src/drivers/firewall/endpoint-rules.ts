@@ -18,8 +18,12 @@ export function addressRules(network: NetworkRow, address: Address, profile: Eng
 }
 
 /** `inside`: the container's address that the port leads to. From IPv6 to IPv4 only the proxy leads. */
-export function portRules(network: NetworkRow, { port, protocol, hostAddress, hostPort }: PublishedPort,
-  inside: Address, profile: EngineProfile): readonly Rule[] {
+export function portRules(
+  network: NetworkRow,
+  { port, protocol, hostAddress, hostPort }: PublishedPort,
+  inside: Address,
+  profile: EngineProfile,
+): readonly Rule[] {
   const outside = parseAddress(hostAddress);
   if (outside === undefined || versionOf(outside) !== versionOf(inside)) return [];
   const list = new RuleList(versionOf(inside));
@@ -34,8 +38,11 @@ export function portRules(network: NetworkRow, { port, protocol, hostAddress, ho
     const from = hasChain && list.version === 6 ? '! -s fe80::/10 ' : '';
     const to = isUnspecified(outside) ? '' : `-d ${alone(outside)} `;
     const target = list.version === 4 ? formatAddress(inside) : `[${formatAddress(inside)}]`;
-    list.append('nat', DOCKER,
-      `${from}${to}! -i ${bridge} ${toPort(hostPort)} -j DNAT --to-destination ${target}:${port}`);
+    list.append(
+      'nat',
+      DOCKER,
+      `${from}${to}! -i ${bridge} ${toPort(hostPort)} -j DNAT --to-destination ${target}:${port}`,
+    );
   }
   const opens = `-d ${alone(inside)} ! -i ${bridge} -o ${bridge} ${toPort(port)} -j ACCEPT`;
   if (!hasChain) {

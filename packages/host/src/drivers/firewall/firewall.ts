@@ -8,8 +8,14 @@ import { BRIDGE, CT, DOCKER, FORWARD, INGRESS, INTERNAL, type Rule, RuleList, ST
 /** Says which rules something needs under a version of the engine. */
 export type RuleSource = (profile: EngineProfile) => readonly Rule[];
 
-interface RuleSet { readonly source: RuleSource; written: readonly Rule[] }
-interface Chain { readonly table: TableKey; readonly name: string }
+interface RuleSet {
+  readonly source: RuleSource;
+  written: readonly Rule[];
+}
+interface Chain {
+  readonly table: TableKey;
+  readonly name: string;
+}
 
 export class Firewall {
   /** By owner, in the order in which they were written. */
@@ -19,8 +25,12 @@ export class Firewall {
   private writtenBy: EngineProfile | undefined = undefined;
   private hasIngress = false;
 
-  constructor(private readonly kernel: Kernel, private readonly netns: string, readonly profile: () => EngineProfile,
-    readonly settings: DaemonSettings = {}) {}
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly netns: string,
+    readonly profile: () => EngineProfile,
+    readonly settings: DaemonSettings = {},
+  ) {}
 
   /** The families that the daemon writes rules for. */
   get versions(): readonly IpVersion[] {
@@ -88,23 +98,31 @@ export class Firewall {
   /** What iptables says to a rule for a chain of Docker's that somebody has deleted; of one chain, if it is named. */
   missingChain(only?: string): string | undefined {
     const tables = this.kernel.tables.filters.get(this.netns)?.tables;
-    const missing = this.chains.find(({ table, name }) => tableOf(table).version === 4 && name === (only ?? name)
-      && tables?.get(table)?.has(name) !== true);
-    return missing && `(iptables failed: iptables --wait -t ${missing.table} -A ${missing.name}: `
-      + 'iptables: No chain/target/match by that name.\n (exit status 1))';
+    const missing = this.chains.find(
+      ({ table, name }) =>
+        tableOf(table).version === 4 && name === (only ?? name) && tables?.get(table)?.has(name) !== true,
+    );
+    return (
+      missing
+      && `(iptables failed: iptables --wait -t ${missing.table} -A ${missing.name}: `
+        + 'iptables: No chain/target/match by that name.\n (exit status 1))'
+    );
   }
 
   private writeChains(): void {
     const { kernel, netns, versions } = this;
-    const profile = this.writtenBy = this.profile();
+    const profile = (this.writtenBy = this.profile());
     const isolation = profile.has('no-isolation-chains') ? [INTERNAL] : [STAGE_1, STAGE_2];
     const names = [DOCKER, ...(profile.has('forward-chain') ? [FORWARD, BRIDGE, CT] : []), ...isolation];
-    this.chains = versions.flatMap((version) => [{ table: tableKey(version, 'nat'), name: DOCKER },
-      ...names.map((name) => ({ table: tableKey(version, 'filter'), name }))]);
+    this.chains = versions.flatMap((version) => [
+      { table: tableKey(version, 'nat'), name: DOCKER },
+      ...names.map((name) => ({ table: tableKey(version, 'filter'), name })),
+    ]);
     for (const { table, name } of this.chains) kernel.createChain(netns, table, name);
     for (const version of versions) kernel.createChain(netns, tableKey(version, 'filter'), USER);
     // The user's chain is never emptied, so its RETURN outlasts restarts and upgrades.
-    const missing = versions.flatMap((version) => skeletonOf(version, profile))
+    const missing = versions
+      .flatMap((version) => skeletonOf(version, profile))
       .filter(({ table, chain, text }) => chain !== USER || !this.textsIn(table, chain).includes(text));
     this.skeleton = this.write(missing).filter(({ chain }) => chain !== USER);
     if (profile.has('ipv6-forwarding-closed-at-start')) this.closeForwarding(6);
@@ -154,10 +172,16 @@ export class Firewall {
       return [...texts].every((text) => held.has(text));
     });
     const tables = this.kernel.tables.filters.get(this.netns)?.tables;
-    return isComplete && this.chains.every(({ table, name }) => tables?.get(table)?.has(name) === true)
+    return (
+      isComplete
+      && this.chains.every(({ table, name }) => tables?.get(table)?.has(name) === true)
       && this.versions.every((version) => this.textsIn(tableKey(version, 'filter'), 'FORWARD')[0] === `-j ${USER}`)
-      && this.chains.every(({ table, name }) => this.textsIn(table, name)
-        .every((text) => text === `-j ${INGRESS}` || wanted.get(`${table}/${name}`)?.has(text) === true));
+      && this.chains.every(({ table, name }) =>
+        this.textsIn(table, name).every(
+          (text) => text === `-j ${INGRESS}` || wanted.get(`${table}/${name}`)?.has(text) === true,
+        ),
+      )
+    );
   }
 
   private textsIn(table: TableKey, chain: string): readonly string[] {

@@ -15,12 +15,19 @@ interface Bridge extends BridgeSettings {
 const ANSWERS = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 
 /** `acceptedMark`: the daemon's `bridge-accept-fwmark`, as iptables prints it. */
-export function networkRules(network: NetworkRow, version: IpVersion, profile: EngineProfile,
-  acceptedMark: string | undefined): readonly Rule[] {
+export function networkRules(
+  network: NetworkRow,
+  version: IpVersion,
+  profile: EngineProfile,
+  acceptedMark: string | undefined,
+): readonly Rule[] {
   const pool = version === 4 ? network.ipam.pools[0] : network.ipam.pools6?.[0];
   if (pool === undefined) return [];
-  const bridge = { ...bridgeSettings(network.options, profile), name: network.bridge,
-    subnet: `${formatAddress(pool.network)}/${pool.prefix}` };
+  const bridge = {
+    ...bridgeSettings(network.options, profile),
+    name: network.bridge,
+    subnet: `${formatAddress(pool.network)}/${pool.prefix}`,
+  };
   const list = new RuleList(version);
   const hasChain = profile.has('forward-chain');
   const isolates = !profile.has('no-isolation-chains');

@@ -18,7 +18,11 @@ const ORPHAN_RETRIES = 8;
 
 /** Whether an unanswered SYN, or answer to one, was the last. */
 export function isHandshakeOver(connection: Connection): boolean {
-  const { retries, state, side: { tunables } } = connection;
+  const {
+    retries,
+    state,
+    side: { tunables },
+  } = connection;
   if (connection.userTimeoutNs > 0) return patienceLeftNs(connection, connection.firstTimeoutAt) <= 0;
   const isPassive = state.name === 'SYN-RECEIVED' && state.listener !== undefined;
   const most = tunables[isPassive ? 'net.ipv4.tcp_synack_retries' : 'net.ipv4.tcp_syn_retries'];

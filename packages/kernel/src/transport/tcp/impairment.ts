@@ -60,7 +60,10 @@ export class ImpairedStream {
   private isRevealDue = false;
   private readonly passed = { in: new Map<Cut, number>(), out: new Map<Cut, number>() };
 
-  constructor(private readonly connection: Connection, private readonly owner: ImpairedOwner) {}
+  constructor(
+    private readonly connection: Connection,
+    private readonly owner: ImpairedOwner,
+  ) {}
 
   private get faults(): SocketFaults | undefined {
     return this.connection.side.core.socketFaults;
@@ -73,7 +76,10 @@ export class ImpairedStream {
 
   /** The unread bytes that have arrived, as far as the program knows. */
   visibleBytes(): number {
-    const { receiveRing: { length }, state } = this.connection;
+    const {
+      receiveRing: { length },
+      state,
+    } = this.connection;
     const { sliceBytes = Infinity, joinNs = 0 } = this.impairment ?? {};
     // A closed socket is always ready, so its reader could not wait for the rest.
     if ((sliceBytes === Infinity && joinNs === 0) || state.name === 'CLOSED') return Math.min(length, sliceBytes);

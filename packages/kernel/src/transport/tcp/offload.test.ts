@@ -16,8 +16,12 @@ interface Transfer {
 }
 
 /** Sends CONTENT from the first host to the second, and checks that it arrives. */
-function transfer({ from = 'a', to = ['b', onOverlay(1, 'b')], bitsPerSecond = 1e9, midway }: Transfer = {}):
-{ sender: KernelUnderTest; receiver: Kernel; tookNs: number; trains: number } {
+function transfer({ from = 'a', to = ['b', onOverlay(1, 'b')], bitsPerSecond = 1e9, midway }: Transfer = {}): {
+  sender: KernelUnderTest;
+  receiver: Kernel;
+  tookNs: number;
+  trains: number;
+} {
   const [sender, { kernel, machine }] = overlayHosts(bitsPerSecond) as [KernelUnderTest, KernelUnderTest];
   const listener = kernel.sockets(to[0]).tcpListener();
   listener.bind(0, PORT);
@@ -31,20 +35,30 @@ function transfer({ from = 'a', to = ['b', onOverlay(1, 'b')], bitsPerSecond = 1
   midway?.(sender.kernel, kernel);
   sender.run(20 * SECOND);
   expect([drain.ended, Buffer.compare(drain.content(), CONTENT), kernel.pool.taken]).toEqual([true, 0, 0]);
-  return { sender, receiver: kernel, tookNs: drain.endedAt - SECOND,
-    trains: sender.sent.filter(({ bytes }) => bytes.length > 1514).length };
+  return {
+    sender,
+    receiver: kernel,
+    tookNs: drain.endedAt - SECOND,
+    trains: sender.sent.filter(({ bytes }) => bytes.length > 1514).length,
+  };
 }
 
 describe('a bulk transfer', () => {
-  it.each<[string, Transfer]>([['a tunnel', {}], ['IPVS', { to: ['b', VIP] }],
-    ['NAT', { from: 'out', to: ['out', addressOfHost(1)] }]])('crosses %s in trains, near the rate of the line',
-    (_, path) => {
-      const { sender: { kernel }, trains, tookNs } = transfer(path);
-      expect(trains).toBeGreaterThan(20);
-      expect(CONTENT.length * 8 / tookNs).toBeGreaterThan(0.7);
-      expect(CONTENT.length * 8 / tookNs).toBeLessThan(0.96);
-      expect(kernel.counters(linkOf(kernel, 'host', 'eth0'))!.txPackets).toBeGreaterThan(CONTENT.length / 1448);
-    });
+  it.each<[string, Transfer]>([
+    ['a tunnel', {}],
+    ['IPVS', { to: ['b', VIP] }],
+    ['NAT', { from: 'out', to: ['out', addressOfHost(1)] }],
+  ])('crosses %s in trains, near the rate of the line', (_, path) => {
+    const {
+      sender: { kernel },
+      trains,
+      tookNs,
+    } = transfer(path);
+    expect(trains).toBeGreaterThan(20);
+    expect((CONTENT.length * 8) / tookNs).toBeGreaterThan(0.7);
+    expect((CONTENT.length * 8) / tookNs).toBeLessThan(0.96);
+    expect(kernel.counters(linkOf(kernel, 'host', 'eth0'))!.txPackets).toBeGreaterThan(CONTENT.length / 1448);
+  });
 
   it('has no trains on a slow line', () => {
     expect(transfer({ bitsPerSecond: 1e7 }).trains).toBe(0);
@@ -52,10 +66,15 @@ describe('a bulk transfer', () => {
 
   it('shows a tap valid segments without gaps, and goes as it does unwatched', () => {
     const seen: Uint8Array[] = [];
-    const { tookNs } = transfer({ midway: (kernel) => kernel.addTap({ dropped: () => undefined,
-      frame: (direction, link, frame) => {
-        if (direction === 'out' && link.kind === 'nic' && frame.length > 200) seen.push(frame.bytes().slice());
-      } }) });
+    const { tookNs } = transfer({
+      midway: (kernel) =>
+        kernel.addTap({
+          dropped: () => undefined,
+          frame: (direction, link, frame) => {
+            if (direction === 'out' && link.kind === 'nic' && frame.length > 200) seen.push(frame.bytes().slice());
+          },
+        }),
+    });
     expect(tookNs).toBe(transfer().tookNs);
     const valid = <T>(decoded: { ok: true; packet: T } | { ok: false; flaw: string }): T => {
       if (!decoded.ok) throw new Error(decoded.flaw);
@@ -67,21 +86,26 @@ describe('a bulk transfer', () => {
       return { ...valid(decodeTcp(inner.payload, 0, inner.payload.length, inner)), id: outer.identification };
     });
     expect(Math.max(...seen.map(({ length }) => length))).toBe(1514);
-    expect(segments.slice(1).map(({ sequence, id }) => [sequence, id]))
-      .toEqual(segments.slice(0, -1).map(({ sequence, payload, id }) => [(sequence + payload.length) >>> 0, id + 1]));
+    expect(segments.slice(1).map(({ sequence, id }) => [sequence, id])).toEqual(
+      segments.slice(0, -1).map(({ sequence, payload, id }) => [(sequence + payload.length) >>> 0, id + 1]),
+    );
   });
 
   it('meets a fault segment by segment, and recovers', () => {
     let count = 0;
     let longest = 0;
-    const { receiver } = transfer({ midway: (_, kernel) => {
-      kernel.crossing = { cross: (_link, frame, arrive) => {
-        longest = Math.max(longest, frame.length);
-        if (++count === 5) return 'the test';
-        arrive(frame, 0);
-        return undefined;
-      } };
-    } });
+    const { receiver } = transfer({
+      midway: (_, kernel) => {
+        kernel.crossing = {
+          cross: (_link, frame, arrive) => {
+            longest = Math.max(longest, frame.length);
+            if (++count === 5) return 'the test';
+            arrive(frame, 0);
+            return undefined;
+          },
+        };
+      },
+    });
     expect(longest).toBe(1464);
     expect(dropsOf(receiver)).toContainEqual(expect.stringMatching(/ fault 1$/));
   });

@@ -18,12 +18,19 @@ const TRAINS_A_WINDOW = 3;
 /** How many segments the connection's trains should have now; 0 when it sends single segments. */
 export function trainGoal(connection: Connection): number {
   const { cwnd, sent, recovery, roundTrip } = connection;
-  if (sent.sendings < BULK_SEGMENTS || recovery.phase !== 'open' || typeof connection.remote !== 'number'
-    || !connection.stamps || optionBytes(connection) !== STAMP_BYTES) return 0;
+  if (
+    sent.sendings < BULK_SEGMENTS
+    || recovery.phase !== 'open'
+    || typeof connection.remote !== 'number'
+    || !connection.stamps
+    || optionBytes(connection) !== STAMP_BYTES
+  )
+    return 0;
   const segmentBytes = connection.mss - STAMP_BYTES;
   const window = Math.min(cwnd, connection.sendWindow / segmentBytes);
   // A burst is at most a millisecond of the current rate, so slow paths see none.
-  const goal = Math.floor(Math.min(TRAIN_BYTES_MAX / segmentBytes, window / TRAINS_A_WINDOW,
-    window * MILLISECOND / roundTrip.smoothNs));
+  const goal = Math.floor(
+    Math.min(TRAIN_BYTES_MAX / segmentBytes, window / TRAINS_A_WINDOW, (window * MILLISECOND) / roundTrip.smoothNs),
+  );
   return goal >= TRAIN_SEGMENTS_MIN ? goal : 0;
 }

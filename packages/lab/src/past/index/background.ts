@@ -23,7 +23,10 @@ export class BackgroundIndex {
   private isOver = false;
 
   /** `records` counts those of the run so far. An index of less than one segment would not be stored. */
-  constructor(private readonly order: IndexOrder, private readonly records = (): number => Infinity) {
+  constructor(
+    private readonly order: IndexOrder,
+    private readonly records = (): number => Infinity,
+  ) {
     if (process.env['NETREEL_INDEX'] !== 'off') this.poll();
   }
 
@@ -40,15 +43,19 @@ export class BackgroundIndex {
 
   private poll(): void {
     // The index is a cache: no failure of it concerns the run.
-    setTimeout(() => { this.startIfLong().catch(() => undefined); }, POLL_MS).unref();
+    setTimeout(() => {
+      this.startIfLong().catch(() => undefined);
+    }, POLL_MS).unref();
   }
 
   private async startIfLong(): Promise<void> {
     const { size } = await stat(join(this.order.paths.runs, `${this.order.run}.reel`));
     if (this.isOver) return;
     if (size < FILE_BYTES_MIN || this.records() < RECORDS_BETWEEN_MARKS) return this.poll();
-    const thread = this.thread = new Worker(join(__dirname, 'index-thread.js'), { workerData: this.order });
-    this.exited = new Promise((resolve) => { thread.on('error', resolve).on('exit', resolve); });
+    const thread = (this.thread = new Worker(join(__dirname, 'index-thread.js'), { workerData: this.order }));
+    this.exited = new Promise((resolve) => {
+      thread.on('error', resolve).on('exit', resolve);
+    });
     thread.unref();
   }
 }

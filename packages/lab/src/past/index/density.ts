@@ -25,8 +25,10 @@ const LANE_NAMES = ['commands', 'containers', TABLES, 'gossip', 'frames'];
 
 const LANE_OF = new Map(Object.entries(LANES).flatMap(([lane, kinds]) => kinds.map((kind) => [kind, lane] as const)));
 
-export const emptyCounts = (): DensityCounts =>
-  ({ partNs: FIRST_PART_NS, lanes: new Map(LANE_NAMES.map((lane) => [lane, new Uint32Array(PARTS)])) });
+export const emptyCounts = (): DensityCounts => ({
+  partNs: FIRST_PART_NS,
+  lanes: new Map(LANE_NAMES.map((lane) => [lane, new Uint32Array(PARTS)])),
+});
 
 export class DensityCounter {
   constructor(private readonly state = emptyCounts()) {}
@@ -39,15 +41,17 @@ export class DensityCounter {
   /** Counts in `parts` equal parts of a span; a record is counted where most of its own part lies. */
   read(from: number, to: number, parts: number): Density {
     const widthNs = Math.max(1, to - from) / parts;
-    return Object.fromEntries([...this.state.lanes].map(([lane, counts]) => {
-      const found = new Array<number>(parts).fill(0);
-      const last = Math.min(PARTS - 1, Math.floor(to / this.state.partNs));
-      for (let part = Math.floor(from / this.state.partNs); part <= last; part++) {
-        const place = Math.floor(((part + 0.5) * this.state.partNs - from) / widthNs);
-        if (counts[part]! > 0) found[Math.max(0, Math.min(parts - 1, place))]! += counts[part]!;
-      }
-      return [lane, found];
-    }));
+    return Object.fromEntries(
+      [...this.state.lanes].map(([lane, counts]) => {
+        const found = new Array<number>(parts).fill(0);
+        const last = Math.min(PARTS - 1, Math.floor(to / this.state.partNs));
+        for (let part = Math.floor(from / this.state.partNs); part <= last; part++) {
+          const place = Math.floor(((part + 0.5) * this.state.partNs - from) / widthNs);
+          if (counts[part]! > 0) found[Math.max(0, Math.min(parts - 1, place))]! += counts[part]!;
+        }
+        return [lane, found];
+      }),
+    );
   }
 
   private widen(): void {

@@ -42,8 +42,15 @@ export class FaultSpans {
   }
 
   get spans(): readonly FaultSpan[] {
-    return this.all.map(({ name, from, until, kind, where, hosts, container }) =>
-      ({ name, from, until, kind, where, hosts, container }));
+    return this.all.map(({ name, from, until, kind, where, hosts, container }) => ({
+      name,
+      from,
+      until,
+      kind,
+      where,
+      hosts,
+      container,
+    }));
   }
 
   add(at: number, rule: FaultRule, record: FaultSpanState['record']): void {
@@ -79,9 +86,12 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
   const share = chancePpm > 0 && chancePpm < MILLION ? ` ${chancePpm / (MILLION / 100)}%` : '';
   const target = to.length === 0 || isPartition ? '' : ` to ${to.join(', ')}`;
   const container = ('container' in effect ? effect.container : inside?.container) || undefined;
-  return { kind: isPartition ? 'partition' : `${inside?.peers ? 'isolate' : effectName(effect)}${share}`, container,
+  return {
+    kind: isPartition ? 'partition' : `${inside?.peers ? 'isolate' : effectName(effect)}${share}`,
+    container,
     where: container ?? inside?.network ?? `${sides.join(' | ')}${target}`.trim(),
-    hosts: [...new Set(rules.flatMap(({ from }) => from))] };
+    hosts: [...new Set(rules.flatMap(({ from }) => from))],
+  };
 }
 
 function effectName(effect: FaultRule['effect']): string {

@@ -14,7 +14,9 @@ const FILE_BYTES_MAX = 64 * 1024 * 1024;
 
 async function follow({ paths, run }: IndexOrder): Promise<void> {
   let isFinished = false;
-  parentPort!.once('message', () => { isFinished = true; });
+  parentPort!.once('message', () => {
+    isFinished = true;
+  });
   const index = await RunIndex.open((await openRun(paths, fileJournal(paths.runs), run)).seeker);
   const files = new WrittenFiles();
   index.onRecord = (placed) => files.see(placed);

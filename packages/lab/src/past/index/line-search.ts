@@ -37,17 +37,27 @@ export class LineSearch {
 
   async around(query: LineQuery): Promise<EventLines> {
     const [before, after] = [await this.side(query, -1, query.before), await this.side(query, 1, query.after)];
-    return { lines: [...before.lines.reverse(), ...after.lines], isFirst: before.bound === undefined,
-      isLast: after.bound === undefined, from: before.bound ?? 0, to: after.bound ?? NEVER };
+    return {
+      lines: [...before.lines.reverse(), ...after.lines],
+      isFirst: before.bound === undefined,
+      isLast: after.bound === undefined,
+      from: before.bound ?? 0,
+      to: after.bound ?? NEVER,
+    };
   }
 
   /** The nearest lines in one direction, nearest first. `bound`: where the search stopped, if there is more. */
-  private async side({ at, kinds, node, text }: LineQuery, direction: 1 | -1, count: number):
-  Promise<{ readonly lines: EventLine[]; readonly bound: SimTime | undefined }> {
+  private async side(
+    { at, kinds, node, text }: LineQuery,
+    direction: 1 | -1,
+    count: number,
+  ): Promise<{ readonly lines: EventLine[]; readonly bound: SimTime | undefined }> {
     const isOnSide = (moment: SimTime): boolean => moment > at === (direction === 1);
     const nearEnd = ({ from, to }: Segment): SimTime => (direction === 1 ? from : to);
     const part = text.toLowerCase();
-    const matches = (line: EventLine): boolean => isOnSide(line.at) && kinds.has(line.kind)
+    const matches = (line: EventLine): boolean =>
+      isOnSide(line.at)
+      && kinds.has(line.kind)
       && (node === undefined || line.node === node || line.kind === 'fault')
       && (part === '' || line.text.toLowerCase().includes(part));
     const segments = this.index.state.segments
@@ -66,16 +76,19 @@ export class LineSearch {
       const folded = [...kinds].filter((kind) => segment.kinds.has(kind) && !STORED_KINDS.has(kind));
       const all = await this.linesOf(segment, folded);
       read += folded.length > 0 ? segment.records : all.length;
-      lines = [...lines, ...all.filter(matches)].sort((one, other) =>
-        direction * (one.at - other.at || one.node - other.node || one.sequence - other.sequence)).slice(0, count + 1);
+      lines = [...lines, ...all.filter(matches)]
+        .sort((one, other) => direction * (one.at - other.at || one.node - other.node || one.sequence - other.sequence))
+        .slice(0, count + 1);
     }
     return { lines: lines.slice(0, count), bound: lines[count]?.at ?? bound };
   }
 
   private async linesOf(segment: Segment, folded: readonly string[]): Promise<readonly EventLine[]> {
     const key = `${segment.file ?? this.index.state.records} ${folded.join()}`;
-    const lines = this.cache.get(key) ?? [...await this.index.storedLines(segment),
-      ...(folded.length === 0 ? [] : await this.index.foldLines(segment, new Set(folded)))];
+    const lines = this.cache.get(key) ?? [
+      ...(await this.index.storedLines(segment)),
+      ...(folded.length === 0 ? [] : await this.index.foldLines(segment, new Set(folded))),
+    ];
     this.cache.delete(key);
     this.cache.set(key, lines);
     if (this.cache.size > CACHED_MAX) this.cache.delete(this.cache.keys().next().value!);

@@ -22,7 +22,10 @@ export class LineWriter {
   private readonly timeline: Timeline;
   private readonly faultsSeen = new Map<string, SimTime>();
 
-  constructor(fold: LabFold, private readonly kinds: ReadonlySet<string>) {
+  constructor(
+    fold: LabFold,
+    private readonly kinds: ReadonlySet<string>,
+  ) {
     this.timeline = new Timeline(fold.lab, fold);
   }
 
@@ -30,8 +33,14 @@ export class LineWriter {
   take(placed: Placed, kind: string): void {
     if (!this.kinds.has(kind) || (kind === 'fault' && this.isRepeated(placed))) return this.timeline.pass(placed);
     const { at, node, sequence, text, target } = this.timeline.tell(placed);
-    this.lines.push({ at, node, sequence, kind, text: shortened(text, TEXT_MAX),
-      ...(target === undefined ? {} : { target }) });
+    this.lines.push({
+      at,
+      node,
+      sequence,
+      kind,
+      text: shortened(text, TEXT_MAX),
+      ...(target === undefined ? {} : { target }),
+    });
   }
 
   /** Every node records each fault; one line is enough. */

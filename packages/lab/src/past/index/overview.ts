@@ -2,8 +2,7 @@
 
 import type { FaultRule } from '@netreel/host';
 import type { SimTime } from '@netreel/sim';
-import { HostPicture, type LabFold, type MapItem, type Placed, type ServiceItem,
-  ServicePicture } from '@netreel/views';
+import { HostPicture, type LabFold, type MapItem, type Placed, type ServiceItem, ServicePicture } from '@netreel/views';
 import { DensityCounter, type DensityCounts, emptyCounts } from './density.js';
 import { type FaultSpanState, FaultSpans } from './fault-spans.js';
 
@@ -49,8 +48,14 @@ export class Overview {
 
   /** Continues on these tables. */
   attach(fold: LabFold): void {
-    this.pictures = new Map(fold.hosts().map(({ node, tables }) => [node,
-      { host: new HostPicture(fold.lab, node, tables), services: new ServicePicture(tables), stale: new Set() }]));
+    this.pictures = new Map(
+      fold
+        .hosts()
+        .map(({ node, tables }) => [
+          node,
+          { host: new HostPicture(fold.lab, node, tables), services: new ServicePicture(tables), stale: new Set() },
+        ]),
+    );
     for (const { node, changes } of this.state.changes) {
       for (const [key, item] of changes) this.pictures.get(node)!.stale[item === null ? 'delete' : 'add'](key);
     }
@@ -82,8 +87,11 @@ export class Overview {
   settle(): void {
     if (this.open === undefined) return;
     const { host, services, stale } = this.pictures.get(this.open.node)!;
-    const changes = [...[...stale].map((key) => [key, null] as const),
-      ...host.changes().map(([key, item]) => [key, abridged(item)] as const), ...services.changes()];
+    const changes = [
+      ...[...stale].map((key) => [key, null] as const),
+      ...host.changes().map(([key, item]) => [key, abridged(item)] as const),
+      ...services.changes(),
+    ];
     stale.clear();
     if (changes.length > 0) this.state.changes.push({ ...this.open, changes });
     this.open = undefined;
@@ -93,4 +101,4 @@ export class Overview {
 export const shortened = (text: string, max: number): string => (text.length > max ? `${text.slice(0, max)}…` : text);
 
 const abridged = (item: MapItem | null): MapItem | null =>
-  (item?.kind === 'host' ? { ...item, faults: item.faults.map((text) => shortened(text, FAULT_TEXT_MAX)) } : item);
+  item?.kind === 'host' ? { ...item, faults: item.faults.map((text) => shortened(text, FAULT_TEXT_MAX)) } : item;

@@ -26,8 +26,11 @@ steps:
   - wait: 20s
 `;
 const folder = mkdtempSync(join(tmpdir(), 'netreel-index-'));
-const journals = { file: fileJournal(join(folder, 'runs')), memory: memoryJournal(),
-  packed: fileJournal(join(folder, 'packed'), { packed: true }) };
+const journals = {
+  file: fileJournal(join(folder, 'runs')),
+  memory: memoryJournal(),
+  packed: fileJournal(join(folder, 'packed'), { packed: true }),
+};
 let run: string;
 let lab: LabSpec;
 let records: Placed[];
@@ -65,7 +68,9 @@ function itemsAt({ state }: RunIndex, moment: number): PictureItem[] {
 
 /** Without keys, which a continued index numbers anew. */
 const pictureAt = (index: RunIndex, moment: number): string[] =>
-  itemsAt(index, moment).map((item) => JSON.stringify({ ...item, network: 0 })).sort();
+  itemsAt(index, moment)
+    .map((item) => JSON.stringify({ ...item, network: 0 }))
+    .sort();
 const idOf = ({ node, record: { sequence } }: Placed): string => `${node}/${sequence}`;
 
 describe.each(['file', 'packed', 'memory'] as const)('the index of a run in a %s journal', (kind) => {
@@ -102,8 +107,9 @@ describe.each(['file', 'packed', 'memory'] as const)('the index of a run in a %s
     for (const at of [0, 12 * SECOND, NEVER, 30 * SECOND]) {
       const { lines } = await new LineSearch(whole).around({ at, before: 40, after: 30, kinds, text: '' });
       const place = all.filter((each) => each.record.at <= at).length;
-      expect(lines.map(({ node, sequence }) => `${node}/${sequence}`))
-        .toEqual(all.slice(Math.max(0, place - 40), place + 30).map(idOf));
+      expect(lines.map(({ node, sequence }) => `${node}/${sequence}`)).toEqual(
+        all.slice(Math.max(0, place - 40), place + 30).map(idOf),
+      );
       if (at === NEVER) rmSync(join(folder, `marks-${kind}`), { recursive: true });
     }
   });
@@ -120,8 +126,14 @@ it('shows each balancer with the backends that it has, and is not used for anoth
   await index.advance();
   index.save();
   const services = (at: number): PictureItem[] => itemsAt(index, at).filter(({ kind }) => kind === 'service');
-  expect(services(9 * SECOND)).toContainEqual(expect.objectContaining({ name: 'web', backends: 3,
-    address: expect.stringMatching(/^10\.0\./), ports: ['8080->80/tcp'] }));
+  expect(services(9 * SECOND)).toContainEqual(
+    expect.objectContaining({
+      name: 'web',
+      backends: 3,
+      address: expect.stringMatching(/^10\.0\./),
+      ports: ['8080->80/tcp'],
+    }),
+  );
   for (const service of services(29 * SECOND)) expect(service).toMatchObject({ name: 'web', backends: 2 });
   expect(services(NEVER)).toEqual([]);
   expect(readdirSync(join(folder, 'marks-services'))).toContain('index');

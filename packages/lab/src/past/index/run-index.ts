@@ -11,8 +11,16 @@ import { type EventLine, LineWriter } from './line-writer.js';
 import { Overview, type OverviewState } from './overview.js';
 
 /** Lines of these kinds are stored. Those of other kinds are made on demand, by folding their segment again. */
-export const STORED_KINDS: ReadonlySet<string> =
-  new Set(['command', 'fault', 'container', 'service', 'swarm', 'network', 'store', 'output']);
+export const STORED_KINDS: ReadonlySet<string> = new Set([
+  'command',
+  'fault',
+  'container',
+  'service',
+  'swarm',
+  'network',
+  'store',
+  'output',
+]);
 
 export interface Segment {
   readonly start: Waymark;
@@ -52,11 +60,20 @@ export class RunIndex {
   private readonly writer: LineWriter;
   private savedRecords: number;
 
-  private constructor(private readonly seeker: Seeker, private readonly walk: Walk, saved?: IndexState) {
+  private constructor(
+    private readonly seeker: Seeker,
+    private readonly walk: Walk,
+    saved?: IndexState,
+  ) {
     this.overview = new Overview(saved?.overview);
     this.overview.attach(walk.fold);
-    this.state = saved
-      ?? { overview: this.overview.state, segments: [segmentAt(seeker.beginning)], records: 0, end: 0, lastWindow: 0 };
+    this.state = saved ?? {
+      overview: this.overview.state,
+      segments: [segmentAt(seeker.beginning)],
+      records: 0,
+      end: 0,
+      lastWindow: 0,
+    };
     this.writer = new LineWriter(walk.fold, STORED_KINDS);
     this.savedRecords = this.state.records;
   }
@@ -68,7 +85,7 @@ export class RunIndex {
       const [previous, mark] = saved.segments.slice(-2).map(({ start }) => start) as [Waymark, Waymark];
       // Tables are needed only to continue.
       const wanted = saved.isComplete === true ? [] : undefined;
-      const walk = await seeker.isOwn(mark, previous) ? Walk.from(seeker, mark, wanted) : undefined;
+      const walk = (await seeker.isOwn(mark, previous)) ? Walk.from(seeker, mark, wanted) : undefined;
       if (walk !== undefined) return new RunIndex(seeker, walk, saved);
       seeker.marks.forget();
     }
@@ -89,13 +106,13 @@ export class RunIndex {
         this.seal();
         if (state.records - this.savedRecords >= RECORDS_A_SAVED_CHANGE * state.overview.changes.length) this.save();
       }
-      if (!await goOn()) return;
+      if (!(await goOn())) return;
     }
   }
 
   /** Reads the rest and stores the index. */
   async finish(): Promise<void> {
-    const hasEnded = await this.seeker.journal.summary(this.seeker.run) !== undefined;
+    const hasEnded = (await this.seeker.journal.summary(this.seeker.run)) !== undefined;
     await this.advance();
     this.state.isComplete = hasEnded;
     this.save();
@@ -114,8 +131,9 @@ export class RunIndex {
   async storedLines(segment: Segment): Promise<readonly EventLine[]> {
     if (segment.file === undefined) return this.writer.lines;
     const packed = this.seeker.marks.read(segment.file) as Uint8Array | undefined;
-    return packed === undefined ? this.foldLines(segment, STORED_KINDS)
-      : JSON.parse(inflateSync(packed).toString()) as EventLine[];
+    return packed === undefined
+      ? this.foldLines(segment, STORED_KINDS)
+      : (JSON.parse(inflateSync(packed).toString()) as EventLine[]);
   }
 
   /** The lines of any kinds in a segment, from the journal. */
@@ -176,5 +194,11 @@ export class RunIndex {
   }
 }
 
-const segmentAt = (start: Waymark): Segment =>
-  ({ start, numbers: start.nodes.map(({ number }) => number), from: NEVER, to: -1, records: 0, kinds: new Set() });
+const segmentAt = (start: Waymark): Segment => ({
+  start,
+  numbers: start.nodes.map(({ number }) => number),
+  from: NEVER,
+  to: -1,
+  records: 0,
+  kinds: new Set(),
+});

@@ -8,8 +8,19 @@ import { HeaderTable, sizeOf } from './table.js';
 export type SentField = readonly [name: string, value: string, sensitive?: boolean];
 
 /** Seldom the same twice: remembering them drives out what is. */
-const CHANGING = new Set([':path', 'age', 'content-length', 'content-range', 'date', 'etag', 'if-modified-since',
-  'if-none-match', 'last-modified', 'location', 'set-cookie']);
+const CHANGING = new Set([
+  ':path',
+  'age',
+  'content-length',
+  'content-range',
+  'date',
+  'etag',
+  'if-modified-since',
+  'if-none-match',
+  'last-modified',
+  'location',
+  'set-cookie',
+]);
 
 /** Secrets that the size of a compressed block could give away, section 7.1.3. nghttp2 chooses the same. */
 const isGuessable = (name: string, value: string): boolean =>
@@ -80,7 +91,7 @@ export class HpackEncoder {
     }
     this.bytes[this.place++] = first | full;
     let rest = value - full;
-    for (; rest >= 128; rest = Math.floor(rest / 128)) this.bytes[this.place++] = rest % 128 + 128;
+    for (; rest >= 128; rest = Math.floor(rest / 128)) this.bytes[this.place++] = (rest % 128) + 128;
     this.bytes[this.place++] = rest;
   }
 

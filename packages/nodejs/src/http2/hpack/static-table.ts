@@ -57,8 +57,13 @@ const split = (line: string): Field => {
 };
 
 export const STATIC_TABLE: readonly Field[] = [
-  [':authority', ''], [':method', 'GET'], [':method', 'POST'], [':path', '/'], [':path', '/index.html'],
-  [':scheme', 'http'], [':scheme', 'https'],
+  [':authority', ''],
+  [':method', 'GET'],
+  [':method', 'POST'],
+  [':path', '/'],
+  [':path', '/index.html'],
+  [':scheme', 'http'],
+  [':scheme', 'https'],
   ...['200', '204', '206', '304', '400', '404', '500'].map((status): Field => [':status', status]),
   ...NAMED.split('\n').map(split),
 ];

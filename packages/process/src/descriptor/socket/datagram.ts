@@ -8,7 +8,9 @@ import { type InternetAddress, type Received, SocketDescription } from './socket
 const ERRORS_MAX = 256;
 
 /** An entry of the error queue. `quoted`: what is known of the datagram's payload. */
-export interface QueuedError extends Omit<UdpNotice, 'ttl'> { readonly quoted?: Uint8Array }
+export interface QueuedError extends Omit<UdpNotice, 'ttl'> {
+  readonly quoted?: Uint8Array;
+}
 
 export abstract class DatagramDescription extends SocketDescription {
   peerAddress: InternetAddress | undefined = undefined;
@@ -23,8 +25,12 @@ export abstract class DatagramDescription extends SocketDescription {
   /** Removes the next datagram from the socket's queue. */
   protected abstract takeDatagram(): Received | undefined;
 
-  listen(): Errno { return 'ENOTSUP'; }
-  accept(): Errno { return 'ENOTSUP'; }
+  listen(): Errno {
+    return 'ENOTSUP';
+  }
+  accept(): Errno {
+    return 'ENOTSUP';
+  }
 
   /** As in Linux it has its effect also where it fails. */
   shutdown(how: 'read' | 'write' | 'both'): Errno | undefined {
@@ -59,7 +65,9 @@ export abstract class DatagramDescription extends SocketDescription {
     return mostBytes >= datagram.sizeBytes ? datagram : { ...datagram, bytes: datagram.bytes.subarray(0, mostBytes) };
   }
 
-  unreadBytes(): number { return this.first?.sizeBytes ?? 0; }
+  unreadBytes(): number {
+    return this.first?.sizeBytes ?? 0;
+  }
 
   protected queueError(error: QueuedError): void {
     this.error = error.error;
@@ -67,12 +75,15 @@ export abstract class DatagramDescription extends SocketDescription {
   }
 
   protected readiness(): number {
-    return POLL.OUT | (this.isReadShut ? POLL.IN | POLL.RDHUP : this.first === undefined ? 0 : POLL.IN)
+    return (
+      POLL.OUT
+      | (this.isReadShut ? POLL.IN | POLL.RDHUP : this.first === undefined ? 0 : POLL.IN)
       | (this.isReadShut && this.isWriteShut ? POLL.HUP : 0)
-      | (this.error !== undefined || this.errors.length > 0 ? POLL.ERR : 0);
+      | (this.error !== undefined || this.errors.length > 0 ? POLL.ERR : 0)
+    );
   }
 
   private get first(): Received | undefined {
-    return this.next ??= this.takeDatagram();
+    return (this.next ??= this.takeDatagram());
   }
 }

@@ -1,8 +1,21 @@
 // Sockets for ICMP and ICMPv6: raw ones, raw(7), and the ping sockets of icmp(7), which need no privilege.
 
 import type { IcmpMessage, IcmpSocket } from '@netreel/kernel';
-import { type Address, ICMP, ICMPV6_TYPE, ICMP_TYPE, ICMP_UNREACHABLE, IPV4, IPV6, PROTOCOL, ipv4HeaderBytes, read16,
-  read32, readIpv6, write16 } from '@netreel/wire';
+import {
+  type Address,
+  ICMP,
+  ICMPV6_TYPE,
+  ICMP_TYPE,
+  ICMP_UNREACHABLE,
+  IPV4,
+  IPV6,
+  PROTOCOL,
+  ipv4HeaderBytes,
+  read16,
+  read32,
+  readIpv6,
+  write16,
+} from '@netreel/wire';
 import type { Errno } from '../../errno.js';
 import { DatagramDescription, type QueuedError } from './datagram.js';
 import type { InternetAddress, Received, Sending, SocketAddress, SocketFamily, SocketSys } from './socket.js';
@@ -18,7 +31,11 @@ export class IcmpDescription extends DatagramDescription {
   /** What a ping socket writes into its requests. */
   private identifier: number;
 
-  constructor(sys: SocketSys, family: SocketFamily, readonly type: 'raw' | 'datagram') {
+  constructor(
+    sys: SocketSys,
+    family: SocketFamily,
+    readonly type: 'raw' | 'datagram',
+  ) {
     super(sys, family);
     this.socket = this.adopt((family === 'ipv4' ? sys.icmpSocket() : sys.icmp6Socket()) as IcmpSocket<Address>);
     this.socket.observe((message) => this.take(message));
@@ -39,7 +56,9 @@ export class IcmpDescription extends DatagramDescription {
     return undefined;
   }
 
-  override disconnect(): void { this.peerAddress = undefined; }
+  override disconnect(): void {
+    this.peerAddress = undefined;
+  }
 
   sendMessage(bytes: Uint8Array, { to }: Sending): number | Errno {
     const target = to ?? this.peerAddress;
@@ -57,14 +76,18 @@ export class IcmpDescription extends DatagramDescription {
     return { address: this.socket.source, port: this.type === 'raw' ? protocol : this.identifier };
   }
 
-  protected takeDatagram(): Received | undefined { return this.queue.shift(); }
+  protected takeDatagram(): Received | undefined {
+    return this.queue.shift();
+  }
 
   protected override applyOptions(): void {
     this.socket.ttl = this.options.ttl;
     this.socket.dontFragment = this.options.dontFragment;
   }
 
-  protected close(): void { this.socket.close(); }
+  protected close(): void {
+    this.socket.close();
+  }
 
   private isOwnFamily(address: SocketAddress): address is InternetAddress {
     return !('path' in address) && typeof address.address === typeof this.anyAddress;
@@ -77,13 +100,19 @@ export class IcmpDescription extends DatagramDescription {
     const error = this.options.queuesErrors ? readError(isIpv4, source, packet.subarray(at)) : undefined;
     const isOwn = error !== undefined && (isRaw || read16(error.quoted, ICMP.IDENTIFIER) === this.identifier);
     if (isOwn) this.queueError(error);
-    const isWanted = isRaw ? !this.blocks(type) && (this.peerAddress?.address ?? source) === source
+    const isWanted = isRaw
+      ? !this.blocks(type) && (this.peerAddress?.address ?? source) === source
       : type === this.types.echoReply && read16(packet, at + ICMP.IDENTIFIER) === this.identifier;
     if (isWanted && this.queue.length < MESSAGES_MAX) {
       // Only a raw socket of IPv4 shows the network header.
       const bytes = isRaw && isIpv4 ? packet : packet.subarray(at);
-      this.queue.push({ bytes, sizeBytes: bytes.length, sender: { address: source, port: 0 }, ttl,
-        target: isIpv4 ? read32(packet, IPV4.TARGET) : readIpv6(packet, IPV6.TARGET) });
+      this.queue.push({
+        bytes,
+        sizeBytes: bytes.length,
+        sender: { address: source, port: 0 },
+        ttl,
+        target: isIpv4 ? read32(packet, IPV4.TARGET) : readIpv6(packet, IPV6.TARGET),
+      });
     }
     if (isOwn || isWanted) this.notify();
   }
@@ -93,7 +122,8 @@ export class IcmpDescription extends DatagramDescription {
 function readError(isIpv4: boolean, source: Address, message: Uint8Array): Required<QueuedError> | undefined {
   const [type = 0, code = 0] = message;
   const types = isIpv4 ? ICMP_TYPE : ICMPV6_TYPE;
-  const isTooBig = isIpv4 ? type === ICMP_TYPE.unreachable && code === ICMP_UNREACHABLE.fragmentationNeeded
+  const isTooBig = isIpv4
+    ? type === ICMP_TYPE.unreachable && code === ICMP_UNREACHABLE.fragmentationNeeded
     : type === ICMPV6_TYPE.tooBig;
   if (type !== types.unreachable && type !== types.timeExceeded && !isTooBig) return undefined;
   const quote = message.subarray(ICMP.LENGTH);
@@ -102,7 +132,15 @@ function readError(isIpv4: boolean, source: Address, message: Uint8Array): Requi
   if (!isAboutIcmp || quoted.length < ICMP.LENGTH) return undefined;
   // Code 0 of both families says that there is no route.
   const error = isTooBig ? 'EMSGSIZE' : type === types.unreachable && code === 0 ? 'ENETUNREACH' : 'EHOSTUNREACH';
-  return { source, type, code, error, quoted, sizeBytes: message.length, targetPort: 0,
+  return {
+    source,
+    type,
+    code,
+    error,
+    quoted,
+    sizeBytes: message.length,
+    targetPort: 0,
     target: isIpv4 ? read32(quote, IPV4.TARGET) : readIpv6(quote, IPV6.TARGET),
-    mtu: isTooBig ? read16(message, ICMP.NEXT_HOP_MTU) : 0 };
+    mtu: isTooBig ? read16(message, ICMP.NEXT_HOP_MTU) : 0,
+  };
 }

@@ -11,7 +11,10 @@ export type SocketFamily = 'unix' | 'ipv4' | 'ipv6' | 'netlink' | 'packet';
 
 type SocketType = 'stream' | 'datagram' | 'seqpacket' | 'raw';
 
-export interface InternetAddress { readonly address: Address; readonly port: number }
+export interface InternetAddress {
+  readonly address: Address;
+  readonly port: number;
+}
 
 /** An address and a port, or the name of a Unix socket. An abstract name begins with a NUL; no name is empty. */
 export type SocketAddress = InternetAddress | { readonly path: string };
@@ -43,10 +46,27 @@ export interface SocketOptions {
   readonly receiveTimeoutNs: number;
 }
 
-const DEFAULT_OPTIONS: SocketOptions = { noDelay: false, keepalive: false, keepaliveTimes: {}, userTimeoutNs: 0,
-  segmentLimitBytes: 0, resetsOnClose: false, v6only: false, reuseAddress: undefined, reusePort: false,
-  sendBufferBytes: 0, receiveBufferBytes: 0, broadcast: true, ttl: 64, multicastTtl: 1, multicastLoop: true,
-  dontFragment: false, queuesErrors: false, sendTimeoutNs: 0, receiveTimeoutNs: 0 };
+const DEFAULT_OPTIONS: SocketOptions = {
+  noDelay: false,
+  keepalive: false,
+  keepaliveTimes: {},
+  userTimeoutNs: 0,
+  segmentLimitBytes: 0,
+  resetsOnClose: false,
+  v6only: false,
+  reuseAddress: undefined,
+  reusePort: false,
+  sendBufferBytes: 0,
+  receiveBufferBytes: 0,
+  broadcast: true,
+  ttl: 64,
+  multicastTtl: 1,
+  multicastLoop: true,
+  dontFragment: false,
+  queuesErrors: false,
+  sendTimeoutNs: 0,
+  receiveTimeoutNs: 0,
+};
 
 /** The process that makes a call. The peers of Unix sockets learn its identity. */
 export interface SocketCaller {
@@ -57,8 +77,20 @@ export interface SocketCaller {
 }
 
 /** The calls of a process that make the kernel's sockets. It is also the caller where no other is given. */
-export type SocketSys = SocketCaller & Pick<Sys, 'tcpSocket' | 'tcpListener' | 'udpSocket' | 'icmpSocket'
-  | 'icmp6Socket' | 'unixListeners' | 'net' | 'disown' | 'cwd' | 'files'>;
+export type SocketSys = SocketCaller
+  & Pick<
+    Sys,
+    | 'tcpSocket'
+    | 'tcpListener'
+    | 'udpSocket'
+    | 'icmpSocket'
+    | 'icmp6Socket'
+    | 'unixListeners'
+    | 'net'
+    | 'disown'
+    | 'cwd'
+    | 'files'
+  >;
 
 /** What sendmsg(2) gives besides the bytes. */
 export interface Sending {
@@ -109,7 +141,12 @@ export abstract class SocketDescription extends Description {
   abstract readonly peerAddress: SocketAddress | undefined;
   options = DEFAULT_OPTIONS;
 
-  constructor(protected readonly sys: SocketSys, readonly family: SocketFamily) { super(); }
+  constructor(
+    protected readonly sys: SocketSys,
+    readonly family: SocketFamily,
+  ) {
+    super();
+  }
 
   abstract bind(address: SocketAddress, caller?: SocketCaller): Errno | undefined;
   abstract listen(backlog: number, caller?: SocketCaller): Errno | undefined;

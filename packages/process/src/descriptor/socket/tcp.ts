@@ -5,8 +5,15 @@ import type { TcpInfo, TcpListener, TcpSocket } from '@netreel/kernel';
 import { FIRST_INODE } from '../../proc-net.js';
 import type { Errno } from '../../errno.js';
 import { POLL } from '../description.js';
-import { type InternetAddress, type Received, type SocketAddress, SocketDescription, type SocketFamily,
-  type SocketOptions, type SocketSys } from './socket.js';
+import {
+  type InternetAddress,
+  type Received,
+  type SocketAddress,
+  SocketDescription,
+  type SocketFamily,
+  type SocketOptions,
+  type SocketSys,
+} from './socket.js';
 
 const END: Received = { bytes: new Uint8Array(0), sizeBytes: 0 };
 
@@ -51,7 +58,8 @@ export class TcpDescription extends SocketDescription {
 
   listen(backlog: number): Errno | undefined {
     if (this.stream !== undefined) return 'EINVAL';
-    const error = (this.listener === undefined ? this.bind(this.localAddress) : undefined)
+    const error =
+      (this.listener === undefined ? this.bind(this.localAddress) : undefined)
       ?? this.listener!.listen(Math.max(backlog, 1));
     this.isListening ||= error === undefined;
     return error;
@@ -74,9 +82,10 @@ export class TcpDescription extends SocketDescription {
     if (address.port === 0) return 'ECONNREFUSED';
     this.listener?.close();
     this.listener = undefined;
-    const socket = this.stream = this.adopt(this.sys.tcpSocket());
+    const socket = (this.stream = this.adopt(this.sys.tcpSocket()));
     this.applyOptions(this.options);
-    const error = (this.bound === undefined ? undefined : socket.bind(this.bound.address, this.bound.port))
+    const error =
+      (this.bound === undefined ? undefined : socket.bind(this.bound.address, this.bound.port))
       ?? socket.connect(address.address, address.port);
     if (error !== undefined) return this.reset(error);
     this.isConnecting = true;
@@ -144,13 +153,19 @@ export class TcpDescription extends SocketDescription {
     return { address: this.stream?.remoteAddress ?? this.anyAddress, port: this.stream?.remotePort ?? 0 };
   }
 
-  unreadBytes(): number { return this.stream?.unreadBytes ?? 0; }
+  unreadBytes(): number {
+    return this.stream?.unreadBytes ?? 0;
+  }
 
   /** The state by its name in RFC 9293. */
-  get state(): string { return this.isListening ? 'LISTEN' : this.stream?.state ?? 'CLOSED'; }
+  get state(): string {
+    return this.isListening ? 'LISTEN' : (this.stream?.state ?? 'CLOSED');
+  }
 
   /** TCP_INFO; undefined before there is a connection. */
-  info(): TcpInfo | undefined { return this.stream?.info(); }
+  info(): TcpInfo | undefined {
+    return this.stream?.info();
+  }
 
   protected readiness(): number {
     const { stream } = this;
@@ -158,9 +173,12 @@ export class TcpDescription extends SocketDescription {
     if (stream === undefined) return POLL.OUT | POLL.HUP;
     const isClosed = stream.state === 'CLOSED';
     const isAtEnd = isClosed || this.isReadShut || stream.hasPeerFinished;
-    return (isAtEnd ? POLL.IN | POLL.RDHUP : stream.unreadBytes > 0 ? POLL.IN : 0)
+    return (
+      (isAtEnd ? POLL.IN | POLL.RDHUP : stream.unreadBytes > 0 ? POLL.IN : 0)
       | (this.isWriteShut || stream.writable() ? POLL.OUT : 0)
-      | (isClosed || (isAtEnd && this.isWriteShut) ? POLL.HUP : 0) | (stream.hasError ? POLL.ERR : 0);
+      | (isClosed || (isAtEnd && this.isWriteShut) ? POLL.HUP : 0)
+      | (stream.hasError ? POLL.ERR : 0)
+    );
   }
 
   protected close(): void {

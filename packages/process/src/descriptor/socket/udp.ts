@@ -53,8 +53,12 @@ export class UdpDescription extends DatagramDescription {
     if (target === undefined) return 'EDESTADDRREQ';
     if ('path' in target) return 'EINVAL';
     if (this.isWriteShut) return 'EPIPE';
-    return this.takeError() ?? (socket.localPort === 0 ? socket.bind(this.anyAddress, 0) : undefined)
-      ?? socket.sendTo(target.address, target.port, bytes, source) ?? bytes.length;
+    return (
+      this.takeError()
+      ?? (socket.localPort === 0 ? socket.bind(this.anyAddress, 0) : undefined)
+      ?? socket.sendTo(target.address, target.port, bytes, source)
+      ?? bytes.length
+    );
   }
 
   /** IP_ADD_MEMBERSHIP and IP_DROP_MEMBERSHIP. */
@@ -95,7 +99,9 @@ export class UdpDescription extends DatagramDescription {
     if (options.receiveBufferBytes > 0) socket.receiveBufferBytes = 2 * options.receiveBufferBytes;
   }
 
-  protected close(): void { this.socket.close(); }
+  protected close(): void {
+    this.socket.close();
+  }
 
   private open(): UdpSocket {
     const socket = this.adopt(this.sys.udpSocket());

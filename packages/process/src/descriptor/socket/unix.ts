@@ -5,14 +5,23 @@ import type { Errno } from '../../errno.js';
 import { absolutePath } from '../../files.js';
 import { createName, findName } from '../../unix.js';
 import { type Description, POLL } from '../description.js';
-import { type Received, type Sending, type SocketAddress, type SocketCaller, SocketDescription,
-  type SocketSys } from './socket.js';
+import {
+  type Received,
+  type Sending,
+  type SocketAddress,
+  type SocketCaller,
+  SocketDescription,
+  type SocketSys,
+} from './socket.js';
 
 type UnixType = 'stream' | 'datagram' | 'seqpacket';
 
 /** socketpair(2). */
-export function createSocketPair(sys: SocketSys, type: UnixType = 'stream',
-  caller: SocketCaller = sys): readonly [UnixDescription, UnixDescription] {
+export function createSocketPair(
+  sys: SocketSys,
+  type: UnixType = 'stream',
+  caller: SocketCaller = sys,
+): readonly [UnixDescription, UnixDescription] {
   return UnixDescription.pair(sys, type, caller);
 }
 
@@ -20,7 +29,10 @@ export function createSocketPair(sys: SocketSys, type: UnixType = 'stream',
 class Enclosure implements Ancillary {
   readonly endsRead: boolean;
 
-  constructor(readonly sender: UnixIdentity, readonly rights: readonly Description[]) {
+  constructor(
+    readonly sender: UnixIdentity,
+    readonly rights: readonly Description[],
+  ) {
     this.endsRead = rights.length > 0;
     for (const description of rights) description.retain();
   }
@@ -44,7 +56,10 @@ export class UnixDescription extends SocketDescription {
   private readonly blocked = new Set<UnixDescription>();
   private isWriteShut = false;
 
-  constructor(sys: SocketSys, readonly type: UnixType = 'stream') {
+  constructor(
+    sys: SocketSys,
+    readonly type: UnixType = 'stream',
+  ) {
     super(sys, 'unix');
     this.identity = identityOf(sys, '');
     if (type === 'datagram') this.attach(new UnixSocket());
@@ -64,13 +79,17 @@ export class UnixDescription extends SocketDescription {
 
   /** An empty path asks for an abstract name that is free. */
   bind(address: SocketAddress, caller: SocketCaller = this.sys): Errno | undefined {
-    const { unixListeners: listeners, net: { netns } } = this.sys;
+    const {
+      unixListeners: listeners,
+      net: { netns },
+    } = this.sys;
     if (!('path' in address) || this.name !== undefined) return 'EINVAL';
     if (listeners === undefined) return 'EACCES';
     for (let number = 0; address.path === ''; number++) {
       if (this.bind({ path: `\0${number.toString(16).padStart(5, '0')}` }, caller) === undefined) return undefined;
     }
-    const made = socketFilesFor(address.path, caller)?.create(address.path)
+    const made =
+      socketFilesFor(address.path, caller)?.create(address.path)
       ?? createName(this.resolved(address.path), this.sys.files, listeners, netns);
     if (typeof made === 'string') return made;
     listeners.takeOver(made.name, (socket) => this.admit(socket), this);
@@ -117,7 +136,9 @@ export class UnixDescription extends SocketDescription {
     return undefined;
   }
 
-  override disconnect(): void { this.target = undefined; }
+  override disconnect(): void {
+    this.target = undefined;
+  }
 
   shutdown(how: 'read' | 'write' | 'both'): Errno | undefined {
     if (how !== 'write') {
@@ -168,14 +189,18 @@ export class UnixDescription extends SocketDescription {
     return 'ECONNRESET';
   }
 
-  get localAddress(): SocketAddress { return { path: this.identity.path }; }
+  get localAddress(): SocketAddress {
+    return { path: this.identity.path };
+  }
 
   get peerAddress(): SocketAddress | undefined {
     return (this.target ?? this.end?.peer) === undefined ? undefined : { path: this.peerIdentity?.path ?? '' };
   }
 
   /** SO_PEERCRED; undefined without a peer, and for one that is a simulated program. */
-  get peerIdentity(): UnixIdentity | undefined { return this.target?.identity ?? this.end?.peer?.identity; }
+  get peerIdentity(): UnixIdentity | undefined {
+    return this.target?.identity ?? this.end?.peer?.identity;
+  }
 
   unreadBytes(): number {
     return (this.type === 'datagram' ? this.end!.receiveMessage(0, true)?.sizeBytes : this.end?.unreadBytes) ?? 0;
@@ -188,12 +213,20 @@ export class UnixDescription extends SocketDescription {
     const isFull = target !== undefined && !target.end!.hasRoom && !target.end!.closed;
     if (isFull) target.block(this);
     const isWriteOver = this.isWriteShut || end.peer?.closed === true || end.peer?.ended === true;
-    return (end.readable() ? POLL.IN : 0) | (end.writable() && !isFull ? POLL.OUT : 0) | (end.wasReset ? POLL.ERR : 0)
-      | (end.ended ? POLL.RDHUP : 0) | (end.ended && isWriteOver ? POLL.HUP : 0);
+    return (
+      (end.readable() ? POLL.IN : 0)
+      | (end.writable() && !isFull ? POLL.OUT : 0)
+      | (end.wasReset ? POLL.ERR : 0)
+      | (end.ended ? POLL.RDHUP : 0)
+      | (end.ended && isWriteOver ? POLL.HUP : 0)
+    );
   }
 
   protected close(): void {
-    const { name, sys: { unixListeners: listeners } } = this;
+    const {
+      name,
+      sys: { unixListeners: listeners },
+    } = this;
     if (name !== undefined && listeners?.ownerOf(name) === this) listeners.close(name);
     this.isListening = false;
     for (const socket of this.waiting.splice(0)) socket.close();
@@ -219,7 +252,8 @@ export class UnixDescription extends SocketDescription {
   /** `owner` is undefined where nobody has the name, or a simulated program, which takes only streams. */
   private find(address: SocketAddress, caller: SocketCaller): { name: string; owner?: UnixDescription } | Errno {
     if (!('path' in address) || address.path === '') return 'EINVAL';
-    const found = socketFilesFor(address.path, caller)?.find(address.path)
+    const found =
+      socketFilesFor(address.path, caller)?.find(address.path)
       ?? findName(this.resolved(address.path), this.sys.files, this.sys.net.netns);
     if (typeof found === 'string') return found;
     const owner = this.sys.unixListeners?.ownerOf(found.name);

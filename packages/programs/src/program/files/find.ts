@@ -56,7 +56,10 @@ class Search {
   private hasQuit = false;
   private readonly nesting = new Nesting();
 
-  constructor(private readonly sys: Sys, private readonly words: string[]) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly words: string[],
+  ) {}
 
   /** `above` has the inodes of the folders that lead here. */
   *visit(test: Test, name: string, path: string, above: readonly number[]): Operation<void> {
@@ -114,16 +117,23 @@ class Search {
   }
 
   private primary(): Test {
-    return this.nesting.within((): Test => {
-      if (this.take('!', '-not')) {
-        const inner = this.primary();
-        return function* (found) { return !(yield* holds(inner, found)); };
-      }
-      if (!this.take('(')) return this.named(this.words.shift() ?? '');
-      const inner = this.either();
-      if (!this.take(')')) throw new ProgramFailure("unpaired '('", 1);
-      return inner;
-    }, () => { throw new ProgramFailure(TOO_DEEP, 1); });
+    return this.nesting.within(
+      (): Test => {
+        if (this.take('!', '-not')) {
+          const inner = this.primary();
+          return function* (found) {
+            return !(yield* holds(inner, found));
+          };
+        }
+        if (!this.take('(')) return this.named(this.words.shift() ?? '');
+        const inner = this.either();
+        if (!this.take(')')) throw new ProgramFailure("unpaired '('", 1);
+        return inner;
+      },
+      () => {
+        throw new ProgramFailure(TOO_DEEP, 1);
+      },
+    );
   }
 
   private printer(end: string): Test {
@@ -140,19 +150,33 @@ class Search {
     if (word === '-follow') this.follows = '-L';
     if (word === '-xdev') sys.caveat('no-effect', 'find -xdev has no effect');
     switch (word) {
-      case '-depth': case '-follow': case '-xdev': return () => true;
-      case '-print': case '-print0': return this.printer(word === '-print' ? '\n' : '\0');
-      case '-prune': return () => (this.isPruned = true);
-      case '-quit': return () => (this.hasQuit = true);
-      case '-exec': return this.command();
-      case '-executable': return ({ status }) => (status.mode & 0o111) !== 0;
-      case '-empty': return ({ path, status }) => (status.kind === 'folder' ? sys.files.list(path)?.length === 0
-        : status.kind === 'file' && status.sizeBytes === 0);
-      case '-delete': return ({ name, path }) => {
-        const refused = baseName(name) === '.' ? undefined : sys.files.remove(path);
-        return refused === undefined || this.complain(name, refused);
-      };
-      default: return this.valued(word);
+      case '-depth':
+      case '-follow':
+      case '-xdev':
+        return () => true;
+      case '-print':
+      case '-print0':
+        return this.printer(word === '-print' ? '\n' : '\0');
+      case '-prune':
+        return () => (this.isPruned = true);
+      case '-quit':
+        return () => (this.hasQuit = true);
+      case '-exec':
+        return this.command();
+      case '-executable':
+        return ({ status }) => (status.mode & 0o111) !== 0;
+      case '-empty':
+        return ({ path, status }) =>
+          status.kind === 'folder'
+            ? sys.files.list(path)?.length === 0
+            : status.kind === 'file' && status.sizeBytes === 0;
+      case '-delete':
+        return ({ name, path }) => {
+          const refused = baseName(name) === '.' ? undefined : sys.files.remove(path);
+          return refused === undefined || this.complain(name, refused);
+        };
+      default:
+        return this.valued(word);
     }
   }
 
@@ -188,9 +212,14 @@ class Search {
 
 function testOf(sys: Sys, word: string, value: string): Test {
   const effort = searching(sys);
-  const refuse = (): never => { throw new ProgramFailure(`invalid argument '${value}' to '${word}'`, 1); };
+  const refuse = (): never => {
+    throw new ProgramFailure(`invalid argument '${value}' to '${word}'`, 1);
+  };
   switch (word) {
-    case '-name': case '-iname': case '-path': case '-ipath': {
+    case '-name':
+    case '-iname':
+    case '-path':
+    case '-ipath': {
       const glob = new Glob(value, word.startsWith('-i'));
       return ({ name }) => glob.matches(word.endsWith('path') ? name : baseName(name), effort);
     }
@@ -198,29 +227,34 @@ function testOf(sys: Sys, word: string, value: string): Test {
       const expression = posixExpression(value, { whole: 'line' });
       return 'flaw' in expression ? refuse() : ({ name }) => expression.matches(name, effort);
     }
-    case '-type': return /^[bcdflps]$/.test(value) ? ({ status }) => TYPE_LETTERS[status.kind] === value : refuse();
+    case '-type':
+      return /^[bcdflps]$/.test(value) ? ({ status }) => TYPE_LETTERS[status.kind] === value : refuse();
     case '-perm': {
       const bits = changedMode(0, value.replace(/^[-+/]/, '')) ?? refuse();
-      return ({ status: { mode } }) => (value.startsWith('-') ? (mode & bits) === bits
-        : /^[+/]/.test(value) ? (mode & bits) !== 0 : mode === bits);
+      return ({ status: { mode } }) =>
+        value.startsWith('-') ? (mode & bits) === bits : /^[+/]/.test(value) ? (mode & bits) !== 0 : mode === bits;
     }
     case '-newer': {
       const other = sys.files.stat(pathOf(sys, value)) ?? refuse();
       return ({ status }) => status.modifiedAt > other.modifiedAt;
     }
-    case '-user': case '-group': {
-      const line = accountLines(sys.files, word === '-user' ? '/etc/passwd'
-        : '/etc/group').find(([name]) => name === value);
+    case '-user':
+    case '-group': {
+      const line = accountLines(sys.files, word === '-user' ? '/etc/passwd' : '/etc/group').find(
+        ([name]) => name === value,
+      );
       // Files have no owners here, and are shown as root's.
       return () => value === 'root' || (line?.[2] ?? value) === '0';
     }
     default: {
-      const [, sign, digits, unit = ''] = (word === '-size' ? /^([-+]?)(\d+)([bcwk]?)$/ : /^([-+]?)(\d+)$/).exec(value)
-        ?? refuse();
+      const [, sign, digits, unit = ''] =
+        (word === '-size' ? /^([-+]?)(\d+)([bcwk]?)$/ : /^([-+]?)(\d+)$/).exec(value) ?? refuse();
       const wanted = Number(digits) * (word === '-size' ? SIZE_UNITS[unit]! : 1);
       return ({ status }) => {
-        const measure = word === '-size' ? status.sizeBytes
-          : Math.floor((sys.wallTime() - status.modifiedAt) / SECOND / (word === '-mmin' ? 60 : 86_400));
+        const measure =
+          word === '-size'
+            ? status.sizeBytes
+            : Math.floor((sys.wallTime() - status.modifiedAt) / SECOND / (word === '-mmin' ? 60 : 86_400));
         return sign === '+' ? measure > wanted : sign === '-' ? measure < wanted : measure === wanted;
       };
     }

@@ -3,9 +3,16 @@ import { parseAddress, resolveAddress } from './address.js';
 const base = parseAddress('http://ann:pw@web.1:81/a/b/c?q')!;
 
 it.each([
-  ['../x', '/a/x'], ['./x/.', '/a/b/x/'], ['/../%2e%2e/x', '/x'], ['?r', '/a/b/c?r'], ['#top', '/a/b/c?q'],
-  ['/.a/../x', '/x'], ['/a/.b/../x', '/a/x'], ['//web.1:81/a/.b/../x', '/a/x'],
-  ['/ä b^|?c d^', '/%C3%A4%20b%5E|?c%20d^'], ['http://web.1:81//x', '//x'],
+  ['../x', '/a/x'],
+  ['./x/.', '/a/b/x/'],
+  ['/../%2e%2e/x', '/x'],
+  ['?r', '/a/b/c?r'],
+  ['#top', '/a/b/c?q'],
+  ['/.a/../x', '/x'],
+  ['/a/.b/../x', '/a/x'],
+  ['//web.1:81/a/.b/../x', '/a/x'],
+  ['/ä b^|?c d^', '/%C3%A4%20b%5E|?c%20d^'],
+  ['http://web.1:81//x', '//x'],
 ])('resolves %s to %s, with the login', (reference, path) => {
   expect(resolveAddress(base, reference)).toMatchObject({ text: `http://web.1:81${path}`, user: 'ann:pw' });
 });

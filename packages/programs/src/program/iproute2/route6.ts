@@ -15,7 +15,8 @@ export function route6(call: Call, [verb = 'show', ...rest]: readonly string[]):
   const { net } = call.sys;
   const words = readRoute6(net, rest);
   if ('expected' in words) {
-    return words.expected === 'device' ? call.noDevice(words.word)
+    return words.expected === 'device'
+      ? call.noDevice(words.word)
       : call.fail(`Error: inet6 ${words.expected} is expected rather than "${words.word}".`);
   }
   if (isShow(verb)) return show(call, words);
@@ -26,15 +27,25 @@ export function route6(call: Call, [verb = 'show', ...rest]: readonly string[]):
 }
 
 function show(call: Call, { target, gateway, link }: Route6Words): number {
-  const rows = listedRoutes6(call.sys.net).filter((row) => row.kind === 'unicast'
-    && (link === undefined || row.link.index === link.index)
-    && (gateway === IPV6_UNSPECIFIED || row.gateway === gateway)
-    && (target === undefined || (row.destination === target.address && row.prefix === target.prefix)));
+  const rows = listedRoutes6(call.sys.net).filter(
+    (row) =>
+      row.kind === 'unicast'
+      && (link === undefined || row.link.index === link.index)
+      && (gateway === IPV6_UNSPECIFIED || row.gateway === gateway)
+      && (target === undefined || (row.destination === target.address && row.prefix === target.prefix)),
+  );
   if (call.options.json) {
-    call.report(rows.map((row) => ({ dst: destinationOf(row),
-      ...(row.gateway === IPV6_UNSPECIFIED ? {} : { gateway: row.gateway }), dev: row.link.name,
-      ...(row.metric === KERNEL_METRIC ? { protocol: 'kernel' } : {}),
-      metric: row.metric, flags: [], pref: 'medium' })));
+    call.report(
+      rows.map((row) => ({
+        dst: destinationOf(row),
+        ...(row.gateway === IPV6_UNSPECIFIED ? {} : { gateway: row.gateway }),
+        dev: row.link.name,
+        ...(row.metric === KERNEL_METRIC ? { protocol: 'kernel' } : {}),
+        metric: row.metric,
+        flags: [],
+        pref: 'medium',
+      })),
+    );
     return 0;
   }
   for (const row of rows) {
@@ -55,8 +66,10 @@ function get(call: Call, { target }: Route6Words): number {
   if (row === undefined) return call.fail('RTNETLINK answers: Network is unreachable', REFUSED);
   const own = addresses6Of(net, row.link);
   const source = (own.find((each) => isLinkLocalIpv6(each.address) === isLinkLocalIpv6(address)) ?? own[0])?.address;
-  call.print(`${address} from :: ${wayOf(row, true)}${source === undefined ? '' : `src ${source} `}`
-    + `metric ${row.metric} pref medium\n`);
+  call.print(
+    `${address} from :: ${wayOf(row, true)}${source === undefined ? '' : `src ${source} `}`
+      + `metric ${row.metric} pref medium\n`,
+  );
   return 0;
 }
 
@@ -65,6 +78,8 @@ function destinationOf({ destination, prefix }: ListedRoute6): string {
 }
 
 function wayOf({ gateway, link, metric }: ListedRoute6, namesDevice: boolean): string {
-  return `${gateway === IPV6_UNSPECIFIED ? '' : `via ${gateway} `}${namesDevice ? `dev ${link.name} ` : ''}`
-    + (metric === KERNEL_METRIC ? 'proto kernel ' : '');
+  return (
+    `${gateway === IPV6_UNSPECIFIED ? '' : `via ${gateway} `}${namesDevice ? `dev ${link.name} ` : ''}`
+    + (metric === KERNEL_METRIC ? 'proto kernel ' : '')
+  );
 }

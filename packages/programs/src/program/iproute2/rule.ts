@@ -40,8 +40,9 @@ export function changeRule(call: Call, verb: 'add' | 'del'): number {
     Object.assign(spec, part);
   }
   const { netns } = call.sys.net;
-  return call.change((control) => (verb === 'add' ? control.typed.addRoutingRule(netns, spec)
-    : control.typed.deleteRoutingRule(netns, spec)));
+  return call.change((control) =>
+    verb === 'add' ? control.typed.addRoutingRule(netns, spec) : control.typed.deleteRoutingRule(netns, spec),
+  );
 }
 
 /** A number is the exit status of a wrong word. */
@@ -51,27 +52,38 @@ function readPart(call: Call, word: string): Spec | number {
   const text = call.next() ?? '';
   const wrong = (why: string): number => call.fail(`Error: argument "${text}" is wrong: ${why}\n`, WRONG_CALL);
   switch (word) {
-    case 'from': case 'to': {
+    case 'from':
+    case 'to': {
       const subnet = readTarget(text);
       if (subnet === undefined) return call.fail(`Error: any valid prefix is expected rather than "${text}".`);
-      return word === 'from' ? { source: subnet.destination, sourcePrefix: subnet.prefix }
+      return word === 'from'
+        ? { source: subnet.destination, sourcePrefix: subnet.prefix }
         : { target: subnet.destination, targetPrefix: subnet.prefix };
     }
-    case 'iif': case 'dev': return { inLink: text };
-    case 'table': case 'lookup': {
+    case 'iif':
+    case 'dev':
+      return { inLink: text };
+    case 'table':
+    case 'lookup': {
       const table = readTable(call.sys, text);
       return table === undefined ? wrong('invalid table ID') : { table };
     }
-    case 'priority': case 'prio': case 'preference': case 'pref': case 'order':
+    case 'priority':
+    case 'prio':
+    case 'preference':
+    case 'pref':
+    case 'order':
       return isWord(text) ? { priority: Number(text) } : wrong('preference value is invalid');
     case 'suppress_prefixlength':
       return isWord(text) ? { leastPrefix: Number(text) + 1 } : wrong('suppress_prefixlength value is invalid');
     case 'fwmark': {
       const [mark = '', mask = String(WORD_MAX)] = text.split('/');
-      return isWord(mark) && isWord(mask) ? { mark: Number(mark), markMask: Number(mask) }
+      return isWord(mark) && isWord(mask)
+        ? { mark: Number(mark), markMask: Number(mask) }
         : wrong('fwmark value is invalid');
     }
-    default: return call.fail(`ip: "${word}" of a rule is not simulated`);
+    default:
+      return call.fail(`ip: "${word}" of a rule is not simulated`);
   }
 }
 
@@ -83,8 +95,10 @@ export function readTable(sys: Sys, text: string): number | undefined {
 /** The built-in names, and those of rt_tables. */
 export function tableNames(sys: Sys): ReadonlyMap<string, number> {
   const lines = (sys.files.read(TABLE_NAMES_FILE) ?? '').matchAll(/^[ \t]*(\d+)[ \t]+([^\s#]+)/gm);
-  return new Map([...Object.entries(ROUTE_TABLES), ...[...lines].map(([, table, name]) =>
-    [name!, Number(table)] as const)]);
+  return new Map([
+    ...Object.entries(ROUTE_TABLES),
+    ...[...lines].map(([, table, name]) => [name!, Number(table)] as const),
+  ]);
 }
 
 function isWord(text: string): boolean {

@@ -2,7 +2,10 @@
 
 import { type Ipv4, parseCidr, parseIpv4 } from '@netreel/wire';
 
-export interface Target { readonly destination: Ipv4; readonly prefix: number }
+export interface Target {
+  readonly destination: Ipv4;
+  readonly prefix: number;
+}
 
 /** `default`, an address or a subnet; undefined for anything else. */
 export function readTarget(text: string): Target | undefined {

@@ -9,13 +9,24 @@ describe('load --via', () => {
     web.lab.attach('c', '172.18.0.4/16', '02:42:ac:12:00:04');
     web.serveIn('c');
     web.load('-r', '4/s', '-f', '1s', '--via', `${SERVER},172.18.0.4`, 'http://shop.test/');
-    expect(web.seen.map(({ netns, field }) => `${netns} ${field('host')!}`))
-      .toEqual(['b shop.test', 'c shop.test', 'b shop.test', 'c shop.test']);
+    expect(web.seen.map(({ netns, field }) => `${netns} ${field('host')!}`)).toEqual([
+      'b shop.test',
+      'c shop.test',
+      'b shop.test',
+      'c shop.test',
+    ]);
   });
 
   it.each(['http://shop.test/', 'tcp://shop.test:80'])('fails no request to %s while one host accepts', (url) => {
-    const { failed, requests } = new WebLab(() => answer(200))
-      .load('-r', '5/s', '-f', '4s', '--via', `${SILENT},${REFUSING},${SERVER}`, url);
+    const { failed, requests } = new WebLab(() => answer(200)).load(
+      '-r',
+      '5/s',
+      '-f',
+      '4s',
+      '--via',
+      `${SILENT},${REFUSING},${SERVER}`,
+      url,
+    );
     expect(failed).toEqual({});
     expect(requests.filter((us) => us > 100_000)).toHaveLength(1);
   });
@@ -38,8 +49,10 @@ describe('load --via', () => {
   it('exits with 0 after --once if any host answers', () => {
     const { lab } = new WebLab(() => answer(200));
     expect(lab.run('a', ['load', '--once', '-v', `${SILENT},${SERVER}`, 'http://a/']).exitCode).toBe(0);
-    expect(lab.run('a', ['load', '--once', '-v', REFUSING, 'http://a/']))
-      .toMatchObject({ exitCode: 1, stderr: `load: http://a/ via ${REFUSING}: Connection refused\n` });
+    expect(lab.run('a', ['load', '--once', '-v', REFUSING, 'http://a/'])).toMatchObject({
+      exitCode: 1,
+      stderr: `load: http://a/ via ${REFUSING}: Connection refused\n`,
+    });
   });
 });
 

@@ -10,7 +10,10 @@ export class Deadline {
   heldNs = 0;
 
   /** `slowNs`: the last byte of the first message is sent so much later, which moves the deadline. */
-  constructor(private readonly plannedAt: SimTime, private readonly slowNs = 0) {}
+  constructor(
+    private readonly plannedAt: SimTime,
+    private readonly slowNs = 0,
+  ) {}
 
   get at(): SimTime {
     return this.plannedAt + this.heldNs;
@@ -26,8 +29,12 @@ export class Deadline {
   }
 }
 
-export function* sendUntil(sys: Sys, socket: StreamSocket, bytes: Uint8Array, until: SimTime):
-  Operation<Errno | 'timeout' | undefined> {
+export function* sendUntil(
+  sys: Sys,
+  socket: StreamSocket,
+  bytes: Uint8Array,
+  until: SimTime,
+): Operation<Errno | 'timeout' | undefined> {
   for (let sent = 0; sent < bytes.length;) {
     const count = socket.send(bytes.subarray(sent));
     if (typeof count === 'string') return count;

@@ -90,7 +90,10 @@ function* firstEnded(sys: Sys, attempts: readonly Attempt[], until: SimTime): Op
   for (;;) {
     const ended = attempts.find(({ socket }) => socket.writable());
     if (ended !== undefined || sys.now() >= until) return ended;
-    yield* sys.waitReadable(attempts.map(({ socket }) => writableOf(socket)), until);
+    yield* sys.waitReadable(
+      attempts.map(({ socket }) => writableOf(socket)),
+      until,
+    );
   }
 }
 

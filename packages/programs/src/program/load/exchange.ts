@@ -40,8 +40,10 @@ export function* exchange(sys: Sys, json: string): Operation<number> {
   const request = { ...plan, address, isIdempotent: false, textLengthMax: TEXT_LENGTH_MAX };
   const deadline = new Deadline(sentAt + plan.timeoutNs);
   const reply = yield* new HttpTransport(sys, plan).send(sys, request, deadline);
-  const answer = 'reason' in reply ? { status: 0, lines: [], text: reply.reason }
-    : { status: reply.head.status, lines: reply.head.lines, text: reply.text };
+  const answer =
+    'reason' in reply
+      ? { status: 0, lines: [], text: reply.reason }
+      : { status: reply.head.status, lines: reply.head.lines, text: reply.text };
   const record: ExchangeRecord = { sentAt, endedAt: sys.now(), now: calendarAt(sys.wallTime()), ...answer };
   yield* sys.sleep(plan.lingerNs);
   sys.stdout(`${JSON.stringify(record)}\n`);
@@ -51,7 +53,10 @@ export function* exchange(sys: Sys, json: string): Operation<number> {
 function readPlan(json: string): ExchangePlan | undefined {
   try {
     const plan = JSON.parse(json) as ExchangePlan;
-    const isComplete = typeof plan.url === 'string' && Array.isArray(plan.via) && plan.headers
+    const isComplete =
+      typeof plan.url === 'string'
+      && Array.isArray(plan.via)
+      && plan.headers
       && [plan.timeoutNs, plan.lingerNs].every((ns) => Number.isSafeInteger(ns) && ns > 0);
     return isComplete ? plan : undefined;
   } catch {

@@ -14,9 +14,14 @@ export const NAME_FAILURES = {
 
 export function inWords(failure: ReadFailure): string {
   switch (failure) {
-    case 'timeout': return LATE;
-    case 'empty': case 'cut': return 'Connection closed without an answer';
-    case 'malformed': return 'Not HTTP';
-    default: return errorText(failure);
+    case 'timeout':
+      return LATE;
+    case 'empty':
+    case 'cut':
+      return 'Connection closed without an answer';
+    case 'malformed':
+      return 'Not HTTP';
+    default:
+      return errorText(failure);
   }
 }

@@ -28,7 +28,10 @@ export class WebLab {
   private connections = 0;
 
   /** The server closes a connection if `respond` returns nothing, or after `idleNs` of silence. */
-  constructor(private readonly respond: (request: Seen) => string | undefined, private readonly idleNs = HOUR) {
+  constructor(
+    private readonly respond: (request: Seen) => string | undefined,
+    private readonly idleNs = HOUR,
+  ) {
     this.lab = twoContainers(new Map<string, Program>([...basePrograms, ['web', (sys) => this.listen(sys)]]));
     this.serveIn('b');
     this.lab.pass(SECOND);

@@ -9,8 +9,16 @@ import { iptablesRestore, iptablesSave } from './save.js';
 
 /** By name. `iptables-legacy` and `iptables-nft` are the same program here. */
 export const netfilterPrograms: readonly (readonly [string, Program])[] = [
-  ['conntrack', instant(conntrack)], ['ipvsadm', instant(ipvsadm)],
-  ...['iptables', 'ip6tables'].flatMap((family) => ['', '-legacy', '-nft'].flatMap((backend) =>
-    [[family + backend, instant(iptables)], [`${family}${backend}-save`, instant(iptablesSave)],
-      [`${family}${backend}-restore`, iptablesRestore]] as const)),
+  ['conntrack', instant(conntrack)],
+  ['ipvsadm', instant(ipvsadm)],
+  ...['iptables', 'ip6tables'].flatMap((family) =>
+    ['', '-legacy', '-nft'].flatMap(
+      (backend) =>
+        [
+          [family + backend, instant(iptables)],
+          [`${family}${backend}-save`, instant(iptablesSave)],
+          [`${family}${backend}-restore`, iptablesRestore],
+        ] as const,
+    ),
+  ),
 ];

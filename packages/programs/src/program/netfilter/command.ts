@@ -26,23 +26,52 @@ export interface Command {
 }
 
 /** The exit status tells the form: 1 is a plain line, 2 a wrong call, and higher ones come from the kernel. */
-export interface Complaint { readonly text: string; readonly exitCode: number }
+export interface Complaint {
+  readonly text: string;
+  readonly exitCode: number;
+}
 
 /** What cannot be done to the chains as they are. */
 export const plain = (text: string): Complaint => ({ text, exitCode: 1 });
 /** What is wrong with the words. */
 export const wrong = (text: string): Complaint => ({ text, exitCode: 2 });
 /** For a process without CAP_NET_ADMIN. */
-export const denied = (): Complaint =>
-  ({ text: 'Could not fetch rule set generation id: Permission denied (you must be root)', exitCode: 4 });
+export const denied = (): Complaint => ({
+  text: 'Could not fetch rule set generation id: Permission denied (you must be root)',
+  exitCode: 4,
+});
 /** For a chain that does not exist. */
 export const NO_CHAIN = plain('No chain/target/match by that name.');
 
-const LONG: ReadonlyMap<string, string> = new Map(Object.entries({ 'append': 'A', 'insert': 'I', 'delete': 'D',
-  'check': 'C', 'replace': 'R', 'new-chain': 'N', 'new': 'N', 'delete-chain': 'X', 'flush': 'F', 'zero': 'Z',
-  'policy': 'P', 'list-rules': 'S', 'list': 'L', 'version': 'V', 'table': 't', 'numeric': 'n', 'verbose': 'v',
-  'exact': 'x', 'line-numbers': '#', 'line-number': '#', 'line': '#', 'wait': 'w', 'wait-interval': 'W', 'ipv4': '4',
-  'ipv6': '6' }).map(([name, letter]) => [`--${name}`, letter]));
+const LONG: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'append': 'A',
+    'insert': 'I',
+    'delete': 'D',
+    'check': 'C',
+    'replace': 'R',
+    'new-chain': 'N',
+    'new': 'N',
+    'delete-chain': 'X',
+    'flush': 'F',
+    'zero': 'Z',
+    'policy': 'P',
+    'list-rules': 'S',
+    'list': 'L',
+    'version': 'V',
+    'table': 't',
+    'numeric': 'n',
+    'verbose': 'v',
+    'exact': 'x',
+    'line-numbers': '#',
+    'line-number': '#',
+    'line': '#',
+    'wait': 'w',
+    'wait-interval': 'W',
+    'ipv4': '4',
+    'ipv6': '6',
+  }).map(([name, letter]) => [`--${name}`, letter]),
+);
 const RULES_MAX = 256;
 
 /** Which family a program is for, by its name. */
@@ -63,7 +92,8 @@ export function complain(sys: Sys, argv: readonly string[], complaint: Complaint
 
 /** The table of that name, or a complaint. */
 export function tableNamed(name: string): TableName | Complaint {
-  return Object.hasOwn(BUILT_IN_CHAINS, name) ? name as TableName
+  return Object.hasOwn(BUILT_IN_CHAINS, name)
+    ? (name as TableName)
     : { text: `table '${name}' does not exist\nPerhaps iptables or your kernel needs to be upgraded.`, exitCode: 3 };
 }
 
@@ -76,8 +106,9 @@ export function readCommand(typed: readonly string[], version: IpVersion, table 
   const operand = (form = /^[^-!]/): string => (form.test(words[0] ?? '') ? words.shift()! : '');
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const isText = /^--(comment|log-prefix)$/.test(rule.at(-1) ?? '');
-    const letters = isText ? undefined
-      : LONG.get(word) ?? /^-([nvxw46]*[AIDCRNXFZPSLVtWnvxw46][nvx]*)$/.exec(word)?.[1];
+    const letters = isText
+      ? undefined
+      : (LONG.get(word) ?? /^-([nvxw46]*[AIDCRNXFZPSLVtWnvxw46][nvx]*)$/.exec(word)?.[1]);
     if (letters === undefined) rule.push(word);
     for (const letter of letters ?? '') {
       if (letter === 't') found.table = operand();
@@ -96,14 +127,16 @@ export function readCommand(typed: readonly string[], version: IpVersion, table 
   const tableName = tableNamed(found.table);
   if (typeof tableName !== 'string') return tableName;
   if (rule.length > 0 && !/[AIDCR]/.test(verb)) {
-    return wrong(rule[0]!.startsWith('-') ? `option "${rule[0]!}" is not simulated here`
-      : `Bad argument \`${rule[0]!}'`);
+    return wrong(
+      rule[0]!.startsWith('-') ? `option "${rule[0]!}" is not simulated here` : `Bad argument \`${rule[0]!}'`,
+    );
   }
   if (verb === '') return wrong('no command specified');
   if (chain === '' && /[AIDCRNP]/.test(verb)) return wrong(`option "${verb}" requires an argument`);
   if (verb === '-R' && place === 0) return wrong('-R requires a rule number');
   const rules = expanded(rule);
-  return rules.length > RULES_MAX ? wrong(`a command makes at most ${RULES_MAX} rules`)
+  return rules.length > RULES_MAX
+    ? wrong(`a command makes at most ${RULES_MAX} rules`)
     : { ...found, version, tableName, table: tableKey(version, tableName), flags, rules };
 }
 
@@ -112,7 +145,8 @@ function expanded(words: readonly string[]): string[][] {
   let rules: string[][] = [[]];
   words.forEach((word, place) => {
     const option = words[place - 1] ?? '';
-    const choices = /^(-[sd]|--(src|dst|source|destination))$/.test(option) ? word.split(',')
+    const choices = /^(-[sd]|--(src|dst|source|destination))$/.test(option)
+      ? word.split(',')
       : [/^--.*ports?$/.test(option) ? word.replace(/[a-z][\w-]*/g, (name) => `${portOfService(name) ?? name}`) : word];
     rules = rules.flatMap((rule) => choices.map((choice) => [...rule, choice])).slice(0, RULES_MAX + 1);
   });

@@ -7,29 +7,62 @@ import { type ParsedOptions, parseOptions } from '../../usage.js';
 
 const NAME = 'conntrack v1.4.7 (conntrack-tools)';
 /** Options that have no letter get a digit here. */
-const LONG: Readonly<Record<string, string>> = { 'dump': 'L', 'delete': 'D', 'flush': 'F', 'count': 'C', 'version': 'V',
-  'src': 's', 'orig-src': 's', 'dst': 'd', 'orig-dst': 'd', 'reply-src': 'r', 'reply-dst': 'q', 'proto': 'p',
-  'protonum': 'p', 'family': 'f', 'output': 'o', 'src-nat': 'n', 'dst-nat': 'g', 'any-nat': 'j', 'sport': '1',
-  'orig-port-src': '1', 'dport': '2', 'orig-port-dst': '2', 'reply-port-src': '3', 'reply-port-dst': '4',
-  'state': '5' };
+const LONG: Readonly<Record<string, string>> = {
+  'dump': 'L',
+  'delete': 'D',
+  'flush': 'F',
+  'count': 'C',
+  'version': 'V',
+  'src': 's',
+  'orig-src': 's',
+  'dst': 'd',
+  'orig-dst': 'd',
+  'reply-src': 'r',
+  'reply-dst': 'q',
+  'proto': 'p',
+  'protonum': 'p',
+  'family': 'f',
+  'output': 'o',
+  'src-nat': 'n',
+  'dst-nat': 'g',
+  'any-nat': 'j',
+  'sport': '1',
+  'orig-port-src': '1',
+  'dport': '2',
+  'orig-port-dst': '2',
+  'reply-port-src': '3',
+  'reply-port-dst': '4',
+  'state': '5',
+};
 /** By option: the direction and the field that it selects by. */
-const FIELDS: Readonly<Record<string, readonly ['original' | 'reply', keyof Tuple]>> = { s: ['original', 'source'],
-  d: ['original', 'target'], r: ['reply', 'source'], q: ['reply', 'target'], p: ['original', 'protocol'],
-  1: ['original', 'sourcePort'], 2: ['original', 'targetPort'], 3: ['reply', 'sourcePort'],
-  4: ['reply', 'targetPort'] };
+const FIELDS: Readonly<Record<string, readonly ['original' | 'reply', keyof Tuple]>> = {
+  s: ['original', 'source'],
+  d: ['original', 'target'],
+  r: ['reply', 'source'],
+  q: ['reply', 'target'],
+  p: ['original', 'protocol'],
+  1: ['original', 'sourcePort'],
+  2: ['original', 'targetPort'],
+  3: ['reply', 'sourcePort'],
+  4: ['reply', 'targetPort'],
+};
 
 type Selector = (row: FlowRow) => boolean;
 
 export function conntrack(sys: Sys, argv: readonly string[]): number {
   const say = (text: string, exitCode: number): number => {
     sys.stderr(`${NAME}: ${text}\n`);
-    if (exitCode === 2) sys.stderr('Try `conntrack -h\' or \'conntrack --help\' for more information.\n');
+    if (exitCode === 2) sys.stderr("Try `conntrack -h' or 'conntrack --help' for more information.\n");
     return exitCode;
   };
   const options = parseOptions(argv, 'LDFCVngj', 'sdrqpfo12345', true, LONG);
   const verbs = typeof options === 'string' ? [] : [...'LDFCV'].filter((letter) => options.flags.has(letter));
-  if (typeof options === 'string' || verbs.length !== 1 || options.rest.some((word) => word !== 'conntrack')
-    || (options.values.get('o') ?? 'extended') !== 'extended') {
+  if (
+    typeof options === 'string'
+    || verbs.length !== 1
+    || options.rest.some((word) => word !== 'conntrack')
+    || (options.values.get('o') ?? 'extended') !== 'extended'
+  ) {
     return say(`"${argv.slice(1).join(' ')}" is not simulated; -L, -D, -F and -C are`, 2);
   }
   const [verb] = verbs;
@@ -39,7 +72,7 @@ export function conntrack(sys: Sys, argv: readonly string[]): number {
   if (verb !== 'V' && net.filter === undefined) {
     return say('Operation failed: sorry, you must be root or get CAP_NET_ADMIN capability to do this', 1);
   }
-  const rows = [...net.filter?.()?.flows.values() ?? []].filter(selects);
+  const rows = [...(net.filter?.()?.flows.values() ?? [])].filter(selects);
   if (verb === 'V' || verb === 'C') {
     sys.stdout(`${verb === 'V' ? NAME : rows.length}\n`);
     return 0;
@@ -47,7 +80,8 @@ export function conntrack(sys: Sys, argv: readonly string[]): number {
   if (verb !== 'F') for (const row of rows) sys.stdout(`${flowLine(net, row, options.values.has('o'))} use=1\n`);
   if (verb === 'L') return say(`${rows.length} flow entries have been shown.`, 0);
   net.control?.typed.deleteFlows(net.netns, selects);
-  return verb === 'F' ? say('connection tracking table has been emptied.', 0)
+  return verb === 'F'
+    ? say('connection tracking table has been emptied.', 0)
     : say(`${rows.length} flow entries have been deleted.`, rows.length === 0 ? 1 : 0);
 }
 
@@ -59,14 +93,17 @@ function selectorOf({ values, flags }: ParsedOptions): Selector | string {
     if (direction === undefined || field === undefined) continue;
     const isPort = field.endsWith('Port');
     const number = /^\d{1,5}$/.test(text) ? Number(text) : undefined;
-    const value: Address | undefined = isPort ? number
-      : option === 'p' ? PROTOCOL_NAMES.get(text.toLowerCase()) ?? number
-      : parseAddress(text);
+    const value: Address | undefined = isPort
+      ? number
+      : option === 'p'
+        ? (PROTOCOL_NAMES.get(text.toLowerCase()) ?? number)
+        : parseAddress(text);
     if (isPort && !values.has('p')) {
       return `unknown option \`--${Object.keys(LONG).find((name) => LONG[name] === option)!}'`;
     }
     if (value === undefined) {
-      return option === 'p' ? `\`${text}' unsupported protocol`
+      return option === 'p'
+        ? `\`${text}' unsupported protocol`
         : `Invalid ${isPort ? 'port' : 'IP address'} \`${text}'`;
     }
     tests.push((row) => row[direction][field] === value);
@@ -75,8 +112,11 @@ function selectorOf({ values, flags }: ParsedOptions): Selector | string {
   if (family !== undefined && !/^ipv[46]$/.test(family)) return `\`${family}' unsupported protocol`;
   const isSnat: Selector = ({ original, reply }) => original.source !== reply.target;
   const isDnat: Selector = ({ original, reply }) => original.target !== reply.source;
-  return (row) => tests.every((test) => test(row)) && (state ?? row.state) === row.state
+  return (row) =>
+    tests.every((test) => test(row))
+    && (state ?? row.state) === row.state
     && (family === undefined || (family === 'ipv4') === (typeof row.original.source === 'number'))
-    && (!flags.has('n') || isSnat(row)) && (!flags.has('g') || isDnat(row))
+    && (!flags.has('n') || isSnat(row))
+    && (!flags.has('g') || isDnat(row))
     && (!flags.has('j') || isSnat(row) || isDnat(row));
 }

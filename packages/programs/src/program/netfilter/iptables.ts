@@ -1,20 +1,44 @@
 // iptables and ip6tables 1.8.9: the commands that change chains. `listing.ts` has those that show them.
 
-import { BUILT_IN_CHAINS, type ChainRow, type Refused, type RuleRow, TARGETS, chainsOf, formatRule,
-  parseRule } from '@netreel/kernel';
+import {
+  BUILT_IN_CHAINS,
+  type ChainRow,
+  type Refused,
+  type RuleRow,
+  TARGETS,
+  chainsOf,
+  formatRule,
+  parseRule,
+} from '@netreel/kernel';
 import type { NetControl, Sys } from '@netreel/process';
-import { type Command, type Complaint, NO_CHAIN, VERSION, complain, denied, plain, readCommand, versionOf,
-  wrong } from './command.js';
+import {
+  type Command,
+  type Complaint,
+  NO_CHAIN,
+  VERSION,
+  complain,
+  denied,
+  plain,
+  readCommand,
+  versionOf,
+  wrong,
+} from './command.js';
 import { listChains, listCommands } from './listing.js';
 
 const NAME_LENGTH_MAX = 28;
 const NO_RULE = plain('Bad rule (does a matching rule exist in that chain?).');
-const NOT_FOR_FILTERING = wrong('\nThe "nat" table is not intended for filtering, the use of DROP is therefore '
-  + 'inhibited.\n\n');
+const NOT_FOR_FILTERING = wrong(
+  '\nThe "nat" table is not intended for filtering, the use of DROP is therefore ' + 'inhibited.\n\n',
+);
 /** The built-in chains in which a target or an option means something, where that is not every one. */
-const PLACES: Readonly<Record<string, readonly string[]>> = { 'DNAT': ['PREROUTING', 'OUTPUT'],
-  'REDIRECT': ['PREROUTING', 'OUTPUT'], 'SNAT': ['POSTROUTING'], 'MASQUERADE': ['POSTROUTING'],
-  '-i': ['PREROUTING', 'INPUT', 'FORWARD'], '-o': ['FORWARD', 'OUTPUT', 'POSTROUTING'] };
+const PLACES: Readonly<Record<string, readonly string[]>> = {
+  'DNAT': ['PREROUTING', 'OUTPUT'],
+  'REDIRECT': ['PREROUTING', 'OUTPUT'],
+  'SNAT': ['POSTROUTING'],
+  'MASQUERADE': ['POSTROUTING'],
+  '-i': ['PREROUTING', 'INPUT', 'FORWARD'],
+  '-o': ['FORWARD', 'OUTPUT', 'POSTROUTING'],
+};
 
 export function iptables(sys: Sys, argv: readonly string[]): number {
   const command = readCommand(argv.slice(1), versionOf(argv));
@@ -51,8 +75,12 @@ function placeOf(chain: ChainRow | undefined, rule: RuleRow): number {
 }
 
 /** Reads the command's rules, one for each pair of its sources and destinations, and then uses each. */
-function onRules(sys: Sys, command: Command, chains: readonly ChainRow[],
-  use: (rule: RuleRow) => Complaint | undefined): Complaint | undefined {
+function onRules(
+  sys: Sys,
+  command: Command,
+  chains: readonly ChainRow[],
+  use: (rule: RuleRow) => Complaint | undefined,
+): Complaint | undefined {
   const rules = command.rules.map((words) => parseRule(words, command.version));
   for (const rule of rules) {
     const complaint = typeof rule === 'string' ? wrong(rule) : flawOf(command, chains, rule);
@@ -66,19 +94,26 @@ function onRules(sys: Sys, command: Command, chains: readonly ChainRow[],
   return undefined;
 }
 
-function flawOf({ chain, tableName }: Command, chains: readonly ChainRow[], { jump, matches }: RuleRow):
-Complaint | undefined {
+function flawOf(
+  { chain, tableName }: Command,
+  chains: readonly ChainRow[],
+  { jump, matches }: RuleRow,
+): Complaint | undefined {
   const target = TARGETS.get(jump);
   if (jump === 'DROP' && tableName === 'nat') return NOT_FOR_FILTERING;
   if (jump !== '' && target === undefined && !chains.some(({ name, policy }) => name === jump && policy === '')) {
-    return wrong(/^(NFLOG|NFQUEUE|CONNMARK|TPROXY|TRACE|TEE|TOS|DSCP|TTL|CLASSIFY|CHECKSUM|NETMAP|SET)$/.test(jump)
-      ? `target "${jump}" is not simulated` : `Chain '${jump}' does not exist`);
+    return wrong(
+      /^(NFLOG|NFQUEUE|CONNMARK|TPROXY|TRACE|TEE|TOS|DSCP|TTL|CLASSIFY|CHECKSUM|NETMAP|SET)$/.test(jump)
+        ? `target "${jump}" is not simulated`
+        : `Chain '${jump}' does not exist`,
+    );
   }
-  const isMisplaced = (word: string): boolean => BUILT_IN_CHAINS[tableName].includes(chain)
-    && Object.hasOwn(PLACES, word) && !PLACES[word]!.includes(chain);
+  const isMisplaced = (word: string): boolean =>
+    BUILT_IN_CHAINS[tableName].includes(chain) && Object.hasOwn(PLACES, word) && !PLACES[word]!.includes(chain);
   const option = matches.find((match) => isMisplaced(match.option))?.option;
   if (option !== undefined) return wrong(`Can't use ${option} with ${chain}\n`);
-  return isMisplaced(jump) || target?.tables?.includes(tableName) === false ? failed('Invalid argument', chain)
+  return isMisplaced(jump) || target?.tables?.includes(tableName) === false
+    ? failed('Invalid argument', chain)
     : undefined;
 }
 
@@ -89,13 +124,21 @@ function failed(why: string, chain: string, call = 'RULE_APPEND'): Complaint {
 class Change {
   private readonly netns: string;
 
-  constructor(private readonly sys: Sys, private readonly control: NetControl, private readonly command: Command,
-    private readonly chains: readonly ChainRow[]) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly control: NetControl,
+    private readonly command: Command,
+    private readonly chains: readonly ChainRow[],
+  ) {
     this.netns = sys.net.netns;
   }
 
   apply(chosen: readonly ChainRow[]): Complaint | undefined {
-    const { control, netns, command: { verb, table, chain: name } } = this;
+    const {
+      control,
+      netns,
+      command: { verb, table, chain: name },
+    } = this;
     if (verb === '-N') {
       if (name.length > NAME_LENGTH_MAX || /^[-!]|[\s"]/.test(name)) return wrong(`Invalid chain name \`${name}'`);
       return refusalOf(control.createChain(netns, table, name));
@@ -105,21 +148,30 @@ class Change {
       return verb === '-D' ? NO_RULE : verb === '-P' ? plain('Bad built-in chain name.') : NO_CHAIN;
     }
     switch (verb) {
-      case '-P': return this.setPolicy();
-      case '-X': return this.deleteChains(name === '' ? chosen.filter(({ policy }) => policy === '') : chosen);
+      case '-P':
+        return this.setPolicy();
+      case '-X':
+        return this.deleteChains(name === '' ? chosen.filter(({ policy }) => policy === '') : chosen);
       case '-F':
         for (const each of chosen) while (each.rules.length > 0) control.typed.deleteRuleAt(netns, table, each, 1);
         return undefined;
-      case '-Z': case '-L': case '-S':
-        control.typed.zeroCounters(netns, table, chosen.flatMap((each) => [each, ...each.rules]));
+      case '-Z':
+      case '-L':
+      case '-S':
+        control.typed.zeroCounters(
+          netns,
+          table,
+          chosen.flatMap((each) => [each, ...each.rules]),
+        );
         return undefined;
-      default: return this.changeRules(chain);
+      default:
+        return this.changeRules(chain);
     }
   }
 
   private setPolicy(): Complaint | undefined {
     const { table, tableName, chain, policy } = this.command;
-    if (policy !== 'ACCEPT' && policy !== 'DROP') return plain('Bad policy name. Run `dmesg\' for more information.');
+    if (policy !== 'ACCEPT' && policy !== 'DROP') return plain("Bad policy name. Run `dmesg' for more information.");
     if (policy === 'DROP' && tableName === 'nat') return NOT_FOR_FILTERING;
     return refusalOf(this.control.setPolicy(this.netns, table, chain, policy));
   }
@@ -133,8 +185,15 @@ class Change {
   }
 
   private changeRules(chain: ChainRow): Complaint | undefined {
-    const { control, netns, command, command: { verb, table, place } } = this;
-    const remove = (at: number): undefined => { control.typed.deleteRuleAt(netns, table, chain, at); };
+    const {
+      control,
+      netns,
+      command,
+      command: { verb, table, place },
+    } = this;
+    const remove = (at: number): undefined => {
+      control.typed.deleteRuleAt(netns, table, chain, at);
+    };
     if (verb !== '-I' && place > chain.rules.length) {
       return plain(`Index of ${verb === '-D' ? 'deletion' : 'replacement'} too big.`);
     }

@@ -1,13 +1,17 @@
 // ipvsadm 1.31: it lists a namespace's virtual services or their connections, and sets the timeouts.
 
-import { type BalancedConnectionRow, type BalancerRow, DEFAULT_BALANCER_TIMEOUTS,
-  type VirtualServiceRow } from '@netreel/kernel';
+import {
+  type BalancedConnectionRow,
+  type BalancerRow,
+  DEFAULT_BALANCER_TIMEOUTS,
+  type VirtualServiceRow,
+} from '@netreel/kernel';
 import { type Sys, twoDigits } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import { type Ipv4, PROTOCOL, formatIpv4 } from '@netreel/wire';
 import { parseOptions } from '../../usage.js';
 
-const LONG = { list: 'L', numeric: 'n', connection: 'c', 'fwmark-service': 'f', version: 'v' };
+const LONG = { 'list': 'L', 'numeric': 'n', 'connection': 'c', 'fwmark-service': 'f', 'version': 'v' };
 /** The options that have no letter. */
 const WORDS = ['--set', '--timeout'];
 const TIMEOUT_MAX_SECONDS = 31 * 86_400;
@@ -19,18 +23,27 @@ export function ipvsadm(sys: Sys, argv: readonly string[]): number {
     return 2;
   };
   const word = argv.find((each) => WORDS.includes(each));
-  const options = parseOptions(argv.filter((each) => each !== word), 'Llncv', 'f', true, LONG);
+  const options = parseOptions(
+    argv.filter((each) => each !== word),
+    'Llncv',
+    'f',
+    true,
+    LONG,
+  );
   if (typeof options === 'string' || (options.rest.length > 0 && word !== '--set')) {
-    return fail(`ipvsadm: "${argv.slice(1).join(' ')}" is not simulated; `
-      + '--set, and -L with -n, -c, -f and --timeout are');
+    return fail(
+      `ipvsadm: "${argv.slice(1).join(' ')}" is not simulated; ` + '--set, and -L with -n, -c, -f and --timeout are',
+    );
   }
   if (options.flags.has('v')) {
     sys.stdout('ipvsadm v1.31 2019/12/24 (compiled with popt and IPVS v1.2.1)\n');
     return 0;
   }
   if (sys.net.balancer === undefined) {
-    return fail('Can\'t initialize ipvs: Permission denied (you must be root)\n'
-      + 'Are you sure that IP Virtual Server is built in the kernel or as module?');
+    return fail(
+      "Can't initialize ipvs: Permission denied (you must be root)\n"
+        + 'Are you sure that IP Virtual Server is built in the kernel or as module?',
+    );
   }
   if (word === '--set') {
     const refused = setTimeouts(sys, options.rest);
@@ -50,9 +63,11 @@ export function ipvsadm(sys: Sys, argv: readonly string[]): number {
   const mark = options.values.get('f');
   const chosen = [...services.values()].filter((service) => mark === undefined || service.mark === Number(mark));
   if (mark !== undefined && chosen.length === 0) return fail('No such service');
-  sys.stdout(`${mark === undefined ? 'IP Virtual Server version 1.2.1 (size=4096)\n' : ''}`
-    + 'Prot LocalAddress:Port Scheduler Flags\n'
-    + '  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n');
+  sys.stdout(
+    `${mark === undefined ? 'IP Virtual Server version 1.2.1 (size=4096)\n' : ''}`
+      + 'Prot LocalAddress:Port Scheduler Flags\n'
+      + '  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n',
+  );
   for (const service of chosen.sort((a, b) => a.mark - b.mark)) printService(sys, service, [...connections.values()]);
   return 0;
 }
@@ -80,11 +95,14 @@ function printService(sys: Sys, row: VirtualServiceRow, connections: readonly Ba
   const name = row.mark === 0 ? `${protocolText(row.protocol)}  ${endText(row.address, row.port)}` : `FWM  ${row.mark}`;
   sys.stdout(`${name} ${row.scheduler}\n`);
   for (const { address, port, weight } of [...row.servers].sort((a, b) => a.address - b.address || a.port - b.port)) {
-    const own = connections.filter(({ service, server, serverPort }) =>
-      service === row.service && server === address && (port === 0 || serverPort === port));
+    const own = connections.filter(
+      ({ service, server, serverPort }) =>
+        service === row.service && server === address && (port === 0 || serverPort === port),
+    );
     const active = own.filter(({ protocol, state }) => protocol === PROTOCOL.tcp && state === 'ESTABLISHED').length;
-    sys.stdout(columns([4, 28, 7, 6, 10, 10], '  ->', endText(address, port), 'Masq', weight, active,
-      own.length - active));
+    sys.stdout(
+      columns([4, 28, 7, 6, 10, 10], '  ->', endText(address, port), 'Masq', weight, active, own.length - active),
+    );
   }
 }
 
@@ -94,8 +112,16 @@ function printConnections(sys: Sys, rows: readonly BalancedConnectionRow[]): voi
   sys.stdout(columns(widths, 'pro', 'expire', 'state', 'source', 'virtual', 'destination'));
   for (const row of rows) {
     const seconds = Math.floor(sys.net.gauges.restOfConnection(row.connection) / SECOND);
-    sys.stdout(columns(widths, protocolText(row.protocol),
-      `${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds % 60)}`, row.state,
-      endText(row.client, row.clientPort), endText(row.virtual, row.virtualPort), endText(row.server, row.serverPort)));
+    sys.stdout(
+      columns(
+        widths,
+        protocolText(row.protocol),
+        `${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds % 60)}`,
+        row.state,
+        endText(row.client, row.clientPort),
+        endText(row.virtual, row.virtualPort),
+        endText(row.server, row.serverPort),
+      ),
+    );
   }
 }

@@ -21,10 +21,19 @@ export function iptablesSave(sys: Sys, argv: readonly string[]): number {
     const key = tableKey(version, table);
     if (filter?.tables.has(key) !== true || (only ?? table) !== table) continue;
     const chains = chainsOf(filter, key);
-    sys.stdout([`*${table}`, ...chains.map((chain) => `:${chain.name} ${chain.policy || '-'} ${counts(chain)}`),
-      ...chains.flatMap(({ name, rules }) => rules.map((rule) =>
-        `${options.flags.has('c') ? `${counts(rule)} ` : ''}-A ${name} ${formatRule(rule)}`.trimEnd())),
-      'COMMIT', ''].join('\n'));
+    sys.stdout(
+      [
+        `*${table}`,
+        ...chains.map((chain) => `:${chain.name} ${chain.policy || '-'} ${counts(chain)}`),
+        ...chains.flatMap(({ name, rules }) =>
+          rules.map((rule) =>
+            `${options.flags.has('c') ? `${counts(rule)} ` : ''}-A ${name} ${formatRule(rule)}`.trimEnd(),
+          ),
+        ),
+        'COMMIT',
+        '',
+      ].join('\n'),
+    );
   }
   return 0;
 }

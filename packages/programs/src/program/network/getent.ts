@@ -38,7 +38,9 @@ export function* getent(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`${name === undefined ? 'getent: wrong number of arguments' : `Unknown database: ${name}`}\n${HINT}`);
     return WRONG_CALL;
   }
-  const print = (lines: readonly string[]): void => { for (const line of lines) sys.stdout(`${line}\n`); };
+  const print = (lines: readonly string[]): void => {
+    for (const line of lines) sys.stdout(`${line}\n`);
+  };
   if (keys.length === 0) print(database.all(sys));
   let exitCode = 0;
   for (const key of keys) {
@@ -58,8 +60,8 @@ function allHosts({ files }: Sys): readonly string[] {
 }
 
 function* hostOf(sys: Sys, key: string): Operation<Lines> {
-  const namesFor = (address: Address, name: string): readonly string[] => hostsLines(sys.files)
-    .find((line) => line.address === address && line.names.includes(name))?.names ?? [name];
+  const namesFor = (address: Address, name: string): readonly string[] =>
+    hostsLines(sys.files).find((line) => line.address === address && line.names.includes(name))?.names ?? [name];
   const literal = parseAddress(key);
   if (literal !== undefined) {
     const name = yield* reverseLookUp(sys, literal);
@@ -77,9 +79,13 @@ function* hostOf(sys: Sys, key: string): Operation<Lines> {
 function streamsOf(families: Families): Find {
   return function* find(sys, key) {
     const found = yield* resolve(sys, key, families);
-    return found.ok ? found.addresses.flatMap((address, place) => [
-      hostLine(address, [`STREAM ${place === 0 ? key : ''}`]), hostLine(address, ['DGRAM  ']),
-      hostLine(address, ['RAW    '])]) : undefined;
+    return found.ok
+      ? found.addresses.flatMap((address, place) => [
+          hostLine(address, [`STREAM ${place === 0 ? key : ''}`]),
+          hostLine(address, ['DGRAM  ']),
+          hostLine(address, ['RAW    ']),
+        ])
+      : undefined;
   };
 }
 

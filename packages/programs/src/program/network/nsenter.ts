@@ -4,9 +4,22 @@ import { type Sys, absolutePath, netnsAt } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { mayEnterNetns } from '../iproute2/netns.js';
 
-const LONG: ReadonlyMap<string, string> = new Map(Object.entries({ target: 't', net: 'n', all: 'a', mount: 'm',
-  uts: 'u', ipc: 'i', pid: 'p', cgroup: 'C', user: 'U', time: 'T', 'no-fork': 'F' }));
-const TRY_HELP = '\nTry \'nsenter --help\' for more information.';
+const LONG: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'target': 't',
+    'net': 'n',
+    'all': 'a',
+    'mount': 'm',
+    'uts': 'u',
+    'ipc': 'i',
+    'pid': 'p',
+    'cgroup': 'C',
+    'user': 'U',
+    'time': 'T',
+    'no-fork': 'F',
+  }),
+);
+const TRY_HELP = "\nTry 'nsenter --help' for more information.";
 
 export function* nsenter(sys: Sys, argv: readonly string[]): Operation<number> {
   const fail = (text: string, exitCode = 1): number => {
@@ -25,8 +38,9 @@ export function* nsenter(sys: Sys, argv: readonly string[]): Operation<number> {
     const found = netnsAt(sys, absolutePath(sys.cwd, path));
     if (found === 'No such file or directory') return fail(`cannot open ${path}: ${found}`);
     if (typeof found === 'string' || !mayEnterNetns(sys)) {
-      return fail(`reassociate to namespace 'ns/net' failed: ${typeof found === 'string' ? found
-        : 'Operation not permitted'}`);
+      return fail(
+        `reassociate to namespace 'ns/net' failed: ${typeof found === 'string' ? found : 'Operation not permitted'}`,
+      );
     }
     sys.enterNetns(found.netns);
   }

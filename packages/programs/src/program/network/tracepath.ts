@@ -16,8 +16,12 @@ const HOST_COLUMNS = 52;
 const ATTEMPTS = 3;
 
 /** What ends the trace, by the error of an ICMP message. */
-const ENDS: Readonly<Record<string, string>> = { ECONNREFUSED: 'reached', EHOSTUNREACH: '!H', ENETUNREACH: '!N',
-  EACCES: '!A' };
+const ENDS: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'reached',
+  EHOSTUNREACH: '!H',
+  ENETUNREACH: '!N',
+  EACCES: '!A',
+};
 
 export function* tracepath(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = parseOptions(argv, '46nb', 'lmp');
@@ -26,8 +30,13 @@ export function* tracepath(sys: Sys, argv: readonly string[]): Operation<number>
   }
   const host = parsed.rest[0]!;
   if (parsed.flags.has('6') || host.includes(':')) return fail(sys, 'IPv6 is not simulated; traceroute6 is');
-  const [mtu, hops, port] = ([['l', PACKET_BYTES_MAX, HEADERS_BYTES + 1, PACKET_BYTES_MAX], ['m', 30, 0, HOPS_MAX],
-    ['p', 44_444, 0, PORTS - 1]] as const).map(([option, usual, least, most]) => {
+  const [mtu, hops, port] = (
+    [
+      ['l', PACKET_BYTES_MAX, HEADERS_BYTES + 1, PACKET_BYTES_MAX],
+      ['m', 30, 0, HOPS_MAX],
+      ['p', 44_444, 0, PORTS - 1],
+    ] as const
+  ).map(([option, usual, least, most]) => {
     const number = Number(parsed.values.get(option) ?? usual);
     return Number.isInteger(number) && number >= least && number <= most ? number : undefined;
   });
@@ -48,8 +57,13 @@ class Trace {
   /** `hops 2 back 2 `, once the target has answered. */
   private distances = '';
 
-  constructor(private readonly sys: Sys, private readonly options: ParsedOptions, private readonly target: Ipv4,
-    private mtu: number, private port: number) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly options: ParsedOptions,
+    private readonly target: Ipv4,
+    private mtu: number,
+    private port: number,
+  ) {
     this.socket = sys.udpSocket();
     this.socket.noticesWanted = true;
     this.socket.dontFragment = true;
@@ -106,8 +120,8 @@ class Trace {
   private *report(ttl: number, notice: UdpNotice, tookNs: number): Operation<boolean> {
     const { flags } = this.options;
     const address = formatIpv4(notice.source as Ipv4);
-    const name = flags.has('n') && !flags.has('b') ? address
-      : (yield* reverseLookUp(this.sys, notice.source)) ?? address;
+    const name =
+      flags.has('n') && !flags.has('b') ? address : ((yield* reverseLookUp(this.sys, notice.source)) ?? address);
     const host = !flags.has('b') ? name : flags.has('n') ? `${address} (${name})` : `${name} (${address})`;
     const us = Math.floor(tookNs / MICROSECOND);
     const time = `${String(Math.floor(us / 1000)).padStart(3)}.${String(us % 1000).padStart(3, '0')}ms`;
@@ -115,8 +129,13 @@ class Trace {
     const back = (notice.ttl <= 64 ? 65 : notice.ttl <= 128 ? 129 : 256) - notice.ttl;
     const isHop = notice.type === ICMP_TYPE.timeExceeded;
     const isTooBig = notice.error === 'EMSGSIZE';
-    const mark = isHop ? (back === ttl ? '' : `asymm ${String(back).padStart(2)} `)
-      : isTooBig ? `pmtu ${notice.mtu}` : ENDS[notice.error] ?? '!P';
+    const mark = isHop
+      ? back === ttl
+        ? ''
+        : `asymm ${String(back).padStart(2)} `
+      : isTooBig
+        ? `pmtu ${notice.mtu}`
+        : (ENDS[notice.error] ?? '!P');
     this.sys.stdout(`${String(ttl).padStart(2)}:  ${host.padEnd(HOST_COLUMNS - 1)} ${time} ${mark}\n`);
     if (isTooBig && notice.mtu > HEADERS_BYTES) this.mtu = Math.min(this.mtu, notice.mtu);
     if (mark === 'reached') this.distances = `hops ${ttl} back ${back} `;

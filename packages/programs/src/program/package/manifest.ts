@@ -71,6 +71,10 @@ function dependenciesFirst(all: readonly Package[]): readonly Package[] {
 }
 
 /** The names of the packages that it depends on. */
-export const needsOf = ({ dependencies, devDependencies, optionalDependencies = {} }: Package, omitsDev = false):
-  readonly string[] => Object.keys({ ...dependencies, ...omitsDev ? {} : devDependencies })
-  .filter((name) => !Object.hasOwn(optionalDependencies, name));
+export const needsOf = (
+  { dependencies, devDependencies, optionalDependencies = {} }: Package,
+  omitsDev = false,
+): readonly string[] =>
+  Object.keys({ ...dependencies, ...(omitsDev ? {} : devDependencies) }).filter(
+    (name) => !Object.hasOwn(optionalDependencies, name),
+  );

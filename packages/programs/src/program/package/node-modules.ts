@@ -13,15 +13,18 @@ const VALUED = /^(?:-r|-C|--require|--import|--loader|--experimental-loader|--en
 export function resolvePackage({ files, env }: Sys, folder: string, name: string): string | undefined {
   const names = folder.split('/').filter((each) => each !== '');
   const above = names.map((_name, depth) => `/${names.slice(0, names.length - depth).join('/')}/node_modules`);
-  return [...above, '/node_modules', ...env.get('NODE_PATH')?.split(':') ?? []].map((each) => `${each}/${name}`)
+  return [...above, '/node_modules', ...(env.get('NODE_PATH')?.split(':') ?? [])]
+    .map((each) => `${each}/${name}`)
     .find((path) => files.stat(path) !== undefined);
 }
 
 /** Installs what a project and its workspaces need, and `more`. Returns the names that no shared folder has. */
 export function installModules(sys: Sys, root: Package, more: readonly string[], omitsDev: boolean): readonly string[] {
   const all = [root, ...workspacesOf(sys, root)];
-  const lacking = (one: Package): readonly string[] => [...needsOf(one, omitsDev), ...one === root ? more : []]
-    .filter((name) => resolvePackage(sys, one.folder, name) === undefined && !all.some((other) => other.name === name));
+  const lacking = (one: Package): readonly string[] =>
+    [...needsOf(one, omitsDev), ...(one === root ? more : [])].filter(
+      (name) => resolvePackage(sys, one.folder, name) === undefined && !all.some((other) => other.name === name),
+    );
   // The packages of a workspace may lie in the root's folder.
   if (all.some((one) => lacking(one).length > 0)) for (const one of all) sys.files.installPackages?.(one.folder);
   if (omitsDev && more.length === 0) pruneModules(sys, root);
@@ -58,8 +61,10 @@ export function pruneModules(sys: Sys, root: Package): void {
 export function obstacleToNode(sys: Sys, argv: readonly string[]): string | undefined {
   if (!isStandInImage(sys)) return undefined;
   const words = argv.slice(1);
-  const place = words.findIndex((word, at) => /^-[ep]$|^--(?:eval|print)$/.test(word)
-    || (!word.startsWith('-') && !VALUED.test(words[at - 1] ?? '')));
+  const place = words.findIndex(
+    (word, at) =>
+      /^-[ep]$|^--(?:eval|print)$/.test(word) || (!word.startsWith('-') && !VALUED.test(words[at - 1] ?? '')),
+  );
   if (place < 0) return undefined;
   const noted = unfetched(sys, 'node');
   const script = words[place]!.startsWith('-') ? undefined : absolutePath(sys.cwd, words[place]!);
@@ -68,10 +73,16 @@ export function obstacleToNode(sys: Sys, argv: readonly string[]): string | unde
   if (isScript && ['', '.js'].every((ending) => sys.files.stat(script + ending) === undefined)) {
     return `${script} was not built`;
   }
-  if (noted.includes(FAILED_SCRIPT) && script?.includes('/node_modules/') === true
-    && sys.seen().confines?.standIn?.().isJob !== true) return 'a script of the build failed';
-  const missing = noted.filter((name) => name !== FAILED_SCRIPT
-    && resolvePackage(sys, script ?? sys.cwd, name) === undefined);
-  return missing.length === 0 ? undefined
+  if (
+    noted.includes(FAILED_SCRIPT)
+    && script?.includes('/node_modules/') === true
+    && sys.seen().confines?.standIn?.().isJob !== true
+  )
+    return 'a script of the build failed';
+  const missing = noted.filter(
+    (name) => name !== FAILED_SCRIPT && resolvePackage(sys, script ?? sys.cwd, name) === undefined,
+  );
+  return missing.length === 0
+    ? undefined
     : `${missing.join(', ')} could not be installed (run npm install on your machine, and share the folder)`;
 }

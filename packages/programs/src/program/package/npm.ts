@@ -21,14 +21,31 @@ const PASSED_OVER: ReadonlySet<string> = new Set(['audit', 'update', 'pkg']);
 const INSTALL_SCRIPTS = ['preinstall', 'install', 'postinstall', 'prepare'];
 const OMITS_DEV = /(?:^| )(?:--omit[= ]dev|--only[= ]prod(?:uction)?|--prod(?:uction)?(?:=true)?|-P)(?: |$)/;
 const INCLUDES_DEV = /(?:^| )(?:--include[= ]dev|--prod(?:uction)?=false|--only[= ]dev\w*)(?: |$)/;
-const ALIASES: Readonly<Record<string, string>> = { 'i': 'install', 'add': 'install', 'clean-install': 'ci',
-  'run-script': 'run', 'rum': 'run', 't': 'test', 'tst': 'test', 'x': 'exec' };
+const ALIASES: Readonly<Record<string, string>> = {
+  'i': 'install',
+  'add': 'install',
+  'clean-install': 'ci',
+  'run-script': 'run',
+  'rum': 'run',
+  't': 'test',
+  'tst': 'test',
+  'x': 'exec',
+};
 
 /** Options of npm that have a value, by what they mean. */
-const VALUED: Readonly<Record<string, 'workspace' | 'prefix' | 'ignored'>> = { '-w': 'workspace',
-  '--workspace': 'workspace', '--prefix': 'prefix', '-C': 'prefix', '--omit': 'ignored', '--include': 'ignored',
-  '--only': 'ignored', '--loglevel': 'ignored', '--cache': 'ignored', '--registry': 'ignored',
-  '--store-dir': 'ignored' };
+const VALUED: Readonly<Record<string, 'workspace' | 'prefix' | 'ignored'>> = {
+  '-w': 'workspace',
+  '--workspace': 'workspace',
+  '--prefix': 'prefix',
+  '-C': 'prefix',
+  '--omit': 'ignored',
+  '--include': 'ignored',
+  '--only': 'ignored',
+  '--loglevel': 'ignored',
+  '--cache': 'ignored',
+  '--registry': 'ignored',
+  '--store-dir': 'ignored',
+};
 
 export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const { words, workspace, prefix } = withoutValues(argv.slice(1));
@@ -54,8 +71,12 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const more = command === 'run' ? rest.slice(1) : rest;
   const isForAll = words.some((word) => word === '--workspaces' || word === '-ws');
   const all = isForAll || workspace.length > 0 ? workspacesOf(sys, found) : [found];
-  const chosen = isForAll || workspace.length === 0 ? all : all.filter(({ folder, name }) => workspace.some((wanted) =>
-    wanted === name || absolutePath(found.folder, wanted) === folder));
+  const chosen =
+    isForAll || workspace.length === 0
+      ? all
+      : all.filter(({ folder, name }) =>
+          workspace.some((wanted) => wanted === name || absolutePath(found.folder, wanted) === folder),
+        );
   if (chosen.length === 0) return refuse(sys, `No workspaces found: ${workspace.join(' ')}`);
   for (const each of chosen) {
     if (each.scripts?.[script] === undefined && words.includes('--if-present')) continue;
@@ -91,8 +112,9 @@ function isOption(word: string, place: number, all: readonly string[]): boolean 
 }
 
 export function* npx(sys: Sys, argv: readonly string[]): Operation<number> {
-  const [name, ...rest] = argv.slice(1).filter((_word, place, all) =>
-    all.slice(0, place + 1).some((word) => !word.startsWith('-')));
+  const [name, ...rest] = argv
+    .slice(1)
+    .filter((_word, place, all) => all.slice(0, place + 1).some((word) => !word.startsWith('-')));
   if (name === undefined) return refuse(sys, 'npx: say which program of node_modules to run');
   const found = findPackage(sys);
   useOwnPrograms(sys, found);
@@ -169,11 +191,15 @@ function install(sys: Sys, found: Package | undefined, wanted: readonly string[]
   const missing = installModules(sys, project, wanted.map(withoutVersion), omitsDev(sys, argv));
   // A program needs its dependencies. Where only tools for development are missing, it can run.
   const needed = [project, ...workspacesOf(sys, project)].flatMap((each) => needsOf(each, true));
-  const [required, tools] = [true, false].map((isNeeded) => missing.filter((name) =>
-    (needed.includes(name) || wanted.map(withoutVersion).includes(name)) === isNeeded)) as [string[], string[]];
+  const [required, tools] = [true, false].map((isNeeded) =>
+    missing.filter((name) => (needed.includes(name) || wanted.map(withoutVersion).includes(name)) === isNeeded),
+  ) as [string[], string[]];
   if (required.length > 0 && !isStandInImage(sys)) {
-    return refuse(sys, `cannot install ${required.join(', ')}: a simulated container reaches no registry. `
-      + 'Install on your machine, and share the folder with its node_modules');
+    return refuse(
+      sys,
+      `cannot install ${required.join(', ')}: a simulated container reaches no registry. `
+        + 'Install on your machine, and share the folder with its node_modules',
+    );
   }
   if (required.length > 0) passOver(sys, 'npm', required, 'node');
   if (tools.length > 0) passOver(sys, 'npm', tools);
@@ -184,11 +210,17 @@ function install(sys: Sys, found: Package | undefined, wanted: readonly string[]
   return says(sys, count() > before ? `\nadded ${count() - before} packages\n` : '\nup to date\n');
 }
 
-function* runScript(sys: Sys, found: Package, script: string, rest: readonly string[],
-  isSilent: boolean): Operation<number> {
+function* runScript(
+  sys: Sys,
+  found: Package,
+  script: string,
+  rest: readonly string[],
+  isSilent: boolean,
+): Operation<number> {
   const { scripts = {} } = found;
-  const main = scripts[script] ?? (script === 'start' && sys.files.stat(`${found.folder}/server.js`) !== undefined
-    ? 'node server.js' : undefined);
+  const main =
+    scripts[script]
+    ?? (script === 'start' && sys.files.stat(`${found.folder}/server.js`) !== undefined ? 'node server.js' : undefined);
   if (main === undefined) return refuse(sys, `Missing script: "${script}"`);
   useOwnPrograms(sys, found);
   sys.cwd = found.folder || '/';
@@ -208,7 +240,10 @@ const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word :
 /** Programs of packages can be called by their names, as scripts expect it: those of the folders above, too. */
 function useOwnPrograms(sys: Sys, found: Package | undefined): void {
   const folder = found?.folder ?? sys.cwd;
-  const names = folder.split('/').slice(1).filter((name) => name !== '');
+  const names = folder
+    .split('/')
+    .slice(1)
+    .filter((name) => name !== '');
   const bins = names.map((_name, depth) => `/${names.slice(0, names.length - depth).join('/')}/node_modules/.bin`);
   sys.env.set('PATH', [...bins, '/node_modules/.bin', sys.env.get('PATH') ?? DEFAULT_SEARCH_PATH].join(':'));
   sys.env.set('npm_package_name', found?.name ?? '');

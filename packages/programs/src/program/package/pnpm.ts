@@ -6,12 +6,27 @@ import { findPackage } from './manifest.js';
 import { enablePnpm, npm, npx, yarn } from './npm.js';
 
 const VERSION = '9.15.9';
-const AS_NPM: ReadonlySet<string> = new Set(['install', 'i', 'add', 'run', 'start', 'test', 't', 'config', 'prune',
-  'dedupe', 'rebuild']);
+const AS_NPM: ReadonlySet<string> = new Set([
+  'install',
+  'i',
+  'add',
+  'run',
+  'start',
+  'test',
+  't',
+  'config',
+  'prune',
+  'dedupe',
+  'rebuild',
+]);
 /** They fill or clean a store, and containers have none. */
 const OF_THE_STORE: ReadonlySet<string> = new Set(['fetch', 'store']);
-const OPTIONS: Readonly<Record<string, string>> = { '-C': '--prefix', '--dir': '--prefix', '-F': '--workspace',
-  '--filter': '--workspace' };
+const OPTIONS: Readonly<Record<string, string>> = {
+  '-C': '--prefix',
+  '--dir': '--prefix',
+  '-F': '--workspace',
+  '--filter': '--workspace',
+};
 
 export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = argv.slice(1);
@@ -24,7 +39,7 @@ export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
     }
     const [name, value] = word.split('=', 2) as [string, string | undefined];
     if (Object.hasOwn(OPTIONS, name)) options.push(OPTIONS[name]!, value ?? words.shift() ?? '');
-    else options.push(...word === '-r' || word === '--recursive' ? ['--workspaces', '--if-present'] : [word]);
+    else options.push(...(word === '-r' || word === '--recursive' ? ['--workspaces', '--if-present'] : [word]));
   }
   const [command = 'help', ...rest] = words;
   if (OF_THE_STORE.has(command)) return 0;
@@ -34,7 +49,8 @@ export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
     npm(sys, ['npm', ...options, 'run', name, '--', ...more]);
   if (command === 'run' && rest.length > 0) return yield* script(rest[0]!, rest.slice(1));
   if (AS_NPM.has(command)) return yield* npm(sys, ['npm', ...options, ...words]);
-  return yield* options.length > 0 || findPackage(sys)?.scripts?.[command] !== undefined ? script(command, rest)
+  return yield* options.length > 0 || findPackage(sys)?.scripts?.[command] !== undefined
+    ? script(command, rest)
     : npx(sys, ['npx', ...words]);
 }
 

@@ -24,6 +24,12 @@ export function noteUnfetched({ files }: Sys, language: Language, names: readonl
 
 /** The packages that the image's build went on without. */
 export function unfetched({ files }: Sys, language: Language): readonly string[] {
-  return [...new Set((files.read(UNFETCHED_FILE) ?? '').split('\n').filter((line) => line.startsWith(`${language} `))
-    .map((line) => line.slice(language.length + 1)))];
+  return [
+    ...new Set(
+      (files.read(UNFETCHED_FILE) ?? '')
+        .split('\n')
+        .filter((line) => line.startsWith(`${language} `))
+        .map((line) => line.slice(language.length + 1)),
+    ),
+  ];
 }

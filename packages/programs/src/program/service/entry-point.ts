@@ -22,8 +22,12 @@ interface Server {
 }
 
 const MYSQL_PASSWORDS = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'];
-const MARIADB_PASSWORDS = ['MARIADB_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD_HASH', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
-  'MARIADB_RANDOM_ROOT_PASSWORD'];
+const MARIADB_PASSWORDS = [
+  'MARIADB_ROOT_PASSWORD',
+  'MARIADB_ROOT_PASSWORD_HASH',
+  'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
+  'MARIADB_RANDOM_ROOT_PASSWORD',
+];
 const POSTGRES_MISSING = `Error: Database is uninitialized and superuser password is not specified.
        You must specify POSTGRES_PASSWORD to a non-empty value for the
        superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".
@@ -36,27 +40,67 @@ const POSTGRES_MISSING = `Error: Database is uninitialized and superuser passwor
 `;
 
 const SERVERS: readonly Server[] = [
-  { name: 'redis-server', versionVariable: 'REDIS_VERSION', takes: /\.conf$/, asks: /^(?:-v|--version|-h|--help)$/,
-    made: () => '', missing: () => undefined },
-  { name: 'valkey-server', versionVariable: 'VALKEY_VERSION', takes: /\.conf$/, asks: /^(?:-v|--version|-h|--help)$/,
-    made: () => '', missing: () => undefined },
-  { name: 'nats-server', versionVariable: 'NATS_SERVER', asks: /^--?(?:v|version|h|help)$/, made: () => '',
-    missing: () => undefined },
-  { name: 'mysqld', versionVariable: 'MYSQL_VERSION', plainVersion: '5.7.8',
-    asks: /^(?:-\?|--help|--print-defaults|-V|--version)$/, made: () => '/var/lib/mysql/mysql',
-    missing: (sys) => (isAnySet(sys, MYSQL_PASSWORDS) ? undefined : `${logTime(sys)} [ERROR] [Entrypoint]: Database is `
-      + 'uninitialized and password option is not specified\n    You need to specify one of the following as an '
-      + `environment variable:\n${MYSQL_PASSWORDS.map((name) => `    - ${name}\n`).join('')}`) },
-  { name: 'mariadbd', versionVariable: 'MARIADB_VERSION', asks: /^(?:-\?|--help|--print-defaults|-V|--version)$/,
+  {
+    name: 'redis-server',
+    versionVariable: 'REDIS_VERSION',
+    takes: /\.conf$/,
+    asks: /^(?:-v|--version|-h|--help)$/,
+    made: () => '',
+    missing: () => undefined,
+  },
+  {
+    name: 'valkey-server',
+    versionVariable: 'VALKEY_VERSION',
+    takes: /\.conf$/,
+    asks: /^(?:-v|--version|-h|--help)$/,
+    made: () => '',
+    missing: () => undefined,
+  },
+  {
+    name: 'nats-server',
+    versionVariable: 'NATS_SERVER',
+    asks: /^--?(?:v|version|h|help)$/,
+    made: () => '',
+    missing: () => undefined,
+  },
+  {
+    name: 'mysqld',
+    versionVariable: 'MYSQL_VERSION',
+    plainVersion: '5.7.8',
+    asks: /^(?:-\?|--help|--print-defaults|-V|--version)$/,
     made: () => '/var/lib/mysql/mysql',
-    missing: (sys) => (isAnySet(sys, MARIADB_PASSWORDS.flatMap((name) => [name, name.replace('MARIADB', 'MYSQL')]))
-      || isAnySet(sys, MYSQL_PASSWORDS) ? undefined : `${logTime(sys)} [ERROR] [Entrypoint]: Database is uninitialized `
-      + 'and password option is not specified\n\tYou need to specify one of MARIADB_ROOT_PASSWORD, '
-      + 'MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD\n') },
-  { name: 'postgres', versionVariable: 'PG_VERSION', asks: /^(?:-\?|--help|--describe-config|-V|--version)$/,
+    missing: (sys) =>
+      isAnySet(sys, MYSQL_PASSWORDS)
+        ? undefined
+        : `${logTime(sys)} [ERROR] [Entrypoint]: Database is `
+          + 'uninitialized and password option is not specified\n    You need to specify one of the following as an '
+          + `environment variable:\n${MYSQL_PASSWORDS.map((name) => `    - ${name}\n`).join('')}`,
+  },
+  {
+    name: 'mariadbd',
+    versionVariable: 'MARIADB_VERSION',
+    asks: /^(?:-\?|--help|--print-defaults|-V|--version)$/,
+    made: () => '/var/lib/mysql/mysql',
+    missing: (sys) =>
+      isAnySet(
+        sys,
+        MARIADB_PASSWORDS.flatMap((name) => [name, name.replace('MARIADB', 'MYSQL')]),
+      ) || isAnySet(sys, MYSQL_PASSWORDS)
+        ? undefined
+        : `${logTime(sys)} [ERROR] [Entrypoint]: Database is uninitialized `
+          + 'and password option is not specified\n\tYou need to specify one of MARIADB_ROOT_PASSWORD, '
+          + 'MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD\n',
+  },
+  {
+    name: 'postgres',
+    versionVariable: 'PG_VERSION',
+    asks: /^(?:-\?|--help|--describe-config|-V|--version)$/,
     made: (sys) => `${sys.env.get('PGDATA') ?? '/var/lib/postgresql/data'}/PG_VERSION`,
-    missing: (sys) => (isAnySet(sys, ['POSTGRES_PASSWORD']) || sys.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
-      ? undefined : POSTGRES_MISSING) },
+    missing: (sys) =>
+      isAnySet(sys, ['POSTGRES_PASSWORD']) || sys.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
+        ? undefined
+        : POSTGRES_MISSING,
+  },
 ];
 
 /** `script`: runs what it is given. */
@@ -69,8 +113,11 @@ export function entryPoint(script: Program): Program {
     const isOption = first.startsWith('-') || server.takes?.test(first) === true;
     const command = isOption ? [server.name, ...words] : words;
     const isServer = command[0] === server.name || (command[0] === 'mysqld' && server.name === 'mariadbd');
-    if (isServer && server.plainVersion !== sys.env.get(server.versionVariable)
-      && !command.some((word) => server.asks.test(word))) {
+    if (
+      isServer
+      && server.plainVersion !== sys.env.get(server.versionVariable)
+      && !command.some((word) => server.asks.test(word))
+    ) {
       const flaw = flawOf(sys, server);
       if (flaw !== undefined) {
         sys.stderr(flaw);
@@ -101,8 +148,10 @@ function flawOf(sys: Sys, server: Server): string | undefined {
 
 /** A variable may say in which file its value is: a secret. */
 function isAnySet(sys: Sys, names: readonly string[]): boolean {
-  return names.some((name) => (sys.env.get(name) ?? '') !== ''
-    || (sys.files.read(sys.env.get(`${name}_FILE`) ?? '') ?? '').trim() !== '');
+  return names.some(
+    (name) =>
+      (sys.env.get(name) ?? '') !== '' || (sys.files.read(sys.env.get(`${name}_FILE`) ?? '') ?? '').trim() !== '',
+  );
 }
 
 /** `2024-01-01 00:00:01+00:00`. */

@@ -1,8 +1,22 @@
 // socat's addresses: `TYPE:PARAMETER:PARAMETER,OPTION=VALUE,OPTION`. socat(1).
 
 /** The types of address that are simulated. */
-export type AddressKind = 'stdio' | 'pipe' | 'file' | 'create' | 'exec' | 'system' | 'tcp' | 'tcp-listen' | 'udp'
-  | 'udp-sendto' | 'udp-listen' | 'udp-recv' | 'udp-recvfrom' | 'unix' | 'unix-listen';
+export type AddressKind =
+  | 'stdio'
+  | 'pipe'
+  | 'file'
+  | 'create'
+  | 'exec'
+  | 'system'
+  | 'tcp'
+  | 'tcp-listen'
+  | 'udp'
+  | 'udp-sendto'
+  | 'udp-listen'
+  | 'udp-recv'
+  | 'udp-recvfrom'
+  | 'unix'
+  | 'unix-listen';
 
 /** One address as it was read. */
 export interface SocatAddress {
@@ -16,18 +30,41 @@ export interface SocatAddress {
 
 /** Each kind with its number of parameters and its names. */
 const TYPES: readonly (readonly [AddressKind, number, RegExp])[] = [
-  ['stdio', 0, /^(-|stdio|stdin|stdout)$/], ['pipe', 0, /^(pipe|echo)$/], ['file', 1, /^(open|file|gopen)$/],
-  ['create', 1, /^create?$/], ['exec', 1, /^exec$/], ['system', 1, /^(system|shell)$/], ['tcp', 2, /^tcp(-connect)?$/],
-  ['tcp-listen', 1, /^tcp-l(isten)?$/], ['udp', 2, /^udp(-connect)?$/],
-  ['udp-sendto', 2, /^udp-(send|sendto|datagram)$/], ['udp-listen', 1, /^udp-l(isten)?$/],
+  ['stdio', 0, /^(-|stdio|stdin|stdout)$/],
+  ['pipe', 0, /^(pipe|echo)$/],
+  ['file', 1, /^(open|file|gopen)$/],
+  ['create', 1, /^create?$/],
+  ['exec', 1, /^exec$/],
+  ['system', 1, /^(system|shell)$/],
+  ['tcp', 2, /^tcp(-connect)?$/],
+  ['tcp-listen', 1, /^tcp-l(isten)?$/],
+  ['udp', 2, /^udp(-connect)?$/],
+  ['udp-sendto', 2, /^udp-(send|sendto|datagram)$/],
+  ['udp-listen', 1, /^udp-l(isten)?$/],
   ['udp-recv', 1, /^udp-recv$/],
-  ['udp-recvfrom', 1, /^udp-recvfrom$/], ['unix', 1, /^unix(-connect|-client)?$/],
+  ['udp-recvfrom', 1, /^udp-recvfrom$/],
+  ['unix', 1, /^unix(-connect|-client)?$/],
   ['unix-listen', 1, /^unix-l(isten)?$/],
 ];
 
-const OPTIONS: ReadonlySet<string> = new Set(['fork', 'reuseaddr', 'bind', 'sourceport', 'connect-timeout', 'broadcast',
-  'keepalive', 'nodelay', 'ipv6only', 'creat', 'append', 'stderr']);
-const ALIASES: ReadonlyMap<string, string> = new Map([['sp', 'sourceport'], ['create', 'creat']]);
+const OPTIONS: ReadonlySet<string> = new Set([
+  'fork',
+  'reuseaddr',
+  'bind',
+  'sourceport',
+  'connect-timeout',
+  'broadcast',
+  'keepalive',
+  'nodelay',
+  'ipv6only',
+  'creat',
+  'append',
+  'stderr',
+]);
+const ALIASES: ReadonlyMap<string, string> = new Map([
+  ['sp', 'sourceport'],
+  ['create', 'creat'],
+]);
 
 /** A string is a complaint. */
 export function parseAddressWord(word: string): SocatAddress | string {
@@ -39,7 +76,14 @@ export function parseAddressWord(word: string): SocatAddress | string {
   if (parameters.length !== count) {
     return `${name}: wrong number of parameters (${parameters.length} instead of ${count!})`;
   }
-  const options = new Map<string, string>(/^gopen$/i.test(name) ? [['creat', ''], ['append', '']] : []);
+  const options = new Map<string, string>(
+    /^gopen$/i.test(name)
+      ? [
+          ['creat', ''],
+          ['append', ''],
+        ]
+      : [],
+  );
   for (const pieces of rest) {
     const [, typed = '', value = ''] = /^(?:so-|tcp-)?([^=]*)=?(.*)$/s.exec(pieces.join(':'))!;
     const option = ALIASES.get(typed.toLowerCase()) ?? typed.toLowerCase();

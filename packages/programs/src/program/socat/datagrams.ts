@@ -33,13 +33,15 @@ export function datagramEnd(socket: UdpSocket, address?: Address, port = 0): End
         if (datagram.payload.length > 0) return datagram.payload;
       }
     },
-    write: (_sys, bytes) => atOnce(() => {
-      for (let at = 0; address !== undefined && at < bytes.length; at += BLOCK_BYTES) {
-        const failure = failureOf(socket.sendTo(address, port, bytes.subarray(at, at + BLOCK_BYTES)));
-        if (failure !== undefined) return failure;
-      }
-      return undefined;
-    }) };
+    write: (_sys, bytes) =>
+      atOnce(() => {
+        for (let at = 0; address !== undefined && at < bytes.length; at += BLOCK_BYTES) {
+          const failure = failureOf(socket.sendTo(address, port, bytes.subarray(at, at + BLOCK_BYTES)));
+          if (failure !== undefined) return failure;
+        }
+        return undefined;
+      }),
+  };
 }
 
 /** One peer of a listening socket, whose owner passes that peer's datagrams on. */

@@ -41,39 +41,63 @@ function* readText(sys: Sys, source: TextSource): Operation<Uint8Array> {
 /** socat's own standard input and output. */
 export function stdioEnd(): End {
   const reader = new TextReader();
-  return { read: (sys) => readText(sys, sys.stdin),
+  return {
+    read: (sys) => readText(sys, sys.stdin),
     *write(sys, bytes) {
       sys.stdout(reader.read(bytes));
       // It ends when the reader of a full pipe has made room.
       yield* sys.sleep(0);
       return undefined;
-    } };
+    },
+  };
 }
 
 /** Reads `output` and writes `input`, which are one pipe for an echo. */
 export function pipeEnd(input: Pipe, output: Pipe, child?: Child, kill?: () => void): End {
   const reader = new TextReader();
-  const room = { get onReadable() { return input.onRoom; }, set onReadable(wake) { input.onRoom = wake; },
-    readable: () => !input.full };
-  return { read: (sys) => readText(sys, output), finish: () => input.end(),
-    close: () => { if (child?.exitCode === undefined) kill?.(); },
+  const room = {
+    get onReadable() {
+      return input.onRoom;
+    },
+    set onReadable(wake) {
+      input.onRoom = wake;
+    },
+    readable: () => !input.full,
+  };
+  return {
+    read: (sys) => readText(sys, output),
+    finish: () => input.end(),
+    close: () => {
+      if (child?.exitCode === undefined) kill?.();
+    },
     *write(sys, bytes) {
       while (input.full) yield* sys.waitReadable([room], NEVER);
       input.write(reader.read(bytes));
       return undefined;
-    } };
+    },
+  };
 }
 
 /** A program whose input and output are the end. Undefined if there is no such program. */
-export function programEnd(sys: Sys, argv: readonly string[], env: ReadonlyMap<string, string>,
-  withErrors: boolean): End | undefined {
+export function programEnd(
+  sys: Sys,
+  argv: readonly string[],
+  env: ReadonlyMap<string, string>,
+  withErrors: boolean,
+): End | undefined {
   const [input, output] = [new Pipe(), new Pipe()];
   const stdout = (text: string): boolean => output.write(text);
-  const child = sys.spawn(argv, { env, stdin: input, stdout, outlet: output, ...withErrors ? { stderr: stdout } : {},
+  const child = sys.spawn(argv, {
+    env,
+    stdin: input,
+    stdout,
+    outlet: output,
+    ...(withErrors ? { stderr: stdout } : {}),
     ended: () => {
       input.abandon();
       output.end();
-    } });
+    },
+  });
   return child && pipeEnd(input, output, child, () => sys.kill(child.pid, 'SIGTERM'));
 }
 
@@ -88,18 +112,27 @@ export function fileEnd(sys: Sys, path: string, position: number): End {
       readAt += bytes.length;
       return bytes;
     },
-    write: (own, bytes) => atOnce(() => {
-      writeAt += bytes.length;
-      return own.files.writeBytes(path, writeAt - bytes.length, bytes);
-    }) };
+    write: (own, bytes) =>
+      atOnce(() => {
+        writeAt += bytes.length;
+        return own.files.writeBytes(path, writeAt - bytes.length, bytes);
+      }),
+  };
 }
 
 /** A connection over TCP or a Unix socket. */
 export function streamEnd(socket: StreamSocket): End {
-  return { finish: () => { socket.shutdown(); }, close: () => socket.close(),
+  return {
+    finish: () => {
+      socket.shutdown();
+    },
+    close: () => socket.close(),
     *read(sys) {
       const piece = yield* receiveSome(sys, socket);
       return typeof piece === 'string' ? errorText(piece === 'timeout' ? 'ETIMEDOUT' : piece) : piece;
     },
-    *write(sys, bytes) { return failureOf(yield* sendAll(sys, socket, bytes)); } };
+    *write(sys, bytes) {
+      return failureOf(yield* sendAll(sys, socket, bytes));
+    },
+  };
 }

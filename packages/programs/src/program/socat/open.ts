@@ -13,23 +13,38 @@ import { PeerEnd, datagramEnd, nextDatagram } from './datagrams.js';
 import { type End, fileEnd, pipeEnd, programEnd, stdioEnd, streamEnd } from './ends.js';
 
 /** An open end. Programs find `peer` in their environment. */
-export interface Opened { readonly end: End; readonly peer?: { readonly address: Address; readonly port: number } }
+export interface Opened {
+  readonly end: End;
+  readonly peer?: { readonly address: Address; readonly port: number };
+}
 
 /** Waits for the next client of a listening address. */
 export type Accept = (sys: Sys) => Operation<Opened | string>;
 
 /** `writesOnly`: the direction leaves nothing to read from it. */
-export function* open(sys: Sys, address: SocatAddress, writesOnly: boolean, peer?: Opened['peer']):
-Operation<Opened | Accept | string> {
-  const { kind, options, parameters: [first = ''] } = address;
+export function* open(
+  sys: Sys,
+  address: SocatAddress,
+  writesOnly: boolean,
+  peer?: Opened['peer'],
+): Operation<Opened | Accept | string> {
+  const {
+    kind,
+    options,
+    parameters: [first = ''],
+  } = address;
   switch (kind) {
-    case 'stdio': return { end: stdioEnd() };
+    case 'stdio':
+      return { end: stdioEnd() };
     case 'pipe': {
       const pipe = new Pipe();
       return { end: pipeEnd(pipe, pipe) };
     }
-    case 'file': case 'create': return openFile(sys, address, writesOnly);
-    case 'exec': case 'system': {
+    case 'file':
+    case 'create':
+      return openFile(sys, address, writesOnly);
+    case 'exec':
+    case 'system': {
       const env = new Map(sys.env);
       if (peer !== undefined) env.set('SOCAT_PEERADDR', hostText(peer.address)).set('SOCAT_PEERPORT', `${peer.port}`);
       const argv = kind === 'system' ? ['sh', '-c', first] : first.trim().split(/\s+/);
@@ -38,7 +53,8 @@ Operation<Opened | Accept | string> {
     }
     case 'unix': {
       const socket = sys.unixSocket(absolutePath(sys.cwd, first));
-      return typeof socket === 'string' ? `connect(5, AF=1 "${first}", ${first.length + 2}): ${errorText(socket)}`
+      return typeof socket === 'string'
+        ? `connect(5, AF=1 "${first}", ${first.length + 2}): ${errorText(socket)}`
         : { end: streamEnd(socket) };
     }
     case 'unix-listen': {
@@ -48,23 +64,30 @@ Operation<Opened | Accept | string> {
       }
       return accepting(listener, options.has('fork'), (socket) => ({ end: streamEnd(socket) }));
     }
-    case 'tcp': case 'udp': case 'udp-sendto': return yield* connect(sys, address);
-    default: return listen(sys, address);
+    case 'tcp':
+    case 'udp':
+    case 'udp-sendto':
+      return yield* connect(sys, address);
+    default:
+      return listen(sys, address);
   }
 }
 
-function openFile(sys: Sys, { kind, options, parameters: [name = ''] }: SocatAddress, writesOnly: boolean):
-Opened | string {
+function openFile(
+  sys: Sys,
+  { kind, options, parameters: [name = ''] }: SocatAddress,
+  writesOnly: boolean,
+): Opened | string {
   const path = absolutePath(sys.cwd, name);
   if (/^\/dev\/std(in|out)$/.test(path)) return { end: stdioEnd() };
   const isNew = kind === 'create' || (options.has('creat') && sys.files.stat(path) === undefined);
   const flaw = isNew ? sys.files.write(path, '') : sys.files.trouble(path);
   if (flaw !== undefined) return `open("${name}"): ${flaw}`;
-  return { end: fileEnd(sys, path, writesOnly && options.has('append') ? sys.files.stat(path)?.sizeBytes ?? 0 : 0) };
+  return { end: fileEnd(sys, path, writesOnly && options.has('append') ? (sys.files.stat(path)?.sizeBytes ?? 0) : 0) };
 }
 
 const hostText = (address: Address): string =>
-  (typeof address === 'number' ? formatAddress(address) : `[${formatAddress(address)}]`);
+  typeof address === 'number' ? formatAddress(address) : `[${formatAddress(address)}]`;
 const unbracketed = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');
 
 /** Such as `connect(5, AF=2 10.0.0.1:80, 16): Connection refused`. */
@@ -75,11 +98,19 @@ function failed(call: 'bind' | 'connect', address: Address, port: number, errno:
 }
 
 /** Binds to the address and port of `bind`, which default to every address and to `port`. */
-function bind(socket: Pick<UdpSocket, 'bind'>, { options }: SocatAddress, isIpv6: boolean, port: string):
-string | undefined {
+function bind(
+  socket: Pick<UdpSocket, 'bind'>,
+  { options }: SocatAddress,
+  isIpv6: boolean,
+  port: string,
+): string | undefined {
   const [, host = '', ownPort = port] = /^(\[.*\]|[^:]*)(?::(.*))?$/.exec(options.get('bind') ?? '')!;
-  const address = host === '' ? isIpv6 ? IPV6_UNSPECIFIED : 0
-    : parseAddress(host === 'localhost' ? '127.0.0.1' : unbracketed(host));
+  const address =
+    host === ''
+      ? isIpv6
+        ? IPV6_UNSPECIFIED
+        : 0
+      : parseAddress(host === 'localhost' ? '127.0.0.1' : unbracketed(host));
   const number = portOfService(ownPort);
   if (address === undefined || number === undefined) return `cannot resolve "${host}:${ownPort}"`;
   const errno = socket.bind(address, number);
@@ -93,7 +124,12 @@ function tune(socket: TcpSocket, { options }: SocatAddress): Opened {
 }
 
 function* connect(sys: Sys, typed: SocatAddress): Operation<Opened | string> {
-  const { kind, family, options, parameters: [host = '', service = ''] } = typed;
+  const {
+    kind,
+    family,
+    options,
+    parameters: [host = '', service = ''],
+  } = typed;
   const port = portOfService(service);
   const found = yield* resolve(sys, unbracketed(host), family);
   if (!found.ok || port === undefined) return `getaddrinfo("${host}", "${service}"): Name or service not known`;
@@ -102,22 +138,34 @@ function* connect(sys: Sys, typed: SocatAddress): Operation<Opened | string> {
   if ('sendTo' in socket) {
     Object.assign(socket, { broadcast: options.has('broadcast'), reuseAddress: options.has('reuseaddr') });
   }
-  const flaw = options.has('bind') || options.has('sourceport')
-    ? bind(socket, typed, typeof address !== 'number', options.get('sourceport') ?? '0') : undefined;
+  const flaw =
+    options.has('bind') || options.has('sourceport')
+      ? bind(socket, typed, typeof address !== 'number', options.get('sourceport') ?? '0')
+      : undefined;
   if (flaw !== undefined) return flaw;
   if ('sendTo' in socket) {
     const errno = kind === 'udp' ? socket.connect(address, port) : undefined;
     return errno === undefined ? { end: datagramEnd(socket, address, port) } : failed('connect', address, port, errno);
   }
   const seconds = Number(options.get('connect-timeout'));
-  const made = yield* connectTo(sys, address, port, seconds > 0 ? sys.now() + Math.round(seconds * SECOND) : NEVER,
-    socket);
+  const made = yield* connectTo(
+    sys,
+    address,
+    port,
+    seconds > 0 ? sys.now() + Math.round(seconds * SECOND) : NEVER,
+    socket,
+  );
   if (made === 'timeout') return `connecting to AF=2 ${hostText(address)}:${port}: Connection timed out`;
   return typeof made === 'string' ? failed('connect', address, port, made) : tune(made, typed);
 }
 
 function listen(sys: Sys, typed: SocatAddress): Opened | Accept | string {
-  const { kind, family, options, parameters: [port = ''] } = typed;
+  const {
+    kind,
+    family,
+    options,
+    parameters: [port = ''],
+  } = typed;
   const socket = kind === 'tcp-listen' ? sys.tcpListener() : sys.udpSocket();
   socket.v6only = (options.get('ipv6only') ?? '0') !== '0';
   if ('sendTo' in socket) socket.reuseAddress = options.has('reuseaddr');
@@ -127,7 +175,8 @@ function listen(sys: Sys, typed: SocatAddress): Opened | Accept | string {
     return kind === 'udp-recv' ? { end: datagramEnd(socket) } : meeting(socket, kind === 'udp-recvfrom');
   }
   const errno = socket.listen(5);
-  return errno === undefined ? accepting(socket, options.has('fork'), (made) => tune(made, typed))
+  return errno === undefined
+    ? accepting(socket, options.has('fork'), (made) => tune(made, typed))
     : `listen(5, 5): ${errorText(errno)}`;
 }
 

@@ -25,11 +25,13 @@ export function* socat(sys: Sys, argv: readonly string[]): Operation<number> {
   }
   const [left, right] = words.map(parseAddressWord);
   if (typeof left !== 'object' || typeof right !== 'object') {
-    return fail(sys, typeof left === 'string' ? left : right as string);
+    return fail(sys, typeof left === 'string' ? left : (right as string));
   }
   return yield* withEach(sys, left, !settings.forwards, undefined, (outer, first) =>
     withEach(outer, right, !settings.backwards, first.peer, (inner, second) =>
-      relay(inner, first.end, second.end, settings)));
+      relay(inner, first.end, second.end, settings),
+    ),
+  );
 }
 
 /** Takes the options off `words`. A string is a complaint. */
@@ -52,16 +54,23 @@ function readSettings(sys: Sys, words: string[]): Settings | string {
 
 function fail(sys: Sys, text: string): number {
   const date = calendarAt(sys.wallTime());
-  sys.stderr(`${date.year}/${twoDigits(date.month + 1)}/${twoDigits(date.day)} ${clockText(date)} `
-    + `socat[${sys.pid}] E ${text}\n`);
+  sys.stderr(
+    `${date.year}/${twoDigits(date.month + 1)}/${twoDigits(date.day)} ${clockText(date)} `
+      + `socat[${sys.pid}] E ${text}\n`,
+  );
   return 1;
 }
 
 type Use = (sys: Sys, opened: Opened) => Operation<number>;
 
 /** Opens an address and uses it. With `fork`, a listening address is used once for each client, in a child. */
-function* withEach(sys: Sys, address: SocatAddress, writesOnly: boolean, peer: Opened['peer'], use: Use):
-Operation<number> {
+function* withEach(
+  sys: Sys,
+  address: SocatAddress,
+  writesOnly: boolean,
+  peer: Opened['peer'],
+  use: Use,
+): Operation<number> {
   const opened = yield* open(sys, address, writesOnly, peer);
   if (typeof opened === 'string') return fail(sys, opened);
   if (typeof opened !== 'function') return yield* using(sys, opened, use);
@@ -88,25 +97,33 @@ function* using(sys: Sys, opened: Opened, use: Use): Operation<number> {
 }
 
 function* relay(sys: Sys, left: End, right: End, settings: Settings): Operation<number> {
-  const directions = [...settings.forwards ? [[left, right] as const] : [],
-    ...settings.backwards ? [[right, left] as const] : []];
-  const state: { ended: number; seen: number; activeAt: number; failure?: string } =
-    { ended: 0, seen: 0, activeAt: sys.now() };
+  const directions = [
+    ...(settings.forwards ? [[left, right] as const] : []),
+    ...(settings.backwards ? [[right, left] as const] : []),
+  ];
+  const state: { ended: number; seen: number; activeAt: number; failure?: string } = {
+    ended: 0,
+    seen: 0,
+    activeAt: sys.now(),
+  };
   const news = new Condition(() => state.ended > state.seen);
   for (const [from, to] of directions) {
-    sys.fork(function* copy(child): Operation<number> {
-      for (let piece = yield* from.read(child); piece.length > 0; piece = yield* from.read(child)) {
-        const failure = typeof piece === 'string' ? `read(5): ${piece}` : yield* to.write(child, piece);
-        state.activeAt = child.now();
-        if (failure !== undefined) state.failure = typeof piece === 'string' ? failure : `write(5): ${failure}`;
-        if (failure !== undefined) break;
-        if (child.usesProcessor(1)) yield* child.yieldProcessor();
-      }
-      to.finish?.();
-      Object.assign(state, { ended: state.ended + 1, activeAt: child.now() });
-      news.wake();
-      return 0;
-    }, ['socat']);
+    sys.fork(
+      function* copy(child): Operation<number> {
+        for (let piece = yield* from.read(child); piece.length > 0; piece = yield* from.read(child)) {
+          const failure = typeof piece === 'string' ? `read(5): ${piece}` : yield* to.write(child, piece);
+          state.activeAt = child.now();
+          if (failure !== undefined) state.failure = typeof piece === 'string' ? failure : `write(5): ${failure}`;
+          if (failure !== undefined) break;
+          if (child.usesProcessor(1)) yield* child.yieldProcessor();
+        }
+        to.finish?.();
+        Object.assign(state, { ended: state.ended + 1, activeAt: child.now() });
+        news.wake();
+        return 0;
+      },
+      ['socat'],
+    );
   }
   for (;;) {
     if (state.failure !== undefined) return fail(sys, state.failure);

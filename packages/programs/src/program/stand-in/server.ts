@@ -45,8 +45,13 @@ export function* servePorts(sys: Sys, context: StandInContext): Operation<number
     return refused === undefined;
   });
   sys.caveat('stand-in', `a stand-in ran for ${image}`);
-  sys.stderr(`netreel: ${image} is not simulated; a stand-in ${open.length === 0
-    ? 'runs in its place and listens on no port (--expose adds one)' : `listens on ${open.join(', ')}`}\n`);
+  sys.stderr(
+    `netreel: ${image} is not simulated; a stand-in ${
+      open.length === 0
+        ? 'runs in its place and listens on no port (--expose adds one)'
+        : `listens on ${open.join(', ')}`
+    }\n`,
+  );
   connections.stopOn(STOP_SIGNALS);
   yield* connections.serve();
   return 0;
@@ -57,17 +62,29 @@ function talk(connection: Connection, body: string): Talk {
   const reader = new TextReader();
   let isHttp: boolean | undefined;
   let text = '';
-  const reply = (status: number, close: boolean): HttpReply => ({ status, body, close,
-    fields: [['Server', 'netreel-stand-in'], ['Content-Type', 'application/json'],
-      ['Content-Length', String(bytesOf(body).length)], ['Connection', close ? 'close' : 'keep-alive']] });
+  const reply = (status: number, close: boolean): HttpReply => ({
+    status,
+    body,
+    close,
+    fields: [
+      ['Server', 'netreel-stand-in'],
+      ['Content-Type', 'application/json'],
+      ['Content-Length', String(bytesOf(body).length)],
+      ['Connection', close ? 'close' : 'keep-alive'],
+    ],
+  });
   return {
     closed: () => undefined,
     receive: (bytes) => {
       isHttp ??= REQUEST.test(String.fromCharCode(...bytes.subarray(0, 10)));
       if (text.length + connection.pendingBytes > BUFFER_BYTES_MAX) return connection.hangUp();
       if (!isHttp) return connection.send(bytes.slice());
-      const served = serveRequests(text + reader.read(bytes), (request) => reply(200, !wantsToStay(request)),
-        () => reply(400, true), (status) => `HTTP/1.1 ${status} ${REASONS[status]}`);
+      const served = serveRequests(
+        text + reader.read(bytes),
+        (request) => reply(200, !wantsToStay(request)),
+        () => reply(400, true),
+        (status) => `HTTP/1.1 ${status} ${REASONS[status]}`,
+      );
       text = served.rest;
       connection.send(bytesOf(served.reply));
       if (served.close) connection.hangUp();

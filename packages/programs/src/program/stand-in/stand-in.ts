@@ -10,9 +10,38 @@ import { servePorts } from './server.js';
 const LAUNCHER = /^(?:tini|dumb-init|docker-init|nohup|setsid)$|entrypoint/;
 const USER_SWITCH = /^(?:gosu|su-exec|setuidgid)$/;
 /** Tools and clients that start scripts run before their server. */
-const SET_UP = new Set(['addgroup', 'adduser', 'groupadd', 'groupmod', 'useradd', 'usermod', 'chpasswd', 'install',
-  'update-ca-certificates', 'openssl', 'ssh-keygen', 'git', 'tar', 'unzip', 'rsync', 'jq', 'crontab', 'composer',
-  'apk', 'apt', 'apt-get', 'pip', 'pip3', 'mysql', 'mariadb', 'mysqldump', 'mongo', 'mongosh', 'psql', 'mc']);
+const SET_UP = new Set([
+  'addgroup',
+  'adduser',
+  'groupadd',
+  'groupmod',
+  'useradd',
+  'usermod',
+  'chpasswd',
+  'install',
+  'update-ca-certificates',
+  'openssl',
+  'ssh-keygen',
+  'git',
+  'tar',
+  'unzip',
+  'rsync',
+  'jq',
+  'crontab',
+  'composer',
+  'apk',
+  'apt',
+  'apt-get',
+  'pip',
+  'pip3',
+  'mysql',
+  'mariadb',
+  'mysqldump',
+  'mongo',
+  'mongosh',
+  'psql',
+  'mc',
+]);
 /** Installers of Python packages other than pip. */
 const INSTALLS_PYTHON = /^(?:poetry|pipenv|uv|pdm|conda|mamba) (?:.* )?(?:install|sync|export|create)\b/;
 const SYSTEM_FOLDER = /^(?:\/usr)?\/s?bin\//;
@@ -39,8 +68,12 @@ export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 /** Runs the user's program, unless there is a reason why it cannot run. */
-export function guestOrStandIn(sys: Sys, argv: readonly string[], guest: Program, obstacle: string | undefined):
-  Operation<number> {
+export function guestOrStandIn(
+  sys: Sys,
+  argv: readonly string[],
+  guest: Program,
+  obstacle: string | undefined,
+): Operation<number> {
   if (obstacle === undefined) return guest(sys, argv);
   sys.stderr(`netreel: ${obstacle}\n`);
   return standIn(sys, argv);
@@ -55,9 +88,11 @@ function leaveEmptyFiles({ files, cwd }: Sys, argv: readonly string[]): void {
 
 /** Lines such as `bind *:80` in the files that the command line names. */
 function configuredPorts({ files }: Sys, argv: readonly string[]): readonly string[] {
-  return argv.flatMap((word) => /(?:^|=)(\/.*\.(?:cfg|conf|toml|ya?ml))$/.exec(word)?.[1] ?? [])
+  return argv
+    .flatMap((word) => /(?:^|=)(\/.*\.(?:cfg|conf|toml|ya?ml))$/.exec(word)?.[1] ?? [])
     .flatMap((path) => [...(files.read(path) ?? '').matchAll(/^[ \t]*(?:bind|listen|address)\b[^\n#]*?:(\d{2,5})\b/gm)])
-    .filter(([, port]) => Number(port) <= 0xffff).map(([, port]) => `${port!}/tcp`);
+    .filter(([, port]) => Number(port) <= 0xffff)
+    .map(([, port]) => `${port!}/tcp`);
 }
 
 function launchedBy(name: string, words: readonly string[]): readonly string[] {

@@ -23,7 +23,10 @@ export class Connection {
   private pending: Uint8Array[] = [];
   pendingBytes = 0;
 
-  constructor(readonly socket: TcpSocket, private readonly turnTo: () => void) {
+  constructor(
+    readonly socket: TcpSocket,
+    private readonly turnTo: () => void,
+  ) {
     socket.onReadable = turnTo;
     socket.onWritable = turnTo;
   }
@@ -89,7 +92,10 @@ export class Connections {
   private isCalled = false;
   isStopped = false;
 
-  constructor(private readonly sys: Sys, private readonly service: ConnectionService) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly service: ConnectionService,
+  ) {}
 
   readable(): boolean {
     return this.isCalled || this.busy.size > 0;
@@ -112,7 +118,10 @@ export class Connections {
   }
 
   stopOn(signals: readonly Signal[]): void {
-    for (const signal of signals) this.sys.catchSignal(signal, () => { this.isStopped = true; });
+    for (const signal of signals)
+      this.sys.catchSignal(signal, () => {
+        this.isStopped = true;
+      });
   }
 
   private take(socket: TcpSocket): Connection {
@@ -125,8 +134,12 @@ export class Connections {
   }
 
   /** Connects to another server, beside all else; `reached` hears of it, or why it came to nothing. */
-  dial(host: string, port: number, untilNs: SimTime, reached: (connection: Connection | string) =>
-    Talk | undefined): void {
+  dial(
+    host: string,
+    port: number,
+    untilNs: SimTime,
+    reached: (connection: Connection | string) => Talk | undefined,
+  ): void {
     const { sys } = this;
     const found = (socket: TcpSocket | string): void => {
       if (typeof socket === 'string') {
@@ -138,21 +151,27 @@ export class Connections {
       }
       this.call();
     };
-    sys.fork(function* (own) {
-      const name = yield* resolve(own, host);
-      if (!name.ok) {
-        found('Name or service not known');
-        return 1;
-      }
-      const socket = yield* connectTo(own, name.addresses[0]!, port, untilNs);
-      if (typeof socket !== 'string') {
-        // It is the server's from here on.
-        own.disown(socket);
-        sys.own(socket);
-      }
-      found(typeof socket === 'string' ? socket === 'timeout' ? 'Connection timed out' : errorText(socket) : socket);
-      return 0;
-    }, [sys.processes().find(({ pid }) => pid === sys.pid)?.command[0] ?? ''], { background: true });
+    sys.fork(
+      function* (own) {
+        const name = yield* resolve(own, host);
+        if (!name.ok) {
+          found('Name or service not known');
+          return 1;
+        }
+        const socket = yield* connectTo(own, name.addresses[0]!, port, untilNs);
+        if (typeof socket !== 'string') {
+          // It is the server's from here on.
+          own.disown(socket);
+          sys.own(socket);
+        }
+        found(
+          typeof socket === 'string' ? (socket === 'timeout' ? 'Connection timed out' : errorText(socket)) : socket,
+        );
+        return 0;
+      },
+      [sys.processes().find(({ pid }) => pid === sys.pid)?.command[0] ?? ''],
+      { background: true },
+    );
   }
 
   /** Serves until it is told to stop. */
@@ -206,4 +225,3 @@ export class Connections {
 }
 
 const BACKLOG = 511;
-

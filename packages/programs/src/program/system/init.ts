@@ -25,7 +25,10 @@ export function* foreground(sys: Sys, argv: readonly string[], started?: (pid: n
   const child = sys.spawn(argv);
   if (child === undefined) return 127;
   started?.(child.pid);
-  for (const signal of FORWARDED) sys.catchSignal(signal, () => { sys.kill(child.pid, signal); });
+  for (const signal of FORWARDED)
+    sys.catchSignal(signal, () => {
+      sys.kill(child.pid, signal);
+    });
   for (;;) {
     const status = yield* child.waitOrSignal();
     if (status !== undefined) return status;

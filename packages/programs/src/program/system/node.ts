@@ -5,7 +5,11 @@ import { obstacleToNode } from '../package/node-modules.js';
 import { guestOrStandIn } from '../stand-in/stand-in.js';
 import { exitWith } from './trivial.js';
 
-export const node = guestOr('node', (sys) => {
-  sys.stderr('node: this lab was started without a runtime for Node.js\n');
-  return exitWith(126);
-}, (guest) => (sys, argv) => guestOrStandIn(sys, argv, guest, obstacleToNode(sys, argv)));
+export const node = guestOr(
+  'node',
+  (sys) => {
+    sys.stderr('node: this lab was started without a runtime for Node.js\n');
+    return exitWith(126);
+  },
+  (guest) => (sys, argv) => guestOrStandIn(sys, argv, guest, obstacleToNode(sys, argv)),
+);

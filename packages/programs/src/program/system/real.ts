@@ -5,16 +5,25 @@ import type { RealProgram, Signal, Sys, TextSource } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 
 /** What a real program decides about itself. SIGKILL, SIGSTOP and SIGCONT need no passing on. */
-const PASSED: readonly Signal[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGTERM',
-  'SIGWINCH'];
+const PASSED: readonly Signal[] = [
+  'SIGHUP',
+  'SIGINT',
+  'SIGQUIT',
+  'SIGUSR1',
+  'SIGUSR2',
+  'SIGALRM',
+  'SIGTERM',
+  'SIGWINCH',
+];
 const NOT_ALLOWED = 126;
 
 export function* real(sys: Sys, argv: readonly string[]): Operation<number> {
   const program = started(sys, argv);
   if (program !== undefined) return yield* standIn(sys, program);
   const name = (argv[0] ?? '').replace(/^.*\//, '');
-  sys.stderr(`${name}: this lab may run no programs of your machine; \`netreel up --real ${name}\` starts one ` +
-    'that may\n');
+  sys.stderr(
+    `${name}: this lab may run no programs of your machine; \`netreel up --real ${name}\` starts one ` + 'that may\n',
+  );
   return NOT_ALLOWED;
 }
 
@@ -27,12 +36,22 @@ export function* machine(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 function started(sys: Sys, argv: readonly string[]): RealProgram | undefined {
-  const { env, cwd, credentials: { uid, gid } } = sys;
+  const {
+    env,
+    cwd,
+    credentials: { uid, gid },
+  } = sys;
   const terminal = sys.isTerminal(0) && sys.isTerminal(1) ? sys.terminal : undefined;
   // The real program has one of its own, which shows what is typed and knows the keys.
   if (terminal !== undefined) Object.assign(terminal, { echo: false, lineEditing: false, keySignals: false });
-  return sys.net.startReal?.({ argv, env: [...env].map(([name, value]) => `${name}=${value}`), cwd, uid, gid,
-    terminal });
+  return sys.net.startReal?.({
+    argv,
+    env: [...env].map(([name, value]) => `${name}=${value}`),
+    cwd,
+    uid,
+    gid,
+    terminal,
+  });
 }
 
 function* standIn(sys: Sys, program: RealProgram): Operation<number> {

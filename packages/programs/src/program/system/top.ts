@@ -43,19 +43,26 @@ export function* top(sys: Sys, argv: readonly string[]): Operation<number> {
 function report(sys: Sys): readonly string[] {
   const { totalKb, freeKb, sharedKb, cacheKb } = MEMORY;
   const rows = sys.processes();
-  const lines = rows.map(({ pid, parentPid, uid, state, command }) =>
-    `${String(pid).padStart(5)} ${String(parentPid).padStart(5)} `
-    + `${(userName(sys.files, uid) ?? String(uid)).slice(0, 8).padEnd(8)} ${pid === sys.pid ? 'R' : state}     1316`
-    + `   0%   0% ${command.join(' ')}`);
-  return [`Mem: ${totalKb - freeKb}K used, ${freeKb}K free, ${sharedKb}K shrd, 0K buff, ${cacheKb}K cached`,
+  const lines = rows.map(
+    ({ pid, parentPid, uid, state, command }) =>
+      `${String(pid).padStart(5)} ${String(parentPid).padStart(5)} `
+      + `${(userName(sys.files, uid) ?? String(uid)).slice(0, 8).padEnd(8)} ${pid === sys.pid ? 'R' : state}     1316`
+      + `   0%   0% ${command.join(' ')}`,
+  );
+  return [
+    `Mem: ${totalKb - freeKb}K used, ${freeKb}K free, ${sharedKb}K shrd, 0K buff, ${cacheKb}K cached`,
     'CPU:   0% usr   0% sys   0% nic 100% idle   0% io   0% irq   0% sirq',
-    `Load average: 0.00 0.00 0.00 1/${rows.length} ${rows.at(-1)?.pid ?? sys.pid}`, HEADING, ...lines];
+    `Load average: 0.00 0.00 0.00 1/${rows.length} ${rows.at(-1)?.pid ?? sys.pid}`,
+    HEADING,
+    ...lines,
+  ];
 }
 
 function screen(sys: Sys): string {
   const [rows, columns] = [sys.terminal?.rows || USUAL_SCREEN.rows, sys.terminal?.columns || USUAL_SCREEN.columns];
-  const lines = report(sys).slice(0, rows).map((line) =>
-    (line === HEADING ? `\x1b[7m${line.slice(0, columns)}\x1b[m` : line.slice(0, columns)));
+  const lines = report(sys)
+    .slice(0, rows)
+    .map((line) => (line === HEADING ? `\x1b[7m${line.slice(0, columns)}\x1b[m` : line.slice(0, columns)));
   return `${CLEAR}${lines.join('\n')}\r`;
 }
 
@@ -63,9 +70,14 @@ function screen(sys: Sys): string {
 class Waiter {
   private exitCode: number | undefined;
 
-  constructor(private readonly sys: Sys, private readsKeys: boolean) {
+  constructor(
+    private readonly sys: Sys,
+    private readsKeys: boolean,
+  ) {
     for (const signal of FATAL_SIGNALS) {
-      sys.catchSignal(signal, () => { this.exitCode = 128 + SIGNAL_NAMES.indexOf(signal.slice('SIG'.length)); });
+      sys.catchSignal(signal, () => {
+        this.exitCode = 128 + SIGNAL_NAMES.indexOf(signal.slice('SIG'.length));
+      });
     }
   }
 
@@ -75,8 +87,12 @@ class Waiter {
     const { stdin } = sys;
     const until = sys.now() + delayNs;
     const keyboard = {
-      get onReadable(): (() => void) | undefined { return stdin.onReadable; },
-      set onReadable(listener: (() => void) | undefined) { stdin.onReadable = listener; },
+      get onReadable(): (() => void) | undefined {
+        return stdin.onReadable;
+      },
+      set onReadable(listener: (() => void) | undefined) {
+        stdin.onReadable = listener;
+      },
       readable: (): boolean => this.takeKeys(),
     };
     while (this.exitCode === undefined && sys.now() < until) {

@@ -9,8 +9,10 @@ const APT_FAILED = 100;
 export function* upgradeEngine(sys: Sys, services: ServiceControl, wanted: string): Operation<number> {
   const version = engineNamed(wanted.replace(/^5:|\.?\*$|[-~].*/g, ''));
   if (version === undefined) {
-    sys.stderr(`E: Version '${wanted}' for 'docker-ce' was not found\n`
-      + `netreel: the engine versions are ${engineVersions.join(', ')}\n`);
+    sys.stderr(
+      `E: Version '${wanted}' for 'docker-ce' was not found\n`
+        + `netreel: the engine versions are ${engineVersions.join(', ')}\n`,
+    );
     return APT_FAILED;
   }
   const { release } = engineReleases[version];

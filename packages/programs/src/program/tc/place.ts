@@ -6,7 +6,10 @@ import { ETHERTYPE } from '@netreel/wire';
 import { type Call, WRONG_CALL } from '../iproute2/call.js';
 
 /** `1:3`; both are 0 for `root`. */
-export interface ClassId { readonly major: number; readonly minor: number }
+export interface ClassId {
+  readonly major: number;
+  readonly minor: number;
+}
 
 /** What a command has named. */
 export interface Place {
@@ -20,8 +23,12 @@ export interface Place {
 }
 
 /** What `protocol` may name. */
-export const ETHER_TYPES: ReadonlyMap<string, number> = new Map([['all', 0], ['ip', ETHERTYPE.ipv4],
-  ['ipv6', ETHERTYPE.ipv6], ['arp', ETHERTYPE.arp]]);
+export const ETHER_TYPES: ReadonlyMap<string, number> = new Map([
+  ['all', 0],
+  ['ip', ETHERTYPE.ipv4],
+  ['ipv6', ETHERTYPE.ipv6],
+  ['arp', ETHERTYPE.arp],
+]);
 
 /** Reads up to the kind of qdisc or filter; a number is the exit status of a wrong word. */
 export function readPlace(call: Call): Place | number {
@@ -55,7 +62,8 @@ export function readPlace(call: Call): Place | number {
 /** `root`, `1:` or `1:3`, in hexadecimal. */
 export function readClassId(text: string): ClassId | undefined {
   const [whole, major, minor] = /^([\da-f]{0,4}):([\da-f]{0,4})$/i.exec(text === 'root' ? ':' : text) ?? [];
-  return whole === undefined ? undefined
+  return whole === undefined
+    ? undefined
     : { major: Number.parseInt(`0${major!}`, 16), minor: Number.parseInt(`0${minor!}`, 16) };
 }
 

@@ -1,7 +1,14 @@
 // tc of iproute2 6.1: the qdiscs of a link, and the classes of those that have any.
 
-import { LINK_KINDS, type QdiscRow, type QdiscSpec, bandsOf, formatQdiscSettings, parseQdisc,
-  sizeText } from '@netreel/kernel';
+import {
+  LINK_KINDS,
+  type QdiscRow,
+  type QdiscSpec,
+  bandsOf,
+  formatQdiscSettings,
+  parseQdisc,
+  sizeText,
+} from '@netreel/kernel';
 import type { LinkRow, Sys } from '@netreel/process';
 import { Call, REFUSED, WRONG_CALL, isShort } from '../iproute2/call.js';
 import { isShow } from '../iproute2/link-show.js';
@@ -9,15 +16,20 @@ import { readOptions } from '../iproute2/options.js';
 import { addFilter, deleteFilters, showFilters } from './filter.js';
 import { type Place, hex, qdiscsOf, readPlace } from './place.js';
 
-const USAGE = 'Usage:\ttc [ OPTIONS ] OBJECT { COMMAND | help }\nwhere  OBJECT := { qdisc | class | filter }\n'
+const USAGE =
+  'Usage:\ttc [ OPTIONS ] OBJECT { COMMAND | help }\nwhere  OBJECT := { qdisc | class | filter }\n'
   + '       OPTIONS := { -V[ersion] | -s[tatistics] | -d[etails] | -n[etns] name }\n';
 
 type Verb = (call: Call, place: Place) => number;
 
 const OBJECTS: Readonly<Record<string, Readonly<Record<string, Verb>>>> = {
-  qdisc: { show: showQdiscs, add: (call, place) => setQdisc(call, place, 'add'),
+  qdisc: {
+    show: showQdiscs,
+    add: (call, place) => setQdisc(call, place, 'add'),
     change: (call, place) => setQdisc(call, place, 'change'),
-    replace: (call, place) => setQdisc(call, place, 'replace'), delete: deleteQdisc },
+    replace: (call, place) => setQdisc(call, place, 'replace'),
+    delete: deleteQdisc,
+  },
   class: { show: showClasses },
   filter: { show: showFilters, add: addFilter, delete: deleteFilters },
 };
@@ -33,7 +45,8 @@ export function tc(sys: Sys, argv: readonly string[]): number {
   const verbs = OBJECTS[name]!;
   const chosen = isShow(verb) || verb === 'ls' ? 'show' : Object.keys(verbs).find((each) => isShort(verb, each));
   if (chosen === undefined) {
-    return /^(add|change|replace|del(ete)?|get|link)$/.test(verb) ? call.fail(`tc: "${name} ${verb}" is not simulated`)
+    return /^(add|change|replace|del(ete)?|get|link)$/.test(verb)
+      ? call.fail(`tc: "${name} ${verb}" is not simulated`)
       : call.fail(`Command "${verb}" is unknown, try "tc ${name} help".`, WRONG_CALL);
   }
   if (read.options.json) return call.fail('tc: -json is not simulated');
@@ -66,7 +79,10 @@ function specOf(call: Call, { link, parent, handle }: Place): QdiscSpec | number
 }
 
 function showQdiscs(call: Call, { link: only, parent }: Place): number {
-  const { sys: { net }, options } = call;
+  const {
+    sys: { net },
+    options,
+  } = call;
   for (const link of only === undefined ? net.links() : [only]) {
     const device = only === undefined ? `dev ${link.name} ` : '';
     const rows = qdiscsOf(net, link);
@@ -75,20 +91,32 @@ function showQdiscs(call: Call, { link: only, parent }: Place): number {
     }
     for (const row of rows) {
       if (parent !== undefined && (row.parent !== parent.major || row.band !== parent.minor)) continue;
-      const place = row.parent === 0 ? `root refcnt ${LINK_KINDS[link.kind].queues + 1}`
-        : `parent ${hex(row.parent)}:${hex(row.band)}`;
-      call.print(`qdisc ${row.settings.kind} ${hex(row.handle)}: ${device}${place} `
-        + `${formatQdiscSettings(row.settings)}\n${options.statistics ? statistics(call, link, row) : ''}`);
+      const place =
+        row.parent === 0
+          ? `root refcnt ${LINK_KINDS[link.kind].queues + 1}`
+          : `parent ${hex(row.parent)}:${hex(row.band)}`;
+      call.print(
+        `qdisc ${row.settings.kind} ${hex(row.handle)}: ${device}${place} `
+          + `${formatQdiscSettings(row.settings)}\n${options.statistics ? statistics(call, link, row) : ''}`,
+      );
     }
   }
   return 0;
 }
 
 function statistics({ sys }: Call, link: LinkRow, row?: QdiscRow): string {
-  const { sentBytes = 0, sentPackets = 0, dropped = 0, overlimits = 0, backlogBytes = 0, backlogPackets = 0 } =
-    (row && sys.net.gauges.qdisc(link, row.handle)) ?? {};
-  return ` Sent ${sentBytes} bytes ${sentPackets} pkt (dropped ${dropped}, overlimits ${overlimits} requeues 0) \n`
-    + ` backlog ${sizeText(backlogBytes)} ${backlogPackets}p requeues 0\n`;
+  const {
+    sentBytes = 0,
+    sentPackets = 0,
+    dropped = 0,
+    overlimits = 0,
+    backlogBytes = 0,
+    backlogPackets = 0,
+  } = (row && sys.net.gauges.qdisc(link, row.handle)) ?? {};
+  return (
+    ` Sent ${sentBytes} bytes ${sentPackets} pkt (dropped ${dropped}, overlimits ${overlimits} requeues 0) \n`
+    + ` backlog ${sizeText(backlogBytes)} ${backlogPackets}p requeues 0\n`
+  );
 }
 
 function showClasses(call: Call, { link }: Place): number {
@@ -97,8 +125,10 @@ function showClasses(call: Call, { link }: Place): number {
     for (let band = 1; band <= bandsOf(settings); band++) {
       const leaf = rows.find((row) => row.parent === handle && row.band === band);
       if (leaf === undefined && settings.kind === 'netem') continue;
-      call.print(`class ${settings.kind} ${hex(handle)}:${hex(band)} parent ${hex(handle)}: `
-        + `${leaf === undefined ? '' : `leaf ${hex(leaf.handle)}: `}\n`);
+      call.print(
+        `class ${settings.kind} ${hex(handle)}:${hex(band)} parent ${hex(handle)}: `
+          + `${leaf === undefined ? '' : `leaf ${hex(leaf.handle)}: `}\n`,
+      );
     }
   }
   return 0;

@@ -8,8 +8,11 @@ const VARIABLE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
 /** With an argument, only the variables that it names are replaced. */
 export function* envsubst(sys: Sys, argv: readonly string[]): Operation<number> {
   const named = new Set([...(argv[1] ?? '').matchAll(VARIABLE)].map(([, plain, braced]) => plain ?? braced));
-  sys.stdout(substituted(yield* sys.readAll(), (name) =>
-    (argv.length === 1 || named.has(name) ? sys.env.get(name) ?? '' : undefined)));
+  sys.stdout(
+    substituted(yield* sys.readAll(), (name) =>
+      argv.length === 1 || named.has(name) ? (sys.env.get(name) ?? '') : undefined,
+    ),
+  );
   return 0;
 }
 

@@ -8,8 +8,17 @@ import { bytesOf, textOf } from '@netreel/process';
  */
 export type EscapeStyle = 'echo' | 'format' | 'quoted';
 
-const LETTERS: Readonly<Record<string, string>> = { 'a': '\x07', 'b': '\b', 'e': '\x1b', 'E': '\x1b', 'f': '\f',
-  'n': '\n', 'r': '\r', 't': '\t', 'v': '\v' };
+const LETTERS: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  e: '\x1b',
+  E: '\x1b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+};
 const SEQUENCES: Readonly<Record<EscapeStyle, RegExp>> = {
   echo: /\\(?:([abefnrtv\\])|x([\da-fA-F]{1,2})|0?([0-3][0-7]{0,2}|[4-7][0-7]?)|(c[^]*))/g,
   format: /\\(?:([abefnrtv\\])|x([\da-fA-F]{1,2})|([0-3][0-7]{0,2}|[4-7][0-7]?)|(c[^]*))/g,
@@ -17,8 +26,10 @@ const SEQUENCES: Readonly<Record<EscapeStyle, RegExp>> = {
 };
 
 /** `stopped`: `\c` has cut the text short. */
-export function unescaped(text: string, style: EscapeStyle = 'echo'):
-  { readonly out: string; readonly stopped: boolean } {
+export function unescaped(
+  text: string,
+  style: EscapeStyle = 'echo',
+): { readonly out: string; readonly stopped: boolean } {
   let stopped = false;
   let hasHighBytes = false;
   const out = text.replace(SEQUENCES[style], (_whole, letter?: string, hex?: string, octal?: string, other = '') => {

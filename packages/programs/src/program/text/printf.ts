@@ -44,8 +44,11 @@ class Printer {
   exitCode = 0;
   private pending = '';
 
-  constructor(private readonly sys: Sys, private readonly words: readonly string[],
-    private readonly style: BuiltinStyle) {}
+  constructor(
+    private readonly sys: Sys,
+    private readonly words: readonly string[],
+    private readonly style: BuiltinStyle,
+  ) {}
 
   /** False when nothing more is to be printed. */
   *print(format: string): Operation<boolean> {
@@ -103,7 +106,7 @@ class Printer {
   private text(kind: string): ReturnType<typeof unescaped> {
     const word = this.words[this.next++] ?? '';
     if (kind === 'b') return unescaped(word);
-    return { out: kind === 'c' ? word[0] ?? '\0' : kind === 'q' ? backslashed(word) : word, stopped: false };
+    return { out: kind === 'c' ? (word[0] ?? '\0') : kind === 'q' ? backslashed(word) : word, stopped: false };
   }
 
   private number(flags: string, digits: number, kind: string): string {
@@ -144,5 +147,5 @@ function backslashed(text: string): string {
   if (/\p{Cc}/u.test(text)) {
     return `$'${text.replace(/[\\']/g, '\\$&').replace(/\n/g, '\\n').replace(/\t/g, '\\t').replace(/\r/g, '\\r')}'`;
   }
-  return text.replace(/[ !"$&'()*,;<>?[\\\]^`{|}]|^[#~]/g, '\\$&') || '\'\'';
+  return text.replace(/[ !"$&'()*,;<>?[\\\]^`{|}]|^[#~]/g, '\\$&') || "''";
 }

@@ -18,8 +18,12 @@ describe('texts whose size somebody chose', () => {
     expect(typed('seq 1 100000 | tail -n 1').stdout).toBe('100000\n');
   });
 
-  it.each(['x=abcdefgh; for i in $(seq 40); do x=$x$x; done', "awk 'BEGIN { x = \"a\"; while (1) x = x x }'",
-    "awk 'BEGIN { $1000000000 = 1 }'", 'shuf -i 1-1000000000'])('end who keeps too much: %s', (line) => {
+  it.each([
+    'x=abcdefgh; for i in $(seq 40); do x=$x$x; done',
+    'awk \'BEGIN { x = "a"; while (1) x = x x }\'',
+    "awk 'BEGIN { $1000000000 = 1 }'",
+    'shuf -i 1-1000000000',
+  ])('end who keeps too much: %s', (line) => {
     const { stderr, exitCode, faults } = typed(line);
     expect([stderr.replace(/^\w+: /, ''), exitCode, faults]).toEqual(['out of memory\n', 1, []]);
   });
@@ -30,12 +34,20 @@ describe('texts whose size somebody chose', () => {
 });
 
 describe('what is nested beyond measure', () => {
-  it.each([nested(10_000, '(', 'echo', ')'), `echo ${nested(5000, '${a:-', 'x', '}')}`,
-    `echo $((${nested(10_000, '(', '1', ')')}))`, `echo $((${'-'.repeat(10_000)}1))`,
-    `awk 'BEGIN { print ${nested(10_000, '(', '1', ')')} }'`, `[ ${nested(3000, '\\( ', 'a', ' \\)')} ]`,
-    `expr ${nested(3000, '\\( ', 'a', ' \\)')}`, `sed '${nested(5000, '{', 'p', '}')}'`,
-    'f() { if true; then f; fi; }; f', 'f() { { { f; }; }; }; f', 'e="eval \\$e"; eval $e',
-    'f() { while true; do case a in a) f;; esac; done; }; f'])('is refused: %.40s', (line) => {
+  it.each([
+    nested(10_000, '(', 'echo', ')'),
+    `echo ${nested(5000, '${a:-', 'x', '}')}`,
+    `echo $((${nested(10_000, '(', '1', ')')}))`,
+    `echo $((${'-'.repeat(10_000)}1))`,
+    `awk 'BEGIN { print ${nested(10_000, '(', '1', ')')} }'`,
+    `[ ${nested(3000, '\\( ', 'a', ' \\)')} ]`,
+    `expr ${nested(3000, '\\( ', 'a', ' \\)')}`,
+    `sed '${nested(5000, '{', 'p', '}')}'`,
+    'f() { if true; then f; fi; }; f',
+    'f() { { { f; }; }; }; f',
+    'e="eval \\$e"; eval $e',
+    'f() { while true; do case a in a) f;; esac; done; }; f',
+  ])('is refused: %.40s', (line) => {
     const { stderr, faults } = typed(line, 5);
     expect(stderr).toMatch(/nested too deeply\n$/);
     expect(faults).toEqual([]);

@@ -11,20 +11,31 @@ const [SOME_FAILED, ABORTED, KILLED, NOT_FOUND] = [123, 124, 125, 127];
 
 export function* xargs(sys: Sys, argv: readonly string[]): Operation<number> {
   // -e and -i may have their value right behind them, and nowhere else.
-  const end = argv.findIndex((word, place) => place > 0 && !word.startsWith('-')
-    && !/^-[nsIPEa]$/.test(argv[place - 1]!));
-  const words = argv.flatMap((word, place) => (!/^-[ei]/.test(word) || (end >= 0 && place >= end) ? [word]
-    : word === '-e' ? [] : [`-${word[1]!.toUpperCase()}`, word.slice(2) || '{}']));
-  const parsed = busyboxOptions(sys, words, 'prtx0', 'nsIPEa', { permute: false, refused: 'p',
-    long: { 'no-run-if-empty': 'r' } });
+  const end = argv.findIndex(
+    (word, place) => place > 0 && !word.startsWith('-') && !/^-[nsIPEa]$/.test(argv[place - 1]!),
+  );
+  const words = argv.flatMap((word, place) =>
+    !/^-[ei]/.test(word) || (end >= 0 && place >= end)
+      ? [word]
+      : word === '-e'
+        ? []
+        : [`-${word[1]!.toUpperCase()}`, word.slice(2) || '{}'],
+  );
+  const parsed = busyboxOptions(sys, words, 'prtx0', 'nsIPEa', {
+    permute: false,
+    refused: 'p',
+    long: { 'no-run-if-empty': 'r' },
+  });
   if (typeof parsed === 'number') return parsed;
   const file = parsed.values.get('a') ?? '-';
   const input = yield* readInput(sys, file);
   if (typeof input !== 'string') throw new ProgramFailure(`can't open '${file}': ${input.reason}`, 1);
   const atOnce = wholeNumber(parsed.values.get('P') ?? '1', 0, INT_MAX) || 100;
   const running = new Set<Child>();
-  const waitable = { onReadable: undefined as (() => void) | undefined,
-    readable: () => [...running].some(({ exitCode }) => exitCode !== undefined) };
+  const waitable = {
+    onReadable: undefined as (() => void) | undefined,
+    readable: () => [...running].some(({ exitCode }) => exitCode !== undefined),
+  };
   let status = 0;
   /** Waits until so many commands at most are running. */
   function* settle(most: number): Operation<void> {
@@ -39,7 +50,7 @@ export function* xargs(sys: Sys, argv: readonly string[]): Operation<number> {
     yield* settle(atOnce - 1);
     if (status > SOME_FAILED) break;
     if (parsed.flags.has('t')) sys.stderr(`${line.join(' ')}\n`);
-    const child = sys.spawn(line, { ...file === '-' ? { input: '' } : {}, ended: () => waitable.onReadable?.() });
+    const child = sys.spawn(line, { ...(file === '-' ? { input: '' } : {}), ended: () => waitable.onReadable?.() });
     if (child === undefined) throw new ProgramFailure(`${line[0]!}: No such file or directory`, NOT_FOUND);
     running.add(child);
   }
@@ -56,8 +67,13 @@ function statusAfter(sys: Sys, { exitCode, endedBy }: Child): number {
 function* commandLines({ flags, values, rest }: ParsedOptions, input: string): Iterable<readonly string[]> {
   const command = rest.length === 0 ? ['echo'] : rest;
   const mark = values.get('I');
-  const all = flags.has('0') ? linesOf(input, '\0') : mark === undefined ? quotedWords(input)
-    : linesOf(input).map((line) => line.trimStart()).filter((line) => line !== '');
+  const all = flags.has('0')
+    ? linesOf(input, '\0')
+    : mark === undefined
+      ? quotedWords(input)
+      : linesOf(input)
+          .map((line) => line.trimStart())
+          .filter((line) => line !== '');
   const last = all.findIndex((word) => word === values.get('E'));
   const words = last < 0 ? all : all.slice(0, last);
   if (mark !== undefined) {

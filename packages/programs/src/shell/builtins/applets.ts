@@ -36,6 +36,10 @@ export function* printf({ shell, state, argv, print }: BuiltinCall): Operation<n
 
 export function runTest(shell: Shell, argv: readonly string[]): number {
   const { state, expander } = shell;
-  return evaluateTest(withStreams(shell, () => undefined), argv, state.appletPrefix,
-    state.isBash ? (name) => expander.lookUp(name) !== undefined : undefined);
+  return evaluateTest(
+    withStreams(shell, () => undefined),
+    argv,
+    state.appletPrefix,
+    state.isBash ? (name) => expander.lookUp(name) !== undefined : undefined,
+  );
 }

@@ -24,8 +24,9 @@ export function optionsOf(argv: readonly string[], plain: string, valued = ''): 
   const parsed = parseOptions(argv, plain, valued, false);
   if (typeof parsed !== 'string') return parsed;
   const letter = /'(.)'$/.exec(parsed)?.[1] ?? '-';
-  throw new ShellError(parsed.startsWith('option requires') ? `no arg for -${letter} option`
-    : `illegal option -${letter}`);
+  throw new ShellError(
+    parsed.startsWith('option requires') ? `no arg for -${letter} option` : `illegal option -${letter}`,
+  );
 }
 
 /** An argument that must be a whole number. */

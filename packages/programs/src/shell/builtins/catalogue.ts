@@ -16,8 +16,25 @@ import { ulimit } from './ulimit.js';
 const test: Builtin = ({ shell, argv }) => runTest(shell, argv);
 
 /** In ash their errors end a script, and the assignments in front of them stay. */
-const SPECIAL: ReadonlySet<string> = new Set([':', '.', 'break', 'continue', 'eval', 'exec', 'exit', 'export', 'local',
-  'readonly', 'return', 'set', 'shift', 'source', 'times', 'trap', 'unset']);
+const SPECIAL: ReadonlySet<string> = new Set([
+  ':',
+  '.',
+  'break',
+  'continue',
+  'eval',
+  'exec',
+  'exit',
+  'export',
+  'local',
+  'readonly',
+  'return',
+  'set',
+  'shift',
+  'source',
+  'times',
+  'trap',
+  'unset',
+]);
 
 /** Made on first use, since some of the builtins import this module. */
 let tables: { readonly ash: ReadonlyMap<string, Builtin>; readonly bash: ReadonlyMap<string, Builtin> } | undefined;
@@ -30,13 +47,63 @@ export function builtinNamed({ isBash }: ShellState, name: string): Builtin | un
 }
 
 const ofAsh = (): Readonly<Record<string, Builtin>> => ({
-  ':': () => 0, '.': source, '[': test, '[[': test, alias, break: leaveLoop, cd, chdir: cd, command,
-  continue: leaveLoop, echo, eval: evaluate, exec, exit, export: declare, false: () => 1, getopts, hash, jobs, kill,
-  let: ({ shell, argv }) => Number(!argv.slice(1).map((word) => shell.expander.calculate(word)).at(-1)),
-  local: declare, printf, pwd, read, readonly: declare, return: returnFrom, set, shift, source, test, trap,
-  true: () => 0, type, ulimit, umask, unalias, unset, wait,
+  ':': () => 0,
+  '.': source,
+  '[': test,
+  '[[': test,
+  alias,
+  'break': leaveLoop,
+  cd,
+  'chdir': cd,
+  command,
+  'continue': leaveLoop,
+  echo,
+  'eval': evaluate,
+  exec,
+  exit,
+  'export': declare,
+  'false': () => 1,
+  getopts,
+  hash,
+  jobs,
+  kill,
+  'let': ({ shell, argv }) =>
+    Number(
+      !argv
+        .slice(1)
+        .map((word) => shell.expander.calculate(word))
+        .at(-1),
+    ),
+  'local': declare,
+  printf,
+  pwd,
+  read,
+  'readonly': declare,
+  'return': returnFrom,
+  set,
+  shift,
+  source,
+  test,
+  trap,
+  'true': () => 0,
+  type,
+  ulimit,
+  umask,
+  unalias,
+  unset,
+  wait,
 });
 
 const ofBash = (): Readonly<Record<string, Builtin>> => ({
-  builtin, compgen, declare, dirs, disown, mapfile, popd, pushd, readarray: mapfile, shopt, typeset: declare,
+  builtin,
+  compgen,
+  declare,
+  dirs,
+  disown,
+  mapfile,
+  popd,
+  pushd,
+  readarray: mapfile,
+  shopt,
+  typeset: declare,
 });

@@ -10,7 +10,10 @@ import { type BuiltinCall, optionsOf } from './call.js';
 const OF_DECLARE = 'aAfFgilnprtux';
 /** By builtin: its options in ash and in bash, and the attribute that it gives. */
 const FORMS: Readonly<Record<string, readonly [ash: string, bash: string, implied: string]>> = {
-  export: ['np', 'fnp', 'x'], readonly: ['p', 'aAfp', 'r'], local: ['', OF_DECLARE, ''] };
+  export: ['np', 'fnp', 'x'],
+  readonly: ['p', 'aAfp', 'r'],
+  local: ['', OF_DECLARE, ''],
+};
 
 interface Request {
   /** The letters behind `-` and behind `+`. */
@@ -20,7 +23,10 @@ interface Request {
 }
 
 export function declare(call: BuiltinCall): number {
-  const { state, argv: [builtin] } = call;
+  const {
+    state,
+    argv: [builtin],
+  } = call;
   const request = requestOf(call);
   const { on, words } = request;
   if (/f/i.test(on)) return declareFunctions(call, request);
@@ -56,12 +62,17 @@ function requestOf({ state, argv }: BuiltinCall): Request {
     else off += letters;
   }
   const words = argv.slice(at);
-  return implied === 'x' && on.includes('n') ? { on: on.replace('n', ''), off: 'x', words }
+  return implied === 'x' && on.includes('n')
+    ? { on: on.replace('n', ''), off: 'x', words }
     : { on: on + implied, off, words };
 }
 
-function declareVariable({ shell, state: { variables } }: BuiltinCall, { on, off }: Request, name: string,
-  value: string | undefined): void {
+function declareVariable(
+  { shell, state: { variables } }: BuiltinCall,
+  { on, off }: Request,
+  name: string,
+  value: string | undefined,
+): void {
   if (on.includes('n')) return variables.put(name, value ?? variables.own(name)?.value, 'n');
   const target = off.includes('n') ? name : variables.resolve(name);
   if (off.includes('r')) variables.writable(name);
@@ -94,21 +105,25 @@ function list({ shell, state, argv, print }: BuiltinCall, { on, words }: Request
       status = 1;
     } else if ([...on.replace(/[pg]/g, '')].every((flag) => flagsOf(variable).includes(flag))) {
       const { value } = variable;
-      print(state.isBash ? `declare -${flagsOf(variable) || '-'} ${name}${bashValue(value)}\n`
-        : `${argv[0]!} ${name}${typeof value === 'string' ? `=${singleQuoted(value)}` : ''}\n`);
+      print(
+        state.isBash
+          ? `declare -${flagsOf(variable) || '-'} ${name}${bashValue(value)}\n`
+          : `${argv[0]!} ${name}${typeof value === 'string' ? `=${singleQuoted(value)}` : ''}\n`,
+      );
     }
   }
   return status;
 }
 
 const flagsOf = ({ value, flags }: Variable): string =>
-  (value instanceof ShellArray ? value.isAssociative ? 'A' : 'a' : '') + [...flags].sort().join('');
+  (value instanceof ShellArray ? (value.isAssociative ? 'A' : 'a') : '') + [...flags].sort().join('');
 
 /** `=VALUE` as bash lists it; empty for a variable without one. */
 export function bashValue(value: Variable['value']): string {
   if (!(value instanceof ShellArray)) return value === undefined ? '' : `=${doubleQuoted(value)}`;
-  const elements = value.keys().map((key) =>
-    `[${/^\w+$/.test(key) ? key : doubleQuoted(key)}]=${doubleQuoted(value.get(key)!)}`);
+  const elements = value
+    .keys()
+    .map((key) => `[${/^\w+$/.test(key) ? key : doubleQuoted(key)}]=${doubleQuoted(value.get(key)!)}`);
   return `=(${elements.join(' ')}${value.isAssociative && value.count > 0 ? ' ' : ''})`;
 }
 

@@ -16,7 +16,7 @@ export function exit({ shell, state, argv }: BuiltinCall): number {
 export function returnFrom({ state, argv }: BuiltinCall): number {
   // Scripts of bash find out by this error that they are not being sourced.
   if (state.isBash && state.calls.every(({ name, scope }) => name === 'main' && scope === undefined)) {
-    throw new ShellError('can only `return\' from a function or sourced script');
+    throw new ShellError("can only `return' from a function or sourced script");
   }
   const status = statusOf(argv[1], state.isBash);
   state.flow = { kind: 'return', hasStatus: status !== undefined };
@@ -45,8 +45,10 @@ export function* source({ shell, sys, state, argv }: BuiltinCall): Operation<num
   const [name, ...words] = optionsOf(argv, '').rest;
   if (name === undefined) return 2;
   const folders = name.includes('/') ? [] : (state.variables.get('PATH') ?? '').split(':');
-  const file = folders.map((folder) => `${folder || '.'}/${name}`)
-    .find((path) => sys.files.stat(absolutePath(sys.cwd, path))?.kind === 'file') ?? name;
+  const file =
+    folders
+      .map((folder) => `${folder || '.'}/${name}`)
+      .find((path) => sys.files.stat(absolutePath(sys.cwd, path))?.kind === 'file') ?? name;
   const path = absolutePath(sys.cwd, file);
   const input = shell.descriptors.get(descriptorAt(shell, path, '<') ?? -1)?.source;
   const text = input === undefined ? sys.files.read(path) : yield* sys.readAll(input);

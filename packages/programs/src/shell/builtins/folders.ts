@@ -5,11 +5,23 @@ import { ShellError } from '../error.js';
 import { type BuiltinCall, optionsOf } from './call.js';
 
 export function cd(call: BuiltinCall): number {
-  const { sys, state: { variables, options }, argv, print } = call;
-  const { flags, rest: [word] } = optionsOf(argv, 'LP');
-  const wanted = (word === '-' ? variables.get('OLDPWD') : word ?? variables.get('HOME')) || '.';
-  const searched = /^(?:\/|\.\.?(?:\/|$))/.test(wanted) ? undefined : variables.get('CDPATH')?.split(':')
-    .find((folder) => sys.files.stat(absolutePath(sys.cwd, `${folder || '.'}/${wanted}`))?.kind === 'folder');
+  const {
+    sys,
+    state: { variables, options },
+    argv,
+    print,
+  } = call;
+  const {
+    flags,
+    rest: [word],
+  } = optionsOf(argv, 'LP');
+  const wanted = (word === '-' ? variables.get('OLDPWD') : (word ?? variables.get('HOME'))) || '.';
+  const searched = /^(?:\/|\.\.?(?:\/|$))/.test(wanted)
+    ? undefined
+    : variables
+        .get('CDPATH')
+        ?.split(':')
+        .find((folder) => sys.files.stat(absolutePath(sys.cwd, `${folder || '.'}/${wanted}`))?.kind === 'folder');
   enter(call, searched ? `${searched}/${wanted}` : wanted, flags.has('P') || options.has('P'));
   if (word === '-' || searched) print(`${sys.cwd}\n`);
   return 0;
@@ -18,8 +30,8 @@ export function cd(call: BuiltinCall): number {
 function enter({ sys, state: { variables } }: BuiltinCall, wanted: string, followsLinks = false): void {
   const path = absolutePath(sys.cwd, wanted);
   if (sys.files.list(path) === undefined) {
-    const reason = sys.files.trouble(path)
-      ?? (sys.files.stat(path)?.kind === 'folder' ? 'Permission denied' : 'Not a directory');
+    const reason =
+      sys.files.trouble(path) ?? (sys.files.stat(path)?.kind === 'folder' ? 'Permission denied' : 'Not a directory');
     throw new ShellError(`can't cd to ${wanted}: ${reason}`);
   }
   variables.set('OLDPWD', sys.cwd, 'x');
@@ -33,7 +45,11 @@ export function pwd({ sys, argv, print }: BuiltinCall): number {
 }
 
 export function pushd(call: BuiltinCall): number {
-  const { sys: { cwd }, state, argv } = call;
+  const {
+    sys: { cwd },
+    state,
+    argv,
+  } = call;
   const [word] = optionsOf(argv, '').rest;
   const wanted = word ?? state.folders[0];
   if (wanted === undefined) throw new ShellError('no other directory');

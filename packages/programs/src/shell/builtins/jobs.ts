@@ -33,16 +33,26 @@ function jobNamed(state: BuiltinCall['state'], word: string): Child {
 
 export function* wait({ shell, sys, state, argv }: BuiltinCall): Operation<number> {
   const { flags, rest } = optionsOf(argv, 'n');
-  const wanted = rest.length === 0 ? state.jobs.listed.map(({ child }) => child)
-    : rest.map((word) => (word.startsWith('%') ? jobNamed(state, word) : state.jobs.find(String(countOf(word)))));
+  const wanted =
+    rest.length === 0
+      ? state.jobs.listed.map(({ child }) => child)
+      : rest.map((word) => (word.startsWith('%') ? jobNamed(state, word) : state.jobs.find(String(countOf(word)))));
   const known = wanted.filter((child) => child !== undefined);
   if (flags.has('n') && known.length === 0) return NOT_FOUND;
   for (const awaited of flags.has('n') ? [known] : known.map((child) => [child])) {
     let ended: Child | undefined;
     while ((ended = awaited.find(({ exitCode }) => exitCode !== undefined)) === undefined) {
-      yield* sys.waitReadable([{ readable: () => false, set onReadable(wake: (() => void) | undefined) {
-        state.jobs.onEnd = wake;
-      } }], NEVER);
+      yield* sys.waitReadable(
+        [
+          {
+            readable: () => false,
+            set onReadable(wake: (() => void) | undefined) {
+              state.jobs.onEnd = wake;
+            },
+          },
+        ],
+        NEVER,
+      );
       const [signal] = shell.traps.due;
       if (signal !== undefined) return 128 + signalNumber(signal);
       if (state.interrupted) return INTERRUPTED;
@@ -52,7 +62,7 @@ export function* wait({ shell, sys, state, argv }: BuiltinCall): Operation<numbe
     if (killer !== undefined) shell.write(2, `${killer}\n`);
     if (flags.has('n')) return ended.exitCode!;
   }
-  return rest.length === 0 ? 0 : wanted.at(-1)?.exitCode ?? NOT_FOUND;
+  return rest.length === 0 ? 0 : (wanted.at(-1)?.exitCode ?? NOT_FOUND);
 }
 
 /** A signal to oneself arrives before the next command. */
@@ -66,7 +76,8 @@ export function* kill({ shell, sys, state, argv, print }: BuiltinCall): Operatio
 /** No shell here sends SIGHUP to its jobs, so `-h` asks for what is so anyway. */
 export function disown({ state, argv }: BuiltinCall): number {
   const { flags, rest } = optionsOf(argv, 'ah');
-  const chosen = flags.has('a') ? state.jobs.listed.map(({ child }) => child)
+  const chosen = flags.has('a')
+    ? state.jobs.listed.map(({ child }) => child)
     : (rest.length === 0 ? ['%%'] : rest).map((word) => jobNamed(state, word));
   if (!flags.has('h')) for (const child of chosen) state.jobs.unlist(child);
   return 0;

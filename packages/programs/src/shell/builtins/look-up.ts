@@ -34,7 +34,7 @@ function meaningsOf(shell: Shell, name: string): Meaning[] {
     add('builtin', `a ${isSpecial(name) && !state.isBash ? 'special ' : ''}shell builtin`);
   }
   if (isProgram(shell, name)) {
-    const path = name.includes('/') ? name : sys.locate(name) ?? `/bin/${name}`;
+    const path = name.includes('/') ? name : (sys.locate(name) ?? `/bin/${name}`);
     add('file', path, path);
   }
   return meanings;
@@ -47,8 +47,10 @@ export function* command(call: BuiltinCall): Operation<number> {
   const scope: Scope = new Map();
   if (flags.has('p') && state.variables.save(scope, 'PATH')) state.variables.put('PATH', DEFAULT_SEARCH_PATH, 'x');
   state.context = state.calls.at(-1)?.file;
-  const status = flags.has('v') || flags.has('V') ? describe(call, rest, new Set(flags.has('V') ? '' : 'v'))
-    : yield* shell.simple.invoke(rest, false, false);
+  const status =
+    flags.has('v') || flags.has('V')
+      ? describe(call, rest, new Set(flags.has('V') ? '' : 'v'))
+      : yield* shell.simple.invoke(rest, false, false);
   state.variables.restore(scope);
   // With `command`, an error within `eval` or `.` ends only that.
   if (state.flow?.kind === 'error' && rest[0] !== 'exec') state.flow = undefined;
@@ -77,12 +79,13 @@ function describe({ shell, state, print }: BuiltinCall, names: readonly string[]
   const wantsPath = flags.has('p') || flags.has('P');
   let status = 0;
   for (const name of names) {
-    const meanings = meaningsOf(shell, name)
-      .filter(({ kind }) => (flags.has('P') ? kind === 'file' : kind !== 'function' || !flags.has('f')));
+    const meanings = meaningsOf(shell, name).filter(({ kind }) =>
+      flags.has('P') ? kind === 'file' : kind !== 'function' || !flags.has('f'),
+    );
     for (const { kind, brief, described } of flags.has('a') ? meanings : meanings.slice(0, 1)) {
       if (flags.has('t')) print(`${kind}\n`);
-      else if (!wantsPath || kind === 'file') print(wantsPath || flags.has('v') ? `${brief}\n`
-        : `${name} is ${described}\n`);
+      else if (!wantsPath || kind === 'file')
+        print(wantsPath || flags.has('v') ? `${brief}\n` : `${name} is ${described}\n`);
     }
     if (meanings.length > 0) continue;
     status = state.isBash ? 1 : NOT_FOUND;
@@ -102,18 +105,32 @@ export function hash({ shell, argv }: BuiltinCall): number {
 
 /** Lists variables (`-v`), exported ones (`-e`), functions (`-A function`), or the files of a pattern (`-G`). */
 export function* compgen({ shell, state: { variables, functions }, argv, print }: BuiltinCall): Operation<number> {
-  const { flags, values, rest: [prefix = ''] } = optionsOf(argv, 'ev', 'AG');
+  const {
+    flags,
+    values,
+    rest: [prefix = ''],
+  } = optionsOf(argv, 'ev', 'AG');
   const action = values.get('A') ?? (flags.has('e') ? 'export' : flags.has('v') ? 'variable' : undefined);
   if (action !== undefined && !['export', 'variable', 'function'].includes(action)) {
     throw new ShellError(`${action}: not simulated`);
   }
   const pattern = values.get('G');
-  const names = action === 'function' ? [...functions.keys()].sort() : action === undefined ? []
-    : variables.names().filter((name) => variables.own(name)?.value !== undefined
-      && (action === 'variable' || variables.has(name, 'x')));
-  const files = pattern === undefined ? []
-    : (yield* shell.expander.fields([[{ kind: 'text', text: pattern, quoted: false }]]))
-      .filter((path) => shell.sys.files.stat(absolutePath(shell.sys.cwd, path)) !== undefined);
+  const names =
+    action === 'function'
+      ? [...functions.keys()].sort()
+      : action === undefined
+        ? []
+        : variables
+            .names()
+            .filter(
+              (name) => variables.own(name)?.value !== undefined && (action === 'variable' || variables.has(name, 'x')),
+            );
+  const files =
+    pattern === undefined
+      ? []
+      : (yield* shell.expander.fields([[{ kind: 'text', text: pattern, quoted: false }]])).filter(
+          (path) => shell.sys.files.stat(absolutePath(shell.sys.cwd, path)) !== undefined,
+        );
   const found = [...names.filter((name) => name.startsWith(prefix)), ...files];
   for (const name of found) print(`${name}\n`);
   return Number(found.length === 0);

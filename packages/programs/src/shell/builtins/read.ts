@@ -39,8 +39,11 @@ export function* read(call: BuiltinCall): Operation<number> {
   if (Number(seconds) === 0) return Number(source.takeSome(() => 0) === 'wait');
   const terminal = shell.descriptors.isTerminal(sys, number) ? sys.terminal : undefined;
   const count = countOf(values.get('N') ?? values.get('n') ?? '0') || Infinity;
-  const limits = { delimiter: values.has('N') ? undefined : delimiterOf(values), count,
-    until: seconds === undefined ? NEVER : Math.min(sys.now() + Math.round(Number(seconds) * SECOND), NEVER) };
+  const limits = {
+    delimiter: values.has('N') ? undefined : delimiterOf(values),
+    count,
+    until: seconds === undefined ? NEVER : Math.min(sys.now() + Math.round(Number(seconds) * SECOND), NEVER),
+  };
   const settings = { echo: terminal?.echo, lineEditing: terminal?.lineEditing };
   if (terminal !== undefined) {
     shell.write(2, values.get('p') ?? '');
@@ -71,13 +74,21 @@ function interrupted({ shell, state }: BuiltinCall): number {
 }
 
 /** Takes no more from the source than it returns, and the delimiter. */
-function* readUntil({ shell, sys, state }: BuiltinCall, source: TextSource, { delimiter, count, until }: Limits):
-  Operation<Input> {
-  const waitable = { readable: () => source.takeSome(() => 0) !== 'wait',
-    set onReadable(wake: (() => void) | undefined) { source.onReadable = wake; } };
+function* readUntil(
+  { shell, sys, state }: BuiltinCall,
+  source: TextSource,
+  { delimiter, count, until }: Limits,
+): Operation<Input> {
+  const waitable = {
+    readable: () => source.takeSome(() => 0) !== 'wait',
+    set onReadable(wake: (() => void) | undefined) {
+      source.onReadable = wake;
+    },
+  };
   for (let text = ''; ;) {
     const piece = source.takeSome((all) =>
-      Math.min((delimiter === undefined ? 0 : all.indexOf(delimiter) + 1) || all.length, count - text.length));
+      Math.min((delimiter === undefined ? 0 : all.indexOf(delimiter) + 1) || all.length, count - text.length),
+    );
     if (piece === undefined) return { text, endedBy: 'end' };
     if (piece === 'wait' && !(yield* sys.waitReadable([waitable], until))) {
       if (sys.now() >= until) return { text, endedBy: 'timeout' };
@@ -96,14 +107,21 @@ function* readUntil({ shell, sys, state }: BuiltinCall, source: TextSource, { de
 
 /** What a backslash has escaped separates no fields. */
 function piecesOf(text: string, isRaw: boolean): Piece[] {
-  return (isRaw ? [text] : text.replace(/\\([^]|$)/g, (pair, char) => (char === '\n' || char === '' ? '' : pair))
-    .split(/\\([^])/)).map((piece, place) => ({ kind: place % 2 === 0 ? 'expanded' : 'quoted', text: piece }));
+  return (
+    isRaw
+      ? [text]
+      : text.replace(/\\([^]|$)/g, (pair, char) => (char === '\n' || char === '' ? '' : pair)).split(/\\([^])/)
+  ).map((piece, place) => ({ kind: place % 2 === 0 ? 'expanded' : 'quoted', text: piece }));
 }
 
-function assignFields({ shell: { expander }, state }: BuiltinCall, pieces: readonly Piece[], names: readonly string[],
-  values: ReadonlyMap<string, string>): void {
+function assignFields(
+  { shell: { expander }, state }: BuiltinCall,
+  pieces: readonly Piece[],
+  names: readonly string[],
+  values: ReadonlyMap<string, string>,
+): void {
   const line = textOf(pieces);
-  const separators = values.has('N') ? '' : state.variables.get('IFS') ?? DEFAULT_SEPARATORS;
+  const separators = values.has('N') ? '' : (state.variables.get('IFS') ?? DEFAULT_SEPARATORS);
   const array = values.get('a');
   if (array === undefined && names.length === 0) return assignText(expander, 'REPLY', line);
   const fields: string[] = [];
@@ -136,9 +154,17 @@ function restOf(line: string, fields: readonly string[], separators: string): st
 
 export function* mapfile(call: BuiltinCall): Operation<number> {
   const { shell, sys, state, argv } = call;
-  const { flags, values, rest: [name = 'MAPFILE'] } = optionsOf(argv, 't', 'dnsuO');
-  const [count, skipped, origin, number] = ['n', 's', 'O', 'u'].map((letter) => countOf(values.get(letter) ?? '0')) as
-    [number, number, number, number];
+  const {
+    flags,
+    values,
+    rest: [name = 'MAPFILE'],
+  } = optionsOf(argv, 't', 'dnsuO');
+  const [count, skipped, origin, number] = ['n', 's', 'O', 'u'].map((letter) => countOf(values.get(letter) ?? '0')) as [
+    number,
+    number,
+    number,
+    number,
+  ];
   const source = shell.descriptors.get(number)?.source;
   if (source === undefined) throw new ShellError(`${number}: Bad file descriptor`);
   const array = values.has('O') ? state.variables.arrayOf(state.variables.writable(name)) : new ShellArray(false);

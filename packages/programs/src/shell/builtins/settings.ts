@@ -71,10 +71,16 @@ export function shopt({ state, argv, print }: BuiltinCall): number {
 }
 
 export function umask({ sys, argv, print }: BuiltinCall): number {
-  const { flags, rest: [text] } = optionsOf(argv, 'S');
+  const {
+    flags,
+    rest: [text],
+  } = optionsOf(argv, 'S');
   const allowed = ~sys.umask & 0o777;
   if (text === undefined) {
-    const letters = modeText('file', allowed).slice(1).replace(/(...)(...)(...)/, 'u=$1,g=$2,o=$3').replaceAll('-', '');
+    const letters = modeText('file', allowed)
+      .slice(1)
+      .replace(/(...)(...)(...)/, 'u=$1,g=$2,o=$3')
+      .replaceAll('-', '');
     print(`${flags.has('S') ? letters : sys.umask.toString(8).padStart(4, '0')}\n`);
     return 0;
   }

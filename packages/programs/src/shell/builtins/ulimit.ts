@@ -4,7 +4,10 @@ import { RESOURCES, type Resource, type ResourceLimit, limitOf } from '@netreel/
 import type { BuiltinCall } from './call.js';
 
 export function ulimit({ shell, sys, state, argv, print }: BuiltinCall): number {
-  const letters = argv.slice(1).filter((word) => /^-./.test(word)).flatMap((word) => [...word.slice(1)]);
+  const letters = argv
+    .slice(1)
+    .filter((word) => /^-./.test(word))
+    .flatMap((word) => [...word.slice(1)]);
   const values = argv.slice(1).filter((word) => !/^-./.test(word));
   const odd = letters.find((letter) => !'HSa'.includes(letter) && resourceOf(letter) === undefined);
   if (odd !== undefined) {
@@ -37,8 +40,10 @@ export function ulimit({ shell, sys, state, argv, print }: BuiltinCall): number 
   const resource = wanted.at(-1)!;
   const value = text === 'unlimited' ? undefined : Number(text) * resource.unitBytes;
   const before = limit(resource);
-  const after = { soft: letters.includes('H') && !letters.includes('S') ? before.soft : value,
-    hard: letters.includes('S') && !letters.includes('H') ? before.hard : value };
+  const after = {
+    soft: letters.includes('H') && !letters.includes('S') ? before.soft : value,
+    hard: letters.includes('S') && !letters.includes('H') ? before.hard : value,
+  };
   // Who is no master of the machine can only lower the hard limit (CAP_SYS_RESOURCE).
   const raises = exceeds(after.hard, before.hard) && sys.net.control === undefined;
   if (raises || exceeds(after.soft, after.hard)) {
@@ -46,7 +51,7 @@ export function ulimit({ shell, sys, state, argv, print }: BuiltinCall): number 
     shell.write(2, `${state.appletPrefix}error setting limit: ${reason}\n`);
     return 1;
   }
-  sys.limits = new Map([...sys.seen().limits ?? [], [resource.name, after]]);
+  sys.limits = new Map([...(sys.seen().limits ?? []), [resource.name, after]]);
   return 0;
 }
 

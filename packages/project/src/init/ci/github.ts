@@ -23,11 +23,7 @@ const LOGIN = {
 };
 const PACKAGES_LOGIN = {
   uses: LOGIN.uses,
-  with: {
-    registry: 'ghcr.io',
-    username: '${{ github.actor }}',
-    password: '${{ secrets.GITHUB_TOKEN }}',
-  },
+  with: { registry: 'ghcr.io', username: '${{ github.actor }}', password: '${{ secrets.GITHUB_TOKEN }}' },
 };
 
 export const github: CiService = {
@@ -39,17 +35,10 @@ export const github: CiService = {
 };
 
 function textOf({ project, installation, imageOptions, secrets }: DrillJob): string {
-  const usesPackages = project?.services.some(({ settings }) =>
-    settings.image?.startsWith('ghcr.io/'),
-  );
+  const usesPackages = project?.services.some(({ settings }) => settings.image?.startsWith('ghcr.io/'));
   const fromTop = (path: string): string => literal(relative(repositoryTop(), path));
-  const hashed = (project?.composeFiles ?? [SCENARIO_FILE]).map(
-    (file) => `'${fromTop(file).replaceAll("'", "''")}'`,
-  );
-  const cache = {
-    path: IMAGE_STORE,
-    key: `netreel-images-\${{ hashFiles(${hashed.join(', ')}) }}`,
-  };
+  const hashed = (project?.composeFiles ?? [SCENARIO_FILE]).map((file) => `'${fromTop(file).replaceAll("'", "''")}'`);
+  const cache = { path: IMAGE_STORE, key: `netreel-images-\${{ hashFiles(${hashed.join(', ')}) }}` };
   const run = (line: string): object => ({ run: literal(line) });
   // Pull requests can read the cache, so images that may be private stay out of it.
   const save = {
@@ -66,9 +55,7 @@ function textOf({ project, installation, imageOptions, secrets }: DrillJob): str
     ...installation.lines.map(run),
     {
       ...run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
-      ...(secrets.length > 0 && {
-        env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])),
-      }),
+      ...(secrets.length > 0 && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }),
     },
     ...(usesPackages ? [] : [save]),
     {
@@ -104,9 +91,7 @@ function imageLines(project: ProjectSummary): string[] {
     ...(built.length === 0 ? [] : [composeLine(project, '.', ['build'])]),
     // A service may use the image that another one builds. The drill fails for an image that is
     // really missing.
-    ...(isAllBuilt
-      ? []
-      : [composeLine(project, '.', ['pull', '--ignore-buildable', '--ignore-pull-failures'])]),
+    ...(isAllBuilt ? [] : [composeLine(project, '.', ['pull', '--ignore-buildable', '--ignore-pull-failures'])]),
   ];
 }
 

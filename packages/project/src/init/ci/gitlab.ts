@@ -18,8 +18,7 @@ const DOCKER_VARIABLES = {
   DOCKER_TLS_VERIFY: '1',
 };
 const INSTALL_DOCKER =
-  'apt-get update && apt-get install -y --no-install-recommends '
-  + 'docker-cli docker-buildx docker-compose';
+  'apt-get update && apt-get install -y --no-install-recommends ' + 'docker-cli docker-buildx docker-compose';
 /** What `docker login` writes. Docker and Netreel both read it. */
 const LOGIN = [
   'mkdir -p ~/.docker',
@@ -28,8 +27,7 @@ const LOGIN = [
     + ' >~/.docker/config.json',
 ];
 
-const hasPipeline = (): boolean =>
-  lstatSync(join(repositoryTop(), PIPELINE), { throwIfNoEntry: false }) !== undefined;
+const hasPipeline = (): boolean => lstatSync(join(repositoryTop(), PIPELINE), { throwIfNoEntry: false }) !== undefined;
 
 export const gitlab: CiService = {
   path: () => (hasPipeline() ? INCLUDED : PIPELINE),
@@ -38,9 +36,7 @@ export const gitlab: CiService = {
   variablesPlace: 'as a CI/CD variable',
   textOf,
   notes: () =>
-    hasPipeline()
-      ? [`Add \`include: [{ local: ${INCLUDED} }]\` to ${PIPELINE}; the job is in the stage test`]
-      : [],
+    hasPipeline() ? [`Add \`include: [{ local: ${INCLUDED} }]\` to ${PIPELINE}; the job is in the stage test`] : [],
 };
 
 function textOf({ project, installation, imageOptions }: DrillJob): string {
@@ -64,9 +60,7 @@ function textOf({ project, installation, imageOptions }: DrillJob): string {
       ...(builds ? [INSTALL_DOCKER, composeLine(project, '.', ['build'])] : []),
       // All lines share one shell.
       ...installation.lines.map((line) => (line.startsWith('cd ') ? `(${line})` : line)),
-      [installation.command, 'drill --junit drill.xml --html drill.html', ...imageOptions].join(
-        ' ',
-      ),
+      [installation.command, 'drill --junit drill.xml --html drill.html', ...imageOptions].join(' '),
     ],
     artifacts: {
       when: 'always',

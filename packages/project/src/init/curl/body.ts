@@ -37,22 +37,14 @@ export class BodyReader {
       return { kind: 'form', ...multipartBody(form.map((each) => this.part(each))) };
     }
     if (data.length === 0) return undefined;
-    const text = data.reduce(
-      (all, each) => all + (all && each.name !== 'json' ? '&' : '') + this.data(each),
-      '',
-    );
+    const text = data.reduce((all, each) => all + (all && each.name !== 'json' ? '&' : '') + this.data(each), '');
     const isJson = data.some(({ name }) => name === 'json');
-    return {
-      kind: 'data',
-      text,
-      type: isJson ? 'application/json' : 'application/x-www-form-urlencoded',
-    };
+    return { kind: 'data', text, type: isJson ? 'application/json' : 'application/x-www-form-urlencoded' };
   }
 
   /** `[NAME]=TEXT`, `[NAME]@FILE` or `TEXT`. */
   urlEncoded(value: string, option: string): string {
-    const [, name, sign, rest = value] =
-      /^([^=]*)(=)(.*)/s.exec(value) ?? /^([^@]*)(@)(.*)/s.exec(value) ?? [];
+    const [, name, sign, rest = value] = /^([^=]*)(=)(.*)/s.exec(value) ?? /^([^@]*)(@)(.*)/s.exec(value) ?? [];
     const text = formEncoded(sign === '@' ? this.file(rest, option) : rest)
       .replaceAll('%20', '+')
       .replace(/%24(?:(?:uu)?id\b|%7B(?:uu)?id%7D)/g, decodeURIComponent);
@@ -89,13 +81,9 @@ export class BodyReader {
     if (field === undefined) refuse(`--${option} takes NAME=VALUE`);
     if (option === 'form-string') return { field, text: value.slice(field.length + 1) };
     if (rest.replace(FORM_PARAMETER, '') !== '') {
-      refuse(
-        '--form takes only type= and filename= after a semicolon; --form-string takes any text',
-      );
+      refuse('--form takes only type= and filename= after a semicolon; --form-string takes any text');
     }
-    const given = new Map(
-      [...rest.matchAll(FORM_PARAMETER)].map(([, key, text]) => [key, unquoted(text!)]),
-    );
+    const given = new Map([...rest.matchAll(FORM_PARAMETER)].map(([, key, text]) => [key, unquoted(text!)]));
     const content = unquoted(first.trim());
     const name = given.get('filename') ?? (sign === '@' ? basename(content) : undefined);
     const type = given.get('type') ?? (name === undefined ? undefined : mediaTypeOf(name));
@@ -103,5 +91,4 @@ export class BodyReader {
   }
 }
 
-const unquoted = (text: string): string =>
-  /^"(.*)"$/s.exec(text)?.[1]!.replace(/\\(["\\])/g, '$1') ?? text;
+const unquoted = (text: string): string => /^"(.*)"$/s.exec(text)?.[1]!.replace(/\\(["\\])/g, '$1') ?? text;

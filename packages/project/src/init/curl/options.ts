@@ -22,12 +22,10 @@ const IGNORED = `silent/s show-error/S verbose/v include/i show-headers fail/f f
   retry-connrefused limit-rate= resolve= noproxy= trace= trace-ascii=`;
 
 const OPTIONS = Object.fromEntries(
-  [...`${READ} ${IGNORED}`.matchAll(/([\w.-]+)(?:\/(.))?(=)?/g)].map(
-    ([, name, short, hasValue]) => [
-      name!,
-      { type: hasValue ? 'string' : 'boolean', ...(short && { short }) } as const,
-    ],
-  ),
+  [...`${READ} ${IGNORED}`.matchAll(/([\w.-]+)(?:\/(.))?(=)?/g)].map(([, name, short, hasValue]) => [
+    name!,
+    { type: hasValue ? 'string' : 'boolean', ...(short && { short }) } as const,
+  ]),
 );
 
 export function readOptions(args: string[]): CurlOption[] {

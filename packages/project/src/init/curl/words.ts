@@ -30,9 +30,7 @@ export function readCommand(pasted: string): PastedCommand {
 
 function bashCommand(line: string): PastedCommand {
   // Manuals have spaces after a line's backslash, and the shell's prompt on the next line.
-  const parsed = parseCommands(`${line.replace(/ \\[ \t]*\n(?:> )?/g, ' \\\n')}\n`, {
-    isBash: true,
-  });
+  const parsed = parseCommands(`${line.replace(/ \\[ \t]*\n(?:> )?/g, ' \\\n')}\n`, { isBash: true });
   if (!parsed.ok) {
     refuse(
       parsed.incomplete
@@ -58,12 +56,10 @@ function expanded(word: ShellWord): string {
     if (part.kind === 'text') {
       return index === 0 && !part.quoted ? part.text.replace(/^~(?=\/)/, homedir) : part.text;
     }
-    if (part.kind !== 'parameter')
-      refuse('no command within the line is run; put its result there');
+    if (part.kind !== 'parameter') refuse('no command within the line is run; put its result there');
     const { name, operator } = part;
     if (operator === ':-') return process.env[name] || expanded(part.word);
-    if (operator !== '' || part.index || part.indirect)
-      refuse(`$${name} can only be used as a whole`);
+    if (operator !== '' || part.index || part.indirect) refuse(`$${name} can only be used as a whole`);
     if (!PLACEHOLDERS.includes(name)) return variable(name);
     return /^\w/.test(expanded(word.slice(index + 1, index + 2))) ? `\${${name}}` : `$${name}`;
   });
@@ -76,12 +72,9 @@ const variable = (name: string): string =>
 /** First cmd removes carets outside quotes, and then the program's C runtime splits the rest. */
 function cmdWords(line: string): string[] {
   const isFromBrowser = /\s\^"|[{[]""\w/.test(line);
-  const filled = isFromBrowser
-    ? line
-    : line.replace(CMD_VARIABLE, (_, name: string) => variable(name));
+  const filled = isFromBrowser ? line : line.replace(CMD_VARIABLE, (_, name: string) => variable(name));
   const text = filled.replace(/"[^"\n]*"|\^\n?([^])|[|>][^]*|[&\n]/g, (all, escaped?: string) => {
-    if (all === '&' || all === '\n')
-      refuse('expected one command of curl; a line that continues ends with ^');
+    if (all === '&' || all === '\n') refuse('expected one command of curl; a line that continues ends with ^');
     return escaped ?? (all.startsWith('"') ? all : '');
   });
   // Browsers double every backslash, and not only those before a quote.

@@ -55,8 +55,7 @@ export function* discoverGroups(
     for (const key of ['servers', 'groups'] as const) {
       if (counts[key] > most[key]) [most[key], changedAt[key]] = [counts[key], seconds];
     }
-    if (seconds >= Math.max(changedAt.servers, changedAt.groups) + patienceFor(all, linked.flat()))
-      break;
+    if (seconds >= Math.max(changedAt.servers, changedAt.groups) + patienceFor(all, linked.flat())) break;
     yield* view.lab.run({ wait: `${POLL_SECONDS}s` });
   }
   const formingSeconds = Math.max(0, changedAt.groups - changedAt.servers);
@@ -80,8 +79,7 @@ function instancesOf({ services }: ProjectSummary, { containers }: Census): Inst
     .filter(({ isJob, networks }) => !isJob && networks.length > 0)
     .flatMap((service) =>
       service.containers.map((container, index, { length }) => {
-        const { commands = [], ports = [] } =
-          containers.find(({ name }) => name === container) ?? {};
+        const { commands = [], ports = [] } = containers.find(({ name }) => name === container) ?? {};
         const kind = REPLICATED.find(({ process }) => commands.some((line) => process.test(line)));
         const name = length > 1 ? `${service.name}.${index + 1}` : service.name;
         return { name, service, container, host: service.hosts[index]!, kind, ports };
@@ -91,9 +89,7 @@ function instancesOf({ services }: ProjectSummary, { containers }: Census): Inst
 
 function componentsOf(all: readonly Instance[], { connections }: Census): Instance[][] {
   const calls = (a: Instance, b: Instance): boolean =>
-    connections.some(
-      ({ client, server }) => client === a.service.name && server === b.service.name,
-    );
+    connections.some(({ client, server }) => client === a.service.name && server === b.service.name);
   const open = new Set(all.filter(listens));
   const components: Instance[][] = [];
   for (const first of open) {
@@ -101,8 +97,7 @@ function componentsOf(all: readonly Instance[], { connections }: Census): Instan
     for (const known of component) {
       open.delete(known);
       for (const other of open) {
-        if (other.kind === first.kind && (calls(known, other) || calls(other, known)))
-          component.add(other);
+        if (other.kind === first.kind && (calls(known, other) || calls(other, known))) component.add(other);
       }
     }
     components.push(all.filter((each) => component.has(each)));
@@ -115,8 +110,7 @@ function patienceFor(all: readonly Instance[], linked: readonly Instance[]): num
   const waits = all.map((one) => {
     if (linked.includes(one)) return 0;
     const others = all.filter((each) => each !== one);
-    if (one.kind)
-      return others.some(({ kind }) => kind === one.kind) ? PATIENCE_SECONDS.forConnection : 0;
+    if (one.kind) return others.some(({ kind }) => kind === one.kind) ? PATIENCE_SECONDS.forConnection : 0;
     const siblings = others.filter(({ service }) => service.image === one.service.image);
     const mayBeStarting =
       one.ports.length === 0
@@ -128,14 +122,8 @@ function patienceFor(all: readonly Instance[], linked: readonly Instance[]): num
 }
 
 /** Members connect to each other before they serve clients. */
-function* answering(
-  view: TrialView,
-  project: ProjectSummary,
-  instances: readonly Instance[],
-): LabScript<Member[]> {
-  const members = new Map<string, Member | undefined>(
-    instances.map(({ name }) => [name, undefined]),
-  );
+function* answering(view: TrialView, project: ProjectSummary, instances: readonly Instance[]): LabScript<Member[]> {
+  const members = new Map<string, Member | undefined>(instances.map(({ name }) => [name, undefined]));
   for (let seconds = 0; ; seconds += POLL_SECONDS) {
     for (const each of instancesOf(project, view.census())) {
       if (!members.has(each.name) || members.get(each.name)) continue;
@@ -147,19 +135,14 @@ function* answering(
   }
 }
 
-function* ask(
-  { lab }: TrialView,
-  { protocol }: Replicated,
-  instance: Instance,
-): LabScript<Member | undefined> {
+function* ask({ lab }: TrialView, { protocol }: Replicated, instance: Instance): LabScript<Member | undefined> {
   const { name, service, container, host, ports } = instance;
   const { usualPort } = protocol;
   for (const port of ports.includes(usualPort) ? [usualPort] : [...ports].sort((a, b) => a - b)) {
     for (const exchange of protocol.questions(environmentOf(service))) {
       const member = { name, service, container, port, exchange };
       const question = answerCommand({ endpoint: innerEndpointOf(member), exchange });
-      if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0)
-        return member;
+      if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0) return member;
     }
   }
   return undefined;

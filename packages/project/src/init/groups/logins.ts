@@ -41,9 +41,7 @@ export function configurationOf(service: ServiceSummary): Environment {
 
 function textsAt(path: string): string[] {
   try {
-    const files = statSync(path).isDirectory()
-      ? readdirSync(path).map((name) => join(path, name))
-      : [path];
+    const files = statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [path];
     return files
       .filter((file) => CONFIGURATION.test(file))
       .slice(0, FILES_MAX)

@@ -67,12 +67,10 @@ function spread(usual: SurveyPlan, groups: readonly FoundGroup[]): ProjectSummar
   const wishes = new Map(services.map(({ name, hosts }) => [name, [...hosts]]));
   for (const { members } of groups) {
     members.forEach(({ service, container }, index) => {
-      wishes.get(service.name)![service.containers.indexOf(container)] =
-        `host${(index % hostCount) + 1}`;
+      wishes.get(service.name)![service.containers.indexOf(container)] = `host${(index % hostCount) + 1}`;
     });
   }
-  const isMember = (name: string) =>
-    groups.some(({ members }) => members.some(({ service }) => service.name === name));
+  const isMember = (name: string) => groups.some(({ members }) => members.some(({ service }) => service.name === name));
   // Wishes for all services part those that only bind one folder. Fewer let a sidecar follow.
   for (const entries of [[...wishes], [...wishes].filter(([name]) => isMember(name))]) {
     try {

@@ -37,17 +37,13 @@ export const REPLICATED: readonly Replicated[] = [
   },
   {
     server: 'postgresql',
-    process:
-      /^(\S*python\S* )?(\S*\/)?(postgres|postmaster|patroni(\.py)?|pg_basebackup|pg_autoctl)( |:|$)/,
+    process: /^(\S*python\S* )?(\S*\/)?(postgres|postmaster|patroni(\.py)?|pg_basebackup|pg_autoctl)( |:|$)/,
     rate: '1/s',
     ...adapted('PostgreSQL', (usual) => ({
       logins: (environment) => [
         ...usual.logins(environment),
         {
-          user:
-            environment['PATRONI_SUPERUSER_USERNAME']
-            ?? environment['superuser.username']
-            ?? 'postgres',
+          user: environment['PATRONI_SUPERUSER_USERNAME'] ?? environment['superuser.username'] ?? 'postgres',
           password:
             environment['PATRONI_SUPERUSER_PASSWORD']
             ?? environment['PGPASSWORD_SUPERUSER']
@@ -104,10 +100,7 @@ export const REPLICATED: readonly Replicated[] = [
         environment[`RABBITMQ_DEFAULT_${name.toUpperCase()}`] ?? environment[`default_${name}`];
       return [
         { user: of('user'), password: of('pass'), database: of('vhost') },
-        {
-          user: environment['RABBITMQ_USERNAME'] ?? 'user',
-          password: environment['RABBITMQ_PASSWORD'],
-        },
+        { user: environment['RABBITMQ_USERNAME'] ?? 'user', password: environment['RABBITMQ_PASSWORD'] },
       ];
     }),
   },

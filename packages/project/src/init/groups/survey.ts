@@ -29,9 +29,7 @@ export async function surveyWithGroups(
     },
   });
   if (found.length === 0) return { ...withTraffic(first, [], notes), project: usual.project };
-  context.progress?.(
-    `Starting it anew, with clients for the members ${found.map(namesOf).join(' and ')}`,
-  );
+  context.progress?.(`Starting it anew, with clients for the members ${found.map(namesOf).join(' and ')}`);
   let wanted = found.map((group): WantedGroup => ({ ...group, isInside: !canPublish(group) }));
   for (;;) {
     const { plan, groups } = planGroups(usual, wanted);
@@ -45,8 +43,7 @@ export async function surveyWithGroups(
       return outcomes.every(isTraffic);
     };
     const survey = await surveyProject(context, { ...plan, prepare });
-    if (outcomes.every(isTraffic))
-      return { ...withTraffic(survey, outcomes, notes), project: plan.project };
+    if (outcomes.every(isTraffic)) return { ...withTraffic(survey, outcomes, notes), project: plan.project };
     wanted = wanted.flatMap((group, index) => {
       const outcome = outcomes[index]!;
       if (isTraffic(outcome)) return [group];
@@ -60,11 +57,7 @@ export async function surveyWithGroups(
 
 const isTraffic = (outcome: Traffic | string): outcome is Traffic => typeof outcome !== 'string';
 
-function withTraffic(
-  survey: Survey,
-  traffic: readonly Traffic[],
-  notes: readonly string[],
-): Survey {
+function withTraffic(survey: Survey, traffic: readonly Traffic[], notes: readonly string[]): Survey {
   const written = traffic.flatMap(({ endpoints }) => endpoints.map(({ service }) => service));
   return {
     ...survey,

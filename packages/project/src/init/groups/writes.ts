@@ -47,9 +47,7 @@ export function* trafficOfGroup(
     const keysFor = (names: readonly string[]) => ({
       group: { name, server: kind.server, members: names },
       from,
-      to: servers
-        .filter((_, index) => names.includes(members[index]!.name))
-        .flatMap((each) => targetsOf(each, from)),
+      to: servers.filter((_, index) => names.includes(members[index]!.name)).flatMap((each) => targetsOf(each, from)),
       rate: kind.rate,
       timeout: CLIENT_TIMEOUT,
       keys: ['group'],
@@ -77,10 +75,7 @@ export function* trafficOfGroup(
   return failures[0]!;
 }
 
-function formingSteps(
-  clients: Clients,
-  { members, endpoints, formingSeconds }: PlannedGroup,
-): object[] {
+function formingSteps(clients: Clients, { members, endpoints, formingSeconds }: PlannedGroup): object[] {
   const hosts = new Set(members.flatMap(({ service }) => service.hosts));
   return [
     ...endpoints.map((endpoint, index) => ({

@@ -81,12 +81,13 @@ function* fieldOffers(page: Exchange): Generator<Offer> {
   }
   for (const [name, fields] of byName) {
     const first = { name, value: fields[0]!.value, place: `field ${name}` };
-    const isPerForm = fields.some(({ value }) => value !== first.value && !isIdName(name)
-      && isToken({ part: 'form', name, value }));
+    const isPerForm = fields.some(
+      ({ value }) => value !== first.value && !isIdName(name) && isToken({ part: 'form', name, value }),
+    );
     if (!isPerForm) yield first;
     const counts = new Map<string | undefined, number>();
     for (const [index, { value, form }] of isPerForm ? fields.entries() : []) {
-      const number = 1 + (form === undefined ? index : counts.get(form) ?? 0);
+      const number = 1 + (form === undefined ? index : (counts.get(form) ?? 0));
       counts.set(form, number);
       yield { ...first, value, choice: { form, number } };
     }
@@ -109,7 +110,8 @@ function* headerOffers(exchange: Exchange): Generator<Offer> {
 
 function draftOffers(page: Exchange, later: readonly Exchange[]): Offer[] {
   return DRAFT_PAGES.filter(({ path }) => path.test(page.request.url.pathname)).flatMap(({ field, id }) => {
-    const writes = later.filter(isWrite)
+    const writes = later
+      .filter(isWrite)
       .map(({ request }) => `${decoded(request.url.href)} ${request.body?.text ?? ''}`);
     const value = id.exec(writes.join(' '))?.[1];
     return value === undefined ? [] : [{ name: field, value, place: `field ${field}` }];

@@ -14,7 +14,9 @@ export function withPasswordFields(exchanges: readonly Exchange[], pages: readon
 function passwordFieldsOf(page: HarEntry): string[] {
   if (!page.response?.mediaType.includes('html') || !/password/i.test(textOf(page))) return [];
   return pageFields(textOf(page), page.request.url.href)
-    .filter(({ attributes: { type = '', autocomplete = '' } }) =>
-      type.toLowerCase() === 'password' || /\bcurrent-password\b/i.test(autocomplete))
+    .filter(
+      ({ attributes: { type = '', autocomplete = '' } }) =>
+        type.toLowerCase() === 'password' || /\bcurrent-password\b/i.test(autocomplete),
+    )
     .flatMap(({ name, attributes }) => name || attributes['id'] || []);
 }

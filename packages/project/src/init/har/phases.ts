@@ -22,7 +22,11 @@ export function phasesOf(all: readonly Exchange[]): Phases<Exchange> {
   const isSignUp = (each: Exchange): boolean => passwordCount(each) > (SIGN_UP.test(each.request.url.pathname) ? 0 : 1);
   const isLogin = (each: Exchange): boolean => passwordCount(each) > 0 && !isSignUp(each);
   const first = all.findIndex(isLogin);
-  const setupEnd = all.slice(0, first < 0 ? all.length : first).map(isSignUp).lastIndexOf(true) + 1;
+  const setupEnd =
+    all
+      .slice(0, first < 0 ? all.length : first)
+      .map(isSignUp)
+      .lastIndexOf(true) + 1;
   const logout = all.findIndex((each, index) => index > Math.max(first, setupEnd) && LOGOUT.test(targetOf(each)));
   const session = all.slice(setupEnd, logout < 0 ? all.length : logout);
   const attempts = session.filter((each) => isLogin(each) && targetOf(each) === targetOf(all[first]!));

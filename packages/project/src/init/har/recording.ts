@@ -28,43 +28,67 @@ const REQUESTS_PER_SECOND = 5;
 const INTERVAL_SECONDS_MAX = 4;
 
 /** `stored`: the secrets that other scenarios use. */
-export function recordingOf(file: string, entries: readonly HarEntry[], endpoints: readonly Endpoint[],
-  stored: ReadonlyMap<string, string>): Recording {
+export function recordingOf(
+  file: string,
+  entries: readonly HarEntry[],
+  endpoints: readonly Endpoint[],
+  stored: ReadonlyMap<string, string>,
+): Recording {
   const omitted = new Omissions();
   const useful = omitted.filter(entries, omissionOf) as Exchange[];
   const sites = sitesOf(useful, endpoints);
   const siteOf = ({ origin }: URL): Site | undefined => sites.get(origin);
   const own = withPasswordFields(
-    omitted.filter(useful, ({ request }) => (siteOf(request.url) ? undefined : 'to other sites')), entries);
+    omitted.filter(useful, ({ request }) => (siteOf(request.url) ? undefined : 'to other sites')),
+    entries,
+  );
   const limited = omitted.filter(omitted.filter(own, repetitions()), (_, index) =>
-    (index < REQUESTS_IN_SEQUENCE_MAX ? undefined : `beyond the limit of ${REQUESTS_IN_SEQUENCE_MAX}`));
+    index < REQUESTS_IN_SEQUENCE_MAX ? undefined : `beyond the limit of ${REQUESTS_IN_SEQUENCE_MAX}`,
+  );
   const phases = phasesOf(limited);
   const exchanges = omitted.filter(limited, (each) =>
-    (PHASES.some((phase) => phases[phase].includes(each)) ? undefined : 'for a failed login or from the logout on'));
+    PHASES.some((phase) => phases[phase].includes(each)) ? undefined : 'for a failed login or from the logout on',
+  );
   const used = [...new Set(exchanges.map(({ request }) => siteOf(request.url)!))];
   const [main] = used;
   const secrets = new Secrets(exchanges, stored);
   const sequence = new Sequence(exchanges, secrets, (url) => (siteOf(url) === main ? '' : siteOf(url)!.url.origin));
   omitted.filter(exchanges, (each) => (sequence.written.has(each) ? undefined : 'with a token of unknown origin'));
-  const [setup = [], login = [], requests = []] =
-    PHASES.map((phase) => phases[phase].flatMap((each) => sequence.written.get(each) ?? []));
+  const [setup = [], login = [], requests = []] = PHASES.map((phase) =>
+    phases[phase].flatMap((each) => sequence.written.get(each) ?? []),
+  );
   if (main === undefined || requests.length === 0) {
     const cause = sites.size === 0 && useful.length > 0 ? '; no port of the project serves them' : '';
-    throw new UserError(EXIT.wrong, `${file}: none of its ${entries.length} requests can be repeated${
-      omitted.words()}${cause}`);
+    throw new UserError(
+      EXIT.wrong,
+      `${file}: none of its ${entries.length} requests can be repeated${omitted.words()}${cause}`,
+    );
   }
   const intervalSeconds = Math.min(Math.ceil(requests.length / REQUESTS_PER_SECOND), INTERVAL_SECONDS_MAX);
   const sender = used.find(({ endpoint }) => endpoint.network !== undefined) ?? main;
   const workload = {
-    'name': RECORDED_WORKLOAD, 'from': clientOf(sender.endpoint), 'to': `${main.url.origin}/`, 'via': viaOf(used),
-    'rate': `${60 / intervalSeconds}/m`, 'timeout': `${VISIT_SECONDS}s`, 'keep-alive': true, 'redirects': false,
+    'name': RECORDED_WORKLOAD,
+    'from': clientOf(sender.endpoint),
+    'to': `${main.url.origin}/`,
+    'via': viaOf(used),
+    'rate': `${60 / intervalSeconds}/m`,
+    'timeout': `${VISIT_SECONDS}s`,
+    'keep-alive': true,
+    'redirects': false,
     ...(secrets.used.size > 0 && { secrets: [...secrets.used.keys()] }),
-    ...(setup.length > 0 && { setup }), ...(login.length > 0 && { login }), requests,
+    ...(setup.length > 0 && { setup }),
+    ...(login.length > 0 && { login }),
+    requests,
   };
-  const notes = [`Took ${sequence.written.size} of the ${entries.length} requests in ${file}${omitted.words()}`,
+  const notes = [
+    `Took ${sequence.written.size} of the ${entries.length} requests in ${file}${omitted.words()}`,
     ...uploadNotes(file, exchanges),
-    ...[...sequence.staleTokens].map((name) => `No answer in ${file} has the value of "${name}", so it is sent as `
-      + 'recorded; say under `save` where it comes from')];
+    ...[...sequence.staleTokens].map(
+      (name) =>
+        `No answer in ${file} has the value of "${name}", so it is sent as `
+        + 'recorded; say under `save` where it comes from',
+    ),
+  ];
   if (setup.length + login.length === 0 && hasCredentials(exchanges[0]!)) {
     notes.push(`${file} has no login, and the browser's cookies are not sent; record in a private window`);
   }
@@ -72,8 +96,14 @@ export function recordingOf(file: string, entries: readonly HarEntry[], endpoint
 }
 
 export function trafficOf({ workload, endpoints, secrets, notes }: Recording): Traffic {
-  return { ...NO_TRAFFIC, workloads: [workload], endpoints, secrets, notes,
-    comment: 'What the browser did. Each visit sends all requests, in their order.' };
+  return {
+    ...NO_TRAFFIC,
+    workloads: [workload],
+    endpoints,
+    secrets,
+    notes,
+    comment: 'What the browser did. Each visit sends all requests, in their order.',
+  };
 }
 
 /** A read counts once between two writes. A page counts again after another page, as it may hold a form. */

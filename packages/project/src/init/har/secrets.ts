@@ -31,10 +31,15 @@ export class Secrets {
   private readonly sought: readonly Slot[];
 
   /** `stored`: the secrets of other scenarios, whose names are taken. `wordsFor` names a secret. */
-  constructor(exchanges: readonly Exchange[], private readonly stored: ReadonlyMap<string, string>,
-    private readonly wordsFor = recordedWords) {
-    const cookies = exchanges.flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
-      .filter(({ value }) => isOpaque(value)).map(({ value }): Slot => ({ part: 'header', name: 'cookie', value }));
+  constructor(
+    exchanges: readonly Exchange[],
+    private readonly stored: ReadonlyMap<string, string>,
+    private readonly wordsFor = recordedWords,
+  ) {
+    const cookies = exchanges
+      .flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
+      .filter(({ value }) => isOpaque(value))
+      .map(({ value }): Slot => ({ part: 'header', name: 'cookie', value }));
     const all = [...cookies, ...exchanges.flatMap(({ request }) => slotsOf(request)).filter(isSecret)];
     this.sought = [...new Map(all.map((slot) => [slot.value, slot])).values()];
   }
@@ -44,20 +49,23 @@ export class Secrets {
     if (isSecret(slot)) {
       if (saved.length === 0) return [this.placeholderOf(slot)];
       return substituted(slot.value, saved).map((piece) =>
-        (typeof piece !== 'string' || SYNTAX.test(piece) ? piece : this.placeholderOf({ ...slot, value: piece })));
+        typeof piece !== 'string' || SYNTAX.test(piece) ? piece : this.placeholderOf({ ...slot, value: piece }),
+      );
     }
     const isWithin = ({ value }: Slot): boolean =>
-      (value.length >= SOUGHT_LENGTH_MIN ? slot.value.includes(value) : slot.part !== 'path' && slot.value === value);
-    const inner = [...innerSlots(slot).filter(isSecret), ...this.sought.filter(isWithin)]
-      .map((secret) => ({ value: secret.value, placeholder: () => this.placeholderOf(secret) }));
+      value.length >= SOUGHT_LENGTH_MIN ? slot.value.includes(value) : slot.part !== 'path' && slot.value === value;
+    const inner = [...innerSlots(slot).filter(isSecret), ...this.sought.filter(isWithin)].map((secret) => ({
+      value: secret.value,
+      placeholder: () => this.placeholderOf(secret),
+    }));
     return substituted(slot.value, [...saved, ...inner]);
   }
 
   private placeholderOf(slot: Slot): Piece {
     const known = [...this.used].find(([, value]) => value === slot.value)?.[0];
     const stem = this.wordsFor(slot).toUpperCase().replaceAll(' ', '_');
-    const placeholder = known
-      ?? freeName(stem, (name) => this.used.has(name) || (this.stored.get(name) ?? slot.value) !== slot.value);
+    const placeholder =
+      known ?? freeName(stem, (name) => this.used.has(name) || (this.stored.get(name) ?? slot.value) !== slot.value);
     this.used.set(placeholder, slot.value);
     return { placeholder };
   }
@@ -84,8 +92,11 @@ export function freeName(stem: string, isTaken: (name: string) => boolean): stri
 export function storeSecrets(secrets: ReadonlyMap<string, string>): void {
   if (secrets.size === 0) return;
   const ignoreFile = join(dirname(SECRETS_FILE), '.gitignore');
-  const text = stringify(new Map([...readSecrets(SECRETS_FILE), ...secrets]),
-    { defaultKeyType: 'PLAIN', defaultStringType: 'QUOTE_DOUBLE', lineWidth: 0 });
+  const text = stringify(new Map([...readSecrets(SECRETS_FILE), ...secrets]), {
+    defaultKeyType: 'PLAIN',
+    defaultStringType: 'QUOTE_DOUBLE',
+    lineWidth: 0,
+  });
   try {
     mkdirSync(dirname(SECRETS_FILE), { recursive: true, mode: 0o700 });
     if (!existsSync(ignoreFile)) writeFileSync(ignoreFile, '*\n');

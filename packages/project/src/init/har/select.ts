@@ -24,8 +24,7 @@ export const STATIC_PATHS =
 const BACKGROUND_KINDS = /^(?:ping|preflight|prefetch|websocket|eventsource|csp.*|report)$/;
 const BACKGROUND_PATHS = /\/(?:socket\.io|sockjs[\w-]*|__webpack_hmr|\.well-known\/appspecific)\b/;
 
-export const textOf = ({ response }: HarEntry): string =>
-  response?.body?.text?.slice(0, ANSWER_LENGTH_MAX) ?? '';
+export const textOf = ({ response }: HarEntry): string => response?.body?.text?.slice(0, ANSWER_LENGTH_MAX) ?? '';
 
 export const isWrite = ({ request }: HarEntry): boolean => !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
 
@@ -33,8 +32,10 @@ export const isWrite = ({ request }: HarEntry): boolean => !['GET', 'HEAD', 'OPT
 const kindOf = ({ resourceType, request }: HarEntry): string =>
   resourceType ?? headerOf(request, 'sec-fetch-dest') ?? '';
 
-export const isPage = (entry: Exchange): boolean => entry.response.mediaType.includes('html')
-  && redirectOf(entry) === undefined && ['document', ''].includes(kindOf(entry));
+export const isPage = (entry: Exchange): boolean =>
+  entry.response.mediaType.includes('html')
+  && redirectOf(entry) === undefined
+  && ['document', ''].includes(kindOf(entry));
 
 export function redirectOf({ request, response }: Exchange): URL | undefined {
   const location = response.status >= 300 ? headerOf(response, 'location') : undefined;
@@ -45,8 +46,8 @@ export function redirectOf({ request, response }: Exchange): URL | undefined {
 export function omissionOf(entry: HarEntry): string | undefined {
   const { request, response } = entry;
   const { url, method, body } = request;
-  const isStatic = STATIC_KINDS.test(kindOf(entry)) || STATIC_TYPES.test(response?.mediaType ?? '')
-    || STATIC_PATHS.test(url.pathname);
+  const isStatic =
+    STATIC_KINDS.test(kindOf(entry)) || STATIC_TYPES.test(response?.mediaType ?? '') || STATIC_PATHS.test(url.pathname);
   if (isStatic && !isWrite(entry)) return 'for static files';
   if (response === undefined || response.status >= 400) return 'that failed in the browser';
   const isStream = response.status < 200 || response.mediaType === 'text/event-stream';

@@ -32,18 +32,29 @@ export class Sequence {
   private readonly isSanitized: boolean;
 
   /** `prefixOf` a URL stands before its path. Each `uniqueText` becomes `$id`. */
-  constructor(exchanges: readonly Exchange[], private readonly secrets: Secrets,
-    private readonly prefixOf: (url: URL) => string, private readonly uniqueText?: RegExp) {
+  constructor(
+    exchanges: readonly Exchange[],
+    private readonly secrets: Secrets,
+    private readonly prefixOf: (url: URL) => string,
+    private readonly uniqueText?: RegExp,
+  ) {
     this.isSanitized = !exchanges.some(hasCredentials);
     const cookies = scriptCookiesOf(exchanges);
-    const slots = [...exchanges.flatMap(({ request }) => slotsOf(request)),
-      ...[...cookies.values()].flat().flatMap(({ decoded, raw }) => [decoded, raw])];
+    const slots = [
+      ...exchanges.flatMap(({ request }) => slotsOf(request)),
+      ...[...cookies.values()].flat().flatMap(({ decoded, raw }) => [decoded, raw]),
+    ];
     this.sources = new Sources(new Set(slots.flatMap((slot) => [slot.value, ...embeddedValues(slot)])));
     for (const [index, exchange] of exchanges.entries()) {
       const redirect = this.redirectTo(exchange);
-      const stale = slotsOf(exchange.request).filter((slot) => redirect === undefined && isFormToken(slot)
-        && slot.name !== 'token' && this.sources.find(slot, exchange) === undefined
-        && this.savedParts(slot).length === 0);
+      const stale = slotsOf(exchange.request).filter(
+        (slot) =>
+          redirect === undefined
+          && isFormToken(slot)
+          && slot.name !== 'token'
+          && this.sources.find(slot, exchange) === undefined
+          && this.savedParts(slot).length === 0,
+      );
       if (stale.length > 0 && !isWrite(exchange)) continue;
       for (const { name } of stale) this.staleTokens.add(wordsOf(name));
       this.written.set(exchange, this.write(exchange, redirect, cookies.get(exchange)!));
@@ -60,8 +71,12 @@ export class Sequence {
     const cookie = cookies.flatMap((each) => this.cookieText(each) ?? []).join('; ');
     if (cookie !== '') headers['cookie'] = cookie;
     const target = redirect === undefined ? literal(this.prefixOf(url)) + path : `$${this.saved(redirect)}`;
-    return { http: `${request.method} ${target}`, ...(Object.keys(headers).length > 0 && { headers }), ...content,
-      ok: exchange.showsUniqueText ? [exchange.response.status, '$id'] : expectedStatus(exchange) };
+    return {
+      http: `${request.method} ${target}`,
+      ...(Object.keys(headers).length > 0 && { headers }),
+      ...content,
+      ok: exchange.showsUniqueText ? [exchange.response.status, '$id'] : expectedStatus(exchange),
+    };
   }
 
   /** The redirect that led to a URL with an id or a query. */
@@ -103,22 +118,24 @@ export class Sequence {
   private placeOf({ exchange: page, place, choice }: Source): string {
     if (choice === undefined) return place;
     const order = [...this.written.keys()];
-    const path = choice.form && pathText(choice.form, '/', (slot) => {
-      const id = this.sources.find(slot, page);
-      const isKnown = id !== undefined && !id.choice && order.indexOf(id.exchange) <= order.indexOf(page);
-      return isKnown ? [{ placeholder: this.saved(id) }] : this.secrets.hide(slot);
-    });
+    const path =
+      choice.form
+      && pathText(choice.form, '/', (slot) => {
+        const id = this.sources.find(slot, page);
+        const isKnown = id !== undefined && !id.choice && order.indexOf(id.exchange) <= order.indexOf(page);
+        return isKnown ? [{ placeholder: this.saved(id) }] : this.secrets.hide(slot);
+      });
     return `${place}${path ? ` in ${path}` : ''}${choice.number > 1 ? ` number ${choice.number}` : ''}`;
   }
 
   private saved(source: Source): string {
     const { exchange, name } = source;
     const place = this.placeOf(source);
-    const save = this.written.get(exchange)!.save ??= {};
+    const save = (this.written.get(exchange)!.save ??= {});
     const words = wordsOf(name).replace(/^x /, '').replaceAll(' ', '_') || 'value';
     const stem = OPERATION_PLACEHOLDERS.includes(words) || words === 'random' ? `saved_${words}` : words;
-    const key = Object.keys(save).find((each) => save[each] === place)
-      ?? freeName(stem, (each) => this.names.has(each));
+    const key =
+      Object.keys(save).find((each) => save[each] === place) ?? freeName(stem, (each) => this.names.has(each));
     this.names.add(key);
     save[key] = place;
     return key;

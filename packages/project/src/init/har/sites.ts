@@ -16,20 +16,26 @@ export const portOf = ({ port, protocol }: URL): number => Number(port || (proto
 /** By origin. If no URL has a name or a local port of the project, the site with the most pages is taken to be it. */
 export function sitesOf(exchanges: readonly Exchange[], endpoints: readonly Endpoint[]): ReadonlyMap<string, Site> {
   const web = endpoints.filter(({ isHttp, isTls }) => isTls === true || isHttp !== false);
-  const urls = [...new Set(exchanges.map(({ request }) => request.url.origin))].map((origin) => new URL(origin))
+  const urls = [...new Set(exchanges.map(({ request }) => request.url.origin))]
+    .map((origin) => new URL(origin))
     .filter(({ hostname }) => /^\w[\w.-]*$/.test(hostname));
-  const known = urls.filter((url) => web.some((endpoint) => hasName(endpoint, url)
-    || (LOCAL.test(url.hostname) && endpoint.publishedPort === portOf(url))));
+  const known = urls.filter((url) =>
+    web.some(
+      (endpoint) => hasName(endpoint, url) || (LOCAL.test(url.hostname) && endpoint.publishedPort === portOf(url)),
+    ),
+  );
   const main = known.length > 0 ? undefined : mostVisited(exchanges).replace(/^www\./, '');
   const own = main === undefined ? known : urls.filter(({ hostname }) => `.${hostname}`.endsWith(`.${main}`));
-  return new Map(own.flatMap((recorded) => {
-    const endpoint = bestEndpoint(web, recorded);
-    if (endpoint === undefined) return [];
-    const url = new URL(recorded);
-    // The port that the browser used speaks the browser's protocol.
-    if (endpoint.publishedPort !== portOf(url)) url.protocol = endpoint.isTls ? 'https:' : 'http:';
-    return [[recorded.origin, { url, endpoint }]];
-  }));
+  return new Map(
+    own.flatMap((recorded) => {
+      const endpoint = bestEndpoint(web, recorded);
+      if (endpoint === undefined) return [];
+      const url = new URL(recorded);
+      // The port that the browser used speaks the browser's protocol.
+      if (endpoint.publishedPort !== portOf(url)) url.protocol = endpoint.isTls ? 'https:' : 'http:';
+      return [[recorded.origin, { url, endpoint }]];
+    }),
+  );
 }
 
 export const bestEndpoint = (endpoints: readonly Endpoint[], url: URL): Endpoint | undefined =>
@@ -38,14 +44,21 @@ export const bestEndpoint = (endpoints: readonly Endpoint[], url: URL): Endpoint
 const hasName = ({ site, host }: Endpoint, url: URL): boolean => site !== undefined && host === url.hostname;
 
 function fitOf(endpoint: Endpoint, url: URL): number {
-  const byWeight = [endpoint.publishedPort === portOf(url), hasName(endpoint, url),
-    (endpoint.isTls === true) === (url.protocol === 'https:'), endpoint.publishedPort === 80, endpoint.isHttp === true];
+  const byWeight = [
+    endpoint.publishedPort === portOf(url),
+    hasName(endpoint, url),
+    (endpoint.isTls === true) === (url.protocol === 'https:'),
+    endpoint.publishedPort === 80,
+    endpoint.isHttp === true,
+  ];
   return byWeight.reduce((fit, holds) => 2 * fit + Number(holds), 0);
 }
 
 function mostVisited(exchanges: readonly Exchange[]): string {
   const counts = new Map<string, number>();
-  for (const { request: { url } } of exchanges.some(isPage) ? exchanges.filter(isPage) : exchanges) {
+  for (const {
+    request: { url },
+  } of exchanges.some(isPage) ? exchanges.filter(isPage) : exchanges) {
     counts.set(url.hostname, (counts.get(url.hostname) ?? 0) + 1);
   }
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? '';

@@ -54,7 +54,7 @@ export class Sources {
 
   private inText({ name, value }: Slot): Source | undefined {
     if (value.length < 8) return undefined;
-    for (const exchange of [...this.byEnding.get(endingsOf(value)[0]) ?? this.earlier].reverse()) {
+    for (const exchange of [...(this.byEnding.get(endingsOf(value)[0]) ?? this.earlier)].reverse()) {
       const text = textOf(exchange);
       const at = text.indexOf(value);
       if (at < 0) continue;
@@ -74,8 +74,13 @@ export class Sources {
     const cookie = pairsOf(headerOf(user.request, 'cookie') ?? '').find(({ value }) => value === slot.value);
     if (last !== undefined && cookie !== undefined) return { exchange: last, name, place: `cookie ${cookie.name}` };
     if (name === 'bearer') {
-      const login = this.earlier.find((each) => isWrite(each) && each.response.mediaType.includes('json')
-        && textOf(each) === '' && /log.?in|sign.?in|auth|token|session/i.test(each.request.url.pathname));
+      const login = this.earlier.find(
+        (each) =>
+          isWrite(each)
+          && each.response.mediaType.includes('json')
+          && textOf(each) === ''
+          && /log.?in|sign.?in|auth|token|session/i.test(each.request.url.pathname),
+      );
       return login && { exchange: login, name: 'token', place: String(ACCESS_TOKEN) };
     }
     const field = part === 'form' && isFormToken(slot) && isFieldName(name) ? `field ${name}` : undefined;
@@ -93,11 +98,17 @@ function idSource({ part, name, value }: Slot, offers: readonly Source[]): Sourc
   const isNumber = /^[1-9]\d*$/.test(value);
   const mayBeId = part === 'path' || isIdName(name) || (part === 'query' && isNumber && !PAGING.test(name));
   if (!mayBeId || value === '' || (value === '0' && part !== 'path')) return undefined;
-  const subject = wordsOf(name).replace(/ ?\b(?:ids?|pk)$/, '').replace(/(?:ies|es|s|y)$/, '');
-  const related = offers.filter(({ exchange, place, name: key }) => isIdName(key) && (isNumber || isWrite(exchange))
-    && wordsOf(`${place} ${exchange.request.url.pathname}`).includes(subject));
-  const isCreation = ({ exchange }: Source): boolean => isWrite(exchange)
-    && !exchange.request.url.href.split(/%2F|\W/i).includes(value);
+  const subject = wordsOf(name)
+    .replace(/ ?\b(?:ids?|pk)$/, '')
+    .replace(/(?:ies|es|s|y)$/, '');
+  const related = offers.filter(
+    ({ exchange, place, name: key }) =>
+      isIdName(key)
+      && (isNumber || isWrite(exchange))
+      && wordsOf(`${place} ${exchange.request.url.pathname}`).includes(subject),
+  );
+  const isCreation = ({ exchange }: Source): boolean =>
+    isWrite(exchange) && !exchange.request.url.href.split(/%2F|\W/i).includes(value);
   const created = related.filter(isCreation).at(-1)?.exchange;
   const depth = ({ place }: Source): number => place.split('.').length;
   return related.filter(({ exchange }) => exchange === created).sort((a, b) => depth(a) - depth(b))[0] ?? related[0];

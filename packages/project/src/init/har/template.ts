@@ -26,8 +26,9 @@ export interface Template {
 /** The client sets these itself, or they only concern a browser's cache and connection. */
 export const DROPPED_HEADERS = new RegExp(
   '^(?:host|connection|keep-alive|te|upgrade.*|content-length|transfer-encoding|'
-  + 'expect|cookie|accept-.*|user-agent|sec-.*|if-(?!match).*|range|cache-control|pragma|priority|dnt|alt-used|'
-  + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$');
+    + 'expect|cookie|accept-.*|user-agent|sec-.*|if-(?!match).*|range|cache-control|pragma|priority|dnt|alt-used|'
+    + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$',
+);
 const PLAIN_HEADERS = ['accept', 'content-type', 'origin'];
 const JSON_TOKEN = /("(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*")(\s*:)?|-?\d[\d.eE+-]*|[{}]/g;
 /** A scenario draws the value of a mapping with the key `random`. */
@@ -51,38 +52,48 @@ export function templateOf(request: RecordedRequest, replaceSlot: Replace): Temp
 export function written(pieces: readonly Piece[], raw: string, encode = (text: string): string => text): string {
   if (pieces.every((piece) => typeof piece === 'string')) return literal(raw);
   const named = (name: string): string => (pieces.length === 1 ? `$${name}` : `\${${name}}`);
-  return pieces.map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder)))
+  return pieces
+    .map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder)))
     .join('');
 }
 
 export function pathText(path: string, slash: string, replace: Replace): string {
-  return path.split(slash).map((raw, index, all) =>
-    written(replace({ part: 'path', name: all[index - 1] ?? '', value: decoded(raw) }), raw, formEncoded)).join(slash);
+  return path
+    .split(slash)
+    .map((raw, index, all) =>
+      written(replace({ part: 'path', name: all[index - 1] ?? '', value: decoded(raw) }), raw, formEncoded),
+    )
+    .join(slash);
 }
 
 function pairsText(text: string, part: 'query' | 'form', replace: Replace): string {
   const plain = (raw: string): string => decoded(raw.replaceAll('+', ' '));
-  return text.split('&').map((pair) => {
-    const head = pair.slice(0, pair.indexOf('=') + 1);
-    const raw = pair.slice(head.length);
-    const whole = written(replace({ part, name: plain(head.slice(0, -1)), value: plain(raw) }), raw, formEncoded);
-    // Some routers take their path from the query.
-    const slash = whole === literal(raw) ? /^(?:\/|%2F)/i.exec(raw)?.[0] : undefined;
-    return literal(head) + (slash === undefined ? whole : pathText(raw, slash, replace));
-  }).join('&');
+  return text
+    .split('&')
+    .map((pair) => {
+      const head = pair.slice(0, pair.indexOf('=') + 1);
+      const raw = pair.slice(head.length);
+      const whole = written(replace({ part, name: plain(head.slice(0, -1)), value: plain(raw) }), raw, formEncoded);
+      // Some routers take their path from the query.
+      const slash = whole === literal(raw) ? /^(?:\/|%2F)/i.exec(raw)?.[0] : undefined;
+      return literal(head) + (slash === undefined ? whole : pathText(raw, slash, replace));
+    })
+    .join('&');
 }
 
 function headersOf({ headers, method, url }: HarRequest, replace: Replace): Record<string, string> {
-  return Object.fromEntries(headers.flatMap(({ name, value }): [string, string][] => {
-    if (DROPPED_HEADERS.test(name) || (name === 'accept' && value === '*/*')) return [];
-    // Django checks the origin of a write's Referer. The rest of it may hold tokens.
-    if (name === 'referer') return method === 'GET' ? [] : [[name, literal(`${url.origin}/`)]];
-    if (PLAIN_HEADERS.includes(name)) return [[name, literal(value.replace(/^(text\/html),.*/, '$1,*/*;q=0.8'))]];
-    const scheme = name === 'authorization' ? /^(?:Bearer|Token|JWT|Basic) /i.exec(value)?.[0] ?? '' : '';
-    const rest = value.slice(scheme.length);
-    const slot: Slot = { part: 'header', name: /^(?:basic |)$/i.test(scheme) ? name : 'bearer', value: rest };
-    return [[name, scheme + written(replace(slot), rest)]];
-  }));
+  return Object.fromEntries(
+    headers.flatMap(({ name, value }): [string, string][] => {
+      if (DROPPED_HEADERS.test(name) || (name === 'accept' && value === '*/*')) return [];
+      // Django checks the origin of a write's Referer. The rest of it may hold tokens.
+      if (name === 'referer') return method === 'GET' ? [] : [[name, literal(`${url.origin}/`)]];
+      if (PLAIN_HEADERS.includes(name)) return [[name, literal(value.replace(/^(text\/html),.*/, '$1,*/*;q=0.8'))]];
+      const scheme = name === 'authorization' ? (/^(?:Bearer|Token|JWT|Basic) /i.exec(value)?.[0] ?? '') : '';
+      const rest = value.slice(scheme.length);
+      const slot: Slot = { part: 'header', name: /^(?:basic |)$/i.test(scheme) ? name : 'bearer', value: rest };
+      return [[name, scheme + written(replace(slot), rest)]];
+    }),
+  );
 }
 
 function contentOf(request: RecordedRequest, replace: Replace): Template['content'] {
@@ -104,13 +115,13 @@ function contentOf(request: RecordedRequest, replace: Replace): Template['conten
   return { form: Object.fromEntries(pairs.map(([name, value]) => [name, field(name, value)])) };
 }
 
-function uploadsOf(parts: readonly SentPart[], request: RecordedRequest, replace: Replace):
-  Template['content'] {
-  const filled = (name: string, value: string): string =>
-    written(replace({ part: 'form', name, value }), value);
+function uploadsOf(parts: readonly SentPart[], request: RecordedRequest, replace: Replace): Template['content'] {
+  const filled = (name: string, value: string): string => written(replace({ part: 'form', name, value }), value);
   const fileOf = ({ field = '', name, type, content, substitute }: SentPart): WrittenFile => {
-    const head = { ...(name !== undefined && { name: filled('filename', name) }),
-      ...(type !== undefined && type !== (name && mediaTypeOf(name)) && { type }) };
+    const head = {
+      ...(name !== undefined && { name: filled('filename', name) }),
+      ...(type !== undefined && type !== (name && mediaTypeOf(name)) && { type }),
+    };
     if (typeof content !== 'string') return { ...head, base64: content.toString('base64') };
     if (substitute !== undefined) return { ...head, text: content };
     if (content.includes('PRIVATE KEY')) return { ...head, text: filled('private key', content) };

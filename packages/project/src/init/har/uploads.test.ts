@@ -15,31 +15,18 @@ function entryOf(postData: object, length = 9999, mimeType = FORM): HarEntry {
     { name: 'Content-Type', value: mimeType },
     { name: 'Content-Length', value: length },
   ];
-  const request = {
-    method: 'POST',
-    url: 'http://a/',
-    headers,
-    postData: { mimeType, ...postData },
-  };
-  return readHar(
-    JSON.stringify({ log: { entries: [{ request, response: { status: 200 } }] } }),
-    '',
-  )[0]!;
+  const request = { method: 'POST', url: 'http://a/', headers, postData: { mimeType, ...postData } };
+  return readHar(JSON.stringify({ log: { entries: [{ request, response: { status: 200 } }] } }), '')[0]!;
 }
 
 const contentOf = ({ request }: HarEntry) =>
-  templateOf(request, ({ value }) =>
-    value.startsWith('X') ? [{ placeholder: 'id' }, value.slice(1)] : [value],
-  ).content;
+  templateOf(request, ({ value }) => (value.startsWith('X') ? [{ placeholder: 'id' }, value.slice(1)] : [value]))
+    .content;
 
 it('writes fields, file names and texts with placeholders', () => {
   const text = formOf('name="t"\r\n\r\nä $5', 'name="f"; filename="X.txt"\r\n\r\nX!');
-  expect(contentOf(entryOf({ text }))).toEqual({
-    multipart: { t: 'ä $$5', f: { name: '${id}.txt', text: '${id}!' } },
-  });
-  expect(
-    contentOf(entryOf({ text: formOf('name=a\r\n\r\n1', 'name=a\r\n\r\n') })).multipart,
-  ).toEqual([
+  expect(contentOf(entryOf({ text }))).toEqual({ multipart: { t: 'ä $$5', f: { name: '${id}.txt', text: '${id}!' } } });
+  expect(contentOf(entryOf({ text: formOf('name=a\r\n\r\n1', 'name=a\r\n\r\n') })).multipart).toEqual([
     ['a', '1'],
     ['a', ''],
   ]);
@@ -60,20 +47,13 @@ it.each([
 it('keeps bytes that were saved as base64 or Latin-1', () => {
   const text = photo('\xff\0\x80');
   for (const postData of [{ text }, { text: btoa(text), encoding: 'base64' }]) {
-    expect(contentOf(entryOf(postData, text.length)).multipart).toEqual({
-      f: { name: 'a.png', base64: '/wCA' },
-    });
+    expect(contentOf(entryOf(postData, text.length)).multipart).toEqual({ f: { name: 'a.png', base64: '/wCA' } });
   }
 });
 
 it('makes up a body that is a file, and leaves out other bodies that are lost', () => {
-  expect(contentOf(entryOf({}, 99, 'image/png'))).toEqual({
-    upload: { type: 'image/png', ...PNG },
-  });
-  for (const entry of [
-    entryOf({}, 99, 'application/json'),
-    entryOf({ text: photo('').slice(0, -9) }),
-  ]) {
+  expect(contentOf(entryOf({}, 99, 'image/png'))).toEqual({ upload: { type: 'image/png', ...PNG } });
+  for (const entry of [entryOf({}, 99, 'application/json'), entryOf({ text: photo('').slice(0, -9) })]) {
     expect(omissionOf(entry)).toContain('missing, cut off');
   }
 });

@@ -18,8 +18,7 @@ export interface SentPart {
 
 export const BODY_LENGTH_MAX = 65_536;
 /** Other binary bodies, such as those of gRPC, may hold passwords. */
-const FILE_TYPE =
-  /^(?:image|audio|video)\/|\/(?:pdf|g?zip|csv|octet-stream)\b|(?:office|open)document/i;
+const FILE_TYPE = /^(?:image|audio|video)\/|\/(?:pdf|g?zip|csv|octet-stream)\b|(?:office|open)document/i;
 
 /** Undefined unless its body is a file, or a multipart form with all its fields. */
 export function partsOf(request: HarRequest): readonly SentPart[] | undefined {
@@ -81,9 +80,7 @@ function formParts(bytes: Buffer, type: string): SentPart[] | undefined {
           field,
           name: parameterOf(head, 'filename'),
           type: /^content-type: *([\w.+-]+\/.+)/im.exec(head)?.[1],
-          content: contentOf(
-            Buffer.from(section.slice(start.length + 2 * lineEnd.length), 'latin1'),
-          ),
+          content: contentOf(Buffer.from(section.slice(start.length + 2 * lineEnd.length), 'latin1')),
         };
   });
   return parts.every((part) => part !== undefined) ? parts : undefined;
@@ -92,13 +89,11 @@ function formParts(bytes: Buffer, type: string): SentPart[] | undefined {
 const parameterOf = (field: string, name: string): string | undefined =>
   new RegExp(`;\\s*${name}=(?:"([^"]*)"|([^\\s;]+))`, 'i').exec(field)?.slice(1).join('');
 
-const contentOf = (bytes: Buffer): string | Buffer =>
-  isUtf8(bytes) && !bytes.includes(0) ? bytes.toString() : bytes;
+const contentOf = (bytes: Buffer): string | Buffer => (isUtf8(bytes) && !bytes.includes(0) ? bytes.toString() : bytes);
 
 function fileOf(part: SentPart, isIntact: boolean): SentPart {
   const { content, name = '', type = '' } = part;
-  const isReadable =
-    typeof content === 'string' && !/^$|^\(binary\)$|[\x80-\x9f\ufffd]/.test(content);
+  const isReadable = typeof content === 'string' && !/^$|^\(binary\)$|[\x80-\x9f\ufffd]/.test(content);
   if ((isIntact || isReadable) && content.length <= BODY_LENGTH_MAX) return part;
   const sample = sampleFile(type) ?? sampleFile(mediaTypeOf(name));
   return { ...part, content: sample ?? 'Sample\n', substitute: sample ? 'sample' : 'text' };

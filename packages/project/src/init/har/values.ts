@@ -25,20 +25,28 @@ const LONG_WORDS = [/[\w+/.~-]{16,}=*/g, /[\w-]{16,}/g];
 
 /** `user[apiKey2]` becomes `user api key`. */
 export const wordsOf = (name: string): string =>
-  name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase().replace(/[^a-z]+/g, ' ').trim();
+  name
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/[^a-z]+/g, ' ')
+    .trim();
 
 /** A checkbox such as `show_password` holds no secret. */
 const isNamed = ({ part, name, value }: Slot, ...patterns: readonly RegExp[]): boolean =>
   part !== 'path' && !/^(?:|[01]|on|true|false)$/.test(value) && patterns.some((each) => each.test(wordsOf(name)));
 
-export const isPassword = (slot: Slot): boolean => (isNamed(slot, PASSWORD) && !isNamed(slot, ABOUT_PASSWORD))
+export const isPassword = (slot: Slot): boolean =>
+  (isNamed(slot, PASSWORD) && !isNamed(slot, ABOUT_PASSWORD))
   || (slot.part !== 'path' && slot.value !== '' && slot.passwordFields?.has(slot.name) === true);
 /** Such a token is valid only in the session that got it. */
 export const isFormToken = (slot: Slot): boolean => isNamed(slot, FORM_TOKEN);
 
 /** It looks as if a program had made it. */
-export const isOpaque = (value: string): boolean => /^[\w+/=.:|~-]{8,}$/.test(value) && /\d/.test(value)
-  && /[a-z]/i.test(value) && !/^(?:\d{4}-\d\d-\d\d|https?:|\/[a-z-]+\/)/.test(value);
+export const isOpaque = (value: string): boolean =>
+  /^[\w+/=.:|~-]{8,}$/.test(value)
+  && /\d/.test(value)
+  && /[a-z]/i.test(value)
+  && !/^(?:\d{4}-\d\d-\d\d|https?:|\/[a-z-]+\/)/.test(value);
 
 export function isToken(slot: Slot): boolean {
   const { part, name, value } = slot;
@@ -51,18 +59,29 @@ export function isToken(slot: Slot): boolean {
 
 export const isIdName = (name: string): boolean => /\b(?:ids?|pk|uuid|slug)$/.test(wordsOf(name));
 
-export const innerSlots = (slot: Slot): Slot[] => [...slot.value.matchAll(INNER_PAIR)]
-  .map(([, name, ...values]) => ({ ...slot, part: 'form', name: name!, value: values.join('') }));
+export const innerSlots = (slot: Slot): Slot[] =>
+  [...slot.value.matchAll(INNER_PAIR)].map(([, name, ...values]) => ({
+    ...slot,
+    part: 'form',
+    name: name!,
+    value: values.join(''),
+  }));
 
 /** The parts of a value that may be tokens or ids, as in `Scheme user="ann", token="…"`. */
 export function embeddedValues(slot: Slot): string[] {
   const words = LONG_WORDS.flatMap((pattern) => decoded(slot.value).match(pattern) ?? []);
-  const tokens = innerSlots(slot).filter(isToken).map(({ value }) => value);
-  return [...new Set([...tokens, ...words])]
-    .filter((value) => value !== slot.value && isOpaque(value) && slot.value.includes(value));
+  const tokens = innerSlots(slot)
+    .filter(isToken)
+    .map(({ value }) => value);
+  return [...new Set([...tokens, ...words])].filter(
+    (value) => value !== slot.value && isOpaque(value) && slot.value.includes(value),
+  );
 }
 
 /** The parts of a Cookie or Set-Cookie field. `raw`: the value as it was sent. */
 export const pairsOf = (field: string): { name: string; value: string; raw: string }[] =>
-  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)]
-    .map(([, name, raw]) => ({ name: name!, value: decoded(raw!), raw: raw! }));
+  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)].map(([, name, raw]) => ({
+    name: name!,
+    value: decoded(raw!),
+    raw: raw!,
+  }));

@@ -5,8 +5,7 @@ import { shellWord } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import { wordsOfTurns } from '@netreel/views';
 import { freeName } from '../har/secrets.js';
-import { type Answers, type Clients, type Endpoint, speaksHttp, targetKeys, urlOf, workloadName }
-  from '../requests.js';
+import { type Answers, type Clients, type Endpoint, speaksHttp, targetKeys, urlOf, workloadName } from '../requests.js';
 import type { Traffic, WrittenWorkload } from '../traffic.js';
 import type { LabScript, TrialLab } from '../trial-lab.js';
 import { healthQuestions } from './health-check.js';
@@ -40,16 +39,12 @@ export function* askServers(
     trial,
     servers.filter(({ service }) => !served.includes(service.name)),
   );
-  const isSoleTarget = (server: Server) =>
-    writes.some(({ members }) => members.every((each) => each === server));
+  const isSoleTarget = (server: Server) => writes.some(({ members }) => members.every((each) => each === server));
   const workloads = [
     ...known.filter((each) => !(each.protocol.logsQuestion && isSoleTarget(each))).map(questionOf),
     ...[...health.questions, ...writes].map(({ workload }) => workload),
   ];
-  const checks = known.map((each) => ({
-    ...clients.step(each.endpoint, answerCommand(each)),
-    within: '1m',
-  }));
+  const checks = known.map((each) => ({ ...clients.step(each.endpoint, answerCommand(each)), within: '1m' }));
   const asked = [...known, ...health.questions.map(({ server }) => server)];
   const written = namesOf(writes.flatMap(({ members }) => members));
   return {
@@ -69,8 +64,7 @@ export function* askServers(
   };
 }
 
-const namesOf = (servers: readonly Server[]): string[] =>
-  servers.map(({ service }) => service.name);
+const namesOf = (servers: readonly Server[]): string[] => servers.map(({ service }) => service.name);
 
 /**
  * A cluster creates its first files after an election, which may end after the deployment's own
@@ -82,10 +76,7 @@ function syncSteps(servers: readonly Server[]): object[] {
 }
 
 /** The sites of a proxy share one port. */
-function serversOf(
-  { services }: ProjectSummary,
-  endpoints: ReadonlyMap<Endpoint, Answers>,
-): Server[] {
+function serversOf({ services }: ProjectSummary, endpoints: ReadonlyMap<Endpoint, Answers>): Server[] {
   // netreel-client is the name of another container.
   const names = new Set(['client']);
   return [...endpoints]
@@ -116,17 +107,14 @@ function* writeToAll(
     const { protocol, service } = server;
     const peers = servers.filter((each) => open.has(each) && each.protocol === protocol);
     const found =
-      typeof protocol.store === 'string'
-        ? protocol.store
-        : yield* writesOf(trial, protocol.store, server, peers);
+      typeof protocol.store === 'string' ? protocol.store : yield* writesOf(trial, protocol.store, server, peers);
     if (typeof found === 'string') {
       unwritten.set(server, found);
       continue;
     }
     writes.push(found);
     for (const member of found.members) open.delete(member);
-    if (found.volatility)
-      notes.push(`${service.name} may lose writes without failing a drill: ${found.volatility}`);
+    if (found.volatility) notes.push(`${service.name} may lose writes without failing a drill: ${found.volatility}`);
   }
   const written = namesOf(writes.flatMap(({ members }) => members));
   for (const [{ service, protocol }, reason] of unwritten) {

@@ -19,10 +19,7 @@ export function environmentOf({ settings, secretFiles }: ServiceSummary): Enviro
     .filter(([name, path]) => name.endsWith('_FILE') && Object.hasOwn(secretFiles, path))
     .map(
       ([name, path]) =>
-        [
-          name.replace(/_FILE$/, ''),
-          readFileSync(secretFiles[path]!, 'utf8').replace(/\n+$/, ''),
-        ] as const,
+        [name.replace(/_FILE$/, ''), readFileSync(secretFiles[path]!, 'utf8').replace(/\n+$/, '')] as const,
     );
   const known = new Map([...ofFiles, ...variables]);
   const options = (settings.command ?? []).flatMap((word, place, words) => {
@@ -32,8 +29,7 @@ export function environmentOf({ settings, secretFiles }: ServiceSummary): Enviro
       ([, option, double, single, bare]) =>
         [
           option!,
-          single
-            ?? (double ?? bare)!.replace(VARIABLE, (all, name: string) => known.get(name) ?? all),
+          single ?? (double ?? bare)!.replace(VARIABLE, (all, name: string) => known.get(name) ?? all),
         ] as const,
     );
   });

@@ -54,23 +54,20 @@ export function* healthQuestions(
 function* healthQuestion(trial: ServerTrial, server: Server): LabScript<HealthQuestion | string> {
   const { name, service, endpoint } = server;
   const { secrets } = trial;
-  const line = healthLineOf(
-    service,
-    service.settings.healthcheck?.test ?? (yield* testOfImage(trial, service)),
-  );
+  const line = healthLineOf(service, service.settings.healthcheck?.test ?? (yield* testOfImage(trial, service)));
   if (line === undefined) return 'it has no health check';
   const isHidden = secrets.nameOf(line) !== undefined;
   if (!isHidden && secrets.mask(line) !== line) return "its image's health check holds a secret";
   const client = yield* trial.startClient(server);
   if (typeof client === 'string') return client;
   const workload = {
-    name: `${name}-health`,
+    'name': `${name}-health`,
     ...targetKeys(seenByClient(endpoint), undefined),
-    from: client.name,
-    rate: '1/s',
-    timeout: CLIENT_TIMEOUT,
+    'from': client.name,
+    'rate': '1/s',
+    'timeout': CLIENT_TIMEOUT,
     'local-port': innerPortOf(server),
-    run: isHidden || SHELL_SYNTAX.test(line) ? `sh -c ${secrets.word(line)}` : line,
+    'run': isHidden || SHELL_SYNTAX.test(line) ? `sh -c ${secrets.word(line)}` : line,
   };
   const failure = yield* trial.failureOf(workload);
   return failure === undefined

@@ -5,10 +5,7 @@ import type { ServiceSummary } from '@netreel/scenario';
 import { VARIABLE } from './environment.js';
 
 /** The line sets the service's variables that it names. Undefined if the check is switched off. */
-export function healthLineOf(
-  { settings }: ServiceSummary,
-  [form, ...words]: readonly string[],
-): string | undefined {
+export function healthLineOf({ settings }: ServiceSummary, [form, ...words]: readonly string[]): string | undefined {
   if (settings.healthcheck?.disable || words.length === 0) return undefined;
   const line = (form === 'CMD' ? words.map(shellWord) : words).join(' ');
   const named = [...line.matchAll(VARIABLE)].map(([, name]) => name);

@@ -19,10 +19,7 @@ export const PROTOCOLS: readonly Protocol[] = [
     questions: () => [
       [
         { expect: raw`^...\0\n\d` },
-        {
-          send: raw`\x2e\0\0\x01\x01\x82\x08\0\0\0\0\x01\x21${zeros(23)}netreel\0\0none\0`,
-          expect: raw`^...\x02\xfe`,
-        },
+        { send: raw`\x2e\0\0\x01\x01\x82\x08\0\0\0\0\x01\x21${zeros(23)}netreel\0\0none\0`, expect: raw`^...\x02\xfe` },
         { send: raw`\0\0\0\x03`, expect: raw`#28000|^...\x04\0` },
       ],
     ],
@@ -33,9 +30,7 @@ export const PROTOCOLS: readonly Protocol[] = [
         const of = (name: string) => environment[`MARIADB_${name}`] ?? environment[`MYSQL_${name}`];
         return [
           { user: 'root', password: of('ROOT_PASSWORD') },
-          ...(of('USER')
-            ? [{ user: of('USER'), password: of('PASSWORD'), database: of('DATABASE') }]
-            : []),
+          ...(of('USER') ? [{ user: of('USER'), password: of('PASSWORD'), database: of('DATABASE') }] : []),
         ];
       },
       operations(program, { user, password, database }) {
@@ -49,10 +44,7 @@ export const PROTOCOLS: readonly Protocol[] = [
           add:
             `${SPLIT_TARGET} ${sql} "${create}create table if not exists ${table} (v int primary key) `
             + `engine InnoDB; insert into ${table} values ($value); commit"`,
-          read: {
-            run: `${SPLIT_TARGET} ${sql} "select v from ${table}"`,
-            absent: '/ERROR (1146|1049)/',
-          },
+          read: { run: `${SPLIT_TARGET} ${sql} "select v from ${table}"`, absent: '/ERROR (1146|1049)/' },
           durability: {
             test: `${SPLIT_TARGET} ${sql} "select @@innodb_flush_log_at_trx_commit" | grep -x "[13]"`,
             settings: 'innodb_flush_log_at_trx_commit=1',
@@ -86,17 +78,14 @@ export const PROTOCOLS: readonly Protocol[] = [
     store: {
       programs: ['psql'],
       logins: (environment) =>
-        ['postgres', ...(environment['POSTGRES_DB'] ? [environment['POSTGRES_DB']] : [])].map(
-          (database) => ({
-            user: environment['POSTGRES_USER'] ?? environment['POSTGRESQL_USERNAME'] ?? 'postgres',
-            password: environment['POSTGRES_PASSWORD'] ?? environment['POSTGRESQL_PASSWORD'],
-            database,
-          }),
-        ),
+        ['postgres', ...(environment['POSTGRES_DB'] ? [environment['POSTGRES_DB']] : [])].map((database) => ({
+          user: environment['POSTGRES_USER'] ?? environment['POSTGRESQL_USERNAME'] ?? 'postgres',
+          password: environment['POSTGRES_PASSWORD'] ?? environment['POSTGRESQL_PASSWORD'],
+          database,
+        })),
       operations(program, { user, password, database }) {
         const sql =
-          `${password && `PGPASSWORD=${password} `}${program} `
-          + `-d postgres://$target/${database} -U ${user} -wtAc`;
+          `${password && `PGPASSWORD=${password} `}${program} ` + `-d postgres://$target/${database} -U ${user} -wtAc`;
         return {
           add:
             `${sql} "create schema if not exists netreel; `
@@ -119,18 +108,12 @@ export const PROTOCOLS: readonly Protocol[] = [
     store: {
       programs: ['redis-cli', 'valkey-cli'],
       logins: (environment) => [
-        {
-          password:
-            environment['--requirepass']
-            ?? environment['REDIS_PASSWORD']
-            ?? environment['VALKEY_PASSWORD'],
-        },
+        { password: environment['--requirepass'] ?? environment['REDIS_PASSWORD'] ?? environment['VALKEY_PASSWORD'] },
       ],
       operations(program, { password }) {
         // An application lists and flushes its own database, which is rarely the last one.
         const ask = `${program} -h $host -p $port -n 15${password && ` --no-auth-warning -a ${password}`}`;
-        const has = (setting: string, value: string) =>
-          `${ask} config get ${setting} | grep -E '^(${value})'`;
+        const has = (setting: string, value: string) => `${ask} config get ${setting} | grep -E '^(${value})'`;
         return {
           // The client goes on in database 0 if the server has no other, as in a cluster.
           add: { run: `${SPLIT_TARGET} ${ask} sadd netreel:$key $value`, ok: '/^1$/' },
@@ -165,10 +148,8 @@ export const PROTOCOLS: readonly Protocol[] = [
       isCostly: true,
       logins: (environment) => [
         {
-          user:
-            environment['MONGO_INITDB_ROOT_USERNAME'] ?? environment['MONGODB_ROOT_USER'] ?? 'root',
-          password:
-            environment['MONGO_INITDB_ROOT_PASSWORD'] ?? environment['MONGODB_ROOT_PASSWORD'],
+          user: environment['MONGO_INITDB_ROOT_USERNAME'] ?? environment['MONGODB_ROOT_USER'] ?? 'root',
+          password: environment['MONGO_INITDB_ROOT_PASSWORD'] ?? environment['MONGODB_ROOT_PASSWORD'],
         },
       ],
       operations(program, { user, password }) {
@@ -189,18 +170,14 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: 'AMQP',
     usualPort: 5672,
     // The answer is Connection.Start of 0-9-1, or the header of 1.0.
-    questions: () => [
-      [{ send: raw`AMQP\0\0\x09\x01`, expect: raw`^\x01\0\0....\0\n\0\n|^AMQP.\x01` }],
-    ],
+    questions: () => [[{ send: raw`AMQP\0\0\x09\x01`, expect: raw`^\x01\0\0....\0\n\0\n|^AMQP.\x01` }]],
     store: "its image has no AMQP client; for RabbitMQ, publish the management plugin's port 15672",
   },
   {
     name: "RabbitMQ's management API",
     usualPort: 15672,
     page: { path: '/', text: 'RabbitMQ Management' },
-    questions: () => [
-      [{ send: raw`GET /api/overview HTTP/1.0\r\n\r\n`, expect: 'realm="RabbitMQ Management"' }],
-    ],
+    questions: () => [[{ send: raw`GET /api/overview HTTP/1.0\r\n\r\n`, expect: 'realm="RabbitMQ Management"' }]],
     store: {
       // These are the requests of rabbitmqadmin, whose two versions share no syntax.
       programs: [],
@@ -216,17 +193,10 @@ export const PROTOCOLS: readonly Protocol[] = [
         const settings = { 'x-queue-type': 'quorum', 'x-delivery-limit': 10_000 };
         return {
           add: {
-            before: [
-              { http: `PUT ${queue}`, headers, body: { durable: true, arguments: settings } },
-            ],
+            before: [{ http: `PUT ${queue}`, headers, body: { durable: true, arguments: settings } }],
             http: `POST http://$target/api/exchanges/${database}/amq.default/publish`,
             headers,
-            body: {
-              routing_key: 'netreel',
-              payload: 'v$value',
-              payload_encoding: 'string',
-              properties: {},
-            },
+            body: { routing_key: 'netreel', payload: 'v$value', payload_encoding: 'string', properties: {} },
             ok: '"routed":true',
           },
           read: {
@@ -250,10 +220,7 @@ export const PROTOCOLS: readonly Protocol[] = [
     usualPort: 1883,
     // The return code 3 says that the server is unavailable.
     questions: () => [
-      [
-        { send: raw`\x10\x0c\0\x04MQTT\x04\x02\0\x3c\0\0`, expect: raw`^\x20\x02\0[^\x03]` },
-        { send: raw`\xe0\0` },
-      ],
+      [{ send: raw`\x10\x0c\0\x04MQTT\x04\x02\0\x3c\0\0`, expect: raw`^\x20\x02\0[^\x03]` }, { send: raw`\xe0\0` }],
     ],
     store: {
       programs: ['mosquitto_pub'],
@@ -280,9 +247,7 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: 'Kafka',
     usualPort: 9092,
     // ApiVersions, whose answer repeats the correlation id.
-    questions: () => [
-      [{ send: raw`\0\0\0\x11\0\x12\0\0reel\0\x07netreel`, expect: raw`^....reel\0\0` }],
-    ],
+    questions: () => [[{ send: raw`\0\0\0\x11\0\x12\0\0reel\0\x07netreel`, expect: raw`^....reel\0\0` }]],
     store: 'its clients connect to the advertised addresses, and not to the published port',
   },
   {
@@ -296,10 +261,7 @@ export const PROTOCOLS: readonly Protocol[] = [
       logins: () => [{}],
       operations: () => ({
         encoding: 'base64',
-        add: {
-          http: 'POST http://$target/v3/kv/put',
-          body: { key: `${base64('/netreel/')}$value`, value: '$value' },
-        },
+        add: { http: 'POST http://$target/v3/kv/put', body: { key: `${base64('/netreel/')}$value`, value: '$value' } },
         read: {
           http: 'POST http://$target/v3/kv/range',
           body: { key: base64('/netreel/'), range_end: base64('/netreel0') },
@@ -319,10 +281,7 @@ export const PROTOCOLS: readonly Protocol[] = [
       isCostly: true,
       logins: () => [{}],
       operations: (program) => ({
-        add: {
-          run: `${program} -server $target create /netreel-$key-$value x`,
-          ok: 'Created /netreel',
-        },
+        add: { run: `${program} -server $target create /netreel-$key-$value x`, ok: 'Created /netreel' },
         read: {
           run: `${program} -server $target ls /`,
           ok: raw`/[[ ]zookeeper[,\]]/`,

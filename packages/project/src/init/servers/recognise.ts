@@ -16,10 +16,7 @@ export interface Recognised extends Server {
 /** A server may listen before it works, as during an election. */
 const SECOND_TRY_AFTER = '10s';
 
-export function* recogniseAll(
-  trial: ServerTrial,
-  servers: readonly Server[],
-): LabScript<Recognised[]> {
+export function* recogniseAll(trial: ServerTrial, servers: readonly Server[]): LabScript<Recognised[]> {
   const found = new Map<Server, Recognised | undefined>();
   for (const server of servers) found.set(server, yield* recognise(trial, server));
   const unknown = servers.filter((server) => !found.get(server) && !server.speaksHttp);
@@ -34,21 +31,14 @@ function* recognise(trial: ServerTrial, server: Server): LabScript<Recognised | 
   for (const protocol of [...PROTOCOLS].sort((a, b) => rank(a) - rank(b))) {
     if (server.speaksHttp && !(yield* hasPageOf(trial, server, protocol))) continue;
     for (const exchange of protocol.questions(environment)) {
-      const failure = yield* trial.failureOf({
-        ...targetKeys(server.endpoint, undefined),
-        exchange,
-      });
+      const failure = yield* trial.failureOf({ ...targetKeys(server.endpoint, undefined), exchange });
       if (failure === undefined) return { ...server, protocol, exchange };
     }
   }
   return undefined;
 }
 
-function* hasPageOf(
-  trial: ServerTrial,
-  { endpoint }: Server,
-  { page }: Protocol,
-): LabScript<boolean> {
+function* hasPageOf(trial: ServerTrial, { endpoint }: Server, { page }: Protocol): LabScript<boolean> {
   if (page === undefined) return false;
   const requests = { http: page.path, ok: page.text, redirects: false };
   return (yield* trial.failureOf({ ...targetKeys(endpoint, '/'), requests })) === undefined;

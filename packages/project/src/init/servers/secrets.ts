@@ -21,9 +21,7 @@ export class ServerSecrets {
   ) {
     for (const service of services) {
       const environment = environmentOf(service);
-      const logins = PROTOCOLS.flatMap(({ store }) =>
-        typeof store === 'string' ? [] : store.logins(environment),
-      );
+      const logins = PROTOCOLS.flatMap(({ store }) => (typeof store === 'string' ? [] : store.logins(environment)));
       const configuration = configurationOf(service);
       logins.push(...REPLICATED.flatMap(({ store }) => store.logins(configuration)));
       for (const { password } of logins) if (password) this.add(service, 'password', password);

@@ -52,11 +52,7 @@ export class ServerTrial {
   }
 
   /** A text says why it does not start. */
-  *startClient({
-    name: server,
-    service,
-    endpoint: { network },
-  }: Server): LabScript<ClientContainer | string> {
+  *startClient({ name: server, service, endpoint: { network } }: Server): LabScript<ClientContainer | string> {
     const name = `netreel-${server}`;
     const host = network === undefined ? OUTSIDE_HOST : `host${this.clients.hostCount}`;
     const options = `--name ${name}${network === undefined ? '' : ` --network ${network}`} --no-healthcheck`;
@@ -90,19 +86,11 @@ export function imageCommand({ image, settings: { build } }: ServiceSummary): st
 export function seenByClient(endpoint: Endpoint): Endpoint {
   const { network, host, via } = endpoint;
   if (network !== undefined) return endpoint;
-  return {
-    ...endpoint,
-    host: `${host}.lab`,
-    ...(via && { via: via.map((each) => `${each}.lab`) }),
-  };
+  return { ...endpoint, host: `${host}.lab`, ...(via && { via: via.map((each) => `${each}.lab`) }) };
 }
 
 /** The port on which the server itself listens. */
 export function innerPortOf({ endpoint: { innerPort, port, network }, service }: Server): number {
   if (network !== undefined) return port;
-  return (
-    innerPort
-    ?? service.settings.ports?.find(({ published }) => Number(published) === port)?.target
-    ?? port
-  );
+  return innerPort ?? service.settings.ports?.find(({ published }) => Number(published) === port)?.target ?? port;
 }

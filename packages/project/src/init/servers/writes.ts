@@ -41,9 +41,7 @@ export function* writesOf(
   const { from, program, setUp } = client;
   const candidates = [
     server,
-    ...peers.filter(
-      (each) => !isBalanced(each) && each.endpoint.network === server.endpoint.network,
-    ),
+    ...peers.filter((each) => !isBalanced(each) && each.endpoint.network === server.endpoint.network),
   ];
   const failures: string[] = [];
   for (const login of store.logins(environmentOf(server.service))) {
@@ -115,20 +113,13 @@ export function targetsOf({ endpoint }: Server, from: string): string[] {
   return via.map((each) => `${each}:${port}`);
 }
 
-export function* findClient(
-  trial: ServerTrial,
-  { programs }: Store,
-  server: Server,
-): LabScript<Client | string> {
+export function* findClient(trial: ServerTrial, { programs }: Store, server: Server): LabScript<Client | string> {
   if (programs.length === 0) return { from: clientOf(server.endpoint), program: '', setUp: [] };
   const container = yield* trial.startClient(server);
   if (typeof container === 'string') return container;
   const { host, name, start } = container;
   for (const program of programs) {
-    const { exit } = yield* trial.lab.command(
-      host,
-      `docker exec ${name} sh -c 'command -v ${program}'`,
-    );
+    const { exit } = yield* trial.lab.command(host, `docker exec ${name} sh -c 'command -v ${program}'`);
     if (exit === 0) return { from: name, program, setUp: [start] };
   }
   return `its image has no ${programs.join(' or ')}`;
@@ -150,16 +141,11 @@ function* tryWrite(
   const holders = operations
     .filter(({ phase, result }) => phase === 'final' && [result].flat().includes(write?.value))
     .map(({ target }) => target);
-  const members = candidates.filter((each) =>
-    targetsOf(each, keys.from).some((target) => holders.includes(target)),
-  );
+  const members = candidates.filter((each) => targetsOf(each, keys.from).some((target) => holders.includes(target)));
   if (write !== undefined && members[0] === candidates[0]) {
     return { writer: write.target!, members };
   }
-  return (
-    operations.find(({ reason }) => reason)?.reason
-    ?? (stderr.trim() || 'a write did not come back')
-  );
+  return operations.find(({ reason }) => reason)?.reason ?? (stderr.trim() || 'a write did not come back');
 }
 
 function* volatilityOf(
@@ -169,12 +155,8 @@ function* volatilityOf(
   target: string,
   durability: Operations['durability'],
 ): LabScript<string | undefined> {
-  const mounted = (settings.volumes ?? [])
-    .filter(({ type }) => type === 'tmpfs')
-    .map((each) => each.target);
-  const inMemory = [...(settings.tmpfs ?? []), ...mounted].find(
-    (folder) => !SCRATCH_FOLDER.test(folder),
-  );
+  const mounted = (settings.volumes ?? []).filter(({ type }) => type === 'tmpfs').map((each) => each.target);
+  const inMemory = [...(settings.tmpfs ?? []), ...mounted].find((folder) => !SCRATCH_FOLDER.test(folder));
   if (inMemory !== undefined) return `${inMemory} is a tmpfs`;
   if (typeof durability !== 'object') return durability;
   const failure = yield* trial.failureOf({

@@ -43,19 +43,14 @@ export function actionOf(exchanges: readonly Visited[], login: readonly Exchange
   };
 }
 
-export const mainExchangeOf = ({ exchanges }: Action): Visited =>
-  exchanges.filter(isWrite).at(-1) ?? exchanges[0]!;
+export const mainExchangeOf = ({ exchanges }: Action): Visited => exchanges.filter(isWrite).at(-1) ?? exchanges[0]!;
 
 /** Such as `POST /posts`. A query may hold a token, and is left out. */
 export const describeRequest = ({ request: { method, url } }: Exchange): string =>
   `${method} ${url.pathname.replace(UNIQUE_TEXT, '$$id')}`;
 
 /** The first of these pages on which the text comes back. */
-export function* findText(
-  browser: Browser,
-  text: string,
-  pages: readonly Outgoing[],
-): LabScript<Visited | undefined> {
+export function* findText(browser: Browser, text: string, pages: readonly Outgoing[]): LabScript<Visited | undefined> {
   const shows = (exchange: Visited, wanted: string): boolean =>
     isSuccess(exchange) && textOf(exchange).includes(wanted);
   for (const page of new Map(pages.map((each) => [each.url.href, each])).values()) {
@@ -64,8 +59,7 @@ export function* findText(
     const again = yield* browser.send(page);
     const other = browser.uniqueText();
     const url = new URL(page.url.href.replaceAll(text, other));
-    const isEcho =
-      url.href !== page.url.href && shows(yield* browser.send({ ...page, url }), other);
+    const isEcho = url.href !== page.url.href && shows(yield* browser.send({ ...page, url }), other);
     if (shows(again, text) && !isEcho) return again;
   }
   return undefined;

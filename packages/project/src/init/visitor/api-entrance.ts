@@ -18,11 +18,7 @@ const OTHER = /reset|recover|change|forgot|refresh|verify|validate|confirm/;
 const OPERATIONS_MAX = 2;
 
 /** `denied`: an exchange that needs credentials. Returns whether the browser has some now. */
-export function* enterApi(
-  visit: Visit,
-  document: ApiDocument,
-  denied: Visited,
-): LabScript<boolean> {
+export function* enterApi(visit: Visit, document: ApiDocument, denied: Visited): LabScript<boolean> {
   const { browser, credentials } = visit;
   const requestFor = (operation: ApiOperation, fill: Filler): Outgoing =>
     new ApiRequest(document, fill).for(operation, apiUrl(visit, operation.path));
@@ -46,15 +42,10 @@ export function* enterApi(
   function* logIn(account: Account): LabScript<boolean> {
     for (const operation of logins) {
       for (const user of new Set([account.user, account.email])) {
-        const answer = yield* browser.send(
-          requestFor(operation, loginFiller({ ...account, user })),
-        );
+        const answer = yield* browser.send(requestFor(operation, loginFiller({ ...account, user })));
         const token = ACCESS_TOKEN.exec(textOf(answer))?.[1];
         // Without a token, the session is in a cookie.
-        if (
-          !isAccepted(answer)
-          || !(yield* visit.authorize(denied, [...(token ? headersFor(token) : []), {}]))
-        )
+        if (!isAccepted(answer) || !(yield* visit.authorize(denied, [...(token ? headersFor(token) : []), {}])))
           continue;
         visit.loggedIn([answer]);
         return true;
@@ -69,9 +60,7 @@ export function* enterApi(
   for (const account of visit.accounts) if (yield* logIn(account)) return true;
   if (yield* visit.authorize(denied, credentials.tokens.flatMap(headersFor))) return true;
   for (const operation of signUps.slice(0, OPERATIONS_MAX)) {
-    const answer = yield* browser.send(
-      requestFor(operation, accountFiller(MADE_UP, credentials.database)),
-    );
+    const answer = yield* browser.send(requestFor(operation, accountFiller(MADE_UP, credentials.database)));
     if (!isSuccess(answer)) continue;
     visit.registered([answer], MADE_UP);
     if (yield* logIn(MADE_UP)) return true;

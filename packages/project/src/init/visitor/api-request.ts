@@ -44,25 +44,15 @@ export class ApiRequest {
     return { method, url, headers: { ...headers, 'content-type': contentType }, body: text };
   }
 
-  private encode({ mediaType, schema }: NonNullable<ApiOperation['body']>): {
-    contentType: string;
-    body: string;
-  } {
+  private encode({ mediaType, schema }: NonNullable<ApiOperation['body']>): { contentType: string; body: string } {
     const isJson = mediaType.includes('json');
-    const value = this.valueOf(
-      'content',
-      isJson ? { type: 'object', ...this.flattened(schema) } : schema,
-      true,
-      0,
-    );
+    const value = this.valueOf('content', isJson ? { type: 'object', ...this.flattened(schema) } : schema, true, 0);
     if (!mediaType.includes('form')) {
       return { contentType: mediaType, body: isJson ? JSON.stringify(value ?? {}) : String(value) };
     }
     const properties = objectOf(this.flattened(schema)['properties']);
     const parts = Object.entries(objectOf(value)).map(([name, each]): Part =>
-      isFile(this.flattened(properties[name]))
-        ? [name, String(each), `${String(each)}.txt`]
-        : [name, String(each)],
+      isFile(this.flattened(properties[name])) ? [name, String(each), `${String(each)}.txt`] : [name, String(each)],
     );
     return encodeForm(parts, mediaType.includes('multipart'));
   }
@@ -91,11 +81,7 @@ export class ApiRequest {
 
   /** A field that holds no content, such as a type, takes its example. */
   private textOf(name: string, schema: ApiObject, isRequired: boolean): unknown {
-    const field = {
-      words: wordsOf(name),
-      type: String(schema['format'] ?? 'text'),
-      isRequired: isFile(schema),
-    };
+    const field = { words: wordsOf(name), type: String(schema['format'] ?? 'text'), isRequired: isFile(schema) };
     const example = isRequired || this.usesExamples ? exampleOf(schema) : undefined;
     const literal = /^\^?(\w+)\$?$/.exec(String(schema['pattern'] ?? ''))?.[1];
     return literal ?? this.fill(field, '') ?? example ?? this.fill({ ...field, isRequired }, '');
@@ -108,10 +94,8 @@ export class ApiRequest {
     );
     const declared = Object.entries(objectOf(schema['properties']));
     const properties =
-      [declared, shown].find(({ length }) => length > 0)
-      ?? (depth === 0 ? [['name', {}] as const] : []);
-    const isRequired = (name: string): boolean =>
-      declared.length <= 1 || listOf(schema['required']).includes(name);
+      [declared, shown].find(({ length }) => length > 0) ?? (depth === 0 ? [['name', {}] as const] : []);
+    const isRequired = (name: string): boolean => declared.length <= 1 || listOf(schema['required']).includes(name);
     return Object.fromEntries(
       properties
         .map(([name, each]) => [name, this.valueOf(name, each, isRequired(name), depth + 1)])

@@ -40,8 +40,7 @@ const GUESSES_MAX = 25;
 const READS_MAX = 6;
 const WRITES_MAX = 16;
 /** A POST with such a word changes nothing, or only a session. */
-const NO_WRITE =
-  /\b(log ?in|sign ?(in|up)|auth|password|search|query|validate|verify|preview|render|test)\b/;
+const NO_WRITE = /\b(log ?in|sign ?(in|up)|auth|password|search|query|validate|verify|preview|render|test)\b/;
 const PARAMETER = /\{([^}]+)\}/;
 
 export function* findDocument(visit: Visit): LabScript<ApiDocument | undefined> {
@@ -79,24 +78,17 @@ export class ApiExplorer {
   *explore(): LabScript<void> {
     const { visit } = this;
     const operations = this.ranked();
-    const reads = operations.filter(
-      ({ method, path }) => method === 'GET' && !PARAMETER.test(path),
-    );
+    const reads = operations.filter(({ method, path }) => method === 'GET' && !PARAMETER.test(path));
     visit.apiPrefix = yield* this.findPrefix(reads.filter(({ path }) => path !== '/').slice(0, 2));
     for (const operation of reads.slice(0, READS_MAX)) {
       visit.see({
         exchange: yield* this.send(
-          new ApiRequest(this.document, contentFiller('a')).for(
-            operation,
-            apiUrl(visit, operation.path),
-          ),
+          new ApiRequest(this.document, contentFiller('a')).for(operation, apiUrl(visit, operation.path)),
         ),
       });
     }
     const earlier = visit.writes.length;
-    const writes = operations.filter(
-      ({ method, path }) => method !== 'GET' && !NO_WRITE.test(wordsOf(path)),
-    );
+    const writes = operations.filter(({ method, path }) => method !== 'GET' && !NO_WRITE.test(wordsOf(path)));
     for (const operation of writes.slice(0, WRITES_MAX)) {
       if (visit.hasEnough(earlier)) return;
       if (!(yield* this.tryWrite(operation, false))) yield* this.tryWrite(operation, true);
@@ -108,9 +100,7 @@ export class ApiExplorer {
     for (const prefix of USUAL_PREFIXES) {
       for (const { path } of reads) {
         const answer = yield* this.visit.browser.send({ url: apiUrl(this.visit, path, prefix) });
-        const isUnknown =
-          statusOf(answer) === 404
-          || (isSuccess(answer) && answer.response.mediaType.includes('html'));
+        const isUnknown = statusOf(answer) === 404 || (isSuccess(answer) && answer.response.mediaType.includes('html'));
         if (!isUnknown) return prefix;
       }
     }
@@ -168,17 +158,13 @@ export class ApiExplorer {
     const readBack = hasText ? yield* findText(visit.browser, text, pages) : undefined;
     const { reached, written, stored } = answer.reach;
     const hasEffect =
-      statusOf(answer) !== 200
-      || written.length > 1
-      || stored.length > 0
-      || (!hasText && reached.length > 1);
+      statusOf(answer) !== 200 || written.length > 1 || stored.length > 0 || (!hasText && reached.length > 1);
     if (readBack === undefined && !hasEffect) return false;
     const exchanges = [...place.before, answer];
     this.creations.set(withoutSlash(place.path), exchanges);
     // A worker completes what was only accepted, some time after the answer.
     const isOwnPage =
-      statusOf(answer) !== 202
-      && (readBack?.request.url.href !== list.href || list.href.includes(text));
+      statusOf(answer) !== 202 && (readBack?.request.url.href !== list.href || list.href.includes(text));
     visit.wrote(exchanges, readBack, isOwnPage);
     return true;
   }
@@ -199,12 +185,8 @@ export class ApiExplorer {
       const isNew = method === 'PUT' && path.endsWith(whole);
       const sources = isNew ? [] : (this.creations.get(list) ?? [yield* this.read(list)]);
       const listed =
-        sources.length > 0 && isSuccess(sources.at(-1)!)
-          ? idIn(parseJson(textOf(sources.at(-1)!)), name)
-          : undefined;
-      const value = isNew
-        ? text
-        : (listed ?? exampleOf(parameters.find((each) => each.name === name)?.schema ?? {}));
+        sources.length > 0 && isSuccess(sources.at(-1)!) ? idIn(parseJson(textOf(sources.at(-1)!)), name) : undefined;
+      const value = isNew ? text : (listed ?? exampleOf(parameters.find((each) => each.name === name)?.schema ?? {}));
       if (value === undefined) return undefined;
       // A name such as `default` is the same in every lab.
       if (listed !== undefined && /\d/.test(listed)) for (const each of sources) before.add(each);
@@ -215,10 +197,7 @@ export class ApiExplorer {
 
   private *read(path: string): LabScript<Visited> {
     if (!this.lists.has(path))
-      this.lists.set(
-        path,
-        (yield* this.visit.browser.follow({ url: apiUrl(this.visit, path) })).at(-1)!,
-      );
+      this.lists.set(path, (yield* this.visit.browser.follow({ url: apiUrl(this.visit, path) })).at(-1)!);
     return this.lists.get(path)!;
   }
 
@@ -243,16 +222,7 @@ const withoutSlash = (path: string): string => path.replace(/\/$/, '');
 /** The value for a path's parameter in a record, or in the first record of a list. */
 function idIn(json: unknown, parameter: string, depth = 0): string | undefined {
   const record = objectOf(json);
-  const own = [
-    parameter,
-    wordsOf(parameter).split(' ').at(-1)!,
-    'id',
-    'uuid',
-    '_id',
-    'slug',
-    'key',
-    'name',
-  ]
+  const own = [parameter, wordsOf(parameter).split(' ').at(-1)!, 'id', 'uuid', '_id', 'slug', 'key', 'name']
     .map((key) => record[key])
     .find((each) => typeof each === 'string' || typeof each === 'number');
   if (own !== undefined || depth > 2) return own?.toString();

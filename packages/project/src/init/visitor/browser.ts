@@ -43,17 +43,13 @@ const REDIRECTS_MAX = 6;
 const TIMEOUT_NS = { read: 5 * SECOND, write: 25 * SECOND } as const;
 
 export const statusOf = ({ response }: Exchange): number => response.status;
-export const isSuccess = (exchange: Exchange): boolean =>
-  statusOf(exchange) >= 200 && statusOf(exchange) < 300;
-export const isAccepted = (exchange: Exchange): boolean =>
-  statusOf(exchange) >= 200 && statusOf(exchange) < 400;
+export const isSuccess = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 300;
+export const isAccepted = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 400;
 export const isDenied = (exchange: Exchange): boolean => [401, 403].includes(statusOf(exchange));
 
 /** Such as `the status 500`. */
 export const describeAnswer = (exchange: Exchange): string =>
-  statusOf(exchange) === 0
-    ? `no answer (${textOf(exchange).trim()})`
-    : `the status ${statusOf(exchange)}`;
+  statusOf(exchange) === 0 ? `no answer (${textOf(exchange).trim()})` : `the status ${statusOf(exchange)}`;
 
 export class Browser {
   /** Sent with every request, such as `authorization`. */
@@ -97,9 +93,7 @@ export class Browser {
       const url = target && this.resolve(target.href);
       if (url === undefined) break;
       const keepsMethod = [307, 308].includes(statusOf(last)) && isWrite(last);
-      chain.push(
-        yield* this.send(keepsMethod ? { ...first, url } : { url, headers: acceptOf(first) }),
-      );
+      chain.push(yield* this.send(keepsMethod ? { ...first, url } : { url, headers: acceptOf(first) }));
     }
     return chain;
   }
@@ -171,11 +165,7 @@ const acceptOf = ({ headers }: Outgoing): Record<string, string> =>
 const bodyOf = (text: string): HarBody => ({ mimeType: '', text, bytes: Buffer.from(text) });
 
 /** The command itself fails if a client container has ended. */
-function recordOf({
-  stdout,
-  stderr,
-  endedAt,
-}: StepResult): Omit<ExchangeRecord, 'now'> & Partial<ExchangeRecord> {
+function recordOf({ stdout, stderr, endedAt }: StepResult): Omit<ExchangeRecord, 'now'> & Partial<ExchangeRecord> {
   return (
     (parseJson(stdout) as ExchangeRecord | undefined) ?? {
       sentAt: endedAt,
@@ -193,12 +183,6 @@ function responseOf({ status, lines, text }: Omit<ExchangeRecord, 'now'>): HarRe
     return name === undefined ? [] : [{ name: name.toLowerCase(), value: value!.trim() }];
   });
   const type =
-    headers.find(({ name }) => name === 'content-type')?.value
-    ?? (text.trimStart().startsWith('<') ? 'text/html' : '');
-  return {
-    status,
-    headers,
-    mediaType: type.split(';')[0]!.trim().toLowerCase(),
-    body: bodyOf(text),
-  };
+    headers.find(({ name }) => name === 'content-type')?.value ?? (text.trimStart().startsWith('<') ? 'text/html' : '');
+  return { status, headers, mediaType: type.split(';')[0]!.trim().toLowerCase(), body: bodyOf(text) };
 }

@@ -30,10 +30,7 @@ export interface Candidates {
 }
 
 /** `stored`: the secrets whose names are taken. */
-export function candidatesOf(
-  visits: readonly Visit[],
-  stored: ReadonlyMap<string, string>,
-): Candidates {
+export function candidatesOf(visits: readonly Visit[], stored: ReadonlyMap<string, string>): Candidates {
   const secrets = new Map<string, string>();
   function keysOf(site: Site, given: Partial<Phases<Exchange>>): Record<string, unknown> {
     const phases = { setup: [], login: [], requests: [], ...given };
@@ -43,11 +40,7 @@ export function candidatesOf(
     const { written } = new Sequence(exchanges, own, () => '', UNIQUE_TEXT);
     for (const [name, value] of own.used) secrets.set(name, value);
     const lists = PHASES.map(
-      (phase) =>
-        [
-          phase,
-          phases[phase].flatMap((each) => written.get(exchanges[all.indexOf(each)]!) ?? []),
-        ] as const,
+      (phase) => [phase, phases[phase].flatMap((each) => written.get(exchanges[all.indexOf(each)]!) ?? [])] as const,
     );
     const headers = takeSharedHeaders([...written.values()]);
     return {

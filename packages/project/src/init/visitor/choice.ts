@@ -37,11 +37,7 @@ const goalsOf = (kind: Kind, { reached, written, stored }: Reach): string[] => [
   ...reached.map((each) => `reach ${each}`),
   ...(kind === 'read'
     ? []
-    : [
-        'any write',
-        ...written.map((each) => `write ${each}`),
-        ...stored.map((each) => `store ${each}`),
-      ]),
+    : ['any write', ...written.map((each) => `write ${each}`), ...stored.map((each) => `store ${each}`)]),
 ];
 
 export class Chooser {
@@ -79,10 +75,7 @@ export class Chooser {
         guess,
         guesses.find(({ endpoint }) => endpoint === guess.endpoint) !== guess,
       );
-      if (
-        best
-        && !requests.some(({ endpoint, path }) => endpoint === best.endpoint && path === best.path)
-      )
+      if (best && !requests.some(({ endpoint, path }) => endpoint === best.endpoint && path === best.path))
         requests.push(best);
     }
     const names = new Set(requests.map(({ name }) => name));
@@ -92,8 +85,7 @@ export class Chooser {
     const workloads = this.chosen.map(({ workload }) => workload);
     const text = JSON.stringify([setUp, workloads]);
     const traffic = {
-      comment:
-        'What the visitor found. Each visit sends all requests, in their order; $id is new each time.',
+      comment: 'What the visitor found. Each visit sends all requests, in their order; $id is new each time.',
       setUp,
       workloads,
       checks: [],
@@ -111,32 +103,19 @@ export class Chooser {
       ({ site, plainPath }) => site.endpoint === endpoint && plainPath !== undefined,
     );
     if (own.length === 0) return guess;
-    const priceOf = (each: Candidate): number =>
-      costOf(each) / (each.plainPath === guess.path ? FRONT_FACTOR : 1);
+    const priceOf = (each: Candidate): number => costOf(each) / (each.plainPath === guess.path ? FRONT_FACTOR : 1);
     const ranked = isSecond
       ? []
-      : own.sort(
-          (a, b) =>
-            b.action.reach.reached.length - a.action.reach.reached.length
-            || priceOf(a) - priceOf(b),
-        );
+      : own.sort((a, b) => b.action.reach.reached.length - a.action.reach.reached.length || priceOf(a) - priceOf(b));
     const { url } = own[0]!.site;
     // A site may answer only under the name that the visitor used.
-    const named: Endpoint = {
-      ...endpoint,
-      origin: url.origin,
-      via: viaOf([own[0]!.site]) as string[],
-    };
+    const named: Endpoint = { ...endpoint, origin: url.origin, via: viaOf([own[0]!.site]) as string[] };
     for (const path of new Set([
       ...ranked.slice(0, PROOFS_MAX.plain).map((each) => each.plainPath),
       ...(guess.path ? [guess.path] : []),
     ])) {
       for (const each of [endpoint, named]) {
-        const reach = yield* this.prove('read', guess.name, {
-          ...targetKeys(each, path),
-          rate: '5/s',
-          for: '1600ms',
-        });
+        const reach = yield* this.prove('read', guess.name, { ...targetKeys(each, path), rate: '5/s', for: '1600ms' });
         if (typeof reach === 'string') continue;
         this.meet('read', reach);
         return { ...guess, endpoint: each, path };
@@ -147,9 +126,7 @@ export class Chooser {
 
   /** Takes the candidate that meets the most open goals, until none meets any. */
   private *cover(kind: Kind, names: Set<string>): LabScript<void> {
-    const open = new Set(
-      this.candidates.all.filter(({ action }) => action.kind === kind && !action.isGiven),
-    );
+    const open = new Set(this.candidates.all.filter(({ action }) => action.kind === kind && !action.isGiven));
     const gainOf = ({ action }: Candidate): number =>
       goalsOf(kind, action.reach).filter((goal) => !this.met.has(goal)).length;
     const failures = new Map<Candidate, string>();
@@ -162,29 +139,20 @@ export class Chooser {
       const failure = yield* this.take(best, names);
       if (failure !== undefined) failures.set(best, failure);
     }
-    const [, note] =
-      [...failures].find(([each, failure]) => failure !== '' && gainOf(each) > 0) ?? [];
+    const [, note] = [...failures].find(([each, failure]) => failure !== '' && gainOf(each) > 0) ?? [];
     if (note !== undefined) this.notes.push(note);
   }
 
   /** Returns why the candidate is not taken; the empty text if it adds nothing. */
-  private *take(
-    { action, site, keys }: Candidate,
-    names: Set<string>,
-  ): LabScript<string | undefined> {
+  private *take({ action, site, keys }: Candidate, names: Set<string>): LabScript<string | undefined> {
     const { kind, isGiven } = action;
     const stem = workloadName(servedBy(site.endpoint));
-    const reach = yield* this.prove(kind, stem, {
-      ...keys,
-      ...PACE[kind].keys,
-      for: PACE[kind].for,
-    });
+    const reach = yield* this.prove(kind, stem, { ...keys, ...PACE[kind].keys, for: PACE[kind].for });
     if (typeof reach === 'string') {
       const failure =
         `${describeRequest(mainExchangeOf(action))} worked once, `
         + `and is left out as it fails when repeated: ${reach}`;
-      if (isGiven)
-        this.notes.push(`--request ${failure}\nWrite $id where a value has to be unique.`);
+      if (isGiven) this.notes.push(`--request ${failure}\nWrite $id where a value has to be unique.`);
       return failure;
     }
     if (!isGiven && goalsOf(kind, reach).every((goal) => this.met.has(goal))) return '';
@@ -206,9 +174,7 @@ export class Chooser {
    * so is its `$id`.
    */
   private *prove(kind: Kind, stem: string, keys: object): LabScript<Reach | string> {
-    const [result] = yield* this.lab.run({
-      workload: { name: `${stem}${++this.proofs}-${kind}`, ...keys },
-    });
+    const [result] = yield* this.lab.run({ workload: { name: `${stem}${++this.proofs}-${kind}`, ...keys } });
     const load = readLoad(result!.stdout);
     if (load === undefined) return result!.stderr.trim();
     if (load.redirect !== undefined) return 'it is redirected';
@@ -221,9 +187,5 @@ function costOf({ action }: Candidate): number {
   const words = wordsOfUrl(mainExchangeOf(action).request.url);
   const isSideWork = SIDE_WORK.test(words) || /log ?in|sign ?(in|up)/.test(words);
   const isDoubtful = action.kind === 'write' ? !action.isReadBack : action.login.length > 0;
-  return (
-    action.reach.cost
-    * (1 + (action.rank ?? 0))
-    * SIDE_WORK_FACTOR ** (Number(isSideWork) + Number(isDoubtful))
-  );
+  return action.reach.cost * (1 + (action.rank ?? 0)) * SIDE_WORK_FACTOR ** (Number(isSideWork) + Number(isDoubtful));
 }

@@ -48,8 +48,7 @@ function mayWrite(form: Form): boolean {
 
 /** The second attempt also fills the fields that look optional, and the third only required ones. */
 const ATTEMPTS: readonly ((form: Form, text: string) => Outgoing)[] = [
-  (form, text) =>
-    submission(form, contentFiller(text), typedControls(form).length === 0 ? text : undefined),
+  (form, text) => submission(form, contentFiller(text), typedControls(form).length === 0 ? text : undefined),
   (form, text) => submission(form, contentFiller(text, true), text),
   (form, text) => submission(form, requiredFiller(text)),
 ];
@@ -84,9 +83,7 @@ function* keepIfWrite(
   const { browser } = visit;
   const location = redirectOf(answer);
   const target = location && browser.resolve(location.href);
-  const urls = [target, page.request.url, referrer, browser.site.url].filter(
-    (url) => url !== undefined,
-  );
+  const urls = [target, page.request.url, referrer, browser.site.url].filter((url) => url !== undefined);
   const hasText = answer.request.body!.text!.includes(text);
   const readBack = hasText
     ? yield* findText(

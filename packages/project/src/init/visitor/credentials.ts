@@ -25,25 +25,16 @@ export interface Credentials {
 type Service = Pick<ServiceSummary, 'name' | 'settings'>;
 type Variable = readonly [name: string, value: string];
 
-export const MADE_UP: Account = {
-  user: 'visitor',
-  email: 'visitor@example.com',
-  password: 'Made-up-in-Lab-7!',
-};
+export const MADE_UP: Account = { user: 'visitor', email: 'visitor@example.com', password: 'Made-up-in-Lab-7!' };
 
 const PASSWORD = /PASS(WORD|WD)?$|PWD$/i;
 const TOKEN = /TOKENS?$|(API|MASTER|ADMIN|ACCESS)_?KEYS?$/i;
 /** Variables for the servers that a service calls. */
-const OF_BACKEND =
-  /(^|_)(DB|DATABASE|DATASOURCE|POSTGRES|PG|MYSQL|MARIADB|MONGO|REDIS|SMTP|MAIL|LDAP|AWS)(?!ADMIN)/i;
+const OF_BACKEND = /(^|_)(DB|DATABASE|DATASOURCE|POSTGRES|PG|MYSQL|MARIADB|MONGO|REDIS|SMTP|MAIL|LDAP|AWS)(?!ADMIN)/i;
 /** More attempts could lock an account. */
 const ATTEMPTS_MAX = 3;
 
-export const accountOf = (user: string, password: string, email = user): Account => ({
-  user,
-  email,
-  password,
-});
+export const accountOf = (user: string, password: string, email = user): Account => ({ user, email, password });
 
 /** `own`: the services behind the site, whose variables count first. */
 export function credentialsOf(
@@ -60,9 +51,10 @@ export function credentialsOf(
     .filter(([name]) => TOKEN.test(name))
     .map(([, value]) => value.split(',')[0]!.trim());
   return {
-    accounts: [
-      ...new Map(accounts.map((each) => [`${each.user}:${each.password}`, each])).values(),
-    ].slice(0, ATTEMPTS_MAX),
+    accounts: [...new Map(accounts.map((each) => [`${each.user}:${each.password}`, each])).values()].slice(
+      0,
+      ATTEMPTS_MAX,
+    ),
     tokens: [...new Set(tokens)].filter((token) => /^[!-~]+$/.test(token)).slice(0, ATTEMPTS_MAX),
     database: services.map(databaseOf).find(Boolean),
   };
@@ -82,14 +74,10 @@ function accountsIn(variables: readonly Variable[]): Account[] {
       const stem = name.replace(PASSWORD, '').replace(/_+$/, '');
       const beside = (ending: RegExp): string | undefined =>
         variables.find(
-          ([other]) =>
-            other !== name && other.startsWith(stem) && ending.test(other.slice(stem.length)),
+          ([other]) => other !== name && other.startsWith(stem) && ending.test(other.slice(stem.length)),
         )?.[1];
       const email = beside(/^_*E?MAIL$/i);
-      const user =
-        beside(/^_*(USER_?(NAME)?|LOGIN|NAME|)$/i)
-        ?? email
-        ?? (/ROOT/i.test(name) ? 'root' : 'admin');
+      const user = beside(/^_*(USER_?(NAME)?|LOGIN|NAME|)$/i) ?? email ?? (/ROOT/i.test(name) ? 'root' : 'admin');
       return accountOf(user, password, email);
     });
 }
@@ -97,9 +85,7 @@ function accountsIn(variables: readonly Variable[]): Account[] {
 /** By the variables of the databases' official images, on a service that names no other host. */
 function databaseOf(service: Service): Database | undefined {
   const valueOf = (ending: string): string | undefined =>
-    variablesOf(service).find(([name]) =>
-      new RegExp(`^(POSTGRES|MYSQL|MARIADB)_(${ending})$`).test(name),
-    )?.[1];
+    variablesOf(service).find(([name]) => new RegExp(`^(POSTGRES|MYSQL|MARIADB)_(${ending})$`).test(name))?.[1];
   const password = valueOf('PASSWORD') ?? valueOf('ROOT_PASSWORD');
   if (password === undefined || valueOf('HOST') !== undefined) return undefined;
   const user = valueOf('USER') ?? (valueOf('ROOT_PASSWORD') ? 'root' : 'postgres');

@@ -56,8 +56,7 @@ export const signatureOf = ({ action, controls }: Form): string =>
 export function* enter(visit: Visit): LabScript<void> {
   const { browser } = visit;
   let front = yield* openPage(browser, browser.site.url);
-  if (yield* passChallenge(visit, front.exchange))
-    front = yield* openPage(browser, browser.site.url);
+  if (yield* passChallenge(visit, front.exchange)) front = yield* openPage(browser, browser.site.url);
   const installer = front.forms.find(isInstallerForm);
   if (installer !== undefined) yield* register(visit, installer, front.detour);
   let forms = yield* lookAround(visit);
@@ -82,12 +81,7 @@ export function* passChallenge(visit: Visit, denied: Visited): LabScript<boolean
   }
   const isBasic = /^basic\b/i.test(headerOf(denied.response, 'www-authenticate') ?? '');
   const bearers = visit.credentials.tokens.map((token) => ({ authorization: `Bearer ${token}` }));
-  if (
-    yield* visit.authorize(denied, [
-      ...(isBasic ? [] : bearers),
-      ...visit.accounts.map(basicAuthorization),
-    ])
-  )
+  if (yield* visit.authorize(denied, [...(isBasic ? [] : bearers), ...visit.accounts.map(basicAuthorization)]))
     return true;
   visit.needLogin(`${describeRequest(denied)} (status 401)`, !isBasic);
   return false;
@@ -122,9 +116,7 @@ function* register(visit: Visit, first: Form, detour: readonly Visited[] = []): 
   const exchanges = [...detour, first.page];
   let [form, account] = [first, MADE_UP];
   for (let step = 0; step < STEPS_MAX; step++) {
-    const chain = yield* browser.follow(
-      submission(form, accountFiller(MADE_UP, credentials.database)),
-    );
+    const chain = yield* browser.follow(submission(form, accountFiller(MADE_UP, credentials.database)));
     const { forms, links } = pageOf(browser, chain.at(-1)!);
     const isShownAgain = forms.some((each) => signatureOf(each) === signatureOf(form));
     if (!isAccepted(chain[0]!) || isShownAgain) break;
@@ -151,20 +143,14 @@ function* register(visit: Visit, first: Form, detour: readonly Visited[] = []): 
   return false;
 }
 
-function* logIn(
-  visit: Visit,
-  forms: readonly Form[],
-  accounts: readonly Account[],
-): LabScript<boolean> {
+function* logIn(visit: Visit, forms: readonly Form[], accounts: readonly Account[]): LabScript<boolean> {
   const { browser } = visit;
   // A form in the header of every page may work only by a script.
   const logins = forms.filter(isLoginForm);
   const chosen = logins.find(({ action }) => LOGIN.test(wordsOfUrl(action))) ?? logins[0];
   const url = chosen?.page.request.url;
   if (url === undefined) return false;
-  const names = accounts.flatMap((each) =>
-    each.email === each.user ? [each] : [each, { ...each, user: each.email }],
-  );
+  const names = accounts.flatMap((each) => (each.email === each.user ? [each] : [each, { ...each, user: each.email }]));
   for (const account of names) {
     browser.forgetCookies();
     const form = (yield* openPage(browser, url)).forms.find(isLoginForm);
@@ -180,9 +166,7 @@ function* logIn(
     // A default password may have to be changed at once.
     const changed = { ...account, password: MADE_UP.password };
     const oldPassword = passwordCount(change) > 2 ? account.password : '';
-    const answer = yield* browser.send(
-      submission(change, accountFiller(changed, undefined, oldPassword)),
-    );
+    const answer = yield* browser.send(submission(change, accountFiller(changed, undefined, oldPassword)));
     visit.registered([form.page, ...chain, answer], changed);
     return yield* logIn(visit, forms, [changed]);
   }

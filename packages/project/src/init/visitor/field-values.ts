@@ -15,29 +15,27 @@ export type Filler = (field: Field, preset: string) => string | undefined;
 
 const BY_TYPE = new Map(
   Object.entries({
-    number: '1',
-    range: '1',
-    date: '2030-01-02',
-    time: '12:00',
+    'number': '1',
+    'range': '1',
+    'date': '2030-01-02',
+    'time': '12:00',
     'datetime-local': '2030-01-02T12:00',
     'date-time': '2030-01-02T12:00:00Z',
-    month: '2030-01',
-    color: '#336699',
-    tel: '+15555550100',
-    ipv4: '192.0.2.1',
-    uuid: '00000000-0000-4000-8000-000000000000',
+    'month': '2030-01',
+    'color': '#336699',
+    'tel': '+15555550100',
+    'ipv4': '192.0.2.1',
+    'uuid': '00000000-0000-4000-8000-000000000000',
   }),
 );
 
-const CONTENT =
-  /name|title|subject|text|content|body|message|description|comment|note|label|summary|slug|identifier/;
+const CONTENT = /name|title|subject|text|content|body|message|description|comment|note|label|summary|slug|identifier/;
 const DATABASE = /\b(db|database|mysql|pgsql|postgres)|\bdb\b/;
 const OTHER_SERVER = /smtp|ldap|proxy|imap|oauth|captcha/;
 
 export const isPasswordField = ({ words, type }: Field): boolean =>
   type === 'password' || /\b(pass(word|wd)?|pwd)\b/.test(words);
-const isEmailField = ({ words, type }: Field): boolean =>
-  type === 'email' || /\b(e ?)?mail( address)?$/.test(words);
+const isEmailField = ({ words, type }: Field): boolean => type === 'email' || /\b(e ?)?mail( address)?$/.test(words);
 const isUrlField = ({ words, type }: Field): boolean =>
   /^ur[li]$/.test(type) || /\b(ur[li]|link|website|homepage)\b/.test(words);
 
@@ -58,8 +56,10 @@ export function contentFiller(text: string, isThorough = false): Filler {
 }
 
 /** An optional field may have rules of its own, such as letters only. */
-export const requiredFiller = (text: string): Filler => (field, preset) =>
-  field.isRequired ? contentFiller(text)(field, preset) : undefined;
+export const requiredFiller =
+  (text: string): Filler =>
+  (field, preset) =>
+    field.isRequired ? contentFiller(text)(field, preset) : undefined;
 
 export function loginFiller({ user, email, password }: Account): Filler {
   return (field, preset) => {
@@ -71,19 +71,13 @@ export function loginFiller({ user, email, password }: Account): Filler {
 }
 
 /** For installers, sign-ups and changes of a password. */
-export function accountFiller(
-  account: Account,
-  database: Database | undefined,
-  oldPassword = '',
-): Filler {
+export function accountFiller(account: Account, database: Database | undefined, oldPassword = ''): Filler {
   return (field, preset) => {
     const { words, isRequired } = field;
     if (DATABASE.test(words)) return database && databaseValue(database, field, preset);
     if (OTHER_SERVER.test(words) && !isRequired) return undefined;
     if (isPasswordField(field))
-      return oldPassword && !/new|confirm|repeat|retype|again/.test(words)
-        ? oldPassword
-        : account.password;
+      return oldPassword && !/new|confirm|repeat|retype|again/.test(words) ? oldPassword : account.password;
     if (preset !== '') return undefined;
     if (isEmailField(field)) return account.email;
     const isName = /user|login|admin|account|nick/.test(words);

@@ -15,8 +15,7 @@ const credentials = (environment: object) =>
   credentialsOf([{ name: 'one', settings: { environment } }] as never, [], undefined);
 
 test('links count from the base, and none is taken from a comment or a script', () => {
-  const { links, forms } =
-    page(`<base href=/x/y/><A HREF=" ../z?a=1&amp;b=2 "></A><!-- <a href=no> -->
+  const { links, forms } = page(`<base href=/x/y/><A HREF=" ../z?a=1&amp;b=2 "></A><!-- <a href=no> -->
     <script>'<a href=no>'</script><form method=POST></form><form action=search></form>`);
   expect(links.map(String)).toEqual(['http://site/x/z?a=1&b=2']);
   expect(forms.map(({ action }) => action.href)).toEqual(['http://site/a/b?c']);
@@ -31,10 +30,7 @@ test('a link whose label promises something new is opened first', () => {
 
 test.each([
   ['<input name=title><input name=trap><input name=a required disabled>', 'title=T&trap='],
-  [
-    '<input name=title value=kept><input type=email name=a required>',
-    'title=kept&a=T%40example.com',
-  ],
+  ['<input name=title value=kept><input type=email name=a required>', 'title=kept&a=T%40example.com'],
   ['<select name=a required><option value="">-<option>one</select>', 'a=one'],
   ['<input type=checkbox name=a><input type=checkbox name=terms>', 'terms=on'],
   ['<input type=radio name=a value=1><input type=radio name=a value=2 checked>', 'a=2'],
@@ -46,11 +42,8 @@ test.each([
 
 test("an installer gets the project's database, whose password is no account", () => {
   const { database, accounts } = credentials({ POSTGRES_USER: 'app', POSTGRES_PASSWORD: 'word' });
-  const controls =
-    '<input name=db_host value=localhost:5432><input name=db_user><input name=dbPass>';
-  expect(sent(controls, accountFiller(MADE_UP, database))).toBe(
-    'db_host=one%3A5432&db_user=app&dbPass=word',
-  );
+  const controls = '<input name=db_host value=localhost:5432><input name=db_user><input name=dbPass>';
+  expect(sent(controls, accountFiller(MADE_UP, database))).toBe('db_host=one%3A5432&db_user=app&dbPass=word');
   expect(accounts).toEqual([]);
 });
 

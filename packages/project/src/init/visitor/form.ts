@@ -13,8 +13,7 @@ const UNTYPED = ['hidden', 'submit', 'checkbox', 'radio', 'select', 'file'];
 export const typedControls = ({ controls }: Form): Control[] =>
   controls.filter(({ type, attributes }) => !UNTYPED.includes(type) && !('readonly' in attributes));
 
-export const passwordCount = ({ controls }: Form): number =>
-  controls.filter(({ type }) => type === 'password').length;
+export const passwordCount = ({ controls }: Form): number => controls.filter(({ type }) => type === 'password').length;
 
 /** With `fileText`, an input for a file gets a text file of that name and content. */
 export function submission(form: Form, fill: Filler, fileText?: string): Outgoing {
@@ -34,16 +33,12 @@ export function submission(form: Form, fill: Filler, fileText?: string): Outgoin
     }
     const isAlone = typed.filter((each) => each.type !== 'password').length === 1;
     // A name such as `user[city]` begins with its model, which says nothing about the field.
-    const field = {
-      words: wordsOf(name.replace(/^(user|account)\[/, '')),
-      type,
-      isRequired: isRequired || isAlone,
-    };
+    const field = { words: wordsOf(name.replace(/^(user|account)\[/, '')), type, isRequired: isRequired || isAlone };
     return [[name, (typed.includes(control) ? fill(field, value) : undefined) ?? value]];
   });
   const { contentType, body } = encodeForm(parts, form.isMultipart);
   // Frameworks check the origin of a form over HTTPS.
-  const headers = { ...AS_BROWSER, 'content-type': contentType, origin: form.action.origin };
+  const headers = { ...AS_BROWSER, 'content-type': contentType, 'origin': form.action.origin };
   return { method: 'POST', url: form.action, headers, body };
 }
 
@@ -57,17 +52,11 @@ function isChecked({ controls }: Form, control: Control): boolean {
   return group[0] === control && !group.some((each) => 'checked' in each.attributes);
 }
 
-export function encodeForm(
-  parts: readonly Part[],
-  isMultipart: boolean,
-): { contentType: string; body: string } {
+export function encodeForm(parts: readonly Part[], isMultipart: boolean): { contentType: string; body: string } {
   // Servers take a form without files in either encoding, and the plain one reads better.
   if (!isMultipart || parts.every(([, , fileName]) => fileName === undefined)) {
     const pairs = parts.map(([name, value]): [string, string] => [name, value]);
-    return {
-      contentType: 'application/x-www-form-urlencoded',
-      body: new URLSearchParams(pairs).toString(),
-    };
+    return { contentType: 'application/x-www-form-urlencoded', body: new URLSearchParams(pairs).toString() };
   }
   const { type, text } = multipartBody(
     parts.map(([field, value, name]) => ({ field, name, type: name && 'text/plain', text: value })),

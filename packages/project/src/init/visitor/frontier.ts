@@ -53,9 +53,7 @@ export class Frontier {
     for (const url of links) {
       // A lab that is started anew lacks the pages of the visitor's own writes.
       const isUseful =
-        !HARMFUL.test(wordsOfUrl(url))
-        && !STATIC_PATHS.test(url.pathname)
-        && !UNIQUE_TEXT.test(url.href);
+        !HARMFUL.test(wordsOfUrl(url)) && !STATIC_PATHS.test(url.pathname) && !UNIQUE_TEXT.test(url.href);
       const label = labels?.get(url.href);
       if (isUseful) this.push({ url, referrer, depth: from.depth + 1, label });
     }

@@ -18,22 +18,14 @@ function requestFor(Body: object) {
     }),
   ) as ApiDocument;
   const operation = document.operations[0]!;
-  return new ApiRequest(document, contentFiller('T')).for(
-    operation,
-    new URL(operation.path, 'http://site'),
-  );
+  return new ApiRequest(document, contentFiller('T')).for(operation, new URL(operation.path, 'http://site'));
 }
 
 test('a request has the required values of all parts of its schema, and a unique text', () => {
   const { url, body } = requestFor({
     allOf: [
       { required: ['id', 'due'], properties: { id: { readOnly: true }, due: { format: 'date' } } },
-      {
-        properties: {
-          title: { anyOf: [{ type: 'null' }, { type: 'string' }] },
-          rank: { type: 'integer' },
-        },
-      },
+      { properties: { title: { anyOf: [{ type: 'null' }, { type: 'string' }] }, rank: { type: 'integer' } } },
     ],
   });
   expect([url.href, body]).toEqual(['http://site/v2/a?n=3', '{"due":"2030-01-02","title":"T"}']);
@@ -42,10 +34,7 @@ test('a request has the required values of all parts of its schema, and a unique
 test.each([
   SELF,
   { allOf: [SELF, SELF] },
-  {
-    required: [...'abcdefgh'],
-    properties: Object.fromEntries([...'abcdefgh'].map((name) => [name, SELF])),
-  },
+  { required: [...'abcdefgh'], properties: Object.fromEntries([...'abcdefgh'].map((name) => [name, SELF])) },
 ])('a schema that refers to itself gives a small body (%#)', (schema) => {
   expect(requestFor(schema).body!.length).toBeLessThan(5000);
 });

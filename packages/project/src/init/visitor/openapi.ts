@@ -44,11 +44,7 @@ export function readApiFile(file: string): ApiDocument {
 export function parseApiDocument(text: string): ApiDocument | string {
   let root = parseJson(text);
   try {
-    root ??= parse(text.replace(/\r\n?/g, '\n'), {
-      merge: true,
-      uniqueKeys: false,
-      logLevel: 'error',
-    });
+    root ??= parse(text.replace(/\r\n?/g, '\n'), { merge: true, uniqueKeys: false, logLevel: 'error' });
   } catch (error) {
     return `it is neither JSON nor YAML: ${(error as Error).message.split('\n')[0]!.replace(/:$/, '')}`;
   }
@@ -71,16 +67,15 @@ export class ApiDocument {
       .filter(([path]) => path.startsWith('/'))
       .flatMap(([path, written]) => {
         const item = this.resolve(written);
-        return METHODS.filter(
-          (method) => item[method] && !objectOf(item[method])['deprecated'],
-        ).map((method) => this.operationOf(method, base + path, objectOf(item[method]), item));
+        return METHODS.filter((method) => item[method] && !objectOf(item[method])['deprecated']).map((method) =>
+          this.operationOf(method, base + path, objectOf(item[method]), item),
+        );
       });
   }
 
   /** The names of the headers that carry an API key, in lower case. */
   get keyHeaders(): string[] {
-    const schemes =
-      objectOf(this.root['components'])['securitySchemes'] ?? this.root['securityDefinitions'];
+    const schemes = objectOf(this.root['components'])['securitySchemes'] ?? this.root['securityDefinitions'];
     return Object.values(objectOf(schemes))
       .map((each) => this.resolve(each))
       .filter((scheme) => scheme['in'] === 'header')
@@ -104,21 +99,14 @@ export class ApiDocument {
 
   /** Only the server's path counts: requests go to the lab. */
   private basePath(): string {
-    const { url = this.root['basePath'] ?? '', variables } = objectOf(
-      listOf(this.root['servers'])[0],
-    );
+    const { url = this.root['basePath'] ?? '', variables } = objectOf(listOf(this.root['servers'])[0]);
     const filled = String(url).replace(/\{(\w+)\}/g, (_, name: string) =>
       String(objectOf(objectOf(variables)[name])['default'] ?? ''),
     );
     return `/${filled.replace(/^(\w*:)?\/\/[^/]*/, '')}`.replace(/^[./]+/, '/').replace(/\/$/, '');
   }
 
-  private operationOf(
-    method: string,
-    path: string,
-    operation: ApiObject,
-    item: ApiObject,
-  ): ApiOperation {
+  private operationOf(method: string, path: string, operation: ApiObject, item: ApiObject): ApiOperation {
     const parameters = [...listOf(operation['parameters']), ...listOf(item['parameters'])]
       .map((each) => this.resolve(each))
       .map((each): ApiParameter => ({
@@ -128,9 +116,7 @@ export class ApiDocument {
         schema: { example: each['example'], ...this.resolve(each['schema'] ?? each) },
       }));
     const content = objectOf(this.resolve(operation['requestBody'])['content']);
-    const [mediaType] = MEDIA_TYPES.flatMap((pattern) =>
-      Object.keys(content).filter((each) => pattern.test(each)),
-    );
+    const [mediaType] = MEDIA_TYPES.flatMap((pattern) => Object.keys(content).filter((each) => pattern.test(each)));
     const media = objectOf(content[mediaType ?? '']);
     const body =
       mediaType === undefined
@@ -152,9 +138,6 @@ function swaggerBodyOf(parameters: readonly ApiParameter[]): ApiOperation['body'
   const properties = Object.fromEntries(fields.map(({ name, schema }) => [name, schema]));
   return {
     mediaType: 'multipart/form-data',
-    schema: {
-      properties,
-      required: fields.filter(({ isRequired }) => isRequired).map(({ name }) => name),
-    },
+    schema: { properties, required: fields.filter(({ isRequired }) => isRequired).map(({ name }) => name) },
   };
 }

@@ -67,28 +67,22 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
     return { exchange, links: linksOf(urls ?? [], url), forms: [] };
   }
   const elements = DomUtils.findAll(() => true, parseDocument(text).children);
-  const named = (...tags: string[]): Element[] =>
-    elements.filter(({ name }) => tags.includes(name));
+  const named = (...tags: string[]): Element[] => elements.filter(({ name }) => tags.includes(name));
   const base = resolve(named('base')[0]?.attribs['href'] ?? '', url) ?? url;
   const references = named('a', 'area', 'iframe', 'frame', 'meta').flatMap(
     ({ attribs }) =>
-      attribs['href']
-      ?? attribs['src']
-      ?? /^\d+; *url=['"]?([^'"]*)/i.exec(attribs['content'] ?? '')?.[1]
-      ?? [],
+      attribs['href'] ?? attribs['src'] ?? /^\d+; *url=['"]?([^'"]*)/i.exec(attribs['content'] ?? '')?.[1] ?? [],
   );
   const starters: Form[] = [];
   const forms = named('form').flatMap((form) => {
-    const { method = '', 'hx-post': scripted, action: written = scripted, id } = form.attribs;
+    const { method = '', 'hx-post': scripted, 'action': written = scripted, id } = form.attribs;
     const action = written ? resolve(written, base) : url;
     if (action === undefined) return [];
     const inside = DomUtils.findAll(
       ({ name, attribs }) => CONTROL_TAGS.includes(name) && !attribs['form'],
       form.children,
     );
-    const outside = id
-      ? named(...CONTROL_TAGS).filter(({ attribs }) => attribs['form'] === id)
-      : [];
+    const outside = id ? named(...CONTROL_TAGS).filter(({ attribs }) => attribs['form'] === id) : [];
     const found = formOf(exchange, action, form, [...inside, ...outside]);
     if (method.toLowerCase() === 'post' || scripted) return found;
     // A form that is sent by GET is a link. One that adds something leads to the form that writes.
@@ -98,10 +92,7 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
   const labels = new Map(
     named('a')
       .slice(0, LINKS_MAX)
-      .map((each) => [
-        resolve(each.attribs['href'] ?? '', base)?.href ?? '',
-        wordsOf(DomUtils.textContent(each)),
-      ]),
+      .map((each) => [resolve(each.attribs['href'] ?? '', base)?.href ?? '', wordsOf(DomUtils.textContent(each))]),
   );
   const links = linksOf(references, base);
   for (const { action, controls, words } of starters) {
@@ -114,23 +105,14 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
   return { exchange, links, labels, forms };
 }
 
-function formOf(
-  page: Visited,
-  action: URL,
-  { attribs }: Element,
-  elements: readonly Element[],
-): Form {
+function formOf(page: Visited, action: URL, { attribs }: Element, elements: readonly Element[]): Form {
   const enabled = elements.filter((each) => !('disabled' in each.attribs));
   const buttons = enabled.filter((each) => typeOf(each) === 'submit');
-  const labelOf = (button: Element): string =>
-    `${button.attribs['value'] ?? ''} ${DomUtils.textContent(button)}`;
-  const button =
-    buttons.find((each) => !/cancel|preview|back|delete|remove|test/i.test(labelOf(each)))
-    ?? buttons[0];
+  const labelOf = (button: Element): string => `${button.attribs['value'] ?? ''} ${DomUtils.textContent(button)}`;
+  const button = buttons.find((each) => !/cancel|preview|back|delete|remove|test/i.test(labelOf(each))) ?? buttons[0];
   const sent = enabled.filter(
     (each) =>
-      each.attribs['name']
-      && (each === button || !['submit', 'button', 'reset', 'image'].includes(typeOf(each))),
+      each.attribs['name'] && (each === button || !['submit', 'button', 'reset', 'image'].includes(typeOf(each))),
   );
   return {
     page,
@@ -138,12 +120,7 @@ function formOf(
     isMultipart: /multipart/i.test(attribs['enctype'] ?? ''),
     controls: sent.map(controlOf),
     words: wordsOf(
-      [
-        action.pathname,
-        action.searchParams.get('action'),
-        attribs['id'],
-        button && labelOf(button),
-      ].join(' '),
+      [action.pathname, action.searchParams.get('action'), attribs['id'], button && labelOf(button)].join(' '),
     ),
   };
 }
@@ -159,11 +136,9 @@ function controlOf(element: Element): Control {
   const { attribs: attributes } = element;
   const type = typeOf(element);
   const options = DomUtils.findAll(({ name }) => name === 'option', element.children);
-  const valueOf = (each: Element): string =>
-    each.attribs['value'] ?? DomUtils.textContent(each).trim();
+  const valueOf = (each: Element): string => each.attribs['value'] ?? DomUtils.textContent(each).trim();
   const selected =
-    options.find(({ attribs }) => 'selected' in attribs)
-    ?? ('multiple' in attributes ? undefined : options[0]);
+    options.find(({ attribs }) => 'selected' in attribs) ?? ('multiple' in attributes ? undefined : options[0]);
   const shown = type === 'select' ? selected : element;
   return {
     name: attributes['name']!,

@@ -26,12 +26,8 @@ export function* browserFor(
   const front = yield* browser.send({ url });
   const target = redirectOf(front);
   const isRenamed =
-    target?.protocol === url.protocol
-    && target.origin !== url.origin
-    && HOST_NAME.test(target.hostname);
-  const names = REFUSALS.includes(statusOf(front))
-    ? [...ownNamesOf(services), '127.0.0.1', host]
-    : [];
+    target?.protocol === url.protocol && target.origin !== url.origin && HOST_NAME.test(target.hostname);
+  const names = REFUSALS.includes(statusOf(front)) ? [...ownNamesOf(services), '127.0.0.1', host] : [];
   for (const other of isRenamed ? [target] : names.map(urlAt)) {
     const renamed = new Browser(surroundings, { url: new URL(url.pathname, other), endpoint });
     const answer = yield* renamed.send({ url: other });

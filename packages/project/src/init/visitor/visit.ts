@@ -11,8 +11,7 @@ import { CREATES, type Page } from './page.js';
 
 /** So many writes give a choice. Twice as many end the search even if a service was not reached. */
 const WRITES_WANTED = 3;
-const API_DOCUMENT =
-  /(?<=["'=])[\w./:-]{0,200}(?:openapi|swagger|api-docs)[\w./-]{0,100}(?=["'?])/gi;
+const API_DOCUMENT = /(?<=["'=])[\w./:-]{0,200}(?:openapi|swagger|api-docs)[\w./-]{0,100}(?=["'?])/gi;
 
 export class Visit {
   /** The requests that are sent once, such as an installer's. Each list has its own session. */
@@ -47,9 +46,7 @@ export class Visit {
   }
 
   get coversAll(): boolean {
-    return this.goals.every((service) =>
-      this.writes.some(({ reach }) => reach.written.includes(service)),
-    );
+    return this.goals.every((service) => this.writes.some(({ reach }) => reach.written.includes(service)));
   }
 
   /** `earlier`: the number of writes that another way into the site has found. */
@@ -66,8 +63,7 @@ export class Visit {
   see({ exchange }: Pick<Page, 'exchange'>): void {
     if (!isSuccess(exchange)) return;
     // A form for a new record may create a draft each time that it is shown.
-    if (!CREATES.test(wordsOfUrl(exchange.request.url)))
-      this.actions.push(readOf(exchange, this.login));
+    if (!CREATES.test(wordsOfUrl(exchange.request.url))) this.actions.push(readOf(exchange, this.login));
     this.noteDocuments(exchange);
   }
 
@@ -88,11 +84,7 @@ export class Visit {
   wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean): void {
     const last = readBack ? [{ ...readBack, showsUniqueText: isOwnPage }] : [];
     const isReadBack = readBack !== undefined;
-    this.actions.push({
-      ...actionOf([...exchanges, ...last], this.login),
-      isReadBack,
-      rank: this.writes.length,
-    });
+    this.actions.push({ ...actionOf([...exchanges, ...last], this.login), isReadBack, rank: this.writes.length });
     const read = readBack ? `, and read it back by ${describeRequest(readBack)}` : '';
     this.tell(`wrote by ${describeRequest(exchanges.at(-1)!)}${read}`);
   }
@@ -119,10 +111,7 @@ export class Visit {
   }
 
   /** Keeps the first of these sets of headers with which a denied request is taken. */
-  *authorize(
-    { request }: Visited,
-    candidates: readonly Readonly<Record<string, string>>[],
-  ): LabScript<boolean> {
+  *authorize({ request }: Visited, candidates: readonly Readonly<Record<string, string>>[]): LabScript<boolean> {
     const { url, method, body } = request;
     const type = headerOf(request, 'content-type');
     for (const headers of candidates) {

@@ -9,8 +9,15 @@ import { type Answers, type Endpoint, servedBy } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
 import { actionOf, describeRequest } from './action.js';
 import { ApiExplorer, findDocument } from './api.js';
-import { type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, describeAnswer, isAccepted,
-  isDenied } from './browser.js';
+import {
+  type Outgoing,
+  REQUESTS_MAX,
+  type Surroundings,
+  type Visited,
+  describeAnswer,
+  isAccepted,
+  isDenied,
+} from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
 import { enter, isSentToLogin } from './entrance.js';
@@ -28,10 +35,7 @@ export interface Exploration extends Surroundings {
 /** No further site is begun after so many requests. */
 const ALL_REQUESTS_MAX = 3 * REQUESTS_MAX;
 
-export function* visitSites(
-  exploration: Exploration,
-  answers: ReadonlyMap<Endpoint, Answers>,
-): LabScript<Visit[]> {
+export function* visitSites(exploration: Exploration, answers: ReadonlyMap<Endpoint, Answers>): LabScript<Visit[]> {
   const { project, hints, tell } = exploration;
   const visits: Visit[] = [];
   let count = 0;
@@ -48,17 +52,11 @@ export function* visitSites(
     const browser = yield* browserFor(surroundings, endpoint, project.services);
     const { url } = browser.site;
     const starts = [url, ...paths.map((path) => new URL(path, url))];
-    const credentials = credentialsOf(
-      project.services,
-      [servedBy(endpoint), endpoint.service],
-      hints.account,
-    );
+    const credentials = credentialsOf(project.services, [servedBy(endpoint), endpoint.service], hints.account);
     const visit = new Visit(browser, starts, credentials, goals, (words) => tell(`  ${words}`));
     visits.push(visit);
     if (count >= ALL_REQUESTS_MAX) {
-      visit.needs.push(
-        `it was not explored, as the visitor has used its ${ALL_REQUESTS_MAX} requests`,
-      );
+      visit.needs.push(`it was not explored, as the visitor has used its ${ALL_REQUESTS_MAX} requests`);
       continue;
     }
     tell(`Visiting ${servedBy(endpoint)} at ${url.href}, in the lab`);
@@ -75,14 +73,12 @@ export function* visitSites(
 /** What the user has given for a site that did not answer. */
 export function unusedHints(hints: Hints, visits: readonly Visit[]): string[] {
   const endpoints = visits.map(({ browser }) => browser.site.endpoint);
-  const hasOthers =
-    (hints.account ?? hints.document ?? Object.keys(hints.headers)[0]) !== undefined;
+  const hasOthers = (hints.account ?? hints.document ?? Object.keys(hints.headers)[0]) !== undefined;
   return [
     ...hints.requests
       .filter(({ url }) => bestEndpoint(endpoints, url) === undefined)
       .map(
-        ({ method, url }) =>
-          `--request ${method} ${url.pathname} is left out, as no service answers at ${url.host}`,
+        ({ method, url }) => `--request ${method} ${url.pathname} is left out, as no service answers at ${url.host}`,
       ),
     ...(hasOthers && visits.length === 0
       ? ['--login, --header and --openapi have no effect, as no real service answers over HTTP']
@@ -90,11 +86,7 @@ export function unusedHints(hints: Hints, visits: readonly Visit[]): string[] {
   ];
 }
 
-function* explore(
-  visit: Visit,
-  given: ApiDocument | undefined,
-  requests: readonly HarRequest[],
-): LabScript<void> {
+function* explore(visit: Visit, given: ApiDocument | undefined, requests: readonly HarRequest[]): LabScript<void> {
   yield* enter(visit);
   yield* crawl(visit);
   const document = given ?? (visit.coversAll ? undefined : yield* findDocument(visit));
@@ -117,8 +109,7 @@ function* explore(
 function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<void> {
   const { browser } = visit;
   const text = browser.uniqueText();
-  const filled = (written: string): string =>
-    written.replace(/(\$|%24)((id|uuid)\b|\{(id|uuid)\})/g, text);
+  const filled = (written: string): string => written.replace(/(\$|%24)((id|uuid)\b|\{(id|uuid)\})/g, text);
   const exchanges: Visited[] = [];
   const earlierNeeds = visit.needs.length;
   for (const { method, url, headers, body } of requests) {
@@ -141,6 +132,5 @@ function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<vo
     else exchanges.push(answer);
   }
   if (exchanges.some(isWrite)) visit.needs.splice(0, earlierNeeds);
-  if (exchanges.length > 0)
-    visit.actions.push({ ...actionOf(exchanges, visit.login), isGiven: true });
+  if (exchanges.length > 0) visit.actions.push({ ...actionOf(exchanges, visit.login), isGiven: true });
 }

@@ -52,10 +52,17 @@ export class DiskBundles implements Bundles {
   prune(runs: readonly RunManifest[], nowMs = Date.now()): number {
     if (!existsSync(this.folder)) return 0;
     const names = readdirSync(this.folder);
-    const drafts = names.filter((name) => /^[0-9a-f]{64}\./.test(name)
-      && nowMs - statSync(join(this.folder, name)).mtimeMs > WRITTEN_MS);
+    const drafts = names.filter(
+      (name) => /^[0-9a-f]{64}\./.test(name) && nowMs - statSync(join(this.folder, name)).mtimeMs > WRITTEN_MS,
+    );
     let bytes = 0;
-    for (const name of [...unneeded(names.filter((name) => BUNDLE.test(name)), runs), ...drafts]) {
+    for (const name of [
+      ...unneeded(
+        names.filter((name) => BUNDLE.test(name)),
+        runs,
+      ),
+      ...drafts,
+    ]) {
       const path = join(this.folder, name);
       bytes += statSync(path).size;
       rmSync(path);

@@ -13,8 +13,10 @@ export class RedisBundles implements Bundles {
   constructor(private readonly connection: RedisConnection) {}
 
   async has(digest: string): Promise<boolean> {
-    return await this.connection.call(`looking for files ${digest}`,
-      (redis) => redis.hexists(keyOf(digest), 'pieces')) === 1;
+    return (
+      (await this.connection.call(`looking for files ${digest}`, (redis) => redis.hexists(keyOf(digest), 'pieces')))
+      === 1
+    );
   }
 
   async keep(digest: string, bytes: Uint8Array): Promise<void> {
@@ -24,8 +26,11 @@ export class RedisBundles implements Bundles {
     await this.connection.call(what, (redis) => redis.sadd(ALL, digest));
     const pieces = Math.ceil(bytes.length / PIECE_BYTES);
     for (let piece = 0; piece < pieces; piece++) {
-      const part = Buffer.from(bytes.buffer, bytes.byteOffset + piece * PIECE_BYTES,
-        Math.min(PIECE_BYTES, bytes.length - piece * PIECE_BYTES));
+      const part = Buffer.from(
+        bytes.buffer,
+        bytes.byteOffset + piece * PIECE_BYTES,
+        Math.min(PIECE_BYTES, bytes.length - piece * PIECE_BYTES),
+      );
       await this.connection.call(what, (redis) => redis.hset(key, String(piece), part));
     }
     await this.connection.call(what, (redis) => redis.hset(key, 'pieces', pieces));

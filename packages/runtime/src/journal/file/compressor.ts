@@ -17,7 +17,10 @@ export class Compressor {
   private skipping = 0;
 
   /** `isDense`: runs of small commits are compressed thoroughly, from the start of the file. */
-  constructor(private readonly node: string, private readonly isDense = false) {}
+  constructor(
+    private readonly node: string,
+    private readonly isDense = false,
+  ) {}
 
   /** What to append to a file of `fileBytes` in place of the commit entries `entries`. */
   compress(entries: readonly Buffer[], fileBytes: number): readonly Buffer[] {

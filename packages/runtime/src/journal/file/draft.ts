@@ -14,7 +14,10 @@ export class DraftReel {
   readonly journal: Journal;
   private readonly manifestBytes: number;
 
-  constructor(private readonly path: string, manifest: RunManifest) {
+  constructor(
+    private readonly path: string,
+    manifest: RunManifest,
+  ) {
     this.journal = reelFile(path, { dense: true });
     this.manifestBytes = Buffer.byteLength(JSON.stringify(manifest)) + SPARE_BYTES;
     writeFileSync(path, this.head(manifest), { mode: 0o600 });
@@ -33,7 +36,9 @@ export class DraftReel {
 
   private head(manifest: RunManifest): Buffer {
     const json = Buffer.from(JSON.stringify(manifest));
-    return Buffer.concat([fileHead(),
-      encodeEntry(ENTRY.manifest, json, Buffer.alloc(this.manifestBytes - json.length, ' '))]);
+    return Buffer.concat([
+      fileHead(),
+      encodeEntry(ENTRY.manifest, json, Buffer.alloc(this.manifestBytes - json.length, ' ')),
+    ]);
   }
 }

@@ -22,16 +22,30 @@ export class Connection {
   static async toServer(address: ServerAddress, place: ServerPlace, callMs: number): Promise<Connection> {
     // The client is loaded by whoever needs it: most commands read files.
     const { Redis: Client } = await import('ioredis');
-    return new Connection(new Client({ ...serverOptions(address, place, callMs), ...SINGLE_USE,
-      lazyConnect: true, enableOfflineQueue: false, retryStrategy: () => null, sentinelRetryStrategy: () => null }));
+    return new Connection(
+      new Client({
+        ...serverOptions(address, place, callMs),
+        ...SINGLE_USE,
+        lazyConnect: true,
+        enableOfflineQueue: false,
+        retryStrategy: () => null,
+        sentinelRetryStrategy: () => null,
+      }),
+    );
   }
 
   /** To all nodes of the Cluster that the named ones belong to. */
   static async toCluster(address: ServerAddress, callMs: number): Promise<Connection> {
     const { Cluster: Client } = await import('ioredis');
-    const cluster = new Client(address.places.map(({ host, port }) => ({ host, port })), {
-      redisOptions: { ...accessOptions(address, callMs, true), ...SINGLE_USE }, lazyConnect: true,
-      clusterRetryStrategy: () => null, slotsRefreshTimeout: callMs });
+    const cluster = new Client(
+      address.places.map(({ host, port }) => ({ host, port })),
+      {
+        redisOptions: { ...accessOptions(address, callMs, true), ...SINGLE_USE },
+        lazyConnect: true,
+        clusterRetryStrategy: () => null,
+        slotsRefreshTimeout: callMs,
+      },
+    );
     return new Connection(cluster as unknown as RedisClient);
   }
 
@@ -79,7 +93,11 @@ export function serverOptions(address: ServerAddress, place: ServerPlace, callMs
   if (sentinel === undefined) {
     return { ...access, ...(place.path === '' ? { host: place.host, port: place.port } : { path: place.path }) };
   }
-  return { ...access, name: sentinel.master, sentinelUsername: sentinel.user, sentinelPassword: sentinel.password,
+  return {
+    ...access,
+    name: sentinel.master,
+    sentinelUsername: sentinel.user,
+    sentinelPassword: sentinel.password,
     sentinels: [place, ...places.filter((other) => other !== place)].map(({ host, port }) => ({ host, port })),
     sentinelCommandTimeout: callMs,
     // A demoted master accepts writes until it learns of the failover, and then discards them.
@@ -92,9 +110,12 @@ export function serverOptions(address: ServerAddress, place: ServerPlace, callMs
 export function accessOptions(address: ServerAddress, callMs: number, discovers: boolean) {
   const { user, password, tls } = address;
   return {
-    ...(user === '' ? {} : { username: user }), ...(password === '' ? {} : { password }),
+    ...(user === '' ? {} : { username: user }),
+    ...(password === '' ? {} : { password }),
     ...(tls ? { tls: tlsOptions(address, discovers) } : {}),
-    protocol: 2 as const, connectTimeout: callMs, disableClientInfo: true,
+    protocol: 2 as const,
+    connectTimeout: callMs,
+    disableClientInfo: true,
     // The client's own timer for a polite good-bye; it would keep the process alive after a connection that broke.
     disconnectTimeout: 100,
   };

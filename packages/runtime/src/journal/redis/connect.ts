@@ -23,14 +23,24 @@ interface ConnectOptions {
 export async function connectRedis(url: string, options: ConnectOptions = {}): Promise<Redis | Cluster> {
   const { patienceMs = 10_000, report = () => undefined } = options;
   const address = redisAddress(url);
-  const probe = new RedisConnection(url, { patienceMs, refusedMs: patienceMs, callMs: CALL_MS }, wallClock,
-    { report, waits: () => undefined });
-  const found = await probe.checkKeeps().then(() => probe.discover()).finally(() => probe.close());
+  const probe = new RedisConnection(url, { patienceMs, refusedMs: patienceMs, callMs: CALL_MS }, wallClock, {
+    report,
+    waits: () => undefined,
+  });
+  const found = await probe
+    .checkKeeps()
+    .then(() => probe.discover())
+    .finally(() => probe.close());
   const { Cluster: ClusterClient, Redis: ServerClient, SentinelConnector } = await import('ioredis');
   const onError = (error: Error): void => report(error.message);
   if (found === 'cluster') {
-    return new ClusterClient(address.places.map(({ host, port }) => ({ host, port })), { slotsRefreshTimeout: CALL_MS,
-      redisOptions: { ...accessOptions(address, CALL_MS, true), maxRetriesPerRequest: null } }).on('error', onError);
+    return new ClusterClient(
+      address.places.map(({ host, port }) => ({ host, port })),
+      {
+        slotsRefreshTimeout: CALL_MS,
+        redisOptions: { ...accessOptions(address, CALL_MS, true), maxRetriesPerRequest: null },
+      },
+    ).on('error', onError);
   }
   // A client that hears of a failover while it asks the Sentinels gives up for good. This one stops listening first.
   class Connector extends SentinelConnector {
@@ -39,8 +49,11 @@ export async function connectRedis(url: string, options: ConnectOptions = {}): P
       return super.connect(...args);
     }
   }
-  return new ServerClient({ ...serverOptions(address, found, CALL_MS), maxRetriesPerRequest: null,
+  return new ServerClient({
+    ...serverOptions(address, found, CALL_MS),
+    maxRetriesPerRequest: null,
     ...(address.sentinel !== undefined && { Connector: Connector as NonNullable<RedisOptions['Connector']> }),
     // A demoted master keeps its clients. 2: reconnect, and send the command again.
-    reconnectOnError: ({ message }) => (message.includes('READONLY') ? 2 : false) }).on('error', onError);
+    reconnectOnError: ({ message }) => (message.includes('READONLY') ? 2 : false),
+  }).on('error', onError);
 }

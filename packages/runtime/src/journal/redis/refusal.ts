@@ -20,13 +20,22 @@ const REPLIES: readonly Explained[] = [
   [/^NOREPLICAS\b/, true, 'too few of its replicas are connected: start them, or lower its min-replicas-to-write'],
   [/^(BUSY|UNKILLABLE)\b/, true, 'a script keeps it busy: wait, or end it with SCRIPT KILL'],
   [/^NOAUTH\b/, false, 'it requires a password: write redis://USER:PASSWORD@HOST:PORT'],
-  [/^WRONGPASS\b|^ERR (invalid password|AUTH )|without any password configured/i, false,
-    'it rejects this user and password: check its configuration'],
-  [/^DENIED\b.*protected mode/s, false,
-    'it is in protected mode and answers only its own machine: set a password (requirepass) and put it into the URL'],
-  [/^NOPERM\b|can't run this command|^ERR .*\bACL\b/, false,
-    'its access rules (ACL) deny this user the command: use the account of this node or role, or allow it ' +
-    '~netreel:* and +@all -@admin -@dangerous'],
+  [
+    /^WRONGPASS\b|^ERR (invalid password|AUTH )|without any password configured/i,
+    false,
+    'it rejects this user and password: check its configuration',
+  ],
+  [
+    /^DENIED\b.*protected mode/s,
+    false,
+    'it is in protected mode and answers only its own machine: set a password (requirepass) and put it into the URL',
+  ],
+  [
+    /^NOPERM\b|can't run this command|^ERR .*\bACL\b/,
+    false,
+    'its access rules (ACL) deny this user the command: use the account of this node or role, or allow it '
+      + '~netreel:* and +@all -@admin -@dangerous',
+  ],
   [/^ERR unknown command/i, false, 'it lacks a command that a run needs: use Redis 6.2+ with all commands'],
   [/^ERR .*(DB index|SELECT is not allowed)/, false, 'it has no such database: omit the number after the port'],
   [/^ERR max number of clients/, true, 'it has reached its client limit: close some, or raise its maxclients'],
@@ -71,8 +80,12 @@ export function factsOf(info: string): ServerFacts {
   return {
     isCluster: facts.get('cluster_enabled') === '1',
     isReplica: facts.get('role') === 'slave',
-    unfit: facts.get('redis_mode') === 'sentinel' ? 'it is a Sentinel: write redis+sentinel://HOST:PORT/MASTER'
-      : isOld ? `it has version ${version}: use ${OLDEST.join('.')} or newer` : undefined,
+    unfit:
+      facts.get('redis_mode') === 'sentinel'
+        ? 'it is a Sentinel: write redis+sentinel://HOST:PORT/MASTER'
+        : isOld
+          ? `it has version ${version}: use ${OLDEST.join('.')} or newer`
+          : undefined,
     // Others evict only what was given a time to live, and nothing here is.
     forgets: policy.startsWith('allkeys-')
       ? `it evicts data when its memory is full (maxmemory-policy ${policy}), and runs would vanish: set noeviction`

@@ -4,7 +4,10 @@ import { toNumber, toText } from '../machine.js';
 import { LuaError, Table, type Value, typeName } from '../value.js';
 
 export class Arguments {
-  constructor(private readonly name: string, readonly values: readonly Value[]) {}
+  constructor(
+    private readonly name: string,
+    readonly values: readonly Value[],
+  ) {}
 
   get length(): number {
     return this.values.length;

@@ -96,17 +96,30 @@ function callFunctions(machine: Machine, load: Load): readonly (readonly [string
         parts.push(part);
       }
     }),
-    named('pcall', (given) => protectedCall(machine, () => [true, ...machine.call(given.any(1), given.values.slice(1))],
-      (error) => [false, error])),
-    named('xpcall', (given) => protectedCall(machine, () => [true, ...machine.call(given.any(1), NOTHING)],
-      (error) => [false, ...machine.call(given.any(2), [error])])),
+    named('pcall', (given) =>
+      protectedCall(
+        machine,
+        () => [true, ...machine.call(given.any(1), given.values.slice(1))],
+        (error) => [false, error],
+      ),
+    ),
+    named('xpcall', (given) =>
+      protectedCall(
+        machine,
+        () => [true, ...machine.call(given.any(1), NOTHING)],
+        (error) => [false, ...machine.call(given.any(2), [error])],
+      ),
+    ),
   ];
 }
 
 const UNPACKED_MAX = 8000;
 
-function protectedCall(machine: Machine, run: () => readonly Value[], failed: (error: Value) => readonly Value[]):
-  readonly Value[] {
+function protectedCall(
+  machine: Machine,
+  run: () => readonly Value[],
+  failed: (error: Value) => readonly Value[],
+): readonly Value[] {
   const { depth } = machine;
   try {
     return run();
@@ -120,7 +133,10 @@ function protectedCall(machine: Machine, run: () => readonly Value[], failed: (e
 function numberIn(value: Value, base: number): Value {
   if (base === 10) return toNumber(value);
   if (base < 2 || base > 36) throw new LuaError("bad argument #2 to 'tonumber' (base out of range)");
-  const text = String(value).trim().toLowerCase().replace(base === 16 ? /^(-?)0x/ : /^$/, '$1');
+  const text = String(value)
+    .trim()
+    .toLowerCase()
+    .replace(base === 16 ? /^(-?)0x/ : /^$/, '$1');
   const digits = text.replace(/^-/, '');
   let sum = 0;
   for (const digit of digits) {
@@ -130,4 +146,3 @@ function numberIn(value: Value, base: number): Value {
   }
   return digits === '' ? undefined : text.startsWith('-') ? -sum : sum;
 }
-

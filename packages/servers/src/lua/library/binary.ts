@@ -26,7 +26,10 @@ export class ByteReader {
   at = 0;
 
   /** `missing` creates the error that is thrown when the bytes run out. */
-  constructor(private readonly source: string, private readonly missing: () => unknown) {}
+  constructor(
+    private readonly source: string,
+    private readonly missing: () => unknown,
+  ) {}
 
   get isAtEnd(): boolean {
     return this.at >= this.source.length;

@@ -20,11 +20,15 @@ const shifted = (name: string, shift: (value: number, by: number) => number): re
 
 export function bitLibrary(): Table {
   return library([
-    named('tobit', (given) => [word(given, 1)]), named('bnot', (given) => [~word(given, 1)]),
-    folded('band', (a, b) => a & b), folded('bor', (a, b) => a | b), folded('bxor', (a, b) => a ^ b),
-    shifted('lshift', (value, by) => value << by), shifted('rshift', (value, by) => value >>> by),
-    shifted('arshift', (value, by) => value >> by), shifted('rol',
-      (value, by) => (value << by) | (value >>> (32 - by))),
+    named('tobit', (given) => [word(given, 1)]),
+    named('bnot', (given) => [~word(given, 1)]),
+    folded('band', (a, b) => a & b),
+    folded('bor', (a, b) => a | b),
+    folded('bxor', (a, b) => a ^ b),
+    shifted('lshift', (value, by) => value << by),
+    shifted('rshift', (value, by) => value >>> by),
+    shifted('arshift', (value, by) => value >> by),
+    shifted('rol', (value, by) => (value << by) | (value >>> (32 - by))),
     shifted('ror', (value, by) => (value >>> by) | (value << (32 - by))),
     named('bswap', (given) => {
       const value = word(given, 1);
@@ -32,7 +36,10 @@ export function bitLibrary(): Table {
     }),
     named('tohex', (given) => {
       const digits = given.length > 1 ? word(given, 2) : 8;
-      const text = (word(given, 1) >>> 0).toString(16).padStart(8, '0').slice(-Math.min(Math.abs(digits), 8));
+      const text = (word(given, 1) >>> 0)
+        .toString(16)
+        .padStart(8, '0')
+        .slice(-Math.min(Math.abs(digits), 8));
       return [digits < 0 ? text.toUpperCase() : text];
     }),
   ]);

@@ -10,8 +10,17 @@ const DEFAULT_DEPTH = 150;
 /** The characters that must be escaped. */
 const SPECIAL = /[^ !#-.0-[\]-~\x80-\xff]/g;
 const SPARSE = { ratio: 2, safe: 10 };
-const ESCAPES: Readonly<Record<string, string>> = { '"': '\\"', '\\': '\\\\', '/': '\\/', '\b': '\\b', '\f': '\\f',
-  '\n': '\\n', '\r': '\\r', '\t': '\\t', '\x7f': '\\u007f' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  '"': '\\"',
+  '\\': '\\\\',
+  '/': '\\/',
+  '\b': '\\b',
+  '\f': '\\f',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\x7f': '\\u007f',
+};
 
 /** Represents JSON's null, because a table cannot hold nil. */
 const NULL: Value = Object.assign(() => [], { isNull: true }) as unknown as Value;
@@ -21,13 +30,18 @@ export class Json {
 
   encode(value: Value, depth = 0): string {
     switch (typeof value) {
-      case 'string': return `"${value.replace(SPECIAL, (sign) => ESCAPES[sign]
-        ?? `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
+      case 'string':
+        return `"${value.replace(
+          SPECIAL,
+          (sign) => ESCAPES[sign] ?? `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+        )}"`;
       case 'number':
         if (!Number.isFinite(value)) throw new LuaError('Cannot serialise number: must not be NaN or Inf');
         return generalText(value, 14);
-      case 'boolean': return String(value);
-      case 'undefined': return 'null';
+      case 'boolean':
+        return String(value);
+      case 'undefined':
+        return 'null';
       case 'function':
         if (value === NULL) return 'null';
         throw new LuaError('Cannot serialise function: type not supported');
@@ -38,13 +52,15 @@ export class Json {
     if (length > 0) {
       return `[${Array.from({ length }, (_, place) => this.encode(value.get(place + 1), depth + 1)).join(',')}]`;
     }
-    return `{${[...value.entries()].map(([key, item]) => {
-      if (typeof key !== 'string' && typeof key !== 'number') {
-        throw new LuaError('Cannot serialise table: table key must be a number or string');
-      }
-      const name = typeof key === 'number' ? `"${generalText(key, 14)}"` : this.encode(key);
-      return `${name}:${this.encode(item, depth + 1)}`;
-    }).join(',')}}`;
+    return `{${[...value.entries()]
+      .map(([key, item]) => {
+        if (typeof key !== 'string' && typeof key !== 'number') {
+          throw new LuaError('Cannot serialise table: table key must be a number or string');
+        }
+        const name = typeof key === 'number' ? `"${generalText(key, 14)}"` : this.encode(key);
+        return `${name}:${this.encode(item, depth + 1)}`;
+      })
+      .join(',')}}`;
   }
 
   /** The table's greatest key if all keys are positive integers, and -1 if it is an object. */
@@ -73,16 +89,33 @@ export class Json {
 const SPACE = /[ \t\r\n]*/y;
 const NUMBER = /-?(?:0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)/y;
 const PLAIN = /[ !#-[\]-\xff]*/y;
-const SIGNS: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\',
-  '/': '/' };
-const TOKENS: Readonly<Record<string, string>> = { '{': 'T_OBJ_BEGIN', '}': 'T_OBJ_END', '[': 'T_ARR_BEGIN',
+const SIGNS: Readonly<Record<string, string>> = {
+  'b': '\b',
+  'f': '\f',
+  'n': '\n',
+  'r': '\r',
+  't': '\t',
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+};
+const TOKENS: Readonly<Record<string, string>> = {
+  '{': 'T_OBJ_BEGIN',
+  '}': 'T_OBJ_END',
+  '[': 'T_ARR_BEGIN',
   ']': 'T_ARR_END',
-  ':': 'T_COLON', ',': 'T_COMMA', '"': 'T_STRING' };
+  ':': 'T_COLON',
+  ',': 'T_COMMA',
+  '"': 'T_STRING',
+};
 
 class JsonReader {
   private at = 0;
 
-  constructor(private readonly machine: Machine, private readonly text: string) {}
+  constructor(
+    private readonly machine: Machine,
+    private readonly text: string,
+  ) {}
 
   private take(pattern: RegExp): string {
     pattern.lastIndex = this.at;
@@ -98,7 +131,7 @@ class JsonReader {
 
   private fail(expected: string): never {
     const sign = this.next();
-    const token = sign === '' ? 'T_END' : TOKENS[sign] ?? (/[-\d]/.test(sign) ? 'T_NUMBER' : 'invalid token');
+    const token = sign === '' ? 'T_END' : (TOKENS[sign] ?? (/[-\d]/.test(sign) ? 'T_NUMBER' : 'invalid token'));
     throw new LuaError(`Expected ${expected} but found ${token} at character ${this.at + 1}`);
   }
 
@@ -113,13 +146,17 @@ class JsonReader {
     if (sign === '"') return this.string();
     if (sign === '{') return this.object(depth);
     if (sign === '[') return this.list(depth);
-    for (const [word, value] of [['true', true], ['false', false], ['null', NULL]] as const) {
+    for (const [word, value] of [
+      ['true', true],
+      ['false', false],
+      ['null', NULL],
+    ] as const) {
       if (!this.text.startsWith(word, this.at)) continue;
       this.at += word.length;
       return value;
     }
     const digits = this.take(NUMBER);
-    return digits === '' ? this.fail('value') : readNumber(digits) ?? this.fail('value');
+    return digits === '' ? this.fail('value') : (readNumber(digits) ?? this.fail('value'));
   }
 
   private object(depth: number): Table {
@@ -194,15 +231,21 @@ function utf8(code: number): string {
   if (code < 0x80) return String.fromCharCode(code);
   if (code < 0x800) return String.fromCharCode(0xc0 | (code >> 6), 0x80 | (code & 63));
   if (code < 0x1_0000) return String.fromCharCode(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
-  return String.fromCharCode(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63),
-    0x80 | (code & 63));
+  return String.fromCharCode(
+    0xf0 | (code >> 18),
+    0x80 | ((code >> 12) & 63),
+    0x80 | ((code >> 6) & 63),
+    0x80 | (code & 63),
+  );
 }
 
 export function jsonLibrary(machine: Machine): Table {
   const json = new Json(machine);
   const kept = (name: string, value: Value): readonly [string, Value] => named(name, () => [value]);
   return library([
-    ['_NAME', 'cjson'], ['_VERSION', '2.1.0'], ['null', NULL],
+    ['_NAME', 'cjson'],
+    ['_VERSION', '2.1.0'],
+    ['null', NULL],
     named('encode', (given) => {
       if (given.length !== 1) given.wrong(1, 'expected 1 argument');
       const text = json.encode(given.values[0]);
@@ -210,9 +253,13 @@ export function jsonLibrary(machine: Machine): Table {
       return [text];
     }),
     named('decode', (given) => [json.decode(given.text(1))]),
-    kept('encode_keep_buffer', true), kept('encode_max_depth', DEPTH_MAX), kept('decode_max_depth', DEPTH_MAX),
-    kept('encode_invalid_numbers', false), kept('decode_invalid_numbers', true), kept('encode_number_precision', 14),
-    kept('encode_sparse_array', false), named('new', () => [jsonLibrary(machine)]),
+    kept('encode_keep_buffer', true),
+    kept('encode_max_depth', DEPTH_MAX),
+    kept('decode_max_depth', DEPTH_MAX),
+    kept('encode_invalid_numbers', false),
+    kept('decode_invalid_numbers', true),
+    kept('encode_number_precision', 14),
+    kept('encode_sparse_array', false),
+    named('new', () => [jsonLibrary(machine)]),
   ]);
 }
-

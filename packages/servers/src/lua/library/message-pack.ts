@@ -11,25 +11,40 @@ const byte = (...codes: readonly number[]): string => String.fromCharCode(...cod
 export function pack(machine: Machine, value: Value, depth = 0): string {
   machine.work(0.25);
   switch (typeof value) {
-    case 'undefined': case 'function': return byte(0xc0);
-    case 'boolean': return byte(value ? 0xc3 : 0xc2);
-    case 'number': return Number.isSafeInteger(value) ? packInteger(value) : packReal(value);
-    case 'string': return head(value.length, [0xa0, 31], 0xd9, 0xda, 0xdb) + value;
+    case 'undefined':
+    case 'function':
+      return byte(0xc0);
+    case 'boolean':
+      return byte(value ? 0xc3 : 0xc2);
+    case 'number':
+      return Number.isSafeInteger(value) ? packInteger(value) : packReal(value);
+    case 'string':
+      return head(value.length, [0xa0, 31], 0xd9, 0xda, 0xdb) + value;
   }
   if (depth >= DEPTH_MAX) return byte(0xc0);
   const rows = [...value.entries()];
-  const isList = rows.every(([key]) => typeof key === 'number' && Number.isInteger(key) && key >= 1
-    && key <= rows.length);
-  if (isList) return head(rows.length, [0x90, 15], undefined, 0xdc, 0xdd) + rows.map(([, item]) =>
-    pack(machine, item, depth + 1)).join('');
-  return head(rows.length, [0x80, 15], undefined, 0xde, 0xdf) + rows.map(([key, item]) =>
-    pack(machine, key, depth + 1) + pack(machine, item, depth + 1)).join('');
+  const isList = rows.every(
+    ([key]) => typeof key === 'number' && Number.isInteger(key) && key >= 1 && key <= rows.length,
+  );
+  if (isList)
+    return (
+      head(rows.length, [0x90, 15], undefined, 0xdc, 0xdd)
+      + rows.map(([, item]) => pack(machine, item, depth + 1)).join('')
+    );
+  return (
+    head(rows.length, [0x80, 15], undefined, 0xde, 0xdf)
+    + rows.map(([key, item]) => pack(machine, key, depth + 1) + pack(machine, item, depth + 1)).join('')
+  );
 }
 
 /** Encodes a length in the shortest form. */
-function head(length: number, [fixed, most]: readonly [number, number], one: number | undefined, two: number,
-  four: number):
-  string {
+function head(
+  length: number,
+  [fixed, most]: readonly [number, number],
+  one: number | undefined,
+  two: number,
+  four: number,
+): string {
   if (length <= most) return byte(fixed | length);
   if (one !== undefined && length < 256) return byte(one, length);
   return length < 65_536 ? byte(two) + bigBytes(length, 2) : byte(four) + bigBytes(length, 4);
@@ -49,7 +64,8 @@ function packInteger(value: number): string {
 }
 
 function packReal(value: number): string {
-  return Math.abs(value) < 3e38 && singleOf(value) === value ? byte(0xca) + realBytes(value, 4, false)
+  return Math.abs(value) < 3e38 && singleOf(value) === value
+    ? byte(0xca) + realBytes(value, 4, false)
     : byte(0xcb) + realBytes(value, 8, false);
 }
 
@@ -81,24 +97,49 @@ function unpack(machine: Machine, reader: ByteReader, depth = 0): Value {
   if (code < 0xc0) return reader.text(code & 31);
   if (code >= 0xe0) return code - 256;
   switch (code) {
-    case 0xc0: return undefined;
-    case 0xc2: case 0xc3: return code === 0xc3;
-    case 0xca: return reader.real(4, false);
-    case 0xcb: return reader.real(8, false);
-    case 0xcc: case 0xcd: case 0xce: case 0xcf: return reader.unsigned(1 << (code - 0xcc), false);
-    case 0xd0: case 0xd1: case 0xd2: case 0xd3: return reader.signed(1 << (code - 0xd0), false);
-    case 0xc4: case 0xc5: case 0xc6: return reader.text(reader.unsigned(1 << (code - 0xc4), false));
-    case 0xd9: case 0xda: case 0xdb: return reader.text(reader.unsigned(1 << (code - 0xd9), false));
-    case 0xdc: case 0xdd: return list(reader.unsigned(code === 0xdc ? 2 : 4, false));
-    case 0xde: case 0xdf: return map(reader.unsigned(code === 0xde ? 2 : 4, false));
-    default: throw new LuaError('Bad data format in input.');
+    case 0xc0:
+      return undefined;
+    case 0xc2:
+    case 0xc3:
+      return code === 0xc3;
+    case 0xca:
+      return reader.real(4, false);
+    case 0xcb:
+      return reader.real(8, false);
+    case 0xcc:
+    case 0xcd:
+    case 0xce:
+    case 0xcf:
+      return reader.unsigned(1 << (code - 0xcc), false);
+    case 0xd0:
+    case 0xd1:
+    case 0xd2:
+    case 0xd3:
+      return reader.signed(1 << (code - 0xd0), false);
+    case 0xc4:
+    case 0xc5:
+    case 0xc6:
+      return reader.text(reader.unsigned(1 << (code - 0xc4), false));
+    case 0xd9:
+    case 0xda:
+    case 0xdb:
+      return reader.text(reader.unsigned(1 << (code - 0xd9), false));
+    case 0xdc:
+    case 0xdd:
+      return list(reader.unsigned(code === 0xdc ? 2 : 4, false));
+    case 0xde:
+    case 0xdf:
+      return map(reader.unsigned(code === 0xde ? 2 : 4, false));
+    default:
+      throw new LuaError('Bad data format in input.');
   }
 }
 
 export function messagePackLibrary(machine: Machine): Table {
   const readerOf = (text: string): ByteReader => new ByteReader(text, () => new LuaError('Missing bytes in input.'));
   return library([
-    ['_NAME', 'cmsgpack'], ['_VERSION', 'lua-cmsgpack 0.4.0'],
+    ['_NAME', 'cmsgpack'],
+    ['_VERSION', 'lua-cmsgpack 0.4.0'],
     named('pack', (given) => {
       if (given.length === 0) given.wrong(0, 'MessagePack pack needs input.');
       const text = given.values.map((value) => pack(machine, value)).join('');

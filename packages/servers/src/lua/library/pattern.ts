@@ -9,13 +9,21 @@ const POSITION = -2;
 const OPEN = -1;
 const PERCENT = 37;
 
-interface Capture { readonly from: number; length: number }
+interface Capture {
+  readonly from: number;
+  length: number;
+}
 
 const CLASSES: Readonly<Record<string, (code: number) => boolean>> = {
-  a: (code) => isLetter(code), d: (code) => code >= 48 && code <= 57, l: (code) => code >= 97 && code <= 122,
-  u: (code) => code >= 65 && code <= 90, s: (code) => code === 32 || (code >= 9 && code <= 13),
-  w: (code) => isLetter(code) || (code >= 48 && code <= 57), c: (code) => code < 32 || code === 127,
-  p: (code) => code > 32 && code < 127 && !isLetter(code) && !(code >= 48 && code <= 57), z: (code) => code === 0,
+  a: (code) => isLetter(code),
+  d: (code) => code >= 48 && code <= 57,
+  l: (code) => code >= 97 && code <= 122,
+  u: (code) => code >= 65 && code <= 90,
+  s: (code) => code === 32 || (code >= 9 && code <= 13),
+  w: (code) => isLetter(code) || (code >= 48 && code <= 57),
+  c: (code) => code < 32 || code === 127,
+  p: (code) => code > 32 && code < 127 && !isLetter(code) && !(code >= 48 && code <= 57),
+  z: (code) => code === 0,
   x: (code) => (code >= 48 && code <= 57) || (code >= 65 && code <= 70) || (code >= 97 && code <= 102),
 };
 
@@ -34,7 +42,11 @@ export class PatternMatch {
   captures: Capture[] = [];
   private depth = 0;
 
-  constructor(private readonly machine: Machine, readonly text: string, private readonly pattern: string) {}
+  constructor(
+    private readonly machine: Machine,
+    readonly text: string,
+    private readonly pattern: string,
+  ) {}
 
   /** Returns the end of the match that begins at `at`, or -1 if there is none. */
   end(at: number, from = 0): number {
@@ -177,10 +189,14 @@ export class PatternMatch {
     if (at >= this.text.length) return false;
     const code = this.text.charCodeAt(at);
     switch (this.pattern[piece]) {
-      case '.': return true;
-      case '%': return inClass(code, this.pattern[piece + 1]!);
-      case '[': return this.inSet(code, piece, end);
-      default: return this.pattern.charCodeAt(piece) === code;
+      case '.':
+        return true;
+      case '%':
+        return inClass(code, this.pattern[piece + 1]!);
+      case '[':
+        return this.inSet(code, piece, end);
+      default:
+        return this.pattern.charCodeAt(piece) === code;
     }
   }
 
@@ -204,7 +220,8 @@ export class PatternMatch {
 
   /** The captures, or the whole match if the pattern has none. */
   values(from: number, end: number): Value[] {
-    return this.captures.length === 0 ? [this.text.slice(from, end)]
+    return this.captures.length === 0
+      ? [this.text.slice(from, end)]
       : this.captures.map((capture) => this.value(capture));
   }
 

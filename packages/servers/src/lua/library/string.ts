@@ -40,16 +40,18 @@ function find(machine: Machine, given: Arguments, asksPlaces: boolean): readonly
 function gmatch(machine: Machine, given: Arguments): readonly Value[] {
   const match = new PatternMatch(machine, given.text(1), given.text(2));
   let at = 0;
-  return [() => {
-    for (; at <= match.text.length; at++) {
-      const end = match.end(at);
-      if (end < 0) continue;
-      const values = match.values(at, end);
-      at = end === at ? at + 1 : end;
-      return values;
-    }
-    return [undefined];
-  }];
+  return [
+    () => {
+      for (; at <= match.text.length; at++) {
+        const end = match.end(at);
+        if (end < 0) continue;
+        const values = match.values(at, end);
+        at = end === at ? at + 1 : end;
+        return values;
+      }
+      return [undefined];
+    },
+  ];
 }
 
 function gsub(machine: Machine, given: Arguments): readonly Value[] {
@@ -99,8 +101,9 @@ function replaced(machine: Machine, match: PatternMatch, from: number, end: numb
 export function stringLibrary(machine: Machine): Table {
   return library([
     named('len', (given) => [given.text(1).length]),
-    named('sub', (given) => [given.text(1).slice(...span(given.text(1).length, given.integer(2),
-      given.integer(3, -1)))]),
+    named('sub', (given) => [
+      given.text(1).slice(...span(given.text(1).length, given.integer(2), given.integer(3, -1))),
+    ]),
     named('upper', (given) => [given.text(1).replace(/[a-z]+/g, (part) => part.toUpperCase())]),
     named('lower', (given) => [given.text(1).replace(/[A-Z]+/g, (part) => part.toLowerCase())]),
     named('reverse', (given) => [[...given.text(1)].reverse().join('')]),
@@ -117,13 +120,19 @@ export function stringLibrary(machine: Machine): Table {
       machine.work((end - start) / 8);
       return Array.from({ length: end - start }, (_, place) => text.charCodeAt(start + place));
     }),
-    named('char', (given) => [given.values.map((_, place) => {
-      const code = given.integer(place + 1);
-      if (code < 0 || code > 255) given.wrong(place + 1, 'invalid value');
-      return String.fromCharCode(code);
-    }).join('')]),
-    named('find', (given) => find(machine, given, true)), named('match', (given) => find(machine, given, false)),
-    named('gmatch', (given) => gmatch(machine, given)), named('gsub', (given) => gsub(machine, given)),
+    named('char', (given) => [
+      given.values
+        .map((_, place) => {
+          const code = given.integer(place + 1);
+          if (code < 0 || code > 255) given.wrong(place + 1, 'invalid value');
+          return String.fromCharCode(code);
+        })
+        .join(''),
+    ]),
+    named('find', (given) => find(machine, given, true)),
+    named('match', (given) => find(machine, given, false)),
+    named('gmatch', (given) => gmatch(machine, given)),
+    named('gsub', (given) => gsub(machine, given)),
     named('format', (given) => [format(machine, given)]),
   ]);
 }

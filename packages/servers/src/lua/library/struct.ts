@@ -5,8 +5,13 @@ import { LuaError, type Table, type Value } from '../value.js';
 import { type Arguments, library, named } from './arguments.js';
 import { ByteReader, bigBytes, realBytes, reversed } from './binary.js';
 
-interface Part { readonly kind: 'integer' | 'real' | 'text' | 'line' | 'padding'; readonly size: number;
-  readonly isSigned: boolean; readonly isLittle: boolean; readonly alignment: number }
+interface Part {
+  readonly kind: 'integer' | 'real' | 'text' | 'line' | 'padding';
+  readonly size: number;
+  readonly isSigned: boolean;
+  readonly isLittle: boolean;
+  readonly alignment: number;
+}
 
 const SIZES: Readonly<Record<string, number>> = { b: 1, h: 2, l: 8, t: 8, i: 4, f: 4, d: 8, x: 1, c: 1 };
 const PART = /[<>=! ]|([bBhHlLTiIfdxsc])(\d*)/gy;
@@ -24,12 +29,25 @@ function partsOf(layout: string): Part[] {
       continue;
     }
     const kind = letter.toLowerCase();
-    const size = digits === '' ? SIZES[kind] ?? 0 : Number(digits);
-    if (kind === 'i' && size > INTEGER_MAX) throw new LuaError(`integral size ${size} is larger than limit of `
-      + `${INTEGER_MAX}`);
-    parts.push({ size, isLittle, alignment, isSigned: letter === kind && kind !== 't', kind: kind === 'f' || kind
-      === 'd' ? 'real'
-      : kind === 's' ? 'line' : kind === 'c' ? 'text' : kind === 'x' ? 'padding' : 'integer' });
+    const size = digits === '' ? (SIZES[kind] ?? 0) : Number(digits);
+    if (kind === 'i' && size > INTEGER_MAX)
+      throw new LuaError(`integral size ${size} is larger than limit of ` + `${INTEGER_MAX}`);
+    parts.push({
+      size,
+      isLittle,
+      alignment,
+      isSigned: letter === kind && kind !== 't',
+      kind:
+        kind === 'f' || kind === 'd'
+          ? 'real'
+          : kind === 's'
+            ? 'line'
+            : kind === 'c'
+              ? 'text'
+              : kind === 'x'
+                ? 'padding'
+                : 'integer',
+    });
   }
   if (read < layout.length) throw new LuaError(`invalid format option '${layout[read]!}'`);
   return parts;
@@ -37,7 +55,7 @@ function partsOf(layout: string): Part[] {
 
 function gap({ kind, size, alignment }: Part, at: number): number {
   const to = kind === 'integer' || kind === 'real' ? Math.min(size, alignment) : 1;
-  return to <= 1 ? 0 : (to - at % to) % to;
+  return to <= 1 ? 0 : (to - (at % to)) % to;
 }
 
 function pack(machine: Machine, given: Arguments): string {
@@ -90,11 +108,14 @@ function unpack(given: Arguments): readonly Value[] {
 
 export function structLibrary(machine: Machine): Table {
   return library([
-    named('pack', (given) => [pack(machine, given)]), named('unpack', (given) => unpack(given)),
-    named('size', (given) => [partsOf(given.text(1)).reduce((size, part) => {
-      if (part.kind === 'line' || (part.kind === 'text' && part.size === 0)) given.wrong(1,
-        'variable-size format in \'size\'');
-      return size + gap(part, size) + part.size;
-    }, 0)]),
+    named('pack', (given) => [pack(machine, given)]),
+    named('unpack', (given) => unpack(given)),
+    named('size', (given) => [
+      partsOf(given.text(1)).reduce((size, part) => {
+        if (part.kind === 'line' || (part.kind === 'text' && part.size === 0))
+          given.wrong(1, "variable-size format in 'size'");
+        return size + gap(part, size) + part.size;
+      }, 0),
+    ]),
   ]);
 }

@@ -58,8 +58,8 @@ function concat(machine: Machine, given: Arguments): readonly Value[] {
 function sort(machine: Machine, given: Arguments): readonly Value[] {
   const table = writable(given);
   const before = given.values[1];
-  const isBefore = (a: Value, b: Value): boolean => (before === undefined ? machine.less(a, b, false)
-    : isTrue(machine.call(before, [a, b])[0]));
+  const isBefore = (a: Value, b: Value): boolean =>
+    before === undefined ? machine.less(a, b, false) : isTrue(machine.call(before, [a, b])[0]);
   const values = [...table.list];
   machine.work(values.length);
   values.sort((a, b) => (isBefore(a, b) ? -1 : isBefore(b, a) ? 1 : 0));
@@ -69,11 +69,14 @@ function sort(machine: Machine, given: Arguments): readonly Value[] {
 
 export function tableLibrary(machine: Machine): Table {
   return library([
-    named('insert', (given) => insert(machine, given)), named('remove', (given) => remove(machine, given)),
-    named('concat', (given) => concat(machine, given)), named('sort', (given) => sort(machine, given)),
+    named('insert', (given) => insert(machine, given)),
+    named('remove', (given) => remove(machine, given)),
+    named('concat', (given) => concat(machine, given)),
+    named('sort', (given) => sort(machine, given)),
     named('getn', (given) => [given.table(1).length]),
-    named('maxn', (given) => [Math.max(0, ...[...given.table(1).entries()].map(([key]) =>
-      (typeof key === 'number' ? key : 0)))]),
+    named('maxn', (given) => [
+      Math.max(0, ...[...given.table(1).entries()].map(([key]) => (typeof key === 'number' ? key : 0))),
+    ]),
     named('foreach', (given) => {
       for (const [key, value] of given.table(1).entries()) {
         const result = machine.call(given.any(2), [key, value]);

@@ -13,8 +13,12 @@ import type { ApiError, Stream } from './stream.js';
 
 type Answer = Pick<Message, 'payload' | 'headerLength'>;
 type Fields = Readonly<Record<string, unknown>>;
-interface ApiRequest { readonly jetStream: JetStream; readonly words: readonly string[]; readonly given: Fields;
-  readonly reply: string }
+interface ApiRequest {
+  readonly jetStream: JetStream;
+  readonly words: readonly string[];
+  readonly given: Fields;
+  readonly reply: string;
+}
 
 const NO_TIME = '0001-01-01T00:00:00Z';
 const NO_STREAM: ApiError = { code: 404, err_code: 10059, description: 'stream not found' };
@@ -39,27 +43,53 @@ const consumerOf = (request: ApiRequest, place = 3): Consumer => {
 function streamFields(stream: Stream, given: Fields = {}): Fields {
   const ends = [stream.messages.get(stream.firstSequence), stream.messages.get(stream.lastSequence)];
   const filter = given['subjects_filter'];
-  const subjects = typeof filter !== 'string' ? {} : { subjects: Object.fromEntries([...stream.messages.values()]
-    .filter(({ subject }) => covers(filter, subject)).map(({ subject }) => [subject, stream.countOf(subject)])) };
-  return { config: stream.config, created: momentText(stream.createdAt), state: { messages: stream.messages.size,
-    bytes: stream.bytes, first_seq: stream.firstSequence, first_ts: ends[0] === undefined ? NO_TIME
-      : momentText(ends[0].at),
-    last_seq: stream.lastSequence, last_ts: stream.lastSequence === 0 ? NO_TIME : momentText(stream.lastAt),
-    ...(stream.subjectCount === 0 ? {} : { num_subjects: stream.subjectCount }), ...subjects,
-    consumer_count: stream.consumers.size } };
+  const subjects =
+    typeof filter !== 'string'
+      ? {}
+      : {
+          subjects: Object.fromEntries(
+            [...stream.messages.values()]
+              .filter(({ subject }) => covers(filter, subject))
+              .map(({ subject }) => [subject, stream.countOf(subject)]),
+          ),
+        };
+  return {
+    config: stream.config,
+    created: momentText(stream.createdAt),
+    state: {
+      messages: stream.messages.size,
+      bytes: stream.bytes,
+      first_seq: stream.firstSequence,
+      first_ts: ends[0] === undefined ? NO_TIME : momentText(ends[0].at),
+      last_seq: stream.lastSequence,
+      last_ts: stream.lastSequence === 0 ? NO_TIME : momentText(stream.lastAt),
+      ...(stream.subjectCount === 0 ? {} : { num_subjects: stream.subjectCount }),
+      ...subjects,
+      consumer_count: stream.consumers.size,
+    },
+  };
 }
 
 function consumerFields(consumer: Consumer): Fields {
   const { stream, config, floor } = consumer;
-  const place = (consumerSequence: number, streamSequence: number, at: number): Fields =>
-    ({ consumer_seq: consumerSequence,
-    stream_seq: streamSequence, ...(at === 0 ? {} : { last_active: momentText(at) }) });
-  return { stream_name: stream.config.name, name: config.name, created: momentText(consumer.createdAt), config,
+  const place = (consumerSequence: number, streamSequence: number, at: number): Fields => ({
+    consumer_seq: consumerSequence,
+    stream_seq: streamSequence,
+    ...(at === 0 ? {} : { last_active: momentText(at) }),
+  });
+  return {
+    stream_name: stream.config.name,
+    name: config.name,
+    created: momentText(consumer.createdAt),
+    config,
     delivered: place(consumer.consumerSequence, consumer.streamSequence, consumer.lastDeliveredAt),
-    ack_floor: place(floor.consumer, floor.stream, consumer.lastAckedAt), num_ack_pending: consumer.given.size,
+    ack_floor: place(floor.consumer, floor.stream, consumer.lastAckedAt),
+    num_ack_pending: consumer.given.size,
     num_redelivered: [...consumer.given.values()].filter(({ count }) => count > 1).length,
-    num_waiting: consumer.pulls.length, num_pending: consumer.pending,
-    ...(config.deliver_subject === undefined ? {} : { push_bound: true }) };
+    num_waiting: consumer.pulls.length,
+    num_pending: consumer.pending,
+    ...(config.deliver_subject === undefined ? {} : { push_bound: true }),
+  };
 }
 
 function createStream({ jetStream, words, given }: ApiRequest): Fields {
@@ -68,8 +98,11 @@ function createStream({ jetStream, words, given }: ApiRequest): Fields {
   if (words[1] === 'UPDATE' && isNew) throw new Refused(NO_STREAM);
   const unsupported = ['mirror', 'sources', 'republish', 'subject_transform'].find((key) => given[key] !== undefined);
   if (unsupported !== undefined) {
-    throw new Refused({ code: 400, err_code: 10052,
-      description: `${unsupported}: not part of the simulated nats-server` });
+    throw new Refused({
+      code: 400,
+      err_code: 10052,
+      description: `${unsupported}: not part of the simulated nats-server`,
+    });
   }
   jetStream.server.port.ignores(ignoredKeys('stream', given));
   const stream = jetStream.add(streamConfig(given, name));
@@ -83,15 +116,17 @@ function createConsumer(request: ApiRequest): Fields {
   const stream = streamOf(request, isDurable ? 3 : 2);
   const config = (given['config'] ?? {}) as Fields;
   const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-  const drawn = (): string => Array.from({ length: 8 }, () => letters[jetStream.server.port.below(letters.length)]!)
-    .join('');
-  const name = words[isDurable ? 4 : 3] ?? (String(config['name'] ?? '') || String(config['durable_name'] ?? '')
-    || drawn());
+  const drawn = (): string =>
+    Array.from({ length: 8 }, () => letters[jetStream.server.port.below(letters.length)]!).join('');
+  const name =
+    words[isDurable ? 4 : 3] ?? (String(config['name'] ?? '') || String(config['durable_name'] ?? '') || drawn());
   const asked = consumerConfig(config, name);
   const consumer = jetStream.consume(stream, asked);
   const changed = Object.keys(asked).filter((key) => !isSameJson(asked[key], consumer.config[key]));
-  jetStream.server.port.ignores([...ignoredKeys('consumer', config),
-    ...changed.map((key) => `${key} in the update of a consumer`)]);
+  jetStream.server.port.ignores([
+    ...ignoredKeys('consumer', config),
+    ...changed.map((key) => `${key} in the update of a consumer`),
+  ]);
   jetStream.later(() => consumer.goOn(jetStream.now));
   return consumerFields(consumer);
 }
@@ -101,11 +136,12 @@ function isSameJson(one: unknown, other: unknown): boolean {
 }
 
 function wanted(stream: Stream, { seq, last_by_subj: last, next_by_subj: next }: Fields): StreamMessage | undefined {
-  if (typeof last === 'string') return [...stream.messages.values()].filter(({ subject }) => covers(last, subject))
-    .at(-1);
+  if (typeof last === 'string')
+    return [...stream.messages.values()].filter(({ subject }) => covers(last, subject)).at(-1);
   if (typeof next !== 'string') return stream.messages.get(Number(seq));
-  return [...stream.messages.values()].find(({ subject, sequence }) => sequence >= Number(seq ?? 0)
-    && covers(next, subject));
+  return [...stream.messages.values()].find(
+    ({ subject, sequence }) => sequence >= Number(seq ?? 0) && covers(next, subject),
+  );
 }
 
 function getMessage(request: ApiRequest): Fields {
@@ -113,9 +149,15 @@ function getMessage(request: ApiRequest): Fields {
   if (message === undefined) throw new Refused(NO_MESSAGE);
   const { subject, sequence, payload, headerLength, at } = message;
   const text = (part: string): string => toBase64(unpacked(part));
-  return { message: { subject, seq: sequence, ...(headerLength > 0 ? { hdrs: text(payload.slice(0, headerLength)) }
-    : {}),
-    ...(payload.length > headerLength ? { data: text(payload.slice(headerLength)) } : {}), time: momentText(at) } };
+  return {
+    message: {
+      subject,
+      seq: sequence,
+      ...(headerLength > 0 ? { hdrs: text(payload.slice(0, headerLength)) } : {}),
+      ...(payload.length > headerLength ? { data: text(payload.slice(headerLength)) } : {}),
+      time: momentText(at),
+    },
+  };
 }
 
 /** Direct get: the message as it was published, with its metadata in headers. */
@@ -129,8 +171,13 @@ function direct(request: ApiRequest): Answer {
   }
   const { payload, headerLength } = message;
   const own = headerLength > 0 ? payload.slice('NATS/1.0\r\n'.length, headerLength - 2) : '';
-  const head = headersOf('', { 'Nats-Stream': stream.config.name, 'Nats-Subject': message.subject,
-    'Nats-Sequence': message.sequence, 'Nats-Time-Stamp': momentText(message.at) }).slice(0, -2) + own;
+  const head =
+    headersOf('', {
+      'Nats-Stream': stream.config.name,
+      'Nats-Subject': message.subject,
+      'Nats-Sequence': message.sequence,
+      'Nats-Time-Stamp': momentText(message.at),
+    }).slice(0, -2) + own;
   return { payload: `${head}\r\n${payload.slice(headerLength)}`, headerLength: head.length + 2 };
 }
 
@@ -138,8 +185,9 @@ function purge(request: ApiRequest): Fields {
   const { given } = request;
   const stream = streamOf(request);
   const [filter, before, keep] = [given['filter'], Number(given['seq'] ?? Infinity), Number(given['keep'] ?? 0)];
-  const rows = [...stream.messages.values()].filter(({ subject, sequence }) => sequence < before
-    && (typeof filter !== 'string' || covers(filter, subject)));
+  const rows = [...stream.messages.values()].filter(
+    ({ subject, sequence }) => sequence < before && (typeof filter !== 'string' || covers(filter, subject)),
+  );
   const gone = new Set(rows.slice(0, Math.max(rows.length - keep, 0)));
   return { success: true, purged: stream.removeWhere((message) => gone.has(message)) };
 }
@@ -152,46 +200,98 @@ const listed = (name: string, rows: readonly unknown[], { given }: ApiRequest): 
 type Act = readonly [type: string, act: (request: ApiRequest) => Fields];
 
 const ACTS: Readonly<Record<string, Act>> = {
-  'INFO': ['account_info', ({ jetStream: { streams, counts } }) => {
-    const bytes = (storage: string): number => [...streams.values()].filter(({ config }) => config.storage === storage)
-      .reduce((sum, stream) => sum + stream.bytes, 0);
-    return { memory: bytes('memory'), storage: bytes('file'), streams: streams.size,
-      consumers: [...streams.values()].reduce((sum, { consumers }) => sum + consumers.size, 0),
-        limits: { max_memory: -1,
-        max_storage: -1, max_streams: -1, max_consumers: -1, max_ack_pending: -1, memory_max_stream_bytes: -1,
-        storage_max_stream_bytes: -1, max_bytes_required: false }, api: counts };
-  }],
-  'STREAM.CREATE': ['stream_create', createStream], 'STREAM.UPDATE': ['stream_update', createStream],
-  'STREAM.INFO': ['stream_info', (request) => ({ total: 0, offset: 0, limit: 0,
-    ...streamFields(streamOf(request), request.given) })],
-  'STREAM.DELETE': ['stream_delete', (request) => {
-    request.jetStream.remove(streamOf(request));
-    return { success: true };
-  }],
+  'INFO': [
+    'account_info',
+    ({ jetStream: { streams, counts } }) => {
+      const bytes = (storage: string): number =>
+        [...streams.values()]
+          .filter(({ config }) => config.storage === storage)
+          .reduce((sum, stream) => sum + stream.bytes, 0);
+      return {
+        memory: bytes('memory'),
+        storage: bytes('file'),
+        streams: streams.size,
+        consumers: [...streams.values()].reduce((sum, { consumers }) => sum + consumers.size, 0),
+        limits: {
+          max_memory: -1,
+          max_storage: -1,
+          max_streams: -1,
+          max_consumers: -1,
+          max_ack_pending: -1,
+          memory_max_stream_bytes: -1,
+          storage_max_stream_bytes: -1,
+          max_bytes_required: false,
+        },
+        api: counts,
+      };
+    },
+  ],
+  'STREAM.CREATE': ['stream_create', createStream],
+  'STREAM.UPDATE': ['stream_update', createStream],
+  'STREAM.INFO': [
+    'stream_info',
+    (request) => ({ total: 0, offset: 0, limit: 0, ...streamFields(streamOf(request), request.given) }),
+  ],
+  'STREAM.DELETE': [
+    'stream_delete',
+    (request) => {
+      request.jetStream.remove(streamOf(request));
+      return { success: true };
+    },
+  ],
   'STREAM.PURGE': ['stream_purge', purge],
-  'STREAM.NAMES': ['stream_names', (request) => listed('streams',
-    [...request.jetStream.streams.values()].filter((stream) =>
-    stream.config.subjects.some((subject) => covers(String(request.given['subject'] ?? '>'), subject)
-      || covers(subject, String(request.given['subject'] ?? '>')))).map(({ config }) => config.name), request)],
-  'STREAM.LIST': ['stream_list', (request) => listed('streams',
-    [...request.jetStream.streams.values()].map((stream) =>
-    streamFields(stream)), request)],
+  'STREAM.NAMES': [
+    'stream_names',
+    (request) =>
+      listed(
+        'streams',
+        [...request.jetStream.streams.values()]
+          .filter((stream) =>
+            stream.config.subjects.some(
+              (subject) =>
+                covers(String(request.given['subject'] ?? '>'), subject)
+                || covers(subject, String(request.given['subject'] ?? '>')),
+            ),
+          )
+          .map(({ config }) => config.name),
+        request,
+      ),
+  ],
+  'STREAM.LIST': [
+    'stream_list',
+    (request) =>
+      listed(
+        'streams',
+        [...request.jetStream.streams.values()].map((stream) => streamFields(stream)),
+        request,
+      ),
+  ],
   'STREAM.MSG.GET': ['stream_msg_get', getMessage],
-  'STREAM.MSG.DELETE': ['stream_msg_delete', (request) => {
-    if (!streamOf(request, 3).remove(Number(request.given['seq']))) throw new Refused(NO_MESSAGE);
-    return { success: true };
-  }],
-  'CONSUMER.CREATE': ['consumer_create', createConsumer], 'CONSUMER.DURABLE.CREATE': ['consumer_create',
-    createConsumer],
+  'STREAM.MSG.DELETE': [
+    'stream_msg_delete',
+    (request) => {
+      if (!streamOf(request, 3).remove(Number(request.given['seq']))) throw new Refused(NO_MESSAGE);
+      return { success: true };
+    },
+  ],
+  'CONSUMER.CREATE': ['consumer_create', createConsumer],
+  'CONSUMER.DURABLE.CREATE': ['consumer_create', createConsumer],
   'CONSUMER.INFO': ['consumer_info', (request) => consumerFields(consumerOf(request))],
-  'CONSUMER.DELETE': ['consumer_delete', (request) => {
-    const consumer = consumerOf(request);
-    return { success: consumer.stream.consumers.delete(consumer.config.name) };
-  }],
-  'CONSUMER.NAMES': ['consumer_names', (request) => listed('consumers', [...streamOf(request).consumers.keys()],
-    request)],
-  'CONSUMER.LIST': ['consumer_list', (request) => listed('consumers', [...streamOf(request).consumers.values()]
-    .map(consumerFields), request)],
+  'CONSUMER.DELETE': [
+    'consumer_delete',
+    (request) => {
+      const consumer = consumerOf(request);
+      return { success: consumer.stream.consumers.delete(consumer.config.name) };
+    },
+  ],
+  'CONSUMER.NAMES': [
+    'consumer_names',
+    (request) => listed('consumers', [...streamOf(request).consumers.keys()], request),
+  ],
+  'CONSUMER.LIST': [
+    'consumer_list',
+    (request) => listed('consumers', [...streamOf(request).consumers.values()].map(consumerFields), request),
+  ],
 };
 
 /** The answer to an API request; undefined if messages are the answer. */
@@ -200,18 +300,22 @@ export function answerTo(jetStream: JetStream, message: Message): Answer | undef
   const text = message.payload.slice(message.headerLength);
   let given: Fields;
   try {
-    given = /^\s*\{/.test(text) ? JSON.parse(text) as Fields : {};
+    given = /^\s*\{/.test(text) ? (JSON.parse(text) as Fields) : {};
   } catch {
     return plain({ error: { code: 400, err_code: 10025, description: 'invalid JSON' } });
   }
   const request = { jetStream, words, given, reply: message.reply };
   if (words[0] === 'CONSUMER' && words[1] === 'MSG' && words[2] === 'NEXT') {
     const asked = Object.keys(given).length > 0 ? given : { batch: Number(text) || 1, no_wait: text.trim() === '' };
-    jetStream.streams.get(words[3] ?? '')?.consumers.get(words[4] ?? '')?.pull(message.reply, asked, jetStream.now);
+    jetStream.streams
+      .get(words[3] ?? '')
+      ?.consumers.get(words[4] ?? '')
+      ?.pull(message.reply, asked, jetStream.now);
     return undefined;
   }
-  const name = [3, 2, 1].map((length) => words.slice(0, length).join('.')).find((each) => each === 'DIRECT.GET'
-    || Object.hasOwn(ACTS, each));
+  const name = [3, 2, 1]
+    .map((length) => words.slice(0, length).join('.'))
+    .find((each) => each === 'DIRECT.GET' || Object.hasOwn(ACTS, each));
   if (name === undefined) return undefined;
   if (name === 'DIRECT.GET') return jetStream.streams.has(words[2] ?? '') ? direct(request) : undefined;
   const [type, act] = ACTS[name]!;

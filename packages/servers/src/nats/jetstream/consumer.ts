@@ -30,10 +30,21 @@ export interface ConsumerConfig {
   readonly [name: string]: unknown;
 }
 
-interface Delivery { readonly sequence: number; readonly consumerSequence: number; count: number; until: SimTime }
+interface Delivery {
+  readonly sequence: number;
+  readonly consumerSequence: number;
+  count: number;
+  until: SimTime;
+}
 /** A pending pull request. */
-interface Pull { readonly reply: string; left: number; readonly until: SimTime; readonly heartbeatNs: number;
-  heartbeatAt: SimTime; bytes: number }
+interface Pull {
+  readonly reply: string;
+  left: number;
+  readonly until: SimTime;
+  readonly heartbeatNs: number;
+  heartbeatAt: SimTime;
+  bytes: number;
+}
 
 /** Delivers a message to the subscribers of `to`, which may differ from its subject. Returns their number. */
 export type Send = (to: string, message: Message) => number;
@@ -53,15 +64,22 @@ export class Consumer {
   lastDeliveredAt: SimTime = 0;
   lastAckedAt: SimTime = 0;
 
-  constructor(readonly stream: Stream, readonly config: ConsumerConfig, readonly createdAt: SimTime,
-    private readonly send: Send) {
+  constructor(
+    readonly stream: Stream,
+    readonly config: ConsumerConfig,
+    readonly createdAt: SimTime,
+    private readonly send: Send,
+  ) {
     this.activeAt = createdAt;
     this.next = this.begin();
     this.streamSequence = this.next - 1;
     if (config.deliver_policy === 'last_per_subject') {
       const wanted = [...stream.messages.values()].filter((message) => this.wants(message));
-      this.lasts = new Set(wanted.filter(({ subject, sequence }) => stream.lastOf(subject)!.sequence === sequence)
-        .map(({ sequence }) => sequence));
+      this.lasts = new Set(
+        wanted
+          .filter(({ subject, sequence }) => stream.lastOf(subject)!.sequence === sequence)
+          .map(({ sequence }) => sequence),
+      );
     }
     if (config.idle_heartbeat !== undefined && config.deliver_subject !== undefined) {
       this.heartbeatAt = createdAt + config.idle_heartbeat;
@@ -74,23 +92,32 @@ export class Consumer {
     this.consumerSequence = consumerSequence;
     this.streamSequence = streamSequence;
     for (const sequence of open) {
-      this.given.set(sequence, { sequence, consumerSequence: 0, count: 1, until: this.createdAt
-        + this.config.ack_wait });
+      this.given.set(sequence, {
+        sequence,
+        consumerSequence: 0,
+        count: 1,
+        until: this.createdAt + this.config.ack_wait,
+      });
     }
   }
 
   private begin(): number {
     const { stream, config } = this;
     switch (config.deliver_policy) {
-      case 'new': return stream.lastSequence + 1;
-      case 'last': return [...stream.messages.values()].filter((each) => this.wants(each)).at(-1)?.sequence
-        ?? stream.lastSequence + 1;
-      case 'by_start_sequence': return Math.max(config.opt_start_seq ?? 1, 1);
+      case 'new':
+        return stream.lastSequence + 1;
+      case 'last':
+        return (
+          [...stream.messages.values()].filter((each) => this.wants(each)).at(-1)?.sequence ?? stream.lastSequence + 1
+        );
+      case 'by_start_sequence':
+        return Math.max(config.opt_start_seq ?? 1, 1);
       case 'by_start_time': {
         const from = momentOf(config.opt_start_time ?? '');
         return [...stream.messages.values()].find(({ at }) => at >= from)?.sequence ?? stream.lastSequence + 1;
       }
-      default: return Math.max(stream.firstSequence, 1);
+      default:
+        return Math.max(stream.firstSequence, 1);
     }
   }
 
@@ -102,14 +129,16 @@ export class Consumer {
 
   get pending(): number {
     let count = 0;
-    for (const message of this.stream.messages.values()) if (message.sequence >= this.next
-      && this.isNext(message)) count++;
+    for (const message of this.stream.messages.values())
+      if (message.sequence >= this.next && this.isNext(message)) count++;
     return count;
   }
 
   private isNext(message: StreamMessage): boolean {
-    return this.wants(message) && (this.lasts === undefined || this.lasts.has(message.sequence)
-      || message.sequence > Math.max(...this.lasts, 0));
+    return (
+      this.wants(message)
+      && (this.lasts === undefined || this.lasts.has(message.sequence) || message.sequence > Math.max(...this.lasts, 0))
+    );
   }
 
   isDoneWith(sequence: number): boolean {
@@ -117,25 +146,46 @@ export class Consumer {
   }
 
   /** Handles a pull request for `batch` messages. */
-  pull(reply: string, { batch = 1, expires = 0, no_wait: noWait = false, idle_heartbeat: heartbeat = 0,
-    max_bytes: bytes = 0 }:
-    { readonly batch?: number; readonly expires?: number; readonly no_wait?: boolean; readonly idle_heartbeat?: number;
-      readonly max_bytes?: number }, now: SimTime): void {
+  pull(
+    reply: string,
+    {
+      batch = 1,
+      expires = 0,
+      no_wait: noWait = false,
+      idle_heartbeat: heartbeat = 0,
+      max_bytes: bytes = 0,
+    }: {
+      readonly batch?: number;
+      readonly expires?: number;
+      readonly no_wait?: boolean;
+      readonly idle_heartbeat?: number;
+      readonly max_bytes?: number;
+    },
+    now: SimTime,
+  ): void {
     this.activeAt = now;
     if (this.pulls.length >= this.config.max_waiting) {
       this.tell(reply, ' 409 Exceeded MaxWaiting');
       return;
     }
     const until = expires > 0 ? now + expires : noWait ? now : Infinity;
-    const pull = { reply, left: batch, until, heartbeatNs: heartbeat, heartbeatAt: heartbeat > 0 ? now + heartbeat
-      : Infinity,
-      bytes: bytes > 0 ? bytes : Infinity };
+    const pull = {
+      reply,
+      left: batch,
+      until,
+      heartbeatNs: heartbeat,
+      heartbeatAt: heartbeat > 0 ? now + heartbeat : Infinity,
+      bytes: bytes > 0 ? bytes : Infinity,
+    };
     this.pulls.push(pull);
     this.goOn(now);
     if (!noWait || !this.pulls.includes(pull)) return;
     this.pulls = this.pulls.filter((each) => each !== pull);
-    this.tell(reply, pull.left === batch ? ' 404 No Messages' : ' 408 Request Timeout',
-      pull.left === batch ? {} : { 'Nats-Pending-Messages': pull.left, 'Nats-Pending-Bytes': 0 });
+    this.tell(
+      reply,
+      pull.left === batch ? ' 404 No Messages' : ' 408 Request Timeout',
+      pull.left === batch ? {} : { 'Nats-Pending-Messages': pull.left, 'Nats-Pending-Bytes': 0 },
+    );
   }
 
   /** Sends a status message without a payload. */
@@ -148,9 +198,13 @@ export class Consumer {
   goOn(now: SimTime): void {
     const { config } = this;
     const isPushed = config.deliver_subject !== undefined;
-    while ((isPushed || this.pulls.length > 0)
-      && (config.ack_policy === 'none' || config.max_ack_pending <= 0 || this.given.size < config.max_ack_pending
-        || this.again.length > 0)) {
+    while (
+      (isPushed || this.pulls.length > 0)
+      && (config.ack_policy === 'none'
+        || config.max_ack_pending <= 0
+        || this.given.size < config.max_ack_pending
+        || this.again.length > 0)
+    ) {
       const message = this.take();
       if (message === undefined) return;
       const pull = this.pulls[0];
@@ -186,13 +240,25 @@ export class Consumer {
     const consumerSequence = ++this.consumerSequence;
     if (before === undefined) this.streamSequence = sequence;
     this.lastDeliveredAt = now;
-    if (config.ack_policy !== 'none') this.given.set(sequence,
-      { sequence, consumerSequence, count, until: now + waitNs });
-    const reply = ['$JS.ACK', stream.config.name, config.name, count, sequence, consumerSequence, unixNs(message.at),
-      this.pending].join('.');
+    if (config.ack_policy !== 'none')
+      this.given.set(sequence, { sequence, consumerSequence, count, until: now + waitNs });
+    const reply = [
+      '$JS.ACK',
+      stream.config.name,
+      config.name,
+      count,
+      sequence,
+      consumerSequence,
+      unixNs(message.at),
+      this.pending,
+    ].join('.');
     const payload = config.headers_only === true ? headersOnly(message) : message.payload;
-    this.send(to, { subject, reply, payload, headerLength: config.headers_only === true ? payload.length
-      : message.headerLength });
+    this.send(to, {
+      subject,
+      reply,
+      payload,
+      headerLength: config.headers_only === true ? payload.length : message.headerLength,
+    });
   }
 
   /** Handles `+ACK`, `-NAK`, `+WPI`, `+TERM` and `+NXT`. */
@@ -207,8 +273,8 @@ export class Consumer {
     } else if (word.startsWith('+WPI')) {
       given.until = now + this.config.ack_wait;
     } else {
-      const done = this.config.ack_policy === 'all' ? [...this.given.keys()].filter((each) => each <= sequence)
-        : [sequence];
+      const done =
+        this.config.ack_policy === 'all' ? [...this.given.keys()].filter((each) => each <= sequence) : [sequence];
       this.lastAckedAt = now;
       for (const each of done) {
         this.given.delete(each);
@@ -221,8 +287,8 @@ export class Consumer {
 
   private moveFloor(): void {
     const open = [...this.given.values()];
-    this.floor.consumer = open.length === 0 ? this.consumerSequence
-      : Math.min(...open.map((each) => each.consumerSequence)) - 1;
+    this.floor.consumer =
+      open.length === 0 ? this.consumerSequence : Math.min(...open.map((each) => each.consumerSequence)) - 1;
     this.floor.stream = open.length === 0 ? this.streamSequence : Math.min(...open.map((each) => each.sequence)) - 1;
   }
 
@@ -269,8 +335,10 @@ export class Consumer {
   }
 
   private beat(to: string): number {
-    return this.tell(to, ' 100 Idle Heartbeat', { 'Nats-Last-Consumer': this.consumerSequence,
-      'Nats-Last-Stream': this.streamSequence });
+    return this.tell(to, ' 100 Idle Heartbeat', {
+      'Nats-Last-Consumer': this.consumerSequence,
+      'Nats-Last-Stream': this.streamSequence,
+    });
   }
 }
 

@@ -31,9 +31,14 @@ export class JetStream {
   }
 
   private listen(subject: string, heard: (message: Message) => void): Subscription {
-    const subscription: Subscription = { client: { id: OWN_ID, deliver: (_self, message) => heard(message) },
-      id: subject, subject,
-      queue: '', most: 0, received: 0 };
+    const subscription: Subscription = {
+      client: { id: OWN_ID, deliver: (_self, message) => heard(message) },
+      id: subject,
+      subject,
+      queue: '',
+      most: 0,
+      received: 0,
+    };
     this.server.subscribe(subscription);
     return subscription;
   }
@@ -59,7 +64,11 @@ export class JetStream {
     found?.acknowledge(Number(sequence), word, this.now);
     if (word.startsWith('+NXT') && reply !== '') {
       const asked = word.slice(4).trim();
-      found?.pull(reply, asked.startsWith('{') ? JSON.parse(asked) as object : { batch: Number(asked) || 1 }, this.now);
+      found?.pull(
+        reply,
+        asked.startsWith('{') ? (JSON.parse(asked) as object) : { batch: Number(asked) || 1 },
+        this.now,
+      );
     } else if (reply !== '') {
       this.server.publish({ subject: reply, reply: '', payload: '', headerLength: 0 });
     }
@@ -68,15 +77,20 @@ export class JetStream {
   /** Adds a stream, or returns an error message. */
   add(config: StreamConfig): Stream | string {
     const others = [...this.streams.values()].filter((stream) => stream.config.name !== config.name);
-    const isTaken = others.some((stream) => stream.config.subjects.some((subject) => config.subjects.some((own) =>
-      covers(subject, own) || covers(own, subject))));
+    const isTaken = others.some((stream) =>
+      stream.config.subjects.some((subject) =>
+        config.subjects.some((own) => covers(subject, own) || covers(own, subject)),
+      ),
+    );
     if (isTaken) return 'subjects overlap with an existing stream';
     const stream = this.streams.get(config.name) ?? new Stream(config, this.server.wallTime());
     stream.config = config;
     this.streams.set(config.name, stream);
     for (const subscription of this.listening.get(config.name) ?? []) this.server.unsubscribe(subscription);
-    this.listening.set(config.name, config.subjects.map((subject) => this.listen(subject, (message) =>
-      this.keep(stream, message))));
+    this.listening.set(
+      config.name,
+      config.subjects.map((subject) => this.listen(subject, (message) => this.keep(stream, message))),
+    );
     return stream;
   }
 
@@ -89,13 +103,16 @@ export class JetStream {
 
   private keep(stream: Stream, message: Message): void {
     const used = [...this.streams.values()].reduce((sum, { bytes }) => sum + bytes, 0);
-    const kept = used + message.payload.length > BYTES_MAX ? { code: 503, err_code: 10023,
-      description: 'insufficient resources' }
-      : stream.store(message, this.server.wallTime());
+    const kept =
+      used + message.payload.length > BYTES_MAX
+        ? { code: 503, err_code: 10023, description: 'insufficient resources' }
+        : stream.store(message, this.server.wallTime());
     const { name } = stream.config;
     if (message.reply !== '') {
-      const payload = 'err_code' in kept ? `{"error":${JSON.stringify(kept)},"stream":"${name}","seq":0}`
-        : `{"stream":"${name}", "seq":${kept.sequence}${kept.isRepeated ? ',"duplicate": true' : ''}}`;
+      const payload =
+        'err_code' in kept
+          ? `{"error":${JSON.stringify(kept)},"stream":"${name}","seq":0}`
+          : `{"stream":"${name}", "seq":${kept.sequence}${kept.isRepeated ? ',"duplicate": true' : ''}}`;
       this.server.publish({ subject: message.reply, reply: '', payload, headerLength: 0 });
     }
     for (const consumer of stream.consumers.values()) consumer.goOn(this.now);
@@ -105,7 +122,8 @@ export class JetStream {
     const before = stream.consumers.get(config.name);
     if (before !== undefined) return before;
     const consumer = new Consumer(stream, config, this.now, (to, message) =>
-      this.server.publish(message, undefined, to));
+      this.server.publish(message, undefined, to),
+    );
     stream.consumers.set(config.name, consumer);
     return consumer;
   }
@@ -123,8 +141,8 @@ export class JetStream {
     for (const stream of this.streams.values()) {
       // A stream's messages age by the wall clock.
       earliest = Math.min(earliest, stream.endsAt - this.server.wallTime(0));
-      for (const consumer of stream.consumers.values()) earliest = Math.min(earliest, consumer.wakesAt,
-        consumer.endsAt);
+      for (const consumer of stream.consumers.values())
+        earliest = Math.min(earliest, consumer.wakesAt, consumer.endsAt);
     }
     return earliest;
   }

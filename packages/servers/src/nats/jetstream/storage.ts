@@ -38,7 +38,11 @@ export class StreamStorage {
   private readonly states = new Map<Stream, readonly unknown[]>();
   private changesLength = 0;
 
-  constructor(private readonly sys: Sys, private readonly jetStream: JetStream, private readonly path: string) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly jetStream: JetStream,
+    private readonly path: string,
+  ) {
     this.log = new AppendLog(sys, path);
   }
 
@@ -69,8 +73,10 @@ export class StreamStorage {
     for (const stream of gone) this.states.delete(stream);
     const changed = streams.filter((stream) => this.hasChanged(stream));
     if (gone.length + changed.length > 0) {
-      const line: Line = [...gone.map(({ config }) => config.name),
-        ...changed.map((stream) => this.stored(stream, stream.changes ?? [...stream.messages.values()]))];
+      const line: Line = [
+        ...gone.map(({ config }) => config.name),
+        ...changed.map((stream) => this.stored(stream, stream.changes ?? [...stream.messages.values()])),
+      ];
       const text = `\n${JSON.stringify(line)}`;
       this.log.add(text);
       this.changesLength += text.length;
@@ -108,16 +114,24 @@ export class StreamStorage {
 
   private hasChanged(stream: Stream): boolean {
     const [before = [], now] = [this.states.get(stream), stateOf(stream)];
-    return stream.changes?.length !== 0 || before.length !== now.length
-      || now.some((value, place) => value !== before[place]);
+    return (
+      stream.changes?.length !== 0
+      || before.length !== now.length
+      || now.some((value, place) => value !== before[place])
+    );
   }
 
   /** From here on the stream's changes are followed. */
   private stored(stream: Stream, messages: StoredStream['messages']): StoredStream {
     stream.changes = [];
     this.states.set(stream, stateOf(stream));
-    const consumers = durableOf(stream).map(({ config, next, consumerSequence, streamSequence, floor, given }) =>
-      ({ config, next, delivered: [consumerSequence, streamSequence] as const, floor, open: [...given.keys()] }));
+    const consumers = durableOf(stream).map(({ config, next, consumerSequence, streamSequence, floor, given }) => ({
+      config,
+      next,
+      delivered: [consumerSequence, streamSequence] as const,
+      floor,
+      open: [...given.keys()],
+    }));
     return { config: stream.config, lastSequence: stream.lastSequence, messages, consumers };
   }
 }
@@ -126,8 +140,11 @@ const durableOf = ({ consumers }: Stream): Consumer[] =>
   [...consumers.values()].filter(({ config }) => config.durable_name !== undefined);
 
 /** Values of which one differs after any change of a stream's settings or consumers. */
-const stateOf = (stream: Stream): readonly unknown[] => [stream.config, stream.lastSequence,
-  ...durableOf(stream).flatMap((each) => [each, each.next, each.consumerSequence, each.given.size])];
+const stateOf = (stream: Stream): readonly unknown[] => [
+  stream.config,
+  stream.lastSequence,
+  ...durableOf(stream).flatMap((each) => [each, each.next, each.consumerSequence, each.given.size]),
+];
 
 /** A power loss may have cut the last line short. */
 function linesIn(text: string): Line[] {

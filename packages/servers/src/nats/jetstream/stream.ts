@@ -23,7 +23,11 @@ export interface StreamConfig {
   readonly [name: string]: unknown;
 }
 
-export interface ApiError { readonly code: number; readonly err_code: number; readonly description: string }
+export interface ApiError {
+  readonly code: number;
+  readonly err_code: number;
+  readonly description: string;
+}
 
 const MESSAGE_BYTES = 22;
 
@@ -39,7 +43,10 @@ export class Stream {
   /** The messages that came and the sequences that went since the stream was stored; undefined if it never was. */
   changes: (StreamMessage | number)[] | undefined = undefined;
 
-  constructor(public config: StreamConfig, readonly createdAt: SimTime) {}
+  constructor(
+    public config: StreamConfig,
+    readonly createdAt: SimTime,
+  ) {}
 
   get firstSequence(): number {
     for (const sequence of this.messages.keys()) return sequence;
@@ -96,8 +103,11 @@ export class Stream {
 
   private refusalOf(message: Message): ApiError | undefined {
     const { config } = this;
-    const wrong = (sequence: number): ApiError => ({ code: 400, err_code: 10071,
-      description: `wrong last sequence: ${sequence}` });
+    const wrong = (sequence: number): ApiError => ({
+      code: 400,
+      err_code: 10071,
+      description: `wrong last sequence: ${sequence}`,
+    });
     const last = headerOf(message, 'Nats-Expected-Last-Sequence');
     if (last !== undefined && Number(last) !== this.lastSequence) return wrong(this.lastSequence);
     const lastOfSubject = headerOf(message, 'Nats-Expected-Last-Subject-Sequence');
@@ -173,7 +183,7 @@ export class Stream {
     const { retention } = this.config;
     if (retention === 'limits') return;
     const consumers = [...this.consumers.values()];
-    if (retention === 'workqueue' || consumers.every((consumer) =>
-      consumer.isDoneWith(sequence))) this.remove(sequence);
+    if (retention === 'workqueue' || consumers.every((consumer) => consumer.isDoneWith(sequence)))
+      this.remove(sequence);
   }
 }

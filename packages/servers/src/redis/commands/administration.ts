@@ -27,7 +27,8 @@ const config: Run = ({ server }, [, action = '', ...words]) => {
       server.counts.hits = server.counts.misses = server.counts.expired = server.counts.commands = 0;
       server.errorCounts.clear();
       return OK;
-    default: return refuse('ERR The server is running without a config file');
+    default:
+      return refuse('ERR The server is running without a config file');
   }
 };
 
@@ -41,37 +42,52 @@ function change(server: Session['server'], name: string, value: string, typed: s
   if (name === 'requirepass') server.users.setPassword(value);
 }
 
-const shown = ({ name, arity, flags, keys, categories, parts }: Specification): Reply =>
-  [name, arity, [...flags].map((flag) => new Status(flag)), ...keys,
-    [...categories].map((each) => new Status(`@${each}`)), [], [], [...parts?.values() ?? []].map(shown)];
+const shown = ({ name, arity, flags, keys, categories, parts }: Specification): Reply => [
+  name,
+  arity,
+  [...flags].map((flag) => new Status(flag)),
+  ...keys,
+  [...categories].map((each) => new Status(`@${each}`)),
+  [],
+  [],
+  [...(parts?.values() ?? [])].map(shown),
+];
 
 const command: Run = (_session, words) => {
   const [, action = '', ...names] = words;
   switch (action.toLowerCase()) {
-    case '': return commandNames().map((name) => shown(specificationOf(name)!));
-    case 'count': return commandNames().length;
-    case 'list': return [...commandNames()];
-    case 'docs': return new Pairs([]);
-    case 'info': return (names.length === 0 ? commandNames() : names).map((name) => {
-      const found = specificationOf(name.toLowerCase());
-      return found === undefined ? null : shown(found);
-    });
+    case '':
+      return commandNames().map((name) => shown(specificationOf(name)!));
+    case 'count':
+      return commandNames().length;
+    case 'list':
+      return [...commandNames()];
+    case 'docs':
+      return new Pairs([]);
+    case 'info':
+      return (names.length === 0 ? commandNames() : names).map((name) => {
+        const found = specificationOf(name.toLowerCase());
+        return found === undefined ? null : shown(found);
+      });
     case 'getkeys': {
       const found = specificationOf(names[0]!.toLowerCase());
       if (found === undefined) return refuse('ERR Invalid command specified');
       const keys = keysOf(found, names);
       return keys.length === 0 ? refuse('ERR The command has no key arguments') : keys;
     }
-    default: return refuse(SYNTAX.text);
+    default:
+      return refuse(SYNTAX.text);
   }
 };
 
-const flush = (isWhole: boolean): Run => ({ database, server }, words) => {
-  if (words.length > 2 || (words.length === 2 && !/^(?:a?sync)$/i.test(words[1]!))) throw SYNTAX;
-  for (const each of isWhole ? server.keyspace.databases : [database]) each.clear();
-  server.keyspace.dirty++;
-  return OK;
-};
+const flush =
+  (isWhole: boolean): Run =>
+  ({ database, server }, words) => {
+    if (words.length > 2 || (words.length === 2 && !/^(?:a?sync)$/i.test(words[1]!))) throw SYNTAX;
+    for (const each of isWhole ? server.keyspace.databases : [database]) each.clear();
+    server.keyspace.dirty++;
+    return OK;
+  };
 
 const debug: Run = (session, words) => {
   const action = words[1]!.toLowerCase();
@@ -96,8 +112,11 @@ const latency: Run = (_session, [, action = '']) => {
   const kind = action.toLowerCase();
   if (kind === 'reset') return 0;
   return kind === 'doctor'
-    ? new Verbatim("Dave, no latency spike was observed during the lifetime of this Redis instance, "
-    + 'not in the slightest bit.\n') : [];
+    ? new Verbatim(
+        'Dave, no latency spike was observed during the lifetime of this Redis instance, '
+          + 'not in the slightest bit.\n',
+      )
+    : [];
 };
 
 const shutdown: Run = ({ server }, words: Words) => {
@@ -110,7 +129,14 @@ const shutdown: Run = ({ server }, words: Words) => {
 };
 
 export const administration: Commands = {
-  command, config, debug, latency, shutdown, slowlog, flushall: flush(true), flushdb: flush(false),
+  command,
+  config,
+  debug,
+  latency,
+  shutdown,
+  slowlog,
+  flushall: flush(true),
+  flushdb: flush(false),
   info: ({ server }, [, ...sections]) => new Verbatim(informationOf(server, sections)),
   dbsize: ({ database }) => database.length,
   time: ({ server }) => {
@@ -129,9 +155,12 @@ export const administration: Commands = {
     return OK;
   },
   swapdb: (session, [, first, second]) => {
-    const [left, right] = [first, second].map((text, place) =>
-      session.server.keyspace.databases[integer(text,
-        new Refusal(`ERR invalid ${place === 0 ? 'first' : 'second'} DB index`))]);
+    const [left, right] = [first, second].map(
+      (text, place) =>
+        session.server.keyspace.databases[
+          integer(text, new Refusal(`ERR invalid ${place === 0 ? 'first' : 'second'} DB index`))
+        ],
+    );
     if (left === undefined || right === undefined) return refuse('ERR DB index is out of range');
     left.swap(right);
     return OK;

@@ -13,7 +13,7 @@ const BAD_BIT = new Refusal('ERR bit is not an integer or out of range');
 
 const bitAt = (text: string, offset: number): number => {
   const byte = Math.floor(offset / 8);
-  return byte >= text.length ? 0 : (text.charCodeAt(byte) >> (7 - offset % 8)) & 1;
+  return byte >= text.length ? 0 : (text.charCodeAt(byte) >> (7 - (offset % 8))) & 1;
 };
 
 function bytesWith(session: Session, text: string, length: number): Uint8Array {
@@ -34,7 +34,7 @@ const setbit: Run = (session, [, key = '', place, value]) => {
   const text = session.database.string(key) ?? '';
   const bytes = bytesWith(session, text, Math.floor(offset / 8) + 1);
   const before = bitAt(text, offset);
-  const mask = 128 >> offset % 8;
+  const mask = 128 >> (offset % 8);
   const index = Math.floor(offset / 8);
   bytes[index] = bit === 1 ? bytes[index]! | mask : bytes[index]! & ~mask;
   write(session, key, bytes);
@@ -105,7 +105,7 @@ const bitop: Run = (session, [, operation = '', target = '', ...keys]) => {
     session.database.remove(target);
     return 0;
   }
-  session.works(length * keys.length / 64);
+  session.works((length * keys.length) / 64);
   const result = bytesWith(session, texts[0]!, length);
   for (let at = 0; at < length; at++) {
     if (name === 'NOT') result[at] = ~result[at]!;
@@ -119,10 +119,15 @@ const bitop: Run = (session, [, operation = '', target = '', ...keys]) => {
   return length;
 };
 
-interface Field { readonly signed: boolean; readonly width: number; readonly offset: number }
+interface Field {
+  readonly signed: boolean;
+  readonly width: number;
+  readonly offset: number;
+}
 
-const BAD_TYPE = new Refusal('ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but '
-  + 'i64 is.');
+const BAD_TYPE = new Refusal(
+  'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but ' + 'i64 is.',
+);
 
 function fieldOf(type: string, place: string): Field {
   const [, sign, digits] = /^([iu])(\d{1,2})$/.exec(type) ?? [];
@@ -150,40 +155,50 @@ function fitted(value: bigint, { signed, width }: Field, overflow: string): bigi
   return signed ? BigInt.asIntN(width, value) : BigInt.asUintN(width, value);
 }
 
-const bitfield = (onlyReads: boolean): Run => (session, words) => {
-  const [, key = ''] = words;
-  const options = new Options(words, 2);
-  const steps: { name: string; field: Field; amount: bigint; overflow: string }[] = [];
-  let overflow = 'WRAP';
-  for (let name = options.next(); name !== undefined; name = options.next()) {
-    if (name === 'OVERFLOW') {
-      overflow = options.value().toUpperCase();
-      if (!['WRAP', 'SAT', 'FAIL'].includes(overflow)) refuse('ERR Invalid OVERFLOW type specified');
-      continue;
+const bitfield =
+  (onlyReads: boolean): Run =>
+  (session, words) => {
+    const [, key = ''] = words;
+    const options = new Options(words, 2);
+    const steps: { name: string; field: Field; amount: bigint; overflow: string }[] = [];
+    let overflow = 'WRAP';
+    for (let name = options.next(); name !== undefined; name = options.next()) {
+      if (name === 'OVERFLOW') {
+        overflow = options.value().toUpperCase();
+        if (!['WRAP', 'SAT', 'FAIL'].includes(overflow)) refuse('ERR Invalid OVERFLOW type specified');
+        continue;
+      }
+      if (name !== 'GET' && name !== 'SET' && name !== 'INCRBY') throw SYNTAX;
+      const field = fieldOf(options.value(), options.value());
+      steps.push({ name, field, overflow, amount: name === 'GET' ? 0n : BigInt(options.integer()) });
     }
-    if (name !== 'GET' && name !== 'SET' && name !== 'INCRBY') throw SYNTAX;
-    const field = fieldOf(options.value(), options.value());
-    steps.push({ name, field, overflow, amount: name === 'GET' ? 0n : BigInt(options.integer()) });
-  }
-  if (onlyReads && steps.some(({ name }) => name !== 'GET')) refuse('ERR BITFIELD_RO only supports the GET subcommand');
-  let text = session.database.string(key) ?? '';
-  return steps.map(({ name, field, amount, overflow: rule }): Reply => {
-    const before = read(text, field);
-    if (name === 'GET') return before;
-    const after = fitted(name === 'SET' ? amount : before + amount, field, rule);
-    if (after === undefined) return null;
-    const bytes = bytesWith(session, text, Math.floor((field.offset + field.width - 1) / 8) + 1);
-    for (let at = 0; at < field.width; at++) {
-      const bit = Number((after >> BigInt(field.width - 1 - at)) & 1n);
-      const place = field.offset + at;
-      const index = Math.floor(place / 8);
-      bytes[index] = (bytes[index]! & ~(128 >> place % 8)) | (bit * (128 >> place % 8));
-    }
-    write(session, key, bytes);
-    text = packed(bytes);
-    return name === 'SET' ? before : after;
-  });
-};
+    if (onlyReads && steps.some(({ name }) => name !== 'GET'))
+      refuse('ERR BITFIELD_RO only supports the GET subcommand');
+    let text = session.database.string(key) ?? '';
+    return steps.map(({ name, field, amount, overflow: rule }): Reply => {
+      const before = read(text, field);
+      if (name === 'GET') return before;
+      const after = fitted(name === 'SET' ? amount : before + amount, field, rule);
+      if (after === undefined) return null;
+      const bytes = bytesWith(session, text, Math.floor((field.offset + field.width - 1) / 8) + 1);
+      for (let at = 0; at < field.width; at++) {
+        const bit = Number((after >> BigInt(field.width - 1 - at)) & 1n);
+        const place = field.offset + at;
+        const index = Math.floor(place / 8);
+        bytes[index] = (bytes[index]! & ~(128 >> (place % 8))) | (bit * (128 >> (place % 8)));
+      }
+      write(session, key, bytes);
+      text = packed(bytes);
+      return name === 'SET' ? before : after;
+    });
+  };
 
-export const bits: Commands = { bitcount, bitfield: bitfield(false), bitfield_ro: bitfield(true), bitop, bitpos, getbit,
-  setbit };
+export const bits: Commands = {
+  bitcount,
+  bitfield: bitfield(false),
+  bitfield_ro: bitfield(true),
+  bitop,
+  bitpos,
+  getbit,
+  setbit,
+};

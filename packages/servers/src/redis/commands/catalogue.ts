@@ -22,7 +22,27 @@ import { streams } from './streams.js';
 import { strings } from './strings.js';
 import { transactions } from './transactions.js';
 
-export const commands: ReadonlyMap<string, Run> = new Map(Object.entries({ ...access, ...administration, ...bits,
-  ...channels, ...connection, ...hashes, ...hyperloglog, ...keys, ...lists, ...places, ...replicas, ...scripting,
-  ...sets, ...sortedSetCombinations, ...sortedSets, ...streamGroups, ...streamInfo, ...streams, ...strings,
-  ...transactions }));
+export const commands: ReadonlyMap<string, Run> = new Map(
+  Object.entries({
+    ...access,
+    ...administration,
+    ...bits,
+    ...channels,
+    ...connection,
+    ...hashes,
+    ...hyperloglog,
+    ...keys,
+    ...lists,
+    ...places,
+    ...replicas,
+    ...scripting,
+    ...sets,
+    ...sortedSetCombinations,
+    ...sortedSets,
+    ...streamGroups,
+    ...streamInfo,
+    ...streams,
+    ...strings,
+    ...transactions,
+  }),
+);

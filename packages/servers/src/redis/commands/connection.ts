@@ -18,8 +18,10 @@ function authenticate(session: Session, name: string, password: string): void {
 const auth: Run = (session, words) => {
   if (words.length > 3) throw SYNTAX;
   if (words.length === 2 && session.server.users.all.get('default')!.needsNoPassword) {
-    refuse('ERR AUTH <password> called without any password configured for the default user. Are you sure your '
-      + 'configuration is correct?');
+    refuse(
+      'ERR AUTH <password> called without any password configured for the default user. Are you sure your '
+        + 'configuration is correct?',
+    );
   }
   authenticate(session, words.length === 3 ? words[1]! : 'default', words.at(-1)!);
   return OK;
@@ -31,8 +33,10 @@ function named(text: string, flaw = NO_NAME): string {
 
 const hello: Run = (session, words) => {
   const options = new Options(words, 2);
-  const version = words.length === 1 ? session.protocol
-    : integer(words[1], new Refusal('ERR Protocol version is not an integer or out of range'));
+  const version =
+    words.length === 1
+      ? session.protocol
+      : integer(words[1], new Refusal('ERR Protocol version is not an integer or out of range'));
   if (version !== 2 && version !== 3) refuse('NOPROTO unsupported protocol version');
   let name: string | undefined;
   for (let option = options.next(); option !== undefined; option = options.next()) {
@@ -41,34 +45,80 @@ const hello: Run = (session, words) => {
     else refuse(`ERR Syntax error in HELLO option '${words.at(-options.left - 1)!}'`);
   }
   if (session.user === undefined) {
-    refuse('NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> '
-      + '<pass> option can be used to authenticate the client and select the RESP protocol version at the same time');
+    refuse(
+      'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> '
+        + '<pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
+    );
   }
   session.protocol = version as 2 | 3;
   if (name !== undefined) session.name = name;
   const { server } = session;
-  return new Pairs(['server', 'redis', 'version', server.version, 'proto', version, 'id', session.id,
-    'mode', 'standalone', 'role', server.replication.role, 'modules', []]);
+  return new Pairs([
+    'server',
+    'redis',
+    'version',
+    server.version,
+    'proto',
+    version,
+    'id',
+    session.id,
+    'mode',
+    'standalone',
+    'role',
+    server.replication.role,
+    'modules',
+    [],
+  ]);
 };
 
 /** A line of `CLIENT LIST`. */
 function described(session: Session): string {
   const { server } = session;
   const now = server.nowMs;
-  const flags = [session.isReplica ? 'S' : '', server.monitors.has(session) ? 'O' : '', session.isSubscriber ? 'P' : '',
-    session.transaction !== undefined ? 'x' : '',
-    (session.wait ?? session.postponed) !== undefined ? 'b' : ''].join('') || 'N';
-  const fields: (readonly [string, string | number])[] = [['id', session.id], ['addr', session.address],
-    ['laddr', `127.0.0.1:${server.settings.get('port')}`], ['fd', session.id + 7], ['name', session.name],
-    ['age', Math.floor((now - session.createdAt) / 1000)], ['idle', Math.floor((now - session.usedAt) / 1000)],
-    ['flags', flags], ['db', session.database.index], ['sub', session.channels.size], ['psub', session.patterns.size],
-    ['ssub', session.shardChannels.size], ['multi', session.transaction?.length ?? -1],
-      ['qbuf', session.requests.length],
-    ['qbuf-free', 20_474], ['argv-mem', 10], ['multi-mem', 0], ['rbs', 16_384], ['rbp', 16_384], ['obl', 0], ['oll', 0],
-    ['omem', 0], ['tot-mem', 37_786], ['events', 'r'], ['cmd', session.lastCommand],
-    ['user', session.user?.name ?? '(superuser)'], ['redir', -1], ['resp', session.protocol],
-    ...(server.isSince(7, 2) ? [['lib-name', session.library.name], ['lib-ver', session.library.version]] as const
-      : [])];
+  const flags =
+    [
+      session.isReplica ? 'S' : '',
+      server.monitors.has(session) ? 'O' : '',
+      session.isSubscriber ? 'P' : '',
+      session.transaction !== undefined ? 'x' : '',
+      (session.wait ?? session.postponed) !== undefined ? 'b' : '',
+    ].join('') || 'N';
+  const fields: (readonly [string, string | number])[] = [
+    ['id', session.id],
+    ['addr', session.address],
+    ['laddr', `127.0.0.1:${server.settings.get('port')}`],
+    ['fd', session.id + 7],
+    ['name', session.name],
+    ['age', Math.floor((now - session.createdAt) / 1000)],
+    ['idle', Math.floor((now - session.usedAt) / 1000)],
+    ['flags', flags],
+    ['db', session.database.index],
+    ['sub', session.channels.size],
+    ['psub', session.patterns.size],
+    ['ssub', session.shardChannels.size],
+    ['multi', session.transaction?.length ?? -1],
+    ['qbuf', session.requests.length],
+    ['qbuf-free', 20_474],
+    ['argv-mem', 10],
+    ['multi-mem', 0],
+    ['rbs', 16_384],
+    ['rbp', 16_384],
+    ['obl', 0],
+    ['oll', 0],
+    ['omem', 0],
+    ['tot-mem', 37_786],
+    ['events', 'r'],
+    ['cmd', session.lastCommand],
+    ['user', session.user?.name ?? '(superuser)'],
+    ['redir', -1],
+    ['resp', session.protocol],
+    ...(server.isSince(7, 2)
+      ? ([
+          ['lib-name', session.library.name],
+          ['lib-ver', session.library.version],
+        ] as const)
+      : []),
+  ];
   return `${fields.map(([name, value]) => `${name}=${value}`).join(' ')}\n`;
 }
 
@@ -108,8 +158,8 @@ function kill(session: Session, words: Words): Reply {
       chosen = chosen.filter(({ id }) => id === wanted);
     } else if (option === 'ADDR') chosen = chosen.filter(({ address }) => address === value);
     else if (option === 'LADDR') chosen = [];
-    else if (option === 'TYPE') chosen = chosen.filter((each) => kindOf(each)
-      === value.toLowerCase().replace('slave', 'replica'));
+    else if (option === 'TYPE')
+      chosen = chosen.filter((each) => kindOf(each) === value.toLowerCase().replace('slave', 'replica'));
     else if (option === 'USER') chosen = chosen.filter(({ user }) => user?.name === value);
     else if (option === 'SKIPME' && /^(?:yes|no)$/i.test(value)) skipsSelf = value.toLowerCase() === 'yes';
     else throw SYNTAX;
@@ -127,14 +177,23 @@ const client: Run = (session, words) => {
   const { server } = session;
   const [, action = '', argument = ''] = words;
   switch (action.toLowerCase()) {
-    case 'id': return session.id;
-    case 'getname': return session.name === '' ? null : session.name;
-    case 'setname': session.name = named(argument); return OK;
-    case 'setinfo': return information(session, argument, words[3]!);
-    case 'info': return described(session);
-    case 'list': return listed(session, words);
-    case 'kill': return kill(session, words);
-    case 'reply': return replying(session, argument.toUpperCase());
+    case 'id':
+      return session.id;
+    case 'getname':
+      return session.name === '' ? null : session.name;
+    case 'setname':
+      session.name = named(argument);
+      return OK;
+    case 'setinfo':
+      return information(session, argument, words[3]!);
+    case 'info':
+      return described(session);
+    case 'list':
+      return listed(session, words);
+    case 'kill':
+      return kill(session, words);
+    case 'reply':
+      return replying(session, argument.toUpperCase());
     case 'unblock': {
       const waiting = server.sessions.get(integer(argument));
       if (waiting?.wait === undefined) return 0;
@@ -145,11 +204,18 @@ const client: Run = (session, words) => {
       server.unblock(waiting, isError ? new Refusal('UNBLOCKED client unblocked via CLIENT UNBLOCK') : undefined);
       return 1;
     }
-    case 'pause': return pause(session, words);
-    case 'unpause': server.unpause(); return OK;
-    case 'getredir': return -1;
-    case 'no-evict': case 'no-touch': return /^(?:on|off)$/i.test(argument) ? OK : refuse(SYNTAX.text);
-    default: return refuse(`ERR CLIENT ${action.toUpperCase()} is not part of the simulated redis-server`);
+    case 'pause':
+      return pause(session, words);
+    case 'unpause':
+      server.unpause();
+      return OK;
+    case 'getredir':
+      return -1;
+    case 'no-evict':
+    case 'no-touch':
+      return /^(?:on|off)$/i.test(argument) ? OK : refuse(SYNTAX.text);
+    default:
+      return refuse(`ERR CLIENT ${action.toUpperCase()} is not part of the simulated redis-server`);
   }
 };
 
@@ -181,7 +247,9 @@ function replying(session: Session, mode: string): Reply {
 }
 
 export const connection: Commands = {
-  auth, client, hello,
+  auth,
+  client,
+  hello,
   echo: (_session, [, text = '']) => text,
   ping: (session, words) => {
     if (words.length > 2) throw wrongArity('ping');

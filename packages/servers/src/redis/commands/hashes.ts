@@ -7,20 +7,22 @@ import { NOT_INTEGER, Refusal, SYNTAX, refuse, wrongArity } from '../refusal.js'
 import { PairList, OK, Pairs, type Reply } from '../reply.js';
 import { cursorOf, scanned } from './scan.js';
 
-const hset = (answersCount: boolean): Run => ({ database }, words) => {
-  const [name = '', key = '', ...pairs] = words;
-  if (pairs.length % 2 !== 0) throw wrongArity(name);
-  const hash = database.hashFor(key);
-  let added = 0;
-  for (let at = 0; at < pairs.length; at += 2) if (hash.set(pairs[at]!, pairs[at + 1]!)) added++;
-  database.changed(key, 'hset');
-  return answersCount ? added : OK;
-};
+const hset =
+  (answersCount: boolean): Run =>
+  ({ database }, words) => {
+    const [name = '', key = '', ...pairs] = words;
+    if (pairs.length % 2 !== 0) throw wrongArity(name);
+    const hash = database.hashFor(key);
+    let added = 0;
+    for (let at = 0; at < pairs.length; at += 2) if (hash.set(pairs[at]!, pairs[at + 1]!)) added++;
+    database.changed(key, 'hset');
+    return answersCount ? added : OK;
+  };
 
 const hincrby: Run = ({ database }, [, key = '', field = '', amount]) => {
   const more = exactInteger(amount!) ?? refuse(NOT_INTEGER.text);
-  const before = exactInteger(database.hash(key)?.fields.get(field) ?? '0')
-    ?? refuse('ERR hash value is not an integer');
+  const before =
+    exactInteger(database.hash(key)?.fields.get(field) ?? '0') ?? refuse('ERR hash value is not an integer');
   const sum = sumOf(before, more) ?? refuse('ERR increment or decrement would overflow');
   database.hashFor(key).set(field, String(sum));
   database.changed(key, 'hincrby');
@@ -45,7 +47,7 @@ const hrandfield: Run = (session, words) => {
   const withValues = words[3]?.toUpperCase() === 'WITHVALUES';
   if (words.length > 4 || (words.length === 4 && !withValues)) throw SYNTAX;
   const amount = count === undefined ? undefined : integer(count);
-  const rows = [...session.database.hash(key)?.fields ?? []];
+  const rows = [...(session.database.hash(key)?.fields ?? [])];
   if (amount === undefined) return rows.length === 0 ? null : session.draw(rows)[0]![0];
   const drawn = session.drawSome(rows, amount);
   return withValues ? new PairList(drawn.flat()) : drawn.map(([field]) => field);
@@ -54,15 +56,29 @@ const hrandfield: Run = (session, words) => {
 const hscan: Run = (session, words) => {
   cursorOf(words[2]);
   const hash = session.database.hash(words[1]!);
-  return scanned(session, words, 2, hash, hash?.fields.entries(), ([field]) => field,
-    ([field, value]) => [field, value]);
+  return scanned(
+    session,
+    words,
+    2,
+    hash,
+    hash?.fields.entries(),
+    ([field]) => field,
+    ([field, value]) => [field, value],
+  );
 };
 
-const all = (read: (fields: ReadonlyMap<string, string>) => Reply): Run => ({ database }, [, key = '']) =>
-  read(database.hash(key)?.fields ?? new Map<string, string>());
+const all =
+  (read: (fields: ReadonlyMap<string, string>) => Reply): Run =>
+  ({ database }, [, key = '']) =>
+    read(database.hash(key)?.fields ?? new Map<string, string>());
 
 export const hashes: Commands = {
-  hincrby, hincrbyfloat, hrandfield, hscan, hset: hset(true), hmset: hset(false),
+  hincrby,
+  hincrbyfloat,
+  hrandfield,
+  hscan,
+  hset: hset(true),
+  hmset: hset(false),
   hdel: ({ database }, [, key = '', ...fields]) => {
     const hash = database.hash(key);
     const gone = fields.filter((field) => hash?.delete(field) === true).length;
@@ -87,4 +103,3 @@ export const hashes: Commands = {
   },
   hstrlen: ({ database }, [, key = '', field = '']) => database.hash(key)?.fields.get(field)?.length ?? 0,
 };
-

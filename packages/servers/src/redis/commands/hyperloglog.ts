@@ -12,7 +12,7 @@ const REGISTERS = 16_384;
 const INDEX_BITS = 14n;
 const RANK_BITS = 50;
 const HEAD = 'HYLL\0\0\0\0\0\0\0\0\0\0\0\0';
-const BYTES = REGISTERS * 6 / 8;
+const BYTES = (REGISTERS * 6) / 8;
 const ALPHA = 0.7213475204444817;
 const NO_HYPERLOGLOG = new Refusal('WRONGTYPE Key is not a valid HyperLogLog string value.');
 
@@ -29,7 +29,7 @@ function hashOf(text: string): bigint {
     for (let place = count - 1; place >= 0; place--) part = (part << 8n) | BigInt(text.charCodeAt(at + place));
     return part;
   };
-  const whole = text.length - text.length % 8;
+  const whole = text.length - (text.length % 8);
   for (let at = 0; at < whole; at += 8) {
     const part = word(partAt(at, 8) * FACTOR);
     hash = word((hash ^ word((part ^ (part >> SHIFT)) * FACTOR)) * FACTOR);
@@ -76,8 +76,8 @@ function store({ database }: Session, key: string, sketch: string): void {
 
 /** The position of a register's six bits, which may span two bytes. */
 function bitsAt(sketch: string, index: number): { readonly at: number; readonly by: number; readonly bits: number } {
-  const at = HEAD.length + Math.floor(index * 6 / 8);
-  return { at, by: index * 6 % 8, bits: sketch.charCodeAt(at) | ((sketch.charCodeAt(at + 1) || 0) << 8) };
+  const at = HEAD.length + Math.floor((index * 6) / 8);
+  return { at, by: (index * 6) % 8, bits: sketch.charCodeAt(at) | ((sketch.charCodeAt(at + 1) || 0) << 8) };
 }
 
 const pfadd: Run = (session, [, key = '', ...members]) => {
@@ -104,7 +104,9 @@ function merged(session: Session, keys: Words): Uint8Array {
   for (const key of keys) {
     const sketch = sketchAt(session, key);
     if (sketch === undefined) continue;
-    registersOf(sketch).forEach((rank, place) => { all[place] = Math.max(all[place]!, rank); });
+    registersOf(sketch).forEach((rank, place) => {
+      all[place] = Math.max(all[place]!, rank);
+    });
   }
   session.works(keys.length * 200);
   return all;
@@ -117,7 +119,7 @@ function estimate(registers: Uint8Array): number {
   let sum = REGISTERS * tau((REGISTERS - counts[RANK_BITS + 1]!) / REGISTERS);
   for (let rank = RANK_BITS; rank >= 1; rank--) sum = (sum + counts[rank]!) * 0.5;
   sum += REGISTERS * sigma(counts[0]! / REGISTERS);
-  return Math.round(ALPHA * REGISTERS * REGISTERS / sum);
+  return Math.round((ALPHA * REGISTERS * REGISTERS) / sum);
 }
 
 function sigma(part: number): number {
@@ -145,7 +147,8 @@ function tau(part: number): number {
 }
 
 export const hyperloglog: Commands = {
-  pfadd, pfcount: (session, [, ...keys]) => estimate(merged(session, keys)),
+  pfadd,
+  pfcount: (session, [, ...keys]) => estimate(merged(session, keys)),
   pfmerge: (session, [, target = '', ...keys]) => {
     store(session, target, sketchOf(merged(session, [target, ...keys])));
     return OK;

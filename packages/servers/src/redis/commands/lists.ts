@@ -7,46 +7,52 @@ import { NIL_LIST, OK, type Reply } from '../reply.js';
 import type { Session } from '../session.js';
 import { timeoutOf } from './timeout.js';
 
-const push = (isLeft: boolean, onlyThere: boolean): Run => ({ database }, [, key = '', ...items]) => {
-  if (onlyThere && database.list(key) === undefined) return 0;
-  const list = database.listFor(key);
-  for (const item of items) list.push(item, isLeft);
-  const { length } = list;
-  database.changed(key, isLeft ? 'lpush' : 'rpush');
-  return length;
-};
+const push =
+  (isLeft: boolean, onlyThere: boolean): Run =>
+  ({ database }, [, key = '', ...items]) => {
+    if (onlyThere && database.list(key) === undefined) return 0;
+    const list = database.listFor(key);
+    for (const item of items) list.push(item, isLeft);
+    const { length } = list;
+    database.changed(key, isLeft ? 'lpush' : 'rpush');
+    return length;
+  };
 
-const pop = (isLeft: boolean): Run => ({ database }, words) => {
-  const [, key = '', amount] = words;
-  const count = amount === undefined ? undefined
-    : integer(amount, new Refusal('ERR value is out of range, must be positive'));
-  if ((count ?? 0) < 0) refuse('ERR value is out of range, must be positive');
-  const list = database.list(key);
-  if (list === undefined) return count === undefined ? null : NIL_LIST;
-  if (count === 0) return [];
-  const items: string[] = [];
-  for (let left = count ?? 1; left > 0 && list.length > 0; left--) items.push(list.pop(isLeft)!);
-  database.changed(key, isLeft ? 'lpop' : 'rpop');
-  return count === undefined ? items[0]! : items;
-};
+const pop =
+  (isLeft: boolean): Run =>
+  ({ database }, words) => {
+    const [, key = '', amount] = words;
+    const count =
+      amount === undefined ? undefined : integer(amount, new Refusal('ERR value is out of range, must be positive'));
+    if ((count ?? 0) < 0) refuse('ERR value is out of range, must be positive');
+    const list = database.list(key);
+    if (list === undefined) return count === undefined ? null : NIL_LIST;
+    if (count === 0) return [];
+    const items: string[] = [];
+    for (let left = count ?? 1; left > 0 && list.length > 0; left--) items.push(list.pop(isLeft)!);
+    database.changed(key, isLeft ? 'lpop' : 'rpop');
+    return count === undefined ? items[0]! : items;
+  };
 
 /** The first of `keys` that holds a list. */
 function filled(session: Session, keys: Words): string | undefined {
   return keys.find((key) => session.database.list(key) !== undefined);
 }
 
-const blockingPop = (isLeft: boolean): Run => (session, words) => {
-  const keys = words.slice(1, -1);
-  const until = timeoutOf(session, words.at(-1)!);
-  return session.waits(keys, 'list', until, NIL_LIST, () => {
-    const key = filled(session, keys);
-    if (key === undefined) return undefined;
-    const item = session.database.list(key)!.pop(isLeft)!;
-    session.database.changed(key, isLeft ? 'lpop' : 'rpop');
-    session.rewrite([isLeft ? 'LPOP' : 'RPOP', key]);
-    return [key, item];
-  });
-};
+const blockingPop =
+  (isLeft: boolean): Run =>
+  (session, words) => {
+    const keys = words.slice(1, -1);
+    const until = timeoutOf(session, words.at(-1)!);
+    return session.waits(keys, 'list', until, NIL_LIST, () => {
+      const key = filled(session, keys);
+      if (key === undefined) return undefined;
+      const item = session.database.list(key)!.pop(isLeft)!;
+      session.database.changed(key, isLeft ? 'lpop' : 'rpop');
+      session.rewrite([isLeft ? 'LPOP' : 'RPOP', key]);
+      return [key, item];
+    });
+  };
 
 const sideOf = (word: string): boolean => {
   const side = word.toUpperCase();
@@ -67,15 +73,21 @@ function move(session: Session, from: string, to: string, fromLeft: boolean, toL
   return item;
 }
 
-const blockingMove = (session: Session, from: string, to: string, fromLeft: boolean, toLeft: boolean,
-  timeout: string): Reply => {
+const blockingMove = (
+  session: Session,
+  from: string,
+  to: string,
+  fromLeft: boolean,
+  toLeft: boolean,
+  timeout: string,
+): Reply => {
   const until = timeoutOf(session, timeout);
   return session.waits([from], 'list', until, null, () => move(session, from, to, fromLeft, toLeft));
 };
 
 /** `numkeys key… LEFT|RIGHT [COUNT n]`. */
 function severalKeys(words: Words, at: number): { keys: Words; isLeft: boolean; count: number } {
-  const number = integer(words[at], new Refusal("ERR numkeys should be greater than 0"));
+  const number = integer(words[at], new Refusal('ERR numkeys should be greater than 0'));
   if (number < 1) refuse('ERR numkeys should be greater than 0');
   const options = new Options(words, at + 1);
   const keys = options.take(number);
@@ -110,8 +122,11 @@ const lpos: Run = ({ database }, words) => {
     else if (option === 'MAXLEN') most = options.integer(new Refusal("ERR MAXLEN can't be negative"));
     else throw SYNTAX;
   }
-  if (rank === 0) refuse("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use "
-    + 'negative to start from the end of the list');
+  if (rank === 0)
+    refuse(
+      "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use "
+        + 'negative to start from the end of the list',
+    );
   if ((count ?? 0) < 0) refuse("ERR COUNT can't be negative");
   if (most < 0) refuse("ERR MAXLEN can't be negative");
   const list = database.list(key);
@@ -125,7 +140,7 @@ const lpos: Run = ({ database }, words) => {
     found.push(place);
     if (count === undefined || found.length === count) break;
   }
-  return count === undefined ? found[0] ?? null : found;
+  return count === undefined ? (found[0] ?? null) : found;
 };
 
 const lrem: Run = ({ database }, [, key = '', amount, item]) => {
@@ -148,9 +163,16 @@ const lrem: Run = ({ database }, [, key = '', amount, item]) => {
 };
 
 export const lists: Commands = {
-  lpos, lrem,
-  lpush: push(true, false), rpush: push(false, false), lpushx: push(true, true), rpushx: push(false, true),
-  lpop: pop(true), rpop: pop(false), blpop: blockingPop(true), brpop: blockingPop(false),
+  lpos,
+  lrem,
+  lpush: push(true, false),
+  rpush: push(false, false),
+  lpushx: push(true, true),
+  rpushx: push(false, true),
+  lpop: pop(true),
+  rpop: pop(false),
+  blpop: blockingPop(true),
+  brpop: blockingPop(false),
   llen: ({ database }, [, key = '']) => database.list(key)?.length ?? 0,
   lindex: ({ database }, [, key = '', place]) => {
     const list = database.list(key);
@@ -198,8 +220,7 @@ export const lists: Commands = {
   rpoplpush: (session, [, from = '', to = '']) => move(session, from, to, false, true) ?? null,
   blmove: (session, [, from = '', to = '', fromSide = '', toSide = '', timeout = '']) =>
     blockingMove(session, from, to, sideOf(fromSide), sideOf(toSide), timeout),
-  brpoplpush: (session, [, from = '', to = '', timeout = '']) =>
-    blockingMove(session, from, to, false, true, timeout),
+  brpoplpush: (session, [, from = '', to = '', timeout = '']) => blockingMove(session, from, to, false, true, timeout),
   lmpop: (session, words) => {
     const { keys, isLeft, count } = severalKeys(words, 1);
     return popSeveral(session, keys, isLeft, count) ?? NIL_LIST;

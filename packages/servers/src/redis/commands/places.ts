@@ -10,7 +10,10 @@ import type { Session } from '../session.js';
 import { SortedSet } from '../value/sorted-set.js';
 import { root } from '../../lua/machine.js';
 
-interface Place { readonly longitude: number; readonly latitude: number }
+interface Place {
+  readonly longitude: number;
+  readonly latitude: number;
+}
 
 const LATITUDE_MAX = 85.05112878;
 const CELLS = 67_108_864;
@@ -21,14 +24,16 @@ const LETTERS = '0123456789bcdefghjkmnpqrstuvwxyz';
 /** Interleaves the bits of two 26-bit numbers. */
 function interleave(low: number, high: number): number {
   let [value, worth] = [0, 1];
-  for (let bit = 0; bit < 26; bit++, worth *= 4) value += ((low >>> bit) & 1) * worth + ((high >>> bit) & 1) * worth
-    * 2;
+  for (let bit = 0; bit < 26; bit++, worth *= 4)
+    value += ((low >>> bit) & 1) * worth + ((high >>> bit) & 1) * worth * 2;
   return value;
 }
 
 function scoreOf({ longitude, latitude }: Place, latitudeMax = LATITUDE_MAX): number {
-  return interleave(Math.floor((latitude + latitudeMax) / (2 * latitudeMax) * CELLS),
-    Math.floor((longitude + 180) / 360 * CELLS));
+  return interleave(
+    Math.floor(((latitude + latitudeMax) / (2 * latitudeMax)) * CELLS),
+    Math.floor(((longitude + 180) / 360) * CELLS),
+  );
 }
 
 function placeOf(score: number): Place {
@@ -38,7 +43,7 @@ function placeOf(score: number): Place {
     high += (Math.floor(rest / 2) % 2) * (1 << bit);
   }
   const middle = (cell: number, least: number, width: number): number =>
-    (least + cell / CELLS * width + (least + (cell + 1) / CELLS * width)) / 2;
+    (least + (cell / CELLS) * width + (least + ((cell + 1) / CELLS) * width)) / 2;
   return { longitude: middle(high, -180, 360), latitude: middle(low, -LATITUDE_MAX, 2 * LATITUDE_MAX) };
 }
 
@@ -58,8 +63,8 @@ function readPlace(longitude: string | undefined, latitude: string | undefined):
   return place;
 }
 
-const unitOf = (word: string | undefined): number => UNITS[word?.toLowerCase() ?? '']
-  ?? refuse('ERR unsupported unit provided. please use M, KM, FT, MI');
+const unitOf = (word: string | undefined): number =>
+  UNITS[word?.toLowerCase() ?? ''] ?? refuse('ERR unsupported unit provided. please use M, KM, FT, MI');
 const shown = (value: number): string => value.toFixed(17).replace(/\.?0+$/, '');
 const coordinates = (score: number): Reply => {
   const { longitude, latitude } = placeOf(score);
@@ -111,8 +116,10 @@ function readSearch(search: Search, set: SortedSet | undefined, options: Options
     else if (option === 'BYRADIUS' || option === 'BYBOX') {
       const [width, height] = [options.value(), option === 'BYBOX' ? options.value() : undefined];
       search.unit = unitOf(options.value());
-      [search.width, search.height] = [distance(width, search.unit), height === undefined ? undefined
-        : distance(height, search.unit)];
+      [search.width, search.height] = [
+        distance(width, search.unit),
+        height === undefined ? undefined : distance(height, search.unit),
+      ];
     } else if (option === 'ASC' || option === 'DESC') search.order = option;
     else if (/^WITH(?:COORD|DIST|HASH)$/.test(option)) search.shows.add(option);
     else if (option === 'COUNT') {
@@ -125,15 +132,21 @@ function readSearch(search: Search, set: SortedSet | undefined, options: Options
   }
 }
 
-interface Found { readonly member: string; readonly score: number; readonly metres: number }
+interface Found {
+  readonly member: string;
+  readonly score: number;
+  readonly metres: number;
+}
 
 function found(set: SortedSet, { centre, width, height, order, count }: Search): Found[] {
   const rows = set.rows.flatMap(({ member, score }): Found[] => {
     const place = placeOf(score);
     const metres = metresBetween(centre!, place);
-    const isIn = height === undefined ? metres <= width
-      : EARTH_METRES * Math.abs(radians(place.latitude) - radians(centre!.latitude)) <= height / 2
-        && metresBetween({ longitude: centre!.longitude, latitude: place.latitude }, place) <= width / 2;
+    const isIn =
+      height === undefined
+        ? metres <= width
+        : EARTH_METRES * Math.abs(radians(place.latitude) - radians(centre!.latitude)) <= height / 2
+          && metresBetween({ longitude: centre!.longitude, latitude: place.latitude }, place) <= width / 2;
     return isIn ? [{ member, score, metres }] : [];
   });
   if (order !== undefined) rows.sort((a, b) => (order === 'ASC' ? 1 : -1) * (a.metres - b.metres));
@@ -148,8 +161,8 @@ function answer(session: Session, key: string, search: Search): Reply {
     session.database.remove(search.target);
     if (rows.length === 0) return 0;
     const result = new SortedSet();
-    for (const { member, score, metres } of rows) result.set(member, search.storesDistance ? metres / search.unit
-      : score);
+    for (const { member, score, metres } of rows)
+      result.set(member, search.storesDistance ? metres / search.unit : score);
     session.database.store(search.target, result, undefined);
     session.database.changed(search.target, 'geosearchstore');
     return rows.length;
@@ -164,57 +177,78 @@ function answer(session: Session, key: string, search: Search): Reply {
   });
 }
 
-const fresh = (target?: string): Search => ({ centre: undefined, width: -1, height: undefined, unit: 1,
+const fresh = (target?: string): Search => ({
+  centre: undefined,
+  width: -1,
+  height: undefined,
+  unit: 1,
   order: undefined,
-  count: Infinity, shows: new Set(), target, storesDistance: false });
+  count: Infinity,
+  shows: new Set(),
+  target,
+  storesDistance: false,
+});
 
-const geosearch = (stores: boolean): Run => (session, words) => {
-  const [, first = '', second = ''] = words;
-  const key = stores ? second : first;
-  const search = fresh(stores ? first : undefined);
-  const set = session.database.sorted(key);
-  readSearch(search, set, new Options(words, stores ? 3 : 2));
-  if (set !== undefined && search.centre === undefined) {
-    refuse(`ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for ${words[0]!.toLowerCase()}`);
-  }
-  if (search.width < 0) refuse(`ERR exactly one of BYRADIUS and BYBOX can be specified for ${words[0]!.toLowerCase()}`);
-  return answer(session, key, search);
-};
+const geosearch =
+  (stores: boolean): Run =>
+  (session, words) => {
+    const [, first = '', second = ''] = words;
+    const key = stores ? second : first;
+    const search = fresh(stores ? first : undefined);
+    const set = session.database.sorted(key);
+    readSearch(search, set, new Options(words, stores ? 3 : 2));
+    if (set !== undefined && search.centre === undefined) {
+      refuse(`ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for ${words[0]!.toLowerCase()}`);
+    }
+    if (search.width < 0)
+      refuse(`ERR exactly one of BYRADIUS and BYBOX can be specified for ${words[0]!.toLowerCase()}`);
+    return answer(session, key, search);
+  };
 
 /** GEORADIUS and GEORADIUSBYMEMBER: a position or a member, a radius and its unit. */
-const georadius = (byMember: boolean): Run => (session, words) => {
-  const at = byMember ? 3 : 4;
-  const search = fresh();
-  const set = session.database.sorted(words[1]!);
-  search.centre = byMember ? memberPlace(set, words[2]!) : readPlace(words[2], words[3]);
-  search.unit = unitOf(words[at + 1]);
-  search.width = distance(words[at]!, search.unit);
-  readSearch(search, set, new Options(words, at + 2));
-  return answer(session, words[1]!, search);
-};
+const georadius =
+  (byMember: boolean): Run =>
+  (session, words) => {
+    const at = byMember ? 3 : 4;
+    const search = fresh();
+    const set = session.database.sorted(words[1]!);
+    search.centre = byMember ? memberPlace(set, words[2]!) : readPlace(words[2], words[3]);
+    search.unit = unitOf(words[at + 1]);
+    search.width = distance(words[at]!, search.unit);
+    readSearch(search, set, new Options(words, at + 2));
+    return answer(session, words[1]!, search);
+  };
 
-const perMember = (write: (score: number) => Reply, otherwise: Reply): Run =>
+const perMember =
+  (write: (score: number) => Reply, otherwise: Reply): Run =>
   ({ database }, [, key = '', ...members]: Words) => {
-  const scores = database.sorted(key)?.scores;
-  return members.map((member): Reply => (scores?.has(member) === true ? write(scores.get(member)!) : otherwise));
-};
+    const scores = database.sorted(key)?.scores;
+    return members.map((member): Reply => (scores?.has(member) === true ? write(scores.get(member)!) : otherwise));
+  };
 
 function hashText(score: number): string {
   const hash = BigInt(scoreOf(placeOf(score), 90));
-  return Array.from({ length: 11 }, (_, place) => (place === 10 ? '0'
-    : LETTERS[Number((hash >> BigInt(52 - (place + 1) * 5)) & 31n)]!)).join('');
+  return Array.from({ length: 11 }, (_, place) =>
+    place === 10 ? '0' : LETTERS[Number((hash >> BigInt(52 - (place + 1) * 5)) & 31n)]!,
+  ).join('');
 }
 
 export const places: Commands = {
-  geoadd, geosearch: geosearch(false), geosearchstore: geosearch(true), georadius: georadius(false),
-  georadius_ro: georadius(false), georadiusbymember: georadius(true), georadiusbymember_ro: georadius(true),
-  geopos: perMember(coordinates, NIL_LIST), geohash: perMember(hashText, null),
+  geoadd,
+  geosearch: geosearch(false),
+  geosearchstore: geosearch(true),
+  georadius: georadius(false),
+  georadius_ro: georadius(false),
+  georadiusbymember: georadius(true),
+  georadiusbymember_ro: georadius(true),
+  geopos: perMember(coordinates, NIL_LIST),
+  geohash: perMember(hashText, null),
   geodist: ({ database }, words) => {
     if (words.length > 5) throw SYNTAX;
     const unit = words[4] === undefined ? 1 : unitOf(words[4]);
     const [one, other] = [words[2]!, words[3]!].map((member) => database.sorted(words[1]!)?.scores.get(member));
-    return one === undefined || other === undefined ? null
+    return one === undefined || other === undefined
+      ? null
       : (metresBetween(placeOf(one), placeOf(other)) / unit).toFixed(4);
   },
 };
-

@@ -27,7 +27,11 @@ function scoreEnd(text: string): readonly [score: number, isOpen: boolean] {
   return text.startsWith('(') ? [float(text.slice(1), BAD_SCORE), true] : [float(text, BAD_SCORE), false];
 }
 
-interface LexEnd { readonly end: -1 | 0 | 1; readonly text: string; readonly isOpen: boolean }
+interface LexEnd {
+  readonly end: -1 | 0 | 1;
+  readonly text: string;
+  readonly isOpen: boolean;
+}
 
 function lexEnd(text: string): LexEnd {
   if (text === '-') return { end: -1, text: '', isOpen: false };
@@ -44,12 +48,17 @@ export function between(by: By, from: string, to: string): (set: SortedSet | und
   }
   if (by === 'score') {
     const [[low, lowOpen], [high, highOpen]] = [scoreEnd(from), scoreEnd(to)];
-    return (set) => ordered(set?.firstWhere(({ score }) => (lowOpen ? score > low : score >= low)),
-      set?.firstWhere(({ score }) => (highOpen ? score >= high : score > high)));
+    return (set) =>
+      ordered(
+        set?.firstWhere(({ score }) => (lowOpen ? score > low : score >= low)),
+        set?.firstWhere(({ score }) => (highOpen ? score >= high : score > high)),
+      );
   }
   const [low, high] = [lexEnd(from), lexEnd(to)];
-  const beyond = ({ end, text, isOpen }: LexEnd, isUpper: boolean) => ({ member }: Row): boolean =>
-    (end !== 0 ? end < 0 : isOpen === isUpper ? member >= text : member > text);
+  const beyond =
+    ({ end, text, isOpen }: LexEnd, isUpper: boolean) =>
+    ({ member }: Row): boolean =>
+      end !== 0 ? end < 0 : isOpen === isUpper ? member >= text : member > text;
   return (set) => ordered(set?.firstWhere(beyond(low, false)), set?.firstWhere(beyond(high, true)));
 }
 
@@ -72,8 +81,12 @@ export function select(set: SortedSet | undefined, query: RangeQuery): readonly 
 }
 
 /** Parses the options after both bounds. Older commands have `by` and the direction in their name. */
-export function readQuery(words: Words, at: number, fixed?: { by: By; isReversed: boolean },
-  stores = false): RangeQuery {
+export function readQuery(
+  words: Words,
+  at: number,
+  fixed?: { by: By; isReversed: boolean },
+  stores = false,
+): RangeQuery {
   const options = new Options(words, at + 2);
   let { by, isReversed } = fixed ?? { by: 'rank' as By, isReversed: false };
   let [offset, count, withScores] = [0, -1, false];

@@ -5,8 +5,9 @@ import { integer } from '../numbers.js';
 import { Refusal, refuse } from '../refusal.js';
 import { OK, SILENCE, Status } from '../reply.js';
 
-const UNBLOCKED =
-  new Refusal('UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)');
+const UNBLOCKED = new Refusal(
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+);
 
 const follow: Run = ({ server }, [, host = '', port]) => {
   if (host.toLowerCase() === 'no' && port?.toLowerCase() === 'one') {
@@ -39,7 +40,8 @@ const replconf: Run = (session, [, option = '', value = '']) => {
       if (replica !== undefined) [replica.offset, replica.heardAt] = [integer(value), nowMs];
       session.server.serveWaiting();
       return SILENCE;
-    default: return OK;
+    default:
+      return OK;
   }
 };
 
@@ -49,8 +51,11 @@ const wait: Run = (session, [, count, timeout]) => {
   const wanted = integer(count);
   const time = integer(timeout);
   if (time < 0) refuse('ERR timeout is negative');
-  if (replication.master !== undefined) refuse('ERR WAIT cannot be used with replica instances. Please also note that '
-    + 'writes to replicas are just local and are not propagated.');
+  if (replication.master !== undefined)
+    refuse(
+      'ERR WAIT cannot be used with replica instances. Please also note that '
+        + 'writes to replicas are just local and are not propagated.',
+    );
   const { offset } = replication;
   const until = time === 0 ? Infinity : server.nowMs + time;
   const reached = (): number => replication.count(offset);
@@ -59,7 +64,10 @@ const wait: Run = (session, [, count, timeout]) => {
 };
 
 export const replicas: Commands = {
-  replconf, replicaof: follow, slaveof: follow, wait,
+  replconf,
+  replicaof: follow,
+  slaveof: follow,
+  wait,
   psync: (session) => {
     session.server.replication.begin(session);
     return SILENCE;
@@ -69,15 +77,22 @@ export const replicas: Commands = {
     if (master !== undefined) {
       return ['slave', master.host, master.port, replication.isFollowing ? 'connected' : 'connect', offset];
     }
-    return ['master', offset, [...replication.replicas].map(([session, replica]) =>
-      [session.address.replace(/:\d+$/, ''), replica.port, String(replica.offset)])];
+    return [
+      'master',
+      offset,
+      [...replication.replicas].map(([session, replica]) => [
+        session.address.replace(/:\d+$/, ''),
+        replica.port,
+        String(replica.offset),
+      ]),
+    ];
   },
   failover: () => refuse('ERR FAILOVER requires connected replicas.'),
   readonly: () => refuse('ERR This instance has cluster support disabled'),
   readwrite: () => refuse('ERR This instance has cluster support disabled'),
   asking: () => refuse('ERR This instance has cluster support disabled'),
   cluster: () => refuse('ERR This instance has cluster support disabled'),
-  module: (_session, [, action = '']) => (action.toLowerCase() === 'list' ? [] : refuse('ERR MODULE is not part of the '
-    + 'simulated redis-server')),
+  module: (_session, [, action = '']) =>
+    action.toLowerCase() === 'list' ? [] : refuse('ERR MODULE is not part of the ' + 'simulated redis-server'),
   lolwut: ({ server }) => new Status(`Redis ver. ${server.version}`),
 };

@@ -24,9 +24,16 @@ export function cursorOf(text: string | undefined): number {
 }
 
 /** `more` parses the options that only SCAN has. A row is left out if `written` returns undefined for it. */
-export function scanned<T>(session: Session, words: Words, at: number, of: { readonly length: number } | undefined,
-  rows: Iterator<T> | undefined, nameOf: (row: T) => string, written: (row: T) => readonly Reply[] | undefined,
-  more?: (option: string, options: Options) => boolean): Reply {
+export function scanned<T>(
+  session: Session,
+  words: Words,
+  at: number,
+  of: { readonly length: number } | undefined,
+  rows: Iterator<T> | undefined,
+  nameOf: (row: T) => string,
+  written: (row: T) => readonly Reply[] | undefined,
+  more?: (option: string, options: Options) => boolean,
+): Reply {
   const cursor = cursorOf(words[at]);
   if (of === undefined || rows === undefined) return ['0', []];
   const options = new Options(words, at + 1);

@@ -32,26 +32,30 @@ function combined(session: Session, kind: Combination, keys: Words, most = Infin
   return common;
 }
 
-const combination = (kind: Combination): Run => (session, [, ...keys]) =>
-  new Members(combined(session, kind, keys).list());
+const combination =
+  (kind: Combination): Run =>
+  (session, [, ...keys]) =>
+    new Members(combined(session, kind, keys).list());
 
-const storing = (kind: Combination): Run => (session, [name = '', target = '', ...keys]) => {
-  const result = combined(session, kind, keys);
-  if (result.length === 0) {
-    session.database.remove(target);
-    return 0;
-  }
-  session.database.store(target, result, undefined);
-  session.database.changed(target, name.toLowerCase());
-  return result.length;
-};
+const storing =
+  (kind: Combination): Run =>
+  (session, [name = '', target = '', ...keys]) => {
+    const result = combined(session, kind, keys);
+    if (result.length === 0) {
+      session.database.remove(target);
+      return 0;
+    }
+    session.database.store(target, result, undefined);
+    session.database.changed(target, name.toLowerCase());
+    return result.length;
+  };
 
 const spop: Run = (session, words) => {
   const { database } = session;
   const [, key = '', amount] = words;
   if (words.length > 3) throw SYNTAX;
-  const count = amount === undefined ? undefined : integer(amount,
-    new Refusal('ERR value is out of range, must be positive'));
+  const count =
+    amount === undefined ? undefined : integer(amount, new Refusal('ERR value is out of range, must be positive'));
   if ((count ?? 0) < 0) refuse('ERR value is out of range, must be positive');
   const set = database.set(key);
   if (set === undefined) return count === undefined ? null : new Members([]);
@@ -85,7 +89,9 @@ const sintercard: Run = (session, words) => {
 };
 
 export const sets: Commands = {
-  spop, srandmember, sintercard,
+  spop,
+  srandmember,
+  sintercard,
   sadd: ({ database }, [, key = '', ...members]) => {
     const set = database.setFor(key);
     const added = members.filter((member) => set.add(member)).length;
@@ -104,9 +110,13 @@ export const sets: Commands = {
     const set = database.set(key);
     return members.map((member): Reply => (set?.has(member) === true ? 1 : 0));
   },
-  smembers: combination('union'), sunion: combination('union'), sinter: combination('inter'),
+  smembers: combination('union'),
+  sunion: combination('union'),
+  sinter: combination('inter'),
   sdiff: combination('diff'),
-  sunionstore: storing('union'), sinterstore: storing('inter'), sdiffstore: storing('diff'),
+  sunionstore: storing('union'),
+  sinterstore: storing('inter'),
+  sdiffstore: storing('diff'),
   smove: ({ database }, [, from = '', to = '', member = '']) => {
     const source = database.set(from);
     if (source === undefined) return 0;
@@ -121,6 +131,14 @@ export const sets: Commands = {
   sscan: (session, words) => {
     cursorOf(words[2]);
     const set = session.database.set(words[1]!);
-    return scanned(session, words, 2, set, set?.[Symbol.iterator](), (member) => member, (member) => [member]);
+    return scanned(
+      session,
+      words,
+      2,
+      set,
+      set?.[Symbol.iterator](),
+      (member) => member,
+      (member) => [member],
+    );
   },
 };

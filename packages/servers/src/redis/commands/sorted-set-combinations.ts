@@ -11,7 +11,9 @@ import { answered } from './sorted-sets.js';
 type Combination = 'union' | 'inter' | 'diff';
 
 const MERGES: Readonly<Record<string, (a: number, b: number) => number>> = {
-  SUM: (a, b) => (a + b !== a + b ? 0 : a + b), MIN: (a, b) => Math.min(a, b), MAX: (a, b) => Math.max(a, b),
+  SUM: (a, b) => (a + b !== a + b ? 0 : a + b),
+  MIN: (a, b) => Math.min(a, b),
+  MAX: (a, b) => Math.max(a, b),
 };
 
 function scoresOf(session: Session, key: string, weight: number): Map<string, number> {
@@ -23,7 +25,10 @@ function scoresOf(session: Session, key: string, weight: number): Map<string, nu
   return new Map([...value.scores].map(([member, score]) => [member, weighted(score)]));
 }
 
-interface Asked { readonly result: SortedSet; readonly withScores: boolean }
+interface Asked {
+  readonly result: SortedSet;
+  readonly withScores: boolean;
+}
 
 function combine(session: Session, kind: Combination, words: Words, at: number, stores: boolean): Asked {
   const number = integer(words[at]);
@@ -50,8 +55,11 @@ function combine(session: Session, kind: Combination, words: Words, at: number, 
   return { result: merged(sources, kind, MERGES[merge]!), withScores };
 }
 
-function merged(sources: readonly ReadonlyMap<string, number>[], kind: Combination,
-  merge: (a: number, b: number) => number): SortedSet {
+function merged(
+  sources: readonly ReadonlyMap<string, number>[],
+  kind: Combination,
+  merge: (a: number, b: number) => number,
+): SortedSet {
   const result = new SortedSet();
   const [first, ...others] = sources;
   if (kind === 'union') {
@@ -69,28 +77,35 @@ function merged(sources: readonly ReadonlyMap<string, number>[], kind: Combinati
     if (kind === 'diff') {
       if (!others.some((source) => source.has(member))) result.set(member, score);
     } else if (others.every((source) => source.has(member))) {
-      result.set(member, others.reduce((sum, source) => merge(sum, source.get(member)!), score));
+      result.set(
+        member,
+        others.reduce((sum, source) => merge(sum, source.get(member)!), score),
+      );
     }
   }
   return result;
 }
 
-const answering = (kind: Combination): Run => (session, words) => {
-  const { result, withScores } = combine(session, kind, words, 1, false);
-  return answered(result.rows, withScores);
-};
+const answering =
+  (kind: Combination): Run =>
+  (session, words) => {
+    const { result, withScores } = combine(session, kind, words, 1, false);
+    return answered(result.rows, withScores);
+  };
 
-const storing = (kind: Combination): Run => (session, words) => {
-  const [name = '', target = ''] = words;
-  const { result } = combine(session, kind, words, 2, true);
-  if (result.length === 0) {
-    session.database.remove(target);
-    return 0;
-  }
-  session.database.store(target, result, undefined);
-  session.database.changed(target, name.toLowerCase());
-  return result.length;
-};
+const storing =
+  (kind: Combination): Run =>
+  (session, words) => {
+    const [name = '', target = ''] = words;
+    const { result } = combine(session, kind, words, 2, true);
+    if (result.length === 0) {
+      session.database.remove(target);
+      return 0;
+    }
+    session.database.store(target, result, undefined);
+    session.database.changed(target, name.toLowerCase());
+    return result.length;
+  };
 
 const zintercard: Run = (session, words) => {
   const number = integer(words[1]);
@@ -106,6 +121,11 @@ const zintercard: Run = (session, words) => {
 };
 
 export const sortedSetCombinations: Commands = {
-  zintercard, zunion: answering('union'), zinter: answering('inter'), zdiff: answering('diff'),
-  zunionstore: storing('union'), zinterstore: storing('inter'), zdiffstore: storing('diff'),
+  zintercard,
+  zunion: answering('union'),
+  zinter: answering('inter'),
+  zdiff: answering('diff'),
+  zunionstore: storing('union'),
+  zinterstore: storing('inter'),
+  zdiffstore: storing('diff'),
 };

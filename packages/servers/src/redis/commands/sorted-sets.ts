@@ -12,18 +12,31 @@ import { timeoutOf } from './timeout.js';
 
 const NAN = new Refusal('ERR resulting score is not a number (NaN)');
 
-const couples = (rows: readonly Row[]): Reply => new PairList(rows.flatMap(({ member, score }) =>
-  [member, new Real(score)]));
+const couples = (rows: readonly Row[]): Reply =>
+  new PairList(rows.flatMap(({ member, score }) => [member, new Real(score)]));
 export const answered = (rows: readonly Row[], withScores: boolean): Reply =>
-  (withScores ? couples(rows) : rows.map(({ member }) => member));
+  withScores ? couples(rows) : rows.map(({ member }) => member);
 
-interface Adding { nx: boolean; xx: boolean; gt: boolean; lt: boolean; changes: boolean; increases: boolean }
+interface Adding {
+  nx: boolean;
+  xx: boolean;
+  gt: boolean;
+  lt: boolean;
+  changes: boolean;
+  increases: boolean;
+}
 
 function readAdding(words: Words): { flags: Adding; pairs: Words } {
   const flags: Adding = { nx: false, xx: false, gt: false, lt: false, changes: false, increases: false };
   let at = 2;
-  const names: Readonly<Record<string, keyof Adding>> = { NX: 'nx', XX: 'xx', GT: 'gt', LT: 'lt', CH: 'changes',
-    INCR: 'increases' };
+  const names: Readonly<Record<string, keyof Adding>> = {
+    NX: 'nx',
+    XX: 'xx',
+    GT: 'gt',
+    LT: 'lt',
+    CH: 'changes',
+    INCR: 'increases',
+  };
   for (let name = names[words[at]?.toUpperCase() ?? '']; name !== undefined;) {
     flags[name] = true;
     name = names[words[++at]?.toUpperCase() ?? ''];
@@ -61,69 +74,82 @@ function adding(session: Session, key: string, { flags, pairs }: { flags: Adding
   return flags.changes ? added + updated : added;
 }
 
-const ranged = (fixed?: { by: By; isReversed: boolean }): Run => (session, words) => {
-  const query = readQuery(words, 2, fixed);
-  const rows = select(session.database.sorted(words[1]!), query);
-  session.works(rows.length / 16);
-  return answered(rows, query.withScores);
-};
+const ranged =
+  (fixed?: { by: By; isReversed: boolean }): Run =>
+  (session, words) => {
+    const query = readQuery(words, 2, fixed);
+    const rows = select(session.database.sorted(words[1]!), query);
+    session.works(rows.length / 16);
+    return answered(rows, query.withScores);
+  };
 
-const counted = (by: By): Run => ({ database }, [, key = '', from = '', to = '']) => {
-  const [start, end] = between(by, from, to)(database.sorted(key));
-  return end - start;
-};
+const counted =
+  (by: By): Run =>
+  ({ database }, [, key = '', from = '', to = '']) => {
+    const [start, end] = between(by, from, to)(database.sorted(key));
+    return end - start;
+  };
 
-const removedRange = (by: By, event: string): Run => ({ database }, [, key = '', from = '', to = '']) => {
-  const span = between(by, from, to);
-  const set = database.sorted(key);
-  const [start, end] = span(set);
-  if (set === undefined || start === end) return 0;
-  set.cut(start, end);
-  database.changed(key, event);
-  return end - start;
-};
+const removedRange =
+  (by: By, event: string): Run =>
+  ({ database }, [, key = '', from = '', to = '']) => {
+    const span = between(by, from, to);
+    const set = database.sorted(key);
+    const [start, end] = span(set);
+    if (set === undefined || start === end) return 0;
+    set.cut(start, end);
+    database.changed(key, event);
+    return end - start;
+  };
 
-const rank = (isReversed: boolean): Run => ({ database }, words) => {
-  const [, key = '', member = '', option] = words;
-  if (option !== undefined && (option.toUpperCase() !== 'WITHSCORE' || words.length > 4)) throw SYNTAX;
-  const set = database.sorted(key);
-  const place = set?.rankOf(member);
-  if (set === undefined || place === undefined) return option === undefined ? null : NIL_LIST;
-  const found = isReversed ? set.length - 1 - place : place;
-  return option === undefined ? found : [found, new Real(set.scores.get(member)!)];
-};
+const rank =
+  (isReversed: boolean): Run =>
+  ({ database }, words) => {
+    const [, key = '', member = '', option] = words;
+    if (option !== undefined && (option.toUpperCase() !== 'WITHSCORE' || words.length > 4)) throw SYNTAX;
+    const set = database.sorted(key);
+    const place = set?.rankOf(member);
+    if (set === undefined || place === undefined) return option === undefined ? null : NIL_LIST;
+    const found = isReversed ? set.length - 1 - place : place;
+    return option === undefined ? found : [found, new Real(set.scores.get(member)!)];
+  };
 
 function popFrom(session: Session, key: string, isLeast: boolean, count: number): readonly Row[] {
   const set = session.database.sorted(key);
   if (set === undefined || count === 0) return [];
-  const rows = isLeast ? set.cut(0, Math.min(count, set.length))
+  const rows = isLeast
+    ? set.cut(0, Math.min(count, set.length))
     : [...set.cut(Math.max(set.length - count, 0), set.length)].reverse();
   session.database.changed(key, isLeast ? 'zpopmin' : 'zpopmax');
   session.rewrite([isLeast ? 'ZPOPMIN' : 'ZPOPMAX', key, String(rows.length)]);
   return rows;
 }
 
-const pop = (isLeast: boolean): Run => (session, words) => {
-  if (words.length > 3) throw SYNTAX;
-  const count = words[2] === undefined ? 1 : integer(words[2],
-    new Refusal('ERR value is out of range, must be positive'));
-  if (count < 0) refuse('ERR value is out of range, must be positive');
-  const rows = popFrom(session, words[1]!, isLeast, count);
-  return words[2] === undefined ? rows.flatMap(({ member, score }) => [member, new Real(score)]) : couples(rows);
-};
+const pop =
+  (isLeast: boolean): Run =>
+  (session, words) => {
+    if (words.length > 3) throw SYNTAX;
+    const count =
+      words[2] === undefined ? 1 : integer(words[2], new Refusal('ERR value is out of range, must be positive'));
+    if (count < 0) refuse('ERR value is out of range, must be positive');
+    const rows = popFrom(session, words[1]!, isLeast, count);
+    return words[2] === undefined ? rows.flatMap(({ member, score }) => [member, new Real(score)]) : couples(rows);
+  };
 
 const filled = (session: Session, keys: Words): string | undefined =>
   keys.find((key) => session.database.sorted(key) !== undefined);
 
-const blockingPop = (isLeast: boolean): Run => (session, words) => {
-  const keys = words.slice(1, -1);
-  return session.waits(keys, 'zset', timeoutOf(session, words.at(-1)!), NIL_LIST, () => {
-    const key = filled(session, keys);
-    if (key === undefined) return undefined;
-    const [row] = popFrom(session, key, isLeast, 1);
-    return [key, row!.member, new Real(row!.score)];
-  });
-};
+const blockingPop =
+  (isLeast: boolean): Run =>
+  (session, words) => {
+    const keys = words.slice(1, -1);
+    return session.waits(keys, 'zset', timeoutOf(session, words.at(-1)!), NIL_LIST, () => {
+      const key = filled(session, keys);
+      if (key === undefined) return undefined;
+      const [row] = popFrom(session, key, isLeast, 1);
+      return [key, row!.member, new Real(row!.score)];
+    });
+  };
 
 /** `numkeys key… MIN|MAX [COUNT n]`. */
 function severalKeys(words: Words, at: number): { keys: Words; isLeast: boolean; count: number } {
@@ -142,7 +168,8 @@ function severalKeys(words: Words, at: number): { keys: Words; isLeast: boolean;
 
 function popSeveral(session: Session, { keys, isLeast, count }: ReturnType<typeof severalKeys>): Reply | undefined {
   const key = filled(session, keys);
-  return key === undefined ? undefined
+  return key === undefined
+    ? undefined
     : [key, popFrom(session, key, isLeast, count).map(({ member, score }) => [member, new Real(score)])];
 }
 
@@ -171,12 +198,14 @@ const zrandmember: Run = (session, words) => {
 };
 
 export const sortedSets: Commands = {
-  zrangestore, zrandmember,
+  zrangestore,
+  zrandmember,
   zadd: (session, words) => adding(session, words[1]!, readAdding(words)),
-  zincrby: (session, [, key = '', amount = '', member = '']) => adding(session, key,
-    readAdding(['zadd', key, 'INCR', amount, member])),
+  zincrby: (session, [, key = '', amount = '', member = '']) =>
+    adding(session, key, readAdding(['zadd', key, 'INCR', amount, member])),
   zcard: ({ database }, [, key = '']) => database.sorted(key)?.length ?? 0,
-  zcount: counted('score'), zlexcount: counted('lex'),
+  zcount: counted('score'),
+  zlexcount: counted('lex'),
   zscore: ({ database }, [, key = '', member = '']) => {
     const score = database.sorted(key)?.scores.get(member);
     return score === undefined ? null : new Real(score);
@@ -191,14 +220,21 @@ export const sortedSets: Commands = {
     if (removed > 0) database.changed(key, 'zrem');
     return removed;
   },
-  zrank: rank(false), zrevrank: rank(true),
-  zrange: ranged(), zrevrange: ranged({ by: 'rank', isReversed: true }),
+  zrank: rank(false),
+  zrevrank: rank(true),
+  zrange: ranged(),
+  zrevrange: ranged({ by: 'rank', isReversed: true }),
   zrangebyscore: ranged({ by: 'score', isReversed: false }),
-    zrevrangebyscore: ranged({ by: 'score', isReversed: true }),
-  zrangebylex: ranged({ by: 'lex', isReversed: false }), zrevrangebylex: ranged({ by: 'lex', isReversed: true }),
-  zremrangebyrank: removedRange('rank', 'zremrangebyrank'), zremrangebyscore: removedRange('score', 'zremrangebyscore'),
+  zrevrangebyscore: ranged({ by: 'score', isReversed: true }),
+  zrangebylex: ranged({ by: 'lex', isReversed: false }),
+  zrevrangebylex: ranged({ by: 'lex', isReversed: true }),
+  zremrangebyrank: removedRange('rank', 'zremrangebyrank'),
+  zremrangebyscore: removedRange('score', 'zremrangebyscore'),
   zremrangebylex: removedRange('lex', 'zremrangebylex'),
-  zpopmin: pop(true), zpopmax: pop(false), bzpopmin: blockingPop(true), bzpopmax: blockingPop(false),
+  zpopmin: pop(true),
+  zpopmax: pop(false),
+  bzpopmin: blockingPop(true),
+  bzpopmax: blockingPop(false),
   zmpop: (session, words) => popSeveral(session, severalKeys(words, 1)) ?? NIL_LIST,
   bzmpop: (session, words) => {
     const until = timeoutOf(session, words[1]!);
@@ -208,7 +244,14 @@ export const sortedSets: Commands = {
   zscan: (session, words) => {
     cursorOf(words[2]);
     const set = session.database.sorted(words[1]!);
-    return scanned(session, words, 2, set, set?.scores.entries(), ([member]) => member, ([member, score]) =>
-      [member, session.realText(score)]);
+    return scanned(
+      session,
+      words,
+      2,
+      set,
+      set?.scores.entries(),
+      ([member]) => member,
+      ([member, score]) => [member, session.realText(score)],
+    );
   },
 };

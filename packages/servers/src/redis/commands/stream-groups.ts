@@ -9,7 +9,8 @@ import { FIRST_ID, type StreamId, compareIds, idText, nextId, readId } from '../
 import { type Consumer, type Group, type Stream, acknowledge, consumerOf, deliver, inOrder } from '../value/stream.js';
 import { entryReply, rangeEnd, readingOf, streamsReply } from './streams.js';
 
-const NO_KEY = 'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the '
+const NO_KEY =
+  'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the '
   + 'MKSTREAM option to create an empty stream automatically.';
 
 function groupOf(session: Session, key: string, name: string): { stream: Stream; group: Group } {
@@ -32,7 +33,7 @@ const create = (session: Session, words: Words): Reply => {
     else refuse(`ERR unknown subcommand or wrong number of arguments for '${words[1]!}'. Try XGROUP HELP.`);
   }
   if (database.stream(key) === undefined && !makes) refuse(NO_KEY);
-  const id = start === '$' ? database.stream(key)?.lastId ?? FIRST_ID : readId(start, 0);
+  const id = start === '$' ? (database.stream(key)?.lastId ?? FIRST_ID) : readId(start, 0);
   const stream = database.streamFor(key);
   if (stream.groups.has(name)) refuse('BUSYGROUP Consumer Group name already exists');
   stream.groups.set(name, { name, lastId: id, entriesRead: read, pending: new Map(), consumers: new Map() });
@@ -76,8 +77,15 @@ const xgroup: Run = (session, words) => {
 };
 
 /** Delivers the entries that no consumer of the group has received yet. */
-function fresh(session: Session, key: string, stream: Stream, group: Group, consumer: Consumer, count: number,
-  noAck: boolean): Reply | undefined {
+function fresh(
+  session: Session,
+  key: string,
+  stream: Stream,
+  group: Group,
+  consumer: Consumer,
+  count: number,
+  noAck: boolean,
+): Reply | undefined {
   if (compareIds(stream.lastId, group.lastId) <= 0) return undefined;
   const start = stream.placeOf(nextId(group.lastId));
   const rows = stream.entries.slice(start, count === Infinity ? undefined : start + count);
@@ -100,16 +108,20 @@ const xreadgroup: Run = (session, words) => {
   const groupAt = (key: string): { stream: Stream; group: Group } => {
     const stream = database.stream(key);
     const group = stream?.groups.get(name);
-    return stream !== undefined && group !== undefined ? { stream, group }
+    return stream !== undefined && group !== undefined
+      ? { stream, group }
       : refuse(`NOGROUP No such key '${key}' or consumer group '${name}' in XREADGROUP with GROUP option`);
   };
   const after = keys.map((key, place) => {
     groupAt(key);
-    if (ids[place] === '$') refuse('ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the '
-      + 'history '
-      + 'of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return '
-        + 'an '
-      + 'empty result set.');
+    if (ids[place] === '$')
+      refuse(
+        'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the '
+          + 'history '
+          + 'of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return '
+          + 'an '
+          + 'empty result set.',
+      );
     return ids[place] === '>' ? undefined : readId(ids[place]!, 0);
   });
   const read = (): Reply | undefined => {
@@ -118,21 +130,26 @@ const xreadgroup: Run = (session, words) => {
       const consumer = consumerOf(group, consumerName, database.now);
       consumer.seenAt = database.now;
       const id = after[place];
-      const entries = id === undefined ? fresh(session, key, stream, group, consumer, count, noAck)
-        : history(session, stream, consumer, id, count);
+      const entries =
+        id === undefined
+          ? fresh(session, key, stream, group, consumer, count, noAck)
+          : history(session, stream, consumer, id, count);
       return entries === undefined ? [] : [[key, entries]];
     });
     return found.length === 0 ? undefined : streamsReply(session, found);
   };
   const asksHistory = after.some((id) => id !== undefined);
-  return until === undefined || asksHistory ? read() ?? NIL_LIST
+  return until === undefined || asksHistory
+    ? (read() ?? NIL_LIST)
     : session.waits(keys, 'group', until, NIL_LIST, read);
 };
 
 /** A consumer's pending entries after an id. */
 function history(session: Session, stream: Stream, consumer: Consumer, after: StreamId, count: number): Reply {
-  return inOrder(consumer.pending).filter(({ id }) => compareIds(id, after) > 0)
-    .slice(0, count === Infinity ? undefined : count).map((row) => {
+  return inOrder(consumer.pending)
+    .filter(({ id }) => compareIds(id, after) > 0)
+    .slice(0, count === Infinity ? undefined : count)
+    .map((row) => {
       row.deliveredAt = session.database.now;
       row.deliveries++;
       return [idText(row.id), stream.find(row.id)?.fields ?? NIL_LIST];
@@ -158,21 +175,40 @@ const xpending: Run = (session, words) => {
   const rows = inOrder(group.pending);
   if (options.left === 0) {
     if (rows.length === 0) return [0, null, null, NIL_LIST];
-    return [rows.length, idText(rows[0]!.id), idText(rows.at(-1)!.id), [...group.consumers.values()]
-      .filter(({ pending }) => pending.size > 0).sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map(({ name: consumer, pending }) => [consumer, String(pending.size)])];
+    return [
+      rows.length,
+      idText(rows[0]!.id),
+      idText(rows.at(-1)!.id),
+      [...group.consumers.values()]
+        .filter(({ pending }) => pending.size > 0)
+        .sort((a, b) => (a.name < b.name ? -1 : 1))
+        .map(({ name: consumer, pending }) => [consumer, String(pending.size)]),
+    ];
   }
   const [from, to] = [rangeEnd(options.value(), true), rangeEnd(options.value(), false)];
   const count = Math.max(options.integer(), 0);
   const consumer = options.left > 0 ? options.value() : undefined;
   const { now } = session.database;
-  return rows.filter((row) => compareIds(row.id, from) >= 0 && compareIds(row.id, to) <= 0
-    && (consumer === undefined || row.consumer.name === consumer) && now - row.deliveredAt >= least).slice(0, count)
+  return rows
+    .filter(
+      (row) =>
+        compareIds(row.id, from) >= 0
+        && compareIds(row.id, to) <= 0
+        && (consumer === undefined || row.consumer.name === consumer)
+        && now - row.deliveredAt >= least,
+    )
+    .slice(0, count)
     .map((row) => [idText(row.id), row.consumer.name, now - row.deliveredAt, row.deliveries]);
 };
 
-interface Claiming { idle?: number; time?: number; retries?: number; isForced?: boolean; justId?: boolean;
-  lastId?: StreamId }
+interface Claiming {
+  idle?: number;
+  time?: number;
+  retries?: number;
+  isForced?: boolean;
+  justId?: boolean;
+  lastId?: StreamId;
+}
 
 function readClaiming(options: Options): Claiming {
   const read: Claiming = {};

@@ -11,8 +11,13 @@ import type { Stream, StreamEntry } from '../value/stream.js';
 export const entryReply = ({ id, fields }: StreamEntry): Reply => [idText(id), fields];
 
 /** MAXLEN and MINID, of XADD and XTRIM. */
-interface Trimming { readonly kind: 'MAXLEN' | 'MINID'; readonly isApproximate: boolean; readonly length: number;
-  readonly id: StreamId; readonly limit: number }
+interface Trimming {
+  readonly kind: 'MAXLEN' | 'MINID';
+  readonly isApproximate: boolean;
+  readonly length: number;
+  readonly id: StreamId;
+  readonly limit: number;
+}
 
 const ROUGH_LIMIT = 10_000;
 
@@ -22,8 +27,13 @@ function readTrimming(kind: 'MAXLEN' | 'MINID', options: Options): Trimming {
   if (isApproximate || threshold === '=') threshold = options.value();
   const length = kind === 'MAXLEN' ? integer(threshold) : 0;
   if (length < 0) refuse('ERR The MAXLEN argument must be >= 0.');
-  return { kind, isApproximate, length, id: kind === 'MINID' ? readId(threshold, 0) : FIRST_ID,
-    limit: isApproximate ? ROUGH_LIMIT : 0 };
+  return {
+    kind,
+    isApproximate,
+    length,
+    id: kind === 'MINID' ? readId(threshold, 0) : FIRST_ID,
+    limit: isApproximate ? ROUGH_LIMIT : 0,
+  };
 }
 
 /** Adds LIMIT to a trimming. An error is thrown only after all options have been read. */
@@ -31,8 +41,8 @@ function limited(trimming: Trimming | Refusal | undefined, options: Options): Tr
   if (trimming instanceof Refusal) return trimming;
   const limit = options.integer();
   if (limit < 0) refuse('ERR The LIMIT argument must be >= 0.');
-  if (trimming === undefined) return new Refusal('ERR syntax error, LIMIT cannot be used without specifying a trimming '
-    + 'strategy');
+  if (trimming === undefined)
+    return new Refusal('ERR syntax error, LIMIT cannot be used without specifying a trimming ' + 'strategy');
   if (!trimming.isApproximate) {
     return new Refusal('ERR syntax error, LIMIT cannot be used without the special ~ option');
   }
@@ -60,8 +70,12 @@ function newId(text: string, stream: Stream | undefined, now: number): StreamId 
   return id;
 }
 
-interface Adding { readonly id: string; readonly fields: Words; readonly trimming: Trimming | undefined;
-  readonly onlyThere: boolean }
+interface Adding {
+  readonly id: string;
+  readonly fields: Words;
+  readonly trimming: Trimming | undefined;
+  readonly onlyThere: boolean;
+}
 
 function readAdding(words: Words): Adding {
   const [name = ''] = words;
@@ -129,28 +143,35 @@ export function rangeEnd(text: string, isStart: boolean): StreamId {
   return isStart ? nextId(id) : idBefore(id);
 }
 
-const xrange = (isReversed: boolean): Run => (session, words) => {
-  const [, key = '', first = '', second = ''] = words;
-  const from = rangeEnd(isReversed ? second : first, true);
-  const to = rangeEnd(isReversed ? first : second, false);
-  const options = new Options(words, 4);
-  let count = Infinity;
-  for (let option = options.next(); option !== undefined; option = options.next()) {
-    if (option !== 'COUNT') throw SYNTAX;
-    count = Math.max(options.integer(), 0);
-  }
-  const stream = session.database.stream(key);
-  if (stream === undefined) return [];
-  if (count === 0) return NIL_LIST;
-  const rows = stream.range(from, to);
-  const chosen = isReversed ? rows.slice(Math.max(rows.length - count, 0)).reverse() : rows.slice(0, count);
-  session.works(chosen.length / 16);
-  return chosen.map(entryReply);
-};
+const xrange =
+  (isReversed: boolean): Run =>
+  (session, words) => {
+    const [, key = '', first = '', second = ''] = words;
+    const from = rangeEnd(isReversed ? second : first, true);
+    const to = rangeEnd(isReversed ? first : second, false);
+    const options = new Options(words, 4);
+    let count = Infinity;
+    for (let option = options.next(); option !== undefined; option = options.next()) {
+      if (option !== 'COUNT') throw SYNTAX;
+      count = Math.max(options.integer(), 0);
+    }
+    const stream = session.database.stream(key);
+    if (stream === undefined) return [];
+    if (count === 0) return NIL_LIST;
+    const rows = stream.range(from, to);
+    const chosen = isReversed ? rows.slice(Math.max(rows.length - count, 0)).reverse() : rows.slice(0, count);
+    session.works(chosen.length / 16);
+    return chosen.map(entryReply);
+  };
 
 /** What XREAD and XREADGROUP share: COUNT, BLOCK, NOACK, and keys with an id for each. */
-export interface Reading { readonly count: number; readonly until: number | undefined; readonly noAck: boolean;
-  readonly keys: Words; readonly ids: Words }
+export interface Reading {
+  readonly count: number;
+  readonly until: number | undefined;
+  readonly noAck: boolean;
+  readonly keys: Words;
+  readonly ids: Words;
+}
 
 const BAD_TIMEOUT = new Refusal('ERR timeout is not an integer or out of range');
 
@@ -174,8 +195,10 @@ export function readingOf(session: Session, words: Words, at: number): Reading {
   }
   const rest = options.rest();
   if (rest.length === 0 || rest.length % 2 !== 0) {
-    refuse(`ERR Unbalanced '${name}' list of streams: for each stream key an ID or '${name === 'xread' ? '$' : '>'}' `
-      + 'must be specified.');
+    refuse(
+      `ERR Unbalanced '${name}' list of streams: for each stream key an ID or '${name === 'xread' ? '$' : '>'}' `
+        + 'must be specified.',
+    );
   }
   return { count, until, noAck, keys: rest.slice(0, rest.length / 2), ids: rest.slice(rest.length / 2) };
 }
@@ -190,9 +213,11 @@ const xread: Run = (session, words) => {
   const { database } = session;
   const after = keys.map((key, place) => {
     const stream = database.stream(key);
-    if (ids[place] === '>') refuse('ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> '
-      + '<consumer> option.');
-    return ids[place] === '$' ? stream?.lastId ?? FIRST_ID : readId(ids[place]!, 0);
+    if (ids[place] === '>')
+      refuse(
+        'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> ' + '<consumer> option.',
+      );
+    return ids[place] === '$' ? (stream?.lastId ?? FIRST_ID) : readId(ids[place]!, 0);
   });
   const read = (): Reply | undefined => {
     const found = keys.flatMap((key, place): [string, Reply][] => {
@@ -204,7 +229,7 @@ const xread: Run = (session, words) => {
     });
     return found.length === 0 ? undefined : streamsReply(session, found);
   };
-  return until === undefined ? read() ?? NIL_LIST : session.waits(keys, 'stream', until, NIL_LIST, read);
+  return until === undefined ? (read() ?? NIL_LIST) : session.waits(keys, 'stream', until, NIL_LIST, read);
 };
 
 const xsetid: Run = ({ database }, words) => {
@@ -232,7 +257,12 @@ const xsetid: Run = ({ database }, words) => {
 };
 
 export const streams: Commands = {
-  xadd, xread, xsetid, xtrim, xrange: xrange(false), xrevrange: xrange(true),
+  xadd,
+  xread,
+  xsetid,
+  xtrim,
+  xrange: xrange(false),
+  xrevrange: xrange(true),
   xlen: ({ database }, [, key = '']) => database.stream(key)?.length ?? 0,
   xdel: ({ database }, [, key = '', ...ids]) => {
     const stream = database.stream(key);

@@ -41,7 +41,12 @@ const incrbyfloat: Run = (session, words) => {
 
 const SET_EXPIRY: ReadonlySet<string> = new Set(['EX', 'PX', 'EXAT', 'PXAT']);
 
-interface SetOptions { condition?: 'NX' | 'XX'; keepsTtl?: boolean; answersOld?: boolean; expiry?: [string, string] }
+interface SetOptions {
+  condition?: 'NX' | 'XX';
+  keepsTtl?: boolean;
+  answersOld?: boolean;
+  expiry?: [string, string];
+}
 
 function setOptions(words: Words): SetOptions {
   const read: SetOptions = {};
@@ -64,7 +69,7 @@ const set: Run = (session, words) => {
   const until = expiry === undefined ? undefined : expiryOf(expiry[0], expiry[1], database.now, 'set');
   const before = database.find(key);
   if (answersOld === true && typeof before?.value === 'object') throw WRONG_TYPE;
-  const old = answersOld === true ? before?.value as string | undefined ?? null : undefined;
+  const old = answersOld === true ? ((before?.value as string | undefined) ?? null) : undefined;
   if (condition !== undefined && (before === undefined) !== (condition === 'NX')) return old ?? null;
   database.store(key, text, keepsTtl === true ? before?.expiresAt : until);
   database.changed(key, 'set');
@@ -75,14 +80,16 @@ const set: Run = (session, words) => {
   return old === undefined ? OK : old;
 };
 
-const withExpiry = (name: string, unit: string): Run => (session, [, key = '', time = '', text = '']) => {
-  const until = expiryOf(unit, time, session.database.now, name);
-  session.database.store(key, text, until);
-  session.database.changed(key, 'set');
-  session.database.notify('g', 'expire', key);
-  session.rewrite(['SET', key, text, 'PXAT', String(until)]);
-  return OK;
-};
+const withExpiry =
+  (name: string, unit: string): Run =>
+  (session, [, key = '', time = '', text = '']) => {
+    const until = expiryOf(unit, time, session.database.now, name);
+    session.database.store(key, text, until);
+    session.database.changed(key, 'set');
+    session.database.notify('g', 'expire', key);
+    session.rewrite(['SET', key, text, 'PXAT', String(until)]);
+    return OK;
+  };
 
 const getex: Run = (session, words) => {
   const { database } = session;
@@ -115,13 +122,15 @@ const getex: Run = (session, words) => {
   return text;
 };
 
-const mset = (onlyNew: boolean): Run => (session, words) => {
-  if (words.length % 2 === 0) throw wrongArity(words[0]!);
-  const keys = words.filter((_, place) => place % 2 === 1);
-  if (onlyNew && keys.some((key) => session.database.find(key) !== undefined)) return 0;
-  for (let at = 1; at < words.length; at += 2) put(session, words[at]!, words[at + 1]!, 'set');
-  return onlyNew ? 1 : OK;
-};
+const mset =
+  (onlyNew: boolean): Run =>
+  (session, words) => {
+    if (words.length % 2 === 0) throw wrongArity(words[0]!);
+    const keys = words.filter((_, place) => place % 2 === 1);
+    if (onlyNew && keys.some((key) => session.database.find(key) !== undefined)) return 0;
+    for (let at = 1; at < words.length; at += 2) put(session, words[at]!, words[at + 1]!, 'set');
+    return onlyNew ? 1 : OK;
+  };
 
 const getrange: Run = ({ database }, [, key = '', from, to]) => {
   const [start, end] = [integer(from), integer(to)];
@@ -149,8 +158,11 @@ const append: Run = (session, [, key = '', part = '']) => {
   return text.length + part.length;
 };
 
-interface Common { readonly from: readonly [number, number]; readonly to: readonly [number,
-  number]; readonly length: number }
+interface Common {
+  readonly from: readonly [number, number];
+  readonly to: readonly [number, number];
+  readonly length: number;
+}
 
 /** The longest common subsequence. https://redis.io/docs/latest/commands/lcs/ */
 const lcs: Run = (session, words) => {
@@ -171,20 +183,28 @@ const lcs: Run = (session, words) => {
   if (onlyLength && asksPlaces) refuse('ERR If you want both the length and indexes, please just use IDX.');
   const width = right.length + 1;
   session.asksMemory((left.length + 1) * width * 4);
-  session.works(left.length * right.length / 16);
+  session.works((left.length * right.length) / 16);
   const lengths = new Uint32Array((left.length + 1) * width);
   for (let row = 1; row <= left.length; row++) {
     for (let column = 1; column < width; column++) {
-      lengths[row * width + column] = left[row - 1] === right[column - 1] ? lengths[(row - 1) * width + column - 1]! + 1
-        : Math.max(lengths[(row - 1) * width + column]!, lengths[row * width + column - 1]!);
+      lengths[row * width + column] =
+        left[row - 1] === right[column - 1]
+          ? lengths[(row - 1) * width + column - 1]! + 1
+          : Math.max(lengths[(row - 1) * width + column]!, lengths[row * width + column - 1]!);
     }
   }
   const total = lengths[lengths.length - 1]!;
   if (onlyLength) return total;
   const { text, parts } = walkBack(left, right, lengths, width);
   if (!asksPlaces) return text;
-  return new Pairs(['matches', parts.filter(({ length }) => length >= least).map(({ from, to, length }) =>
-    [from, to, ...(withLengths ? [length] : [])]), 'len', total]);
+  return new Pairs([
+    'matches',
+    parts
+      .filter(({ length }) => length >= least)
+      .map(({ from, to, length }) => [from, to, ...(withLengths ? [length] : [])]),
+    'len',
+    total,
+  ]);
 };
 
 function walkBack(left: string, right: string, lengths: Uint32Array, width: number): { text: string; parts: Common[] } {
@@ -211,7 +231,14 @@ function walkBack(left: string, right: string, lengths: Uint32Array, width: numb
 }
 
 export const strings: Commands = {
-  append, getex, getrange, incrbyfloat, lcs, set, setrange, substr: getrange,
+  append,
+  getex,
+  getrange,
+  incrbyfloat,
+  lcs,
+  set,
+  setrange,
+  substr: getrange,
   get: ({ database }, [, key = '']) => database.string(key) ?? null,
   getdel: (session, [, key = '']) => {
     const text = session.database.string(key);
@@ -233,12 +260,15 @@ export const strings: Commands = {
     if (value === -(1n << 63n)) refuse('ERR decrement would overflow');
     return add(session, key, -value, 'decrby');
   },
-  mget: ({ database }, [, ...keys]) => keys.map((key) => {
-    const value = database.get(key);
-    return typeof value === 'string' ? value : null;
-  }),
-  mset: mset(false), msetnx: mset(true),
-  psetex: withExpiry('psetex', 'PX'), setex: withExpiry('setex', 'EX'),
+  mget: ({ database }, [, ...keys]) =>
+    keys.map((key) => {
+      const value = database.get(key);
+      return typeof value === 'string' ? value : null;
+    }),
+  mset: mset(false),
+  msetnx: mset(true),
+  psetex: withExpiry('psetex', 'PX'),
+  setex: withExpiry('setex', 'EX'),
   setnx: (session, [, key = '', text = '']) => {
     if (session.database.find(key) !== undefined) return 0;
     put(session, key, text, 'set');
@@ -246,4 +276,3 @@ export const strings: Commands = {
   },
   strlen: ({ database }, [, key = '']) => database.string(key)?.length ?? 0,
 };
-

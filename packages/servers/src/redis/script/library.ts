@@ -44,22 +44,31 @@ export function redisLibrary(server: RedisServer, machine: Machine, { call, prot
   };
   return library([
     ['call', (values: readonly Value[]) => answered(values, false)],
-    ['register_function', (values: readonly Value[]) => {
-      register(values);
-      return [];
-    }],
+    [
+      'register_function',
+      (values: readonly Value[]) => {
+        register(values);
+        return [];
+      },
+    ],
     ['pcall', (values: readonly Value[]) => answered(values, true)],
     named('error_reply', (given) => {
       const text = given.text(1);
-      return [Table.from({ err: text.startsWith('-') ? text.slice(1) : text.includes(' ') || text === '' ? text
-        : `ERR ${text}` })];
+      return [
+        Table.from({
+          err: text.startsWith('-') ? text.slice(1) : text.includes(' ') || text === '' ? text : `ERR ${text}`,
+        }),
+      ];
     }),
     named('status_reply', (given) => [Table.from({ ok: given.text(1) })]),
     named('sha1hex', (given) => [sha1(unpacked(given.text(1)))]),
     named('log', (given) => {
       const level = given.integer(1);
       if (level < 0 || level >= LEVELS.length) given.wrong(1, 'Invalid log level.');
-      const text = given.values.slice(1).map((value) => machine.text(value)).join(' ');
+      const text = given.values
+        .slice(1)
+        .map((value) => machine.text(value))
+        .join(' ');
       if (level >= 2) server.log(shownText(text), SIGNS[level]);
       return [];
     }),
@@ -69,10 +78,17 @@ export function redisLibrary(server: RedisServer, machine: Machine, { call, prot
       protocol(version);
       return [];
     }),
-    named('replicate_commands', () => [true]), named('set_repl', () => []), named('breakpoint', () => [false]),
-    named('debug', () => []), named('acl_check_cmd', () => [true]),
+    named('replicate_commands', () => [true]),
+    named('set_repl', () => []),
+    named('breakpoint', () => [false]),
+    named('debug', () => []),
+    named('acl_check_cmd', () => [true]),
     ...LEVELS.map((name, level) => [name, level] as const),
-    ['REPL_NONE', 0], ['REPL_AOF', 1], ['REPL_SLAVE', 2], ['REPL_REPLICA', 2], ['REPL_ALL', 3],
+    ['REPL_NONE', 0],
+    ['REPL_AOF', 1],
+    ['REPL_SLAVE', 2],
+    ['REPL_REPLICA', 2],
+    ['REPL_ALL', 3],
     ['REDIS_VERSION', server.version],
     ['REDIS_VERSION_NUM', server.version.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)],
   ]);

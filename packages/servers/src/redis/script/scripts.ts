@@ -23,7 +23,11 @@ const STEPS_MAX = 50_000_000;
 /** This many Lua steps are charged as one step of the program. */
 const STEPS_FOR_ONE = 100;
 
-export interface Script { readonly source: string; readonly run: LuaFunction; readonly isReadOnly: boolean }
+export interface Script {
+  readonly source: string;
+  readonly run: LuaFunction;
+  readonly isReadOnly: boolean;
+}
 
 export class Scripts {
   readonly cached = new Map<string, Script>();
@@ -38,7 +42,7 @@ export class Scripts {
 
   /** The interpreter is created for the first script, since many servers run none. */
   get machine(): Lua {
-    return this.lua ??= this.made();
+    return (this.lua ??= this.made());
   }
 
   private made(): Lua {
@@ -49,22 +53,30 @@ export class Scripts {
     globals.set('cmsgpack', messagePackLibrary(machine));
     globals.set('struct', structLibrary(machine));
     globals.set('bit', bitLibrary());
-    globals.set('redis', redisLibrary(this.server, machine, {
-      call: (words) => this.call(words), protocol: (version) => { this.own.protocol = version; },
-      register: (values) => this.functions.register(values),
-    }));
+    globals.set(
+      'redis',
+      redisLibrary(this.server, machine, {
+        call: (words) => this.call(words),
+        protocol: (version) => {
+          this.own.protocol = version;
+        },
+        register: (values) => this.functions.register(values),
+      }),
+    );
     machine.caught = (value) => (value instanceof Table ? value.get('err') : undefined) ?? value;
     for (const [, value] of globals.entries()) if (value instanceof Table && value !== globals) value.isReadOnly = true;
     // All scripts share the globals, so a script may not use them as its variables.
-    globals.metatable = Table.from({ __index: ([, name]: readonly Value[]) => {
-      throw new LuaError(`Script attempted to access nonexistent global variable '${machine.text(name)}'`);
-    } });
+    globals.metatable = Table.from({
+      __index: ([, name]: readonly Value[]) => {
+        throw new LuaError(`Script attempted to access nonexistent global variable '${machine.text(name)}'`);
+      },
+    });
     globals.isReadOnly = true;
     return lua;
   }
 
   private get own(): Session {
-    return this.session ??= Object.assign(new Session(this.server, 0, 'lua'), { mayWait: false });
+    return (this.session ??= Object.assign(new Session(this.server, 0, 'lua'), { mayWait: false }));
   }
 
   private call(words: Words): { readonly reply: Reply; readonly session: Session } {
@@ -77,14 +89,13 @@ export class Scripts {
     const hash = sha1(unpacked(source));
     if (this.cached.has(hash)) return hash;
     const isReadOnly = /^#!lua[^\n]*\bflags=[^\n]*\bno-writes\b/.test(source);
-    if (/^#!/.test(source)
-      && !/^#!lua(?:\s|$)/.test(source)) refuse(`ERR Unexpected engine in script shebang: `
-        + `${source.split(/\s/, 1)[0]!}`);
+    if (/^#!/.test(source) && !/^#!lua(?:\s|$)/.test(source))
+      refuse(`ERR Unexpected engine in script shebang: ` + `${source.split(/\s/, 1)[0]!}`);
     try {
       this.cached.set(hash, { source, run: this.machine.compile(source, name), isReadOnly });
     } catch (error) {
-      if (error instanceof LuaError) refuse(`ERR Error compiling script (new function): `
-        + `${this.machine.machine.text(error.value)}`);
+      if (error instanceof LuaError)
+        refuse(`ERR Error compiling script (new function): ` + `${this.machine.machine.text(error.value)}`);
       throw error;
     }
     return hash;

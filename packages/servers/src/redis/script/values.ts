@@ -18,8 +18,8 @@ export function toLua(session: Session, reply: Reply): Value {
   if (reply === null || reply === NIL_LIST || reply === SILENCE) return protocol === 3 ? undefined : false;
   if (reply instanceof Status) return Table.from({ ok: reply.text });
   if (reply instanceof Refusal) return Table.from({ err: reply.text });
-  if (reply instanceof Real) return protocol === 3 ? Table.from({ double: reply.value })
-    : session.realText(reply.value);
+  if (reply instanceof Real)
+    return protocol === 3 ? Table.from({ double: reply.value }) : session.realText(reply.value);
   if (reply instanceof Verbatim) return reply.text;
   if (reply instanceof Pairs && protocol === 3) {
     const map = new Table();
@@ -36,9 +36,9 @@ export function toLua(session: Session, reply: Reply): Value {
     for (let at = 0; at < reply.items.length; at += 2) rows.push(reply.items.slice(at, at + 2));
     return list(rows);
   }
-  const isWrapped = reply instanceof Pairs || reply instanceof Members || reply instanceof PairList
-    || reply instanceof Push;
-  return list(isWrapped ? reply.items : reply as readonly Reply[]);
+  const isWrapped =
+    reply instanceof Pairs || reply instanceof Members || reply instanceof PairList || reply instanceof Push;
+  return list(isWrapped ? reply.items : (reply as readonly Reply[]));
 }
 
 const DEPTH_MAX = 100;
@@ -62,7 +62,7 @@ export function fromLua(value: Value, depth = 0): Reply {
     return new Members([...set.entries()].filter(([, isIn]) => isTrue(isIn)).map(([each]) => fromLua(each, depth + 1)));
   }
   const items: Reply[] = [];
-  for (let place = 1, item = value.get(1); item !== undefined; item = value.get(++place)) items.push(fromLua(item, depth
-    + 1));
+  for (let place = 1, item = value.get(1); item !== undefined; item = value.get(++place))
+    items.push(fromLua(item, depth + 1));
   return items;
 }

@@ -49,6 +49,9 @@ export class MemberSet {
   list(): string[] {
     const all = [...this.members];
     if (!this.isOfIntegers) return all;
-    return all.map(BigInt).sort((a, b) => (a < b ? -1 : 1)).map(String);
+    return all
+      .map(BigInt)
+      .sort((a, b) => (a < b ? -1 : 1))
+      .map(String);
   }
 }

@@ -1,6 +1,9 @@
 // A sorted set: members ordered by score, and by their bytes for equal scores.
 
-export interface Row { score: number; readonly member: string }
+export interface Row {
+  score: number;
+  readonly member: string;
+}
 
 const ROW_BYTES = 40;
 

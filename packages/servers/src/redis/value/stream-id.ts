@@ -2,7 +2,10 @@
 
 import { Refusal } from '../refusal.js';
 
-export interface StreamId { readonly ms: number; readonly seq: number }
+export interface StreamId {
+  readonly ms: number;
+  readonly seq: number;
+}
 
 export const FIRST_ID: StreamId = { ms: 0, seq: 0 };
 /** Numbers beyond 2^53 are inexact here, but no clock reaches them. */

@@ -18,7 +18,11 @@ export interface Pending {
   deliveries: number;
 }
 
-export interface Consumer { readonly name: string; seenAt: number; readonly pending: Map<string, Pending> }
+export interface Consumer {
+  readonly name: string;
+  seenAt: number;
+  readonly pending: Map<string, Pending>;
+}
 
 export interface Group {
   readonly name: string;
@@ -120,7 +124,7 @@ function sizeOf({ fields }: StreamEntry): number {
 
 export function consumerOf(group: Group, name: string, now: number): Consumer {
   let consumer = group.consumers.get(name);
-  if (consumer === undefined) group.consumers.set(name, consumer = { name, seenAt: now, pending: new Map() });
+  if (consumer === undefined) group.consumers.set(name, (consumer = { name, seenAt: now, pending: new Map() }));
   return consumer;
 }
 

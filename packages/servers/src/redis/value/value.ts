@@ -36,12 +36,21 @@ export function encodingOf(value: Value, listpacks: boolean): string {
     return isInteger(value) ? 'int' : value.length <= EMBEDDED_BYTES ? 'embstr' : 'raw';
   }
   switch (value.type) {
-    case 'list': return listpacks && value.sizeBytes < 8192 ? 'listpack' : 'quicklist';
-    case 'hash': return value.length <= SMALL_HASH_ENTRIES && areSmall(value.fields.keys())
-      && areSmall(value.fields.values()) ? 'listpack' : 'hashtable';
-    case 'set': return value.isIntset && value.length <= INTSET_MAX ? 'intset'
-      : listpacks && value.length <= SMALL_ENTRIES && areSmall(value) ? 'listpack' : 'hashtable';
-    case 'zset': return value.length <= SMALL_ENTRIES && areSmall(value.scores.keys()) ? 'listpack' : 'skiplist';
-    case 'stream': return 'stream';
+    case 'list':
+      return listpacks && value.sizeBytes < 8192 ? 'listpack' : 'quicklist';
+    case 'hash':
+      return value.length <= SMALL_HASH_ENTRIES && areSmall(value.fields.keys()) && areSmall(value.fields.values())
+        ? 'listpack'
+        : 'hashtable';
+    case 'set':
+      return value.isIntset && value.length <= INTSET_MAX
+        ? 'intset'
+        : listpacks && value.length <= SMALL_ENTRIES && areSmall(value)
+          ? 'listpack'
+          : 'hashtable';
+    case 'zset':
+      return value.length <= SMALL_ENTRIES && areSmall(value.scores.keys()) ? 'listpack' : 'skiplist';
+    case 'stream':
+      return 'stream';
   }
 }

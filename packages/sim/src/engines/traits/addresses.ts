@@ -4,8 +4,10 @@ import type { Traits } from '../trait.js';
 export const ADDRESS_TRAITS = {
   'lowest-free-pool': { since: '27.0', does: 'a network without a subnet gets the lowest free default pool' },
   'point-to-point-subnets': { since: '23.0', does: 'both addresses of a /31 are usable' },
-  'settings-checked-together': { since: '25.0',
-    does: 'create and connect check subnets and endpoint settings first, and report all faults in one answer' },
+  'settings-checked-together': {
+    since: '25.0',
+    does: 'create and connect check subnets and endpoint settings first, and report all faults in one answer',
+  },
   'subnet-of-a-size': { since: '29.0', does: '--subnet 0.0.0.0/24 asks for a /24 of the default pools' },
   'address-in-any-subnet': { since: '29.0.4', does: '--ip works on a network whose subnet came from the pools' },
   'ports-bound-together': { since: '27.0', does: 'bindings of one container port share their random host port' },

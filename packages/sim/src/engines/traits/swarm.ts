@@ -3,13 +3,17 @@ import type { Traits } from '../trait.js';
 /** Swarms and overlay networks. */
 export const SWARM_TRAITS = {
   // Docker 20.10 waits too. Labs of that default engine were released without it, and need the setting.
-  'task-stop-delay': { since: '23.0',
-    does: 'a task gets its stop signal 2 s after it has left the load balancers, in any lab' },
+  'task-stop-delay': {
+    since: '23.0',
+    does: 'a task gets its stop signal 2 s after it has left the load balancers, in any lab',
+  },
   'encryption-on-any-port': { since: '24.0', does: 'encrypted overlays work on every data path port' },
-  'decrypted-passes-input': { since: '25.0', does: 'no ACCEPT in INPUT exempts decrypted VXLAN from a host\'s rules' },
+  'decrypted-passes-input': { since: '25.0', does: "no ACCEPT in INPUT exempts decrypted VXLAN from a host's rules" },
   'ipv6-data-path': { since: '25.0', does: 'overlays run over IPv6 addresses of the underlay' },
   'ipv6-on-overlays': { since: '27.0', does: 'containers on an overlay with --ipv6 start; Netreel refuses them' },
-  'gateway-bridge-at-once': { since: '28.0',
-    does: 'a starting container joins docker_gwbridge right after its first overlay, not after its last' },
+  'gateway-bridge-at-once': {
+    since: '28.0',
+    does: 'a starting container joins docker_gwbridge right after its first overlay, not after its last',
+  },
   'lowest-overlay-subnet': { since: '28.0', does: 'an overlay without a subnet gets the lowest free one' },
 } as const satisfies Traits;

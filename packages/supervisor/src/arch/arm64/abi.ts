@@ -21,5 +21,5 @@ export const ARM64_ABI: Abi = {
   signalStackBytesMin: 5120,
   semaphoreStatus: (operatedAt, changedAt, count) => [operatedAt, changedAt, count, 0, 0],
   convertOpenFlags: (flags) =>
-    (flags & ~(SWAPPED.low | SWAPPED.high)) | (flags & SWAPPED.low) << 2 | (flags & SWAPPED.high) >> 2,
+    (flags & ~(SWAPPED.low | SWAPPED.high)) | ((flags & SWAPPED.low) << 2) | ((flags & SWAPPED.high) >> 2),
 };

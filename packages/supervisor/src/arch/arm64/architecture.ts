@@ -14,8 +14,20 @@ import { stub } from './stub.js';
 import { vdso } from './vdso.js';
 
 export const ARM64: Architecture = {
-  stub, vdso, stepping, calls: {}, frameBytes: FRAME_BYTES, pushFrame, popFrame, patchesIn, emulateInstruction,
-  kernelObstacle, hideMachine, hardwareCapabilities, cpuinfo, smaps,
+  stub,
+  vdso,
+  stepping,
+  calls: {},
+  frameBytes: FRAME_BYTES,
+  pushFrame,
+  popFrame,
+  patchesIn,
+  emulateInstruction,
+  kernelObstacle,
+  hideMachine,
+  hardwareCapabilities,
+  cpuinfo,
+  smaps,
 
   realThread: (tracer, pid, runToTrap) => new Arm64RealThread(tracer, pid, runToTrap),
   initialiseRegisters: (registers, ofStub) => registers.set(REGISTER.PSTATE, ofStub.get(REGISTER.PSTATE) & PSTATE.SSBS),

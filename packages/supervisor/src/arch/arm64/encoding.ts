@@ -10,7 +10,7 @@ export function encoding(pattern: string): (word: number) => boolean {
 }
 
 /** So many bits from the `lowest` on. */
-export const field = (word: number, lowest: number, bits = 1): number => word >>> lowest & ((1 << bits) - 1);
+export const field = (word: number, lowest: number, bits = 1): number => (word >>> lowest) & ((1 << bits) - 1);
 
 /** The four places in which an instruction names registers. `t` is also Rd, `t2` also Ra, and `m` also Rs. */
 export function operandsOf(word: number): Readonly<Record<'t' | 'n' | 't2' | 'm', number>> {

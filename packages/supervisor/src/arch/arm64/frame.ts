@@ -11,8 +11,20 @@ import { PSTATE, REGISTER, VECTORS_AT } from './registers.js';
 import { SIGNAL_RETURN } from './vdso.js';
 
 /** Offsets in the frame, which begins with the `siginfo_t`. */
-const AT = { context: 128, stack: 144, mask: 168, faultAddress: 304, registers: 312, flags: 576, vectorsHead: 592,
-  vectorsStatus: 600, vectors: 608, vectorsEnd: 1120, record: 4688, end: 4704 } as const;
+const AT = {
+  context: 128,
+  stack: 144,
+  mask: 168,
+  faultAddress: 304,
+  registers: 312,
+  flags: 576,
+  vectorsHead: 592,
+  vectorsStatus: 600,
+  vectors: 608,
+  vectorsEnd: 1120,
+  record: 4688,
+  end: 4704,
+} as const;
 /** FPSIMD_MAGIC, and the size of `struct fpsimd_context`. */
 const VECTORS_HEAD = ints(0x4650_8001, AT.vectorsEnd - AT.vectorsHead);
 const ALIGNMENT = 16;
@@ -36,7 +48,12 @@ export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mas
 }
 
 function frameOf(thread: GuestThread, info: Buffer, mask: bigint): Buffer {
-  const { registers, process: { space: { tracee } } } = thread;
+  const {
+    registers,
+    process: {
+      space: { tracee },
+    },
+  } = thread;
   const vectors = tracee.vectorsOf(registers);
   const frame = Buffer.alloc(AT.end);
   info.copy(frame, 0, 0, INFO_BYTES);
@@ -55,13 +72,19 @@ function frameOf(thread: GuestThread, info: Buffer, mask: bigint): Buffer {
 }
 
 export function popFrame(thread: GuestThread): void {
-  const { registers, memory, process: { space: { tracee } } } = thread;
+  const {
+    registers,
+    memory,
+    process: {
+      space: { tracee },
+    },
+  } = thread;
   const vectors = tracee.vectorsOf(registers);
   const frame = memory.read(registers.get(REGISTER.SP), AT.vectorsEnd);
   if (!VECTORS_HEAD.equals(frame.subarray(AT.vectorsHead, AT.vectorsStatus))) throw new CallError('EFAULT');
   frame.copy(registers.bytes, 0, AT.registers, AT.flags);
   const flags = frame.readUInt32LE(AT.flags) & PSTATE.NZCV;
-  registers.set(REGISTER.PSTATE, (registers.get(REGISTER.PSTATE) & ~PSTATE.NZCV | flags) >>> 0);
+  registers.set(REGISTER.PSTATE, ((registers.get(REGISTER.PSTATE) & ~PSTATE.NZCV) | flags) >>> 0);
   thread.signals.mask = maskIn(frame, AT.mask);
   frame.copy(vectors, VECTORS_AT.status, AT.vectorsStatus, AT.vectors);
   frame.copy(vectors, 0, AT.vectors);

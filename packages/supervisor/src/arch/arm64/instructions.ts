@@ -48,7 +48,10 @@ export function patchesIn(code: Buffer): CodePatch[] {
 export function emulateInstruction(thread: GuestThread, info: Buffer): boolean {
   const isRefused = info[0] === SIGNAL.SEGV && info.readInt32LE(8) === SI.KERNEL;
   if (!isRefused && info[0] !== SIGNAL.ILL) return false;
-  const { registers, process: { space } } = thread;
+  const {
+    registers,
+    process: { space },
+  } = thread;
   const at = registers.get(REGISTER.PC);
   const code = space.tracee.readCode(at, INSTRUCTION_BYTES);
   if (code.length < INSTRUCTION_BYTES) return false;

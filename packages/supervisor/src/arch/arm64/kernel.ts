@@ -26,8 +26,12 @@ export function kernelFacts(): KernelFacts {
   if (facts !== undefined) return facts;
   const vector = new BigUint64Array(Uint8Array.from(readFileSync('/proc/self/auxv')).buffer);
   const entry = (type: bigint): bigint => vector.find((_, place) => place % 2 === 1 && vector[place - 1] === type)!;
-  return facts = { release: release(), pageBytes: Number(entry(AT.PAGESZ)), stackAddress: Number(entry(AT.RANDOM)),
-    capabilities: Number(BigInt.asUintN(32, entry(AT.HWCAP))) };
+  return (facts = {
+    release: release(),
+    pageBytes: Number(entry(AT.PAGESZ)),
+    stackAddress: Number(entry(AT.RANDOM)),
+    capabilities: Number(BigInt.asUintN(32, entry(AT.HWCAP))),
+  });
 }
 
 export function kernelObstacle(kernel = kernelFacts()): string | undefined {

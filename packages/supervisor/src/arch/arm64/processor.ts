@@ -27,10 +27,10 @@ const FEATURES: readonly (readonly [name: string, bit: number, register: IdRegis
 export const MAIN_ID = 0x413f_d0c1n;
 
 const shownFeatures = (): typeof FEATURES =>
-  FEATURES.filter(([, bit]) => (kernelFacts().capabilities >> bit & 1) !== 0);
+  FEATURES.filter(([, bit]) => ((kernelFacts().capabilities >> bit) & 1) !== 0);
 
 export function hardwareCapabilities(): number {
-  return shownFeatures().reduce((bits, [, bit]) => bits | 1 << bit, 0);
+  return shownFeatures().reduce((bits, [, bit]) => bits | (1 << bit), 0);
 }
 
 export function idRegister(wanted: IdRegister): bigint {
@@ -38,7 +38,16 @@ export function idRegister(wanted: IdRegister): bigint {
 }
 
 export function cpuinfo(processors: number): string {
-  const lines = ['BogoMIPS\t: 2000.00', `Features\t: ${shownFeatures().map(([name]) => name).join(' ')}`,
-    'CPU implementer\t: 0x41', 'CPU architecture: 8', 'CPU variant\t: 0x3', 'CPU part\t: 0xd0c', 'CPU revision\t: 1'];
+  const lines = [
+    'BogoMIPS\t: 2000.00',
+    `Features\t: ${shownFeatures()
+      .map(([name]) => name)
+      .join(' ')}`,
+    'CPU implementer\t: 0x41',
+    'CPU architecture: 8',
+    'CPU variant\t: 0x3',
+    'CPU part\t: 0xd0c',
+    'CPU revision\t: 1',
+  ];
   return Array.from({ length: processors }, (_, index) => `processor\t: ${index}\n${lines.join('\n')}\n\n`).join('');
 }

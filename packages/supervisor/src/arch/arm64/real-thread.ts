@@ -19,7 +19,11 @@ export class Arm64RealThread implements RealThread {
   private incomplete: Registers | undefined = undefined;
   private readonly spare = new Registers();
 
-  constructor(private readonly tracer: Tracer, private readonly pid: number, private readonly runToTrap: () => void) {}
+  constructor(
+    private readonly tracer: Tracer,
+    private readonly pid: number,
+    private readonly runToTrap: () => void,
+  ) {}
 
   write(registers: Registers): void {
     if (registers !== this.incomplete) this.leaveCall();
@@ -64,7 +68,9 @@ export class Arm64RealThread implements RealThread {
 
   private moveVectors(request: number, { address }: PinnedMemory): boolean {
     const { tracer, pid } = this;
-    return tracer.moveRegisterSet(request, pid, NT.PRFPREG, address, VECTORS_AT.threadPointer) >= 0
-      && tracer.moveRegisterSet(request, pid, NT.ARM_TLS, address + VECTORS_AT.threadPointer, 8) >= 0;
+    return (
+      tracer.moveRegisterSet(request, pid, NT.PRFPREG, address, VECTORS_AT.threadPointer) >= 0
+      && tracer.moveRegisterSet(request, pid, NT.ARM_TLS, address + VECTORS_AT.threadPointer, 8) >= 0
+    );
   }
 }

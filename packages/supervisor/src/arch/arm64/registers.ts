@@ -1,8 +1,19 @@
 // The registers of arm64.
 
 /** Places in `struct user_pt_regs`, in 64-bit words. Each of x0 to x30 lies at its number. */
-export const REGISTER = { X0: 0, X1: 1, X2: 2, X7: 7, X8: 8, X19: 19, FP: 29, LR: 30, SP: 31, PC: 32,
-  PSTATE: 33 } as const;
+export const REGISTER = {
+  X0: 0,
+  X1: 1,
+  X2: 2,
+  X7: 7,
+  X8: 8,
+  X19: 19,
+  FP: 29,
+  LR: 30,
+  SP: 31,
+  PC: 32,
+  PSTATE: 33,
+} as const;
 export const REGISTERS_BYTES = 272;
 
 /** In most instructions this number names the zero register; in an address it names the stack pointer. */

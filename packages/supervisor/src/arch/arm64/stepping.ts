@@ -19,8 +19,12 @@ export const stepping: Stepping = {
     if (word === 0 || raisesException(word)) return 'computes';
     return storesExclusive(word) || storesExclusivePair(word) ? storeExclusive(thread, word) : thread.execute();
   },
-  state: (registers, vectors) => [registers.get(REGISTER.PC), registers.bytes.toString('latin1', 0, 8 * REGISTER.PC),
-    vectors.toString('latin1', 0, VECTORS_AT.status)].join(),
+  state: (registers, vectors) =>
+    [
+      registers.get(REGISTER.PC),
+      registers.bytes.toString('latin1', 0, 8 * REGISTER.PC),
+      vectors.toString('latin1', 0, VECTORS_AT.status),
+    ].join(),
   isIdempotent: (instruction) => !computesInMemory(wordOf(instruction)),
   settleCounters: () => 'computes',
 };

@@ -23,5 +23,10 @@ const CODE = ints(
 
 export const STUB_BREAKPOINT = STUB_CODE + 0x0c;
 
-export const stub: StubCode = { code: CODE, oneCall: STUB_CODE + 0x08, callList: STUB_CODE + 0x10,
-  listRegister: REGISTER.X19, afterListedCall: STUB_CODE + 0x28 };
+export const stub: StubCode = {
+  code: CODE,
+  oneCall: STUB_CODE + 0x08,
+  callList: STUB_CODE + 0x10,
+  listRegister: REGISTER.X19,
+  afterListedCall: STUB_CODE + 0x28,
+};

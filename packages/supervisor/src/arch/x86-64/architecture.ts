@@ -22,7 +22,15 @@ const INTERRUPTS_ENABLED = 0x202;
 const FOREIGN_CALL = 0x4000_0000;
 
 export const X86_64: Architecture = {
-  stub, vdso, stepping, calls, frameBytes: FRAME_BYTES, pushFrame, popFrame, patchesIn, emulateInstruction,
+  stub,
+  vdso,
+  stepping,
+  calls,
+  frameBytes: FRAME_BYTES,
+  pushFrame,
+  popFrame,
+  patchesIn,
+  emulateInstruction,
 
   hideMachine(call) {
     const result = call('prctl', PR.SET_TSC, PR.TSC_SIGSEGV);

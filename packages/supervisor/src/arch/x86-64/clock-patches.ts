@@ -22,13 +22,16 @@ const SITE_BYTES_MAX = 16;
 
 /** A jump's distance is made of opcodes that are invalid in 64-bit mode, so a branch into the patch faults. */
 const INVALID_OPCODES = [0x61, 0x60, 0x3f, 0x37, 0x2f, 0x27, 0x1f, 0x1e, 0x17, 0x16, 0x0e, 0x07, 0x06];
-const DISTANCES = INVALID_OPCODES.flatMap((high) => INVALID_OPCODES.map((next) => high << 24 | next << 16 | 0x0606));
+const DISTANCES = INVALID_OPCODES.flatMap((high) =>
+  INVALID_OPCODES.map((next) => (high << 24) | (next << 16) | 0x0606),
+);
 
 /** As hexadecimal bytes: a ModRM byte that names a register, or memory at a register plus at most one byte. */
 const OPERAND = '(?:[c-f].|[0-3][0-36-9abef]|[0-3][4c].[^5d]|[4-7][4c].{4}|[4-7]...)';
 /** Instructions that do the same at any address: arithmetic, moves, shifts, push, pop, nop and fences. */
-const MOVABLE =
-  new RegExp(`^(?:4.)?(?:(?:[0-3][139b]|63|8[59bd])${OPERAND}|(?:83|c1)${OPERAND}..|5.|90|0fae(?:e8|f0))`);
+const MOVABLE = new RegExp(
+  `^(?:4.)?(?:(?:[0-3][139b]|63|8[59bd])${OPERAND}|(?:83|c1)${OPERAND}..|5.|90|0fae(?:e8|f0))`,
+);
 
 const LOAD_PAGE = machineCode('48ba', longs(SHARED)); //           mov rdx, page
 const RESTORE_FLAGS = machineCode('8b4218 047f 9e'); //            mov eax, [savedFlags]; add al, 127; sahf
@@ -53,16 +56,35 @@ export function counterStopped(space: AddressSpace, site: number, sizeBytes: num
 export function timesStopped(space: AddressSpace, end: number): void {
   const site = end - TIMES_CALL.length;
   if (!isDue(space, site) || !space.tracee.readCode(site, TIMES_CALL.length).equals(TIMES_CALL)) return;
-  patch(space, site, machineCode(
-    '4989d3', LOAD_PAGE, CHECK_READINGS, //          mov r11, rdx
-    jumpOver(JUMP.IF_NOT_BELOW, TAKE_READING,
-      '4885ff', jumpOver(JUMP.IF_EQUAL, //           unless rdi is null:
-        '488b4a28 48890f 488b4a30 48894f10', //      store usedTicks and childrenTicks
-        '31c9 48894f08 48894f18'), //                store 0 as both system times
-      '31d2 b9', ints(TICK_NS), '48f7f1', //         divide by TICK_NS
-      '4805', ints(BOOT_SECONDS * SECOND / TICK_NS), // add the ticks before the lab
-      '4c89da', jumpTo(end)), //                     mov rdx, r11
-    '4c89da', TIMES_CALL.subarray(0, JMP.bytes), jumpTo(site + JMP.bytes)));
+  patch(
+    space,
+    site,
+    machineCode(
+      '4989d3',
+      LOAD_PAGE,
+      CHECK_READINGS, //          mov r11, rdx
+      jumpOver(
+        JUMP.IF_NOT_BELOW,
+        TAKE_READING,
+        '4885ff',
+        jumpOver(
+          JUMP.IF_EQUAL, //           unless rdi is null:
+          '488b4a28 48890f 488b4a30 48894f10', //      store usedTicks and childrenTicks
+          '31c9 48894f08 48894f18',
+        ), //                store 0 as both system times
+        '31d2 b9',
+        ints(TICK_NS),
+        '48f7f1', //         divide by TICK_NS
+        '4805',
+        ints((BOOT_SECONDS * SECOND) / TICK_NS), // add the ticks before the lab
+        '4c89da',
+        jumpTo(end),
+      ), //                     mov rdx, r11
+      '4c89da',
+      TIMES_CALL.subarray(0, JMP.bytes),
+      jumpTo(site + JMP.bytes),
+    ),
+  );
 }
 
 /** Where the instruction now lies that a patch has overwritten at `address`, if one has. */
@@ -80,14 +102,26 @@ export function movedInstruction({ tracee, ranges }: AddressSpace, address: numb
  * flags, and uses no stack, of which a goroutine may have none to spare. */
 function readCounter(sizeBytes: number): Buffer {
   return machineCode(
-    '9f 0f90c0', LOAD_PAGE, '894218', CHECK_READINGS, //       lahf; seto al; mov [savedFlags], eax
-    jumpOver(JUMP.IF_NOT_BELOW, TAKE_READING,
-      '48b8', longs(BOOT_SECONDS * SECOND), '480302', //       mov rax, boot; add rax, [now]
-      '4869c0', ints(CPU.gigahertz), '48894220', //            imul rax, gigahertz; mov [counter], rax
-      RESTORE_FLAGS, '8b4220 8b5224', //                       load eax and edx from [counter]
+    '9f 0f90c0',
+    LOAD_PAGE,
+    '894218',
+    CHECK_READINGS, //       lahf; seto al; mov [savedFlags], eax
+    jumpOver(
+      JUMP.IF_NOT_BELOW,
+      TAKE_READING,
+      '48b8',
+      longs(BOOT_SECONDS * SECOND),
+      '480302', //       mov rax, boot; add rax, [now]
+      '4869c0',
+      ints(CPU.gigahertz),
+      '48894220', //            imul rax, gigahertz; mov [counter], rax
+      RESTORE_FLAGS,
+      '8b4220 8b5224', //                       load eax and edx from [counter]
       sizeBytes === RDTSC_BYTES ? '0f1f440000' : 'b900000000', // nop, or mov ecx, 0
-      Buffer.of(JUMP.ALWAYS, RESTORE_FLAGS.length + sizeBytes)),
-    RESTORE_FLAGS);
+      Buffer.of(JUMP.ALWAYS, RESTORE_FLAGS.length + sizeBytes),
+    ),
+    RESTORE_FLAGS,
+  );
 }
 
 function jumpTo(address: number): Buffer {

@@ -11,14 +11,55 @@ import { roomForFrame, savedStack, writeFrame } from '../../signals/stack.js';
 import { REGISTER } from './registers.js';
 
 /** Offsets in the frame. */
-const AT = { context: 8, stack: 24, registers: 48, segments: 192, error: 200, trap: 208, oldMask: 216,
-  faultAddress: 224, vectorsPointer: 232, mask: 304, info: 312, vectors: 456 } as const;
+const AT = {
+  context: 8,
+  stack: 24,
+  registers: 48,
+  segments: 192,
+  error: 200,
+  trap: 208,
+  oldMask: 216,
+  faultAddress: 224,
+  vectorsPointer: 232,
+  mask: 304,
+  info: 312,
+  vectors: 456,
+} as const;
 /** In the order of `struct sigcontext`. */
-const SAVED = (['R8', 'R9', 'R10', 'R11', 'R12', 'R13', 'R14', 'R15', 'RDI', 'RSI', 'RBP', 'RBX', 'RDX', 'RAX', 'RCX',
-  'RSP', 'RIP', 'FLAGS'] as const).map((name) => REGISTER[name]);
+const SAVED = (
+  [
+    'R8',
+    'R9',
+    'R10',
+    'R11',
+    'R12',
+    'R13',
+    'R14',
+    'R15',
+    'RDI',
+    'RSI',
+    'RBP',
+    'RBX',
+    'RDX',
+    'RAX',
+    'RCX',
+    'RSP',
+    'RIP',
+    'FLAGS',
+  ] as const
+).map((name) => REGISTER[name]);
 /** Offsets in the XSAVE area, which is kept up to the end of AVX-512. */
-const VECTORS = { lastInstruction: 6, control: 24, controlMask: 28, registers: 32, reserved: 416, features: 464,
-  header: 512, extended: 576, end: 2688 } as const;
+const VECTORS = {
+  lastInstruction: 6,
+  control: 24,
+  controlMask: 28,
+  registers: 32,
+  reserved: 416,
+  features: 464,
+  header: 512,
+  extended: 576,
+  end: 2688,
+} as const;
 const LEGACY_FEATURES = 3;
 const RED_ZONE_BYTES = 128;
 const ALIGNMENT = 64;
@@ -32,7 +73,12 @@ export const FRAME_BYTES = AT.vectors + VECTORS.end + ALIGNMENT;
 
 /** Makes the thread go on in a handler. Returns false if its stack has no room. */
 export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mask: bigint): boolean {
-  const { registers, process: { space: { tracee } } } = thread;
+  const {
+    registers,
+    process: {
+      space: { tracee },
+    },
+  } = thread;
   const { bottom, top } = roomForFrame(thread, action, RED_ZONE_BYTES);
   const start = Math.floor((top - VECTORS.end) / ALIGNMENT) * ALIGNMENT - AT.vectors;
   if (start <= bottom) return false;
@@ -40,7 +86,8 @@ export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mas
   putLong(frame, 0, action.restorer);
   savedStack(thread).copy(frame, AT.stack);
   SAVED.forEach((register, index) =>
-    registers.bytes.copy(frame, AT.registers + 8 * index, 8 * register, 8 * register + 8));
+    registers.bytes.copy(frame, AT.registers + 8 * index, 8 * register, 8 * register + 8),
+  );
   frame.writeBigUInt64LE(USER_SEGMENTS, AT.segments);
   if (info[0] === SIGNAL.SEGV && info.readInt32LE(8) > 0) {
     putLong(frame, AT.trap, PAGE_FAULT.trap);
@@ -68,10 +115,17 @@ export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mas
 
 /** rt_sigreturn(2). Throws a {@link CallError} if the frame is damaged. */
 export function popFrame(thread: GuestThread): void {
-  const { registers, memory, process: { space: { tracee } } } = thread;
+  const {
+    registers,
+    memory,
+    process: {
+      space: { tracee },
+    },
+  } = thread;
   const frame = memory.read(registers.get(REGISTER.RSP) - AT.context, AT.info);
   SAVED.forEach((register, index) =>
-    frame.copy(registers.bytes, 8 * register, AT.registers + 8 * index, AT.registers + 8 * index + 8));
+    frame.copy(registers.bytes, 8 * register, AT.registers + 8 * index, AT.registers + 8 * index + 8),
+  );
   thread.signals.mask = maskIn(frame, AT.mask);
   const vectorsAt = longAt(frame, AT.vectorsPointer);
   if (vectorsAt === 0) return;
@@ -82,7 +136,9 @@ export function popFrame(thread: GuestThread): void {
 /** Leaves out what depends on the processor, or on when the real kernel last switched tasks. */
 function saveVectors(vectors: Buffer, saved: Buffer): void {
   vectors.copy(saved);
-  saved.fill(0, VECTORS.lastInstruction, VECTORS.control).fill(0, VECTORS.controlMask, VECTORS.registers)
+  saved
+    .fill(0, VECTORS.lastInstruction, VECTORS.control)
+    .fill(0, VECTORS.controlMask, VECTORS.registers)
     .fill(0, VECTORS.reserved, VECTORS.extended);
 }
 

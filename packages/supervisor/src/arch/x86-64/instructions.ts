@@ -16,15 +16,36 @@ const INSTRUCTION_BYTES_MAX = 5;
 const OPERAND_SIZE = 0x66;
 const REX = { first: 0x40, W: 8, B: 1 } as const;
 /** In the order in which instructions number them. */
-const NUMBERED = (['RAX', 'RCX', 'RDX', 'RBX', 'RSP', 'RBP', 'RSI', 'RDI', 'R8', 'R9', 'R10', 'R11', 'R12', 'R13',
-  'R14', 'R15'] as const).map((name) => REGISTER[name]);
+const NUMBERED = (
+  [
+    'RAX',
+    'RCX',
+    'RDX',
+    'RBX',
+    'RSP',
+    'RBP',
+    'RSI',
+    'RDI',
+    'R8',
+    'R9',
+    'R10',
+    'R11',
+    'R12',
+    'R13',
+    'R14',
+    'R15',
+  ] as const
+).map((name) => REGISTER[name]);
 const FLAGS = { CARRY: 1, ARITHMETIC: 0x8d5 } as const;
 
 /** Plays the instruction at which a thread has faulted, if it is one of these. */
 export function emulateInstruction(thread: GuestThread, info: Buffer): boolean {
   const isRefused = info[0] === SIGNAL.SEGV && info.readInt32LE(8) === SI.KERNEL;
   if (!isRefused && info[0] !== SIGNAL.ILL) return false;
-  const { registers, process: { space } } = thread;
+  const {
+    registers,
+    process: { space },
+  } = thread;
   const at = registers.get(REGISTER.RIP);
   const moved = isRefused ? undefined : movedInstruction(space, at);
   if (moved !== undefined) {
@@ -40,10 +61,14 @@ export function emulateInstruction(thread: GuestThread, info: Buffer): boolean {
 /** These three return the size of the instruction, or 0 if it is another one. */
 function playCpuid({ registers, container }: GuestThread, code: Buffer): number {
   if (code[0] !== 0x0f || code[1] !== 0xa2) return 0;
-  const leaf = cpuid(processorOf(container.processor), registers.words[2 * REGISTER.RAX]! >>> 0,
-    registers.words[2 * REGISTER.RCX]!);
+  const leaf = cpuid(
+    processorOf(container.processor),
+    registers.words[2 * REGISTER.RAX]! >>> 0,
+    registers.words[2 * REGISTER.RCX]!,
+  );
   [REGISTER.RAX, REGISTER.RBX, REGISTER.RCX, REGISTER.RDX].forEach((register, index) =>
-    registers.set(register, leaf[index]!));
+    registers.set(register, leaf[index]!),
+  );
   return 2;
 }
 
@@ -69,6 +94,6 @@ function playRandom({ registers, container }: GuestThread, code: Buffer): number
   const register = NUMBERED[(modrm & 7) + 8 * (rex & REX.B)]!;
   if (!isShort) registers.set(register, 0);
   container.randomBytes((rex & REX.W) !== 0 ? 8 : isShort ? 2 : 4).copy(registers.bytes, 8 * register);
-  registers.set(REGISTER.FLAGS, registers.get(REGISTER.FLAGS) & ~FLAGS.ARITHMETIC | FLAGS.CARRY);
+  registers.set(REGISTER.FLAGS, (registers.get(REGISTER.FLAGS) & ~FLAGS.ARITHMETIC) | FLAGS.CARRY);
   return Number(isShort) + Number(rex !== 0) + 3;
 }

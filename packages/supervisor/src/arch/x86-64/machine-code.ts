@@ -2,8 +2,9 @@
 
 /** Instructions from their bytes, of which texts are hexadecimal. */
 export function machineCode(...parts: readonly (string | Buffer)[]): Buffer {
-  return Buffer.concat(parts.map((part) =>
-    (typeof part === 'string' ? Buffer.from(part.replaceAll(' ', ''), 'hex') : part)));
+  return Buffer.concat(
+    parts.map((part) => (typeof part === 'string' ? Buffer.from(part.replaceAll(' ', ''), 'hex') : part)),
+  );
 }
 
 /** Opcodes of short jumps. */

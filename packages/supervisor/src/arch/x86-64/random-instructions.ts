@@ -11,8 +11,10 @@ const OPCODE = Buffer.from([0x0f, 0xc7]);
 const FIRST_MODRM = 0xf0;
 const MOVES_MAX = 3;
 /** As hexadecimal bytes: a move between a register and memory or a constant, which changes no flags. */
-const MOVE = new RegExp('^(?:66)?(?:4.)?(?:b[89a-f].{8}|8[9b]'
-  + '(?:[c-f].|[0-3][4c]..|[0-3][5d].{8}|[0-3].|[4-7][4c].{4}|[4-7]...|[89ab][4c].{10}|[89ab].{9}))');
+const MOVE = new RegExp(
+  '^(?:66)?(?:4.)?(?:b[89a-f].{8}|8[9b]'
+    + '(?:[c-f].|[0-3][4c]..|[0-3][5d].{8}|[0-3].|[4-7][4c].{4}|[4-7]...|[89ab][4c].{10}|[89ab].{9}))',
+);
 /** A jump, move or set that depends on the carry flag, or an addition of it. */
 const USES_CARRY = /^(?:7[23]|(?:4.)?(?:0f[489][23]|83d[0-7]00))/;
 /** A jump whose distance would hold the opcode. */

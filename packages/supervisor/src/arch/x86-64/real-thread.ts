@@ -11,7 +11,10 @@ const NT = { PRFPREG: 2, X86_XSTATE: 0x202 } as const;
 const LEGACY_BYTES = 512;
 
 export class X86RealThread implements RealThread {
-  constructor(private readonly tracer: Tracer, private readonly pid: number) {}
+  constructor(
+    private readonly tracer: Tracer,
+    private readonly pid: number,
+  ) {}
 
   write(registers: Registers): void {
     // Without a call's number, the real kernel restarts nothing.
@@ -38,7 +41,8 @@ export class X86RealThread implements RealThread {
   /** Linux loads the x87 and SSE registers alone much faster than all, and the others are seldom in use at a call. */
   writeVectors(vectors: PinnedMemory, present?: Buffer): boolean {
     const { length } = vectors.bytes;
-    const keepsExtended = length > EXTENDED_VECTORS_AT
+    const keepsExtended =
+      length > EXTENDED_VECTORS_AT
       && present?.compare(vectors.bytes, EXTENDED_VECTORS_AT, length, EXTENDED_VECTORS_AT, length) === 0;
     if (keepsExtended) return this.tracer.ptrace(PTRACE.SETFPREGS, this.pid, 0, vectors.address) === 0;
     return this.move(PTRACE.SETREGSET, vectors) >= 0;

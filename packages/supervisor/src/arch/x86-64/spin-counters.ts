@@ -28,14 +28,18 @@ const WATCH = { 32: 0xf_0001, 64: 0xb_0001 } as const;
 /** ADD, SUB, INC and DEC of 32 or 64 bits in memory, with LOCK or in thread-local storage. */
 const ADDITION = /^(?:f0|64)?(?:4(.))?(?:01|29|8[13](?:[048][0-7]|[26a][89a-f])|ff[048].)/;
 /** Conditional jumps, moves and sets, ADC, SBB, rotations through the carry, and the rare rest. */
-const READS_FLAGS = new RegExp('^(?:[23]e|6[4-7]|f[023]|4.)*'
-  + '(?:7.|0f[489]|0f38|1[0-58-d]|(?:8[013]|c[01]|d[0-3])[159d]|9f|f5|e[01]|d[ab][cd])');
+const READS_FLAGS = new RegExp(
+  '^(?:[23]e|6[4-7]|f[023]|4.)*' + '(?:7.|0f[489]|0f38|1[0-58-d]|(?:8[013]|c[01]|d[0-3])[159d]|9f|f5|e[01]|d[ab][cd])',
+);
 /** ADD, OR, AND, SUB, XOR, CMP and TEST. */
 const SETS_FLAGS = /^(?:6[46]|f0|4.)*(?:[023][0-58-d]|8[01345]|a[89]|f[67][048c][0-7])/;
 
 /** Gives the counters in the changed stretches their chosen values. Undefined if nothing else changes there. */
-export function settleCounters(thread: SteppedThread, round: Round, changed: readonly Stretch[]):
-Departure | undefined {
+export function settleCounters(
+  thread: SteppedThread,
+  round: Round,
+  changed: readonly Stretch[],
+): Departure | undefined {
   if (changed.length > COUNTERS_MAX) return 'computes';
   const copies = changed.map(({ start, end }) => Buffer.from(thread.read(start, end - start)));
   const departure = round();
@@ -50,8 +54,8 @@ Departure | undefined {
     counters.push(counter);
   }
   // A counter of 32 bits may have wrapped, and then tells the round only if it goes through all values.
-  const reference = counters.find(({ bits }) => bits === 64)
-    ?? counters.find(({ increment }) => increment === 1n || increment === -1n);
+  const reference =
+    counters.find(({ bits }) => bits === 64) ?? counters.find(({ increment }) => increment === 1n || increment === -1n);
   if (reference === undefined) return 'computes';
   const present = roundOf(valueOf(thread, reference), reference.increment);
   const rounds = BigInt.asUintN(ROUNDS.bits, ROUNDS.chosen - present);
@@ -85,9 +89,16 @@ function counterAt(thread: SteppedThread, round: Round, address: number): Counte
 }
 
 /** Follows one round with a hardware watchpoint on the number. Where the machine has none, the answer is no. */
-function isOnlyAddedTo(thread: SteppedThread, round: Round, address: number, bits: Counter['bits']):
-boolean | Departure {
-  const { pid, machine: { tracer } } = thread.tracee;
+function isOnlyAddedTo(
+  thread: SteppedThread,
+  round: Round,
+  address: number,
+  bits: Counter['bits'],
+): boolean | Departure {
+  const {
+    pid,
+    machine: { tracer },
+  } = thread.tracee;
   const instructions: string[] = [];
   const accesses: number[] = [];
   tracer.ptrace(PTRACE.POKEUSER, pid, DEBUG_REGISTER.address, address);
@@ -99,13 +110,18 @@ boolean | Departure {
     instructions.push(thread.instruction);
   });
   tracer.ptrace(PTRACE.POKEUSER, pid, DEBUG_REGISTER.control, 0);
-  return departure ?? (accesses.length > 0 && accesses.every((place) => {
-    const addition = ADDITION.exec(instructions[place]!);
-    const isWide = parseInt(addition?.[1] ?? '0', 16) >= 8;
-    const next = [...instructions.slice(place + 1), ...instructions]
-      .find((each) => READS_FLAGS.test(each) || SETS_FLAGS.test(each));
-    return addition !== null && isWide === (bits === 64) && !READS_FLAGS.test(next ?? '');
-  }));
+  return (
+    departure
+    ?? (accesses.length > 0
+      && accesses.every((place) => {
+        const addition = ADDITION.exec(instructions[place]!);
+        const isWide = parseInt(addition?.[1] ?? '0', 16) >= 8;
+        const next = [...instructions.slice(place + 1), ...instructions].find(
+          (each) => READS_FLAGS.test(each) || SETS_FLAGS.test(each),
+        );
+        return addition !== null && isWide === (bits === 64) && !READS_FLAGS.test(next ?? '');
+      }))
+  );
 }
 
 function valueOf(thread: SteppedThread, { address, bits }: Omit<Counter, 'increment'>): bigint {
@@ -116,5 +132,5 @@ function valueOf(thread: SteppedThread, { address, bits }: Omit<Counter, 'increm
 /** The quotient, rounded down, which grows by one with each round. */
 function roundOf(value: bigint, increment: bigint): bigint {
   const quotient = value / increment;
-  return value % increment !== 0n && (value < 0n) !== (increment < 0n) ? quotient - 1n : quotient;
+  return value % increment !== 0n && value < 0n !== increment < 0n ? quotient - 1n : quotient;
 }

@@ -16,5 +16,10 @@ const CODE = machineCode(
   'cc', //                   done: int3
 );
 
-export const stub: StubCode = { code: CODE, oneCall: STUB_CODE + 0x07, callList: STUB_CODE + 0x10,
-  listRegister: REGISTER.RBX, afterListedCall: STUB_CODE + 0x32 };
+export const stub: StubCode = {
+  code: CODE,
+  oneCall: STUB_CODE + 0x07,
+  callList: STUB_CODE + 0x10,
+  listRegister: REGISTER.RBX,
+  afterListedCall: STUB_CODE + 0x32,
+};

@@ -6,10 +6,31 @@ import type { Result, Thread } from '../../contract.js';
 import { Master, TerminalSide } from './pty.js';
 import { TERMIOS, type Tty, controllingTty, startingTty } from './tty.js';
 
-const REQUEST = { GETS: 0x5401, SETS: 0x5402, SETSW: 0x5403, SETSF: 0x5404, SBRK: 0x5409, XONC: 0x540a, FLSH: 0x540b,
-  SCTTY: 0x540e, GPGRP: 0x540f, SPGRP: 0x5410, OUTQ: 0x5411, GWINSZ: 0x5413, SWINSZ: 0x5414, NOTTY: 0x5422,
-  GETD: 0x5424, GSID: 0x5429, GPTPEER: 0x5441, GPTN: 0x8004_5430, SPTLCK: 0x4004_5431, GETS2: 0x802c_542a,
-  SETS2: 0x402c_542b, SETSW2: 0x402c_542c, SETSF2: 0x402c_542d } as const;
+const REQUEST = {
+  GETS: 0x5401,
+  SETS: 0x5402,
+  SETSW: 0x5403,
+  SETSF: 0x5404,
+  SBRK: 0x5409,
+  XONC: 0x540a,
+  FLSH: 0x540b,
+  SCTTY: 0x540e,
+  GPGRP: 0x540f,
+  SPGRP: 0x5410,
+  OUTQ: 0x5411,
+  GWINSZ: 0x5413,
+  SWINSZ: 0x5414,
+  NOTTY: 0x5422,
+  GETD: 0x5424,
+  GSID: 0x5429,
+  GPTPEER: 0x5441,
+  GPTN: 0x8004_5430,
+  SPTLCK: 0x4004_5431,
+  GETS2: 0x802c_542a,
+  SETS2: 0x402c_542b,
+  SETSW2: 0x402c_542c,
+  SETSF2: 0x402c_542d,
+} as const;
 const TCOFLUSH = 1;
 /** What `struct termios2` adds. */
 const SPEEDS = ints(38_400, 38_400);
@@ -21,23 +42,44 @@ export function terminalIoctl(thread: Thread, description: Description, request:
   if (tty === undefined) return 'ENOTTY';
   const { terminal } = tty;
   switch (request) {
-    case REQUEST.GETS: return void memory.write(at, tty.settings);
-    case REQUEST.GETS2: return void memory.write(at, Buffer.concat([tty.settings, SPEEDS]));
-    case REQUEST.SETS: case REQUEST.SETSW: case REQUEST.SETS2: case REQUEST.SETSW2: return configure(thread, tty, at);
-    case REQUEST.SETSF: case REQUEST.SETSF2:
+    case REQUEST.GETS:
+      return void memory.write(at, tty.settings);
+    case REQUEST.GETS2:
+      return void memory.write(at, Buffer.concat([tty.settings, SPEEDS]));
+    case REQUEST.SETS:
+    case REQUEST.SETSW:
+    case REQUEST.SETS2:
+    case REQUEST.SETSW2:
+      return configure(thread, tty, at);
+    case REQUEST.SETSF:
+    case REQUEST.SETSF2:
       terminal.discardInput();
       return configure(thread, tty, at);
-    case REQUEST.FLSH: return at === TCOFLUSH ? undefined : void terminal.discardInput();
+    case REQUEST.FLSH:
+      return at === TCOFLUSH ? undefined : void terminal.discardInput();
     // Output never waits for a line.
-    case REQUEST.SBRK: case REQUEST.XONC: return undefined;
-    case REQUEST.OUTQ: case REQUEST.GETD: return void memory.writeInt(at, 0);
-    case REQUEST.GWINSZ: return void memory.write(at, ints(terminal.rows | terminal.columns << 16, 0));
-    case REQUEST.SWINSZ: return void terminal.resize(memory.readInt(at) & 0xffff, memory.readInt(at) >>> 16);
-    case REQUEST.GPTN: case REQUEST.SPTLCK: case REQUEST.GPTPEER:
+    case REQUEST.SBRK:
+    case REQUEST.XONC:
+      return undefined;
+    case REQUEST.OUTQ:
+    case REQUEST.GETD:
+      return void memory.writeInt(at, 0);
+    case REQUEST.GWINSZ:
+      return void memory.write(at, ints(terminal.rows | (terminal.columns << 16), 0));
+    case REQUEST.SWINSZ:
+      return void terminal.resize(memory.readInt(at) & 0xffff, memory.readInt(at) >>> 16);
+    case REQUEST.GPTN:
+    case REQUEST.SPTLCK:
+    case REQUEST.GPTPEER:
       return description instanceof Master ? onMaster(thread, description, request, at) : 'ENOTTY';
-    case REQUEST.SCTTY: return acquire(thread, tty);
-    case REQUEST.GPGRP: case REQUEST.SPGRP: case REQUEST.GSID: case REQUEST.NOTTY:
-      return description instanceof Master || controllingTty(thread) === tty ? controlJobs(thread, tty, request, at)
+    case REQUEST.SCTTY:
+      return acquire(thread, tty);
+    case REQUEST.GPGRP:
+    case REQUEST.SPGRP:
+    case REQUEST.GSID:
+    case REQUEST.NOTTY:
+      return description instanceof Master || controllingTty(thread) === tty
+        ? controlJobs(thread, tty, request, at)
         : 'ENOTTY';
     default:
       thread.unsupported(`ioctl 0x${request.toString(16)} of a terminal`);
@@ -57,7 +99,8 @@ function onMaster(thread: Thread, master: Master, request: number, at: number): 
     return undefined;
   }
   const slave = master.openSlave(thread, at);
-  return typeof slave === 'string' ? slave
+  return typeof slave === 'string'
+    ? slave
     : thread.sys.descriptors.add(slave, { closeOnExec: (at & OPEN.CLOEXEC) !== 0 });
 }
 

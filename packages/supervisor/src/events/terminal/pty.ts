@@ -21,20 +21,32 @@ export function terminalNodeAt(thread: Thread, path: string): KernelNode | undef
   const { numbered } = terminalsOf(thread.container);
   const slaveOf = (tty: Tty | undefined): Description | Errno => (tty === undefined ? 'ENXIO' : new Slave(tty));
   switch (path) {
-    case '/dev/tty': return { kind: 'device', number: DEVICE.TTY, open: () => slaveOf(controllingTty(thread)) };
-    case '/dev/ptmx': case '/dev/pts/ptmx':
-      return { kind: 'device', number: DEVICE.MASTER,
-        open: () => (numbered.size < TERMINALS_MAX ? new Master(thread.container) : 'ENOSPC') };
+    case '/dev/tty':
+      return { kind: 'device', number: DEVICE.TTY, open: () => slaveOf(controllingTty(thread)) };
+    case '/dev/ptmx':
+    case '/dev/pts/ptmx':
+      return {
+        kind: 'device',
+        number: DEVICE.MASTER,
+        open: () => (numbered.size < TERMINALS_MAX ? new Master(thread.container) : 'ENOSPC'),
+      };
     case '/dev/pts':
-      return { kind: 'folder',
-        names: () => [...startingTty(thread) ? ['0'] : [], ...[...numbered.keys()].map(String), 'ptmx'] };
+      return {
+        kind: 'folder',
+        names: () => [...(startingTty(thread) ? ['0'] : []), ...[...numbered.keys()].map(String), 'ptmx'],
+      };
     case '/dev/pts/0':
       return startingTty(thread) && { kind: 'device', number: DEVICE.SLAVES, open: () => slaveOf(startingTty(thread)) };
     default: {
       const number = Number(/^\/dev\/pts\/([1-9]\d*)$/.exec(path)?.[1]);
       const tty = numbered.get(number);
-      return tty && { kind: 'device', number: DEVICE.SLAVES + number,
-        open: (flags) => MASTERS.get(tty)!.openSlave(thread, flags) };
+      return (
+        tty && {
+          kind: 'device',
+          number: DEVICE.SLAVES + number,
+          open: (flags) => MASTERS.get(tty)!.openSlave(thread, flags),
+        }
+      );
     }
   }
 }
@@ -73,7 +85,9 @@ export class Master extends TerminalSide {
     MASTERS.set(this.tty, this);
   }
 
-  get hasRoom(): boolean { return this.screen.length < SCREEN_BYTES; }
+  get hasRoom(): boolean {
+    return this.screen.length < SCREEN_BYTES;
+  }
 
   /** A session leader that has no controlling terminal gets this one. */
   openSlave(thread: Thread, flags: number): Description | Errno {
@@ -117,7 +131,7 @@ export class Master extends TerminalSide {
   }
 
   private notifySlaves(): void {
-    for (const slave of [...this.slaves ?? []]) slave.notify();
+    for (const slave of [...(this.slaves ?? [])]) slave.notify();
   }
 }
 
@@ -131,7 +145,7 @@ class Slave extends TerminalSide {
 
   constructor(readonly tty: Tty) {
     super();
-    const master = this.master = MASTERS.get(tty);
+    const master = (this.master = MASTERS.get(tty));
     this.path = `/dev/pts/${master?.number ?? 0}`;
     if (master !== undefined) (master.slaves ??= new Set()).add(this);
   }
@@ -158,7 +172,10 @@ class Slave extends TerminalSide {
   }
 
   protected readiness(): number {
-    const { master, tty: { terminal } } = this;
+    const {
+      master,
+      tty: { terminal },
+    } = this;
     if (master?.isGone === true) return POLL.IN | POLL.OUT | POLL.ERR | POLL.HUP;
     // The terminal has one listener, which is whoever asked last.
     if (master === undefined) terminal.onReadable = () => this.notify();

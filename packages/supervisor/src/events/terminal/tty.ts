@@ -12,11 +12,19 @@ const OPOST_ONLCR = 0x5;
 const LOCAL = { ISIG: 0x1, ICANON: 0x2, ECHO: 0x8 } as const;
 const CHARACTER = { INTR: 0, ERASE: 2, EOF: 4, MIN: 6 } as const;
 /** tty_std_termios. */
-const INITIAL = Buffer.concat([ints(0x500, OPOST_ONLCR, 0xbf, 0x8a3b),
-  Buffer.of(0, 0x03, 0x1c, 0x7f, 0x15, 0x04, 0, 1, 0, 0x11, 0x13, 0x1a, 0, 0x12, 0x0f, 0x17, 0x16)], TERMIOS.LENGTH);
+const INITIAL = Buffer.concat(
+  [
+    ints(0x500, OPOST_ONLCR, 0xbf, 0x8a3b),
+    Buffer.of(0, 0x03, 0x1c, 0x7f, 0x15, 0x04, 0, 1, 0, 0x11, 0x13, 0x1a, 0, 0x12, 0x0f, 0x17, 0x16),
+  ],
+  TERMIOS.LENGTH,
+);
 
 /** The terminals that guests of a container have used, and the number of each pseudo-terminal that is open. */
-interface Terminals { readonly known: Map<Terminal, Tty>; readonly numbered: Map<number, Tty> }
+interface Terminals {
+  readonly known: Map<Terminal, Tty>;
+  readonly numbered: Map<number, Tty>;
+}
 
 const BY_CONTAINER = new WeakMap<Container, Terminals>();
 
@@ -36,8 +44,9 @@ export function startingTty({ sys: { terminal }, container, process }: Thread): 
 
 /** The controlling terminal of a thread's session, if any. */
 export function controllingTty(thread: Thread): Tty | undefined {
-  return [...terminalsOf(thread.container).numbered.values(), startingTty(thread)]
-    .find((tty) => tty?.sessionId === thread.process.sessionId);
+  return [...terminalsOf(thread.container).numbered.values(), startingTty(thread)].find(
+    (tty) => tty?.sessionId === thread.process.sessionId,
+  );
 }
 
 /** The state of one terminal. */
@@ -47,11 +56,17 @@ export class Tty {
   private termios: Buffer = INITIAL;
 
   /** `sessionId`: the session whose controlling terminal it is; 0 for none. */
-  constructor(readonly terminal: Terminal, private readonly container: Container, public sessionId: number) {
+  constructor(
+    readonly terminal: Terminal,
+    private readonly container: Container,
+    public sessionId: number,
+  ) {
     this.groupId = sessionId;
   }
 
-  get settings(): Buffer { return this.termios; }
+  get settings(): Buffer {
+    return this.termios;
+  }
 
   /** tcsetattr(3). Returns false if a setting that matters has no effect. */
   configure(termios: Buffer): boolean {
@@ -64,8 +79,10 @@ export class Tty {
     terminal.mapsReturn = (termios.readUInt32LE(TERMIOS.INPUT) & ICRNL) !== 0;
     terminal.mapsNewline = (termios.readUInt32LE(TERMIOS.OUTPUT) & OPOST_ONLCR) === OPOST_ONLCR;
     if (!terminal.lineEditing) terminal.releaseLine();
-    const active = [...terminal.keySignals ? [CHARACTER.INTR] : [],
-      ...terminal.lineEditing ? [CHARACTER.ERASE, CHARACTER.EOF] : [CHARACTER.MIN]];
+    const active = [
+      ...(terminal.keySignals ? [CHARACTER.INTR] : []),
+      ...(terminal.lineEditing ? [CHARACTER.ERASE, CHARACTER.EOF] : [CHARACTER.MIN]),
+    ];
     return active.every((place) => termios[TERMIOS.CHARACTERS + place] === INITIAL[TERMIOS.CHARACTERS + place]);
   }
 

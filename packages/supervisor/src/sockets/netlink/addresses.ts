@@ -11,8 +11,14 @@ import { type Change, FLAG, type Listed, type ObjectKind, SCOPES, requiredLink }
 
 const HEAD = { PREFIX: 1, FLAGS: 2, LINK: 4, LENGTH: 8 } as const;
 const IFA = { ADDRESS: 1, LOCAL: 2, LABEL: 3, BROADCAST: 4, CACHEINFO: 6, FLAGS: 8 } as const;
-const FLAGS = { secondary: 0x01, nodad: 0x02, duplicate: 0x48, tentative: 0x40, preferred: 0,
-  permanent: 0x80 } as const;
+const FLAGS = {
+  secondary: 0x01,
+  nodad: 0x02,
+  duplicate: 0x48,
+  tentative: 0x40,
+  preferred: 0,
+  permanent: 0x80,
+} as const;
 /** Lifetimes without end. */
 const FOREVER = ints(-1, -1, 0, 0);
 /** RFC 3021. */
@@ -20,10 +26,15 @@ const BROADCAST_PREFIX_MAX = 30;
 
 /** Those of IPv4 are listed first. */
 export const ADDRESSES: ObjectKind = {
-  name: 'address', type: 20, headBytes: HEAD.LENGTH, groups: { [FAMILY.ipv4]: 5, [FAMILY.ipv6]: 9 },
+  name: 'address',
+  type: 20,
+  headBytes: HEAD.LENGTH,
+  groups: { [FAMILY.ipv4]: 5, [FAMILY.ipv6]: 9 },
   events: /^(Address|Link)/,
-  list: (net) => [...net.links().flatMap((link) => link.addresses.map((row) => listed(link, row))),
-    ...net.links().flatMap((link) => listed6(net, link))],
+  list: (net) => [
+    ...net.links().flatMap((link) => link.addresses.map((row) => listed(link, row))),
+    ...net.links().flatMap((link) => listed6(net, link)),
+  ],
   add(change) {
     const { net, body, control } = change;
     const link = requiredLink(net, body.head.readInt32LE(HEAD.LINK));
@@ -32,8 +43,10 @@ export const ADDRESSES: ObjectKind = {
     const flags = body.number(IFA.FLAGS) ?? body.head[HEAD.FLAGS]!;
     if ((flags & ~(FLAGS.nodad | FLAGS.permanent)) !== 0) change.ignore('a flag');
     reportSettings(change, link, address, prefix);
-    const refusal = typeof address === 'number' ? control.addAddress(link, address, prefix)
-      : control.addAddress6(link, address, prefix, (flags & FLAGS.nodad) !== 0);
+    const refusal =
+      typeof address === 'number'
+        ? control.addAddress(link, address, prefix)
+        : control.addAddress6(link, address, prefix, (flags & FLAGS.nodad) !== 0);
     return refusal?.errno === 'EEXIST' && (change.flags & FLAG.REPLACE) !== 0 ? undefined : refusal;
   },
   delete({ net, body, control }) {
@@ -64,19 +77,30 @@ function listed(link: LinkRow, { address, prefix }: AddressRow): Listed {
   const primary = link.addresses.find((row) => row.prefix === prefix && inSubnet(row.address, address, prefix))!;
   const flags = FLAGS.permanent | (primary.address === address ? 0 : FLAGS.secondary);
   const head = Buffer.of(FAMILY.ipv4, prefix, flags, isLoopbackIpv4(address) ? SCOPES.host : SCOPES.global);
-  const hasBroadcast = link.kind !== 'loopback' && link.addresses[0]!.address === address
-    && prefix <= BROADCAST_PREFIX_MAX;
-  return { key: [link.index, address, prefix].join(), message: message(Buffer.concat([head, ints(linkNumber(link))]), {
-    [IFA.ADDRESS]: addressBytes(address), [IFA.LOCAL]: addressBytes(address), [IFA.LABEL]: text(link.name),
-    [IFA.BROADCAST]: hasBroadcast ? addressBytes(broadcastOf(address, prefix)) : undefined,
-    [IFA.CACHEINFO]: FOREVER }) };
+  const hasBroadcast =
+    link.kind !== 'loopback' && link.addresses[0]!.address === address && prefix <= BROADCAST_PREFIX_MAX;
+  return {
+    key: [link.index, address, prefix].join(),
+    message: message(Buffer.concat([head, ints(linkNumber(link))]), {
+      [IFA.ADDRESS]: addressBytes(address),
+      [IFA.LOCAL]: addressBytes(address),
+      [IFA.LABEL]: text(link.name),
+      [IFA.BROADCAST]: hasBroadcast ? addressBytes(broadcastOf(address, prefix)) : undefined,
+      [IFA.CACHEINFO]: FOREVER,
+    }),
+  };
 }
 
 function listed6(net: NetView, link: LinkRow): Listed[] {
   return addresses6Of(net, link).map(({ address, prefix, nodad, state }) => {
     const flags = FLAGS.permanent | FLAGS[state] | (nodad ? FLAGS.nodad : 0);
     const head = Buffer.of(FAMILY.ipv6, prefix, flags, SCOPES[scopeOf(address)]);
-    return { key: [link.index, address].join(), message: message(Buffer.concat([head, ints(linkNumber(link))]),
-      { [IFA.ADDRESS]: addressBytes(address), [IFA.CACHEINFO]: FOREVER }) };
+    return {
+      key: [link.index, address].join(),
+      message: message(Buffer.concat([head, ints(linkNumber(link))]), {
+        [IFA.ADDRESS]: addressBytes(address),
+        [IFA.CACHEINFO]: FOREVER,
+      }),
+    };
   });
 }

@@ -17,11 +17,14 @@ export function aligned(sizeBytes: number): number {
 
 /** A fixed part and its attributes by type. An attribute that is undefined is left out. */
 export function message(head: Buffer, attributes: Readonly<Record<number, Buffer | undefined>>): Buffer {
-  return Buffer.concat([head, ...Object.entries(attributes).flatMap(([type, value]) => {
-    if (value === undefined) return [];
-    const sizeBytes = HEADER_BYTES + value.length;
-    return [Buffer.concat([ints(sizeBytes | Number(type) << 16), value], aligned(sizeBytes))];
-  })]);
+  return Buffer.concat([
+    head,
+    ...Object.entries(attributes).flatMap(([type, value]) => {
+      if (value === undefined) return [];
+      const sizeBytes = HEADER_BYTES + value.length;
+      return [Buffer.concat([ints(sizeBytes | (Number(type) << 16)), value], aligned(sizeBytes))];
+    }),
+  ]);
 }
 
 /** The value of a string attribute. */
@@ -48,8 +51,10 @@ export class Body {
 
   /** The types of the attributes that nobody has read, such as `13` or the nested `18.2.5`. */
   get unread(): string[] {
-    return [...[...this.values.keys()].filter((type) => !this.read.has(type)).map(String),
-      ...this.children.flatMap(([type, child]) => child.unread.map((inner) => `${type}.${inner}`))];
+    return [
+      ...[...this.values.keys()].filter((type) => !this.read.has(type)).map(String),
+      ...this.children.flatMap(([type, child]) => child.unread.map((inner) => `${type}.${inner}`)),
+    ];
   }
 
   bytes(type: number, leastBytes = 0): Buffer | undefined {
@@ -63,9 +68,15 @@ export class Body {
     return this.bytes(type, sizeBytes)?.readUIntLE(0, sizeBytes);
   }
 
-  text(type: number): string | undefined { return this.bytes(type)?.toString().split('\0')[0]; }
-  mac(type: number): number | undefined { return this.bytes(type, MAC_BYTES)?.readUIntBE(0, MAC_BYTES); }
-  ipv4(type: number): number | undefined { return this.bytes(type, 4)?.readUInt32BE(); }
+  text(type: number): string | undefined {
+    return this.bytes(type)?.toString().split('\0')[0];
+  }
+  mac(type: number): number | undefined {
+    return this.bytes(type, MAC_BYTES)?.readUIntBE(0, MAC_BYTES);
+  }
+  ipv4(type: number): number | undefined {
+    return this.bytes(type, 4)?.readUInt32BE();
+  }
 
   /** An address of the family with which the head begins. The default is the unspecified one. */
   address(type: number): Address {

@@ -10,9 +10,25 @@ import { type Change, requiredLink } from './object-kind.js';
 /** The offsets in `struct ifinfomsg`. */
 export const LINK_HEAD = { NUMBER: 4, FLAGS: 8, CHANGE: 12, LENGTH: 16 } as const;
 /** The attributes of a link. */
-export const IFLA = { ADDRESS: 1, BROADCAST: 2, IFNAME: 3, MTU: 4, LINK: 5, QDISC: 6, STATS: 7, MASTER: 10, TXQLEN: 13,
-  OPERSTATE: 16, LINKMODE: 17, LINKINFO: 18, NET_NS_PID: 19, STATS64: 23, GROUP: 27, NET_NS_FD: 28,
-  LINK_NETNSID: 37 } as const;
+export const IFLA = {
+  ADDRESS: 1,
+  BROADCAST: 2,
+  IFNAME: 3,
+  MTU: 4,
+  LINK: 5,
+  QDISC: 6,
+  STATS: 7,
+  MASTER: 10,
+  TXQLEN: 13,
+  OPERSTATE: 16,
+  LINKMODE: 17,
+  LINKINFO: 18,
+  NET_NS_PID: 19,
+  STATS64: 23,
+  GROUP: 27,
+  NET_NS_FD: 28,
+  LINK_NETNSID: 37,
+} as const;
 const INFO = { KIND: 1, DATA: 2 } as const;
 const DATA = { PEER: 1, ID: 1, MODE: 1, IPVLAN_FLAGS: 2, VXLAN_LOCAL: 4, VXLAN_PORT: 15 } as const;
 /** Each has one bit, in this order. */
@@ -31,12 +47,19 @@ function settingsOf({ kind, base }: LinkRow): Record<number, Buffer> | undefined
   const short = (value: number): Buffer => ints(value).subarray(0, 2);
   const placeOf = (names: readonly string[], name = ''): number => Math.max(0, names.indexOf(name));
   switch (kind) {
-    case 'macvlan': return { [DATA.MODE]: ints(1 << placeOf(MACVLAN_MODES, base.mode)) };
-    case 'ipvlan': return { [DATA.MODE]: short(placeOf(IPVLAN_MODES, base.mode)),
-      [DATA.IPVLAN_FLAGS]: short(placeOf(IPVLAN_FLAGS, base.flag)) };
-    case 'vlan': return { [DATA.ID]: short(base.vlan) };
-    case 'vxlan': return { [DATA.ID]: ints(base.vni), [DATA.VXLAN_PORT]: short(base.port).swap16() };
-    default: return undefined;
+    case 'macvlan':
+      return { [DATA.MODE]: ints(1 << placeOf(MACVLAN_MODES, base.mode)) };
+    case 'ipvlan':
+      return {
+        [DATA.MODE]: short(placeOf(IPVLAN_MODES, base.mode)),
+        [DATA.IPVLAN_FLAGS]: short(placeOf(IPVLAN_FLAGS, base.flag)),
+      };
+    case 'vlan':
+      return { [DATA.ID]: short(base.vlan) };
+    case 'vxlan':
+      return { [DATA.ID]: ints(base.vni), [DATA.VXLAN_PORT]: short(base.port).swap16() };
+    default:
+      return undefined;
   }
 }
 
@@ -49,19 +72,37 @@ export function createLink(change: Change): LinkRow | Refused {
   const spec = specOf(net, body, kind);
   const parent = (): LinkRow => requiredLink(net, valid(body.number(IFLA.LINK)));
   switch (kind) {
-    case 'bridge': return control.addBridge(spec);
-    case 'dummy': return control.addDummy(spec);
-    case 'veth': return createVeth(change, data.nested(DATA.PEER, LINK_HEAD.LENGTH));
-    case 'vlan': return control.addVlan({ ...spec, parent: parent(), number: valid(data.number(DATA.ID, 2)) });
-    case 'macvlan': return control.addMacvlan({ ...spec, parent: parent(),
-      mode: valid(MACVLAN_MODES[Math.log2(data.number(DATA.MODE) ?? 1 << MACVLAN_MODES.indexOf('vepa'))]) });
-    case 'ipvlan': return control.addIpvlan({ ...spec, parent: parent(),
-      mode: valid(IPVLAN_MODES[data.number(DATA.MODE, 2) ?? IPVLAN_MODES.indexOf('l3')]),
-      flag: valid(IPVLAN_FLAGS[data.number(DATA.IPVLAN_FLAGS, 2) ?? 0]) });
-    case 'vxlan': return control.addVxlan({ ...spec, vni: valid(data.number(DATA.ID)), underlayNetns: net.netns,
-      local: data.ipv4(DATA.VXLAN_LOCAL) ?? 0,
-      port: data.bytes(DATA.VXLAN_PORT, 2)?.readUInt16BE() ?? VXLAN_DEFAULT_PORT });
-    default: return change.unsupported(`the type ${kind}`);
+    case 'bridge':
+      return control.addBridge(spec);
+    case 'dummy':
+      return control.addDummy(spec);
+    case 'veth':
+      return createVeth(change, data.nested(DATA.PEER, LINK_HEAD.LENGTH));
+    case 'vlan':
+      return control.addVlan({ ...spec, parent: parent(), number: valid(data.number(DATA.ID, 2)) });
+    case 'macvlan':
+      return control.addMacvlan({
+        ...spec,
+        parent: parent(),
+        mode: valid(MACVLAN_MODES[Math.log2(data.number(DATA.MODE) ?? 1 << MACVLAN_MODES.indexOf('vepa'))]),
+      });
+    case 'ipvlan':
+      return control.addIpvlan({
+        ...spec,
+        parent: parent(),
+        mode: valid(IPVLAN_MODES[data.number(DATA.MODE, 2) ?? IPVLAN_MODES.indexOf('l3')]),
+        flag: valid(IPVLAN_FLAGS[data.number(DATA.IPVLAN_FLAGS, 2) ?? 0]),
+      });
+    case 'vxlan':
+      return control.addVxlan({
+        ...spec,
+        vni: valid(data.number(DATA.ID)),
+        underlayNetns: net.netns,
+        local: data.ipv4(DATA.VXLAN_LOCAL) ?? 0,
+        port: data.bytes(DATA.VXLAN_PORT, 2)?.readUInt16BE() ?? VXLAN_DEFAULT_PORT,
+      });
+    default:
+      return change.unsupported(`the type ${kind}`);
   }
 }
 
@@ -81,7 +122,7 @@ function specOf(net: NetView, body: Body, kind: string, takenName?: string): Vet
   let number = 0;
   while (taken.has(`${kind}${number}`)) number++;
   const mac = body.mac(IFLA.ADDRESS);
-  return { netns: net.netns, name: body.text(IFLA.IFNAME) ?? `${kind}${number}`, ...mac !== undefined && { mac } };
+  return { netns: net.netns, name: body.text(IFLA.IFNAME) ?? `${kind}${number}`, ...(mac !== undefined && { mac }) };
 }
 
 function valid<T>(value: T | undefined): T {

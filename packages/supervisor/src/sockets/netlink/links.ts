@@ -14,9 +14,19 @@ const IFF = { UP: 0x1, NOARP: 0x80, PROMISC: 0x100, ALLMULTI: 0x200, MULTICAST: 
 
 /** RTM_SETLINK is treated as RTM_NEWLINK without flags. */
 export const LINKS: ObjectKind = {
-  name: 'link', type: 16, headBytes: LINK_HEAD.LENGTH, groups: { 0: 1 }, events: /^(Link|Carrier|Vlan|Macvlan|Ipvlan)/,
-  list: (net) => net.links().map((link) => ({ key: `${link.index}`, message: linkMessage(net, link),
-    state: text([link.name, link.mac, link.mtu, link.master, link.base.mode, interfaceFlags(link)].join()) })),
+  name: 'link',
+  type: 16,
+  headBytes: LINK_HEAD.LENGTH,
+  groups: { 0: 1 },
+  events: /^(Link|Carrier|Vlan|Macvlan|Ipvlan)/,
+  list: (net) =>
+    net
+      .links()
+      .map((link) => ({
+        key: `${link.index}`,
+        message: linkMessage(net, link),
+        state: text([link.name, link.mac, link.mtu, link.master, link.base.mode, interfaceFlags(link)].join()),
+      })),
   get(net, body) {
     const link = namedLink(net, body);
     return link === undefined ? 'ENODEV' : linkMessage(net, link);
@@ -48,10 +58,13 @@ function namedLink(net: NetView, body: Body): LinkRow | undefined {
 function setLink(change: Change, link: LinkRow): Refused | undefined {
   const { body, control } = change;
   const [mac, mtu] = [body.mac(IFLA.ADDRESS) ?? link.mac, body.number(IFLA.MTU) ?? link.mtu];
-  return (mac === link.mac ? undefined : control.setMac(link, mac))
+  return (
+    (mac === link.mac ? undefined : control.setMac(link, mac))
     ?? (mtu === link.mtu ? undefined : control.setMtu(link, mtu))
     ?? control.setNetns(link, link.netns, body.text(IFLA.IFNAME))
-    ?? setFlags(change, link) ?? setMaster(change, link);
+    ?? setFlags(change, link)
+    ?? setMaster(change, link)
+  );
 }
 
 function setFlags({ body: { head }, control, ignore }: Change, link: LinkRow): Refused | undefined {
@@ -76,11 +89,17 @@ function linkMessage(net: NetView, link: LinkRow): Buffer {
   const { rxPackets, txPackets, rxBytes, txBytes, rxDropped, txDropped } = net.counters(link);
   const counters = [rxPackets, txPackets, rxBytes, txBytes, 0, 0, rxDropped, txDropped];
   return message(ints(hardwareType(link) << 16, linkNumber(link), interfaceFlags(link), 0), {
-    [IFLA.ADDRESS]: macBytes(link.mac), [IFLA.BROADCAST]: Buffer.alloc(MAC_BYTES, isLoopback ? 0 : 0xff),
-    [IFLA.IFNAME]: text(link.name), [IFLA.MTU]: ints(link.mtu), [IFLA.LINK]: lower && ints(linkNumber(lower)),
-    [IFLA.QDISC]: text('noqueue'), [IFLA.MASTER]: master && ints(linkNumber(master)),
-    [IFLA.TXQLEN]: ints(queueLength(link)), [IFLA.OPERSTATE]: Buffer.of(OPERATIONAL_STATES[operState(link)]),
-    [IFLA.LINKMODE]: Buffer.of(0), [IFLA.GROUP]: ints(0),
+    [IFLA.ADDRESS]: macBytes(link.mac),
+    [IFLA.BROADCAST]: Buffer.alloc(MAC_BYTES, isLoopback ? 0 : 0xff),
+    [IFLA.IFNAME]: text(link.name),
+    [IFLA.MTU]: ints(link.mtu),
+    [IFLA.LINK]: lower && ints(linkNumber(lower)),
+    [IFLA.QDISC]: text('noqueue'),
+    [IFLA.MASTER]: master && ints(linkNumber(master)),
+    [IFLA.TXQLEN]: ints(queueLength(link)),
+    [IFLA.OPERSTATE]: Buffer.of(OPERATIONAL_STATES[operState(link)]),
+    [IFLA.LINKMODE]: Buffer.of(0),
+    [IFLA.GROUP]: ints(0),
     [IFLA.LINKINFO]: isLoopback ? undefined : linkInfo(link),
     [IFLA.STATS]: Buffer.concat([ints(...counters)], 4 * COUNTERS),
     [IFLA.STATS64]: Buffer.concat([longs(...counters)], 8 * COUNTERS),

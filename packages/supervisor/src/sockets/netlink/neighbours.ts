@@ -16,10 +16,13 @@ const RTN_UNICAST = 1;
 
 /** Programs can add only permanent ones. */
 export const NEIGHBOURS: ObjectKind = {
-  name: 'neighbour', type: 28, headBytes: HEAD.LENGTH, groups: { [FAMILY.ipv4]: 3, [FAMILY.ipv6]: 3 },
+  name: 'neighbour',
+  type: 28,
+  headBytes: HEAD.LENGTH,
+  groups: { [FAMILY.ipv4]: 3, [FAMILY.ipv6]: 3 },
   events: /^(Neighbour|Link)/,
-  list: (net) => net.links().flatMap((link) =>
-    [...net.neighbours(link), ...net.neighbours6(link)].map((row) => listed(link, row))),
+  list: (net) =>
+    net.links().flatMap((link) => [...net.neighbours(link), ...net.neighbours6(link)].map((row) => listed(link, row))),
   add({ net, body, control, flags, unsupported }) {
     const { head } = body;
     const link = requiredLink(net, head.readInt32LE(HEAD.LINK));
@@ -40,7 +43,12 @@ export const NEIGHBOURS: ObjectKind = {
 };
 
 function listed(link: LinkRow, { address, mac, state }: NeighbourRow<Address>): Listed {
-  const head = ints(familyOf(address), linkNumber(link), STATES[state] | RTN_UNICAST << 24);
-  return { key: [link.index, address].join(), message: message(head, { [NDA.DST]: addressBytes(address),
-    [NDA.LLADDR]: state === 'INCOMPLETE' || state === 'FAILED' ? undefined : macBytes(mac) }) };
+  const head = ints(familyOf(address), linkNumber(link), STATES[state] | (RTN_UNICAST << 24));
+  return {
+    key: [link.index, address].join(),
+    message: message(head, {
+      [NDA.DST]: addressBytes(address),
+      [NDA.LLADDR]: state === 'INCOMPLETE' || state === 'FAILED' ? undefined : macBytes(mac),
+    }),
+  };
 }

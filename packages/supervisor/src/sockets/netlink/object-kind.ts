@@ -9,8 +9,17 @@ import { linkNumbered } from '../interfaces.js';
 import type { Body } from './attributes.js';
 
 /** NLM_F_REQUEST and its relatives. The high ones have a meaning for each type of message. */
-export const FLAG = { REQUEST: 0x1, MULTI: 0x2, ACK: 0x4, DUMP: 0x300, REPLACE: 0x100, EXCL: 0x200, CREATE: 0x400,
-  CAPPED: 0x100, ACK_TLVS: 0x200 } as const;
+export const FLAG = {
+  REQUEST: 0x1,
+  MULTI: 0x2,
+  ACK: 0x4,
+  DUMP: 0x300,
+  REPLACE: 0x100,
+  EXCL: 0x200,
+  CREATE: 0x400,
+  CAPPED: 0x100,
+  ACK_TLVS: 0x200,
+} as const;
 /** RT_SCOPE_UNIVERSE and its relatives. */
 export const SCOPES = { global: 0, link: 253, host: 254 } as const;
 

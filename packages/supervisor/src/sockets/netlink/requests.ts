@@ -17,7 +17,11 @@ export const KINDS = [LINKS, ADDRESSES, ROUTES, NEIGHBOURS, RULES];
 export const OPERATION = { NEW: 0, DELETE: 1, GET: 2, SET: 3, COUNT: 4 } as const;
 const AF_BRIDGE = 7;
 
-interface Request { readonly type: number; readonly flags: number; readonly body: Buffer }
+interface Request {
+  readonly type: number;
+  readonly flags: number;
+  readonly body: Buffer;
+}
 
 /** It is empty for a change that has been made. */
 export interface Outcome {
@@ -45,8 +49,13 @@ export function carryOut(thread: Thread, request: Request, isAdmin: boolean): Ou
 
 function read({ sys: { net } }: Thread, kind: ObjectKind, { flags, body }: Request): Outcome | undefined {
   if ((flags & FLAG.DUMP) !== 0) {
-    const family = kind === LINKS ? 0 : body[0] ?? 0;
-    return { dump: kind.list(net).map(({ message }) => message).filter(([own]) => family === 0 || own === family) };
+    const family = kind === LINKS ? 0 : (body[0] ?? 0);
+    return {
+      dump: kind
+        .list(net)
+        .map(({ message }) => message)
+        .filter(([own]) => family === 0 || own === family),
+    };
   }
   const found = kind.get?.(net, new Body(body, kind.headBytes));
   return typeof found === 'string' ? { errno: found } : found && { found };
@@ -58,7 +67,10 @@ function write(thread: Thread, kind: ObjectKind, request: Request): Outcome | un
   const body = new Body(request.body, kind.headBytes);
   if (kind !== LINKS && (operation === OPERATION.SET || kind.groups[body.head[0]!] === undefined)) return undefined;
   const change: Change = {
-    net: sys.net, control: sys.net.control!, body, flags: operation === OPERATION.SET ? 0 : request.flags,
+    net: sys.net,
+    control: sys.net.control!,
+    body,
+    flags: operation === OPERATION.SET ? 0 : request.flags,
     ignore: (what) => sys.caveat('no-effect', `${what} has no effect in netlink's ${kind.name} requests`),
     unsupported(what): Refused {
       thread.unsupported(`netlink's ${kind.name} request with ${what}`);

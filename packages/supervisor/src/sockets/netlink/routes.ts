@@ -1,7 +1,14 @@
 // Routes in rtnetlink(7): `struct rtmsg` and its attributes.
 
-import { ROUTE_TABLES, type Refused, type Route6Spec, type RouteSpec, lookUpRoute, netlinkRefusal,
-  routesOfTable } from '@netreel/kernel';
+import {
+  ROUTE_TABLES,
+  type Refused,
+  type Route6Spec,
+  type RouteSpec,
+  lookUpRoute,
+  netlinkRefusal,
+  routesOfTable,
+} from '@netreel/kernel';
 import { type Errno, type NetView, linkNumber, listedRoutes, listedRoutes6, routeTowards6 } from '@netreel/process';
 import { type Address, IPV6_UNSPECIFIED, inSubnet, isLoopbackIpv4 } from '@netreel/wire';
 import { ints } from '../../abi/structs.js';
@@ -10,8 +17,16 @@ import { type Body, message } from './attributes.js';
 import { type Change, FLAG, type ObjectKind, SCOPES, familyOf, requiredLink } from './object-kind.js';
 
 /** The offsets in `struct rtmsg`, and in `struct fib_rule_hdr`. */
-export const HEAD = { PREFIX: 1, SOURCE_PREFIX: 2, TOS: 3, TABLE: 4, ORIGIN: 5, TYPE: 7, FLAGS: 8,
-  LENGTH: 12 } as const;
+export const HEAD = {
+  PREFIX: 1,
+  SOURCE_PREFIX: 2,
+  TOS: 3,
+  TABLE: 4,
+  ORIGIN: 5,
+  TYPE: 7,
+  FLAGS: 8,
+  LENGTH: 12,
+} as const;
 const RTA = { DST: 1, SRC: 2, OIF: 4, GATEWAY: 5, PRIORITY: 6, PREFSRC: 7, MULTIPATH: 9, TABLE: 15, MARK: 16 } as const;
 const ORIGIN = { none: 0, kernel: 2, boot: 3, static: 4 } as const;
 const TYPES = { unicast: 1, local: 2, blackhole: 6, unreachable: 7, prohibit: 8 } as const;
@@ -34,27 +49,38 @@ interface Route {
 
 /** The table `local` is not listed. */
 export const ROUTES: ObjectKind = {
-  name: 'route', type: 24, headBytes: HEAD.LENGTH, groups: { [FAMILY.ipv4]: 7, [FAMILY.ipv6]: 11 },
+  name: 'route',
+  type: 24,
+  headBytes: HEAD.LENGTH,
+  groups: { [FAMILY.ipv4]: 7, [FAMILY.ipv6]: 11 },
   events: /^(Route|PolicyRoute|Address6|Link)/,
-  list: (net) => allRoutes(net).map((route) => {
-    const bytes = routeMessage(net, route, originOf(route), isOnLink(route) ? SCOPES.link : SCOPES.global);
-    return { key: bytes.toString('hex'), message: bytes };
-  }),
+  list: (net) =>
+    allRoutes(net).map((route) => {
+      const bytes = routeMessage(net, route, originOf(route), isOnLink(route) ? SCOPES.link : SCOPES.global);
+      return { key: bytes.toString('hex'), message: bytes };
+    }),
   get(net, body) {
     const route = pathTo(net, body);
     return typeof route === 'string' ? route : routeMessage(net, route, ORIGIN.none, SCOPES.global);
   },
   add(change) {
-    const { net, control, flags, body: { head } } = change;
+    const {
+      net,
+      control,
+      flags,
+      body: { head },
+    } = change;
     const spec = specOf(change);
     if ('refused' in spec) return spec;
     if (head[HEAD.ORIGIN]! > ORIGIN.static) change.ignore('the protocol');
     if ((head.readInt32LE(HEAD.FLAGS) & RTNH_F_ONLINK) !== 0) change.ignore('onlink');
-    const rivals: readonly Pick<Route, 'destination' | 'prefix' | 'metric'>[] =
-      isIpv4(spec) ? routesOfTable(net.namespace(), spec.table!) : net.namespace().routes6;
+    const rivals: readonly Pick<Route, 'destination' | 'prefix' | 'metric'>[] = isIpv4(spec)
+      ? routesOfTable(net.namespace(), spec.table!)
+      : net.namespace().routes6;
     const metric = spec.metric ?? (isIpv4(spec) ? 0 : METRIC6.default);
-    const exists = rivals.some((route) => route.destination === spec.destination && route.prefix === spec.prefix
-      && route.metric === metric);
+    const exists = rivals.some(
+      (route) => route.destination === spec.destination && route.prefix === spec.prefix && route.metric === metric,
+    );
     if (!exists && (flags & FLAG.CREATE) === 0) return netlinkRefusal('ENOENT');
     if (exists && (flags & (FLAG.EXCL | FLAG.REPLACE)) === 0) change.ignore('appending');
     const replaces = exists && (flags & FLAG.REPLACE) !== 0;
@@ -83,17 +109,24 @@ function specOf({ net, body, unsupported }: Change): RouteSpec | Route6Spec | Re
   if (body.bytes(RTA.MULTIPATH)) return unsupported('several next hops');
   if (head[HEAD.SOURCE_PREFIX] !== 0 || head[HEAD.TOS] !== 0) return unsupported('a source prefix or type of service');
   const [number = 0, metric = 0] = [body.number(RTA.OIF), body.number(RTA.PRIORITY)];
-  const spec = { netns: net.netns, destination: body.address(RTA.DST), prefix: body.prefix(HEAD.PREFIX),
-    gateway: body.address(RTA.GATEWAY), link: number && requiredLink(net, number), ...metric !== 0 && { metric } };
+  const spec = {
+    netns: net.netns,
+    destination: body.address(RTA.DST),
+    prefix: body.prefix(HEAD.PREFIX),
+    gateway: body.address(RTA.GATEWAY),
+    link: number && requiredLink(net, number),
+    ...(metric !== 0 && { metric }),
+  };
   if (head[0] === FAMILY.ipv4) {
-    return { ...spec as RouteSpec, table, source: body.ipv4(RTA.PREFSRC) ?? 0, ...kind && { kind } };
+    return { ...(spec as RouteSpec), table, source: body.ipv4(RTA.PREFSRC) ?? 0, ...(kind && { kind }) };
   }
   const isPlain = table === ROUTE_TABLES.main && (kind ?? 'unicast') === 'unicast';
-  return isPlain ? spec as Route6Spec : unsupported('a table or type for IPv6');
+  return isPlain ? (spec as Route6Spec) : unsupported('a table or type for IPv6');
 }
 
 function allRoutes(net: NetView): Route[] {
-  const routes6 = listedRoutes6(net).filter(({ kind }) => kind === 'unicast')
+  const routes6 = listedRoutes6(net)
+    .filter(({ kind }) => kind === 'unicast')
     .map((route): Route => ({ ...route, kind: 'unicast', link: route.link.index }));
   const routes = [...listedRoutes(net), ...net.namespace().policy.routes];
   return [...routes.sort((a, b) => a.destination - b.destination || b.prefix - a.prefix), ...routes6];
@@ -101,8 +134,10 @@ function allRoutes(net: NetView): Route[] {
 
 /** The tables do not say who made a route, so one that looks like a connected route counts as the kernel's. */
 function originOf({ destination, prefix, gateway, source = 0, metric }: Route): number {
-  const isConnected = typeof destination === 'string' ? metric === METRIC6.connected
-    : gateway === 0 && source !== 0 && inSubnet(source, destination, prefix);
+  const isConnected =
+    typeof destination === 'string'
+      ? metric === METRIC6.connected
+      : gateway === 0 && source !== 0 && inSubnet(source, destination, prefix);
   return isConnected ? ORIGIN.kernel : ORIGIN.boot;
 }
 
@@ -118,8 +153,12 @@ function pathTo(net: NetView, body: Body): Route | Errno {
   if (isLoopbackIpv4(destination) || links.some((link) => link.addresses.some((row) => row.address === destination))) {
     return { ...host, gateway: 0, source: destination, link: links[0]!.index, kind: 'local' };
   }
-  const route = lookUpRoute(net.namespace(),
-    { target: destination, source: body.ipv4(RTA.SRC) ?? 0, inLink: 'lo', mark: body.number(RTA.MARK) ?? 0 });
+  const route = lookUpRoute(net.namespace(), {
+    target: destination,
+    source: body.ipv4(RTA.SRC) ?? 0,
+    inLink: 'lo',
+    mark: body.number(RTA.MARK) ?? 0,
+  });
   if (route === undefined || 'errno' in route) return route?.errno ?? 'ENETUNREACH';
   return { ...route, ...host, source: route.source || (net.link(route.link)!.addresses[0]?.address ?? 0) };
 }
@@ -130,8 +169,10 @@ function routeMessage(net: NetView, route: Route, origin: number, scope: number)
   const isLookup = origin === ORIGIN.none;
   const head = Buffer.of(familyOf(destination), prefix, 0, 0, tableByte(table), origin, scope, TYPES[kind]);
   return message(Buffer.concat([head, ints(isLookup && typeof destination === 'number' ? RTM_F_CLONED : 0)]), {
-    [RTA.TABLE]: ints(table), [RTA.DST]: prefix === 0 ? undefined : addressBytes(destination),
-    [RTA.OIF]: link && ints(linkNumber(link)), [RTA.PRIORITY]: metric === 0 ? undefined : ints(metric),
+    [RTA.TABLE]: ints(table),
+    [RTA.DST]: prefix === 0 ? undefined : addressBytes(destination),
+    [RTA.OIF]: link && ints(linkNumber(link)),
+    [RTA.PRIORITY]: metric === 0 ? undefined : ints(metric),
     [RTA.GATEWAY]: gateway === 0 || gateway === IPV6_UNSPECIFIED ? undefined : addressBytes(gateway),
     [RTA.PREFSRC]: source === 0 ? undefined : addressBytes(source),
   });

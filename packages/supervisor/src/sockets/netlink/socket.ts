@@ -1,8 +1,15 @@
 // A socket of NETLINK_ROUTE, netlink(7), or one of NETLINK_GENERIC, which has no families.
 
 import type { NetnsRow } from '@netreel/kernel';
-import { DatagramDescription, type Errno, type InternetAddress, type Received, type Sending, type SocketAddress,
-  errnoNumber } from '@netreel/process';
+import {
+  DatagramDescription,
+  type Errno,
+  type InternetAddress,
+  type Received,
+  type Sending,
+  type SocketAddress,
+  errnoNumber,
+} from '@netreel/process';
 import { ints } from '../../abi/structs.js';
 import type { Thread } from '../../contract.js';
 import { CAP_NET_ADMIN } from '../interfaces.js';
@@ -23,10 +30,16 @@ const FIRST_SPARE_PORT = -4097 >>> 0;
 const KERNEL: InternetAddress = { address: 0, port: 0 };
 
 /** The request that a message answers or results from. */
-interface Cause { readonly sequence: number; readonly port: number }
+interface Cause {
+  readonly sequence: number;
+  readonly port: number;
+}
 
 /** What the sockets of a namespace share. `cause` is the request that is being carried out. */
-interface Peers { readonly ports: Set<number>; cause: Cause }
+interface Peers {
+  readonly ports: Set<number>;
+  cause: Cause;
+}
 
 const NO_CAUSE: Cause = { sequence: 0, port: 0 };
 const PEERS = new WeakMap<NetnsRow, Peers>();
@@ -40,14 +53,20 @@ export class NetlinkDescription extends DatagramDescription {
   private readonly queue: Received[] = [];
   private readonly peers: Peers;
 
-  constructor(private readonly opener: Thread, readonly type: 'raw' | 'datagram', private readonly isGeneric: boolean) {
+  constructor(
+    private readonly opener: Thread,
+    readonly type: 'raw' | 'datagram',
+    private readonly isGeneric: boolean,
+  ) {
     super(opener.sys, 'netlink');
     const namespace = this.sys.net.namespace();
     this.peers = PEERS.get(namespace) ?? { ports: new Set(), cause: NO_CAUSE };
     PEERS.set(namespace, this.peers);
   }
 
-  get localAddress(): InternetAddress { return { address: this.groups, port: this.port }; }
+  get localAddress(): InternetAddress {
+    return { address: this.groups, port: this.port };
+  }
 
   bind(address: SocketAddress): Errno | undefined {
     const { address: groups, port } = address as InternetAddress;
@@ -66,7 +85,9 @@ export class NetlinkDescription extends DatagramDescription {
   }
 
   connect(): undefined {}
-  override shutdown(): Errno { return 'ENOTSUP'; }
+  override shutdown(): Errno {
+    return 'ENOTSUP';
+  }
 
   sendMessage(bytes: Uint8Array, { caller = this.sys }: Sending): number | Errno {
     const { identity } = this.opener.container.processes.get(caller.pid) ?? this.opener.process;
@@ -82,7 +103,9 @@ export class NetlinkDescription extends DatagramDescription {
     return bytes.length;
   }
 
-  protected takeDatagram(): Received | undefined { return this.queue.shift(); }
+  protected takeDatagram(): Received | undefined {
+    return this.queue.shift();
+  }
 
   protected close(): void {
     this.subscription?.close();
@@ -99,19 +122,23 @@ export class NetlinkDescription extends DatagramDescription {
     this.groups = groups >>> 0;
     this.subscription?.close();
     if (this.isGeneric) return;
-    this.subscription = groups === 0 ? undefined : new Subscription(this.sys.net, groups, (type, body, groupBit) => {
-      if (this.queue.length < QUEUED_MESSAGES_MAX) this.push(this.peers.cause, type, 0, body, groupBit);
-      else if (keptOption(this, 'NETLINK_NO_ENOBUFS') === 0) this.error = 'ENOBUFS';
-      this.notify();
-    });
+    this.subscription =
+      groups === 0
+        ? undefined
+        : new Subscription(this.sys.net, groups, (type, body, groupBit) => {
+            if (this.queue.length < QUEUED_MESSAGES_MAX) this.push(this.peers.cause, type, 0, body, groupBit);
+            else if (keptOption(this, 'NETLINK_NO_ENOBUFS') === 0) this.error = 'ENOBUFS';
+            this.notify();
+          });
   }
 
   private answer(request: Buffer, isAdmin: boolean): void {
     const [type, flags] = [request.readUInt16LE(HEADER.TYPE), request.readUInt16LE(HEADER.FLAGS)];
     if ((flags & FLAG.REQUEST) === 0 || type < NLMSG.MIN_TYPE) return;
-    const cause = this.peers.cause = { sequence: request.readUInt32LE(HEADER.SEQUENCE), port: this.port };
+    const cause = (this.peers.cause = { sequence: request.readUInt32LE(HEADER.SEQUENCE), port: this.port });
     if (this.isGeneric) this.opener.unsupported('generic netlink');
-    const outcome: Outcome = this.isGeneric ? { errno: 'ENOENT' }
+    const outcome: Outcome = this.isGeneric
+      ? { errno: 'ENOENT' }
       : carryOut(this.opener, { type, flags, body: request.subarray(HEADER.LENGTH) }, isAdmin);
     this.peers.cause = NO_CAUSE;
     if (outcome.dump !== undefined) {
@@ -127,12 +154,16 @@ export class NetlinkDescription extends DatagramDescription {
     const explains = explanation !== undefined && keptOption(this, 'NETLINK_EXT_ACK') !== 0;
     const quoted = Buffer.concat([request], isCapped ? HEADER.LENGTH : aligned(request.length));
     const head = Buffer.concat([ints(errno === undefined ? 0 : -errnoNumber(errno)), quoted]);
-    this.push(cause, NLMSG.ERROR, (isCapped ? FLAG.CAPPED : 0) | (explains ? FLAG.ACK_TLVS : 0),
-      message(head, { [NLMSGERR_ATTR_MSG]: explains ? text(explanation) : undefined }));
+    this.push(
+      cause,
+      NLMSG.ERROR,
+      (isCapped ? FLAG.CAPPED : 0) | (explains ? FLAG.ACK_TLVS : 0),
+      message(head, { [NLMSGERR_ATTR_MSG]: explains ? text(explanation) : undefined }),
+    );
   }
 
   private push({ sequence, port }: Cause, type: number, flags: number, body: Buffer, groupBit = 0): void {
-    const bytes = Buffer.concat([ints(HEADER.LENGTH + body.length, type | flags << 16, sequence, port), body]);
+    const bytes = Buffer.concat([ints(HEADER.LENGTH + body.length, type | (flags << 16), sequence, port), body]);
     this.queue.push({ bytes, sizeBytes: bytes.length, sender: { address: groupBit, port: 0 } });
   }
 }

@@ -12,15 +12,20 @@ export class Subscription {
   private readonly watch: { close(): void } | undefined;
 
   /** `groups` has one bit for each group, from 1. */
-  constructor(private readonly net: NetView, private readonly groups: number,
-    private readonly announce: (type: number, message: Buffer, groupBit: number) => void) {
+  constructor(
+    private readonly net: NetView,
+    private readonly groups: number,
+    private readonly announce: (type: number, message: Buffer, groupBit: number) => void,
+  ) {
     for (const kind of KINDS) {
       if (Object.values(kind.groups).some((group) => this.bitOf(group) !== 0)) this.known.set(kind, this.list(kind));
     }
     this.watch = net.watchEvents?.((event) => this.compare(event));
   }
 
-  close(): void { this.watch?.close(); }
+  close(): void {
+    this.watch?.close();
+  }
 
   private compare(event: KernelEvent): void {
     for (const [kind, before] of this.known) {
@@ -40,7 +45,9 @@ export class Subscription {
     if (bit !== 0) this.announce(type + operation, message, bit);
   }
 
-  private bitOf(group: number): number { return this.groups & (1 << (group - 1)); }
+  private bitOf(group: number): number {
+    return this.groups & (1 << (group - 1));
+  }
 
   private list(kind: ObjectKind): ReadonlyMap<string, Listed> {
     return new Map(kind.list(this.net).map((each) => [each.key, each]));

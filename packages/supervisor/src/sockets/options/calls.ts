@@ -56,8 +56,8 @@ export const OPTION_CALLS: CallTable = {
 /** `wrongLevel`: how an IPv4 socket refuses a level that it does not have. */
 function optionOf(thread: Thread, socket: SocketDescription, wrongLevel: Errno): Option | Errno {
   const [level, number] = [thread.int(1), thread.int(2)];
-  const own = socket instanceof FilteredDescription ? RAW_OPTIONS[socket.family as keyof typeof RAW_OPTIONS][level]
-    : undefined;
+  const own =
+    socket instanceof FilteredDescription ? RAW_OPTIONS[socket.family as keyof typeof RAW_OPTIONS][level] : undefined;
   const options = own === undefined ? optionsOf(socket, level) : { ...optionsOf(socket, level), ...own };
   if (options === undefined) {
     return socket.family === 'unix' ? 'ENOTSUP' : socket.family === 'ipv4' ? wrongLevel : 'ENOPROTOOPT';
@@ -69,13 +69,22 @@ function optionOf(thread: Thread, socket: SocketDescription, wrongLevel: Errno):
 function optionsOf(socket: SocketDescription, level: number): Options | undefined {
   const { family } = socket;
   switch (level) {
-    case LEVEL.socket: return GENERAL_OPTIONS;
-    case LEVEL.ip: return family === 'ipv4' || family === 'ipv6' ? IP_OPTIONS : undefined;
-    case LEVEL.ipv6: return family === 'ipv6' ? IPV6_OPTIONS : undefined;
-    case LEVEL.tcp: return socket instanceof TcpDescription ? TCP_OPTIONS : undefined;
-    case LEVEL.udp: return socket instanceof UdpDescription ? UDP_OPTIONS : undefined;
-    case LEVEL.raw: case LEVEL.icmpv6: return socket instanceof IcmpDescription ? ICMP_OPTIONS : undefined;
-    case LEVEL.netlink: return family === 'netlink' ? NETLINK_OPTIONS : undefined;
-    default: return undefined;
+    case LEVEL.socket:
+      return GENERAL_OPTIONS;
+    case LEVEL.ip:
+      return family === 'ipv4' || family === 'ipv6' ? IP_OPTIONS : undefined;
+    case LEVEL.ipv6:
+      return family === 'ipv6' ? IPV6_OPTIONS : undefined;
+    case LEVEL.tcp:
+      return socket instanceof TcpDescription ? TCP_OPTIONS : undefined;
+    case LEVEL.udp:
+      return socket instanceof UdpDescription ? UDP_OPTIONS : undefined;
+    case LEVEL.raw:
+    case LEVEL.icmpv6:
+      return socket instanceof IcmpDescription ? ICMP_OPTIONS : undefined;
+    case LEVEL.netlink:
+      return family === 'netlink' ? NETLINK_OPTIONS : undefined;
+    default:
+      return undefined;
   }
 }

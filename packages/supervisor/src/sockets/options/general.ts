@@ -22,10 +22,12 @@ export const GENERAL_OPTIONS: Options = {
   1: kept('SO_DEBUG'),
   2: flag('reuseAddress'),
   3: { get: ({ type }) => TYPE[type] },
-  4: { get(socket) {
-    const error = socket.takeError();
-    return error === undefined ? 0 : errnoNumber(error);
-  } },
+  4: {
+    get(socket) {
+      const error = socket.takeError();
+      return error === undefined ? 0 : errnoNumber(error);
+    },
+  },
   5: kept('SO_DONTROUTE'),
   6: flag('broadcast'),
   7: bufferSize('sendBufferBytes', 2304, 87_040),
@@ -33,29 +35,34 @@ export const GENERAL_OPTIONS: Options = {
   9: flag('keepalive'),
   10: kept('SO_OOBINLINE'),
   12: kept('SO_PRIORITY'),
-  13: { get: (socket) => ints(keptOption(socket, 'lingers'), keptOption(socket, 'SO_LINGER')),
+  13: {
+    get: (socket) => ints(keptOption(socket, 'lingers'), keptOption(socket, 'SO_LINGER')),
     set(socket, value, { sys }) {
       const [lingers, seconds] = [intOf(value) !== 0, intOf(value.subarray(4))];
       keepOption(socket, 'lingers', lingers ? 1 : 0);
       if (lingers) keepOption(socket, 'SO_LINGER', seconds);
       socket.setOptions({ resetsOnClose: lingers && seconds === 0 });
       if (lingers && seconds !== 0) sys.caveat('approximation', 'close does not wait for the time of SO_LINGER');
-    } },
+    },
+  },
   15: flag('reusePort'),
   16: kept('SO_PASSCRED'),
-  17: { get(socket) {
-    const peer = socket instanceof UnixDescription ? socket.peerIdentity : undefined;
-    // The engine and simulated programs count as root of another PID namespace.
-    const unknown = socket.family === 'unix' && socket.peerAddress !== undefined ? 0 : -1;
-    return ints(peer?.pid ?? 0, peer?.uid ?? unknown, peer?.gid ?? unknown);
-  } },
+  17: {
+    get(socket) {
+      const peer = socket instanceof UnixDescription ? socket.peerIdentity : undefined;
+      // The engine and simulated programs count as root of another PID namespace.
+      const unknown = socket.family === 'unix' && socket.peerAddress !== undefined ? 0 : -1;
+      return ints(peer?.pid ?? 0, peer?.uid ?? unknown, peer?.gid ?? unknown);
+    },
+  },
   18: ignored('SO_RCVLOWAT', 1),
   19: { get: () => 1 },
   20: timeout('receiveTimeoutNs'),
   21: timeout('sendTimeoutNs'),
   25: BIND_TO_DEVICE,
-  26: { set: (_socket, _value, { sys }) =>
-    sys.caveat('no-effect', 'the socket option SO_ATTACH_FILTER has no effect') },
+  26: {
+    set: (_socket, _value, { sys }) => sys.caveat('no-effect', 'the socket option SO_ATTACH_FILTER has no effect'),
+  },
   29: kept('SO_TIMESTAMP'),
   30: { get: ({ isListening }) => (isListening ? 1 : 0) },
   31: ABSENT, // SO_PEERSEC
@@ -83,10 +90,12 @@ function bufferSize(name: 'sendBufferBytes' | 'receiveBufferBytes', leastBytes: 
 
 /** SO_SNDBUFFORCE and SO_RCVBUFFORCE. */
 function forcedBufferSize(name: 'sendBufferBytes' | 'receiveBufferBytes', leastBytes: number): Option {
-  return { set(socket, value, { process }) {
-    if (!process.identity.can(CAP_NET_ADMIN)) return 'EPERM';
-    return socket.setOptions({ [name]: Math.max(leastBytes, Math.min(intOf(value), FORCED_BUFFER_BYTES_MAX)) });
-  } };
+  return {
+    set(socket, value, { process }) {
+      if (!process.identity.can(CAP_NET_ADMIN)) return 'EPERM';
+      return socket.setOptions({ [name]: Math.max(leastBytes, Math.min(intOf(value), FORCED_BUFFER_BYTES_MAX)) });
+    },
+  };
 }
 
 function timeout(name: 'receiveTimeoutNs' | 'sendTimeoutNs'): Option {

@@ -39,11 +39,14 @@ export const IP_OPTIONS: Options = {
   15: kept('IP_FREEBIND'),
   19: ignored('IP_TRANSPARENT'),
   24: kept('IP_BIND_ADDRESS_NO_PORT'),
-  32: { get: () => 0, set(_socket, value, { sys }) {
-    if (value.some((byte) => byte !== 0) && sys.net.links().length > 2) {
-      sys.caveat('no-effect', 'the socket option IP_MULTICAST_IF has no effect');
-    }
-  } },
+  32: {
+    get: () => 0,
+    set(_socket, value, { sys }) {
+      if (value.some((byte) => byte !== 0) && sys.net.links().length > 2) {
+        sys.caveat('no-effect', 'the socket option IP_MULTICAST_IF has no effect');
+      }
+    },
+  },
   33: hops('multicastTtl', 1, 0),
   34: flag('multicastLoop'),
   35: membership(true),
@@ -61,8 +64,13 @@ export const IPV6_OPTIONS: Options = {
   23: PATH_MTU_DISCOVERY,
   24: MTU,
   25: flag('queuesErrors'),
-  26: { ...flag('v6only'), set: (socket, value) => ((socket.localAddress as InternetAddress).port === 0
-    ? socket.setOptions({ v6only: intOf(value) !== 0 }) : 'EINVAL') },
+  26: {
+    ...flag('v6only'),
+    set: (socket, value) =>
+      (socket.localAddress as InternetAddress).port === 0
+        ? socket.setOptions({ v6only: intOf(value) !== 0 })
+        : 'EINVAL',
+  },
   49: kept('IPV6_RECVPKTINFO'),
   51: kept('IPV6_RECVHOPLIMIT'),
   62: flag('dontFragment'),
@@ -75,9 +83,11 @@ export const UDP_OPTIONS: Options = { 103: ABSENT, 104: ABSENT };
 
 /** ICMP_FILTER and ICMP6_FILTER, which have one bit for each type that is not wanted, and IPV6_CHECKSUM. */
 export const ICMP_OPTIONS: Options = {
-  1: { set(socket: IcmpDescription, value) {
-    socket.blocks = (type) => (((value[type >> 3] ?? 0) >> (type & 7)) & 1) !== 0;
-  } },
+  1: {
+    set(socket: IcmpDescription, value) {
+      socket.blocks = (type) => (((value[type >> 3] ?? 0) >> (type & 7)) & 1) !== 0;
+    },
+  },
   7: IPV6_OPTIONS[7]!,
 };
 
@@ -94,8 +104,10 @@ function hops(name: 'ttl' | 'multicastTtl', initial: number, least: number): Opt
 }
 
 function membership(isMember: boolean): Option {
-  return { set(socket, value) {
-    if (value.length < 8) return 'EINVAL';
-    return socket instanceof UdpDescription ? socket.setMembership(value.readUInt32BE(0), isMember) : 'ENOPROTOOPT';
-  } };
+  return {
+    set(socket, value) {
+      if (value.length < 8) return 'EINVAL';
+      return socket instanceof UdpDescription ? socket.setMembership(value.readUInt32BE(0), isMember) : 'ENOPROTOOPT';
+    },
+  };
 }

@@ -3,8 +3,17 @@
 import type { SocketDescription } from '@netreel/process';
 
 /** SOL_SOCKET and its relatives. */
-export const LEVEL = { ip: 0, socket: 1, tcp: 6, udp: 17, ipv6: 41, icmpv6: 58, raw: 255, packet: 263,
-  netlink: 270 } as const;
+export const LEVEL = {
+  ip: 0,
+  socket: 1,
+  tcp: 6,
+  udp: 17,
+  ipv6: 41,
+  icmpv6: 58,
+  raw: 255,
+  packet: 263,
+  netlink: 270,
+} as const;
 
 const KEPT = new WeakMap<SocketDescription, ReadonlyMap<string, number>>();
 

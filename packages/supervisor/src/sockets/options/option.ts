@@ -13,8 +13,9 @@ export interface Option {
 /** The options of one level, by number. */
 export type Options = Readonly<Record<number, Option>>;
 
-type FlagName =
-  { [Name in keyof SocketOptions]: boolean extends SocketOptions[Name] ? Name : never }[keyof SocketOptions];
+type FlagName = {
+  [Name in keyof SocketOptions]: boolean extends SocketOptions[Name] ? Name : never;
+}[keyof SocketOptions];
 
 /** The `int` that was given, which must lie in a range. */
 export function intOf(value: Buffer, least = -Infinity, most = Infinity): number {
@@ -25,22 +26,29 @@ export function intOf(value: Buffer, least = -Infinity, most = Infinity): number
 
 /** A switch of the description. */
 export function flag(name: FlagName): Option {
-  return { get: ({ options }) => (options[name] === true ? 1 : 0),
-    set: (socket, value) => socket.setOptions({ [name]: intOf(value) !== 0 }) };
+  return {
+    get: ({ options }) => (options[name] === true ? 1 : 0),
+    set: (socket, value) => socket.setOptions({ [name]: intOf(value) !== 0 }),
+  };
 }
 
 /** A number that is only kept: a hint that changes no result, or a request that other code looks up by its name. */
 export function kept(name: string, initial = 0): Option {
-  return { get: (socket) => keptOption(socket, name, initial),
-    set: (socket, value) => keepOption(socket, name, intOf(value)) };
+  return {
+    get: (socket) => keptOption(socket, name, initial),
+    set: (socket, value) => keepOption(socket, name, intOf(value)),
+  };
 }
 
 /** An option that would change results and is not simulated. A value other than the initial one is a caveat. */
 export function ignored(name: string, initial = 0): Option {
-  return { ...kept(name, initial), set(socket, value, thread) {
-    keepOption(socket, name, intOf(value));
-    if (intOf(value) !== initial) thread.sys.caveat('no-effect', `the socket option ${name} has no effect`);
-  } };
+  return {
+    ...kept(name, initial),
+    set(socket, value, thread) {
+      keepOption(socket, name, intOf(value));
+      if (intOf(value) !== initial) thread.sys.caveat('no-effect', `the socket option ${name} has no effect`);
+    },
+  };
 }
 
 /** An option that programs probe for, and do without where the kernel lacks it. */

@@ -20,21 +20,27 @@ const TPACKET_V2 = { version: 1, headerBytes: 32 } as const;
 const RESERVED_BYTES_MAX = 0x7fff;
 
 const FILTER_OPTIONS: Options = {
-  26: { set(socket: FilteredDescription, value, thread) { // SO_ATTACH_FILTER
-    if (keptOption(socket, 'SO_LOCK_FILTER') !== 0) return 'EPERM';
-    if (value.length !== PROGRAM_BYTES || value.readUInt16LE() > INSTRUCTIONS_MAX) return 'EINVAL';
-    const filter = parseFilter(thread.memory.read(longAt(value, 8), value.readUInt16LE() * INSTRUCTION_BYTES));
-    if (filter === undefined) return 'EINVAL';
-    if (needsExtension(filter)) thread.unsupported('an extension of socket filters');
-    socket.filter = filter;
-    return undefined;
-  } },
-  27: { set(socket: FilteredDescription) { // SO_DETACH_FILTER
-    if (keptOption(socket, 'SO_LOCK_FILTER') !== 0) return 'EPERM';
-    if (socket.filter === undefined) return 'ENOENT';
-    socket.filter = undefined;
-    return undefined;
-  } },
+  26: {
+    set(socket: FilteredDescription, value, thread) {
+      // SO_ATTACH_FILTER
+      if (keptOption(socket, 'SO_LOCK_FILTER') !== 0) return 'EPERM';
+      if (value.length !== PROGRAM_BYTES || value.readUInt16LE() > INSTRUCTIONS_MAX) return 'EINVAL';
+      const filter = parseFilter(thread.memory.read(longAt(value, 8), value.readUInt16LE() * INSTRUCTION_BYTES));
+      if (filter === undefined) return 'EINVAL';
+      if (needsExtension(filter)) thread.unsupported('an extension of socket filters');
+      socket.filter = filter;
+      return undefined;
+    },
+  },
+  27: {
+    set(socket: FilteredDescription) {
+      // SO_DETACH_FILTER
+      if (keptOption(socket, 'SO_LOCK_FILTER') !== 0) return 'EPERM';
+      if (socket.filter === undefined) return 'ENOENT';
+      socket.filter = undefined;
+      return undefined;
+    },
+  },
   44: kept('SO_LOCK_FILTER'),
   48: ABSENT, // SO_BPF_EXTENSIONS: without it libpcap looks for VLAN tags in the frame, where they are
 };
@@ -48,29 +54,43 @@ export const PACKET_OPTIONS: Readonly<Record<number, Options>> = {
   [LEVEL.packet]: {
     1: PACKET_MEMBERSHIP,
     2: PACKET_MEMBERSHIP,
-    5: { set(socket: PacketDescription, value, thread) { // PACKET_RX_RING
-      const field = (index: number): number => intOf(value.subarray(4 * index), 0);
-      if (socket.ring !== undefined) return 'EBUSY';
-      if (field(1) === 0) return undefined;
-      if (keptOption(socket, 'PACKET_VERSION') !== TPACKET_V2.version) {
-        thread.unsupported('packet rings other than TPACKET_V2');
-        return 'EINVAL';
-      }
-      socket.ring = new ReceiveRing({ blockBytes: field(0), blocks: field(1), frameBytes: field(2), frames: field(3),
-        reservedBytes: keptOption(socket, 'PACKET_RESERVE') });
-      return undefined;
-    } },
-    6: { get(socket: PacketDescription) { // PACKET_STATISTICS
-      const { packets, drops } = socket.statistics;
-      socket.statistics = { packets: 0, drops: 0 };
-      return ints(packets, drops);
-    } },
+    5: {
+      set(socket: PacketDescription, value, thread) {
+        // PACKET_RX_RING
+        const field = (index: number): number => intOf(value.subarray(4 * index), 0);
+        if (socket.ring !== undefined) return 'EBUSY';
+        if (field(1) === 0) return undefined;
+        if (keptOption(socket, 'PACKET_VERSION') !== TPACKET_V2.version) {
+          thread.unsupported('packet rings other than TPACKET_V2');
+          return 'EINVAL';
+        }
+        socket.ring = new ReceiveRing({
+          blockBytes: field(0),
+          blocks: field(1),
+          frameBytes: field(2),
+          frames: field(3),
+          reservedBytes: keptOption(socket, 'PACKET_RESERVE'),
+        });
+        return undefined;
+      },
+    },
+    6: {
+      get(socket: PacketDescription) {
+        // PACKET_STATISTICS
+        const { packets, drops } = socket.statistics;
+        socket.statistics = { packets: 0, drops: 0 };
+        return ints(packets, drops);
+      },
+    },
     8: kept('PACKET_AUXDATA'),
     10: keptUpTo('PACKET_VERSION', TPACKET_V2.version),
-    11: { get(_socket, thread) { // PACKET_HDRLEN
-      if (thread.memory.readInt(thread.long(3)) !== TPACKET_V2.version) throw new CallError('EINVAL');
-      return TPACKET_V2.headerBytes;
-    } },
+    11: {
+      get(_socket, thread) {
+        // PACKET_HDRLEN
+        if (thread.memory.readInt(thread.long(3)) !== TPACKET_V2.version) throw new CallError('EINVAL');
+        return TPACKET_V2.headerBytes;
+      },
+    },
     12: keptUpTo('PACKET_RESERVE', RESERVED_BYTES_MAX),
     23: kept('PACKET_IGNORE_OUTGOING'),
   },
@@ -80,11 +100,18 @@ export const PACKET_OPTIONS: Readonly<Record<number, Options>> = {
 export const RAW_IPV4_OPTIONS: Readonly<Record<number, Options>> = {
   [LEVEL.socket]: FILTER_OPTIONS,
   [LEVEL.ip]: {
-    3: { get: ({ hasHeader }: RawIpDescription) => Number(hasHeader), // IP_HDRINCL
-      set(socket: RawIpDescription, value) { socket.hasHeader = intOf(value) !== 0; } },
-    32: { set(socket: RawIpDescription, value, { sys }) { // IP_MULTICAST_IF
-      socket.multicastInterface = requestedInterface(sys.net, value.length < 8 ? value : value.subarray(4));
-    } },
+    3: {
+      get: ({ hasHeader }: RawIpDescription) => Number(hasHeader), // IP_HDRINCL
+      set(socket: RawIpDescription, value) {
+        socket.hasHeader = intOf(value) !== 0;
+      },
+    },
+    32: {
+      set(socket: RawIpDescription, value, { sys }) {
+        // IP_MULTICAST_IF
+        socket.multicastInterface = requestedInterface(sys.net, value.length < 8 ? value : value.subarray(4));
+      },
+    },
     35: membership(true),
     36: membership(false),
   },
@@ -105,8 +132,12 @@ export const RAW_IPV6_OPTIONS: Readonly<Record<number, Options>> = {
   [LEVEL.raw]: { 7: CHECKSUM },
   [LEVEL.ipv6]: {
     7: CHECKSUM,
-    17: { get: ({ multicastInterface }: RawIpDescription) => multicastInterface, // IPV6_MULTICAST_IF
-      set(socket: RawIpDescription, value, { sys }) { socket.multicastInterface = existing(sys.net, intOf(value)); } },
+    17: {
+      get: ({ multicastInterface }: RawIpDescription) => multicastInterface, // IPV6_MULTICAST_IF
+      set(socket: RawIpDescription, value, { sys }) {
+        socket.multicastInterface = existing(sys.net, intOf(value));
+      },
+    },
     20: membership(true),
     21: membership(false),
     29: kept('IP_MULTICAST_ALL', 1),
@@ -119,11 +150,13 @@ function keptUpTo(name: string, most: number): Option {
 }
 
 function membership(isMember: boolean): Option {
-  return { set(socket: RawIpDescription, value, { sys }) {
-    const isIpv4 = socket.family === 'ipv4';
-    const number = isIpv4 ? requestedInterface(sys.net, value.subarray(4)) : intOf(value.subarray(16));
-    return socket.setMembership(isIpv4 ? value.readUInt32BE() : readIpv6(value, 0), number, isMember);
-  } };
+  return {
+    set(socket: RawIpDescription, value, { sys }) {
+      const isIpv4 = socket.family === 'ipv4';
+      const number = isIpv4 ? requestedInterface(sys.net, value.subarray(4)) : intOf(value.subarray(16));
+      return socket.setMembership(isIpv4 ? value.readUInt32BE() : readIpv6(value, 0), number, isMember);
+    },
+  };
 }
 
 /** Reads the end of `struct ip_mreqn`: a local address, and perhaps an interface's number, which goes first. */

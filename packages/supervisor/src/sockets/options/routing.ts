@@ -1,8 +1,13 @@
 // SO_DONTROUTE, and SO_BINDTODEVICE of the sockets that are not raw. The latter has no effect, which is a caveat where
 // it could matter: for a socket that is bound, or whose destination lies behind another interface.
 
-import { type InternetAddress, type SocketAddress, type SocketDescription, linkNumber,
-  routeTowards } from '@netreel/process';
+import {
+  type InternetAddress,
+  type SocketAddress,
+  type SocketDescription,
+  linkNumber,
+  routeTowards,
+} from '@netreel/process';
 import { isLoopbackIpv4, isMulticastIpv4 } from '@netreel/wire';
 import { CallError, type Thread } from '../../contract.js';
 import { linkNumbered } from '../interfaces.js';

@@ -13,8 +13,12 @@ const MEMORY_WORDS = 16;
 /** SKF_AD_OFF, SKF_NET_OFF and SKF_LL_OFF. */
 const OFFSET = { ancillary: -0x1000, network: -0x10_0000, link: -0x20_0000 } as const;
 /** SKF_AD_PROTOCOL and its relatives. */
-const ANCILLARY: Readonly<Record<number, 'protocol' | 'packetType' | 'interfaceNumber' | 'hardwareType'>> =
-  { 0: 'protocol', 4: 'packetType', 8: 'interfaceNumber', 28: 'hardwareType' };
+const ANCILLARY: Readonly<Record<number, 'protocol' | 'packetType' | 'interfaceNumber' | 'hardwareType'>> = {
+  0: 'protocol',
+  4: 'packetType',
+  8: 'interfaceNumber',
+  28: 'hardwareType',
+};
 /** The mark, the queue, the processor and the VLAN tag that a driver has removed. */
 const ALWAYS_ZERO = [20, 24, 36, 44, 48, 60];
 
@@ -22,14 +26,31 @@ type Operations<Result> = Readonly<Record<number, (a: number, b: number) => Resu
 
 /** A division by zero gives no finite number. */
 const ARITHMETIC: Operations<number> = {
-  0x00: (a, b) => a + b, 0x10: (a, b) => a - b, 0x20: Math.imul, 0x30: (a, b) => a / b, 0x40: (a, b) => a | b,
-  0x50: (a, b) => a & b, 0x60: (a, b) => a << b, 0x70: (a, b) => a >>> b, 0x80: (a) => -a, 0x90: (a, b) => a % b,
+  0x00: (a, b) => a + b,
+  0x10: (a, b) => a - b,
+  0x20: Math.imul,
+  0x30: (a, b) => a / b,
+  0x40: (a, b) => a | b,
+  0x50: (a, b) => a & b,
+  0x60: (a, b) => a << b,
+  0x70: (a, b) => a >>> b,
+  0x80: (a) => -a,
+  0x90: (a, b) => a % b,
   0xa0: (a, b) => a ^ b,
 };
-const CONDITIONS: Operations<boolean> =
-  { 0x10: (a, b) => a === b, 0x20: (a, b) => a > b, 0x30: (a, b) => a >= b, 0x40: (a, b) => (a & b) !== 0 };
+const CONDITIONS: Operations<boolean> = {
+  0x10: (a, b) => a === b,
+  0x20: (a, b) => a > b,
+  0x30: (a, b) => a >= b,
+  0x40: (a, b) => (a & b) !== 0,
+};
 
-interface Instruction { readonly code: number; readonly ifTrue: number; readonly ifFalse: number; readonly k: number }
+interface Instruction {
+  readonly code: number;
+  readonly ifTrue: number;
+  readonly ifFalse: number;
+  readonly k: number;
+}
 
 /** A program that has been checked: it only jumps forward, and ends with a return. */
 export type Filter = readonly Instruction[];
@@ -50,8 +71,12 @@ export interface FilterInput {
 export function parseFilter(bytes: Buffer): Filter | undefined {
   const filter: Instruction[] = [];
   for (let at = 0; at < bytes.length; at += INSTRUCTION_BYTES) {
-    filter.push({ code: bytes.readUInt16LE(at), ifTrue: bytes[at + 2]!, ifFalse: bytes[at + 3]!,
-      k: bytes.readUInt32LE(at + 4) });
+    filter.push({
+      code: bytes.readUInt16LE(at),
+      ifTrue: bytes[at + 2]!,
+      ifFalse: bytes[at + 3]!,
+      k: bytes.readUInt32LE(at + 4),
+    });
   }
   const returns = ((filter.at(-1)?.code ?? 0) & MASK.CLASS) === CLASS.RET;
   return returns && filter.every((each, index) => isValid(each, filter.length - index - 1)) ? filter : undefined;
@@ -61,20 +86,31 @@ export function parseFilter(bytes: Buffer): Filter | undefined {
 export function needsExtension(filter: Filter): boolean {
   return filter.some(({ code, k }) => {
     const field = (k | 0) - OFFSET.ancillary;
-    return (code & (MASK.MODE | MASK.CLASS)) === MODE.ABS && (k | 0) < 0 && field >= 0
-      && !(field in ANCILLARY) && !ALWAYS_ZERO.includes(field);
+    return (
+      (code & (MASK.MODE | MASK.CLASS)) === MODE.ABS
+      && (k | 0) < 0
+      && field >= 0
+      && !(field in ANCILLARY)
+      && !ALWAYS_ZERO.includes(field)
+    );
   });
 }
 
 function isValid({ code, ifTrue, ifFalse, k }: Instruction, following: number): boolean {
   const operation = code & ~(MASK.CLASS | MASK.USES_X);
   switch (code & MASK.CLASS) {
-    case CLASS.LD: case CLASS.LDX: return LOADS.includes(code) && ((code & MASK.MODE) !== MODE.MEM || k < MEMORY_WORDS);
-    case CLASS.ST: case CLASS.STX: return code <= CLASS.STX && k < MEMORY_WORDS;
-    case CLASS.ALU: return Number.isFinite(ARITHMETIC[operation]?.(1, (code & MASK.USES_X) === 0 ? k : 1));
+    case CLASS.LD:
+    case CLASS.LDX:
+      return LOADS.includes(code) && ((code & MASK.MODE) !== MODE.MEM || k < MEMORY_WORDS);
+    case CLASS.ST:
+    case CLASS.STX:
+      return code <= CLASS.STX && k < MEMORY_WORDS;
+    case CLASS.ALU:
+      return Number.isFinite(ARITHMETIC[operation]?.(1, (code & MASK.USES_X) === 0 ? k : 1));
     case CLASS.JMP:
       return code === CODE.JA ? k < following : operation in CONDITIONS && Math.max(ifTrue, ifFalse) < following;
-    default: return Object.values<number>(CODE).includes(code);
+    default:
+      return Object.values<number>(CODE).includes(code);
   }
 }
 
@@ -88,14 +124,28 @@ export function runFilter(filter: Filter, input: FilterInput): number {
     a >>>= 0;
     const operand = (code & MASK.USES_X) === 0 ? k : x;
     switch (code & MASK.CLASS) {
-      case CLASS.LD: a = load(instruction, x, memory, input); break;
-      case CLASS.LDX: x = load(instruction, x, memory, input); break;
-      case CLASS.ST: memory[k] = a; break;
-      case CLASS.STX: memory[k] = x; break;
-      case CLASS.ALU: a = ARITHMETIC[code & MASK.OPERATION]!(a, operand); break;
-      case CLASS.JMP: next += jumpLength(instruction, a, operand); break;
-      case CLASS.RET: return code === CODE.RET_A ? a : k;
-      default: a = x = code === CODE.TAX ? a : x;
+      case CLASS.LD:
+        a = load(instruction, x, memory, input);
+        break;
+      case CLASS.LDX:
+        x = load(instruction, x, memory, input);
+        break;
+      case CLASS.ST:
+        memory[k] = a;
+        break;
+      case CLASS.STX:
+        memory[k] = x;
+        break;
+      case CLASS.ALU:
+        a = ARITHMETIC[code & MASK.OPERATION]!(a, operand);
+        break;
+      case CLASS.JMP:
+        next += jumpLength(instruction, a, operand);
+        break;
+      case CLASS.RET:
+        return code === CODE.RET_A ? a : k;
+      default:
+        a = x = code === CODE.TAX ? a : x;
     }
   }
   return 0;
@@ -109,13 +159,19 @@ function jumpLength({ code, k, ifTrue, ifFalse }: Instruction, a: number, operan
 function load({ code, k }: Instruction, x: number, memory: Uint32Array, input: FilterInput): number {
   const sizeBytes = LOAD_BYTES[(code >> 3) & 3]!;
   switch (code & MASK.MODE) {
-    case MODE.IMM: return k;
-    case MODE.ABS: return read(input, k | 0, sizeBytes);
-    case MODE.IND: return read(input, (x + k) | 0, sizeBytes);
-    case MODE.MEM: return memory[k]!;
-    case MODE.LEN: return input.bytes.length - input.dataAt;
+    case MODE.IMM:
+      return k;
+    case MODE.ABS:
+      return read(input, k | 0, sizeBytes);
+    case MODE.IND:
+      return read(input, (x + k) | 0, sizeBytes);
+    case MODE.MEM:
+      return memory[k]!;
+    case MODE.LEN:
+      return input.bytes.length - input.dataAt;
     // BPF_MSH gives the length of an IPv4 header.
-    default: return 4 * (read(input, k | 0, 1) % 16);
+    default:
+      return 4 * (read(input, k | 0, 1) % 16);
   }
 }
 

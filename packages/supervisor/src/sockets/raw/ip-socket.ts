@@ -1,8 +1,16 @@
 // A raw socket of an IP protocol other than ICMP, raw(7).
 
 import type { RawPacket, RawSocket } from '@netreel/kernel';
-import { type Errno, type InternetAddress, type Sending, type SocketAddress, type SocketSys, linkNumber,
-  routeTowards, routeTowards6 } from '@netreel/process';
+import {
+  type Errno,
+  type InternetAddress,
+  type Sending,
+  type SocketAddress,
+  type SocketSys,
+  linkNumber,
+  routeTowards,
+  routeTowards6,
+} from '@netreel/process';
 import { type Address, ETHERTYPE, isMulticastIpv4, isMulticastIpv6, withoutZone } from '@netreel/wire';
 import { hardwareType, linkNumbered } from '../interfaces.js';
 import { keptOption } from '../options/kept.js';
@@ -21,7 +29,10 @@ export class RawIpDescription extends FilteredDescription {
   hasHeader: boolean;
   multicastInterface = 0;
 
-  constructor(sys: SocketSys, readonly socket: RawSocket) {
+  constructor(
+    sys: SocketSys,
+    readonly socket: RawSocket,
+  ) {
     super(sys, socket.family);
     this.localAddress = { address: this.anyAddress, port: socket.protocol };
     this.hasHeader = socket.protocol === PROTOCOL_RAW;
@@ -37,8 +48,12 @@ export class RawIpDescription extends FilteredDescription {
     return undefined;
   }
 
-  connect(address: SocketAddress): undefined { this.peerAddress = address as InternetAddress; }
-  override disconnect(): void { this.peerAddress = undefined; }
+  connect(address: SocketAddress): undefined {
+    this.peerAddress = address as InternetAddress;
+  }
+  override disconnect(): void {
+    this.peerAddress = undefined;
+  }
 
   sendMessage(bytes: Uint8Array, { to = this.peerAddress, source, interfaceNumber = 0 }: Sending): number | Errno {
     if (to === undefined) return 'EDESTADDRREQ';
@@ -54,7 +69,10 @@ export class RawIpDescription extends FilteredDescription {
   }
 
   setMembership(group: Address, interfaceNumber: number, isMember: boolean): Errno | undefined {
-    const { socket, sys: { net } } = this;
+    const {
+      socket,
+      sys: { net },
+    } = this;
     if (!isMulticast(group)) return 'EINVAL';
     const routed = typeof group === 'number' ? routeTowards(net, group)?.link : routeTowards6(net, group)?.link.index;
     const link = interfaceNumber === 0 ? routed : linkNumbered(net, interfaceNumber)?.index;
@@ -67,17 +85,27 @@ export class RawIpDescription extends FilteredDescription {
     return undefined;
   }
 
-  protected close(): void { this.socket.close(); }
+  protected close(): void {
+    this.socket.close();
+  }
 
-  private get boundInterface(): number { return keptOption(this, 'SO_BINDTODEVICE'); }
+  private get boundInterface(): number {
+    return keptOption(this, 'SO_BINDTODEVICE');
+  }
 
   private take(packet: RawPacket): boolean {
     if (!this.isAddressee(packet)) return false;
     const { source, target, ttl, link } = packet;
     const interfaceNumber = linkNumber(link);
-    const bytes = this.filtered({ bytes: packet.bytes, dataAt: 0, networkAt: 0, interfaceNumber,
-      protocol: ETHERTYPE[this.socket.family], hardwareType: hardwareType(link),
-      packetType: isMulticast(target) ? PACKET_TYPE.multicast : PACKET_TYPE.host });
+    const bytes = this.filtered({
+      bytes: packet.bytes,
+      dataAt: 0,
+      networkAt: 0,
+      interfaceNumber,
+      protocol: ETHERTYPE[this.socket.family],
+      hardwareType: hardwareType(link),
+      packetType: isMulticast(target) ? PACKET_TYPE.multicast : PACKET_TYPE.host,
+    });
     if (bytes === undefined) return true;
     const sender = { address: source, port: 0 };
     if (this.enqueue({ bytes, sizeBytes: bytes.length, sender, target, ttl, interfaceNumber })) this.notify();
@@ -91,8 +119,10 @@ export class RawIpDescription extends FilteredDescription {
     if ((this.peerAddress?.address ?? source) !== source) return false;
     if (!isMulticast(target)) return local === this.anyAddress || local === target;
     if (this.family === 'ipv4' && local !== 0 && local !== target) return false;
-    return keptOption(this, 'IP_MULTICAST_ALL', 1) !== 0
-      || this.socket.memberships.some((each) => each.group === target && each.link === link.index);
+    return (
+      keptOption(this, 'IP_MULTICAST_ALL', 1) !== 0
+      || this.socket.memberships.some((each) => each.group === target && each.link === link.index)
+    );
   }
 }
 

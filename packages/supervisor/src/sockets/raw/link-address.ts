@@ -22,8 +22,11 @@ export interface LinkAddress extends InternetAddress {
 /** Reads the fields that a program sets. */
 export function decodeLinkAddress(bytes: Buffer): LinkAddress {
   if (bytes.length < AT.END) throw new CallError('EINVAL');
-  return { port: bytes.readUInt16BE(AT.PROTOCOL), address: bytes.readInt32LE(AT.INTERFACE),
-    mac: bytes.readUIntBE(AT.MAC, MAC_BYTES) };
+  return {
+    port: bytes.readUInt16BE(AT.PROTOCOL),
+    address: bytes.readInt32LE(AT.INTERFACE),
+    mac: bytes.readUIntBE(AT.MAC, MAC_BYTES),
+  };
 }
 
 /** The whole structure. */

@@ -22,7 +22,11 @@ export class PacketDescription extends FilteredDescription {
   private interfaceNumber = 0;
   private isSending = false;
 
-  constructor(private readonly opener: Sys, readonly type: 'raw' | 'datagram', private protocol: number) {
+  constructor(
+    private readonly opener: Sys,
+    readonly type: 'raw' | 'datagram',
+    private protocol: number,
+  ) {
     super(opener, 'packet');
     this.socket = this.adopt(opener.packetSocket(0));
     this.socket.onReadable = () => this.take(this.socket.receive()!);
@@ -30,8 +34,11 @@ export class PacketDescription extends FilteredDescription {
 
   get localAddress(): LinkAddress {
     const link = linkNumbered(this.sys.net, this.interfaceNumber);
-    return { address: this.interfaceNumber, port: this.protocol,
-      ...link && { hardwareType: hardwareType(link), mac: link.mac } };
+    return {
+      address: this.interfaceNumber,
+      port: this.protocol,
+      ...(link && { hardwareType: hardwareType(link), mac: link.mac }),
+    };
   }
 
   bind(name: SocketAddress): Errno | undefined {
@@ -44,11 +51,15 @@ export class PacketDescription extends FilteredDescription {
     return undefined;
   }
 
-  connect(): Errno { return 'ENOTSUP'; }
-  override shutdown(): Errno { return 'ENOTSUP'; }
+  connect(): Errno {
+    return 'ENOTSUP';
+  }
+  override shutdown(): Errno {
+    return 'ENOTSUP';
+  }
 
   sendMessage(bytes: Uint8Array, { to }: Sending): number | Errno {
-    const { address, port, mac = 0 } = to as LinkAddress | undefined ?? this.localAddress;
+    const { address, port, mac = 0 } = (to as LinkAddress | undefined) ?? this.localAddress;
     const link = linkNumbered(this.sys.net, address);
     if (link === undefined) return 'ENXIO';
     if (this.type === 'raw' ? bytes.length < ETHERNET.LENGTH : to === undefined) return 'EINVAL';
@@ -71,20 +82,38 @@ export class PacketDescription extends FilteredDescription {
     this.ring?.close();
   }
 
-  private get dataAt(): number { return this.type === 'raw' ? 0 : ETHERNET.LENGTH; }
+  private get dataAt(): number {
+    return this.type === 'raw' ? 0 : ETHERNET.LENGTH;
+  }
 
   private take(frame: CapturedFrame): void {
     if (!this.wants(frame)) return;
     const { dataAt } = this;
-    const sender = { address: linkNumber(frame.link), port: read16(frame.bytes, ETHERNET.TYPE),
-      hardwareType: hardwareType(frame.link), packetType: typeOf(frame), mac: read48(frame.bytes, ETHERNET.SOURCE) };
-    const bytes = this.filtered({ ...sender, bytes: frame.bytes, dataAt, networkAt: ETHERNET.LENGTH,
-      protocol: sender.port, interfaceNumber: sender.address });
+    const sender = {
+      address: linkNumber(frame.link),
+      port: read16(frame.bytes, ETHERNET.TYPE),
+      hardwareType: hardwareType(frame.link),
+      packetType: typeOf(frame),
+      mac: read48(frame.bytes, ETHERNET.SOURCE),
+    };
+    const bytes = this.filtered({
+      ...sender,
+      bytes: frame.bytes,
+      dataAt,
+      networkAt: ETHERNET.LENGTH,
+      protocol: sender.port,
+      interfaceNumber: sender.address,
+    });
     if (bytes === undefined) return;
     const [wholeBytes, linkHeaderBytes] = [frame.bytes.length - dataAt, ETHERNET.LENGTH - dataAt];
-    const isKept = this.ring?.add({ bytes, wholeBytes, linkHeaderBytes, sender, wallNs: this.opener.wallTime() })
-      ?? this.enqueue({ bytes, sizeBytes: bytes.length, sender,
-        packetData: ints(STATUS_USER, wholeBytes, bytes.length, linkHeaderBytes << 16, 0) });
+    const isKept =
+      this.ring?.add({ bytes, wholeBytes, linkHeaderBytes, sender, wallNs: this.opener.wallTime() })
+      ?? this.enqueue({
+        bytes,
+        sizeBytes: bytes.length,
+        sender,
+        packetData: ints(STATUS_USER, wholeBytes, bytes.length, linkHeaderBytes << 16, 0),
+      });
     this.statistics.packets++;
     if (isKept) this.notify();
     else this.statistics.drops++;

@@ -35,8 +35,14 @@ export class ReceiveRing {
   constructor(private readonly layout: Layout) {
     const { blockBytes, blocks, frameBytes, frames, reservedBytes } = layout;
     this.framesPerBlock = Math.floor(blockBytes / frameBytes);
-    if (blockBytes % PAGE_BYTES !== 0 || frameBytes % ALIGNMENT_BYTES !== 0 || frameBytes < NETWORK_AT + reservedBytes
-      || frames === 0 || this.framesPerBlock * blocks !== frames) throw new CallError('EINVAL');
+    if (
+      blockBytes % PAGE_BYTES !== 0
+      || frameBytes % ALIGNMENT_BYTES !== 0
+      || frameBytes < NETWORK_AT + reservedBytes
+      || frames === 0
+      || this.framesPerBlock * blocks !== frames
+    )
+      throw new CallError('EINVAL');
     if (blockBytes * blocks > RING_BYTES_MAX) throw new CallError('ENOMEM');
     this.pages = new SharedPages(blockBytes * blocks);
   }
@@ -59,15 +65,25 @@ export class ReceiveRing {
     const dataAt = networkAt - linkHeaderBytes;
     const data = bytes.subarray(0, this.layout.frameBytes - dataAt);
     const seconds = Math.floor(wallNs / SECOND);
-    const header = ints(STATUS_USER, wholeBytes, data.length, dataAt | networkAt << 16, epochSeconds() + seconds,
-      wallNs - seconds * SECOND, 0, 0);
+    const header = ints(
+      STATUS_USER,
+      wholeBytes,
+      data.length,
+      dataAt | (networkAt << 16),
+      epochSeconds() + seconds,
+      wallNs - seconds * SECOND,
+      0,
+      0,
+    );
     const frame = Buffer.concat([Buffer.concat([header, encodeLinkAddress(sender)], dataAt), data]);
     writeSync(this.pages.file.descriptor, frame, 0, frame.length, this.offsetOf(this.head));
     this.head = (this.head + 1) % this.layout.frames;
     return true;
   }
 
-  close(): void { this.pages.release(); }
+  close(): void {
+    this.pages.release();
+  }
 
   private isUnread(frame: number): boolean {
     const status = ints(0);
@@ -76,7 +92,10 @@ export class ReceiveRing {
   }
 
   private offsetOf(frame: number): number {
-    const { framesPerBlock, layout: { blockBytes, frameBytes } } = this;
+    const {
+      framesPerBlock,
+      layout: { blockBytes, frameBytes },
+    } = this;
     return Math.floor(frame / framesPerBlock) * blockBytes + (frame % framesPerBlock) * frameBytes;
   }
 }

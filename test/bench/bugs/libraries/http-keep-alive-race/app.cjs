@@ -12,8 +12,12 @@ function poll() {
     response.resume();
     console.log('request done');
   });
-  request.on('socket', (socket) => { port = socket.localPort; });
-  request.on('error', ({ code }) => { if (code === 'ECONNRESET' && request.reusedSocket) resetPort = port; });
+  request.on('socket', (socket) => {
+    port = socket.localPort;
+  });
+  request.on('error', ({ code }) => {
+    if (code === 'ECONNRESET' && request.reusedSocket) resetPort = port;
+  });
   request.on('close', () => setTimeout(poll, 4000 + 3000 * Math.random()));
 }
 

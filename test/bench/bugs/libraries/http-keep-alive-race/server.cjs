@@ -9,7 +9,9 @@ const keepAliveTimeout = process.env.VERSION === 'old' ? 5000 : 600_000;
 createServer({ keepAliveTimeout }, (request, response) => {
   always(!closedAsIdle.has(Number(request.url.slice(1))), 'closing an idle connection fails no request');
   response.end();
-}).on('timeout', (socket) => {
-  closedAsIdle.add(socket.remotePort);
-  socket.destroy();
-}).listen(80);
+})
+  .on('timeout', (socket) => {
+    closedAsIdle.add(socket.remotePort);
+    socket.destroy();
+  })
+  .listen(80);

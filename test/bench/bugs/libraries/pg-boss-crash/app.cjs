@@ -5,8 +5,13 @@ const PgBoss = require(process.env.VERSION);
 const report = (error) => console.error(error.message);
 
 async function main() {
-  const boss = new PgBoss({ host: 'server', user: 'postgres', database: 'postgres', keepAlive: true,
-    keepAliveInitialDelayMillis: 5000 }).on('error', report);
+  const boss = new PgBoss({
+    host: 'server',
+    user: 'postgres',
+    database: 'postgres',
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 5000,
+  }).on('error', report);
   await boss.start();
   const send = () => boss.send('invoices', {}).catch(report);
   await send();

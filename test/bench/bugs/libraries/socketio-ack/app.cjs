@@ -5,7 +5,12 @@ const { io } = require(process.env.VERSION);
 const socket = io('http://server');
 
 function save() {
-  socket.emitWithAck('draft').then(() => console.log('saving done'), (error) => console.error(error.message))
+  socket
+    .emitWithAck('draft')
+    .then(
+      () => console.log('saving done'),
+      (error) => console.error(error.message),
+    )
     .finally(() => setTimeout(save, 1000));
 }
 

@@ -2,5 +2,11 @@
 
 const { fetch } = require(process.env.VERSION);
 
-setInterval(() => fetch('http://server/').then(({ status }) => console.log(`check done: ${status}`),
-  (error) => console.error(error.message)), 2000);
+setInterval(
+  () =>
+    fetch('http://server/').then(
+      ({ status }) => console.log(`check done: ${status}`),
+      (error) => console.error(error.message),
+    ),
+  2000,
+);

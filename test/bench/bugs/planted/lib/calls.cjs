@@ -9,7 +9,10 @@ class Refusal extends Error {}
 
 function readMessages(socket, take) {
   let buffered = '';
-  socket.setNoDelay().setEncoding('utf8').on('error', () => {});
+  socket
+    .setNoDelay()
+    .setEncoding('utf8')
+    .on('error', () => {});
   socket.on('data', (text) => {
     buffered += text;
     for (let end; (end = buffered.indexOf('\n')) >= 0; buffered = buffered.slice(end + 1)) {
@@ -20,11 +23,19 @@ function readMessages(socket, take) {
 
 /** Answers calls with the function of that name. */
 function answerCalls(methods) {
-  net.createServer((socket) => readMessages(socket, async ([number, method, argument]) => {
-    const [result, error] = await Promise.resolve(argument).then(methods[method])
-      .then((value) => [value], ({ message }) => [null, message]);
-    socket.write(`${JSON.stringify([number, result, error])}\n`);
-  })).listen(PORT);
+  net
+    .createServer((socket) =>
+      readMessages(socket, async ([number, method, argument]) => {
+        const [result, error] = await Promise.resolve(argument)
+          .then(methods[method])
+          .then(
+            (value) => [value],
+            ({ message }) => [null, message],
+          );
+        socket.write(`${JSON.stringify([number, result, error])}\n`);
+      }),
+    )
+    .listen(PORT);
 }
 
 const connections = new Map();
@@ -46,12 +57,14 @@ function call(host, method, argument, timeoutMs) {
   const number = connection.calls++;
   connection.socket.write(`${JSON.stringify([number, method, argument])}\n`);
   const timer = setTimeout(() => connection.socket.destroy(), timeoutMs);
-  return new Promise((resolve, reject) => connection.open.set(number, (result, error) => {
-    clearTimeout(timer);
-    connection.open.delete(number);
-    if (error === null) resolve(result);
-    else reject(new Error(error));
-  }));
+  return new Promise((resolve, reject) =>
+    connection.open.set(number, (result, error) => {
+      clearTimeout(timer);
+      connection.open.delete(number);
+      if (error === null) resolve(result);
+      else reject(new Error(error));
+    }),
+  );
 }
 
 /**
@@ -59,21 +72,34 @@ function call(host, method, argument, timeoutMs) {
  * Requests have no body, so `node:http` is not needed, and a run is cheaper without it.
  */
 function serveHttp(routes) {
-  net.createServer((socket) => {
-    let head = '';
-    socket.on('error', () => {}).on('data', async (bytes) => {
-      head += bytes;
-      if (!head.endsWith('\r\n\r\n')) return;
-      const [method, path] = head.split(' ', 2);
-      const [, name, ...rest] = path.split('/');
-      const [status, body] = await Promise.resolve().then(() => routes[`${method} /${name}`](...rest)).then(
-        (value) => ['200 OK', JSON.stringify(value)],
-        (error) => [error instanceof Refusal ? '503 Service Unavailable' : '500 Internal Server Error', error.message]);
-      socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
-    });
-  }).listen(80);
+  net
+    .createServer((socket) => {
+      let head = '';
+      socket
+        .on('error', () => {})
+        .on('data', async (bytes) => {
+          head += bytes;
+          if (!head.endsWith('\r\n\r\n')) return;
+          const [method, path] = head.split(' ', 2);
+          const [, name, ...rest] = path.split('/');
+          const [status, body] = await Promise.resolve()
+            .then(() => routes[`${method} /${name}`](...rest))
+            .then(
+              (value) => ['200 OK', JSON.stringify(value)],
+              (error) => [
+                error instanceof Refusal ? '503 Service Unavailable' : '500 Internal Server Error',
+                error.message,
+              ],
+            );
+          socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
+        });
+    })
+    .listen(80);
 }
 
-const sleep = (ms) => new Promise((resolve) => { setTimeout(resolve, ms); });
+const sleep = (ms) =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ms);
+  });
 
 module.exports = { Refusal, answerCalls, call, serveHttp, sleep };

@@ -20,21 +20,24 @@ function orExit(action) {
 }
 
 /** Returns the records that the file has, and the functions that add more. Records are ASCII. */
-exports.openJournal = (path) => orExit(() => {
-  const file = fs.openSync(path, 'a+');
-  const records = [];
-  let intactBytes = 0;
-  for (const line of fs.readFileSync(file, 'latin1').split('\n').slice(0, -1)) {
-    if (line.slice(0, 8) !== checksum(line.slice(8))) break;
-    records.push(JSON.parse(line.slice(8)));
-    intactBytes += line.length + 1;
-  }
-  fs.ftruncateSync(file, intactBytes);
-  // A killed process may have left records that are not on the disk yet.
-  fs.fsyncSync(file);
-  fs.fsyncSync(fs.openSync(dirname(path), 'r'));
-  const lineOf = (record) => `${checksum(JSON.stringify(record))}${JSON.stringify(record)}\n`;
-  return { records,
-    append: (...added) => orExit(() => fs.appendFileSync(file, added.map(lineOf).join(''))),
-    sync: () => orExit(() => fs.fsyncSync(file)) };
-});
+exports.openJournal = (path) =>
+  orExit(() => {
+    const file = fs.openSync(path, 'a+');
+    const records = [];
+    let intactBytes = 0;
+    for (const line of fs.readFileSync(file, 'latin1').split('\n').slice(0, -1)) {
+      if (line.slice(0, 8) !== checksum(line.slice(8))) break;
+      records.push(JSON.parse(line.slice(8)));
+      intactBytes += line.length + 1;
+    }
+    fs.ftruncateSync(file, intactBytes);
+    // A killed process may have left records that are not on the disk yet.
+    fs.fsyncSync(file);
+    fs.fsyncSync(fs.openSync(dirname(path), 'r'));
+    const lineOf = (record) => `${checksum(JSON.stringify(record))}${JSON.stringify(record)}\n`;
+    return {
+      records,
+      append: (...added) => orExit(() => fs.appendFileSync(file, added.map(lineOf).join(''))),
+      sync: () => orExit(() => fs.fsyncSync(file)),
+    };
+  });

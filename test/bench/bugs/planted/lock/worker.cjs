@@ -13,15 +13,21 @@ const ACQUIRE = `
   return redis.call('incr', 'token')`;
 const RELEASE = 'return redis.call("get", "lease") == ARGV[1] and redis.call("del", "lease")';
 
-const redis = new Redis({ host: 'redis', connectTimeout: 2000, socketTimeout: 3000, retryStrategy: () => 500,
-  maxRetriesPerRequest: null, enableOfflineQueue: false });
+const redis = new Redis({
+  host: 'redis',
+  connectTimeout: 2000,
+  socketTimeout: 3000,
+  retryStrategy: () => 500,
+  maxRetriesPerRequest: null,
+  enableOfflineQueue: false,
+});
 redis.on('error', () => {});
 
 /** The fencing token; null while somebody else has the lease. */
 async function acquire(holder) {
   if (BUG !== 'two-step-lock') return redis.eval(ACQUIRE, 0, holder, LEASE_MS);
   // After a reconnection the client repeats a command, so the lease may be this holder's already.
-  const isOwn = await redis.setnx('lease', holder) === 1 || await redis.get('lease') === holder;
+  const isOwn = (await redis.setnx('lease', holder)) === 1 || (await redis.get('lease')) === holder;
   if (!isOwn) return null;
   await redis.pexpire('lease', LEASE_MS);
   return redis.incr('token');

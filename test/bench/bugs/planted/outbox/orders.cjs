@@ -8,8 +8,15 @@ const { BUG } = process.env;
 const RELAY_PAUSE_MS = 2000;
 const ENQUEUE = 'insert into outbox (order_id) values ($1)';
 
-const pool = new Pool({ host: 'db', user: 'postgres', max: 2, idleTimeoutMillis: 0, connectionTimeoutMillis: 2000,
-  query_timeout: 3000, idle_in_transaction_session_timeout: 2000 });
+const pool = new Pool({
+  host: 'db',
+  user: 'postgres',
+  max: 2,
+  idleTimeoutMillis: 0,
+  connectionTimeoutMillis: 2000,
+  query_timeout: 3000,
+  idle_in_transaction_session_timeout: 2000,
+});
 pool.on('error', () => {});
 pool.on('connect', (client) => client.on('error', () => {}));
 
@@ -17,7 +24,8 @@ pool.on('connect', (client) => client.on('error', () => {}));
 async function insertOrder(client, { requestKey, item }) {
   const inserted = await client.query(
     'insert into orders (request_key, item) values ($1, $2) on conflict (request_key) do nothing returning id',
-    [BUG === 'retry-without-key' ? null : requestKey, item]);
+    [BUG === 'retry-without-key' ? null : requestKey, item],
+  );
   sometimes(inserted.rowCount === 0, 'a request arrives twice');
   if (inserted.rowCount === 0) return undefined;
   const [{ id }] = inserted.rows;
@@ -55,7 +63,9 @@ async function relay() {
 /** Empties the outbox, and checks the statistics. */
 async function settle() {
   await relay();
-  const { rows: [counts] } = await pool.query('select orders, (select count(*)::int from orders) as n from statistics');
+  const {
+    rows: [counts],
+  } = await pool.query('select orders, (select count(*)::int from orders) as n from statistics');
   always(counts.orders === counts.n, 'the statistics count every order', counts);
 }
 

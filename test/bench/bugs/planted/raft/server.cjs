@@ -104,8 +104,10 @@ function takeOver() {
   console.log(`leads in term ${currentTerm}`);
   clearTimeout(electionTimer);
   leader = self;
-  leadership = { clients: new Map(),
-    followers: peers.map((name) => ({ name, nextIndex: log.length, leaseEndsMs: 0, wake: () => {} })) };
+  leadership = {
+    clients: new Map(),
+    followers: peers.map((name) => ({ name, nextIndex: log.length, leaseEndsMs: 0, wake: () => {} })),
+  };
   for (const follower of leadership.followers) replicate(follower, currentTerm);
 }
 
@@ -121,8 +123,12 @@ async function replicate(follower, term) {
     const previousIndex = follower.nextIndex - 1;
     const entries = log.slice(follower.nextIndex, follower.nextIndex + ENTRIES_PER_CALL);
     const sentMs = Date.now();
-    const reply = await call(follower.name, 'appendEntries', { term, sender: self, previousIndex,
-      previousTerm: log[previousIndex].term, entries, leaderCommit: commitIndex }, CALL_TIMEOUT_MS).catch(() => null);
+    const reply = await call(
+      follower.name,
+      'appendEntries',
+      { term, sender: self, previousIndex, previousTerm: log[previousIndex].term, entries, leaderCommit: commitIndex },
+      CALL_TIMEOUT_MS,
+    ).catch(() => null);
     if (reply !== null) followTerm(reply.term);
     if (currentTerm !== term) return;
     if (reply?.isStored) {
@@ -156,8 +162,10 @@ function appendEntries({ term, sender, previousIndex, previousTerm, entries, lea
 /** The correct server sends reads through the log too. */
 function mayReadLocally() {
   if (log[commitIndex].term !== currentTerm) return false;
-  return BUG === 'stale-read'
-    || (BUG === 'wall-clock-lease' && leadership.followers.some(({ leaseEndsMs }) => Date.now() < leaseEndsMs));
+  return (
+    BUG === 'stale-read'
+    || (BUG === 'wall-clock-lease' && leadership.followers.some(({ leaseEndsMs }) => Date.now() < leaseEndsMs))
+  );
 }
 
 function execute(key, value) {
@@ -165,7 +173,9 @@ function execute(key, value) {
   if (value === undefined && mayReadLocally()) return values.get(key) ?? 0;
   store(log.length, [{ term: currentTerm, key, value }]);
   for (const follower of leadership.followers) follower.wake();
-  return new Promise((resolve, reject) => { leadership.clients.set(log.length - 1, { resolve, reject }); });
+  return new Promise((resolve, reject) => {
+    leadership.clients.set(log.length - 1, { resolve, reject });
+  });
 }
 
 answerCalls({ requestVote, appendEntries });

@@ -30,8 +30,11 @@ async function holdOneLease() {
 /** After a failure, the next call goes to another member. */
 async function call(path, body) {
   try {
-    const response = await fetch(`http://${members[0]}:2379/v3/${path}`,
-      { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(1000) });
+    const response = await fetch(`http://${members[0]}:2379/v3/${path}`, {
+      method: 'POST',
+      body: JSON.stringify(body),
+      signal: AbortSignal.timeout(1000),
+    });
     if (!response.ok) throw new Error(await response.text());
     return await response.json();
   } catch (error) {

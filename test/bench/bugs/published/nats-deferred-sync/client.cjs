@@ -5,14 +5,16 @@ const { connect } = require('nats');
 const STREAM = 'orders';
 const NO_SUCH_MESSAGE = 10037;
 
-const connected = (operation) => async ({ target, value }) => {
-  const connection = await connect({ servers: target, reconnect: false });
-  try {
-    return await operation(connection, value);
-  } finally {
-    await connection.close();
-  }
-};
+const connected =
+  (operation) =>
+  async ({ target, value }) => {
+    const connection = await connect({ servers: target, reconnect: false });
+    try {
+      return await operation(connection, value);
+    } finally {
+      await connection.close();
+    }
+  };
 
 exports.create = connected(async (connection) => {
   const { streams } = await connection.jetstreamManager();

@@ -34,8 +34,11 @@ export type Completion = Pick<ClientOperation, 'outcome' | 'result' | 'reason'>;
 const REASON_LENGTH_MAX = 160;
 const NESTING_MAX = 32;
 /** Error replies of Redis, after which redis-cli exits with status 0. */
-const ERROR_REPLY = new RegExp('^(\\(error\\)|(ERR|ASK|BUSY|CLUSTERDOWN|CROSSSLOT|EXECABORT|LOADING|MASTERDOWN|' +
-  'MISCONF|MOVED|NOAUTH|NOPERM|NOREPLICAS|NOSCRIPT|OOM|READONLY|TRYAGAIN|UNBLOCKED|WRONGPASS|WRONGTYPE) )', 'm');
+const ERROR_REPLY = new RegExp(
+  '^(\\(error\\)|(ERR|ASK|BUSY|CLUSTERDOWN|CROSSSLOT|EXECABORT|LOADING|MASTERDOWN|'
+    + 'MISCONF|MOVED|NOAUTH|NOPERM|NOREPLICAS|NOSCRIPT|OOM|READONLY|TRYAGAIN|UNBLOCKED|WRONGPASS|WRONGTYPE) )',
+  'm',
+);
 
 /** An operation is `failed` only on evidence that it had no effect. Whatever else is no success is `unknown`. */
 export function completionOf(reply: Reply, operation: OperationPlan, plan: ClientsPlan): Completion {
@@ -62,8 +65,12 @@ function isSuccess(answer: Answer, { ok, transport }: OperationPlan): boolean {
   const statuses = ok.filter((pattern) => 'status' in pattern);
   const texts = ok.filter((pattern) => !('status' in pattern));
   const matches = (pattern: AnswerPattern): boolean => isMatch(pattern, answer);
-  const hasStatus = statuses.length > 0 ? statuses.some(matches)
-    : transport.kind === 'http' ? answer.status >= 200 && answer.status < 300 : answer.status === 0;
+  const hasStatus =
+    statuses.length > 0
+      ? statuses.some(matches)
+      : transport.kind === 'http'
+        ? answer.status >= 200 && answer.status < 300
+        : answer.status === 0;
   if (!hasStatus || (transport.kind === 'command' && ERROR_REPLY.test(answer.text))) return false;
   if (transport.kind === 'command' && ok.length === 0) return !hidesError(answer);
   return texts.length === 0 || texts.some(matches);
@@ -77,8 +84,8 @@ function hidesError({ text, errorText }: Answer): boolean {
 
 function reasonOf({ status, text, errorText }: Answer, { transport }: OperationPlan): string {
   const said = errorText.trim() === '' ? text.trim() : errorText.trim();
-  const how = transport.kind === 'http' ? `HTTP ${status}`
-    : transport.kind === 'command' && status !== 0 ? `exit ${status}` : '';
+  const how =
+    transport.kind === 'http' ? `HTTP ${status}` : transport.kind === 'command' && status !== 0 ? `exit ${status}` : '';
   return shortened([how, said].filter((part) => part !== '').join(' ') || 'An empty answer');
 }
 
@@ -95,9 +102,10 @@ export function extracted(text: string, value: ValuePlace | undefined): Json | u
     const whole = parsed(text);
     return whole === undefined ? undefined : valueAt(whole, value.path);
   }
-  const all = [...text.matchAll(new RegExp(value.expression, `${value.flags.replace('g', '')}g`))]
-    .map((match) => match[1] ?? match[0]);
-  return value.flags.includes('g') ? all : all[0] ?? null;
+  const all = [...text.matchAll(new RegExp(value.expression, `${value.flags.replace('g', '')}g`))].map(
+    (match) => match[1] ?? match[0],
+  );
+  return value.flags.includes('g') ? all : (all[0] ?? null);
 }
 
 function parsed(text: string): Json | undefined {
@@ -123,7 +131,10 @@ function shaped(found: Json, { data, isBase64 }: ClientsPlan): Json {
   if (data === 'register' || data === 'custom') return value;
   if (data === 'counter') return value ?? 0;
   if (typeof value === 'object') return value ?? [];
-  return String(value).split(/[\s,{}[\]"]+/).filter((word) => word !== '').map((word) => normalised(word, false, 0));
+  return String(value)
+    .split(/[\s,{}[\]"]+/)
+    .filter((word) => word !== '')
+    .map((word) => normalised(word, false, 0));
 }
 
 /** Servers return numbers as texts, and an empty text for no value. */
@@ -135,6 +146,7 @@ function normalised(value: Json, isBase64: boolean, depth: number): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (depth === NESTING_MAX) return '…';
   const inner = (item: Json | undefined): Json => normalised(item ?? null, isBase64, depth + 1);
-  return Array.isArray(value) ? (value as readonly Json[]).map(inner)
+  return Array.isArray(value)
+    ? (value as readonly Json[]).map(inner)
     : Object.fromEntries(Object.entries(value).map(([name, item]) => [name, inner(item as Json)]));
 }

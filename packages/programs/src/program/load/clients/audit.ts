@@ -13,16 +13,24 @@ export const RETRY_NS = 500 * MILLISECOND;
 /** Final reads do not wait for a fault that lasts longer than this beyond the clients' work. */
 const HEALING_MAX_NS = 5 * MINUTE;
 
-const SHAPES = { set: 'a list of values', list: 'a list of values', counter: 'a number',
-  accounts: 'the balances of all accounts' } as const;
+const SHAPES = {
+  set: 'a list of values',
+  list: 'a list of values',
+  counter: 'a number',
+  accounts: 'the balances of all accounts',
+} as const;
 
 /** Its methods return why the workload cannot go on, as `KIND: DETAIL`. */
 export class Audit {
   private readonly keys: readonly (string | undefined)[];
   private readonly targets: readonly (string | undefined)[];
 
-  constructor(private readonly runtime: ClientRuntime, private readonly plan: ClientsPlan,
-    private readonly read: OperationPlan, private readonly recorder: Recorder) {
+  constructor(
+    private readonly runtime: ClientRuntime,
+    private readonly plan: ClientsPlan,
+    private readonly read: OperationPlan,
+    private readonly recorder: Recorder,
+  ) {
     this.keys = plan.data === 'accounts' ? [undefined] : plan.keys;
     this.targets = plan.targets.length > 0 && usesPlaceholder(read, 'target') ? plan.targets : [undefined];
   }
@@ -37,7 +45,8 @@ export class Audit {
         this.recorder.record({ ...read, phase: 'first' });
         if (read.outcome === 'ok' && !this.hasShape(read)) {
           return `unreadable answer: read returned ${shortened(JSON.stringify(read.result))}, not ${
-            SHAPES[plan.data as keyof typeof SHAPES]}; the key "value" says where that is in an answer`;
+            SHAPES[plan.data as keyof typeof SHAPES]
+          }; the key "value" says where that is in an answer`;
         }
         if (read.outcome === 'ok') break;
         if (runtime.now() >= until) return this.unanswered('first', read);
@@ -57,7 +66,7 @@ export class Audit {
     for (let open = this.keys; ; yield* runtime.sleep(RETRY_NS)) {
       for (const [key, reads] of yield* this.readAll(open)) {
         const answered = reads.filter(({ outcome }) => outcome === 'ok');
-        const replaced = answered.length > 0 ? latest.get(key) ?? [] : [];
+        const replaced = answered.length > 0 ? (latest.get(key) ?? []) : [];
         const failed = reads.filter(({ outcome }) => outcome !== 'ok');
         const repeated = recorder.isFull ? [] : [...replaced, ...failed];
         for (const read of repeated) recorder.record({ ...read, phase: 'repeated' });
@@ -87,16 +96,24 @@ export class Audit {
   }
 
   private readOnce(key: string | undefined, target: string | undefined): Operation<ClientOperation> {
-    return this.recorder.perform(this.runtime, 0,
-      { type: 'read', ...(target === undefined ? {} : { target }), ...(key === undefined ? {} : { key }) });
+    return this.recorder.perform(this.runtime, 0, {
+      type: 'read',
+      ...(target === undefined ? {} : { target }),
+      ...(key === undefined ? {} : { key }),
+    });
   }
 
   private hasShape({ result }: ClientOperation): boolean {
     switch (this.plan.data) {
-      case 'set': case 'list': return Array.isArray(result) && result.every((each) => typeof each !== 'object');
-      case 'counter': return typeof result === 'number';
-      case 'accounts': return sumOf(result) !== undefined && Object.keys(result!).length >= this.plan.keys.length;
-      default: return true;
+      case 'set':
+      case 'list':
+        return Array.isArray(result) && result.every((each) => typeof each !== 'object');
+      case 'counter':
+        return typeof result === 'number';
+      case 'accounts':
+        return sumOf(result) !== undefined && Object.keys(result!).length >= this.plan.keys.length;
+      default:
+        return true;
     }
   }
 
@@ -107,19 +124,24 @@ export class Audit {
     const first = done.find(({ phase }) => phase === 'first')!.result;
     const changes = done.filter(({ type }) => type !== 'read');
     switch (this.plan.data) {
-      case 'set': case 'list': {
+      case 'set':
+      case 'list': {
         const found = new Set([result].flat());
         return [...[first].flat(), ...changes.map(({ value }) => value)].every((value) => found.has(value));
       }
-      case 'counter': return typeof result === 'number' && result >= (first as number) + changes.length;
-      case 'accounts': return this.read.weight > 0 || sumOf(result) === sumOf(first);
-      default: return true;
+      case 'counter':
+        return typeof result === 'number' && result >= (first as number) + changes.length;
+      case 'accounts':
+        return this.read.weight > 0 || sumOf(result) === sumOf(first);
+      default:
+        return true;
     }
   }
 
   private unanswered(phase: string, { target, reason }: ClientOperation): string {
     return `no ${phase} read: no target answered within ${writeDuration(this.plan.recoverNs)}; the last attempt${
-      target === undefined ? '' : `, on ${target},`} ended with: ${reason!}`;
+      target === undefined ? '' : `, on ${target},`
+    } ended with: ${reason!}`;
   }
 }
 

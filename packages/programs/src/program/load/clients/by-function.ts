@@ -71,7 +71,7 @@ export class FunctionHost {
     if (!sys.has('node')) return 'functions need a container with Node.js, such as one of node:20';
     sys.fork((keeper) => this.keepRunning(keeper), ['load', 'functions'], { input: '' });
     const loaded = yield* this.loaded.wait(sys, until);
-    return loaded === true ? undefined : loaded ?? 'the modules did not finish loading';
+    return loaded === true ? undefined : (loaded ?? 'the modules did not finish loading');
   }
 
   *call(sys: Sys, { file, name }: FunctionName, argument: Call, until: SimTime): Operation<Reply> {
@@ -113,8 +113,14 @@ export class FunctionHost {
         this.take(message, stdin);
       }
     };
-    const child = sys.spawn(['node', '-e', DRIVER, JSON.stringify(this.functions)], { stdin, stdout,
-      stderr: (text) => { errors = (errors + text).slice(-150); }, ended: () => ended.resolve(true) });
+    const child = sys.spawn(['node', '-e', DRIVER, JSON.stringify(this.functions)], {
+      stdin,
+      stdout,
+      stderr: (text) => {
+        errors = (errors + text).slice(-150);
+      },
+      ended: () => ended.resolve(true),
+    });
     if (child === undefined) return 'node: not found';
     yield* ended.wait(sys, NEVER);
     const status = yield* child.wait();
@@ -126,14 +132,19 @@ export class FunctionHost {
       this.input = stdin;
       this.loaded.resolve(true);
     }
-    this.waiting.get(call)?.resolve(returned.length > ANSWER_LENGTH_MAX ? TOO_LONG
-      : { status: thrown === undefined ? 0 : 1, text: returned, errorText: thrown ?? '' });
+    this.waiting
+      .get(call)
+      ?.resolve(
+        returned.length > ANSWER_LENGTH_MAX
+          ? TOO_LONG
+          : { status: thrown === undefined ? 0 : 1, text: returned, errorText: thrown ?? '' },
+      );
   }
 }
 
 function messageOf(line: string): Message {
   try {
-    return line.startsWith(MARK) ? JSON.parse(line.slice(MARK.length)) as Message : {};
+    return line.startsWith(MARK) ? (JSON.parse(line.slice(MARK.length)) as Message) : {};
   } catch {
     return {};
   }

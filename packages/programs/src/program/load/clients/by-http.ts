@@ -13,8 +13,14 @@ import { type Call, isEncoded, placeholdersOf } from './runtime.js';
 /** 419 is Laravel's status for a session that has expired. */
 const LOGGED_OUT = [401, 403, 419];
 
-export function* byHttp(sys: Sys, sessions: Sessions, plan: ClientsPlan, operation: HttpOperation, call: Call,
-  until: SimTime): Operation<Reply> {
+export function* byHttp(
+  sys: Sys,
+  sessions: Sessions,
+  plan: ClientsPlan,
+  operation: HttpOperation,
+  call: Call,
+  until: SimTime,
+): Operation<Reply> {
   const deadline = new Deadline(until);
   const values = placeholdersOf(call, plan);
   const user = `${call.client} ${call.target ?? ''}`;
@@ -24,10 +30,16 @@ export function* byHttp(sys: Sys, sessions: Sessions, plan: ClientsPlan, operati
     if (failure !== undefined) return { reason: failure, wasSent: true };
     const request = plan.session ? filledRequest(operation, session.values) : plainlyFilled(operation, values, plan);
     // A write that arrived twice would be blamed on the server.
-    const answer = yield* session.send(sys, request, deadline,
-      { isIdempotent: call.type === 'read', textLengthMax: ANSWER_LENGTH_MAX });
+    const answer = yield* session.send(sys, request, deadline, {
+      isIdempotent: call.type === 'read',
+      textLengthMax: ANSWER_LENGTH_MAX,
+    });
     if ('reason' in answer) return answer;
-    const { head: { status }, text, textProblem } = answer;
+    const {
+      head: { status },
+      text,
+      textProblem,
+    } = answer;
     if (LOGGED_OUT.includes(status)) session.isLoggedIn = false;
     if (textProblem !== undefined && call.type === 'read') return { reason: textProblem, wasSent: true };
     return text.length > ANSWER_LENGTH_MAX ? TOO_LONG : { status, text, errorText: '' };
@@ -36,11 +48,17 @@ export function* byHttp(sys: Sys, sessions: Sessions, plan: ClientsPlan, operati
 }
 
 /** Without sessions, `$$` has no meaning, and only base64 is encoded. */
-function plainlyFilled(template: RequestTemplate, values: Readonly<Record<string, string>>, plan: ClientsPlan):
-  RequestTemplate {
+function plainlyFilled(
+  template: RequestTemplate,
+  values: Readonly<Record<string, string>>,
+  plan: ClientsPlan,
+): RequestTemplate {
   const filled = (text: string): string => fillPlaceholders(text, (name) => values[name]!);
   const inUrl = (name: string): string => (isEncoded(name, plan) ? encodeURIComponent(values[name]!) : values[name]!);
-  return { ...template, url: fillPlaceholders(template.url, inUrl),
+  return {
+    ...template,
+    url: fillPlaceholders(template.url, inUrl),
     headers: Object.fromEntries(Object.entries(template.headers).map(([name, text]) => [name, filled(text)])),
-    ...(template.body !== undefined && { body: filled(template.body) }) };
+    ...(template.body !== undefined && { body: filled(template.body) }),
+  };
 }

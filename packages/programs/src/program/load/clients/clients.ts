@@ -17,13 +17,20 @@ export function* runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: num
   const recorder = new Recorder(plan);
   const ofGroup = plan.group && new GroupClients(runtime, plan, recorder);
   const unfinished = yield* (ofGroup ?? new Clients(runtime, plan, recorder, seed)).run();
-  const history = historyOf(plan, recorder.operations.sort((a, b) => a.end - b.end), unfinished);
+  const history = historyOf(
+    plan,
+    recorder.operations.sort((a, b) => a.end - b.end),
+    unfinished,
+  );
   return ofGroup ? { ...history, group: ofGroup.history() } : history;
 }
 
 /** The history of a workload that did these operations. */
-export function historyOf({ data, name, keys, roundNs, timeoutNs }: ClientsPlan, operations: readonly ClientOperation[],
-  unfinished: string | undefined): ClientHistory {
+export function historyOf(
+  { data, name, keys, roundNs, timeoutNs }: ClientsPlan,
+  operations: readonly ClientOperation[],
+  unfinished: string | undefined,
+): ClientHistory {
   return { data, name, keys, roundNs, timeoutNs, operations, ...(unfinished === undefined ? {} : { unfinished }) };
 }
 
@@ -33,8 +40,12 @@ class Clients {
   /** Draws by a round's number, which are the same for all clients. */
   private readonly rounds: RandomStream;
 
-  constructor(private readonly runtime: ClientRuntime, private readonly plan: ClientsPlan,
-    private readonly recorder: Recorder, private readonly seed: number) {
+  constructor(
+    private readonly runtime: ClientRuntime,
+    private readonly plan: ClientsPlan,
+    private readonly recorder: Recorder,
+    private readonly seed: number,
+  ) {
     this.generator = new OperationGenerator(plan);
     this.drawn = plan.operations.filter(({ weight }) => weight > 0);
     this.rounds = new RandomStream(this.seed, 'rounds');
@@ -50,8 +61,9 @@ class Clients {
     for (const operation of recorder.operations) this.generator.observe(operation);
 
     const beganAt = runtime.now();
-    const ended = yield* runtime.together(Array.from({ length: plan.clients },
-      (_, index) => (own: ClientRuntime) => this.work(own, index + 1, beganAt)));
+    const ended = yield* runtime.together(
+      Array.from({ length: plan.clients }, (_, index) => (own: ClientRuntime) => this.work(own, index + 1, beganAt)),
+    );
     if (ended !== undefined) return `a client was ended: ${ended}`;
     yield* awaitHealing(runtime);
     const idle = yield* this.insistOnChange();
@@ -61,7 +73,10 @@ class Clients {
 
   /** One operation in each round, unless the previous one still waits. Every other round on average is a burst. */
   private *work(runtime: ClientRuntime, client: number, beganAt: SimTime): Operation<void> {
-    const { plan: { roundNs, forNs, keys, targets, pause }, rounds } = this;
+    const {
+      plan: { roundNs, forNs, keys, targets, pause },
+      rounds,
+    } = this;
     const draws = new RandomStream(this.seed, `client/${client}`);
     const choices = this.choicesOf(client);
     let target = (client - 1) % Math.max(1, targets.length);
@@ -88,13 +103,20 @@ class Clients {
     return data === 'register' && clients >= 3 && client === clients && reads.length > 0 ? reads : this.drawn;
   }
 
-  private *operate(runtime: ClientRuntime, client: number, invocation: Invocation, targetIndex: number):
-  Operation<ClientOperation> {
+  private *operate(
+    runtime: ClientRuntime,
+    client: number,
+    invocation: Invocation,
+    targetIndex: number,
+  ): Operation<ClientOperation> {
     const { targets, operations } = this.plan;
     const operation = operations.find(({ type }) => type === invocation.type)!;
     const target = usesPlaceholder(operation, 'target') ? targets[targetIndex] : undefined;
-    const done = yield* this.recorder.perform(runtime, client,
-      target === undefined ? invocation : { ...invocation, target });
+    const done = yield* this.recorder.perform(
+      runtime,
+      client,
+      target === undefined ? invocation : { ...invocation, target },
+    );
     this.recorder.record(done);
     this.generator.observe(done);
     return done;
@@ -117,10 +139,16 @@ class Clients {
   }
 
   private reportGaps(): void {
-    const { runtime, plan: { name }, recorder } = this;
+    const {
+      runtime,
+      plan: { name },
+      recorder,
+    } = this;
     if (recorder.isFull) {
-      runtime.caveat('limit', `workload ${name} stopped at ${formatTime(recorder.operations.at(-1)!.end)}, when its ` +
-        'history had 16 MB');
+      runtime.caveat(
+        'limit',
+        `workload ${name} stopped at ${formatTime(recorder.operations.at(-1)!.end)}, when its ` + 'history had 16 MB',
+      );
     }
     for (const { type } of this.drawn) {
       const attempts = recorder.operations.filter((each) => each.type === type && each.phase === undefined);

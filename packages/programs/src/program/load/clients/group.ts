@@ -114,11 +114,7 @@ export class GroupClients {
     }
   }
 
-  private *write(
-    runtime: ClientRuntime,
-    { number, targets }: Client,
-    roundAt?: SimTime,
-  ): Operation<ClientOperation> {
+  private *write(runtime: ClientRuntime, { number, targets }: Client, roundAt?: SimTime): Operation<ClientOperation> {
     const [target, key, value] = [targets[0]!, this.plan.keys[0]!, ++this.lastValue];
     const done = yield* this.recorder.perform(runtime, number, { type: 'add', target, key, value });
     const skewNs = runtime.trueNow() - runtime.now();
@@ -159,16 +155,10 @@ export class GroupClients {
       yield* runtime.sleep(lagNs);
       const reads: ClientOperation[] = [];
       for (const target of plan.targets) {
-        reads.push(
-          yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }),
-        );
+        reads.push(yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }));
       }
-      const copies = reads.flatMap(({ reason, result }) =>
-        reason === DECLINED ? [] : [[result].flat()],
-      );
-      const agree = copies.every(
-        (copy) => copy.includes(value) && copy.length === copies[0]!.length,
-      );
+      const copies = reads.flatMap(({ reason, result }) => (reason === DECLINED ? [] : [[result].flat()]));
+      const agree = copies.every((copy) => copy.includes(value) && copy.length === copies[0]!.length);
       if (!(agree && copies.length > 0) && runtime.now() < until) continue;
       for (const read of reads) recorder.record({ ...read, phase: 'final' });
       if (reads.some(({ outcome }) => outcome === 'ok')) return undefined;

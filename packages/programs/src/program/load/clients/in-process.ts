@@ -37,13 +37,24 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, session
       if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
       if (transport.kind === 'protocol') return byProtocol(sys, plan, transport, call, until);
       const values = placeholdersOf(call, plan);
-      return byCommand(sys, fillPlaceholders(transport.line, (name) => values[name]!), until, plan.session?.secrets);
+      return byCommand(
+        sys,
+        fillPlaceholders(transport.line, (name) => values[name]!),
+        until,
+        plan.session?.secrets,
+      );
     },
-    * together(tasks) {
-      const children = tasks.map((task) => sys.fork(function* (own) {
-        yield* task(runtimeOf(own, plan, functions, sessions));
-        return 0;
-      }, ['load', 'client'], { input: '' }));
+    *together(tasks) {
+      const children = tasks.map((task) =>
+        sys.fork(
+          function* (own) {
+            yield* task(runtimeOf(own, plan, functions, sessions));
+            return 0;
+          },
+          ['load', 'client'],
+          { input: '' },
+        ),
+      );
       for (const child of children) {
         const status = yield* child.wait();
         if (status !== 0) return `exit status ${status}`;

@@ -80,14 +80,24 @@ export function readClientsPlan(json: string): ClientsPlan | undefined {
   }
 }
 
-export const OPERATION_PLACEHOLDERS: readonly string[] =
-  ['target', 'key', 'value', 'old', 'from', 'to', 'amount', 'client', 'id'];
+export const OPERATION_PLACEHOLDERS: readonly string[] = [
+  'target',
+  'key',
+  'value',
+  'old',
+  'from',
+  'to',
+  'amount',
+  'client',
+  'id',
+];
 const NAMES = OPERATION_PLACEHOLDERS.join('|');
 
 /** `text` with each placeholder, written as `$key` or `${key}`, replaced by `valueOf` its name. */
 export function fillPlaceholders(text: string, valueOf: (name: string) => string): string {
-  return text.replace(new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'),
-    (_, braced?: string, bare?: string) => valueOf((braced ?? bare)!));
+  return text.replace(new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'), (_, braced?: string, bare?: string) =>
+    valueOf((braced ?? bare)!),
+  );
 }
 
 /** Whether the operation's texts hold that placeholder. A function gets all values, and is taken to use them. */

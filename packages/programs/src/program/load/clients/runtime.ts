@@ -17,10 +17,12 @@ export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
   isBase64 && ['key', 'value', 'old'].includes(name);
 
 export function placeholdersOf(call: Call, plan: ClientsPlan): Record<string, string> {
-  return Object.fromEntries(OPERATION_PLACEHOLDERS.map((name) => {
-    const text = String((call[name as keyof Call] ?? '') as string | number);
-    return [name, isEncoded(name, plan) ? toBase64(bytesOf(text)) : text];
-  }));
+  return Object.fromEntries(
+    OPERATION_PLACEHOLDERS.map((name) => {
+      const text = String((call[name as keyof Call] ?? '') as string | number);
+      return [name, isEncoded(name, plan) ? toBase64(bytesOf(text)) : text];
+    }),
+  );
 }
 
 export interface ClientRuntime {

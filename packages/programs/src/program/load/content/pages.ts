@@ -37,8 +37,7 @@ export function addressesOfItem(item: object, collection: HttpAddress): HttpAddr
   const fields = Object.entries(item).flatMap(([key, value]: [string, unknown]) =>
     typeof value === 'string' || typeof value === 'number' ? [{ key, value: String(value) }] : [],
   );
-  const id =
-    fields.find(({ key }) => ID_KEY.test(key)) ?? fields.find(({ key }) => OTHER_ID_KEY.test(key));
+  const id = fields.find(({ key }) => ID_KEY.test(key)) ?? fields.find(({ key }) => OTHER_ID_KEY.test(key));
   const urls = fields.filter(({ key, value }) => URL_KEY.test(key) && /^(\/|https?:)/.test(value));
   // An application may know itself by another name than the one that the workload uses.
   const paths = urls.slice(0, LINKS_MAX).map(({ value }) => value.replace(/^\w+:\/\/[^/]*/, ''));
@@ -46,11 +45,7 @@ export function addressesOfItem(item: object, collection: HttpAddress): HttpAddr
 }
 
 /** The addresses that a page gives for the write with this text. */
-export function addressesOn(
-  { address }: Fetched,
-  { json, links }: Content,
-  text: string,
-): HttpAddress[] {
+export function addressesOn({ address }: Fetched, { json, links }: Content, text: string): HttpAddress[] {
   if (json !== undefined) return addressesOfItem(itemWith(json, text) ?? {}, address);
   const own = links.filter((link) => countText(`${link.href} ${link.text}`, text) > 0);
   const hrefs = new Set(own.map(({ href }) => href.split('#')[0]!));
@@ -60,10 +55,7 @@ export function addressesOn(
 }
 
 /** The rest of a list, by RFC 8288's `next` or a field of that name. */
-export function nextPageOf(
-  { address, head }: Fetched,
-  { json, links }: Content,
-): HttpAddress | undefined {
+export function nextPageOf({ address, head }: Fetched, { json, links }: Content): HttpAddress | undefined {
   const fields = json as { next?: unknown; links?: { next?: unknown } | null } | undefined;
   const next =
     /<([^<>]*)>[^,<]*rel="?next\b/.exec(head.field('link') ?? '')?.[1]

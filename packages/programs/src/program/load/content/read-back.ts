@@ -44,11 +44,7 @@ export class ReadBack {
     const { sys, writes } = this;
     const endsAt = sys.now() + forNs;
     const rounds: [number, number][] = [];
-    for (
-      let pauseNs = FIRST_PAUSE_NS;
-      sys.now() < endsAt;
-      pauseNs = Math.min(4 * pauseNs, PAUSE_MAX_NS)
-    ) {
+    for (let pauseNs = FIRST_PAUSE_NS; sys.now() < endsAt; pauseNs = Math.min(4 * pauseNs, PAUSE_MAX_NS)) {
       yield* sys.sleep(Math.min(pauseNs, endsAt - sys.now()));
       const from = sys.trueNow();
       yield* this.round();
@@ -68,18 +64,14 @@ export class ReadBack {
         text,
         sentAt,
         ...(acknowledgedAt !== undefined && { acknowledgedAt }),
-        ...(answer && {
-          answer: { at: answer.at, status: answer.status, content: this.indexOf(answer.traits) },
-        }),
+        ...(answer && { answer: { at: answer.at, status: answer.status, content: this.indexOf(answer.traits) } }),
       })),
       contents: [...this.contents.keys()].map((json) => JSON.parse(json) as string[]),
     };
   }
 
   private *round(): Operation<void> {
-    const sources = (): string[] => [
-      ...new Set(this.writes.flatMap(({ pages }) => [...pages.keys()])),
-    ];
+    const sources = (): string[] => [...new Set(this.writes.flatMap(({ pages }) => [...pages.keys()]))];
     this.answers.clear();
     // Lists lead to further pages.
     for (const source of sources().filter((each) => this.isList(each))) {
@@ -99,11 +91,9 @@ export class ReadBack {
     for (const writes of [[...acknowledged.slice(0, 1), ...acknowledged.slice(-1)], all]) {
       const shown = known().filter(({ status }) => status < 300 && status > 0);
       if (writes === all && shown.length === 0) break;
-      const isUniform =
-        new Set(shown.map(({ content, count }) => `${content} ${count}`)).size === 1;
+      const isUniform = new Set(shown.map(({ content, count }) => `${content} ${count}`)).size === 1;
       for (const write of writes) {
-        if (writes === all && isUniform && shown.some((each) => each.write === write.number))
-          continue;
+        if (writes === all && isUniform && shown.some((each) => each.write === write.number)) continue;
         if ((yield* this.read(source, write, false)) === 0) return false;
       }
     }
@@ -113,9 +103,7 @@ export class ReadBack {
   /** Returns the status. */
   private *read(source: string, write: Write, isList: boolean): Operation<number> {
     const parts = yield* this.partsOf(source, write, isList);
-    const counts = parts.map(({ answer }) =>
-      answer.head.status < 300 ? countText(answer.text, write.text) : 0,
-    );
+    const counts = parts.map(({ answer }) => (answer.head.status < 300 ? countText(answer.text, write.text) : 0));
     const count = Math.max(0, ...counts);
     const part = parts[counts.indexOf(count)];
     const status = part?.answer.head.status ?? 0;
@@ -139,18 +127,12 @@ export class ReadBack {
   private *partsOf(source: string, write: Write, isList: boolean): Operation<readonly Part[]> {
     let address = write.pages.get(source);
     // Without a login, each session is another user.
-    const cookies = this.hasLogin
-      ? ''
-      : write.session.cookies?.fieldFor(address!, calendarAt(this.sys.wallTime()));
+    const cookies = this.hasLogin ? '' : write.session.cookies?.fieldFor(address!, calendarAt(this.sys.wallTime()));
     const key = `${address!.text} ${cookies}`;
     if (this.answers.has(key)) return this.answers.get(key)!;
     const parts: Part[] = [];
     while (address !== undefined && parts.length < LIMITS.parts) {
-      const answer: Fetched | undefined = yield* this.fetch(
-        address,
-        write.headersFor(source),
-        write.session,
-      );
+      const answer: Fetched | undefined = yield* this.fetch(address, write.headersFor(source), write.session);
       if (answer === undefined) break;
       const content = contentOf(answer.text);
       parts.push({ answer, content });
@@ -168,23 +150,16 @@ export class ReadBack {
     const { sys } = this;
     const deadline = new Deadline(sys.now() + READ_NS);
     function* get(session: Session): Operation<Fetched | string> {
-      const { headers } = filledRequest(
-        { method: 'GET', url: '', headers: fields },
-        session.values,
-      );
-      const reply = yield* session.send(
-        sys,
-        { method: 'GET', url: address.text, headers },
-        deadline,
-        { isIdempotent: true, textLengthMax: PAGE_LENGTH_MAX },
-      );
+      const { headers } = filledRequest({ method: 'GET', url: '', headers: fields }, session.values);
+      const reply = yield* session.send(sys, { method: 'GET', url: address.text, headers }, deadline, {
+        isIdempotent: true,
+        textLengthMax: PAGE_LENGTH_MAX,
+      });
       if ('reason' in reply) return reply.reason;
       if (reply.head.status === 401) session.isLoggedIn = false;
       return reply;
     }
-    const reply = !this.hasLogin
-      ? yield* get(writer)
-      : yield* this.sessions.use(sys, this.name, {}, deadline, get);
+    const reply = !this.hasLogin ? yield* get(writer) : yield* this.sessions.use(sys, this.name, {}, deadline, get);
     return typeof reply === 'string' ? undefined : reply;
   }
 
@@ -195,9 +170,7 @@ export class ReadBack {
   /** Whether several writes have this page in common. */
   private isList(source: string): boolean {
     const writes = this.writesOf(source);
-    return (
-      writes.length > 1 && new Set(writes.map(({ pages }) => pages.get(source)!.text)).size === 1
-    );
+    return writes.length > 1 && new Set(writes.map(({ pages }) => pages.get(source)!.text)).size === 1;
   }
 
   private indexOf(traits: readonly string[]): number {

@@ -21,9 +21,7 @@ export function writingRequestOf(requests: readonly RequestTemplate[]): WritingR
     const place = requests.findIndex(
       ({ method, url, body, multipart, upload }) =>
         ['POST', 'PUT', 'PATCH'].includes(method)
-        && new RegExp(`\\$\\{?${placeholder}\\b`).test(
-          JSON.stringify([url, body, multipart, upload]),
-        ),
+        && new RegExp(`\\$\\{?${placeholder}\\b`).test(JSON.stringify([url, body, multipart, upload])),
     );
     if (place >= 0) return { place, placeholder };
   }
@@ -33,9 +31,7 @@ export function writingRequestOf(requests: readonly RequestTemplate[]): WritingR
 export class Write {
   readonly text: string;
   /** When the writing request was answered, and how. */
-  answer:
-    | { readonly at: SimTime; readonly status: number; readonly traits: readonly string[] }
-    | undefined;
+  answer: { readonly at: SimTime; readonly status: number; readonly traits: readonly string[] } | undefined;
   /** When all requests of its visit had succeeded. */
   acknowledgedAt: SimTime | undefined;
   /** By where each address came from, which is the same for all writes and in all runs. */
@@ -59,10 +55,7 @@ export class Write {
     this.answer = { at, status: answer.head.status, traits: traitsOf(answer, content) };
     const address = this.addressOf(request)!;
     this.add('location', within(address, [answer.head.field('location') ?? answer.address.text]));
-    this.add(
-      'answer',
-      addressesOfItem(itemWith(content.json, this.text) ?? content.json ?? {}, address),
-    );
+    this.add('answer', addressesOfItem(itemWith(content.json, this.text) ?? content.json ?? {}, address));
   }
 
   /** `reads`: the visit's own reads after the write, and those that the scenario adds. */
@@ -78,18 +71,14 @@ export class Write {
     const address = this.addressOf(request) ?? this.base;
     const path = address.path.split('?')[0]!;
     const isOwn = path.includes(this.text);
-    this.add(
-      'target',
-      within(address, [path, isOwn ? path.replace(/\/[^/]+\/?$/, '') : below(address, this.text)]),
-    );
+    this.add('target', within(address, [path, isOwn ? path.replace(/\/[^/]+\/?$/, '') : below(address, this.text)]));
     this.add('front', [this.base]);
     const fields = Object.entries(request.headers).filter(([name]) => !/^content-/i.test(name));
     this.headers.set('', Object.fromEntries(fields));
   }
 
   add(source: string, addresses: readonly HttpAddress[]): void {
-    for (const [index, address] of addresses.entries())
-      this.pages.set(`${source} ${index}`, address);
+    for (const [index, address] of addresses.entries()) this.pages.set(`${source} ${index}`, address);
   }
 
   headersFor(source: string): RequestPlan['headers'] {
@@ -97,9 +86,6 @@ export class Write {
   }
 
   private addressOf({ method, url }: RequestPlan): HttpAddress | undefined {
-    return resolveAddress(
-      this.base,
-      filledRequest({ method, url, headers: {} }, this.session.values).url,
-    );
+    return resolveAddress(this.base, filledRequest({ method, url, headers: {} }, this.session.values).url);
   }
 }

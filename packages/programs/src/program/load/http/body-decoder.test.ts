@@ -9,8 +9,11 @@ function decoded(coding: string, bytes: Uint8Array, lengthMax = TEXT.length): st
   return decoder.end() ?? decoder.text;
 }
 
-it.each([['GZIP', gzipSync(TEXT)], ['deflate', deflateSync(TEXT)], ['utf-8', Buffer.from(TEXT)]])(
-  'reads a body with the coding %s', (coding, bytes) => expect(decoded(coding, bytes)).toBe(TEXT));
+it.each([
+  ['GZIP', gzipSync(TEXT)],
+  ['deflate', deflateSync(TEXT)],
+  ['utf-8', Buffer.from(TEXT)],
+])('reads a body with the coding %s', (coding, bytes) => expect(decoded(coding, bytes)).toBe(TEXT));
 
 it('stops soon after its limit', () => {
   expect(decoded('gzip', gzipSync(TEXT), 10)).toMatch(/^Grüße .{10,20000}$/);
@@ -18,6 +21,10 @@ it('stops soon after its limit', () => {
 
 it('says why it cannot read a body, unless that is empty or not wanted', () => {
   const cut = gzipSync(TEXT).subarray(0, 60);
-  expect([decoded('gzip', cut), decoded('br', cut), decoded('br', cut, 0), decoded('gzip', new Uint8Array())])
-    .toEqual(['Damaged gzip data', 'Unsupported Content-Encoding: br', '', '']);
+  expect([decoded('gzip', cut), decoded('br', cut), decoded('br', cut, 0), decoded('gzip', new Uint8Array())]).toEqual([
+    'Damaged gzip data',
+    'Unsupported Content-Encoding: br',
+    '',
+    '',
+  ]);
 });

@@ -14,7 +14,10 @@ export class BodyDecoder {
   private readonly inflate: Inflate | undefined;
 
   /** The text is collected until it is longer than `lengthMax`; with 0 not at all. */
-  constructor(private readonly coding: string, private readonly lengthMax: number) {
+  constructor(
+    private readonly coding: string,
+    private readonly lengthMax: number,
+  ) {
     if (this.isFull || !INFLATED.test(coding)) return;
     this.inflate = new Inflate({ chunkSize: 16_384 });
     this.inflate.onData = (bytes) => this.append(bytes);

@@ -35,8 +35,15 @@ export class CookieJar {
     const givenPath = attributes.get('path') ?? '';
     const path = givenPath.startsWith('/') ? givenPath : pathOf(from).replace(/\/[^/]*$/, '') || '/';
     const others = this.cookies.filter((each) => each.name !== name || each.domain !== domain || each.path !== path);
-    const cookie = { name, value, domain, path, isHostOnly: !attributes.get('domain'),
-      isSecure: attributes.has('secure'), expiry: expiryOf(attributes, now) };
+    const cookie = {
+      name,
+      value,
+      domain,
+      path,
+      isHostOnly: !attributes.get('domain'),
+      isSecure: attributes.has('secure'),
+      expiry: expiryOf(attributes, now),
+    };
     this.cookies = [...others, cookie].filter(({ expiry }) => expiry > ordinalOf(now)).slice(-COOKIES_MAX);
   }
 
@@ -50,7 +57,8 @@ export class CookieJar {
       .filter(({ path }) => pathOf(to) === path || pathOf(to).startsWith(path.replace(/\/?$/, '/')))
       .filter((cookie) => cookie.expiry > ordinalOf(now) && (isSecure || !cookie.isSecure))
       .sort((a, b) => b.path.length - a.path.length)
-      .map(({ name, value }) => `${name}=${value}`).join('; ');
+      .map(({ name, value }) => `${name}=${value}`)
+      .join('; ');
   }
 
   get(name: string): string | undefined {

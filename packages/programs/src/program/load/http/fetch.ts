@@ -43,8 +43,12 @@ export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Oper
   return { reason: 'Too many redirects', wasSent: true };
 }
 
-export function storeCookies(sys: Sys, lines: readonly string[], address: HttpAddress,
-  cookies: CookieJar | undefined): void {
+export function storeCookies(
+  sys: Sys,
+  lines: readonly string[],
+  address: HttpAddress,
+  cookies: CookieJar | undefined,
+): void {
   for (const line of lines.filter((each) => /^set-cookie:/i.test(each))) {
     cookies?.store(line.slice(line.indexOf(':') + 1), address, calendarAt(sys.wallTime()));
   }
@@ -64,8 +68,14 @@ function redirected(request: HttpRequest, status: number, address: HttpAddress):
   const isSameOrigin = originOf(address) === originOf(request.address);
   const headers = isSameOrigin ? request.headers : without(request.headers, /^(?:authorization|cookie)$/i);
   if (KEEP_METHOD.includes(status) || !becomesGet) return { ...request, address, headers };
-  return { ...request, address, method: 'GET', body: undefined, isIdempotent: true,
-    headers: without(headers, /^content-/i) };
+  return {
+    ...request,
+    address,
+    method: 'GET',
+    body: undefined,
+    isIdempotent: true,
+    headers: without(headers, /^content-/i),
+  };
 }
 
 const without = (headers: HttpRequest['headers'], names: RegExp): HttpRequest['headers'] =>

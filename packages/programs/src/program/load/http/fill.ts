@@ -41,14 +41,25 @@ export const filledMessage = (text: string, values: ReadonlyMap<string, string>)
 export function filledRequest(template: RequestTemplate, values: ReadonlyMap<string, string>): RequestTemplate {
   const fill = (text: string, encode: Encoder): string => filledText(text, values, encode);
   const { url, body, multipart, upload } = template;
-  const form = multipart && multipartBody(multipart.map((part) => ({ type: part.type,
-    field: fill(part.field, unchanged), name: part.name && fill(part.name, unchanged),
-    text: contentOf(part, values) })));
+  const form =
+    multipart
+    && multipartBody(
+      multipart.map((part) => ({
+        type: part.type,
+        field: fill(part.field, unchanged),
+        name: part.name && fill(part.name, unchanged),
+        text: contentOf(part, values),
+      })),
+    );
   const headers = { ...template.headers, ...(form && { 'Content-Type': form.type }) };
-  return { ...template, url: urlEncoded(fill(url, inUrl)),
+  return {
+    ...template,
+    url: urlEncoded(fill(url, inUrl)),
     headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, fill(text, inHeader)])),
     ...(body !== undefined && { body: fill(body, bodyEncoder(template)) }),
-    ...(form && { body: form.text }), ...(upload && { body: contentOf(upload, values) }) };
+    ...(form && { body: form.text }),
+    ...(upload && { body: contentOf(upload, values) }),
+  };
 }
 
 /** `textOf` keeps bytes that are no UTF-8. */

@@ -8,8 +8,12 @@ const text = `<!-- <input name=t value=comment> --><script>'<input name=t value=
 const answer = { text, address: parseAddress('http://a.test/list/all')!, header: () => '', cookie: () => '' };
 
 it.each([
-  [{}, 'owné'], [{ form: '/list/all' }, 'owné'], [{ number: 3 }, 'outside'], [{ form: '/posts/$post' }, 'edit'],
-  [{ form: '/posts/7', number: 2 }, 'delete'], [{ form: '/posts' }, undefined],
+  [{}, 'owné'],
+  [{ form: '/list/all' }, 'owné'],
+  [{ number: 3 }, 'outside'],
+  [{ form: '/posts/$post' }, 'edit'],
+  [{ form: '/posts/7', number: 2 }, 'delete'],
+  [{ form: '/posts' }, undefined],
 ])('finds the field with %j', (choice, value) => {
   expect(savedValue({ part: 'field', name: 't', ...choice }, answer, new Map([['post', '7']]))).toBe(value);
 });

@@ -27,18 +27,27 @@ export function savedValue(source: ValueSource, answer: AnswerParts, values: Val
 function partOf(source: ValueSource, answer: AnswerParts, values: Values): string | undefined {
   const { part, name } = source;
   switch (part) {
-    case 'body': return answer.text;
-    case 'header': return answer.header(name.toLowerCase());
-    case 'field': return fieldOf(source, answer, values);
-    case 'cookie': return answer.cookie(name)?.replace(/%([0-7][\da-f])/gi,
-      (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16)));
+    case 'body':
+      return answer.text;
+    case 'header':
+      return answer.header(name.toLowerCase());
+    case 'field':
+      return fieldOf(source, answer, values);
+    case 'cookie':
+      return answer
+        .cookie(name)
+        ?.replace(/%([0-7][\da-f])/gi, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16)));
   }
 }
 
-function fieldOf({ name, form, number = 1 }: ValueSource, { text, address }: AnswerParts,
-  values: Values): string | undefined {
+function fieldOf(
+  { name, form, number = 1 }: ValueSource,
+  { text, address }: AnswerParts,
+  values: Values,
+): string | undefined {
   const path = form && filledText(form, values);
-  const fitting = pageFields(text, address.text).filter((field) =>
-    field.name === name && field.value !== undefined && (path === undefined || field.form === path));
+  const fitting = pageFields(text, address.text).filter(
+    (field) => field.name === name && field.value !== undefined && (path === undefined || field.form === path),
+  );
   return fitting[number - 1]?.value;
 }

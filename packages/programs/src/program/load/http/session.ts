@@ -22,19 +22,33 @@ export class Session {
   isLoggedIn = false;
 
   /** Relative URLs are resolved against `base`. */
-  constructor(private readonly transport: HttpTransport, private readonly base: HttpAddress | undefined,
-    readonly cookies: CookieJar | undefined, readonly values: Map<string, string>) {}
+  constructor(
+    private readonly transport: HttpTransport,
+    private readonly base: HttpAddress | undefined,
+    readonly cookies: CookieJar | undefined,
+    readonly values: Map<string, string>,
+  ) {}
 
   /** Sends requests in their order, up to the first that fails. Returns why it did. */
-  *sendAll(sys: Sys, requests: readonly RequestPlan[], deadline: Deadline,
-    onSuccess?: (place: number, answer: Fetched) => void): Operation<string | undefined> {
+  *sendAll(
+    sys: Sys,
+    requests: readonly RequestPlan[],
+    deadline: Deadline,
+    onSuccess?: (place: number, answer: Fetched) => void,
+  ): Operation<string | undefined> {
     for (const [place, request] of requests.entries()) {
       const { method, url, ok, save } = request;
       const readsText = Object.keys(save).length > 0 || ok.some((pattern) => !('status' in pattern));
-      const reply = yield* this.send(sys, filledRequest(request, this.values), deadline,
-        { isIdempotent: IDEMPOTENT.includes(method), textLengthMax: readsText || onSuccess ? PAGE_LENGTH_MAX : 0 });
+      const reply = yield* this.send(sys, filledRequest(request, this.values), deadline, {
+        isIdempotent: IDEMPOTENT.includes(method),
+        textLengthMax: readsText || onSuccess ? PAGE_LENGTH_MAX : 0,
+      });
       if ('reason' in reply) return reply.reason;
-      const problem = mismatchOf(ok.map((pattern) => this.filled(pattern)), reply) ?? this.save(request, reply);
+      const problem =
+        mismatchOf(
+          ok.map((pattern) => this.filled(pattern)),
+          reply,
+        ) ?? this.save(request, reply);
       if (problem === undefined) {
         onSuccess?.(place, reply);
         continue;
@@ -46,8 +60,12 @@ export class Session {
   }
 
   /** Sends a request whose placeholders are filled. */
-  *send(sys: Sys, { method, url, headers, body, redirects }: RequestTemplate, deadline: Deadline,
-    handling: Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>): Operation<Fetched | NoAnswer> {
+  *send(
+    sys: Sys,
+    { method, url, headers, body, redirects }: RequestTemplate,
+    deadline: Deadline,
+    handling: Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>,
+  ): Operation<Fetched | NoAnswer> {
     const { transport, base, cookies } = this;
     const address = base === undefined ? parseAddress(url) : resolveAddress(base, url);
     if (address === undefined) return { reason: 'Not an HTTP address', wasSent: false };
@@ -56,16 +74,23 @@ export class Session {
     const isLogout = (to: HttpAddress): boolean => this.isLoggedIn && LOGIN_PAGE.test(to.path);
     const follows = (status: number, to: HttpAddress): boolean =>
       !isLogout(to) && (redirects ?? (method === 'GET' || KEEP_METHOD.includes(status)));
-    const reply = yield* fetchAnswer(sys, { method, address: { ...address, user }, headers, body, ...handling },
-      { transport, cookies, deadline, follows });
+    const reply = yield* fetchAnswer(
+      sys,
+      { method, address: { ...address, user }, headers, body, ...handling },
+      { transport, cookies, deadline, follows },
+    );
     if ('reason' in reply || reply.redirect === undefined || !isLogout(reply.redirect)) return reply;
     this.isLoggedIn = false;
     return { reason: 'Redirected to the login page', wasSent: true };
   }
 
   /** Asks for a stream, with the `fields` of its protocol. A string says why no answer began. */
-  *open(sys: Sys, template: RequestTemplate, fields: HttpRequest['headers'], until: () => SimTime):
-  Operation<OpenAnswer | string> {
+  *open(
+    sys: Sys,
+    template: RequestTemplate,
+    fields: HttpRequest['headers'],
+    until: () => SimTime,
+  ): Operation<OpenAnswer | string> {
     const { method, url, headers: given } = filledRequest(template, this.values);
     const address = resolveAddress(this.base!, url.replace(/^ws(?=s?:)/, 'http'));
     if (address === undefined) return 'Not an HTTP address';

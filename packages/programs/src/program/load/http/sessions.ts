@@ -21,8 +21,12 @@ export class Sessions {
   private readonly first: Session;
   private readonly idle = new Map<string, Session[]>();
 
-  constructor(private readonly owner: Sys, private readonly transport: HttpTransport, private readonly plan = PLAIN,
-    private readonly base?: HttpAddress) {
+  constructor(
+    private readonly owner: Sys,
+    private readonly transport: HttpTransport,
+    private readonly plan = PLAIN,
+    private readonly base?: HttpAddress,
+  ) {
     this.first = new Session(transport, base, plan.hasCookies ? new CookieJar() : undefined, new Map());
   }
 
@@ -46,8 +50,13 @@ export class Sessions {
   }
 
   /** Runs `work` in a session of `user`. A string says why the login failed. */
-  *use<T>(sys: Sys, user: string, values: Values, deadline: Deadline, work: (session: Session) => Operation<T>):
-  Operation<T | string> {
+  *use<T>(
+    sys: Sys,
+    user: string,
+    values: Values,
+    deadline: Deadline,
+    work: (session: Session) => Operation<T>,
+  ): Operation<T | string> {
     const { login } = this.plan;
     const idle = this.idle.get(user) ?? [];
     this.idle.set(user, idle);

@@ -14,9 +14,15 @@ const NOTHING: Uint8Array = new Uint8Array(0);
 const ADDRESS = /^[\d.]+$|:/;
 
 /** Takes `socket` over. A string says why the handshake failed. The connection ends with `owner` at the latest. */
-export function* startTls(sys: Sys, owner: Sys, socket: StreamSocket, host: string, until: SimTime):
-  Operation<StreamSocket | string> {
-  const client = sys.tls?.client(ADDRESS.test(host) ? undefined : host, () => owner.libraryDraws.word())
+export function* startTls(
+  sys: Sys,
+  owner: Sys,
+  socket: StreamSocket,
+  host: string,
+  until: SimTime,
+): Operation<StreamSocket | string> {
+  const client =
+    sys.tls?.client(ADDRESS.test(host) ? undefined : host, () => owner.libraryDraws.word())
     ?? 'not available in this lab';
   if (typeof client === 'string') {
     discard(sys, socket);
@@ -38,18 +44,38 @@ class TlsSocket implements StreamSocket {
   private isFreed = false;
   private readonly stopWatching: () => void;
 
-  constructor(owner: Sys, private readonly below: StreamSocket, private readonly client: TlsClient) {
+  constructor(
+    owner: Sys,
+    private readonly below: StreamSocket,
+    private readonly client: TlsClient,
+  ) {
     this.stopWatching = owner.onEnd(() => this.free());
   }
 
-  get onReadable(): (() => void) | undefined { return this.below.onReadable; }
-  set onReadable(wake) { this.below.onReadable = wake; }
-  get onWritable(): (() => void) | undefined { return this.below.onWritable; }
-  set onWritable(wake) { this.below.onWritable = wake; }
-  readable(): boolean { return this.unread.length > 0 || this.hasEnded || this.below.readable(); }
-  writable(): boolean { return this.below.writable(); }
-  shutdown(): Errno | undefined { return this.below.shutdown(); }
-  takeError(): Errno | undefined { return this.error ?? this.below.takeError(); }
+  get onReadable(): (() => void) | undefined {
+    return this.below.onReadable;
+  }
+  set onReadable(wake) {
+    this.below.onReadable = wake;
+  }
+  get onWritable(): (() => void) | undefined {
+    return this.below.onWritable;
+  }
+  set onWritable(wake) {
+    this.below.onWritable = wake;
+  }
+  readable(): boolean {
+    return this.unread.length > 0 || this.hasEnded || this.below.readable();
+  }
+  writable(): boolean {
+    return this.below.writable();
+  }
+  shutdown(): Errno | undefined {
+    return this.below.shutdown();
+  }
+  takeError(): Errno | undefined {
+    return this.error ?? this.below.takeError();
+  }
 
   *handshake(sys: Sys, until: SimTime): Operation<string | undefined> {
     for (let received = NOTHING; ;) {
@@ -70,8 +96,10 @@ class TlsSocket implements StreamSocket {
   send(plain: Uint8Array): number | Errno {
     if (this.isFreed) return 'EPIPE';
     if (this.unsent === undefined) this.client.encrypt(plain.subarray(0, RECORD_BYTES));
-    const { bytes, plainBytes } = this.unsent
-      ?? { bytes: this.client.takeOutput(), plainBytes: Math.min(plain.length, RECORD_BYTES) };
+    const { bytes, plainBytes } = this.unsent ?? {
+      bytes: this.client.takeOutput(),
+      plainBytes: Math.min(plain.length, RECORD_BYTES),
+    };
     const count = this.below.send(bytes);
     if (typeof count === 'string') return count;
     this.unsent = count < bytes.length ? { bytes: bytes.subarray(count), plainBytes } : undefined;

@@ -59,7 +59,10 @@ export class HttpTransport {
   private readonly pool: ConnectionPool | undefined;
 
   /** `owner` outlives all requests. */
-  constructor(private readonly owner: Sys, { via, keepsAlive }: ConnectionPlan) {
+  constructor(
+    private readonly owner: Sys,
+    { via, keepsAlive }: ConnectionPlan,
+  ) {
     this.dialer = new Dialer(via);
     this.pool = keepsAlive === true ? new ConnectionPool(owner) : undefined;
   }
@@ -81,8 +84,8 @@ export class HttpTransport {
     const socket = yield* this.connect(sys, request.address, until(), true);
     if (typeof socket === 'string') return socket;
     const reader = new AnswerReader(sys, socket, until);
-    const head = (yield* sendUntil(sys, socket, bytesOf(messageOf(request, true)), until()))
-      ?? (yield* reader.head(false, true));
+    const head =
+      (yield* sendUntil(sys, socket, bytesOf(messageOf(request, true)), until())) ?? (yield* reader.head(false, true));
     if (typeof head !== 'string') return { head, reader, socket };
     discard(sys, socket);
     return inWords(head);
@@ -99,11 +102,16 @@ export class HttpTransport {
     return yield* startTls(sys, this.owner, socket, address.host, until);
   }
 
-  private *exchange(sys: Sys, socket: StreamSocket, request: HttpRequest, deadline: Deadline):
-  Operation<HttpAnswer | Broken> {
+  private *exchange(
+    sys: Sys,
+    socket: StreamSocket,
+    request: HttpRequest,
+    deadline: Deadline,
+  ): Operation<HttpAnswer | Broken> {
     const { pool } = this;
     const reader = new AnswerReader(sys, socket, () => deadline.at);
-    const answer = (yield* deadline.send(sys, socket, bytesOf(messageOf(request, pool !== undefined))))
+    const answer =
+      (yield* deadline.send(sys, socket, bytesOf(messageOf(request, pool !== undefined))))
       ?? (yield* readAnswer(reader, request));
     const isClean = typeof answer !== 'string' && isPersistent(answer.head) && reader.unread.length === 0;
     if (pool !== undefined && isClean) pool.put(sys, originOf(request.address), socket);
@@ -114,7 +122,7 @@ export class HttpTransport {
 }
 
 const replyOf = (result: HttpAnswer | Broken): HttpAnswer | NoAnswer =>
-  ('failure' in result ? { reason: inWords(result.failure), wasSent: true } : result);
+  'failure' in result ? { reason: inWords(result.failure), wasSent: true } : result;
 
 function messageOf({ method, address, headers, body }: HttpRequest, keepsAlive: boolean): string {
   const hasLength = body !== undefined || !['GET', 'HEAD'].includes(method);
@@ -128,8 +136,10 @@ function messageOf({ method, address, headers, body }: HttpRequest, keepsAlive: 
     'Content-Length': hasLength ? String(bytesOf(body ?? '').length) : undefined,
   };
   const given = new Set(Object.keys(headers).map((name) => name.toLowerCase()));
-  const fields = [...Object.entries(usual).filter(([name]) => !given.has(name.toLowerCase())),
-    ...Object.entries(headers)].flatMap(([name, value]) => (value === undefined ? [] : [`${name}: ${value}\r\n`]));
+  const fields = [
+    ...Object.entries(usual).filter(([name]) => !given.has(name.toLowerCase())),
+    ...Object.entries(headers),
+  ].flatMap(([name, value]) => (value === undefined ? [] : [`${name}: ${value}\r\n`]));
   return `${method} ${address.path} HTTP/1.1\r\n${fields.join('')}\r\n${body ?? ''}`;
 }
 
@@ -138,8 +148,10 @@ export function contentTypeOf(body: string): string {
   return /^[\w.-]+=/.test(body) ? 'application/x-www-form-urlencoded' : 'text/plain';
 }
 
-function* readAnswer(reader: AnswerReader, { method, textLengthMax }: HttpRequest):
-  Operation<HttpAnswer | ReadFailure> {
+function* readAnswer(
+  reader: AnswerReader,
+  { method, textLengthMax }: HttpRequest,
+): Operation<HttpAnswer | ReadFailure> {
   const head = yield* reader.head(method === 'HEAD');
   if (typeof head === 'string') return head;
   const body = new BodyDecoder(head.field('content-encoding') ?? '', textLengthMax);

@@ -57,20 +57,14 @@ export class StreamConnection {
     const fields =
       plan.kind === 'events'
         ? { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) }
-        : {
-            Connection: 'Upgrade',
-            Upgrade: 'websocket',
-            'Sec-WebSocket-Version': '13',
-            'Sec-WebSocket-Key': key,
-          };
+        : { 'Connection': 'Upgrade', 'Upgrade': 'websocket', 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': key };
     this.until = deadline.at;
     const answer = yield* session.open(sys, plan.request, fields, () => this.until);
     if (typeof answer === 'string') return answer;
     this.answer = answer;
     const { status, field } = answer.head;
     if (plan.kind === 'events') {
-      const isAccepted =
-        status === 200 && /^text\/event-stream\b/i.test(field('content-type') ?? '');
+      const isAccepted = status === 200 && /^text\/event-stream\b/i.test(field('content-type') ?? '');
       return isAccepted ? undefined : `HTTP ${status}, and no event stream`;
     }
     if (status !== 101 || !acceptsKey(key, field('sec-websocket-accept') ?? '')) {

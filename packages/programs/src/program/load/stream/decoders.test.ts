@@ -23,8 +23,6 @@ it.each([
     (text) => seen.push(text),
     (opcode) => seen.push(`answer ${opcode}`),
   );
-  const endings = hex
-    .match(/\w\w/g)!
-    .map((byte) => decoder.push(Uint8Array.of(parseInt(byte, 16))));
+  const endings = hex.match(/\w\w/g)!.map((byte) => decoder.push(Uint8Array.of(parseInt(byte, 16))));
   expect([seen, endings.at(-1)]).toEqual([expected, ending]);
 });

@@ -54,16 +54,10 @@ export class StreamClient {
   }
 
   /** Why the request with these values failed; undefined when its message has arrived. */
-  *ask(
-    sys: Sys,
-    values: Readonly<Record<string, string>>,
-    deadline: Deadline,
-  ): Operation<string | undefined> {
+  *ask(sys: Sys, values: Readonly<Record<string, string>>, deadline: Deadline): Operation<string | undefined> {
     const inbox = new Inbox(this.session);
     this.inboxes.add(inbox);
-    this.holderPid ??= this.owner.fork((child) => this.hold(child), ['load', 'stream'], {
-      input: '',
-    }).pid;
+    this.holderPid ??= this.owner.fork((child) => this.hold(child), ['load', 'stream'], { input: '' }).pid;
     try {
       if (this.plan.send === undefined && this.visit.requests.length === 0) {
         return yield* this.listen(sys, inbox, deadline);
@@ -96,17 +90,10 @@ export class StreamClient {
   }
 
   /** The message may also come on the next connection, as one that the server repeats. */
-  private *listen(
-    sys: Sys,
-    inbox: Inbox,
-    deadline: Deadline,
-    own?: Session,
-  ): Operation<string | undefined> {
+  private *listen(sys: Sys, inbox: Inbox, deadline: Deadline, own?: Session): Operation<string | undefined> {
     this.needed.resolve(true);
     do {
-      const isFound = inbox.messages
-        .splice(0)
-        .some((text) => isExpected(this.plan, own ?? inbox.session!, text));
+      const isFound = inbox.messages.splice(0).some((text) => isExpected(this.plan, own ?? inbox.session!, text));
       if (isFound) return undefined;
       // The workload ends at its last deadline, and must have the reason by then.
     } while (yield* inbox.wait(sys, deadline.at - 1));
@@ -134,8 +121,7 @@ export class StreamClient {
   /** Returns why the connection has ended. */
   private *converse(session: Session, deadline: Deadline): Operation<string> {
     const connection = this.connection!;
-    const failure =
-      (yield* connection.open(session, deadline)) ?? (yield* this.subscribe(session, deadline));
+    const failure = (yield* connection.open(session, deadline)) ?? (yield* this.subscribe(session, deadline));
     if (failure !== undefined) {
       session.isLoggedIn = false;
       return failure;

@@ -36,9 +36,7 @@ export function* exchange(
       if (unread.length >= ANSWER_BYTES_MAX) return unexpected(unread);
       const piece = yield* receiveSome(sys, socket, deadline.at);
       if (typeof piece === 'string' || piece.length === 0) {
-        return unread === ''
-          ? inWords(typeof piece === 'string' ? piece : 'cut')
-          : unexpected(unread);
+        return unread === '' ? inWords(typeof piece === 'string' ? piece : 'cut') : unexpected(unread);
       }
       for (const byte of piece) unread += String.fromCharCode(byte);
     }

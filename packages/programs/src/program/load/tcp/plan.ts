@@ -18,7 +18,7 @@ export interface CommandQuestion {
 
 export type Question = readonly Turn[] | CommandQuestion;
 
-const ESCAPES: Readonly<Record<string, number>> = { 0: 0, t: 9, n: 10, r: 13, '\\': 92 };
+const ESCAPES: Readonly<Record<string, number>> = { 0: 0, 't': 9, 'n': 10, 'r': 13, '\\': 92 };
 
 /** Reads words such as `send PING expect PONG`. A string says what is wrong. */
 export function readTurns(words: readonly string[]): readonly Turn[] | string {
@@ -36,15 +36,11 @@ export function readTurns(words: readonly string[]): readonly Turn[] | string {
 /** The words that `readTurns` reads. */
 export const wordsOfTurns = (turns: readonly Turn[]): string[] =>
   turns.flatMap((turn) =>
-    (['send', 'expect'] as const).flatMap((verb) =>
-      turn[verb] === undefined ? [] : [verb, turn[verb]],
-    ),
+    (['send', 'expect'] as const).flatMap((verb) => (turn[verb] === undefined ? [] : [verb, turn[verb]])),
   );
 
 /** Reads the value of `--ask`. A string says what is wrong. */
-export function readCommandQuestion(
-  json: string | undefined,
-): CommandQuestion | string | undefined {
+export function readCommandQuestion(json: string | undefined): CommandQuestion | string | undefined {
   if (json === undefined) return undefined;
   const flaw = '--ask takes the plan that a workload of a scenario makes';
   try {

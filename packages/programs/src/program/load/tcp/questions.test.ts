@@ -4,8 +4,7 @@ import { unescapedBytes } from './plan.js';
 const TARGET = `tcp://${SERVER}:80`;
 const get = (path: string) => ['send', String.raw`GET ${path} HTTP/1.1\r\nHost: a\r\n\r\n`];
 const newLab = () => new WebLab(({ target }) => answer(200, `é${target}`));
-const failureOf = (...words: string[]) =>
-  newLab().lab.run('a', ['load', '--once', TARGET, ...words]).stderr;
+const failureOf = (...words: string[]) => newLab().lab.run('a', ['load', '--once', TARGET, ...words]).stderr;
 const running = (run: string) => ['--ask', JSON.stringify({ run, localPort: 81 })];
 
 it('reads escapes as bytes, and other text as UTF-8', () => {

@@ -32,8 +32,11 @@ export class Editor {
   private input!: LineReader;
   private output!: (text: string) => void;
 
-  constructor(private readonly sys: Sys, private readonly commands: readonly SedCommand[],
-    private readonly quiet: boolean) {
+  constructor(
+    private readonly sys: Sys,
+    private readonly commands: readonly SedCommand[],
+    private readonly quiet: boolean,
+  ) {
     this.effort = searching(sys);
     for (const { file } of commands) if (file !== undefined) this.writeTo(file, '', false);
   }
@@ -105,19 +108,24 @@ export class Editor {
     const { from, to } = command;
     if (to === undefined) return yield* this.matches(from!);
     const lastLine = (first: number): number | undefined =>
-      (to.kind === 'line' ? to.number : to.kind === 'more' ? first + to.number : undefined);
+      to.kind === 'line' ? to.number : to.kind === 'more' ? first + to.number : undefined;
     const first = this.begun.get(command) ?? -1;
     const isWithin = first >= 0 && this.number <= (lastLine(first) ?? Infinity);
     // A range begins late if its first line was deleted before the command saw it.
-    const isLate = from!.kind === 'line' && this.number > from!.number && !this.started.has(command)
+    const isLate =
+      from!.kind === 'line'
+      && this.number > from!.number
+      && !this.started.has(command)
       && (to.kind !== 'line' || this.number <= to.number);
     this.begun.delete(command);
     if (!isWithin && !isLate && !(yield* this.matches(from!))) return false;
     this.started.add(command);
     const start = isWithin ? first : this.number;
     const last = lastLine(start);
-    const ends = last !== undefined ? this.number >= last
-      : (isWithin || isLate || to.kind === 'last') && (yield* this.matches(to));
+    const ends =
+      last !== undefined
+        ? this.number >= last
+        : (isWithin || isLate || to.kind === 'last') && (yield* this.matches(to));
     if (!ends) this.begun.set(command, start);
     return true;
   }
@@ -133,32 +141,61 @@ export class Editor {
     const { letter, text } = command;
     const { pattern, hold } = this;
     switch (letter) {
-      case 's': this.substitute(command); break;
-      case 'y': this.pattern = [...pattern].map((char) => command.replacement[text.indexOf(char)]
-        ?? char).join(''); break;
-      case 'p': this.print(pattern, this.whole); break;
-      case 'P': this.print(pattern.split('\n', 1)[0]!); break;
-      case 'd': return 'delete';
+      case 's':
+        this.substitute(command);
+        break;
+      case 'y':
+        this.pattern = [...pattern].map((char) => command.replacement[text.indexOf(char)] ?? char).join('');
+        break;
+      case 'p':
+        this.print(pattern, this.whole);
+        break;
+      case 'P':
+        this.print(pattern.split('\n', 1)[0]!);
+        break;
+      case 'd':
+        return 'delete';
       case 'D':
         this.sys.usesProcessor(1);
         this.pattern = pattern.slice(pattern.indexOf('\n') + 1);
         return pattern.includes('\n') ? 'again' : 'delete';
-      case '=': this.print(String(this.number)); break;
-      case 'q': case 'Q':
+      case '=':
+        this.print(String(this.number));
+        break;
+      case 'q':
+      case 'Q':
         this.exitCode = Number(text);
         return letter === 'q' ? 'quit' : 'silent-quit';
-      case 'a': this.append(`${text}\n`); break;
-      case 'r': this.append(readFile(this.sys, text)); break;
-      case 'w': this.writeTo(command.file!, `${pattern}${this.whole ? '\n' : ''}`); break;
-      case 'i': this.print(text); break;
+      case 'a':
+        this.append(`${text}\n`);
+        break;
+      case 'r':
+        this.append(readFile(this.sys, text));
+        break;
+      case 'w':
+        this.writeTo(command.file!, `${pattern}${this.whole ? '\n' : ''}`);
+        break;
+      case 'i':
+        this.print(text);
+        break;
       case 'c':
         if (!this.begun.has(command)) this.print(text);
         return 'delete';
-      case 'h': this.keep(pattern, pattern); break;
-      case 'H': this.keep(pattern, `${hold}\n${pattern}`); break;
-      case 'g': this.keep(hold, hold); break;
-      case 'G': this.keep(`${pattern}\n${hold}`, hold); break;
-      case 'x': this.keep(hold, pattern); break;
+      case 'h':
+        this.keep(pattern, pattern);
+        break;
+      case 'H':
+        this.keep(pattern, `${hold}\n${pattern}`);
+        break;
+      case 'g':
+        this.keep(hold, hold);
+        break;
+      case 'G':
+        this.keep(`${pattern}\n${hold}`, hold);
+        break;
+      case 'x':
+        this.keep(hold, pattern);
+        break;
       default:
     }
     if (letter === 'G' || letter === 'x') this.whole = true;
@@ -215,5 +252,6 @@ export class Editor {
 /** `&` is what matched, `\1` its first group. */
 function filledIn(replacement: string, match: Match): string {
   return replacement.replace(/\\([0-9])|\\([^])|&/g, (_whole, group: string | undefined, char: string | undefined) =>
-    (group !== undefined ? match.group(Number(group)) ?? '' : char !== undefined ? unescape(`\\${char}`) : match.text));
+    group !== undefined ? (match.group(Number(group)) ?? '') : char !== undefined ? unescape(`\\${char}`) : match.text,
+  );
 }

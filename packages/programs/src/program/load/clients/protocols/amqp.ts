@@ -40,11 +40,7 @@ const PROPERTIES = sized(
 export function* amqp(connection: Connection, order: Order): Operation<string[]> {
   yield* logIn(connection, order);
   const queue = sized(order.name, 1);
-  const declared = yield* call(
-    connection,
-    1,
-    METHOD.declare + RESERVED + queue + DURABLE + QUORUM_QUEUE,
-  );
+  const declared = yield* call(connection, 1, METHOD.declare + RESERVED + queue + DURABLE + QUORUM_QUEUE);
   const values: string[] = [];
   if (order.type === 'add') yield* publish(connection, queue, order.value);
   else {
@@ -52,8 +48,7 @@ export function* amqp(connection: Connection, order: Order): Operation<string[]>
     if (integerAt(counts, 4, 4) > 0) throw new Refusal('An earlier reader still holds messages');
     yield* call(connection, 1, METHOD.qos + integer(PREFETCH_MAX, 6) + NO_FLAGS);
     yield* call(connection, 1, METHOD.consume + RESERVED + queue + EMPTY + NO_FLAGS + NO_FIELDS);
-    while (values.length < integerAt(counts, 0, 4))
-      values.push(yield* receive(connection, FRAME.body));
+    while (values.length < integerAt(counts, 0, 4)) values.push(yield* receive(connection, FRAME.body));
   }
   // The broker puts back all messages that were read, since none is acknowledged.
   let answer = yield* call(connection, 0, METHOD.close + integer(200, 2) + EMPTY + id(0, 0));
@@ -66,8 +61,7 @@ function* logIn(connection: Connection, { user, password, path }: Order): Operat
   yield* receive(connection, FRAME.method);
   const login = sized('PLAIN', 1) + sized(`\0${user || 'guest'}\0${password || 'guest'}`, 4);
   const offer = yield* call(connection, 0, METHOD.startOk + PROPERTIES + login + sized('en_US', 1));
-  const limits =
-    integer(1, 2) + integer(integerAt(offer, 6, 4) || FRAME_BYTES_MAX, 4) + integer(0, 2);
+  const limits = integer(1, 2) + integer(integerAt(offer, 6, 4) || FRAME_BYTES_MAX, 4) + integer(0, 2);
   yield* connection.send(frame(FRAME.method, 0, METHOD.tuneOk + limits));
   yield* call(connection, 0, METHOD.open + sized(path || '/', 1) + RESERVED);
   yield* call(connection, 1, METHOD.openChannel + EMPTY);
@@ -98,11 +92,8 @@ function* receive(connection: Connection, wanted: number): Operation<string> {
     const head = yield* connection.take(7);
     const type = integerAt(head, 0, 1);
     const payload = (yield* connection.take(integerAt(head, 3, 4) + 1)).slice(0, -1);
-    const isError = [METHOD.close, METHOD.closeChannel, METHOD.return].includes(
-      payload.slice(0, 4),
-    );
-    if (type === FRAME.method && isError)
-      throw new Refusal(payload.slice(7, 7 + integerAt(payload, 6, 1)));
+    const isError = [METHOD.close, METHOD.closeChannel, METHOD.return].includes(payload.slice(0, 4));
+    if (type === FRAME.method && isError) throw new Refusal(payload.slice(7, 7 + integerAt(payload, 6, 1)));
     if (type === wanted) return payload;
   }
 }

@@ -66,8 +66,7 @@ export class Connection {
   }
 }
 
-const characters = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+const characters = (bytes: Uint8Array): string => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 
 export const utf8 = (text: string): string => characters(bytesOf(text));
 

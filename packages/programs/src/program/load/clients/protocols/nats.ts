@@ -21,11 +21,7 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
   if (type === 'add') {
     let answer = yield* ask(`${name}.${value}`, {});
     if (answer === '') {
-      const stream = {
-        name,
-        subjects: [`${name}.*`],
-        num_replicas: Math.min(copies, REPLICAS_MAX),
-      };
+      const stream = { name, subjects: [`${name}.*`], num_replicas: Math.min(copies, REPLICAS_MAX) };
       mustHave(yield* ask(`$JS.API.STREAM.CREATE.${name}`, stream), 'config');
       answer = yield* ask(`${name}.${value}`, {});
     }
@@ -43,18 +39,11 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
   if (ofReplicas('current')[ofReplicas('name').indexOf(server)] === false) {
     throw new Refusal('Its replica of the stream is not current');
   }
-  return Object.keys(field(info, 'state', 'subjects') ?? {}).map((each) =>
-    each.slice(name.length + 1),
-  );
+  return Object.keys(field(info, 'state', 'subjects') ?? {}).map((each) => each.slice(name.length + 1));
 }
 
 /** The answer is empty if nobody listens to the subject. */
-function* request(
-  connection: Connection,
-  subject: string,
-  inbox: string,
-  body: object,
-): Operation<string> {
+function* request(connection: Connection, subject: string, inbox: string, body: object): Operation<string> {
   const json = JSON.stringify(body);
   yield* connection.send(`PUB ${subject} ${inbox} ${json.length}\r\n${json}\r\n`);
   for (;;) {

@@ -1,0 +1,7 @@
+printWidth: 120
+singleQuote: true
+quoteProps: consistent
+objectWrap: collapse
+experimentalOperatorPosition: start
+# Template literals hold programs and pages whose text matters.
+embeddedLanguageFormatting: 'off'
