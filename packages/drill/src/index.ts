@@ -1,7 +1,7 @@
 export { type Control, STEADY_NS, controlOf, fittedTo, isWanted, warmupFor } from './facts/control.js';
 export { peersOf } from './facts/conversations.js';
 export { type CellFacts, type RunFacts, type Timing, describeCheck } from './facts/facts.js';
-export { acknowledgedOf, misreadingsOf, usualPagesOf } from './facts/read-back.js';
+export { acknowledgedOf, misreadingsOf, unreadReasonOf, usualPagesOf } from './facts/read-back.js';
 export { contentChange } from './facts/traits.js';
 export { WAIT_TITLE, cellRecordOf } from './report/cell-record.js';
 export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js';

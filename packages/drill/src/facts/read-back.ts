@@ -72,7 +72,7 @@ export function misreadingsOf(usual: ReadBackRecord, now: ReadBackRecord, faultA
       const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
         { write, source, kind, words: `GET ${pathOf(page, usual)} ${words}` },
       ];
-      if (isRefused(status)) return [];
+      if (isUnread(status, readings)) return [];
       if (page.isList && count >= 2 * most) {
         return wrong('doubled', `shows it ${Math.floor(count / most)} times`);
       }
@@ -85,6 +85,19 @@ export function misreadingsOf(usual: ReadBackRecord, now: ReadBackRecord, faultA
     });
   });
 }
+
+/** Why some acknowledged writes could not be looked at on any page that usually shows them. */
+export function unreadReasonOf(usual: ReadBackRecord, now: ReadBackRecord): string | undefined {
+  const reasons = usualPagesOf(usual).map((page) => {
+    const readings = now.pages.find(({ source }) => source === page.source)?.readings ?? [];
+    const status = readings.length === 0 ? 0 : readings.find((each) => isUnread(each.status, readings))?.status;
+    return status === undefined ? undefined : `GET ${pathOf(page, usual)} gives ${status || 'no answer'}`;
+  });
+  return reasons.includes(undefined) ? undefined : reasons[0];
+}
+
+const isUnread = (status: number, all: readonly Reading[]): boolean =>
+  status === 0 || isRefused(status) || (status >= 500 && !all.some((each) => isSuccess(each.status)));
 
 /** The fault changes which writes fill a list of limited length, except within these bounds. */
 function isDue(
