@@ -95,7 +95,7 @@ jest.setTimeout(600_000);
       cell: { failures: [{ kind: 'lost' }] },
     });
     expect((await shop.run()).stdout).toMatch(
-      /happened in 0 of 1; failed in another way in 1 of 1.*\n.*store has exited with status 137/,
+      /happened in 0 of 1; failed in another way in 1 of 1.*\n.*store stays down: it exited with status 137/,
     );
   });
 

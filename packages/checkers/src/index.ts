@@ -8,6 +8,6 @@ export { DECLINED, sumOf } from './history.js';
 export type { ClientHistory, ClientOperation, DataType, Group, GroupHistory, Invocation } from './history.js';
 export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
-export { findLostWrites } from './lost-writes.js';
+export { LOST_WRITE, findLostWrites } from './lost-writes.js';
 export type { Model } from './models.js';
 export { type ReadBackRecord, type ReadPage, type Reading, type SentWrite, judgeReadBack } from './read-back.js';

@@ -13,6 +13,9 @@ import {
 } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 
+/** The kind of anomaly in which a final read lacks an acknowledged write. */
+export const LOST_WRITE = 'lost write';
+
 /** How many lost values are shown, and how many increments. */
 const EXAMPLES_MAX = 3;
 const INCREMENTS_MAX = 6;
@@ -49,7 +52,7 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     if (lost.length > 0) {
       const values = examples.map(({ value }) => describeValue(value ?? null)).join(', ');
       return anomalyOf(
-        'lost write',
+        LOST_WRITE,
         `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} `
           + `acknowledged values: ${lost.length > EXAMPLES_MAX ? '…, ' : ''}${values}`,
         read,
@@ -58,7 +61,7 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     }
     const gone = itemsOf(first?.result).find((item) => !found.has(item));
     if (gone !== undefined) {
-      return anomalyOf('lost write', `${nameOperation(read)} lacks ${gone}, which the first read had`, read, [first!]);
+      return anomalyOf(LOST_WRITE, `${nameOperation(read)} lacks ${gone}, which the first read had`, read, [first!]);
     }
   }
   return undefined;
@@ -112,7 +115,7 @@ function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undef
   const firstLow = reads[lastRight + 1] ?? final;
   const between = acknowledgedBefore(operations, firstLow).filter(({ end }) => end > (reads[lastRight]?.start ?? 0));
   return anomalyOf(
-    'lost write',
+    LOST_WRITE,
     `${nameOperation(final)} returned ${countOf(final)}, but ${count} increments from ${initial} were acknowledged`,
     final,
     [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-INCREMENTS_MAX), firstLow],

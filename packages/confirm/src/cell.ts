@@ -12,6 +12,7 @@ import {
   readScenarioFile,
   scenarioOf,
   snapshotOf,
+  withFinalReads,
 } from '@netreel/scenario';
 import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import type { Scenario, Step, Workload } from '@netreel/world';
@@ -113,8 +114,9 @@ function fittedWorkload(scenario: Scenario, workload: Written, { beforeNs, after
     check: false,
     for: writeDuration(Math.min(Math.max(readBackNs, Math.floor(afterNs / 2)), READ_BACK_MAX_NS)),
   };
+  const patient = withFinalReads(workload, READ_BACK_MAX_NS);
   return {
-    ...Object.fromEntries(Object.entries(workload).filter(([key]) => key !== 'sparse')),
+    ...Object.fromEntries(Object.entries(patient).filter(([key]) => key !== 'sparse')),
     for: longer(workload['for'], beforeNs + afterNs),
     ...(pause && { pause: { ...pause, after: longer(pause['after'], beforeNs) } }),
     ...(readBack && { 'read-back': readBack }),

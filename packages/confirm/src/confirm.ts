@@ -1,6 +1,6 @@
 // From the file of a cell to its confirmation: one run without the fault, and several with it.
 
-import { STEADY_NS } from '@netreel/drill';
+import { STEADY_NS, assessRun } from '@netreel/drill';
 import { ReportRedaction } from '@netreel/share';
 import { SECOND, writeDuration } from '@netreel/sim';
 import { type Cell, type Extension, fitted, readCell } from './cell.js';
@@ -8,10 +8,11 @@ import { givenImageOf, importImage } from './engine/agent-image.js';
 import { startAgent } from './engine/agent.js';
 import { connectEngine } from './engine/engine.js';
 import { Owner, removeAbandoned, removeOwned } from './engine/owner.js';
+import { type TrialFacts, cellFactsOf } from './facts.js';
 import { type RealFault, faultsOf } from './fault-plan.js';
-import { type TrialFacts, failuresOf, loadsOf, mustBeHealthy, troubleBefore, unhealthy } from './judge.js';
+import { mustBeHealthy, troubleBefore, unhealthy } from './health.js';
 import { announcementOf, crashes, limitsOf, mustBeIsolable, mustSuit } from './plan.js';
-import { type Confirmation, type Failure, type Repeat, isSameAsLab, withText } from './report.js';
+import { type Confirmation, type Failure, type Repeat, failureOf, isSameAsLab, withText } from './report.js';
 import { runTrial } from './trial.js';
 
 export interface ConfirmRequest {
@@ -96,15 +97,17 @@ async function repeat(given: Cell, extension: Extension, series: Series, runs: R
       notice(`that run does not count: before the fault, ${trouble}`);
       return repeat(given, { ...extension, beforeNs: extension.beforeNs + WARMUP.stepNs }, series, runs);
     }
-    const failures = failuresOf(cell, run, control);
+    const { failures: symptoms, verdicts } = assessRun(cellFactsOf(cell, run, control), run.probed);
+    const failures = symptoms.map(failureOf);
     if (needsMoreTime(cell, failures)) {
       notice(`${failures[0]!.text}; trying with all ${writeDuration(cell.withinNs)} to recover`);
       const afterNs = given.withinNs + STEADY_NS - given.afterNs;
       return repeat(given, { ...extension, afterNs }, series, runs);
     }
-    const requests = [...loadsOf(run).values()].flatMap((load) => load.requests);
+    const requests = run.workloads.flatMap(({ load }) => load?.requests ?? []);
     runs.push({
       failures,
+      verdicts,
       requests: requests.length,
       failedRequests: requests.filter((each) => each < 0).length,
       notes: run.notes,

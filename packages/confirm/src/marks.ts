@@ -2,10 +2,12 @@
 // empty file in it tells whether the copy loses it too.
 
 import { join } from 'node:path';
+import type { Symptom } from '@netreel/drill';
 import type { CellFailure } from '@netreel/scenario';
 import type { Copy } from './copy/copy.js';
 import { archiveOf } from './engine/archive.js';
 import { EngineError } from './engine/engine.js';
+import { withText } from './report.js';
 
 const MARK = '.netreel-confirm';
 
@@ -28,12 +30,18 @@ export async function markFolders(copy: Copy, notes: string[]): Promise<CellFail
   return [...new Set(marked)];
 }
 
-export async function findLostFolders(copy: Copy, marked: readonly CellFailure[]): Promise<CellFailure[]> {
-  const lost: CellFailure[] = [];
+export async function findLostFolders(copy: Copy, marked: readonly CellFailure[]): Promise<Symptom[]> {
+  const lost: Symptom[] = [];
   for (const failure of marked) {
     const containers = await copy.containers(failure.service);
     const found = await Promise.all(containers.map(({ Id }) => exists(copy, Id, join(failure.folder!, MARK))));
-    if (!found.includes(true)) lost.push(failure);
+    if (!found.includes(true))
+      lost.push({
+        kind: 'lost-data',
+        service: failure.service!,
+        folder: failure.folder!,
+        text: withText(failure).text,
+      });
   }
   return lost;
 }

@@ -1,5 +1,6 @@
 // The result of a confirmation, as `--json` prints it, and its words.
 
+import { type Symptom, type Verdicts, cellFailureOf } from '@netreel/drill';
 import type { CellFailure } from '@netreel/scenario';
 
 export interface Failure extends CellFailure {
@@ -11,6 +12,7 @@ export interface Failure extends CellFailure {
 export interface Repeat {
   /** Empty if the system recovered without harm. */
   readonly failures: readonly Failure[];
+  readonly verdicts: Verdicts;
   readonly requests: number;
   readonly failedRequests: number;
   readonly notes: readonly string[];
@@ -30,6 +32,11 @@ export interface Confirmation {
   readonly runs: readonly Repeat[];
   /** What the engine could not do or show. */
   readonly limits: readonly string[];
+}
+
+export function failureOf(symptom: Symptom): Failure {
+  const isFinal = symptom.kind === 'down' ? symptom.staysDown : symptom.kind === 'group-stall';
+  return { ...cellFailureOf(symptom), text: symptom.text, ...(isFinal && { isFinal }) };
 }
 
 export function withText(failure: CellFailure): Failure {
@@ -55,10 +62,11 @@ export function isSameAsLab(lab: readonly CellFailure[] | null | undefined, fail
   return failures.some(({ kind, service }) => kind === first?.kind && service === first.service);
 }
 
-export function describeRepeat({ failures, requests, failedRequests, notes }: Repeat): string {
+export function describeRepeat({ failures, verdicts: { writes }, requests, failedRequests, notes }: Repeat): string {
   const outcome =
     failures.map(({ text }) => text).join('; ') || `recovered; ${failedRequests} of ${requests} requests failed`;
-  return [`${failures.length > 0 ? '✗' : '✓'} ${outcome}`, ...notes].join('; ');
+  const mark = failures.length > 0 ? '✗' : writes.isBlocked ? '?' : '✓';
+  return [`${mark} ${outcome}`, ...(writes.isBlocked ? [writes.reason] : []), ...notes].join('; ');
 }
 
 export function confirmationLines(result: Confirmation): string[] {
@@ -81,9 +89,11 @@ export function confirmationLines(result: Confirmation): string[] {
   ];
 }
 
-function verdictOf({ lab, repeats, confirmed, sameAsLab }: Confirmation): string {
+function verdictOf({ lab, repeats, confirmed, sameAsLab, runs }: Confirmation): string {
   const of = (count: number): string => `${count} of ${repeats}`;
   if (confirmed === 0) {
+    const unread = runs.filter(({ verdicts }) => verdicts.writes.isBlocked).length;
+    if (unread > 0) return `? the writes could not be checked in ${of(unread)}`;
     return `${lab?.length === 0 ? '✓ passed' : '? did not happen'}: failed in ${of(0)}`;
   }
   if (lab === null) return `✗ failed in ${of(confirmed)}`;

@@ -1,7 +1,6 @@
 // One run of a cell in a new copy.
 
-import { STEADY_NS } from '@netreel/drill';
-import type { CellFailure } from '@netreel/scenario';
+import { STEADY_NS, type Symptom, observedWorkloadsOf } from '@netreel/drill';
 import type { SimTime } from '@netreel/sim';
 import { type Step, type StepResult, complaintsAbout } from '@netreel/world';
 import { type Cell, isFaultWait, isLeftOut } from './cell.js';
@@ -11,10 +10,12 @@ import { Shell } from './client/shell.js';
 import { Copy } from './copy/copy.js';
 import type { Agent, Site } from './engine/agent.js';
 import { removeOwned } from './engine/owner.js';
+import type { TrialFacts } from './facts.js';
 import type { RealFault } from './fault-plan.js';
 import { Injector } from './faults.js';
-import { type TrialFacts, describeResult, outagesOf, unhealthy } from './judge.js';
+import { describeResult, unhealthy } from './health.js';
 import { findLostFolders, markFolders } from './marks.js';
+import { withText } from './report.js';
 
 export async function runTrial(
   site: Site,
@@ -88,14 +89,15 @@ class Trial {
       lately,
       after,
       results,
+      waitAt,
+      requestsEndAt: this.requestsEndAt,
+      workloads: observedWorkloadsOf(results, waitAt),
       notes: injector.notes,
       faultAt: waitAt + (this.faults[0]?.afterNs ?? 0),
       probed: [...silences, ...(await findLostFolders(copy, marks))],
     };
 
-    // Later steps would only wait for a system that is down.
-    for (const step of outagesOf(cell, facts).length > 0 ? [] : steps.slice(steps.indexOf(wait) + 1))
-      await this.take(step);
+    for (const step of steps.slice(steps.indexOf(wait) + 1)) await this.take(step);
     await Promise.all([...this.workloads, ...this.background]);
     // Requests that failed for want of an agent must not count against the system.
     await copy.relay.order({ kind: 'ping' });
@@ -151,7 +153,7 @@ class Trial {
    * The lab's first silence, if it shows here too: no data in the second half of the time after the
    * fault. A late agent counts for as long, since a shorter count would take a pause for a silence.
    */
-  private async findSilences(): Promise<CellFailure[]> {
+  private async findSilences(): Promise<Symptom[]> {
     const { labFailures, afterNs } = this.copy.cell;
     const silence = labFailures?.find(({ kind }) => kind === 'silence');
     if (!silence?.service || !silence.peer) return [];
@@ -164,6 +166,9 @@ class Trial {
       { kind: 'count', direction: 'both' },
       machine.now() + afterNs / 2,
     );
-    return hits === 0 ? [silence] : [];
+    const pair = { client: silence.service, server: silence.peer, silentNs: afterNs / 2, usualNs: 0 };
+    return hits === 0
+      ? [{ kind: 'silence', service: silence.service, silence: pair, text: withText(silence).text }]
+      : [];
   }
 }

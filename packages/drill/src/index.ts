@@ -1,9 +1,17 @@
 export { type Control, STEADY_NS, controlOf, fittedTo, isWanted, warmupFor } from './facts/control.js';
 export { peersOf } from './facts/conversations.js';
-export { type CellFacts, type RunFacts, type Timing, describeCheck } from './facts/facts.js';
+export {
+  type CellFacts,
+  type RunFacts,
+  type Timing,
+  describeCheck,
+  failedCheckOf,
+  isLostWrite,
+  requestsEndOf,
+} from './facts/facts.js';
 export { acknowledgedOf, misreadingsOf, unreadReasonOf, usualPagesOf } from './facts/read-back.js';
 export { contentChange } from './facts/traits.js';
-export { WAIT_TITLE, cellRecordOf } from './report/cell-record.js';
+export { WAIT_TITLE, cellFailureOf, cellRecordOf } from './report/cell-record.js';
 export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js';
 export { SHOWN_WARMUP_NS, SLOT_NS } from './facts/requests.js';
 export { isRunning } from './facts/services.js';
@@ -26,7 +34,7 @@ export { type Census, censusOf } from './observe/census.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
-export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.js';
+export { DrillWatch, type Observation, type WatchOrder, observedWorkloadsOf } from './observe/watch.js';
 export { faultOf } from './plan/columns/all.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
@@ -76,6 +84,7 @@ export {
   harmOf,
   headlineOf,
   imitationWords,
+  propertyRows,
   sectionsOf,
   storyOf,
   toneOf,
@@ -85,9 +94,12 @@ export {
   verdictWords,
 } from './report/words.js';
 export { RULES } from './rules/all.js';
-export { hasJobs } from './facts/trails.js';
-export { judgeRun } from './judge/cell.js';
-export { type SymptomKind, ofKind } from './judge/symptom.js';
+export { hasJobs, workersOf } from './facts/trails.js';
+export { assessRun } from './judge/assess.js';
+export { type JudgedRun, judgeRun } from './judge/cell.js';
+export { manualRestartOf } from './judge/manual-restart.js';
+export type { Verdicts } from './judge/verdicts.js';
+export { type Symptom, ofKind } from './judge/symptom.js';
 export type { TrailLine, TrailPair } from './judge/trail-evidence.js';
 export { SubscriptionLog } from './observe/subscriptions.js';
 export { writeNotes } from './report/write-notes.js';

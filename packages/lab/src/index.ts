@@ -97,5 +97,4 @@ export type { Closed } from './live/lab.js';
 export { machineChanges, machineFacts, machineFor, realImagesObstacle } from './machine.js';
 export { endOfFault } from './fault-span.js';
 export { type FailureKind, withoutStepNumber } from './outcome.js';
-export { evaluateAvailability } from './record/evaluate-availability.js';
-export { evaluateWorkloads } from './record/evaluate-workloads.js';
+export { nameOf as stepNameOf } from './outcome.js';

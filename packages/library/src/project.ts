@@ -94,6 +94,8 @@ export interface DrillOutcome {
   readonly findings: readonly {
     readonly rule: string;
     readonly severity: 'failure' | 'warning';
+    /** The keys of a cell's `verdicts` that it fails. */
+    readonly properties: readonly string[];
     readonly service: string;
     readonly title: string;
     readonly evidence: readonly string[];
@@ -105,6 +107,12 @@ export interface DrillOutcome {
     readonly service: string;
     readonly fault: string;
     readonly state: string;
+    readonly verdicts: Readonly<
+      Record<
+        'recovery' | 'writes' | 'responses' | 'steps',
+        { readonly state: 'held' | 'failed' | 'unknown'; readonly reason: string }
+      >
+    >;
     readonly recoveryNs?: number;
     readonly problems: readonly string[];
     readonly file?: string;

@@ -14,6 +14,7 @@ import { duration, oneOf, text, whole, word } from './values.js';
 
 const CLIENTS_MAX = 100;
 const KEYS_MAX = 1000;
+export const RECOVER_NS = 30 * SECOND;
 const SESSION_KEYS = ['setup', 'login', 'cookies', 'secrets'] as const;
 
 const operation = (description: string) => operationShape.optional().describe(description);
@@ -102,7 +103,7 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     roundNs: Math.max(1, intervalNs) * clients,
     forNs: written.for,
     timeoutNs: written.timeout,
-    recoverNs: written.recover ?? 30 * SECOND,
+    recoverNs: written.recover ?? RECOVER_NS,
     isBase64: written.encoding === 'base64',
   };
   const hasSessions =

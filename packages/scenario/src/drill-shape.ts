@@ -33,6 +33,9 @@ export const DRILL_FAULT_NAMES = [
   'lose-answer',
 ] as const;
 
+/** What a drill judges in each cell. */
+export const DRILL_PROPERTIES = ['recovery', 'writes', 'responses', 'steps'] as const;
+
 const faults = names.pipe(z.array(z.enum(DRILL_FAULT_NAMES)).min(1)).optional();
 
 const acceptance = z.strictObject({
@@ -43,6 +46,10 @@ const acceptance = z.strictObject({
     .trim()
     .min(1, 'expected the reason why the finding is accepted')
     .describe('Why your team accepts it; every report shows this'),
+  property: z
+    .enum(DRILL_PROPERTIES)
+    .optional()
+    .describe('The property whose failure is accepted (default: the one that the finding is about)'),
   faults: faults.describe('Accepts it only in these columns (default: in all)'),
 });
 

@@ -38,8 +38,9 @@ export { composeElsewhere, projectKeyOf } from './compose/shape.js';
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { OUTSIDE_HOST } from './outside/containers.js';
+export { withFinalReads } from './final-reads.js';
 export { hasOperations, readCheckedWorkload } from './workload-shape.js';
-export { type Acceptance, DRILL_FAULT_NAMES, drillShape } from './drill-shape.js';
+export { type Acceptance, DRILL_FAULT_NAMES, DRILL_PROPERTIES, drillShape } from './drill-shape.js';
 export {
   type HarBody,
   type HarEntry,

@@ -104,6 +104,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
     background: true, expect: {},
     workload: { name, lastsNs, container, ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
+      ...(workload.recover && { recoverNs: workload.recover }),
       ...(check && targets.length > 0 && { targets }) } };
 }
 

@@ -16,7 +16,7 @@ export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './cav
 export { summariseCaveats } from './caveat-summary.js';
 export type { CaveatGroup } from './caveats.js';
 export { tableDifferences } from './table-differences.js';
-export { Judge, judgeHistory } from './judge.js';
+export { Judge } from './judge.js';
 export type { CheckAtMoment, Occurrence, Questions } from './judge.js';
 export { describeViolation, tablesAgree } from './oracles.js';
 export { uniqueAddresses } from './unique-addresses.js';

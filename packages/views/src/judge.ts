@@ -1,9 +1,9 @@
 // What a scenario asks of a whole lab, answered from its history: what must hold always, at certain moments and in the
 // end, what must never happen and what has to.
 
-import { type AnyRecord, type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
+import { type AnyRecord, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { CheckWatch, complaintOf, type Judgement, type LabCheck, type Violation } from './check-watch.js';
-import { LabFold, type Placed, inOrder } from './lab-fold.js';
+import type { LabFold, Placed } from './lab-fold.js';
 import { printable, withoutValues } from './signature.js';
 
 /** A check that is asked once, of the tables as they stand after `at`. */
@@ -167,22 +167,6 @@ export class Judge {
 }
 
 const hasFailures = ({ failures }: LabCheck): boolean => failures !== undefined && failures.length > 0;
-
-/** Follows a history from its start to where the lab was lived until. */
-export function judgeHistory(lab: LabSpec, histories: readonly (readonly Commit[])[], questions: Questions,
-  endsAt: SimTime): readonly Judgement[] {
-  const fold = new LabFold(lab);
-  const judge = new Judge(lab, fold, questions);
-  const ends = [...new Set(histories.flatMap((commits) => commits.map(({ until }) => until)))].sort((a, b) => a - b);
-  let window = 0;
-  for (const placed of inOrder(histories)) {
-    while (placed.record.at >= ends[window]!) judge.windowEnded(ends[window++]!);
-    judge.before(placed.record.at);
-    fold.apply(placed);
-    judge.see(placed);
-  }
-  return judge.end(endsAt);
-}
 
 function speaksOf(value: unknown, word: string): boolean {
   if (typeof value === 'string') return value.includes(word);

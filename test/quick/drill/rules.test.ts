@@ -94,14 +94,6 @@ describe('an accepted finding', () => {
     expect(judgeVariant(accepted).cell.isAccepted).toBeUndefined();
   });
 
-  it.each([
-    ['no final read: refused', true],
-    ['lost write: read lacks 1 of 2 acknowledged values', undefined],
-  ])('about an outage covers no loss of data: %s', (detail, isAccepted) => {
-    const facts = withRun(failedFacts('crash-loop'), { failedChecks: [{ check: 'items', detail }] });
-    expect(judgeVariant(accepting(facts, 'crash-loop', 'web')).cell.isAccepted).toBe(isAccepted);
-  });
-
   it('hides no failing requests that do not reach its service', () => {
     const facts = withFailingRequests(failedFacts('dead-consumer'));
     expect(rulesOf(accepting(facts, 'dead-consumer', 'worker'))).toContain('unexplained');

@@ -37,7 +37,10 @@ export class Shell {
 
   private once({ command, workload }: CommandStep): Promise<CommandResult> {
     const { machine } = this;
-    const limitNs = this.copy.cell.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0);
+    const limitNs =
+      this.copy.cell.scenario.stepLimitNs
+      + (workload?.lastsNs ?? 0)
+      + (workload?.readBackNs ?? workload?.recoverNs ?? 0);
     const line = lineWith(command, (name) => this.saved.get(name));
     return Promise.race([
       machine.run(this.programs, ['sh', '-c', line]),

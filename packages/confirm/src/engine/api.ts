@@ -65,6 +65,9 @@ export interface Container {
 
 export const serviceOf = ({ Config }: Container): string => Config.Labels[`${COMPOSE_LABEL}.service`] ?? '';
 
+export const isHealthy = ({ State }: Container): boolean =>
+  State.Status === 'running' && State.Health?.Status !== 'unhealthy' && (State.Health?.FailingStreak ?? 0) < 2;
+
 export const addressesOf = ({ NetworkSettings }: Container): string[] =>
   Object.values(NetworkSettings.Networks).map(({ IPAddress }) => IPAddress);
 

@@ -1,6 +1,7 @@
 // What a drill knows of its runs. All facts are JSON, so judges and rules need no lab.
 
-import type { FailureKind } from '@netreel/lab';
+import { LOST_WRITE } from '@netreel/checkers';
+import type { CheckOutcome, FailureKind } from '@netreel/lab';
 import type { QuirkName, SimTime } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
 import type { Observation } from '../observe/watch.js';
@@ -21,6 +22,8 @@ export interface Timing {
   readonly tailNs: number;
   /** How long writes are read back after the last request. Absent unless the drill judges harm. */
   readonly readBackNs?: number;
+  /** The least time for which checked workloads repeat their final reads. */
+  readonly finalReadNs?: number;
   /** From this long after the fault's start, these workloads may send one request in `stride`. */
   readonly sparse?: {
     readonly afterNs: number;
@@ -35,6 +38,10 @@ export interface FailedCheck {
   readonly detail: string;
   readonly kind?: FailureKind;
   readonly container?: string;
+  /** The workload whose history or availability was checked. */
+  readonly workload?: string;
+  /** The kind of contradiction in that history. Absent if the history is merely incomplete. */
+  readonly anomaly?: string;
 }
 
 /** One run that has reached the end of its wait. */
@@ -52,14 +59,34 @@ export interface CellFacts extends Subject {
   /** Where harm is suspected: runs without a fault that have this run's timing, or other seeds. */
   readonly sameTiming?: RunFacts | undefined;
   readonly otherSeeds?: readonly RunFacts[];
-  /** Where writes are missing: this run with a longer read-back. */
+  /** Where writes are missing or unread: this run with a longer read-back. */
   readonly prolonged?: RunFacts | undefined;
+  /** The services that `prolonged` restarts after the last request, to end their outage. */
+  readonly restarted?: readonly string[] | undefined;
   /** The known bug of Docker without which the variant passes. */
   readonly bug?: QuirkName | undefined;
 }
 
 export const requestsEndOf = ({ faultAt, timing }: RunFacts): SimTime => faultAt + timing.lastingNs + timing.afterNs;
 
-export const isLostWrite = ({ detail }: FailedCheck): boolean => detail.startsWith('lost write:');
+export function failedCheckOf(
+  check: string,
+  failure: Pick<CheckOutcome, 'detail' | 'kind' | 'container' | 'anomaly'>,
+): FailedCheck {
+  const { detail, kind, container, anomaly } = failure;
+  // These checks are named `CHECK of WORKLOAD`.
+  const workload = (kind === 'workload' || kind === 'availability') && check.split(' ')[2];
+  return {
+    check,
+    detail,
+    ...(kind && { kind }),
+    ...(container && { container }),
+    ...(workload && { workload }),
+    ...(anomaly && { anomaly: anomaly.kind }),
+  };
+}
 
-export const describeCheck = ({ check, detail }: FailedCheck): string => `${check}: ${detail}`;
+export const isLostWrite = ({ anomaly }: FailedCheck): boolean => anomaly === LOST_WRITE;
+
+export const describeCheck = ({ check, detail }: Pick<FailedCheck, 'check' | 'detail'>): string =>
+  `${check}: ${detail}`;

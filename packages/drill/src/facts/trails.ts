@@ -150,15 +150,24 @@ export function trailLengthNs(control: RunFacts, workload: string): number {
   );
 }
 
+/** The services that connect to others and listen on no port, without the clients of checked workloads. */
+export function workersOf(control: RunFacts): string[] {
+  const { harm, workloads, containers } = control;
+  if (harm === undefined) return [];
+  const servers = harm.holdings.filter(({ kind }) => kind === 'listener');
+  const senders = containers.filter(({ names }) =>
+    workloads.some(({ history }) => history && names.includes(history.client)),
+  );
+  const clients = new Set(connectionsOf(control).map(({ client }) => client));
+  return [...clients].filter((client) => ![...servers, ...senders].some(({ service }) => service === client));
+}
+
 /**
  * Whether a worker, a queue or a timer may finish writes. A job that carries only an id leaves no
  * trail.
  */
 export function hasJobs(control: RunFacts): boolean {
-  const holdings = control.harm?.holdings ?? [];
-  const hasWorker = connectionsOf(control).some(
-    ({ client }) => !holdings.some(({ service, kind }) => service === client && kind === 'listener'),
-  );
+  const hasWorker = workersOf(control).length > 0;
   return writersOf(control).some(
     (workload) =>
       hasWorker

@@ -21,7 +21,10 @@ import { isOfService, servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import { knownServerOf } from './durability.js';
 
-export type Break = { readonly service: string } /** A server had it in no file when it ended. */ & (
+export type Break = { readonly service: string } & BreakKind;
+
+type BreakKind =
+  /** A server had it in no file when it ended. */
   | { readonly kind: 'memory' }
   | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
   /** The power loss has brought back the journal whose removal had committed it. */
@@ -31,10 +34,18 @@ export type Break = { readonly service: string } /** A server had it in no file 
   /** The write may be whole, and the new container has made the files in `folder` anew. */
   | { readonly kind: 'regenerated'; readonly folder: string }
   /** The trail is whole, or hidden. */
-  | { readonly kind: 'unseen' }
-);
+  | { readonly kind: 'unseen' };
 
-export function breakOf(facts: CellFacts, write: TracedWrite): Break {
+/** Whether the trail shows that the fault destroyed the service's copy of the write. */
+export const isStorageBreak = ({ kind }: Break): boolean =>
+  ['memory', 'unsynced', 'removed', 'rolled-back'].includes(kind);
+
+/** The facts with the run in which the writes were read, if services had to be restarted for that. */
+export const withManualRestart = (facts: CellFacts): CellFacts =>
+  facts.restarted ? { ...facts, run: facts.prolonged! } : facts;
+
+export function breakOf(given: CellFacts, write: TracedWrite): Break {
+  const facts = withManualRestart(given);
   const { control, target } = facts;
   const usual = typicalWriteOf(control, write.workload)?.steps ?? [];
   const isLacking = (step: TrailStep): boolean => !write.steps.some((each) => reaches(each, placeOf(step)));

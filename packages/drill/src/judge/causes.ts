@@ -2,17 +2,20 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
-import { type Acceptance, didYouMean } from '@netreel/scenario';
-import { isLostWrite } from '../facts/facts.js';
+import { DRILL_PROPERTIES, didYouMean } from '@netreel/scenario';
+import { containersOfMembers, groupIn } from '../facts/groups.js';
 import { containersOf } from '../facts/services.js';
-import { type DrillFaultName, serviceOfRow, servicesOf } from '../plan/subject.js';
-import type { Cell, CellState } from '../report/table.js';
+import { serviceOfRow, servicesOf } from '../plan/subject.js';
+import type { Cell } from '../report/table.js';
 import { RULES } from '../rules/all.js';
-import { type JudgedRun, failuresAmong } from './cell.js';
+import { acceptanceOf } from './acceptance.js';
+import type { JudgedRun } from './cell.js';
+import { servicesBehind } from './confounding.js';
 import { dependentsOf } from './dependents.js';
 import { errorLines } from './evidence.js';
 import type { Match, Rule } from './rule.js';
-import { OUTAGE, type Symptom } from './symptom.js';
+import { PROPERTY_OF_KIND, type Symptom, type SymptomKind, failuresAmong, propertyOf, workloadOf } from './symptom.js';
+import type { Property } from './verdicts.js';
 
 /** A warning fails no cell. */
 export type Severity = 'failure' | 'warning';
@@ -21,6 +24,8 @@ export interface Cause extends Match {
   /** The id of its rule, or `unexplained`. */
   readonly rule: string;
   readonly severity: Severity;
+  /** The failed properties that it stands for, its own first. Empty for a warning. */
+  readonly properties: readonly Property[];
   /** The reason for which the scenario accepts it. */
   readonly accepted?: string;
   /** The end of what the scenario's failed steps printed. */
@@ -29,12 +34,18 @@ export interface Cause extends Match {
 
 export const UNEXPLAINED = 'unexplained';
 const EVIDENCE_MAX = 5;
+const FAILURE_WORDS: Readonly<Record<Property, string>> = {
+  recovery: 'the system does not recover',
+  writes: 'a check of writes fails',
+  responses: 'responses lack content',
+  steps: 'a check fails',
+};
 
 export const ruleOf = (id: string): Rule | undefined => RULES.find((rule) => rule.id === id);
 
 /** Equal for the causes of one finding. */
-export const keyOf = ({ rule, service, peer = '', accepted }: Cause): string =>
-  `${rule} ${service} ${peer} ${accepted !== undefined}`;
+export const keyOf = ({ rule, service, peer = '', accepted, properties }: Cause): string =>
+  `${rule} ${service} ${rule === UNEXPLAINED ? properties[0] : peer} ${accepted !== undefined}`;
 
 export const isOpenFailure = ({ severity, accepted }: Cause): boolean =>
   severity === 'failure' && accepted === undefined;
@@ -42,37 +53,24 @@ export const isOpenFailure = ({ severity, accepted }: Cause): boolean =>
 /** Each symptom that fails the cell has a cause, if only `unexplained`. */
 export function causesOf(facts: JudgedRun): Cause[] {
   const failures = failuresAmong(facts.symptoms);
-  const matched = RULES.flatMap((rule) => {
-    const severity = failures.some((each) => explains(rule, each)) ? 'failure' : 'warning';
-    return rule
+  const matched = RULES.flatMap((rule) =>
+    rule
       .match(facts)
-      .map(({ isRisk, ...match }) =>
-        inContext(facts, { ...match, rule: rule.id, severity: isRisk ? 'warning' : severity }),
-      );
-  });
-  const hides = (cause: Cause, other: Cause): boolean =>
-    supersedes(cause.rule, other.rule)
-    && (cause.severity === 'failure' || other.severity === 'warning')
-    && (other.severity === 'warning' || covers(facts, cause, other));
-  const causes = matched.filter((cause) => !matched.some((other) => hides(other, cause)));
-  const rest = failures.filter(
-    (symptom) =>
-      !causes.some(
-        (cause) =>
-          cause.severity === 'failure' && explains(ruleOf(cause.rule)!, symptom) && covers(facts, cause, symptom),
-      ),
+      .map(({ isRisk, isIndependent, ...match }) => ({
+        isIndependent,
+        cause: causeOf(facts, rule, match, isRisk ? [] : failures),
+      })),
   );
-  if (rest.length === 0) return causes;
-  return [
-    inContext(
-      facts,
-      unexplained(
-        facts.cell,
-        rest.map(({ text }) => text),
-      ),
-    ),
-    ...causes,
-  ];
+  const causes = matched
+    .filter(
+      ({ cause, isIndependent }) =>
+        !matched.some(
+          ({ cause: other }) => hides(facts, other, cause) && (!isIndependent || isAbout(facts, other, cause.service)),
+        ),
+    )
+    .map(({ cause }) => cause);
+  const rest = failures.filter((symptom) => !causes.some((cause) => covers(facts, cause, symptom)));
+  return [...unexplainedCauses(facts, rest, causes), ...causes].map((cause) => withHarm(facts, cause));
 }
 
 /** Whether the rule `id` supersedes the rule `other`, directly or through further ones. */
@@ -80,62 +78,119 @@ export function supersedes(id: string, other: string): boolean {
   return (ruleOf(id)?.supersedes ?? []).some((each) => each === other || supersedes(each, other));
 }
 
-/** Whatever harms the system can also fail the scenario's own checks. */
-function explains(rule: Rule, { kind }: Symptom): boolean {
-  return kind === 'check' ? rule.explains.length > 0 : rule.explains.includes(kind);
+function causeOf(facts: JudgedRun, rule: Rule, match: Match, failures: readonly Symptom[]): Cause {
+  const failed = failures.filter((each) => explains(rule, each)).map(propertyOf);
+  const own = rule.explains.map((kind) => PROPERTY_OF_KIND[kind]).find((each) => failed.includes(each));
+  const acceptance = acceptanceOf(facts, { rule: rule.id, service: match.service }, own);
+  const properties = [...new Set(own ? [own, ...failed] : failed)].filter(
+    (each) => acceptance?.properties.includes(each) !== false,
+  );
+  const severity = properties.length > 0 ? 'failure' : 'warning';
+  return { ...match, rule: rule.id, severity, properties, ...(acceptance && { accepted: acceptance.reason }) };
 }
 
-/**
- * An open cause fails its cell anyway, and stands for all that goes wrong there. An accepted one
- * must hide no second failure, so it stands only for what depends on its service.
- */
-function covers(facts: JudgedRun, cause: Cause, effect: Symptom | Cause): boolean {
-  // To accept an outage is not to accept a loss of data.
-  const isLoss = 'check' in effect && isLostWrite(effect.check);
-  const isOutage = ruleOf(cause.rule)?.explains.every((kind) => OUTAGE.includes(kind));
-  if (cause.accepted !== undefined && isLoss && isOutage) return false;
-  const isOfWholeSystem = containersOf(facts.control, cause.service).length === 0;
-  if (cause.accepted === undefined || isOfWholeSystem) return true;
-  const { services, workloads } = dependentsOf(facts, cause.service);
-  if ('service' in effect) return services.has(effect.service);
-  const isOnlyTarget = servicesOf(facts.target).join() === cause.service;
-  return isOnlyTarget || (effect.kind === 'requests' ? workloads.includes(effect.workload) : workloads.length > 0);
+function explains(rule: Rule, symptom: Symptom): boolean {
+  if (symptom.kind !== 'check') return rule.explains.includes(symptom.kind);
+  // Whatever harms the system can also fail the scenario's own steps.
+  if (symptom.property === 'steps') return rule.explains.length > 0;
+  const like: SymptomKind = symptom.property === 'writes' ? 'harmed-write' : 'requests';
+  return rule.explains.includes(like);
 }
 
-/**
- * Adds the scenario's acceptance, the output of its failed steps, and the harm that clients see.
- */
-function inContext({ plan, fault, run, harms }: JudgedRun, cause: Cause): Cause {
-  const acceptance = plan.accepted.find((each) => accepts(each, cause, fault));
-  const output = cause.severity === 'failure' ? run.failedOutput : [];
+/** An open cause fails its cell anyway. An accepted one hides only the same property of what depends on it. */
+function hides(facts: JudgedRun, cause: Cause, other: Cause): boolean {
+  if (!supersedes(cause.rule, other.rule)) return false;
+  const [property] = other.properties;
+  if (property === undefined) return true;
+  if (cause.accepted === undefined) return cause.severity === 'failure';
+  // A rule that has only a failed step to explain is a guess, and that step gets a finding of its own.
+  return (property === 'steps' || cause.properties.includes(property)) && affects(facts, cause, other.service);
+}
+
+function covers(facts: JudgedRun, cause: Cause, symptom: Symptom): boolean {
+  const property = propertyOf(symptom);
+  if (!cause.properties.includes(property) || !explains(ruleOf(cause.rule)!, symptom)) return false;
+  if (cause.accepted === undefined) return true;
+  if ('service' in symptom) return (property === 'writes' ? isAbout : affects)(facts, cause, symptom.service);
+  const workload = workloadOf(symptom);
+  if (workload === undefined || servicesOf(facts.target).join() === cause.service) return true;
+  if (isOfWholeSystem(facts, cause) || dependentsOf(facts, cause.service).workloads.includes(workload)) return true;
+  return (
+    property === 'writes'
+    && (cause.evidence.includes(symptom.text) || servicesBehind(facts, symptom).includes(cause.service))
+  );
+}
+
+/** Whether the cause names a host, a group or the swarm. */
+const isOfWholeSystem = ({ control }: JudgedRun, { service }: Cause): boolean =>
+  containersOf(control, service).length === 0;
+
+const affects = (facts: JudgedRun, cause: Cause, service: string): boolean =>
+  isOfWholeSystem(facts, cause) || dependentsOf(facts, cause.service).services.has(service);
+
+/** Whether the cause names this service, or its group. */
+function isAbout({ control }: JudgedRun, cause: Cause, service: string): boolean {
+  const members = containersOfMembers(control, groupIn(control, cause.service)?.members ?? []);
+  return [cause, ...members].some((each) => each.service === service);
+}
+
+/** One for each property. An open one also stands for the failed steps, which may follow from it. */
+function unexplainedCauses(facts: JudgedRun, symptoms: readonly Symptom[], known: readonly Cause[]): Cause[] {
+  const failed = DRILL_PROPERTIES.filter((property) => symptoms.some((each) => propertyOf(each) === property));
+  const [own] = failed;
+  if (own === undefined) return [];
+  // An entry without a property means the first unexplained failure of its cell, and no further one.
+  const meant = known.find(({ rule }) => rule === UNEXPLAINED)?.properties[0] ?? own;
+  const acceptance = acceptanceOf(facts, { rule: UNEXPLAINED, service: suspectOf(facts.cell) }, own, meant);
+  const properties = failed.filter((each) => each === own || (each === 'steps' && acceptance === undefined));
+  const taken = symptoms.filter((each) => properties.includes(propertyOf(each)));
+  const hints = known
+    .filter(
+      ({ rule, accepted }) => accepted !== undefined && (rule === UNEXPLAINED || explains(ruleOf(rule)!, taken[0]!)),
+    )
+    .map(
+      ({ rule, service }) =>
+        `if this follows from the accepted ${rule} of ${service}, accept that also with \`property: ${own}\``,
+    );
+  const cause = unexplained(facts.cell, [...taken.map(({ text }) => text), ...(acceptance ? [] : hints)], properties);
+  const judged = { ...cause, ...(acceptance && { accepted: acceptance.reason }) };
+  const rest = symptoms.filter((each) => !taken.includes(each));
+  return [judged, ...unexplainedCauses(facts, rest, [...known, judged])];
+}
+
+/** Adds the harm that clients see, and the output of the scenario's failed steps. */
+function withHarm({ run, harms, symptoms, restarted }: JudgedRun, cause: Cause): Cause {
+  const isOwn = (symptom: Symptom): boolean => cause.properties.includes(propertyOf(symptom));
   const seen = failuresAmong(harms)
-    .filter(({ kind }) => cause.severity === 'failure' && kind !== 'repeated-write')
+    .filter(isOwn)
     .map(({ text }) => text);
   const isTold = seen.some((text) => cause.evidence.some((line) => line.includes(text)));
+  const hasStep = symptoms.some((each) => each.kind === 'check' && isOwn(each));
   return {
     ...cause,
-    evidence: [...(isTold || cause.trail ? [] : seen.slice(0, 1)), ...cause.evidence],
-    ...(acceptance && { accepted: acceptance.reason }),
-    ...(output.length > 0 && { output }),
+    evidence: [
+      ...(isTold || cause.trail ? [] : seen.slice(0, 1)),
+      ...cause.evidence,
+      ...(restarted && cause.properties[0] === 'writes'
+        ? [`the drill restarted ${restarted.join(', ')} to read the writes`]
+        : []),
+    ],
+    ...(hasStep && run.failedOutput.length > 0 && { output: run.failedOutput }),
   };
 }
 
-export function accepts({ rule, service, faults }: Acceptance, cause: Cause, fault: DrillFaultName): boolean {
-  return rule === cause.rule && service === cause.service && faults?.includes(fault) !== false;
-}
+const suspectOf = ({ isRedundant, service }: Cell): string => (isRedundant ? serviceOfRow(service) : service);
 
-export function unexplained(cell: Cell, symptoms: readonly string[]): Cause {
-  const service = cell.isRedundant ? serviceOfRow(cell.service) : cell.service;
+/** Without `properties`, the run has given no verdict. */
+export function unexplained(cell: Cell, symptoms: readonly string[], properties: readonly Property[] = []): Cause {
+  const service = suspectOf(cell);
   const containers = [...new Set(cell.logs.map(({ container }) => container))];
   const evidence = [...symptoms, ...errorLines(cell, containers), ...cell.notes];
-  const outcomes: Partial<Record<CellState, string>> = {
-    'unfinished': 'the run gives no verdict',
-    'check-failed': 'a check fails',
-  };
-  const outcome = outcomes[cell.state] ?? 'the system does not recover';
+  const outcome = properties[0] ? FAILURE_WORDS[properties[0]] : 'the run gives no verdict';
   return {
     rule: UNEXPLAINED,
     severity: 'failure',
+    properties,
     service,
     evidence: evidence.slice(0, EVIDENCE_MAX),
     title: `after a fault of ${service}, ${outcome}; no rule knows why`,

@@ -1,44 +1,21 @@
-// Asks all judges about one run, and rates it once.
+// Turns what the judges say about one run into a cell of the table.
 
 import { standInsOf } from '@netreel/views';
 import { wantedCountOf } from '../facts/control.js';
-import { type CellFacts, describeCheck } from '../facts/facts.js';
+import type { CellFacts } from '../facts/facts.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
 import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, rowOf, serviceOfRow } from '../plan/subject.js';
 import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';
+import { assessRun } from './assess.js';
 import { bareConnectionDoubt } from './bare-connections.js';
-import { judgeCalls } from './calls.js';
-import { judgeChanges } from './changes.js';
-import { judgeDocker } from './docker.js';
-import { forGroups, groupChecksOf, groupFiguresOf, judgeGroups, roleDoubts } from './groups.js';
-import { judgeMoves, judgeRemovedData } from './lost-data.js';
+import { forGroups, groupChecksOf, groupFiguresOf, roleDoubts } from './groups.js';
 import { notesOf } from './notes.js';
-import { judgeRequests, judgeServices, recoveryOf, requestCountsOf } from './recovery.js';
-import { judgeSilences } from './silences.js';
-import { type Judge, OUTAGE, type Symptom, ofKind } from './symptom.js';
-import { judgeWrites } from './writes.js';
-
-const judgeChecks: Judge = ({ run }) => ({
-  symptoms: run.failedChecks.map((check) => ({ kind: 'check', check, text: describeCheck(check) })),
-});
-
-/** Reports list symptoms in this order. */
-const JUDGES: readonly Judge[] = [
-  judgeServices,
-  judgeRequests,
-  judgeGroups,
-  judgeDocker,
-  judgeSilences,
-  judgeChecks,
-  judgeRemovedData,
-  judgeCalls,
-  judgeMoves,
-];
-/** These compare a system that has recovered. In any other, they would notice only the outage. */
-const HARM_JUDGES: readonly Judge[] = [judgeWrites, judgeChanges];
+import { recoveryOf, requestCountsOf } from './recovery.js';
+import { OUTAGE, type Symptom, ofKind } from './symptom.js';
+import { byProperty } from './verdicts.js';
 
 /** What a rule sees. */
 export interface JudgedRun extends CellFacts {
@@ -47,48 +24,32 @@ export interface JudgedRun extends CellFacts {
   readonly symptoms: readonly Symptom[];
   /** The symptoms of lasting harm, also in a cell that has passed. */
   readonly harms: readonly Symptom[];
+  readonly hasUnreadWrites: boolean;
 }
 
 export function judgeRun(given: CellFacts): JudgedRun {
   const facts = forGroups(given);
   const { run, variant } = facts;
-  const first = JUDGES.map((judge) => judge(facts));
-  const plain = first.flatMap((each) => each.symptoms);
-  const isBack = !failuresAmong(plain).some(({ kind }) => OUTAGE.includes(kind));
-  const second = isBack ? HARM_JUDGES.map((judge) => judge(facts)) : [];
-  const harms = withoutConsequences(
-    second.flatMap((each) => each.symptoms),
-    plain,
-  );
-  const assessments = [...first, ...second];
-  const symptoms = [...plain, ...harms];
-  const reservations = assessments.flatMap((each) => each.reservations ?? []);
-  const outcome = { ...fieldsOf(failuresAmong(symptoms)), requests: requestCountsOf(facts) };
-  const isInconclusive = reservations.length > 0 && mayBeOfLab(symptoms, outcome, variant);
+  const { symptoms, failures, verdicts, reservations, notes, lateNs, hasUnreadWrites } = assessRun(facts);
+  const outcome = { ...fieldsOf(failures), requests: requestCountsOf(facts) };
+  const isInconclusive = reservations.length > 0 && mayBeSimulationArtifact(symptoms, outcome, variant);
   const state = isInconclusive ? 'skipped' : stateOf(outcome);
   const doubts = doubtsOf(facts, outcome.requests);
-  const notes = [...notesOf(facts, { ...outcome, state }), ...assessments.flatMap((each) => each.notes ?? [])];
-  const lateNs = Math.max(...assessments.map((each) => each.lateNs ?? 0));
   const cell: Cell = {
-    ...emptyCell(facts, variant, state, []),
+    ...emptyCell(facts, variant, state, reservations),
     ...outcome,
-    ...groupFiguresOf(facts, failuresAmong(symptoms)),
+    ...(!isInconclusive && { verdicts }),
+    ...groupFiguresOf(facts, failures),
     ...(outcome.problems.length === 0 && recoveryOf(facts)),
-    ...(lateNs > 0 && { lateNs }),
+    ...(lateNs > 0 && facts.restarted === undefined && { lateNs }),
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
     doubts: [...doubts.map(({ text }) => text), ...reservations],
-    notes: [...new Set(notes)],
+    notes: [...new Set([...notesOf(facts, { ...outcome, state }), ...notes])],
     logs: run.logs,
     losses: run.losses,
   };
-  return { ...facts, cell, symptoms: hasFailed(cell) ? symptoms : [], harms: isInconclusive ? [] : harms };
-}
-
-/** A system that has lost data or fails a check differs in other ways too. */
-function withoutConsequences(harms: readonly Symptom[], others: readonly Symptom[]): Symptom[] {
-  const hasLoss = failuresAmong([...harms, ...others]).some(({ kind }) => kind !== 'change');
-  const isCounted = ofKind(others, 'repeated-write').length > 0;
-  return harms.filter(({ kind }) => !(hasLoss && kind === 'change') && !(isCounted && kind === 'repeated-write'));
+  const harms = isInconclusive ? [] : symptoms.filter(({ kind }) => kind === 'harmed-write' || kind === 'change');
+  return { ...facts, cell, symptoms: hasFailed(cell) ? symptoms : [], harms, hasUnreadWrites };
 }
 
 /** A cell that has no run to show. */
@@ -98,6 +59,7 @@ export function emptyCell(subject: Subject, variant: Variant, state: CellState, 
     service: rowOf(subject.target).name,
     fault: subject.fault,
     state,
+    verdicts: byProperty(() => ({ state: 'unknown', reason: problems.join('; ') })),
     faultAt: faultMoment(subject, variant),
     lastingNs,
     problems,
@@ -121,15 +83,6 @@ function isOneOfSeveral({ target, control, plan }: Subject): boolean {
     && isOfService(target)
     && target.containers.length < wantedCountOf(control, serviceOfRow(target.name))
   );
-}
-
-/**
- * The symptoms that fail a cell. While a service is down or requests fail, others fall silent for
- * want of work.
- */
-export function failuresAmong(symptoms: readonly Symptom[]): Symptom[] {
-  const lacksWork = symptoms.some(({ kind }) => kind === 'down' || kind === 'requests');
-  return symptoms.filter(({ kind, isAdvisory }) => !isAdvisory && !(kind === 'silence' && lacksWork));
 }
 
 type Outcome = Pick<
@@ -183,7 +136,7 @@ function stateOf({ problems, failedChecks, requests }: Outcome): CellState {
  * Whether a reservation could account for the failure. It accounts for no lost quorum, and no task
  * that is not replaced.
  */
-function mayBeOfLab(symptoms: readonly Symptom[], outcome: Outcome, { release }: Variant): boolean {
+function mayBeSimulationArtifact(symptoms: readonly Symptom[], outcome: Outcome, { release }: Variant): boolean {
   const hasOtherCause =
     outcome.troubled.some(({ staysDown }) => staysDown)
     || (release === undefined && ofKind(symptoms, 'stuck').length > 0);

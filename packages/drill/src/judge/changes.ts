@@ -1,5 +1,8 @@
 // Notices that the recovered system differs from the one without a fault. Only what is alike in all
 // runs without a fault counts as usual.
+//
+// Only a response that lacks content fails a cell. Lost programs, connections and subscriptions and new error lines
+// are warnings, since a sound system may change in those ways too.
 
 import { type Control, STEADY_NS, isWanted } from '../facts/control.js';
 import { arePeers, connectionsOf, hasClients } from '../facts/conversations.js';
@@ -10,7 +13,9 @@ import { contentChange, sharedTraits } from '../facts/traits.js';
 import { type Holding, holdingKey } from '../observe/holdings.js';
 import { serviceOfRow } from '../plan/subject.js';
 import { roughly } from '../report/table.js';
-import type { Judge, Symptom } from './symptom.js';
+import { judgeRequests } from './recovery.js';
+import { type Judge, type Symptom, ofKind } from './symptom.js';
+import { blocked, held } from './verdicts.js';
 
 export interface Change {
   readonly aspect: Holding['kind'] | 'answer' | 'reach' | 'errors';
@@ -25,16 +30,23 @@ export const judgeChanges: Judge = (facts) => {
   const { run, control, variant, sameTiming, otherSeeds = [] } = facts;
   if (run.harm === undefined) return { symptoms: [] };
   const usual = [control, ...otherSeeds, ...(sameTiming ? [sameTiming] : [])];
+  const failing = ofKind(judgeRequests(facts).symptoms, 'requests').map(({ workload }) => workload);
+  const verdicts = control.workloads
+    .filter(({ load }) => load?.answers !== undefined)
+    .map(({ name }) =>
+      failing.includes(name)
+        ? blocked('responses', `requests of ${name} still fail at the end`)
+        : held('responses', `the responses of ${name} have their usual content`),
+    );
   const symptoms = [
-    ...changedAnswers(facts, usual),
-
+    ...changedAnswers(facts, usual, failing),
     ...shorterReaches(facts, usual),
     // Others go on looking for a node or a member that is gone for good.
     ...((variant.goneHost ?? variant.absentMember?.isGone)
       ? []
       : [...lostHoldings(facts, usual), ...endlessErrors(facts, usual)]),
   ];
-  return { symptoms };
+  return { symptoms, verdicts };
 };
 
 /** What the member of a cluster says and holds depends on its role, which a failover changes. */
@@ -47,11 +59,16 @@ export const isMember = (control: Control, service: string): boolean =>
 
 const warning = (change: Change, text: string): Symptom => ({ kind: 'change', ...change, text, isAdvisory: true });
 
-function changedAnswers({ run, control }: CellFacts, usual: readonly RunFacts[]): Symptom[] {
+function changedAnswers(
+  { run, control }: CellFacts,
+  usual: readonly RunFacts[],
+  failing: readonly string[],
+): Symptom[] {
   // An answer may name the replica that gave it.
   const names = control.containers.flatMap((each) => each.names);
   const isContent = (trait: string): boolean => !names.includes(trait.replace(/.*=/, ''));
-  return run.workloads.flatMap((workload) =>
+  const answered = run.workloads.filter(({ name }) => !failing.includes(name));
+  return answered.flatMap((workload) =>
     (workload.load?.answers ?? []).flatMap(({ request, lately, lastSameNs }, place): Symptom[] => {
       const known = usual.flatMap(
         ({ workloads }) => workloads.find(({ name }) => name === workload.name)?.load?.answers?.[place] ?? [],

@@ -20,13 +20,12 @@ export function dependentsOf(subject: Subject, service: string): Dependents {
   for (const needed of services) {
     for (const { client, server } of needs) if (server === needed) services.add(client);
   }
-  const workloads = control.workloads.filter((workload) =>
-    serversOf(control, workload).some((each) => services.has(each)),
-  );
-  const tests = control.workloads.filter(
-    ({ load, reach }) => load?.isSerial && reach?.reached.some((each) => services.has(each)),
-  );
-  return { services, workloads: [...workloads, ...tests].map(({ name }) => name) };
+  // Tests and operations name their servers themselves, so only their traffic shows which those are.
+  const workloads = control.workloads.filter((workload) => {
+    const reached = workload.load?.isSerial || workload.history ? (workload.reach?.reached ?? []) : [];
+    return [...serversOf(control, workload), ...reached].some((each) => services.has(each));
+  });
+  return { services, workloads: workloads.map(({ name }) => name) };
 }
 
 export function needsOf({ control, plan }: Pick<Subject, 'control' | 'plan'>): Pair[] {

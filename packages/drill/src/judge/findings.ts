@@ -2,7 +2,8 @@
 
 import type { Acceptance } from '@netreel/scenario';
 import type { Cell } from '../report/table.js';
-import { type Cause, UNEXPLAINED, accepts, keyOf, ruleOf } from './causes.js';
+import { namesFinding } from './acceptance.js';
+import { type Cause, UNEXPLAINED, keyOf, ruleOf } from './causes.js';
 import { OUTAGE } from './symptom.js';
 import type { JudgedVariant } from './variants.js';
 
@@ -59,7 +60,10 @@ function rankOf({ rule, severity, accepted }: Cause): number {
 /** A note for each entry of `drill.accept` that matches no finding. */
 export function unusedAcceptances(accepted: readonly Acceptance[], findings: readonly Finding[]): string[] {
   const isUsed = (entry: Acceptance): boolean =>
-    findings.some((finding) => finding.cells.some(({ fault }) => accepts(entry, finding, fault)));
+    findings.some(
+      (finding) =>
+        finding.accepted !== undefined && finding.cells.some(({ fault }) => namesFinding(entry, finding, fault)),
+    );
   return accepted
     .filter((entry) => !isUsed(entry))
     .map(({ rule, service }) => `drill.accept has no effect for ${rule} of ${service}: there is no such finding`);

@@ -37,37 +37,32 @@ export const judgeGroups: Judge = (facts) => ({
 });
 
 /**
- * The facts as all judges see them. Nobody expects a member back that is lost for good, and
- * `judgeGroups` says more about lost writes than their workload's check.
+ * The facts as all judges see them. Nobody expects a member back that is lost for good, and a group's copies are
+ * those of the run that waited longest.
  */
 export function forGroups(facts: CellFacts): CellFacts {
-  const {
-    control,
-    run,
-    variant: { absentMember },
-  } = facts;
+  const { control, run, prolonged = run } = facts;
+  const { absentMember } = facts.variant;
   if (groupsOf(control).length === 0) return facts;
   const gone = containersOfMembers(control, absentMember?.isGone ? [absentMember.name] : []);
   const wanted = control.wanted
     .map(({ service, count }) => ({ service, count: count - gone.filter((each) => each.service === service).length }))
     .filter(({ count }) => count > 0);
-  const isJudged = ({ check, detail }: FailedCheck): boolean =>
-    detail.startsWith('lost write')
-    && groupsOf(run).some(
-      (group) =>
-        check === `${group.check} of ${group.workload}`
-        && (lostWritesOf(group).length > 0 || staleMembersOf(facts, group).length > 0),
-    );
-  return {
-    ...facts,
-    control: { ...control, wanted },
-    run: {
-      ...run,
-      containers: run.containers.filter(({ name }) => !gone.some((each) => each.name === name)),
-      failedChecks: run.failedChecks.filter((each) => !isJudged(each)),
-    },
-  };
+  const containers = run.containers.filter(({ name }) => !gone.some((each) => each.name === name));
+  const workloads = run.workloads.map((workload) => {
+    const { group } = workload;
+    const later = group && groupIn(prolonged, group.name);
+    return later ? { ...workload, group: { ...group, writes: later.writes, copies: later.copies } } : workload;
+  });
+  return { ...facts, control: { ...control, wanted }, run: { ...run, containers, workloads } };
 }
+
+/** Whether `judgeGroups` tells of this workload's missing writes, which it does better than their check. */
+export const hasGroupSymptom = (facts: CellFacts, workload: string): boolean =>
+  groupsOf(facts.run).some(
+    (group) =>
+      group.workload === workload && (lostWritesOf(group).length > 0 || staleMembersOf(facts, group).length > 0),
+  );
 
 function stallOf({ run, plan, variant: { absentMember } }: CellFacts, group: ObservedGroup): Symptom[] {
   const stallNs = noWritesNsOf(run, group);

@@ -11,6 +11,7 @@ import { servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import type { Cell } from '../report/table.js';
 import type { Judge, Symptom } from './symptom.js';
+import { held } from './verdicts.js';
 
 /** Requests a few times a second cannot tell the moment of a recovery more exactly. */
 const RECOVERY_GRAIN_NS = 100 * MILLISECOND;
@@ -21,7 +22,10 @@ export const judgeServices: Judge = (facts) => {
     return trouble === undefined ? [] : [{ kind: 'down' as const, service, ...trouble }];
   });
   // A service that stays down is the likely cause of the other troubles, and is named first.
-  return { symptoms: troubles.sort((a, b) => Number(b.staysDown) - Number(a.staysDown)) };
+  return {
+    symptoms: troubles.sort((a, b) => Number(b.staysDown) - Number(a.staysDown)),
+    verdicts: [held('recovery', 'all services are up, and no request fails at the end')],
+  };
 };
 
 export const judgeRequests: Judge = (facts) => ({

@@ -45,6 +45,8 @@ export interface Match {
   readonly override?: Override;
   /** It tells of a risk, and explains nothing that went wrong in this run. */
   readonly isRisk?: true;
+  /** The fault lies within this service, so no match for another service supersedes it. */
+  readonly isIndependent?: boolean;
 }
 
 /** A remedy as a Compose file. */

@@ -6,6 +6,7 @@ import type { Change } from './changes.js';
 import type { GroupSymptom } from './groups.js';
 import type { Move } from './lost-data.js';
 import type { Silence } from './silences.js';
+import type { PartialVerdict, Property } from './verdicts.js';
 import type { HarmedWrites } from './writes.js';
 
 type Details =
@@ -21,7 +22,7 @@ type Details =
    */
   | { readonly kind: 'silence'; readonly service: string; readonly silence?: Silence }
   /** A step or a check of the scenario failed. */
-  | { readonly kind: 'check'; readonly check: FailedCheck }
+  | { readonly kind: 'check'; readonly check: FailedCheck; readonly property: Property }
   /** A folder was removed with its container, or left behind by a `move`. */
   | { readonly kind: 'lost-data'; readonly service: string; readonly folder: string; readonly move?: Move }
   /** The system answers again, and differs from the one without a fault. */
@@ -40,8 +41,42 @@ export type SymptomKind = Symptom['kind'];
 /** The symptoms of a system that has not recovered. */
 export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence', 'stale-member', 'change'];
 
+export const PROPERTY_OF_KIND: Readonly<Record<SymptomKind, Property>> = {
+  'down': 'recovery',
+  'requests': 'recovery',
+  'stuck': 'recovery',
+  'silence': 'recovery',
+  'group-stall': 'recovery',
+  'stale-member': 'recovery',
+  'lost-data': 'writes',
+  'harmed-write': 'writes',
+  'repeated-write': 'writes',
+  'group-loss': 'writes',
+  'change': 'responses',
+  'check': 'steps',
+};
+
+export const propertyOf = (symptom: Symptom): Property =>
+  symptom.kind === 'check' ? symptom.property : PROPERTY_OF_KIND[symptom.kind];
+
+/** The workload that has shown the symptom, if one has. */
+export function workloadOf(symptom: Symptom): string | undefined {
+  if (symptom.kind === 'requests') return symptom.workload;
+  if (symptom.kind === 'check') return symptom.check.workload;
+  if (symptom.kind === 'harmed-write') return symptom.writes[0]!.workload;
+  return 'group' in symptom ? symptom.group.workload : undefined;
+}
+
+/** The symptoms that fail a cell. While a service is down or requests fail, others fall silent for want of work. */
+export function failuresAmong(symptoms: readonly Symptom[]): Symptom[] {
+  const lacksWork = symptoms.some(({ kind }) => kind === 'down' || kind === 'requests');
+  return symptoms.filter(({ kind, isAdvisory }) => !isAdvisory && !(kind === 'silence' && lacksWork));
+}
+
 export interface Assessment {
   readonly symptoms: readonly Symptom[];
+  /** What the judge has looked at, and what it could not. A symptom overrules these. */
+  readonly verdicts?: readonly PartialVerdict[];
   readonly notes?: readonly string[];
   readonly lateNs?: number;
   /**
@@ -53,6 +88,16 @@ export interface Assessment {
 
 /** A judge sees the facts alone, and nothing of what the others say. */
 export type Judge = (facts: CellFacts) => Assessment;
+
+export function combined(parts: readonly Assessment[]): Required<Assessment> {
+  return {
+    symptoms: parts.flatMap(({ symptoms }) => symptoms),
+    verdicts: parts.flatMap(({ verdicts = [] }) => verdicts),
+    notes: parts.flatMap(({ notes = [] }) => notes),
+    reservations: parts.flatMap(({ reservations = [] }) => reservations),
+    lateNs: Math.max(0, ...parts.map(({ lateNs = 0 }) => lateNs)),
+  };
+}
 
 export function ofKind<Kind extends SymptomKind>(
   symptoms: readonly Symptom[],

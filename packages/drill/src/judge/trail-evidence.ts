@@ -5,7 +5,7 @@ import { callWords } from '../facts/calls.js';
 import { fileWords } from '../facts/storage.js';
 import { type TracedWrite, hasJobs, typicalWriteOf } from '../facts/trails.js';
 import { roughly } from '../report/table.js';
-import { breakOf, restartOf } from './breaks.js';
+import { breakOf, isStorageBreak, restartOf } from './breaks.js';
 import type { JudgedRun } from './cell.js';
 import { ofKind } from './symptom.js';
 
@@ -27,12 +27,20 @@ export interface TrailPair {
 
 const LINES_MAX = 14;
 
-/** For each kind of harm, the write nearest to the fault and where its trail breaks. */
+/**
+ * For each kind of harm, the write nearest to the fault and where its trail breaks. The oldest harmed write is a
+ * case too if another service has lost it.
+ */
 export function casesOf(facts: JudgedRun) {
   const all = ofKind(facts.harms, 'harmed-write');
   const failures = all.filter(({ isAdvisory }) => !isAdvisory);
-  const cases = (failures.length > 0 ? failures : all).map((symptom) => {
-    const write = symptom.writes.filter(({ sentAt }) => sentAt <= facts.cell.faultAt).at(-1) ?? symptom.writes[0]!;
+  const samples = (failures.length > 0 ? failures : all).flatMap((symptom) => {
+    const oldest = symptom.writes[0]!;
+    const nearest = symptom.writes.filter(({ sentAt }) => sentAt <= facts.cell.faultAt).at(-1) ?? oldest;
+    const writes = isStorageBreak(breakOf(facts, oldest)) ? [nearest, oldest] : [nearest];
+    return writes.map((write) => ({ symptom, write }));
+  });
+  const cases = samples.map(({ symptom, write }) => {
     const shared = { trail: trailPairOf(facts, write), ...(symptom.isAdvisory && { isRisk: true as const }) };
     const cause = breakOf(facts, write);
     // A worker that reports its result by the job's id leaves no trail of that step.

@@ -19,6 +19,7 @@ import {
 } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
+import { type Verdicts, byProperty, worstVerdict } from './verdicts.js';
 
 export interface JudgedVariant {
   readonly variant: Variant;
@@ -114,9 +115,20 @@ export function cellsOf(judged: readonly (readonly JudgedVariant[])[], rows: Dri
   };
   return worst.map(({ cell }, index) => ({
     ...cell,
+    verdicts: verdictsOf(judged[index]!),
     ...(isUnnoticed(cell) && { state: 'unnoticed' }),
     ...(judged[index]!.length > 1 && { variants: judged[index]!.map(resultOf) }),
   }));
+}
+
+/** Each property has its own worst variant, so that an outage in one hides no loss in another. */
+function verdictsOf(variants: readonly JudgedVariant[]): Verdicts {
+  const open = variants.flatMap(({ causes }) => causes).filter(isOpenFailure);
+  return byProperty((property) => {
+    const verdict = worstVerdict(variants.map(({ cell }) => cell.verdicts[property]))!;
+    const services = open.filter(({ properties }) => properties.includes(property)).map(({ service }) => service);
+    return verdict.state === 'failed' ? { ...verdict, services: [...new Set(services)] } : verdict;
+  });
 }
 
 function resultOf({ variant, cell }: JudgedVariant): VariantResult {

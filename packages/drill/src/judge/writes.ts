@@ -1,9 +1,14 @@
 // Notices acknowledged writes that are lost, damaged, left unfinished or carried out twice.
+//
+// Two sources are compared with the run without a fault: the pages that a workload reads back, and the trail of
+// each write's marker. A page or a call to an outside service can fail a cell. A trail that ends early elsewhere is
+// only a warning, since encodings hide markers. Writes hold only if a page has shown them. Updates and deletions
+// have no marker of their own, and are not judged.
 
 import { SECOND } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
-import { type Misreading, acknowledgedOf, isRefused, misreadingsOf, usualPagesOf } from '../facts/read-back.js';
+import { type Misreading, acknowledgedOf, misreadingsOf, unreadReasonOf, usualPagesOf } from '../facts/read-back.js';
 import {
   type TracedWrite,
   destinationsOf,
@@ -20,7 +25,8 @@ import {
 import type { TrailStep } from '../observe/trails.js';
 import { faultMoment } from '../plan/variant.js';
 import { isForgotten } from './breaks.js';
-import type { Assessment, Judge, Symptom } from './symptom.js';
+import { type Assessment, type Judge, type Symptom, combined } from './symptom.js';
+import { type PartialVerdict, blocked, held, unknown } from './verdicts.js';
 
 /** Writes of one workload that came to the same harm. */
 export interface HarmedWrites {
@@ -28,18 +34,18 @@ export interface HarmedWrites {
   readonly writes: readonly TracedWrite[];
   /** For how long after the last request they were waited for. */
   readonly waitedNs: number;
+  /** A write that was sent after these and after the fault is listed, and unharmed. */
+  readonly isOvertaken: boolean;
 }
 
-export const judgeWrites: Judge = (facts) => {
-  const all = writersOf(facts.control)
-    .filter((name) => writersOf(facts.run).includes(name))
-    .map((name) => new WriteAudit(facts, name).assess());
-  return {
-    symptoms: all.flatMap(({ symptoms }) => symptoms),
-    notes: all.flatMap(({ notes = [] }) => notes),
-    lateNs: Math.max(0, ...all.map(({ lateNs = 0 }) => lateNs)),
-  };
-};
+export const judgeWrites: Judge = (facts) =>
+  combined(
+    writersOf(facts.control).map((name) =>
+      writersOf(facts.run).includes(name)
+        ? new WriteAudit(facts, name).assess()
+        : { symptoms: [], verdicts: [blocked('writes', `the workload ${name} ended without a result`)] },
+    ),
+  );
 
 class WriteAudit {
   /** The run without a fault whose requests are the most like this one's. */
@@ -65,7 +71,8 @@ class WriteAudit {
     const isAmong = (all: readonly Misreading[], { write, source }: Misreading): boolean =>
       all.some((each) => each.write === write && each.source === source);
     // While the drill waits, a write may expire or move on to a later state.
-    const lasting = last.filter((each) => each.kind === 'doubled' || isAmong(first, each));
+    const wasUnread = this.unreadReasonIn(this.facts.run) !== undefined;
+    const lasting = last.filter((each) => wasUnread || each.kind === 'doubled' || isAmong(first, each));
     const destinations = destinationsOf(this.facts.control, this.workload);
     const symptoms = [
       ...this.misread(
@@ -77,7 +84,7 @@ class WriteAudit {
     ];
     return {
       symptoms,
-      notes: this.unread(),
+      verdicts: [this.verdict()],
       lateNs: this.lateNs(
         first.filter((each) => !isAmong(last, each)),
         destinations,
@@ -203,12 +210,19 @@ class WriteAudit {
     return Math.max(0, ...delays);
   }
 
-  private unread(): string[] {
-    const sources = usualPagesOf(this.recordOf(this.usual)).map(({ source }) => source);
-    const failed = this.recordOf(this.last).pages.some(
-      ({ source, readings }) => sources.includes(source) && readings.some(({ status }) => isRefused(status)),
-    );
-    return failed ? [`not all writes of ${this.workload} could be read back: a page gave 401 or 429`] : [];
+  private verdict(): PartialVerdict {
+    const { workload } = this;
+    if (usualPagesOf(this.recordOf(this.usual)).length === 0) {
+      return unknown('writes', `no page shows the writes of ${workload}, even without a fault`);
+    }
+    const reason = this.unreadReasonIn(this.last);
+    return reason === undefined
+      ? held('writes', `the writes of ${workload} were read back`)
+      : blocked('writes', `the writes of ${workload} could not be read back: ${reason}`);
+  }
+
+  private unreadReasonIn(run: RunFacts): string | undefined {
+    return unreadReasonOf(this.recordOf(this.usual), this.recordOf(run));
   }
 
   private symptom(
@@ -217,7 +231,19 @@ class WriteAudit {
     text: string,
     isAdvisory: boolean,
   ): Symptom {
-    return { kind: 'harmed-write', harm, writes, text, isAdvisory, waitedNs: this.last.timing.readBackNs! };
+    const since = Math.max(writes.at(-1)!.sentAt, faultMoment(this.facts, this.facts.variant));
+    const isOvertaken = this.writes.some(
+      (each) => each.sentAt > since && this.isAcknowledged(each) && this.isListed(each),
+    );
+    return {
+      kind: 'harmed-write',
+      harm,
+      writes,
+      text,
+      isAdvisory,
+      isOvertaken,
+      waitedNs: this.last.timing.readBackNs!,
+    };
   }
 
   private share({ length }: readonly TracedWrite[]): string {

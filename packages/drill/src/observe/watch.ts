@@ -40,6 +40,8 @@ export interface ObservedWorkload extends Pick<Workload, 'isBare' | 'targets'> {
   readonly host: string;
   readonly startedAt: SimTime;
   readonly group?: ObservedGroup;
+  /** Of a checked workload: its check, the container that sends (empty for a host), and the end of its final reads. */
+  readonly history?: { readonly check: string; readonly client: string; readonly endedAt: SimTime };
   /** Absent if the workload gave no result for each request. */
   readonly load?: NonNullable<ReturnType<typeof readLoad>>;
   readonly reach?: Reach;
@@ -130,28 +132,13 @@ export class DrillWatch {
     this.before(this.lab.world.until);
     if (this.seen === undefined) return undefined;
     const { waitAt, faultAt } = this.seen;
-    const workloads = [...this.lab.results]
-      .sort((a, b) => a.index - b.index)
-      .flatMap(({ step, startedAt, stdout }) => {
-        if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
-        const load = readLoad(stdout);
-        const { name, isBare, targets, check } = step.workload;
-        const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
-        // A checked workload proves its writes by reading, also if no text or file shows them.
-        const reach = check && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
-        return [
-          {
-            name,
-            host: step.host,
-            startedAt,
-            ...(load && { load }),
-            ...(reach && { reach }),
-            ...(isBare && { isBare }),
-            ...(targets && { targets }),
-            ...observedGroupOf(step.workload, stdout),
-          },
-        ];
-      });
+    const workloads = observedWorkloadsOf(this.lab.results, waitAt).map((workload) => {
+      const { name, load, history } = workload;
+      const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
+      // A checked workload proves its writes by reading, also if no text or file shows them.
+      const reach = history && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
+      return { ...workload, ...(reach && { reach }) };
+    });
     const failed = this.lab.results.find(
       ({ step, complaints }) => step.kind === 'command' && step.workload === undefined && complaints.length > 0,
     );
@@ -240,4 +227,25 @@ export class DrillWatch {
   private fold(): LabFold {
     return liveLab(this.lab.world.lab, this.lab.maker.nodes);
   }
+}
+
+/** The results of the workloads that began before the wait, in the order of their steps. */
+export function observedWorkloadsOf(results: readonly StepResult[], waitAt: SimTime): ObservedWorkload[] {
+  return [...results]
+    .sort((a, b) => a.index - b.index)
+    .flatMap(({ step, startedAt, endedAt, stdout }) => {
+      if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
+      const load = readLoad(stdout);
+      const { name, isBare, targets, check, container } = step.workload;
+      return {
+        name,
+        host: step.host,
+        startedAt,
+        ...(load && { load }),
+        ...(isBare && { isBare }),
+        ...(targets && { targets }),
+        ...(check && { history: { check: check.name, client: container, endedAt } }),
+        ...observedGroupOf(step.workload, stdout),
+      };
+    });
 }

@@ -3,8 +3,8 @@
 import type { CellFailure } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { type CellFacts, isLostWrite } from '../facts/facts.js';
-import { failuresAmong, judgeRun } from '../judge/cell.js';
-import type { Symptom } from '../judge/symptom.js';
+import { judgeRun } from '../judge/cell.js';
+import { type Symptom, failuresAmong } from '../judge/symptom.js';
 import type { Written } from '../plan/subject.js';
 
 export const WAIT_TITLE = 'The fault, and the time to recover';
@@ -19,7 +19,7 @@ const HARMS = {
 
 export function cellRecordOf(facts: CellFacts): Written {
   const { run, variant, plan } = facts;
-  const failures = failuresAmong(judgeRun(facts).symptoms).map(failureOf);
+  const failures = failuresAmong(judgeRun(facts).symptoms).map(cellFailureOf);
   return {
     'action': variant.action,
     'wait-at': writeDuration(run.waitAt),
@@ -29,7 +29,7 @@ export function cellRecordOf(facts: CellFacts): Written {
   };
 }
 
-function failureOf(symptom: Symptom): CellFailure {
+export function cellFailureOf(symptom: Symptom): CellFailure {
   switch (symptom.kind) {
     case 'down':
       return { kind: 'down', service: symptom.service };

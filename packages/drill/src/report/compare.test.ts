@@ -1,4 +1,5 @@
 import { SECOND } from '@netreel/sim';
+import { byProperty } from '../judge/verdicts.js';
 import { compareTables } from './compare.js';
 import type { Cell, DrillTable } from './table.js';
 
@@ -11,6 +12,7 @@ const CELL = {
   requests: [],
   troubled: [],
   failedChecks: [],
+  verdicts: byProperty(() => ({ state: 'held', reason: '' })),
 };
 
 function changeBetween(old: object, now: object) {
@@ -43,4 +45,16 @@ it('allows one more failed request of a slow workload', () => {
   });
   expect(changeBetween(failing(0), failing(1))).toBeUndefined();
   expect(changeBetween(failing(0), failing(2))).toBe('worse');
+});
+
+it('tells when writes are no longer checked', () => {
+  const verdicts = { ...CELL.verdicts, writes: { state: 'unknown', reason: 'GET /items gives 429' } };
+  expect(changeBetween({}, { verdicts })).toBe('vanished');
+});
+
+it('compares a baseline without verdicts by its other fields', () => {
+  const failed = { state: 'check-failed', failedChecks: [{ check: 'writes are kept' }] };
+  const verdicts = { ...CELL.verdicts, writes: { state: 'failed', services: ['db'] } };
+  expect(changeBetween({ ...failed, verdicts: undefined }, { ...failed, verdicts })).toBeUndefined();
+  expect(changeBetween(failed, { ...failed, verdicts })).toBe('worse');
 });

@@ -1,7 +1,9 @@
 // Compares the table of a drill with a saved one.
 
+import { DRILL_PROPERTIES } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
 import type { RequestCounts } from '../facts/requests.js';
+import type { Property } from '../judge/verdicts.js';
 import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
 
 /** What a comparison needs of a saved cell. */
@@ -13,6 +15,13 @@ export interface SavedCell extends Pick<Cell, 'service' | 'state' | 'isStillFail
   readonly troubled: readonly { readonly service: string }[];
   readonly silent?: readonly string[] | undefined;
   readonly failedChecks: readonly { readonly check: string }[];
+  /** Absent in the tables of releases up to 0.4.0. */
+  readonly verdicts?: Readonly<Record<Property, SavedVerdict>> | undefined;
+}
+
+interface SavedVerdict {
+  readonly state: string;
+  readonly services?: readonly string[] | undefined;
 }
 
 /** How one cell differs from the baseline. A new cell that fails is `worse`. */
@@ -49,6 +58,11 @@ export function compareTables(saved: readonly SavedCell[], table: DrillTable): C
     if (isUntested(cell) && !isUntested(old)) {
       return [{ service, fault, kind: 'vanished', detail: 'it is not tested' }];
     }
+    if (cell.verdicts.writes.state === 'unknown' && (old.verdicts?.writes.state ?? 'unknown') !== 'unknown') {
+      return [
+        { service, fault, kind: 'vanished', detail: `its writes are not checked: ${cell.verdicts.writes.reason}` },
+      ];
+    }
     return worsening(cell, old) === undefined
       ? []
       : [{ service, fault, kind: 'better', detail: `it was ${stateWords(old)}` }];
@@ -83,6 +97,11 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
   }
   const check = now.failedChecks.find((each) => old.failedChecks.every((known) => known.check !== each.check));
   if (check !== undefined) return `${check.check} now fails`;
+  for (const property of old.verdicts ? DRILL_PROPERTIES : []) {
+    const known = old.verdicts![property].services ?? [];
+    const service = now.verdicts?.[property].services?.find((each) => !known.includes(each));
+    if (service !== undefined) return `${service} now fails the property ${property}`;
+  }
   if (old.state === 'skipped' || old.state === 'unfinished') return undefined;
   // A slight change can make one more request of a slow workload fail.
   const intervalOf = (workload: string): number =>

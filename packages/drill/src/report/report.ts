@@ -3,7 +3,7 @@
 import type { Finding } from '../judge/findings.js';
 import { serviceOfRow } from '../plan/subject.js';
 import type { CellChange } from './compare.js';
-import { type Cell, type DrillTable, failsUnaccepted, isUntested } from './table.js';
+import { type Cell, type DrillTable, failsUnaccepted, isDataUnknown, isUntested } from './table.js';
 
 /** A drill's table with its verdict: what `--json` prints. */
 export interface DrillReport extends DrillTable {
@@ -78,7 +78,8 @@ export function failsDrill(report: Pick<DrillReport, 'changes' | 'strict'>, cell
 }
 
 /** Nearly every system has a service that looks up no name, so `--strict` accepts that cell. */
-export const failsStrictly = (cell: Cell): boolean => isUntested(cell) && !cell.needsNoDns && !cell.isNeedless;
+export const failsStrictly = (cell: Cell): boolean =>
+  isDataUnknown(cell) || (isUntested(cell) && !cell.needsNoDns && !cell.isNeedless);
 
 export const isOpenWarning = ({ severity, accepted }: Finding): boolean =>
   severity === 'warning' && accepted === undefined;

@@ -6,6 +6,7 @@ import type { FailedCheck } from '../facts/facts.js';
 import type { ServiceImage } from '../facts/images.js';
 import type { RequestCounts } from '../facts/requests.js';
 import type { Finding } from '../judge/findings.js';
+import type { Verdicts } from '../judge/verdicts.js';
 import type { LogLine } from '../observe/logs.js';
 import type { PacketLoss } from '../observe/packet-tally.js';
 import type { ClusterNode } from '../plan/host-targets.js';
@@ -34,6 +35,8 @@ export interface Cell {
   readonly service: string;
   readonly fault: DrillFaultName;
   readonly state: CellState;
+  /** Recovery, writes, responses and the scenario's steps, each in its own worst variant. */
+  readonly verdicts: Verdicts;
   /** What was done to the service, such as `db is frozen for 10s`. */
   readonly action: string;
   /** The drill ended before all its variants had run. */
@@ -158,6 +161,9 @@ export const failsUnaccepted = (cell: Pick<Cell, 'state' | 'isAccepted'>): boole
 /** Whether the cell did not fail only because it tested nothing, or not the real program. */
 export const isUntested = (cell: Pick<Cell, 'state' | 'doubts'>): boolean =>
   !hasFailed(cell) && (cell.state === 'skipped' || cell.doubts.length > 0);
+
+/** Whether the system recovered, and its writes could not be read although they usually can. */
+export const isDataUnknown = (cell: Cell): boolean => !hasFailed(cell) && cell.verdicts.writes.isBlocked === true;
 
 /** A duration for reports: `40ms`, `0.4s`, `12s`. */
 export function roughly(ns: number): string {

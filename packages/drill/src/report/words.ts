@@ -1,6 +1,7 @@
 // What a drill's cells and its verdict are called, in the terminal, the page and JUnit alike.
 
 import { netreelLine, runWords } from '@netreel/lab';
+import { DRILL_PROPERTIES } from '@netreel/scenario';
 import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
@@ -10,6 +11,7 @@ import {
   type Cell,
   type DrillTable,
   hasFailed,
+  isDataUnknown,
   isUntested,
   longestStallOf,
   lostCountOf,
@@ -48,7 +50,7 @@ export const LEGEND: Readonly<Record<Tone, string>> = {
 export function toneOf(cell: Cell): Tone {
   if (hasFailed(cell)) return cell.isAccepted ? 'accepted' : 'bad';
   if (cell.isNeedless) return 'none';
-  if (isUntested(cell) || cell.state === 'unnoticed') return 'unknown';
+  if (isUntested(cell) || isDataUnknown(cell) || cell.state === 'unnoticed') return 'unknown';
   return cell.state === 'recovered' || lostCountOf(cell) > 0 ? 'hurt' : 'good';
 }
 
@@ -57,6 +59,7 @@ export function headlineOf(cell: Cell): string {
   const ofGroup = cell.groups?.find(({ failure }) => failure)?.failure;
   if (ofGroup !== undefined) return ofGroup;
   if (!hasFailed(cell) && lostCountOf(cell) > 0) return 'writes lost';
+  if (isDataUnknown(cell)) return 'data unknown';
   switch (cell.state) {
     case 'not-recovered':
       return troubleWords(cell);
@@ -77,7 +80,7 @@ export function headlineOf(cell: Cell): string {
 }
 
 function troubleWords({ service, troubled, isStillFailing, silent, hasWrongAnswers }: Cell): string {
-  if (hasWrongAnswers) return 'wrong answer';
+  if (hasWrongAnswers && troubled.length === 0 && !isStillFailing) return 'wrong answer';
   if (silent !== undefined) {
     return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
   }
@@ -97,8 +100,17 @@ const isOwn = (row: string, service: string): boolean => serviceOfRow(row) === s
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
-export const harmOf = (cell: Cell): string[] =>
-  cell.isPartial ? [...figuresOf(cell), 'tried in part'] : figuresOf(cell);
+export const harmOf = (cell: Cell): string[] => [
+  ...figuresOf(cell),
+  ...dataWordsOf(cell),
+  ...(cell.isPartial ? ['tried in part'] : []),
+];
+
+/** The headline of an outage says nothing about the data. */
+function dataWordsOf({ state, verdicts: { writes } }: Cell): string[] {
+  if (state !== 'not-recovered') return [];
+  return writes.state === 'failed' ? ['data harmed'] : writes.isBlocked ? ['data unknown'] : [];
+}
 
 function figuresOf(cell: Cell): string[] {
   if (cell.groups === undefined) return requestHarmOf(cell);
@@ -164,6 +176,12 @@ export function storyOf(cell: Cell): string[] {
   ];
 }
 
+/** Empty for a cell without a judged run. */
+export const propertyRows = ({ state, verdicts }: Cell): [property: string, state: string, reason: string][] =>
+  state === 'skipped' || state === 'unfinished'
+    ? []
+    : DRILL_PROPERTIES.map((name) => [name, verdicts[name].state, verdicts[name].reason]);
+
 /** Why the cells of a service that no caller missed are no plain pass. */
 export const unnoticedWords = (service: string): string =>
   `no fault of ${service} alone reached a caller: no request depends on it, or its callers do without it`;
@@ -175,7 +193,7 @@ export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string
 
 export function verdictToneOf(report: DrillReport): Tone {
   if (report.verdict === 'failed') return 'bad';
-  return testedNothing(report) ? 'unknown' : 'good';
+  return testedNothing(report) || report.cells.some(({ verdicts }) => verdicts.writes.isBlocked) ? 'unknown' : 'good';
 }
 
 /** The verdict in one line. */
@@ -199,10 +217,23 @@ export function verdictWords(report: DrillReport): string {
     unknown > 0 && `${unknown} showed little or nothing`,
     isRefused && '--strict refuses what is untested',
     untried && `${isOutOfTime ? 'out of time' : 'interrupted'} with ${untried.length} to go`,
+    unknownWords(report),
     !testsWrites(report.coverage) && 'no write was tested',
   ]
     .filter(Boolean)
     .join('; ');
+}
+
+/** Such as `unknown: writes in 2 cells, responses in 3 cells`; empty if all is known. */
+function unknownWords({ cells, coverage }: DrillTable): string {
+  const tried = cells.filter(({ state }) => state !== 'skipped');
+  const parts = DRILL_PROPERTIES.filter((property) => property !== 'writes' || testsWrites(coverage)).flatMap(
+    (property) => {
+      const { length } = tried.filter(({ verdicts }) => verdicts[property].state === 'unknown');
+      return length === 0 ? [] : `${property} in ${counted(length, 'cell')}`;
+    },
+  );
+  return parts.length === 0 ? '' : `unknown: ${parts.join(', ')}`;
 }
 
 /** What an interrupted drill has left, row by row. */

@@ -23,7 +23,8 @@ export const rule: Rule = {
   },
   match: (facts) => {
     const { run, control, plan, symptoms, target, cell } = facts;
-    const isOnlyRequests = cell.isStillFailing && symptoms.every(({ kind }) => kind === 'requests' || kind === 'check');
+    const isOnlyRequests =
+      cell.isStillFailing && symptoms.every(({ kind }) => kind === 'requests' || !OUTAGE.includes(kind));
     // A new container may lack its files, and a member of a cluster may have another role.
     if (!plan.preset.judgesHarm || !isOnlyRequests || replacedOf(facts).length > 0) return [];
     const lateAt = requestsEndOf(run) - STEADY_NS;

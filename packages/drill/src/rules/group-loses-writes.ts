@@ -1,6 +1,7 @@
 import { groupsOf, lostWritesOf, splitBrainOf } from '../facts/groups.js';
 import { adviceFor, lossLine } from '../judge/group-advice.js';
 import type { Rule } from '../judge/rule.js';
+import { untracedLossesOf } from '../judge/untraced-loss.js';
 
 export const rule: Rule = {
   id: 'group-loses-writes',
@@ -22,11 +23,12 @@ export const rule: Rule = {
       // Before the fault, the followers got every write.
       const wasReplicated = first.end < facts.cell.faultAt;
       const lack = wasReplicated ? 'were on no lasting disk' : 'no follower had';
+      const stores = wasReplicated ? untracedLossesOf(facts, group.workload) : [];
       return {
         service: group.name,
         peer: wasReplicated ? 'disk' : 'followers',
         title: `${group.name} loses acknowledged writes that ${lack}`,
-        evidence: [lossLine(facts, group)],
+        evidence: [lossLine(facts, group), ...stores.slice(0, 1).map(({ seen }) => seen)],
         remedy: adviceFor(group, wasReplicated ? 'durability' : 'replication'),
       };
     }),

@@ -7,6 +7,7 @@ import { restartOf } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
+import { historyLossesOf } from '../judge/untraced-loss.js';
 import type { TrailStep } from '../observe/trails.js';
 
 export const rule: Rule = {
@@ -23,24 +24,44 @@ export const rule: Rule = {
       'Store the job before the answer, in the same transaction as its data. Acknowledge it only '
       + 'after the work, and retry after an error. The work then needs an idempotency key.',
   },
-  match: (facts) =>
-    casesOf(facts).flatMap(({ harm, text, write, writes, cause, shared, waitedNs, isJob }) => {
-      if (harm === 'doubled' || !isJob) return [];
-      const { seen, ...match } =
-        cause.kind === 'dropped'
-          ? (stalled(facts, writes, cause.service) ?? explanationOf(facts, write, cause.service, cause.next))
-          : unfinished(facts, write, cause.service);
-      const waited = `nothing had made up for it ${writeDuration(waitedNs)} after the last request`;
-      return [
-        {
-          ...match,
-          ...shared,
-          service: cause.service,
-          evidence: [text, [answerWords(write), ...seen].join('; '), waited],
-        },
-      ];
-    }),
+  match: (facts) => [...ofTracedWrites(facts), ...ofCheckedWorkloads(facts)],
 };
+
+const ofTracedWrites = (facts: JudgedRun): Match[] =>
+  casesOf(facts).flatMap(({ harm, text, write, writes, cause, shared, waitedNs, isJob }) => {
+    if (harm === 'doubled' || !isJob) return [];
+    const { seen, ...match } =
+      cause.kind === 'dropped'
+        ? (stalled(facts, writes, cause.service) ?? explanationOf(facts, write, cause.service, cause.next))
+        : unfinished(facts, write, cause.service);
+    return [
+      {
+        ...match,
+        ...shared,
+        service: cause.service,
+        evidence: [text, [answerWords(write), ...seen].join('; '), waitWords(waitedNs)],
+      },
+    ];
+  });
+
+const ofCheckedWorkloads = (facts: JudgedRun): Match[] =>
+  historyLossesOf(facts)
+    .filter((loss) => loss.kind === 'job')
+    .map(({ service, queue, text, seen }) => {
+      const waitedNs = facts.prolonged?.timing.finalReadNs;
+      return {
+        service,
+        evidence: [text, seen, ...(waitedNs ? [waitWords(waitedNs)] : [])],
+        ...takenTooEarly(service, queue, 'done it'),
+      };
+    });
+
+const waitWords = (ns: number): string => `nothing had made up for it ${writeDuration(ns)} after the last request`;
+
+const takenTooEarly = (service: string, queue: string, work: string): Pick<Match, 'title' | 'remedy'> => ({
+  title: `${service} takes a job off ${queue} before it has ${work}`,
+  remedy: `let it acknowledge or mark the job at ${queue} only after it has ${work}, and retry after an error`,
+});
 
 type Explanation = Pick<Match, 'title' | 'remedy'> & { readonly seen: readonly string[] };
 
@@ -111,13 +132,7 @@ function explanationOf(facts: JudgedRun, write: TracedWrite, service: string, ne
     `${service} ${taken ? `took the text from ${taken.from}` : 'had the text'}, and had not ${work}`,
     ...end,
   ];
-  if (source !== undefined) {
-    return {
-      seen,
-      title: `${service} takes a job off ${source} before it has ${work}`,
-      remedy: `let it acknowledge or mark the job at ${source} only after it has ${work}, and retry after an error`,
-    };
-  }
+  if (source !== undefined) return { seen, ...takenTooEarly(service, source, work) };
   if (write.answer === undefined) return halfDone(service, work, seen);
   return isLater
     ? {

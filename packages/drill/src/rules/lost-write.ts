@@ -1,21 +1,16 @@
 import { posix } from 'node:path';
-import { arePeers, calledBy } from '../facts/conversations.js';
-import { isLostWrite } from '../facts/facts.js';
 import { holdsPrograms } from '../facts/removed-data.js';
-import { requestsOf } from '../facts/requests.js';
 import { containersOf } from '../facts/services.js';
-import { isBelow, isScratch, mountOf } from '../facts/storage.js';
+import { isBelow, mountOf } from '../facts/storage.js';
 import { writersOf, writesOf } from '../facts/trails.js';
-import { type Break, restartOf } from '../judge/breaks.js';
+import { type Break, isStorageBreak } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { durabilityRemedy } from '../judge/durability.js';
 import { errorLinesOf, namedVolumes } from '../judge/evidence.js';
 import type { Match, Rule } from '../judge/rule.js';
-import { ofKind } from '../judge/symptom.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
-import type { ContainerState } from '../observe/containers.js';
+import { historyLossesOf } from '../judge/untraced-loss.js';
 import type { FileStep } from '../observe/trails.js';
-import { counted } from '../report/words.js';
 
 export const rule: Rule = {
   id: 'lost-write',
@@ -38,14 +33,23 @@ export const rule: Rule = {
         const { seen, ...match } = explanationOf(facts, cause);
         const story = [answerWords(write), seen, ...endWords(facts, service, write.answer?.at ?? write.sentAt)];
         const logs = ['unseen', 'regenerated'].includes(cause.kind) ? errorLinesOf(facts, service) : [];
-        return { ...match, ...shared, service, evidence: [text, story.join('; '), ...logs] };
+        return {
+          ...match,
+          ...shared,
+          service,
+          isIndependent: isStorageBreak(cause),
+          evidence: [text, story.join('; '), ...logs],
+        };
       });
-    return [
-      ...ofCheckedWorkloads(facts).filter(
-        ({ service }) => !traced.some((each) => each.service === service && !each.isRisk),
-      ),
-      ...traced,
-    ];
+    const untraced = historyLossesOf(facts)
+      .filter(({ kind, service }) => kind !== 'job' && !traced.some((each) => each.service === service && !each.isRisk))
+      .map(({ kind, service, text, seen }) => ({
+        service,
+        title: (kind === 'memory' ? inMemory : beforeSync)(service),
+        evidence: [text, seen],
+        ...durabilityRemedy(facts, service),
+      }));
+    return [...untraced, ...traced];
   },
 };
 
@@ -131,38 +135,4 @@ function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string 
   const holdsAll = (): boolean => others.every((each) => isBelow(each, folder));
   while (!holdsAll() && !holdsPrograms(posix.dirname(folder))) folder = posix.dirname(folder);
   return mountOf(containersOf(control, from)[0]!, path)?.target ?? folder;
-}
-
-/** The values of a checked workload leave no trail, so the servers' file calls are the evidence. */
-function ofCheckedWorkloads(facts: JudgedRun): Match[] {
-  const { control, variant, symptoms } = facts;
-  return ofKind(symptoms, 'check')
-    .filter(({ check }) => control.harm && isLostWrite(check))
-    .flatMap(({ check, text }) => {
-      const { reach, load } = control.workloads.find(({ name }) => check.check.endsWith(` of ${name}`)) ?? {};
-      const stores = (reach?.reached ?? []).filter(
-        (service) =>
-          restartOf(facts, service) !== undefined
-          && calledBy(control, service).length === 0
-          && !control.wanted.some((other) => other.service !== service && arePeers(control, service, other.service)),
-      );
-      return stores.flatMap((service): Match[] => {
-        const [container] = containersOf(control, service) as [ContainerState];
-        const written = control.writes.filter((each) => each.container === container.name && !isScratch(each.folder));
-        const syncs = written.reduce((sum, each) => sum + each.syncs, 0);
-        const isStored = reach!.stored.includes(service);
-        if (variant.graceNs !== undefined || (isStored && !variant.poweredOff)) return [];
-        const seen = isStored
-          ? `syncs its files ${counted(syncs, 'time')} for ${requestsOf(load!, control.faultAt).length} operations`
-          : 'changes no file for a write';
-        return [
-          {
-            service,
-            title: (isStored ? beforeSync : inMemory)(service),
-            evidence: [text, `without a fault, ${service} ${seen}`],
-            ...durabilityRemedy(facts, service),
-          },
-        ];
-      });
-    });
 }

@@ -1,8 +1,8 @@
 // Reads the saved table that `drill --baseline` names.
 
-import { type SavedCell, serviceOfRow } from '@netreel/drill';
+import { type SavedCell, hasFailed, serviceOfRow } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { readTextFile } from '@netreel/scenario';
+import { DRILL_PROPERTIES, readTextFile } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { z } from 'zod';
 import type { ProjectContext } from '../context.js';
@@ -26,6 +26,9 @@ const savedTable = z.object({
       silent: z.array(z.string()).optional(),
       troubled: z.array(z.object({ service: z.string() })),
       failedChecks: z.array(z.object({ check: z.string() })),
+      verdicts: z
+        .record(z.enum(DRILL_PROPERTIES), z.object({ state: z.string(), services: z.array(z.string()).optional() }))
+        .optional(),
     }),
   ),
 });
@@ -51,6 +54,9 @@ export function readBaseline(
     if (parsed.data[key] === settings[key]) continue;
     const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
     notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
+  }
+  if (parsed.data.cells.some((cell) => hasFailed(cell) && cell.verdicts === undefined)) {
+    notice(`${file} has no verdict for each property, so a known failure may hide a new one; save it again`);
   }
   const isHost = (row: string): boolean =>
     parsed.data.services?.includes(row) === false && parsed.data.cells.some(({ service }) => service === row);

@@ -12,7 +12,7 @@ import {
   ruleOf,
   withOwnBlame,
 } from '@netreel/drill';
-import { SOON_NS } from './confirm-harm.js';
+import { SOON_NS } from './second-look.js';
 import { Forecast } from './forecast.js';
 import { Interrupted } from './run-queue.js';
 import { DrillRuns, type VariantRunner } from './runs.js';
@@ -54,12 +54,14 @@ export class CellRun {
     const varies = plan.preset.triesVariants || fault.alwaysVaries;
     if (facts === undefined || isConclusive || !varies) return;
     // A cell that has lost a job for good need not wait as long again.
-    if (cell.writeHarm && failsUnaccepted(cell)) {
+    if (causes.some((cause) => isOpenFailure(cause) && cause.properties.includes('writes'))) {
       this.plan = { ...plan, redeliveryNs: Math.min(plan.redeliveryNs, SOON_NS) };
     }
     const hasRecovered = cell.state !== 'not-recovered';
+    // An accepted outage must not spare the system the variants that take its data.
+    const mayLoseData = hasRecovered || cell.isAccepted;
     const variants = (fault.variants?.(subject, plain, facts.run) ?? []).filter(
-      ({ isHard }) => !isHard || hasRecovered,
+      ({ isHard, effect }) => !isHard || (effect === 'down-up' ? mayLoseData : hasRecovered),
     );
     const results = await Promise.all(variants.map((each) => this.runVariant(each, true)));
     this.notes = variants
@@ -67,8 +69,10 @@ export class CellRun {
       .map(({ name }) => `the variant ${name} is left out: the workloads do not run that way even without a fault`);
     const followUps = results.flatMap((each) => (each?.facts && fault.followUps?.(each.facts)) ?? []);
     await Promise.all(followUps.map((each) => this.runVariant(each)));
-    for (const variant of fault.inWrite?.(subject) ?? []) {
-      if (hasRecovered && !this.done().some(showsHarm)) await this.runVariant(variant);
+    for (const { leaves, ...variant } of (mayLoseData && fault.inWrite?.(subject)) || []) {
+      if (this.done().some(showsHarm)) break;
+      // The file that a crash leaves explains an outage only if the plain fault has caused none.
+      await this.runVariant({ ...variant, ...(hasRecovered && leaves && { leaves }) });
     }
   }
 

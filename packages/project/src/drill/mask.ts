@@ -16,6 +16,8 @@ const EXEMPT_FIELDS = [
   'faults',
   'rule',
   'severity',
+  'properties',
+  'anomaly',
   'key',
   'timeline',
   'overrideFile',

@@ -13,6 +13,7 @@ import {
   type Written,
   controlOf,
   describeCheck,
+  failedCheckOf,
   fittedTo,
   isNeeded,
   warmupFor,
@@ -141,20 +142,17 @@ export class DrillRuns {
       verdict: { observation, failures, caveats = [] },
       wallMs,
     } = await result;
-    const failedChecks = failures.map(({ check, detail, kind, container }) => ({
-      check,
-      detail,
-      ...(kind && { kind }),
-      ...(container && { container }),
-    }));
+    const failedChecks = failures.map((each) => failedCheckOf(each.check, each));
     const facts = observation && { ...observation, timing, failedChecks, caveats };
     return { content, wallMs, failures, facts };
   }
 
   private jobOf(content: Written, timing: Timing, from: number | undefined): Job {
-    const { warmupNs, lastingNs, afterNs, readBackNs = 0 } = timing;
+    const { warmupNs, lastingNs, afterNs, readBackNs = 0, finalReadNs = 0 } = timing;
     const { script } = this;
-    const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, (lastingNs + readBackNs) / USUAL_FAULT_NS);
+    const limitMs =
+      this.options.runTimeMs
+      ?? this.limitMs * Math.max(1, (lastingNs + Math.max(readBackNs, finalReadNs)) / USUAL_FAULT_NS);
     const writers = script.workloads.filter(isWriting).map(({ name }) => String(name));
     const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));

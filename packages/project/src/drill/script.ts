@@ -4,7 +4,7 @@
 import { type Timing, WAIT_TITLE, type Written } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, waitOf } from '@netreel/explore';
-import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
+import { ScenarioData, hasOperations, scenarioOf, withFinalReads } from '@netreel/scenario';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
 import { asksForPages, canReadBack, isOff, isWriting } from '../writes.js';
@@ -79,7 +79,7 @@ export class DrillScript {
     const before = this.before.map((step) => {
       const given = workloadOf(step);
       if (given === undefined) return step;
-      const workload = withContentKeys(given, timing);
+      const workload = withFinalReads(withContentKeys(given, timing), timing.finalReadNs);
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       const idle = timing.isIdle ? { afterNs: 0, forNs: timing.lastingNs } : timing.pause;
       const stride = new Map(timing.sparse?.strides).get(String(workload['name']));

@@ -26,7 +26,7 @@ import {
   withSparseEnd,
 } from '@netreel/drill';
 import { type QuirkName, SECOND } from '@netreel/sim';
-import { readBackTimeOf, withComparisons } from './confirm-harm.js';
+import { readBackTimeOf, withSecondLook } from './second-look.js';
 import { bugBehind } from './known-bugs.js';
 import type { Run, VariantRunner } from './runs.js';
 import { type Injection, withCheckedReadBack } from './script.js';
@@ -62,9 +62,9 @@ async function runVariant(
   mayBeShort = !(runs.takesShortcuts && skipsShortRun(subject, variant)),
 ): Promise<VariantRun> {
   const result = await runUntilRecovery(runs, subject, variant, mayBeShort);
-  if (result.facts?.run.harm === undefined) return result;
-  const facts = await withComparisons(runs, subject, result.facts, (timing) =>
-    runs.run(timing, injectionsOf(subject, variant), variant.conditions),
+  if (result.facts === undefined) return result;
+  const facts = await withSecondLook(runs, subject, result.facts, (timing, more) =>
+    runs.run(timing, [...injectionsOf(subject, variant), ...more], variant.conditions),
   );
   // Only a long run shows whether a change lasts.
   if (mayBeShort && hasChanged(facts)) return runVariant(runs, subject, variant, false);

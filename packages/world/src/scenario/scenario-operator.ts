@@ -193,6 +193,7 @@ export class ScenarioOperator implements Operator {
   private limitOf({ startedAt, step }: Running): SimTime {
     const { workload } = step;
     return startedAt + this.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
+      + (workload?.recoverNs ?? 0)
       + 2 * (workload?.test?.timeoutNs ?? 0);
   }
 

@@ -58,6 +58,8 @@ export interface Workload {
   /** How long it then reads its writes back, and whether a missing one fails the run. */
   readonly readBackNs?: number;
   readonly checksReadBack?: true;
+  /** How long its final reads may take, if the scenario says so. */
+  readonly recoverNs?: number;
   /** Set if the command is one run of tests, which the operator repeats. */
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */

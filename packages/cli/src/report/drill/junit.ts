@@ -8,6 +8,7 @@ import {
   failsDrill,
   imitationWords,
   isOpenWarning,
+  propertyRows,
   storyOf,
   toneOf,
   unnoticedWords,
@@ -77,6 +78,7 @@ function caseOf(report: DrillReport, cell: Cell): TestCase {
     ...story,
     ...cell.doubts,
     ...cell.notes,
+    ...propertyRows(cell).map(([property, state, reason]) => `${property} ${state}: ${reason}`),
     consoleLineOf(cell) ?? [],
     ...findings.map(findingLines),
   ]
@@ -85,7 +87,9 @@ function caseOf(report: DrillReport, cell: Cell): TestCase {
   const change = changeOf(report, cell);
   const tone = toneOf(cell);
   const warning = report.strict ? findings.find(isOpenWarning) : undefined;
-  const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : (cell.doubts[0] ?? unnoticedWords(cell.service));
+  const { writes } = cell.verdicts;
+  const doubt = writes.isBlocked ? writes.reason : (cell.doubts[0] ?? unnoticedWords(cell.service));
+  const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : doubt;
   if (failsDrill(report, cell)) {
     return { name, text, result: { element: 'failure', message: change?.kind === 'worse' ? change.detail : why } };
   }

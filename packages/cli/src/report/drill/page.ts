@@ -21,6 +21,7 @@ import {
   markOf,
   roughly,
   sectionsOf,
+  propertyRows,
   storyOf,
   toneOf,
   verdictWords,
@@ -187,6 +188,10 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
 <ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
+${evidence(
+  'Verdicts',
+  propertyRows(cell).map((row) => row.map(text)),
+)}
 ${evidence('Variants', variantRows(cell))}
 ${evidence(
   'New log lines',

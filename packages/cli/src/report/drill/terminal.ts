@@ -126,6 +126,7 @@ export function explanationLines(report: DrillReport): string[] {
     [
       ...remarks('?', cells, (cell) => [
         ...cell.doubts,
+        ...(cell.verdicts.writes.isBlocked ? [cell.verdicts.writes.reason] : []),
         ...(cell.state === 'skipped' && !cell.isNeedless ? cell.problems : []),
         ...(cell.state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell.service)] : []),
       ]),

@@ -1,6 +1,6 @@
 // The reads around the clients' work: first ones that find the initial state, and final ones on every target.
 
-import { MILLISECOND, MINUTE, type Operation, writeDuration } from '@netreel/sim';
+import { MILLISECOND, MINUTE, type Operation, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { LATE } from '../reasons.js';
 import { shortened } from './answer.js';
 import { type ClientOperation, sumOf } from '@netreel/checkers';
@@ -12,6 +12,8 @@ import type { ClientRuntime } from './runtime.js';
 export const RETRY_NS = 500 * MILLISECOND;
 /** Final reads do not wait for a fault that lasts longer than this beyond the clients' work. */
 const HEALING_MAX_NS = 5 * MINUTE;
+
+const QUICK_RETRIES_NS = 30 * SECOND;
 
 const SHAPES = {
   set: 'a list of values',
@@ -59,7 +61,8 @@ export class Audit {
   /** Reads each key on all targets, until one answers and none that answers lags behind what was acknowledged. */
   *readFinal(): Operation<string | undefined> {
     const { runtime, recorder } = this;
-    const until = runtime.now() + this.plan.recoverNs;
+    const beganAt = runtime.now();
+    const until = beganAt + this.plan.recoverNs;
     // By key: the reads of the latest pass in which a target answered.
     const latest = new Map<string | undefined, readonly ClientOperation[]>();
     let lastFailure: ClientOperation | undefined;
@@ -75,6 +78,7 @@ export class Audit {
       }
       open = open.filter((key) => latest.get(key)?.every((read) => this.isComplete(read)) !== true);
       if (open.length === 0 || runtime.now() >= until) break;
+      yield* backOff(runtime, beganAt, until);
     }
     for (const reads of latest.values()) for (const read of reads) recorder.record({ ...read, phase: 'final' });
     return latest.size === this.keys.length ? undefined : this.unanswered('final', lastFailure!);
@@ -151,4 +155,10 @@ export function* awaitHealing(runtime: ClientRuntime): Operation<void> {
   while (runtime.faultEnds().some((end) => end <= limit) && runtime.trueNow() <= limit) {
     yield* runtime.sleep(RETRY_NS);
   }
+}
+
+/** Final reads become rarer while they wait for a job that is delivered again after minutes. */
+function* backOff(runtime: ClientRuntime, beganAt: SimTime, until: SimTime): Operation<void> {
+  const now = runtime.now();
+  if (now - beganAt > QUICK_RETRIES_NS) yield* runtime.sleep(Math.min(Math.floor((now - beganAt) / 8), until - now));
 }

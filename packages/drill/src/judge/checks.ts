@@ -1,0 +1,66 @@
+// Judges the scenario's own steps and checks, and the histories of checked workloads.
+//
+// An anomaly in a history fails `writes`. It is taken from the run that waited longest, so a late job is no loss.
+// A history without a final read shows nothing about writes. Any other failed check fails `steps`, unless it
+// passes once the broken services are restarted: then it is a part of their outage.
+
+import { type CellFacts, type FailedCheck, describeCheck, isLostWrite, requestsEndOf } from '../facts/facts.js';
+import type { ObservedWorkload } from '../observe/watch.js';
+import { hasGroupSymptom } from './groups.js';
+import { judgeRequests } from './recovery.js';
+import { type Assessment, type Judge, type Symptom, combined, ofKind } from './symptom.js';
+import { type Property, blocked, held } from './verdicts.js';
+
+export const judgeSteps: Judge = (facts) => {
+  const failing = ofKind(judgeRequests(facts).symptoms, 'requests').map(({ workload }) => workload);
+  const failed = facts.run.failedChecks.filter(({ anomaly }) => anomaly === undefined);
+  return combined([
+    { symptoms: [], verdicts: [held('steps', 'no step or check of the scenario failed')] },
+    ...failed.map((check): Assessment => {
+      // The availability and the final read of a workload measure the same outage as its requests.
+      if (failing.some((workload) => workload === check.workload)) return { symptoms: [symptomOf(check, 'recovery')] };
+      if (!passesAfterRestart(facts, check)) return { symptoms: [symptomOf(check, 'steps')] };
+      return {
+        symptoms: [symptomOf(check, 'recovery')],
+        verdicts: [blocked('steps', `${check.check} passes only after a restart of ${facts.restarted!.join(', ')}`)],
+      };
+    }),
+  ]);
+};
+
+export const judgeHistories: Judge = (facts) => {
+  const { workloads, failedChecks } = facts.prolonged ?? facts.run;
+  const anomalies = failedChecks.filter(
+    (check) => check.anomaly !== undefined && !(isLostWrite(check) && hasGroupSymptom(facts, check.workload!)),
+  );
+  return combined([
+    { symptoms: anomalies.map((check) => symptomOf(check, 'writes')) },
+    ...workloads.map((workload) => finalReadOf(facts, workload)),
+  ]);
+};
+
+function finalReadOf({ run, prolonged = run }: CellFacts, { name, history }: ObservedWorkload): Assessment {
+  if (history === undefined || history.check === 'liveness') return { symptoms: [] };
+  const [first, last] = [run, prolonged].map(({ failedChecks }) =>
+    failedChecks.find(({ kind, workload }) => kind === 'workload' && workload === name),
+  );
+  if (last !== undefined && last.anomaly === undefined) {
+    return { symptoms: [], verdicts: [blocked('writes', describeCheck(last))] };
+  }
+  const reason = `the history of ${name} was checked`;
+  return {
+    symptoms: [],
+    verdicts: [held('writes', reason), held('responses', reason)],
+    lateNs: first && isLostWrite(first) && !last ? history.endedAt - requestsEndOf(run) : 0,
+  };
+}
+
+const passesAfterRestart = ({ restarted, prolonged }: CellFacts, { check }: FailedCheck): boolean =>
+  restarted !== undefined && !prolonged!.failedChecks.some((each) => each.check === check);
+
+const symptomOf = (check: FailedCheck, property: Property): Symptom => ({
+  kind: 'check',
+  check,
+  property,
+  text: describeCheck(check),
+});
