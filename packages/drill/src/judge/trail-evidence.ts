@@ -8,6 +8,7 @@ import { roughly } from '../report/table.js';
 import { breakOf, isStorageBreak, restartOf } from './breaks.js';
 import type { JudgedRun } from './cell.js';
 import { ofKind } from './symptom.js';
+import { untracedLossesOf } from './untraced-loss.js';
 
 /** An arrow, or without `to` something that happens at `from`. */
 export interface TrailLine {
@@ -45,7 +46,11 @@ export function casesOf(facts: JudgedRun) {
     const cause = breakOf(facts, write);
     // A worker that reports its result by the job's id leaves no trail of that step.
     const isStuck = cause.kind === 'unseen' && symptom.harm === 'damaged' && hasJobs(facts.control);
-    return { ...symptom, write, shared, cause, isJob: cause.kind === 'dropped' || isStuck };
+    // A worker may send the text back when it reserves a job, so that the trail looks whole.
+    const untraced =
+      cause.kind === 'unseen' && symptom.harm === 'missing' ? untracedLossesOf(facts, write.workload) : [];
+    const job = untraced.find((loss) => loss.kind === 'job');
+    return { ...symptom, write, shared, cause, job, isJob: cause.kind === 'dropped' || isStuck || job !== undefined };
   });
   const keyOf = ({ cause, harm }: (typeof cases)[number]): string => `${cause.service} ${harm === 'doubled'}`;
   return cases.filter((each) => cases.find((other) => keyOf(other) === keyOf(each)) === each);

@@ -14,9 +14,18 @@ import { restartOf, withManualRestart } from './breaks.js';
 import type { JudgedRun } from './cell.js';
 import { ofKind } from './symptom.js';
 
-export type UntracedLoss = { readonly service: string; readonly seen: string } & (
-  { readonly kind: 'memory' | 'unsynced' } | { readonly kind: 'job'; readonly queue: string }
-);
+interface StoreLoss {
+  readonly kind: 'memory' | 'unsynced';
+  readonly service: string;
+  readonly seen: string;
+}
+
+export interface UntracedJob extends Omit<StoreLoss, 'kind'> {
+  readonly kind: 'job';
+  readonly queue: string;
+}
+
+type UntracedLoss = StoreLoss | UntracedJob;
 
 /** The causes of the writes that checked workloads have lost, each with the text of its symptom. */
 export function historyLossesOf(facts: JudgedRun): (UntracedLoss & { readonly text: string })[] {

@@ -7,7 +7,7 @@ import { restartOf } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
-import { historyLossesOf } from '../judge/untraced-loss.js';
+import { type UntracedJob, historyLossesOf } from '../judge/untraced-loss.js';
 import type { TrailStep } from '../observe/trails.js';
 
 export const rule: Rule = {
@@ -28,8 +28,9 @@ export const rule: Rule = {
 };
 
 const ofTracedWrites = (facts: JudgedRun): Match[] =>
-  casesOf(facts).flatMap(({ harm, text, write, writes, cause, shared, waitedNs, isJob }) => {
+  casesOf(facts).flatMap(({ harm, text, write, writes, cause, shared, waitedNs, isJob, job }) => {
     if (harm === 'doubled' || !isJob) return [];
+    if (job !== undefined) return [{ ...ofUntracedJob(job, text, waitedNs), ...shared }];
     const { seen, ...match } =
       cause.kind === 'dropped'
         ? (stalled(facts, writes, cause.service) ?? explanationOf(facts, write, cause.service, cause.next))
@@ -47,14 +48,13 @@ const ofTracedWrites = (facts: JudgedRun): Match[] =>
 const ofCheckedWorkloads = (facts: JudgedRun): Match[] =>
   historyLossesOf(facts)
     .filter((loss) => loss.kind === 'job')
-    .map(({ service, queue, text, seen }) => {
-      const waitedNs = facts.prolonged?.timing.finalReadNs;
-      return {
-        service,
-        evidence: [text, seen, ...(waitedNs ? [waitWords(waitedNs)] : [])],
-        ...takenTooEarly(service, queue, 'done it'),
-      };
-    });
+    .map((job) => ofUntracedJob(job, job.text, facts.prolonged?.timing.finalReadNs));
+
+const ofUntracedJob = ({ service, queue, seen }: UntracedJob, text: string, waitedNs: number | undefined): Match => ({
+  service,
+  evidence: [text, seen, ...(waitedNs ? [waitWords(waitedNs)] : [])],
+  ...takenTooEarly(service, queue, 'done it'),
+});
 
 const waitWords = (ns: number): string => `nothing had made up for it ${writeDuration(ns)} after the last request`;
 

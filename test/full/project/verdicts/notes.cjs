@@ -36,6 +36,7 @@ function store() {
   const dueAt = new Map();
   serve(({ url }, text) => {
     if (url === '/list') return notes;
+    if (url === '/reserve') return {};
     if (url === '/take') {
       const jobs = [...dueAt.keys()].filter((job) => dueAt.get(job) <= Date.now());
       for (const job of jobs) dueAt.set(job, has('early-ack') ? Infinity : Date.now() + 200_000);
@@ -63,6 +64,7 @@ function web() {
 async function worker() {
   for (;;) {
     const jobs = await call('http://store:5000/take').catch(() => []);
+    for (const job of jobs) await call('http://store:5000/reserve', job).catch(() => {});
     await sleep(1000);
     for (const job of jobs) await call('http://store:5000/done', job).catch(() => {});
   }
