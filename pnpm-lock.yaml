@@ -248,9 +248,6 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
-      '@netreel/views':
-        specifier: workspace:*
-        version: link:../views
       '@netreel/wire':
         specifier: workspace:*
         version: link:../wire

@@ -197,7 +197,16 @@ export async function bundle() {
     await bundlePostgres(build, join(made, 'postgres')),
     ...(await bundlePage(build, join(made, 'console'))),
   ];
-  // This program runs alone in a container, so it shares no chunks.
+  await bundleConfirmAgent(build, made);
+  writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
+  writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
+  writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
+  listSources(metafile, buildSources(root), join(made, 'sources'));
+  replaceWith(made);
+}
+
+/** This program runs alone in a container, so it shares no chunks. */
+async function bundleConfirmAgent(build, made) {
   await build({
     absWorkingDir: root,
     entryPoints: [join(root, CONFIRM_AGENT)],
@@ -208,11 +217,6 @@ export async function bundle() {
     plugins: [sources],
     logLevel: 'error',
   });
-  writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
-  writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
-  writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
-  listSources(metafile, buildSources(root), join(made, 'sources'));
-  replaceWith(made);
 }
 
 /** A build that was killed leaves its folder, which is named after its process. */

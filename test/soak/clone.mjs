@@ -134,7 +134,8 @@ class Generator {
           const line = `exec ${from} ping -4 -c 1 -W 1 ${this.pick(this.containers(host))}`;
           const { status, stdout } = attempt(host, line);
           const address = stdout.match(/\((172|10\.1\d\d)\.[\d.]+\)/)?.[0] ?? '';
-          return `  - ${JSON.stringify({ [host.name]: `docker ${line}`, expect: { exit: status, stdout: address } })}\n`;
+          const step = { [host.name]: `docker ${line}`, expect: { exit: status, stdout: address } };
+          return `  - ${JSON.stringify(step)}\n`;
         }),
       ),
     );

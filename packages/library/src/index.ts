@@ -7,7 +7,8 @@ export type { Experiment, ExploreOptions, ExploreOutcome, Finding } from './expl
 export type { Fault, Names, Share } from './fault.js';
 export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './lab.js';
-export type { CheckName, HeldFault, Host, Lab, OwnCheck, Patience } from './lab.js';
+export type { Host } from './host.js';
+export type { CheckName, HeldFault, Lab, OwnCheck, Patience } from './lab.js';
 export type { LabOptions } from './options.js';
 export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
 export type {

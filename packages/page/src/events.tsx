@@ -70,29 +70,7 @@ export function Events() {
   }, [current?.node, current?.sequence, here]);
   return (
     <section class="events" aria-label={t('events')}>
-      <div class="tools">
-        {eventGroups().map(([group]) => (
-          <button
-            key={group}
-            class="chip"
-            aria-pressed={groups.value.includes(group)}
-            onClick={() => {
-              groups.value = toggled(groups.value, group);
-            }}
-          >
-            {t(group)}
-          </button>
-        ))}
-        <input
-          type="search"
-          placeholder={t('filter')}
-          aria-label={t('filter')}
-          value={text.value}
-          onInput={(event) => {
-            text.value = event.currentTarget.value;
-          }}
-        />
-      </div>
+      <Filters />
       <div class="split">
         <div class="rows" ref={rows}>
           {!isFirst && (
@@ -132,6 +110,34 @@ export function Events() {
         )}
       </div>
     </section>
+  );
+}
+
+function Filters() {
+  return (
+    <div class="tools">
+      {eventGroups().map(([group]) => (
+        <button
+          key={group}
+          class="chip"
+          aria-pressed={groups.value.includes(group)}
+          onClick={() => {
+            groups.value = toggled(groups.value, group);
+          }}
+        >
+          {t(group)}
+        </button>
+      ))}
+      <input
+        type="search"
+        placeholder={t('filter')}
+        aria-label={t('filter')}
+        value={text.value}
+        onInput={(event) => {
+          text.value = event.currentTarget.value;
+        }}
+      />
+    </div>
   );
 }
 

@@ -70,7 +70,7 @@ function lastObject<T>({ stdout, stderr }: CommandResult): T {
 }
 
 function Finding({ search, finding }: { readonly search: string; readonly finding: FindingRecord }) {
-  const { name, check, detail, at, bugs, scheduleLines, file, scenario } = finding;
+  const { name, at, file, scenario } = finding;
   const recorded = useSignal(finding.recordedRun);
   const words = useSignal<readonly string[]>(['run', backend.isReport && scenario !== '' ? `${name}.yaml` : file]);
   const isBusy = useSignal(false);
@@ -101,30 +101,7 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
   });
   return (
     <article class="finding" aria-busy={isBusy.value}>
-      <div>
-        <h3>
-          <span class="bad">✕ {check}</span> <time>{seconds(at)}</time>
-        </h3>
-        <p>{detail}</p>
-      </div>
-      <div>
-        <h4>{t('knownBug')}</h4>
-        {bugs.length === 0 ? (
-          <p>{t('noKnownBug')}</p>
-        ) : (
-          bugs.map((bug) => (
-            <p key={bug.name}>
-              <b>{bug.name}</b> <small>{bug.source}</small>
-              <br />
-              {bug.description}
-            </p>
-          ))
-        )}
-      </div>
-      <div>
-        <h4>{t('enough')}</h4>
-        <pre>{scheduleLines.join('\n')}</pre>
-      </div>
+      <Description finding={finding} />
       {finding.anomaly !== undefined && (
         <Violation anomaly={finding.anomaly} show={isThere ? (moment) => open(recorded.value!, moment) : undefined} />
       )}
@@ -150,17 +127,58 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
         {isBusy.value && <progress aria-label={t('running')} />}
         <code class="muted">{written(words.value)}</code>
       </div>
-      {points.value.length > 0 && (
-        <div class="likelihood" role="group" aria-label={t('whenLikely')}>
-          <p class="muted">{t('likelyHint')}</p>
-          {points.value.map(({ at: moment, failing: { share } }) => (
-            <button key={moment} class="plain" onClick={(event) => show(moment, event)}>
-              {Math.round(share * 100)} %<i style={{ height: `${2 + share * 48}px` }} />
-              <time>{seconds(moment, 1)}</time>
-            </button>
-          ))}
-        </div>
-      )}
+      {points.value.length > 0 && <Likelihoods points={points.value} show={show} />}
     </article>
+  );
+}
+
+function Description({ finding }: { readonly finding: FindingRecord }) {
+  const { check, detail, at, bugs, scheduleLines } = finding;
+  return (
+    <>
+      <div>
+        <h3>
+          <span class="bad">✕ {check}</span> <time>{seconds(at)}</time>
+        </h3>
+        <p>{detail}</p>
+      </div>
+      <div>
+        <h4>{t('knownBug')}</h4>
+        {bugs.length === 0 ? (
+          <p>{t('noKnownBug')}</p>
+        ) : (
+          bugs.map((bug) => (
+            <p key={bug.name}>
+              <b>{bug.name}</b> <small>{bug.source}</small>
+              <br />
+              {bug.description}
+            </p>
+          ))
+        )}
+      </div>
+      <div>
+        <h4>{t('enough')}</h4>
+        <pre>{scheduleLines.join('\n')}</pre>
+      </div>
+    </>
+  );
+}
+
+interface LikelihoodsProps {
+  readonly points: readonly Likelihood[];
+  readonly show: (moment: number, event: Event) => void;
+}
+
+function Likelihoods({ points, show }: LikelihoodsProps) {
+  return (
+    <div class="likelihood" role="group" aria-label={t('whenLikely')}>
+      <p class="muted">{t('likelyHint')}</p>
+      {points.map(({ at: moment, failing: { share } }) => (
+        <button key={moment} class="plain" onClick={(event) => show(moment, event)}>
+          {Math.round(share * 100)} %<i style={{ height: `${2 + share * 48}px` }} />
+          <time>{seconds(moment, 1)}</time>
+        </button>
+      ))}
+    </div>
   );
 }

@@ -75,18 +75,7 @@ export function Tables() {
   return (
     <section class="tables" aria-label={t('tables')}>
       <div class="tools">
-        {[...OF_HOST, ...OF_NAMESPACE, 'resolver'].map((name) => (
-          <button
-            key={name}
-            class="chip"
-            aria-pressed={chosen.value === name}
-            onClick={() => {
-              chosen.value = name;
-            }}
-          >
-            {name}
-          </button>
-        ))}
+        <TableChoice />
         {OF_NAMESPACE.includes(chosen.value) ? <NamespaceChoice owner={owner} /> : <output>{owner}</output>}
         {isComparing.value && (
           <output>
@@ -107,6 +96,25 @@ export function Tables() {
         </pre>
       )}
     </section>
+  );
+}
+
+function TableChoice() {
+  return (
+    <>
+      {[...OF_HOST, ...OF_NAMESPACE, 'resolver'].map((name) => (
+        <button
+          key={name}
+          class="chip"
+          aria-pressed={chosen.value === name}
+          onClick={() => {
+            chosen.value = name;
+          }}
+        >
+          {name}
+        </button>
+      ))}
+    </>
   );
 }
 

@@ -35,14 +35,13 @@ export function Violations() {
   );
 }
 
-/** `show` takes the console to a moment. */
-export function Violation({
-  anomaly,
-  show,
-}: {
+interface ViolationProps {
   readonly anomaly: Anomaly;
+  /** Takes the console to a moment. */
   readonly show?: ((moment: number) => void) | undefined;
-}) {
+}
+
+export function Violation({ anomaly, show }: ViolationProps) {
   const { operations, faults = [] } = anomaly;
   const x = placesOf(anomaly);
   // Client 0 makes the final reads, and gets the last lane.
@@ -105,23 +104,29 @@ export function Violation({
           ))}
         </svg>
       </div>
-      <figcaption>
-        <span>
-          <i class="wrong" />
-          {t('impossible')}
-        </span>
-        {(['ok', 'unknown', 'failed'] as const).map(
-          (outcome) =>
-            operations.some((each) => each.outcome === outcome && !each.isWrong) && (
-              <span key={outcome}>
-                <i class={outcome} />
-                {t(`${outcome}Operation`)}
-              </span>
-            ),
-        )}
-        <span>{t('notToScale')}</span>
-      </figcaption>
+      <Legend operations={operations} />
     </figure>
+  );
+}
+
+function Legend({ operations }: Pick<Anomaly, 'operations'>) {
+  return (
+    <figcaption>
+      <span>
+        <i class="wrong" />
+        {t('impossible')}
+      </span>
+      {(['ok', 'unknown', 'failed'] as const).map(
+        (outcome) =>
+          operations.some((each) => each.outcome === outcome && !each.isWrong) && (
+            <span key={outcome}>
+              <i class={outcome} />
+              {t(`${outcome}Operation`)}
+            </span>
+          ),
+      )}
+      <span>{t('notToScale')}</span>
+    </figcaption>
   );
 }
 

@@ -4,7 +4,8 @@
 import type { FaultEffect } from '@netreel/host';
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import { z } from 'zod';
-import { type FaultOptions, type FaultParameter, count, faultDuration, signedDuration } from './fault-keys.js';
+import { count, faultDuration, signedDuration } from './fault-keys.js';
+import { onContainers, onHosts } from './fault-outages.js';
 import { PROGRAM_FAULTS } from './fault-programs.js';
 import { type PartialRule, type PatternRow, row } from './fault-row.js';
 import { OUTSIDE_FAULT } from './outside/fault.js';
@@ -32,67 +33,6 @@ const discarding = (effect: FaultEffect, description: string, drawn: readonly Pa
     value: count.or(oneOf(['all'])),
     example: 'all',
     rules: (count) => [{ effect, ...(count === 'all' ? {} : { count }) }],
-  });
-
-const restoring = (restore: boolean | undefined) => (restore === true ? { restore } : {});
-
-function powerLoss(from: readonly string[], options: FaultOptions): PartialRule[] {
-  const { restore, unsynced, 'container': containers = [], 'after-file-calls': calls } = options;
-  const strike = { kind: 'power-loss', ...(unsynced === undefined ? {} : { unsynced }) } as const;
-  if (calls === undefined) return [{ effect: { ...strike, ...restoring(restore) }, from }];
-  return containers.map((container, index) => ({
-    id: `power-loss-${index + 1}`,
-    from,
-    effect: { kind: 'after-file-calls', container, calls, strike, ...restoring(restore) },
-  }));
-}
-
-/** Its pattern has the name of its key. */
-const onHosts = (
-  kind: 'power-loss' | 'pause' | 'engine-killed',
-  parameters: readonly FaultParameter[],
-  description: string,
-  pattern: Omit<PatternRow, 'draw'>,
-) =>
-  row({
-    scope: 'host',
-    description,
-    value: names,
-    example: 'host1',
-    namesHosts: true,
-    parameters,
-    rules: (from, options) =>
-      kind === 'power-loss'
-        ? powerLoss(from, options)
-        : [{ effect: kind === 'pause' ? { kind } : { kind, ...restoring(options.restore) }, from }],
-    drawn: [{ ...pattern, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
-  });
-
-const onContainers = (
-  action: 'kill' | 'pause' | 'restart',
-  parameters: readonly FaultParameter[],
-  description: string,
-) =>
-  row({
-    scope: 'host',
-    description,
-    value: names,
-    example: 'web',
-    parameters,
-    rules: (containers, { every = 0, restore, 'after-file-calls': calls }) =>
-      containers.map((container, index) => ({
-        id: `${action}-${index + 1}`,
-        effect:
-          action === 'kill' && calls !== undefined
-            ? { kind: 'after-file-calls', container, calls, strike: { kind: 'kill' }, ...restoring(restore) }
-            : {
-                kind: 'container',
-                container,
-                action,
-                everyNs: action === 'restart' ? 0 : every,
-                ...restoring(action === 'kill' ? restore : action === 'restart'),
-              },
-      })),
   });
 
 /** Within a scope, the rules of one fault apply in the order of this table. */

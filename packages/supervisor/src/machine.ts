@@ -58,8 +58,8 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
     : {
         cause,
         remedy:
-          'allow ptrace (kernel.yama.ptrace_scope at most 1, no '
-          + 'seccomp profile that denies it, in Docker --cap-add SYS_PTRACE, no debugger or emulator around Netreel) and '
+          'allow ptrace (kernel.yama.ptrace_scope at most 1, no seccomp profile that denies it, '
+          + 'in Docker --cap-add SYS_PTRACE, no debugger or emulator around Netreel) and '
           + `executable memfds (vm.memfd_noexec at most 1), or ${WORKER}`,
       };
 }

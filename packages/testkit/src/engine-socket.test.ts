@@ -76,7 +76,8 @@ describe("the engine's socket of a host", () => {
   it('serves tasks of a stack', () => {
     const lab = labWith(
       'docker swarm init',
-      `docker service create -q --no-resolve-image --name dash ${'--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock'} busybox sleep 900`,
+      'docker service create -q --no-resolve-image --name dash '
+        + '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock busybox sleep 900',
     );
     expect(typed(lab, 'docker service ls --format "{{.Replicas}}"')).toBe('1/1\n');
   });

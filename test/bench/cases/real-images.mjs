@@ -118,8 +118,8 @@ async function startEtcd(type) {
     const name = `etcd${member}`;
     await type(
       member,
-      `${RUN} --name ${name} test/etcd etcd --name ${name} `
-        + `--initial-cluster ${cluster} --listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379 `
+      `${RUN} --name ${name} test/etcd etcd --name ${name} --initial-cluster ${cluster} `
+        + '--listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379 '
         + `--initial-advertise-peer-urls http://${name}:2380 --advertise-client-urls http://${name}:2379`,
     );
   }

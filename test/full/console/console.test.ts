@@ -260,21 +260,7 @@ inBrowser('a live lab', () => {
 
   it('is cut by a drawn line; the ping fails, answered before, and goes on in a fork', async () => {
     const { stdout } = await call('up', '--hosts', '2', '--detach', '--name', 'mine');
-    await call(
-      'docker',
-      '--name',
-      'mine',
-      'host1',
-      'run',
-      '-d',
-      '--name',
-      'box',
-      'busybox',
-      'ping',
-      '-i',
-      '0.4',
-      '192.168.65.12',
-    );
+    await call(...'docker --name mine host1 run -d --name box busybox ping -i 0.4 192.168.65.12'.split(' '));
     await visit(/http:\S+/.exec(stdout)![0], 'dark');
     await showTab('Packets');
     await see('.arrow', 'echo reply');

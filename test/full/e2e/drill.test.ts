@@ -199,8 +199,8 @@ describe('recovery', () => {
       [
         web(''),
         `host1: docker run ${compose('migrate')} busybox true`,
-        'host1: docker run -d --name api --health-interval 2s --health-cmd "echo asking; wget -qO- -T 1 172.17.0.2 2>&1 '
-          + '|| { echo no web; false; }" busybox sleep 999',
+        'host1: docker run -d --name api --health-interval 2s --health-cmd "echo asking; wget -qO- -T 1 172.17.0.2 '
+          + '2>&1 || { echo no web; false; }" busybox sleep 999',
         VISITORS,
       ],
       '--fault kill --exclude api',

@@ -65,6 +65,21 @@ it("Netreel's answers alike, and what was committed survives when it is killed",
   expect(answers).toEqual(recorded);
 });
 
+function expectWaits(waited: Record<string, unknown[]>): void {
+  expect(waited['waits']).toEqual([4, { n: 1 }]);
+  expect(waited['waitsForItself']!.slice(0, 2)).toEqual([10, '55P03']);
+  expect(waited['waitsForItself']!.join()).toMatch(/connection \d+ .* has kept a transaction open .* one transaction/);
+  // The one that says nothing in its transaction is ended after a minute.
+  expect(waited['frees']).toEqual([...Array<string>(5).fill('55P03'), 1]);
+  expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
+  expect(waited['waitsAfterCommit']!.join()).toMatch(/^0,55P03,cannot wait after a commit in the same query/);
+  expect(waited['doneOnce']).toEqual([0, { n: 1 }]);
+  expect([waited['takesTooLong']!.slice(0, 2), waited['goesOn']]).toEqual([
+    [2, '25P04'],
+    [0, { n: 1 }],
+  ]);
+}
+
 it('a container answers alike, by the time and chance of the lab', async () => {
   const app = join(home, 'app');
   buildSync({
@@ -99,18 +114,7 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   const waited = JSON.parse(
     await host!.run('docker run --rm --network net1 -v /app:/app node:20 ' + 'node /app/waiting.js db'),
   ) as Record<string, unknown[]>;
-  expect(waited['waits']).toEqual([4, { n: 1 }]);
-  expect(waited['waitsForItself']!.slice(0, 2)).toEqual([10, '55P03']);
-  expect(waited['waitsForItself']!.join()).toMatch(/connection \d+ .* has kept a transaction open .* one transaction/);
-  // The one that says nothing in its transaction is ended after a minute.
-  expect(waited['frees']).toEqual([...Array<string>(5).fill('55P03'), 1]);
-  expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
-  expect(waited['waitsAfterCommit']!.join()).toMatch(/^0,55P03,cannot wait after a commit in the same query/);
-  expect(waited['doneOnce']).toEqual([0, { n: 1 }]);
-  expect([waited['takesTooLong']!.slice(0, 2), waited['goesOn']]).toEqual([
-    [2, '25P04'],
-    [0, { n: 1 }],
-  ]);
+  expectWaits(waited);
   // Statements that waited for a lock and ran again left no error.
   expect((await host!.run('docker logs db 2>&1')).match(/cannot wait within/g)).toHaveLength(1);
 

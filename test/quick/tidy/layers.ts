@@ -63,7 +63,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'errors', 'reach', 'checkers'],
   'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab', 'errors'],
   'confirm': [...PURE_BASE, 'kernel', 'process', 'programs', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
-    'host', 'world', 'views', 'errors', 'native', 'guests', 'scenario', 'kept-builds', 'share', 'lab', 'drill'],
+    'host', 'world', 'errors', 'native', 'guests', 'scenario', 'kept-builds', 'share', 'lab', 'drill'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views', 'checkers'],
   'run-store': ['runtime', 'errors', 'kept-builds'],

@@ -67,7 +67,8 @@ describe('from a tarball', () => {
     writeFileSync(
       join(place, 'checks.ts'),
       "import { LabFold } from '@netreel/views';\n"
-        + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n",
+        + 'export const known = (lab: LabFold): string | undefined => '
+        + "lab instanceof LabFold ? undefined : 'another';\n",
     );
     writeFileSync(join(place, 'own.yaml'), 'hosts: 1\nalways: [checks.ts#known]\nsteps: [{ host1: date }]\n');
     expect(run(place, 'npx', ['netreel', 'run', 'own.yaml'])).toContain('2 checks held, 0 failed');

@@ -4,6 +4,7 @@ import { type FaultRule, STRUCK_SUFFIX } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
 
 type Written = Record<string, unknown>;
+type Effect<Kind> = FaultRule['effect'] & { readonly kind: Kind };
 
 const ALWAYS_PPM = 1_000_000;
 const percent = (ppm: number): string => `${ppm / (ALWAYS_PPM / 100)}%`;
@@ -55,39 +56,18 @@ function scopeOf({ from, to, traffic, inside, chancePpm, count }: FaultRule): Wr
 function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
   if (inside?.peers !== undefined) return { isolate: inside.container, from: inside.peers, container: undefined };
   const restore = ('restore' in effect && effect.restore) || undefined;
-  const share = (key: string): Written => ({ [key]: percent(chancePpm), chance: undefined });
   const hosts = (key: string): Written => ({ [key]: from, from: undefined, restore });
   switch (effect.kind) {
     case 'loss':
-      return share('loss');
     case 'reset':
-      return { reject: 'all' };
     case 'burst-loss':
-      return {
-        bursts: {
-          begin: percent(effect.beginPpm),
-          end: percent(effect.endPpm),
-          lost: percent(effect.badLossPpm),
-          between: percent(effect.goodLossPpm),
-        },
-      };
     case 'delay':
-      return {
-        delay: writeDuration(effect.delayNs),
-        jitter: duration(effect.jitterNs),
-        distribution: effect.distribution === 'uniform' ? undefined : effect.distribution,
-        correlation: effect.correlationPpm === 0 ? undefined : percent(effect.correlationPpm),
-      };
     case 'duplicate':
-      return { ...share('duplicate'), after: duration(effect.delayNs) };
     case 'reorder':
-      return { ...share('reorder'), by: writeDuration(effect.delayNs) };
     case 'corrupt':
-      return { ...share('corrupt'), bytes: effect.bytes };
     case 'bandwidth':
-      return { bandwidth: `${effect.bitsPerSecond}bit`, queue: effect.queue };
     case 'mtu':
-      return { mtu: effect.mtu, icmp: effect.answers };
+      return trafficEffectOf(effect, chancePpm);
     case 'dns':
       return {
         dns:
@@ -124,6 +104,66 @@ function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
         'after-file-calls': effect.calls,
       };
     case 'stream':
+    case 'start-order':
+    case 'slow':
+    case 'slow-start':
+    case 'disk':
+      return programEffectOf(effect);
+    case 'outside':
+      return { outside: effect.failure, about: effect.service, by: duration(effect.delayNs), from: undefined };
+    case 'link-down':
+      return { 'link-down': effect.link };
+    case 'neighbour-limit':
+      return { neighbours: effect.rows };
+    case 'ports-taken':
+      return { exhaust: 'ports' };
+    case 'addresses-taken':
+      return { exhaust: 'addresses', network: effect.network };
+  }
+}
+
+function trafficEffectOf(
+  effect: Effect<'loss' | 'reset' | 'burst-loss' | 'delay' | 'duplicate' | 'reorder' | 'corrupt' | 'bandwidth' | 'mtu'>,
+  chancePpm: number,
+): Written {
+  const share = (key: string): Written => ({ [key]: percent(chancePpm), chance: undefined });
+  switch (effect.kind) {
+    case 'loss':
+      return share('loss');
+    case 'reset':
+      return { reject: 'all' };
+    case 'burst-loss':
+      return {
+        bursts: {
+          begin: percent(effect.beginPpm),
+          end: percent(effect.endPpm),
+          lost: percent(effect.badLossPpm),
+          between: percent(effect.goodLossPpm),
+        },
+      };
+    case 'delay':
+      return {
+        delay: writeDuration(effect.delayNs),
+        jitter: duration(effect.jitterNs),
+        distribution: effect.distribution === 'uniform' ? undefined : effect.distribution,
+        correlation: effect.correlationPpm === 0 ? undefined : percent(effect.correlationPpm),
+      };
+    case 'duplicate':
+      return { ...share('duplicate'), after: duration(effect.delayNs) };
+    case 'reorder':
+      return { ...share('reorder'), by: writeDuration(effect.delayNs) };
+    case 'corrupt':
+      return { ...share('corrupt'), bytes: effect.bytes };
+    case 'bandwidth':
+      return { bandwidth: `${effect.bitsPerSecond}bit`, queue: effect.queue };
+    case 'mtu':
+      return { mtu: effect.mtu, icmp: effect.answers };
+  }
+}
+
+function programEffectOf(effect: Effect<'stream' | 'start-order' | 'slow' | 'slow-start' | 'disk'>): Written {
+  switch (effect.kind) {
+    case 'stream':
       return {
         [effect.action]: effect.action === 'join' ? writeDuration(effect.amount) : effect.amount,
         container: effect.container,
@@ -141,15 +181,5 @@ function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
         container: effect.container,
         by: effect.mode === 'slow' ? writeDuration(effect.delayNs) : undefined,
       };
-    case 'outside':
-      return { outside: effect.failure, about: effect.service, by: duration(effect.delayNs), from: undefined };
-    case 'link-down':
-      return { 'link-down': effect.link };
-    case 'neighbour-limit':
-      return { neighbours: effect.rows };
-    case 'ports-taken':
-      return { exhaust: 'ports' };
-    case 'addresses-taken':
-      return { exhaust: 'addresses', network: effect.network };
   }
 }

@@ -25,32 +25,7 @@ export function newsOf(session: SessionHandle): Listener {
   };
 
   return {
-    headers: (stream, category, flags, fields) => {
-      const handle = (stream.handle as StreamHandle | undefined) ?? new StreamHandle(session, stream, 0);
-      if (handle.isDestroyed) return;
-      http2.tell(
-        'headers',
-        session,
-        handle,
-        stream.id,
-        category,
-        flags,
-        realm.array(fields.flatMap(([name, value]) => [name, value])),
-        realm.array(fields.filter(([, , isSensitive]) => isSensitive).map(([name]) => name)),
-      );
-    },
-    data: (stream, bytes) => (stream.handle as StreamHandle).receive(bytes),
-    ended: (stream) => (stream.handle as StreamHandle).receiveEnd(),
-    closed: (stream, code) => {
-      const handle = stream.handle as StreamHandle | undefined;
-      if (handle === undefined || handle.isDestroyed) return;
-      // The library has not heard of it.
-      if (http2.tell('close', handle, code) === false) handle.destroy();
-    },
-    wantsTrailers: (stream) => {
-      const handle = stream.handle as StreamHandle;
-      if (!handle.isDestroyed) http2.tell('trailers', handle);
-    },
+    ...streamNewsOf(session),
     settings: (entries) => {
       for (const [id, value] of entries) if (session.others.has(id)) session.others.set(id, value);
       (session.fields as unknown as Uint8Array)[field]! &= ~bit('kSessionRemoteSettingsIsUpToDate');
@@ -77,6 +52,41 @@ export function newsOf(session: SessionHandle): Listener {
     },
     failed: ({ failure, nodeCode, code }) => {
       if (code !== ErrorCode.NO_ERROR) http2.tell('error', session, failure, nodeCode ?? null);
+    },
+  };
+}
+
+function streamNewsOf(
+  session: SessionHandle,
+): Pick<Listener, 'headers' | 'data' | 'ended' | 'closed' | 'wantsTrailers'> {
+  const { http2 } = session;
+  const { realm } = http2.node;
+  return {
+    headers: (stream, category, flags, fields) => {
+      const handle = (stream.handle as StreamHandle | undefined) ?? new StreamHandle(session, stream, 0);
+      if (handle.isDestroyed) return;
+      http2.tell(
+        'headers',
+        session,
+        handle,
+        stream.id,
+        category,
+        flags,
+        realm.array(fields.flatMap(([name, value]) => [name, value])),
+        realm.array(fields.filter(([, , isSensitive]) => isSensitive).map(([name]) => name)),
+      );
+    },
+    data: (stream, bytes) => (stream.handle as StreamHandle).receive(bytes),
+    ended: (stream) => (stream.handle as StreamHandle).receiveEnd(),
+    closed: (stream, code) => {
+      const handle = stream.handle as StreamHandle | undefined;
+      if (handle === undefined || handle.isDestroyed) return;
+      // The library has not heard of it.
+      if (http2.tell('close', handle, code) === false) handle.destroy();
+    },
+    wantsTrailers: (stream) => {
+      const handle = stream.handle as StreamHandle;
+      if (!handle.isDestroyed) http2.tell('trailers', handle);
     },
   };
 }

@@ -89,7 +89,12 @@ export function mountable(FS: EmscriptenFs, data: DataFolder): { mount(): FsNode
     },
     readdir: ({ entry }: DataNode) => ['.', '..', ...(entry as Folder).entries.keys()],
   };
-  const streams = {
+  const streams = streamOperations(data, fail);
+  return { mount: () => nodeOf(null, '/', data.root) };
+}
+
+function streamOperations(data: DataFolder, fail: (errno: number) => never) {
+  return {
     read(
       { node: { entry } }: DataStream,
       buffer: Uint8Array,
@@ -119,5 +124,4 @@ export function mountable(FS: EmscriptenFs, data: DataFolder): { mount(): FsNode
       return from + offset < 0 ? fail(EINVAL) : from + offset;
     },
   };
-  return { mount: () => nodeOf(null, '/', data.root) };
 }

@@ -50,13 +50,7 @@ export function scenarioText(
     '# netreel run netreel.yaml        runs the project without faults',
     '# netreel drill                   tries each service against each fault',
     '# netreel explore netreel.yaml    searches combinations of faults',
-    `name: ${flow(keys.name)}`,
-    `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
-    `engine: ${keys.engine}`,
-    `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
-    `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
-    `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
-    `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
+    ...labLines(keys),
     ...(keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:']),
     ...Object.entries(keys.settings).map(([key, value]) => `  ${key}: ${flow(value)}`),
     ...(publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`]),
@@ -107,6 +101,16 @@ export function scenarioText(
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
+
+const labLines = (keys: LabKeys): string[] => [
+  `name: ${flow(keys.name)}`,
+  `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
+  `engine: ${keys.engine}`,
+  `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
+  `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
+  `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
+  `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
+];
 
 function stepLines(comment: string, steps: readonly object[]): string[] {
   if (steps.length === 0) return [];

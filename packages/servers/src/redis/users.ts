@@ -25,7 +25,6 @@ export class User {
   /** Applies one rule, such as `+get` or `~cache:*`. */
   follow(rule: string): void {
     const wrong = (why: string): never => refuse(`ERR Error in ACL SETUSER modifier '${rule}': ${why}`);
-    const rest = rule.slice(1);
     switch (rule.toLowerCase()) {
       case 'on':
         this.isOn = true;
@@ -66,7 +65,14 @@ export class User {
       case 'reset':
         for (const each of ['off', 'resetpass', 'resetkeys', 'resetchannels', '-@all']) this.follow(each);
         return;
+      default:
+        this.followPrefixed(rule, wrong);
     }
+  }
+
+  /** A rule whose first character says what the rest is. */
+  private followPrefixed(rule: string, wrong: (why: string) => never): void {
+    const rest = rule.slice(1);
     switch (rule[0]) {
       case '>':
         this.passwords.add(hashed(rest));
@@ -91,9 +97,8 @@ export class User {
         this.keyPatterns =
           this.keyPatterns.includes('*') && rest !== '*'
             ? wrong(
-                'Adding a pattern after the * '
-                  + "pattern (or the 'allkeys' flag) is not valid and does not have any effect. Try 'resetkeys' to start with an "
-                  + 'empty list of patterns',
+                "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not have any "
+                  + "effect. Try 'resetkeys' to start with an empty list of patterns",
               )
             : [...this.keyPatterns, rest];
         return;

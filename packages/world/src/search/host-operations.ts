@@ -44,9 +44,8 @@ function deployment(stream: RandomStream, driver: string, scope: Scope): readonl
     ...Array.from({ length: 1 + stream.below(4) }, (): Typed => [
       pause(stream, 4),
       driver === 'bridge' || stream.chance(1, 2) ? home : pick(stream, hosts),
-      `docker run -d --name ${freshName(stream, 'box')} ${pick(stream, ['', '--restart always '])}--network ${name} ${idle(
-        scope,
-      )}`,
+      `docker run -d --name ${freshName(stream, 'box')} ${pick(stream, ['', '--restart always '])}`
+        + `--network ${name} ${idle(scope)}`,
     ]),
   ];
 }

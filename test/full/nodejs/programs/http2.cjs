@@ -45,20 +45,21 @@ function answer(stream, headers) {
   );
 }
 
+const told = (stream, ...events) =>
+  new Promise((done) => {
+    const all = [];
+    for (const event of events) {
+      stream.on(event, (headers) => all.push([event, headers[':status'] ?? headers['x-sum']]));
+    }
+    stream.on('close', () => done(all)).resume();
+  });
+
 async function main() {
   const server = http2.createServer({ settings: { maxConcurrentStreams: 20, initialWindowSize: 1000 } });
   server.on('stream', answer);
   const client = http2.connect(`http://127.0.0.1:${await listen(server)}`);
   client.on('error', (error) => console.log('the client saw', error.code));
   const get = (path, headers) => client.request({ ':path': path, ...headers });
-  const told = (stream, ...events) =>
-    new Promise((done) => {
-      const all = [];
-      for (const event of events) {
-        stream.on(event, (headers) => all.push([event, headers[':status'] ?? headers['x-sum']]));
-      }
-      stream.on('close', () => done(all)).resume();
-    });
   await report({
     'settings of the server': () =>
       new Promise((done) => {

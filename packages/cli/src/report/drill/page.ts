@@ -64,9 +64,8 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
 <h1>${text(name)}</h1>
 <p class="verdict ${verdictToneOf(report) === 'unknown' ? 'unknown' : report.verdict}">${verdict}</p>
 ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p>`}
-<p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${writeDuration(
-      lastingNs,
-    )}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
+<p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted \
+${writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
 </header>
 <main>
 ${matrix(report, first)}

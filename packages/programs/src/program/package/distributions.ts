@@ -88,8 +88,8 @@ export function obstacleToPython(sys: Sys, argv: readonly string[]): string | un
   );
   return missing.length === 0
     ? undefined
-    : `${missing.join(', ').replace(UNKNOWN_PACKAGES, 'the packages')} could not `
-        + 'be installed (run pip install --target FOLDER on your machine, and share the folder; no native module loads)';
+    : `${missing.join(', ').replace(UNKNOWN_PACKAGES, 'the packages')} could not be installed `
+        + '(run pip install --target FOLDER on your machine, and share the folder; no native module loads)';
 }
 
 /** Packages that fall back on Python code where their native modules do not load. */

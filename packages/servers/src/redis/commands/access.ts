@@ -6,6 +6,7 @@ import { integer } from '../numbers.js';
 import { Refusal, refuse } from '../refusal.js';
 import { OK, Pairs } from '../reply.js';
 import { commandNames, specificationOf } from '../specification.js';
+import type { User } from '../users.js';
 
 const acl: Run = (session, words) => {
   const {
@@ -35,20 +36,7 @@ const acl: Run = (session, words) => {
     case 'getuser': {
       const user = users.all.get(name);
       if (user === undefined) return null;
-      return new Pairs([
-        'flags',
-        user.flags,
-        'passwords',
-        [...user.passwords],
-        'commands',
-        user.commandRules,
-        'keys',
-        user.keyPatterns.map((each) => `~${each}`).join(' '),
-        'channels',
-        user.channelPatterns.map((each) => `&${each}`).join(' '),
-        'selectors',
-        [],
-      ]);
+      return describeUser(user);
     }
     case 'cat': {
       const all = commandNames().flatMap((each) => [
@@ -80,12 +68,27 @@ const acl: Run = (session, words) => {
       return name.toUpperCase() === 'RESET' ? OK : [];
     default:
       return refuse(
-        'ERR This Redis instance is not configured to use an ACL file. You may want to specify '
-          + 'users via '
-          + 'the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file set) in '
-          + 'order to store users in the Redis configuration.',
+        'ERR This Redis instance is not configured to use an ACL file. You may want to specify users via '
+          + 'the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis configuration '
+          + 'file set) in order to store users in the Redis configuration.',
       );
   }
 };
+
+const describeUser = (user: User): Pairs =>
+  new Pairs([
+    'flags',
+    user.flags,
+    'passwords',
+    [...user.passwords],
+    'commands',
+    user.commandRules,
+    'keys',
+    user.keyPatterns.map((each) => `~${each}`).join(' '),
+    'channels',
+    user.channelPatterns.map((each) => `&${each}`).join(' '),
+    'selectors',
+    [],
+  ]);
 
 export const access: Commands = { acl };

@@ -116,11 +116,9 @@ const xreadgroup: Run = (session, words) => {
     groupAt(key);
     if (ids[place] === '$')
       refuse(
-        'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the '
-          + 'history '
-          + 'of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return '
-          + 'an '
-          + 'empty result set.',
+        'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this '
+          + 'consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just '
+          + 'return an empty result set.',
       );
     return ids[place] === '>' ? undefined : readId(ids[place]!, 0);
   });

@@ -23,13 +23,6 @@ export interface ScriptCalls {
 }
 
 export function redisLibrary(server: RedisServer, machine: Machine, { call, protocol, register }: ScriptCalls): Table {
-  const wordsOf = (values: readonly Value[]): Words | Refusal => {
-    if (values.length === 0) return new Refusal('ERR Please specify at least one argument for this redis lib call');
-    if (values.some((value) => typeof value !== 'string' && typeof value !== 'number')) {
-      return new Refusal('ERR Lua redis lib command arguments must be strings or integers');
-    }
-    return values.map((value) => toText(value as string | number));
-  };
   const answered = (values: readonly Value[], isProtected: boolean): readonly Value[] => {
     machine.work(10);
     const words = wordsOf(values);
@@ -92,4 +85,12 @@ export function redisLibrary(server: RedisServer, machine: Machine, { call, prot
     ['REDIS_VERSION', server.version],
     ['REDIS_VERSION_NUM', server.version.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)],
   ]);
+}
+
+function wordsOf(values: readonly Value[]): Words | Refusal {
+  if (values.length === 0) return new Refusal('ERR Please specify at least one argument for this redis lib call');
+  if (values.some((value) => typeof value !== 'string' && typeof value !== 'number')) {
+    return new Refusal('ERR Lua redis lib command arguments must be strings or integers');
+  }
+  return values.map((value) => toText(value as string | number));
 }
