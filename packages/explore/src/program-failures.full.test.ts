@@ -203,7 +203,7 @@ describe('no-crashes', () => {
 
   it('accepts a program that comes back long after the fault', () => {
     const script =
-      'test -e /ran || { touch /ran; sleep 30; exit 1; }; ' + 'test $(date +%M%S) -ge 0050 && sleep 999; exit 1';
+      'test -e /ran || { touch /ran; sleep 30; exit 1; }; test $(date +%M%S) -ge 0050 && sleep 999; exit 1';
     expect(withDatabase(script, [{ at: '30s', fault: { kill: 'db' } }, { wait: '35s' }]).failures).toEqual([]);
   });
 

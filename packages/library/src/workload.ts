@@ -116,7 +116,7 @@ export async function runWorkload(lab: WorkloadLab, options: WorkloadOptions): P
   if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {
     throw new UserError(
       EXIT.wrong,
-      'workload: functions run in the test, so all operations must be functions, and ' + 'from has no place',
+      'workload: functions run in the test, so all operations must be functions, and from has no place',
     );
   }
   const history = functions.size > 0 ? await runInTest(lab, plan, functions) : await runInLab(lab, plan, command, from);

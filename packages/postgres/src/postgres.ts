@@ -101,7 +101,7 @@ main(process.argv.slice(2)).catch((error: NodeJS.ErrnoException) => {
     log(
       process.pid,
       'HINT',
-      'Is another postmaster already running on this port? ' + 'If not, wait a few seconds and retry.',
+      'Is another postmaster already running on this port? If not, wait a few seconds and retry.',
     );
   }
   log(process.pid, 'FATAL', error.code === 'EADDRINUSE' ? 'could not create any TCP/IP sockets' : error.message);

@@ -61,7 +61,7 @@ describeWith('nats', 'a NATS server', () => {
     const at = await server([]);
     expect(await refusal(`nats://127.0.0.1:1, ${at('')}`)).toBe('let in');
     expect(await refusal(`nats://127.0.0.1:1 127.0.0.1:2`)).toBe(
-      'no answer from NATS at nats://127.0.0.1:1, ' + 'nats://127.0.0.1:2: CONNECTION_REFUSED',
+      'no answer from NATS at nats://127.0.0.1:1, nats://127.0.0.1:2: CONNECTION_REFUSED',
     );
   });
 

@@ -72,7 +72,7 @@ describe('the address of a Redis', () => {
     ['redis://ann:secret@host/mine', 'the database of a Redis is a number: redis://HOST:PORT/1'],
     [
       'redis://a,rediss://:secret@b',
-      'redis://a:6379 and rediss://b:6379 differ: ' + 'several addresses need one scheme and one database',
+      'redis://a:6379 and rediss://b:6379 differ: several addresses need one scheme and one database',
     ],
   ])('%j is none, and no password is repeated', (text, message) => {
     expect(() => redisAddress(text)).toThrow(new WrongAddress(message));

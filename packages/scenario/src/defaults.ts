@@ -38,7 +38,7 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'runtime-start-delay': 'The start of a container takes 250ms on every network, not only on overlays',
   'task-stop-delay':
     "A swarm's task gets its stop signal 2s after it has left the load balancers, " + 'also under engine 20.10',
-  'ext4-journal': 'A power loss treats all files of a host as one ext4 does, ' + 'not each volume as a disk of its own',
+  'ext4-journal': 'A power loss treats all files of a host as one ext4 does, not each volume as a disk of its own',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, {

@@ -72,7 +72,7 @@ export const FAULT_SELECTORS = {
   'port': z
     .union([port.transform((one) => [one]), z.array(port).min(1)], 'a port is a number from 1 to 65535')
     .describe(
-      'Source or destination port: 2377 managers, 7946 gossip, 4789 VXLAN, 6783 Weave, 2379 flannel and ' + 'Cilium',
+      'Source or destination port: 2377 managers, 7946 gossip, 4789 VXLAN, 6783 Weave, 2379 flannel and Cilium',
     ),
   'address': subnets.describe('Source or destination address or subnet, also inside tunnels'),
   'network': names.describe('Traffic on these Docker networks, and control messages about them'),

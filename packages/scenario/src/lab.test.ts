@@ -17,7 +17,7 @@ it('numbers 244 hosts in each default subnet', () => {
 it('assigns only addresses that the file does not use', () => {
   expect(
     addresses(
-      'underlay: { subnet: 10.1.0.0/16 }\nhosts: { a: ~, b: { address: 10.1.0.11 }, ' + 'c: { address: 10.1.0.1 } }',
+      'underlay: { subnet: 10.1.0.0/16 }\nhosts: { a: ~, b: { address: 10.1.0.11 }, c: { address: 10.1.0.1 } }',
     ),
   ).toEqual({ a: '10.1.0.12', b: '10.1.0.11', c: '10.1.0.1', router: '10.1.0.2', overlay: '10.1.0.3' });
 });

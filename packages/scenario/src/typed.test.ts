@@ -132,7 +132,7 @@ describe('a mistake is told in the words of the file', () => {
     [
       'a key that stands twice',
       'hosts: 1\nhosts: 2\n',
-      'F:2:1: the key hosts occurs twice in this mapping; the first one is ' + 'in line 1',
+      'F:2:1: the key hosts occurs twice in this mapping; the first one is in line 1',
     ],
     ['a missing key', 'name: x\n', 'F:1:1: hosts is missing'],
     ['steps as a mapping', 'hosts: 1\nsteps:\n  host1: date\n', 'F:3:3: steps are a list: put a dash before'],

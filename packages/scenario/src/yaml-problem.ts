@@ -163,9 +163,7 @@ function openingOf(quote: string, text: string): number {
 function inOwnWords({ code, message }: YAMLParseError): string {
   switch (code) {
     case 'BLOCK_AS_IMPLICIT_KEY':
-      return (
-        'the next line is indented, so it belongs to this value; the keys of one ' + 'mapping begin at the same column'
-      );
+      return 'the next line is indented, so it belongs to this value; the keys of one mapping begin at the same column';
     case 'MULTILINE_IMPLICIT_KEY':
       return 'expected KEY: VALUE; this line has no colon followed by a space';
     case 'BAD_INDENT':
@@ -184,9 +182,7 @@ function inOwnWords({ code, message }: YAMLParseError): string {
         return `a text that began with ${message.includes('"') ? '"' : "'"} lacks its ` + 'closing quote';
       if (/map keys need/.test(message)) return 'expected KEY: VALUE; this line has no colon followed by a space';
       if (/- indicator/.test(message))
-        return (
-          'this line has no dash, and does not begin below the first letter of ' + 'the item that it would belong to'
-        );
+        return 'this line has no dash, and does not begin below the first letter of the item that it would belong to';
       break;
     default:
   }

@@ -158,7 +158,7 @@ describe("the daemon's IPv6", () => {
 describe('a daemon that starts', () => {
   const RULES = 'iptables -S; iptables -t nat -S; iptables -t raw -S';
   const SET_UP =
-    'docker network create -o com.docker.network.bridge.name=app0 app;' + 'docker run -d --network app -p 80:80 nginx';
+    'docker network create -o com.docker.network.bridge.name=app0 app;docker run -d --network app -p 80:80 nginx';
 
   it("writes flushed rules and deleted chains anew, and keeps the user's", () => {
     const { shell, kernel } = hosts('28', { liveRestore: true });

@@ -51,7 +51,7 @@ export const notes = {
     'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '
     + '5 s, and looks after a pool every second',
   'PostgreSQL':
-    'until it takes connections: the first one in a process, and a further one; then INSERTs of one ' + 'session',
+    'until it takes connections: the first one in a process, and a further one; then INSERTs of one session',
 };
 
 const cpuMs = async (work) => (await measureAsync(work)).cpuUs / 1000;

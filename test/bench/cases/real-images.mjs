@@ -20,7 +20,7 @@ const MEMBERS = [1, 2, 3];
 const MEMBER_NAMES = MEMBERS.map((member) => `etcd${member}`);
 const RUN = 'docker run -d --network net';
 const PAGE =
-  'exec 3<>/dev/tcp/localhost/80 && ' + 'printf "GET /wp-admin/install.php HTTP/1.0\\r\\nHost: web\\r\\n\\r\\n" >&3';
+  'exec 3<>/dev/tcp/localhost/80 && printf "GET /wp-admin/install.php HTTP/1.0\\r\\nHost: web\\r\\n\\r\\n" >&3';
 const retried = (line) => `for try in $(seq 120); do ${line} && exit; sleep 1; done; exit 1`;
 const WORDPRESS = [
   'docker network create net',

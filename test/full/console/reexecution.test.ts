@@ -87,7 +87,7 @@ const hasServers = findServer('redis') !== undefined && findServer('nats') !== u
 if (!hasServers) process.stderr.write('no redis-server or nats-server: a lab over processes is skipped\n');
 
 it.each(['embedded', ...(hasServers ? ['processes'] : [])])(
-  'shows live losses, and packets from before anybody ' + 'looked, in mode %s',
+  'shows live losses, and packets from before anybody looked, in mode %s',
   async (mode) => {
     const address = new URL(/http:\S+/.exec((await call('up', FILE, '--mode', mode, '--detach')).stdout)![0]);
     try {

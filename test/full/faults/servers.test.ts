@@ -5,7 +5,7 @@ import { FaultLab } from './lab.js';
 const FILES = {
   'nats-always.conf': 'jetstream { store_dir: "/data", sync_interval: always }',
   'mosquitto.conf':
-    'listener 1883\nallow_anonymous true\n' + 'persistence true\nautosave_interval 1\nautosave_on_changes true',
+    'listener 1883\nallow_anonymous true\npersistence true\nautosave_interval 1\nautosave_on_changes true',
   'nats.js': `const [subject, body] = process.argv.slice(2);
     const socket = require('net').connect(4222, '172.17.0.2');
     socket.write(\`CONNECT {}\\r\\nSUB in 1\\r\\nPUB \${subject} in \${body.length}\\r\\n\${body}\\r\\n\`);

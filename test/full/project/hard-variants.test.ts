@@ -164,7 +164,7 @@ test('a remedy that did not help is not advised', async () => {
   const command = [
     'sh',
     '-c',
-    'if [ -f /mark ]; then echo "error: /run/a.pid exists"; ' + 'else touch /mark index.html; httpd; fi; sleep 1d',
+    'if [ -f /mark ]; then echo "error: /run/a.pid exists"; else touch /mark index.html; httpd; fi; sleep 1d',
   ];
   const services = { web: { image: 'busybox', restart: 'always', ports: ['8080:80'], command } };
   const { findings } = await drill({ services }, ['web'], 'kill');

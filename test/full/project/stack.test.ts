@@ -72,7 +72,7 @@ test('the example has its findings, and a cell has one history over NATS and Red
   );
   await folder.netreel('init --images simulated');
   const { cells, findings } = jsonOf(
-    await folder.netreel('drill --fault kill,redeploy,lost --record none --json ' + '--html drill.html'),
+    await folder.netreel('drill --fault kill,redeploy,lost --record none --json --html drill.html'),
   );
   expect(findings).toMatchObject([
     { rule: 'moved-from-volume', service: 'redis', trial: { uncovered: [{ rule: 'nowhere-to-go' }] } },

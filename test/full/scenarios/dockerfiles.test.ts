@@ -31,7 +31,7 @@ const FILES = {
   'pyproject.toml': '[project]\ndependencies = [\n  "greeter[loud]>=1", # the only one\n]\n',
   'packages/greeter.py': 'from a_word import WORD\ndef main(): print(WORD)',
   'packages/greeter-1.0.dist-info/METADATA':
-    'Name: greeter\nVersion: 1.0\nRequires-Dist: the.word>=2\n' + 'Requires-Dist: pytest; extra == "test"\n',
+    'Name: greeter\nVersion: 1.0\nRequires-Dist: the.word>=2\nRequires-Dist: pytest; extra == "test"\n',
   'packages/greeter-1.0.dist-info/entry_points.txt': '[console_scripts]\ngreet = greeter:main\n',
   'packages/a_word/__init__.py': 'WORD = "hello"',
   'packages/the_word-2.dist-info/METADATA': 'Name: the.word\nVersion: 2\n',

@@ -58,7 +58,7 @@ test.each([
 
 test('a power loss takes only what was neither synced nor closed', async () => {
   const program =
-    'fs.writeFileSync("closed", "a"); fs.writeSync(fs.openSync("open", "w"), "b"); ' + 'setTimeout(() => {}, 1e5)';
+    'fs.writeFileSync("closed", "a"); fs.writeSync(fs.openSync("open", "w"), "b"); setTimeout(() => {}, 1e5)';
   expect(
     await outputOf(
       { ...DECLARED, disk: { unsynced: 'lost' } },

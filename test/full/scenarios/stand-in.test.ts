@@ -108,7 +108,7 @@ docker build -t built /b >/dev/null && id=$(docker run -d ${options} built) && s
     ['packages of Python', 'FROM python:3.8-slim\nRUN useradd app\nRUN pip install flask\nUSER app\nCMD python a.py'],
     [
       'packages of Node.js',
-      'FROM node:18 AS b\nRUN npm i next\nFROM node:18\nCOPY --from=b /opt /a\n' + 'CMD node -r next -e 0',
+      'FROM node:18 AS b\nRUN npm i next\nFROM node:18\nCOPY --from=b /opt /a\nCMD node -r next -e 0',
     ],
     ['packages by a script', 'FROM node:18\nRUN echo "np""m i x; true" > s\nRUN sh s\nCMD node -e "require(\'x\')"'],
     ['a download', 'FROM alpine:3.20\nADD https://example.com/app /app\nCMD /app'],

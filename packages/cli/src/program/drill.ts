@@ -30,10 +30,7 @@ export function addDrill(program: Command, context: CommandContext): void {
     .argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
     .description('try each service against each fault under steady requests, and show what recovers')
     .addOption(
-      names(
-        '--service',
-        'only these rows, such as services, containers or hosts ' + '(default: explore.targets, else all)',
-      ),
+      names('--service', 'only these rows, such as services, containers or hosts (default: explore.targets, else all)'),
     )
     .addOption(names('--exclude', 'leave these rows out'))
     .addOption(
@@ -62,7 +59,7 @@ export function addDrill(program: Command, context: CommandContext): void {
     .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
     .option(
       '--run-time <duration>',
-      'wall-clock limit of one run (default: 40 times the run without faults, and at ' + 'least 2m)',
+      'wall-clock limit of one run (default: 40 times the run without faults, and at least 2m)',
       seconds,
     )
     .addOption(

@@ -9,7 +9,7 @@ export function addImages(program: Command, context: CommandContext): void {
   const image = program.command('image').description('keep real images for labs with `images: real`');
   image
     .command('load')
-    .argument('<file...>', 'what docker save, podman save or buildx wrote, or an OCI folder; ' + '- is standard input')
+    .argument('<file...>', 'what docker save, podman save or buildx wrote, or an OCI folder; - is standard input')
     .description('add the images of an archive to the image store')
     .option('-t, --tag <name>', "the name for the archive's only image")
     .action(async (files: string[], options: { tag?: string }) =>

@@ -22,7 +22,7 @@ export function statusOfFlaw(method: string, path: string): number {
 const STARTS = /^\/containers\/.+\/start$/;
 const START_BYTES_MAX = 7;
 const START_REFUSAL =
-  'starting container with non-empty request body was deprecated since API v1.22 and removed in ' + 'v1.24';
+  'starting container with non-empty request body was deprecated since API v1.22 and removed in v1.24';
 
 /** The document that the text of a body holds; null for routes that read none. */
 export function documentOf(

@@ -61,7 +61,7 @@ const HONOURED_OPTIONS = [
 ].map((name) => NETWORK + name);
 /** Options whose value is what a lab does anyway. */
 const USUAL_OPTION = new RegExp(
-  '\\.(gateway_mode_ipv4=nat|enable_ipv4=true|(enable_ipv6|inhibit_ipv4|default_bridge)' + '=false)$',
+  '\\.(gateway_mode_ipv4=nat|enable_ipv4=true|(enable_ipv6|inhibit_ipv4|default_bridge)=false)$',
 );
 
 /** The table. */
@@ -74,7 +74,7 @@ export const SETTINGS: readonly Setting[] = [
   {
     members: members(
       'ContainerResources',
-      'BlkioDeviceReadBps BlkioDeviceWriteBps BlkioDeviceReadIOps ' + 'BlkioDeviceWriteIOps',
+      'BlkioDeviceReadBps BlkioDeviceWriteBps BlkioDeviceReadIOps BlkioDeviceWriteIOps',
     ),
     name: 'the limit of disk speed',
   },

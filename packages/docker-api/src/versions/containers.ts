@@ -97,7 +97,7 @@ function refuseExitCodes(request: ApiRequest): ReturnType<Asking> {
 }
 
 const MAC_WARNING =
-  'The container-wide MacAddress field is now deprecated. It should be specified in ' + 'EndpointsConfig instead.';
+  'The container-wide MacAddress field is now deprecated. It should be specified in EndpointsConfig instead.';
 
 export const CONTAINER_CHANGES: readonly Change[] = [
   { since: '1.44', routes: CREATE, by: 'engine', asked: { before: withHostFromTop } },

@@ -13,7 +13,7 @@ import { findNetwork, isUserDefined } from './lookup.js';
 const NO_ADDRESSES = 'user specified IP address is supported on user defined networks only';
 const NO_ALIASES = 'network-scoped alias is supported only for containers in user defined networks';
 const NO_SUBNETS =
-  'user specified IP address is supported only when connecting to networks with user configured ' + 'subnets';
+  'user specified IP address is supported only when connecting to networks with user configured subnets';
 
 /** The refusal at a connect or a start. */
 export function checkEndpoint(core: EngineCore, network: NetworkRow, config: EndpointConfig): Refusal | undefined {

@@ -25,7 +25,7 @@ const LIVE = '\ue000';
 const ESCAPED = '\ue001';
 
 /** An expansion that is always empty. */
-const NOTHING = '$' + '{_+}';
+const NOTHING = '${_+}';
 
 interface HereDocument {
   readonly delimiter: string;

@@ -37,7 +37,7 @@ describe('placement', () => {
     ['spreads replicas', 'a: {image: x}, b: {image: x, scale: 3}', 'a:1 b:231'],
     [
       'joins users of a volume',
-      'a: {image: x, volumes: [data:/v]}, b: {image: x}, ' + 'c: {image: x, scale: 2, volumes: [data:/v]}',
+      'a: {image: x, volumes: [data:/v]}, b: {image: x}, c: {image: x, scale: 2, volumes: [data:/v]}',
       'a:1 b:2 c:11',
     ],
     ['joins a namespace', 'a: {image: x}, b: {image: x, pid: "service:a"}', 'a:1 b:1'],

@@ -71,7 +71,7 @@ describe('redis-server', () => {
     lab.start('a', [
       'sh',
       '-c',
-      'printf "min-slaves-to-write 1\\nmin-replicas-max-lag 3\\n" > /redis.conf; ' + 'redis-server /redis.conf',
+      'printf "min-slaves-to-write 1\\nmin-replicas-max-lag 3\\n" > /redis.conf; redis-server /redis.conf',
     ]);
     lab.pass(SECOND);
     const write = (...words) => lab.run('a', ['redis-cli', ...words], {}, 0.1).stdout.trim();
@@ -91,7 +91,7 @@ describe('redis-server', () => {
     const [blocked, idle] = [connect('brpoplpush jobs active 0', 'ping'), connect()];
     expect(ask('replicaof', '127.0.0.1', '1')).toBe('OK');
     expect([blocked.read(), idle.read()]).toEqual([
-      '-UNBLOCKED force unblock from blocking operation, instance state ' + 'changed (master -> replica?)\r\n(closed)',
+      '-UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)\r\n(closed)',
       '',
     ]);
     expect(ask('replicaof', '127.0.0.1', '1')).toBe('OK Already connected to specified master');

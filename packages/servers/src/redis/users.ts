@@ -80,7 +80,7 @@ export class User {
         return;
       case '<':
         if (!this.passwords.delete(hashed(rest)))
-          wrong('The password you are trying to remove from the user ' + 'does ' + 'not exist');
+          wrong('The password you are trying to remove from the user does not exist');
         return;
       case '#':
         if (!/^[0-9a-f]{64}$/.test(rest))

@@ -28,7 +28,7 @@ import { listChains, listCommands } from './listing.js';
 const NAME_LENGTH_MAX = 28;
 const NO_RULE = plain('Bad rule (does a matching rule exist in that chain?).');
 const NOT_FOR_FILTERING = wrong(
-  '\nThe "nat" table is not intended for filtering, the use of DROP is therefore ' + 'inhibited.\n\n',
+  '\nThe "nat" table is not intended for filtering, the use of DROP is therefore inhibited.\n\n',
 );
 /** The built-in chains in which a target or an option means something, where that is not every one. */
 const PLACES: Readonly<Record<string, readonly string[]>> = {

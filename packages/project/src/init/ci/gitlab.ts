@@ -18,7 +18,7 @@ const DOCKER_VARIABLES = {
   DOCKER_TLS_VERIFY: '1',
 };
 const INSTALL_DOCKER =
-  'apt-get update && apt-get install -y --no-install-recommends ' + 'docker-cli docker-buildx docker-compose';
+  'apt-get update && apt-get install -y --no-install-recommends docker-cli docker-buildx docker-compose';
 /** What `docker login` writes. Docker and Netreel both read it. */
 const LOGIN = [
   'mkdir -p ~/.docker',

@@ -52,8 +52,7 @@ const acl: Run = (session, words) => {
       if (bits < 1 || bits > 4096)
         refuse(
           'ERR ACL GENPASS argument must be the number of bits for the output '
-            + 'password, a '
-            + 'positive number up to 4096',
+            + 'password, a positive number up to 4096',
         );
       return Array.from({ length: Math.ceil(bits / 4) }, () => port.below(16).toString(16)).join('');
     }

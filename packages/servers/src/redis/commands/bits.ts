@@ -126,7 +126,7 @@ interface Field {
 }
 
 const BAD_TYPE = new Refusal(
-  'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but ' + 'i64 is.',
+  'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.',
 );
 
 function fieldOf(type: string, place: string): Field {

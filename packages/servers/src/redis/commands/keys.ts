@@ -137,8 +137,7 @@ const object: Run = (session, [, action = '', key = '']) => {
     default:
       return refuse(
         'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note '
-          + 'that when '
-          + 'switching between policies at runtime LRU and LFU data will take some time to adjust.',
+          + 'that when switching between policies at runtime LRU and LFU data will take some time to adjust.',
       );
   }
 };

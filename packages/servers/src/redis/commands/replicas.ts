@@ -93,6 +93,6 @@ export const replicas: Commands = {
   asking: () => refuse('ERR This instance has cluster support disabled'),
   cluster: () => refuse('ERR This instance has cluster support disabled'),
   module: (_session, [, action = '']) =>
-    action.toLowerCase() === 'list' ? [] : refuse('ERR MODULE is not part of the ' + 'simulated redis-server'),
+    action.toLowerCase() === 'list' ? [] : refuse('ERR MODULE is not part of the simulated redis-server'),
   lolwut: ({ server }) => new Status(`Redis ver. ${server.version}`),
 };

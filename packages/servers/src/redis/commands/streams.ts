@@ -42,7 +42,7 @@ function limited(trimming: Trimming | Refusal | undefined, options: Options): Tr
   const limit = options.integer();
   if (limit < 0) refuse('ERR The LIMIT argument must be >= 0.');
   if (trimming === undefined)
-    return new Refusal('ERR syntax error, LIMIT cannot be used without specifying a trimming ' + 'strategy');
+    return new Refusal('ERR syntax error, LIMIT cannot be used without specifying a trimming strategy');
   if (!trimming.isApproximate) {
     return new Refusal('ERR syntax error, LIMIT cannot be used without the special ~ option');
   }
@@ -214,9 +214,7 @@ const xread: Run = (session, words) => {
   const after = keys.map((key, place) => {
     const stream = database.stream(key);
     if (ids[place] === '>')
-      refuse(
-        'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> ' + '<consumer> option.',
-      );
+      refuse('ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.');
     return ids[place] === '$' ? (stream?.lastId ?? FIRST_ID) : readId(ids[place]!, 0);
   });
   const read = (): Reply | undefined => {

@@ -29,7 +29,7 @@ const WATCH = { 32: 0xf_0001, 64: 0xb_0001 } as const;
 const ADDITION = /^(?:f0|64)?(?:4(.))?(?:01|29|8[13](?:[048][0-7]|[26a][89a-f])|ff[048].)/;
 /** Conditional jumps, moves and sets, ADC, SBB, rotations through the carry, and the rare rest. */
 const READS_FLAGS = new RegExp(
-  '^(?:[23]e|6[4-7]|f[023]|4.)*' + '(?:7.|0f[489]|0f38|1[0-58-d]|(?:8[013]|c[01]|d[0-3])[159d]|9f|f5|e[01]|d[ab][cd])',
+  '^(?:[23]e|6[4-7]|f[023]|4.)*(?:7.|0f[489]|0f38|1[0-58-d]|(?:8[013]|c[01]|d[0-3])[159d]|9f|f5|e[01]|d[ab][cd])',
 );
 /** ADD, OR, AND, SUB, XOR, CMP and TEST. */
 const SETS_FLAGS = /^(?:6[46]|f0|4.)*(?:[023][0-58-d]|8[01345]|a[89]|f[67][048c][0-7])/;
