@@ -10,4 +10,5 @@ export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { LOST_WRITE, findLostWrites } from './lost-writes.js';
 export type { Model } from './models.js';
-export { type ReadBackRecord, type ReadPage, type Reading, type SentWrite, judgeReadBack } from './read-back.js';
+export type { ReadBackRecord, ReadPage, Reading, SentWrite } from './read-back.js';
+export { judgeReadBack, provenWritesOf, withoutEchoes } from './read-back.js';

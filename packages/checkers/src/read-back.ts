@@ -22,7 +22,9 @@ export interface Reading {
   readonly at: number;
   /** 0 without an answer. */
   readonly status: number;
-  /** How often the page has the write's text. */
+  /** Why there was none, or why it says nothing about the write. */
+  readonly failure?: string;
+  /** How often the page has the write's marker. A file counts once. */
   readonly count: number;
   readonly content: number;
   /** A later round has not found the text any more. */
@@ -35,7 +37,17 @@ export interface ReadPage {
   readonly source: string;
   /** For the first write. */
   readonly path: string;
+  /** Absent for GET. */
+  readonly method?: string;
   readonly isList: boolean;
+  /** A link of a write that has uploaded a file. The one trait of such a file says that it equals the upload. */
+  readonly isFile?: true;
+  /** Of a list: the traits of the whole page. */
+  readonly content?: number;
+  /** How often the page repeats a marker that was never written. */
+  readonly echoes?: number;
+  /** It shows a write only to a client with the cookies that the write has set. */
+  readonly isFromCookies?: true;
   readonly readings: readonly Reading[];
 }
 
@@ -48,9 +60,31 @@ export interface ReadBackRecord {
   readonly contents: readonly (readonly string[])[];
 }
 
+/** The readings without the markers that the page only repeats from its request. */
+export const withoutEchoes = (readings: readonly Reading[], echoes = 0): readonly Reading[] =>
+  readings.map((each) => ({ ...each, count: Math.max(0, each.count - echoes) }));
+
+/**
+ * The acknowledged writes whose markers came back from the server. A page with only one of several markers proves
+ * nothing: each write may replace the last, or the text may be there by chance, as the name `web-1` is.
+ */
+export function provenWritesOf({ writes, pages }: ReadBackRecord): SentWrite[] {
+  const acknowledged = writes.filter(({ acknowledgedAt }) => acknowledgedAt !== undefined);
+  const proven = pages
+    .filter(({ isFromCookies, isFile }) => !isFromCookies && !isFile)
+    .flatMap(({ readings, echoes = 0 }) => {
+      const numbers = new Set(readings.filter(({ count }) => count > echoes).map(({ write }) => write));
+      const shown = acknowledged.filter(({ number }) => numbers.has(number));
+      return shown.length > 1 || acknowledged.length === 1 ? shown : [];
+    });
+  return [...new Set(proven)];
+}
+
 /** Each page that shows a write has to show all acknowledged ones, once. */
 export function judgeReadBack({ writes, pages, rounds }: ReadBackRecord): Anomaly | undefined {
-  const showing = pages.filter(({ readings }) => readings.some(({ count }) => count > 0));
+  const showing = pages
+    .map((page) => ({ ...page, readings: withoutEchoes(page.readings, page.echoes) }))
+    .filter(({ readings }) => readings.some(({ count }) => count > 0));
   if (showing.length === 0) {
     return {
       kind: 'no final read',

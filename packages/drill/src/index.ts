@@ -63,6 +63,7 @@ export {
   describeCoverage,
   nextStepLines,
   testsWrites,
+  uncheckedOf,
 } from './report/coverage.js';
 export { findingParts, markOf } from './report/finding-words.js';
 export {

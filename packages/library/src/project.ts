@@ -88,7 +88,7 @@ export interface DrillOutcome {
   readonly verdict: 'held' | 'failed';
   /** What ran for each service. */
   readonly images: readonly { readonly service: string; readonly image: string; readonly kind: string }[];
-  /** `state` is `written`, `read`, `not-reached` or `unknown`. */
+  /** `state` is `written`, `unchecked`, `read`, `not-reached` or `unknown`. */
   readonly coverage: readonly { readonly service: string; readonly state: string; readonly nextStep?: string }[];
   /** One for each cause, the worst first. `accepted` is the reason under the scenario's `drill.accept`. */
   readonly findings: readonly {

@@ -53,5 +53,5 @@ export { LATE } from './program/load/reasons.js';
 export type { ExchangePlan, ExchangeRecord } from './program/load/exchange.js';
 export { CookieJar } from './program/load/http/cookies.js';
 export { parseAddress } from './program/http/address.js';
-export { writingRequestOf } from './program/load/content/writes.js';
+export { writingRequestOf } from './program/load/content/markers.js';
 export { Awaited } from './program/load/clients/awaited.js';

@@ -28,10 +28,21 @@ export function canReadBack(workload: Workload): boolean {
   const requests = ([workload['requests'] ?? []].flat() as (string | Workload)[]).map((each) => {
     const { http, body, form, multipart, upload }: Workload = typeof each === 'string' ? { http: each } : each;
     const url = String(http).trim();
-    return { method: url.split(/\s/)[0]!, url, headers: {}, body: JSON.stringify([body, form, multipart, upload]) };
+    const [, method = '', target = '', inLine] = /^(\S*)\s*(\S*)\s*([^]+)?/.exec(url)!;
+    const content = body ?? form ?? multipart ?? upload ?? inLine;
+    return {
+      method,
+      url: target,
+      headers: {},
+      body: typeof content === 'string' ? content : JSON.stringify(content ?? ''),
+    };
   });
   return writingRequestOf(requests) !== undefined;
 }
+
+/** The workload as `init` tries it. It reads back for long enough that a worker can finish its writes. */
+export const withTrialReadBack = (workload: Workload): Workload =>
+  canReadBack(workload) ? { ...workload, 'read-back': { for: '6s', check: false } } : workload;
 
 export const isOff = (value: unknown): boolean => flag.safeParse(value).data === false;
 

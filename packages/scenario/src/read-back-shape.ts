@@ -6,7 +6,9 @@ import { requestsShape } from './request-shape.js';
 import { duration, flag } from './values.js';
 
 const longForm = z.strictObject({
-  requests: requestsShape.optional().describe('GET requests that show a write, beside the pages that are found'),
+  requests: requestsShape
+    .optional()
+    .describe('Requests that show a write and change nothing, beside the pages that are found'),
   for: duration
     .refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
     .default(30 * SECOND)

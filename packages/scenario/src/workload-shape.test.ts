@@ -13,7 +13,7 @@ it.each([
   [{ to: 'ws://a/', send: 'a' }, 'stream: { send: TEXT }'],
   [{ to: 'tcp://a:1', stream: {} }, 'stream belongs to HTTP'],
   [{ ...post({ headers: { Key: '$uuid' } }), 'read-back': true }, 'with $uuid or $id in its URL or body'],
-  [{ ...post({ body: '$id' }), 'read-back': { requests: 'DELETE /' } }, 'expected GET requests'],
+  [{ ...post({ body: '$id' }), 'read-back': { requests: 'DELETE /' } }, 'expected requests that read'],
   [{ ...post({ body: '$id' }), 'read-back': { requests: '/$who' } }, 'no earlier request saves $who'],
   [{ 'to': 'ws://a/', 'describe-answers': true }, 'belongs to HTTP without a stream'],
   [{ test: 'e2e' }, 'to does not belong to a workload with test'],

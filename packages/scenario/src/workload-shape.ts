@@ -219,8 +219,9 @@ function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPla
     throw mistake(['read-back'], 'read-back needs a POST, PUT or PATCH with $uuid or $id in its URL or body');
   }
   const reads = sessions.after(plan.requests, ['read-back', 'requests'], readBack.requests ?? []);
-  if (reads.some(({ method, ok, save }) => method !== 'GET' || ok.length + Object.keys(save).length > 0)) {
-    throw mistake(['read-back', 'requests'], 'expected GET requests without ok and save');
+  if (reads.some(({ method, ok, save, multipart, upload }) => ['PUT', 'PATCH', 'DELETE'].includes(method)
+    || ok.length + Object.keys(save).length > 0 || (multipart ?? upload))) {
+    throw mistake(['read-back', 'requests'], 'expected requests that read, without ok, save or files');
   }
   return { ...plan, readBack: { forNs: readBack.for, requests: reads } };
 }

@@ -1,6 +1,6 @@
 // netreel init: writes the scenario of a Compose project, and says what it has found.
 
-import { describeCoverage, testsWrites } from '@netreel/drill';
+import { describeCoverage, testsWrites, uncheckedOf } from '@netreel/drill';
 import { netreelLine } from '@netreel/lab';
 import {
   type InitResult,
@@ -58,7 +58,8 @@ export async function initCommand(
 
 function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
   const coverage = inspection === undefined ? [] : initCoverageOf(inspection);
-  const gap = coverage.length === 0 || testsWrites(coverage) ? '' : ' It tests no write.';
+  const lack = uncheckedOf(coverage).length > 0 ? ' It reads no write back.' : ' It tests no write.';
+  const gap = coverage.length === 0 || testsWrites(coverage) ? '' : lack;
   const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.${gap}`;
   const next = `${wrote} Next: ${netreelLine('drill')}`;
   if (inspection === undefined) {

@@ -1,7 +1,7 @@
 // Which writes a page has to show, and what it shows. The run without a fault tells paging and
 // expiry from a loss.
 
-import type { ReadBackRecord, ReadPage, Reading, SentWrite } from '@netreel/checkers';
+import { type ReadBackRecord, type ReadPage, type Reading, type SentWrite, withoutEchoes } from '@netreel/checkers';
 import type { SimTime } from '@netreel/sim';
 import { contentChange, sharedTraits } from './traits.js';
 
@@ -24,14 +24,16 @@ export interface UsualPage extends ReadPage {
 export function usualPagesOf({ writes, pages, contents }: ReadBackRecord): UsualPage[] {
   const acknowledged = new Set(writes.filter((each) => each.acknowledgedAt !== undefined).map(({ number }) => number));
   return pages.flatMap((page) => {
-    const readings = page.readings.filter(({ write }) => acknowledged.has(write)).sort((a, b) => a.write - b.write);
-    // The page of a job may tell its state without its text.
+    const readings = withoutEchoes(page.readings, page.echoes)
+      .filter(({ write }) => acknowledged.has(write))
+      .sort((a, b) => a.write - b.write);
+    // The page of a job may tell its state without its marker, and one with echoes by its other words.
     const isShown = ({ count, status, content }: Reading): boolean =>
       count > 0
       || (!page.isList
         && isSuccess(status)
-        && !page.source.startsWith('target')
-        && contents[content]!.some((each) => each.startsWith('.')));
+        && (page.echoes !== undefined
+          || (!page.source.startsWith('target') && contents[content]!.some((each) => each.startsWith('.')))));
     const marks = readings.map((each) => Number(isShown(each))).join('');
     const extent = !marks.includes('0')
       ? 'all'
@@ -63,41 +65,63 @@ export function misreadingsOf(usual: ReadBackRecord, now: ReadBackRecord, faultA
   const writes = new Map(now.writes.map((each) => [each.number, each]));
   return usualPagesOf(usual).flatMap((page) => {
     const { source, shown } = page;
-    const readings = now.pages.find((each) => each.source === source)?.readings ?? [];
+    const readings = withoutEchoes(now.pages.find((each) => each.source === source)?.readings ?? [], page.echoes);
+    if (isOtherPage(page, usual, now)) return [];
     const counts = shown.map(({ count }) => count);
     const [least, most] = [Math.min(...counts), Math.max(...counts)];
     const contents = shown.map(({ content }) => usual.contents[content]!);
     const [always, ever] = [sharedTraits(contents), [...new Set(contents)].flat()];
     return readings.flatMap(({ write, status, count, content }): Misreading[] => {
       const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
-        { write, source, kind, words: `GET ${pathOf(page, usual)} ${words}` },
+        { write, source, kind, words: `${requestOf(page, usual)} ${words}` },
       ];
-      if (isUnread(status, readings)) return [];
+      if (isUnread(page, status, readings)) return [];
       if (page.isList && count >= 2 * most) {
         return wrong('doubled', `shows it ${Math.floor(count / most)} times`);
       }
       if (!isSuccess(status) || (count === 0 && least > 0)) {
-        const words = isSuccess(status) ? 'lacks it' : `gives ${status || 'no answer'}`;
+        const words = isSuccess(status) ? (page.isFile ? 'gives no file' : 'lacks it') : `gives ${status}`;
         return isDue(page, writes.get(write)!, readings, faultAt) ? wrong('missing', words) : [];
       }
       const change = contentChange(always, ever, now.contents[content]!);
-      return change?.isLoss && page.extent === 'all' ? wrong('damaged', change.words) : [];
+      if (!change?.isLoss || page.extent !== 'all') return [];
+      return wrong('damaged', page.isFile ? 'differs from the uploaded file' : change.words);
     });
   });
 }
 
 /** Why some acknowledged writes could not be looked at on any page that usually shows them. */
 export function unreadReasonOf(usual: ReadBackRecord, now: ReadBackRecord): string | undefined {
-  const reasons = usualPagesOf(usual).map((page) => {
-    const readings = now.pages.find(({ source }) => source === page.source)?.readings ?? [];
-    const status = readings.length === 0 ? 0 : readings.find((each) => isUnread(each.status, readings))?.status;
-    return status === undefined ? undefined : `GET ${pathOf(page, usual)} gives ${status || 'no answer'}`;
-  });
+  const reasons = usualPagesOf(usual)
+    .filter(({ isFile }) => !isFile)
+    .map((page) => {
+      const readings = now.pages.find(({ source }) => source === page.source)?.readings ?? [];
+      const unread = readings.find(({ status }) => isUnread(page, status, readings));
+      const request = requestOf(page, usual);
+      if (unread?.failure !== undefined) return `${request} fails: ${unread.failure}`;
+      if (unread !== undefined || readings.length === 0) return `${request} gives ${unread?.status || 'no answer'}`;
+      return isOtherPage(page, usual, now) ? `${request} gives another page than usual` : undefined;
+    });
   return reasons.includes(undefined) ? undefined : reasons[0];
 }
 
-const isUnread = (status: number, all: readonly Reading[]): boolean =>
-  status === 0 || isRefused(status) || (status >= 500 && !all.some((each) => isSuccess(each.status)));
+/** A POST may also be refused for a token that the server has forgotten. */
+const isUnread = ({ method }: ReadPage, status: number, all: readonly Reading[]): boolean =>
+  status === 0
+  || isRefused(status)
+  || (method !== undefined && status >= 400 && status < 500 && ![404, 410].includes(status))
+  || (status >= 500 && !all.some((each) => isSuccess(each.status)));
+
+/** A list without any marker, with new words and few of its usual ones, such as a notice of maintenance. */
+function isOtherPage({ source, content }: ReadPage, usual: ReadBackRecord, now: ReadBackRecord): boolean {
+  const page = now.pages.find((each) => each.source === source);
+  if (content === undefined || page?.content === undefined) return false;
+  if (page.readings.some(({ count, status }) => count > 0 || !isSuccess(status))) return false;
+  // The first trait is the status.
+  const [before, after] = [usual.contents[content]!.slice(1), now.contents[page.content]!.slice(1)];
+  const kept = after.filter((each) => before.includes(each)).length;
+  return 2 * kept < before.length && 2 * kept < after.length;
+}
 
 /** The fault changes which writes fill a list of limited length, except within these bounds. */
 function isDue(
@@ -116,9 +140,11 @@ function isDue(
 const isSuccess = (status: number): boolean => status >= 200 && status < 300;
 
 /** A rate limit or a forgotten session is no loss of the write. */
-export const isRefused = (status: number): boolean => [401, 429].includes(status);
+const isRefused = (status: number): boolean => [401, 429].includes(status);
 
-export function pathOf({ path, isList }: ReadPage, { writes }: ReadBackRecord): string {
+const requestOf = (page: ReadPage, usual: ReadBackRecord): string => `${page.method ?? 'GET'} ${pathOf(page, usual)}`;
+
+function pathOf({ path, isList }: ReadPage, { writes }: ReadBackRecord): string {
   const isOwn = (part: string): boolean =>
     writes.some(({ text }) => part.includes(text)) || /^(?!v\d+$).*\d/.test(part);
   return isList

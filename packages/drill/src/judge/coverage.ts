@@ -43,11 +43,12 @@ export function drillCoverageOf(
     .map(({ cell }) => serviceOfRow(cell.service));
   // The final reads of a checked workload find its writes on all its targets.
   const audited = control.workloads
-    .filter(({ targets, reach }) => targets !== undefined && reach?.written.length)
+    .filter(({ targets, reach }) => targets !== undefined && reach?.written.length && !reach.unchecked?.length)
     .flatMap((each) => serversOf(control, each));
   return coverageOf(
     services,
     [...control.workloads.flatMap(({ reach }) => reach ?? []), { reached: felt, written: audited }],
     groupsOf(control).map(({ members }) => members.map(serviceOfRow)),
+    plan.preset.judgesHarm,
   );
 }

@@ -2,9 +2,11 @@
 //
 // Two sources are compared with the run without a fault: the pages that a workload reads back, and the trail of
 // each write's marker. A page or a call to an outside service can fail a cell. A trail that ends early elsewhere is
-// only a warning, since encodings hide markers. Writes hold only if a page has shown them. Updates and deletions
-// have no marker of their own, and are not judged.
+// only a warning, since encodings hide markers. Writes hold only if the server has returned markers from before the
+// fault, on a page that lacks a marker which was never written. Updates and deletions have no marker of their own,
+// and are not judged.
 
+import { type SentWrite, provenWritesOf } from '@netreel/checkers';
 import { SECOND } from '@netreel/sim';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
@@ -23,6 +25,7 @@ import {
   writesOf,
 } from '../facts/trails.js';
 import type { TrailStep } from '../observe/trails.js';
+import { servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import { isForgotten } from './breaks.js';
 import { type Assessment, type Judge, type Symptom, combined } from './symptom.js';
@@ -39,13 +42,24 @@ export interface HarmedWrites {
 }
 
 export const judgeWrites: Judge = (facts) =>
-  combined(
-    writersOf(facts.control).map((name) =>
+  combined([
+    ...writersOf(facts.control).map((name) =>
       writersOf(facts.run).includes(name)
         ? new WriteAudit(facts, name).assess()
         : { symptoms: [], verdicts: [blocked('writes', `the workload ${name} ended without a result`)] },
     ),
-  );
+    { symptoms: [], verdicts: uncheckedServicesOf(facts) },
+  ]);
+
+/** The struck services that get writes which no workload reads back from them. */
+function uncheckedServicesOf({ control, target }: CellFacts): PartialVerdict[] {
+  return servicesOf(target)
+    .filter((service) => {
+      const reaches = control.workloads.flatMap(({ reach }) => (reach?.written.includes(service) ? reach : []));
+      return reaches.length > 0 && reaches.every(({ unchecked }) => unchecked?.includes(service));
+    })
+    .map((service) => unknown('writes', `no write is read back from ${service}`));
+}
 
 class WriteAudit {
   /** The run without a fault whose requests are the most like this one's. */
@@ -212,13 +226,16 @@ class WriteAudit {
 
   private verdict(): PartialVerdict {
     const { workload } = this;
-    if (usualPagesOf(this.recordOf(this.usual)).length === 0) {
+    if (provenWritesOf(this.recordOf(this.usual)).length === 0) {
       return unknown('writes', `no page shows the writes of ${workload}, even without a fault`);
     }
     const reason = this.unreadReasonIn(this.last);
-    return reason === undefined
-      ? held('writes', `the writes of ${workload} were read back`)
-      : blocked('writes', `the writes of ${workload} could not be read back: ${reason}`);
+    if (reason !== undefined) return blocked('writes', `the writes of ${workload} could not be read back: ${reason}`);
+    const faultAt = faultMoment(this.facts, this.facts.variant);
+    const isOlder = ({ number, sentAt }: SentWrite): boolean => sentAt <= faultAt && this.acknowledged.has(number);
+    return this.writes.some(isOlder) && !provenWritesOf(this.recordOf(this.last)).some(isOlder)
+      ? unknown('writes', `pages show only the latest writes of ${workload}, and none from before the fault`)
+      : held('writes', `the writes of ${workload} were read back`);
   }
 
   private unreadReasonIn(run: RunFacts): string | undefined {

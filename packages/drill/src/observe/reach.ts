@@ -1,6 +1,7 @@
 // Which services a request reaches, and which of them it writes to. Computing takes no virtual
 // time, so what a service sends while a request is under way is nearly always caused by it.
 
+import { type ReadBackRecord, provenWritesOf } from '@netreel/checkers';
 import type { NodeMaker } from '@netreel/host';
 import { MICROSECOND, MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
@@ -22,6 +23,8 @@ export interface Reach {
    * text.
    */
   readonly stored: readonly string[];
+  /** The written services from which no marker was read back. Absent where a checked workload has written. */
+  readonly unchecked?: readonly string[];
   /** Counts segments and file calls, which unlike CPU time are equal in every run. */
   readonly cost: number;
 }
@@ -116,7 +119,13 @@ export class ReachLog implements DataListener {
       if (reached.has(from ?? service)) (kind === 'file' ? stored : reached).add(service);
     }
     reached.delete(client);
-    return { reached: [...reached], written: [...stored], stored: [...stored], cost: contacts.length };
+    return {
+      reached: [...reached],
+      written: [...stored],
+      stored: [...stored],
+      unchecked: [...stored],
+      cost: contacts.length,
+    };
   }
 
   /** What the requests that were answered from `from` on usually reach. */
@@ -132,12 +141,29 @@ export class ReachLog implements DataListener {
       [...new Set(all.flatMap((each) => each[key]))].filter(
         (service) => all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,
       );
+    const { readBack } = load;
+    const written = usual('written');
+    const isProven = readBack !== undefined && showsOldWrites(readBack, from);
     return {
       reached: usual('reached'),
-      written: usual('written'),
+      written,
       stored: usual('stored'),
+      unchecked: isProven ? written.filter((service) => this.isUnreadStore(service, readBack)) : written,
       cost: all.at(-1)?.cost ?? 0,
     };
+  }
+
+  /** A server that gets markers and passes none on, and that the read-back does not ask, such as a search index. */
+  private isUnreadStore(service: string, { writes, rounds }: ReadBackRecord): boolean {
+    const marked = this.between(writes[0]!.sentAt, rounds[0]![0]).filter(({ hasText }) => hasText);
+    const senders = marked.flatMap((each) => (each.service === service && !each.isToClient ? (each.from ?? []) : []));
+    return (
+      senders.length > 0
+      && marked.every((each) => each.from !== service || senders.includes(each.service))
+      && !rounds.some(([from, until]) =>
+        this.between(from, until).some((each) => each.service === service && each.kind !== 'file'),
+      )
+    );
   }
 
   /** Hosts execute a window in turn, so a contact can be a little earlier than the last ones. */
@@ -159,4 +185,10 @@ export class ReachLog implements DataListener {
     }
     return low;
   }
+}
+
+/** Whether a write from before `from` comes back, or else the first. A list of the latest ones hides a loss. */
+function showsOldWrites(record: ReadBackRecord, from: SimTime): boolean {
+  const first = record.writes.find(({ acknowledgedAt }) => acknowledgedAt !== undefined);
+  return provenWritesOf(record).some((write) => write === first || write.sentAt <= from);
 }

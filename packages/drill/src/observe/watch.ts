@@ -136,7 +136,8 @@ export class DrillWatch {
       const { name, load, history } = workload;
       const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
       // A checked workload proves its writes by reading, also if no text or file shows them.
-      const reach = history && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
+      const written = seen?.written.length === 0 ? seen.reached.slice(0, 1) : seen?.written;
+      const reach = history && seen ? { ...seen, written: written!, unchecked: [] } : seen;
       return { ...workload, ...(reach && { reach }) };
     });
     const failed = this.lab.results.find(

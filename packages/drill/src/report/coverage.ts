@@ -4,8 +4,11 @@ import type { Reach } from '../observe/reach.js';
 
 export interface ServiceCoverage {
   readonly service: string;
-  /** The traffic of a service in its host's network is `unknown`. */
-  readonly state: 'written' | 'read' | 'not-reached' | 'unknown';
+  /**
+   * A service is `written` only if a marker was read back. One that gets other writes is `unchecked`. The traffic
+   * of a service in its host's network is `unknown`.
+   */
+  readonly state: 'written' | 'unchecked' | 'read' | 'not-reached' | 'unknown';
   readonly nextStep?: string;
 }
 
@@ -13,6 +16,7 @@ export interface CoveredService {
   readonly name: string;
   /** The service whose network it uses: usually itself, and undefined for that of its host. */
   readonly networkOwner: string | undefined;
+  /** A volume, or a bind mount that may hold data. */
   readonly hasVolume: boolean;
   readonly isStandIn: boolean;
   readonly publishedPort: number | undefined;
@@ -21,31 +25,35 @@ export interface CoveredService {
 }
 
 const HOW = 'by init --request, --openapi or --har';
+const HOW_TO_READ =
+  'put $id into a value of the write, and name a request that returns it under read-back.requests of that workload';
 
 export function coverageOf(
   services: readonly CoveredService[],
-  reaches: readonly Pick<Reach, 'reached' | 'written'>[],
+  reaches: readonly Pick<Reach, 'reached' | 'written' | 'unchecked'>[],
   groups: readonly (readonly string[])[] = [],
+  readsBack = true,
 ): ServiceCoverage[] {
   const stateOf = ({ name, networkOwner }: CoveredService): ServiceCoverage['state'] => {
     const isAmong = (names: readonly string[]): boolean => names.some((each) => each === name || each === networkOwner);
-    if (reaches.some(({ written }) => isAmong(written))) return 'written';
+    const writing = reaches.filter(({ written }) => isAmong(written));
+    if (writing.length > 0) return writing.every(({ unchecked = [] }) => isAmong(unchecked)) ? 'unchecked' : 'written';
     if (reaches.some(({ reached }) => isAmong(reached))) return 'read';
     return networkOwner === undefined ? 'unknown' : 'not-reached';
   };
-  const reached = services.filter((each) => ['written', 'read'].includes(stateOf(each)));
+  const reached = services.filter((each) => isReached(stateOf(each)));
   return services.map((service) => {
     const state = stateOf(service);
     // What talks to all members of a group, as Sentinel does, acts in a failover and needs no request.
     if (groups.some((members) => members.every((each) => service.peers.includes(each)))) {
       return { service: service.name, state };
     }
-    const nextStep =
-      state === 'not-reached'
-        ? stepToReach(service, reached)
-        : state === 'read' && service.hasVolume
-          ? `add a request that writes to it, ${HOW}`
-          : undefined;
+    const steps: Partial<Record<typeof state, string | false>> = {
+      'unchecked': readsBack ? HOW_TO_READ : 'write `drill: { preset: deep }` in the scenario, which reads writes back',
+      'read': service.hasVolume && `add a request that writes to it, ${HOW}`,
+      'not-reached': stepToReach(service, reached),
+    };
+    const nextStep = steps[state];
     return { service: service.name, state, ...(nextStep && { nextStep }) };
   });
 }
@@ -60,8 +68,17 @@ function stepToReach({ peers, publishedPort }: CoveredService, reached: readonly
   return `add a request that needs it, ${HOW}`;
 }
 
-export const describeCoverage = ({ state }: ServiceCoverage): string =>
-  state === 'unknown' ? 'not observed' : state.replace('-', ' ');
+export const isReached = (state: ServiceCoverage['state']): boolean => state !== 'not-reached' && state !== 'unknown';
+
+const STATE_WORDS = {
+  'written': 'written',
+  'unchecked': 'data not checked',
+  'read': 'read',
+  'not-reached': 'not reached',
+  'unknown': 'not observed',
+} as const;
+
+export const describeCoverage = ({ state }: ServiceCoverage): string => STATE_WORDS[state];
 
 /** One line with all services, and one for each step. */
 export function coverageLines(coverage: readonly ServiceCoverage[]): string[] {
@@ -69,10 +86,24 @@ export function coverageLines(coverage: readonly ServiceCoverage[]): string[] {
   return [`Covered: ${states.join(', ')}`, ...nextStepLines(coverage)];
 }
 
-export const nextStepLines = (coverage: readonly ServiceCoverage[]): string[] =>
-  coverage.flatMap(({ service, state, nextStep }) =>
-    nextStep === undefined ? [] : `${service} is ${state === 'read' ? 'only read' : 'not reached'}: ${nextStep}`,
-  );
+export function nextStepLines(coverage: readonly ServiceCoverage[]): string[] {
+  const unchecked = coverage.filter(({ state, nextStep }) => state === 'unchecked' && nextStep !== undefined);
+  const names = unchecked.map(({ service }) => service).join(', ');
+  return [
+    ...(unchecked[0]
+      ? [`No write is read back from ${names}, so a loss may go unnoticed: ${unchecked[0].nextStep!}`]
+      : []),
+    ...coverage.flatMap(({ service, state, nextStep }) =>
+      nextStep === undefined || state === 'unchecked'
+        ? []
+        : `${service} is ${state === 'read' ? 'only read' : 'not reached'}: ${nextStep}`,
+    ),
+  ];
+}
+
+/** The services that get writes, none of which was read back. */
+export const uncheckedOf = (coverage: readonly ServiceCoverage[]): string[] =>
+  coverage.filter(({ state }) => state === 'unchecked').map(({ service }) => service);
 
 export const testsWrites = (coverage: readonly ServiceCoverage[]): boolean =>
   coverage.some(({ state }) => state === 'written');

@@ -3,6 +3,7 @@
 import type { Finding } from '../judge/findings.js';
 import { serviceOfRow } from '../plan/subject.js';
 import type { CellChange } from './compare.js';
+import { isReached } from './coverage.js';
 import { type Cell, type DrillTable, failsUnaccepted, isDataUnknown, isUntested } from './table.js';
 
 /** A drill's table with its verdict: what `--json` prints. */
@@ -50,9 +51,9 @@ export function reportOf(
 
 /** A fault that no caller noticed has tested something if requests reach its service. */
 export function testedNothing({ cells, coverage }: DrillTable): boolean {
-  const isReached = (row: string): boolean =>
-    coverage.some(({ service, state }) => service === serviceOfRow(row) && ['read', 'written'].includes(state));
-  return cells.every((cell) => isUntested(cell) || (cell.state === 'unnoticed' && !isReached(cell.service)));
+  const getsRequests = (row: string): boolean =>
+    coverage.some(({ service, state }) => service === serviceOfRow(row) && isReached(state));
+  return cells.every((cell) => isUntested(cell) || (cell.state === 'unnoticed' && !getsRequests(cell.service)));
 }
 
 function untriedOf({ rows, cells }: DrillTable): NonNullable<DrillReport['untried']> {

@@ -5,7 +5,7 @@ import { DRILL_PROPERTIES } from '@netreel/scenario';
 import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
-import { testsWrites } from './coverage.js';
+import { testsWrites, uncheckedOf } from './coverage.js';
 import { type DrillReport, failsStrictly, isOpenWarning, testedNothing } from './report.js';
 import {
   type Cell,
@@ -193,7 +193,9 @@ export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string
 
 export function verdictToneOf(report: DrillReport): Tone {
   if (report.verdict === 'failed') return 'bad';
-  return testedNothing(report) || report.cells.some(({ verdicts }) => verdicts.writes.isBlocked) ? 'unknown' : 'good';
+  const isDataUnchecked =
+    uncheckedOf(report.coverage).length > 0 || report.cells.some(({ verdicts }) => verdicts.writes.isBlocked);
+  return testedNothing(report) || isDataUnchecked ? 'unknown' : 'good';
 }
 
 /** The verdict in one line. */
@@ -210,6 +212,7 @@ export function verdictWords(report: DrillReport): string {
   const isRefused = report.strict && (cells.some(failsStrictly) || report.caveats.length > 0);
   const warnings = findings.filter(isOpenWarning).length;
   const accepted = findings.filter((each) => each.accepted !== undefined).length;
+  const unchecked = uncheckedOf(report.coverage);
   return [
     testedNothing(report) && !interrupted ? 'No cell tested anything' : main,
     warnings > 0 && counted(warnings, 'warning'),
@@ -218,7 +221,9 @@ export function verdictWords(report: DrillReport): string {
     isRefused && '--strict refuses what is untested',
     untried && `${isOutOfTime ? 'out of time' : 'interrupted'} with ${untried.length} to go`,
     unknownWords(report),
-    !testsWrites(report.coverage) && 'no write was tested',
+    unchecked.length > 0
+      ? `the data of ${unchecked.join(', ')} was not checked`
+      : !testsWrites(report.coverage) && 'no write was tested',
   ]
     .filter(Boolean)
     .join('; ');

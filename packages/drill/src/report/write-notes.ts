@@ -22,7 +22,7 @@ export function writeNotes(control: Control): string[] {
 }
 
 function readBackNote(control: Control, workload: string): string[] {
-  const pages = usualPagesOf(readBackOf(control, workload)!);
+  const pages = usualPagesOf(readBackOf(control, workload)!).filter(({ isFile }) => !isFile);
   if (pages.some(({ extent }) => extent === 'all')) return [];
   const remedy = 'name a page for each write under read-back.requests';
   if (pages.length === 0) {

@@ -17,7 +17,7 @@ export function initCoverageOf({ project, trial }: Inspection): ServiceCoverage[
       return {
         name,
         networkOwner: isOnHost ? undefined : (/^service:(.*)/.exec(mode)?.[1] ?? name),
-        hasVolume: volumes.some(({ type }) => type === 'volume'),
+        hasVolume: volumes.some(({ type, read_only }) => type === 'volume' || (type === 'bind' && !read_only)),
         isStandIn: trial.standIns.includes(name),
         publishedPort: Number(ports[0]?.published) || undefined,
         peers: peersOf([...trial.flows, ...declared], name),

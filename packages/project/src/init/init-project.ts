@@ -159,16 +159,17 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
       clients: new Clients(project, endpoints),
     });
   }
+  const chosen = trial?.recorded?.recording ?? recording;
   const inspection: Inspection = {
     project: trial?.project ?? project,
     cluster,
     obstacle,
     trial,
-    recording,
+    recording: chosen,
     services: onHostsOf(trial?.project ?? project, services).map((each) => afterTrial(each, trial)),
     stubs: trial?.stubs ?? NO_STUBS,
     requests: trial?.requests ?? guessesOf(endpoints, new Map()),
-    traffic: [...(recording ? [trafficOf(recording)] : []), ...(trial?.traffic ?? [untriedTests(project)])],
+    traffic: [...(chosen ? [trafficOf(chosen)] : []), ...(trial?.traffic ?? [untriedTests(project)])],
   };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
   create(SCENARIO_FILE, scenarioText(inspection, keys));

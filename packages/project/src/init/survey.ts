@@ -5,7 +5,7 @@ import type { Reach } from '@netreel/drill';
 import { SECRETS_FILE, readSecrets } from '@netreel/scenario';
 import { readLoad } from '@netreel/views';
 import type { ProjectContext } from '../context.js';
-import { isWriting } from '../writes.js';
+import { isWriting, withTrialReadBack } from '../writes.js';
 import { logsOfClosed } from './closed-ports.js';
 import { type Recording, VISIT_SECONDS } from './har/recording.js';
 import { isWrite } from './har/select.js';
@@ -47,8 +47,14 @@ export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
   /** Of the services that accepted no connection. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** What came of the requests of a HAR file. */
-  readonly recorded: { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
+  readonly recorded: RecordingTrial | undefined;
   readonly stubs: Stubs;
+}
+
+interface RecordingTrial {
+  readonly recording: Recording;
+  readonly load: Load | undefined;
+  readonly failure: string | undefined;
 }
 
 interface Findings {
@@ -71,6 +77,14 @@ interface Explored extends Pick<Survey, 'answers' | 'logs' | 'recorded'> {
 }
 
 export async function surveyProject(context: ProjectContext, plan: SurveyPlan): Promise<Survey> {
+  const marked = await survey(context, plan);
+  if (marked.recorded?.failure === undefined || plan.recording!.unmarked === undefined) return marked;
+  context.progress?.('The recorded requests fail with $id in them; trying the text that you typed');
+  const unmarked = await survey(context, { ...plan, recording: plan.recording!.unmarked() });
+  return unmarked.recorded !== undefined && unmarked.recorded.failure === undefined ? unmarked : marked;
+}
+
+async function survey(context: ProjectContext, plan: SurveyPlan): Promise<Survey> {
   const { project, endpoints, keys, recording } = plan;
   const trial = <T>(
     outside: object,
@@ -137,7 +151,7 @@ function successOf(explored: Explored | undefined): number {
 function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): LabScript<Explored> {
   const { endpoints, recording, keys, hints } = plan;
   const { lab, log, missedNames, mask } = view;
-  const recorded = recording && mask(yield* tryRecording(lab, recording));
+  const recorded = recording && { ...mask(yield* tryRecording(lab, recording)), recording };
   const probes = new Probes(endpoints);
   const probed = [...probes.answers(yield* lab.run(...probes.steps()))];
   const answers = new Map(probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]));
@@ -195,9 +209,9 @@ function webSitesOf(answers: ReadonlyMap<Endpoint, Answers>, guesses: readonly R
 }
 
 /** The second visit shows whether the requests can be repeated. */
-function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Survey['recorded']> {
+function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Omit<RecordingTrial, 'recording'>> {
   const [result] = yield* lab.run(
-    { workload: { ...workload, rate: '30/m', for: '4s' } },
+    { workload: withTrialReadBack({ ...workload, rate: '30/m', for: '4s' }) },
     { wait: `${VISIT_SECONDS}s` },
   );
   const load = readLoad(result!.stdout);

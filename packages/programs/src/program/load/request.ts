@@ -3,9 +3,11 @@
 import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { receiveSome } from '../stream/stream.js';
+import { writingRequestOf } from './content/markers.js';
+import { PageReader } from './content/page-reader.js';
 import { ReadBack } from './content/read-back.js';
 import { AnswerSamples } from './content/samples.js';
-import { Write, type WritingRequest, writingRequestOf } from './content/writes.js';
+import { WriteLog } from './content/write-log.js';
 import type { Deadline } from './deadline.js';
 import { type Dialer, discard } from './dialer.js';
 import { type Fetched, fetchAnswer } from './http/fetch.js';
@@ -20,9 +22,6 @@ import { StreamClient } from './stream/stream-client.js';
 import { CommandClient } from './tcp/command.js';
 import { exchange } from './tcp/exchange.js';
 
-/** Later writes are not read back. */
-const WRITES_MAX = 2000;
-
 export class Requester {
   /** Where the last plain request was redirected to. */
   redirect: string | undefined;
@@ -31,15 +30,15 @@ export class Requester {
   private readonly command: CommandClient | undefined;
   private readonly stream: StreamClient | undefined;
   private readonly samples: AnswerSamples | undefined;
-  private readonly writing: WritingRequest | undefined;
-  private readonly writes: Write[] = [];
+  private readonly writes: WriteLog | undefined;
 
   constructor(owner: Sys, private readonly plan: LoadPlan) {
     this.transport = new HttpTransport(owner, plan);
     this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
     const { question, visit } = plan;
     if (plan.describesAnswers) this.samples = new AnswerSamples();
-    this.writing = visit?.readBack && writingRequestOf(visit.requests);
+    const writing = visit?.readBack && writingRequestOf(visit.requests);
+    if (writing) this.writes = new WriteLog(visit, writing, plan.target);
     if (question && 'run' in question) this.command = new CommandClient(owner, this.transport.dialer, plan, question);
     if (hasStream(plan.visit)) this.stream = new StreamClient(owner, this.sessions, plan.visit, plan.timeoutNs);
   }
@@ -79,26 +78,22 @@ export class Requester {
   /** What the answers said, and what became of the writes. */
   *contents(sys: Sys): Operation<Pick<LoadRecord, 'answers' | 'readBack'>> {
     const { sessions, writes, samples, plan: { visit } } = this;
-    const readBack = visit?.readBack
-      && (yield* new ReadBack(sys, sessions, visit.name, writes, visit.login.length > 0).run(visit.readBack.forNs));
+    const reader = visit?.readBack && new PageReader(sys, sessions, visit.name, visit.login.length > 0);
+    const readBack = reader && (yield* new ReadBack(sys, reader, writes?.close() ?? []).run(visit.readBack!.forNs));
     return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }) };
   }
 
   private *visit(sys: Sys, session: Session, number: number, deadline: Deadline): Operation<string | undefined> {
-    const { samples, writing, writes, plan } = this;
-    const { requests, readBack } = plan.visit!;
-    if (!samples && !writing) return yield* session.sendAll(sys, requests, deadline);
-    const write = writing && new Write(number, sys.trueNow(), session, writing, plan.target);
-    if (write && writes.length < WRITES_MAX) writes.push(write);
+    const { samples, writes, plan } = this;
+    const { requests } = plan.visit!;
+    if (!samples && !writes) return yield* session.sendAll(sys, requests, deadline);
+    const write = writes?.begin(number, sys.trueNow(), session);
     const failure = yield* session.sendAll(sys, requests, deadline, (place: number, answer: Fetched) => {
       const request = requests[place]!;
       samples?.see(place, `${request.method} ${request.url.replace(/^\w+:\/\/[^/]*|\?.*/g, '')}`, answer, sys.now());
-      write?.see(place, request, answer, sys.trueNow());
+      if (write) writes!.see(write, place, answer, sys.trueNow());
     });
-    if (write === undefined) return failure;
-    if (failure === undefined) write.acknowledgedAt = sys.trueNow();
-    const reads = requests.slice(writing!.place).filter(({ method }) => method === 'GET');
-    write.end(requests[writing!.place]!, [...readBack!.requests, ...reads]);
+    write?.end(failure === undefined ? sys.trueNow() : undefined);
     return failure;
   }
 

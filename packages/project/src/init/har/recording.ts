@@ -10,6 +10,7 @@ import { Secrets } from './secrets.js';
 import { type Exchange, isPage, isWrite, omissionOf } from './select.js';
 import { Sequence, hasCredentials } from './sequence.js';
 import { type Site, sitesOf, viaOf } from './sites.js';
+import { typedTextOf } from './typed-text.js';
 import { uploadNotes } from './uploads.js';
 
 export interface Recording {
@@ -19,6 +20,8 @@ export interface Recording {
   readonly secrets: ReadonlyMap<string, string>;
   /** What was taken and left out, and what may not work. */
   readonly notes: readonly string[];
+  /** If `$id` has taken the place of a typed text: the same with that text, for an application that refuses `$id`. */
+  readonly unmarked?: () => Recording;
 }
 
 export const RECORDED_WORKLOAD = 'recorded';
@@ -33,6 +36,7 @@ export function recordingOf(
   entries: readonly HarEntry[],
   endpoints: readonly Endpoint[],
   stored: ReadonlyMap<string, string>,
+  isMarked = true,
 ): Recording {
   const omitted = new Omissions();
   const useful = omitted.filter(entries, omissionOf) as Exchange[];
@@ -52,7 +56,9 @@ export function recordingOf(
   const used = [...new Set(exchanges.map(({ request }) => siteOf(request.url)!))];
   const [main] = used;
   const secrets = new Secrets(exchanges, stored);
-  const sequence = new Sequence(exchanges, secrets, (url) => (siteOf(url) === main ? '' : siteOf(url)!.url.origin));
+  const typed = isMarked ? typedTextOf(exchanges, phases.requests) : undefined;
+  const prefixOf = (url: URL): string => (siteOf(url) === main ? '' : siteOf(url)!.url.origin);
+  const sequence = new Sequence(exchanges, secrets, prefixOf, typed);
   omitted.filter(exchanges, (each) => (sequence.written.has(each) ? undefined : 'with a token of unknown origin'));
   const [setup = [], login = [], requests = []] = PHASES.map((phase) =>
     phases[phase].flatMap((each) => sequence.written.get(each) ?? []),
@@ -64,14 +70,13 @@ export function recordingOf(
       `${file}: none of its ${entries.length} requests can be repeated${omitted.words()}${cause}`,
     );
   }
-  const intervalSeconds = Math.min(Math.ceil(requests.length / REQUESTS_PER_SECOND), INTERVAL_SECONDS_MAX);
   const sender = used.find(({ endpoint }) => endpoint.network !== undefined) ?? main;
   const workload = {
     'name': RECORDED_WORKLOAD,
     'from': clientOf(sender.endpoint),
     'to': `${main.url.origin}/`,
     'via': viaOf(used),
-    'rate': `${60 / intervalSeconds}/m`,
+    'rate': rateFor(requests.length),
     'timeout': `${VISIT_SECONDS}s`,
     'keep-alive': true,
     'redirects': false,
@@ -82,18 +87,22 @@ export function recordingOf(
   };
   const notes = [
     `Took ${sequence.written.size} of the ${entries.length} requests in ${file}${omitted.words()}`,
+    ...(typed ? ['$id stands in place of a text that you typed, so that a drill can read each write back'] : []),
     ...uploadNotes(file, exchanges),
-    ...[...sequence.staleTokens].map(
-      (name) =>
-        `No answer in ${file} has the value of "${name}", so it is sent as `
-        + 'recorded; say under `save` where it comes from',
-    ),
+    ...[...sequence.staleTokens].map((name) => staleTokenNote(file, name)),
   ];
   if (setup.length + login.length === 0 && hasCredentials(exchanges[0]!)) {
     notes.push(`${file} has no login, and the browser's cookies are not sent; record in a private window`);
   }
-  return { workload, endpoints: used.map(({ endpoint }) => endpoint), secrets: secrets.used, notes };
+  const recording = { workload, endpoints: used.map(({ endpoint }) => endpoint), secrets: secrets.used, notes };
+  return typed ? { ...recording, unmarked: () => recordingOf(file, entries, endpoints, stored, false) } : recording;
 }
+
+const rateFor = (requests: number): string =>
+  `${60 / Math.min(Math.ceil(requests / REQUESTS_PER_SECOND), INTERVAL_SECONDS_MAX)}/m`;
+
+const staleTokenNote = (file: string, name: string): string =>
+  `No answer in ${file} has the value of "${name}", so it is sent as recorded; say under \`save\` where it comes from`;
 
 export function trafficOf({ workload, endpoints, secrets, notes }: Recording): Traffic {
   return {

@@ -4,6 +4,7 @@
 import { type Reach, ReachLog } from '@netreel/drill';
 import { isClusterHost } from '@netreel/sim';
 import { readLoad } from '@netreel/views';
+import { withTrialReadBack } from '../../writes.js';
 import { type Site, viaOf } from '../har/sites.js';
 import { firstFailure } from '../probes.js';
 import { type Endpoint, type Requests, servedBy, targetKeys, workloadName } from '../requests.js';
@@ -33,11 +34,16 @@ const FRONT_FACTOR = 3;
 /** The application's own work is preferred to a write that is up to this many times cheaper. */
 const SIDE_WORK_FACTOR = 10;
 
-const goalsOf = (kind: Kind, { reached, written, stored }: Reach): string[] => [
+const goalsOf = (kind: Kind, { reached, written, stored, unchecked = [] }: Reach): string[] => [
   ...reached.map((each) => `reach ${each}`),
   ...(kind === 'read'
     ? []
-    : ['any write', ...written.map((each) => `write ${each}`), ...stored.map((each) => `store ${each}`)]),
+    : [
+        'any write',
+        ...written.map((each) => `write ${each}`),
+        ...stored.map((each) => `store ${each}`),
+        ...(written.some((each) => !unchecked.includes(each)) ? ['any read-back'] : []),
+      ]),
 ];
 
 export class Chooser {
@@ -127,8 +133,9 @@ export class Chooser {
   /** Takes the candidate that meets the most open goals, until none meets any. */
   private *cover(kind: Kind, names: Set<string>): LabScript<void> {
     const open = new Set(this.candidates.all.filter(({ action }) => action.kind === kind && !action.isGiven));
-    const gainOf = ({ action }: Candidate): number =>
-      goalsOf(kind, action.reach).filter((goal) => !this.met.has(goal)).length;
+    const gainOf = ({ action: { reach, isReadBack } }: Candidate): number =>
+      goalsOf(kind, { ...reach, unchecked: isReadBack ? [] : reach.written }).filter((goal) => !this.met.has(goal))
+        .length;
     const failures = new Map<Candidate, string>();
     while (failures.size < PROOFS_MAX[kind]) {
       const [best] = [...open]
@@ -174,7 +181,9 @@ export class Chooser {
    * so is its `$id`.
    */
   private *prove(kind: Kind, stem: string, keys: object): LabScript<Reach | string> {
-    const [result] = yield* this.lab.run({ workload: { name: `${stem}${++this.proofs}-${kind}`, ...keys } });
+    const [result] = yield* this.lab.run({
+      workload: withTrialReadBack({ name: `${stem}${++this.proofs}-${kind}`, ...keys }),
+    });
     const load = readLoad(result!.stdout);
     if (load === undefined) return result!.stderr.trim();
     if (load.redirect !== undefined) return 'it is redirected';

@@ -2,6 +2,7 @@
 
 import { type HttpAddress, originOf, resolveAddress } from '../../http/address.js';
 import type { Fetched } from '../http/fetch.js';
+import { countText } from './markers.js';
 import { type Content, DEPTH_MAX } from './traits.js';
 
 const ID_KEY = /^(_?id|uuid|key|slug)$/i;
@@ -10,14 +11,6 @@ const URL_KEY = /(url|uri|href|self|link|location)$/i;
 /** A link with such a word may act although it is a GET. */
 const ACTING = /(log|sign)[-_]?(out|off)|delete|remove|destroy|trash|cancel|toggle|nonce|token/i;
 const LINKS_MAX = 2;
-
-/** The text `web-1` does not occur in `web-12`. */
-export function countText(body: string, text: string): number {
-  return body
-    .split(text)
-    .slice(1)
-    .filter((rest) => !/^\d/.test(rest)).length;
-}
 
 /** The first JSON object that has the text in one of its own values. */
 export function itemWith(json: unknown, text: string, depth = 0): object | undefined {

@@ -1,42 +1,34 @@
 // After its requests, a workload looks for each of its writes on the pages that may show it.
 
-import type { ReadBackRecord, Reading } from '@netreel/checkers';
-import { type Sys, calendarAt } from '@netreel/process';
-import { MILLISECOND, MINUTE, type Operation, SECOND } from '@netreel/sim';
-import type { HttpAddress } from '../../http/address.js';
-import { Deadline } from '../deadline.js';
-import type { Fetched } from '../http/fetch.js';
-import { filledRequest } from '../http/fill.js';
-import type { RequestPlan } from '../http/plan.js';
-import { PAGE_LENGTH_MAX, type Session } from '../http/session.js';
-import type { Sessions } from '../http/sessions.js';
-import { addressesOn, countText, itemWith, nextPageOf } from './pages.js';
-import { type Content, contentOf, fieldTraitsOf, traitsOf } from './traits.js';
+import type { ReadBackRecord, ReadPage, Reading } from '@netreel/checkers';
+import type { Sys } from '@netreel/process';
+import { MILLISECOND, MINUTE, type Operation } from '@netreel/sim';
+import { isFile, linksOfWrite } from './files.js';
+import { type PageReader, type Part, countIn, refusalOf } from './page-reader.js';
+import { addressesOn, itemWith } from './pages.js';
+import { fieldTraitsOf, traitsOf } from './traits.js';
 import type { Write } from './writes.js';
 
-type Part = { readonly answer: Fetched; readonly content: Content };
-
-const READ_NS = 10 * SECOND;
 /** No multiple of the usual periods, so that a round rarely meets a job. */
 const FIRST_PAUSE_NS = 1130 * MILLISECOND;
 const PAUSE_MAX_NS = 5 * MINUTE;
-/** The pages of one list, and the writes whose own pages are read. */
-const LIMITS = { parts: 20, items: 120 } as const;
+/** The writes whose own pages are read, and the kinds of their links that are tried for files. */
+const LIMITS = { items: 120, links: 12 } as const;
+
+type Control = Pick<ReadPage, 'echoes' | 'isFromCookies'>;
 
 export class ReadBack {
-  /** By the source of the address. */
+  /** These are by the source of a page's address. */
   private readonly readings = new Map<string, Map<Write, Reading>>();
+  private readonly controls = new Map<string, Control>();
+  private readonly listContents = new Map<string, number>();
   /** The index of each list of traits, by its JSON. */
   private readonly contents = new Map<string, number>();
-  /** The answers of the current round, by address. No part stands for no answer. */
-  private readonly answers = new Map<string, readonly Part[]>();
 
   constructor(
     private readonly sys: Sys,
-    private readonly sessions: Sessions,
-    private readonly name: string,
+    private readonly reader: PageReader,
     private readonly writes: readonly Write[],
-    private readonly hasLogin: boolean,
   ) {}
 
   /** Reads in rounds with growing pauses, since a write may show late, or a second time. */
@@ -47,18 +39,14 @@ export class ReadBack {
     for (let pauseNs = FIRST_PAUSE_NS; sys.now() < endsAt; pauseNs = Math.min(4 * pauseNs, PAUSE_MAX_NS)) {
       yield* sys.sleep(Math.min(pauseNs, endsAt - sys.now()));
       const from = sys.trueNow();
+      // A session that has ended may get an empty list, or the status 404, with no other sign.
+      this.reader.beginRound(rounds.length > 0 && this.lacksWrites());
       yield* this.round();
       rounds.push([from, sys.trueNow()]);
     }
-    const pages = [...this.readings].map(([source, readings]) => ({
-      source,
-      isList: this.isList(source),
-      path: [...readings.keys()][0]!.pages.get(source)!.path.split('?')[0]!,
-      readings: [...readings.values()],
-    }));
     return {
       rounds,
-      pages,
+      pages: [...this.readings.keys()].map((source) => this.recordOf(source)),
       writes: writes.map(({ number, text, sentAt, acknowledgedAt, answer }) => ({
         number,
         text,
@@ -70,97 +58,134 @@ export class ReadBack {
     };
   }
 
+  /** Lists lead to the writes' own pages, and both lead to files. */
   private *round(): Operation<void> {
-    const sources = (): string[] => [...new Set(this.writes.flatMap(({ pages }) => [...pages.keys()]))];
-    this.answers.clear();
-    // Lists lead to further pages.
-    for (const source of sources().filter((each) => this.isList(each))) {
-      for (const write of this.writesOf(source)) yield* this.read(source, write, true);
+    for (const source of this.sources(false).filter((each) => this.isList(each))) yield* this.readList(source);
+    for (const mayBeFile of [false, true]) {
+      const sources = this.sources(mayBeFile).filter((each) => !this.isList(each));
+      for (const source of mayBeFile ? sources.slice(0, LIMITS.links) : sources) {
+        if (!(yield* this.readItems(source, mayBeFile))) return;
+      }
     }
-    for (const source of sources().filter((each) => !this.isList(each))) {
-      if (!(yield* this.readItems(source))) return;
-    }
+    for (const source of this.sources(false)) if (!this.controls.has(source)) yield* this.control(source);
+  }
+
+  private *readList(source: string): Operation<void> {
+    const writes = this.writesOf(source);
+    for (const write of writes) yield* this.read(source, write, true);
+    const parts = yield* this.reader.read(writes[0]!, writes[0]!.pages.get(source)!, true);
+    if (typeof parts === 'string') return;
+    this.listContents.set(source, this.indexOf(traitsOf(parts[0].answer, parts[0].content)));
   }
 
   /** False if the application does not answer. */
-  private *readItems(source: string): Operation<boolean> {
+  private *readItems(source: string, mayBeFile: boolean): Operation<boolean> {
     const all = this.writesOf(source).slice(0, LIMITS.items);
     const acknowledged = all.filter(({ acknowledgedAt }) => acknowledgedAt !== undefined);
     const known = (): Reading[] => [...(this.readings.get(source)?.values() ?? [])];
+    // A link that has led to a page is not followed again, as it may act.
+    if (mayBeFile && known().length > 0 && known().every(({ status, count }) => status === 200 && count === 0))
+      return true;
     // The oldest and the newest write tell whether such pages exist, and whether they change.
     for (const writes of [[...acknowledged.slice(0, 1), ...acknowledged.slice(-1)], all]) {
-      const shown = known().filter(({ status }) => status < 300 && status > 0);
+      const shown = known().filter(({ status, count }) => (mayBeFile ? count > 0 : status < 300 && status > 0));
       if (writes === all && shown.length === 0) break;
       const isUniform = new Set(shown.map(({ content, count }) => `${content} ${count}`)).size === 1;
       for (const write of writes) {
         if (writes === all && isUniform && shown.some((each) => each.write === write.number)) continue;
-        if ((yield* this.read(source, write, false)) === 0) return false;
+        if (!(yield* this.read(source, write, false))) return false;
       }
     }
     return true;
   }
 
-  /** Returns the status. */
-  private *read(source: string, write: Write, isList: boolean): Operation<number> {
-    const parts = yield* this.partsOf(source, write, isList);
-    const counts = parts.map(({ answer }) => (answer.head.status < 300 ? countText(answer.text, write.text) : 0));
-    const count = Math.max(0, ...counts);
-    const part = parts[counts.indexOf(count)];
-    const status = part?.answer.head.status ?? 0;
-    const traits = !part
-      ? []
-      : isList
-        ? fieldTraitsOf(itemWith(part.content.json, write.text))
-        : traitsOf(part.answer, part.content);
-    const content = this.indexOf(traits);
-    if (count > 0 && !source.includes('link'))
-      write.add(`${source} link`, addressesOn(part!.answer, part!.content, write.text));
+  /** False without an answer. */
+  private *read(source: string, write: Write, isList: boolean): Operation<boolean> {
+    const parts = yield* this.reader.read(write, write.pages.get(source)!, isList);
+    const seen =
+      typeof parts === 'string'
+        ? { status: 0, count: 0, content: this.indexOf([]), failure: parts }
+        : this.look(source, write, parts, isList);
+    const reading = { write: write.number, at: this.sys.trueNow(), ...seen };
     const readings = this.readings.get(source) ?? new Map<Write, Reading>();
     const known = readings.get(write);
-    const reading = { write: write.number, at: this.sys.trueNow(), status, count, content };
     if (known === undefined || isNews(reading, known)) readings.set(write, reading);
-    else if (count === 0 && known.count > 0) readings.set(write, { ...known, hasLeft: true });
+    else if (reading.count === 0 && known.count > 0) readings.set(write, { ...known, hasLeft: true });
     this.readings.set(source, readings);
-    return status;
+    return typeof parts !== 'string';
   }
 
-  private *partsOf(source: string, write: Write, isList: boolean): Operation<readonly Part[]> {
-    let address = write.pages.get(source);
-    // Without a login, each session is another user.
-    const cookies = this.hasLogin ? '' : write.session.cookies?.fieldFor(address!, calendarAt(this.sys.wallTime()));
-    const key = `${address!.text} ${cookies}`;
-    if (this.answers.has(key)) return this.answers.get(key)!;
-    const parts: Part[] = [];
-    while (address !== undefined && parts.length < LIMITS.parts) {
-      const answer: Fetched | undefined = yield* this.fetch(address, write.headersFor(source), write.session);
-      if (answer === undefined) break;
-      const content = contentOf(answer.text);
-      parts.push({ answer, content });
-      address = isList ? nextPageOf(answer, content) : undefined;
+  private look(source: string, write: Write, parts: readonly Part[], isList: boolean): Omit<Reading, 'write' | 'at'> {
+    const { mayBeFile } = write.pages.get(source)!;
+    const counts = parts.map((part) =>
+      mayBeFile ? Number(isFile(part.answer, write.uploads)) : countIn(part, write.text),
+    );
+    const count = Math.max(...counts);
+    const part = parts[counts.indexOf(count)]!;
+    const { answer, content } = part;
+    const failure = count === 0 ? refusalOf(part) : undefined;
+    if (failure !== undefined) return { status: 0, count, content: this.indexOf([]), failure };
+    const { status } = answer.head;
+    if (mayBeFile) {
+      return { status, count, content: this.indexOf(write.uploads.includes(answer.text) ? ['uploaded'] : []) };
     }
-    this.answers.set(key, parts);
-    return parts;
+    if (count > 0) this.addLinks(source, write, part, isList);
+    if (!isList) return { status, count, content: this.indexOf(traitsOf(answer, content)) };
+    return { status, count, content: this.indexOf(fieldTraitsOf(itemWith(content.json, write.text))) };
   }
 
-  private *fetch(
-    address: HttpAddress,
-    fields: RequestPlan['headers'],
-    writer: Session,
-  ): Operation<Fetched | undefined> {
-    const { sys } = this;
-    const deadline = new Deadline(sys.now() + READ_NS);
-    function* get(session: Session): Operation<Fetched | string> {
-      const { headers } = filledRequest({ method: 'GET', url: '', headers: fields }, session.values);
-      const reply = yield* session.send(sys, { method: 'GET', url: address.text, headers }, deadline, {
-        isIdempotent: true,
-        textLengthMax: PAGE_LENGTH_MAX,
-      });
-      if ('reason' in reply) return reply.reason;
-      if (reply.head.status === 401) session.isLoggedIn = false;
-      return reply;
+  private addLinks(source: string, write: Write, { answer, content }: Part, isList: boolean): void {
+    if (!source.includes('link')) write.add(`${source} link`, addressesOn(answer, content, write.text));
+    if (write.uploads.length === 0) return;
+    // The write's own page may be reached in several ways, and has the same files in each.
+    for (const [name, address] of linksOfWrite(answer, content, write.text, isList)) {
+      write.addPage(`${isList ? 'listed file' : 'file'} ${name}`, address, true);
     }
-    const reply = !this.hasLogin ? yield* get(writer) : yield* this.sessions.use(sys, this.name, {}, deadline, get);
-    return typeof reply === 'string' ? undefined : reply;
+  }
+
+  /** The negative control: what the page shows of a write that the server has never got. */
+  private *control(source: string): Operation<void> {
+    const write = this.writesOf(source)
+      .filter((each) => this.isShown(each, source))
+      .at(-1);
+    if (write === undefined) return;
+    const page = write.pages.get(source)!;
+    const echoes = yield* this.reader.echoes(write, page);
+    if (echoes === undefined) return;
+    const isFromCookies = yield* this.reader.isFromCookies(write, page, this.isList(source));
+    this.controls.set(source, { ...(echoes > 0 && { echoes }), ...(isFromCookies && { isFromCookies }) });
+  }
+
+  private recordOf(source: string): ReadPage {
+    const readings = this.readings.get(source)!;
+    const { address, request, mayBeFile } = [...readings.keys()][0]!.pages.get(source)!;
+    const content = this.listContents.get(source);
+    return {
+      source,
+      isList: this.isList(source),
+      path: address.path.split('?')[0]!,
+      ...(request.method !== 'GET' && { method: request.method }),
+      ...(mayBeFile && { isFile: true }),
+      ...(content !== undefined && { content }),
+      ...this.controls.get(source),
+      readings: [...readings.values()],
+    };
+  }
+
+  private lacksWrites(): boolean {
+    const sources = this.sources(false);
+    return this.writes.some(
+      (write) => write.acknowledgedAt !== undefined && !sources.some((source) => this.isShown(write, source)),
+    );
+  }
+
+  private isShown(write: Write, source: string): boolean {
+    return (this.readings.get(source)?.get(write)?.count ?? 0) > (this.controls.get(source)?.echoes ?? 0);
+  }
+
+  private sources(mayBeFile: boolean): string[] {
+    const all = this.writes.flatMap(({ pages }) => [...pages].filter(([, page]) => page.mayBeFile === mayBeFile));
+    return [...new Set(all.map(([source]) => source))];
   }
 
   private writesOf(source: string): Write[] {
@@ -170,7 +195,7 @@ export class ReadBack {
   /** Whether several writes have this page in common. */
   private isList(source: string): boolean {
     const writes = this.writesOf(source);
-    return writes.length > 1 && new Set(writes.map(({ pages }) => pages.get(source)!.text)).size === 1;
+    return writes.length > 1 && new Set(writes.map(({ pages }) => pages.get(source)!.key)).size === 1;
   }
 
   private indexOf(traits: readonly string[]): number {

@@ -15,6 +15,7 @@ export interface Content {
   /** The text that a browser shows. */
   readonly visible: string;
   readonly links: readonly Link[];
+  readonly asksForPassword: boolean;
 }
 
 const TRAITS_MAX = 500;
@@ -36,15 +37,17 @@ class FlatParser extends Parser {
 
 export function contentOf(text: string): Content {
   const json = jsonOf(text);
-  if (json !== undefined) return { json, visible: '', links: [] };
+  if (json !== undefined) return { json, visible: '', links: [], asksForPassword: false };
   const pieces: string[] = [];
   const links: Link[] = [];
   let anchor: Link | undefined;
   let isCode = false;
+  let asksForPassword = false;
   new FlatParser({
-    onopentag(tag, { href, src = href, rel = '' }) {
+    onopentag(tag, { href, src = href, rel = '', type = '' }) {
       pieces.push(' ');
       isCode = tag === 'script' || tag === 'style';
+      asksForPassword ||= tag === 'input' && type.toLowerCase() === 'password';
       if (src === undefined) return;
       links.push({ href: src, text: '', isNext: rel === 'next' });
       if (tag === 'a') anchor = links.at(-1);
@@ -59,7 +62,7 @@ export function contentOf(text: string): Content {
       if (tag === 'a') anchor = undefined;
     },
   }).end(text);
-  return { json, visible: pieces.join(''), links };
+  return { json, visible: pieces.join(''), links, asksForPassword };
 }
 
 function jsonOf(text: string): object | undefined {
@@ -74,13 +77,15 @@ function jsonOf(text: string): object | undefined {
 export function traitsOf({ head, redirect, text }: Fetched, content = contentOf(text)): string[] {
   const { json, visible } = content;
   const words = visible.split(/\s+/).flatMap((each) => WORD.exec(each)?.[1] ?? []);
-  const path = redirect?.path.split('?')[0]!.replace(/[^/]*\d[^/]*/g, '*');
   return [
     `status=${head.status}`,
-    ...(path === undefined ? [] : [`redirect=${path}`]),
+    ...(redirect === undefined ? [] : [`redirect=${patternOf(redirect.path)}`]),
     ...(json ? fieldTraitsOf(json) : new Set(words.filter((word) => !TIME_WORD.test(word)))),
   ].slice(0, TRAITS_MAX);
 }
+
+/** A path without its query, and with `*` for each part that may be an id. */
+export const patternOf = (path: string): string => path.split('?')[0]!.replace(/[^/]*\d[^/]*/g, '*');
 
 /** Null, false, zero and empty texts give no trait. Any other number has the value `#`. */
 export function fieldTraitsOf(json: unknown): string[] {

@@ -1,31 +1,25 @@
-// The writes of a workload, each with its unique text and the pages on which it may be read.
+// The writes of a workload, each with its marker and the pages on which it may be read.
 
 import type { SimTime } from '@netreel/sim';
 import { type HttpAddress, resolveAddress } from '../../http/address.js';
+import type { CookieJar } from '../http/cookies.js';
 import type { Fetched } from '../http/fetch.js';
-import { filledRequest } from '../http/fill.js';
-import type { RequestPlan, RequestTemplate } from '../http/plan.js';
+import { filledRequest, filledText } from '../http/fill.js';
+import { PLACEHOLDER, type RequestPlan, type RequestTemplate } from '../http/plan.js';
 import type { Session } from '../http/session.js';
+import { uploadsOf } from './files.js';
+import type { WritingRequest } from './markers.js';
 import { addressesOfItem, below, itemWith, within } from './pages.js';
 import { contentOf, traitsOf } from './traits.js';
 
-/** The request of a visit that writes its unique text, and the name of that text's placeholder. */
-export interface WritingRequest {
-  readonly place: number;
-  readonly placeholder: 'uuid' | 'id';
-}
-
-/** A key or a trace id in a header field is not stored. */
-export function writingRequestOf(requests: readonly RequestTemplate[]): WritingRequest | undefined {
-  for (const placeholder of ['uuid', 'id'] as const) {
-    const place = requests.findIndex(
-      ({ method, url, body, multipart, upload }) =>
-        ['POST', 'PUT', 'PATCH'].includes(method)
-        && new RegExp(`\\$\\{?${placeholder}\\b`).test(JSON.stringify([url, body, multipart, upload])),
-    );
-    if (place >= 0) return { place, placeholder };
-  }
-  return undefined;
+/** A request that may show a write. */
+export interface Page {
+  readonly address: HttpAddress;
+  /** The placeholders of its headers and body are filled when it is sent. */
+  readonly request: Omit<RequestTemplate, 'url'>;
+  /** Equal for the writes that have this page in common. */
+  readonly key: string;
+  readonly mayBeFile: boolean;
 }
 
 export class Write {
@@ -35,21 +29,42 @@ export class Write {
   /** When all requests of its visit had succeeded. */
   acknowledgedAt: SimTime | undefined;
   /** By where each address came from, which is the same for all writes and in all runs. */
-  readonly pages = new Map<string, HttpAddress>();
-  private readonly headers = new Map<string, RequestPlan['headers']>();
+  readonly pages = new Map<string, Page>();
+  /** The cookies with which the writing request was sent. */
+  cookiesBefore: CookieJar | undefined;
+  /** The marker and what was saved from the write on. Tokens from before it are taken from the reading session. */
+  private readonly values = new Map<string, string>();
+  /** All values of its session at the end of its visit. */
+  private allValues: ReadonlyMap<string, string>;
+  private readonly get: Page['request'];
+  private files: readonly string[] | undefined;
 
+  /** `requests` are those of its visit. */
   constructor(
     readonly number: number,
     readonly sentAt: SimTime,
     readonly session: Session,
+    private readonly requests: readonly RequestPlan[],
     private readonly writing: WritingRequest,
     private readonly base: HttpAddress,
   ) {
-    this.text = session.values.get(writing.placeholder)!;
+    this.keep(['id', 'uuid']);
+    this.text = this.values.get(writing.placeholder)!;
+    this.allValues = session.values;
+    this.cookiesBefore = session.cookies?.copy();
+    const fields = Object.entries(requests[writing.place]!.headers).filter(([name]) => !/^content-/i.test(name));
+    this.get = { method: 'GET', headers: Object.fromEntries(fields) };
+  }
+
+  get uploads(): readonly string[] {
+    return (this.files ??= uploadsOf(this.requests, this.allValues));
   }
 
   /** Takes the successful answer to the request at `place` of its visit. */
-  see(place: number, request: RequestPlan, answer: Fetched, at: SimTime): void {
+  see(place: number, answer: Fetched, at: SimTime): void {
+    const request = this.requests[place]!;
+    if (place < this.writing.place) this.cookiesBefore = this.session.cookies?.copy();
+    else this.keep(Object.keys(request.save));
     if (place !== this.writing.place) return;
     const content = contentOf(answer.text);
     this.answer = { at, status: answer.head.status, traits: traitsOf(answer, content) };
@@ -58,34 +73,57 @@ export class Write {
     this.add('answer', addressesOfItem(itemWith(content.json, this.text) ?? content.json ?? {}, address));
   }
 
-  /** `reads`: the visit's own reads after the write, and those that the scenario adds. */
-  end(request: RequestPlan, reads: readonly RequestPlan[]): void {
-    for (const [index, read] of reads.entries()) {
+  /** `acknowledgedAt` is undefined if its visit has failed. */
+  end(acknowledgedAt: SimTime | undefined): void {
+    this.acknowledgedAt = acknowledgedAt;
+    this.allValues = new Map(this.allValues);
+  }
+
+  /** `reads`: the visit's own reads after the write, and those that the scenario adds, by their sources. */
+  findPages(reads: ReadonlyMap<string, RequestPlan>): void {
+    for (const [source, read] of reads) {
       const address = this.addressOf(read);
-      // After a failure, a saved value is still that of an earlier visit.
-      const isKnown = this.acknowledgedAt !== undefined || !/\$(?!\{?(uu)?id\b)/.test(read.url);
-      if (address === undefined || !isKnown) continue;
-      this.pages.set(`read ${index}`, address);
-      this.headers.set(`read ${index}`, read.headers);
+      if (address === undefined || !this.canFill(read)) continue;
+      const key = `${address.text} ${filledText(read.body ?? '', this.values)}`;
+      this.pages.set(source, { address, request: read, key, mayBeFile: false });
     }
-    const address = this.addressOf(request) ?? this.base;
+    const address = this.addressOf(this.requests[this.writing.place]!) ?? this.base;
     const path = address.path.split('?')[0]!;
     const isOwn = path.includes(this.text);
     this.add('target', within(address, [path, isOwn ? path.replace(/\/[^/]+\/?$/, '') : below(address, this.text)]));
     this.add('front', [this.base]);
-    const fields = Object.entries(request.headers).filter(([name]) => !/^content-/i.test(name));
-    this.headers.set('', Object.fromEntries(fields));
   }
 
   add(source: string, addresses: readonly HttpAddress[]): void {
-    for (const [index, address] of addresses.entries()) this.pages.set(`${source} ${index}`, address);
+    for (const [index, address] of addresses.entries()) this.addPage(`${source} ${index}`, address, false);
   }
 
-  headersFor(source: string): RequestPlan['headers'] {
-    return this.headers.get(source) ?? this.headers.get('') ?? {};
+  addPage(source: string, address: HttpAddress, mayBeFile: boolean): void {
+    this.pages.set(source, { address, request: this.get, key: address.text, mayBeFile });
+  }
+
+  /** The request for a page, as `reader` sends it. */
+  requestFor({ address, request }: Page, reader: Session): RequestTemplate {
+    const { method, headers, body } = filledRequest(
+      { ...request, url: '' },
+      new Map([...reader.values, ...this.values]),
+    );
+    return { method, headers, url: address.text, ...(body !== undefined && { body }) };
+  }
+
+  private keep(names: readonly string[]): void {
+    for (const name of names) this.values.set(name, this.session.values.get(name)!);
+  }
+
+  /** After a failure, a saved value is still that of an earlier visit. */
+  private canFill({ url, body = '' }: RequestPlan): boolean {
+    if (this.acknowledgedAt !== undefined) return true;
+    const saved = this.requests.flatMap(({ save }) => Object.keys(save));
+    const names = [...`${url} ${body}`.matchAll(PLACEHOLDER)].map(([, braced, bare]) => braced ?? bare ?? '');
+    return !names.some((name) => saved.includes(name));
   }
 
   private addressOf({ method, url }: RequestPlan): HttpAddress | undefined {
-    return resolveAddress(this.base, filledRequest({ method, url, headers: {} }, this.session.values).url);
+    return resolveAddress(this.base, filledRequest({ method, url, headers: {} }, this.allValues).url);
   }
 }

@@ -12,12 +12,14 @@ export interface Fetch {
   readonly transport: HttpTransport;
   readonly cookies: CookieJar | undefined;
   readonly deadline: Deadline;
-  follows(status: number, to: HttpAddress): boolean;
+  follows(status: number): boolean;
 }
 
 export interface Fetched extends HttpAnswer {
   /** Where the answer came from. */
   readonly address: HttpAddress;
+  /** A redirect has led to that address. */
+  readonly isRedirected: boolean;
   /** Where a redirect leads that was not followed. */
   readonly redirect: HttpAddress | undefined;
 }
@@ -37,7 +39,9 @@ export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Oper
     storeCookies(sys, lines, address, cookies);
     const location = REDIRECTS.includes(status) ? reply.head.field('location') : undefined;
     const redirect = location === undefined ? undefined : resolveAddress(address, location);
-    if (redirect === undefined || !options.follows(status, redirect)) return { ...reply, address, redirect };
+    if (redirect === undefined || !options.follows(status)) {
+      return { ...reply, address, redirect, isRedirected: redirects > 0 };
+    }
     request = redirected(request, status, redirect);
   }
   return { reason: 'Too many redirects', wasSent: true };

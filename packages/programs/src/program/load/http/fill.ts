@@ -48,7 +48,7 @@ export function filledRequest(template: RequestTemplate, values: ReadonlyMap<str
         type: part.type,
         field: fill(part.field, unchanged),
         name: part.name && fill(part.name, unchanged),
-        text: contentOf(part, values),
+        text: contentOfUpload(part, values),
       })),
     );
   const headers = { ...template.headers, ...(form && { 'Content-Type': form.type }) };
@@ -58,12 +58,12 @@ export function filledRequest(template: RequestTemplate, values: ReadonlyMap<str
     headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, fill(text, inHeader)])),
     ...(body !== undefined && { body: fill(body, bodyEncoder(template)) }),
     ...(form && { body: form.text }),
-    ...(upload && { body: contentOf(upload, values) }),
+    ...(upload && { body: contentOfUpload(upload, values) }),
   };
 }
 
 /** `textOf` keeps bytes that are no UTF-8. */
-function contentOf({ type = '', text = '', base64 }: Upload, values: ReadonlyMap<string, string>): string {
+export function contentOfUpload({ type = '', text = '', base64 }: Upload, values: ReadonlyMap<string, string>): string {
   if (base64 !== undefined) return textOf(fromBase64(base64));
   return filledText(text, values, /json/i.test(type) ? inJson : unchanged);
 }

@@ -10,16 +10,28 @@ import { type Fetched, KEEP_METHOD, fetchAnswer, storeCookies, withCookies } fro
 import { filledRequest, filledText } from './fill.js';
 import type { AnswerPattern, RequestPlan, RequestTemplate } from './plan.js';
 import { savedValue } from './saved-value.js';
+import type { Probe, SessionEndDetector } from './session-end.js';
 import type { HttpRequest, HttpTransport, OpenAnswer } from './transport.js';
 
 /** RFC 9110 section 9.2.2. */
 const IDEMPOTENT = ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE'];
 export const PAGE_LENGTH_MAX = 16 * 1_048_576;
-const LOGIN_PAGE = /^[^?]*\b(?:log|sign)[-_]?in(?:\.\w+|\/)?(?:\?|$)/i;
+export const LOGIN_REDIRECT = 'Redirected to the login page';
+
+type Handling = Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>;
+
+/** What the sessions of a workload with a login share. */
+export interface LoginWatch {
+  readonly detector: SessionEndDetector;
+  /** A client like this session that has not logged in. Its `$id` and `$uuid` are those of no visit. */
+  anonymousFor(session: Session): Session;
+}
 
 export class Session {
   /** False before the login, and after an answer which suggests that the server has forgotten it. */
   isLoggedIn = false;
+  /** It has logged in for its current visit. */
+  isNew = false;
 
   /** Relative URLs are resolved against `base`. */
   constructor(
@@ -27,6 +39,7 @@ export class Session {
     private readonly base: HttpAddress | undefined,
     readonly cookies: CookieJar | undefined,
     readonly values: Map<string, string>,
+    private readonly watch?: LoginWatch,
   ) {}
 
   /** Sends requests in their order, up to the first that fails. Returns why it did. */
@@ -41,14 +54,16 @@ export class Session {
       const readsText = Object.keys(save).length > 0 || ok.some((pattern) => !('status' in pattern));
       const reply = yield* this.send(sys, filledRequest(request, this.values), deadline, {
         isIdempotent: IDEMPOTENT.includes(method),
-        textLengthMax: readsText || onSuccess ? PAGE_LENGTH_MAX : 0,
+        textLengthMax: readsText || onSuccess || this.isLoggedIn ? PAGE_LENGTH_MAX : 0,
       });
       if ('reason' in reply) return reply.reason;
       const problem =
         mismatchOf(
           ok.map((pattern) => this.filled(pattern)),
           reply,
-        ) ?? this.save(request, reply);
+        )
+        ?? this.save(request, reply)
+        ?? (yield* this.checkSession(sys, request, reply, deadline));
       if (problem === undefined) {
         onSuccess?.(place, reply);
         continue;
@@ -60,28 +75,16 @@ export class Session {
   }
 
   /** Sends a request whose placeholders are filled. */
-  *send(
-    sys: Sys,
-    { method, url, headers, body, redirects }: RequestTemplate,
-    deadline: Deadline,
-    handling: Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>,
-  ): Operation<Fetched | NoAnswer> {
-    const { transport, base, cookies } = this;
-    const address = base === undefined ? parseAddress(url) : resolveAddress(base, url);
-    if (address === undefined) return { reason: 'Not an HTTP address', wasSent: false };
-    const user = address.user ?? (address.named === base?.named ? base.user : undefined);
+  *send(sys: Sys, request: RequestTemplate, deadline: Deadline, handling: Handling): Operation<Fetched | NoAnswer> {
+    const reply = yield* this.fetch(sys, request, deadline, handling);
+    if ('reason' in reply || !this.isLoggedIn) return reply;
+    const target = reply.redirect ?? (reply.isRedirected ? reply.address : undefined);
+    if (target === undefined) return reply;
+    const get = this.probe(sys, deadline, () => ({ method: 'GET', url: target.text, headers: {}, redirects: false }));
     // A login page has the status 200, and would pass for the page that was asked for.
-    const isLogout = (to: HttpAddress): boolean => this.isLoggedIn && LOGIN_PAGE.test(to.path);
-    const follows = (status: number, to: HttpAddress): boolean =>
-      !isLogout(to) && (redirects ?? (method === 'GET' || KEEP_METHOD.includes(status)));
-    const reply = yield* fetchAnswer(
-      sys,
-      { method, address: { ...address, user }, headers, body, ...handling },
-      { transport, cookies, deadline, follows },
-    );
-    if ('reason' in reply || reply.redirect === undefined || !isLogout(reply.redirect)) return reply;
+    if (!(yield* this.watch!.detector.isLoginPage(target, get, reply.redirect ? undefined : reply))) return reply;
     this.isLoggedIn = false;
-    return { reason: 'Redirected to the login page', wasSent: true };
+    return { reason: LOGIN_REDIRECT, wasSent: true };
   }
 
   /** Asks for a stream, with the `fields` of its protocol. A string says why no answer began. */
@@ -100,6 +103,48 @@ export class Session {
     const answer = yield* this.transport.open(sys, withCookies(sys, request, this.cookies), until);
     if (typeof answer !== 'string') storeCookies(sys, answer.head.lines, address, this.cookies);
     return answer;
+  }
+
+  private *fetch(
+    sys: Sys,
+    { method, url, headers, body, redirects }: RequestTemplate,
+    deadline: Deadline,
+    handling: Handling,
+  ): Operation<Fetched | NoAnswer> {
+    const { transport, base, cookies } = this;
+    const address = base === undefined ? parseAddress(url) : resolveAddress(base, url);
+    if (address === undefined) return { reason: 'Not an HTTP address', wasSent: false };
+    const user = address.user ?? (address.named === base?.named ? base.user : undefined);
+    const follows = (status: number): boolean => redirects ?? (method === 'GET' || KEEP_METHOD.includes(status));
+    return yield* fetchAnswer(
+      sys,
+      { method, address: { ...address, user }, headers, body, ...handling },
+      { transport, cookies, deadline, follows },
+    );
+  }
+
+  /** Returns why a response that looks like a success is none. */
+  private *checkSession(
+    sys: Sys,
+    request: RequestPlan,
+    reply: Fetched,
+    deadline: Deadline,
+  ): Operation<string | undefined> {
+    if (!this.isLoggedIn) return undefined;
+    const repeat = this.probe(sys, deadline, ({ values }) => filledRequest(request, values));
+    const state = yield* this.watch!.detector.stateAfter(request, reply, this.isNew, repeat);
+    this.isLoggedIn = state === 'alive';
+    return state === 'ended' ? 'The session has ended' : undefined;
+  }
+
+  private probe(sys: Sys, deadline: Deadline, requestOf: (client: Session) => RequestTemplate): Probe {
+    const clientOf = (hasSession: boolean): Session => (hasSession ? this : this.watch!.anonymousFor(this));
+    return function* (hasSession) {
+      const client = clientOf(hasSession);
+      const handling = { isIdempotent: true, textLengthMax: PAGE_LENGTH_MAX };
+      const reply = yield* client.fetch(sys, requestOf(client), deadline, handling);
+      return 'reason' in reply ? undefined : reply;
+    };
   }
 
   private filled(pattern: AnswerPattern): AnswerPattern {

@@ -83,7 +83,7 @@ describe('a visit', () => {
       requests: [request('GET', '/')],
     };
     expect(web.load(...wordsOf(4, plan)).answered).toBe(3);
-    expect(linesOf(web).filter((line) => line !== 'GET /')).toEqual([
+    expect(linesOf(web).filter((line) => line.startsWith('POST'))).toEqual([
       'POST /users',
       ...Array<string>(logins).fill('POST /login'),
     ]);

@@ -2,11 +2,14 @@
 
 import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { HttpAddress } from '../../http/address.js';
+import { type HttpAddress, parseAddress, resolveAddress } from '../../http/address.js';
+import { decoyOf } from '../content/markers.js';
 import { Deadline } from '../deadline.js';
 import { CookieJar } from './cookies.js';
 import type { SessionPlan } from './plan.js';
-import { Session } from './session.js';
+import { isSafe } from './safe-request.js';
+import { SessionEndDetector } from './session-end.js';
+import { type LoginWatch, Session } from './session.js';
 import type { HttpTransport } from './transport.js';
 
 /** How long a request of the set-up may take, with its repetitions. */
@@ -20,6 +23,7 @@ export class Sessions {
   /** All others begin with its values, and without a login also with its cookies. */
   private readonly first: Session;
   private readonly idle = new Map<string, Session[]>();
+  private readonly watch: LoginWatch;
 
   constructor(
     private readonly owner: Sys,
@@ -28,6 +32,10 @@ export class Sessions {
     private readonly base?: HttpAddress,
   ) {
     this.first = new Session(transport, base, plan.hasCookies ? new CookieJar() : undefined, new Map());
+    const targets = plan.login
+      .filter((request) => !isSafe(request))
+      .flatMap(({ url }) => (base === undefined ? parseAddress(url) : resolveAddress(base, url)) ?? []);
+    this.watch = { detector: new SessionEndDetector(targets), anonymousFor: (session) => this.anonymousFor(session) };
   }
 
   /** Returns why the workload cannot begin. */
@@ -62,6 +70,7 @@ export class Sessions {
     this.idle.set(user, idle);
     const session = idle.pop() ?? this.newSession();
     this.assign(session, values);
+    session.isNew = !session.isLoggedIn;
     if (login.length > 0 && !session.isLoggedIn) {
       const failure = yield* session.sendAll(sys, login, deadline);
       if (failure !== undefined) return failure;
@@ -74,9 +83,14 @@ export class Sessions {
     return result;
   }
 
-  /** The same user with the same cookies, for a visit that saves its own values. */
-  beside({ cookies, values: saved, isLoggedIn }: Session, values: Values): Session {
-    const session = new Session(this.transport, this.base, cookies, new Map(saved));
+  /** The next work of `user` begins with a login. */
+  forget(user: string): void {
+    this.idle.delete(user);
+  }
+
+  /** The same user, by default with the same cookies, for a visit that saves its own values. */
+  beside({ cookies: own, values: saved, isLoggedIn }: Session, values: Values, cookies = own): Session {
+    const session = new Session(this.transport, this.base, cookies, new Map(saved), this.watch);
     session.isLoggedIn = isLoggedIn;
     this.assign(session, values);
     return session;
@@ -85,7 +99,14 @@ export class Sessions {
   private newSession(): Session {
     const { cookies, values } = this.first;
     const own = this.plan.login.length > 0 ? cookies && new CookieJar() : cookies?.copy();
-    return new Session(this.transport, this.base, own, new Map(values));
+    return new Session(this.transport, this.base, own, new Map(values), this.watch);
+  }
+
+  private anonymousFor({ cookies, values: known }: Session): Session {
+    const values = new Map(known);
+    for (const name of this.plan.login.flatMap(({ save }) => Object.keys(save))) values.set(name, 'none');
+    for (const name of ['id', 'uuid'].filter((each) => known.has(each))) values.set(name, decoyOf(known.get(name)!));
+    return new Session(this.transport, this.base, cookies && new CookieJar(), values);
   }
 
   private assign(session: Session, values: Values): void {

@@ -1,0 +1,58 @@
+// Keeps the writes of a workload, and finds out which later requests of its visit only read.
+
+import type { SimTime } from '@netreel/sim';
+import type { HttpAddress } from '../../http/address.js';
+import type { Fetched } from '../http/fetch.js';
+import type { RequestPlan, VisitPlan } from '../http/plan.js';
+import { isSafe } from '../http/safe-request.js';
+import type { Session } from '../http/session.js';
+import { type WritingRequest, carries, countText } from './markers.js';
+import { Write } from './writes.js';
+
+/** Later writes are not read back. */
+const WRITES_MAX = 2000;
+
+export class WriteLog {
+  private readonly writes: Write[] = [];
+  /** By their sources. */
+  private readonly reads = new Map<string, RequestPlan>();
+
+  constructor(
+    private readonly visit: VisitPlan,
+    private readonly writing: WritingRequest,
+    private readonly base: HttpAddress,
+  ) {
+    const later = visit.requests.slice(writing.place).filter(isSafe);
+    for (const [index, read] of [...visit.readBack!.requests, ...later].entries())
+      this.reads.set(`read ${index}`, read);
+  }
+
+  begin(number: number, sentAt: SimTime, session: Session): Write {
+    const write = new Write(number, sentAt, session, this.visit.requests, this.writing, this.base);
+    if (this.writes.length < WRITES_MAX) this.writes.push(write);
+    return write;
+  }
+
+  /** Takes the successful answer to the request at `place` of the write's visit. */
+  see(write: Write, place: number, answer: Fetched, at: SimTime): void {
+    write.see(place, answer, at);
+    const request = this.visit.requests[place]!;
+    if (place > this.writing.place && this.isList(request, answer, write)) this.reads.set(`list ${place}`, request);
+  }
+
+  /** The writes, each with the pages on which it is looked for first. */
+  close(): readonly Write[] {
+    for (const write of this.writes) write.findPages(this.reads);
+    return this.writes;
+  }
+
+  /** A POST that sends no marker, and whose answer has that of an earlier visit, lists the writes. */
+  private isList(request: RequestPlan, { text }: Fetched, write: Write): boolean {
+    return (
+      request.method === 'POST'
+      && !isSafe(request)
+      && !carries(request, this.writing.placeholder)
+      && this.writes.slice(-3).some((each) => each !== write && countText(text, each.text) > 0)
+    );
+  }
+}
