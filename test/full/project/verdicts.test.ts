@@ -16,7 +16,8 @@ const workload = (name: string, keys: object) => ({
 const writes = (store: string) => workload(store, { to: 'http://host1:8080/', requests: `POST /${store} $uuid` });
 const reads = (port: number) => workload('front', { to: `http://host1:${port}/` });
 const CHECKED = workload('numbers', {
-  rate: '4/s',
+  rate: '8/s',
+  clients: 2,
   add: 'POST http://host1:8080/store $value',
   read: 'GET http://host1:8080/store',
 });
@@ -159,11 +160,9 @@ test('writes that cannot be read back are neither kept nor lost', async () => {
 describe.each([
   ['HTTP writes', writes('store')],
   ['a checked workload', CHECKED],
-])('a worker that crashes under %s', (_, step) => {
+])('a worker that is stopped within a job, under %s', (_, step) => {
   const crash = (store: string) =>
-    drill(new ProjectFolder(top, filesOf({ store, worker: 'worker' }, [step])), 'worker restarts', {
-      excluded: ['host1'],
-    });
+    drill(new ProjectFolder(top, filesOf({ store, worker: 'worker' }, [step])), 'host1 restarts');
 
   test('is blamed for the jobs that it had taken', async () => {
     const { findings } = await crash('store queue early-ack');
@@ -177,4 +176,23 @@ describe.each([
     expect(findings).toEqual([]);
     expect(cells[0]!.lateNs).toBeGreaterThan(180 * SECOND);
   });
+});
+
+test('a service whose writes no page shows is not checked', async () => {
+  const unread = workload('archive', { to: 'http://host1:8080/', requests: 'POST /archive a-note' });
+  const report = await drill(
+    new ProjectFolder(top, filesOf({ archive: 'store' }, [writes('store'), unread])),
+    'archive freeze',
+  );
+  expect(report.coverage).toMatchObject([
+    { service: 'archive', state: 'unchecked', nextStep: expect.stringContaining('read-back.requests') },
+    { service: 'store', state: 'written' },
+    { service: 'web', state: 'written' },
+  ]);
+  expect([report.verdict, verdictToneOf(report), report.cells[0]!.verdicts.writes.state]).toEqual([
+    'held',
+    'unknown',
+    'unknown',
+  ]);
+  expect(verdictWords(report)).toContain('the data of archive was not checked');
 });

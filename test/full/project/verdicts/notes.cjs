@@ -33,13 +33,17 @@ const call = async (url, body) => (await fetch(url, { method: 'POST', body, sign
 function store() {
   append('/data/notes', '');
   const notes = fs.readFileSync('/data/notes', 'utf8').split('\n').filter(Boolean);
-  const dueAt = new Map();
+  const dueAt = new Map(fs.existsSync('/data/queue') ? JSON.parse(fs.readFileSync('/data/queue', 'utf8')) : []);
+  process.on('SIGTERM', () => {
+    if (has('queue')) append('/data/queue', JSON.stringify([...dueAt]));
+    process.exit();
+  });
   serve(({ url }, text) => {
     if (url === '/list') return notes;
     if (url === '/reserve') return {};
     if (url === '/take') {
       const jobs = [...dueAt.keys()].filter((job) => dueAt.get(job) <= Date.now());
-      for (const job of jobs) dueAt.set(job, has('early-ack') ? Infinity : Date.now() + 200_000);
+      for (const job of jobs) dueAt.set(job, has('early-ack') ? Number.MAX_VALUE : Date.now() + 200_000);
       return jobs;
     }
     if (url === '/add' && has('queue')) dueAt.set(text, 0);
