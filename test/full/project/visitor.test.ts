@@ -81,7 +81,7 @@ test('it takes the lines of curl that work, and follows a job without a unique t
     `curl https://board.test/v1/notices -H 'X-Key: ${KEY}' --json '{"title":"a","kind":"${kind}"}'`,
   ]);
   const { said, scenario } = board({ FRONT: 'api' }, ...lines);
-  expect(said).toMatch(/worker .* written[^]*is left out, as it got the status 422/);
+  expect(said).toMatch(/worker .* data not checked[^]*is left out, as it got the status 422[^]*It reads no write back/);
   expect(said).not.toContain('needs credentials');
   expect(scenario()).toContain('"offer"');
   expect(said + scenario()).not.toContain(KEY);
