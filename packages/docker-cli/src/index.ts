@@ -13,4 +13,5 @@ export { MemoryFiles } from './memory-files.js';
 export type { ClientFiles } from './step.js';
 export { readStack } from './stack/read.js';
 export { creationOf } from './compose/client/container-spec.js';
+export { type ProjectVersions, VERSIONS_FILE } from './compose/client/resolved-project.js';
 export { Refusal } from './refusal.js';

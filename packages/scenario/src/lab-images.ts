@@ -4,6 +4,7 @@ import { imageOf } from '@netreel/compose';
 import { fullReference } from '@netreel/engine';
 import type { LabImages } from '@netreel/sim';
 import { snapshotOf } from './compose/deploy.js';
+import { snapshotsOf } from './compose/versions.js';
 import type { ScenarioSource } from './position.js';
 import { readImages } from './read-images.js';
 import type { ScenarioShape } from './shape.js';
@@ -16,9 +17,15 @@ export function labImagesOf(source: ScenarioSource, shape: ScenarioShape): LabIm
 }
 
 export function projectImages(source: ScenarioSource): Pick<LabImages, 'deployed' | 'local'> {
-  const { project } = snapshotOf(source);
-  const services = Object.keys(project.services);
-  const nameOf = (service: string): string => fullReference(imageOf(project, service));
-  const unnamed = services.filter((service) => project.services[service]!.image === undefined);
-  return { deployed: services.map(nameOf), local: unnamed.map(nameOf) };
+  const snapshot = snapshotOf(source);
+  const services = [snapshot, ...snapshotsOf(snapshot.versions?.list)].flatMap(({ project }) =>
+    Object.entries(project.services).map(([name, { image }]) => ({
+      reference: fullReference(imageOf(project, name)),
+      isUnnamed: image === undefined,
+    })),
+  );
+  return {
+    deployed: services.map(({ reference }) => reference),
+    local: services.filter(({ isUnnamed }) => isUnnamed).map(({ reference }) => reference),
+  };
 }

@@ -5,11 +5,12 @@ import { imageOf } from '@netreel/compose';
 import { fullReference, isRealName } from '@netreel/engine';
 import { labImagesOf } from '../lab-images.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';
-import type { ScenarioShape } from '../shape.js';
+import { type ScenarioShape, scenarioShape } from '../shape.js';
 import type { WantedFolder } from '../share.js';
 import { snapshotOf } from './deploy.js';
 import { projectKeyOf } from './shape.js';
-import { SNAPSHOT_FILE, readProject, selectionOf } from './snapshot.js';
+import { SNAPSHOT_FILE, selectionOf } from './snapshot.js';
+import { readVersions } from './versions.js';
 
 /** The files of a scenario that a program has put together, for `ScenarioData`. `file`: beside which paths count. */
 export function composeFiles(value: object, file: string, environment: NodeJS.ProcessEnv): Record<string, string> {
@@ -19,9 +20,10 @@ export function composeFiles(value: object, file: string, environment: NodeJS.Pr
 
 /** The text of the snapshot for the scenario in `file`. */
 export function snapshotText(source: ScenarioSource, file: string, environment: NodeJS.ProcessEnv): string {
-  const { steps, meanwhile } = source.value as Record<string, unknown>;
-  const { snapshot } = readProject(selectionOf(source), dirname(file), environment, textsIn([steps, meanwhile]));
-  return JSON.stringify(snapshot);
+  const { steps, meanwhile, files } = source.value as Record<string, unknown>;
+  const lines = textsIn([steps, meanwhile]);
+  const hostFiles = scenarioShape.shape.files.safeParse(files).data ?? {};
+  return JSON.stringify(readVersions(selectionOf(source), dirname(file), environment, lines, hostFiles));
 }
 
 const textsIn = (value: unknown): string[] =>

@@ -12,6 +12,7 @@ import { settingsOf } from './settings.js';
 import { type ComposeShape, projectKeyOf } from './shape.js';
 import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
 import { spreadProject } from './spread.js';
+import { versionsFile } from './versions.js';
 
 const HOST_FILE = 'compose.yaml';
 
@@ -57,7 +58,8 @@ export function deploy(
   if (!coordinator && hostsOf(placement, [...placement.keys()]).length > 1) {
     throw source.error(['coordinator'], 'a project on several hosts needs the coordinator for its overlay networks');
   }
-  const project = spreadProject(snapshot, placement, images, coordinator && hosts.length > 1);
+  const overlays = coordinator && hosts.length > 1;
+  const project = spreadProject(snapshot, placement, images, overlays);
   const names = [...placement.keys()].filter(
     (name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name),
   );
@@ -69,7 +71,12 @@ export function deploy(
     steps,
     order,
     file: HOST_FILE,
-    text: `${JSON.stringify(writtenProject(project), null, 1)}\n`,
+    textOf: (version) => {
+      // The services stay on their hosts, whatever a step's variables add.
+      const kept = [...placement].filter(([name, own]) => own.length > 0 && name in version.project.services);
+      const placed = version === snapshot ? placement : place(version, hosts, Object.fromEntries(kept));
+      return `${JSON.stringify(writtenProject(spreadProject(version, placed, images, overlays)), null, 1)}\n`;
+    },
     services: names.map((name) => describe(project, name, placement.get(name)!)),
   });
 }
@@ -78,7 +85,7 @@ interface DeployPlan extends Pick<Deployment, 'order' | 'services'> {
   readonly steps: readonly Step[];
   /** The file that the steps read on the hosts, and its content. */
   readonly file: string;
-  readonly text: string;
+  readonly textOf: (version: Snapshot) => string;
 }
 
 export function deployedOf(
@@ -87,7 +94,7 @@ export function deployedOf(
   snapshot: Snapshot,
   plan: DeployPlan,
 ): Deployed {
-  const { steps, file, text, order, services } = plan;
+  const { steps, file, textOf, order, services } = plan;
   if (Object.keys(shape.files ?? {}).some((path) => path.replace(/^\.?\//, '') === file)) {
     throw source.error(
       ['files'],
@@ -95,9 +102,13 @@ export function deployedOf(
     );
   }
   const { project, privateVariables = {} } = snapshot;
+  const { publish } = (shape.stack ?? shape.compose)!;
+  const versions = versionsFile(snapshot, file, (each) =>
+    atKey(source, () => textOf(withPublished(source, each, publish))),
+  );
   return {
     steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
-    files: { ...shape.files, [file]: text },
+    files: { ...shape.files, [file]: textOf(snapshot), ...versions },
     lab: { ...(Object.keys(privateVariables).length > 0 && { privateVariables }), ...bindOwnersOf(source, snapshot) },
     deployment: {
       project: project.name,

@@ -22,6 +22,7 @@ import type { ScenarioSource } from '../position.js';
 import { STACK_FILES, loadStack, stackFilesOf } from '../swarm/load-stack.js';
 import { HostPaths, type UsedPath } from './host-paths.js';
 import { type ComposeShape, composeShape, stackShape } from './shape.js';
+import type { Versions } from './versions.js';
 
 /** The name under which a scenario carries the snapshot among its included files. */
 export const SNAPSHOT_FILE = '<compose project>';
@@ -48,6 +49,8 @@ export interface Snapshot {
   /** The variables of `envFiles` whose values the project holds. The files need not be shared. */
   readonly fileVariables?: readonly (readonly [name: string, value: string])[];
   readonly warnings: readonly string[];
+  /** The project as the steps that set its variables get it. */
+  readonly versions?: Versions;
 }
 
 const FILE_BYTES_MAX = 8_000_000;
@@ -61,7 +64,7 @@ const kindOf: ProjectFiles['kindOf'] = (path) => {
   }
 };
 
-const DISK: ProjectFiles = {
+export const DISK: ProjectFiles = {
   kindOf,
   read: (path) => {
     if (statSync(path).size > FILE_BYTES_MAX)
@@ -89,14 +92,17 @@ export function selectionOf(source: ScenarioSource): Selection {
 
 /**
  * The snapshot, and the folder on this machine from which its `files` count. `folder`: the scenario's. `lines`: its
- * commands, in which `docker compose run` may name a service of a profile.
+ * commands, in which `docker compose run` may name a service of a profile. `asked`: the variables that the project
+ * refers to, whether they are set or not.
  */
 export function readProject(
   shape: Selection,
   folder: string,
   environment: NodeJS.ProcessEnv,
   lines: readonly string[] = [],
-): { readonly snapshot: Snapshot; readonly projectFolder: string } {
+  disk = DISK,
+): { readonly snapshot: Snapshot; readonly projectFolder: string; readonly asked: readonly string[] } {
+  const asked = new Set<string>();
   const variables = new Set<string>();
   const choice = shape.isStack
     ? { folder, files: stackFilesOf(shape.files, folder, DISK) }
@@ -105,6 +111,7 @@ export function readProject(
   // PWD is the project's folder, wherever the scenario lies and whoever runs it.
   const workingFolder = choice.files === undefined ? choice.folder : dirname(resolve(folder, choice.files[0]!));
   const lookUp = (name: string): string | undefined => {
+    asked.add(name);
     const own = new Map(Object.entries({ PWD: workingFolder, ...shape.environment })).get(name);
     if (own !== undefined || !Object.hasOwn(environment, name)) return own ?? (name === 'HOME' ? homedir() : undefined);
     variables.add(name);
@@ -114,9 +121,9 @@ export function readProject(
     const load = (wanted: readonly string[]): LoadedProject =>
       loadProject(
         { ...choice, wanted, name: shape.project, profiles: shape.profiles, envFiles, environment: lookUp },
-        DISK,
+        disk,
       );
-    const stack = shape.isStack ? loadStack(choice.files!, envFiles ?? [], shape.project, lookUp, DISK) : undefined;
+    const stack = shape.isStack ? loadStack(choice.files!, envFiles ?? [], shape.project, lookUp, disk) : undefined;
     const { tests = [] } = shape;
     const active = stack ?? load(tests);
     for (const name of tests) checkTests(active, name);
@@ -142,7 +149,7 @@ export function readProject(
       privateVariables: privateOf([...variables].sort(), environment, paths.project),
       warnings: loaded.warnings,
     };
-    return { snapshot, projectFolder: loaded.folder };
+    return { snapshot, projectFolder: loaded.folder, asked: [...asked] };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
     throw new UserError(EXIT.wrong, error.message.replaceAll(`${process.cwd()}/`, ''));

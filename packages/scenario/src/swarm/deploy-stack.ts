@@ -42,7 +42,7 @@ export function deployStack(source: ScenarioSource, shape: ScenarioShape, manage
   return deployedOf(source, shape, snapshot, {
     steps,
     file: HOST_FILE,
-    text: labStackText(project, shape),
+    textOf: (version) => labStackText(version.project, shape),
     order: names,
     services: names.map((name) => describe(project, name, [])),
   });

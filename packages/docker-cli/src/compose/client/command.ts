@@ -2,7 +2,7 @@
 
 import { baseOf, type LoadedProject, loadProject } from '@netreel/compose';
 import { atLeast, type Command, type Invocation } from '../../command.js';
-import { readFile, standardInput } from '../../container/files.js';
+import { standardInput } from '../../container/files.js';
 import { runCommand } from '../../dispatch.js';
 import { flagTable } from '../../flags/declare.js';
 import type { Flags } from '../../flags/flags.js';
@@ -11,6 +11,7 @@ import type { CliContext, Conversation } from '../../step.js';
 import { COMPOSE_VERSION } from './create.js';
 import { LIFECYCLE_VERBS } from './lifecycle-verbs.js';
 import { PROCESS_VERBS } from './process-verbs.js';
+import { projectFiles } from './resolved-project.js';
 import { ComposeSession } from './session.js';
 import { SHOWING_VERBS } from './showing-verbs.js';
 
@@ -66,6 +67,7 @@ function* run({ flags: global, words: [name = '', ...line], context, output }: I
 
 function load(context: CliContext, flags: Flags, wanted: readonly string[]): LoadedProject {
   const real = (path: string): string => (baseOf(path) === '-' ? standardInput(context) : path);
+  const files = projectFiles(context, flags.list('env-file'));
   return loadProject(
     {
       folder: context.files?.folder ?? '/',
@@ -78,6 +80,6 @@ function load(context: CliContext, flags: Flags, wanted: readonly string[]): Loa
       projectFolder: flags.text('project-directory') || undefined,
       environment: (name) => context.env?.get(name),
     },
-    { kindOf: (path) => context.files?.kindOf(real(path)), read: (path) => readFile(context, real(path)) },
+    { kindOf: (path) => files.kindOf(real(path)), read: (path) => files.read(real(path)) },
   );
 }

@@ -3,8 +3,9 @@
 
 import { resolved } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
+import { projectFiles } from '../../compose/client/resolved-project.js';
 import { readVariables } from '../../container/creation/environment-file.js';
-import { readFile, standardInput } from '../../container/files.js';
+import { standardInput } from '../../container/files.js';
 import { jsonRecord, listOf, recordOf, textOf, type JsonRecord } from '../../json.js';
 import { refuse } from '../../refusal.js';
 import type { CliContext } from '../../step.js';
@@ -105,7 +106,7 @@ class ComposeFolder {
   read(path: string): Uint8Array {
     const file = path === '-' ? standardInput(this.context) : path;
     if (this.context.files?.kindOf(file) !== 'file') return refuse(`open ${path}: no such file or directory`);
-    return readFile(this.context, file);
+    return projectFiles(this.context).read(file);
   }
 
   located(path: string): string {
