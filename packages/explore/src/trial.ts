@@ -8,7 +8,7 @@ import { type ReachFilter, judgeReach, surveyReach } from '@netreel/reach';
 import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
-import { cpuObserver, questionsOf } from '@netreel/lab';
+import { NameCollector, cpuObserver, expectsNoAnswer, judgePings, questionsOf } from '@netreel/lab';
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
@@ -62,6 +62,7 @@ export class TrialRun {
   readonly world: World;
   private readonly judge: Judge;
   private readonly caveats: CaveatCollector;
+  private readonly names: NameCollector | undefined;
   readonly fold: LabFold;
   private probes: TrialProbes | undefined;
   private readonly subscriptions = new SubscriptionLog();
@@ -82,14 +83,16 @@ export class TrialRun {
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = sink !== undefined || (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.caveats = new CaveatCollector(scenario.lab);
+    if (scenario.steps.some(expectsNoAnswer)) this.names = new NameCollector(scenario);
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
       recording: asksForRecords
         || ((event) => this.probes?.watches(event) === true || isAnswerEvent(event) || judge.watches(event)
-          || CaveatCollector.watches(event)),
+          || CaveatCollector.watches(event) || (this.names !== undefined && NameCollector.watches(event))),
       sink: (commit, node) => {
         sink?.(commit, node);
         this.caveats.see(commit, node);
+        this.names?.see(commit);
         for (const record of commit.records) {
           judge.see({ node, record });
           this.probes?.see(node, record);
@@ -183,6 +186,7 @@ export class TrialRun {
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (phases === undefined) {
       const judgements = [...judge.end(world.until),
+        ...this.names === undefined ? [] : judgePings(operator.results, this.names, this.meanwhile.length > 0),
         ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter), this.meanwhile.length > 0)];
       return verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until);
     }

@@ -59,6 +59,7 @@ export { runNamed, withJournal, withRun } from './record/journals.js';
 export type { JournalChoice } from './record/journals.js';
 export { folderBytes, pruneFiles, removeRun, storedRuns, unneededBuilds } from './record/stored-runs.js';
 export type { StoredRun } from './record/stored-runs.js';
+export { NameCollector, expectsNoAnswer, judgePings } from './record/evaluate-pings.js';
 export { evaluate, evaluateSteps, questionsOf } from './record/evaluate.js';
 export type { Evaluation } from './record/evaluate.js';
 export { createRun, keepBuild, newManifest } from './record/manifest.js';

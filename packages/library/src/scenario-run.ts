@@ -1,7 +1,7 @@
 // A scenario file as a test.
 
 import { fileWord, runAndRecord, shellWord } from '@netreel/lab';
-import { ReportRedaction, sharing } from '@netreel/share';
+import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { failedChecks } from './failures.js';
 import { warn } from './options.js';
@@ -74,6 +74,7 @@ export async function runScenario(
 ): Promise<ScenarioOutcome> {
   const paths = nearestPlaces();
   const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }), { vars: asTexts(vars) });
+  unusedEntries(scenario).forEach(warn);
   const redaction = new ReportRedaction(scenario);
   const outcome = redaction.mask(
     await runAndRecord({ paths, notice: () => undefined }, scenario, text, {

@@ -20,7 +20,17 @@ export { HOSTS_MAX } from './hosts-max.js';
 export { maskedScenario } from './masked.js';
 export { isCheckFile, ownCheck, ownModel } from './own-check.js';
 export { ScenarioData, type ScenarioSource, ScenarioText, type Variables } from './position.js';
-export { knownOf, ownChecksOf, ownModelsOf, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
+export {
+  knownOf,
+  ownChecksOf,
+  ownModelsOf,
+  readScenario,
+  readScenarioFile,
+  readShared,
+  scenarioOf,
+  uncachedCheckOf,
+} from './read.js';
+export { importsOf } from './check-imports.js';
 export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
 export { type DateQuestion, type ShareFolders, type WantedFolder, shareShape } from './share.js';

@@ -2,6 +2,7 @@
 // wrong with them, if anything. Types are taken off, nothing is checked by them.
 
 import { createRequire } from 'node:module';
+import { posix } from 'node:path';
 import { compileFunction } from 'node:vm';
 import * as host from '@netreel/host';
 import * as sim from '@netreel/sim';
@@ -10,6 +11,7 @@ import type { Model } from '@netreel/checkers';
 import type { LabCheck, LabFold } from '@netreel/views';
 import * as world from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
+import { compiled, resolveImport } from './check-imports.js';
 
 /** What checks may import: the bundled command has no packages that a path would lead to. */
 const PACKAGES: Readonly<Record<string, unknown>> = { '@netreel/host': host, '@netreel/sim': sim,
@@ -21,9 +23,9 @@ type Complaint = (lab: LabFold) => string | undefined;
 export const isCheckFile = (path: string): boolean => /.\.[mc]?[jt]s$/.test(path);
 
 /** `name`: `FILE.ts`, or `FILE.ts#EXPORT` where a file has several. */
-export function ownCheck(name: string, source: string, withinNs: number): LabCheck {
+export function ownCheck({ name, source, imports }: world.OwnCode, withinNs: number): LabCheck {
   const [file = name, wanted] = name.split('#');
-  const exported = load(file, source);
+  const exported = load(file, source, imports);
   const functions = Object.keys(exported).filter((key) => typeof exported[key] === 'function');
   const key = wanted ?? (functions.includes('default') ? 'default' : functions.length === 1 ? functions[0]! : '');
   const complaint = exported[key] as Complaint | undefined;
@@ -35,9 +37,9 @@ export function ownCheck(name: string, source: string, withinNs: number): LabChe
 }
 
 /** A workload's model. `name`: `FILE`, which exports `initial` and `step`, or `FILE#EXPORT` for an object with them. */
-export function ownModel(name: string, source: string): Model {
+export function ownModel({ name, source, imports }: world.OwnCode): Model {
   const [file = name, wanted] = name.split('#');
-  const exported = load(file, source);
+  const exported = load(file, source, imports);
   const found = wanted === undefined ? exported['default'] ?? exported : exported[wanted];
   const model = found as Partial<Model> | undefined;
   if (typeof model?.step !== 'function' || model.initial === undefined || typeof model.initial === 'function') {
@@ -46,19 +48,37 @@ export function ownModel(name: string, source: string): Model {
   return model as Model;
 }
 
-function load(file: string, source: string): Record<string, unknown> {
-  const loaded = { exports: {} as Record<string, unknown> };
-  // Only checks of people's own need it.
-  const { transform } = require('sucrase') as typeof import('sucrase');
+function load(file: string, source: string, imports: world.OwnCode['imports']): Record<string, unknown> {
+  const files = new Map(Object.entries({ ...imports, [posix.normalize(file)]: source }));
+  const modules = new Map<string, { exports: Record<string, unknown> }>();
+  const exportsOf = (path: string): Record<string, unknown> => {
+    if (modules.has(path)) return modules.get(path)!.exports;
+    const loaded = { exports: path.endsWith('.json') ? JSON.parse(files.get(path)!) as Record<string, unknown> : {} };
+    modules.set(path, loaded);
+    if (path.endsWith('.json')) return loaded.exports;
+    compileFunction(compiled(path, files.get(path)!), ['module', 'exports', 'require'], { filename: path })(loaded,
+      loaded.exports, (name: string): unknown => {
+        const own = resolveImport(path, name, (each) => files.has(each));
+        return own === undefined ? PACKAGES[name] ?? moduleOfNode(name) : exportsOf(own);
+      });
+    return loaded.exports;
+  };
   try {
-    const { code } = transform(source, { transforms: ['typescript', 'imports'], filePath: file });
-    const otherwise = createRequire(__filename);
-    compileFunction(code, ['module', 'exports', 'require'], { filename: file })(loaded, loaded.exports,
-      (name: string): unknown => PACKAGES[name] ?? otherwise(name));
+    return exportsOf(posix.normalize(file));
   } catch (error) {
     throw new UserError(EXIT.wrong, `${file}: ${(error as Error).message}`);
   }
-  return loaded.exports;
+}
+
+function moduleOfNode(name: string): unknown {
+  if (name.startsWith('.')) throw new Error(`there is no file for the import ${JSON.stringify(name)}`);
+  try {
+    return createRequire(__filename)(name);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
+    throw new Error(`${name} cannot be imported; a check has its own files, the modules of Node.js, and ${
+      Object.keys(PACKAGES).join(', ')}`);
+  }
 }
 
 function complained(name: string, complaint: Complaint, fold: LabFold): string | undefined {

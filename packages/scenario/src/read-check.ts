@@ -3,6 +3,7 @@
 import { HISTORY_CHECKS } from '@netreel/views';
 import type { AlwaysCheck, Availability, Happening, NamedCheck, Step } from '@netreel/world';
 import { EXIT } from '@netreel/errors';
+import { importsOf } from './check-imports.js';
 import { type Path, checked } from './checked.js';
 import { UnknownName } from './mistakes.js';
 import { isCheckFile } from './own-check.js';
@@ -54,5 +55,5 @@ function readNamed(source: ScenarioSource, path: Path, name: string): NamedCheck
   if (!isCheckFile(file)) return { name };
   const text = source.textOf(file);
   if (text === undefined) throw source.error(path, `no file ${JSON.stringify(file)} with checks`);
-  return { name, source: text };
+  return { name, source: text, ...importsOf(file, (each) => source.textOf(each)) };
 }

@@ -7,7 +7,7 @@ import type { ImageDescription, LabImages } from '@netreel/sim';
 import type { z } from 'zod';
 import { type Path, checked } from './checked.js';
 import { describedShape, type imagesShape, inspectedShape } from './image-shape.js';
-import type { ScenarioSource } from './position.js';
+import { ScenarioData, type ScenarioSource } from './position.js';
 import { readTextFile } from './text-file.js';
 import { SourceFile, placeOf, plain, wrongAt } from './written.js';
 
@@ -40,6 +40,12 @@ export function readImages(source: ScenarioSource, given: z.output<typeof images
     })
     .reduce(merged, NONE);
 }
+
+/** The names that the key `images` describes in place. */
+export const describedInPlace = (given: z.output<typeof imagesShape> = []): string[] =>
+  [given]
+    .flat()
+    .flatMap((each) => (typeof each === 'string' ? [] : Object.keys(named(new ScenarioData({}), [], each).described)));
 
 /** Adds the values of `--images` to the images of a lab. */
 export function withImageOptions(images: LabImages | undefined, options: readonly string[]): LabImages {

@@ -258,6 +258,7 @@ export class StepReader {
       const [host, container] = this.placed([...path, 'from', place], sender);
       return (to ?? from).filter((target) => target !== sender).map((target): CommandStep => ({
         line: head.line, title: '', kind: 'command', host, background: true, expect, brief: true,
+        ...(wanted ? {} : { unanswered: { from: sender, to: target } }),
         command: `${container === '' ? '' : `docker exec ${container} `}ping -c 1 -W 1 ${nameOf(target)}`,
         ...(options.within === undefined ? {} : { withinNs: options.within }) }));
     });

@@ -2,11 +2,12 @@
 
 import { dirname, isAbsolute, join } from 'node:path';
 import { MESSAGE_KINDS } from '@netreel/host';
-import type { Scenario, Step } from '@netreel/world';
+import type { OwnCode, Scenario, Step } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
 import { defaultEngine } from './engine-shape.js';
 import { ownCheck, ownModel } from './own-check.js';
+import { readsOutside } from './check-imports.js';
 import { type Path, checked } from './checked.js';
 import { composeFolders, snapshotText } from './compose/carry.js';
 import { projectKeyOf } from './compose/shape.js';
@@ -23,7 +24,7 @@ import type { OutsideShape } from './outside/shape.js';
 import type { EngineVersion, LabSpec, SharedFolder } from '@netreel/sim';
 import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
-import { imageEntries } from './read-images.js';
+import { describedInPlace, imageEntries } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { setUpOf, withImpliedKeys } from './set-up.js';
 import { SECRET_PREFIX, findSecret } from './secrets.js';
@@ -116,19 +117,24 @@ export function readShared(source: ScenarioSource, share: ShareFolders, file: st
 
 /** A check of the user's own that cannot be compiled is a mistake before the run, not at its end. */
 function compileChecks(scenario: Scenario): void {
-  for (const { name, source } of ownChecksOf(scenario)) ownCheck(name, source, 0);
-  for (const { name, source } of ownModelsOf(scenario)) ownModel(name, source);
+  for (const check of ownChecksOf(scenario)) ownCheck(check, 0);
+  for (const model of ownModelsOf(scenario)) ownModel(model);
+}
+
+/** The name of an own check or model whose verdict no cache can know. */
+export function uncachedCheckOf(scenario: Scenario): string | undefined {
+  return [...ownChecksOf(scenario), ...ownModelsOf(scenario)].find(readsOutside)?.name;
 }
 
 /** The models that the user wrote for workloads. */
-export function ownModelsOf({ steps, meanwhile = [] }: Scenario): { name: string; source: string }[] {
+export function ownModelsOf({ steps, meanwhile = [] }: Scenario): OwnCode[] {
   return [...steps, ...meanwhile].flatMap((step) => (step.kind === 'command' ? step.workload?.check?.model ?? [] : []));
 }
 
 /** The checks that the user wrote. */
-export function ownChecksOf({ always, eventually = [], steps }: Scenario): { name: string; source: string }[] {
+export function ownChecksOf({ always, eventually = [], steps }: Scenario): OwnCode[] {
   return [...always, ...eventually, ...steps.flatMap((step) => (step.kind === 'check' ? step.checks : []))]
-    .flatMap(({ name, source }) => (source === undefined ? [] : [{ name, source }]));
+    .flatMap(({ source, ...check }) => (source === undefined ? [] : [{ ...check, source }]));
 }
 
 /** `seed`, where given, stands in for the file's; `added`: more steps, as they are written. */
@@ -181,9 +187,11 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   mistakes.attempt(() => checkTotals(source, steps));
   mistakes.raise();
   const privateVariables = { ...deployed?.lab?.privateVariables, ...reader.secrets };
+  const describedImages = describedInPlace(shape.images);
   return withOutside(source, shape.outside, {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
     ...(deployed?.deployment && { compose: deployed.deployment, files: deployed.files! }),
+    ...(describedImages.length > 0 && { describedImages }),
     ...(shape.swarm && { formsSwarm: true }),
     lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab,
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },

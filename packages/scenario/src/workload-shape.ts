@@ -5,6 +5,7 @@ import { type ClientsPlan, PERCENTILES, type Percentile, type StreamVisit, type 
   from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
+import { importsOf } from './check-imports.js';
 import { type Path, checked } from './checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { checkGroup } from './group-shape.js';
@@ -95,9 +96,10 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
       ...testWorkloadOf(source, written, intervalNs, mistake) };
   }
   const file = model.replace(/#\w+$/, '');
-  const { command, check } = hasOperations(workload)
+  const { command, check: read } = hasOperations(workload)
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
     : { command: steadyLoad(workload, mistake), check: undefined };
+  const check = read?.model ? { ...read, model: { ...read.model, ...importsOf(file, workload.readFile) } } : read;
   const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,

@@ -5,3 +5,4 @@ export { Redaction } from './redaction.js';
 export { ReportRedaction } from './report-redaction.js';
 export { describeSecrets } from './secrets.js';
 export { encodingsOf } from './spellings.js';
+export { unusedEntries, unusedImages } from './unused-entries.js';

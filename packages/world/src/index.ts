@@ -43,4 +43,4 @@ export { repairs } from './search/repair.js';
 export { STEP_CALLS_FROM } from './operator.js';
 export { HostEngines } from './host-engines.js';
 export type { DeployedService, Deployment, ProjectSettings } from './scenario/deployment.js';
-export type { TestPlan } from './scenario/spec.js';
+export type { OwnCode, TestPlan } from './scenario/spec.js';

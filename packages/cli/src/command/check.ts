@@ -1,12 +1,13 @@
 // netreel check: whether a scenario file is right, and what it comes to, without running it.
 
-import { presentFolders } from '@netreel/share';
+import { presentFolders, unusedEntries } from '@netreel/share';
 import { readScenarioFile, scenarioSchema } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
 export function checkCommand(context: CommandContext, files: readonly string[], options: { seed?: number }): void {
   for (const file of files) {
     const { scenario } = readScenarioFile(file, options.seed, presentFolders);
+    unusedEntries(scenario).forEach((text) => context.notice(`${file}: ${text}`));
     const { lab, steps, always, eventually = [], never = [], sometimes = [] } = scenario;
     const hosts = lab.nodes.filter(({ kind }) => kind === 'host').length;
     const commands = steps.filter(({ kind }) => kind === 'command').length;

@@ -4,7 +4,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newManifest, withJournal } from '@netreel/lab';
-import { missedFolders, sharing } from '@netreel/share';
+import { missedFolders, sharing, unusedEntries } from '@netreel/share';
 import { WrongAddress, WrongSetting, accountFiles, checkName, keepFiles } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
@@ -24,7 +24,7 @@ export async function prepareCommand(
 ): Promise<void> {
   checkName('run', run);
   const { scenario, text } = readScenarioFile(file, options.seed, sharing(context));
-  missedFolders(file, scenario).forEach(context.notice);
+  [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
   const manifest = newManifest(run, scenario, text, 'processes', new Date());
   await withJournal(context.paths, options, context.notice, async (journal) => {
     const stored = await journal.manifest(run);

@@ -7,9 +7,9 @@ import { bare } from '@netreel/world';
 import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, findingLines, slugOf, withRecordedRun,
   readSearch } from '@netreel/explore';
 import { EXIT, mustBeWritable, writeUserFile } from '@netreel/errors';
-import { ScenarioText, type Variables, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { ScenarioText, type Variables, readScenarioFile, scenarioOf, uncachedCheckOf } from '@netreel/scenario';
 import { buildKey } from '@netreel/lab';
-import { ReportRedaction, sharing } from '@netreel/share';
+import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
 import { ProgressLine, bar } from '../report/progress.js';
@@ -52,13 +52,15 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     readScenarioFile(file, undefined, sharing(context), { override: options.engine, vars: options.var },
       options.images).text);
   const scenario = scenarioOf(source);
+  unusedEntries(scenario).forEach(context.notice);
   const redaction = new ReportRedaction(scenario);
   const written = new WrittenScenario(source, scenario.lab);
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   const slug = slugOf(scenario.name) || 'scenario';
   // A name may stand for another real image than in the last search, whose reports then do not hold.
+  // Neither do they if an own check reads a file that has changed.
   const cache = new ResultCache(join(context.paths.home, 'explore', `${slug}.jsonl`),
-    hasRealImages(scenario.lab.images) ? randomUUID() : buildKey());
+    hasRealImages(scenario.lab.images) || uncachedCheckOf(scenario) ? randomUUID() : buildKey());
   const pool = await poolFor(context, scenario.lab, options);
   let interrupted = false;
   const interrupt = (): void => { interrupted = true; };

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { mustBeWritable, EXIT, UserError } from '@netreel/errors';
-import { ReportRedaction, missedFolders, sharing } from '@netreel/share';
+import { ReportRedaction, missedFolders, sharing, unusedEntries } from '@netreel/share';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
 import { readScenarioFile } from '@netreel/scenario';
 import type { StepResult } from '@netreel/world';
@@ -72,7 +72,7 @@ function readTask(context: CommandContext, file: string, options: RunOptions): R
       { override: options.engine, vars: options.var },
       options.images,
     );
-    missedFolders(file, scenario).forEach(context.notice);
+    [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
     tellOfLeavingSecrets(context, scenario.lab, options);
     return {
       redaction: new ReportRedaction(scenario),

@@ -5,7 +5,7 @@ import type { EngineVersion } from '@netreel/sim';
 import type { Scenario, StepResult } from '@netreel/world';
 import { mustBeWritable, EXIT } from '@netreel/errors';
 import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
-import { ReportRedaction, missedFolders, sharing } from '@netreel/share';
+import { ReportRedaction, missedFolders, sharing, unusedEntries } from '@netreel/share';
 import type { RunResult } from '@netreel/queue';
 import { type Variables, readScenarioFile } from '@netreel/scenario';
 import { runJunit } from '../report/run-junit.js';
@@ -55,7 +55,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   const share = sharing(context);
   const { scenario, text } = readScenarioFile(file, options.seed, share,
     { override: options.engine, vars: options.var }, options.images);
-  missedFolders(file, scenario).forEach(context.notice);
+  [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
   tellOfLeavingSecrets(context, scenario.lab, options);
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
   // With --json, standard output holds only the object.

@@ -4,7 +4,7 @@ import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
   readState, type LiveOptions, LiveService, listenAddress, testBed, orderControl, queryControl } from '@netreel/lab';
 import { programsNamed } from '@netreel/outside';
-import { liveSharing, shareNamed } from '@netreel/share';
+import { liveSharing, shareNamed, unusedEntries } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
 import { type PinnedImages, loadStoreCode } from '@netreel/images';
 import { defaultEngine, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
@@ -59,6 +59,8 @@ export async function upCommand(context: CommandContext, file: string | undefine
     lab: { ...read.lab, ...(options.api === undefined ? {} : { apiVersion: options.api }),
     ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
     ...(options.open === undefined ? {} : { userPorts: options.open }) } };
+  // Without steps, all names are for commands that are yet to be typed.
+  if (scenario.steps.length > 0) unusedEntries(scenario).forEach(context.notice);
   if (options.on !== undefined) return (await import('./up-remote.js')).upOnWorker(context, scenario, text, options);
   const settings = liveOptions(options);
   // Also before detaching, so that warnings reach the terminal.

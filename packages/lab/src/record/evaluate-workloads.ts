@@ -49,7 +49,7 @@ function anomalyIn(result: StepResult | undefined, { name, model, total }: Workl
     return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
   }
   if (model === undefined) return judgeClientHistory(history, { check: name, total });
-  const loaded = ownModel(model.name, model.source);
+  const loaded = ownModel(model);
   try {
     return judgeClientHistory(history, { check: name, model: loaded });
   } catch (error) {

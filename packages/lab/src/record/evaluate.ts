@@ -12,6 +12,7 @@ import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { evaluateAvailability } from './evaluate-availability.js';
+import { NameCollector, expectsNoAnswer, judgePings } from './evaluate-pings.js';
 import { evaluateWorkloads } from './evaluate-workloads.js';
 import { startFailureOf } from './start-failure.js';
 import { type CheckOutcome, type FailureKind, nameOf } from '../outcome.js';
@@ -35,11 +36,21 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
     .filter(({ held, isGoal }) => held || isGoal !== true);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
-  checks.push(...[...judgements, ...probed].map(outcomeOf));
+  checks.push(...[...judgements, ...probed, ...await evaluatePings(scenario, results, journal, run)].map(outcomeOf));
   if ((scenario.eventually ?? []).some(asksForPackets)) {
     checks.push(withKind(await evaluatePackets(journal, run), 'eventually'));
   }
   return { checks, failures: judgements.filter(({ held }) => !held) };
+}
+
+async function evaluatePings(scenario: Scenario, results: readonly StepResult[], journal: Journal, run: string):
+  Promise<Judgement[]> {
+  if (!scenario.steps.some(expectsNoAnswer)) return [];
+  const names = new NameCollector(scenario);
+  for await (const window of recordedWindows(journal, run, scenario.lab)) {
+    for (const { commit } of window) names.see(commit);
+  }
+  return judgePings(results, names, (scenario.meanwhile ?? []).length > 0);
 }
 
 const withKind = (check: CheckOutcome, kind: FailureKind): CheckOutcome => (check.held ? check : { ...check, kind });
@@ -130,7 +141,7 @@ function momentOf(kind: 'step' | 'eventually', name: string, at: SimTime, check:
 
 /** The check that a name of a scenario stands for. */
 export function checkOf(check: NamedCheck | AlwaysCheck, withinNs: number): LabCheck {
-  if (check.source !== undefined) return ownCheck(check.name, check.source, withinNs);
+  if (check.source !== undefined) return ownCheck({ ...check, source: check.source }, withinNs);
   return HISTORY_CHECKS[check.name]?.() ?? LAB_CHECKS[check.name]!(withinNs);
 }
 

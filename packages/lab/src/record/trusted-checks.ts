@@ -11,7 +11,7 @@ import type { Paths } from '../paths.js';
 
 /** Call it only for a scenario that the user gave, never for one that was read from a recording. */
 export function trustChecks({ home }: Paths, scenario: Scenario): void {
-  for (const { source } of [...ownChecksOf(scenario), ...ownModelsOf(scenario)]) {
+  for (const source of [...ownChecksOf(scenario), ...ownModelsOf(scenario)].flatMap(sourcesOf)) {
     if (existsSync(markOf(home, source))) continue;
     mkdirSync(join(home, 'trusted'), { recursive: true });
     writeFileSync(markOf(home, source), '');
@@ -36,7 +36,7 @@ export function withoutChecks(
   results: readonly StepResult[],
 ): { readonly scenario: Scenario; readonly results: readonly StepResult[] } {
   const sources = new Set(files.values());
-  const isKept = ({ source }: NamedCheck): boolean => source === undefined || !sources.has(source);
+  const isKept = (check: NamedCheck): boolean => !sourcesOf(check).some((source) => sources.has(source));
   const kept = (step: Step): Step => {
     if (step.kind === 'check') return { ...step, checks: step.checks.filter(isKept) };
     if (step.kind !== 'command' || step.workload === undefined) return step;
@@ -55,6 +55,9 @@ export function withoutChecks(
     results: results.map((result) => ({ ...result, step: kept(result.step) })),
   };
 }
+
+const sourcesOf = ({ source, imports = {} }: NamedCheck): string[] =>
+  source === undefined ? [] : [source, ...Object.values(imports)];
 
 const markOf = (home: string, source: string): string =>
   join(home, 'trusted', createHash('sha256').update(source).digest('hex'));

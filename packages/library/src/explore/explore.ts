@@ -15,7 +15,7 @@ import {
 import { withPinnedImages } from '@netreel/guests';
 import { fileWord, machineFor, shellWord } from '@netreel/lab';
 import { ScenarioText, type ScenarioSource, readScenarioFile, scenarioOf } from '@netreel/scenario';
-import { ReportRedaction, sharing } from '@netreel/share';
+import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import { warn } from '../options.js';
 import { nearestPlaces } from '../recording.js';
@@ -120,6 +120,7 @@ function fileSubject(file: string, { vars }: ExploreOptions): Subject {
   const { text } = readScenarioFile(file, undefined, sharing(context), { vars: asTexts(vars) });
   const source = new ScenarioText(file, text);
   const scenario = scenarioOf(source);
+  unusedEntries(scenario).forEach(warn);
   const { lab, name } = scenario;
   const redaction = new ReportRedaction(scenario);
   const written = new WrittenScenario(source, lab);

@@ -17,7 +17,8 @@ import {
 } from '@netreel/drill';
 import { Deadline, type WorkerPool } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
-import { ReportRedaction, missedFolders } from '@netreel/share';
+import { uncachedCheckOf } from '@netreel/scenario';
+import { ReportRedaction, missedFolders, unusedImages } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 import { requireImages } from '../images/require.js';
@@ -79,7 +80,8 @@ export function drillProject(
     const folder = join(context.paths.home, 'drills', slug);
     const only = request.onlyFailed ? failedCellsIn(folder) : undefined;
     const options = { ...prepared.options, only };
-    missedFolders(file, scenario).forEach(context.notice);
+    // The report names unused start times, which the run without faults shows.
+    [...missedFolders(file, scenario), ...unusedImages(scenario)].forEach(context.notice);
     const saved =
       baseline === undefined
         ? undefined
@@ -92,7 +94,10 @@ export function drillProject(
         : await requireImages(context, options.project, lab.images, file);
     offerPreset(context, prepared);
     const redaction = new ReportRedaction(scenario);
-    const cache = request.cache === false ? undefined : new RunCache(context.paths, prepared, runner.isRemote);
+    const uncached = request.cache === false ? undefined : uncachedCheckOf(scenario);
+    if (uncached !== undefined) context.notice(`the cache is not used, as ${uncached} may read more than the lab`);
+    const cache =
+      request.cache === false || uncached ? undefined : new RunCache(context.paths, prepared, runner.isRemote);
     let currentLab = lab;
     const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(currentLab) });
     try {

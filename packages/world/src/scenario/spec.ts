@@ -47,6 +47,8 @@ export interface CommandStep extends StepHead {
   readonly save?: string;
   /** One of many of a kind: what it printed is of interest only where it was not as expected. */
   readonly brief?: true;
+  /** Set for a ping of `unreachable`, with the names that the step gives. */
+  readonly unanswered?: { readonly from: string; readonly to: string };
   /** Set if the command is the program `load`, which goes on beside the steps; none of them waits for it. */
   readonly workload?: Workload;
 }
@@ -80,11 +82,18 @@ export interface TestPlan {
   readonly pause?: { readonly afterNs: number; readonly forNs: number };
 }
 
+/** A check or a model of the user's: `FILE#EXPORT`, and the text of that file. */
+export interface OwnCode {
+  readonly name: string;
+  readonly source: string;
+  /** The texts of the files that it imports, by their paths from the scenario. */
+  readonly imports?: Readonly<Record<string, string>>;
+}
+
 /** What the history of a workload's clients must be. */
 export interface WorkloadCheck {
   readonly name: 'linearizable' | 'no-lost-writes' | 'conserved-sum' | 'liveness';
-  /** The user's model: `FILE#EXPORT`, and the text of that file. */
-  readonly model?: { readonly name: string; readonly source: string };
+  readonly model?: OwnCode;
   /** The sum of all balances. */
   readonly total?: number;
 }
@@ -144,7 +153,7 @@ export interface ReachExpectation {
 export type Step = CommandStep | FaultStep | LiftStep | SeedStep | WaitStep | PhaseStep | GatherStep | CheckStep;
 
 /** A check of the whole lab: one that is known by its name, or one of the user's, by file and export. */
-export interface NamedCheck {
+export interface NamedCheck extends Pick<OwnCode, 'imports'> {
   readonly name: string;
   /** What the user wrote it in, TypeScript; absent for known ones. */
   readonly source?: string;
@@ -191,6 +200,8 @@ export interface Scenario {
   readonly lab: LabSpec;
   /** The Compose project that the first steps deploy. */
   readonly compose?: Deployment;
+  /** The images that the key `images` describes itself, and not by a file that other scenarios may share. */
+  readonly describedImages?: readonly string[];
   /** Its first steps form a swarm of all hosts. */
   readonly formsSwarm?: true;
   /** Between the end of a step and the start of the next one. */

@@ -1,0 +1,93 @@
+// A ping of `unreachable` also fails if it was never sent. That shows isolation only where the target's name exists.
+
+import type { ContainerSpec } from '@netreel/engine';
+import type { AnyRecord, Commit } from '@netreel/sim';
+import type { Judgement } from '@netreel/views';
+import type { CommandStep, Scenario, Step, StepResult } from '@netreel/world';
+
+type Named = AnyRecord & {
+  readonly id?: string;
+  readonly name?: string;
+  readonly names?: readonly string[];
+  readonly vipNames?: readonly string[];
+  readonly spec?: ContainerSpec;
+  readonly config?: { readonly aliases?: readonly string[] | null };
+};
+
+const NAMING: ReadonlySet<string> = new Set([
+  'ContainerCreated',
+  'ContainerRenamed',
+  'EndpointConfigured',
+  'EndpointJoined',
+  'NetworkCreated',
+]);
+/** The zones of the lab's router and of weaveDNS. */
+const DOMAINS = ['lab', 'weave.local'];
+
+/** Whether a step is judged by `judgePings`. */
+export const expectsNoAnswer = (step: Step): step is CommandStep =>
+  step.kind === 'command' && step.unanswered !== undefined;
+
+/** Follows a history, and gathers every name that a container or a service has had on any host. */
+export class NameCollector {
+  private readonly names: Set<string>;
+  private readonly domains = new Set(DOMAINS);
+
+  constructor({ lab, compose }: Scenario) {
+    const services = [...(compose?.services ?? []), ...(lab.outside?.services ?? [])];
+    this.names = new Set(['outside', ...[...lab.nodes, ...services].map(({ name }) => name.toLowerCase())]);
+  }
+
+  static watches({ type }: AnyRecord): boolean {
+    return NAMING.has(type);
+  }
+
+  see({ records }: Commit): void {
+    for (const { body } of records) {
+      if (!NAMING.has(body.type)) continue;
+      const { id = '', name = '', names = [], vipNames = [], spec, config } = body as Named;
+      if (body.type === 'NetworkCreated') {
+        this.domains.add(name.toLowerCase());
+        continue;
+      }
+      const own = spec === undefined ? [] : [id.slice(0, 12), spec.hostname, ...namesIn(spec)];
+      for (const each of [name, ...names, ...vipNames, ...(config?.aliases ?? []), ...own]) {
+        this.names.add(each.toLowerCase());
+      }
+    }
+  }
+
+  /** Also as `NAME.NETWORK` and `tasks.NAME`, and where an outside service has a wildcard. */
+  has(target: string): boolean {
+    const name = target.toLowerCase().replace(/^tasks\.|\.$/g, '');
+    const stems = [...this.domains].flatMap((domain) =>
+      name.endsWith(`.${domain}`) ? name.slice(0, -domain.length - 1) : [],
+    );
+    return [name, name.replace(/^[^.]+/, '*'), ...stems].some((each) => this.names.has(each));
+  }
+}
+
+const namesIn = ({ labels, host }: ContainerSpec): string[] => [
+  ...[labels['com.docker.compose.service'], labels['com.docker.swarm.service.name']].flatMap((each) => each ?? []),
+  ...host.extraHosts.map((entry) => entry.split(/[:=]/)[0]!),
+  ...host.links.map((link) => link.split(/[:/]/).at(-1)!),
+];
+
+/** The pings that prove nothing. `isDisturbed`: added faults may have stopped a sender, which opens no path. */
+export function judgePings(results: readonly StepResult[], names: NameCollector, isDisturbed: boolean): Judgement[] {
+  return results.flatMap(({ step, index, endedAt, stdout, stderr, complaints }): Judgement[] => {
+    if (!expectsNoAnswer(step) || complaints.length > 0) return [];
+    const { from, to } = step.unanswered!;
+    const failure = (detail: string): Judgement[] => [
+      { name: `step ${index + 1}: ${to} unreachable from ${from}`, held: false, kind: 'step', detail, at: endedAt },
+    ];
+    const [, unresolved] = /bad address '(.*)'/.exec(stderr) ?? [];
+    if (unresolved !== undefined) {
+      return names.has(unresolved)
+        ? []
+        : failure(`nothing to ping: no container, service or host is called ${unresolved}`);
+    }
+    const wasSent = /^PING /m.test(stdout) && !stderr.includes('are you root');
+    return wasSent || isDisturbed ? [] : failure(`no ping was sent: ${stderr.trim().split('\n')[0]!}`);
+  });
+}
