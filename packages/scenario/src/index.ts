@@ -72,3 +72,4 @@ export type { GroupServer } from './group-shape.js';
 export type { CellFailure, CellRecord } from './cell-shape.js';
 export { snapshotOf } from './compose/deploy.js';
 export { isWithin } from './compose/host-paths.js';
+export { mayNameSecret, namesCredential, namesPassword, namesSecret, namesToken, wordsOf } from './secret-names.js';

@@ -1,6 +1,7 @@
 // Masks a scenario's secrets in the data of a report. A recording's masks have to keep the lengths
 // of values; a report's mask has one length, which tells nothing and outlasts a change of password.
 
+import { ORDINARY_WORDS } from './harmless.js';
 import { SecretSearch, type Span } from './secret-search.js';
 import { type SecretSource, commandsOf, scenarioSecrets } from './secret-values.js';
 
@@ -26,18 +27,13 @@ const STRUCTURAL_FIELDS = [
   'missedTarget',
 ];
 
-/** Usual default passwords and values of switches, which are also words of logs and reports. */
-const ORDINARY_WORDS = `password pass secret admin root user guest test example default local
-  localhost docker postgres postgresql mysql mariadb redis mongo mongodb rabbitmq database server
-  true false null none enabled disabled`.split(/\s+/);
-
 export class ReportRedaction {
   readonly hasSecrets: boolean;
   private readonly search: SecretSearch;
 
   constructor(source: SecretSource) {
-    const values = scenarioSecrets(source);
     const words = new Set([...ORDINARY_WORDS, ...namesOf(source)]);
+    const values = scenarioSecrets(source, new Set([...words, ...(source.compose?.settings.names ?? [])]));
     this.hasSecrets = values.length > 0;
     this.search = new SecretSearch(values, (value) => words.has(value) || /^\d{1,5}$/.test(value));
   }

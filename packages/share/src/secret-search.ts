@@ -1,6 +1,7 @@
 // Finds secrets in a text: whole, encoded, or cut where a line was shortened.
 
-import { URL_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
+import { randomPartsOf } from './harmless.js';
+import { DSN_PASSWORD, URL_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
 import { VALUE_LENGTH_MIN } from './secret-values.js';
 import { encodingsOf, spellingsOf } from './spellings.js';
 
@@ -14,6 +15,7 @@ const CONTEXT = 24;
 /** The letter or digit that ends an escape or a colour is no part of the next word. */
 const BEFORE_WORD = /(^|[^a-z\d]|\\[nrt]|\\u[\da-f]{4}|%[\da-f]{2}|\[[\d;]*m| -[a-z])$/i;
 const BASIC_AUTH = /\bBasic ([A-Za-z\d+/]{4,}={0,2})/dg;
+const BEARER = /\bBearer ([\w.~+/-]+=*)/dgi;
 
 interface Anchor {
   readonly spelling: string;
@@ -93,14 +95,16 @@ function isSecret(text: string, [start, end]: Span, { spelling, offset }: Anchor
   return isCut || (end - start >= FRAGMENT_MIN && !/^\/|:\/\//.test(spelling));
 }
 
-/** The password of a URL and the value of Basic authentication are secret, known or not. */
+/** The password of a URL or a DSN, and the value of Basic or Bearer authentication, are secret, known or not. */
 function credentialsIn(text: string): Span[] {
   const logins = [...text.matchAll(BASIC_AUTH)].filter(([, data]) =>
     /^[ -~]*:\P{Cc}*$/u.test(Buffer.from(data!, 'base64').toString()),
   );
   // In JSON, a URL with a port can be followed by another field with an @.
   const urls = [...text.matchAll(URL_PASSWORD)].filter(([, found]) => !/^\d+\\*["',?]/.test(found!));
-  return [...urls, ...logins].map(({ indices }) => indices![1]!);
+  const tokens = [...text.matchAll(BEARER)].filter(([, token]) => randomPartsOf(token!).length > 0);
+  const dsns = /@(?:tcp|unix)|:thin:/.test(text) ? [...text.matchAll(DSN_PASSWORD)] : [];
+  return [...urls, ...dsns, ...logins, ...tokens].map(({ indices }) => indices![1] ?? indices![2]!);
 }
 
 const before = (text: string, at: number): string => text.slice(Math.max(0, at - CONTEXT), at);

@@ -1,66 +1,83 @@
-// Which values of a lab and of its scenario are secret.
+// Which values of a lab and of its scenario are secret. That goes by their origin: what comes from an env file, the
+// environment, a secret file or a credential header is secret unless it is plainly harmless.
 
 import { unescape } from 'node:querystring';
 import { keptBytes } from '@netreel/protocol';
+import { mayNameSecret } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
-import { URL_PASSWORD, isPasswordName, passwordsIn } from './password-places.js';
+import { randomPartsOf } from './harmless.js';
+import { URL_PASSWORD, credentialHeadersIn, passwordsIn } from './password-places.js';
 import { secretFiles } from './secrets.js';
+import { secretsOfVariable } from './variable-secrets.js';
 
 /** A scenario, or only its lab. The bundles of its shared folders must be in memory. */
 export type SecretSource = Pick<Scenario, 'lab'> & Partial<Scenario>;
 
+type Variable = readonly [name: string, value: string];
+
 /** A shorter value would also be found where it means something else. */
 export const VALUE_LENGTH_MIN = 8;
 const ONE_VALUE_MAX = 8192;
-const SECRET_NAME = /key|secret|token|pass|pwd|auth|credential|private|salt|dsn/i;
 const SETTING =
   /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"'][^\n]*?)(?=[ \t]+#|[ \t\r]*$))/gm;
+/** A variable of a shell line or of `docker run -e`. */
+const ASSIGNMENT =
+  /(?<![\w.$?&-])(?:(["'])([A-Z_][A-Z\d_]*)=(.*?)\1|([A-Z_][A-Z\d_]*)=(?:(["'])(.*?)\5|([^\s"';&|]+)))/g;
 /** A line that is one long word: a part of a PEM key, or a token by itself. */
 const BARE_VALUE = /^[\w+/.~-]{8,}={0,2}(?=\r?$)/gm;
+const ENV_FILE = /(?:^|\/)(?:\.env(?:\.[^/]*)?|[^/]+\.env)$/;
 
-/** The long values of a lab's private variables, and of its shared files that look secret. */
+/** What an export masks: the long values of a lab's private variables, and of its shared files that look secret. */
 export function labSecrets({ sharedFolders = [], privateVariables = {} }: LabSpec): string[] {
   const variables = Object.values(privateVariables);
   const texts = [...variables, ...secretFiles(sharedFolders).map(textOf)];
   return [...variables, ...texts.flatMap(valuesIn)].filter(isLong);
 }
 
-/** Those, and the values of any length that a name, a place or a declaration shows to be secret. */
-export function scenarioSecrets(source: SecretSource): string[] {
+/** What a report masks. `names`: those that it shows anyway. */
+export function scenarioSecrets(source: SecretSource, names: ReadonlySet<string>): string[] {
   const { lab, compose, files = {} } = source;
-  const { values = [], secrets = [], secretFiles: paths = [] } = compose?.settings ?? {};
-  const contents = [...secrets, ...secretFiles(lab.sharedFolders ?? [], paths).map(textOf)];
+  const { variables = [], privateValues = [], texts = [], secrets = [], secretFiles: paths } = compose?.settings ?? {};
+  const ownEnvFiles = Object.entries(files).flatMap(([path, text]) => (ENV_FILE.test(path) ? text : []));
+  const contents = [...secrets, ...secretFiles(lab.sharedFolders ?? [], paths).map(textOf), ...ownEnvFiles];
   // A private variable that the project does not use is one of a workload's `secrets`.
   const ofWorkloads = Object.entries(lab.privateVariables ?? {})
-    .filter(([name]) => !values.some(([used]) => used === name))
+    .filter(([name]) => !privateValues.some(([used]) => used === name))
     .map(([, value]) => value);
-  const named = [...values, ...contents.flatMap(settingsIn)]
-    .filter(([name, value]) => isPasswordName(name, value))
-    .map(([, value]) => value);
-  const texts = [...values.map(([, value]) => value), ...contents, ...commandsOf(source), ...Object.values(files)];
-  // A shell or a template puts the real value in the place of `$NAME`.
-  const placed = texts
-    .flatMap(passwordsIn)
-    .map(({ value }) => value)
-    .filter((value) => !/^\\*[$`{<%]/.test(value));
-  const decoded = placed.map((value) => unescape(value));
-  const all = [
-    ...labSecrets(lab),
-    ...ofWorkloads,
-    ...named,
-    ...placed,
-    ...decoded,
-    ...secrets,
-    ...contents.filter(isOneValue),
-    ...contents.flatMap(valuesIn).filter(isLong),
+  const declared = [...ofWorkloads, ...secrets, ...contents.filter(isOneValue)];
+  const lines = [...texts, ...commandsOf(source), ...Object.values(files)];
+  const headers = lines.flatMap(credentialHeadersIn).flatMap(partsOfHeader);
+
+  const secretsOf = (list: readonly Variable[], isPrivate: boolean): string[] =>
+    list.flatMap(([name, value]) => secretsOfVariable(name, value, { isPrivate, names }));
+  // A shell, a template or a workload puts the real value in the place of `$NAME`.
+  const isLiteral = (value: string): boolean => !/^\\*[$`{<%]/.test(value);
+  const written = [
+    ...secretsOf(
+      [...lines.flatMap(assignmentsIn)].filter(([, value]) => !/[$`]/.test(value)),
+      false,
+    ),
+    ...secretsOf(headers, true),
+    ...[...lines, ...contents].flatMap(passwordsIn).map(({ value }) => value),
+  ].filter(isLiteral);
+  const found = [
+    ...written,
+    ...secretsOf(variables, false),
+    ...secretsOf(
+      [...privateValues, ...contents.flatMap(settingsIn), ...declared.map((each) => ['', each] as const)],
+      true,
+    ),
+    ...secrets.flatMap(randomPartsOf),
+    ...contents.flatMap((text) => text.match(BARE_VALUE) ?? []),
   ];
+  const all = [...declared, ...found, ...found.map((value) => unescape(value))];
   // Logs are shown line by line, and an export without secrets has asterisks for values.
-  const lines = all
+  const pieces = all
     .flatMap((value) => value.split('\n'))
     .map((line) => line.trim())
     .filter(isLong);
-  return [...new Set([...all.map((value) => value.trim()), ...lines])].filter((value) => /[^*]/.test(value));
+  return [...new Set([...all.map((value) => value.trim()), ...pieces])].filter((value) => /[^*]/.test(value));
 }
 
 export function commandsOf({ steps = [], meanwhile = [] }: SecretSource): string[] {
@@ -72,18 +89,28 @@ const isLong = (value: string): boolean => value.length >= VALUE_LENGTH_MIN;
 const textOf = ({ digest }: { readonly digest: string }): string => Buffer.from(keptBytes(digest)).toString();
 
 /** A file of one line that is neither a variable nor a comment, as a Compose secret usually is. */
-const isOneValue = (text: string): boolean => text.length <= ONE_VALUE_MAX && !/\n|^# |^[A-Z_]+=[^=]/.test(text.trim());
+const isOneValue = (text: string): boolean =>
+  text.length <= ONE_VALUE_MAX && !/\n|^# |^(?:export )?[A-Z_][A-Z\d_]*=[^=]/.test(text.trim());
+
+/** Each cookie is judged by its own name. */
+const partsOfHeader = ([name, value]: Variable): Variable[] =>
+  /^cookie$/i.test(name) ? value.split(';').flatMap(settingsIn) : [[name, value]];
 
 function valuesIn(text: string): string[] {
   return [
     ...settingsIn(text)
-      .filter(([name]) => SECRET_NAME.test(name))
+      .filter(([name]) => mayNameSecret(name))
       .map(([, value]) => value),
     ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
     ...(text.match(BARE_VALUE) ?? []),
   ];
 }
 
-function settingsIn(text: string): (readonly [name: string, value: string])[] {
+function settingsIn(text: string): Variable[] {
   return [...text.matchAll(SETTING)].map(([, name, double, single, plain]) => [name!, double ?? single ?? plain!]);
 }
+
+const assignmentsIn = (text: string): Variable[] =>
+  [...text.matchAll(ASSIGNMENT)].map(([, , name, value, bare, , quoted, plain]) =>
+    name === undefined ? [bare!, quoted ?? plain!] : [name, value!],
+  );

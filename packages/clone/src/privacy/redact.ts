@@ -2,8 +2,9 @@
 // would miss `redis-cli -a …` and bare arguments.
 
 import { isIPv4 } from 'node:net';
+import { mayNameSecret } from '@netreel/scenario';
 import { type Cluster, type Item, type Option, type Runnable, clusterOf, splitPair, valuesOf } from '../cluster.js';
-import { HIDDEN, NAME_FLAGS, NAME_LABELS, PAIR_FLAGS, PLAIN_WORDS, SECRET_KEY, TECHNICAL_FLAG } from './vocabulary.js';
+import { HIDDEN, NAME_FLAGS, NAME_LABELS, PAIR_FLAGS, PLAIN_WORDS, TECHNICAL_FLAG } from './vocabulary.js';
 
 const VALUE_LENGTH_MAX = 2_000;
 const NUMBER = /^\d{1,5}(\.\d{1,3})?(ms|[smhd%]|[kmg]b?)?$/i;
@@ -76,7 +77,7 @@ class Redactor {
     return words.map((word, place) => {
       const before = words[place - 1] ?? '';
       const isPort = before === '-p' && words.some((each) => each === 'nc' || each === 'httpd');
-      if (!isPort && (/^-[apPuw]$/.test(before) || (SECRET_KEY.test(before) && !before.includes('=')))) return HIDDEN;
+      if (!isPort && (/^-[apPuw]$/.test(before) || (mayNameSecret(before) && !before.includes('=')))) return HIDDEN;
       if (FLAG.test(word) || (before === 'sleep' && /^\d+$/.test(word))) return word;
       const [key, value] = splitPair(word);
       if (FLAG.test(key)) return `${key}=${this.valueUnder(key, value)}`;
@@ -92,7 +93,8 @@ class Redactor {
   }
 
   private valueUnder(key: string, text: string): string {
-    const isSecret = SECRET_KEY.test(key) && !/(host|url|addr|port)$/i.test(key);
+    // A value under such a key is hidden even if it looks harmless: `PIN=1234`, `PASSWORD=postgres`.
+    const isSecret = mayNameSecret(key) && !/(host|url|addr|port)$/i.test(key);
     return isSecret && !/^(true|false|yes|no|)$/.test(text) ? HIDDEN : this.value(text);
   }
 

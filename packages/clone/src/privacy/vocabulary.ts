@@ -34,7 +34,3 @@ export const SYNTAX_WORDS = setOf(`bridge host container ingress docker gwbridge
   mtu name enable icc masquerade binding ipv4 parent eth0 encrypted macvlan mode private vepa passthru task tasks slot
   port url addr bin sbin usr local etc var tmp shm null sock redis cli pg isready stand in qo unhealthy
   ipvlan flag l2 l3 l3s`);
-
-/** A value under such a key or option is hidden even if it looks harmless: `PIN=1234`, `PASSWORD=postgres`. */
-export const SECRET_KEY =
-  /pass|pw|secret|token|key|auth|cred|login|salt|seed|cookie|private|licen|otp|code|pin(?![a-z])/i;

@@ -58,3 +58,10 @@ it('compares a baseline without verdicts by its other fields', () => {
   expect(changeBetween({ ...failed, verdicts: undefined }, { ...failed, verdicts })).toBeUndefined();
   expect(changeBetween(failed, { ...failed, verdicts })).toBe('worse');
 });
+
+it('knows a failed check again whose name another release has masked in other places', () => {
+  const failing = (check: string) => ({ state: 'check-failed', failedChecks: [{ check }] });
+  expect(changeBetween(failing('step 2: get ***'), failing('step 2: get app:***@db'))).toBeUndefined();
+  expect(changeBetween(failing('step 2: get app:***@db'), failing('step 2: get ***'))).toBeUndefined();
+  expect(changeBetween(failing('step 2: get ***'), failing('step 3: get ***'))).toBe('worse');
+});

@@ -95,7 +95,9 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
   if (silent !== undefined && old.troubled.length === 0 && !old.isStillFailing) {
     return `${silent} now falls silent`;
   }
-  const check = now.failedChecks.find((each) => old.failedChecks.every((known) => known.check !== each.check));
+  const check = now.failedChecks.find((each) =>
+    old.failedChecks.every((known) => !isSameName(known.check, each.check)),
+  );
   if (check !== undefined) return `${check.check} now fails`;
   for (const property of old.verdicts ? DRILL_PROPERTIES : []) {
     const known = old.verdicts![property].services ?? [];
@@ -132,4 +134,17 @@ function stateWords(cell: SavedCell): string {
   return `back ${roughly(cell.recoveryNs ?? 0)} after the fault, with an outage of ${roughly(
     Math.max(0, ...cell.requests.map(({ outageNs }) => outageNs)),
   )}`;
+}
+
+/** Releases mask different parts of a check's name, so a mask in either name stands for any text. */
+function isSameName(old: string, now: string): boolean {
+  const covers = (masked: string, other: string): boolean =>
+    new RegExp(
+      `^${masked
+        .split('***')
+        .map((text) => text.replace(/\W/g, '\\$&'))
+        .join('.+')}$`,
+      's',
+    ).test(other);
+  return old === now || covers(old, now) || covers(now, old);
 }

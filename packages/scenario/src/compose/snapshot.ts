@@ -8,6 +8,7 @@ import { parseEnv } from 'node:util';
 import {
   COMPOSE_FILES,
   type ComposeProject,
+  decodeText,
   imageOf,
   type LoadedProject,
   loadProject,
@@ -142,7 +143,7 @@ export function readProject(
       ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
-      fileVariables: [...loaded.envFiles].flatMap((file) => usedVariablesOf(file, paths.project)),
+      fileVariables: [...loaded.envFiles].flatMap((file) => usedVariablesOf(file, paths.project, disk)),
       onDemand: [...tests, ...active.inactive.filter((name) => !loaded.inactive.includes(name))],
       ...(tests.length > 0 && { tests }),
       variables: [...variables].sort(),
@@ -169,9 +170,17 @@ function withOneOfEach(project: ComposeProject, names: readonly string[]): Compo
   return { ...project, services };
 }
 
-function usedVariablesOf(file: string, project: ComposeProject): [string, string][] {
-  const variables = kindOf(file) === 'file' ? (parseEnv(readFileSync(file, 'utf8')) as NodeJS.ProcessEnv) : {};
-  return Object.entries(privateOf(Object.keys(variables), variables, project));
+/** Also with the values that the services get, in which Compose has replaced references and escapes. */
+function usedVariablesOf(file: string, project: ComposeProject, disk: ProjectFiles): [string, string][] {
+  const text = kindOf(file) === 'file' ? decodeText(disk.read(file)) : '';
+  const variables = parseEnv(typeof text === 'string' ? text.replaceAll('\r', '\n') : '') as NodeJS.ProcessEnv;
+  const names = [...String(text).matchAll(/^\s*(?:export\s+)?([\w.-]+)\s*[=:]/gm)].map(([, name]) => name!);
+  const resolved = Object.values(project.services).flatMap(({ environment = {} }) =>
+    names.flatMap((name): [string, string][] =>
+      typeof environment[name] === 'string' ? [[name, environment[name]]] : [],
+    ),
+  );
+  return [...Object.entries(privateOf(Object.keys(variables), variables, project)), ...resolved];
 }
 
 function privateOf(

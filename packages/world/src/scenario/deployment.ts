@@ -36,9 +36,15 @@ export interface Deployment {
 
 /** What reports have to know of a project to mask its secrets. */
 export interface ProjectSettings {
-  /** Its variables, and each other text of its files with its key. */
-  readonly values: readonly (readonly [name: string, value: string])[];
-  /** The contents of its `secrets`, and the paths on the hosts of those that are files. */
+  /** Its services' variables, and any other setting with a secret's name, such as a label. */
+  readonly variables: readonly (readonly [name: string, value: string])[];
+  /** What it takes from env files and from the environment. */
+  readonly privateValues: readonly (readonly [name: string, value: string])[];
+  /** Each text of its files, such as a command. */
+  readonly texts: readonly string[];
+  /** Its images, networks, volumes, host names and users, which reports show. */
+  readonly names: readonly string[];
+  /** The contents of its `secrets`, and the paths on the hosts of those that are files and of its env files. */
   readonly secrets: readonly string[];
   readonly secretFiles: readonly string[];
 }

@@ -1,6 +1,9 @@
 // What the name and the look of a value in a request say about it.
 
 import { unescape as decoded } from 'node:querystring';
+import { namesCredential, namesPassword, wordsOf } from '@netreel/scenario';
+
+export { wordsOf };
 
 /** A value in a request. */
 export interface Slot {
@@ -12,34 +15,22 @@ export interface Slot {
   readonly passwordFields?: ReadonlySet<string> | undefined;
 }
 
-const PASSWORD = /passw|passphrase|passcode|pwd|\b(?:pass|pw|psw|pin|kennwort|senha|contrasena|mdp|passe)\b/;
-const ABOUT_PASSWORD = /\b(?:algorithm|policy|length|strength)$/;
 const FORM_TOKEN = /[cx]srf|nonce|authenticity|verification token|viewstate|eventvalidation|^token$/;
-const CREDENTIAL = /token|secret|credential|authoriz|authentic|signature|apikey|session|sessid|card number/;
-const CREDENTIAL_WORD = /\b(?:auth|bearer|jwt|t?otp|sid|sig|cv[cv]|(?:api|access|private) key)\b/;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** A name and its value within a text, as in GraphQL, XML, JSON or a URL. */
 const INNER_PAIR = /\b([\w-]{1,40})(?=\\?["']?\s?[:=]\s?\\?(?:"([^"]+)"|'([^']+)')|>([^<]+)<|=([^\s&;"']+))/g;
 /** Base64 or a JWT, and a single word. Shorter ones may be equal by chance. */
 const LONG_WORDS = [/[\w+/.~-]{16,}=*/g, /[\w-]{16,}/g];
 
-/** `user[apiKey2]` becomes `user api key`. */
-export const wordsOf = (name: string): string =>
-  name
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .toLowerCase()
-    .replace(/[^a-z]+/g, ' ')
-    .trim();
-
 /** A checkbox such as `show_password` holds no secret. */
-const isNamed = ({ part, name, value }: Slot, ...patterns: readonly RegExp[]): boolean =>
-  part !== 'path' && !/^(?:|[01]|on|true|false)$/.test(value) && patterns.some((each) => each.test(wordsOf(name)));
+const isNamed = ({ part, name, value }: Slot, names: (name: string) => boolean): boolean =>
+  part !== 'path' && !/^(?:|[01]|on|true|false)$/.test(value) && names(name);
 
 export const isPassword = (slot: Slot): boolean =>
-  (isNamed(slot, PASSWORD) && !isNamed(slot, ABOUT_PASSWORD))
+  isNamed(slot, namesPassword)
   || (slot.part !== 'path' && slot.value !== '' && slot.passwordFields?.has(slot.name) === true);
 /** Such a token is valid only in the session that got it. */
-export const isFormToken = (slot: Slot): boolean => isNamed(slot, FORM_TOKEN);
+export const isFormToken = (slot: Slot): boolean => isNamed(slot, (name) => FORM_TOKEN.test(wordsOf(name)));
 
 /** It looks as if a program had made it. */
 export const isOpaque = (value: string): boolean =>
@@ -50,7 +41,7 @@ export const isOpaque = (value: string): boolean =>
 
 export function isToken(slot: Slot): boolean {
   const { part, name, value } = slot;
-  if (isNamed(slot, FORM_TOKEN, CREDENTIAL, CREDENTIAL_WORD)) return true;
+  if (isFormToken(slot) || isNamed(slot, namesCredential)) return true;
   if (part === 'header' && name.endsWith('key') && value !== '') return true;
   if (!isOpaque(value)) return false;
   if (part === 'header' || /\b(?:key|code)$/.test(wordsOf(name))) return true;
