@@ -18,6 +18,8 @@ export function inheritedActions(actions: SignalActions | undefined): SignalActi
 
 /** Its number on Linux. */
 export function signalNumber(signal: Signal): number {
+  const [, end, offset = '0'] = /^SIGRT(MIN|MAX)([+-]\d+)?$/.exec(signal) ?? [];
+  if (end !== undefined) return (end === 'MIN' ? 34 : 64) + Number(offset);
   // An unknown name ends a process like SIGTERM.
   const number = SIGNAL_NAMES.indexOf(signal.slice(3));
   return number < 0 ? 15 : number;

@@ -1,6 +1,6 @@
 // Instructions that change nothing but an image's settings: what they make of them, and what history says of it.
 
-import { signalName } from '../container/stop.js';
+import { signalName } from '../container/signals.js';
 import { keysOf, type ImageConfig } from '../image/row.js';
 import { clean } from '../mount/parse.js';
 import { isFlaw, namedValues, splitWords, type Flaw, type Instruction } from './parse.js';

@@ -5,7 +5,7 @@ import type { EngineTables } from '../tables.js';
 import { numberIn } from './limits.js';
 import { findContainer } from './lookup.js';
 import type { ContainerSpec, RestartPolicy } from './spec.js';
-import { signalName } from './stop.js';
+import { signalName } from './signals.js';
 
 const CAPABILITIES = new Set(`
   CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE

@@ -9,20 +9,11 @@ import { containerNotice } from '../notice/derive.js';
 import { postNotice } from '../notice/post.js';
 import { RUNTIME_NS, isOnOverlay, cancelRestart, startLocked, type Changed } from './start.js';
 import { findContainer } from './lookup.js';
+import { signalName, signalNumber } from './signals.js';
 
 const DEFAULT_TIMEOUT_SECONDS = 10;
 /** The runtime starts a program for each signal: who ends at once on the first one is gone before the second. */
 const BETWEEN_SIGNALS_NS = 100 * MILLISECOND;
-
-const SIGNALS: ReadonlyMap<number, string> = new Map([[1, 'SIGHUP'], [2, 'SIGINT'], [3, 'SIGQUIT'], [9, 'SIGKILL'],
-  [10, 'SIGUSR1'], [12, 'SIGUSR2'], [15, 'SIGTERM'], [28, 'SIGWINCH']]);
-
-/** A signal's full name, from its name or number in any case; undefined when there is none such. */
-export function signalName(text: string): string | undefined {
-  if (/^\d+$/.test(text)) return SIGNALS.get(Number(text));
-  const name = text.toUpperCase().startsWith('SIG') ? text.toUpperCase() : `SIG${text.toUpperCase()}`;
-  return [...SIGNALS.values()].includes(name) ? name : undefined;
-}
 
 /** Asks the process to end, and makes it after `timeoutSeconds` (undefined: the container's own, or 10; negative:
  * never). `signal`: which one asks it; empty for the container's own. */
@@ -88,9 +79,8 @@ export function* killAndWait(core: EngineCore, row: ContainerRow): Operation<voi
 }
 
 function sendSignal(core: EngineCore, row: ContainerRow, signal: string): void {
-  const number = [...SIGNALS].find(([, name]) => name === signal)?.[0] ?? 0;
   // Told first: the process may end within the signal.
-  postNotice(core, containerNotice(row, 'kill', { signal: String(number) }));
+  postNotice(core, containerNotice(row, 'kill', { signal: String(signalNumber(signal)) }));
   core.port.signal({ container: row.id, exec: '' }, signal);
   if (row.status === 'paused') core.emit({ type: 'ContainerUnpaused', id: row.id });
 }
