@@ -56,7 +56,8 @@ export function readCell(file: string): Cell {
     throw refuse('this is no cell; a drill writes a file for each into .netreel/drills');
   }
   if (compose === undefined) throw refuse('only the cell of a Compose project can be repeated');
-  const { project, used } = snapshotOf(source);
+  const { project, used, versions } = snapshotOf(source);
+  if (versions?.list.length) throw refuse("a step changes the project's variables, which the copy cannot follow");
   const record = drillShape.parse((source.value as Written)['drill'] ?? {}).cell;
   const ports = compose.services
     .flatMap((each) => each.ports)

@@ -8,13 +8,11 @@ const KEY = /(?:(?<!val|mon|tur)key|salt|pepper|cookie|seed|licen[cs]e|dsn|webho
 /** Parts of the words above, and words that only sometimes mean a secret. */
 const HINT = /pass|pw|secret|token|key|auth|cred|login|salt|seed|cookie|private|licen|otp|code/;
 
-/** Such a setting is about a secret, and does not hold it. */
-const ABOUT = new RegExp(
-  ` (?:${`file path dir ur[il] host port user(?:name)? name type method mode driver backend provider header prefix length
-    size ttl timeout expiry lifetime enabled required encryption algorithm policy strength issuer audience stdin`
-    .split(/\s+/)
-    .join('|')})$|^no |\\b(?:routing|idempotency|partition|cache|public) key$`,
-);
+/** A setting whose name ends so is about a secret, and does not hold it. */
+const ENDINGS = `file path dir ur[il] host port user(?:name)? name type method mode driver backend provider header
+  prefix length size ttl timeout expiry lifetime enabled required encryption algorithm policy strength issuer audience
+  stdin`.split(/\s+/);
+const ABOUT = new RegExp(` (?:${ENDINGS.join('|')})$|^no |\\b(?:routing|idempotency|partition|cache|public) key$`);
 
 /** `user[apiKey2]` becomes `user api key`. */
 export const wordsOf = (name: string): string =>

@@ -25,7 +25,8 @@ const SETTINGS =
 /** These values can look random. */
 const IDENTIFIERS = setOf('host hostname version tag image commit sha digest revision');
 
-const HOST = String.raw`(?:[a-z\d-]+\.)+(?:com|org|net|edu|dev|app|cloud|test|local|localhost|internal|lan|lab|[a-z]{2})`;
+const TOP_DOMAIN = 'com|org|net|edu|dev|app|cloud|test|local|localhost|internal|lan|lab|[a-z]{2}';
+const HOST = String.raw`(?:[a-z\d-]+\.)+(?:${TOP_DOMAIN})`;
 const SHAPES = [
   // A number, a size, a duration, a rate; ports; a version or an address.
   /^[+-]?(?:\d{1,7}(?:\.\d+)?(?:[a-zµ]{1,3}|%)?){1,3}(?:\/[a-z]+)?$(?<!\d{8})/i,

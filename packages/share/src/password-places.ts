@@ -36,8 +36,8 @@ const PAIR = new RegExp(String.raw`(?<![\w.-])(?=(?:([\w.-]+)(?:=|\\?": ?(?=\\?"
 /** In these places only a random value is a credential, as they also occur in prose and in code. */
 const LOOSE_PAIR = new RegExp(String.raw`(?<![\w.-])([\w.-]+)["']? ?[:=] ?${WORD}`, 'dg');
 const LOOSE_PLACES = [/:\/\/([^\s:/@]+)@/dg, new RegExp(SHORT_OPTION + WORD, 'dg')];
-const HEADER =
-  /(?<![\w.-])(authorization|cookie|[a-z\d]+(?:-[a-z\d]+)+)(?:: |\\?": ?\\?")([^\n"'\\]+)|\bcurl\b[^\n;|&]{0,200}? (?:-b|--cookie) ["']?([^\n"']+)/gi;
+const HEADER = /(?<![\w.-])(authorization|cookie|[a-z\d]+(?:-[a-z\d]+)+)(?:: |\\?": ?\\?")([^\n"'\\]+)/gi;
+const CURL_COOKIES = new RegExp(String.raw`\bcurl\b${WITHIN} (?:-b|--cookie) ["']?([^\n"']+)`, 'g');
 
 /** The values in a text that stand where only a credential does. */
 export function passwordsIn(text: string): Placed[] {
@@ -66,9 +66,11 @@ function lastGroupOf(match: RegExpExecArray): Placed {
 
 /** The header fields with credentials in a command or a workload's plan, without their schemes. */
 export function credentialHeadersIn(text: string): (readonly [name: string, value: string])[] {
-  return [...text.matchAll(HEADER)]
-    .filter(([, name = 'cookie']) => namesSecret(name))
-    .map(([, name = 'cookie', value, cookies]) => [name, (value ?? cookies!).replace(/^[a-z-]+ (?=\S)/i, '').trim()]);
+  const fields = [...text.matchAll(HEADER)].filter(([, name]) => namesSecret(name!));
+  return [
+    ...fields.map(([, name, value]) => [name!, value!.replace(/^[a-z-]+ (?=\S)/i, '').trim()] as const),
+    ...[...text.matchAll(CURL_COOKIES)].map(([, cookies]) => ['cookie', cookies!] as const),
+  ];
 }
 
 /** Whether a password is likely to follow this text, as in JSON, YAML or SQL. */

@@ -22,6 +22,7 @@ export const unusedEntries = (scenario: Scenario): string[] => [
   ...unusedStartTimes(scenario),
 ];
 
+/** For a drill, whose report names the unused start times itself. */
 export function unusedImages(scenario: Scenario): string[] {
   const { lab, compose, describedImages = [] } = scenario;
   const entries = [...Object.keys(lab.images?.chosen ?? {}), ...describedImages];

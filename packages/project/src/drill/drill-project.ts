@@ -17,7 +17,6 @@ import {
 } from '@netreel/drill';
 import { Deadline, type WorkerPool } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
-import { uncachedCheckOf } from '@netreel/scenario';
 import { ReportRedaction, missedFolders, unusedImages } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
@@ -30,7 +29,7 @@ import { locationOf } from './location.js';
 import { maskDrill } from './mask.js';
 import { tryRemedies } from './remedies.js';
 import { type DrillRequest, type PreparedDrill, prepareDrill } from './request.js';
-import { RunCache } from './run-cache.js';
+import { type RunCache, openCache } from './run-cache.js';
 import { RunQueue } from './run-queue.js';
 
 export interface DrillRunner extends Omit<DrillHost, 'queue'> {
@@ -80,7 +79,6 @@ export function drillProject(
     const folder = join(context.paths.home, 'drills', slug);
     const only = request.onlyFailed ? failedCellsIn(folder) : undefined;
     const options = { ...prepared.options, only };
-    // The report names unused start times, which the run without faults shows.
     [...missedFolders(file, scenario), ...unusedImages(scenario)].forEach(context.notice);
     const saved =
       baseline === undefined
@@ -94,10 +92,7 @@ export function drillProject(
         : await requireImages(context, options.project, lab.images, file);
     offerPreset(context, prepared);
     const redaction = new ReportRedaction(scenario);
-    const uncached = request.cache === false ? undefined : uncachedCheckOf(scenario);
-    if (uncached !== undefined) context.notice(`the cache is not used, as ${uncached} may read more than the lab`);
-    const cache =
-      request.cache === false || uncached ? undefined : new RunCache(context.paths, prepared, runner.isRemote);
+    const cache = request.cache === false ? undefined : openCache(context, prepared, runner.isRemote);
     let currentLab = lab;
     const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(currentLab) });
     try {

@@ -6,6 +6,8 @@ import type { Written } from '@netreel/drill';
 import { type Job, ResultCache, TIMED_OUT, type Verdict } from '@netreel/explore';
 import { imageIdOf } from '@netreel/images';
 import { type Paths, buildKey, machineFor } from '@netreel/lab';
+import { uncachedCheckOf } from '@netreel/scenario';
+import type { ProjectContext } from '../context.js';
 import type { PreparedDrill } from './request.js';
 
 export interface TimedVerdict {
@@ -17,6 +19,14 @@ interface Recording {
   readonly run: string;
   /** Another run may take the name of a deleted one. */
   readonly writtenMs: number;
+}
+
+/** Undefined for a scenario with an own check whose inputs no key can hold. */
+export function openCache(context: ProjectContext, drill: PreparedDrill, isRemote: boolean): RunCache | undefined {
+  const check = uncachedCheckOf(drill.scenario);
+  if (check === undefined) return new RunCache(context.paths, drill, isRemote);
+  context.notice(`the cache is not used, as ${check} may read more than the lab`);
+  return undefined;
 }
 
 export class RunCache {
