@@ -42,7 +42,7 @@ const SHAPES = [
   /^[a-zA-Z]{1,2}(?:[_-][A-Z]{2})?(?:\.(?:UTF-8|utf8))?$/,
   /^[\d*/,-]+(?: [\d*/,?-]+){4,5}$/,
   // An option, or only punctuation.
-  /^--[a-z-]+$|^\W*$/,
+  /^--[a-z-]+$|^[^\p{L}\p{N}]{0,3}$/u,
 ];
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;

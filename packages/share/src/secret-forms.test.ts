@@ -86,6 +86,7 @@ const FORMS: readonly (readonly [string, Project, secret?: string])[] = [
   ...VALUES.map(([name, value]) => [`${name}=${value}`, variable(name, value.replace('@@', SECRET))] as const),
   ['words under an odd name', variable('WALLET', 'correct horse battery staple'), 'correct horse battery staple'],
   ['one word under an odd name', variable('MOT_DE_PASSE', 'swordfish'), 'swordfish'],
+  ['words in another script', variable('WORT', 'тёплый чайник'), 'тёплый чайник'],
   ['a long number', variable('ACCOUNT', '4929123456781234'), '4929123456781234'],
   ['base64 that begins as a path', variable('SIGNER', '/k3Jd9+QxZ/7uTn2Lw0aBg=='), '/k3Jd9+QxZ/7uTn2Lw0aBg=='],
   ['a login in base64', variable('REGISTRY', btoa(`ann:${SECRET}`))],
