@@ -12,7 +12,7 @@ import {
   readTextFile,
   scenarioOf,
 } from '@netreel/scenario';
-import { sharing } from '@netreel/share';
+import { sharing, unusedEntries } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { type Answers, type Endpoint, requestsOf, targetKeys, urlOf } from './requests.js';
@@ -26,6 +26,7 @@ export function isScenarioFile(file: string): boolean {
 /** The text of the new scenario, and what the user should know of it. */
 export async function fromScenario(context: ProjectContext, file: string): Promise<{ text: string; notes: string[] }> {
   const { scenario, text } = readScenarioFile(file, undefined, sharing(context));
+  unusedEntries(scenario).forEach(context.notice);
   const written = new WrittenScenario(new ScenarioText(file, text, {}), scenario.lab);
   const steps = withoutInnerWorkloads(written.trial.steps, written.trial.hosts);
   const contentWith = (more: readonly object[]): Written => ({
