@@ -6,7 +6,7 @@ const CREDENTIAL = /token|secret|credential|authoriz|authentic|signature|apikey|
 const CREDENTIAL_WORD = /\b(?:auth|bearer|jwt|t?otp|sid|sig|cv[cv]|(?:api|access|private) key)\b/;
 const KEY = /(?:(?<!val|mon|tur)key|salt|pepper|cookie|seed|licen[cs]e|dsn|webhook)s?\b/;
 /** Parts of the words above, and words that only sometimes mean a secret. */
-const HINT = /pass|pw|secret|token|key|auth|cred|login|salt|seed|cookie|private|licen|otp|code/;
+const HINT = /pass|pw|secret|token|key|auth|cred|login|salt|seed|cookie|private|licen|otp|code|pin(?![a-z])/;
 
 /** A setting whose name ends so is about a secret, and does not hold it. */
 const ENDINGS = `file path dir ur[il] host port user(?:name)? name type method mode driver backend provider header

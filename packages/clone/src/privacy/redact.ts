@@ -94,7 +94,7 @@ class Redactor {
 
   private valueUnder(key: string, text: string): string {
     // A value under such a key is hidden even if it looks harmless: `PIN=1234`, `PASSWORD=postgres`.
-    const isSecret = mayNameSecret(key) && !/(host|url|addr|port)$/i.test(key);
+    const isSecret = mayNameSecret(key) && !/(host|url|addr|port|dsn)$/i.test(key);
     return isSecret && !/^(true|false|yes|no|)$/.test(text) ? HIDDEN : this.value(text);
   }
 
