@@ -1,5 +1,6 @@
 // What images and containers hold, typed as one would type it.
 
+import { bytesOf, readArchive, textOf, writeArchive } from '@netreel/docker-api';
 import { MemoryFiles } from '@netreel/world';
 import { TestLab, labOf } from './lab.js';
 
@@ -26,6 +27,20 @@ class Typed {
 
 /** Ids are what two builds cannot have in common. */
 const plain = (text: string): string => text.replace(/[0-9a-f]{64}/g, '<id64>').replace(/\b[0-9a-f]{12}\b/g, '<id12>');
+
+test('docker cp keeps the owners in an archive, also for a folder that is there', () => {
+  const shared = { seconds: 0, bytes: new Uint8Array(0), target: '', owner: { uid: 12, gid: 34 } };
+  const entries = [
+    { ...shared, name: 'data', kind: 'folder', mode: 0o700 },
+    { ...shared, name: 'data/rows', kind: 'file', mode: 0o600 },
+  ] as const;
+  const typed = new Typed({ '-': textOf(writeArchive(entries)) });
+  typed.run('docker create --name db -v /data busybox');
+  expect(typed.run('docker cp - db:/')).toEqual({ exit: 0, text: '' });
+  expect(readArchive(bytesOf(typed.text('docker cp db:/data -')), true)).toMatchObject(
+    entries.map(({ name, mode, owner }) => ({ name, mode, owner })),
+  );
+});
 
 test('an image with the tools of a note is built, cached and run', () => {
   const typed = new Typed({ 'ctx/Dockerfile': `FROM debian

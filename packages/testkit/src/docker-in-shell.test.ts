@@ -77,6 +77,13 @@ it('has the files of the host', () => {
   expect(text('NAME=value docker run --rm -e NAME busybox env | grep ^NAME')).toBe('NAME=value\n');
 });
 
+it('copies a folder from one container to another as an archive, with its modes', () => {
+  text('docker run --name old busybox sh -c "mkdir -m 750 /store; echo row > /store/rows; chmod 600 /store/rows"');
+  text('docker create --name new -v /store busybox sh -c "stat -c %a /store /store/rows; cat /store/rows"');
+  text('docker cp old:/store - > /tmp/data.tar && docker cp - new:/ < /tmp/data.tar');
+  expect(text('docker start -a new')).toBe('750\n600\nrow\n');
+});
+
 it('takes its time, so that a loop that waits ends', () => {
   expect(
     text(

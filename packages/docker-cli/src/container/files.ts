@@ -91,6 +91,7 @@ container source to stdout.`,
     if (from.container !== '' && to.container !== '') refuse('copying between containers is not supported');
     if (from.container === '' && to.container === '') refuse('must specify at least one container source');
     const follows = flags.bool('follow-link');
+    if (from.path === '-' && to.container !== '') return yield* extractInput(context, to);
     if (to.container !== '') return yield* copyIn(context, from.path, to, follows);
     const archive = `/containers/${from.container}/archive`;
     const head = follows ? yield* ask(request('HEAD', archive, { path: from.path })) : undefined;
@@ -168,6 +169,14 @@ function* copyIn(context: CliContext, from: string, to: Place, follows: boolean)
       : [name, ...entry.name.split('/').slice(1)].join('/') })).filter((entry) => entry.name !== '');
   const answer = yield* ask({ ...request('PUT', `/containers/${to.container}/archive`, { path: folder,
     noOverwriteDirNonDir: 'true' }), ...archived(context, renamed) });
+  if (!succeeded(answer)) throw refusalOf(answer);
+  return 0;
+}
+
+/** Standard input holds an archive, which the engine unpacks as it is. */
+function* extractInput(context: CliContext, { container, path }: Place): Conversation<number> {
+  const answer = yield* ask({ ...request('PUT', `/containers/${container}/archive`, { path,
+    noOverwriteDirNonDir: 'true' }), content: base64Of(readFile(context, standardInput(context))) });
   if (!succeeded(answer)) throw refusalOf(answer);
   return 0;
 }

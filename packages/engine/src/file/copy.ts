@@ -67,7 +67,7 @@ function baseName(path: string): string {
 export function unpackInto(space: FileSpace, path: string, archive: Uint8Array | readonly ArchiveEntry[],
   keepKinds: boolean): undefined | Refusal {
   if (space.stat(path)?.kind !== 'folder') return refuse('InvalidParameter', 'extraction point is not a directory');
-  const entries = archive instanceof Uint8Array ? readArchive(archive) : archive;
+  const entries = archive instanceof Uint8Array ? readArchive(archive, true) : archive;
   if (typeof entries === 'string') {
     return refuse('InvalidParameter', `Error processing tar file(exit status 1): ${entries}`);
   }
@@ -89,7 +89,7 @@ export function putEntries(space: FileSpace, path: string, entries: readonly Arc
           : `cannot overwrite non-directory "${target}" with directory "${entry.name}"`);
       }
     }
-    const refused = putEntry(space, path, target, entry);
+    const refused = putEntry(space, path, target, entry) ?? keepOwner(space, target, entry);
     if (refused !== undefined) {
       return refuse(refused === 'Read-only file system' ? 'System' : 'InvalidParameter',
         refused === 'Read-only file system' ? 'container rootfs is marked read-only' : `${target}: ${refused}`);
@@ -114,6 +114,15 @@ function putEntry(space: FileSpace, root: string, target: string, entry: Archive
         (space.stat(target)?.mode === entry.mode ? undefined : space.setMode(target, entry.mode));
     }
   }
+}
+
+/** Docker applies the owner and the mode in an archive also to a folder that is there, except to `.`. */
+function keepOwner(space: FileSpace, target: string, { name, mode, owner }: ArchiveEntry): string | undefined {
+  const there = owner === undefined || name === '' ? undefined : space.whole(target, false);
+  if (there === undefined) return undefined;
+  const { uid, gid } = there.owner ?? { uid: 0, gid: 0 };
+  return (uid === owner!.uid && gid === owner!.gid ? undefined : space.setTraits(target, { owner }))
+    ?? (there.kind === 'folder' && there.mode !== mode ? space.setMode(target, mode) : undefined);
 }
 
 /** An archive need not name the folders that its files are in. */

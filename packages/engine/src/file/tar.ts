@@ -167,8 +167,8 @@ function joined(parts: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-/** The members of an archive; a text says why it is none. */
-export function readArchive(archive: Uint8Array): readonly ArchiveEntry[] | string {
+/** The members of an archive; a text says why it is none. Without `keepsOwners`, all belong to root. */
+export function readArchive(archive: Uint8Array, keepsOwners = false): readonly ArchiveEntry[] | string {
   const entries: ArchiveEntry[] = [];
   let long: { name?: string; target?: string } = {};
   for (let at = 0; at < archive.length;) {
@@ -189,7 +189,8 @@ export function readArchive(archive: Uint8Array): readonly ArchiveEntry[] | stri
     if ('xgLK'.includes(type)) continue;
     const entry = entryOf(block, type, bytes, long);
     long = {};
-    if (entry !== undefined) entries.push(entry);
+    const owner = { uid: numberIn(block, UID), gid: numberIn(block, GID) };
+    if (entry !== undefined) entries.push(keepsOwners ? { ...entry, owner } : entry);
   }
   return entries;
 }
