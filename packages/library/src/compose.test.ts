@@ -114,6 +114,22 @@ volumes: { data: }`;
   expect(await typed('docker ps -aq; docker volume ls -qf name=app; docker network ls -qf name=app')).toBe('');
 });
 
+// As Compose 2.40.1 does on Docker 28.5.2.
+test('a recreated service takes its sidecars with it, and restarts those that ask for it', async () => {
+  const text = `services:
+    a: { image: nginx, environment: [WORD] }
+    sidecar: { image: redis, network_mode: "service:a" }
+    follower: { image: nginx, depends_on: { a: { condition: service_started, restart: true } } }
+    other: { image: nginx, depends_on: [a] }`;
+  labs.push(await startLab({ files: { 'app/compose.yaml': text } }));
+  const up = (word: number) => labs[0]!.host('host1').run(`cd app; WORD=${word} docker compose up -d 2>&1`);
+  await up(1);
+  const output = await up(2);
+  for (const line of ['sidecar-1  Recreated', 'follower-1  Stopped', 'follower-1  Started', 'other-1  Running']) {
+    expect(output).toContain(line);
+  }
+});
+
 // The expected values of the next tests are those of Compose 5.5.1 on Docker 28.5.2.
 test.each([
   ['restart: always, deploy: { restart_policy: { delay: 1s } }', '{no 0}'],

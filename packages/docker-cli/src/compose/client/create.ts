@@ -1,6 +1,14 @@
 // Creates a project's networks, volumes and containers.
 
-import { containerNameOf, type Mount, type Network, type Service, startOrder } from '@netreel/compose';
+import {
+  containerNameOf,
+  type Mount,
+  NAMESPACE_KEYS,
+  type Network,
+  type Service,
+  serviceIn,
+  startOrder,
+} from '@netreel/compose';
 import { bytesOf } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { archived } from '../../container/files.js';
@@ -12,7 +20,7 @@ import { creationOf, endpointsOf, filesOf, type Wanted } from './container-spec.
 import { ensureImage } from './images.js';
 import { keysWithoutEffect } from './no-effect.js';
 import { type ComposeSession, LABEL, type Member } from './session.js';
-import { removeMember } from './stop.js';
+import { removeMember, stopMember } from './stop.js';
 
 /** The release of Compose whose behaviour this client follows. */
 export const COMPOSE_VERSION = '2.40.0';
@@ -33,26 +41,40 @@ export function* createServices(
 ): Conversation<void> {
   const { project } = session;
   const members = yield* session.membersOf(names);
+  const replaced = new Set<string>();
   yield* createNetworks(session);
   for (const name of startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : []))) {
     const image = yield* prepare(session, name, options.rebuilds);
     const numbers = yield* session.numbersHere(name);
     const own = members.filter(({ service }) => service === name);
     for (const surplus of own.filter(({ number }) => !numbers.includes(number))) yield* removeMember(session, surplus);
+    const service = project.services[name]!;
+    // Compose hashes the id of the container whose namespace a service joins.
+    const hasLostNamespace = NAMESPACE_KEYS.some((key) => replaced.has(serviceIn(service[key]) ?? ''));
+    const mustRestart = Object.entries(service.depends_on ?? {}).some(
+      ([other, { restart }]) => restart && replaced.has(other),
+    );
     for (const number of numbers) {
       const old = own.find((member) => member.number === number);
       const isCurrent =
-        dig(old?.summary, 'Labels', `${LABEL}.config-hash`) === hashOf(project.services[name]!)
-        && dig(old?.summary, 'ImageID') === image;
+        dig(old?.summary, 'Labels', `${LABEL}.config-hash`) === hashOf(service)
+        && dig(old?.summary, 'ImageID') === image
+        && !hasLostNamespace;
       const isKept = options.recreates === 'never' || (options.recreates === 'changed' && isCurrent);
-      if (old !== undefined && isKept) continue;
-      if (old !== undefined) yield* removeMember(session, old);
+      if (old !== undefined && isKept) {
+        if (mustRestart) yield* stopMember(session, old);
+        continue;
+      }
+      if (old !== undefined) {
+        yield* removeMember(session, old);
+        replaced.add(name);
+      }
       const container = containerNameOf(project, name, number);
       yield* createContainer(session, container, {
         project,
         name,
         aliases: [container, name],
-        service: withVolumesOf(old, project.services[name]!),
+        service: withVolumesOf(old, service),
         labels: { ...labelsOf(session, name, image), [`${LABEL}.container-number`]: String(number) },
       });
       session.progress(`Container ${container}`, old === undefined ? 'Created' : 'Recreated');
