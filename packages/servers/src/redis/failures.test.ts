@@ -130,9 +130,7 @@ describe('redis-server', () => {
     ask('debug', 'sleep', '1');
     expect(caveats()).toEqual([
       'redis setting repl-timeout has no effect',
-      ...['CONFIG SET slave-read-only', 'CONFIG SET appendonly', 'DEBUG SLEEP'].map(
-        (command) => `redis command ${command} has no effect`,
-      ),
+      ...['CONFIG SET slave-read-only', 'DEBUG SLEEP'].map((command) => `redis command ${command} has no effect`),
     ]);
   });
 });

@@ -69,6 +69,8 @@ const SECTIONS: Readonly<Record<string, (server: RedisServer) => Fields>> = {
     ['rdb_last_bgsave_status', 'ok'],
     ['aof_enabled', server.settings.isOn('appendonly') ? 1 : 0],
     ['aof_rewrite_in_progress', 0],
+    ['aof_rewrite_scheduled', 0],
+    ['aof_last_bgrewrite_status', 'ok'],
     ['aof_last_write_status', 'ok'],
   ],
   Stats: ({ counts, channels }) => [

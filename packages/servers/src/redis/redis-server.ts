@@ -58,6 +58,7 @@ class RedisProgram implements ConnectionService {
         log: (text, sign) => this.log(text, sign),
         ignores: (command) => sys.caveat('no-effect', `redis command ${command} has no effect`),
         save: () => this.save(),
+        switchLog: () => this.storage.switchLog(),
         shutDown: (saves) => {
           this.savesAtEnd = saves;
           this.connections.isStopped = true;

@@ -30,6 +30,8 @@ export interface ServerPort {
   ignores(command: string): void;
   /** Writes a snapshot. Returns false on failure. */
   save(): boolean;
+  /** `appendonly` has changed. */
+  switchLog(): void;
   /** Ends the program after this step. */
   shutDown(saves: boolean): void;
 }

@@ -63,13 +63,13 @@ const EFFECTIVE: ReadonlySet<string> = new Set([
   'min-replicas-to-write',
   'min-replicas-max-lag',
   'appendfsync',
+  'appendonly',
 ]);
 const EFFECTIVE_AT_START: ReadonlySet<string> = new Set([
   'port',
   'bind',
   'dir',
   'databases',
-  'appendonly',
   'appenddirname',
   'appendfilename',
   'replicaof',

@@ -59,11 +59,25 @@ export class Storage {
     const flaw = length < commands.length ? this.truncateLog(length, warn) : undefined;
     if (flaw !== undefined) return flaw;
     if (length > 0) this.replay(commands.slice(0, length));
-    if (!keepsLog) return undefined;
+    if (keepsLog) this.openLog();
+    return undefined;
+  }
+
+  private openLog(): void {
+    const { files } = this.sys;
     if (files.stat(this.logFolder) === undefined) files.makeFolder(this.logFolder);
     const log = (this.log = new AppendLog(this.sys, this.logPath));
     this.server.onEffects = (change) => log.add(shownText(change));
-    return undefined;
+  }
+
+  /** Follows `CONFIG SET appendonly`. A new log begins with all data, whereas a start without a log begins empty. */
+  switchLog(): void {
+    this.flushLog('always');
+    this.log = this.server.onEffects = undefined;
+    if (!this.server.settings.isOn('appendonly')) return;
+    this.openLog();
+    this.server.forgetDatabase();
+    replaceFile(this.sys, this.logPath, shownText(snapshotOf(this.server.keyspace)));
   }
 
   /** A crash has cut the last command or transaction short. Later ones must not be appended to that. */

@@ -39,6 +39,7 @@ function change(server: Session['server'], name: string, value: string, typed: s
   const flaw = settings.mayChange(name) ? settings.set(name, value) : "can't set immutable config";
   if (flaw !== undefined) refuse(`ERR CONFIG SET failed (possibly related to argument '${typed}') - ${flaw}`);
   if (settings.get(name) !== before && settings.isIgnored(name, 'later')) server.port.ignores(`CONFIG SET ${name}`);
+  if (name === 'appendonly' && settings.get(name) !== before) server.port.switchLog();
   if (name === 'requirepass') server.users.setPassword(value);
 }
 
