@@ -15,11 +15,14 @@ export { WAIT_TITLE, cellFailureOf, cellRecordOf } from './report/cell-record.js
 export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js';
 export { SHOWN_WARMUP_NS, SLOT_NS } from './facts/requests.js';
 export { isRunning } from './facts/services.js';
-export { longestReplacementNs } from './facts/tasks.js';
+export { isBelow } from './facts/storage.js';
+export { longestReplacementNs, votersOf } from './facts/tasks.js';
 export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes } from './judge/causes.js';
 export { withContrast } from './judge/contrast.js';
 export { drillCoverageOf } from './judge/coverage.js';
 export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from './judge/findings.js';
+export { type Migration, keepsData } from './judge/migration.js';
+export { type RolloutVerdict, judgeRollout, rolloutHarmOf } from './judge/rollout.js';
 export type { Rule } from './judge/rule.js';
 export { withOwnBlame } from './judge/shared-run.js';
 export {
@@ -40,6 +43,7 @@ export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
 export { hitsNothing, skipsShortRun, thinnedTooEarly, usualTimingOf, withSparseEnd } from './plan/shortcuts.js';
 export { costOf, plannedCostOf, priorityOf } from './plan/order.js';
+export { type Rollout, planRollout } from './plan/rollout.js';
 export { PRESETS } from './plan/presets.js';
 export {
   type DrillFaultName,
@@ -65,7 +69,7 @@ export {
   testsWrites,
   uncheckedOf,
 } from './report/coverage.js';
-export { findingParts, markOf } from './report/finding-words.js';
+export { findingParts, markOf, unsafeWords } from './report/finding-words.js';
 export {
   type DrillReport,
   type WorkShare,

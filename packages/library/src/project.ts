@@ -100,6 +100,9 @@ export interface DrillOutcome {
     readonly title: string;
     readonly evidence: readonly string[];
     readonly remedy?: string;
+    /** How the remedy can harm a running system, and the lines of the shell command that prevents it. */
+    readonly caution?: string;
+    readonly commands?: readonly string[];
     readonly accepted?: string;
   }[];
   /** One for each row and fault. `file` is the scenario that repeats it. */
@@ -239,7 +242,7 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
       .map(({ service, fault, detail }) => `${service}, ${fault}: ${detail}`),
     ...report.findings.flatMap((finding) => [
       finding.title,
-      ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join('; ')}`),
+      ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join(label === 'run' ? ' ' : '; ')}`),
     ]),
   ];
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);

@@ -20,6 +20,8 @@ const link = (id: string) => `[${code(id)}](./${id}.md)`;
 const wrapped = (text: string) => text.replace(/(.{1,100})(?: |$)/g, '$1\n').trimEnd();
 const block = (language: string, text: string) => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
 
+const SAFE_STEPS = 'See [how to apply a remedy](../drill.md#apply-a-remedy-to-a-running-system).';
+
 function expectFile(path: string, parts: readonly string[]): void {
   const text = `${parts.join('\n\n')}\n`;
   if (process.env['WRITE_PAGES'] !== undefined) writeFileSync(join(ROOT, path), text);
@@ -69,6 +71,7 @@ it.each(ids)('the page of %s is current', async (id) => {
     wrapped(docs.why),
     '## Remedy',
     wrapped(docs.remedy),
+    ...(docs.caution === undefined ? [] : ['## On a running system', wrapped(docs.caution), SAFE_STEPS]),
     '## A project that fails',
     ...Object.entries(failing).flatMap(([name, text]) => [
       `${code(name)}:`,

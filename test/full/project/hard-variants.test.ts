@@ -137,7 +137,10 @@ test('a volume goes to the common folder of the data, unless that holds programs
   const files = ['/data/db/snap/a', '/data/db/wal/a', '/app/one/a', '/app/two/a'];
   const { findings } = await drill({ services: { web: web('', saving(...files)) } }, ['web'], 'redeploy');
   expect(findings).toMatchObject([
-    { remedy: 'mount a named volume at /data/db and at /app/one and at /app/two', trial: { helps: true } },
+    {
+      remedy: 'mount a named volume at /data/db and at /app/one and at /app/two, and copy the present files into it',
+      trial: { helps: true },
+    },
   ]);
 });
 
@@ -157,6 +160,10 @@ test.each([
   const { findings, folder, overrideFile } = await drill({ services, networks }, ['api'], 'redeploy');
   expect(findings).toMatchObject([{ rule: 'stale-address', trial: { helps: true, passed: 1 } }]);
   expect(findings[0]!.remedy).not.toContain('nginx');
+  expect(findings[0]!.trial!.rollout).toMatchObject({ state: 'unknown', reason: 'no workload checks its writes' });
+  expect(findings[0]!.commands).toContain(
+    'default' in networks ? 'docker compose restart web' : 'docker network rm shop_default &&',
+  );
   expect(folder.read(resolve(overrideFile!))).toContain(`ipv4_address: ${address}`);
 });
 

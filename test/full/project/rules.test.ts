@@ -58,7 +58,10 @@ test.each(EXAMPLE_IDS)('%s is found, and not in the mended project', async (rule
 
   const { severity, override, trial } = failing.findings[0]!;
   expect(failing.verdict).toBe(severity === 'failure' ? 'failed' : 'held');
-  expect(trial).toEqual(override && { helps: true, passed: 1, uncovered: [] });
+  // The client of that example hangs on its old connection until it is restarted.
+  const state = rule === 'forgotten-connections' ? 'failed' : expect.not.stringMatching('failed');
+  const rollout = expect.objectContaining({ state, file: expect.any(String) });
+  expect(trial).toEqual(override && { helps: true, passed: 1, uncovered: [], rollout });
   if (override && 'compose.yaml' in example.failing) {
     folder.write({ 'compose.override.yaml': folder.read(resolve(failing.overrideFile!)) });
     expect(await drillFolder(folder, request)).toMatchObject({ verdict: 'held', findings: [] });

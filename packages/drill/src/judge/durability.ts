@@ -2,27 +2,42 @@
 
 import type { RunFacts } from '../facts/facts.js';
 import { type Subject, settingsOf } from '../plan/subject.js';
-import type { Match } from './rule.js';
+import { CAUTIONS } from './migration.js';
+import type { Remedy } from './rule.js';
 
 interface KnownServer {
   readonly programs: readonly string[];
   /** For its command line, where later options replace earlier ones. */
   readonly options?: string;
   readonly advice?: string;
+  readonly caution?: string;
 }
 
+const REDIS_LOG = '--appendonly yes --appendfsync always';
+const MEMORY_ONLY = 'What it has only in memory now is gone after the restart. Let its consumers finish first.';
+
 const SERVERS: readonly KnownServer[] = [
-  { programs: ['redis-server', 'valkey-server', 'keydb-server'], options: '--appendonly yes --appendfsync always' },
+  { programs: ['redis-server', 'valkey-server', 'keydb-server'], options: REDIS_LOG },
   { programs: ['postgres'], options: '-c fsync=on -c synchronous_commit=on' },
   { programs: ['mysqld', 'mariadbd'], options: '--innodb-flush-log-at-trx-commit=1' },
   { programs: ['mongod'], advice: 'write with `j: true` or `w: majority`' },
-  { programs: ['mosquitto'], advice: 'set `persistence true`, `autosave_on_changes true` and `autosave_interval 1`' },
+  {
+    programs: ['mosquitto'],
+    advice: 'set `persistence true`, `autosave_on_changes true` and `autosave_interval 1`',
+    caution: MEMORY_ONLY,
+  },
   {
     programs: ['nats-server'],
     advice: 'publish to a JetStream stream with file storage, and set `sync_interval: always`',
+    caution: 'A stream cannot change its storage. Copy its messages into a new one before you delete it.',
   },
-  { programs: ['rabbitmq-server'], advice: 'use durable queues, persistent messages and publisher confirms' },
-  { programs: ['beanstalkd'], advice: 'give it a binlog in a volume with `-b`, and `-f 0`' },
+  {
+    programs: ['rabbitmq-server'],
+    advice: 'use durable queues, persistent messages and publisher confirms',
+    caution:
+      'A queue becomes durable only if it is declared anew, and deleting it drops its messages. Let it drain first.',
+  },
+  { programs: ['beanstalkd'], advice: 'give it a binlog in a volume with `-b`, and `-f 0`', caution: MEMORY_ONLY },
   { programs: ['memcached'], advice: 'keep these writes in a store that has files' },
 ];
 
@@ -38,17 +53,26 @@ export function knownServerOf(
   )[0];
 }
 
-export function durabilityRemedy(facts: Subject, service: string): Pick<Match, 'remedy' | 'key' | 'override'> {
+export function durabilityRemedy(facts: Subject, service: string): Remedy {
   const otherwise =
     `let ${service} write the data to a file in a volume, ` + 'and sync the file and its folder, before it answers';
-  const { program, options, advice = otherwise } = knownServerOf(facts.control, service) ?? {};
-  if (options === undefined) return { remedy: advice };
-  const remedy = `start it with \`${options}\``;
+  const { program, options, caution, advice = otherwise } = knownServerOf(facts.control, service) ?? {};
+  if (options === undefined) return { remedy: advice, ...(caution && { caution }) };
   const settings = settingsOf(facts, service);
   const words = settings?.command ?? (settings?.entrypoint ? [] : [program!]);
+  const hasLog = / --appendonly yes\b/.test(` ${words.join(' ')}`);
+  const advised: Remedy = {
+    remedy: `start it with \`${options}\``,
+    key: 'command',
+    ...(options === REDIS_LOG
+      && !hasLog && {
+        caution: CAUTIONS.appendOnly,
+        migration: { kind: 'append-only', service, client: program!.replace('server', 'cli') },
+      }),
+  };
   // A shell would take the options for its own.
   if (/^(\S*\/)?(ba|a)?sh$/.test([...(settings?.entrypoint ?? []), ...words][0] ?? '')) {
-    return { remedy, key: 'command' };
+    return advised;
   }
-  return { remedy, key: 'command', override: { service: { command: [...words, ...options.split(' ')] }, otherwise } };
+  return { ...advised, override: { service: { command: [...words, ...options.split(' ')] }, otherwise } };
 }

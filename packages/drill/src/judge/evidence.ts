@@ -10,7 +10,8 @@ import type { SwarmService } from '../observe/swarm.js';
 import { settingsOf } from '../plan/subject.js';
 import { type Cell, roughly } from '../report/table.js';
 import type { JudgedRun } from './cell.js';
-import type { Match, Rule } from './rule.js';
+import { CAUTIONS } from './migration.js';
+import type { Match, Remedy, Rule } from './rule.js';
 import { ofKind } from './symptom.js';
 
 /** What clients log during any outage. */
@@ -89,16 +90,19 @@ export function onLossyUpdate(
   };
 }
 
-export function namedVolumes(service: string, folders: readonly string[]): Pick<Match, 'remedy' | 'override'> {
-  const volumes = folders.map((target, index) => ({
+/** A volume is named after its folder, so that no two findings or drills advise one name for different data. */
+export function namedVolumes(service: string, folders: readonly string[]): Remedy {
+  const volumes = folders.map((target) => ({
     type: 'volume',
-    source: `${service}-saved${index === 0 ? '' : `-${index + 1}`}`,
+    source: `${service}-saved${target.replace(/[^\w.]+/g, '-')}`,
     target,
   }));
   const declared = Object.fromEntries(volumes.map(({ source }) => [source, {}]));
   return {
-    remedy: `mount a named volume at ${folders.join(' and at ')}`,
+    remedy: `mount a named volume at ${folders.join(' and at ')}, and copy the present files into it`,
     override: { service: { volumes }, volumes: declared },
+    caution: CAUTIONS.volume,
+    migration: { kind: 'copy', service, folders },
   };
 }
 

@@ -4,6 +4,7 @@ import type { Acceptance } from '@netreel/scenario';
 import type { Cell } from '../report/table.js';
 import { namesFinding } from './acceptance.js';
 import { type Cause, UNEXPLAINED, keyOf, ruleOf } from './causes.js';
+import type { RolloutVerdict } from './rollout.js';
 import { OUTAGE } from './symptom.js';
 import type { JudgedVariant } from './variants.js';
 
@@ -14,6 +15,10 @@ export interface Finding extends Cause {
   readonly file?: string | undefined;
   /** Where to apply the remedy. */
   readonly location?: { readonly file: string; readonly line: number } | undefined;
+  /** When and where to run the commands. */
+  readonly instruction?: string;
+  /** The lines of a shell command that carries out the migrations of all remedies. */
+  readonly commands?: readonly string[];
   readonly trial?: RemedyTrial;
 }
 
@@ -26,6 +31,8 @@ export interface RemedyTrial {
   readonly uncovered: readonly Cause[];
   /** Why the cells could not be run. */
   readonly obstacle?: string;
+  /** If it helps: whether a running system keeps its data under it, and the scenario of that run. */
+  readonly rollout?: RolloutVerdict & { readonly file?: string };
 }
 
 /**

@@ -3,7 +3,8 @@
 import { broadcastOf, formatIpv4, parseCidr } from '@netreel/wire';
 import { containersOf } from '../facts/services.js';
 import { type Subject, settingsOf } from '../plan/subject.js';
-import type { Override } from './rule.js';
+import { CAUTIONS } from './migration.js';
+import type { Remedy } from './rule.js';
 
 /** The subnets for networks that declare none lie outside Docker's default pools. */
 const subnetOf = (index: number): string => `10.213.${index}.0/24`;
@@ -12,7 +13,7 @@ const subnetOf = (index: number): string => `10.213.${index}.0/24`;
  * Docker hands out the lowest addresses, so these are the highest. A service gets the same one in
  * every finding. Undefined for replicas, tasks and external networks.
  */
-export function fixedAddresses(subject: Subject, names: readonly string[]): Override | undefined {
+export function fixedAddresses(subject: Subject, names: readonly string[], otherwise: string): Remedy | undefined {
   const { control, plan } = subject;
   const declared = plan.networks ?? {};
   const keysOf = (name: string): string[] => Object.keys(settingsOf(subject, name)?.networks ?? {});
@@ -32,13 +33,16 @@ export function fixedAddresses(subject: Subject, names: readonly string[]): Over
     return settingsOf(subject, name)!.networks![key]?.ipv4_address ?? chosen;
   };
   const bare = names.flatMap(keysOf).filter((key) => declared[key]!.subnet === undefined);
-  return {
+  const override = {
     service: {},
+    otherwise,
     services: byKey(names, (name) => ({
       networks: byKey(keysOf(name), (key) => ({ ipv4_address: addressOf(name, key) })),
     })),
     networks: byKey(bare, (key) => ({ ipam: { config: [{ subnet: subnet(key) }] } })),
   };
+  if (bare.length === 0) return { override };
+  return { override, caution: CAUTIONS.network, migration: { kind: 'networks', service: names[0]!, keys: bare } };
 }
 
 const byKey = <T>(keys: readonly string[], valueOf: (key: string) => T): Record<string, T> =>

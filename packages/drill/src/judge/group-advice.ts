@@ -6,6 +6,8 @@ import type { ObservedGroup } from '../observe/groups.js';
 import { roughly } from '../report/table.js';
 import type { JudgedRun } from './cell.js';
 import { errorLines } from './evidence.js';
+import { CAUTIONS } from './migration.js';
+import type { Remedy } from './rule.js';
 
 const LINES_MAX = 3;
 
@@ -63,8 +65,11 @@ const SETTINGS: Readonly<Record<GroupServer, Partial<typeof GENERAL>>> = {
   },
 };
 
-export const adviceFor = ({ server }: ObservedGroup, matter: keyof typeof GENERAL): string =>
-  (server && SETTINGS[server as GroupServer][matter]) ?? GENERAL[matter];
+export function adviceFor({ server }: ObservedGroup, matter: keyof typeof GENERAL): Remedy {
+  const remedy = (server && SETTINGS[server as GroupServer][matter]) ?? GENERAL[matter];
+  if (matter === 'replication') return { remedy };
+  return { remedy, caution: matter === 'failover' ? CAUTIONS.newMembers : CAUTIONS.members };
+}
 
 export const refusalLines = ({ refusals }: ObservedGroup, absent?: string): string[] =>
   refusals

@@ -2,6 +2,7 @@
 
 import type { Written } from '../plan/subject.js';
 import type { JudgedRun } from './cell.js';
+import type { Migration } from './migration.js';
 import type { SymptomKind } from './symptom.js';
 import type { TrailPair } from './trail-evidence.js';
 
@@ -28,6 +29,8 @@ export interface RuleDocs {
   readonly summary: string;
   readonly why: string;
   readonly remedy: string;
+  /** How the remedy can harm a system that already runs, and what prevents that. */
+  readonly caution?: string;
 }
 
 /** What a rule has recognised. */
@@ -40,6 +43,10 @@ export interface Match {
   readonly evidence: readonly string[];
   readonly trail?: TrailPair;
   readonly remedy?: string;
+  /** How the remedy can harm a system that already runs. */
+  readonly caution?: string;
+  /** The step that prevents that harm. */
+  readonly migration?: Migration;
   /** The service's key in the Compose file that the remedy is about. */
   readonly key?: string;
   readonly override?: Override;
@@ -48,6 +55,8 @@ export interface Match {
   /** The fault lies within this service, so no match for another service supersedes it. */
   readonly isIndependent?: boolean;
 }
+
+export type Remedy = Pick<Match, 'remedy' | 'key' | 'override' | 'caution' | 'migration'>;
 
 /** A remedy as a Compose file. */
 export interface Override {

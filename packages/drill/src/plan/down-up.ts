@@ -3,7 +3,15 @@
 import { shellWord } from '@netreel/lab';
 import { SECOND } from '@netreel/sim';
 import { hostSendsRequests } from './preconditions.js';
-import { type Subject, hostsOf, longestGraceNs, servicesOf, startTimeNs } from './subject.js';
+import {
+  type DrillPlan,
+  type Subject,
+  type Target,
+  hostsOf,
+  longestGraceNs,
+  servicesOf,
+  startTimeNs,
+} from './subject.js';
 import { INSTANT_NS, type Variant } from './variant.js';
 
 /** It is equal for all rows, which therefore share its run. Compose knows only one host. */
@@ -16,10 +24,6 @@ export function downAndUp(subject: Subject): Variant[] {
   // With names, Compose leaves the networks, to which the scenario's tests may be attached.
   const names = servicesOf(project).map(shellWord).join(' ');
   const command = `docker compose down ${names} && docker compose up -d ${names}`;
-  const inTurnNs = containers.reduce(
-    (sum, { service, graceNs, health }) => sum + graceNs + startTimeNs(plan, service) + (health?.intervalNs ?? 0),
-    0,
-  );
   return [
     {
       name: 'down-up',
@@ -28,8 +32,15 @@ export function downAndUp(subject: Subject): Variant[] {
       isHard: true,
       lastingNs: INSTANT_NS,
       graceNs: longestGraceNs(project),
-      reactionNs: { usual: 0, longest: Math.ceil(inTurnNs / SECOND) * SECOND },
+      reactionNs: { usual: 0, longest: Math.ceil(inTurnNs(plan, project) / SECOND) * SECOND },
       steps: [{ afterNs: 0, step: { [host!]: command } }],
     },
   ];
 }
+
+/** The time for these containers to stop, start and become healthy, one after the other. */
+export const inTurnNs = (plan: DrillPlan, { containers }: Target): number =>
+  containers.reduce(
+    (sum, { service, graceNs, health }) => sum + graceNs + startTimeNs(plan, service) + (health?.intervalNs ?? 0),
+    0,
+  );

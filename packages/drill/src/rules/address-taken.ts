@@ -1,5 +1,6 @@
 import { formatIpv4 } from '@netreel/wire';
 import { troubledOf } from '../judge/evidence.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 
@@ -14,6 +15,7 @@ export const rule: Rule = {
       + 'containers start in any order, and one without a fixed address gets the lowest that '
       + 'is free.',
     remedy: 'Give the network an `ip_range` for automatic addresses, and keep the fixed ones ' + 'outside it.',
+    caution: CAUTIONS.network,
   },
   match: (facts) =>
     troubledOf(facts)
@@ -30,6 +32,7 @@ export const rule: Rule = {
                   title: `${service} cannot start: its fixed address is among those that Docker hands out`,
                   evidence: [`${holder.service} started first and got ${fixedAddress}`, `Docker says: ${startError}`],
                   remedy: `give the network an ip_range without ${fixedAddress}`,
+                  caution: CAUTIONS.network,
                 },
               ];
         }),

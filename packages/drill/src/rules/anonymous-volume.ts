@@ -1,5 +1,6 @@
 import { anonymousDataOf } from '../facts/removed-data.js';
 import { namedVolumes } from '../judge/evidence.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 
@@ -13,7 +14,8 @@ export const rule: Rule = {
       'The `VOLUME` of an image, or a bare path under `volumes`, gives each container a new '
       + 'volume. Compose passes it on when it recreates the container, but not after `down`: '
       + 'the next `up` begins with an empty one.',
-    remedy: 'Mount a named volume at that folder, and copy the present files into it. The drill ' + 'tries the volume.',
+    remedy: 'Mount a named volume at that folder, and copy the present files into it. The drill tries both.',
+    caution: CAUTIONS.volume,
   },
   match: (facts) =>
     anonymousDataOf(facts).map(({ container: { service }, folders }) => ({

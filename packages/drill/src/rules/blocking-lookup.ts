@@ -1,5 +1,6 @@
 import { groupsOf } from '../facts/groups.js';
 import { lateRequestsOf } from '../facts/late-requests.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { servicesOf } from '../plan/subject.js';
 
@@ -15,6 +16,7 @@ export const rule: Rule = {
     remedy:
       'Give the service a fixed address, and let its clients use that instead of its name. Or '
       + 'let them look the name up in the background, with a short timeout.',
+    caution: CAUTIONS.network,
   },
   match: (facts) => {
     const { variant, run, target } = facts;
@@ -41,6 +43,7 @@ export const rule: Rule = {
           `names were looked up by ${servicesOf({ containers }).join(', ')}`,
         ],
         remedy: `give ${name} a fixed address, and let its clients use that instead of its name`,
+        caution: CAUTIONS.network,
       },
     ];
   },

@@ -1,5 +1,6 @@
 import { layerDataOf } from '../facts/removed-data.js';
 import { namedVolumes } from '../judge/evidence.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { ofKind } from '../judge/symptom.js';
 
@@ -16,7 +17,8 @@ export const rule: Rule = {
       + 'that are never synced.',
     remedy:
       'Mount a named volume at the folder, or let the program write into the volume that it '
-      + 'has. Copy the present files out first, with `docker cp`. The drill tries the volume.',
+      + 'has. The drill tries the volume, and the copy of the present files into it.',
+    caution: CAUTIONS.volume,
   },
   match: (facts) => {
     const losers = ofKind(facts.symptoms, 'lost-data')
@@ -35,7 +37,9 @@ export const rule: Rule = {
             ...folders.map((each) => `it syncs files in ${each}, which is removed with its container`),
             volumes.length === 0 ? 'it has no volume' : `its volume is at ${volumes.join(', ')}`,
           ],
-          ...(folders.includes('/') ? { remedy: 'let it write into a volume' } : namedVolumes(service, folders)),
+          ...(folders.includes('/')
+            ? { remedy: 'let it write into a volume', caution: CAUTIONS.volume }
+            : namedVolumes(service, folders)),
         };
       });
   },

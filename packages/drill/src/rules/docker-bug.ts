@@ -15,6 +15,9 @@ export const rule: Rule = {
     remedy:
       'Move to a release without the bug, and write it as `engine` in the scenario. The '
       + "finding names the bug's report, and the release that mends it if there is one.",
+    caution:
+      'An upgrade of Docker stops the containers of its host. Upgrade one node at a time, so that the '
+      + 'managers keep their quorum.',
   },
   match: ({ bug, cell }) => {
     if (bug === undefined) return [];

@@ -9,6 +9,9 @@ import { counted } from '../report/words.js';
 
 /** IPVS forgets an established connection after this time without a packet. */
 const VIRTUAL_IDLE_NS = 15 * MINUTE;
+const CAUTION =
+  '`dnsrr` removes the virtual address, and connections through it may hang. Restart its clients afterwards, with '
+  + '`docker service update --force`.';
 
 export const rule: Rule = {
   id: 'forgotten-connections',
@@ -23,6 +26,7 @@ export const rule: Rule = {
     remedy:
       'Give the server `endpoint_mode: dnsrr`, which the drill tries. Or let either end '
       + 'send keep-alives, or close idle connections, in less than 15 minutes.',
+    caution: CAUTION,
   },
   match: (facts) => {
     const { target, cell, control, run } = facts;
@@ -48,6 +52,7 @@ export const rule: Rule = {
         ...errorLinesOf(facts, client),
       ],
       remedy: `give ${server} \`endpoint_mode: dnsrr\`, or let ${client} send TCP keep-alives more often than that`,
+      caution: CAUTION,
       ...(serviceIn(run, server)!.ports.every(({ mode }) => mode === 'host') && {
         override: { service: { deploy: { endpoint_mode: 'dnsrr' } } },
       }),

@@ -1,5 +1,6 @@
 import { groupsOf, lostWritesOf, splitBrainOf } from '../facts/groups.js';
 import { adviceFor, lossLine } from '../judge/group-advice.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { untracedLossesOf } from '../judge/untraced-loss.js';
 
@@ -15,6 +16,7 @@ export const rule: Rule = {
     remedy:
       'Use synchronous replication, and sync to a named volume. The finding names the setting that '
       + 'ends or bounds the loss. Redis can only bound it, and then gets a warning.',
+    caution: CAUTIONS.members,
   },
   match: (facts) =>
     groupsOf(facts.run).flatMap((group) => {
@@ -29,7 +31,7 @@ export const rule: Rule = {
         peer: wasReplicated ? 'disk' : 'followers',
         title: `${group.name} loses acknowledged writes that ${lack}`,
         evidence: [lossLine(facts, group), ...stores.slice(0, 1).map(({ seen }) => seen)],
-        remedy: adviceFor(group, wasReplicated ? 'durability' : 'replication'),
+        ...adviceFor(group, wasReplicated ? 'durability' : 'replication'),
       };
     }),
 };

@@ -1,5 +1,6 @@
 import { adviceFor, memberLogLines, refusalLines } from '../judge/group-advice.js';
 import { stalledGroupsOf } from '../judge/groups.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 
@@ -15,6 +16,7 @@ export const rule: Rule = {
     remedy:
       'Give each member a named volume and a fixed name or address, and a configuration with which '
       + 'it finds the others at every start.',
+    caution: CAUTIONS.members,
   },
   match: (facts) =>
     ofKind(facts.symptoms, 'down').some(({ staysDown }) => staysDown)
@@ -23,6 +25,6 @@ export const rule: Rule = {
           service: group.name,
           title: `${group.name} does not form again: no member takes writes`,
           evidence: [...refusalLines(group), ...memberLogLines(facts, group.members)],
-          remedy: adviceFor(group, 'forming'),
+          ...adviceFor(group, 'forming'),
         })),
 };

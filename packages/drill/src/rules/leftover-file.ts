@@ -23,6 +23,9 @@ export const rule: Rule = {
     remedy:
       'Remove the file before the server starts, or keep it on a `tmpfs`. The drill tries a '
       + '`tmpfs` for folders such as `/run` and `/tmp`.',
+    caution:
+      'A `tmpfs` hides the other files of its folder, and is empty after every stop. Use it only for a '
+      + 'folder without data.',
   },
   match: (facts) =>
     failedStartsOf(facts)

@@ -7,7 +7,8 @@ import { type Break, isStorageBreak } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { durabilityRemedy } from '../judge/durability.js';
 import { errorLinesOf, namedVolumes } from '../judge/evidence.js';
-import type { Match, Rule } from '../judge/rule.js';
+import { CAUTIONS } from '../judge/migration.js';
+import type { Match, Remedy, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
 import { historyLossesOf } from '../judge/untraced-loss.js';
 import type { FileStep } from '../observe/trails.js';
@@ -24,6 +25,7 @@ export const rule: Rule = {
     remedy:
       'Store and sync first, and answer then. Servers have an option for that, which the drill '
       + 'tries where it fits on the command line. If such writes may be lost, accept the finding.',
+    caution: `${CAUTIONS.appendOnly} ${CAUTIONS.volume}`,
   },
   match: (facts) => {
     const traced = casesOf(facts)
@@ -118,8 +120,10 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
   }
 }
 
-const volumeAt = (service: string, folder: string): Pick<Match, 'remedy' | 'override'> =>
-  holdsPrograms(folder) ? { remedy: 'let it keep those files in a named volume' } : namedVolumes(service, [folder]);
+const volumeAt = (service: string, folder: string): Remedy =>
+  holdsPrograms(folder)
+    ? { remedy: 'let it keep those files in a named volume', caution: CAUTIONS.volume }
+    : namedVolumes(service, [folder]);
 
 /** The anonymous volume, or else the folder above those that are named after a date or an item. */
 function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string {

@@ -17,6 +17,9 @@ export const rule: Rule = {
       'Use storage that all nodes share, or pin the service to the node with its data. The '
       + 'drill tries the constraint. A pinned service is down while its node is, which the '
       + 'drill reports as `nowhere-to-go`.',
+    caution:
+      'The constraint must name the node that has your data, which `docker service ps` shows; on any other '
+      + 'the task starts empty. Shared storage also starts empty, so stop the service and copy its data there first.',
   },
   match: (facts) =>
     ofKind(facts.symptoms, 'lost-data')
@@ -30,6 +33,9 @@ export const rule: Rule = {
           ...constraintLines(serviceIn(facts.run, service)!.placement.constraints, 'both nodes meet its constraints'),
         ],
         remedy: 'use storage that all nodes share, or pin it to the node with its data by a placement constraint',
+        caution:
+          `${from} is the lab's node. Name the one that has your data, as \`docker service ps\` `
+          + `shows it: on any other, and on new shared storage, ${service} starts empty.`,
         override: { service: { deploy: { placement: { constraints: [`node.hostname == ${from}`] } } } },
       })),
 };

@@ -1,4 +1,5 @@
 import { adviceFor, refusalLines } from '../judge/group-advice.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 
@@ -16,12 +17,13 @@ export const rule: Rule = {
     remedy:
       'Run three voters, and an agent such as Sentinel or Patroni where the server has no '
       + 'elections. If you fail over by hand, accept the finding.',
+    caution: CAUTIONS.newMembers,
   },
   match: ({ symptoms, variant: { absentMember } }) =>
     ofKind(symptoms, 'group-stall').map(({ group, text }) => ({
       service: group.name,
       title: `${group.name} does not fail over: it takes no writes without ${absentMember!.name}`,
       evidence: [text, ...refusalLines(group, absentMember!.name)],
-      remedy: adviceFor(group, 'failover'),
+      ...adviceFor(group, 'failover'),
     })),
 };

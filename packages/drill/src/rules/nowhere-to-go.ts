@@ -1,6 +1,7 @@
 import { dataOf, isShared } from '../facts/storage.js';
 import { serviceIn } from '../facts/tasks.js';
 import { constraintLines } from '../judge/evidence.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 
@@ -16,6 +17,7 @@ export const rule: Rule = {
     remedy:
       'Let a second node meet the constraints. If the service is pinned because of its '
       + 'data, replicate the data, or keep backups and accept the finding.',
+    caution: CAUTIONS.localVolumes,
   },
   match: ({ symptoms, run, control, variant: { goneHost } }) =>
     ofKind(symptoms, 'down').flatMap(({ service: name }) => {

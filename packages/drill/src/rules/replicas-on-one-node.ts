@@ -1,6 +1,8 @@
 import { failedCountOf } from '../facts/requests.js';
+import { dataOf } from '../facts/storage.js';
 import { hostsOfTasks } from '../facts/tasks.js';
 import { constraintLines } from '../judge/evidence.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { counted } from '../report/words.js';
 
@@ -13,6 +15,7 @@ export const rule: Rule = {
       'The constraints allow only that node, or the others were away when the tasks were '
       + 'placed. A swarm does not move running tasks to a node that comes back.',
     remedy: 'Let several nodes meet the constraints, then spread the tasks with `docker service ' + 'update --force`.',
+    caution: CAUTIONS.localVolumes,
   },
   match: ({ target, variant, cell, control }) => {
     const failed = failedCountOf(cell.requests);
@@ -20,7 +23,11 @@ export const rule: Rule = {
     if (target.kind !== 'node' || !variant.poweredOff || failed === 0 || nodes.length === 1) {
       return [];
     }
-    return services.flatMap(({ name, placement: { constraints } }) => {
+    return services.flatMap((service) => {
+      const {
+        name,
+        placement: { constraints },
+      } = service;
       const hosts = hostsOfTasks(control, name);
       return hosts.length < 2 || hosts.some((host) => host !== target.name)
         ? []
@@ -34,6 +41,7 @@ export const rule: Rule = {
                 ...constraintLines(constraints),
               ],
               remedy: `let several nodes meet its constraints, and spread it with \`docker service update --force\``,
+              ...(dataOf(service, control).length > 0 && { caution: CAUTIONS.localVolumes }),
             },
           ];
     });

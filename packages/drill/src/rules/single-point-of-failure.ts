@@ -4,6 +4,7 @@ import { serversOf } from '../facts/servers.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { errorLinesOf } from '../judge/evidence.js';
 import { memberLogLines } from '../judge/group-advice.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 import { servicesOf } from '../plan/subject.js';
@@ -19,6 +20,7 @@ export const rule: Rule = {
     remedy:
       'Give queues and streams three replicas, and clients all members. Replicate what the '
       + 'members need, or let them work without it.',
+    caution: `${CAUTIONS.queues} ${CAUTIONS.newMembers}`,
   },
   match(facts) {
     const { control, target, variant } = facts;
@@ -37,6 +39,7 @@ export const rule: Rule = {
             title: `${name} takes no writes while ${service} is away`,
             evidence: [stall.text, ...memberLogLines(facts, members)],
             remedy: `replicate ${service} too, or let the members of ${name} work without it`,
+            caution: CAUTIONS.newMembers,
           },
         ];
       }
@@ -53,6 +56,7 @@ export const rule: Rule = {
           ],
           remedy:
             'give your queues and streams replicas on the other ' + `members, and your clients all members of ${name}`,
+          caution: CAUTIONS.queues,
         },
       ];
     });

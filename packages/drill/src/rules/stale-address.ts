@@ -5,6 +5,7 @@ import { containersOf } from '../facts/services.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { errorLinesOf } from '../judge/evidence.js';
 import { fixedAddresses } from '../judge/fixed-addresses.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 import { hasFailed } from '../report/table.js';
@@ -30,6 +31,7 @@ export const rule: Rule = {
       'Let the client look the name up again every few seconds at 127.0.0.11. nginx needs a '
       + '`resolver` and the name in a variable; HAProxy needs `resolvers`. For other '
       + 'programs the drill tries a fixed `ipv4_address` for the server.',
+    caution: `${CAUTIONS.address} ${CAUTIONS.network} ${CAUTIONS.savedAddresses}`,
   },
   match: (facts) => {
     const { run, control } = facts;
@@ -97,29 +99,30 @@ function membersOf(control: JudgedRun['control'], member: string): string[] {
 /** All pairs of a cluster make one finding. */
 function ofCluster(facts: JudgedRun, { client }: Pair): Omit<Match, 'evidence'> {
   const members = membersOf(facts.control, client);
-  const override = fixedAddresses(facts, members);
   const otherwise = 'let them know each other by name, and look it up for each connection';
+  const fixed = fixedAddresses(facts, members, otherwise);
   return {
     service: members[0]!,
     key: 'networks',
     title: `${members.join(', ')} keep each other's old addresses`,
-    remedy: override ? 'give each a fixed `ipv4_address`' : otherwise,
-    ...(override && { override: { ...override, otherwise } }),
+    remedy: fixed ? 'give each a fixed `ipv4_address`' : otherwise,
+    ...(fixed && { ...fixed, caution: [CAUTIONS.savedAddresses, fixed.caution ?? []].flat().join(' ') }),
   };
 }
 
 function ofClient(facts: JudgedRun, { client, server }: Pair): Omit<Match, 'evidence'> {
   const commands = containersOf(facts.control, client).flatMap((each) => each.commands.flat());
   const setting = SETTINGS.find(([program]) => program.test(commands.join(' ')))?.[1];
-  const override = setting === undefined && fixedAddresses(facts, [server]);
   const otherwise =
     `let ${client} look the name up again `
     + (setting ? `every few seconds at 127.0.0.11, with ${setting}` : 'for each connection');
+  const fixed = setting === undefined && fixedAddresses(facts, [server], otherwise);
   return {
     service: client,
     peer: server,
     title: `${client} keeps the old address of ${server}`,
-    remedy: override ? `${otherwise}, or give ${server} a fixed \`ipv4_address\`` : otherwise,
-    ...(override && { override: { ...override, otherwise } }),
+    remedy: fixed ? `${otherwise}, or give ${server} a fixed \`ipv4_address\`` : otherwise,
+    // A new network restarts the client anyway.
+    ...(fixed && { caution: CAUTIONS.address, migration: { kind: 'restart', service: client }, ...fixed }),
   };
 }

@@ -1,4 +1,5 @@
 import { adviceFor, memberLogLines } from '../judge/group-advice.js';
+import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE, ofKind } from '../judge/symptom.js';
 
@@ -15,12 +16,13 @@ export const rule: Rule = {
     remedy:
       'Keep the membership in the configuration or in a volume, and let an old leader rewind, as '
       + "with Patroni's `use_pg_rewind`.",
+    caution: CAUTIONS.members,
   },
   match: (facts) =>
     ofKind(facts.symptoms, 'stale-member').map(({ group, service, text }) => ({
       service: group.name,
       title: `${service} never catches up with its group ${group.name}`,
       evidence: [text, ...memberLogLines(facts, [service])],
-      remedy: adviceFor(group, 'rejoining'),
+      ...adviceFor(group, 'rejoining'),
     })),
 };

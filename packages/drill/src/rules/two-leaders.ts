@@ -30,7 +30,7 @@ export const rule: Rule = {
           `${loser} and ${winner} both acknowledged writes for ${roughly(until - from)}`,
           lossLine(facts, group),
         ],
-        remedy: adviceFor(group, 'replication'),
+        ...adviceFor(group, 'replication'),
       };
     }),
 };

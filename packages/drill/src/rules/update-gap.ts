@@ -18,6 +18,9 @@ export const rule: Rule = {
     remedy:
       'Give `update_config` `order: start-first` for one replica, or `parallelism: 1` for '
       + 'several. The drill tries this.',
+    caution:
+      'With `start-first` two tasks run at once. Do not use it for a service that must be the only one to '
+      + 'open its files.',
   },
   match: onLossyUpdate('good', (facts, service, loss) => {
     const isSingle = facts.target.containers.length === 1;

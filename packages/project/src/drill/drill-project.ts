@@ -31,6 +31,7 @@ import { tryRemedies } from './remedies.js';
 import { type DrillRequest, type PreparedDrill, prepareDrill } from './request.js';
 import { type RunCache, openCache } from './run-cache.js';
 import { RunQueue } from './run-queue.js';
+import { withSafeSteps } from './safe-steps.js';
 
 export interface DrillRunner extends Omit<DrillHost, 'queue'> {
   /** Ends the drill at once, with the variants that are done. */
@@ -114,6 +115,8 @@ export function drillProject(
         await queue.refresh();
         return runDrill(mended.script, mended.options, { ...runner, queue, found: () => undefined });
       });
+      currentLab = lab;
+      const advice = await withSafeSteps(prepared, result, remedied, folder);
       const { services, faults, rows, nodes, images, notes, caveats, coverage } = result;
       const unused = isWhole ? unusedAcceptances(options.plan.accepted, findings) : [];
       const table: DrillTable = {
@@ -127,7 +130,7 @@ export function drillProject(
         rows,
         images,
         cells: cellsOf(judged, rows),
-        ...remedied,
+        ...advice,
         caveats,
         coverage,
         nodes,

@@ -29,7 +29,7 @@ import { CellRun } from './cell.js';
 import { type CellName, hasCell } from './failed-cells.js';
 import { type DrillProgress, Forecast } from './forecast.js';
 import { Interrupted, RunQueue } from './run-queue.js';
-import { DrillRuns, type RunsOptions } from './runs.js';
+import { DrillRuns, type RunsOptions, type VariantRunner } from './runs.js';
 import { DrillScript } from './script.js';
 import type { VariantRun } from './variant.js';
 
@@ -58,6 +58,9 @@ export interface DrillResult extends Pick<
 > {
   /** The variants of each cell that is done. */
   readonly judged: readonly (readonly VariantRun[])[];
+  readonly control: Control;
+  /** Makes further runs of the same scenario, for its remedies. */
+  readonly runner: VariantRunner;
 }
 
 /** Throws a `UserError` unless the system has proved healthy without a fault. */
@@ -108,6 +111,8 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     notes: [...notes, ...startTimeNotes(control, plan), ...writeNotes(control)],
     rows: rows.map((row) => ({ ...rowOf(row.target), faults: row.faults })),
     judged,
+    control,
+    runner: runs.runnerFor({ priority: 0, part: 'remedies' }),
   };
 }
 

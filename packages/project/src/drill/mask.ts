@@ -21,6 +21,7 @@ const EXEMPT_FIELDS = [
   'key',
   'timeline',
   'overrideFile',
+  'commands',
   'lostNode',
 ];
 

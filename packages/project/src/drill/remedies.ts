@@ -14,17 +14,17 @@ import {
 } from '@netreel/drill';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import { movedTo, writeScenario } from '@netreel/explore';
-import { type ProjectSummary, projectKeyOf } from '@netreel/scenario';
-import { stringify } from 'yaml';
+import { projectKeyOf } from '@netreel/scenario';
 import type { ProjectContext } from '../context.js';
 import type { DrillResult } from './drill.js';
+import { overrideText } from './override-file.js';
 import { type PreparedDrill, prepareDrill } from './request.js';
 
 const OVERRIDE_FILE = 'compose.override.yaml';
 /** The user's scenario with that file. */
 const SCENARIO_FILE = 'remedied.yaml';
 
-/** All remedies are tried together, since a cell may need several. The file keeps those that helped. */
+/** All remedies are tried together, since a cell may need several. `withSafeSteps` then writes the final file. */
 export async function tryRemedies(
   context: ProjectContext,
   drill: PreparedDrill,
@@ -67,12 +67,10 @@ export async function tryRemedies(
   };
   await attempt(tried);
   const judged = findings.map((each) => results.get(each) ?? each);
-  const helpful = judged.filter(({ trial }) => trial?.helps);
-  if (helpful.length === 0) {
+  if (!judged.some(({ trial }) => trial?.helps)) {
     for (const file of [overrideFile, scenarioFile]) rmSync(file);
     return { findings: judged };
   }
-  writeUserFile(overrideFile, overrideText(helpful, project!));
   return { findings: judged, overrideFile: relative('.', overrideFile) };
 }
 
@@ -80,34 +78,9 @@ export async function tryRemedies(
 function withoutOverride({ override, location, ...finding }: Finding): Finding {
   const remedy = override!.otherwise;
   delete finding.remedy;
+  delete finding.caution;
+  delete finding.migration;
   return remedy === undefined ? finding : { ...finding, remedy, location };
-}
-
-function overrideText(findings: readonly Finding[], { stackVersion }: ProjectSummary): string {
-  const filled = (mappings: Record<string, Written>): Written =>
-    Object.fromEntries(Object.entries(mappings).filter(([, each]) => Object.keys(each).length > 0));
-  const changes = findings.map(({ service: name, override }) => {
-    const { service, services = {}, volumes = {}, networks = {} } = override!;
-    return filled({ services: merged(filled({ [name]: service }), services), volumes, networks });
-  });
-  // Docker merges only stack files of one version.
-  const content = { version: stackVersion, ...changes.reduce(merged) };
-  // The values are interpolated already.
-  const text = stringify(content, { lineWidth: 0, version: '1.1' }).replaceAll('$', () => '$$');
-  return `# Remedies that netreel drill has tried. Copy them into your Compose file.\n${text}`;
-}
-
-function merged(base: Written, more: Written): Written {
-  const isMapping = (value: unknown): value is Written => typeof value === 'object' && !Array.isArray(value);
-  return {
-    ...base,
-    ...Object.fromEntries(
-      Object.entries(more).map(([key, value]) => {
-        const known = base[key];
-        return [key, isMapping(known) && isMapping(value) ? merged(known, value) : value];
-      }),
-    ),
-  };
 }
 
 function remediedScenario({ script: { written }, options, file }: PreparedDrill, copy: string, folder: string): string {

@@ -110,7 +110,7 @@ export class DrillRuns {
     }
   }
 
-  runnerFor(turn: Pick<Ticket, 'priority' | 'started'>): VariantRunner {
+  runnerFor(turn: Pick<Ticket, 'priority' | 'started'> & Partial<Pick<Ticket, 'part'>>): VariantRunner {
     let struck = 0;
     return {
       script: this.script,
@@ -118,7 +118,7 @@ export class DrillRuns {
       controlOf: (facts) => this.controlOf(facts),
       run: (timing, injections, ...rest) => {
         const part = injections === undefined ? 'no fault' : struck++ === 0 ? 'cells' : 'repeats';
-        return this.run({ ...turn, part }, timing, injections, ...rest);
+        return this.run({ part, ...turn }, timing, injections, ...rest);
       },
     };
   }

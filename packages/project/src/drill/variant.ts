@@ -55,7 +55,7 @@ export async function runAndAttribute(runs: VariantRunner, subject: Subject, var
   return { ...result, ...judgeVariant(attributed), facts: attributed };
 }
 
-async function runVariant(
+export async function runVariant(
   runs: VariantRunner,
   subject: Subject,
   variant: Variant,
@@ -74,7 +74,8 @@ async function runVariant(
   return { ...judgeVariant(facts), facts, scenario: withCheckedReadBack(result.scenario!, misread) };
 }
 
-async function runUntilRecovery(
+/** Takes no second look at the writes. */
+export async function runUntilRecovery(
   runs: VariantRunner,
   subject: Subject,
   variant: Variant,

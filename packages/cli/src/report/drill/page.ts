@@ -136,6 +136,8 @@ function findingCard(report: DrillReport, finding: Finding): string {
       cells: links.join(', '),
       open: `<code>${shown}</code>`,
       output: `<pre>${shown}</pre>`,
+      run: `<pre>${shown}</pre>`,
+      caution: `<strong>${withCode}</strong>`,
       remedy: withCode,
       rule: withCode,
     };

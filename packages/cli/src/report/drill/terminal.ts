@@ -30,7 +30,7 @@ const GAP = 2;
 const WIDTH_MAX = 120;
 const LABEL_WIDTH = 12;
 /** A command stays on one line, for pasting, and a step's output keeps its lines. */
-const UNWRAPPED = ['open', 'output'];
+const UNWRAPPED = ['open', 'output', 'run'];
 
 /** The cells of one fault, each as its lines. A cell that an interrupted drill did not reach has no tone. */
 interface Column {

@@ -1,0 +1,100 @@
+// Adds to the findings what a running system needs: the commands that keep its data, and how a lab fared under them.
+
+import { dirname, join, relative } from 'node:path';
+import { type DrillTable, type Finding, type RemedyTrial, keepsData } from '@netreel/drill';
+import { writeUserFile } from '@netreel/errors';
+import { movedTo, writeScenario } from '@netreel/explore';
+import type { DrillResult } from './drill.js';
+import { BACKUP_FOLDER, composeCallOf, hasCommands, migrationCommands } from './migration-commands.js';
+import { overrideHead, overrideText } from './override-file.js';
+import type { PreparedDrill } from './request.js';
+import { type Change, tryRollout } from './rollout.js';
+
+const COPY_BY_HAND =
+  "The drill has no commands for replicas and a swarm's tasks. Take a backup while the service runs, since scaling it "
+  + 'down removes its containers, and restore it after the change.';
+
+type Advice = Pick<DrillTable, 'findings' | 'overrideFile'>;
+
+/**
+ * The remedies of the override file share one command, since deploying that file for one service would discard the
+ * data of the next.
+ */
+export async function withSafeSteps(
+  drill: PreparedDrill,
+  result: DrillResult,
+  { findings, overrideFile }: Advice,
+  folder: string,
+): Promise<Advice> {
+  const { project, plan } = drill.options;
+  if (project === undefined) return { findings };
+  const helpful = findings.filter(({ trial }) => trial?.helps);
+  const untried = changeOf(
+    drill,
+    findings.filter((each) => !helpful.includes(each)),
+  );
+  const advised = new Map(findings.map((each) => [each, withCommands(each, untried)]));
+  if (overrideFile === undefined) return { findings: [...advised.values()] };
+  const rollOut = async (change: Change, name: string): Promise<NonNullable<RemedyTrial['rollout']>> => {
+    const { verdict, scenario } = await tryRollout(result, plan, change);
+    if (scenario === undefined) return verdict;
+    const file = join(folder, `${name}.yaml`);
+    const about = `${drill.file}, whose remedies are applied while it runs.`;
+    writeUserFile(file, writeScenario(movedTo(file, drill.file, scenario, drill.script.written.files), [about]));
+    return { ...verdict, file: relative('.', file) };
+  };
+  const whole = changeOf(drill, helpful);
+  const together = await rollOut(whole, 'rollout');
+  for (const [index, each] of helpful.entries()) {
+    const finding = withCommands(each, whole);
+    // The harm of one remedy must not be blamed on another.
+    const isSuspect = together.state === 'failed' && helpful.length > 1 && finding.commands === undefined;
+    const rollout = isSuspect ? await rollOut(changeOf(drill, [each]), `rollout-${index + 1}`) : together;
+    advised.set(each, { ...finding, trial: { ...each.trial!, rollout } });
+  }
+  const listed = helpful.map((each) => advised.get(each)!);
+  writeUserFile(overrideFile, overrideHead(listed, together) + whole.overrideText);
+  return { findings: [...advised.values()], overrideFile };
+}
+
+function changeOf({ file, options }: PreparedDrill, findings: readonly Finding[]): Change {
+  const project = options.project!;
+  const call = composeCallOf(project, dirname(file));
+  const migrations = findings.flatMap(({ migration }) =>
+    migration && hasCommands(project, migration) ? migration : [],
+  );
+  const renewsAll = migrations.some(({ kind }) => kind === 'networks');
+  const changed = findings.flatMap(changedServicesOf);
+  return {
+    project,
+    call,
+    migrations,
+    services: project.services.map(({ name }) => name).filter((name) => renewsAll || changed.includes(name)),
+    commands: migrations.length === 0 ? [] : migrationCommands(project, call, migrations),
+    overrideText: overrideText(
+      findings.filter(({ override }) => override !== undefined),
+      project,
+    ),
+  };
+}
+
+const changedServicesOf = ({ service, override }: Finding): string[] =>
+  override === undefined
+    ? []
+    : [...(Object.keys(override.service).length > 0 ? [service] : []), ...Object.keys(override.services ?? {})];
+
+/** Any change of a service replaces its container, so it needs the commands that another finding has for its files. */
+function withCommands(finding: Finding, { project, migrations, commands }: Change): Finding {
+  const changed = changedServicesOf(finding);
+  const isNeeded = migrations.some(
+    (each) => each === finding.migration || (keepsData(each) && changed.includes(each.service)),
+  );
+  if (!isNeeded) return finding.migration?.kind === 'copy' ? { ...finding, instruction: COPY_BY_HAND } : finding;
+  const backup = migrations.some(({ kind }) => kind === 'copy') ? ` They leave a backup in ${BACKUP_FOLDER}.` : '';
+  const instruction =
+    project.stackVersion === undefined
+      ? `If the project already runs, edit the Compose file, and then run these commands in its folder in place `
+        + `of \`up\`.${backup}`
+      : 'If the stack already runs, run these commands on the node of the task before you deploy the change.';
+  return { ...finding, instruction, commands };
+}
