@@ -2,10 +2,12 @@
 
 import { join } from 'node:path';
 import {
+  type Cause,
   type CellFacts,
   type DrillReport,
   type DrillTable,
   PRESETS,
+  type SavedCell,
   type WorkShare,
   type Written,
   cellsOf,
@@ -23,7 +25,7 @@ import type { ProjectContext } from '../context.js';
 import { requireImages } from '../images/require.js';
 import { readBaseline } from './baseline.js';
 import { withFiles } from './cell-files.js';
-import { type DrillHost, runDrill } from './drill.js';
+import { type DrillHost, type DrillOptions, type DrillResult, runDrill } from './drill.js';
 import { failedCellsIn, hasCell, onlyFailedNotes, saveFailedCells } from './failed-cells.js';
 import { locationOf } from './location.js';
 import { maskDrill } from './mask.js';
@@ -68,84 +70,52 @@ export function drillProject(
   const deadline = new Deadline(request.timeMs);
   return withPinnedImages(async () => {
     const prepared = prepareDrill(context, request);
-    const {
-      file,
-      slug,
-      scenario,
-      script,
-      script: { written },
-    } = prepared;
-    const { baseline, strict = false, lastingNs, delayNs, withinNs } = request;
-    const { name, lab } = scenario;
-    const folder = join(context.paths.home, 'drills', slug);
+    const folder = join(context.paths.home, 'drills', prepared.slug);
     const only = request.onlyFailed ? failedCellsIn(folder) : undefined;
-    const options = { ...prepared.options, only };
+    const { file, scenario, options } = prepared;
     [...missedFolders(file, scenario), ...unusedImages(scenario)].forEach(context.notice);
-    const saved =
-      baseline === undefined
-        ? undefined
-        : readBaseline(context, baseline, options, request.services).filter(
-            (cell) => only === undefined || hasCell(only, cell),
-          );
+    const saved = baselineOf(context, request, { ...options, only });
     const imageWarnings =
       options.project === undefined || runner.isRemote
         ? []
-        : await requireImages(context, options.project, lab.images, file);
+        : await requireImages(context, options.project, scenario.lab.images, file);
     offerPreset(context, prepared);
     const redaction = new ReportRedaction(scenario);
     const cache = request.cache === false ? undefined : openCache(context, prepared, runner.isRemote);
-    let currentLab = lab;
-    const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(currentLab) });
+    let { lab } = scenario;
+    const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(lab) });
     try {
       runner.began?.('cells');
-      const result = await runDrill(script, options, {
-        ...runner,
-        queue,
-        found: (cause) => runner.found?.(maskDrill(redaction, cause)),
-      }).catch(redaction.rethrow);
+      const found = (cause: Cause): void => runner.found?.(maskDrill(redaction, cause));
+      const result = await runDrill(prepared.script, { ...options, only }, { ...runner, queue, found }).catch(
+        redaction.rethrow,
+      );
       const isWhole = !(request.services ?? request.excluded ?? request.faults ?? only) && !queue.hasEnded;
-      const judged = withFiles(result, written, folder);
+      const judged = withFiles(result, prepared.script.written, folder);
       const findings = findingsOf(judged.flat()).map((each) => ({
         ...each,
         location: options.project && locationOf(options.project, each),
       }));
       const remedied = await tryRemedies(context, prepared, findings, folder, async (mended) => {
         if (!queue.hasEnded) runner.began?.('remedies');
-        currentLab = mended.scenario.lab;
+        lab = mended.scenario.lab;
         await queue.refresh();
         return runDrill(mended.script, mended.options, { ...runner, queue, found: () => undefined });
       });
-      currentLab = lab;
+      lab = scenario.lab;
       const advice = await withSafeSteps(prepared, result, remedied, folder);
-      const { services, faults, rows, nodes, images, notes, caveats, coverage } = result;
       const unused = isWhole ? unusedAcceptances(options.plan.accepted, findings) : [];
-      const table: DrillTable = {
-        name,
-        seed: written.seed,
-        lastingNs,
-        delayNs,
-        withinNs,
-        services,
-        faults,
-        rows,
-        images,
-        cells: cellsOf(judged, rows),
-        ...advice,
-        caveats,
-        coverage,
-        nodes,
-        notes: [...imageWarnings, ...notes, ...unused, ...(only ? onlyFailedNotes(only, rows) : [])],
-      };
-      const masked = maskDrill(redaction, table);
-      const changes = saved && compareTables(maskDrill(redaction, saved), masked);
-      const report = reportOf(masked, changes, { strict, failsUntested: options.failsUntested });
+      const notes = [...imageWarnings, ...result.notes, ...unused, ...(only ? onlyFailedNotes(only, result.rows) : [])];
+      const table = maskDrill(redaction, tableOf(prepared, { ...result, judged, notes }, advice));
+      const changes = saved && compareTables(maskDrill(redaction, saved), table);
+      const report = reportOf(table, changes, {
+        strict: request.strict ?? false,
+        failsUntested: options.failsUntested,
+      });
       saveFailedCells(folder, report, isWhole);
       return {
-        lab,
+        ...runsOf(prepared, judged),
         folder,
-        files: written.files,
-        scenarios: judged.map((variants) => worstOf(variants).scenario),
-        facts: judged.flat().flatMap(({ facts }) => facts ?? []),
         redaction,
         cache,
         profile: queue.profile,
@@ -156,6 +126,37 @@ export function drillProject(
     }
   });
 }
+
+/** The saved cells that this drill is compared with. */
+function baselineOf(
+  context: ProjectContext,
+  { baseline, services }: DrillRequest,
+  options: DrillOptions,
+): SavedCell[] | undefined {
+  if (baseline === undefined) return undefined;
+  const { only } = options;
+  return readBaseline(context, baseline, options, services).filter((cell) => only === undefined || hasCell(only, cell));
+}
+
+function tableOf(
+  { scenario: { name }, script, options: { lastingNs, delayNs, withinNs } }: PreparedDrill,
+  { services, faults, rows, images, judged, caveats, coverage, nodes, notes }: DrillResult,
+  advice: Pick<DrillTable, 'findings' | 'overrideFile'>,
+): DrillTable {
+  const settings = { name, seed: script.written.seed, lastingNs, delayNs, withinNs };
+  const cells = cellsOf(judged, rows);
+  return { ...settings, services, faults, rows, images, cells, ...advice, caveats, coverage, nodes, notes };
+}
+
+const runsOf = (
+  { scenario, script }: PreparedDrill,
+  judged: DrillResult['judged'],
+): Pick<FinishedDrill, 'lab' | 'files' | 'scenarios' | 'facts'> => ({
+  lab: scenario.lab,
+  files: script.written.files,
+  scenarios: judged.map((variants) => worstOf(variants).scenario),
+  facts: judged.flat().flatMap(({ facts }) => facts ?? []),
+});
 
 function offerPreset(
   { progress }: ProjectContext,
