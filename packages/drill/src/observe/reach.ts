@@ -20,7 +20,7 @@ export interface Reach {
   readonly written: readonly string[];
   /**
    * The services that changed a file, and as `SERVICE/own` those with a file that is named by the
-   * text.
+   * text. `upload/FIELD` stands for a file that the request brought in that field of a form.
    */
   readonly stored: readonly string[];
   /** The written services from which no marker was read back. Absent where a checked workload has written. */
@@ -45,6 +45,8 @@ interface Contact {
   readonly from?: string;
   readonly hasText?: boolean;
   readonly isToClient?: boolean;
+  /** The field of a multipart form in which it brings a file. */
+  readonly upload?: string | undefined;
 }
 
 /** A worker that polls its queue gets a write's text within this time after the answer. */
@@ -55,6 +57,7 @@ export const READ_LINGER_NS = 20 * MILLISECOND;
 const TOGETHER_NS = 200 * MICROSECOND;
 /** Fewer of a workload's requests than this share meet a health check or a poll by chance. */
 const SHARE_MIN = 1 / 4;
+const FILE_PART = /form-data; name="([^"]*)"; filename="[^"]/;
 const CONTACTS_MAX = 1_000_000;
 
 export class ReachLog implements DataListener {
@@ -70,10 +73,12 @@ export class ReachLog implements DataListener {
   }
 
   data(at: SimTime, from: string | undefined, service: string, payload: Buffer, isToClient = false): void {
-    const hasText = this.uniqueText?.test(payload.toString('latin1')) === true;
+    const text = this.uniqueText && payload.toString('latin1');
+    const hasText = text !== undefined && this.uniqueText!.test(text);
+    const upload = hasText ? FILE_PART.exec(text)?.[1] : undefined;
     this.add(
       from === undefined
-        ? { kind: 'arrival', at, service, hasText }
+        ? { kind: 'arrival', at, service, hasText, upload }
         : { kind: 'message', at, from, service, hasText, isToClient },
     );
   }
@@ -91,7 +96,7 @@ export class ReachLog implements DataListener {
     const busyUntil = new Map<string | undefined, SimTime>();
     const [written, stored, polling] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let cost = 0;
-    for (const { kind, at, service, from, hasText, isToClient } of entry ? contacts : []) {
+    for (const { kind, at, service, from, hasText, isToClient, upload } of entry ? contacts : []) {
       const isCaused =
         kind === 'arrival' ? at <= entry!.at + TOGETHER_NS : at <= (busyUntil.get(from ?? service) ?? -1);
       // A server's data for a client that is not involved is a job, unless that client has just
@@ -102,6 +107,7 @@ export class ReachLog implements DataListener {
       if (isToIdle) written.add(from!).add(service);
       cost++;
       if (kind === 'file' && hasText) stored.add(`${service}/own`);
+      if (upload !== undefined && at <= endedAt) stored.add(`upload/${upload}`);
       if (kind === 'file') stored.add(service);
       else busyUntil.set(service, Math.max(at, endedAt) + READ_LINGER_NS);
       if (kind === 'file' || hasText) written.add(service);

@@ -43,3 +43,25 @@ export function sampleFile(type: string): string | Buffer | undefined {
   const base64 = BASE64.get(essence);
   return base64 === undefined ? TEXTS.get(essence) : Buffer.from(base64, 'base64');
 }
+
+const WITH_TEXT = new Map<string, (text: string) => string>([
+  ['text/csv', (text) => `name,value\n${text},1\n`],
+  ['text/html', (text) => `<!DOCTYPE html><title>${text}</title>\n`],
+  ['application/json', (text) => `{"name":"${text}"}\n`],
+  ['application/xml', (text) => `<sample>${text}</sample>\n`],
+  ['image/svg+xml', (text) => TEXTS.get('image/svg+xml')!.replace('/>', `><desc>${text}</desc></svg>`)],
+  // A comment behind the table of offsets moves none of them. The sample's only other comment is its binary part.
+  [
+    'application/pdf',
+    (text) =>
+      sampleFile('application/pdf')!
+        .toString('latin1')
+        .replace(/[\x80-\xff]/g, '-')
+        .replace('trailer', `% ${text}\ntrailer`),
+  ],
+]);
+
+/** A file that holds `text`, unless its format is binary. An unknown format gets one line. */
+export function sampleFileWith(type: string, text: string): string | Buffer {
+  return WITH_TEXT.get(type)?.(text) ?? (BASE64.has(type) ? sampleFile(type)! : `${text}\n`);
+}

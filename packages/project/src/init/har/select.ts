@@ -13,6 +13,8 @@ export interface Exchange extends HarEntry {
   readonly response: HarResponse;
   /** Its answer has to hold the unique text of an earlier write. */
   readonly showsUniqueText?: boolean;
+  /** The id of an item that was just made, where the answer has it, and the other names that had this value before. */
+  readonly newItem?: { readonly id: string; readonly place: string; readonly namesakes: readonly string[] };
 }
 
 /** A workload reads no more of an answer. */

@@ -42,6 +42,8 @@ export class Sources {
   }
 
   find(slot: Slot, user: Exchange): Source | undefined {
+    const maker = this.earlier.find((each) => namesNewItem(slot, each));
+    if (maker !== undefined) return { exchange: maker, name: 'item', place: maker.newItem!.place };
     if (!isToken(slot) && !isOpaque(slot.value)) return idSource(slot, this.offers.get(slot.value) ?? []);
     return this.recorded(slot) ?? this.presumed(slot, user);
   }
@@ -90,6 +92,11 @@ export class Sources {
     return exchange && { exchange, name, place };
   }
 }
+
+const namesNewItem = ({ part, name, value }: Slot, { newItem }: Exchange): boolean =>
+  newItem?.id === value
+  && !newItem.namesakes.includes(name)
+  && (part === 'path' || isIdName(name) || (part === 'query' && !PAGING.test(name)));
 
 const endingsOf = (text: string): string[] => (text.match(LONG_WORD) ?? []).map((word) => word.slice(-8));
 

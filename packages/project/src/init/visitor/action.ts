@@ -15,6 +15,8 @@ export interface Action {
   readonly isReadBack?: boolean;
   /** Of a write: how many were found before it. The visitor tries the likeliest main work first. */
   readonly rank?: number;
+  /** Of a write: it is an earlier one with an upload added. */
+  readonly addsUpload?: boolean;
   /** The user has asked for it. */
   readonly isGiven?: boolean;
 }

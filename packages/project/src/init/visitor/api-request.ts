@@ -3,7 +3,8 @@
 import { wordsOf } from '../har/values.js';
 import type { Outgoing } from './browser.js';
 import type { Filler } from './field-values.js';
-import { type Part, encodeForm } from './form.js';
+import type { FileFiller } from './file-values.js';
+import { type Part, encodeForm, isMultipart } from './form.js';
 import { ApiDocument, type ApiObject, type ApiOperation, listOf, objectOf } from './openapi.js';
 
 const DEPTH_MAX = 5;
@@ -28,6 +29,7 @@ export class ApiRequest {
     private readonly document: ApiDocument,
     private readonly fill: Filler,
     private readonly usesExamples = false,
+    private readonly attach?: FileFiller,
   ) {}
 
   /** `url` has the parameters of the path already. */
@@ -50,11 +52,26 @@ export class ApiRequest {
     if (!mediaType.includes('form')) {
       return { contentType: mediaType, body: isJson ? JSON.stringify(value ?? {}) : String(value) };
     }
-    const properties = objectOf(this.flattened(schema)['properties']);
-    const parts = Object.entries(objectOf(value)).map(([name, each]): Part =>
-      isFile(this.flattened(properties[name])) ? [name, String(each), `${String(each)}.txt`] : [name, String(each)],
+    const files = this.fileFieldsOf({ mediaType, schema });
+    const texts = Object.entries(objectOf(value)).flatMap(([name, each]): Part[] =>
+      files.has(name) ? [] : [[name, String(each)]],
     );
-    return encodeForm(parts, mediaType.includes('multipart'));
+    const attached = [...files].flatMap(([name, accept]): Part[] =>
+      this.attach ? [[name, this.attach(name, accept)]] : [],
+    );
+    return encodeForm([...texts, ...attached], mediaType);
+  }
+
+  /** By their names, with the media types that they take. */
+  fileFieldsOf(body: ApiOperation['body']): Map<string, string> {
+    const properties = body && isMultipart(body.mediaType) ? this.flattened(body.schema)['properties'] : {};
+    return new Map(
+      Object.entries(objectOf(properties)).flatMap(([name, written]) => {
+        const own = this.flattened(written);
+        const schema = own['type'] === 'array' ? this.flattened(own['items']) : own;
+        return isFile(schema) ? [[name, String(schema['contentMediaType'] ?? '')]] : [];
+      }),
+    );
   }
 
   private valueOf(name: string, written: unknown, isRequired: boolean, depth: number): unknown {

@@ -10,6 +10,7 @@ import { apiUrl, enterApi } from './api-entrance.js';
 import { ApiRequest, exampleOf } from './api-request.js';
 import { type Outgoing, type Visited, isDenied, isSuccess, statusOf } from './browser.js';
 import { contentFiller } from './field-values.js';
+import { FILE_FORMATS, fileFiller } from './file-values.js';
 import { HARMFUL, SIDE_WORK } from './frontier.js';
 import { ApiDocument, type ApiOperation, objectOf, parseApiDocument } from './openapi.js';
 import { Visit } from './visit.js';
@@ -39,6 +40,7 @@ const USUAL_PREFIXES = ['', '/api', '/api/v1', '/v1'];
 const GUESSES_MAX = 25;
 const READS_MAX = 6;
 const WRITES_MAX = 16;
+const UPLOADS_MAX = 2;
 /** A POST with such a word changes nothing, or only a session. */
 const NO_WRITE = /\b(log ?in|sign ?(in|up)|auth|password|search|query|validate|verify|preview|render|test)\b/;
 const PARAMETER = /\{([^}]+)\}/;
@@ -89,9 +91,12 @@ export class ApiExplorer {
     }
     const earlier = visit.writes.length;
     const writes = operations.filter(({ method, path }) => method !== 'GET' && !NO_WRITE.test(wordsOf(path)));
-    for (const operation of writes.slice(0, WRITES_MAX)) {
-      if (visit.hasEnough(earlier)) return;
-      if (!(yield* this.tryWrite(operation, false))) yield* this.tryWrite(operation, true);
+    let uploads = 0;
+    // An upload is worth a try even after enough other writes.
+    for (const [index, operation] of writes.entries()) {
+      const isUpload = this.takesFiles(operation) && uploads++ < UPLOADS_MAX && !visit.browser.isExhausted;
+      if (!isUpload && (index >= WRITES_MAX || visit.hasEnough(earlier))) continue;
+      if (!(yield* this.tryFormats(operation, false))) yield* this.tryFormats(operation, true);
     }
   }
 
@@ -134,7 +139,19 @@ export class ApiExplorer {
       : answer;
   }
 
-  private *tryWrite(operation: ApiOperation, usesExamples: boolean): LabScript<boolean> {
+  private takesFiles({ body }: ApiOperation): boolean {
+    return new ApiRequest(this.document, contentFiller('')).fileFieldsOf(body).size > 0;
+  }
+
+  /** Each format of files gets a try, and then the request goes without them. */
+  private *tryFormats(operation: ApiOperation, usesExamples: boolean): LabScript<boolean> {
+    for (const format of this.takesFiles(operation) ? FILE_FORMATS : []) {
+      if (yield* this.tryWrite(operation, usesExamples, format)) return true;
+    }
+    return yield* this.tryWrite(operation, usesExamples);
+  }
+
+  private *tryWrite(operation: ApiOperation, usesExamples: boolean, format?: number): LabScript<boolean> {
     const { visit } = this;
     const text = visit.browser.uniqueText();
     const place = yield* this.placeOf(operation, text);
@@ -143,6 +160,7 @@ export class ApiExplorer {
       this.document,
       contentFiller(text, usesExamples && !operation.body?.schema['required']),
       usesExamples,
+      format === undefined ? undefined : fileFiller(text, format),
     ).for(operation, apiUrl(visit, place.path));
     const answer = yield* this.send(request);
     if (!isSuccess(answer)) {

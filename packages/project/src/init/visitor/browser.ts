@@ -3,6 +3,7 @@
 
 import { unescape } from 'node:querystring';
 import { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from '@netreel/drill';
+import { bytesOf } from '@netreel/engine';
 import { shellWord } from '@netreel/lab';
 import type { HarBody, HarResponse } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
@@ -162,7 +163,7 @@ export class Browser {
 const acceptOf = ({ headers }: Outgoing): Record<string, string> =>
   headers?.['accept'] ? { accept: headers['accept'] } : {};
 
-const bodyOf = (text: string): HarBody => ({ mimeType: '', text, bytes: Buffer.from(text) });
+const bodyOf = (text: string): HarBody => ({ mimeType: '', text, bytes: bytesOf(text) });
 
 /** The command itself fails if a client container has ended. */
 function recordOf({ stdout, stderr, endedAt }: StepResult): Omit<ExchangeRecord, 'now'> & Partial<ExchangeRecord> {

@@ -133,9 +133,14 @@ export class Chooser {
   /** Takes the candidate that meets the most open goals, until none meets any. */
   private *cover(kind: Kind, names: Set<string>): LabScript<void> {
     const open = new Set(this.candidates.all.filter(({ action }) => action.kind === kind && !action.isGiven));
-    const gainOf = ({ action: { reach, isReadBack } }: Candidate): number =>
-      goalsOf(kind, { ...reach, unchecked: isReadBack ? [] : reach.written }).filter((goal) => !this.met.has(goal))
-        .length;
+    const gainOf = ({ action: { reach, isReadBack, addsUpload } }: Candidate): number => {
+      const goals = goalsOf(kind, { ...reach, unchecked: isReadBack ? [] : reach.written });
+      const unmet = goals.filter((goal) => !this.met.has(goal));
+      const others = unmet.filter((goal) => !goal.startsWith('store upload/')).length;
+      if (others === unmet.length) return others;
+      // An upload of its own comes after the application's main write, and does not take its place.
+      return (addsUpload ? others : 0) + 1 / 2;
+    };
     const failures = new Map<Candidate, string>();
     while (failures.size < PROOFS_MAX[kind]) {
       const [best] = [...open]

@@ -1,5 +1,6 @@
 import { MADE_UP, credentialsOf } from './credentials.js';
 import { accountFiller, contentFiller } from './field-values.js';
+import { fileFiller } from './file-values.js';
 import { submission } from './form.js';
 import { Frontier } from './frontier.js';
 import { CREATES, pageOf } from './page.js';
@@ -38,6 +39,32 @@ test.each([
   ['</form><textarea form=f name=a></textarea>', 'a=T'],
 ])('%s is sent as %s', (controls, body) => {
   expect(sent(controls)).toBe(body);
+});
+
+test.each([
+  ['enctype=multipart/form-data>', 'multipart/form-data', 'name="a"\r\n\r\nT\r\n'],
+  ['><button formenctype=multipart/form-data></button>', 'multipart/form-data', 'name="f"; filename=""'],
+  ['enctype=text/plain>', 'text/plain', 'a=T\r\n'],
+])('the form %s is sent as %s', (head, type, part) => {
+  const [form] = page(`<form method=post ${head}<input name=a><input type=file name=f></form>`).forms;
+  const { headers, body } = submission(form!, contentFiller('T'));
+  expect(headers!['content-type']).toContain(type);
+  expect(body).toContain(part);
+});
+
+test.each([
+  ['file', '', 'T.txt T.png T.pdf'],
+  ['user[avatar]', '*/*', 'T.png T.jpg T.txt'],
+  ['file', 'image/*', 'T.png T.jpg T.svg'],
+  ['file', '.DOCX, application/pdf', 'T.pdf T.docx T.docx'],
+])('the field %s that accepts "%s" gets %s', (field, accept, names) => {
+  expect([0, 1, 2].map((format) => fileFiller('T', format)(field, accept).name).join(' ')).toBe(names);
+});
+
+test('a PDF has the text, and its table of offsets where it says', () => {
+  const { text } = fileFiller('marker', 0)('file', '.pdf');
+  expect(text).toMatch(/^%PDF[\n -~]*marker[\n -~]*$/);
+  expect(text.slice(Number(/startxref\n(\d+)/.exec(text)![1]))).toMatch(/^xref/);
 });
 
 test("an installer gets the project's database, whose password is no account", () => {

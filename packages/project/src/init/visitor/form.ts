@@ -4,9 +4,13 @@ import { multipartBody } from '@netreel/views';
 import { wordsOf } from '../har/values.js';
 import type { Outgoing } from './browser.js';
 import type { Filler } from './field-values.js';
+import type { FileFiller, SentFile } from './file-values.js';
 import { AS_BROWSER, type Control, type Form } from './page.js';
 
-export type Part = readonly [name: string, value: string, fileName?: string];
+export type Part = readonly [name: string, value: string | SentFile];
+
+/** What a browser sends for an input in which no file is chosen. */
+const NO_FILE: SentFile = { name: '', type: 'application/octet-stream', text: '' };
 
 const UNTYPED = ['hidden', 'submit', 'checkbox', 'radio', 'select', 'file'];
 
@@ -15,14 +19,19 @@ export const typedControls = ({ controls }: Form): Control[] =>
 
 export const passwordCount = ({ controls }: Form): number => controls.filter(({ type }) => type === 'password').length;
 
-/** With `fileText`, an input for a file gets a text file of that name and content. */
-export function submission(form: Form, fill: Filler, fileText?: string): Outgoing {
+/** Only a multipart form sends files. */
+export const fileControls = ({ controls, enctype }: Form): Control[] =>
+  isMultipart(enctype) ? controls.filter(({ type }) => type === 'file') : [];
+
+export const isMultipart = (enctype: string): boolean => /multipart/i.test(enctype);
+
+export function submission(form: Form, fill: Filler, attach?: FileFiller): Outgoing {
   const typed = typedControls(form);
   const parts = form.controls.flatMap((control): Part[] => {
     const { name, type, value, attributes, options } = control;
     const isRequired = 'required' in attributes || attributes['aria-required'] === 'true';
     if (type === 'file') {
-      return form.isMultipart && fileText ? [[name, fileText, `${fileText}.txt`]] : [];
+      return isMultipart(form.enctype) ? [[name, attach?.(name, attributes['accept'] ?? '') ?? NO_FILE]] : [];
     }
     if (type === 'checkbox' || type === 'radio') {
       return isChecked(form, control) ? [[name, attributes['value'] ?? 'on']] : [];
@@ -36,7 +45,7 @@ export function submission(form: Form, fill: Filler, fileText?: string): Outgoin
     const field = { words: wordsOf(name.replace(/^(user|account)\[/, '')), type, isRequired: isRequired || isAlone };
     return [[name, (typed.includes(control) ? fill(field, value) : undefined) ?? value]];
   });
-  const { contentType, body } = encodeForm(parts, form.isMultipart);
+  const { contentType, body } = encodeForm(parts, form.enctype);
   // Frameworks check the origin of a form over HTTPS.
   const headers = { ...AS_BROWSER, 'content-type': contentType, 'origin': form.action.origin };
   return { method: 'POST', url: form.action, headers, body };
@@ -52,14 +61,15 @@ function isChecked({ controls }: Form, control: Control): boolean {
   return group[0] === control && !group.some((each) => 'checked' in each.attributes);
 }
 
-export function encodeForm(parts: readonly Part[], isMultipart: boolean): { contentType: string; body: string } {
-  // Servers take a form without files in either encoding, and the plain one reads better.
-  if (!isMultipart || parts.every(([, , fileName]) => fileName === undefined)) {
-    const pairs = parts.map(([name, value]): [string, string] => [name, value]);
-    return { contentType: 'application/x-www-form-urlencoded', body: new URLSearchParams(pairs).toString() };
+export function encodeForm(parts: readonly Part[], enctype: string): { contentType: string; body: string } {
+  if (isMultipart(enctype)) {
+    const { type, text } = multipartBody(
+      parts.map(([field, value]) => ({ field, ...(typeof value === 'string' ? { text: value } : value) })),
+    );
+    return { contentType: type, body: text };
   }
-  const { type, text } = multipartBody(
-    parts.map(([field, value, name]) => ({ field, name, type: name && 'text/plain', text: value })),
-  );
-  return { contentType: type, body: text };
+  const pairs = parts.map(([name, value]): [string, string] => [name, typeof value === 'string' ? value : value.name]);
+  return enctype.toLowerCase() === 'text/plain'
+    ? { contentType: 'text/plain', body: pairs.map((pair) => `${pair.join('=')}\r\n`).join('') }
+    : { contentType: 'application/x-www-form-urlencoded', body: new URLSearchParams(pairs).toString() };
 }

@@ -6,7 +6,7 @@ import { wordsOf } from '../har/values.js';
 import type { LabScript } from '../trial-lab.js';
 import { Browser, type Visited } from './browser.js';
 
-export const CREATES = /\b(new|create|add|compose|write|upload|submit)\b/;
+export const CREATES = /\b(new|create|add|compose|write|upload|attach|submit)\b/;
 
 export interface Control {
   readonly name: string;
@@ -22,7 +22,7 @@ export interface Control {
 export interface Form {
   readonly page: Visited;
   readonly action: URL;
-  readonly isMultipart: boolean;
+  readonly enctype: string;
   readonly controls: readonly Control[];
   /** The words of its paths, its id and its button. */
   readonly words: string;
@@ -117,7 +117,7 @@ function formOf(page: Visited, action: URL, { attribs }: Element, elements: read
   return {
     page,
     action,
-    isMultipart: /multipart/i.test(attribs['enctype'] ?? ''),
+    enctype: button?.attribs['formenctype'] ?? attribs['hx-encoding'] ?? attribs['enctype'] ?? '',
     controls: sent.map(controlOf),
     words: wordsOf(
       [action.pathname, action.searchParams.get('action'), attribs['id'], button && labelOf(button)].join(' '),

@@ -52,7 +52,8 @@ export class Visit {
   /** `earlier`: the number of writes that another way into the site has found. */
   hasEnough(earlier = 0): boolean {
     const wanted = this.coversAll ? WRITES_WANTED : 2 * WRITES_WANTED;
-    return this.browser.isExhausted || this.writes.length - earlier >= wanted;
+    const found = this.writes.slice(earlier).filter(({ addsUpload }) => !addsUpload);
+    return this.browser.isExhausted || found.length >= wanted;
   }
 
   /** A path below the site's own. */
@@ -81,12 +82,13 @@ export class Visit {
    * `readBack`: the page on which its text came back. Only the record's own page always has it: a
    * list has several pages.
    */
-  wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean): void {
+  wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean, addsUpload = false): void {
     const last = readBack ? [{ ...readBack, showsUniqueText: isOwnPage }] : [];
     const isReadBack = readBack !== undefined;
-    this.actions.push({ ...actionOf([...exchanges, ...last], this.login), isReadBack, rank: this.writes.length });
+    const rank = this.writes.filter((each) => !each.addsUpload).length - Number(addsUpload);
+    this.actions.push({ ...actionOf([...exchanges, ...last], this.login), isReadBack, addsUpload, rank });
     const read = readBack ? `, and read it back by ${describeRequest(readBack)}` : '';
-    this.tell(`wrote by ${describeRequest(exchanges.at(-1)!)}${read}`);
+    this.tell(`${addsUpload ? 'uploaded a file' : 'wrote'} by ${describeRequest(exchanges.at(-1)!)}${read}`);
   }
 
   registered(exchanges: readonly Exchange[], account: Account): void {

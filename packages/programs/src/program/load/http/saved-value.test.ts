@@ -17,3 +17,8 @@ it.each([
 ])('finds the field with %j', (choice, value) => {
   expect(savedValue({ part: 'field', name: 't', ...choice }, answer, new Map([['post', '7']]))).toBe(value);
 });
+
+it('takes a value in an expression as a literal text', () => {
+  const source = { part: 'body', name: '', place: { expression: '(\\d) ${id}$', flags: 'm' } } as const;
+  expect(savedValue(source, { ...answer, text: '1 a-b\n2 a.b' }, new Map([['id', 'a.b']]))).toBe('2');
+});

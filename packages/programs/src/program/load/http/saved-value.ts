@@ -4,7 +4,7 @@ import type { HttpAddress } from '../../http/address.js';
 import { extracted } from '../clients/answer.js';
 import { filledText } from './fill.js';
 import { pageFields } from './page-fields.js';
-import type { ValueSource } from './plan.js';
+import type { ValuePlace, ValueSource } from './plan.js';
 
 export interface AnswerParts {
   readonly address: HttpAddress;
@@ -20,8 +20,18 @@ type Values = ReadonlyMap<string, string>;
 export function savedValue(source: ValueSource, answer: AnswerParts, values: Values): string | undefined {
   const text = partOf(source, answer, values);
   if (text === undefined || source.place === undefined) return text;
-  const found = extracted(text, source.place) ?? undefined;
+  const found = extracted(text, filledPlace(source.place, values)) ?? undefined;
   return typeof found === 'string' || found === undefined ? found : JSON.stringify(found);
+}
+
+/** In an expression, `${name}` stands for that value as a literal text. */
+function filledPlace(place: ValuePlace, values: Values): ValuePlace {
+  if ('path' in place) return place;
+  const expression = place.expression.replace(
+    /(?<!\\)\$\{(\w+)\}/g,
+    (all, name: string) => values.get(name)?.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') ?? all,
+  );
+  return { ...place, expression };
 }
 
 function partOf(source: ValueSource, answer: AnswerParts, values: Values): string | undefined {
