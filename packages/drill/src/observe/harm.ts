@@ -6,9 +6,11 @@ import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import { requestsOf } from '../facts/requests.js';
 import { serviceOf } from './containers.js';
+import { FileLog, type FileObservation } from './created-files.js';
 import { FlowTally } from './flows.js';
 import { type Holding, holdingKey, holdingsOf } from './holdings.js';
 import { gravestLine, shapeOf, wholeLines } from './logs.js';
+import type { OutsideCall } from './outside.js';
 import { ReachLog } from './reach.js';
 import { SubscriptionLog } from './subscriptions.js';
 import { TrailLog, type TrailStep } from './trails.js';
@@ -17,6 +19,8 @@ import type { ObservedWorkload } from './watch.js';
 export interface HarmOrder {
   /** The workloads that read their writes back. */
   readonly writers: readonly string[];
+  /** Those, and the workloads that write without a unique text. */
+  readonly allWriters: readonly string[];
   /** From the end of the fault to the last request. */
   readonly afterNs: number;
 }
@@ -45,6 +49,8 @@ export interface HarmObservation {
   /** For each writer, in the order of its writes. */
   readonly trails: Readonly<Record<string, readonly (readonly TrailStep[])[]>>;
   readonly hidden: readonly string[];
+  /** Absent if no workload writes. */
+  readonly files?: FileObservation;
 }
 
 interface WatchedParts {
@@ -58,7 +64,8 @@ const LOOK_NS = 930 * MILLISECOND;
 const ERRORS_MAX = 500;
 
 export class HarmWatch implements PacketObserver {
-  readonly trails: TrailLog | undefined;
+  private readonly trails: TrailLog | undefined;
+  private readonly files: FileLog | undefined;
   private readonly flows: FlowTally;
   private readonly reach: ReachLog;
   private waitAt = NEVER;
@@ -75,10 +82,12 @@ export class HarmWatch implements PacketObserver {
     from = NEVER,
   ) {
     this.trails = order.writers.length === 0 ? undefined : new TrailLog(order.writers, from);
+    this.files = order.allWriters.length === 0 ? undefined : new FileLog(order.allWriters, from);
     this.reach = new ReachLog(parts.fold, '');
     this.flows = new FlowTally(parts.fold, {
       data: (at, from, to, payload, isToClient, port) => {
         this.trails?.data(at, from, to, payload, isToClient, port);
+        this.files?.data(at, from, to, payload, isToClient, port);
         if (at >= this.stretchAt && at <= this.endAt) this.reach.data(at, from, to, payload, isToClient);
       },
     });
@@ -91,7 +100,7 @@ export class HarmWatch implements PacketObserver {
   }
 
   readonly frame: PacketObserver['frame'] = (node, direction, { name, netns }, frame, { at }) => {
-    if (this.trails === undefined && at < this.stretchAt) return;
+    if (this.files === undefined && at < this.stretchAt) return;
     const isOfContainer = name !== 'lo' && netns !== 'host' && !SANDBOXES.test(netns);
     if (isOfContainer) this.flows.see(node, netns, direction === 'out', frame, at);
   };
@@ -102,8 +111,16 @@ export class HarmWatch implements PacketObserver {
   activity(activity: Activity): void {
     const { host, container, file } = activity;
     this.parts.subscriptions.see(activity);
-    const row = file && this.trails && this.parts.fold().host(host)?.engine.containersByName.get(container);
-    if (row !== undefined) this.trails!.file(activity, serviceOf(row));
+    const isWanted = this.files !== undefined && (file !== undefined || this.files.tracesContents);
+    const row = isWanted ? this.parts.fold().host(host)?.engine.containersByName.get(container) : undefined;
+    if (row === undefined) return;
+    this.files!.activity(activity, row);
+    if (file !== undefined) this.trails?.file(activity, serviceOf(row));
+  }
+
+  call(call: OutsideCall, content: string, isCarriedOut: boolean): void {
+    this.trails?.call(call, content, isCarriedOut);
+    if (call.isWrite) this.files?.call(call.at, call.client, content);
   }
 
   /** Called before each window. */
@@ -143,6 +160,7 @@ export class HarmWatch implements PacketObserver {
       reached,
       trails: Object.fromEntries(trails),
       hidden: [...(this.trails?.hidden ?? [])],
+      ...(this.files && { files: this.files.end(workloads, this.parts.hosts()) }),
     };
   }
 

@@ -8,7 +8,7 @@ import { MILLISECOND, type SimTime } from '@netreel/sim';
 import type { DataListener } from './flows.js';
 import type { OutsideCall } from './outside.js';
 import { UniqueTexts } from './unique-texts.js';
-import { NO_DATA } from './writes.js';
+import { isData } from './writes.js';
 
 export interface MessageStep {
   readonly kind: 'message';
@@ -61,10 +61,6 @@ const JOURNAL_SUFFIX = '-journal';
 const OVERLAP_BYTES = 64;
 /** The head of a TLS record with application data, or of gzip's stream, or HTTP's word for it. */
 const HIDING = { TLS: /^170303/, compression: /content-encoding: *(gzip|br|deflate|zstd)/i } as const;
-
-/** Numbered files such as `000003.log` are the logs of databases. */
-const isData = (path: string): boolean =>
-  /\/\d+\.log$/.test(path) || !(NO_DATA.test(path) || /\/(dev|logs?|__pycache__)\//.test(path));
 
 export class TrailLog implements DataListener {
   /** Says between which services a text could not be seen. */

@@ -110,7 +110,7 @@ export class DrillWatch {
     private readonly order: WatchOrder,
     private readonly lab: WatchedLab,
   ) {
-    this.outside = new OutsideWatch(lab.maker, lab.world, (...call) => this.harm?.trails?.call(...call));
+    this.outside = new OutsideWatch(lab.maker, lab.world, (...call) => this.harm?.call(...call));
     this.reach = order.reach && new ReachLog(() => this.fold(), order.reach.uniqueText);
   }
 

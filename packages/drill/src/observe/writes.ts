@@ -16,6 +16,10 @@ export interface FolderWrites {
 const FOLDERS_MAX = 1000;
 export const NO_DATA = /\.(log|out|err|pid|lock|pyc)$/;
 
+/** Numbered files such as `000003.log` are the logs of databases. */
+export const isData = (path: string): boolean =>
+  /\/\d+\.log$/.test(path) || !(NO_DATA.test(path) || /\/(dev|logs?|__pycache__)\//.test(path));
+
 export class WriteTally {
   private readonly folders = new Map<string, FolderWrites>();
   private readonly unsynced = new Set<string>();

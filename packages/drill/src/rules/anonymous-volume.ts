@@ -1,5 +1,6 @@
 import { anonymousDataOf } from '../facts/removed-data.js';
 import { namedVolumes } from '../judge/evidence.js';
+import { warnsOfFiles, withFileEvidence } from '../judge/file-evidence.js';
 import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
@@ -18,12 +19,20 @@ export const rule: Rule = {
     caution: CAUTIONS.volume,
   },
   match: (facts) =>
-    anonymousDataOf(facts).map(({ container: { service }, folders }) => ({
-      service,
-      key: 'volumes',
-      title: `${service} loses its data at \`docker compose down\``,
-      evidence: folders.map((folder) => `it syncs files in ${folder}, whose volume has no name`),
-      ...namedVolumes(service, folders),
-      ...(facts.variant.effect !== 'down-up' && { isRisk: true }),
-    })),
+    anonymousDataOf(facts)
+      .filter((data) => data.isCertain || data.synced.length > 0 || warnsOfFiles(facts, data))
+      .map((data) => {
+        const {
+          container: { service },
+          folders,
+        } = data;
+        return withFileEvidence(facts, data, 'whose volume has no name', {
+          service,
+          key: 'volumes',
+          title: `${service} loses its data at \`docker compose down\``,
+          evidence: folders.map((folder) => `it syncs files in ${folder}, whose volume has no name`),
+          ...namedVolumes(service, folders),
+          ...(facts.variant.effect !== 'down-up' && { isRisk: true }),
+        });
+      }),
 };

@@ -1,5 +1,6 @@
 import { layerDataOf } from '../facts/removed-data.js';
 import { namedVolumes } from '../judge/evidence.js';
+import { warnsOfFiles, withFileEvidence } from '../judge/file-evidence.js';
 import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { ofKind } from '../judge/symptom.js';
@@ -13,8 +14,8 @@ export const rule: Rule = {
     why:
       'A redeploy removes the container with all files that are in no volume. A restart '
       + 'keeps them, so the loss often shows only at the first upgrade. The drill takes a '
-      + 'file for data if the program calls `fsync` on it; it cannot see the loss of files '
-      + 'that are never synced.',
+      + 'file for data if the program calls `fsync` on it, or if a write has created it and it is '
+      + 'no cache. The finding is a warning where the drill cannot tell that.',
     remedy:
       'Mount a named volume at the folder, or let the program write into the volume that it '
       + 'has. The drill tries the volume, and the copy of the present files into it.',
@@ -26,10 +27,17 @@ export const rule: Rule = {
       .map(({ service }) => service);
     const emptied = facts.variant.effect === 'down-up';
     return layerDataOf(facts)
-      .filter(({ container, isCertain }) => losers.includes(container.service) && (isCertain || !emptied))
-      .map(({ container: { service, mounts }, folders }) => {
+      .filter(
+        (data) =>
+          warnsOfFiles(facts, data) || (losers.includes(data.container.service) && (data.isCertain || !emptied)),
+      )
+      .map((data) => {
+        const {
+          container: { service, mounts },
+          folders,
+        } = data;
         const volumes = mounts.filter(({ type }) => type === 'volume').map((each) => each.target);
-        return {
+        return withFileEvidence(facts, data, 'which is removed with its container', {
           service,
           key: 'volumes',
           title: `${service} loses its data at every redeploy`,
@@ -40,7 +48,7 @@ export const rule: Rule = {
           ...(folders.includes('/')
             ? { remedy: 'let it write into a volume', caution: CAUTIONS.volume }
             : namedVolumes(service, folders)),
-        };
+        });
       });
   },
 };

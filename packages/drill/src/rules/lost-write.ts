@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
-import { holdsPrograms } from '../facts/removed-data.js';
 import { containersOf } from '../facts/services.js';
-import { isBelow, mountOf } from '../facts/storage.js';
+import { holdsPrograms, isBelow, mountOf } from '../facts/storage.js';
 import { writersOf, writesOf } from '../facts/trails.js';
 import { type Break, isStorageBreak } from '../judge/breaks.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { durabilityRemedy } from '../judge/durability.js';
 import { errorLinesOf, namedVolumes } from '../judge/evidence.js';
+import { emptyMountLines, emptyMountRemedy } from '../judge/file-evidence.js';
 import { CAUTIONS } from '../judge/migration.js';
 import type { Match, Remedy, Rule } from '../judge/rule.js';
 import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
@@ -94,9 +94,12 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
       const folder = dataFolderOf(facts, cause.file);
       return {
         title: `${service} keeps writes in files that go with its container`,
-        seen: `${service} had it in ${cause.file.path}, which is in no named volume`,
+        seen: [
+          `${service} had it in ${cause.file.path}, which is in no named volume`,
+          ...emptyMountLines(facts, service),
+        ].join('; '),
         key: 'volumes',
-        ...volumeAt(service, folder),
+        ...(emptyMountRemedy(facts, service, folder) ?? volumeAt(service, folder)),
       };
     }
     case 'regenerated':

@@ -156,7 +156,7 @@ export class DrillRuns {
     const writers = script.workloads.filter(isWriting).map(({ name }) => String(name));
     const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
-    const harm = readBackNs > 0 && { harm: { writers: readers, afterNs } };
+    const harm = readBackNs > 0 && { harm: { writers: readers, allWriters: writers, afterNs } };
     return {
       scenario: content,
       files: script.written.files,

@@ -1,0 +1,115 @@
+// Real runs of an application whose writes leave files that nobody syncs.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { SECOND } from '@netreel/sim';
+import { temporaryFolder } from '../../support/command.js';
+import { drillFolder } from './drill-folder.js';
+import { ProjectFolder } from './folder.js';
+
+const top = temporaryFolder();
+const UPLOADS = '/srv/album/uploads';
+const RIGHT = `uploads:${UPLOADS}`;
+const WRONG = 'uploads:/srv/album/public/uploads';
+
+const filesOf = (words: string, mounts: readonly string[]) => ({
+  'app/album.cjs': readFileSync(join(__dirname, 'files/album.cjs'), 'utf8'),
+  'compose.yaml': JSON.stringify({
+    services: {
+      web: {
+        image: 'node:22',
+        init: true,
+        restart: 'always',
+        command: `node /app/album.cjs ${words}`,
+        ports: ['8080:80'],
+        volumes: ['./app:/app:ro', 'data:/data', ...mounts],
+      },
+    },
+    volumes: { data: {}, uploads: {} },
+  }),
+});
+
+async function drill(words: string, mounts: readonly string[], more: { scan?: object; remedies?: boolean } = {}) {
+  const { scan = { name: '$id.txt', text: 'Scan of $id' }, remedies = false } = more;
+  const target = { from: 'router', to: 'http://host1:8080/', for: '5s' };
+  const requests = { http: 'POST /notes', multipart: { title: '$id', scan } };
+  const steps = [
+    { wait: '1s' },
+    { workload: { ...target, name: 'front', rate: '2/s' } },
+    { workload: { ...target, name: 'notes', rate: '1/s', requests } },
+  ];
+  const scenario = { defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', drill: { remedies }, steps };
+  const folder = new ProjectFolder(top, { ...filesOf(words, mounts), 'netreel.yaml': JSON.stringify(scenario) });
+  const request = { services: ['web'], faults: ['redeploy'], lastingNs: SECOND, withinNs: 10 * SECOND };
+  return (await drillFolder(folder, request)).findings;
+}
+
+test('uploads beside their volume fail without a link to them, and that volume is the remedy', async () => {
+  expect(await drill('litter', [WRONG], { remedies: true })).toMatchObject([
+    {
+      rule: 'data-outside-volume',
+      severity: 'failure',
+      evidence: expect.arrayContaining([
+        expect.stringMatching(/^it stores uploads such as \w\w\/[\w-]{36} in \/srv\/album\/uploads,/),
+        'the volume uploads at /srv/album/public/uploads stays empty',
+      ]),
+      remedy: expect.stringContaining(`the volume uploads at ${UPLOADS} instead of`),
+      trial: { helps: true },
+    },
+  ]);
+});
+
+test('an anonymous volume loses uploads whose name and content have no marker', async () => {
+  const findings = await drill('', [UPLOADS], { scan: { name: 'a.png', base64: 'iVBORw0KGgoAAAANSUhEUg==' } });
+  expect(findings).toMatchObject([{ rule: 'anonymous-volume', severity: 'failure' }]);
+});
+
+test('a lost file in another format is one finding, with its folder', async () => {
+  expect(await drill('reencodes links litter', [])).toMatchObject([
+    { rule: 'data-outside-volume', severity: 'failure', remedy: expect.stringContaining(`volume at ${UPLOADS}`) },
+  ]);
+});
+
+test('writes that are lost as a whole name the empty volume too', async () => {
+  expect(await drill('forgets', [WRONG])).toMatchObject([
+    { rule: 'lost-write', remedy: expect.stringContaining(`the volume uploads at ${UPLOADS} instead of`) },
+  ]);
+});
+
+test('files that may be data or a cache are a warning', async () => {
+  expect(await drill('reencodes', [WRONG])).toMatchObject([
+    { rule: 'data-outside-volume', severity: 'warning', remedy: expect.stringContaining(` at ${UPLOADS}`) },
+  ]);
+});
+
+test('uploads in their volume pass, and caches, sessions, thumbnails and temporary files raise no alarm', async () => {
+  expect(await drill('litter links', [RIGHT])).toEqual([]);
+});
+
+test('nor do they where a write has no upload', async () => {
+  expect(await drill('litter', [RIGHT], { scan: { name: '', text: '' } })).toEqual([]);
+});
+
+describe('the visitor', () => {
+  async function scenarioFor(words: string): Promise<string> {
+    const folder = new ProjectFolder(top, filesOf(words, [RIGHT]));
+    await folder.netreel('init --images simulated');
+    return folder.read('netreel.yaml');
+  }
+
+  test('fills an optional file field with a format that the server takes', async () => {
+    expect(await scenarioFor('images')).toMatch(/POST \/notes[^]*name: "?\$\{id\}\.png[^]*base64: iVBOR/);
+  });
+
+  test('writes without a file if the server takes none', async () => {
+    expect(await scenarioFor('refuses')).toMatch(/POST \/notes[^]*multipart[^]*title: \$id[^]*name: ""/);
+  });
+
+  test('sends an optional file of an API in a format that it takes', async () => {
+    expect(await scenarioFor('api images')).toMatch(/POST \/notes[^]*name: "?\$\{id\}\.png/);
+  });
+
+  test.each(['later links', 'later to-list'])("uploads on the new item's own page: %s", async (words) => {
+    expect(await scenarioFor(words)).toMatch(/POST \/notes[^]*POST \/attach\/\$item[^]*Sample scan of \$\{id\}/);
+  });
+});
