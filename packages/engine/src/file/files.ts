@@ -11,7 +11,7 @@ import type { FileGate, WriteState } from './gate.js';
 import { HOST_TREE } from './host-tree.js';
 import { namesOf } from './node.js';
 import type { FileSpace } from './space.js';
-import { containerSpace, containerTree, hostSpace, lowerOf } from './spaces.js';
+import { containerSpace, containerTree, hostSpace, lowerOf, makeMountTargets } from './spaces.js';
 import { type ArchiveEntry, entriesOf, writeArchive } from './tar.js';
 import { trustAuthority } from './trust.js';
 import { changes, merged, type Change } from './union.js';
@@ -99,8 +99,10 @@ export class Files {
   /** docker cp into a container: unpacks an archive in a folder of it. */
   unpack(reference: string, path: string, archive: Uint8Array | readonly ArchiveEntry[], keepKinds: boolean): undefined
     | Refusal {
-    const space = this.copySpace(reference);
-    if (isRefusal(space)) return space;
+    const row = findContainer(this.core.tables, reference);
+    if (isRefusal(row)) return row;
+    const space = containerSpace(this.core, row, true);
+    if (space.stat(path) === undefined) makeMountTargets(this.core, row);
     if (space.stat(path) === undefined) return missingFile(reference, path);
     return unpackInto(space, path, archive, keepKinds);
   }

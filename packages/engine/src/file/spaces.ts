@@ -38,6 +38,12 @@ export function ownSpace(core: EngineCore, row: ContainerRow): FileSpace {
   return new FileSpace(new ContainerSource(core, row, NO_POINTS, false, false, false), true);
 }
 
+/** Creates the folders at which its volumes and binds are mounted, as Docker does before it copies files. */
+export function makeMountTargets(core: EngineCore, row: ContainerRow): void {
+  const points = row.spec.mounts.filter(({ type }) => type !== 'tmpfs').map((mount) => mountPoint(core, row, mount));
+  makeTargets(points, (some) => new FileSpace(new ContainerSource(core, row, some, false, false, false), true));
+}
+
 const NO_POINTS: readonly MountPoint[] = [];
 
 /** A class, as every running container keeps one. */
