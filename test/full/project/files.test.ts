@@ -54,7 +54,8 @@ test('uploads beside their volume fail without a link to them, and that volume i
         'the volume uploads at /srv/album/public/uploads stays empty',
       ]),
       remedy: expect.stringContaining(`the volume uploads at ${UPLOADS} instead of`),
-      trial: { helps: true },
+      // The commands that move the files succeed, and no page can show that the files have come along.
+      trial: { helps: true, rollout: { state: 'unknown' } },
     },
   ]);
 });
