@@ -111,12 +111,11 @@ test('a stack is deployed after the commands on the node of the task', async () 
   expect(findings).toMatchObject([{ rule: 'lost-write', trial: { rollout: PROVED } }]);
 });
 
-test("a volume for a swarm's task has no commands, and is called unsafe", async () => {
+test("the files of a swarm's task are moved into its new volume", async () => {
   const db = { image: 'redis:7', command: SYNCED };
   const { findings } = await drill({ db }, 'redeploy', { keys: { ...STACK, hosts: 1 } });
   expect(findings[0]).toMatchObject({
-    instruction: expect.stringContaining('Take a backup'),
-    trial: { helps: true, rollout: { state: 'failed' } },
+    instruction: expect.stringContaining('a constraint'),
+    trial: { rollout: PROVED },
   });
-  expect(findings[0]).not.toHaveProperty('commands');
 });

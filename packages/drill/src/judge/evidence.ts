@@ -102,7 +102,7 @@ export function namedVolumes(service: string, folders: readonly string[]): Remed
     remedy: `mount a named volume at ${folders.join(' and at ')}, and copy the present files into it`,
     override: { service: { volumes }, volumes: declared },
     caution: CAUTIONS.volume,
-    migration: { kind: 'copy', service, folders },
+    migration: { kind: 'copy', service, folders, newVolumes: Object.keys(declared) },
   };
 }
 

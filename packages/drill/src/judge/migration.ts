@@ -2,8 +2,8 @@
 
 /** A step beside the change of the Compose file. `project` turns these into commands. */
 export type Migration = { readonly service: string } & (
-  | /** The present files of these folders go into their new volumes. */
-    { readonly kind: 'copy'; readonly folders: readonly string[] }
+  | /** The present files of these folders go into their volumes. `newVolumes` has their keys, if all are new. */
+    { readonly kind: 'copy'; readonly folders: readonly string[]; readonly newVolumes?: readonly string[] }
     /** Redis writes its append-only file before it restarts. `client` is the program that asks it to. */
   | { readonly kind: 'append-only'; readonly client: string }
   /** The present host name is kept in this variable of the Compose file. */

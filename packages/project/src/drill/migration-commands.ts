@@ -41,14 +41,15 @@ export function composeCallOf(
   return { files, envFiles, command: ['docker compose', ...options].join(' ') };
 }
 
-/** Replicas each have their own data, and a swarm cannot be relied on to keep the container of a stopped task. */
+/** Replicas each have their own data. On a swarm's node, the commands can create only a plain volume. */
 export function hasCommands({ services, stackVersion }: ProjectSummary, migration: Migration): boolean {
   const { kind, service } = migration;
   const { settings } = services.find(({ name }) => name === service) ?? {};
   if (settings === undefined) return false;
   const { replicas = settings.scale ?? 1, mode } = settings.deploy ?? {};
   const isSingle = replicas === 1 && mode !== 'global';
-  return (isSingle || !keepsData(migration)) && (stackVersion === undefined || kind === 'append-only');
+  const suitsSwarm = kind === 'append-only' || (migration.kind === 'copy' && migration.newVolumes !== undefined);
+  return (isSingle || !keepsData(migration)) && (stackVersion === undefined || suitsSwarm);
 }
 
 /** For Compose they end with the deployment. A stack is deployed after them, perhaps on another node. */
@@ -59,7 +60,8 @@ export function migrationCommands(
 ): string[] {
   const writer = new CommandWriter(project, call);
   const logs = migrations.flatMap((each) => (each.kind === 'append-only' ? writer.startLog(each) : []));
-  const lines = project.stackVersion === undefined ? writer.deployment(migrations, logs) : logs;
+  const lines =
+    project.stackVersion === undefined ? writer.deployment(migrations, logs) : writer.beforeStack(migrations, logs);
   return lines.map((line, index) => (index < lines.length - 1 ? `${line} &&` : line));
 }
 
@@ -69,6 +71,7 @@ interface FolderCopy {
   readonly service: string;
   readonly folder: string;
   readonly archive: string;
+  readonly newVolume: string | undefined;
 }
 
 class CommandWriter {
@@ -109,6 +112,31 @@ class CommandWriter {
     ];
   }
 
+  /**
+   * A constraint that no node meets stops a task and keeps its container, whereas scaling down removes that. The
+   * deployment takes the constraint away. A swarm that keeps no history of tasks leaves only the first archive.
+   */
+  beforeStack(migrations: readonly Migration[], logs: readonly string[]): string[] {
+    const copies = copiesOf(migrations);
+    if (copies.length === 0) return [...logs];
+    const { name } = this.project;
+    const moves = [...new Set(copies.map(({ service }) => service))].flatMap((service) => {
+      const own = copies.filter((copy) => copy.service === service);
+      const save = (suffix: string): string[] =>
+        own.map(({ folder, archive }) => `docker cp "$task":${shellWord(folder)} - > ${archive}${suffix}`);
+      return [
+        `task=${this.containerOf(service)}`,
+        `image=$(docker inspect -f '{{.Image}}' "$task")`,
+        ...save('.live'),
+        `docker service update -d --update-order stop-first --constraint-add node.id==none ${shellWord(`${name}_${service}`)}`,
+        'docker wait "$task"',
+        ...save(''),
+        ...own.flatMap((copy) => unpackInto(shellWord(`${name}_${copy.newVolume!}`), copy)),
+      ];
+    });
+    return [`mkdir -m 700 ${BACKUP_FOLDER}`, ...logs, ...moves];
+  }
+
   /** https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/ describes this switch. */
   startLog({ service, client }: Of<'append-only'>): string[] {
     const words = this.serviceOf(service).settings.command ?? [];
@@ -140,22 +168,21 @@ class CommandWriter {
   }
 
   /** An archive keeps owners and modes, also those of the folder itself. */
-  private restore({ service, folder, archive }: FolderCopy): string[] {
+  private restore(copy: FolderCopy): string[] {
+    const { service, folder, archive } = copy;
     const { read_only: isReadOnly, volumes = [], configs = [], secrets = [] } = this.serviceOf(service).settings;
     const hasInnerMount = [...volumes, ...configs, ...secrets].some(
       ({ target = '' }) => isBelow(target, folder) && !isBelow(folder, target),
     );
     const parent = posix.dirname(folder);
     if (isReadOnly !== true && !hasInnerMount) return [`docker cp - ${this.pathIn(service, parent)} < ${archive}`];
-    // The service's container would refuse the files, or pass some on to other mounts. This one never starts.
+    // The service's container would refuse the files, or pass some on to other mounts.
     const inspect = (format: string): string =>
       `$(docker inspect -f ${shellWord(format)} ${this.containerOf(service)})`;
     return [
       `volume=${inspect(`{{range .Mounts}}{{if eq .Destination ${JSON.stringify(folder)}}}{{.Name}}{{end}}{{end}}`)}`,
       `image=${inspect('{{.Image}}')}`,
-      `docker create --name ${COPY_CONTAINER} -v "$volume":${shellWord(folder)} "$image" none`,
-      `docker cp - ${COPY_CONTAINER}:${shellWord(parent)} < ${archive}`,
-      `docker rm -v ${COPY_CONTAINER}`,
+      ...unpackInto('"$volume"', copy),
     ];
   }
 
@@ -183,9 +210,18 @@ class CommandWriter {
   }
 }
 
+/** Fills a volume through a container of `$image` that never starts. */
+const unpackInto = (volume: string, { folder, archive }: FolderCopy): string[] => [
+  `docker create --name ${COPY_CONTAINER} -v ${volume}:${shellWord(folder)} "$image" none`,
+  `docker cp - ${COPY_CONTAINER}:${shellWord(posix.dirname(folder))} < ${archive}`,
+  `docker rm -v ${COPY_CONTAINER}`,
+];
+
 function copiesOf(migrations: readonly Migration[]): FolderCopy[] {
   const all = migrations.flatMap((each) =>
-    each.kind === 'copy' ? each.folders.map((folder) => ({ service: each.service, folder })) : [],
+    each.kind === 'copy'
+      ? each.folders.map((folder, index) => ({ service: each.service, folder, newVolume: each.newVolumes?.[index] }))
+      : [],
   );
   return [...new Map(all.map((each) => [`${each.service} ${each.folder}`, each])).values()].map((each, index) => ({
     ...each,

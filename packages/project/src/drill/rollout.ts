@@ -41,7 +41,7 @@ export interface RolloutResult {
 
 /** The hosts have the user's files as one, and Compose finds this one beside it. */
 const OVERRIDE_ON_HOST = '/compose.override.yaml';
-/** A stack is deployed this long after the commands on its nodes. */
+/** A stack is deployed this long after the commands on a worker. */
 const BEFORE_STACK_NS = 5 * SECOND;
 
 /** Commands count as proved only if the same checks fail without them. */
@@ -81,6 +81,9 @@ function obstacleTo(control: Control, { project, migrations, services }: Change)
   const needed = [...migrations.map(({ service }) => service), ...(migrations.every(keepsData) ? [] : services)];
   const hosts = hostsOf(control, needed);
   if (hosts.length > 1) return 'the commands are for one host, and the scenario spreads the project over several';
+  const isCopied = project.stackVersion !== undefined && migrations.some(({ kind }) => kind === 'copy');
+  if (isCopied && !votersOf(control).includes(hosts[0]!))
+    return 'the commands need a manager, and the task is on a worker';
   const isForeign = ({ service }: Control['containers'][number]): boolean =>
     !project.services.some(({ name }) => name === service);
   return renewsNetworks && control.containers.some(isForeign)
@@ -106,9 +109,11 @@ function rolloutOf(control: Control, change: Change): Rollout {
     return { action, services, steps };
   }
   const deploy = `docker stack deploy --detach --resolve-image never -c stack.yaml -c ${OVERRIDE_ON_HOST}`;
-  const step = { [votersOf(control)[0]!]: `${edit} && ${deploy} ${shellWord(project.name)}` };
+  const manager = votersOf(control).find((host) => host === scriptHost) ?? votersOf(control)[0]!;
+  const lines = [...(manager === scriptHost ? [script] : []), edit, `${deploy} ${shellWord(project.name)}`];
+  const step = { [manager]: lines.join(' &&\n') };
   const steps =
-    scriptHost === undefined
+    scriptHost === undefined || scriptHost === manager
       ? [{ afterNs: 0, step }]
       : [
           { afterNs: 0, step: { [scriptHost]: script } },

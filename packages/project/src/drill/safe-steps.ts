@@ -11,8 +11,11 @@ import type { PreparedDrill } from './request.js';
 import { type Change, tryRollout } from './rollout.js';
 
 const COPY_BY_HAND =
-  "The drill has no commands for replicas and a swarm's tasks. Take a backup while the service runs, since scaling it "
-  + 'down removes its containers, and restore it after the change.';
+  'The drill has no commands for replicas, or for a volume that a stack already declares. Take a backup while the '
+  + 'service runs, since scaling it down removes its containers, and restore it after the change.';
+const ON_ONE_NODE =
+  ' They stop the service until then. If that node is a worker, run the line with `docker service update` on a '
+  + 'manager. The volume exists only on that node, so a constraint must keep the service there.';
 
 type Advice = Pick<DrillTable, 'findings' | 'overrideFile'>;
 
@@ -95,6 +98,6 @@ function withCommands(finding: Finding, { project, migrations, commands }: Chang
     project.stackVersion === undefined
       ? `If the project already runs, edit the Compose file, and then run these commands in its folder in place `
         + `of \`up\`.${backup}`
-      : 'If the stack already runs, run these commands on the node of the task before you deploy the change.';
+      : `If the stack already runs, run these commands on the node of the task before you deploy the change.${backup && ON_ONE_NODE + backup}`;
   return { ...finding, instruction, commands };
 }
