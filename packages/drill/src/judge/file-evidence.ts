@@ -104,6 +104,7 @@ function volumeFor(container: ContainerState, folders: readonly string[], empty:
     ...named,
     remedy: named.remedy!.replace(`a named volume at ${place}`, () => `${words} at ${place} instead of ${target}`),
     override: { service: { volumes: [{ type: 'volume', source, target: place }] } },
+    migration: { kind: 'copy', service: container.service, folders: [place] },
   };
 }
 
