@@ -65,7 +65,7 @@ test.each(['20.10', '28'])('engine %s: a project works across hosts, and faults 
   expect(await Promise.all(states)).toEqual(['running\n', 'exited\n']);
 });
 
-test.each<Fault>([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
+test.each<Fault>([{ kill: 'b' }, { 'power-loss': 'host2', for: '3s' }])(
   'after %j a container has the address that a bridge would give it, and is reached there',
   async (fault) => {
     const lab = await deployed('services: { a: { image: nginx }, b: { image: nginx, restart: always } }', {

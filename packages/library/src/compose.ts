@@ -46,6 +46,6 @@ export function composeKey(given: string | readonly string[] | ComposeOptions, k
   return {
     ...rest,
     'env-file': envFile,
-    'wait': wait === undefined || wait === false ? wait : `${nanosecondsOf(`${key}.wait`, wait)}ns`,
+    wait: wait === undefined || wait === false ? wait : `${nanosecondsOf(`${key}.wait`, wait)}ns`,
   };
 }

@@ -18,9 +18,8 @@ async function withPreload(name: string, code: string) {
 function blamed(trace: string): string {
   const [, file, line, column] = /\(?(\/\S+\.ts):(\d+):(\d+)/.exec(trace) ?? [];
   if (file === undefined) return trace;
-  return readFileSync(file, 'utf8')
-    .split('\n')
-    [Number(line) - 1]!.slice(Number(column) - 1);
+  const lines = readFileSync(file, 'utf8').split('\n');
+  return lines[Number(line) - 1]!.slice(Number(column) - 1);
 }
 
 it('in the report of a bug', async () => {

@@ -24,22 +24,20 @@ function allocating(
 }
 
 function network(bench: ControlBench, name: string, ...subnets: readonly string[]): readonly StoreEvent[] {
-  return (
-    createNetwork(bench.tables, specOf(name, { subnets: subnets.map((subnet) => subnetOf(subnet)) }), {
-      now: 0,
-      host: 0,
-      request: 0,
-      newId: () => '1',
-      raftStatus: { voters: [0], leader: 0, unreachable: [] },
-    })
-      .events// Its name is its id.
-      .map((event) =>
-        event.type === 'StoreNetworkCreated'
-          ? { ...event, id: name }
-          : event.type === 'StoreNetworkAllocated'
-            ? { ...event, network: name }
-            : event,
-      )
+  const { events } = createNetwork(bench.tables, specOf(name, { subnets: subnets.map((subnet) => subnetOf(subnet)) }), {
+    now: 0,
+    host: 0,
+    request: 0,
+    newId: () => '1',
+    raftStatus: { voters: [0], leader: 0, unreachable: [] },
+  });
+  // Its name is its id.
+  return events.map((event) =>
+    event.type === 'StoreNetworkCreated'
+      ? { ...event, id: name }
+      : event.type === 'StoreNetworkAllocated'
+        ? { ...event, network: name }
+        : event,
   );
 }
 
