@@ -119,7 +119,7 @@ class CommandWriter {
   beforeStack(migrations: readonly Migration[], logs: readonly string[]): string[] {
     const copies = copiesOf(migrations);
     if (copies.length === 0) return [...logs];
-    const { name } = this.project;
+    const inStack = (key: string): string => shellWord(`${this.project.name}_${key}`);
     const moves = [...new Set(copies.map(({ service }) => service))].flatMap((service) => {
       const own = copies.filter((copy) => copy.service === service);
       const save = (suffix: string): string[] =>
@@ -128,10 +128,10 @@ class CommandWriter {
         `task=${this.containerOf(service)}`,
         `image=$(docker inspect -f '{{.Image}}' "$task")`,
         ...save('.live'),
-        `docker service update -d --update-order stop-first --constraint-add node.id==none ${shellWord(`${name}_${service}`)}`,
+        `docker service update -d --update-order stop-first --constraint-add node.id==none ${inStack(service)}`,
         'docker wait "$task"',
         ...save(''),
-        ...own.flatMap((copy) => unpackInto(shellWord(`${name}_${copy.newVolume!}`), copy)),
+        ...own.flatMap((copy) => unpackInto(inStack(copy.newVolume!), copy)),
       ];
     });
     return [`mkdir -m 700 ${BACKUP_FOLDER}`, ...logs, ...moves];

@@ -98,6 +98,7 @@ function withCommands(finding: Finding, { project, migrations, commands }: Chang
     project.stackVersion === undefined
       ? `If the project already runs, edit the Compose file, and then run these commands in its folder in place `
         + `of \`up\`.${backup}`
-      : `If the stack already runs, run these commands on the node of the task before you deploy the change.${backup && ON_ONE_NODE + backup}`;
+      : 'If the stack already runs, run these commands on the node of the task before you deploy the change.'
+        + (backup && ON_ONE_NODE + backup);
   return { ...finding, instruction, commands };
 }
