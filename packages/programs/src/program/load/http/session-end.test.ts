@@ -76,3 +76,10 @@ it('repeats a write without a session only once, and with another marker', () =>
   const anonymous = seen.filter(({ field, target }) => target === '/' && field('cookie') === undefined);
   expect(anonymous.map(({ text }) => text)).toEqual(['notes-03']);
 });
+
+it('tells a public page from the login that is sent to the same script', () => {
+  const respond: Respond = ({ method }, hasSession) =>
+    method === 'POST' ? answer(303, '', 'Location: /rein?seite=7') : answer(200, hasSession ? NOTES : 'eins zwei');
+  const { answered, seen } = visit('POST', respond, { forgets: false });
+  expect([answered, seen.filter(({ method }) => method === 'GET').length]).toEqual([[true, true, true, true], 2]);
+});

@@ -5,7 +5,7 @@
 
 import type { Operation } from '@netreel/sim';
 import { type HttpAddress, originOf } from '../../http/address.js';
-import { contentOf, patternOf, traitsOf } from '../content/traits.js';
+import { contentOf, traitsOf } from '../content/traits.js';
 import type { Fetched } from './fetch.js';
 import type { RequestPlan } from './plan.js';
 import { isSafe } from './safe-request.js';
@@ -35,18 +35,22 @@ export class SessionEndDetector {
    */
   *isLoginPage(address: HttpAddress, get: Probe, followed?: Fetched): Operation<boolean> {
     const isTarget = this.loginTargets.some((each) => pageOf(each) === pageOf(address));
-    const pattern = originOf(address) + patternOf(address.path);
-    if (!isTarget && (this.otherPages.has(pattern) || this.otherPages.size >= PAGES_MAX)) return false;
+    const pattern = originOf(address) + address.path.replace(/[^/?&=]*\d[^/?&=]*/g, '*');
+    if (this.otherPages.has(pattern) || (!isTarget && this.otherPages.size >= PAGES_MAX)) return false;
     const anonymous = yield* get(false);
     if (anonymous === undefined || anonymous.head.status >= 500) return isTarget;
-    const content = contentOf(anonymous.text);
-    if (!isTarget && !content.asksForPassword) {
-      this.otherPages.add(pattern);
-      return false;
+    const { asksForPassword } = contentOf(anonymous.text);
+    if (isTarget || asksForPassword) {
+      // Some applications show their login and their work at one address.
+      const own = followed ?? (yield* get(true));
+      if (own === undefined) return true;
+      const [ownTraits, traits] = [traitsOf(own), traitsOf(anonymous)];
+      // The form may come with a message for the session.
+      if (asksForPassword) return contentOf(own.text).asksForPassword && includesAll(ownTraits, traits);
+      if (areEqual(ownTraits, traits)) return true;
     }
-    // Some applications show their login and their work at one address.
-    const own = followed ?? (yield* get(true));
-    return own === undefined || includesAll(traitsOf(own), traitsOf(anonymous, content));
+    this.otherPages.add(pattern);
+    return false;
   }
 
   /** Judges a successful response. A session that `isNew` has just logged in, and shows what is usual now. */
@@ -59,7 +63,7 @@ export class SessionEndDetector {
     if (!isNew && (isOtherPage || (isSafe(request) && kept.length < usual.length))) {
       const anonymous = yield* this.anonymousTraits(request, repeat);
       if (anonymous === undefined) return 'doubtful';
-      if (anonymous.length === traits.length && includesAll(traits, anonymous)) {
+      if (areEqual(traits, anonymous)) {
         return isOtherPage ? 'ended' : 'doubtful';
       }
     }
@@ -81,3 +85,6 @@ const pageOf = (address: HttpAddress): string => originOf(address) + address.pat
 
 const includesAll = (traits: readonly string[], wanted: readonly string[]): boolean =>
   wanted.every((each) => traits.includes(each));
+
+const areEqual = (one: readonly string[], other: readonly string[]): boolean =>
+  one.length === other.length && includesAll(one, other);
