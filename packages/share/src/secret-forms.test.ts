@@ -120,9 +120,12 @@ const FORMS: readonly (readonly [string, Project, secret?: string])[] = [
   ['a header of a workload', header('X-Shop-Signature', SECRET)],
 ];
 
-it.each(FORMS)('masks the secret in %s', (_, project, secret = SECRET) => {
-  expect(redactionOf(project).mask(`refused ${secret}.`)).toBe('refused ***.');
-});
+it.each(FORMS.map(([form, project, secret = SECRET]) => ({ form, project, secret })))(
+  'masks the secret in $form',
+  ({ project, secret }) => {
+    expect(redactionOf(project).mask(`refused ${secret}.`)).toBe('refused ***.');
+  },
+);
 
 const SETTINGS = `NODE_ENV=production LOG=information DEBUG=false WORKERS=16 LIMIT=512m WAIT=1m30s PG=16.4-alpine3.20
   UPSTREAM=db-1 PEERS=db-1:7000,db-1:7001 BIND=0.0.0.0:8080 SUBNET=172.20.0.0/16 SITE=shop.example.com

@@ -23,6 +23,7 @@ export function serverInMemory(version = '7.0.15'): AskedServer {
       log: () => undefined,
       ignores: () => undefined,
       save: () => true,
+      switchLog: () => undefined,
       shutDown: () => undefined,
     },
     settings,
