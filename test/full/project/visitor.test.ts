@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, temporaryFolder } from '../../support/command.js';
+import { ProjectFolder } from './folder.js';
 
 const KEY = 'key-of-the-board';
 const top = temporaryFolder();
@@ -124,4 +125,33 @@ test("a service that serves others beside its image's port is not said to be clo
   const { said } = project({ store, asker });
   expect(said).toContain('asker accepted no connection');
   expect(said).toContain('store gets no requests of its own, as it listens on 7000, not on 6379');
+});
+
+test.each([
+  ['.', '$id', 'written'],
+  ['^[^0-9]*$', 'Buy milk', 'data not checked'],
+])('a recorded text for a server that takes /%s/ becomes %s', async (allowed, title, coverage) => {
+  const server = `const notes = [];
+    require('http').createServer(async (request, out) => {
+      if (request.method === 'POST') {
+        const { title } = await require('stream/consumers').json(request);
+        if (!/${allowed}/.test(title)) return out.writeHead(422).end();
+        notes.push(title);
+        require('fs').writeFileSync('/notes', notes.join());
+      }
+      out.end(JSON.stringify(notes));
+    }).listen(80);`;
+  const entry = (method: string, text?: string) => ({
+    request: { method, url: 'http://localhost:8080/', headers: [], postData: { mimeType: 'application/json', text } },
+    response: { status: 200, headers: [], content: { mimeType: 'application/json', text: '["Buy milk"]' } },
+  });
+  const web = { image: 'node:22', command: 'node /web.cjs', ports: ['8080:80'], volumes: ['./web.cjs:/web.cjs:ro'] };
+  const folder = new ProjectFolder(top, {
+    'web.cjs': server,
+    'compose.yaml': JSON.stringify({ services: { web } }),
+    'visit.har': JSON.stringify({ log: { entries: [entry('POST', '{"title":"Buy milk"}'), entry('GET')] } }),
+  });
+  const { stdout } = await folder.netreel('init --images simulated --har visit.har');
+  expect(stdout).toMatch(new RegExp(`^web .* ${coverage} [^]*Next: `, 'm'));
+  expect(folder.read('netreel.yaml')).toContain(`"title":"${title}"`);
 });

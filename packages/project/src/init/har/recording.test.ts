@@ -205,3 +205,15 @@ test.each<[Parts, object]>([
     request,
   ]);
 });
+
+test('puts $id in place of the typed text that comes back, and of no choice or address', () => {
+  const body = 'state=Not+done+yet&mail=ann%40example.com&tag=home&title=Milk';
+  const { workload, unmarked } = recorded(
+    entry('GET /', { text: '<option>Not done yet</option>' }),
+    entry('POST /notes', { sent: FORM, body }),
+    entry('GET /notes?q=Milk', { text: 'Milk: Not done yet, ann@example.com' }),
+  );
+  const form = { state: 'Not done yet', mail: 'ann@example.com', tag: 'home' };
+  expect(workload['requests']).toMatchObject([{}, { form: { ...form, title: '$id' } }, { http: 'GET /notes?q=$id' }]);
+  expect(unmarked!().workload['requests']).toMatchObject([{}, { form: { title: 'Milk' } }, {}]);
+});
