@@ -1,5 +1,6 @@
 // A marker is the unique text of one write: its `$uuid`, or its `$id`, such as `web-12`.
 
+import { placeholdersIn } from '../http/fill.js';
 import type { RequestTemplate } from '../http/plan.js';
 import { isSafe } from '../http/safe-request.js';
 
@@ -24,7 +25,7 @@ export function writingRequestOf(requests: readonly RequestTemplate[]): WritingR
 
 /** A key or a trace id in a header field is not stored. */
 export const carries = ({ url, body, multipart, upload }: RequestTemplate, name: MarkerName): boolean =>
-  new RegExp(`(?<!\\$)\\$\\{?${name}\\b`).test(JSON.stringify([url, body, multipart, upload]));
+  placeholdersIn(JSON.stringify([url, body, multipart, upload])).includes(name);
 
 /** The text `web-1` does not occur in `web-12`. */
 export function countText(body: string, text: string): number {

@@ -4,8 +4,8 @@ import type { SimTime } from '@netreel/sim';
 import { type HttpAddress, resolveAddress } from '../../http/address.js';
 import type { CookieJar } from '../http/cookies.js';
 import type { Fetched } from '../http/fetch.js';
-import { filledRequest, filledText } from '../http/fill.js';
-import { PLACEHOLDER, type RequestPlan, type RequestTemplate } from '../http/plan.js';
+import { filledRequest, filledText, placeholdersIn } from '../http/fill.js';
+import type { RequestPlan, RequestTemplate } from '../http/plan.js';
 import type { Session } from '../http/session.js';
 import { uploadsOf } from './files.js';
 import type { WritingRequest } from './markers.js';
@@ -119,8 +119,7 @@ export class Write {
   private canFill({ url, body = '' }: RequestPlan): boolean {
     if (this.acknowledgedAt !== undefined) return true;
     const saved = this.requests.flatMap(({ save }) => Object.keys(save));
-    const names = [...`${url} ${body}`.matchAll(PLACEHOLDER)].map(([, braced, bare]) => braced ?? bare ?? '');
-    return !names.some((name) => saved.includes(name));
+    return !placeholdersIn(`${url} ${body}`).some((name) => saved.includes(name));
   }
 
   private addressOf({ method, url }: RequestPlan): HttpAddress | undefined {

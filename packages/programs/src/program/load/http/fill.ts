@@ -34,6 +34,9 @@ export function filledText(text: string, values: ReadonlyMap<string, string>, en
   });
 }
 
+export const placeholdersIn = (text: string): string[] =>
+  [...text.matchAll(PLACEHOLDER)].flatMap(([, braced, bare]) => braced ?? bare ?? []);
+
 /** Some protocols put the number of a message's type before its JSON. */
 export const filledMessage = (text: string, values: ReadonlyMap<string, string>): string =>
   filledText(text, values, /^\d*\s*[[{]/.test(text) ? inJson : unchanged);
