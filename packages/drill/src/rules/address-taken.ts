@@ -12,9 +12,8 @@ export const rule: Rule = {
     summary: 'A container cannot start, since another has taken its fixed address.',
     why:
       'Docker does not reserve the `ipv4_address` of a stopped container. At a boot '
-      + 'containers start in any order, and one without a fixed address gets the lowest that '
-      + 'is free.',
-    remedy: 'Give the network an `ip_range` for automatic addresses, and keep the fixed ones ' + 'outside it.',
+      + 'containers start in any order, and one without a fixed address gets the lowest that is free.',
+    remedy: 'Give the network an `ip_range` for automatic addresses, and keep the fixed ones outside it.',
     caution: CAUTIONS.network,
   },
   match: (facts) =>

@@ -14,8 +14,7 @@ export const rule: Rule = {
     summary: 'A service fails at every start but its first.',
     why:
       "The first start of a container finds the image's files. A later one finds what the "
-      + 'last run left, such as a folder that a start script creates or a file that was half '
-      + 'written.',
+      + 'last run left, such as a folder that a start script creates or a file that was half written.',
     remedy:
       'Read the log line in the finding. Make the start script safe to repeat, and write '
       + 'files under another name before you rename them.',

@@ -14,8 +14,7 @@ export const rule: Rule = {
     why:
       'A worker whose connection breaks may give up, or wait on a connection that its '
       + 'server has forgotten. Its process lives, so Docker does not restart it, and its work '
-      + 'piles up. The drill sees this only if the two talk every few seconds without a '
-      + 'fault.',
+      + 'piles up. The drill sees this only if the two talk every few seconds without a fault.',
     remedy:
       'Let the client reconnect without a limit and subscribe again, or exit. Give it a '
       + 'read timeout or TCP keep-alives, so that it notices a dead connection.',

@@ -13,8 +13,7 @@ export const rule: Rule = {
     why:
       'A client that gets no answer cannot know whether the service has acted. If it sends '
       + 'the request again with no idempotency key, or with a new one, the service charges or '
-      + 'mails twice. So does a job that is delivered again after a crash, and a store then has '
-      + 'two records.',
+      + 'mails twice. So does a job that is delivered again after a crash, and a store then has two records.',
     remedy:
       'Make one `Idempotency-Key` for each operation and send it with every attempt, or do '
       + 'not retry. If a repetition does no harm, list the request under the outside '

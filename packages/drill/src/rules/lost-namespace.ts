@@ -12,8 +12,7 @@ export const rule: Rule = {
       'With `network_mode: service:NAME` a container joins the network namespace that the '
       + 'other has at that moment. A restart gives the other a new namespace. The first runs '
       + 'on in the old one, which has only loopback.',
-    remedy:
-      'Let the program exit when its interface is gone. Its restart policy then starts it ' + 'in the new namespace.',
+    remedy: 'Let the program exit when its interface is gone. Its restart policy then starts it in the new namespace.',
   },
   match: ({ run, control }) =>
     run.containers

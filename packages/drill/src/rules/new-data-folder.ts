@@ -14,7 +14,7 @@ export const rule: Rule = {
     why:
       "Some servers name their folder after the host name, as RabbitMQ does. A container's "
       + 'host name is its id by default, so each new container starts without data.',
-    remedy: 'Give the service a `hostname`, which the drill tries, or name the folder in its ' + 'configuration.',
+    remedy: 'Give the service a `hostname`, which the drill tries, or name the folder in its configuration.',
     caution: CAUTIONS.hostname,
   },
   match: (facts) =>

@@ -15,8 +15,7 @@ export const rule: Rule = {
     why:
       'A connection string with one host leads to one member. After a failover, that member is '
       + 'gone or only serves reads.',
-    remedy:
-      'Give the client all members or the Sentinels, or put a proxy in front that checks which ' + 'member leads.',
+    remedy: 'Give the client all members or the Sentinels, or put a proxy in front that checks which member leads.',
   },
   match(facts) {
     const {

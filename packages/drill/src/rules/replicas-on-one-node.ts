@@ -14,7 +14,7 @@ export const rule: Rule = {
     why:
       'The constraints allow only that node, or the others were away when the tasks were '
       + 'placed. A swarm does not move running tasks to a node that comes back.',
-    remedy: 'Let several nodes meet the constraints, then spread the tasks with `docker service ' + 'update --force`.',
+    remedy: 'Let several nodes meet the constraints, then spread the tasks with `docker service update --force`.',
     caution: CAUTIONS.localVolumes,
   },
   match: ({ target, variant, cell, control }) => {

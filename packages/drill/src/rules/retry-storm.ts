@@ -14,7 +14,7 @@ export const rule: Rule = {
     why:
       'Each retry adds load when the service can bear it least, and retries in several '
       + 'layers multiply. The drill reports 2.5 times the usual calls or more.',
-    remedy: 'Retry in one layer only, limit retries by a budget or a circuit breaker, and heed ' + '`Retry-After`.',
+    remedy: 'Retry in one layer only, limit retries by a budget or a circuit breaker, and heed `Retry-After`.',
   },
   match: (facts) =>
     callCountsOf(facts)

@@ -14,7 +14,7 @@ export const rule: Rule = {
     why:
       "The server has restarted, or has closed idle connections. The client's pool notices "
       + 'only when it uses one, so each dead connection costs a request.',
-    remedy: 'Let the pool test a connection before it hands it out, or retry once on a new ' + 'connection.',
+    remedy: 'Let the pool test a connection before it hands it out, or retry once on a new connection.',
   },
   match: (facts) => {
     const { cell, control, target, run } = facts;

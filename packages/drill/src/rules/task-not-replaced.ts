@@ -13,10 +13,8 @@ export const rule: Rule = {
       'With `condition: none` a swarm replaces no task, and with `on-failure` none that has '
       + 'completed. A task also completes if it exits with 0 when Docker stops it: because it is '
       + 'unhealthy, or because Docker itself stops and needs less than 2 s for that. '
-      + 'With `max_attempts` and no `window`, all attempts count, however long ago '
-      + 'they were.',
-    remedy:
-      'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill ' + 'tries the condition.',
+      + 'With `max_attempts` and no `window`, all attempts count, however long ago they were.',
+    remedy: 'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill tries the condition.',
   },
   match: ({ symptoms, run, control }) =>
     ofKind(symptoms, 'down').flatMap(({ service: name }) => {

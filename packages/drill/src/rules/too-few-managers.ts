@@ -10,9 +10,8 @@ export const rule: Rule = {
     summary: 'A swarm with one or two managers loses its quorum with one node.',
     why:
       'Managers act only while more than half of them agree. Of two managers, that means '
-      + 'both. Running tasks go on without a quorum, but none is replaced, and no service can '
-      + 'be changed.',
-    remedy: 'Have three managers, by `docker node promote`, and write that number under `swarm` ' + 'in the scenario.',
+      + 'both. Running tasks go on without a quorum, but none is replaced, and no service can be changed.',
+    remedy: 'Have three managers, by `docker node promote`, and write that number under `swarm` in the scenario.',
   },
   match: ({ run, control, variant: { goneHost } }) => {
     const managers = votersOf(control);
