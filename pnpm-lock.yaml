@@ -95,6 +95,9 @@ importers:
       '@netreel/images':
         specifier: workspace:*
         version: link:../images
+      '@netreel/init':
+        specifier: workspace:*
+        version: link:../init
       '@netreel/kept-builds':
         specifier: workspace:*
         version: link:../kept-builds
@@ -591,6 +594,64 @@ importers:
         specifier: 3.1.4
         version: 3.1.4
 
+  packages/init:
+    dependencies:
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../explore
+      '@netreel/images':
+        specifier: workspace:*
+        version: link:../images
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/project':
+        specifier: workspace:*
+        version: link:../project
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/swarm':
+        specifier: workspace:*
+        version: link:../swarm
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../views
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+      htmlparser2:
+        specifier: 10.0.0
+        version: 10.0.0
+      tar-stream:
+        specifier: 3.1.7
+        version: 3.1.7
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
+      '@types/tar-stream':
+        specifier: 3.1.4
+        version: 3.1.4
+
   packages/kept-builds:
     dependencies:
       '@netreel/runtime':
@@ -707,6 +768,9 @@ importers:
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
+      '@netreel/init':
+        specifier: workspace:*
+        version: link:../init
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
@@ -922,31 +986,18 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
-      '@netreel/swarm':
-        specifier: workspace:*
-        version: link:../swarm
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
-      htmlparser2:
-        specifier: 10.0.0
-        version: 10.0.0
-      tar-stream:
-        specifier: 3.1.7
-        version: 3.1.7
       yaml:
         specifier: 2.9.1
         version: 2.9.1
       zod:
         specifier: 4.6.7
         version: 4.6.7
-    devDependencies:
-      '@types/tar-stream':
-        specifier: 3.1.4
-        version: 3.1.4
 
   packages/protocol:
     dependencies:

@@ -1,7 +1,8 @@
 // netreel init --update: moves a scenario to the newest defaults, and says what that changes.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { SCENARIO_FILE, updateScenario } from '@netreel/project';
+import { updateScenario } from '@netreel/init';
+import { SCENARIO_FILE } from '@netreel/project';
 import type { CommandContext } from './context.js';
 
 export function updateCommand(context: CommandContext, files: readonly string[]): void {

@@ -1,17 +1,17 @@
 // netreel init: writes the scenario of a Compose project, and says what it has found.
 
 import { describeCoverage, testsWrites, uncheckedOf } from '@netreel/drill';
-import { netreelLine } from '@netreel/lab';
 import {
   type InitResult,
-  SCENARIO_FILE,
   type ServiceReport,
   adviceOf,
   initProject,
   isReady,
   serviceReports,
   initCoverageOf,
-} from '@netreel/project';
+} from '@netreel/init';
+import { netreelLine } from '@netreel/lab';
+import { SCENARIO_FILE } from '@netreel/project';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { projectContext } from './project-context.js';

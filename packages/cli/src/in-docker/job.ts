@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
 import { netreelLine } from '@netreel/lab';
-import { projectOwner } from '@netreel/project';
+import { projectOwner } from '@netreel/init';
 import type { Bind } from './mounts.js';
 import type { Job } from './protocol.js';
 

@@ -3,9 +3,9 @@
 
 import { type Census, FlowTally, ReachLog, censusOf } from '@netreel/drill';
 import { type PacketObserver, type RunObserver, watchPackets } from '@netreel/lab';
+import { idPattern } from '@netreel/project';
 import { CaveatCollector, type LabFold, liveLab, standInsOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
-import { idPattern } from '../writes.js';
 import { RECORDED_WORKLOAD } from './har/recording.js';
 import { missedNamesIn } from './outside-stubs.js';
 import { WRITE_SUFFIX } from './visitor/action.js';

@@ -1,11 +1,15 @@
 // What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
 
 import { type Fidelity, type ServiceCoverage, counted } from '@netreel/drill';
+import {
+  type ResolvedService,
+  SCENARIO_FILE,
+  imitationOffer,
+  missingAdvice,
+  missingOf,
+  simulatedFidelity,
+} from '@netreel/project';
 import { summariseCaveats } from '@netreel/views';
-import { SCENARIO_FILE } from '../context.js';
-import { simulatedFidelity } from '../images/fidelity.js';
-import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
-import type { ResolvedService } from '../images/resolve.js';
 import { closedEndpointsOf, portInUse } from './closed-ports.js';
 import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';

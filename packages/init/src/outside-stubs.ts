@@ -1,8 +1,8 @@
 // The outside names that a trial has looked up, and the placeholders that `init` writes for them.
 
+import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import type { ProjectSummary } from '@netreel/scenario';
 import type { Commit } from '@netreel/sim';
-import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import type { Endpoint } from './requests.js';
 import type { TrialRun } from './trial.js';
 

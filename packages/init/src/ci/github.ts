@@ -1,10 +1,9 @@
 // The workflow for GitHub Actions.
 
 import { relative } from 'node:path';
+import { SCENARIO_FILE, composeLine } from '@netreel/project';
 import type { ProjectSummary } from '@netreel/scenario';
 import { stringify } from 'yaml';
-import { composeLine } from '../../compose-line.js';
-import { SCENARIO_FILE } from '../../context.js';
 import { repositoryTop } from '../repository.js';
 import type { CiService, DrillJob } from './service.js';
 

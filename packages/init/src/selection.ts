@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
+import type { ProjectContext } from '@netreel/project';
 import { type ProjectSummary, composeFileIn, stackFileIn, summariseProject } from '@netreel/scenario';
-import type { ProjectContext } from '../context.js';
 import type { InitRequest } from './init-project.js';
 
 export interface SelectedProject {

@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { type Observation, type Written, describeCheck, isRunning, servicesOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
+import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import {
   NEWEST_GENERATION,
   ScenarioData,
@@ -14,7 +15,6 @@ import {
 } from '@netreel/scenario';
 import { sharing, unusedEntries } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
-import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { type Answers, type Endpoint, requestsOf, targetKeys, urlOf } from './requests.js';
 import { ASSUMED_START, CLUSTER_IDLE, LASTING } from './scenario-text.js';
 

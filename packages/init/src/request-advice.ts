@@ -2,8 +2,8 @@
 // they reach.
 
 import { nextStepLines } from '@netreel/drill';
+import { SCENARIO_FILE } from '@netreel/project';
 import { SECRETS_FILE } from '@netreel/scenario';
-import { SCENARIO_FILE } from '../context.js';
 import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';
 import { frontPathOf, servedBy, urlOf } from './requests.js';

@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { shellWord } from '@netreel/lab';
+import { SCENARIO_FILE } from '@netreel/project';
 import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
-import { SCENARIO_FILE } from '../context.js';
 import { github } from './ci/github.js';
 import { gitlab } from './ci/gitlab.js';
 import type { CiService } from './ci/service.js';

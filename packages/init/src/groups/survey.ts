@@ -1,8 +1,8 @@
 // Surveys a project with its groups. A trial that finds some starts again, since their members need
 // published ports and hosts of their own.
 
+import type { ProjectContext } from '@netreel/project';
 import type { ProjectSummary } from '@netreel/scenario';
-import type { ProjectContext } from '../../context.js';
 import { ServerTrial } from '../servers/server-trial.js';
 import { type Survey, type SurveyPlan, surveyProject } from '../survey.js';
 import { NO_TRAFFIC, type Traffic } from '../traffic.js';

@@ -2,10 +2,9 @@
 // second one begins with empty volumes again, and proves what the scenario will do.
 
 import type { Reach } from '@netreel/drill';
+import { type ProjectContext, isWriting, withTrialReadBack } from '@netreel/project';
 import { SECRETS_FILE, readSecrets } from '@netreel/scenario';
 import { readLoad } from '@netreel/views';
-import type { ProjectContext } from '../context.js';
-import { isWriting, withTrialReadBack } from '../writes.js';
 import { logsOfClosed } from './closed-ports.js';
 import { type Recording, VISIT_SECONDS } from './har/recording.js';
 import { isWrite } from './har/select.js';

@@ -1,10 +1,10 @@
 // The team's own tests as traffic. The trial shows whether they pass, can be repeated and can fail.
 
 import { type Reach, STEADY_NS, lastLinesOf } from '@netreel/drill';
+import { SCENARIO_FILE } from '@netreel/project';
 import { type ProjectSummary, type ServiceSummary, testCommand } from '@netreel/scenario';
 import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
-import { SCENARIO_FILE } from '../context.js';
 import { NO_TRAFFIC, type Traffic } from './traffic.js';
 import type { LabScript } from './trial-lab.js';
 import type { TrialView } from './trial.js';

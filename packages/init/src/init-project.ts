@@ -5,11 +5,16 @@ import { dirname } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { withPinnedImages } from '@netreel/images';
 import { realImagesObstacle } from '@netreel/lab';
+import {
+  type ProjectContext,
+  type ResolvedService,
+  SCENARIO_FILE,
+  imitationOptions,
+  missingOf,
+  resolveServices,
+} from '@netreel/project';
 import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
-import { type ProjectContext, SCENARIO_FILE } from '../context.js';
-import { imitationOptions, missingOf } from '../images/require.js';
-import { type ResolvedService, resolveServices } from '../images/resolve.js';
 import { ownersKey } from './bind-owners.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';

@@ -3,8 +3,8 @@
 import { lstatSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { shellWord } from '@netreel/lab';
+import { composeLine } from '@netreel/project';
 import { stringify } from 'yaml';
-import { composeLine } from '../../compose-line.js';
 import { repositoryTop } from '../repository.js';
 import type { CiService, DrillJob } from './service.js';
 

@@ -2,9 +2,9 @@
 // as a workload, in a lab that has only been set up.
 
 import { type Reach, ReachLog } from '@netreel/drill';
+import { withTrialReadBack } from '@netreel/project';
 import { isClusterHost } from '@netreel/sim';
 import { readLoad } from '@netreel/views';
-import { withTrialReadBack } from '../../writes.js';
 import { type Site, viaOf } from '../har/sites.js';
 import { firstFailure } from '../probes.js';
 import { type Endpoint, type Requests, servedBy, targetKeys, workloadName } from '../requests.js';
