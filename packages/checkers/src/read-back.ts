@@ -5,7 +5,7 @@ import type { ClientOperation } from './history.js';
 import { findLostWrites } from './lost-writes.js';
 
 export interface SentWrite {
-  /** That of its visit, from 1. */
+  /** That of its visit, from 1. A write that is made once, before all visits, has 0. */
   readonly number: number;
   readonly text: string;
   readonly sentAt: number;

@@ -2,7 +2,7 @@
 
 import { flag, hasOperations } from '@netreel/scenario';
 import { encodingsOf } from '@netreel/share';
-import { writingRequestOf } from '@netreel/views';
+import { type RequestTemplate, writingRequestOf } from '@netreel/views';
 
 type Workload = Readonly<Record<string, unknown>>;
 
@@ -12,20 +12,18 @@ const UUID = '-4[\\da-f]{3}-8[\\da-f]{3}-[\\da-f]{12}';
 const ENCODED_LENGTH_MIN = 7;
 
 export function isWriting(workload: Workload): boolean {
-  const requests = [workload['requests'] ?? []].flat() as (string | { readonly http: string })[];
-  return (
-    hasOperations(workload)
-    || requests.some((each) => /^\s*(POST|PUT|PATCH|DELETE)\s/.test(typeof each === 'string' ? each : each.http))
-  );
+  return hasOperations(workload) || requestsOf(workload).some(({ method }) => /^(POST|PUT|PATCH|DELETE)$/.test(method));
 }
 
 /** A steady workload whose answers have a content. */
 export const asksForPages = (workload: Workload): boolean =>
   !hasOperations(workload) && workload['stream'] === undefined && /^https?:/.test(String(workload['to']));
 
-export function canReadBack(workload: Workload): boolean {
-  if (!asksForPages(workload) || isOff(workload['read-back'])) return false;
-  const requests = ([workload['requests'] ?? []].flat() as (string | Workload)[]).map((each) => {
+export const canReadBack = (workload: Workload): boolean =>
+  asksForPages(workload) && !isOff(workload['read-back']) && writingRequestOf(requestsOf(workload)) !== undefined;
+
+function requestsOf(workload: Workload): RequestTemplate[] {
+  return ([workload['once'] ?? [], workload['requests'] ?? []].flat() as (string | Workload)[]).map((each) => {
     const { http, body, form, multipart, upload }: Workload = typeof each === 'string' ? { http: each } : each;
     const url = String(http).trim();
     const [, method = '', target = '', inLine] = /^(\S*)\s*(\S*)\s*([^]+)?/.exec(url)!;
@@ -37,12 +35,13 @@ export function canReadBack(workload: Workload): boolean {
       body: typeof content === 'string' ? content : JSON.stringify(content ?? ''),
     };
   });
-  return writingRequestOf(requests) !== undefined;
 }
 
 /** The workload as `init` tries it. It reads back for long enough that a worker can finish its writes. */
 export const withTrialReadBack = (workload: Workload): Workload =>
-  canReadBack(workload) ? { ...workload, 'read-back': { for: '6s', check: false } } : workload;
+  canReadBack(workload)
+    ? { ...workload, 'read-back': { ...(workload['read-back'] as Workload | undefined), for: '6s', check: false } }
+    : workload;
 
 export const isOff = (value: unknown): boolean => flag.safeParse(value).data === false;
 
@@ -52,13 +51,15 @@ export function uniqueTextOf(workloads: readonly Workload[]): string {
     .filter(isWriting)
     .flatMap((workload) => {
       const uses = (name: string): boolean => new RegExp(`\\$\\{?${name}\\b`).test(JSON.stringify(workload));
-      return [...(uses('id') ? [idPattern(String(workload['name']))] : []), ...(uses('uuid') ? [UUID] : [])];
+      const prefix =
+        (workload['id-format'] as string | undefined)?.replace(/0+$/, '') ?? `${String(workload['name'])}-`;
+      return [...(uses('id') ? [idPattern(prefix)] : []), ...(uses('uuid') ? [UUID] : [])];
     })
     .join('|');
 }
 
-/** Finds the `$id` of a workload whose name ends so. Queues often carry it in base64. */
-export function idPattern(name: string): string {
-  const encoded = encodingsOf(`${name}-`).filter(({ length }) => length >= ENCODED_LENGTH_MIN);
-  return [`${name}-\\d`, ...encoded.map((each) => each.replaceAll('+', '\\+'))].join('|');
+/** Finds the `$id` in which this stands before the number. Queues often carry it in base64. */
+export function idPattern(prefix: string): string {
+  const encoded = encodingsOf(prefix).filter(({ length }) => length >= ENCODED_LENGTH_MIN);
+  return [`${prefix}\\d`, ...encoded.map((each) => each.replaceAll('+', '\\+'))].join('|');
 }

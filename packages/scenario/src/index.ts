@@ -49,7 +49,7 @@ export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { OUTSIDE_HOST } from './outside/containers.js';
 export { withFinalReads } from './final-reads.js';
-export { hasOperations, readCheckedWorkload } from './workload-shape.js';
+export { hasOperations, readCheckedWorkload, readRequests } from './workload-shape.js';
 export { type Acceptance, DRILL_FAULT_NAMES, DRILL_PROPERTIES, drillShape } from './drill-shape.js';
 export {
   type HarBody,

@@ -46,7 +46,7 @@ function orVariable(schema: JsonSchema): JsonSchema {
     anyOf: [type, VARIABLE, DRAWN] };
 }
 
-const REQUEST_KEYS = ['requests', 'setup', 'login'];
+const REQUEST_KEYS = ['requests', 'setup', 'login', 'once'];
 const STEPS = { type: 'array', items: { $ref: '#/definitions/step' } };
 const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 

@@ -44,6 +44,18 @@ export const sessionKeys = {
     .describe('Placeholders whose values come from the environment or from .netreel/secrets.yaml'),
 };
 
+/** The keys that only a workload without operations has. */
+export const visitKeys = {
+  'once': requestsShape
+    .optional()
+    .describe('Requests that are sent once, after the first login, such as a write that cannot be repeated'),
+  'id-format': z
+    .string()
+    .regex(/^[a-z][a-z_-]*0{4,}$/i, 'expected letters and at least four zeros, such as note0000')
+    .optional()
+    .describe("The form of $id, whose zeros become the visit's number (default: NAME-NUMBER)"),
+};
+
 export type WrittenSession = z.output<z.ZodObject<typeof sessionKeys>> & RequestDefaults;
 
 /** Makes the error for a mistake under a key of the workload. */
@@ -70,6 +82,11 @@ export class SessionReader {
       hasCookies: cookies,
       secrets,
     };
+  }
+
+  /** Requests of the first session. All later ones may use their values. */
+  once(requests: readonly WrittenRequest[]): RequestPlan[] {
+    return this.read(['once'], requests, this.known);
   }
 
   /** Requests after the login. `last` follows them, and may use their values. */
@@ -116,9 +133,14 @@ export class SessionReader {
 
   private check(path: readonly PropertyKey[], request: RequestTemplate, known: ReadonlySet<string>): void {
     const { url, body = '', multipart = [], upload } = request;
-    const parts = multipart.flatMap(({ field, name = '', text = '' }) => [field, name, text]);
+    const parts = [...multipart, { field: '', ...upload }].flatMap(({ field, name = '', text = '', base64 = '' }) => [
+      field,
+      name,
+      text,
+      base64,
+    ]);
     if (this.kind === 'operations' && url.startsWith('/')) throw this.mistake(path, WHOLE_URL);
-    this.checkPlaceholders(path, [url, body, ...parts, upload?.text ?? '', ...Object.values(request.headers)], known);
+    this.checkPlaceholders(path, [url, body, ...parts, ...Object.values(request.headers)], known);
   }
 
   private checkPlaceholders(path: readonly PropertyKey[], texts: readonly string[], known: ReadonlySet<string>): void {

@@ -14,10 +14,17 @@ export const UPLOAD_PREFIX = 'upload:';
 /** A workload's command line holds its files, and so does the history. */
 const MEGABYTES_MAX = 2;
 
+const isBase64Template = (given: string): boolean =>
+  given.split(/\$\{[A-Za-z_]\w*\}/).every((piece) => z.base64().safeParse(piece).success);
+
 const content = z.strictObject({
   file: word.optional().describe(`A file beside the scenario, of up to ${MEGABYTES_MAX} MB`),
   text: text.optional().describe('The content, with placeholders, in place of file'),
-  base64: z.base64('expected base64, on one line').optional().describe('The content in base64, in place of file'),
+  base64: z
+    .string()
+    .refine(isBase64Template, 'expected base64, on one line')
+    .optional()
+    .describe('The content in base64, in place of file; a ${name} between two whole pieces is filled in'),
   type: z
     .string()
     .regex(/^[\w.+-]+\/.+$/, 'expected a media type, such as image/png')

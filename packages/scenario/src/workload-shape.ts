@@ -1,8 +1,8 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
-import { type ClientsPlan, PERCENTILES, type Percentile, type StreamVisit, type VisitPlan, writingRequestOf }
-  from '@netreel/views';
+import { type ClientsPlan, PERCENTILES, type Percentile, type RequestPlan, type StreamVisit, type VisitPlan,
+  writingRequestOf } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { importsOf } from './check-imports.js';
@@ -13,9 +13,9 @@ import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
 import { questionKeys, questionOf, wordsOfQuestion } from './question-shape.js';
 import { contentKeys } from './read-back-shape.js';
-import { type RequestDefaults, requestsShape } from './request-shape.js';
+import { type RequestDefaults, requestPlanOf, requestsShape } from './request-shape.js';
 import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
-import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
+import { type Mistake, SessionReader, sessionKeys, viaShape, visitKeys } from './session-plan.js';
 import { readRate } from './spelling.js';
 import { httpUrlOf, isWebSocketUrl, streamPlanOf, streamShape } from './stream-shape.js';
 import { testWorkloadOf } from './test-workload.js';
@@ -61,11 +61,13 @@ export const workloadShape = z.strictObject({
   stream: streamShape.optional().describe('A WebSocket or event stream, on which a message must arrive each time'),
   ...contentKeys,
   ...sessionKeys,
+  ...visitKeys,
   ...clientsKeys,
 });
 
-export const visitShape = workloadShape.pick({ from: true, to: true, via: true, timeout: true, requests: true })
-  .extend(sessionKeys);
+export const visitShape = workloadShape.pick({ from: true, to: true, via: true, timeout: true })
+  .extend({ requests: requestsShape.or(z.array(z.never()).max(0)).optional()
+    .describe('Requests that are sent in their order; [] sends only setup (default: GET of to)'), ...sessionKeys });
 
 export const availabilityShape = z.strictObject({
   of: text.describe('Name of a workload'),
@@ -155,7 +157,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
-    'describe-answers', 'sparse'] as const) {
+    'describe-answers', 'sparse', 'once', 'id-format'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -183,7 +185,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
   const question = questionOf(workload, to, mistake);
   const httpKey = firstKeyOf({ ...workload, ...(workload.run && { secrets: undefined }) },
-    { ...sessionKeys, requests: requestsShape, stream: streamShape, 'read-back': contentKeys['read-back'] });
+    { ...sessionKeys, ...visitKeys, requests: requestsShape, stream: streamShape, 'read-back': contentKeys['read-back'] });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
   const contentKey = (['read-back', 'describe-answers'] as const).find((key) => workload[key]);
@@ -212,12 +214,12 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
 }
 
 function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPlan {
-  const { name, redirects = false, requests = [{ http: to, redirects }] } = workload;
+  const { redirects = false, requests = [{ http: to, redirects }] } = workload;
   const sessions = new SessionReader(workload, 'steady', mistake);
-  const plan = { name, ...sessions.plan, requests: sessions.sequence(['requests'], requests) };
+  const plan = { ...beforeVisits(workload, sessions), requests: sessions.sequence(['requests'], requests) };
   const readBack = workload['read-back'];
   if (readBack === undefined) return plan;
-  if (writingRequestOf(plan.requests) === undefined) {
+  if (writingRequestOf([...plan.once ?? [], ...plan.requests]) === undefined) {
     throw mistake(['read-back'], 'read-back needs a POST, PUT or PATCH with $uuid or $id in its URL or body');
   }
   const reads = sessions.after(plan.requests, ['read-back', 'requests'], readBack.requests ?? []);
@@ -230,10 +232,24 @@ function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPla
 
 function streamVisitOf(workload: Workload, to: string, mistake: Mistake): StreamVisit {
   const sessions = new SessionReader(workload, 'steady', mistake);
+  const before = beforeVisits(workload, sessions);
   const requests = sessions.sequence(['requests'], workload.requests ?? []);
   const saved = requests.flatMap(({ save }) => Object.keys(save));
-  return { name: workload.name, ...sessions.plan, requests,
+  return { ...before, requests,
     stream: streamPlanOf(workload.stream ?? {}, to, sessions, saved, mistake) };
+}
+
+const beforeVisits = ({ name, once, 'id-format': idFormat }: Workload, sessions: SessionReader):
+  Omit<VisitPlan, 'requests'> =>
+  ({ name, ...sessions.plan, ...(idFormat && { idFormat }), ...(once && { once: sessions.once(once) }) });
+
+/** The requests of a workload that no scenario holds, whose placeholders are not checked. */
+export function readRequests(requests: readonly object[]): RequestPlan[] {
+  return requests.map((request) => {
+    const plan = requestPlanOf(requestsShape.parse(request)[0]!, { redirects: false });
+    if (typeof plan === 'string') throw new Error(plan);
+    return plan;
+  });
 }
 
 /** A text as one word of a shell. */

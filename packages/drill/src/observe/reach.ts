@@ -136,13 +136,16 @@ export class ReachLog implements DataListener {
 
   /** What the requests that were answered from `from` on usually reach. */
   ofWorkload(load: NonNullable<ObservedWorkload['load']>, isWrite: boolean, from: SimTime): Reach {
-    const all = requestsOf(load, load.isSerial ? from - load.timeoutNs : from)
-      .filter(({ failure }) => failure === undefined)
-      .map(({ dueAt, latencyNs }) =>
-        load.isSerial
-          ? this.ofTests(load.target, dueAt, dueAt + latencyNs)
-          : this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
-      );
+    const once = load.readBack?.writes.find(({ number }) => number === 0);
+    const all = once
+      ? [this.ofRequest({ sentAt: once.sentAt, endedAt: once.answer!.at, isWrite })]
+      : requestsOf(load, load.isSerial ? from - load.timeoutNs : from)
+          .filter(({ failure }) => failure === undefined)
+          .map(({ dueAt, latencyNs }) =>
+            load.isSerial
+              ? this.ofTests(load.target, dueAt, dueAt + latencyNs)
+              : this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
+          );
     const usual = (key: 'reached' | 'written' | 'stored'): string[] =>
       [...new Set(all.flatMap((each) => each[key]))].filter(
         (service) => all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,

@@ -3,16 +3,17 @@
 import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { receiveSome } from '../stream/stream.js';
-import { writingRequestOf } from './content/markers.js';
+import { idOf } from './content/markers.js';
 import { PageReader } from './content/page-reader.js';
 import { ReadBack } from './content/read-back.js';
 import { AnswerSamples } from './content/samples.js';
 import { WriteLog } from './content/write-log.js';
-import type { Deadline } from './deadline.js';
+import { Deadline } from './deadline.js';
 import { type Dialer, discard } from './dialer.js';
 import { type Fetched, fetchAnswer } from './http/fetch.js';
+import type { RequestPlan } from './http/plan.js';
 import { PAGE_LENGTH_MAX, type Session } from './http/session.js';
-import { Sessions } from './http/sessions.js';
+import { SETUP_NS, Sessions } from './http/sessions.js';
 import { HttpTransport } from './http/transport.js';
 import type { LoadPlan } from './plan.js';
 import { inWords } from './reasons.js';
@@ -32,20 +33,33 @@ export class Requester {
   private readonly samples: AnswerSamples | undefined;
   private readonly writes: WriteLog | undefined;
 
-  constructor(owner: Sys, private readonly plan: LoadPlan) {
+  constructor(private readonly owner: Sys, private readonly plan: LoadPlan) {
     this.transport = new HttpTransport(owner, plan);
     this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
     const { question, visit } = plan;
     if (plan.describesAnswers) this.samples = new AnswerSamples();
-    const writing = visit?.readBack && writingRequestOf(visit.requests);
-    if (writing) this.writes = new WriteLog(visit, writing, plan.target);
+    this.writes = visit && WriteLog.of(visit, plan.target);
     if (question && 'run' in question) this.command = new CommandClient(owner, this.transport.dialer, plan, question);
     if (hasStream(plan.visit)) this.stream = new StreamClient(owner, this.sessions, plan.visit, plan.timeoutNs);
   }
 
   /** Why no request can be sent. */
   *setUp(): Operation<string | undefined> {
-    return this.command?.open() ?? (yield* this.sessions.setUp(this.valuesOf(0)));
+    return this.command?.open() ?? (yield* this.sessions.setUp(this.valuesOf(0))) ?? (yield* this.sendOnce());
+  }
+
+  private *sendOnce(): Operation<string | undefined> {
+    const { owner: sys, sessions, plan: { visit } } = this;
+    if (visit?.once === undefined) return undefined;
+    const { name, once } = visit;
+    const deadline = new Deadline(sys.now() + SETUP_NS);
+    const send = (session: Session) => this.visit(sys, session, once, 0, deadline);
+    const failure = yield* sessions.use(sys, name, this.valuesOf(0), deadline, function* (session) {
+      const problem = yield* send(session);
+      if (problem === undefined) sessions.share(session, once);
+      return problem;
+    });
+    return failure && `once failed: ${failure}`;
   }
 
   close(): void {
@@ -62,7 +76,7 @@ export class Requester {
     if (this.stream) return yield* this.stream.ask(sys, this.valuesOf(number), deadline);
     if (visit !== undefined) {
       return yield* this.sessions.use(sys, visit.name, this.valuesOf(number), deadline,
-        (session) => this.visit(sys, session, number, deadline));
+        (session) => this.visit(sys, session, visit.requests, number, deadline));
     }
     const textLengthMax = this.samples ? PAGE_LENGTH_MAX : 0;
     const reply = yield* fetchAnswer(sys,
@@ -83,9 +97,10 @@ export class Requester {
     return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }) };
   }
 
-  private *visit(sys: Sys, session: Session, number: number, deadline: Deadline): Operation<string | undefined> {
-    const { samples, writes, plan } = this;
-    const { requests } = plan.visit!;
+  private *visit(sys: Sys, session: Session, requests: readonly RequestPlan[], number: number, deadline: Deadline):
+    Operation<string | undefined> {
+    const samples = number > 0 ? this.samples : undefined;
+    const writes = this.writes?.requests === requests ? this.writes : undefined;
     if (!samples && !writes) return yield* session.sendAll(sys, requests, deadline);
     const write = writes?.begin(number, sys.trueNow(), session);
     const failure = yield* session.sendAll(sys, requests, deadline, (place: number, answer: Fetched) => {
@@ -98,7 +113,7 @@ export class Requester {
   }
 
   private valuesOf(number: number): Record<string, string> {
-    return { id: `${this.plan.visit?.name ?? ''}-${number}` };
+    return { id: idOf(this.plan.visit ?? { name: '' }, number) };
   }
 }
 

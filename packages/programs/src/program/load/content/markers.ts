@@ -1,7 +1,7 @@
 // A marker is the unique text of one write: its `$uuid`, or its `$id`, such as `web-12`.
 
 import { placeholdersIn } from '../http/fill.js';
-import type { RequestTemplate } from '../http/plan.js';
+import type { RequestTemplate, VisitPlan } from '../http/plan.js';
 import { isSafe } from '../http/safe-request.js';
 
 export type MarkerName = 'uuid' | 'id';
@@ -11,6 +11,10 @@ export interface WritingRequest {
   readonly place: number;
   readonly placeholder: MarkerName;
 }
+
+/** The `$id` of the visit with this number. */
+export const idOf = ({ name, idFormat }: Pick<VisitPlan, 'name' | 'idFormat'>, number: number): string =>
+  idFormat?.replace(/0+$/, (zeros) => String(number).padStart(zeros.length, '0')) ?? `${name}-${number}`;
 
 export function writingRequestOf(requests: readonly RequestTemplate[]): WritingRequest | undefined {
   for (const placeholder of ['uuid', 'id'] as const) {
@@ -35,8 +39,10 @@ export function countText(body: string, text: string): number {
     .filter((rest) => !/^\d/.test(rest)).length;
 }
 
-/** A marker of the same form that no visit writes: a UUID of another variant, or a number with a leading zero. */
+/** A marker of the same form that no visit writes: a UUID of another variant, or a number that no visit has. */
 export function decoyOf(marker: string): string {
   const uuid = marker.replace(/^([\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-)8/, '$19');
-  return uuid === marker ? marker.replace(/\d*$/, '0$&') : uuid;
+  if (uuid !== marker) return uuid;
+  // The decoy of a padded number has the same length, as a binary body needs.
+  return marker.replace(/\d*$/, (digits) => (/^0\d{3}/.test(digits) ? `9${digits.slice(1)}` : `0${digits}`));
 }

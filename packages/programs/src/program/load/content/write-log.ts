@@ -6,7 +6,7 @@ import type { Fetched } from '../http/fetch.js';
 import type { RequestPlan, VisitPlan } from '../http/plan.js';
 import { isSafe } from '../http/safe-request.js';
 import type { Session } from '../http/session.js';
-import { type WritingRequest, carries, countText } from './markers.js';
+import { type WritingRequest, carries, countText, writingRequestOf } from './markers.js';
 import { Write } from './writes.js';
 
 /** Later writes are not read back. */
@@ -17,18 +17,25 @@ export class WriteLog {
   /** By their sources. */
   private readonly reads = new Map<string, RequestPlan>();
 
-  constructor(
-    private readonly visit: VisitPlan,
+  /** `requests` are those among which one writes: the visit's, or those that are sent once. */
+  private constructor(
+    readonly requests: readonly RequestPlan[],
     private readonly writing: WritingRequest,
     private readonly base: HttpAddress,
+    given: readonly RequestPlan[],
   ) {
-    const later = visit.requests.slice(writing.place).filter(isSafe);
-    for (const [index, read] of [...visit.readBack!.requests, ...later].entries())
-      this.reads.set(`read ${index}`, read);
+    const later = requests.slice(writing.place).filter(isSafe);
+    for (const [index, read] of [...given, ...later].entries()) this.reads.set(`read ${index}`, read);
+  }
+
+  /** Undefined for a workload that reads nothing back. */
+  static of({ requests, once = [], readBack }: VisitPlan, base: HttpAddress): WriteLog | undefined {
+    const own = [requests, once].find((each) => writingRequestOf(each) !== undefined);
+    return readBack && own && new WriteLog(own, writingRequestOf(own)!, base, readBack.requests);
   }
 
   begin(number: number, sentAt: SimTime, session: Session): Write {
-    const write = new Write(number, sentAt, session, this.visit.requests, this.writing, this.base);
+    const write = new Write(number, sentAt, session, this.requests, this.writing, this.base);
     if (this.writes.length < WRITES_MAX) this.writes.push(write);
     return write;
   }
@@ -36,7 +43,7 @@ export class WriteLog {
   /** Takes the successful answer to the request at `place` of the write's visit. */
   see(write: Write, place: number, answer: Fetched, at: SimTime): void {
     write.see(place, answer, at);
-    const request = this.visit.requests[place]!;
+    const request = this.requests[place]!;
     if (place > this.writing.place && this.isList(request, answer, write)) this.reads.set(`list ${place}`, request);
   }
 

@@ -67,7 +67,10 @@ export function filledRequest(template: RequestTemplate, values: ReadonlyMap<str
 
 /** `textOf` keeps bytes that are no UTF-8. */
 export function contentOfUpload({ type = '', text = '', base64 }: Upload, values: ReadonlyMap<string, string>): string {
-  if (base64 !== undefined) return textOf(fromBase64(base64));
+  if (base64 !== undefined) {
+    const pieces = base64.split(/(\$\{\w+\})/);
+    return pieces.map((piece, index) => (index % 2 ? filledText(piece, values) : textOf(fromBase64(piece)))).join('');
+  }
   return filledText(text, values, /json/i.test(type) ? inJson : unchanged);
 }
 

@@ -20,7 +20,7 @@ export interface ValueSource {
   readonly place?: ValuePlace;
 }
 
-/** A file, or a field of a multipart form. It has one of `text` and `base64`. */
+/** A file, or a field of a multipart form. It has one of `text` and `base64`, and both may hold placeholders. */
 export interface Upload {
   readonly name?: string | undefined;
   readonly type?: string | undefined;
@@ -60,6 +60,10 @@ export interface SessionPlan {
 /** What a steady workload sends each time. */
 export interface VisitPlan extends SessionPlan {
   readonly name: string;
+  /** A visit's number takes the place of its final zeros, and gives `$id`. */
+  readonly idFormat?: string;
+  /** Sent in the first session, before all visits. */
+  readonly once?: readonly RequestPlan[];
   readonly requests: readonly RequestPlan[];
   readonly readBack?: { readonly forNs: number; readonly requests: readonly RequestPlan[] };
 }

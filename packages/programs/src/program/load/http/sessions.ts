@@ -6,14 +6,14 @@ import { type HttpAddress, parseAddress, resolveAddress } from '../../http/addre
 import { decoyOf } from '../content/markers.js';
 import { Deadline } from '../deadline.js';
 import { CookieJar } from './cookies.js';
-import type { SessionPlan } from './plan.js';
+import type { RequestPlan, SessionPlan } from './plan.js';
 import { isSafe } from './safe-request.js';
 import { SessionEndDetector } from './session-end.js';
 import { type LoginWatch, Session } from './session.js';
 import type { HttpTransport } from './transport.js';
 
 /** How long a request of the set-up may take, with its repetitions. */
-const SETUP_NS = 30 * SECOND;
+export const SETUP_NS = 30 * SECOND;
 const RETRY_NS = 2 * SECOND;
 const PLAIN: SessionPlan = { setup: [], login: [], hasCookies: false, secrets: [] };
 
@@ -22,6 +22,7 @@ type Values = Readonly<Record<string, string>>;
 export class Sessions {
   /** All others begin with its values, and without a login also with its cookies. */
   private readonly first: Session;
+  private firstCookies: CookieJar | undefined;
   private readonly idle = new Map<string, Session[]>();
   private readonly watch: LoginWatch;
 
@@ -32,6 +33,7 @@ export class Sessions {
     private readonly base?: HttpAddress,
   ) {
     this.first = new Session(transport, base, plan.hasCookies ? new CookieJar() : undefined, new Map());
+    this.firstCookies = this.first.cookies;
     const targets = plan.login
       .filter((request) => !isSafe(request))
       .flatMap(({ url }) => (base === undefined ? parseAddress(url) : resolveAddress(base, url)) ?? []);
@@ -83,6 +85,13 @@ export class Sessions {
     return result;
   }
 
+  /** Gives all later sessions the values that `requests` have saved in this one. */
+  share({ values, cookies }: Session, requests: readonly RequestPlan[]): void {
+    for (const name of requests.flatMap(({ save }) => Object.keys(save)))
+      this.first.values.set(name, values.get(name)!);
+    if (this.plan.login.length === 0) this.firstCookies = cookies?.copy();
+  }
+
   /** The next work of `user` begins with a login. */
   forget(user: string): void {
     this.idle.delete(user);
@@ -97,7 +106,7 @@ export class Sessions {
   }
 
   private newSession(): Session {
-    const { cookies, values } = this.first;
+    const [cookies, { values }] = [this.firstCookies, this.first];
     const own = this.plan.login.length > 0 ? cookies && new CookieJar() : cookies?.copy();
     return new Session(this.transport, this.base, own, new Map(values), this.watch);
   }
