@@ -14,6 +14,7 @@ export {
   checkedTlsFiles,
   isLoopback,
   listenAddress,
+  readListenAddress,
   originOf,
 } from './live/listen-address.js';
 export type { LivePacketNews } from './live/live-packets.js';
@@ -53,6 +54,7 @@ export type { Paths } from './paths.js';
 export { cpuObserver, reportBusyProgram, setBusyProgramListener } from './busy-program.js';
 export { withCauses } from './record/causes.js';
 export { simulate, runEmbedded } from './record/embedded.js';
+export { RealClients } from './record/real-clients.js';
 export { historyIn, readRun } from './record/histories.js';
 export type { RecordedRun } from './record/histories.js';
 export { runNamed, withJournal, withRun } from './record/journals.js';

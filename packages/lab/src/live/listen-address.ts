@@ -18,13 +18,19 @@ export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '::1' || host === '[::1]' || (isIP(host) === 4 && host.startsWith('127.'));
 
 /** Parses the `[ADDRESS:]PORT` given to `option`. */
-export function listenAddress(option: string, text: string, tlsFolder: string | undefined): ListenAddress {
+export function readListenAddress(option: string, text: string): ListenAddress {
   const match = /^(?:\[?(.*?)\]?:)?(\d{1,5})$/.exec(text);
   const host = match?.[1] ?? '127.0.0.1';
   const port = Number(match?.[2]);
   if (match === null || isIP(host) === 0 || port > 65_535) {
     throw new UserError(EXIT.wrong, `${option} ${text}: expected [ADDRESS:]PORT`);
   }
+  return { host, port };
+}
+
+/** The same for a port that gives full control of a lab. */
+export function listenAddress(option: string, text: string, tlsFolder: string | undefined): ListenAddress {
+  const { host, port } = readListenAddress(option, text);
   if (tlsFolder !== undefined) {
     checkedTlsFiles(tlsFolder);
     return { host, port, tlsFolder: resolve(tlsFolder) };

@@ -4,10 +4,11 @@ import { NodeMaker } from '@netreel/host';
 import { CutOffs, labGuests } from '@netreel/guests';
 import { type Journal, failureLog } from '@netreel/runtime';
 import { type CommitSink, type Ending, type Operator, type Scenario, ScenarioOperator, type StepResult,
-  World } from '@netreel/world';
+  World, sideBySide } from '@netreel/world';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import { type CaveatGroup, liveLab } from '@netreel/views';
 import { type CpuListener, cpuObserver } from '../busy-program.js';
+import type { RealClients } from './real-clients.js';
 import { Recorder } from './record.js';
 
 export interface Simulated {
@@ -28,6 +29,7 @@ export interface LabObserver {
   readonly computed?: CpuListener;
   /** Called before the first window. */
   readonly began?: (maker: NodeMaker, world: World) => void;
+  readonly clients?: RealClients | undefined;
 }
 
 /** Windows between two appends to the journal. */
@@ -36,8 +38,8 @@ const WINDOWS_A_BATCH = 256;
 /** Simulates a lab under an operator, to its end. `watch` sees each commit before it is written down; `cutOffs`: of the
  * run whose past this one repeats. */
 export async function simulate(lab: LabSpec, operator: Operator, run: string,
-  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), { computed, began }: LabObserver = {}):
-  Promise<Omit<Simulated, 'results'>> {
+  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), { computed, began, clients }:
+  LabObserver = {}): Promise<Omit<Simulated, 'results'>> {
   const recorder = await Recorder.open(lab, run, journal);
   const observer = cpuObserver(() => liveLab(lab, maker.nodes), computed);
   const maker: NodeMaker = new NodeMaker(labGuests(cutOffs, undefined, observer));
@@ -48,12 +50,14 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   };
   const world = new World(lab, { become: (machine) => maker.become(machine), sink });
   began?.(maker, world);
+  clients?.attach(maker, world);
+  const operators = clients ? sideBySide(operator, clients) : operator;
   let ending: Ending | undefined;
   let before = Promise.resolve();
   let stored = Promise.resolve();
   while (ending === undefined) {
     for (let window = 0; window < WINDOWS_A_BATCH && ending === undefined && !recorder.isFull; window++) {
-      ending = operator.done() ? 'done' : world.step(operator);
+      ending = operators.done() ? 'done' : world.step(operators, clients?.limitAt);
     }
     // One batch is stored and another one under way while the next is simulated.
     await before;
@@ -63,6 +67,10 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
     stored.catch(() => undefined);
     // Sent before the next windows keep this process busy.
     await new Promise((resolve) => { setImmediate(resolve); });
+    if (!clients?.isOpen) continue;
+    await Promise.all([before, stored]);
+    await clients.rest(ending !== undefined);
+    ending = undefined;
   }
   maker.close();
   await before;
