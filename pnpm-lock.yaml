@@ -57,6 +57,9 @@ importers:
       koffi:
         specifier: 3.3.4
         version: 3.3.4
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
 
   packages/checkers: {}
 
@@ -614,6 +617,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
+      '@netreel/programs':
+        specifier: workspace:*
+        version: link:../programs
       '@netreel/project':
         specifier: workspace:*
         version: link:../project
@@ -638,6 +644,9 @@ importers:
       htmlparser2:
         specifier: 10.0.0
         version: 10.0.0
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
       tar-stream:
         specifier: 3.1.7
         version: 3.1.7

@@ -165,8 +165,8 @@ export async function bundle() {
     plugins: [sources, named, withoutPrograms, asCommonJs, domApart],
     minifySyntax: true,
     legalComments: 'eof',
-    // All but koffi are optional parts of BullMQ that Netreel does not use.
-    external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
+    // All but koffi and playwright-core are optional parts of BullMQ that Netreel does not use.
+    external: ['koffi', 'playwright-core', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error',
     sourcemap: 'external',
     sourcesContent: false,

@@ -1,3 +1,7 @@
+export { type AddedWrite, addWrite } from './add-write.js';
+export { findBrowser, hasDisplay, openWindow } from './collect/browser/installed.js';
+export type { Interaction, Invitation } from './collect/interactive.js';
+export { START_URL } from './collect/proxy/routes.js';
 export { type InitResult, type Inspection, initProject, projectOwner } from './init-project.js';
 export { type ServiceReport, adviceOf, isReady, serviceReports } from './report.js';
 export { repositoryTop } from './repository.js';

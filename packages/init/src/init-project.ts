@@ -17,19 +17,20 @@ import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@ne
 import type { LabImages } from '@netreel/sim';
 import { ownersKey } from './bind-owners.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
+import type { Interaction } from './collect/interactive.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
 import { surveyWithGroups } from './groups/survey.js';
-import { type Recording, recordingOf, trafficOf } from './har/recording.js';
+import { recordingOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';
 import { NO_STUBS, type Stubs } from './outside-stubs.js';
 import { untriedTests } from './own-tests.js';
-import { Clients, type Requests, endpointsOf } from './requests.js';
+import { Clients, type Requests, endpointsOf, guessesOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
 import { stackEndpointsOf } from './stack-endpoints.js';
 import { StartMeter } from './start-times.js';
-import { type Survey, guessesOf } from './survey.js';
+import type { Survey } from './survey.js';
 import type { Traffic } from './traffic.js';
 import { type HintOptions, type Hints, hasHints, readHints } from './visitor/hints.js';
 import { workflowFor, workflowPath } from './workflow.js';
@@ -49,6 +50,8 @@ export interface InitRequest extends HintOptions {
   readonly swarm?: boolean | undefined;
   /** A HAR file with requests to repeat. */
   readonly har?: string | undefined;
+  /** The user shows a write in the lab. */
+  readonly interaction?: Interaction | undefined;
   /** A Compose service that runs the team's tests. */
   readonly test?: string | undefined;
   readonly ci?: 'github' | 'gitlab' | undefined;
@@ -66,7 +69,6 @@ export interface Inspection {
   readonly stubs: Stubs;
   readonly requests: readonly Requests[];
   readonly traffic: readonly Traffic[];
-  readonly recording: Recording | undefined;
 }
 
 export interface InitResult {
@@ -107,7 +109,7 @@ async function writeFromScenario(context: ProjectContext, request: InitRequest):
     images !== 'real'
     || !trial
     || hasHints(request)
-    || (profiles ?? envFiles ?? hosts ?? swarm ?? har ?? request.test) !== undefined
+    || (profiles ?? envFiles ?? hosts ?? swarm ?? har ?? request.test ?? request.interaction) !== undefined
   ) {
     context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
   }
@@ -160,21 +162,20 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
       endpoints,
       recording,
       hints,
+      interaction: request.interaction,
       newMeter,
       clients: new Clients(project, endpoints),
     });
   }
-  const chosen = trial?.recorded?.recording ?? recording;
   const inspection: Inspection = {
     project: trial?.project ?? project,
     cluster,
     obstacle,
     trial,
-    recording: chosen,
     services: onHostsOf(trial?.project ?? project, services).map((each) => afterTrial(each, trial)),
     stubs: trial?.stubs ?? NO_STUBS,
     requests: trial?.requests ?? guessesOf(endpoints, new Map()),
-    traffic: [...(chosen ? [trafficOf(chosen)] : []), ...(trial?.traffic ?? [untriedTests(project)])],
+    traffic: trial?.traffic ?? [...(recording ? [recording.guess] : []), untriedTests(project)],
   };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
   create(SCENARIO_FILE, scenarioText(inspection, keys));
@@ -188,12 +189,13 @@ const onHostsOf = (project: ProjectSummary, services: readonly ResolvedService[]
 function hintsOf(request: InitRequest): Hints | undefined {
   // Tests may rely on being the only ones who sign up and write.
   if (request.test !== undefined && !hasHints(request)) return undefined;
-  if (request.trial && request.visit !== false && request.har === undefined) return readHints(request);
+  if (request.trial && request.visit !== false && (request.har ?? request.interaction) === undefined)
+    return readHints(request);
   if (!hasHints(request)) return undefined;
   throw new UserError(
     EXIT.wrong,
     '--login, --header, --openapi and --request are for the visitor, '
-      + 'which does not run with --har, --no-visit or --no-trial',
+      + 'which does not run with --interactive, --har, --no-visit or --no-trial',
   );
 }
 

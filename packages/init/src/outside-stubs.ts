@@ -29,7 +29,7 @@ interface Tried extends Pick<TrialRun<unknown>, 'failure' | 'missedNames'> {
   readonly success: number;
 }
 
-const placeholdersFor = (names: readonly string[]): object =>
+export const placeholdersFor = (names: readonly string[]): object =>
   Object.fromEntries(names.map((name) => [name, PLACEHOLDER]));
 
 /** Repeats a trial with more placeholders than `known`, until it meets no new name. `run` gets the key `outside`. */
@@ -44,10 +44,7 @@ export async function tryWithStubs<T extends Tried>(
   let trial = await run(placeholdersFor(names));
   // The names that a failed build has asked for are those of package registries.
   for (let round = 0; round < RETRIALS_MAX && trial.failure?.kind !== 'no-image'; round++) {
-    const added = trial.missedNames
-      .filter((name) => isOutside(project, endpoints, name))
-      .filter((name) => !known.harmful.includes(name))
-      .slice(0, NAMES_MAX - names.length);
+    const added = newNamesOf(project, endpoints, { ...known, names }, trial);
     if (added.length === 0) break;
     context.progress?.(`Starting it again, with answers from ${added.join(', ')}`);
     const all = [...names, ...added].sort();
@@ -56,6 +53,18 @@ export async function tryWithStubs<T extends Tried>(
     [trial, names] = [next, all];
   }
   return { trial, stubs: { ...known, names } };
+}
+
+/** The outside names that a trial has missed, and that may get a placeholder. */
+export function newNamesOf(
+  project: ProjectSummary,
+  endpoints: readonly Endpoint[],
+  { names, harmful }: Stubs,
+  { missedNames }: Pick<Tried, 'missedNames'>,
+): string[] {
+  return [...new Set(missedNames)]
+    .filter((name) => isOutside(project, endpoints, name) && ![...names, ...harmful].includes(name))
+    .slice(0, NAMES_MAX - names.length);
 }
 
 /** Docker passes on the name of a container that is not running yet, too. */

@@ -74,7 +74,6 @@ export function isReady(inspection: Inspection): boolean {
     && missingOf(services).length === 0
     && trial?.failure === undefined
     && hasWorkloads(inspection)
-    && trial?.recorded?.failure === undefined
     && !inspection.traffic.some(({ isBroken }) => isBroken)
   );
 }

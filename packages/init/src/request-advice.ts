@@ -2,21 +2,19 @@
 // they reach.
 
 import { nextStepLines } from '@netreel/drill';
-import { SCENARIO_FILE } from '@netreel/project';
 import { SECRETS_FILE } from '@netreel/scenario';
 import { initCoverageOf } from './coverage.js';
+import { MADE_UP_SECRET } from './har/secrets.js';
 import type { Inspection } from './init-project.js';
 import { frontPathOf, servedBy, urlOf } from './requests.js';
-import { MADE_UP_SECRET } from './visitor/candidates.js';
 
 export const requestAdvice = (inspection: Inspection): string[] => [
   ...trafficAdvice(inspection),
-  ...recordingAdvice(inspection),
   ...siteAdvice(inspection),
   ...nextStepLines(initCoverageOf(inspection)),
 ];
 
-function trafficAdvice({ traffic }: Inspection): string[] {
+export function trafficAdvice({ traffic }: Pick<Inspection, 'traffic'>): string[] {
   const notes = traffic.flatMap((each) => each.notes);
   const secrets = traffic.flatMap((each) => [...each.secrets.keys()]);
   return secrets.length === 0
@@ -28,16 +26,6 @@ function trafficAdvice({ traffic }: Inspection): string[] {
             ? `\n${MADE_UP_SECRET} is made up: any password that the application accepts will do`
             : ''),
       ];
-}
-
-function recordingAdvice({ trial }: Inspection): string[] {
-  const { failure, load } = trial?.recorded ?? {};
-  if (failure === undefined) return [];
-  const remedy =
-    (load?.requests[0] ?? -1) >= 0
-      ? `They worked once. In ${SCENARIO_FILE}, put $id into each value that has to be unique.`
-      : `The lab begins with empty volumes: record the sign-up too, or mend the workload in ${SCENARIO_FILE}.`;
-  return [`The recorded requests fail in the lab: ${failure}\n${remedy}`];
 }
 
 function siteAdvice({ requests, trial, traffic }: Inspection): string[] {

@@ -191,6 +191,16 @@ export const guessedAnswers = (endpoint: Endpoint): Answers => ({
   paths: endpoint.isHttp === true ? [endpoint.healthPath ?? frontPathOf(endpoint)] : [],
 });
 
+/** An endpoint without `answers` is taken to answer as its port suggests. */
+export function guessesOf(
+  endpoints: readonly Endpoint[],
+  answers: ReadonlyMap<Endpoint, Answers>,
+): readonly Requests[] {
+  return requestsOf(
+    new Map([...endpoints, ...answers.keys()].map((each) => [each, answers.get(each) ?? guessedAnswers(each)])),
+  );
+}
+
 /** For each service: its front page and its health check over HTTP, or else connections to its first open port. */
 export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Requests[] {
   const sites = [...answers].filter(([{ site }, { paths }]) => site !== undefined && paths.length > 0);

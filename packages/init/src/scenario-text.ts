@@ -7,6 +7,7 @@ import type { ClusterPlan } from './cluster-plan.js';
 import type { Inspection } from './init-project.js';
 import { stubLines } from './outside-stubs.js';
 import { Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
+import type { Traffic } from './traffic.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -24,6 +25,7 @@ export interface LabKeys {
 }
 
 export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
+export const SET_UP_COMMENT = 'Sets the application up, once for all faults.';
 export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
@@ -35,10 +37,7 @@ const flow = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
-export function scenarioText(
-  { project, requests, recording, traffic, trial, stubs }: Inspection,
-  keys: LabKeys,
-): string {
+export function scenarioText({ project, requests, traffic, trial, stubs }: Inspection, keys: LabKeys): string {
   const endpoints = [...requests.map(({ endpoint }) => endpoint), ...traffic.flatMap((each) => each.endpoints)];
   const clients = new Clients(project, endpoints);
   const placement = project.services.map(
@@ -69,7 +68,7 @@ export function scenarioText(
     'steps:',
     ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
     ...stepLines(
-      'Sets the application up, once for all faults.',
+      SET_UP_COMMENT,
       traffic.flatMap(({ setUp }) => setUp),
     ),
     ...(asked
@@ -83,14 +82,9 @@ export function scenarioText(
         ]),
     ...requests.map(
       ({ name, endpoint, path, rate }) =>
-        `  - workload: ${flow({ name, ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`,
+        `  - workload: ${flow({ name, ...targetKeys(endpoint, path), rate, for: LASTING })}`,
     ),
-    ...traffic.flatMap(({ comment, workloads }) =>
-      stepLines(
-        comment,
-        workloads.map(({ name, ...rest }) => ({ workload: { name, for: LASTING, ...rest } })),
-      ),
-    ),
+    ...traffic.flatMap((each) => stepLines(each.comment, workloadSteps(each, LASTING))),
     `  - wait: ${LASTING}`,
     ...(asked ? ['  - use: answers'] : []),
     ...stepLines(
@@ -112,7 +106,10 @@ const labLines = (keys: LabKeys): string[] => [
   `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
 ];
 
-function stepLines(comment: string, steps: readonly object[]): string[] {
+export const workloadSteps = ({ workloads }: Traffic, lasting: unknown): object[] =>
+  workloads.map(({ name, ...rest }) => ({ workload: { name, for: lasting, ...rest } }));
+
+export function stepLines(comment: string, steps: readonly object[]): string[] {
   if (steps.length === 0) return [];
   const document = new Document(steps, { version: '1.1', aliasDuplicateObjects: false });
   visit(document, {

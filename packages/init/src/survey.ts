@@ -1,252 +1,203 @@
-// The trials of `init`. The first lets the visitor explore. Unless that has changed nothing, a
-// second one begins with empty volumes again, and proves what the scenario will do.
+// The trials of `init`, which start the project at most three times once it works. The first collects traffic and
+// reduces it. Unless that has changed nothing, the second begins with empty volumes again, and proves what the
+// scenario will do. A third follows if the proof has failed and another set-up may help, or has met outside names.
 
 import type { Reach } from '@netreel/drill';
-import { type ProjectContext, isWriting, withTrialReadBack } from '@netreel/project';
+import type { ProjectContext } from '@netreel/project';
 import { SECRETS_FILE, readSecrets } from '@netreel/scenario';
-import { readLoad } from '@netreel/views';
-import { logsOfClosed } from './closed-ports.js';
-import { type Recording, VISIT_SECONDS } from './har/recording.js';
+import type { Scenario } from '@netreel/world';
+import { type Collected, type Sources, collect } from './collect/collect.js';
+import { type Proof, prove } from './conclude.js';
 import { isWrite } from './har/select.js';
-import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
-import { tryTests, unlessVacuous, untriedTests } from './own-tests.js';
-import { type Load, Probes, firstFailure } from './probes.js';
-import {
-  type Answers,
-  type Endpoint,
-  type Requests,
-  guessedAnswers,
-  requestsOf,
-  servedBy,
-  speaksHttp,
-} from './requests.js';
-import { askServers } from './servers/ask-servers.js';
-import { StartMeter } from './start-times.js';
+import { isAccepted, statusOf } from './http/status.js';
+import { NO_STUBS, type Stubs, newNamesOf, placeholdersFor, tryWithStubs } from './outside-stubs.js';
+import { untriedTests } from './own-tests.js';
+import { type Reduced, reduceAll } from './reduce/reduce.js';
+import { type Requests, guessesOf } from './requests.js';
+import type { StartMeter } from './start-times.js';
 import type { Traffic } from './traffic.js';
-import { type LabScript, TrialLab } from './trial-lab.js';
+import type { LabScript } from './trial-lab.js';
 import { type TrialPlan, type TrialRun, type TrialView, tryProject } from './trial.js';
-import { type Visited, isAccepted } from './visitor/browser.js';
 import { type Candidates, candidatesOf } from './visitor/candidates.js';
-import { Chooser } from './visitor/choice.js';
-import type { Hints } from './visitor/hints.js';
-import { unusedHints, visitSites } from './visitor/visitor.js';
 
-export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
-  readonly recording: Recording | undefined;
-  /** Undefined keeps the visitor away. */
-  readonly hints: Hints | undefined;
+export interface SurveyPlan extends Sources, Omit<TrialPlan, 'secrets' | 'computed' | 'mayOpen'> {
   newMeter(project: TrialPlan['project']): StartMeter;
   /** Begins the first trial. With false, the survey ends there. */
   prepare?(view: TrialView): LabScript<boolean>;
 }
 
-export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
-  /** Empty after a failure. */
-  readonly answers: ReadonlyMap<Endpoint, Answers>;
-  /** Of the services that accepted no connection. */
-  readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
-  /** What came of the requests of a HAR file. */
-  readonly recorded: RecordingTrial | undefined;
-  readonly stubs: Stubs;
-}
-
-interface RecordingTrial {
-  readonly recording: Recording;
-  readonly load: Load | undefined;
-  readonly failure: string | undefined;
-}
-
-interface Findings {
+export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Pick<Collected, 'answers' | 'logs'> {
   readonly requests: readonly Requests[];
   readonly traffic: readonly Traffic[];
   readonly reaches: readonly Reach[];
   /** Of the services with real images. */
   readonly startTimesNs: ReadonlyMap<string, number>;
+  readonly stubs: Stubs;
 }
 
-interface Explored extends Pick<Survey, 'answers' | 'logs' | 'recorded'> {
-  readonly guesses: readonly Requests[];
-  /** Of the guesses, and of the requests of a HAR file. */
+interface Explored {
+  readonly collected: Collected;
+  readonly reduced: Reduced;
+  /** Of the guessed requests to the sites that nobody has visited. */
   readonly reaches: readonly Reach[];
-  readonly candidates: Candidates;
-  readonly needs: readonly string[];
-  /** The names that only pages asked for which answered all the same. */
-  readonly spareNames: readonly string[];
-  readonly isChanged: boolean;
+  /** The outside names that the scenario's requests may need. */
+  readonly missedNames: readonly string[];
+  /** Nothing suggests that a missing outside service is in the way. */
+  readonly works: boolean;
+  /** Set if the first lab could prove its findings too. */
+  readonly proof?: Proof;
 }
+
+type Proved = TrialRun<Proof> & { readonly stubs: Stubs };
 
 export async function surveyProject(context: ProjectContext, plan: SurveyPlan): Promise<Survey> {
-  const marked = await survey(context, plan);
-  if (marked.recorded?.failure === undefined || plan.recording!.unmarked === undefined) return marked;
-  context.progress?.('The recorded requests fail with $id in them; trying the text that you typed');
-  const unmarked = await survey(context, { ...plan, recording: plan.recording!.unmarked() });
-  return unmarked.recorded !== undefined && unmarked.recorded.failure === undefined ? unmarked : marked;
-}
-
-async function survey(context: ProjectContext, plan: SurveyPlan): Promise<Survey> {
-  const { project, endpoints, keys, recording } = plan;
-  const trial = <T>(
-    outside: object,
-    secrets: TrialPlan['secrets'],
-    scriptOf: (view: TrialView, meter: StartMeter) => LabScript<T>,
-  ) => {
-    const meter = plan.newMeter(project);
-    return tryProject(context, { ...plan, keys: { ...keys, outside }, secrets, computed: meter.computed }, (view) =>
-      scriptOf(view, meter),
-    );
-  };
+  const { project, endpoints, recording } = plan;
   const first = await tryWithStubs(context, project, endpoints, NO_STUBS, async (outside) => {
-    const ran = await trial(outside, recording?.secrets ?? new Map(), function* (view, meter) {
-      if (plan.prepare && !(yield* plan.prepare(view))) return undefined;
-      const explored = yield* explore(context, plan, view);
-      return { ...explored, findings: explored.isChanged ? undefined : yield* conclude(plan, view, explored, meter) };
-    });
-    const missedNames = ran.missedNames.filter((name) => !ran.result?.spareNames.includes(name));
-    // Where the visitor got through, the second trial shows what the chosen requests call.
-    const hasWritten = ran.result?.candidates.all.some(({ action }) => action.kind === 'write');
-    return { ...ran, missedNames: hasWritten ? [] : missedNames, success: successOf(ran.result) };
+    const ran = await start(context, plan, outside, undefined, (view, meter) => explore(context, plan, view, meter));
+    const isOver = plan.base !== undefined || (ran.failure === undefined && ran.result?.works !== false);
+    const success = ran.result ? [...ran.result.collected.answers.values()].flatMap(({ paths }) => paths).length : -1;
+    return { ...ran, missedNames: isOver ? [] : (ran.result ?? ran).missedNames, success };
   });
   const explored = first.trial.result;
   const unproven = {
     requests: guessesOf(endpoints, new Map()),
-    traffic: [untriedTests(project)],
+    traffic: [...(recording ? [recording.guess] : []), untriedTests(project)],
     reaches: [],
     startTimesNs: new Map(),
   };
   if (explored === undefined)
-    return { ...first.trial, ...unproven, answers: new Map(), recorded: undefined, stubs: first.stubs };
-  const { answers, logs, recorded, findings } = explored;
-  if (findings !== undefined) {
-    return { ...first.trial, ...findings, answers, logs, recorded, stubs: first.stubs };
-  }
-  context.progress?.('Starting it anew, to check that the chosen requests can be repeated');
-  const second = await tryWithStubs(context, project, endpoints, first.stubs, async (outside) => {
-    const ran = await trial(outside, explored.candidates.secrets, (view, meter) =>
-      conclude(plan, view, explored, meter),
-    );
-    return { ...ran, success: ran.result?.reaches.length ?? -1 };
+    return { ...first.trial, ...unproven, answers: new Map(), logs: undefined, stubs: first.stubs };
+  const proved = await proveAnew(context, plan, explored, {
+    ...first.trial,
+    result: explored.proof,
+    stubs: first.stubs,
   });
-  return { ...second.trial, ...(second.trial.result ?? unproven), answers, logs, recorded, stubs: second.stubs };
+  const { answers, logs } = explored.collected;
+  return { ...proved, ...(proved.result ?? unproven), answers, logs };
 }
 
-/** An endpoint without `answers` is taken to answer as its port suggests. */
-export function guessesOf(
-  endpoints: readonly Endpoint[],
-  answers: ReadonlyMap<Endpoint, Answers>,
-): readonly Requests[] {
-  return requestsOf(
-    new Map([...endpoints, ...answers.keys()].map((each) => [each, answers.get(each) ?? guessedAnswers(each)])),
-  );
-}
-
-function successOf(explored: Explored | undefined): number {
-  if (explored === undefined) return -1;
-  return (
-    [...explored.answers.values()].flatMap(({ paths }) => paths).length
-    + Number(explored.recorded?.failure === undefined)
-  );
-}
-
-function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): LabScript<Explored> {
-  const { endpoints, recording, keys, hints } = plan;
-  const { lab, log, missedNames, mask } = view;
-  const recorded = recording && { ...mask(yield* tryRecording(lab, recording)), recording };
-  const probes = new Probes(endpoints);
-  const probed = [...probes.answers(yield* lab.run(...probes.steps()))];
-  const answers = new Map(probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]));
-  const logs = yield* logsOfClosed(view, plan.project, answers);
-  // A stand-in answers every path, which says nothing about the real program.
-  const standIns = view.standIns();
-  const real = new Map([...answers].filter(([{ service }]) => !standIns.includes(service)));
-  const guesses = guessesOf(endpoints, keys.images === 'real' ? real : answers);
-  const spareNames: string[] = [];
-  let [knownNames, isChanged] = [missedNames.length, false];
-  const onExchange = (exchange: Visited): void => {
-    if (isAccepted(exchange) && !isWrite(exchange)) spareNames.push(...missedNames.slice(knownNames));
-    knownNames = missedNames.length;
-    isChanged ||= isWrite(exchange);
-  };
-  const tell = (line: string): void => context.progress?.(mask(line));
-  const visits = hints
-    ? yield* visitSites({ ...plan, lab, log, hints, tell, onExchange }, webSitesOf(real, guesses))
-    : [];
-  const candidates = candidatesOf(visits, readSecrets(SECRETS_FILE));
-  const unvisited = guesses.filter(({ endpoint }) => !candidates.all.some(({ site }) => site.endpoint === endpoint));
-  const loads = unvisited.flatMap(({ endpoint, path }) => answers.get(endpoint)?.loads?.get(path) ?? []);
-  const reaches = [
-    ...loads.map((load) => log.ofWorkload(load, false, 0)),
-    ...(recorded?.load ? [log.ofWorkload(recorded.load, isWriting(recording!.workload), 0)] : []),
-  ];
-  const needs = visits.flatMap(({ browser, needs: own }) =>
-    own.map((need) => mask(`${servedBy(browser.site.endpoint)}: ${need}`)),
-  );
-  if (hints) needs.push(...mask(unusedHints(hints, visits)));
-  return {
-    answers,
-    logs,
-    recorded,
-    guesses,
-    reaches,
-    candidates,
-    needs,
-    spareNames,
-    // A lab gets its secrets at its start.
-    isChanged: isChanged || candidates.secrets.size > 0,
-  };
-}
-
-/** The endpoints that speak HTTP. Of the ways to one route of a proxy, only the best counts. */
-function webSitesOf(answers: ReadonlyMap<Endpoint, Answers>, guesses: readonly Requests[]): Map<Endpoint, Answers> {
-  const isSameRoute = (a: Endpoint, b: Endpoint): boolean =>
-    a !== b && a.site !== undefined && a.host === b.host && a.site.path === b.site?.path;
-  return new Map(
-    [...answers].filter(
-      ([endpoint, own]) =>
-        speaksHttp(own) && !own.redirectsToHttps && !guesses.some((guess) => isSameRoute(endpoint, guess.endpoint)),
-    ),
-  );
-}
-
-/** The second visit shows whether the requests can be repeated. */
-function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Omit<RecordingTrial, 'recording'>> {
-  const [result] = yield* lab.run(
-    { workload: withTrialReadBack({ ...workload, rate: '30/m', for: '4s' }) },
-    { wait: `${VISIT_SECONDS}s` },
-  );
-  const load = readLoad(result!.stdout);
-  return { load, failure: load === undefined ? result!.stderr.trim() : firstFailure(load) };
-}
-
-function* conclude(
-  { project, clients }: SurveyPlan,
-  view: TrialView,
+/** `first`: the trial that has explored. */
+async function proveAnew(
+  context: ProjectContext,
+  plan: SurveyPlan,
   explored: Explored,
-  meter: StartMeter,
-): LabScript<Findings> {
-  const { lab, log, mask, serverSecrets, standIns } = view;
-  const choice = yield* new Chooser(lab, log, explored.candidates).choose(explored.guesses);
-  const open = [...explored.answers].filter(([{ service }, { accepts }]) => accepts && !standIns().includes(service));
-  const pages = choice.requests.filter(({ path }) => path !== undefined);
-  const servers = yield* askServers(lab, project, new Map(open), {
-    clients,
-    secrets: serverSecrets,
-    visited: [...pages.map(({ endpoint }) => endpoint), ...choice.traffic.endpoints],
-  });
-  const traffic = [{ ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] }, servers];
-  const asked = traffic.flatMap(({ endpoints }) => endpoints);
-  const requests = choice.requests.filter(({ endpoint, path }) =>
-    path === undefined
-      ? !asked.some(({ service }) => service === endpoint.service)
-      : !servers.endpoints.includes(endpoint),
-  );
-  const tried = yield* tryTests(view, project);
-  yield* lab.run(...meter.steps());
-  const startTimesNs = meter.times(lab.results);
-  const tests = yield* unlessVacuous(view, project, tried);
-  return {
-    requests,
-    traffic: [...traffic, tests],
-    reaches: [...explored.reaches, ...choice.reaches, servers.reach].concat(tests.reach ?? []),
-    startTimesNs,
+  first: Proved,
+): Promise<Proved> {
+  const namesOf = (trial: Proved, missedNames: readonly string[]): string[] =>
+    plan.base ? [] : newNamesOf(plan.project, plan.endpoints, trial.stubs, { ...trial, missedNames });
+  const run = async (stubs: Stubs, withHistory: boolean, reason: string): Promise<Proved> => {
+    context.progress?.(`Starting it anew, ${reason}`);
+    const candidates = candidatesFor(explored, withHistory);
+    const ran = await start(context, plan, placeholdersFor(stubs.names), candidates, (view, meter) =>
+      prove(view, meter, plan, explored, candidates),
+    );
+    return { ...ran, stubs };
   };
+  const withNames = ({ stubs }: Proved, names: readonly string[]): Stubs => ({
+    ...stubs,
+    names: [...stubs.names, ...names].sort(),
+  });
+  const asHarmful = (trial: Proved, names: readonly string[]): Proved => ({
+    ...trial,
+    stubs: { ...trial.stubs, harmful: [...trial.stubs.harmful, ...names] },
+  });
+  const early = namesOf(first, explored.missedNames);
+  if (first.result !== undefined && early.length === 0) return first;
+  const second = await run(
+    withNames(first, early),
+    false,
+    first.result ? `with answers from ${early.join(', ')}` : 'to check that the chosen requests can be repeated',
+  );
+  if (first.result !== undefined && successOf(second) < successOf(first)) return asHarmful(first, early);
+  if (second.result?.isComplete !== true) {
+    const hasHistory = explored.reduced.proposals.some(({ draft, withHistory = draft }) => withHistory !== draft);
+    // A project that does not even start has got placeholders which it cannot bear.
+    const isWithout = early.length > 0 && first.result === undefined && (second.result === undefined || !hasHistory);
+    if (!hasHistory && !isWithout) return second;
+    const reason = isWithout ? `without answers from ${early.join(', ')}` : 'with all that was done before the write';
+    const third = await run(isWithout ? first.stubs : second.stubs, hasHistory, reason);
+    return successOf(third) > successOf(second) ? asHarmful(third, isWithout ? early : []) : second;
+  }
+  const late = namesOf(second, second.missedNames);
+  if (late.length === 0) return second;
+  const third = await run(withNames(second, late), false, `with answers from ${late.join(', ')}`);
+  return successOf(third) < successOf(second) ? asHarmful(second, late) : third;
+}
+
+const successOf = ({ result }: Proved): number => (result === undefined ? -1 : result.success);
+
+/** The first lab has no `candidates`, and real clients may come to it. */
+function start<T>(
+  context: ProjectContext,
+  plan: SurveyPlan,
+  outside: object,
+  candidates: Candidates | undefined,
+  scriptOf: (view: TrialView, meter: StartMeter) => LabScript<T>,
+): Promise<TrialRun<T>> {
+  const meter = plan.newMeter(plan.project);
+  const mayOpen = candidates === undefined && (plan.interaction ?? plan.hints) !== undefined;
+  // A page's script compares the dates in its tokens with the clock of the user's machine.
+  const now = mayOpen && plan.interaction && new Date().toISOString().replace(/\.\d+/, '');
+  const keys = plan.keys && { ...plan.keys, outside, ...(now && { began: { earliest: now } }) };
+  const base = plan.base && now ? { ...plan.base, scenario: beginningAt(plan.base.scenario, now) } : plan.base;
+  const secrets = candidates?.secrets ?? plan.recording?.guess.secrets ?? new Map<string, string>();
+  const own = { ...plan, keys, base, secrets, computed: meter.computed, mayOpen };
+  return tryProject(context, own, (view) => scriptOf(view, meter));
+}
+
+const beginningAt = (scenario: Scenario, date: string): Scenario => ({
+  ...scenario,
+  lab: { ...scenario.lab, epochSeconds: Date.parse(date) / 1000 },
+});
+
+function* explore(
+  context: ProjectContext,
+  plan: SurveyPlan,
+  view: TrialView,
+  meter: StartMeter,
+): LabScript<Explored | undefined> {
+  if (plan.prepare && !(yield* plan.prepare(view))) return undefined;
+  const { client, log, missedNames } = view;
+  const atStart = [...missedNames];
+  const spareNames: string[] = [];
+  let [knownNames, hasServerError] = [missedNames.length, false];
+  client.onExchange = (exchange) => {
+    // A page that answers all the same does not need what it has asked for.
+    if (isAccepted(exchange) && !isWrite(exchange) && client.count > 1)
+      spareNames.push(...missedNames.slice(knownNames));
+    knownNames = missedNames.length;
+    hasServerError ||= statusOf(exchange) >= 500 || statusOf(exchange) === 0;
+  };
+  const tell = (line: string): void => context.progress?.(line);
+  const collected = yield* collect(view, { ...plan, wantsRealImages: plan.keys?.images === 'real', tell });
+  const { answers, guesses, visits, traces } = collected;
+  const reduced = yield* reduceAll(client, visits, traces);
+  const hasWrite = reduced.proposals.some(({ action }) => action.kind === 'write');
+  const unvisited = guesses.filter(
+    ({ endpoint }) => !visits.some(({ site, actions }) => site.endpoint === endpoint && actions.length > 0),
+  );
+  const loads = unvisited.flatMap(({ endpoint, path }) => answers.get(endpoint)?.loads?.get(path) ?? []);
+  const isSound =
+    !hasServerError
+    && [...answers.values()].every(({ accepts, failure }) => accepts && !/^(?!HTTP 4)./.test(failure ?? ''));
+  const explored = {
+    collected,
+    reduced,
+    reaches: loads.map((load) => log.ofWorkload(load, false, 0)),
+    // The proof shows which names the chosen writes ask for.
+    missedNames: hasWrite ? atStart : missedNames.filter((name) => !spareNames.includes(name)),
+    works: hasWrite || isSound || traces.some(({ source }) => source === 'user'),
+  };
+  const candidates = candidatesFor(explored, false);
+  // A lab gets its secrets at its start.
+  if (client.hasWritten || candidates.secrets.size > 0) return explored;
+  const proof = yield* prove(view, meter, plan, explored, candidates);
+  return { ...explored, missedNames: missedNames.filter((name) => !spareNames.includes(name)), proof };
+}
+
+function candidatesFor({ collected, reduced }: Explored, withHistory: boolean): Candidates {
+  const proposals = reduced.proposals.map((each) =>
+    withHistory ? { ...each, draft: each.withHistory ?? each.draft } : each,
+  );
+  return candidatesOf(collected.visits, proposals, readSecrets(SECRETS_FILE));
 }

@@ -11,6 +11,8 @@ export class TrialLab {
   /** Its steps grow while it runs. */
   readonly scenario: Scenario;
   readonly results: StepResult[] = [];
+  /** Those of the scenario, also the ones that do not run. */
+  readonly workloadNames: readonly string[];
   private readonly steps: Step[];
   private readonly content: { readonly steps: object[] };
   private readonly files: Readonly<Record<string, string>>;
@@ -18,17 +20,18 @@ export class TrialLab {
   private awaitedFrom = 0;
   private endedAt: SimTime = 0;
 
-  /** `text` is that of `scenario`. Later steps may name the `secrets`. */
-  constructor(scenario: Scenario, text: string, secrets: ReadonlyMap<string, string>) {
+  /** `text` is that of `scenario`. Later steps may name the `secrets`. Only `ownSteps` of its steps run. */
+  constructor(scenario: Scenario, text: string, secrets: ReadonlyMap<string, string>, ownSteps = Infinity) {
     const { value, carried } = new ScenarioText(scenario.name, text);
     const { lab } = scenario;
     const privateVariables = { ...lab.privateVariables, ...Object.fromEntries(secrets) };
     const secretFiles = [...secrets].map(([name, secret]) => [SECRET_PREFIX + name, secret]);
-    this.steps = [...scenario.steps];
+    this.steps = scenario.steps.slice(0, ownSteps);
     this.scenario = { ...scenario, steps: this.steps, lab: { ...lab, privateVariables } };
     this.content = value as { steps: object[] };
     this.files = Object.fromEntries([...carried, ...secretFiles]);
     this.readCount = scenario.steps.length;
+    this.workloadNames = scenario.steps.flatMap((step) => (step.kind === 'command' ? (step.workload?.name ?? []) : []));
   }
 
   /** Runs steps as a scenario writes them. Workloads among them run beside the others. */
@@ -46,11 +49,30 @@ export class TrialLab {
     return result!;
   }
 
+  /** Lets the lab run on until the promise is settled. The lab has to be open to real clients. */
+  *wait<T>(promise: Promise<T>): LabScript<T> {
+    let settled: (() => T) | undefined;
+    promise.then(
+      (value) => (settled = () => value),
+      (error: unknown) =>
+        (settled = () => {
+          throw error;
+        }),
+    );
+    while (settled === undefined) yield [];
+    return settled();
+  }
+
   /** Takes each result of the run. `script` begins when the scenario's own steps have ended. */
   advance(script: LabScript<void>, result: StepResult): void {
+    this.results.push(result);
+    this.resume(script, result.endedAt);
+  }
+
+  /** The script goes on if all its steps have ended. */
+  resume(script: LabScript<void>, now: SimTime): void {
     const { results, steps, scenario } = this;
-    results.push(result);
-    this.endedAt = Math.max(this.endedAt, result.endedAt);
+    this.endedAt = Math.max(this.endedAt, now);
     if (results.length < steps.length) return;
     const next = script.next(results.slice(this.awaitedFrom).sort((a, b) => a.index - b.index));
     if (next.done) return;

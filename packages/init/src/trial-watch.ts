@@ -3,15 +3,13 @@
 
 import { type Census, FlowTally, ReachLog, censusOf } from '@netreel/drill';
 import { type PacketObserver, type RunObserver, watchPackets } from '@netreel/lab';
-import { idPattern } from '@netreel/project';
 import { CaveatCollector, type LabFold, liveLab, standInsOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
-import { RECORDED_WORKLOAD } from './har/recording.js';
+import { MARKER_PATTERNS } from './http/markers.js';
 import { missedNamesIn } from './outside-stubs.js';
-import { WRITE_SUFFIX } from './visitor/action.js';
 
 export class TrialWatch {
-  readonly log = new ReachLog(() => this.fold!(), [WRITE_SUFFIX, RECORDED_WORKLOAD].map(idPattern).join('|'));
+  readonly log = new ReachLog(() => this.fold!(), MARKER_PATTERNS.join('|'));
   readonly flows = new FlowTally(() => this.fold!(), this.log);
   readonly missedNames: string[] = [];
   census: (() => Census) | undefined;

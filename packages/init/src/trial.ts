@@ -3,12 +3,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Census, type Flow, ReachLog } from '@netreel/drill';
-import { type FailureKind, type Outcome, type RunObserver, runAndRecord } from '@netreel/lab';
+import { type FailureKind, type Outcome, RealClients, type RunObserver, runAndRecord } from '@netreel/lab';
 import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import { NEWEST_GENERATION, type ProjectSummary, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { ReportRedaction, sharing } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
 import type { Deployment, Scenario, StepResult } from '@netreel/world';
+import { LabClient } from './http/lab-client.js';
 import { waitCommand } from './probes.js';
 import { Clients, type Endpoint, publishKey } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
@@ -18,7 +19,8 @@ import { TrialWatch } from './trial-watch.js';
 
 export interface TrialPlan {
   readonly project: ProjectSummary;
-  readonly keys: LabKeys;
+  /** Absent with `base`. */
+  readonly keys?: LabKeys | undefined;
   /** Values of `--images`. */
   readonly imageOptions: readonly string[];
   readonly clients: Clients;
@@ -27,11 +29,17 @@ export interface TrialPlan {
   readonly memberEndpoints?: readonly Endpoint[];
   readonly secrets: ReadonlyMap<string, string>;
   readonly computed?: RunObserver['computed'];
+  /** Real clients may come. */
+  readonly mayOpen?: boolean;
+  /** A scenario that exists. The trial takes its lab, and its steps before the first workload. */
+  readonly base?: { readonly scenario: Scenario; readonly text: string } | undefined;
 }
 
 /** What a script can see of its lab. */
 export interface TrialView {
   readonly lab: TrialLab;
+  readonly client: LabClient;
+  readonly realClients: RealClients;
   readonly serverSecrets: ServerSecrets;
   readonly log: ReachLog;
   /** The names that were looked up so far, and that nothing in the lab has. */
@@ -61,18 +69,27 @@ export async function tryProject<T>(
   plan: TrialPlan,
   scriptOf: (view: TrialView) => LabScript<T>,
 ): Promise<TrialRun<T>> {
-  const { scenario, text } = readTrial(context, plan);
+  const { scenario, text } = plan.base ?? readTrial(context, plan);
   const deployment = scenario.compose!;
   const serverSecrets = new ServerSecrets(plan.project, new ReportRedaction(scenario));
-  const lab = new TrialLab(scenario, text, new Map([...plan.secrets, ...serverSecrets.all]));
+  const lab = new TrialLab(
+    withoutChecks(scenario),
+    text,
+    new Map([...plan.secrets, ...serverSecrets.all]),
+    setUpCountOf(scenario),
+  );
+  const realClients = new RealClients();
   const redaction = new ReportRedaction(lab.scenario);
   const watch = new TrialWatch(lab.scenario);
   const { log, missedNames } = watch;
   let result: T | undefined;
   const script = (function* (): LabScript<void> {
     if (lab.results.some(({ index, complaints }) => index < deployment.stepCount && complaints.length > 0)) return;
+    if (plan.base) yield* lab.run(...waitSteps(plan));
     result = yield* scriptOf({
       lab,
+      client: new LabClient(lab, plan.clients, log),
+      realClients,
       serverSecrets,
       log,
       missedNames,
@@ -81,11 +98,13 @@ export async function tryProject<T>(
       mask: (value) => redaction.mask(value),
     });
   })();
+  realClients.onRest = () => lab.resume(script, realClients.now);
   const outcome = await runAndRecord(context, lab.scenario, text, {
     notice: redaction.before(context.notice),
     began: watch.began,
     committed: watch.committed,
     ...(plan.computed && { computed: plan.computed }),
+    clients: plan.mayOpen ? realClients : undefined,
     result: (each) => lab.advance(script, each),
   });
   const { run, caveats = [] } = redaction.mask(outcome, ['name']);
@@ -93,12 +112,37 @@ export async function tryProject<T>(
   return { run, caveats, failure, result, missedNames, standIns: watch.standIns(), flows: watch.flows.all() };
 }
 
-function readTrial(
-  context: ProjectContext,
-  { keys, imageOptions, clients, endpoints, memberEndpoints = [], project: { services } }: TrialPlan,
-): { scenario: Scenario; text: string } {
+const withoutChecks = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  meanwhile: [],
+  always: [],
+  eventually: [],
+  availability: [],
+  never: [],
+  sometimes: [],
+});
+
+/** The number of steps before the first workload. */
+function setUpCountOf({ steps }: Scenario): number {
+  const first = steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
+  return first < 0 ? steps.length : first;
+}
+
+function waitSteps({ clients, endpoints }: TrialPlan): object[] {
   const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint, endpoints)));
-  const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }])];
+  return waits.length === 0 ? [] : [{ together: waits }];
+}
+
+function readTrial(context: ProjectContext, plan: TrialPlan): { scenario: Scenario; text: string } {
+  const keys = plan.keys!;
+  const {
+    imageOptions,
+    clients,
+    endpoints,
+    memberEndpoints = [],
+    project: { services },
+  } = plan;
+  const steps = [...clients.setUp(), ...waitSteps(plan)];
   mkdirSync(context.paths.home, { recursive: true });
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {

@@ -10,7 +10,7 @@ export { AssertionCheck } from './checks/assertions.js';
 export { anomalyLines, readClientHistory, readGroupRecord } from './workload.js';
 export { type AnswerPattern, type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, PLACEHOLDER,
   type RequestPlan, type RequestTemplate, type SessionPlan, type Transport, type ValuePlace, type ValueSource,
-  type VisitPlan, formEncoded, pageFields, usesPlaceholder } from '@netreel/programs';
+  type VisitPlan, formEncoded, usesPlaceholder } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './caveats.js';
 export { summariseCaveats } from './caveat-summary.js';
@@ -30,8 +30,8 @@ export type { CapturedDevice } from './capture/device-capture.js';
 export { QUIET_KINDS, RECORD_KINDS, Timeline, kindOf, tellRecord } from './timeline/timeline.js';
 export type { TimelineLine } from './timeline/timeline.js';
 export { type Question, type Turn, flawOfTurns, wordsOfTurns } from '@netreel/programs';
-export { type FormPart, type ShellWord, type StreamPlan, type StreamVisit, type Upload, compileFilter, writingRequestOf,
-  multipartBody, parseCommands } from '@netreel/programs';
+export { type FormPart, type StreamPlan, type StreamVisit, type Upload, compileFilter, writingRequestOf,
+  multipartBody } from '@netreel/programs';
 export { CommandResults, type RecordedCommand } from './command-results.js';
 export { Consequences, earliest } from './difference.js';
 export type { Parting, Reach } from './difference.js';
@@ -50,5 +50,4 @@ export { type ServiceItem, ServicePicture, balancedServices } from './map/servic
 export { MapWatch } from './map/map-watch.js';
 export type { MapChange } from './map/map-watch.js';
 export { derivedState } from './derived-state.js';
-export { CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } from '@netreel/programs';
 export type { GroupRecord, GroupWrite } from '@netreel/checkers';

@@ -94,12 +94,12 @@ test('a line of curl that is sent to the login is no write, unless it signs up',
       .end('<form method=post><input name=user><input type=password name=word></form>')
     : response.writeHead(302, { location: '/login' }).end()).listen(80)`;
   const web = { image: 'node:22', command: ['node', '-e', server], ports: ['8080:80'] };
-  const saidFor = (path: string) =>
-    project({ web }, ['--request', `curl localhost:8080${path} -b s=old -d 'note=$id'`]).said;
-  expect(saidFor('/notes')).toMatch(
+  const saidFor = (field: string) =>
+    project({ web }, ['--request', `curl localhost:8080/notes -b s=old -d '${field}=$id'`]).said;
+  expect(saidFor('note')).toMatch(
     /--login USER[^]*POST \/notes is left out, as it got a redirect to \/login[^]*tests no write/,
   );
-  expect(saidFor('/sign-up')).not.toContain('is left out');
+  expect(saidFor('password')).not.toContain('a redirect to /login');
 });
 
 test('a drill that tests nothing says so, and fails only a new scenario', () => {

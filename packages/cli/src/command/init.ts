@@ -1,19 +1,24 @@
 // netreel init: writes the scenario of a Compose project, and says what it has found.
 
+import { existsSync } from 'node:fs';
 import { describeCoverage, testsWrites, uncheckedOf } from '@netreel/drill';
 import {
   type InitResult,
+  type Interaction,
   type ServiceReport,
+  addWrite,
   adviceOf,
   initProject,
   isReady,
   serviceReports,
   initCoverageOf,
 } from '@netreel/init';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
+import { interactionOf } from './init-interaction.js';
 import { projectContext } from './project-context.js';
 import { columns } from './table.js';
 
@@ -24,6 +29,8 @@ export interface InitOptions {
   readonly trial: boolean;
   readonly hosts?: number;
   readonly swarm?: boolean;
+  readonly interactive?: boolean;
+  readonly listen?: string;
   readonly har?: string;
   readonly test?: string;
   readonly visit?: boolean;
@@ -46,7 +53,9 @@ export async function initCommand(
     envFiles: options.envFile,
     headers: options.header,
     requests: options.request,
+    interaction: interactionOf(context, options),
   };
+  if (request.interaction && existsSync(SCENARIO_FILE)) return addCommand(context, request.interaction, files, options);
   const progress = ProgressLine.withBusyPrograms(context);
   const result = await initProject(await projectContext(context), request).finally(() => progress.end());
   context.out(
@@ -56,12 +65,40 @@ export async function initCommand(
   );
 }
 
+async function addCommand(
+  context: CommandContext,
+  interaction: Interaction,
+  files: readonly string[],
+  options: InitOptions,
+): Promise<void> {
+  const { profile, envFile, hosts, swarm, test, ci } = options;
+  if (
+    files.length > 0
+    || (profile ?? envFile ?? hosts ?? swarm ?? test ?? ci) !== undefined
+    || options.images !== 'real'
+  ) {
+    throw new UserError(
+      EXIT.wrong,
+      `--interactive adds a write to ${SCENARIO_FILE}, and takes the project from there; give no other choices`,
+    );
+  }
+  const progress = ProgressLine.withBusyPrograms(context);
+  const { workloads, notes } = await addWrite(await projectContext(context), interaction).finally(() => progress.end());
+  const added = `Added ${workloads.join(' and ')} to ${SCENARIO_FILE}. Next: ${netreelLine('drill')}`;
+  context.out(
+    `\n${[marked(notes), workloads.length > 0 ? added : `No write was added. ${SCENARIO_FILE} is as it was.`].filter(Boolean).join('\n\n')}\n`,
+  );
+  if (workloads.length === 0) context.exit(EXIT.failed);
+}
+
 function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
   const coverage = inspection === undefined ? [] : initCoverageOf(inspection);
   const lack = uncheckedOf(coverage).length > 0 ? ' It reads no write back.' : ' It tests no write.';
   const gap = coverage.length === 0 || testsWrites(coverage) ? '' : lack;
   const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.${gap}`;
-  const next = `${wrote} Next: ${netreelLine('drill')}`;
+  const lacksWrite = gap !== '' && uncheckedOf(coverage).length === 0;
+  const canShow = lacksWrite && inspection!.requests.some(({ path }) => path !== undefined);
+  const next = `${wrote} Next: ${canShow ? netreelLine('init', '--interactive') : netreelLine('drill')}`;
   if (inspection === undefined) {
     return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];
   }

@@ -8,9 +8,10 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { EXIT, UserError } from '@netreel/errors';
-import { listenAddress } from '@netreel/lab';
+import { type ListenAddress, listenAddress } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
 import type { CommandContext } from '../command/context.js';
+import { browseWhenReady, clientAddressOf } from '../command/init-interaction.js';
 import { type InitOptions, initCommand } from '../command/init.js';
 import { ensureBaseImage } from './base-image.js';
 import { type ContainerPlan, type RunningContainer, withContainer } from './container.js';
@@ -46,17 +47,27 @@ async function runInside(context: CommandContext, command: Command, words: reado
   mkdirSync(home, { recursive: true, mode: 0o700 });
   const binds = bindsFor(usedPaths(context, command), engine.endpoint.address);
   const plan = { info, binds, command: loaderCommand(), image: await ensureBaseImage(engine, context.notice) };
-  const server = command.name() === 'console' ? await listen(command.opts<{ port?: number }>().port) : undefined;
+  const options = command.opts<InitOptions & { port?: number }>();
+  const isConsole = command.name() === 'console';
+  const address = isConsole ? listenAddress('--port', String(options.port ?? 0), undefined) : clientAddressOf(options);
+  const server = address && (await listen(address));
+  const port = (server?.address() as AddressInfo | undefined)?.port;
+  const closeBrowser = address && !isConsole ? browseWhenReady(context, { ...address, port: port! }) : undefined;
   // An engine on another machine may have a copy of the project at the same path.
   const marker = `mounted-${randomUUID()}`;
   try {
-    const job = jobOf(server === undefined ? words : withPortOf(server, words), home, binds);
+    const job = jobOf(
+      port === undefined ? words : withOption(words, `${isConsole ? '--port' : '--listen'}=${port}`),
+      home,
+      binds,
+    );
     writeFileSync(join(home, marker), '');
     const session = new Session(context, { ...job, samples: { ...job.samples, [home]: [marker] } });
     server?.on('connection', (socket) => session.forward(socket));
     return await runSession(context, engine, plan, session);
   } finally {
     server?.close();
+    await closeBrowser?.();
     rmSync(join(home, marker), { force: true });
   }
 }
@@ -115,8 +126,7 @@ async function statusOf(
   return status;
 }
 
-async function listen(wanted = 0): Promise<Server> {
-  const { host, port } = listenAddress('--port', String(wanted), undefined);
+async function listen({ host, port }: ListenAddress): Promise<Server> {
   const server = createServer({ allowHalfOpen: true, noDelay: true }).listen(port, host);
   await once(server, 'listening').catch(({ code, message }: NodeJS.ErrnoException) => {
     const isTaken = code === 'EADDRINUSE';
@@ -125,8 +135,8 @@ async function listen(wanted = 0): Promise<Server> {
   return server;
 }
 
-/** The console takes the same port in the container, so the address that it prints holds here. */
-function withPortOf(server: Server, words: readonly string[]): string[] {
+/** The command takes the same port in the container, so the address that it prints holds here. */
+function withOption(words: readonly string[], option: string): string[] {
   const end = words.includes('--') ? words.indexOf('--') : words.length;
-  return [...words.slice(0, end), `--port=${(server.address() as AddressInfo).port}`, ...words.slice(end)];
+  return [...words.slice(0, end), option, ...words.slice(end)];
 }

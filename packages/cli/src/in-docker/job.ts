@@ -27,6 +27,7 @@ export function jobOf(words: readonly string[], home: string, binds: readonly Bi
       NETREEL_HOME: home,
       NETREEL_IN_DOCKER: 'off',
       NETREEL_STANDBY: 'off',
+      NETREEL_BROWSER: 'none',
       NETREEL_IMAGE_PINS: undefined,
       NETREEL_OUTER_CALL: words.includes('--in-docker') ? netreelLine('--in-docker') : netreelLine(),
       NETREEL_OUTER_OWNER: projectOwner(),

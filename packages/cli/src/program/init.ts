@@ -23,6 +23,16 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--hosts <number>', 'spread the services over so many hosts (default: 1, or what a stack needs)', seed)
     .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
     .option('--no-swarm', 'run the files as a Compose project')
+    .addOption(
+      new Option(
+        '--interactive',
+        'open the project in a browser, and learn a write that you show; adds it to an existing netreel.yaml',
+      ).conflicts(['har', 'trial', 'visit', 'openapi', 'request', 'login', 'header', 'update']),
+    )
+    .option(
+      '--listen <address>',
+      'with --interactive, the [ADDRESS:]PORT for your clients (default: a free port of 127.0.0.1)',
+    )
     .option('--har <file>', "repeat the requests that a browser's network tab has saved")
     .option('--test <service>', "run this Compose service's tests during and after each fault")
     .option('--openapi <file>', "the API's description, if the application serves none")

@@ -24,7 +24,7 @@ export interface CoveredService {
   readonly peers: readonly string[];
 }
 
-const HOW = 'by init --request, --openapi or --har';
+const HOW = 'by init --interactive (or --request)';
 const HOW_TO_READ =
   'put $id into a value of the write, and name a request that returns it under read-back.requests of that workload';
 

@@ -4,7 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { mediaTypeOf } from '@netreel/scenario';
-import { type FormPart, formEncoded, multipartBody } from '@netreel/views';
+import { type FormPart, formEncoded, multipartBody } from '@netreel/programs';
 import { type CurlOption, valuesOf } from './options.js';
 import { refuse } from './words.js';
 

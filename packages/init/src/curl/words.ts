@@ -2,7 +2,7 @@
 
 import { homedir } from 'node:os';
 import { EXIT, UserError } from '@netreel/errors';
-import { type ShellWord, parseCommands } from '@netreel/views';
+import { type ShellWord, parseCommands } from '@netreel/programs';
 
 export interface PastedCommand {
   readonly words: readonly string[];

@@ -74,7 +74,7 @@ function spread(usual: SurveyPlan, groups: readonly FoundGroup[]): ProjectSummar
   // Wishes for all services part those that only bind one folder. Fewer let a sidecar follow.
   for (const entries of [[...wishes], [...wishes].filter(([name]) => isMember(name))]) {
     try {
-      const scenario = { compose: keys.settings };
+      const scenario = { compose: keys!.settings };
       return summariseProject(scenario, '.', process.env, hostCount, Object.fromEntries(entries));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;

@@ -2,7 +2,7 @@
 
 import { unescape as decoded } from 'node:querystring';
 import { headerOf } from '@netreel/scenario';
-import { pageFields } from '@netreel/views';
+import { pageFields } from '@netreel/programs';
 import { DRAFT_PAGES } from './conventions.js';
 import { type Exchange, isWrite, textOf } from './select.js';
 import { isIdName, isOpaque, isToken, pairsOf } from './values.js';

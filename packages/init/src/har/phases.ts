@@ -1,26 +1,18 @@
-// Divides a recording into what happens once, what begins a session, and what is repeated.
+// Guesses from its words what a recording does once, what begins a session, and what is repeated. With a lab, the
+// reducer finds that out by experiment instead.
 
-import { type Exchange, isWrite } from './select.js';
-import { slotsOf } from './template.js';
-import { innerSlots, isPassword } from './values.js';
-
-export const PHASES = ['setup', 'login', 'requests'] as const;
-export type Phases<T> = Readonly<Record<(typeof PHASES)[number], readonly T[]>>;
+import { passwordsOf } from './password-fields.js';
+import type { Exchange } from './select.js';
 
 const SIGN_UP = /regist|sign.?up|install|setup|\/(?:users|accounts)\/?$/i;
 const LOGOUT = /\b(?:log|sign)[-_]?(?:out|off)\b/i;
 
 const targetOf = ({ request: { url } }: Exchange): string => url.pathname + url.search;
 
-function passwordCount(exchange: Exchange): number {
-  const slots = isWrite(exchange) ? slotsOf(exchange.request) : [];
-  return slots.filter((slot) => slot.part !== 'header' && [slot, ...innerSlots(slot)].some(isPassword)).length;
-}
-
 /** Leaves out mistyped logins, and all from the logout on. */
-export function phasesOf(all: readonly Exchange[]): Phases<Exchange> {
-  const isSignUp = (each: Exchange): boolean => passwordCount(each) > (SIGN_UP.test(each.request.url.pathname) ? 0 : 1);
-  const isLogin = (each: Exchange): boolean => passwordCount(each) > 0 && !isSignUp(each);
+export function phasesOf(all: readonly Exchange[]): Record<'setup' | 'login' | 'requests', Exchange[]> {
+  const isSignUp = (each: Exchange): boolean => passwordsOf(each) > (SIGN_UP.test(each.request.url.pathname) ? 0 : 1);
+  const isLogin = (each: Exchange): boolean => passwordsOf(each) > 0 && !isSignUp(each);
   const first = all.findIndex(isLogin);
   const setupEnd =
     all

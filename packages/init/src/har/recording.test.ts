@@ -1,6 +1,6 @@
 import { ScenarioData, readHar, scenarioOf } from '@netreel/scenario';
 import type { Endpoint } from '../requests.js';
-import { type Recording, recordingOf } from './recording.js';
+import { recordingOf } from './recording.js';
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -35,8 +35,9 @@ function entry(line: string, { sent = {}, body, status = 200, got = {}, text }: 
 }
 
 /** Throws unless a scenario takes the workload. */
-function recorded(...entries: object[]): Recording {
-  const recording = recordingOf('a.har', readHar(JSON.stringify({ log: { entries } }), 'a.har'), ENDPOINTS, new Map());
+function recorded(...entries: object[]) {
+  const { guess } = recordingOf('a.har', readHar(JSON.stringify({ log: { entries } }), 'a.har'), ENDPOINTS, new Map());
+  const recording = { ...guess, workload: guess.workloads[0]! };
   scenarioOf(
     new ScenarioData(
       { name: 'a', hosts: 2, steps: [{ workload: { ...recording.workload, for: '1s' } }] },
@@ -208,12 +209,11 @@ test.each<[Parts, object]>([
 
 test('puts $id in place of the typed text that comes back, and of no choice or address', () => {
   const body = 'state=Not+done+yet&mail=ann%40example.com&tag=home&title=Milk';
-  const { workload, unmarked } = recorded(
+  const { workload } = recorded(
     entry('GET /', { text: '<option>Not done yet</option>' }),
     entry('POST /notes', { sent: FORM, body }),
     entry('GET /notes?q=Milk', { text: 'Milk: Not done yet, ann@example.com' }),
   );
   const form = { state: 'Not done yet', mail: 'ann@example.com', tag: 'home' };
   expect(workload['requests']).toMatchObject([{}, { form: { ...form, title: '$id' } }, { http: 'GET /notes?q=$id' }]);
-  expect(unmarked!().workload['requests']).toMatchObject([{}, { form: { title: 'Milk' } }, {}]);
 });

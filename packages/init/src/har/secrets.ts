@@ -17,24 +17,32 @@ const SYNTAX = /^(?:[a-z]+(?: |%20))?(?:[a-z_]+=)?\W{0,3}$|^\.[a-z]{2,4}$/i;
 /** A part of a value that gives way to a placeholder. */
 export interface Substitution {
   readonly value: string;
-  placeholder(): Piece;
+  placeholder(): Piece | Piece[];
 }
 
 const isSecret = (slot: Slot): boolean => isPassword(slot) || isToken(slot);
 
-export const nameWordsOf = ({ part, name }: Slot): string => (part !== 'path' && wordsOf(name)) || 'token';
-const recordedWords = (slot: Slot): string => `har ${isPassword(slot) ? 'password' : nameWordsOf(slot)}`;
+/** The password of the accounts that `init` makes itself, and the name of its secret. */
+export const MADE_UP_PASSWORD = 'Made-up-in-Lab-7!';
+export const MADE_UP_SECRET = 'VISITOR_NEW_PASSWORD';
+
+function secretNameOf(prefix: string, slot: Slot): string {
+  if (slot.value === MADE_UP_PASSWORD) return MADE_UP_SECRET;
+  const isPlain = isPassword(slot) && prefix !== 'visitor';
+  const words = isPlain ? 'password' : (slot.part !== 'path' && wordsOf(slot.name)) || 'token';
+  return `${prefix} ${words}`.toUpperCase().replaceAll(' ', '_');
+}
 
 export class Secrets {
   /** The values that the requests need, by the names of their placeholders. */
   readonly used = new Map<string, string>();
   private readonly sought: readonly Slot[];
 
-  /** `stored`: the secrets of other scenarios, whose names are taken. `wordsFor` names a secret. */
+  /** `stored`: the secrets of other scenarios, whose names are taken. The names of its own begin with `prefix`. */
   constructor(
     exchanges: readonly Exchange[],
     private readonly stored: ReadonlyMap<string, string>,
-    private readonly wordsFor = recordedWords,
+    private readonly prefix = 'visitor',
   ) {
     const cookies = exchanges
       .flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
@@ -63,7 +71,7 @@ export class Secrets {
 
   private placeholderOf(slot: Slot): Piece {
     const known = [...this.used].find(([, value]) => value === slot.value)?.[0];
-    const stem = this.wordsFor(slot).toUpperCase().replaceAll(' ', '_');
+    const stem = secretNameOf(this.prefix, slot);
     const placeholder =
       known ?? freeName(stem, (name) => this.used.has(name) || (this.stored.get(name) ?? slot.value) !== slot.value);
     this.used.set(placeholder, slot.value);
@@ -72,11 +80,11 @@ export class Secrets {
 }
 
 /** A longer part wins, and of equal ones the first. */
-function substituted(text: string, parts: readonly Substitution[]): Piece[] {
+export function substituted(text: string, parts: readonly Substitution[]): Piece[] {
   let pieces: Piece[] = [text];
   for (const part of [...parts].sort((a, b) => b.value.length - a.value.length)) {
     const split = (whole: string): Piece[] =>
-      whole.split(part.value).flatMap((rest, index) => (index === 0 ? rest : [part.placeholder(), rest]));
+      whole.split(part.value).flatMap((rest, index) => (index === 0 ? rest : [part.placeholder(), rest].flat()));
     pieces = pieces.flatMap((piece) => (typeof piece === 'string' ? split(piece) : piece));
   }
   return pieces.filter((piece) => piece !== '');

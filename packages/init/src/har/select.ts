@@ -1,5 +1,7 @@
 // Which entries of a HAR file are worth sending again.
 
+import { textOf as escapedText } from '@netreel/engine';
+import { isSafe } from '@netreel/programs';
 import { type HarEntry, type HarRequest, type HarResponse, headerOf } from '@netreel/scenario';
 import { BODY_LENGTH_MAX, partsOf } from './uploads.js';
 
@@ -28,7 +30,11 @@ const BACKGROUND_PATHS = /\/(?:socket\.io|sockjs[\w-]*|__webpack_hmr|\.well-know
 
 export const textOf = ({ response }: HarEntry): string => response?.body?.text?.slice(0, ANSWER_LENGTH_MAX) ?? '';
 
-export const isWrite = ({ request }: HarEntry): boolean => !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
+/** A byte that is no UTF-8 becomes a lone surrogate. */
+export const sentTextOf = ({ body }: HarRequest): string => body?.text ?? escapedText(body?.bytes ?? new Uint8Array());
+
+export const isWrite = ({ request }: HarEntry): boolean =>
+  !isSafe({ method: request.method, body: sentTextOf(request) });
 
 /** Only Chrome writes the resource type, and browsers send Sec-Fetch-Dest only to secure origins. */
 const kindOf = ({ resourceType, request }: HarEntry): string =>
@@ -63,5 +69,5 @@ export function omissionOf(entry: HarEntry): string | undefined {
   const isLost = !body?.text && (Boolean(body?.bytes.length) || Number(headerOf(request, 'content-length')) > 0);
   const text = body?.text ?? '';
   const isUnusable = isLost || text.length > BODY_LENGTH_MAX || /; filename="[^"]|\0/.test(text);
-  return isUnusable ? 'with a body that is missing, cut off, binary or over 64 kB' : undefined;
+  return isUnusable ? 'with a body that is missing, cut off or over 64 kB' : undefined;
 }

@@ -19,23 +19,26 @@ export function sitesOf(exchanges: readonly Exchange[], endpoints: readonly Endp
   const urls = [...new Set(exchanges.map(({ request }) => request.url.origin))]
     .map((origin) => new URL(origin))
     .filter(({ hostname }) => /^\w[\w.-]*$/.test(hostname));
-  const known = urls.filter((url) =>
-    web.some(
-      (endpoint) => hasName(endpoint, url) || (LOCAL.test(url.hostname) && endpoint.publishedPort === portOf(url)),
-    ),
-  );
+  const known = urls.filter((url) => web.some((endpoint) => serves(endpoint, url)));
   const main = known.length > 0 ? undefined : mostVisited(exchanges).replace(/^www\./, '');
   const own = main === undefined ? known : urls.filter(({ hostname }) => `.${hostname}`.endsWith(`.${main}`));
   return new Map(
     own.flatMap((recorded) => {
       const endpoint = bestEndpoint(web, recorded);
-      if (endpoint === undefined) return [];
-      const url = new URL(recorded);
-      // The port that the browser used speaks the browser's protocol.
-      if (endpoint.publishedPort !== portOf(url)) url.protocol = endpoint.isTls ? 'https:' : 'http:';
-      return [[recorded.origin, { url, endpoint }]];
+      return endpoint === undefined ? [] : [[recorded.origin, siteAt(recorded, endpoint)]];
     }),
   );
+}
+
+/** Whether a URL has the endpoint's host name, or its port on the user's machine. */
+export const serves = (endpoint: Endpoint, url: URL): boolean =>
+  hasName(endpoint, url) || (LOCAL.test(url.hostname) && endpoint.publishedPort === portOf(url));
+
+export function siteAt({ origin }: URL, endpoint: Endpoint): Site {
+  const url = new URL(origin);
+  // The port that the browser used speaks the browser's protocol.
+  if (endpoint.publishedPort !== portOf(url)) url.protocol = endpoint.isTls ? 'https:' : 'http:';
+  return { url, endpoint };
 }
 
 export const bestEndpoint = (endpoints: readonly Endpoint[], url: URL): Endpoint | undefined =>

@@ -3,7 +3,7 @@
 import { headerOf } from '@netreel/scenario';
 import { HEADER_TOKENS } from './conventions.js';
 import { type Place, isFieldName, offersOf } from './offers.js';
-import { type Exchange, isPage, isWrite, textOf } from './select.js';
+import { type Exchange, isPage, isWrite, sentTextOf, textOf } from './select.js';
 import { type Slot, isFormToken, isIdName, isOpaque, isToken, pairsOf, wordsOf } from './values.js';
 
 export interface Source extends Place {
@@ -23,20 +23,31 @@ export class Sources {
   /** The answers that have a word with this ending. It spares a search of all texts for each value. */
   private readonly byEnding: ReadonlyMap<string | undefined, Set<Exchange>>;
 
-  /** Only the `wanted` values can be found, since answers may hold millions. */
-  constructor(private readonly wanted: ReadonlySet<string>) {
+  /** Only the `wanted` values can be found, since answers may hold millions. `isComplete`: no response is missing. */
+  constructor(
+    private readonly wanted: ReadonlySet<string>,
+    private readonly isComplete: boolean,
+  ) {
     this.byEnding = new Map([...wanted].flatMap(endingsOf).map((ending) => [ending, new Set()]));
   }
 
   /** `later`: the requests that follow it. */
   add(exchange: Exchange, later: readonly Exchange[]): void {
+    const isSame = ({ response }: Exchange): boolean => response === exchange.response;
+    // A page that is asked for in two phases is a source only in the later one.
+    for (const [value, sources] of this.earlier.some(isSame) ? this.offers : []) {
+      this.offers.set(
+        value,
+        sources.filter((each) => !isSame(each.exchange)),
+      );
+    }
     this.earlier.push(exchange);
     for (const { value, ...place } of offersOf(exchange, this.wanted, later)) {
       if (!this.offers.has(value)) this.offers.set(value, []);
       this.offers.get(value)!.push({ ...place, exchange });
     }
     for (const ending of endingsOf(textOf(exchange))) this.byEnding.get(ending)?.add(exchange);
-    if (isWrite(exchange) && ACCESS_TOKEN.test(textOf(exchange))) {
+    if (!this.isComplete && isWrite(exchange) && ACCESS_TOKEN.test(textOf(exchange))) {
       this.accessToken = { exchange, name: 'token', place: String(ACCESS_TOKEN) };
     }
   }
@@ -44,8 +55,28 @@ export class Sources {
   find(slot: Slot, user: Exchange): Source | undefined {
     const maker = this.earlier.find((each) => namesNewItem(slot, each));
     if (maker !== undefined) return { exchange: maker, name: 'item', place: maker.newItem!.place };
-    if (!isToken(slot) && !isOpaque(slot.value)) return idSource(slot, this.offers.get(slot.value) ?? []);
-    return this.recorded(slot) ?? this.presumed(slot, user);
+    const offers = this.offers.get(slot.value) ?? [];
+    if (slot.part === 'header' && slot.name === 'if-match') return offers.at(-1);
+    if (!isToken(slot) && !isOpaque(slot.value)) return idSource(slot, offers);
+    return this.recorded(slot) ?? (this.isComplete ? undefined : this.presumed(slot, user));
+  }
+
+  /**
+   * The response that may have given a plain value, such as a version number or a name that the server chose. Such a
+   * value can be equal by chance, so only an experiment tells.
+   */
+  possible({ part, name, value }: Slot): Source | undefined {
+    const offers = value === '' ? [] : [...(this.offers.get(value) ?? [])].reverse();
+    const words = wordsOf(name).split(' ');
+    const isMadeByServer = ({ exchange }: Source): boolean =>
+      isWrite(exchange) && !`${exchange.request.url.href} ${sentTextOf(exchange.request)}`.includes(value);
+    const named = /\d/.test(value) && part !== 'path' ? offers : [];
+    return (
+      named.find((each) => wordsOf(each.name) === words.join(' '))
+      ?? named.find((each) => words.some((word) => wordsOf(each.name).split(' ').includes(word)))
+      ?? offers.find((each) => isMadeByServer(each) && (value.length > 1 || part === 'path'))
+      ?? (part === 'header' || value.length > 3 ? offers.find(() => /\d/.test(value)) : undefined)
+    );
   }
 
   /** The answer in which the recording shows a token. */

@@ -2,9 +2,9 @@
 
 import { unescape as decoded } from 'node:querystring';
 import { type HarRequest, type WrittenFile, headerOf, mediaTypeOf } from '@netreel/scenario';
-import { formEncoded } from '@netreel/views';
+import { formEncoded } from '@netreel/programs';
 import type { RecordedRequest } from './select.js';
-import { type SentPart, partsOf } from './uploads.js';
+import { type SentPart, isMessage, partsOf } from './uploads.js';
 import { type Slot, isPassword } from './values.js';
 
 /** A text, or the name of a placeholder. */
@@ -117,12 +117,15 @@ function contentOf(request: RecordedRequest, replace: Replace): Template['conten
 
 function uploadsOf(parts: readonly SentPart[], request: RecordedRequest, replace: Replace): Template['content'] {
   const filled = (name: string, value: string): string => written(replace({ part: 'form', name, value }), value);
-  const fileOf = ({ field = '', name, type, content, substitute }: SentPart): WrittenFile => {
+  const fileOf = (part: SentPart): WrittenFile => {
+    const { field = '', name, type, content, substitute } = part;
     const head = {
       ...(name !== undefined && { name: filled('filename', name) }),
       ...(type !== undefined && type !== (name && mediaTypeOf(name)) && { type }),
     };
-    if (typeof content !== 'string') return { ...head, base64: content.toString('base64') };
+    if (typeof content !== 'string') {
+      return { ...head, base64: isMessage(part) ? base64Text(content, replace) : content.toString('base64') };
+    }
     if (substitute !== undefined) return { ...head, text: content };
     if (content.includes('PRIVATE KEY')) return { ...head, text: filled('private key', content) };
     const isTyped = type?.includes('json') && isJson(content);
@@ -136,6 +139,21 @@ function uploadsOf(parts: readonly SentPart[], request: RecordedRequest, replace
   // A mapping holds no name twice, and moves numbers to its front.
   const names = new Set(pairs.map(([name]) => name).filter((name) => KEY.test(name) && /\D/.test(name)));
   return { multipart: names.size < pairs.length ? pairs : Object.fromEntries(pairs) };
+}
+
+/** Each run of printable bytes counts as a value. The pieces around a placeholder are encoded one by one. */
+function base64Text(bytes: Buffer, replace: Replace): string {
+  const pieces = bytes
+    .toString('latin1')
+    .split(/([ -~]{4,})/)
+    .flatMap((value, index) => (index % 2 === 0 ? value : replace({ part: 'path', name: '', value })));
+  const encoded = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
+  let [result, pending] = ['', ''];
+  for (const piece of pieces) {
+    if (typeof piece === 'string') pending += piece;
+    else [result, pending] = [`${result}${encoded(pending)}\${${piece.placeholder}}`, ''];
+  }
+  return result + encoded(pending);
 }
 
 function isJson(text: string): boolean {
@@ -161,8 +179,10 @@ function jsonText(text: string, { passwordFields }: RecordedRequest, replace: Re
     if (token === '{') keys.push('');
     else if (token === '}') keys.pop();
     else if (quoted === undefined) return written(replace(slotOf(token)), token);
-    else if (colon !== undefined) keys[keys.length - 1] = JSON.parse(quoted) as string;
-    else {
+    else if (colon !== undefined) {
+      const value = (keys[keys.length - 1] = JSON.parse(quoted) as string);
+      return `"${written(replace({ part: 'key', name: '', value }), quoted.slice(1, -1), encode)}"${colon}`;
+    } else {
       const slot = slotOf(JSON.parse(quoted) as string);
       label = /^\w{1,20}$/.test(slot.value) ? slot.value : '';
       return `"${written(replace(slot), quoted.slice(1, -1), encode)}"`;
@@ -186,7 +206,7 @@ function replaced(text: string, pattern: RegExp, write: (match: RegExpExecArray)
 export function slotsOf(request: RecordedRequest): Slot[] {
   const slots: Slot[] = [];
   templateOf(request, (slot) => {
-    slots.push(slot);
+    if (slot.part !== 'key') slots.push(slot);
     return [slot.value];
   });
   return slots;

@@ -17,15 +17,17 @@ export interface SentPart {
 }
 
 export const BODY_LENGTH_MAX = 65_536;
-/** Other binary bodies, such as those of gRPC, may hold passwords. */
 const FILE_TYPE = /^(?:image|audio|video)\/|\/(?:pdf|g?zip|csv|octet-stream)\b|(?:office|open)document/i;
 
-/** Undefined unless its body is a file, or a multipart form with all its fields. */
+/** Undefined unless its body is a file or binary, or a multipart form with all its fields. */
 export function partsOf(request: HarRequest): readonly SentPart[] | undefined {
   const type = headerOf(request, 'content-type') ?? request.body?.mimeType ?? '';
   const isForm = /^multipart\/form-data/i.test(type);
-  if (!isForm && !FILE_TYPE.test(type)) return undefined;
   const { bytes, isIntact } = sentBytes(request);
+  if (!isForm && !FILE_TYPE.test(type)) {
+    const isWhole = isIntact && bytes.length <= BODY_LENGTH_MAX;
+    return isWhole && typeof contentOf(bytes) !== 'string' ? [{ type: type || undefined, content: bytes }] : undefined;
+  }
   if (!isForm) {
     const hasBody = bytes.length > 0 || (!isIntact && ['POST', 'PUT'].includes(request.method));
     return hasBody ? [fileOf({ type, content: contentOf(bytes) }, isIntact)] : undefined;
@@ -54,10 +56,14 @@ export function uploadNotes(file: string, entries: readonly HarEntry[]): string[
   ];
 }
 
+/** A message, as in protobuf, may hold values that change. A picture or a document does not. */
+export const isMessage = ({ field, type = '' }: SentPart): boolean =>
+  field === undefined && (!FILE_TYPE.test(type) || type.includes('octet-stream'));
+
 /** A browser saves a body as UTF-8 or as Latin-1, and its length tells which. */
 function sentBytes(request: HarRequest): { bytes: Buffer; isIntact: boolean } {
   const { bytes, text } = request.body ?? { bytes: new Uint8Array(), text: '' };
-  const length = Number(headerOf(request, 'content-length'));
+  const length = Number(headerOf(request, 'content-length') ?? (/\p{Cs}/u.test(text ?? '') ? bytes.length : NaN));
   if (text?.length === length && !/[\u0100-\uffff]/.test(text)) {
     return { bytes: Buffer.from(text, 'latin1'), isIntact: true };
   }

@@ -5,9 +5,9 @@ import { namesCredential, namesPassword, wordsOf } from '@netreel/scenario';
 
 export { wordsOf };
 
-/** A value in a request. */
+/** A value in a request, or a key of its JSON. */
 export interface Slot {
-  readonly part: 'path' | 'query' | 'header' | 'form' | 'json';
+  readonly part: 'path' | 'query' | 'header' | 'form' | 'json' | 'key';
   /** In a path, the segment before. */
   readonly name: string;
   readonly value: string;
@@ -16,11 +16,12 @@ export interface Slot {
 }
 
 const FORM_TOKEN = /[cx]srf|nonce|authenticity|verification token|viewstate|eventvalidation|^token$/;
-const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+export const UUIDS = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+export const UUID = new RegExp(`^${UUIDS.source}$`, 'i');
 /** A name and its value within a text, as in GraphQL, XML, JSON or a URL. */
 const INNER_PAIR = /\b([\w-]{1,40})(?=\\?["']?\s?[:=]\s?\\?(?:"([^"]+)"|'([^']+)')|>([^<]+)<|=([^\s&;"']+))/g;
 /** Base64 or a JWT, and a single word. Shorter ones may be equal by chance. */
-const LONG_WORDS = [/[\w+/.~-]{16,}=*/g, /[\w-]{16,}/g];
+const LONG_WORDS = [/[\w+/.~-]{16,}=*/g, /[\w-]{16,}/g, UUIDS];
 
 /** A checkbox such as `show_password` holds no secret. */
 const isNamed = ({ part, name, value }: Slot, names: (name: string) => boolean): boolean =>

@@ -1,7 +1,7 @@
 // Makes a request for an operation of an API, with values that fit its schemas.
 
 import { wordsOf } from '../har/values.js';
-import type { Outgoing } from './browser.js';
+import type { Outgoing } from '../http/lab-client.js';
 import type { Filler } from './field-values.js';
 import type { FileFiller } from './file-values.js';
 import { type Part, encodeForm, isMultipart } from './form.js';

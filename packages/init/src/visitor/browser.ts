@@ -1,66 +1,29 @@
-// The visitor's HTTP client for one site. Its requests are commands in the lab, so none can leave
-// that.
+// The visitor's session at one site: its cookies, and the redirects that it follows.
 
 import { unescape } from 'node:querystring';
-import { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from '@netreel/drill';
-import { bytesOf } from '@netreel/engine';
-import { shellWord } from '@netreel/lab';
-import type { HarBody, HarResponse } from '@netreel/scenario';
-import { SECOND } from '@netreel/sim';
-import { CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } from '@netreel/views';
-import type { StepResult } from '@netreel/world';
+import { CookieJar } from '@netreel/programs';
 import { HEADER_TOKENS } from '../har/conventions.js';
-import { parseJson } from '../har/offers.js';
-import { type Exchange, isWrite, redirectOf, textOf } from '../har/select.js';
-import { type Site, viaOf } from '../har/sites.js';
-import { Clients } from '../requests.js';
-import { type LabScript, TrialLab } from '../trial-lab.js';
-import { WRITE_SUFFIX } from './action.js';
-
-/** An exchange without an answer has the status 0. */
-export interface Visited extends Exchange {
-  readonly reach: Reach;
-}
-
-export interface Outgoing {
-  readonly url: URL;
-  readonly method?: string;
-  /** By their names in lower case. */
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: string | undefined;
-}
-
-export interface Surroundings {
-  readonly lab: TrialLab;
-  readonly clients: Clients;
-  readonly log: ReachLog;
-  /** Hears of each exchange. */
-  readonly onExchange: (exchange: Visited) => void;
-}
+import { isWrite, redirectOf } from '../har/select.js';
+import type { Site } from '../har/sites.js';
+import { WRITE_SUFFIX } from '../http/markers.js';
+import type { LabClient, Outgoing, Visited } from '../http/lab-client.js';
+import { statusOf } from '../http/status.js';
+import type { LabScript } from '../trial-lab.js';
 
 /** The requests that the visitor may send to one site. */
 export const REQUESTS_MAX = 200;
 const REDIRECTS_MAX = 6;
-const TIMEOUT_NS = { read: 5 * SECOND, write: 25 * SECOND } as const;
-
-export const statusOf = ({ response }: Exchange): number => response.status;
-export const isSuccess = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 300;
-export const isAccepted = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 400;
-export const isDenied = (exchange: Exchange): boolean => [401, 403].includes(statusOf(exchange));
-
-/** Such as `the status 500`. */
-export const describeAnswer = (exchange: Exchange): string =>
-  statusOf(exchange) === 0 ? `no answer (${textOf(exchange).trim()})` : `the status ${statusOf(exchange)}`;
 
 export class Browser {
   /** Sent with every request, such as `authorization`. */
   headers: Readonly<Record<string, string>> = {};
   cookies = new CookieJar();
-  private now: ExchangeRecord['now'] | undefined;
+  /** The exchanges since the cookies were last forgotten. */
+  session: Visited[] = [];
   private count = 0;
 
   constructor(
-    private readonly surroundings: Surroundings,
+    private readonly client: LabClient,
     readonly site: Site,
   ) {}
 
@@ -70,6 +33,7 @@ export class Browser {
 
   forgetCookies(): void {
     this.cookies = new CookieJar();
+    this.session = [];
   }
 
   /** A new text that looks like a workload's `$id`. */
@@ -99,53 +63,20 @@ export class Browser {
     return chain;
   }
 
-  *send({ url, method = 'GET', body, ...outgoing }: Outgoing): LabScript<Visited> {
-    const { lab, clients, log, onExchange } = this.surroundings;
-    const address = parseAddress(url.href)!;
-    const cookie = this.now && this.cookies.fieldFor(address, this.now);
-    const writes = method !== 'GET';
+  *send({ method = 'GET', ...outgoing }: Outgoing): LabScript<Visited> {
     const headers = {
       ...this.headers,
-      ...(cookie && { cookie }),
-      ...(writes && this.scriptTokens(outgoing.headers)),
+      ...(method !== 'GET' && this.scriptTokens(outgoing.headers)),
       ...outgoing.headers,
     };
-    const plan: ExchangePlan = {
-      method,
-      url: url.href,
-      headers,
-      body,
-      via: viaOf([this.site]) as string[],
-      timeoutNs: writes ? TIMEOUT_NS.write : TIMEOUT_NS.read,
-      lingerNs: writes ? WRITE_LINGER_NS : READ_LINGER_NS,
-    };
-    const line = `load --exchange ${shellWord(JSON.stringify(plan))}`;
-    const [host, command] = Object.entries(clients.step(this.site.endpoint, line))[0]!;
-    const record = recordOf(yield* lab.command(host, command));
-    const response = responseOf(record);
-    this.now = record.now ?? this.now;
-    for (const { name, value } of response.headers) {
-      if (name === 'set-cookie') this.cookies.store(value, address, this.now!);
-    }
-    const request = {
-      method,
-      url,
-      headers: Object.entries(headers).map(([name, value]) => ({ name, value })),
-      body: body === undefined ? undefined : bodyOf(body),
-    };
-    const exchange = {
-      number: ++this.count,
-      resourceType: undefined,
-      request,
-      response,
-      reach: log.ofRequest({ ...record, isWrite: writes }),
-    };
-    onExchange(exchange);
+    const exchange = yield* this.client.send(this.site, { ...outgoing, method, headers }, this.cookies);
+    this.count++;
+    this.session.push(exchange);
     return exchange;
   }
 
-  *pause(seconds: number): LabScript<void> {
-    yield* this.surroundings.lab.command('router', `sleep ${seconds}`);
+  pause(seconds: number): LabScript<void> {
+    return this.client.pause(seconds);
   }
 
   /** Scripts that send JSON copy a token from a cookie into a header. */
@@ -162,28 +93,3 @@ export class Browser {
 
 const acceptOf = ({ headers }: Outgoing): Record<string, string> =>
   headers?.['accept'] ? { accept: headers['accept'] } : {};
-
-const bodyOf = (text: string): HarBody => ({ mimeType: '', text, bytes: bytesOf(text) });
-
-/** The command itself fails if a client container has ended. */
-function recordOf({ stdout, stderr, endedAt }: StepResult): Omit<ExchangeRecord, 'now'> & Partial<ExchangeRecord> {
-  return (
-    (parseJson(stdout) as ExchangeRecord | undefined) ?? {
-      sentAt: endedAt,
-      endedAt,
-      status: 0,
-      lines: [],
-      text: stderr,
-    }
-  );
-}
-
-function responseOf({ status, lines, text }: Omit<ExchangeRecord, 'now'>): HarResponse {
-  const headers = lines.flatMap((line) => {
-    const [, name, value] = /^([\w-]+):(.*)$/.exec(line) ?? [];
-    return name === undefined ? [] : [{ name: name.toLowerCase(), value: value!.trim() }];
-  });
-  const type =
-    headers.find(({ name }) => name === 'content-type')?.value ?? (text.trimStart().startsWith('<') ? 'text/html' : '');
-  return { status, headers, mediaType: type.split(';')[0]!.trim().toLowerCase(), body: bodyOf(text) };
-}

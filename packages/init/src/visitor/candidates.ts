@@ -1,21 +1,22 @@
-// Turns what the visitor has found into workloads, by the code that a HAR file's requests pass.
+// Writes drafts out as the keys of workloads, with one set of secrets and one set-up for all.
 
+import { headerOf } from '@netreel/scenario';
 import { withPasswordFields } from '../har/password-fields.js';
-import { PHASES, type Phases } from '../har/phases.js';
-import { Secrets, nameWordsOf } from '../har/secrets.js';
-import type { Exchange } from '../har/select.js';
-import { Sequence, type WrittenRequest } from '../har/sequence.js';
-import { type Site, viaOf } from '../har/sites.js';
-import type { Slot } from '../har/values.js';
-import { clientOf } from '../requests.js';
-import { type Action, UNIQUE_TEXT } from './action.js';
-import { MADE_UP } from './credentials.js';
+import { Secrets } from '../har/secrets.js';
+import { type Exchange, isWrite } from '../har/select.js';
+import type { Site } from '../har/sites.js';
+import type { Action } from '../http/action.js';
+import { type Draft, exchangesOf, keysOf, writeDraft } from '../http/draft.js';
+import { RECORDED_WORKLOAD } from '../http/markers.js';
+import type { Trace } from '../http/trace.js';
+import type { Proposal } from '../reduce/reduce.js';
 import { RESTART_SECONDS } from './entrance.js';
-import { Visit } from './visit.js';
 
-export interface Candidate {
-  readonly action: Action;
+export interface Candidate extends Proposal {
   readonly site: Site;
+  readonly usedSites: readonly Site[];
+  /** Set if it is not named after its service. */
+  readonly name: string | undefined;
   /** The keys of a workload that say what it sends where. */
   readonly keys: Readonly<Record<string, unknown>>;
   /** Set for a read that needs only its URL. */
@@ -29,81 +30,89 @@ export interface Candidates {
   readonly secrets: ReadonlyMap<string, string>;
 }
 
+/** The requests that the visitor has sent once at a site. Each list has its own session. */
+export interface SiteSetUps {
+  readonly site: Site;
+  readonly setUps: readonly (readonly Exchange[])[];
+}
+
+const SECRET_PREFIXES = { har: 'har', user: 'recorded', lines: 'visitor', browser: 'visitor' } as const;
+
 /** `stored`: the secrets whose names are taken. */
-export function candidatesOf(visits: readonly Visit[], stored: ReadonlyMap<string, string>): Candidates {
+export function candidatesOf(
+  visits: readonly SiteSetUps[],
+  proposals: readonly Proposal[],
+  stored: ReadonlyMap<string, string>,
+): Candidates {
   const secrets = new Map<string, string>();
-  function keysOf(site: Site, given: Partial<Phases<Exchange>>): Record<string, unknown> {
-    const phases = { setup: [], login: [], requests: [], ...given };
-    const all = PHASES.flatMap((phase) => phases[phase]);
-    const exchanges = withPasswordFields(all, all);
-    const own = new Secrets(exchanges, new Map([...stored, ...secrets]), secretWords);
-    const { written } = new Sequence(exchanges, own, () => '', UNIQUE_TEXT);
-    for (const [name, value] of own.used) secrets.set(name, value);
-    const lists = PHASES.map(
-      (phase) => [phase, phases[phase].flatMap((each) => written.get(exchanges[all.indexOf(each)]!) ?? [])] as const,
+  function keysFor(draft: Draft, sites: readonly Site[], trace?: Trace): Record<string, unknown> {
+    const own = new Secrets(
+      exchangesOf(draft),
+      new Map([...stored, ...secrets]),
+      trace && SECRET_PREFIXES[trace.source],
     );
-    const headers = takeSharedHeaders([...written.values()]);
+    const keys = keysOf(draft, sites, own);
+    for (const [name, value] of own.used) secrets.set(name, value);
+    return keys;
+  }
+  const stepsFor = (keys: object): object[] => [
+    { visit: { timeout: '1m', ...keys }, within: '1m' },
+    { wait: `${RESTART_SECONDS}s` },
+  ];
+  const compatible = proposals.filter((each) =>
+    goesWith(
+      each,
+      proposals.find(({ trace }) => trace === each.trace)!,
+    ),
+  );
+  const traces = [...new Set(compatible.flatMap(({ trace }) => trace ?? []))];
+  const setUp = [
+    ...visits.flatMap(({ site, setUps }) =>
+      setUps.flatMap((list) => stepsFor(keysFor({ requests: withPasswordFields(list, list) }, [site]))),
+    ),
+    ...traces.flatMap((trace) => {
+      const shared = compatible
+        .filter((each) => each.trace === trace && !usesSetup(each))
+        .flatMap(({ draft }) => draft.setup!);
+      const list = trace.exchanges.filter((each) => shared.includes(each));
+      if (list.length === 0) return [];
+      // Each request of `setup` is retried, as an installer may restart its server between two.
+      const isLong = list.filter(isWrite).length > 1;
+      const keys = keysFor(isLong ? { setup: list } : { requests: list }, trace.sites, trace);
+      return stepsFor({ ...keys, ...(isLong && { requests: [] }) });
+    }),
+  ];
+  const all = compatible.map((proposal): Candidate => {
+    const { action, draft, sites, trace } = proposal;
+    const origin = action.exchanges.at(-1)!.request.url.origin;
     return {
-      from: clientOf(site.endpoint),
-      to: `${site.url.origin}/`,
-      via: viaOf([site]),
-      redirects: false,
-      ...(own.used.size > 0 && { secrets: [...own.used.keys()] }),
-      ...(Object.keys(headers).length > 0 && { headers }),
-      ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)),
+      ...proposal,
+      site: sites.find(({ url }) => url.origin === origin)!,
+      usedSites: sites.filter(({ url }) => exchangesOf(draft).some(({ request }) => request.url.origin === url.origin)),
+      name: trace?.source === 'har' || trace?.source === 'user' ? RECORDED_WORKLOAD : undefined,
+      plainPath: trace ? undefined : plainPathOf(action),
+      keys: keysFor(usesSetup(proposal) ? draft : { ...draft, setup: [] }, sites, trace),
     };
-  }
-  const setUp = visits.flatMap(({ browser: { site }, setUps }) =>
-    setUps.flatMap((requests) => [
-      { visit: { timeout: '1m', ...keysOf(site, { requests }) }, within: '1m' },
-      { wait: `${RESTART_SECONDS}s` },
-    ]),
-  );
-  const all = visits.flatMap(({ browser: { site }, actions }) =>
-    shortList(actions).map((action) => ({
-      action,
-      site,
-      plainPath: plainPathOf(action),
-      keys: keysOf(site, { login: action.login, requests: action.exchanges }),
-    })),
-  );
-  return { setUp, all: all.filter(({ keys }) => 'requests' in keys), secrets };
+  });
+  return { setUp, all, secrets };
 }
 
-/** The name under which the password of the visitor's own account is stored. */
-export const MADE_UP_SECRET = 'VISITOR_NEW_PASSWORD';
+const usesSetup = ({ draft, sites }: Proposal): boolean =>
+  (draft.setup?.length ?? 0) > 0 && writeDraft(draft, sites, new Secrets([], new Map())).usesSetup;
 
-const secretWords = (slot: Slot): string =>
-  `visitor ${slot.value === MADE_UP.password ? 'new password' : nameWordsOf(slot)}`;
-
-/** Removes the headers that all requests have alike, and returns them. */
-function takeSharedHeaders(requests: readonly WrittenRequest[]): Record<string, string> {
-  const shared = Object.entries(requests[0]?.headers ?? {}).filter(([name, value]) =>
-    requests.every(({ headers }) => headers?.[name] === value),
-  );
-  for (const request of requests) {
-    for (const [name] of shared) delete request.headers![name];
-    if (Object.keys(request.headers ?? {}).length === 0) delete request.headers;
-  }
-  return Object.fromEntries(shared);
-}
-
-/** A read counts once, as it was last seen: its first answer may have filled a cache. */
-function shortList(actions: readonly Action[]): Action[] {
-  const keyOf = (action: Action): unknown =>
-    action.kind === 'read' && !action.isGiven
-      ? `${action.login.length} ${action.exchanges[0]!.request.url.href}`
-      : action;
-  return [...new Map(actions.map((action) => [keyOf(action), action])).values()];
-}
+/** Only one workload can make the account, if it needs the values or the session from that. */
+const goesWith = (proposal: Proposal, first: Proposal): boolean =>
+  proposal === first || [first, proposal].every((each) => !each.inheritsSession && !usesSetup(each));
 
 /** Only a path that a shell line can hold as it is. */
-function plainPathOf({ kind, login, exchanges, isGiven }: Action): string | undefined {
+function plainPathOf({ kind, login, exchanges }: Action): string | undefined {
   const { url, headers } = exchanges[0]!.request;
   const isPlain =
-    kind === 'read'
-    && !isGiven
-    && login.length === 0
-    && headers.every(({ name }) => ['accept', 'cookie'].includes(name));
+    kind === 'read' && login.length === 0 && headers.every(({ name }) => ['accept', 'cookie'].includes(name));
   return isPlain && /^[\w./-]+$/.test(url.pathname) ? url.pathname : undefined;
 }
+
+/** A web server names the date of a file, or offers ranges of it. Such a page answers without the application. */
+export const isFile = ({ action: { exchanges } }: Candidate): boolean =>
+  headerOf(exchanges[0]!.response, 'last-modified') !== undefined
+  || headerOf(exchanges[0]!.response, 'accept-ranges') === 'bytes';

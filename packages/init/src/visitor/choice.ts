@@ -5,13 +5,14 @@ import { type Reach, ReachLog } from '@netreel/drill';
 import { withTrialReadBack } from '@netreel/project';
 import { isClusterHost } from '@netreel/sim';
 import { readLoad } from '@netreel/views';
-import { type Site, viaOf } from '../har/sites.js';
+import { viaOf } from '../har/sites.js';
 import { firstFailure } from '../probes.js';
 import { type Endpoint, type Requests, servedBy, targetKeys, workloadName } from '../requests.js';
 import { NO_TRAFFIC, type Traffic, type WrittenWorkload } from '../traffic.js';
 import { type LabScript, TrialLab } from '../trial-lab.js';
-import { type Action, describeRequest, mainExchangeOf } from './action.js';
-import type { Candidate, Candidates } from './candidates.js';
+import { type Action, mainExchangeOf } from '../http/action.js';
+import { describeRequest } from '../http/trace.js';
+import { type Candidate, type Candidates, isFile } from './candidates.js';
 import { SIDE_WORK, wordsOfUrl } from './frontier.js';
 
 export interface Choice {
@@ -19,6 +20,9 @@ export interface Choice {
   readonly requests: readonly Requests[];
   readonly traffic: Traffic;
   readonly reaches: readonly Reach[];
+  readonly taken: readonly Candidate[];
+  /** No write that was wanted is missing. */
+  readonly isComplete: boolean;
 }
 
 type Kind = Action['kind'];
@@ -49,9 +53,10 @@ const goalsOf = (kind: Kind, { reached, written, stored, unchecked = [] }: Reach
 export class Chooser {
   private readonly met = new Set<string>();
   private readonly reaches: Reach[] = [];
-  private readonly chosen: { readonly workload: WrittenWorkload; readonly site: Site }[] = [];
+  private readonly chosen: { readonly workload: WrittenWorkload; readonly candidate: Candidate }[] = [];
   private readonly notes: string[] = [];
   private proofs = 0;
+  private isComplete = true;
 
   constructor(
     private readonly lab: TrialLab,
@@ -60,7 +65,7 @@ export class Chooser {
   ) {}
 
   /** `guesses`: for each service, the first path that answered before any set-up. */
-  *choose(guesses: readonly Requests[]): LabScript<Choice> {
+  *choose(guesses: readonly Requests[], wantsReads: boolean): LabScript<Choice> {
     const hosts = this.lab.scenario.lab.nodes.filter(isClusterHost).map(({ name }) => name);
     const { all, secrets } = this.candidates;
     // Without a sync, a power loss right after the set-up would undo it.
@@ -70,11 +75,13 @@ export class Chooser {
         : [...this.candidates.setUp, ...hosts.map((host) => ({ [host]: 'sync' }))];
     const failed = (yield* this.lab.run(...setUp)).find(({ exit }) => exit !== 0);
     if (failed !== undefined) {
-      const notes = [
-        `The visitor's set-up worked once, and is left out as it fails in a new lab: ${failed.stderr.trim()}`,
-      ];
-      return { requests: guesses, traffic: { ...NO_TRAFFIC, notes }, reaches: [] };
+      const notes = [`The set-up worked once, and is left out as it fails in a new lab: ${failed.stderr.trim()}`];
+      return { requests: guesses, traffic: { ...NO_TRAFFIC, notes }, reaches: [], taken: [], isComplete: false };
     }
+    const names = new Set([...guesses.map(({ name }) => name), ...this.lab.workloadNames]);
+    // Such a workload may set the application up itself, which changes what its pages answer.
+    const given = all.filter(({ action }) => action.isGiven);
+    for (const each of given) yield* this.take(each, names);
     const requests: Requests[] = [];
     for (const guess of guesses) {
       const best = yield* this.bestPlainRead(
@@ -84,22 +91,30 @@ export class Chooser {
       if (best && !requests.some(({ endpoint, path }) => endpoint === best.endpoint && path === best.path))
         requests.push(best);
     }
-    const names = new Set(requests.map(({ name }) => name));
-    yield* this.cover('read', names);
-    for (const given of all.filter(({ action }) => action.isGiven)) yield* this.take(given, names);
+    if (wantsReads) yield* this.cover('read', names);
     yield* this.cover('write', names);
     const workloads = this.chosen.map(({ workload }) => workload);
     const text = JSON.stringify([setUp, workloads]);
     const traffic = {
-      comment: 'What the visitor found. Each visit sends all requests, in their order; $id is new each time.',
+      comment: `What ${this.chosen.some(({ candidate }) => candidate.name) ? 'was recorded' : 'the visitor found'}. Each visit sends all requests, in their order; $id is new each time.`,
       setUp,
       workloads,
       checks: [],
       notes: this.notes,
-      endpoints: this.chosen.map(({ site }) => site.endpoint),
+      endpoints: this.chosen
+        .flatMap(({ candidate }) => [candidate.site, ...candidate.usedSites])
+        .map(({ endpoint }) => endpoint),
       secrets: new Map([...secrets].filter(([name]) => text.includes(`"${name}"`))),
     };
-    return { requests, traffic, reaches: this.reaches };
+    const taken = this.chosen.map(({ candidate }) => candidate);
+    const hasWrite = (some: readonly Candidate[]): boolean => some.some(({ action }) => action.kind === 'write');
+    return {
+      requests,
+      traffic,
+      reaches: this.reaches,
+      taken,
+      isComplete: this.isComplete && hasWrite(taken) === hasWrite(all),
+    };
   }
 
   /** Undefined if no read of the endpoint holds after the set-up. */
@@ -112,7 +127,12 @@ export class Chooser {
     const priceOf = (each: Candidate): number => costOf(each) / (each.plainPath === guess.path ? FRONT_FACTOR : 1);
     const ranked = isSecond
       ? []
-      : own.sort((a, b) => b.action.reach.reached.length - a.action.reach.reached.length || priceOf(a) - priceOf(b));
+      : own.sort(
+          (a, b) =>
+            b.action.reach.reached.length - a.action.reach.reached.length
+            || Number(isFile(a)) - Number(isFile(b))
+            || priceOf(a) - priceOf(b),
+        );
     const { url } = own[0]!.site;
     // A site may answer only under the name that the visitor used.
     const named: Endpoint = { ...endpoint, origin: url.origin, via: viaOf([own[0]!.site]) as string[] };
@@ -156,7 +176,8 @@ export class Chooser {
   }
 
   /** Returns why the candidate is not taken; the empty text if it adds nothing. */
-  private *take({ action, site, keys }: Candidate, names: Set<string>): LabScript<string | undefined> {
+  private *take(candidate: Candidate, names: Set<string>): LabScript<string | undefined> {
+    const { action, site, keys, trace } = candidate;
     const { kind, isGiven } = action;
     const stem = workloadName(servedBy(site.endpoint));
     const reach = yield* this.prove(kind, stem, { ...keys, ...PACE[kind].keys, for: PACE[kind].for });
@@ -164,15 +185,20 @@ export class Chooser {
       const failure =
         `${describeRequest(mainExchangeOf(action))} worked once, `
         + `and is left out as it fails when repeated: ${reach}`;
-      if (isGiven) this.notes.push(`--request ${failure}\nWrite $id where a value has to be unique.`);
+      if (isGiven)
+        this.notes.push(trace?.given ? `--request ${failure}\nWrite $id where a value has to be unique.` : failure);
+      this.isComplete &&= !isGiven;
       return failure;
     }
+    if (trace && action.isReadBack && !goalsOf(kind, reach).includes('any read-back')) this.isComplete = false;
     if (!isGiven && goalsOf(kind, reach).every((goal) => this.met.has(goal))) return '';
     this.meet(kind, reach);
-    let name = `${stem}-${kind}`;
-    for (let number = 2; names.has(name); number++) name = `${stem}${number}-${kind}`;
+    const nameWith = (number: number | ''): string =>
+      candidate.name ? `${candidate.name}${number}` : `${stem}${number}-${kind}`;
+    let name = nameWith('');
+    for (let number = 2; names.has(name); number++) name = nameWith(number);
     names.add(name);
-    this.chosen.push({ site, workload: { name, ...PACE[kind].keys, ...keys } });
+    this.chosen.push({ candidate, workload: { name, ...PACE[kind].keys, ...keys } });
     return undefined;
   }
 
@@ -187,7 +213,7 @@ export class Chooser {
    */
   private *prove(kind: Kind, stem: string, keys: object): LabScript<Reach | string> {
     const [result] = yield* this.lab.run({
-      workload: withTrialReadBack({ name: `${stem}${++this.proofs}-${kind}`, ...keys }),
+      workload: withTrialReadBack({ name: `${stem.padEnd(3, '-')}${++this.proofs}-${kind}`, ...keys }),
     });
     const load = readLoad(result!.stdout);
     if (load === undefined) return result!.stderr.trim();

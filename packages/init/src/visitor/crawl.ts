@@ -1,7 +1,7 @@
 // Follows a site's links, and looks for forms that write.
 
 import type { LabScript } from '../trial-lab.js';
-import { isSuccess } from './browser.js';
+import { isSuccess } from '../http/status.js';
 import { signatureOf } from './entrance.js';
 import { mayWrite, tryForm } from './form-writes.js';
 import { Frontier } from './frontier.js';

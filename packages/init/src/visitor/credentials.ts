@@ -1,6 +1,7 @@
 // The accounts, tokens and database that a project's environment names.
 
 import type { ServiceSummary } from '@netreel/scenario';
+import { MADE_UP_PASSWORD } from '../har/secrets.js';
 
 export interface Account {
   readonly user: string;
@@ -25,7 +26,7 @@ export interface Credentials {
 type Service = Pick<ServiceSummary, 'name' | 'settings'>;
 type Variable = readonly [name: string, value: string];
 
-export const MADE_UP: Account = { user: 'visitor', email: 'visitor@example.com', password: 'Made-up-in-Lab-7!' };
+export const MADE_UP: Account = { user: 'visitor', email: 'visitor@example.com', password: MADE_UP_PASSWORD };
 
 const PASSWORD = /PASS(WORD|WD)?$|PWD$/i;
 const TOKEN = /TOKENS?$|(API|MASTER|ADMIN|ACCESS)_?KEYS?$/i;

@@ -1,11 +1,10 @@
 // Gets into a site by its forms: through its installer, its sign-up and its login.
 
-import { headerOf } from '@netreel/scenario';
-import { redirectOf } from '../har/select.js';
-import { wordsOf } from '../har/values.js';
+import { headerOf, wordsOf } from '@netreel/scenario';
 import type { LabScript } from '../trial-lab.js';
-import { describeRequest } from './action.js';
-import { type Visited, isAccepted, statusOf } from './browser.js';
+import { describeRequest } from '../http/trace.js';
+import type { Visited } from '../http/lab-client.js';
+import { isAccepted, statusOf } from '../http/status.js';
 import { type Account, MADE_UP, basicAuthorization } from './credentials.js';
 import { accountFiller, loginFiller } from './field-values.js';
 import { passwordCount, submission, typedControls } from './form.js';
@@ -17,8 +16,6 @@ const DOOR = /\b(log ?[io]n|sign ?(in|up)|regist\w*|install\w*|setup|join|admin|
 const LOGIN = /\b(log ?[io]n|sign ?in)\b/;
 const INSTALLER = /\b(install\w*|set ?up|wizard|onboarding|initiali\w*)\b/;
 const SIGN_UP = /\b(sign ?up|regist\w*|join|create)\b/;
-/** Requests that lead to the login when they succeed. */
-const BEFORE_LOGIN = /\b(log ?(in|on|out)|sign ?(in|up|out)|regist\w*|install\w*|set ?up)\b/;
 /** Many applications link to none of their logins. */
 const USUAL_DOORS = ['login', 'admin/'];
 const PAGES_MAX = 12;
@@ -34,18 +31,6 @@ export function isLoginForm(form: Form): boolean {
   );
 }
 
-/** Whether a redirect turns the request away for lack of a session. */
-export function isSentToLogin(exchange: Visited): boolean {
-  const target = redirectOf(exchange);
-  const { url, body } = exchange.request;
-  return (
-    target !== undefined
-    && LOGIN.test(wordsOf(target.pathname))
-    && !BEFORE_LOGIN.test(wordsOf(url.pathname))
-    && !/passw/i.test(body?.text ?? '')
-  );
-}
-
 const isAccountForm = (form: Form): boolean => passwordCount(form) > 0 && !isLoginForm(form);
 const isInstallerForm = (form: Form): boolean => INSTALLER.test(form.words);
 
@@ -57,6 +42,7 @@ export function* enter(visit: Visit): LabScript<void> {
   const { browser } = visit;
   let front = yield* openPage(browser, browser.site.url);
   if (yield* passChallenge(visit, front.exchange)) front = yield* openPage(browser, browser.site.url);
+  visit.front = front.exchange;
   const installer = front.forms.find(isInstallerForm);
   if (installer !== undefined) yield* register(visit, installer, front.detour);
   let forms = yield* lookAround(visit);
@@ -136,10 +122,7 @@ function* register(visit: Visit, first: Form, detour: readonly Visited[] = []): 
     visit.doors.push(...links.filter((url) => LOGIN.test(wordsOfUrl(url))).slice(0, 1));
     return true;
   }
-  visit.needs.push(
-    `the form at ${form.action.pathname} refused made-up values; `
-      + 'record a visit that passes it, and give that to init --har',
-  );
+  visit.needs.push(`the form at ${form.action.pathname} refused made-up values`);
   return false;
 }
 

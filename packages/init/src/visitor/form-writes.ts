@@ -2,8 +2,9 @@
 
 import { redirectOf } from '../har/select.js';
 import type { LabScript } from '../trial-lab.js';
-import { findText } from './action.js';
-import { type Outgoing, type Visited, isAccepted } from './browser.js';
+import { findText } from './find-text.js';
+import type { Outgoing, Visited } from '../http/lab-client.js';
+import { isAccepted } from '../http/status.js';
 import { signatureOf } from './entrance.js';
 import { type Filler, contentFiller, requiredFiller } from './field-values.js';
 import { FILE_FORMATS, fileFiller } from './file-values.js';

@@ -1,8 +1,8 @@
 // Fills a form in, and makes the request that a browser would send.
 
-import { multipartBody } from '@netreel/views';
+import { multipartBody } from '@netreel/programs';
 import { wordsOf } from '../har/values.js';
-import type { Outgoing } from './browser.js';
+import type { Outgoing } from '../http/lab-client.js';
 import type { Filler } from './field-values.js';
 import type { FileFiller, SentFile } from './file-values.js';
 import { AS_BROWSER, type Control, type Form } from './page.js';

@@ -2,7 +2,7 @@
 
 import { STATIC_PATHS } from '../har/select.js';
 import { wordsOf } from '../har/values.js';
-import { UNIQUE_TEXT } from './action.js';
+import { UNIQUE_TEXT } from '../http/markers.js';
 import type { Page } from './page.js';
 
 export interface Link {

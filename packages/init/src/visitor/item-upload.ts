@@ -4,7 +4,8 @@ import { headerOf } from '@netreel/scenario';
 import { type Exchange, textOf } from '../har/select.js';
 import { slotsOf } from '../har/template.js';
 import type { LabScript } from '../trial-lab.js';
-import { type Visited, isSuccess } from './browser.js';
+import type { Visited } from '../http/lab-client.js';
+import { isSuccess } from '../http/status.js';
 import { signatureOf } from './entrance.js';
 import { fileControls } from './form.js';
 import {

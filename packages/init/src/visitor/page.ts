@@ -4,7 +4,8 @@ import { DomUtils, parseDocument } from 'htmlparser2';
 import { textOf } from '../har/select.js';
 import { wordsOf } from '../har/values.js';
 import type { LabScript } from '../trial-lab.js';
-import { Browser, type Visited } from './browser.js';
+import { Browser } from './browser.js';
+import type { Visited } from '../http/lab-client.js';
 
 export const CREATES = /\b(new|create|add|compose|write|upload|attach|submit)\b/;
 

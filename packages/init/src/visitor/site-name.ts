@@ -4,7 +4,9 @@ import type { ServiceSummary } from '@netreel/scenario';
 import { redirectOf } from '../har/select.js';
 import { type Endpoint, frontPathOf, urlOf } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
-import { Browser, type Surroundings, isAccepted, statusOf } from './browser.js';
+import type { LabClient } from '../http/lab-client.js';
+import { Browser } from './browser.js';
+import { isAccepted, statusOf } from '../http/status.js';
 
 const HOST_NAME = /^\w[\w.-]*$/;
 /** How servers answer under a name that is not theirs. */
@@ -14,7 +16,7 @@ const OWN_ADDRESS =
 const NAMES_MAX = 4;
 
 export function* browserFor(
-  surroundings: Surroundings,
+  client: LabClient,
   endpoint: Endpoint,
   services: readonly ServiceSummary[],
 ): LabScript<Browser> {
@@ -22,14 +24,14 @@ export function* browserFor(
   const urlAt = (name: string): URL =>
     new URL(urlOf({ ...endpoint, host: name, port: publishedPort || port }, frontPathOf(endpoint)));
   const url = urlAt(site ? host : 'localhost');
-  const browser = new Browser(surroundings, { url, endpoint });
+  const browser = new Browser(client, { url, endpoint });
   const front = yield* browser.send({ url });
   const target = redirectOf(front);
   const isRenamed =
     target?.protocol === url.protocol && target.origin !== url.origin && HOST_NAME.test(target.hostname);
   const names = REFUSALS.includes(statusOf(front)) ? [...ownNamesOf(services), '127.0.0.1', host] : [];
   for (const other of isRenamed ? [target] : names.map(urlAt)) {
-    const renamed = new Browser(surroundings, { url: new URL(url.pathname, other), endpoint });
+    const renamed = new Browser(client, { url: new URL(url.pathname, other), endpoint });
     const answer = yield* renamed.send({ url: other });
     const isTaken = isRenamed ? isAccepted(answer) : !REFUSALS.includes(statusOf(answer));
     if (isTaken && redirectOf(answer)?.href !== other.href) return renamed;

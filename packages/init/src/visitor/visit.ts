@@ -2,9 +2,13 @@
 
 import { headerOf } from '@netreel/scenario';
 import { type Exchange, STATIC_PATHS, textOf } from '../har/select.js';
+import type { Site } from '../har/sites.js';
 import type { LabScript } from '../trial-lab.js';
-import { type Action, actionOf, describeRequest, readOf } from './action.js';
-import { Browser, type Visited, isAccepted, isSuccess, statusOf } from './browser.js';
+import { type Action, actionOf, readOf } from '../http/action.js';
+import { type Trace, describeRequest } from '../http/trace.js';
+import { Browser } from './browser.js';
+import type { Visited } from '../http/lab-client.js';
+import { isAccepted, isSuccess, statusOf } from '../http/status.js';
 import type { Account, Credentials } from './credentials.js';
 import { wordsOfUrl } from './frontier.js';
 import { CREATES, type Page } from './page.js';
@@ -16,8 +20,12 @@ const API_DOCUMENT = /(?<=["'=])[\w./:-]{0,200}(?:openapi|swagger|api-docs)[\w./
 export class Visit {
   /** The requests that are sent once, such as an installer's. Each list has its own session. */
   readonly setUps: (readonly Exchange[])[] = [];
-  login: readonly Exchange[] = [];
+  login: readonly Visited[] = [];
   readonly actions: Action[] = [];
+  /** The front page, as a new user gets it. */
+  front: Visited | undefined;
+  /** What came of the user's command lines of curl. */
+  given: Trace | undefined;
   /** What kept the visitor out, each with the option that helps. */
   readonly needs: string[] = [];
   /** The first attempt to write that the site did not take. */
@@ -39,6 +47,10 @@ export class Visit {
     readonly tell: (words: string) => void,
   ) {
     this.accounts = [...credentials.accounts];
+  }
+
+  get site(): Site {
+    return this.browser.site;
   }
 
   get writes(): Action[] {
@@ -97,7 +109,7 @@ export class Visit {
     this.tell(`set up an account by ${describeRequest(exchanges.at(-1)!)}`);
   }
 
-  loggedIn(exchanges: readonly Exchange[], landing?: URL): void {
+  loggedIn(exchanges: readonly Visited[], landing?: URL): void {
     this.login = exchanges;
     this.needs.length = 0;
     if (landing !== undefined) this.starts.unshift(landing);

@@ -2,31 +2,25 @@
 // application.
 
 import type { HarRequest, ProjectSummary } from '@netreel/scenario';
-import { isWrite, redirectOf } from '../har/select.js';
 import { bestEndpoint } from '../har/sites.js';
-import { DROPPED_HEADERS } from '../har/template.js';
+import type { LabClient } from '../http/lab-client.js';
+import { describeAnswer } from '../http/status.js';
+import { describeRequest } from '../http/trace.js';
 import { type Answers, type Endpoint, servedBy } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
-import { actionOf, describeRequest } from './action.js';
 import { ApiExplorer, findDocument } from './api.js';
-import {
-  type Outgoing,
-  REQUESTS_MAX,
-  type Surroundings,
-  type Visited,
-  describeAnswer,
-  isAccepted,
-  isDenied,
-} from './browser.js';
+import { REQUESTS_MAX } from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
-import { enter, isSentToLogin } from './entrance.js';
+import { enter } from './entrance.js';
 import type { Hints } from './hints.js';
-import { ApiDocument } from './openapi.js';
+import type { ApiDocument } from './openapi.js';
+import { sendLines } from './send-lines.js';
 import { browserFor } from './site-name.js';
 import { Visit } from './visit.js';
 
-export interface Exploration extends Surroundings {
+export interface Exploration {
+  readonly client: LabClient;
   readonly project: ProjectSummary;
   readonly hints: Hints;
   readonly tell: (line: string) => void;
@@ -36,26 +30,18 @@ export interface Exploration extends Surroundings {
 const ALL_REQUESTS_MAX = 3 * REQUESTS_MAX;
 
 export function* visitSites(exploration: Exploration, answers: ReadonlyMap<Endpoint, Answers>): LabScript<Visit[]> {
-  const { project, hints, tell } = exploration;
+  const { client, project, hints, tell } = exploration;
   const visits: Visit[] = [];
-  let count = 0;
-  const surroundings = {
-    ...exploration,
-    onExchange(exchange: Visited): void {
-      count++;
-      exploration.onExchange(exchange);
-    },
-  };
   const endpoints = [...answers.keys()];
   const goals = project.services.filter(({ isJob }) => !isJob).map(({ name }) => name);
   for (const [endpoint, { paths }] of answers) {
-    const browser = yield* browserFor(surroundings, endpoint, project.services);
+    const browser = yield* browserFor(client, endpoint, project.services);
     const { url } = browser.site;
     const starts = [url, ...paths.map((path) => new URL(path, url))];
     const credentials = credentialsOf(project.services, [servedBy(endpoint), endpoint.service], hints.account);
     const visit = new Visit(browser, starts, credentials, goals, (words) => tell(`  ${words}`));
     visits.push(visit);
-    if (count >= ALL_REQUESTS_MAX) {
+    if (client.count >= ALL_REQUESTS_MAX) {
       visit.needs.push(`it was not explored, as the visitor has used its ${ALL_REQUESTS_MAX} requests`);
       continue;
     }
@@ -92,45 +78,9 @@ function* explore(visit: Visit, given: ApiDocument | undefined, requests: readon
   const document = given ?? (visit.coversAll ? undefined : yield* findDocument(visit));
   if (document !== undefined) yield* new ApiExplorer(visit, document).explore();
   if (visit.coversAll) visit.needs.length = 0;
-  if (requests.length > 0) yield* sendGiven(visit, requests);
+  if (requests.length > 0) visit.given = yield* sendLines(visit, requests);
   const { refusedWrite, writes, needs } = visit;
-  if (refusedWrite !== undefined && writes.length + needs.length === 0) {
-    needs.push(
-      `${describeRequest(refusedWrite)} got ${describeAnswer(refusedWrite)} for made-up values; `
-        + "give a request that works to init --request 'curl …'",
-    );
+  if (refusedWrite !== undefined && writes.length + needs.length + requests.length === 0) {
+    needs.push(`${describeRequest(refusedWrite)} got ${describeAnswer(refusedWrite)} for made-up values`);
   }
-}
-
-/**
- * Sends the user's requests in their order. The session in a line that a browser gave is not one of
- * this lab.
- */
-function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<void> {
-  const { browser } = visit;
-  const text = browser.uniqueText();
-  const filled = (written: string): string => written.replace(/(\$|%24)((id|uuid)\b|\{(id|uuid)\})/g, text);
-  const exchanges: Visited[] = [];
-  const earlierNeeds = visit.needs.length;
-  for (const { method, url, headers, body } of requests) {
-    const without = (names: RegExp): Outgoing => ({
-      method,
-      body: body?.text && filled(body.text),
-      url: new URL(browser.site.url.origin + filled(url.pathname + url.search)),
-      headers: Object.fromEntries(
-        headers
-          .filter(({ name }) => !DROPPED_HEADERS.test(name) && !names.test(name))
-          .map(({ name, value }) => [name, filled(value)]),
-      ),
-    });
-    let answer = yield* browser.send(without(/^$/));
-    if (isDenied(answer)) answer = yield* browser.send(without(/^authorization$|[cx]srf/));
-    const leftOut = `--request ${describeRequest(answer)} is left out, as it got`;
-    if (!isAccepted(answer)) visit.needs.push(`${leftOut} ${describeAnswer(answer)}`);
-    else if (isWrite(answer) && isSentToLogin(answer))
-      visit.needs.push(`${leftOut} a redirect to ${redirectOf(answer)!.pathname}`);
-    else exchanges.push(answer);
-  }
-  if (exchanges.some(isWrite)) visit.needs.splice(0, earlierNeeds);
-  if (exchanges.length > 0) visit.actions.push({ ...actionOf(exchanges, visit.login), isGiven: true });
 }

@@ -1,0 +1,103 @@
+// The terminal's side of `netreel init --interactive`: the invitation, the browser's window, and the key that ends it.
+
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { EXIT, UserError } from '@netreel/errors';
+import { type Interaction, type Invitation, START_URL, findBrowser, hasDisplay, openWindow } from '@netreel/init';
+import { type ListenAddress, isLoopback, readListenAddress } from '@netreel/lab';
+import type { CommandContext } from './context.js';
+
+interface InteractiveOptions {
+  readonly interactive?: boolean;
+  readonly listen?: string;
+}
+
+const POLL_MS = 500;
+
+/** Undefined without `--interactive`. */
+export function clientAddressOf({ interactive, listen }: InteractiveOptions): ListenAddress | undefined {
+  if (interactive) return readListenAddress('--listen', listen ?? '0');
+  if (listen === undefined) return undefined;
+  throw new UserError(EXIT.wrong, '--listen belongs to --interactive');
+}
+
+export function interactionOf(context: CommandContext, options: InteractiveOptions): Interaction | undefined {
+  const address = clientAddressOf(options);
+  if (address === undefined) return undefined;
+  const browser = hasDisplay() ? findBrowser() : undefined;
+  return {
+    address,
+    async invite(invitation) {
+      const close =
+        browser === undefined ? undefined : showWindow(context, browser, { ...address, port: invitation.port });
+      context.err(`${invitationLines(invitation, address, close !== undefined).join('\n')}\n`);
+      const input = createInterface({ input: process.stdin, terminal: false });
+      await Promise.race([once(input, 'line'), once(input, 'close')]);
+      input.close();
+      await close?.();
+    },
+  };
+}
+
+/** With `--in-docker`, the browser runs on this machine, and opens when the lab in the container answers. */
+export function browseWhenReady(context: CommandContext, address: ListenAddress): () => Promise<void> {
+  const browser = hasDisplay() ? findBrowser() : undefined;
+  let isOver = false;
+  const opened = (async () => {
+    while (browser !== undefined && !isOver) {
+      if (await answers(address)) return showWindow(context, browser, address);
+      await sleep(POLL_MS);
+    }
+    return undefined;
+  })();
+  return async () => {
+    isOver = true;
+    await (
+      await opened
+    )?.();
+  };
+}
+
+const answers = (address: ListenAddress): Promise<boolean> =>
+  new Promise((resolve) => {
+    get({ host: localHostOf(address), port: address.port, path: START_URL, agent: false }, (response) => {
+      response.resume();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
+
+const localHostOf = ({ host }: ListenAddress): string => (host === '0.0.0.0' || host === '::' ? '127.0.0.1' : host);
+
+const inUrl = (host: string): string => (host.includes(':') ? `[${host}]` : host);
+
+const showWindow = ({ notice }: CommandContext, browser: string, address: ListenAddress): (() => Promise<void>) =>
+  openWindow(browser, inUrl(localHostOf(address)), address.port, () =>
+    notice(`${browser} has failed; use another client`),
+  );
+
+function invitationLines({ word, port, sites }: Invitation, address: ListenAddress, hasWindow: boolean): string[] {
+  const own = `http://${inUrl(localHostOf(address))}:${port}`;
+  const [main, ...others] = sites;
+  const pathOf = (url: string): string => new URL(url).pathname;
+  return [
+    '',
+    `The project runs in a lab${hasWindow ? `. A browser that reaches only the lab opens ${main!.url}` : '.'}`,
+    '  1. Set it up if it asks, and sign in. If you sign up, then sign out and in again.',
+    `  2. Save something that contains the word ${word}`,
+    '  3. Press Enter here.',
+    '',
+    `${hasWindow ? 'Other clients reach' : 'Open'} ${main!.service} at ${own}${pathOf(main!.url)}`,
+    ...others.map(({ service, label, url }) => `  and ${service} at http://${label}.localhost:${port}${pathOf(url)}`),
+    ...(hasDisplay() || !isLoopback(address.host)
+      ? []
+      : [`From another machine, first run: ssh -L ${port}:127.0.0.1:${port} THIS-MACHINE`]),
+    ...(isLoopback(address.host)
+      ? []
+      : [`Whoever reaches port ${port} of this machine can use the lab's copy meanwhile.`]),
+    `A page may send such a client to ${new URL(main!.url).origin}, where your own copy may be running.`,
+    `To rule that out, make ${own} the client's proxy for all addresses, localhost included.`,
+    '',
+  ];
+}

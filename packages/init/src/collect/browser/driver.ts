@@ -1,0 +1,172 @@
+// Drives a browser through an application until a typed word has been stored and read back.
+
+import type { Browser, Locator, Page } from 'playwright-core';
+import { TYPED_WORD } from '../../http/markers.js';
+import { type Account, MADE_UP } from '../../visitor/credentials.js';
+import { type Control, listControls } from './controls.js';
+import { confiningOptions, hasSandbox } from './installed.js';
+import { ClickChooser, isPasswordField, valueFor } from './strategy.js';
+
+/** What the driver can see of the lab. */
+export interface Feedback {
+  /** The word has come back from the server. */
+  isRead(): boolean;
+  /** The number of accepted requests with this text. */
+  countSent(text: string): number;
+  /** The wall-clock time since which no request has begun or ended, and whether one is under way. */
+  traffic(): { readonly sinceMs: number; readonly isBusy: boolean };
+  /** The lab's date, in milliseconds. */
+  dateMs(): number;
+}
+
+export interface Drive {
+  readonly program: string;
+  readonly proxyPort: number;
+  readonly url: string;
+  /** The likeliest first. */
+  readonly accounts: readonly Account[];
+  readonly feedback: Feedback;
+}
+
+const BUDGET = { steps: 40, seconds: 120 } as const;
+const ACTION_MS = 5000;
+/** A page has settled after this long without traffic. A request that stays open may be a long poll. */
+const QUIET_MS = { idle: 500, busy: 3000, most: 20_000 } as const;
+
+/** Throws if the browser does not start. */
+export async function drive(plan: Drive): Promise<void> {
+  const { chromium } = await import('playwright-core');
+  const browser = await chromium.launch({
+    executablePath: plan.program,
+    chromiumSandbox: hasSandbox(),
+    args: [...confiningOptions('127.0.0.1', plan.proxyPort), '--disable-gpu'],
+  });
+  const timer = setTimeout(() => void browser.close(), BUDGET.seconds * 1000);
+  try {
+    await new Driver(browser, plan).run();
+  } catch (error) {
+    if (browser.isConnected()) throw error;
+  } finally {
+    clearTimeout(timer);
+    await browser.close();
+  }
+}
+
+class Driver {
+  private page!: Page;
+  private readonly chooser = new ClickChooser();
+  /** The accounts that no login has refused yet. */
+  private accounts: Account[];
+  private hasReturned = false;
+  private lastLogin = '';
+
+  constructor(
+    private readonly browser: Browser,
+    private readonly plan: Drive,
+  ) {
+    this.accounts = [...plan.accounts, MADE_UP];
+  }
+
+  async run(): Promise<void> {
+    const { feedback } = this.plan;
+    await this.open();
+    for (let step = 0, idle = 0; step < BUDGET.steps && idle < 3; step++) {
+      await this.settle();
+      if (feedback.isRead()) return;
+      const controls = await this.controls();
+      // A workload needs a login, and a sign-up often logs in by itself.
+      if (!this.hasReturned && !controls.some(isPasswordField) && feedback.countSent(MADE_UP.password) === 1) {
+        [this.hasReturned, this.accounts, this.lastLogin] = [true, [MADE_UP], ''];
+        await this.open();
+        continue;
+      }
+      idle = controls.length === 0 ? idle + 1 : 0;
+      await this.act(controls);
+    }
+  }
+
+  /** Begins with no cookies and no storage. */
+  private async open(): Promise<void> {
+    await this.browser.contexts()[0]?.close();
+    const context = await this.browser.newContext({
+      locale: 'en-US',
+      viewport: { width: 1400, height: 1000 },
+      reducedMotion: 'reduce',
+      serviceWorkers: 'block',
+      acceptDownloads: false,
+    });
+    // A script compares the dates in its tokens with its own clock.
+    await context.clock.setSystemTime(this.plan.feedback.dateMs());
+    context.setDefaultTimeout(ACTION_MS);
+    context.on('page', (page) => {
+      this.page = page.on('dialog', (dialog) => void dialog.accept(TYPED_WORD).catch(() => undefined));
+    });
+    await (await context.newPage()).goto(this.plan.url, { timeout: 0 });
+  }
+
+  private async act(controls: readonly Control[]): Promise<void> {
+    const account = this.accountFor(controls);
+    const needsAccount = account === undefined && controls.some(isPasswordField) && this.accounts.length === 0;
+    const typed = needsAccount ? undefined : await this.fill(controls, account);
+    const button = this.chooser.choose(await this.controls(), typed !== undefined, needsAccount);
+    if (button !== undefined)
+      await this.at(button)
+        .click()
+        .catch(() => this.press('Escape'));
+    else await this.press(typed ? 'Enter' : 'Escape');
+  }
+
+  /** A login form that is still there has refused the last account. Any other form with a password makes one. */
+  private accountFor(controls: readonly Control[]): Account | undefined {
+    const passwords = controls.filter(isPasswordField);
+    const fields = controls.filter(({ kind }) => kind === 'field');
+    const signature = passwords.length === 0 ? '' : fields.map(({ words }) => words).join();
+    if (signature !== '' && signature === this.lastLogin) this.accounts.shift();
+    this.lastLogin = signature;
+    if (passwords.length === 0) return undefined;
+    return passwords.length > 1 || fields.length > 2 ? MADE_UP : this.accounts[0];
+  }
+
+  /** Returns the last field that it has typed into. */
+  private async fill(controls: readonly Control[], account: Account | undefined): Promise<Control | undefined> {
+    let typed: Control | undefined;
+    const succeeds = (action: Promise<unknown>): Promise<boolean> =>
+      action.then(
+        () => true,
+        () => false,
+      );
+    for (const control of controls) {
+      const { kind, isEmpty, isRequired } = control;
+      const value = kind === 'field' ? valueFor(control, account) : undefined;
+      if (value !== undefined && (await succeeds(this.at(control).fill(value)))) typed = control;
+      if (kind === 'select' && isEmpty) await succeeds(this.at(control).selectOption({ index: 1 }));
+      if (kind === 'checkbox' && isEmpty && (isRequired || account !== undefined))
+        await succeeds(this.at(control).check());
+    }
+    if (typed !== undefined) await succeeds(this.at(typed).focus());
+    return typed;
+  }
+
+  private async settle(): Promise<void> {
+    const beganMs = Date.now();
+    for (;;) {
+      await this.page.waitForTimeout(QUIET_MS.idle / 2);
+      const { sinceMs, isBusy } = this.plan.feedback.traffic();
+      const quietMs = Date.now() - Math.max(sinceMs, beganMs);
+      if (quietMs >= (isBusy ? QUIET_MS.busy : QUIET_MS.idle) || Date.now() - beganMs >= QUIET_MS.most) return;
+    }
+  }
+
+  /** Empty while the page navigates. */
+  private controls(): Promise<Control[]> {
+    return this.page.evaluate(listControls).catch(() => []);
+  }
+
+  private at({ id }: Control): Locator {
+    return this.page.locator(`[data-netreel="${id}"]`);
+  }
+
+  private press(key: string): Promise<void> {
+    return this.page.keyboard.press(key).catch(() => undefined);
+  }
+}

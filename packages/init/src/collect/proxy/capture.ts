@@ -1,0 +1,97 @@
+// Keeps the exchanges that pass the recording proxy, without those for static files.
+
+import type { IncomingMessage } from 'node:http';
+import { gunzipSync } from 'node:zlib';
+import type { ReachLog } from '@netreel/drill';
+import { textOf } from '@netreel/engine';
+import type { SimTime } from '@netreel/sim';
+import { withPasswordFields } from '../../har/password-fields.js';
+import { type Exchange, isWrite, omissionOf } from '../../har/select.js';
+import { type Visited, bodyOf, responseOf } from '../../http/lab-client.js';
+import { withoutRepeatedReads } from '../../http/trace.js';
+
+export interface Captured extends Exchange {
+  readonly sentAt: SimTime;
+  readonly endedAt: SimTime;
+}
+
+/** One request, from its first byte on. */
+export interface PendingExchange {
+  readonly number: number;
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  readonly sentAt: SimTime;
+  readonly body: BodyCopy;
+}
+
+const LIMITS = { bodyBytes: 8 * 1_048_576, allBytes: 256 * 1_048_576, exchanges: 20_000 } as const;
+
+/** The first bytes of a body that streams by. */
+export class BodyCopy {
+  private readonly pieces: Buffer[] = [];
+  private sizeBytes = 0;
+
+  constructor(message: IncomingMessage) {
+    message.on('data', (piece: Buffer) => {
+      if (this.sizeBytes < LIMITS.bodyBytes) this.pieces.push(piece);
+      this.sizeBytes += piece.length;
+    });
+  }
+
+  /** Empty if it cannot be decoded. */
+  text(encoding: string | string[] | undefined): string {
+    try {
+      const bytes = Buffer.concat(this.pieces);
+      return textOf(encoding === 'gzip' ? gunzipSync(bytes, { maxOutputLength: LIMITS.bodyBytes }) : bytes);
+    } catch {
+      return '';
+    }
+  }
+}
+
+export class Capture {
+  /** In the order in which they ended. Those that the server has refused are among them. */
+  readonly exchanges: Captured[] = [];
+  /** A client has opened a WebSocket, whose messages are not recorded. */
+  hasWebSocket = false;
+  onExchange: () => void = () => undefined;
+  private sizeBytes = 0;
+
+  constructor(private readonly log: ReachLog) {}
+
+  get isFull(): boolean {
+    return this.sizeBytes >= LIMITS.allBytes || this.exchanges.length >= LIMITS.exchanges;
+  }
+
+  add(pending: PendingExchange, answer: IncomingMessage, body: BodyCopy, endedAt: SimTime): void {
+    const { number, url, method, sentAt } = pending;
+    const sent = pending.body.text(pending.headers['content-encoding']);
+    const headers = Object.entries(pending.headers)
+      .filter(([name]) => name !== 'content-encoding' && name !== 'content-length')
+      .flatMap(([name, values]) => [values ?? []].flat().map((value) => ({ name, value })));
+    const lines = answer.rawHeaders.flatMap((name, index, all) => (index % 2 ? [] : `${name}: ${all[index + 1]!}`));
+    const request = { method, url, headers, body: sent === '' ? undefined : bodyOf(sent) };
+    const head = { number, request, resourceType: undefined, response: responseOf({ status: 200, lines, text: '' }) };
+    if (this.isFull || (!isWrite(head) && omissionOf(head) !== undefined)) return;
+    const text = body.text(answer.headers['content-encoding']);
+    this.sizeBytes += sent.length + text.length;
+    this.exchanges.push({
+      ...head,
+      response: responseOf({ status: answer.statusCode!, lines, text }),
+      sentAt,
+      endedAt,
+    });
+    this.onExchange();
+  }
+
+  /** What a workload could send again, in the order in which it was sent. `passwords` were typed. */
+  usable(passwords: readonly string[]): Visited[] {
+    const kept = this.exchanges.filter((each) => omissionOf(each) === undefined).sort((a, b) => a.number - b.number);
+    const visited = withoutRepeatedReads(kept).map((each) => ({
+      ...each,
+      reach: this.log.ofRequest({ ...each, isWrite: each.request.method !== 'GET' }),
+    }));
+    return withPasswordFields(visited, this.exchanges, passwords);
+  }
+}
