@@ -33,7 +33,7 @@ export {
 export { importsOf } from './check-imports.js';
 export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
-export { type DateQuestion, type ShareFolders, type WantedFolder, shareShape } from './share.js';
+export { type DateQuestion, type ProjectLayout, type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';

@@ -9,7 +9,7 @@ import { defaultEngine } from './engine-shape.js';
 import { ownCheck, ownModel } from './own-check.js';
 import { readsOutside } from './check-imports.js';
 import { type Path, checked } from './checked.js';
-import { composeFolders, snapshotText } from './compose/carry.js';
+import { composeFolders, projectLayout, snapshotText } from './compose/carry.js';
 import { projectKeyOf } from './compose/shape.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
@@ -107,8 +107,9 @@ export function readShared(source: ScenarioSource, share: ShareFolders, file: st
   const { share: named = [], 'share-ignore': ignored = [] } = shape;
   const wanted = [...named, ...composeFolders(source, shape)];
   if (wanted.length === 0) return [];
+  const layout = projectLayout(source);
   try {
-    return share(wanted.map((folder) => ({ ...folder, ignored })), file, text);
+    return share(wanted.map((folder) => ({ ...folder, ignored, layout })), file, text);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     throw source.error([named.length > 0 ? 'share' : projectKeyOf(shape)!], error.message);

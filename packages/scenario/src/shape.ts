@@ -127,7 +127,8 @@ export const scenarioShape = z.strictObject({
   stack: stackShape.optional()
     .describe('A stack to deploy on that swarm before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
-  'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
+  'share-ignore': ignoreShape.optional()
+    .describe('Files to leave out, as in .dockerignore, from each shared folder and from the project\'s'),
   'share-owner': ownerShape.optional()
     .describe('UID or UID:GID that owns shared folders and a Compose project\'s files (default: 0)'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),

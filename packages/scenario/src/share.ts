@@ -7,6 +7,17 @@ import type { LabImages, LabSpec, SharedFolder } from '@netreel/sim';
 import { z } from 'zod';
 import { text, word } from './values.js';
 
+/** What decides about the files of a Compose project. All paths are absolute. */
+export interface ProjectLayout {
+  readonly folder: string;
+  /** The files and folders that it binds or builds from. */
+  readonly used: readonly string[];
+  /** The paths on the hosts of the binds to which a service may write, by their sources, which need not exist. */
+  readonly writable: Readonly<Record<string, string>>;
+  /** The entries of its key `data`. */
+  readonly data: readonly string[];
+}
+
 /** A folder or a file that every host shall have. */
 export interface WantedFolder {
   /** As it is written: from the scenario file on. */
@@ -15,6 +26,8 @@ export interface WantedFolder {
   readonly place?: string;
   /** Patterns of `share-ignore`. */
   readonly ignored?: readonly string[];
+  /** Of the scenario's project, if it has one. */
+  readonly layout?: ProjectLayout | undefined;
   /** Set if a Compose project implies it. It is left out if another implied folder contains it. */
   readonly isImplied?: true;
   /** The full name of the real image that is built from it. It is left out if the image store has that image. */
@@ -60,6 +73,14 @@ const pattern = word.superRefine((line, context) => {
 });
 
 export const ignoreShape = pattern.transform((one) => [one]).or(z.array(pattern));
+
+/** An exception is looked up by its name, so that no data folder has to be listed. */
+const dataEntry = pattern
+  .refine((line) => !/^!.*(?<!\\)[*?[]/.test(line), 'an exception names one file or folder, without * ? or [')
+  .refine((line) => !/^!?[/~]/.test(line), "expected a path from the project's folder, such as ./db")
+  .refine((line) => posix.join(line, '.') !== '.', "the project's folder cannot be data; name what is in it");
+
+export const dataShape = dataEntry.transform((one) => [one]).or(z.array(dataEntry));
 
 const ID_MAX = 2 ** 31 - 1;
 

@@ -10,7 +10,8 @@ import { type Path, isClosed, shown } from './names.js';
 import type { FolderCache } from './folder-cache.js';
 import { type Signature, signatureOf } from './signature.js';
 import { isSame, readStable } from './stable-file.js';
-import type { Entry, FolderListing } from './folder-listing.js';
+import type { Entry } from './file-view.js';
+import type { FolderListing } from './folder-listing.js';
 import { FOLDER_BYTES_MAX, type SizeLimits } from './size-limits.js';
 
 const PACKAGES = 'node_modules';
@@ -56,15 +57,16 @@ export class FolderReader {
     private readonly isThere: (digest: string) => boolean,
   ) {}
 
-  /** Reads a folder and returns the digest of its bundle. `state` comes from `stat`, which follows links. */
-  read(path: Path, state: Stats, name = ''): string {
+  /** Reads a folder and returns the digest of its bundle. */
+  read(entry: Entry): string {
+    const { path } = entry;
     const key = shown(path);
     let digest = this.done.get(key);
     if (digest !== undefined) return digest;
     const cache = this.cacheOf(path);
     const before = cache.found();
     // The signature is taken before any file is read, so a change during the read is noticed next time.
-    const signature = this.signatureOf(path, name, state);
+    const signature = signatureOf(entry, this.listing, (each) => (isPackages(each) ? this.read(each) : undefined));
     if (before?.signature === signature.hash && this.isThere(before.digest)) {
       digest = before.digest;
       this.bundles.push({
@@ -74,17 +76,17 @@ export class FolderReader {
         },
       });
     } else {
-      digest = this.readAnew(path, name, state, cache, signature);
+      digest = this.readAnew(entry, cache, signature);
     }
     this.done.set(key, digest);
     return digest;
   }
 
-  private readAnew(path: Path, name: string, state: Stats, cache: FolderCache, signature: Signature): string {
+  private readAnew(entry: Entry, cache: FolderCache, signature: Signature): string {
     const buffer = new BundleBuffer(Math.min(signature.fileBytes, FOLDER_BYTES_MAX) + signature.entries * LISTED_BYTES);
     const draft: Draft = { buffer, placed: new Set(), unread: [], digests: cache.digests };
     const omitted = this.omissions.length;
-    const listed = this.listed(path, name, state, draft) ?? [state.mode & 0o7777, []];
+    const listed = this.listed(entry, draft) ?? [entry.state.mode & 0o7777, []];
     const { digest, bytes } = bundleHead(listed);
     this.bundles.push({ digest, bytes: () => filled(draft).behind(bytes) });
     // A folder with omissions is not cached, so that they are reported each time.
@@ -92,17 +94,13 @@ export class FolderReader {
     return digest;
   }
 
-  private signatureOf(folder: Path, folderName: string, folderState: Stats): Signature {
-    return signatureOf(folder, folderName, folderState, this.listing, (entry) =>
-      isPackages(entry) ? this.read(entry.path, entry.state, entry.name) : undefined,
-    );
-  }
-
-  private listed(path: Path, name: string, state: Stats, draft: Draft): Listed | undefined {
+  private listed(entry: Entry, draft: Draft): Listed | undefined {
+    const { path, name, state, isEmptied } = entry;
     if (state.isSymbolicLink()) return textOf(readlinkSync(path, 'buffer'));
     try {
+      if (state.isFile() && isEmptied) return [state.mode & 0o7777, 0, contentHash(new Uint8Array())];
       if (state.isFile()) return this.file(path, name, state, draft);
-      if (state.isDirectory()) return this.folder(path, name, state, draft);
+      if (state.isDirectory()) return this.folder(entry, draft);
     } catch (error) {
       if (!isClosed(error)) throw error;
       this.omissions.push({ path: shown(path), reason: 'you have no permission to read it' });
@@ -131,19 +129,18 @@ export class FolderReader {
     return [state.mode & 0o7777, state.size, digest];
   }
 
-  private folder(path: Path, name: string, state: Stats, draft: Draft): Listed {
+  private folder(folder: Entry, draft: Draft): Listed {
     const entries: [string, Listed][] = [];
-    for (const entry of this.listing.entriesOf(path, name)) {
+    for (const entry of this.listing.entriesOf(folder)) {
       const listed = this.child(entry, draft);
       if (listed !== undefined) entries.push([entry.base, listed]);
     }
-    return [state.mode & 0o7777, entries];
+    return [folder.state.mode & 0o7777, entries];
   }
 
   private child(entry: Entry, draft: Draft): Listed | undefined {
-    const { path, name, state } = entry;
     try {
-      return isPackages(entry) ? { bundle: this.read(path, state, name) } : this.listed(path, name, state, draft);
+      return isPackages(entry) ? { bundle: this.read(entry) } : this.listed(entry, draft);
     } catch (error) {
       // The entry was removed after its folder was listed.
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;

@@ -1,5 +1,10 @@
+export { DataPaths } from './data-paths.js';
+export { type Entry, FileView, isReadable } from './file-view.js';
+export { ignoreFilesOf } from './ignore-rules.js';
+export { sharedEntries } from './shared-entries.js';
+export { FILE_BYTES_MAX } from './size-limits.js';
 export { missedFolders } from './missed.js';
-export { type Sharer, liveSharing, presentFolders, shareElsewhere, shareNamed, sharing } from './share.js';
+export { type Sharer, liveSharing, presentFolders, readFolders, shareElsewhere, shareNamed, sharing } from './share.js';
 export { type HandedFiles, filesForThreads, takeFiles } from './threads.js';
 export { Redaction } from './redaction.js';
 export { ReportRedaction } from './report-redaction.js';

@@ -4,22 +4,20 @@
 import { type Stats, existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
 import { isAvailableImage } from '@netreel/images';
-import { readIgnore } from '@netreel/patterns';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { DiskBundles } from '@netreel/runtime';
 import { EXIT, UserError, pathError } from '@netreel/errors';
-import { type ShareFolders, type WantedFolder, readTextFile, shareShape } from '@netreel/scenario';
+import { type ProjectLayout, type ShareFolders, type WantedFolder, shareShape } from '@netreel/scenario';
 import type { SharedFolder } from '@netreel/sim';
 import { FolderCache } from './folder-cache.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
 import { chooseLabDate } from './lab-date.js';
-import type { Path } from './names.js';
+import { FileView } from './file-view.js';
+import { unusedData } from './data-paths.js';
 import { describeSecretFiles } from './secrets.js';
 import { FolderListing } from './folder-listing.js';
 import { IGNORE_FILE, SizeLimits } from './size-limits.js';
 
-/** These folders change all the time and are of no use in a container. The last is Netreel's own code cache. */
-const USUALLY_LEFT_OUT: readonly string[] = ['.git', '.netreel', 'netreel/dist/compiled'];
 const ATTEMPTS = 5;
 const NAMED_MOST = 3;
 
@@ -29,7 +27,8 @@ interface PlacedFolder {
   /** Its paths on the hosts. */
   readonly places: readonly string[];
   /** Patterns to leave out, beside those of its own file. */
-  readonly ignored?: readonly string[];
+  readonly ignored?: readonly string[] | undefined;
+  readonly layout?: ProjectLayout | undefined;
 }
 
 /** Netreel's home folder, which is never shared, and its folder of runs, which keeps the bundles. */
@@ -86,7 +85,7 @@ function placed(
   more: (absolute: string) => readonly string[],
 ): readonly PlacedFolder[] {
   const taken = new Map<string, string>();
-  return wanted.map(({ source, place, ignored = [], isImplied }) => {
+  return wanted.map(({ source, place, ignored, layout, isImplied }) => {
     const absolute = resolve(dirname(file), source);
     const first = place ?? placeOf(source, absolute);
     const other = taken.get(first);
@@ -97,7 +96,7 @@ function placed(
       );
     }
     taken.set(first, absolute);
-    return { source: absolute, places: [...new Set([first, ...(isImplied ? [] : more(absolute))])], ignored };
+    return { source: absolute, places: [...new Set([first, ...(isImplied ? [] : more(absolute))])], ignored, layout };
   });
 }
 
@@ -145,41 +144,51 @@ function absolutePaths(path: string): readonly string[] {
   return [path, join(shell, relative(folder, path))];
 }
 
-function shareFolders({ paths, notice }: Sharer, wanted: readonly PlacedFolder[]): readonly SharedFolder[] {
-  if (wanted.length === 0) return [];
-  const bundles = new DiskBundles(join(paths.runs, 'files'));
-  const folders = wanted.flatMap(({ source, places, ignored = [] }) => {
-    const found = readFolder(resolve(source), ignored, paths, bundles, notice);
-    return places.map((path): SharedFolder => ({ path, source, ...found }));
-  });
+function shareFolders(sharer: Sharer, wanted: readonly PlacedFolder[]): readonly SharedFolder[] {
+  const folders = readFolders(sharer, wanted);
   const secrets = describeSecretFiles(folders);
-  if (secrets !== undefined) notice(`the recording holds ${secrets}; ${IGNORE_FILE} or share-ignore leaves files out`);
+  if (secrets !== undefined) {
+    sharer.notice(`the recording holds ${secrets}; ${IGNORE_FILE} or share-ignore leaves files out`);
+  }
   return folders;
 }
 
+/** Keeps the bundles in memory and beside the runs. */
+export function readFolders({ paths, notice }: Sharer, wanted: readonly PlacedFolder[]): readonly SharedFolder[] {
+  if (wanted.length === 0) return [];
+  const bundles = new DiskBundles(join(paths.runs, 'files'));
+  for (const text of unusedData(wanted)) notice(text);
+  return wanted.flatMap((folder) => {
+    const found = readFolder(folder, paths, bundles, notice);
+    return folder.places.map((path): SharedFolder => ({ path, source: folder.source, ...found }));
+  });
+}
+
 function readFolder(
-  folder: string,
-  ignored: readonly string[],
+  { source, ignored, layout }: PlacedFolder,
   paths: Paths,
   bundles: DiskBundles,
   notice: (text: string) => void,
 ): Omit<SharedFolder, 'path'> {
+  const folder = resolve(source);
   for (let attempt = 1; ; attempt++) {
     try {
-      const limits = new SizeLimits(folder);
+      const limits = new SizeLimits(folder, layout !== undefined);
+      const view = new FileView(folder, paths.home, ignored, layout);
       const reader = new FolderReader(
-        new FolderListing(exclusionsOf(folder, ignored, paths.home), limits),
+        new FolderListing(view, limits),
         limits,
         (path) => new FolderCache(join(bundles.folder, 'read'), path),
         (digest) => bundles.holds(digest),
       );
-      const digest = reader.read(folder, stateOf(folder));
+      const digest = reader.read(view.rootEntry(stateOf(folder)));
       for (const bundle of reader.bundles) {
         if (isKept(bundle.digest)) continue;
         const bytes = bundles.load(bundle.digest) ?? bundle.bytes();
         bundles.write(bundle.digest, bytes);
         keepBundle(bundle.digest, bytes);
       }
+      for (const text of view.notices) notice(text);
       if (reader.omissions.length > 0) notice(omitted(reader.omissions));
       return { digest, parts: reader.bundles.map((each) => each.digest).filter((each) => each !== digest) };
     } catch (error) {
@@ -199,18 +208,6 @@ function stateOf(folder: string): Stats {
   if (state === undefined) throw new UserError(EXIT.missing, `${folder} cannot be shared: there is no such folder`);
   if (state.isDirectory() || state.isFile()) return state;
   throw new UserError(EXIT.wrong, `${folder} cannot be shared: it is neither a folder nor a file`);
-}
-
-/** The rules that hold everywhere, then those of the folder's own file, then the scenario's. */
-function exclusionsOf(folder: string, ignored: readonly string[], home: string): (name: string, path: Path) => boolean {
-  const file = join(folder, IGNORE_FILE);
-  const lines = [...(existsSync(file) ? [readTextFile(file)] : []), ...ignored];
-  if (lines.length === 0) {
-    return (name, path) => path === home || USUALLY_LEFT_OUT.some((each) => name === each || name.endsWith(`/${each}`));
-  }
-  const rules = readIgnore([...USUALLY_LEFT_OUT.map((name) => `**/${name}`), ...lines].join('\n'));
-  if (typeof rules === 'string') throw new UserError(EXIT.wrong, `${file}: ${rules}`);
-  return (name, path) => path === home || rules.leavesOut(name);
 }
 
 function omitted(omissions: readonly Omission[]): string {

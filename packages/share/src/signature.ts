@@ -3,8 +3,9 @@
 
 import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
-import { type Path, isClosed } from './names.js';
-import type { Entry, FolderListing } from './folder-listing.js';
+import { isClosed } from './names.js';
+import type { Entry } from './file-view.js';
+import type { FolderListing } from './folder-listing.js';
 
 /** A file that changed this recently may change again without getting a new timestamp. */
 const SETTLED_MS = 50;
@@ -23,9 +24,7 @@ export const isSettled = ({ mtimeMs, ctimeMs }: Stats, nowMs = Date.now()): bool
 
 /** `visit` returns the hash of an entry that has its own, or undefined for one that this signature must cover. */
 export function signatureOf(
-  folder: Path,
-  name: string,
-  state: Stats,
+  root: Entry,
   listing: FolderListing,
   visit: (entry: Entry) => string | undefined,
 ): Signature {
@@ -33,23 +32,24 @@ export function signatureOf(
   const nowMs = Date.now();
   let settled = true;
   let entries = 1;
-  let fileBytes = state.size;
-  const walk = (path: Path, prefix: string, found: Stats): void => {
+  let fileBytes = root.isEmptied ? 0 : root.state.size;
+  const walk = (outer: Entry): void => {
+    const { state: found, isEmptied } = outer;
     const { dev, ino, mode, size, mtimeMs, ctimeMs } = found;
-    settled &&= isSettled(found, nowMs);
-    let text = `${dev} ${ino} ${mode} ${size} ${mtimeMs} ${ctimeMs}\n`;
+    settled &&= isEmptied || isSettled(found, nowMs);
+    let text = isEmptied ? `emptied ${mode}\n` : `${dev} ${ino} ${mode} ${size} ${mtimeMs} ${ctimeMs}\n`;
     if (found.isDirectory()) {
-      for (const entry of entriesIfOpen(listing, path, prefix)) {
+      for (const entry of entriesIfOpen(listing, outer)) {
         const next = entry.state;
         entries++;
         text += `${entry.base}\n`;
         const own = visit(entry);
         if (own !== undefined) {
           text += `${own}\n`;
-        } else if (next.isDirectory()) {
+        } else if (next.isDirectory() || entry.isEmptied) {
           hash.update(text);
           text = '';
-          walk(entry.path, entry.name, next);
+          walk(entry);
         } else {
           settled &&= isSettled(next, nowMs);
           fileBytes += next.size;
@@ -59,13 +59,13 @@ export function signatureOf(
     }
     hash.update(text);
   };
-  walk(folder, name, state);
+  walk(root);
   return { hash: hash.digest('hex'), isSettled: settled, entries, fileBytes };
 }
 
-function entriesIfOpen(listing: FolderListing, folder: Path, name: string): readonly Entry[] {
+function entriesIfOpen(listing: FolderListing, folder: Entry): readonly Entry[] {
   try {
-    return listing.entriesOf(folder, name);
+    return listing.entriesOf(folder);
   } catch (error) {
     if (isClosed(error)) return [];
     throw error;

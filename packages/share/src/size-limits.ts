@@ -8,6 +8,7 @@ const MIB = 1_048_576;
 const FILE_MIB_MAX = 256;
 const FOLDER_MIB_MAX = 1024;
 export const FOLDER_BYTES_MAX = FOLDER_MIB_MAX * MIB;
+export const FILE_BYTES_MAX = FILE_MIB_MAX * MIB;
 const ENTRIES_MAX = 200_000;
 
 interface Part {
@@ -20,7 +21,10 @@ export class SizeLimits {
   /** The counts for each top-level entry. */
   private readonly parts = new Map<string, Part>();
 
-  constructor(private readonly folder: string) {}
+  constructor(
+    private readonly folder: string,
+    private readonly isOfProject: boolean,
+  ) {}
 
   /** `name` is the path relative to the shared folder. */
   entry(name: string): void {
@@ -31,7 +35,7 @@ export class SizeLimits {
   }
 
   file(name: string, bytes: number): void {
-    if (bytes > FILE_MIB_MAX * MIB) {
+    if (bytes > FILE_BYTES_MAX) {
       const file = name === '' ? this.folder : `${this.folder}/${name}`;
       throw new UserError(
         EXIT.wrong,
@@ -62,6 +66,7 @@ export class SizeLimits {
   }
 
   private remedy(name: string): string {
-    return `a line ${name} in ${this.folder}/${IGNORE_FILE} leaves it out`;
+    const data = this.isOfProject ? "; a service's data belongs under the project's key data" : '';
+    return `a line ${name} in ${this.folder}/${IGNORE_FILE} leaves it out${data}`;
   }
 }

@@ -34,10 +34,15 @@ export class IgnoreRules {
   constructor(private readonly rules: readonly IgnoreRule[]) {}
 
   leavesOut(name: string): boolean {
-    let ignored = false;
+    return this.decide([name], false);
+  }
+
+  /** For a file with several names. `before` is the decision of earlier rules, which holds if none of these matches. */
+  decide(names: readonly string[], before: boolean): boolean {
+    let ignored = before;
     for (const { pattern, keeps } of this.rules) {
       // Only a rule that would change something has to be asked.
-      if (ignored === keeps && pattern.matches(name, this.effort)) ignored = !keeps;
+      if (ignored === keeps && names.some((name) => pattern.matches(name, this.effort))) ignored = !keeps;
     }
     return ignored;
   }

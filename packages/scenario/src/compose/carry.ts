@@ -6,7 +6,7 @@ import { fullReference, isRealName } from '@netreel/engine';
 import { labImagesOf } from '../lab-images.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';
 import { type ScenarioShape, scenarioShape } from '../shape.js';
-import type { WantedFolder } from '../share.js';
+import type { ProjectLayout, WantedFolder } from '../share.js';
 import { snapshotOf } from './deploy.js';
 import { projectKeyOf } from './shape.js';
 import { SNAPSHOT_FILE, selectionOf } from './snapshot.js';
@@ -32,6 +32,12 @@ const textsIn = (value: unknown): string[] =>
     : typeof value === 'object' && value !== null
       ? Object.values(value).flatMap(textsIn)
       : [];
+
+export function projectLayout(source: ScenarioSource): ProjectLayout | undefined {
+  if (projectKeyOf(source.value) === undefined) return undefined;
+  const { layout, used } = snapshotOf(source);
+  return layout && { ...layout, used: used.map((each) => each.source), data: selectionOf(source).data ?? [] };
+}
 
 /** The files and folders that the project binds or builds from. */
 export function composeFolders(source: ScenarioSource, shape: ScenarioShape): readonly WantedFolder[] {

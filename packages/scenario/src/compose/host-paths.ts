@@ -48,12 +48,15 @@ export class HostPaths {
   readonly used: UsedPath[] = [];
   /** The sources of binds that are neither shared nor part of every host. */
   readonly unsharedBinds = new Set<string>();
+  /** The places of the project's own paths to which a service may write. */
+  readonly writable: Record<string, string> = {};
   /** The folder of this machine that becomes /srv/PROJECT. */
   private root: string;
 
   constructor(
     private readonly loaded: LoadedProject,
     private readonly kindOf: ProjectFiles['kindOf'],
+    private readonly data: readonly string[] = [],
   ) {
     const { project, folder, relativePaths, envFiles } = loaded;
     this.root = folder;
@@ -77,6 +80,7 @@ export class HostPaths {
       if (type !== 'bind') return mount;
       if (this.isOwn(source)) {
         if (this.kindOf(source) === undefined) this.unsharedBinds.add(this.placeOf(source));
+        if (!mount.read_only) this.writable[resolve(source)] = this.placeOf(source);
         return { ...mount, source: this.moved(source) };
       }
       const [, difference] = REPLACED_PATHS.find(([pattern]) => pattern.test(source)) ?? [];
@@ -95,8 +99,18 @@ export class HostPaths {
     const { o = '', device = '' } = this.loaded.project.volumes[source]?.driver_opts ?? {};
     const options = o.split(',');
     if (type !== 'volume' || !options.some((each) => /^r?bind$/.test(each))) return undefined;
-    if (!this.isOwn(device) || this.kindOf(device) !== 'folder' || !hasFiles(device)) return undefined;
+    if (!this.isOwn(device)) return undefined;
+    if (this.kindOf(device) !== 'folder' || this.beginsEmpty(device) || !hasFiles(device)) {
+      this.writable[resolve(device)] = this.placeOf(device);
+      return undefined;
+    }
     return { type: 'bind', source: device, target, read_only: isReadOnly === true || options.includes('ro') };
+  }
+
+  private beginsEmpty(folder: string): boolean {
+    const pathOf = (entry: string): string => resolve(this.loaded.folder, entry);
+    const hasException = this.data.some((entry) => entry.startsWith('!') && isWithin(pathOf(entry.slice(1)), folder));
+    return !hasException && this.data.some((entry) => isWithin(folder, pathOf(entry)));
   }
 
   private withBuild(service: ComposeService, name: string): ComposeService {

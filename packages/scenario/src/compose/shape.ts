@@ -3,7 +3,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import { type Json, MINUTE } from '@netreel/sim';
 import { z } from 'zod';
-import { ownerShape } from '../share.js';
+import { dataShape, ownerShape } from '../share.js';
 import { duration, text, word } from '../values.js';
 
 const words = word.transform((one) => [one]).or(z.array(word).min(1));
@@ -34,10 +34,13 @@ const settings = z.strictObject({
     .record(z.string(), words.pipe(z.array(portPair)))
     .optional()
     .describe('By service: more ports to publish in the lab, such as "18001:3000"'),
+  'data': dataShape
+    .optional()
+    .describe("Paths from the project's folder that hold its data and begin empty, such as ./db; !PATH keeps a file"),
   'owners': z
     .record(z.string(), z.record(z.string(), ownerShape))
     .optional()
-    .describe("By service and path in it: the UID:GID of a bind that is not the share-owner's"),
+    .describe("By service and path in it: the UID:GID of a bind, or a path in one, that is not the share-owner's"),
   'wait': z
     .literal(false)
     .or(duration)
@@ -52,7 +55,7 @@ const contents = (kind: string) =>
   z.record(z.string(), text).optional().describe(`The contents of external ${kind}, by name (default: a placeholder)`);
 
 const stackSettings = settings
-  .pick({ environment: true, publish: true, owners: true, wait: true })
+  .pick({ environment: true, publish: true, data: true, owners: true, wait: true })
   .extend({
     'files': files.default('.').describe('A stack file, its folder, or a list of files as with -c (default: .)'),
     'project': word.optional().describe("Name of the stack (default: its folder's)"),

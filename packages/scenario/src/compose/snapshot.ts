@@ -20,6 +20,7 @@ import {
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { checked } from '../checked.js';
 import type { ScenarioSource } from '../position.js';
+import type { ProjectLayout } from '../share.js';
 import { STACK_FILES, loadStack, stackFilesOf } from '../swarm/load-stack.js';
 import { HostPaths, type UsedPath } from './host-paths.js';
 import { type ComposeShape, composeShape, stackShape } from './shape.js';
@@ -36,6 +37,8 @@ export interface Snapshot {
   /** The files of variables that were read (`.env`, `env_file`), from the project's folder. */
   readonly envFiles?: readonly string[];
   readonly used: readonly UsedPath[];
+  /** Absent in the recordings of earlier releases. */
+  readonly layout?: Pick<ProjectLayout, 'folder' | 'writable'>;
   readonly stack?: { readonly version: string; readonly unsharedBinds: readonly string[] };
   /** The images of all services and their hooks. A worker gets those that the text of a scenario mentions. */
   readonly images: readonly string[];
@@ -132,13 +135,14 @@ export function readProject(
     const named = new Set(runs.flatMap((line) => line.split(/[\s;]+/)));
     const wanted = active.inactive.filter((name) => named.has(name));
     const loaded = wanted.length === 0 ? active : load([...tests, ...wanted]);
-    const paths = new HostPaths(loaded, kindOf);
+    const paths = new HostPaths(loaded, kindOf, shape.data);
     const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) => [
       ...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])]),
     ]);
     const snapshot = {
       project: withOneOfEach(paths.project, tests),
       used: paths.used,
+      layout: { folder: loaded.folder, writable: paths.writable },
       images,
       ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),

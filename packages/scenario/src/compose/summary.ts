@@ -7,6 +7,7 @@ import { type ComposeService, containerNameOf, imageOf, isJob, replicasOf, start
 import { UserError } from '@netreel/errors';
 import { hostNames } from '../expand.js';
 import { ScenarioData } from '../position.js';
+import type { ProjectLayout } from '../share.js';
 import { isStackJob } from '../swarm/load-stack.js';
 import { type Wishes, place } from './placement.js';
 import { type Selection, type Snapshot, readProject, selectionOf } from './snapshot.js';
@@ -53,6 +54,7 @@ export interface ProjectSummary {
   readonly isRenamed: boolean;
   /** The variables that it takes from this process. */
   readonly variables: readonly string[];
+  readonly layout: ProjectLayout;
   /** The absolute paths of its compose files, and of all else that it reads on this machine. */
   readonly composeFiles: readonly string[];
   readonly inputs: readonly string[];
@@ -115,6 +117,7 @@ export function summariseProject(
       && selection.project !== undefined
       && ownNameOf(selection, folder, environment) !== project.name,
     variables: Object.keys(snapshot.privateVariables ?? {}),
+    layout: { ...snapshot.layout!, used: snapshot.used.map(({ source }) => source), data: selection.data ?? [] },
     composeFiles: files.map(absolute),
     inputs: [...(snapshot.envFiles ?? []), ...snapshot.used.map(({ source }) => source)].map(absolute),
   };
