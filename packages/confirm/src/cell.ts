@@ -7,14 +7,17 @@ import {
   type CellFailure,
   ScenarioData,
   ScenarioText,
+  type ShareFolders,
   drillShape,
   readDuration,
   readScenarioFile,
+  readShared,
   scenarioOf,
   snapshotOf,
   withFinalReads,
 } from '@netreel/scenario';
-import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
+import { type Sharer, readFolders } from '@netreel/share';
+import { MINUTE, SECOND, type SharedFolder, writeDuration } from '@netreel/sim';
 import type { Scenario, Step, Workload } from '@netreel/world';
 import { Binds } from './copy/binds.js';
 
@@ -44,7 +47,7 @@ export const READ_BACK_MAX_NS = 2 * MINUTE;
 /** A drill's usual times, for a file that does not state them. */
 const USUAL = { warmupNs: 3 * SECOND, withinNs: MINUTE } as const;
 
-export function readCell(file: string): Cell {
+export function readCell(file: string, sharer: Sharer): Cell {
   const source = new ScenarioText(file, readScenarioFile(file).text, {});
   const scenario = scenarioOf(source);
   const { compose, steps, meanwhile = [] } = scenario;
@@ -56,7 +59,7 @@ export function readCell(file: string): Cell {
     throw refuse('this is no cell; a drill writes a file for each into .netreel/drills');
   }
   if (compose === undefined) throw refuse('only the cell of a Compose project can be repeated');
-  const { project, used, versions } = snapshotOf(source);
+  const { project, versions } = snapshotOf(source);
   if (versions?.list.length) throw refuse("a step changes the project's variables, which the copy cannot follow");
   const record = drillShape.parse((source.value as Written)['drill'] ?? {}).cell;
   const ports = compose.services
@@ -65,16 +68,14 @@ export function readCell(file: string): Cell {
   const faultsNs = meanwhile.map(
     (step) => step.at! - meanwhile[0]!.at! + (step.kind === 'fault' ? (step.forNs ?? 0) : 0),
   );
+  const lab = { ...scenario.lab, sharedFolders: boundFolders(source, file, sharer) };
   return {
     source,
-    scenario,
+    scenario: { ...scenario, lab },
     project,
     host: [...hosts][0]!,
     files: { ...scenario.files, 'compose.yaml': forRealEngine(scenario.files!['compose.yaml']!) },
-    binds: new Binds(
-      used.filter(({ builds, place }) => builds === undefined && isMounted(project, place)),
-      scenario.lab.bindOwners,
-    ),
+    binds: new Binds(lab),
     routes: Object.fromEntries(ports.map(({ published, target }) => [published, target])),
     action: record?.action ?? file,
     labFailures: record?.failures,
@@ -82,6 +83,17 @@ export function readCell(file: string): Cell {
     afterNs: record?.after ?? (workloadsOf(scenario).at(-1)?.lastsNs ?? 0) - USUAL.warmupNs - Math.max(0, ...faultsNs),
     withinNs: record?.within ?? USUAL.withinNs,
   };
+}
+
+function boundFolders(source: ScenarioText, file: string, sharer: Sharer): readonly SharedFolder[] {
+  const { project } = snapshotOf(source);
+  const read: ShareFolders = (wanted) => {
+    const bound = wanted.filter(({ isImplied, place }) => isImplied && isMounted(project, place!));
+    return readFolders(sharer, [
+      ...new Map(bound.map((each) => [each.place, { ...each, places: [each.place!] }])).values(),
+    ]);
+  };
+  return readShared(source, read, file, '');
 }
 
 /** Further time with requests, before the fault and after it. */

@@ -1,7 +1,7 @@
 // From the file of a cell to its confirmation: one run without the fault, and several with it.
 
 import { STEADY_NS, assessRun } from '@netreel/drill';
-import { ReportRedaction } from '@netreel/share';
+import { ReportRedaction, type Sharer } from '@netreel/share';
 import { SECOND, writeDuration } from '@netreel/sim';
 import { type Cell, type Extension, fitted, readCell } from './cell.js';
 import { givenImageOf, importImage } from './engine/agent-image.js';
@@ -38,8 +38,8 @@ const CRASH_RIGHTS = { PidMode: 'host', UsernsMode: 'host', CapAdd: ['KILL'] };
 const WARMUP = { stepNs: 15 * SECOND, maxNs: 30 * SECOND } as const;
 
 /** Only reads the engine. */
-export async function prepareConfirmation(file: string, request: ConfirmRequest): Promise<Prepared> {
-  const cell = readCell(file);
+export async function prepareConfirmation(sharer: Sharer, file: string, request: ConfirmRequest): Promise<Prepared> {
+  const cell = readCell(file, sharer);
   const redaction = new ReportRedaction(cell.scenario);
   const prepared = await prepare(cell, request).catch(redaction.rethrow);
   return {

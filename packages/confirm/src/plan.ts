@@ -78,7 +78,9 @@ export function announcementOf(
     containers: `${Object.keys(project.services).join(', ')}, those of the steps, and Netreel's agents`,
     networks: `${[...Object.keys(project.networks), 'bridge'].join(', ')}: without a route out or a published port`,
     volumes: Object.keys(project.volumes).join(', '),
-    files: binds.roots.length > 0 && `copies of ${binds.roots.join(', ')} (${Math.ceil(binds.sizeBytes() / 1e6)} MB)`,
+    files:
+      binds.roots.length > 0
+      && `what a lab gets of ${binds.roots.join(', ')} (${Math.ceil(binds.sizeBytes() / 1e6)} MB)`,
     image: givenImageOf(engine) === undefined && "this machine's Node.js, for the agents; nothing is pulled",
     privileges: privileges.join('; ') || "none beyond Docker's defaults",
   };

@@ -32,6 +32,10 @@ const sharingWith = (outer: string): Changes => ({
     { host1: `docker exec store node -p 'fs.statSync("/outer").uid'`, expect: { stdout: '33' } },
     { host1: 'docker exec store node /app/probe.cjs /app /data /device /linked /outer' },
     { host1: 'docker inspect store', expect: { not: 'traefik' } },
+    { host1: 'docker inspect store', expect: { not: 'of-image' } },
+    { host1: `docker exec store node -e '["web.net", "shop-web-1.net"].map((name) => dns.promises.resolve4(name))'` },
+    { host1: 'docker network create back && docker network connect back store' },
+    { host1: `docker exec store node -e 'dns.promises.resolve4("store.back")'` },
     { host1: 'docker kill host-server', expect: { exit: 1 } },
     { host1: 'docker compose down && docker compose up -d' },
   ],
@@ -51,7 +55,7 @@ jest.setTimeout(300_000);
     const outer = join(top, 'outer');
     mkdirSync(outer);
     docker('create', '--name', 'base', BASE_IMAGE, 'node');
-    docker('commit', '--change', 'VOLUME /implied', 'base', 'shop/store');
+    docker('commit', '--change', 'VOLUME /implied', '--change', 'LABEL proxy.enable=of-image', 'base', 'shop/store');
     const shop = new Shop(top, address, sharingWith(outer));
     const app = join(shop.path, 'app');
     symlinkSync(outer, join(app, 'link'));

@@ -12,7 +12,7 @@ export async function confirmCommand(
   file: string,
   options: ConfirmRequest & { readonly yes?: boolean; readonly json?: boolean },
 ): Promise<void> {
-  const prepared = await prepareConfirmation(file, options);
+  const prepared = await prepareConfirmation(context, file, options);
   context.err(`${prepared.announcement.join('\n')}\n`);
   if (!options.yes) await mustAgree();
   const control = new AbortController();

@@ -1,32 +1,31 @@
-// The copy binds no file of the user. Each bind leads into one volume, which has copies of them.
+// The copy binds no file of the user. Each bind leads into one volume, which has the files that the lab had.
 
 import { lstatSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { EXIT, UserError, pathError } from '@netreel/errors';
 import { isWithin } from '@netreel/scenario';
+import { sharedEntries } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
-import { type Entry, entriesOf } from '../engine/archive.js';
+import type { Entry } from '../engine/archive.js';
 
-/** A path of this machine, and where a lab's host has it. */
-interface UsedPath {
+/** A bound path of this machine, without links, and where a lab's host has it. */
+interface Bound {
   readonly source: string;
   readonly place: string;
+  readonly digest: string;
 }
 
-const LIMITS = { bytes: 2e9, files: 500_000 } as const;
+const TEMPORARY = { place: '/tmp', mode: 0o1777 } as const;
 const SETTINGS = /^\/(etc\/(localtime|timezone|passwd|group|(ssl|pki)(\/.*)?)|dev\/(null|u?random))$/;
 const SYSTEM = /^\/($|(proc|sys|dev|(var\/)?run|var\/lib\/docker)(\/|$))|\.sock$/;
 
 export class Binds {
-  private readonly used: readonly UsedPath[];
+  private readonly used: readonly Bound[];
 
-  constructor(
-    used: readonly UsedPath[],
-    private readonly owners: NonNullable<LabSpec['bindOwners']> = {},
-  ) {
+  /** The lab's shared folders are those that the project binds. */
+  constructor(private readonly lab: LabSpec) {
     // The engine would follow a link in a bind's source, and so leave the volume.
-    this.used = used
-      .map(({ source, place }) => ({ source: realpathSync(source), place }))
+    this.used = (lab.sharedFolders ?? [])
+      .map(({ source, path, digest }) => ({ source: realpathSync(source!), place: path, digest }))
       .sort((a, b) => b.place.length - a.place.length);
   }
 
@@ -53,29 +52,30 @@ export class Binds {
   }
 
   *entries(): Generator<Entry> {
-    for (const root of this.roots) yield* entriesOf(root, join('copied', root));
-    for (const [place, owner] of Object.entries(this.owners)) {
-      if (this.kindOf(place) === 'empty') yield { name: this.pathOf(place), owner };
+    const { shareOwner, bindOwners = {} } = this.lab;
+    const owners = Object.entries(bindOwners)
+      .map(([place, owner]) => ({ name: this.pathOf(place), owner }))
+      .sort((a, b) => b.name.length - a.name.length);
+    const unwritten = new Set(owners);
+    for (const root of this.roots) {
+      const { digest } = this.used.find(({ source }) => source === root)!;
+      const { uid, gid } = shareOwner ?? statSync(root);
+      for (const entry of sharedEntries(digest, join('copied', root))) {
+        const named = owners.find(({ name }) => isWithin(entry.name, name));
+        if (named?.name === entry.name) unwritten.delete(named);
+        yield { ...entry, ...(named?.owner ?? { uid, gid }) };
+      }
+    }
+    yield { name: join('empty', TEMPORARY.place), type: 'directory', mode: TEMPORARY.mode };
+    for (const { name, owner } of unwritten) {
+      // Nothing is written through a link, which may lead out of the volume.
+      if (name.startsWith('empty/') || !hasLink(join('/', relative('copied', name))))
+        yield { name, type: 'directory', ...owner };
     }
   }
 
-  /** Refuses what cannot be read, or is too much. */
   sizeBytes(): number {
-    let [bytes, files] = [0, 0];
-    try {
-      for (const { source } of this.entries()) {
-        if (source === undefined) continue;
-        bytes += source.stats.size;
-        if (bytes <= LIMITS.bytes && ++files <= LIMITS.files) continue;
-        throw new UserError(
-          EXIT.wrong,
-          `the binds have more than ${LIMITS.bytes / 1e9} GB or ${LIMITS.files} files, at ${source.path}`,
-        );
-      }
-    } catch (error) {
-      throw pathError(error, 'read') ?? error;
-    }
-    return bytes;
+    return [...this.entries()].reduce((sum, { content }) => sum + (content?.length ?? 0), 0);
   }
 
   private sourceOf(place: string): string | undefined {
@@ -84,8 +84,15 @@ export class Binds {
   }
 }
 
-const hasLink = (path: string): boolean =>
-  path !== '/' && (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() || hasLink(dirname(path)));
+const hasLink = (path: string): boolean => path !== '/' && (isLink(path) || hasLink(dirname(path)));
+
+function isLink(path: string): boolean {
+  try {
+    return lstatSync(path).isSymbolicLink();
+  } catch {
+    return false;
+  }
+}
 
 function isSpecial(path: string): boolean {
   try {

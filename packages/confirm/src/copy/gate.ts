@@ -71,14 +71,14 @@ async function translate(copy: Copy, request: ApiRequest): Promise<ApiRequest> {
   }
   if (/^POST \/networks\/[^/]+\/(dis)?connect$/.test(route)) {
     const given = body as { Container: string; EndpointConfig?: Endpoint };
-    return {
-      ...request,
-      path,
-      body: {
-        Container: copy.nameOf(given.Container),
-        EndpointConfig: endpointOf(copy, given.EndpointConfig ?? {}) as Json,
-      },
-    };
+    const Container = copy.nameOf(given.Container);
+    const [network, container] = copy.withoutPrefix([
+      await copy.engine.attempt<Resource>('GET', path.replace(/\/\w+$/, '')),
+      await copy.engine.attempt<Container>('GET', `/containers/${Container}/json`),
+    ] as const);
+    const names = container ? [container.Name.slice(1)] : [];
+    const EndpointConfig = endpointOf(copy, given.EndpointConfig ?? {}, network?.Name ?? '', names) as Json;
+    return { ...request, path, body: { Container, EndpointConfig } };
   }
   const isPrivileged = (body as { Privileged?: boolean } | null)?.Privileged;
   if (OF_ONE.some((each) => each.test(route)) && !isPrivileged) return { ...request, path };

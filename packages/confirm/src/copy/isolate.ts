@@ -8,6 +8,8 @@ import type { Container, Creation, Endpoint, Mount } from '../engine/api.js';
 import { NAMESPACES, breachesOf } from './breaches.js';
 import { type Copy, DEFAULT_NETWORK } from './copy.js';
 
+type ImageConfig = Pick<Creation, 'Labels' | 'Volumes'>;
+
 const PRIVATE_ADDRESS = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
 /** A simulated image only holds an address, or is where a workload runs. */
 const IDLE = { Entrypoint: ['node', '-e', 'setInterval(() => {}, 1e9)'], Cmd: [] };
@@ -22,15 +24,21 @@ export async function isolate(copy: Copy, name: string, given: Creation): Promis
     String(host[member] ?? '').replace(/(?<=^container:).*/, (other) => copy.nameOf(other)),
   ]);
   const { endpoints, ...network } = await networkOf(copy, name, creation);
+  const { Config: image = {} } = await copy.engine.call<{ Config?: ImageConfig }>(
+    'GET',
+    `/images/${creation.Image}/json`,
+  );
+  // A container inherits its image's labels. The engine can only overwrite them.
+  const inherited = Object.keys(image.Labels ?? {}).map((label) => [label, '']);
   return {
     ...creation,
-    Labels: copy.labelsOf(creation.Labels),
+    Labels: { ...Object.fromEntries(inherited), ...copy.labelsOf(creation.Labels) },
     NetworkingConfig: { EndpointsConfig: endpoints },
     HostConfig: {
       ...host,
       ...Object.fromEntries(namespaces),
       ...network,
-      ...(await storageOf(copy, creation)),
+      ...(await storageOf(copy, creation, image)),
       PortBindings: {},
       PublishAllPorts: false,
       Links: null,
@@ -42,16 +50,19 @@ export async function isolate(copy: Copy, name: string, given: Creation): Promis
   };
 }
 
-export function endpointOf(copy: Copy, given: Endpoint): Endpoint {
+/** Docker resolves `NAME.NETWORK` by the network's name, which has a prefix in the copy. Aliases take its place. */
+export function endpointOf(copy: Copy, given: Endpoint, network: string, ownNames: readonly string[]): Endpoint {
+  const names = [...new Set([...ownNames, ...(given.Aliases ?? [])])];
   const { IPv4Address } = given.IPAMConfig ?? {};
   return {
     ...given,
+    Aliases: [...names, ...names.map((name) => `${name}.${network}`)],
     IPAMConfig: IPv4Address ? { IPv4Address } : null,
     Links: given.Links?.map((link) => renamed(copy, link)) ?? null,
   };
 }
 
-async function networkOf(copy: Copy, name: string, { HostConfig: host, NetworkingConfig }: Creation) {
+async function networkOf(copy: Copy, name: string, { HostConfig: host, NetworkingConfig, Hostname }: Creation) {
   const mode = host.NetworkMode;
   if (mode === 'none' || mode.startsWith('container:')) return { endpoints: {} };
   const network = copy.nameOf(['', 'default'].includes(mode) ? DEFAULT_NETWORK : mode);
@@ -60,9 +71,15 @@ async function networkOf(copy: Copy, name: string, { HostConfig: host, Networkin
   const ports = Object.entries(host.PortBindings ?? {})
     .flatMap(([port, bindings]) => (port.endsWith('/tcp') ? bindings : []))
     .flatMap(({ HostPort }) => parseInt(HostPort, 10) || []);
-  const Aliases = [...new Set([name, ...(given.Aliases ?? []), ...ports.map(aliasOfPort)])];
+  const names = Hostname ? [name, Hostname] : [name];
+  const endpoint = endpointOf(
+    copy,
+    { ...given, Links: given.Links ?? host.Links ?? null },
+    copy.withoutPrefix(network),
+    names,
+  );
   return {
-    endpoints: { [network]: endpointOf(copy, { ...given, Aliases, Links: given.Links ?? host.Links ?? null }) },
+    endpoints: { [network]: { ...endpoint, Aliases: [...endpoint.Aliases!, ...ports.map(aliasOfPort)] } },
     NetworkMode: network,
     // Docker asks the host's DNS servers from the host's network, and named ones from the
     // container's.
@@ -71,7 +88,7 @@ async function networkOf(copy: Copy, name: string, { HostConfig: host, Networkin
   };
 }
 
-async function storageOf(copy: Copy, creation: Creation): Promise<object> {
+async function storageOf(copy: Copy, creation: Creation, image: ImageConfig): Promise<object> {
   const { HostConfig: host } = creation;
   const isSetting = (source: string): boolean => source.startsWith('/') && copy.cell.binds.kindOf(source) === 'setting';
   const sourceOf = async (source: string): Promise<string> => {
@@ -84,7 +101,7 @@ async function storageOf(copy: Copy, creation: Creation): Promise<object> {
     const kept = isSetting(source) ? ['ro'] : modes.split(',').filter((mode) => ['ro', 'nocopy'].includes(mode));
     return `${await sourceOf(source)}:${target}:${kept.join() || 'rw'}`;
   });
-  const mounts = [...(host.Mounts ?? []), ...(await impliedVolumesOf(copy, creation))].map(async (mount) => {
+  const mounts = [...(host.Mounts ?? []), ...(await impliedVolumesOf(copy, creation, image))].map(async (mount) => {
     const { Type, Source = '', Target, ReadOnly } = mount;
     if (Type === 'bind')
       return { Type, Source: await sourceOf(Source), Target, ReadOnly: ReadOnly || isSetting(Source) };
@@ -100,9 +117,12 @@ async function storageOf(copy: Copy, creation: Creation): Promise<object> {
 }
 
 /** The engine would create these without a label, and `docker compose down` would orphan them. */
-async function impliedVolumesOf(copy: Copy, { Image, Volumes, HostConfig: host }: Creation): Promise<Mount[]> {
+async function impliedVolumesOf(
+  copy: Copy,
+  { Volumes, HostConfig: host }: Creation,
+  image: ImageConfig,
+): Promise<Mount[]> {
   const { engine } = copy;
-  const { Config } = await engine.call<{ Config?: Pick<Creation, 'Volumes'> }>('GET', `/images/${Image}/json`);
   const lenders = await Promise.all(
     (host.VolumesFrom ?? []).map((each) =>
       engine.call<Container>('GET', `/containers/${copy.nameOf(each.split(':')[0]!)}/json`),
@@ -114,7 +134,7 @@ async function impliedVolumesOf(copy: Copy, { Image, Volumes, HostConfig: host }
     ...Object.keys(host.Tmpfs ?? {}),
     ...lenders.flatMap(({ Mounts }) => Mounts.map(({ Destination }) => Destination)),
   ].map((path) => resolve('/', path));
-  const wanted = Object.keys({ ...Config?.Volumes, ...Volumes }).map((path) => resolve('/', path));
+  const wanted = Object.keys({ ...image.Volumes, ...Volumes }).map((path) => resolve('/', path));
   return [...new Set(wanted)].filter((path) => !taken.includes(path)).map((Target) => ({ Type: 'volume', Target }));
 }
 

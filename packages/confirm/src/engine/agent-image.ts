@@ -1,10 +1,10 @@
 // The image of the agents. Nothing may be pulled, so it is made of this machine's Node.js.
 
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { addonsOf, installedPackages } from '@netreel/kept-builds';
-import { type Entry, archiveOf, entriesOf } from './archive.js';
+import { type Entry, archiveOf } from './archive.js';
 import { type Engine, EngineError } from './engine.js';
 import type { Owner } from './owner.js';
 
@@ -28,7 +28,7 @@ export async function importImage(engine: Engine, owner: Owner): Promise<string>
     ...Object.entries(owner.labels('lease')).map(([name, value]) => `LABEL ${name}=${value}`),
   ];
   const query = changes.map((each) => `&changes=${encodeURIComponent(each)}`).join('');
-  const archive = archiveOf(paths.flatMap((path) => [...entriesOf(realpathSync(path), path)]));
+  const archive = archiveOf(paths.map((path) => programFile(path, path)));
   const progress = await engine.upload('POST', `/images/create?fromSrc=-&repo=${owner.name}${query}`, archive);
   const { error } = JSON.parse(progress.trim().split('\n').at(-1)!) as { error?: string };
   if (error !== undefined) throw new EngineError(`${engine.url} imports no image: ${error}`);
@@ -43,10 +43,12 @@ export function agentFiles(withKoffi: boolean): Entry[] {
   const packages = installedPackages()
     .filter(({ name }) => withKoffi && name === 'koffi')
     .flatMap((koffi) => [koffi, ...addonsOf(koffi)]);
-  return [
-    ...entriesOf(program, AGENT_FILE),
-    ...packages
-      .flatMap(({ name, folder }) => [...entriesOf(folder, join(dirname(AGENT_FILE), 'node_modules', name))])
-      .filter(({ name }) => /\.([cm]?js|json|node)$/.test(name)),
-  ];
+  const files = packages.flatMap(({ name, folder }) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.([cm]?js|json|node)$/.test(file))
+      .map((file) => programFile(join(folder, file), join(dirname(AGENT_FILE), 'node_modules', name, file))),
+  );
+  return [programFile(program, AGENT_FILE), ...files];
 }
+
+const programFile = (path: string, name: string): Entry => ({ name, mode: 0o755, content: readFileSync(path) });

@@ -22,6 +22,7 @@ type List = readonly string[] | null;
 
 export interface Creation {
   readonly Image: string;
+  readonly Hostname?: string;
   readonly Labels?: Labels;
   readonly Volumes?: object | null;
   readonly HostConfig: {
