@@ -68,6 +68,7 @@ export { programText, programsOfImages } from './image/layers.js';
 export { architectureOf, keysOf, labelsOf, PLAIN_CONFIG } from './image/row.js';
 export type { ImageConfig, ImageRow } from './image/row.js';
 export { ENGINE_SOCKET, ENGINE_SOCKET_MODE, HOST_TREE } from './file/host-tree.js';
+export type { FolderNode } from './file/node.js';
 export { FileSpace } from './file/space.js';
 export type { FileCall, FileGate, WriteState } from './file/gate.js';
 export { type DataOutcome, SECTOR_BYTES } from './file/roll-back.js';

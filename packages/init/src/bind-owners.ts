@@ -2,15 +2,29 @@
 // owner too.
 
 import { statSync } from 'node:fs';
-import type { ServiceSummary } from '@netreel/scenario';
+import { posix } from 'node:path';
+import { type ServiceSummary, isWithin } from '@netreel/scenario';
 
-/** The key `owners`, for the binds that would get another owner in the lab than they have here. */
-export function ownersKey(services: readonly ServiceSummary[], shareOwner: string): object {
+/**
+ * The key `owners`, for the binds that would get another owner in the lab than they have here. A checkout lacks the
+ * binds among `data`, and Docker would give them to root, so these are named also if they are the user's.
+ */
+export function ownersKey(
+  services: readonly ServiceSummary[],
+  shareOwner: string,
+  data: readonly string[] = [],
+): object {
   const entries = services.flatMap(({ name, binds, bindSources }) => {
     const own = Object.entries(bindSources).flatMap(([target, path]) => {
       const owner = ownerOf(path, shareOwner);
-      const isUsual = binds.includes(path) ? owner === shareOwner : owner?.startsWith('0:');
-      return owner === undefined || isUsual ? [] : [[target, owner] as const];
+      const isUsual = binds.includes(path)
+        ? owner === shareOwner && (owner === '0:0' || !data.includes(path))
+        : owner?.startsWith('0:');
+      const inner = data
+        .filter((each) => isWithin(each, path) && !binds.includes(each))
+        .map((each) => [posix.join(target, posix.relative(path, each)), ownerOf(each, shareOwner) ?? owner] as const)
+        .filter(([, other]) => other !== owner);
+      return owner === undefined || isUsual ? inner : [[target, owner] as const, ...inner];
     });
     return own.length === 0 ? [] : [[name, Object.fromEntries(own)] as const];
   });

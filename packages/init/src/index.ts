@@ -8,3 +8,5 @@ export { repositoryTop } from './repository.js';
 export { selectProject } from './selection.js';
 export { updateScenario } from './update.js';
 export { initCoverageOf } from './coverage.js';
+export { type GitFacts, gitFactsOf } from './data/git-facts.js';
+export { updateData } from './data/update.js';

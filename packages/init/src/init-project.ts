@@ -15,9 +15,9 @@ import {
 } from '@netreel/project';
 import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
-import { ownersKey } from './bind-owners.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import type { Interaction } from './collect/interactive.js';
+import { DataChoice } from './data/choice.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
 import { surveyWithGroups } from './groups/survey.js';
 import { recordingOf } from './har/recording.js';
@@ -66,6 +66,7 @@ export interface Inspection {
   /** Why real images, which the scenario asks for, cannot run on this machine. */
   readonly obstacle: string | undefined;
   readonly trial: Survey | undefined;
+  readonly dataNotes: readonly string[];
   readonly stubs: Stubs;
   readonly requests: readonly Requests[];
   readonly traffic: readonly Traffic[];
@@ -119,7 +120,7 @@ async function writeFromScenario(context: ProjectContext, request: InitRequest):
 }
 
 async function writeScenario(context: ProjectContext, request: InitRequest): Promise<Inspection> {
-  const { hosts = 1, har } = request;
+  const { hosts = 1, har, interaction } = request;
   if (!Number.isInteger(hosts) || hosts < 1 || hosts > HOSTS_MAX) {
     throw new UserError(EXIT.wrong, `expected 1 to ${HOSTS_MAX} hosts, not ${hosts}`);
   }
@@ -138,6 +139,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const obstacle = wantsReal ? realImagesObstacle() : undefined;
   const images = wantsReal && obstacle === undefined ? REAL_IMAGES : undefined;
   const services = await resolveServices(context, project.services, images);
+  const data = await DataChoice.of(context, project, projectOwner());
   const keys: LabKeys = {
     'name': project.name,
     'engine': ENGINE,
@@ -146,7 +148,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     'share-owner': projectOwner(),
     'image-lookup': 'engine-first',
     cluster,
-    'settings': { ...settings, ...ownersKey(project.services, projectOwner()) },
+    settings,
   };
   let trial: Awaited<ReturnType<typeof surveyWithGroups>> | undefined;
   if (request.trial) {
@@ -155,21 +157,15 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
     const newMeter = (placed: ProjectSummary) =>
       new StartMeter(onHostsOf(placed, real), cluster && { name: project.name, manager: cluster.hosts[0]! });
-    trial = await surveyWithGroups(context, {
-      project,
-      keys,
-      imageOptions,
-      endpoints,
-      recording,
-      hints,
-      interaction: request.interaction,
-      newMeter,
-      clients: new Clients(project, endpoints),
-    });
+    const clients = new Clients(project, endpoints);
+    const plan = { project, keys, imageOptions, endpoints, recording, hints, interaction, newMeter, clients };
+    const isTelling = obstacle === undefined && missingOf(services).length === 0;
+    trial = await data.settle(plan, (each) => surveyWithGroups(context, each), isTelling);
   }
   const inspection: Inspection = {
     project: trial?.project ?? project,
     cluster,
+    dataNotes: data.notes(),
     obstacle,
     trial,
     services: onHostsOf(trial?.project ?? project, services).map((each) => afterTrial(each, trial)),
@@ -178,7 +174,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     traffic: trial?.traffic ?? [...(recording ? [recording.guess] : []), untriedTests(project)],
   };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
-  create(SCENARIO_FILE, scenarioText(inspection, keys));
+  create(SCENARIO_FILE, scenarioText(inspection, data.addedTo(keys)));
   return inspection;
 }
 

@@ -88,6 +88,7 @@ export function adviceOf(inspection: Inspection): string[] {
     ...(images === '' ? [] : [images]),
     ...clusterAdvice(inspection),
     ...inspection.project.warnings,
+    ...inspection.dataNotes,
     ...trialAdvice(inspection),
     ...requestAdvice(inspection),
     ...stubAdvice(inspection.stubs),

@@ -26,6 +26,7 @@ export interface LabKeys {
 
 export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
 export const SET_UP_COMMENT = 'Sets the application up, once for all faults.';
+export const DATA_COMMENT = 'these begin empty in a lab';
 export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
@@ -51,7 +52,9 @@ export function scenarioText({ project, requests, traffic, trial, stubs }: Inspe
     '# netreel explore netreel.yaml    searches combinations of faults',
     ...labLines(keys),
     ...(keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:']),
-    ...Object.entries(keys.settings).map(([key, value]) => `  ${key}: ${flow(value)}`),
+    ...Object.entries(keys.settings).map(
+      ([key, value]) => `  ${key}: ${flow(value)}${key === 'data' ? `   # ${DATA_COMMENT}` : ''}`,
+    ),
     ...(publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`]),
     ...(project.hostCount === 1 || keys.cluster
       ? []

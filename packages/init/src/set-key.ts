@@ -1,32 +1,63 @@
-// Sets one top-level key of a YAML text. A serialiser would also change the layout of the others.
+// Sets one key of a YAML text. A serialiser would also change the layout of the others.
 
-import { type ParsedNode, type YAMLMap, isMap, isScalar, parseAllDocuments } from 'yaml';
+import { type ParsedNode, type YAMLMap, isMap, isScalar, parseAllDocuments, stringify } from 'yaml';
 
 type Edit = readonly [start: number, end: number, replacement: string];
 
 /** `text` holds a mapping with at least one key. A new key gets `comment`, except in JSON. */
 export function withKey(text: string, key: string, value: number, comment: string): string {
+  return edited(text, (parsed, root) => {
+    const old = valueAt(root, key);
+    return old ? replacing(parsed, old, String(value)) : inserting(parsed, root, key, String(value), comment);
+  });
+}
+
+/** Adds a key to the settings under `compose` or `stack`. `old` is their value, which may be only the files. */
+export function withProjectKey(
+  text: string,
+  project: string,
+  old: unknown,
+  key: string,
+  value: unknown,
+  comment = '',
+): string {
+  return edited(text, (parsed, root) => {
+    const written = (each: unknown): string =>
+      root.flow
+        ? JSON.stringify(each)
+        : stringify(each, { collectionStyle: 'flow', lineWidth: 0, version: '1.1' }).trimEnd();
+    const settings = valueAt(root, project)!;
+    if (isMap(settings) && settings.items.length > 0) return inserting(parsed, settings, key, written(value), comment);
+    const [start, end] = settings.range;
+    const afterColon = parsed.lastIndexOf(':', start) + 1;
+    const all = { ...(!isMap(settings) && { files: old }), [key]: value };
+    return [afterColon, parsed.slice(0, end).trimEnd().length, ` ${written(all)}`];
+  });
+}
+
+function edited(text: string, edit: (parsed: string, root: YAMLMap.Parsed) => Edit): string {
   // The parser knows no lone carriage returns. Their replacement keeps all offsets.
   const parsed = text.replace(/\r(?!\n)/g, '\n');
   const root = parseAllDocuments(parsed, { schema: 'failsafe', uniqueKeys: false })
     .map(({ contents }) => contents)
     .find((contents) => isMap(contents))!;
-  const old = root.items.find((pair) => isScalar(pair.key) && pair.key.value === key)?.value;
-  const [start, end, replacement] = old
-    ? replacing(parsed, old, value)
-    : inserting(parsed, root, root.flow ? `"${key}": ${value},` : `${key}: ${value}   # ${comment}`);
+  const [start, end, replacement] = edit(parsed, root);
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   return text.slice(0, start) + replacement.replace('\n', lineEnd) + text.slice(end);
 }
 
-function replacing(text: string, { range: [start, end] }: ParsedNode, value: number): Edit {
-  if (start < end) return [start, end, String(value)];
+const valueAt = ({ items }: YAMLMap.Parsed, key: string): ParsedNode | null | undefined =>
+  items.find((pair) => isScalar(pair.key) && pair.key.value === key)?.value;
+
+function replacing(text: string, { range: [start, end] }: ParsedNode, value: string): Edit {
+  if (start < end) return [start, end, value];
   const afterColon = text.lastIndexOf(':', start) + 1;
   return [afterColon, afterColon, ` ${value}`];
 }
 
 /** A comment above the first key may be about that key, so the entry follows it where it can. */
-function inserting(text: string, { items, flow }: YAMLMap.Parsed, entry: string): Edit {
+function inserting(text: string, { items, flow }: YAMLMap.Parsed, key: string, written: string, comment: string): Edit {
+  const entry = flow ? `"${key}": ${written},` : `${key}: ${written}${comment && `   # ${comment}`}`;
   const {
     key: {
       range: [start],

@@ -13,8 +13,8 @@ export class TrialWatch {
   readonly flows = new FlowTally(() => this.fold!(), this.log);
   readonly missedNames: string[] = [];
   census: (() => Census) | undefined;
+  fold: (() => LabFold) | undefined;
   private readonly caveats: CaveatCollector;
-  private fold: (() => LabFold) | undefined;
 
   constructor(private readonly scenario: Scenario) {
     this.caveats = new CaveatCollector(scenario.lab);

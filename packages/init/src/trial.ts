@@ -7,7 +7,7 @@ import { type FailureKind, type Outcome, RealClients, type RunObserver, runAndRe
 import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import { NEWEST_GENERATION, type ProjectSummary, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { ReportRedaction, sharing } from '@netreel/share';
-import type { CaveatGroup } from '@netreel/views';
+import type { CaveatGroup, LabFold } from '@netreel/views';
 import type { Deployment, Scenario, StepResult } from '@netreel/world';
 import { LabClient } from './http/lab-client.js';
 import { waitCommand } from './probes.js';
@@ -33,6 +33,8 @@ export interface TrialPlan {
   readonly mayOpen?: boolean;
   /** A scenario that exists. The trial takes its lab, and its steps before the first workload. */
   readonly base?: { readonly scenario: Scenario; readonly text: string } | undefined;
+  /** Gets the tables at the end of each trial. */
+  readonly ended?: (run: string, fold: LabFold) => void;
 }
 
 /** What a script can see of its lab. */
@@ -107,6 +109,7 @@ export async function tryProject<T>(
     clients: plan.mayOpen ? realClients : undefined,
     result: (each) => lab.advance(script, each),
   });
+  if (watch.fold) plan.ended?.(outcome.run, watch.fold());
   const { run, caveats = [] } = redaction.mask(outcome, ['name']);
   const failure = redaction.mask(failureOf(deployment, outcome, lab.results));
   return { run, caveats, failure, result, missedNames, standIns: watch.standIns(), flows: watch.flows.all() };

@@ -1,10 +1,11 @@
 // The workflow of `netreel init --ci`, for the scenario in the working folder.
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { shellWord } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
 import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
+import { DataPaths } from '@netreel/share';
 import type { LabImages } from '@netreel/sim';
 import { github } from './ci/github.js';
 import { gitlab } from './ci/gitlab.js';
@@ -57,8 +58,10 @@ function optionsForRealImages(images: LabImages | undefined): string[] {
   );
 }
 
-function missingOnRunner({ composeFiles, inputs, variables }: ProjectSummary, service: CiService): string[] {
-  const paths = notCheckedOut([...composeFiles, ...inputs].filter((path) => existsSync(path)));
+function missingOnRunner({ composeFiles, inputs, variables, layout }: ProjectSummary, service: CiService): string[] {
+  const data = new DataPaths(layout);
+  const isNeeded = (path: string): boolean => existsSync(path) && (!data.has(path) || statSync(path).isFile());
+  const paths = notCheckedOut([...composeFiles, ...inputs].filter(isNeeded));
   return [
     ...paths.map(
       (path) =>

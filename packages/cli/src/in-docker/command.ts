@@ -21,7 +21,7 @@ import { jobOf } from './job.js';
 import { bindsFor } from './mounts.js';
 import { LOADER } from './protocol.js';
 import { Session } from './session.js';
-import { usedPaths } from './used-paths.js';
+import { gitFactsFor, usedPaths } from './used-paths.js';
 
 const FORWARDED_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const KILLED = 128 + constants.signals.SIGKILL;
@@ -61,8 +61,10 @@ async function runInside(context: CommandContext, command: Command, words: reado
       home,
       binds,
     );
-    writeFileSync(join(home, marker), '');
-    const session = new Session(context, { ...job, samples: { ...job.samples, [home]: [marker] } });
+    const gitFacts = gitFactsFor(context, command);
+    writeFileSync(join(home, marker), gitFacts ? JSON.stringify(gitFacts) : '');
+    const environment = { ...job.environment, NETREEL_OUTER_GIT: gitFacts && join(home, marker) };
+    const session = new Session(context, { ...job, environment, samples: { ...job.samples, [home]: [marker] } });
     server?.on('connection', (socket) => session.forward(socket));
     return await runSession(context, engine, plan, session);
   } finally {

@@ -38,6 +38,15 @@ export function jobOf(words: readonly string[], home: string, binds: readonly Bi
       stdout: { isTTY: isatty(1), columns: process.stdout.columns },
       stderr: { isTTY: isatty(2), columns: process.stderr.columns },
     },
-    samples: Object.fromEntries(folders.map((folder) => [folder, readdirSync(folder).slice(0, SAMPLE_NAMES)])),
+    samples: Object.fromEntries(folders.map((folder) => [folder, sampleOf(folder)])),
   };
+}
+
+/** A database's folder is often closed to the user. */
+function sampleOf(folder: string): string[] {
+  try {
+    return readdirSync(folder).slice(0, SAMPLE_NAMES);
+  } catch {
+    return [];
+  }
 }

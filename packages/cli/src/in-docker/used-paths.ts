@@ -4,9 +4,10 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '@netreel/errors';
-import { repositoryTop, selectProject } from '@netreel/init';
+import { type GitFacts, gitFactsOf, repositoryTop, selectProject } from '@netreel/init';
 import { SCENARIO_FILE } from '@netreel/project';
 import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
+import { ignoreFilesOf } from '@netreel/share';
 import type { CommandContext } from '../command/context.js';
 import type { InitOptions } from '../command/init.js';
 import type { RunOptions } from '../command/run.js';
@@ -26,7 +27,7 @@ export function usedPaths(context: CommandContext, command: Command): UsedPaths 
   }
   const scenarios = unlessWrong(() => scenariosOf(command));
   read.push(...scenarios, ...scenarios.flatMap((file) => unlessWrong(() => inputsOfScenario(file, command))));
-  if (command.name() === 'init') read.push(...unlessWrong(() => inputsOfInit(context, command)));
+  if (command.name() === 'init') read.push(...unlessWrong(() => inputsOfProject(projectOfInit(context, command))));
   // A HAR file may have its bodies beside it.
   const including = [...scenarios, ...[command.opts<{ har?: string }>().har ?? []].flat()];
   return {
@@ -68,16 +69,26 @@ function inputsOfScenario(file: string, command: Command): string[] {
   return [...shared, ...inputsOfProject(summariseProject(value, dirname(file), process.env))];
 }
 
-function inputsOfInit({ paths }: CommandContext, command: Command): string[] {
-  const options = command.opts<InitOptions>();
-  const request = { ...options, files: command.args, profiles: options.profile, envFiles: options.envFile };
-  return inputsOfProject(selectProject({ paths, notice: () => undefined }, request).project);
+/** The container has no Git, whose answers tell `init` a project's code from its data. */
+export function gitFactsFor(context: CommandContext, command: Command): GitFacts | undefined {
+  if (command.name() !== 'init') return undefined;
+  return unlessWrong(() => [gitFactsOf(projectOfInit(context, command).layout)])[0];
 }
 
-const inputsOfProject = ({ composeFiles, inputs }: ProjectSummary): string[] => [...composeFiles, ...inputs];
+function projectOfInit({ paths }: CommandContext, command: Command): ProjectSummary {
+  const options = command.opts<InitOptions>();
+  const request = { ...options, files: command.args, profiles: options.profile, envFiles: options.envFile };
+  return selectProject({ paths, notice: () => undefined }, request).project;
+}
+
+const inputsOfProject = ({ composeFiles, inputs, layout }: ProjectSummary): string[] => [
+  ...composeFiles,
+  ...inputs,
+  ...ignoreFilesOf(layout.folder, layout),
+];
 
 /** The command in the container reports a wrong file, in its own words. */
-function unlessWrong(list: () => string[]): string[] {
+function unlessWrong<T>(list: () => T[]): T[] {
   try {
     return list();
   } catch (error) {

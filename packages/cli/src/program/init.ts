@@ -43,7 +43,10 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github', 'gitlab']))
     .addOption(
-      new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults').conflicts([
+      new Option(
+        '--update',
+        'move netreel.yaml, or the named scenario, to the newest defaults, and name its data',
+      ).conflicts([
         'profile',
         'envFile',
         'images',

@@ -35,8 +35,9 @@ async function main(): Promise<void> {
 
 function checkMounts({ samples }: Job): void {
   for (const [folder, names] of Object.entries(samples)) {
+    if (names.length === 0) continue;
     const present = statSync(folder, { throwIfNoEntry: false }) === undefined ? [] : readdirSync(folder);
-    if (names.length === 0 || names.some((name) => present.includes(name))) continue;
+    if (names.some((name) => present.includes(name))) continue;
     throw new Error(`${folder} is not your folder of that name; the engine must run on this machine and share it`);
   }
 }

@@ -1,0 +1,49 @@
+// Adds the key `data` to a scenario that lacks it. No trial runs, so only evidence counts.
+
+import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { ProjectContext } from '@netreel/project';
+import { ScenarioText, projectKeyOf, readScenarioFile, readTextFile, summariseProject } from '@netreel/scenario';
+import { rewriteFile } from '../rewrite-file.js';
+import { DATA_COMMENT } from '../scenario-text.js';
+import { withProjectKey } from '../set-key.js';
+import { DataChoice } from './choice.js';
+
+type Written = Readonly<Record<string, unknown>>;
+
+interface DataUpdate {
+  readonly isWritten: boolean;
+  readonly notes: readonly string[];
+}
+
+export async function updateData(context: ProjectContext, file: string): Promise<DataUpdate> {
+  const text = readTextFile(file);
+  const carried = readScenarioFile(file).text.slice(text.length);
+  const valueOf = (own: string): Written => new ScenarioText(file, own + carried).value as Written;
+  const before = valueOf(text);
+  const key = projectKeyOf(before);
+  const project = key && summariseProject(before, dirname(file), process.env);
+  if (!project || project.selection.data !== undefined) return { isWritten: false, notes: [] };
+  const ignored = [before['share-ignore'] ?? []].flat().map(String);
+  const choice = await DataChoice.of(context, project, ownerIn(before), ignored);
+  const { data, owners } = choice.settings();
+  if (data === undefined) return { isWritten: false, notes: choice.notes() };
+  const old = before[key];
+  const addsOwners = owners !== undefined && project.selection.owners === undefined;
+  const withOwners = addsOwners ? withProjectKey(text, key, old, 'owners', owners) : text;
+  const updated = withProjectKey(withOwners, key, old, 'data', data, DATA_COMMENT);
+  const settings = typeof old === 'object' && !Array.isArray(old) ? old : { files: old };
+  if (
+    !isDeepStrictEqual(valueOf(updated), { ...before, [key]: { ...settings, data, ...(addsOwners && { owners }) } })
+  ) {
+    const advice = `Other keys would change too; write data: ${JSON.stringify(data)} under ${key} yourself`;
+    return { isWritten: false, notes: [advice] };
+  }
+  rewriteFile(file, updated);
+  return { isWritten: true, notes: choice.notes() };
+}
+
+function ownerIn(scenario: Written): string {
+  const [uid, gid = uid] = String((scenario['share-owner'] as string | undefined) ?? 0).split(':');
+  return `${uid}:${gid}`;
+}
