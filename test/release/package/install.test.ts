@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findServer } from '@netreel/runtime';
+import { describeOrdinaryUser } from './ordinary-user.js';
 import { ROOT, emptyProject, folder, lastLine, packageOf, project, run, tarball } from './projects.js';
 
 function historyOf(place: string, args: readonly string[], more?: Readonly<Record<string, string>>): string {
@@ -55,6 +56,8 @@ describe('from a tarball', () => {
   });
 
   it('has the library', () => expectLibrary(place));
+
+  describeOrdinaryUser(() => place);
 
   it.each(['yaml', 'commander', 'preact', '@xterm/xterm'])('has the version and the notice of %s', (name) => {
     const notices = readFileSync(join(place, 'node_modules/netreel/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
