@@ -29,6 +29,7 @@ function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>
     selection: { files: '.', wait: false, isStack: false },
     stackVersion: undefined,
     variables: [],
+    layout: { folder: '.', used: [], writable: {}, data: [] },
     composeFiles: [],
     inputs: [],
   };
