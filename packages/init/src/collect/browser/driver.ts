@@ -1,5 +1,6 @@
 // Drives a browser through an application until a typed word has been stored and read back.
 
+import { debuglog } from 'node:util';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { TYPED_WORD } from '../../http/markers.js';
 import { type Account, MADE_UP } from '../../visitor/credentials.js';
@@ -29,6 +30,7 @@ export interface Drive {
 }
 
 const BUDGET = { steps: 40, seconds: 120 } as const;
+const debug = debuglog('netreel');
 const ACTION_MS = 5000;
 /** A page has settled after this long without traffic. A request that stays open may be a long poll. */
 const QUIET_MS = { idle: 500, busy: 3000, most: 20_000 } as const;
@@ -109,6 +111,7 @@ class Driver {
     const needsAccount = account === undefined && controls.some(isPasswordField) && this.accounts.length === 0;
     const typed = needsAccount ? undefined : await this.fill(controls, account);
     const button = this.chooser.choose(await this.controls(), typed !== undefined, needsAccount);
+    debug('browser at %s: typed into %j, clicks %j', this.page.url(), typed?.words, button?.words);
     if (button !== undefined)
       await this.at(button)
         .click()
