@@ -41,4 +41,6 @@ export interface SupervisorSettings {
   readonly onCoarseProgram?: () => void;
   /** The CPU time after which a thread that makes no call is ended. */
   readonly computedMs?: number;
+  /** The CPU time by which a loop may outrun virtual time before it counts as virtual time. */
+  readonly excessMs?: number;
 }

@@ -55,9 +55,9 @@ export class GoRuntime {
     return timeoutMs > 1 && this.isRuntimePoll(thread) ? timeoutMs + 1 : timeoutMs;
   }
 
-  /** `busyStops`: the stops of the process since all its threads last waited. */
-  turnEnded(thread: GuestThread, waits: boolean, busyStops: number): void {
-    this.isBusy = busyStops > BUSY_STOPS;
+  /** `busyStops`: the stops of the process since all its threads last waited. `computes`: its work takes time. */
+  turnEnded(thread: GuestThread, waits: boolean, busyStops: number, computes: boolean): void {
+    this.isBusy = computes || busyStops > BUSY_STOPS;
     if (waits && !this.isIdle(thread)) this.blocked.add(thread);
     else this.blocked.delete(thread);
     if (this.isHeld && this.needsMonitor) this.monitor!.wake();

@@ -44,6 +44,12 @@ export class GuestLog extends CallLog {
     this.calls--;
   }
 
+  /** Changes the digest when a call begins to wait. Records of charges and limits name a stop by the digest before it,
+   * which would otherwise also be that of the next thread's stop. */
+  waits(): void {
+    this.stepEnded();
+  }
+
   markAtIntervals(now: SimTime): void {
     if (now < this.markAt) return;
     this.earliestMark = now + MARK_INTERVAL_NS;

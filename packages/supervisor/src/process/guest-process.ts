@@ -10,7 +10,7 @@ import {
   processorsIn,
   signalNumber,
 } from '@netreel/process';
-import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import { ARCH } from '../arch/current.js';
 import type * as contract from '../contract.js';
@@ -22,6 +22,8 @@ import { SI, signalInfo } from '../signals/info.js';
 import { ProcessSignals } from '../signals/process-signals.js';
 import { NO_STACK } from '../signals/stack.js';
 import { releaseFutexes } from '../sync/futex.js';
+import { BusyPeriod } from '../time/busy-period.js';
+import { Slowdown } from '../time/slowdown.js';
 import { Timers } from '../time/timers.js';
 import type { GuestContainer } from './container.js';
 import { Family } from './family.js';
@@ -38,6 +40,8 @@ const BUSY_STOPS = 100_000;
 const SLICE_STOPS = 64;
 /** How far the container's clock may run ahead of the lab's. */
 const AHEAD_NS = 250 * MICROSECOND;
+/** A process has rested when all its threads have waited for this long. */
+const REST_NS = MILLISECOND;
 const NAME_BYTES = 15;
 
 /** What is known of a new program beside its memory. */
@@ -58,6 +62,8 @@ export class GuestProcess implements contract.GuestProcess {
   readonly family: Family;
   readonly timers = new Timers();
   readonly limits = new MeasuredLimits(this);
+  readonly busyPeriod = new BusyPeriod(this);
+  readonly slowdown: Slowdown;
   readonly log: GuestLog;
   /** Absent only while the first program of a process is loaded. */
   space!: AddressSpace;
@@ -90,6 +96,7 @@ export class GuestProcess implements contract.GuestProcess {
     this.pid = sys.pid;
     this.signals = parent?.signals.copyFor(this) ?? new ProcessSignals(this);
     this.family = new Family(this, parent?.family);
+    this.slowdown = new Slowdown(container.settings.excessMs);
     this.log = new GuestLog(sys, container.settings.cutOffs, () => this.executable);
     container.processes.set(this.pid, this);
     sys.onSignal = (signal) => this.signals.send(signalInfo(signalNumber(signal), SI.USER));
@@ -165,12 +172,18 @@ export class GuestProcess implements contract.GuestProcess {
     this.onReadable?.();
   }
 
-  /** Lets the time of one stop pass, and of the clock readings before it. */
-  charge(thread: GuestThread, readingsNs: number): void {
-    const ns = readingsNs + (++this.busyStops > BUSY_STOPS ? STOP_NS.busy : STOP_NS.usual);
+  /** Lets the time of one stop pass, and of the thread's work before it. */
+  charge(thread: GuestThread, workNs: number): void {
+    const ns = workNs + (++this.busyStops > BUSY_STOPS ? STOP_NS.busy : STOP_NS.usual);
     this.container.clock.advance(ns);
     this.usedNs += ns;
     thread.usedNs += ns;
+  }
+
+  /** A call has brought it data. */
+  hasRead(): void {
+    this.busyPeriod.end();
+    this.slowdown.read();
   }
 
   private nextThread(): GuestThread | undefined {
@@ -211,7 +224,7 @@ export class GuestProcess implements contract.GuestProcess {
     this.isInTurn = true;
     try {
       const canGoOn = thread.run(1 + draws.below(SLICE_STOPS));
-      this.goRuntime?.turnEnded(thread, !canGoOn, this.busyStops);
+      this.goRuntime?.turnEnded(thread, !canGoOn, this.busyStops, this.busyPeriod.isCharged);
       return canGoOn;
     } catch (error) {
       if (!(error instanceof TraceeLost)) throw error;
@@ -226,7 +239,11 @@ export class GuestProcess implements contract.GuestProcess {
     const until = this.isRunning ? this.threads.reduce((first, thread) => Math.min(first, thread.until), NEVER) : NEVER;
     this.busyStops = 0;
     this.isAwake = false;
+    const since = this.container.clock.now;
     yield* this.sys.waitReadable([this], Math.min(until, this.log.markAt));
+    if (this.container.clock.now - since < REST_NS) return;
+    this.busyPeriod.end();
+    this.slowdown.rested();
   }
 
   // --- threads and programs ---
@@ -250,6 +267,7 @@ export class GuestProcess implements contract.GuestProcess {
     for (const each of [...this.threads]) this.removeThread(each);
     (this.space as AddressSpace | undefined)?.release(false);
     this.space = space;
+    this.busyPeriod.end();
     this.executable = facts.executable;
     this.goRuntime = facts.goRuntime;
     this.auxiliaryVector = auxiliaryVector;

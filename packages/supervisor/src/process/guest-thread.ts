@@ -2,7 +2,7 @@
 
 import { type Sys, errnoNumber } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
-import { type CallName, callName } from '../abi/call-numbers.js';
+import { CALL, type CallName, callName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { ABI } from '../arch/abi.js';
 import { ARCH } from '../arch/current.js';
@@ -23,7 +23,7 @@ import { INFO_BYTES, SI, maskIn, setOf, signalInfo } from '../signals/info.js';
 import { SA } from '../signals/process-signals.js';
 import { ThreadSignals } from '../signals/thread-signals.js';
 import { Calibration } from '../time/calibration.js';
-import { Readings } from '../time/readings.js';
+import { Readings, takenReadings } from '../time/readings.js';
 import { callText, resultText, signalText } from '../trace/text.js';
 import type { GuestContainer } from './container.js';
 import { STOP } from './guest-log.js';
@@ -37,6 +37,11 @@ export type ThreadCalls = Readonly<Partial<Record<CallName, ThreadHandler>>>;
 /** A thread that spins sleeps in between, each time twice as long. */
 const SPIN_SLEEP_NS = { first: 10 * MICROSECOND, most: 100 * MILLISECOND } as const;
 const FAULTS = setOf(SIGNAL.ILL, SIGNAL.TRAP, SIGNAL.BUS, SIGNAL.FPE, SIGNAL.SEGV);
+const READING_CALLS: ReadonlySet<number | undefined> = new Set(
+  (['read', 'readv', 'pread64', 'preadv', 'preadv2', 'recvfrom', 'recvmsg', 'recvmmsg', 'getdents64'] as const).map(
+    (name) => CALL[name],
+  ),
+);
 const NEVER_READY = (): boolean => false;
 
 /** The real kernel does not know it: it is a set of registers. */
@@ -188,7 +193,9 @@ export class GuestThread implements Thread {
     for (this.slice = stops; this.slice-- > 0 && process.isRunning;) {
       if (this.waiting !== undefined) this.answer();
       else this.runToStop();
-      if (this.waiting !== undefined) return false;
+      if (this.waiting === undefined) continue;
+      process.log.waits();
+      return false;
     }
     return true;
   }
@@ -203,7 +210,9 @@ export class GuestThread implements Thread {
     const first = tracee.resume(registers);
     const stop = first === AT_CALL ? first : this.passInterruptions(first);
     if (stop === 'ended') return;
-    process.charge(this, this.readings.settle(page) + this.calibration.settle(page));
+    const computedNs = this.calibration.settle(page) + process.busyPeriod.settle(takenReadings(page));
+    process.charge(this, this.readings.settle(page) + computedNs);
+    if (computedNs > 0) this.endTurn();
     if (stop === 'spins') return this.sleepInSpin();
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));
@@ -223,8 +232,8 @@ export class GuestThread implements Thread {
     } = this;
     let stop = first;
     for (let ticks = 0; ;) {
-      if (stop === AT_TICK) this.calibration.tick(tracee.machine.shared.words, this.callNumber);
-      const finding = stop === AT_TICK ? limits.tick(this, ++ticks) : stop;
+      if (stop === AT_TICK) this.calibration.tick(tracee.machine.shared.words, this.callNumber, ++ticks);
+      const finding = stop === AT_TICK ? limits.tick(this, ticks) : stop;
       if (finding === 'spins' || finding === 'ended' || finding === AT_CALL) return finding;
       // A signal that the processor caused has a positive code.
       const isFault = finding !== 'computes' && (FAULTS & setOf((finding >> 8) & 0xff)) !== 0n;
@@ -284,6 +293,7 @@ export class GuestThread implements Thread {
     const value = typeof result === 'number' ? result : -errnoNumber(result === 'ERESTART' ? 'EINTR' : result);
     if (!this.returnsNothing) this.registers.set(REGISTER.RESULT, value);
     this.process.log.call(this, this.callNumber, value);
+    if (value > 0 && READING_CALLS.has(this.callNumber)) this.process.hasRead();
     if (this.observed !== undefined) this.report(`${this.observed} = ${resultText(result, this.returnsNothing)}`);
     this.observed = undefined;
     this.returnsNothing = false;

@@ -1,6 +1,7 @@
 // The last resort for a thread that lengthens a loop until the clock shows milliseconds. No repeatable measure of its
 // work exists, so its real CPU time counts as virtual time until it next waits. The history records each such charge,
-// and a re-execution obeys the record; another run with the same seed differs, which a caveat says.
+// and a re-execution obeys the record; another run with the same seed differs, which a caveat says. The threads of a
+// process that `slowdown.ts` has found are charged in the same way.
 
 import { MILLISECOND } from '@netreel/sim';
 import { CALL } from '../abi/call-numbers.js';
@@ -37,17 +38,19 @@ export class Calibration {
 
   constructor(private readonly process: GuestProcess) {}
 
-  /** The thread has used a tick of CPU time. `lastStop` is the number of its last call. */
-  tick(page: Int32Array, lastStop: number): void {
-    if (this.process.log.isReplaying) return;
+  /** The thread has used a tick of CPU time, and so many since its last stop. `lastStop` is the number of that call. */
+  tick(page: Int32Array, lastStop: number, ticks: number): void {
+    const { log, slowdown, container } = this.process;
+    if (log.isReplaying) return;
     const reading = takenReadings(page);
-    if (this.isMeasuring) {
+    slowdown.tick(container.clock.now, ticks);
+    if (this.isMeasuring || slowdown.isExcessive) {
       this.unchargedMs += TICK_MS;
     } else if ((reading > 0 || CLOCK_STOPS.has(lastStop)) && this.runsAway(reading)) {
       this.isMeasuring = true;
       this.unchargedMs = this.spans[0]!.cpuMs;
     }
-    if (this.isMeasuring) page[CLOCK_WORD.allowed] = reading;
+    if (this.unchargedMs > 0) page[CLOCK_WORD.allowed] = reading;
   }
 
   /** Returns the virtual time of the thread's computing before the present stop, and records it. */
@@ -60,7 +63,7 @@ export class Calibration {
     log.markCharge({ readings: takenReadings(page), cpuMs });
     sys.caveat(
       'approximation',
-      `${executable} timed ever longer loops, so its real CPU time counted as virtual time; `
+      `${executable} kept computing while virtual time hardly moved, so its real CPU time counted as virtual time; `
         + 'this run verifies, but another with the same seed differs',
     );
     return cpuMs * MILLISECOND;

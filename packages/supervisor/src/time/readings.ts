@@ -23,11 +23,13 @@ export class Readings {
   /** When the bucket of slow readings would have been empty, had it only been filled since. */
   private emptyAt: SimTime = -Infinity;
   private tokens = 0;
+  private allowed = 0;
+  private areAllSlow = false;
   /** The stops in a row before which the thread has used all its readings. */
   private watchingStops = 0;
 
   /** Prepares the clock page before the thread runs. */
-  offer(page: Int32Array, { container, usedNs, family }: GuestProcess, allowed = this.limit): void {
+  offer(page: Int32Array, { container, usedNs, family, busyPeriod }: GuestProcess, recorded?: number): void {
     const { now } = container.clock;
     this.emptyAt = Math.max(this.emptyAt, now - BUCKET.tokens * BUCKET.refillNs);
     this.tokens = Math.max(0, Math.floor((now - this.emptyAt) / BUCKET.refillNs));
@@ -35,16 +37,18 @@ export class Readings {
     setLong(page, CLOCK_WORD.usedTicks / 2, Math.floor(usedNs / TICK_NS));
     setLong(page, CLOCK_WORD.childrenTicks / 2, Math.floor(family.childrenUsedNs / TICK_NS));
     page[CLOCK_WORD.taken] = 0;
-    page[CLOCK_WORD.allowed] = allowed;
-    page[CLOCK_WORD.slow] = this.tokens;
+    this.allowed = Math.min(this.limit, busyPeriod.stepsLeft);
+    page[CLOCK_WORD.allowed] = recorded ?? this.allowed;
+    this.areAllSlow = busyPeriod.hasSlowReadings;
+    page[CLOCK_WORD.slow] = this.areAllSlow ? READINGS_BETWEEN_STOPS : this.tokens;
   }
 
   /** Returns the time that the readings since the offer have taken. */
   settle(page: Int32Array): number {
     const taken = takenReadings(page);
-    this.watchingStops = taken < this.limit ? 0 : this.watchingStops + 1;
-    const slow = Math.min(this.tokens, Math.max(0, taken - FIRST_QUICK_READINGS));
-    this.emptyAt += slow * BUCKET.refillNs;
+    this.watchingStops = taken < this.allowed ? 0 : this.watchingStops + 1;
+    const slow = Math.min(this.areAllSlow ? taken : this.tokens, Math.max(0, taken - FIRST_QUICK_READINGS));
+    if (!this.areAllSlow) this.emptyAt += slow * BUCKET.refillNs;
     return slow * READING_NS.slow + (taken - slow) * READING_NS.quick;
   }
 
