@@ -9,6 +9,7 @@ import { NEWEST_GENERATION, type ProjectSummary, composeElsewhere, readScenarioF
 import { ReportRedaction, sharing } from '@netreel/share';
 import type { CaveatGroup, LabFold } from '@netreel/views';
 import type { Deployment, Scenario, StepResult } from '@netreel/world';
+import { CpuBudget } from './cpu-budget.js';
 import { LabClient } from './http/lab-client.js';
 import { waitCommand } from './probes.js';
 import { Clients, type Endpoint, publishKey } from './requests.js';
@@ -101,11 +102,16 @@ export async function tryProject<T>(
     });
   })();
   realClients.onRest = () => lab.resume(script, realClients.now);
+  const budget = new CpuBudget();
   const outcome = await runAndRecord(context, lab.scenario, text, {
     notice: redaction.before(context.notice),
     began: watch.began,
     committed: watch.committed,
-    ...(plan.computed && { computed: plan.computed }),
+    computed(container, sample) {
+      budget.computed(container, sample);
+      plan.computed?.(container, sample);
+    },
+    beforeWindow: budget.enforce,
     clients: plan.mayOpen ? realClients : undefined,
     result: (each) => lab.advance(script, each),
   });

@@ -7,21 +7,27 @@ import type { LabFold } from '@netreel/views';
 /** Called while real programs compute. `name` is their container's. */
 export type CpuListener = (name: string, sample: CpuSample) => void;
 
+/** `name` is the same in all reports of one program. `line` also has the moment and the cost so far. */
+export interface BusyProgram {
+  readonly name: string;
+  readonly line: string;
+}
+
 /** A program is busy once it has used this much more CPU time than `SLOWDOWN` times the virtual time. */
 const EXCESS_MS = 1000;
 const SLOWDOWN = 5;
 /** The CPU time of busy programs between two lines. */
 const LINE_INTERVAL_MS = 250;
 
-let listener: ((line: string) => void) | undefined;
+let listener: ((program: BusyProgram) => void) | undefined;
 
-/** Sets the one receiver for all labs of this thread. The workers of a search pass their lines to their parent. */
+/** Sets the one receiver for all labs of this thread. The workers of a search pass their reports to their parent. */
 export function setBusyProgramListener(receive: typeof listener): void {
   listener = receive;
 }
 
-export function reportBusyProgram(line: string): void {
-  listener?.(line);
+export function reportBusyProgram(program: BusyProgram): void {
+  listener?.(program);
 }
 
 /** Reports the busy programs of one lab, and passes every sample to `computed`. */
@@ -35,8 +41,8 @@ export function cpuObserver(lab: () => LabFold, computed?: CpuListener): CallObs
         .hosts()
         .map(({ tables }) => tables.engine.containers.get(sample.container));
       const name = rows.find((row) => row !== undefined)?.name ?? '';
-      const line = busy.add(name, sample);
-      if (line !== undefined) reportBusyProgram(line);
+      const program = busy.add(name, sample);
+      if (program !== undefined) reportBusyProgram(program);
       computed?.(name, sample);
     },
   };
@@ -46,8 +52,8 @@ export class BusyPrograms {
   private readonly uses = new Map<string, { readonly since: SimTime; cpuMs: number }>();
   private sinceLineMs = Infinity;
 
-  /** Returns a progress line if the sample's program is busy and a line is due. */
-  add(container: string, { at, program, cpuMs }: CpuSample): string | undefined {
+  /** Returns a report if the sample's program is busy and a line is due. */
+  add(container: string, { at, program, cpuMs }: CpuSample): BusyProgram | undefined {
     const name = `${container}'s program ${program}`;
     const use = this.uses.get(name) ?? { since: at, cpuMs: 0 };
     use.cpuMs += cpuMs;
@@ -59,6 +65,6 @@ export class BusyPrograms {
     if (this.sinceLineMs < LINE_INTERVAL_MS) return undefined;
     this.sinceLineMs = 0;
     const cost = `${Math.floor(use.cpuMs / 1000)} s of CPU in ${Math.round(virtualMs)} virtual ms`;
-    return `${formatTime(at)}  ${name} is busy: ${cost}`;
+    return { name, line: `${formatTime(at)}  ${name} is busy: ${cost}` };
   }
 }

@@ -51,7 +51,7 @@ export { mustHaveReached, spanOf } from './past/span.js';
 export { decodeStored } from './past/stored-order.js';
 export { pathsOf, pathsOfLab } from './paths.js';
 export type { Paths } from './paths.js';
-export { cpuObserver, reportBusyProgram, setBusyProgramListener } from './busy-program.js';
+export { type BusyProgram, cpuObserver, reportBusyProgram, setBusyProgramListener } from './busy-program.js';
 export { withCauses } from './record/causes.js';
 export { simulate, runEmbedded } from './record/embedded.js';
 export { RealClients } from './record/real-clients.js';

@@ -3,7 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { loadPath } from '../../../packages/images/dist/source/archive.js';
@@ -14,6 +14,7 @@ import { ROOT, besideBaseline, realEngine } from '../lab/peers.mjs';
 import { familyCpuUs, measureAsync, spread } from '../measure.mjs';
 
 const MAKE = fileURLToPath(new URL('../../support/images/make.mjs', import.meta.url));
+const LOOPS = fileURLToPath(new URL('../../full/supervisor/programs/loops.c', import.meta.url));
 const INITDB = '/usr/lib/postgresql/15/bin/initdb';
 const NOBODY = 65_534;
 const MEMBERS = [1, 2, 3];
@@ -36,6 +37,7 @@ const WORKS = {
   'failover': { images: ['etcd'], work: ({ quick }) => failover(quick ? 30 : 300) },
   'wordpress': { images: ['mariadb', 'wordpress'], work: wordpress },
   'large file': { images: ['busybox'], work: ({ quick }) => largeFile(quick ? 10 : 500) },
+  'busy loop': { images: ['busybox'], work: busyLoop },
   'explore': { images: ['etcd'], work: ({ quick }) => explore(quick ? 2 : 45) },
 };
 export const variants = Object.keys(WORKS);
@@ -51,6 +53,7 @@ export const notes = {
     + 'dockerMs: the same commands on the engine that NETREEL_BENCH_DOCKER names, which must have test/etcd',
   'wordpress': 'CPU time of netreel run until WordPress answers from a new MariaDB; dockerMs: of the containers alone',
   'large file': 'peak resident memory of netreel run, while a container writes 500 MB of random bytes',
+  'busy loop': 'CPU time of a program that allocates in a loop until a timer of 50 ms ends it; needs gcc',
   'explore': 'wall time of 45 runs of test/bench/lab/etcd.yaml on all cores, of which five have interleaving: fine',
 };
 
@@ -176,6 +179,22 @@ async function wordpress() {
 
 const largeFile = (megabytes) =>
   runLines([`docker run test/busybox dd if=/dev/urandom of=/large bs=1000000 count=${megabytes}`]);
+
+async function busyLoop() {
+  const folder = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
+  try {
+    const loops = join(folder, 'loops');
+    execFileSync('gcc', ['-static', '-pthread', '-o', loops, LOOPS]);
+    const lab = await startLab({ images: 'real', share: [folder] });
+    const line = (words) => lab.hosts[0].run(`docker run --rm -v /${basename(folder)}:/app test/busybox ${words}`);
+    await line('true');
+    const labMs = await cpuMs(() => line('/app/loops allocate'));
+    await lab.end();
+    return { labMs, nativeMs: await cpuMs(() => execFileSync(loops, ['allocate'])) };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
 
 const explore = (count) =>
   besideBaseline(['explore', join(ROOT, 'test/bench/lab/etcd.yaml'), '--runs', String(count)], ({ runs }) => ({

@@ -1,6 +1,6 @@
-// Each command is ended as soon as its progress line names the program that computes without end.
+// Commands name a program that computes without end. Each is ended as soon as its progress line has done so.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,6 +27,7 @@ steps:
 };
 
 const folder = temporaryFolder();
+const project = temporaryFolder();
 let store: string;
 
 beforeAll(async () => {
@@ -52,3 +53,15 @@ it.each(['run shop.yaml', 'init', 'drill shop.yaml --parallel 1', 'explore shop.
     expect(output).toMatch(BUSY_LINE);
   },
 );
+
+it('init gives up at its budget, and names the program', () => {
+  writeFileSync(join(project, 'compose.yaml'), FILES['compose.yaml'].replace('i=$$((i+1))', 'echo >/dev/null'));
+  const env = { NETREEL_HOME: join(project, 'home'), NETREEL_IMAGE_STORE: store, NETREEL_INIT_CPU_SECONDS: '1' };
+  const { status, stderr } = spawnSync(join(ROOT, 'netreel'), ['init'], {
+    cwd: project,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+  });
+  expect(stderr).toMatch(/shop-api-1's program \w+ kept the lab busy for 1 s of CPU time, so init gave up/);
+  expect(status).toBe(1);
+});

@@ -24,7 +24,7 @@ it('ends a calibration over microseconds at once, without measuring', () => {
 
 it('ends a calibration over milliseconds with a caveat, and repeats it in a re-execution', () => {
   const { stdout, marks, caveats, commits } = run('long');
-  expect(caveats).toContain('/app/clocks timed ever longer loops');
+  expect(caveats).toContain('/app/clocks kept computing while virtual time hardly moved');
   const cutOffs = new CutOffs();
   for (const commit of commits) cutOffs.learn(commit);
   expect(run('long', cutOffs)).toMatchObject({ stdout, marks, caveats });
@@ -34,8 +34,9 @@ it('lets an entropy source find jitter in the clock within a few tries', () => {
   expect(Number(run('jitter').stdout)).toBeLessThan(10);
 });
 
-it('keeps the readings of a busy program near 100 ns', () => {
-  expect(Number(run('cost').stdout)).toBeLessThan(120);
+it('keeps the readings of a busy program that reads its input near 100 ns', () => {
+  // After each of its 20 reads, 1,100 readings are calls.
+  expect(Number(run('cost').stdout)).toBeLessThan(140);
 });
 
 it('answers 800,000 of RDTSC, RDTSCP and times as Linux does, with few stops', () => {

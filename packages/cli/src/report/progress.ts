@@ -1,4 +1,5 @@
-// The progress line of a long command. It is redrawn in place on a terminal, and printed at intervals elsewhere.
+// The progress line of a long command. It is redrawn in place on a terminal, and printed at intervals elsewhere,
+// where it names each busy program only once.
 
 import { setBusyProgramListener } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
@@ -29,15 +30,18 @@ export class ProgressLine {
   private lastMs = this.terminal ? 0 : Date.now();
   private isShown = false;
   private status = (): string => '';
-  private busy = { line: '', untilMs: 0 };
+  private busy = { name: '', line: '', untilMs: 0 };
+  /** The busy programs that a printed line has named. */
+  private readonly named = new Set<string>();
 
   constructor(private readonly context: CommandContext) {}
 
   /** A line that also names a real program which computes while virtual time hardly moves. */
   static withBusyPrograms(context: CommandContext): ProgressLine {
     const progress = new ProgressLine(context);
-    setBusyProgramListener((line) => {
-      progress.busy = { line, untilMs: Date.now() + BUSY_SHOWN_MS };
+    setBusyProgramListener((program) => {
+      if (progress.named.has(program.name)) return;
+      progress.busy = { ...program, untilMs: Date.now() + BUSY_SHOWN_MS };
       progress.show(progress.status);
     });
     return progress;
@@ -52,6 +56,7 @@ export class ProgressLine {
     this.isShown = true;
     const line = this.textAt(now);
     this.replace(this.terminal ? line : `${line}\n`);
+    if (!this.terminal && now < this.busy.untilMs) this.named.add(this.busy.name);
   }
 
   /** Prints a permanent line above the progress line. */

@@ -1,5 +1,6 @@
 // The port through which a search hands trials to threads, processes or other machines.
 
+import type { BusyProgram } from '@netreel/lab';
 import { type Job, type Report, runJob } from '../job.js';
 
 /** Independent trials. A batch and its reports survive `JSON.stringify`. */
@@ -9,7 +10,7 @@ export interface TrialBatch {
 
 /** What a worker thread or process sends while a trial runs. */
 export interface WorkerProgress {
-  readonly busyProgram: string;
+  readonly busyProgram: BusyProgram;
 }
 
 /**

@@ -30,6 +30,8 @@ export interface LabObserver {
   /** Called before the first window. */
   readonly began?: (maker: NodeMaker, world: World) => void;
   readonly clients?: RealClients | undefined;
+  /** An exception from it leaves the run unfinished, as Ctrl-C does. */
+  readonly beforeWindow?: () => void;
 }
 
 /** Windows between two appends to the journal. */
@@ -38,8 +40,8 @@ const WINDOWS_A_BATCH = 256;
 /** Simulates a lab under an operator, to its end. `watch` sees each commit before it is written down; `cutOffs`: of the
  * run whose past this one repeats. */
 export async function simulate(lab: LabSpec, operator: Operator, run: string,
-  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), { computed, began, clients }:
-  LabObserver = {}): Promise<Omit<Simulated, 'results'>> {
+  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(),
+  { computed, began, clients, beforeWindow }: LabObserver = {}): Promise<Omit<Simulated, 'results'>> {
   const recorder = await Recorder.open(lab, run, journal);
   const observer = cpuObserver(() => liveLab(lab, maker.nodes), computed);
   const maker: NodeMaker = new NodeMaker(labGuests(cutOffs, undefined, observer));
@@ -57,6 +59,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   let stored = Promise.resolve();
   while (ending === undefined) {
     for (let window = 0; window < WINDOWS_A_BATCH && ending === undefined && !recorder.isFull; window++) {
+      beforeWindow?.();
       ending = operators.done() ? 'done' : world.step(operators, clients?.limitAt);
     }
     // One batch is stored and another one under way while the next is simulated.

@@ -9,6 +9,8 @@ import { MemorySample } from '../real/memory-sample.js';
 /** Steps are stops and clock readings. There are at least so many before a period's first sample, and between two. */
 const STEPS_MIN = { first: 256, between: 32 } as const;
 const GROWTH = 1.25;
+/** A sample that finds this much lets about as much virtual time pass as it costs. */
+const WORTHWHILE_BYTES = 1 << 20;
 /** Allocating takes about this long on a real machine, so a computation that ends by itself takes no longer here. */
 const REWRITTEN_BYTE_NS = 2;
 /** These readings of a period are slow. Together they take a second. */
@@ -22,7 +24,7 @@ export class BusyPeriod {
   stepsLeft: number = STEPS_MIN.first;
   private readings = 0;
   private sample: MemorySample | undefined = undefined;
-  /** A sample costs milliseconds. So the distance grows after each that finds nothing, and halves each second. */
+  /** A sample costs milliseconds. So the distance grows after each that finds little, and halves each second. */
   private distance: number = STEPS_MIN.between;
   private sampledAt: SimTime = 0;
 
@@ -41,7 +43,7 @@ export class BusyPeriod {
     const before = this.sample;
     this.sample = new MemorySample(space.tracee);
     const sizeBytes = before === undefined ? 0 : this.sample.bytesRewrittenSince(before);
-    this.distance = sizeBytes > 0 ? STEPS_MIN.between : Math.ceil(GROWTH * this.presentDistance());
+    this.distance = sizeBytes >= WORTHWHILE_BYTES ? STEPS_MIN.between : Math.ceil(GROWTH * this.presentDistance());
     // Other threads must meet the loop at various places. All calls of a Go loop may come from its collector, which has
     // stopped the world, and then the monitor finds nothing to preempt.
     this.stepsLeft = this.distance + container.draws.below(STEPS_MIN.between);

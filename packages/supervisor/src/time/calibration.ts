@@ -43,7 +43,7 @@ export class Calibration {
     const { log, slowdown, container } = this.process;
     if (log.isReplaying) return;
     const reading = takenReadings(page);
-    slowdown.tick(container.clock.now, ticks);
+    slowdown.tick(container.clock.now, ticks, reading);
     if (this.isMeasuring || slowdown.isExcessive) {
       this.unchargedMs += TICK_MS;
     } else if ((reading > 0 || CLOCK_STOPS.has(lastStop)) && this.runsAway(reading)) {

@@ -10,8 +10,8 @@ const EXCESS_MS = 10_000;
 const FACTOR = 10;
 /** Each read excuses this much. A program that starts reads all the time, and so keeps a history that repeats. */
 const READ_MS = 20;
-/** One long computation is no loop, so only this much counts between two stops. */
-const BETWEEN_STOPS_MS = 1000;
+/** One long computation is no loop, so only this much counts after a stop or a clock reading. */
+const ROUND_MS = 1000;
 
 /** That of one process. */
 export class Slowdown {
@@ -19,14 +19,18 @@ export class Slowdown {
   isExcessive = false;
   private excessMs = 0;
   private at: SimTime = 0;
+  private readings = 0;
+  private roundMs = 0;
 
   constructor(private readonly limitMs = EXCESS_MS) {}
 
-  /** A thread has used another tick of CPU time, and so many since its last stop. */
-  tick(now: SimTime, ticks: number): void {
+  /** A thread has used another tick of CPU time, and so many `ticks` and `readings` since its last stop. */
+  tick(now: SimTime, ticks: number, readings: number): void {
     const excusedMs = (FACTOR * (now - this.at)) / MILLISECOND;
     this.at = now;
-    this.excessMs = Math.max(0, this.excessMs - excusedMs) + (ticks * TICK_MS <= BETWEEN_STOPS_MS ? TICK_MS : 0);
+    this.roundMs = TICK_MS + (ticks > 1 && readings === this.readings ? this.roundMs : 0);
+    this.readings = readings;
+    this.excessMs = Math.max(0, this.excessMs - excusedMs) + (this.roundMs <= ROUND_MS ? TICK_MS : 0);
     this.isExcessive ||= this.excessMs > this.limitMs;
   }
 

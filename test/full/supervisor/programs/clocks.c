@@ -1,5 +1,6 @@
 // Programs that read clocks often, or time their own loops. The argument chooses.
 
+#include <fcntl.h>
 #include <sys/times.h>
 #include <time.h>
 #include <x86intrin.h>
@@ -71,7 +72,8 @@ int main(int argc, char **argv) {
   }
   if (strcmp(argv[1], "cost") == 0) {
     long began = now();
-    for (int i = 0; i < 1000000; i++) now();
+    int input = open("/dev/zero", O_RDONLY);
+    for (int i = 0; i < 1000000; i++) i % 50000 == 0 ? read(input, &(char){0}, 1) : now();
     printf("%ld\n", (now() - began) / 1000000);
   }
 }
