@@ -84,6 +84,7 @@ export class GuestProcess implements contract.GuestProcess {
   private isInTurn = false;
   private isReleased = false;
   private busyStops = 0;
+  private preempted: GuestThread | undefined = undefined;
   /** The command of the simulated program that takes its place. */
   private successor: readonly string[] | undefined = undefined;
 
@@ -180,6 +181,12 @@ export class GuestProcess implements contract.GuestProcess {
     thread.usedNs += ns;
   }
 
+  /** Ends a thread's turn. The next one goes to another thread, if one is ready. */
+  preempt(thread: GuestThread): void {
+    thread.endTurn();
+    this.preempted = thread;
+  }
+
   /** A call has brought it data. */
   hasRead(): void {
     this.busyPeriod.end();
@@ -192,6 +199,9 @@ export class GuestProcess implements contract.GuestProcess {
       draws,
     } = this.container;
     const ready = this.threads.filter((thread) => thread.canRun(now));
+    const place = this.preempted === undefined || ready.length < 2 ? -1 : ready.indexOf(this.preempted);
+    if (place >= 0) ready.splice(place, 1);
+    this.preempted = undefined;
     return ready[ready.length > 1 ? draws.below(ready.length) : 0];
   }
 

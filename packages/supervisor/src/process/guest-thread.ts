@@ -212,7 +212,7 @@ export class GuestThread implements Thread {
     if (stop === 'ended') return;
     const computedNs = this.calibration.settle(page) + process.busyPeriod.settle(takenReadings(page));
     process.charge(this, this.readings.settle(page) + computedNs);
-    if (computedNs > 0 || process.busyPeriod.hasSlowReadings) this.endTurn();
+    if (computedNs > 0 || process.busyPeriod.hasSlowReadings) process.preempt(this);
     if (stop === 'spins') return this.sleepInSpin();
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));

@@ -11,6 +11,8 @@ const STEPS_MIN = { first: 256, between: 32 } as const;
 const GROWTH = 1.25;
 /** A sample that finds this much lets about as much virtual time pass as it costs. */
 const WORTHWHILE_BYTES = 1 << 20;
+/** After a sample that finds this much, steps are evidently rare, and the next one follows sooner. */
+const LARGE = { bytes: 1 << 24, steps: 4 } as const;
 /** Allocating takes about this long on a real machine, so a computation that ends by itself takes no longer here. */
 const REWRITTEN_BYTE_NS = 2;
 /** These readings of a period are slow. Together they take a second. */
@@ -46,7 +48,8 @@ export class BusyPeriod {
     this.distance = sizeBytes >= WORTHWHILE_BYTES ? STEPS_MIN.between : Math.ceil(GROWTH * this.presentDistance());
     // Other threads must meet the loop at various places. All calls of a Go loop may come from its collector, which has
     // stopped the world, and then the monitor finds nothing to preempt.
-    this.stepsLeft = this.distance + container.draws.below(STEPS_MIN.between);
+    const steps = sizeBytes >= LARGE.bytes ? LARGE.steps : this.distance;
+    this.stepsLeft = steps + container.draws.below(Math.min(steps, STEPS_MIN.between));
     this.sampledAt = container.clock.now;
     this.isCharged ||= sizeBytes > 0;
     return sizeBytes * REWRITTEN_BYTE_NS;
