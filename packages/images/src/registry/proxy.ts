@@ -2,9 +2,12 @@
 
 import type { Agent } from 'node:http';
 import { BlockList, isIP } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import { SourceError } from '../resolve/resolution.js';
+
+export type TlsOptions = Pick<ConnectionOptions, 'secureContext' | 'checkServerIdentity'>;
 
 export const isLoopback = ({ hostname }: URL): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
@@ -27,9 +30,10 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
   throw new SourceError('invalid', `${variable} is not the URL of an HTTP or HTTPS proxy`);
 }
 
-/** `signal` ends a connection to the proxy that no request owns yet. */
-export function proxyAgent(url: URL, proxy: URL, signal: AbortSignal): Agent {
-  return url.protocol === 'https:' ? new HttpsProxyAgent(proxy, { signal }) : new HttpProxyAgent(proxy, { signal });
+/** `signal` ends a connection to the proxy that no request owns yet. `tls` is for the proxy itself. */
+export function proxyAgent(url: URL, proxy: URL, signal: AbortSignal, tls: TlsOptions): Agent {
+  const options = { ...tls, signal };
+  return url.protocol === 'https:' ? new HttpsProxyAgent(proxy, options) : new HttpProxyAgent(proxy, options);
 }
 
 function excludes(entry: string, url: URL): boolean {
@@ -53,4 +57,4 @@ function isInSubnet(host: string, subnet: string): boolean {
   return list.check(host, family);
 }
 
-const withoutBrackets = (host: string): string => host.replace(/^\[|\]$/g, '');
+export const withoutBrackets = (host: string): string => host.replace(/^\[|\]$/g, '');

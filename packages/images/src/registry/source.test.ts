@@ -173,24 +173,59 @@ test('the registry follows a mirror that fails, with a warning', async () => {
   });
 });
 
-test('a proxy with a login leads to a registry whose authority is in certs.d', async () => {
-  const pem = execFileSync(
-    'openssl',
-    ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-subj', '/CN=registry.test', '-keyout', '-'],
-    { encoding: 'utf8', stdio: 'pipe' },
-  );
-  const behind = createTlsServer({ key: pem, cert: pem }, serve);
-  const proxy = await registry();
-  servers.get(proxy)!.on('connect', ({ headers }, socket) => {
-    if (headers['proxy-authorization'] !== `Basic ${AUTH}`) socket.end('HTTP/1.1 407 No\r\n\r\n');
-    else socket.write('HTTP/1.1 200 OK\r\n\r\n', () => behind.emit('connection', socket));
-  });
-  const through = (login: string): Promise<unknown> =>
-    pull(
-      'registry.test',
-      { NETREEL_REGISTRIES: 'registry.test', HTTPS_PROXY: `http://${login}${proxy}` },
-      { 'etc/docker/certs.d/registry.test/ca.crt': pem },
+describe('with TLS', () => {
+  const pemFor = (name: string): string =>
+    execFileSync(
+      'openssl',
+      `req -x509 -newkey ed25519 -nodes -subj /CN=test -addext subjectAltName=${name} -keyout -`.split(' '),
+      { encoding: 'utf8', stdio: 'pipe' },
     );
-  expect(await through('')).toMatchObject({ failures: [{}, { message: expect.stringMatching(/proxy.*407/) }] });
-  expect(await through('ann:se%3Acret@')).toMatchObject(FOUND);
+
+  /** The proxy itself answers in the tunnel, so no connection to `host` is made. */
+  async function throughProxy(host: string, pem: string) {
+    const behind = createTlsServer({ key: pem, cert: pem }, serve);
+    const proxy = await registry();
+    servers.get(proxy)!.on('connect', ({ headers }, socket) => {
+      if (headers['proxy-authorization'] !== `Basic ${AUTH}`) socket.end('HTTP/1.1 407 No\r\n\r\n');
+      else socket.write('HTTP/1.1 200 OK\r\n\r\n', () => behind.emit('connection', socket));
+    });
+    return (files: Record<string, string>, environment = {}, login = 'ann:se%3Acret@'): Promise<unknown> =>
+      pull(host, { NETREEL_REGISTRIES: host, HTTPS_PROXY: `http://${login}${proxy}`, ...environment }, files);
+  }
+  const refused = (reason: RegExp) => ({ failures: [{}, { message: expect.stringMatching(reason) }] });
+
+  test('a proxy with a login leads to a registry whose authority is in certs.d', async () => {
+    const pem = pemFor('DNS:registry.test');
+    const through = await throughProxy('registry.test', pem);
+    const files = { 'etc/docker/certs.d/registry.test/ca.crt': pem };
+    expect(await through(files, {}, '')).toMatchObject(refused(/proxy.*407/));
+    expect(await through(files)).toMatchObject(FOUND);
+  });
+
+  test.each(['etc/pki/tls/certs/ca-bundle.crt', 'etc/ssl/certs/company.pem'])(
+    "the system's %s counts",
+    async (file) => {
+      const pem = pemFor('DNS:registry.test');
+      const through = await throughProxy('registry.test', pem);
+      expect(await through({})).toMatchObject(refused(/self-signed certificate; .* SSL_CERT_FILE$/));
+      expect(await through({ [file]: pem })).toMatchObject(FOUND);
+    },
+  );
+
+  test.each(['SSL_CERT_FILE', 'SSL_CERT_DIR'])('%s names another place', async (variable) => {
+    const pem = pemFor('DNS:registry.test');
+    const through = await throughProxy('registry.test', pem);
+    const { root } = machineBeside(store(), {}, { 'own/ca.pem': pem });
+    const place = variable.endsWith('FILE') ? `${root}/own/ca.pem` : `${root}/none:${root}/own`;
+    expect(await through({}, { [variable]: place })).toMatchObject(FOUND);
+  });
+
+  test.each([
+    ['IP:192.0.2.1', FOUND],
+    ['DNS:localhost', refused(/does not match/)],
+  ])('in a tunnel to an address, a certificate for %s is checked against that address', async (name, outcome) => {
+    const pem = pemFor(name);
+    const through = await throughProxy('192.0.2.1', pem);
+    expect(await through({ 'etc/ssl/cert.pem': pem })).toMatchObject(outcome);
+  });
 });

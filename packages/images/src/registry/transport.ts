@@ -2,12 +2,14 @@
 
 import { type IncomingHttpHeaders, type IncomingMessage, request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
-import type { UserMachine } from '../docker-config.js';
+import { join } from 'node:path';
+import { type SecureContext, checkServerIdentity } from 'node:tls';
+import { type UserMachine, dockerFolder } from '../docker-config.js';
 import type { Chunks } from '../read/compression.js';
 import { documentBytes } from '../read/document.js';
 import { SourceError } from '../resolve/resolution.js';
-import { certificatesFor } from './certificates.js';
-import { proxyAgent, proxyFor } from './proxy.js';
+import { secureContextFor } from './certificates.js';
+import { type TlsOptions, proxyAgent, proxyFor, withoutBrackets } from './proxy.js';
 
 export interface HttpRequest {
   readonly url: URL;
@@ -41,16 +43,34 @@ export class ConnectionError extends SourceError {
 
 const CONNECT_MS = 10_000;
 const SILENCE_MS = 60_000;
+/** OpenSSL's codes for a chain that leads to no trusted authority. */
+const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_(GET_ISSUER_CERT|VERIFY_LEAF_SIGNATURE)/;
 
 export const isSuccess = (status: number): boolean => status >= 200 && status < 300;
 
 export function httpTransport(machine: UserMachine): Transport {
+  const contexts = new Map<string, SecureContext>();
+  const tlsFor = ({ protocol, host, hostname }: URL): TlsOptions => {
+    if (protocol !== 'https:') return {};
+    if (!contexts.has(host)) contexts.set(host, secureContextFor(host, machine));
+    return {
+      secureContext: contexts.get(host),
+      // In a proxy's tunnel to an address, Node.js knows no host, and would check `localhost`.
+      checkServerIdentity: (_, certificate) => checkServerIdentity(withoutBrackets(hostname), certificate),
+    };
+  };
   return async (request) => {
     const { url, isStreamed = false } = request;
     const proxy = proxyFor(url, machine.environment);
-    const response = await send(request, proxy, machine).catch((error: unknown) => {
+    const response = await send(request, proxy, tlsFor).catch((error: unknown) => {
       const route = proxy === undefined ? '' : ` through the proxy ${proxy.host}`;
-      throw connectionError(`${url.host} cannot be reached${route}`, error);
+      const failure = connectionError(`${url.host} cannot be reached${route}`, error);
+      if (!UNKNOWN_AUTHORITY.test(failure.reason)) throw failure;
+      // Newer versions of Node.js append an option of their own as the remedy.
+      throw new ConnectionError(
+        failure.reason,
+        `${failure.message.split(';')[0]!}; ${trustAdvice(url, proxy, machine)}`,
+      );
     });
     const head = { url, status: response.statusCode!, headers: response.headers };
     const stream = bodyOf(response, url);
@@ -62,7 +82,7 @@ export function httpTransport(machine: UserMachine): Transport {
 function send(
   { url, headers, form }: HttpRequest,
   proxy: URL | undefined,
-  machine: UserMachine,
+  tlsFor: (url: URL) => TlsOptions,
 ): Promise<IncomingMessage> {
   let timer: NodeJS.Timeout | undefined;
   return new Promise<IncomingMessage>((resolve, reject) => {
@@ -74,15 +94,13 @@ function send(
     };
     const options = {
       signal,
-      agent: proxy && proxyAgent(url, proxy, signal),
+      agent: proxy && proxyAgent(url, proxy, signal, tlsFor(proxy)),
       method: form ? 'POST' : 'GET',
       headers: { 'user-agent': 'netreel', ...headers },
       timeout: SILENCE_MS,
     };
     const sent =
-      url.protocol === 'http:'
-        ? plainRequest(url, options)
-        : tlsRequest(url, { ...options, ...certificatesFor(url.host, machine) });
+      url.protocol === 'http:' ? plainRequest(url, options) : tlsRequest(url, { ...options, ...tlsFor(url) });
     timer = setTimeout(() => fail('ETIMEDOUT', `no connection within ${CONNECT_MS / 1000} s`), CONNECT_MS);
     sent.on('finish', () => clearTimeout(timer));
     sent.setTimeout(SILENCE_MS, () => fail('ETIMEDOUT', `no answer within ${SILENCE_MS / 1000} s`));
@@ -92,6 +110,12 @@ function send(
     });
     sent.on('response', resolve).on('error', reject).end(form?.toString());
   }).finally(() => clearTimeout(timer));
+}
+
+function trustAdvice({ host }: URL, proxy: URL | undefined, machine: UserMachine): string {
+  const advice = "if you trust its authority, name the authority's certificate in SSL_CERT_FILE";
+  // Behind a proxy, the certificate may be the proxy's own.
+  return proxy ? advice : `${advice}, or save it as ${join(dockerFolder(machine), 'certs.d', host, 'ca.crt')}`;
 }
 
 async function* bodyOf(response: IncomingMessage, url: URL): Chunks {
