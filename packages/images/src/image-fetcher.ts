@@ -8,6 +8,7 @@
 import type { StoredImage } from '@netreel/engine';
 import { UserError, pathError } from '@netreel/errors';
 import { progressPrinter } from './progress.js';
+import { newWarnings } from './resolve/pin.js';
 import type { LookupRules, Resolution } from './resolve/resolution.js';
 import { resolveImage } from './resolve/resolve.js';
 import { loadArchive } from './source/archive.js';
@@ -24,7 +25,7 @@ async function fetched([folder, action, name, rules]: readonly string[]): Promis
     print(progress);
   };
   const resolution = await resolveImage(store, name!, { ...(JSON.parse(rules!) as LookupRules), onProgress });
-  for (const warning of resolution.warnings) process.stderr.write(`netreel: ${warning.replace(/\p{Cc}/gu, ' ')}\n`);
+  for (const warning of newWarnings(resolution)) process.stderr.write(`netreel: ${warning.replace(/\p{Cc}/gu, ' ')}\n`);
   return resolution;
 }
 

@@ -1,6 +1,7 @@
+import { chmodSync } from 'node:fs';
 import { digestOf } from '../store/store.js';
 import { machineBeside, temporaryStore } from '../testing.js';
-import { findEngines } from './search.js';
+import { describeEngine, findEngines } from './search.js';
 
 const store = temporaryStore();
 const folderOf = (part: string, name: string): string =>
@@ -30,6 +31,18 @@ test.each([
 
 test('NETREEL_FROM_ENGINE=none turns the search off', () => {
   expect(findEngines(machineBeside(store(), { NETREEL_FROM_ENGINE: 'none', DOCKER_HOST: '/s' }, FILES))).toEqual([]);
+});
+
+test('doctor says why a socket cannot be opened', () => {
+  const machine = machineBeside(store(), {}, { 'var/run/docker.sock': '' });
+  const socket = `${machine.root}/var/run/docker.sock`;
+  const named = (path: string) =>
+    describeEngine({ ...machine, environment: { NETREEL_FROM_ENGINE: `unix://${path}` } });
+  expect(named(socket)).toBe(`unix://${socket}`);
+  expect(named(`${socket}.gone`)).toContain('does not exist');
+  chmodSync(socket, 0o400);
+  // root may open any socket.
+  expect(named(socket).includes('you may not open')).toBe(process.getuid!() !== 0);
 });
 
 test('no other engine takes the place of a missing context', () => {

@@ -1,7 +1,7 @@
 // Finds the user's engine as Docker's client does, and then at the usual sockets. It opens no connection.
 
 import { createHash } from 'node:crypto';
-import { existsSync, realpathSync } from 'node:fs';
+import { accessSync, constants, existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
 import {
@@ -46,12 +46,27 @@ export function findEngines(machine: UserMachine = thisMachine()): readonly Engi
 export function describeEngine(machine = thisMachine()): string {
   if (!asksEngine('engine-first', machine.environment)) return 'none, by NETREEL_FROM_ENGINE';
   try {
-    const found = findEngines(machine).map(shownAddress).join(', else ');
+    const found = findEngines(machine)
+      .map((each) => shownAddress(each) + socketFlaw(each))
+      .join(', else ');
     if (found === '') return 'none was found; DOCKER_HOST or NETREEL_FROM_ENGINE names one';
     return asksEngine('store-first', machine.environment) ? found : `${found}, with image-lookup: engine-first`;
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     return error.message;
+  }
+}
+
+/** A connection to a socket needs the right to write to it. */
+function socketFlaw({ address }: EngineEndpoint): string {
+  if (!/^(unix:\/\/)?\//.test(address)) return '';
+  try {
+    accessSync(address.replace('unix://', ''), constants.W_OK);
+    return '';
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES'
+      ? ' (you may not open this socket, so labs get none of its images; it usually takes the group docker)'
+      : ' (this socket does not exist)';
   }
 }
 

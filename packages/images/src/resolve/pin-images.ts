@@ -5,7 +5,7 @@ import type { LabImages } from '@netreel/sim';
 import { checkedName } from '../reference.js';
 import type { ImageStore } from '../store/store.js';
 import { openPinScope } from './pin-scope.js';
-import { Pin } from './pin.js';
+import { Pin, newWarnings } from './pin.js';
 import type { Resolution } from './resolution.js';
 import { type ResolveOptions, resolveImage } from './resolve.js';
 
@@ -39,7 +39,7 @@ export async function pinImages(
       const pin = Pin.of(store, checkedName(name), options.order)!;
       const known = pin.read();
       const resolution = known ?? pin.set(await resolveImage(store, name, { ...options, isLocal }));
-      if (known === undefined) for (const warning of resolution.warnings) options.notice(warning);
+      if (known === undefined) for (const warning of newWarnings(resolution)) options.notice(warning);
       resolutions.set(name, resolution);
     }
   } catch (error) {

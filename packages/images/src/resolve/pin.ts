@@ -44,6 +44,13 @@ export class Pin {
   }
 }
 
+/** The warnings that no process of the command has given yet. */
+export function newWarnings({ warnings }: Resolution): string[] {
+  const folder = pinFolder();
+  const markOf = (warning: string): string => `${digestOf(warning).slice('sha256:'.length)}.told`;
+  return warnings.filter((warning) => folder === undefined || createOnce(join(folder, markOf(warning)), ''));
+}
+
 /** The file appears with its whole text. Returns false if it was there already. */
 function createOnce(file: string, text: string): boolean {
   const draft = `${file}.${randomUUID()}`;

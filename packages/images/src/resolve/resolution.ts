@@ -37,6 +37,8 @@ export interface SourceFailure extends SourceName {
   readonly kind: FailureKind;
   /** A clause that names its source. */
   readonly message: string;
+  /** No engine has answered, which is the same for all images. */
+  readonly isAbsent?: true;
 }
 
 interface Outcome {

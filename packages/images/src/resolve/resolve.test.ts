@@ -78,6 +78,16 @@ test('the stored copy comes with a warning if the engine has another platform, o
   expect(await resolve()).toMatchObject(stale('no-engine'));
 });
 
+test('an engine that does not answer is mentioned once for all images', async () => {
+  engine.close();
+  const notice = jest.fn();
+  const machine = machineBeside(store(), { DOCKER_HOST: address });
+  (
+    await pinImages(store(), [{ name: 'app' }, { name: 'other' }], { order: 'engine-first', machine, notice })
+  ).release();
+  expect(notice.mock.calls).toEqual([[expect.stringContaining('cannot be reached')]]);
+});
+
 test('a missing image has a failure for each source', async () => {
   expect(await resolve({}, {}, 'other')).toMatchObject({
     isFound: false,

@@ -42,7 +42,8 @@ export async function resolveImage(store: ImageStore, reference: string, options
       return { isFound: true, ...found, warnings: warningsOf(store, name, failures, each) };
     } catch (error) {
       if (!(error instanceof SourceError)) throw error;
-      failures.push({ source, address, kind: error.kind, message: error.message });
+      const isAbsent = each instanceof EngineSource ? !each.client.hasAnswered : source === 'engine';
+      failures.push({ source, address, kind: error.kind, message: error.message, ...(isAbsent && { isAbsent }) });
     }
   }
   return { isFound: false, name, failures, warnings: warningsOf(store, name, failures) };
@@ -111,12 +112,13 @@ function warningsOf(store: ImageStore, name: string, failures: readonly SourceFa
   // An engine that stops may remove its socket, so the stored copy is the only trace of it.
   const isEnginesCopy = used?.source === 'store' && store.isFromEngine(name);
   const isExpected = ({ kind }: SourceFailure): boolean => kind === 'not-found' || kind === 'no-engine';
-  const reasons = failures
+  const taken = used?.source === 'store' ? 'the stored copy, which may be stale' : `the image of ${used?.address}`;
+  return failures
     .filter((failure) => failure.source !== 'store' || failure.kind !== 'not-found')
     .filter((failure) => failure.source === 'engine' || used !== undefined)
     .filter((failure) => isEnginesCopy || !isExpected(failure))
-    .map(({ message }) => message);
-  if (used === undefined) return reasons.map((reason) => `${name}: ${reason}`);
-  const taken = used.source === 'store' ? 'the stored copy, which may be stale' : `the image of ${used.address}`;
-  return reasons.map((reason) => `${name}: using ${taken}: ${reason}`);
+    .map(({ message, isAbsent }) => {
+      if (isAbsent) return `${message}; going on without it, so stored images may be stale`;
+      return used === undefined ? `${name}: ${message}` : `${name}: using ${taken}: ${message}`;
+    });
 }

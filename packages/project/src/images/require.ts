@@ -49,6 +49,7 @@ export function missingAdvice(
   const reasons = missing.flatMap(({ name, image, status }) =>
     status.kind === 'missing' ? [`  ${name} (${image}): ${status.reason}`] : [],
   );
+  const shared = missing.flatMap(({ status }) => (status.kind === 'missing' && status.sharedReason) || []);
   const built = missing.filter(({ settings }) => settings.build !== undefined);
   const pulled = missing.filter(({ image }) => !built.some((each) => each.image === image));
   const commands = Object.entries({ build: built, pull: pulled })
@@ -57,6 +58,7 @@ export function missingAdvice(
   const lookup = asksEngine ? [] : [`  and add \`image-lookup: engine-first\` to ${shellWord(file)}`];
   return [
     ...reasons,
+    ...[...new Set(shared)].map((reason) => `  and ${reason}`),
     'To get them:',
     `  ${commands.join(' && ')}`,
     ...lookup,

@@ -11,7 +11,8 @@ export type ImageStatus =
   /** The lab has what it needs to try the Dockerfile itself. */
   | { readonly kind: 'buildable' }
   | { readonly kind: 'simulated' }
-  | { readonly kind: 'missing'; readonly reason: string };
+  /** `sharedReason` holds for all images, and no warning has given it. */
+  | { readonly kind: 'missing'; readonly reason: string; readonly sharedReason?: string | undefined };
 
 export interface ResolvedService extends ServiceSummary {
   readonly status: ImageStatus;
@@ -97,5 +98,10 @@ async function lookUp(
   const resolution = pinned.resolutions.get(name)!;
   if (resolution.isFound) return { kind: 'found', source: resolution.source, warnings: resolution.warnings };
   if (fallsBackToImitation(name, images)) return { kind: 'simulated' };
-  return { kind: 'missing', reason: missingImageError(resolution).message };
+  const { failures } = resolution;
+  return {
+    kind: 'missing',
+    reason: missingImageError({ failures: failures.filter(({ isAbsent }) => !isAbsent) }).message,
+    sharedReason: failures.find(({ kind }) => kind === 'no-engine')?.message,
+  };
 }
