@@ -110,6 +110,6 @@ export type { Resource, ResourceLimit, ResourceLimits } from './resource-limits.
 export { RESOURCES, limitOf } from './resource-limits.js';
 export { SIGNAL_NAMES, parseSignal, signalNumber, signalText } from './signals.js';
 export { Terminal } from './terminal.js';
-export { TextReader, bytesOf, textOf } from './text-bytes.js';
+export { TextReader, bytesOf, percentDecoded, textOf } from './text-bytes.js';
 export { UnixListener } from './unix.js';
 export { mayWriteAnywhere } from './unprivileged-files.js';

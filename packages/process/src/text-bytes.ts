@@ -82,6 +82,12 @@ export function textOf(bytes: Uint8Array): string {
   return text.includes('\ufffd') ? escapedText(bytes) : text;
 }
 
+/** RFC 3986, section 2.1. A `%` that begins no escape stays. */
+export const percentDecoded = (text: string): string =>
+  text.replace(/(?:%[\da-f]{2})+/gi, (run) =>
+    textOf(Uint8Array.from(run.split('%').slice(1), (digits) => parseInt(digits, 16))),
+  );
+
 const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** How many more bytes the last character needs. */

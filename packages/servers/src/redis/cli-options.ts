@@ -1,6 +1,6 @@
 // The command line of redis-cli. https://redis.io/docs/latest/develop/tools/cli/
 
-import type { Sys } from '@netreel/process';
+import { type Sys, percentDecoded } from '@netreel/process';
 import type { Style } from './answer-text.js';
 
 export interface CliOptions {
@@ -104,8 +104,8 @@ function readUri(options: CliOptions, value: string): void {
   if (host !== undefined && host !== '') options.host = host;
   if (port !== undefined) options.port = Number(port);
   if (database !== undefined) options.database = Number(database);
-  if (password !== undefined) options.password = password;
-  if (user !== undefined) options.user = user;
+  if (password !== undefined) options.password = percentDecoded(password);
+  if (user !== undefined) options.user = percentDecoded(user);
 }
 
 /** Returns an unknown option as a string. */

@@ -24,3 +24,11 @@ it.each(['//web.1/', 'https://web.1:81/', 'http://[fd00::1]:81/'])('gives %s no 
 it.each(['mailto:ann@a.test', 'http://', '//a:99999/'])('finds no address in %s', (reference) => {
   expect(resolveAddress(base, reference)).toBeUndefined();
 });
+
+it.each([
+  ['ann:a%40b%3A%C3%A4', 'ann:a@b:ä'],
+  ['ann:100%', 'ann:100%'],
+  ['token', 'token:'],
+])('the login %s of a URL is %s', (written, user) => {
+  expect(parseAddress(`http://${written}@web/`)).toMatchObject({ user, host: 'web' });
+});

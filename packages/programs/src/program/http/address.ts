@@ -1,7 +1,10 @@
 // Addresses of pages. RFC 3986, as far as http needs it.
 
+import { percentDecoded } from '@netreel/process';
+
 export interface HttpAddress {
   readonly scheme: string;
+  /** The login, decoded: `USER:PASSWORD`. */
   readonly user: string | undefined;
   readonly host: string;
   readonly port: number;
@@ -31,7 +34,8 @@ export function parseAddress(text: string): HttpAddress | undefined {
   const host = match[3]!.replace(/^\[(.*)\]$/, '$1');
   const path = match[5]!.startsWith('/') ? match[5]! : `/${match[5]!}`;
   const named = port === usual ? match[3]! : `${match[3]!}:${port}`;
-  return { scheme, user: match[2], host, port, path, named, text: `${scheme}://${named}${path}` };
+  const user = match[2] && percentDecoded(match[2].includes(':') ? match[2] : `${match[2]}:`);
+  return { scheme, user, host, port, path, named, text: `${scheme}://${named}${path}` };
 }
 
 export const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;

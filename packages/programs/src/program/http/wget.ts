@@ -6,6 +6,7 @@ import { formatIpv4 } from '@netreel/wire';
 import { resolve } from '../../dns/resolver.js';
 import { type ParsedOptions, busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText, sendAll } from '../stream/stream.js';
+import { encodeBase64 } from '../text/lines.js';
 import { type HttpAddress, parseAddress, resolveAddress } from './address.js';
 import { AnswerReader, type HttpHead } from './answer.js';
 
@@ -110,7 +111,10 @@ class Download {
     const lines = [`${flags.has('#') ? 'HEAD' : data === undefined ? 'GET' : 'POST'} ${address.path} HTTP/1.1`,
       ...(named.has('host') ? [] : [`Host: ${address.named}`]),
       ...(named.has('user-agent') ? [] : [`User-Agent: ${values.get('U') ?? 'Wget'}`]),
-      'Connection: close', ...repeated.get('H') ?? []];
+      'Connection: close',
+      ...(address.user && !named.has('authorization')
+        ? [`Authorization: Basic ${encodeBase64(bytesOf(address.user))}`] : []),
+      ...repeated.get('H') ?? []];
     if (data === undefined) return `${lines.join('\r\n')}\r\n\r\n`;
     if (!named.has('content-type')) lines.push('Content-Type: application/x-www-form-urlencoded');
     return `${lines.join('\r\n')}\r\nContent-Length: ${bytesOf(data).length}\r\n\r\n${data}`;

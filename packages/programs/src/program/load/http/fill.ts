@@ -44,6 +44,7 @@ export const filledMessage = (text: string, values: ReadonlyMap<string, string>)
 export function filledRequest(template: RequestTemplate, values: ReadonlyMap<string, string>): RequestTemplate {
   const fill = (text: string, encode: Encoder): string => filledText(text, values, encode);
   const { url, body, multipart, upload } = template;
+  const [login = ''] = /^\w+:\/\/[^/?#@]*@/.exec(url) ?? [];
   const form =
     multipart
     && multipartBody(
@@ -57,7 +58,7 @@ export function filledRequest(template: RequestTemplate, values: ReadonlyMap<str
   const headers = { ...template.headers, ...(form && { 'Content-Type': form.type }) };
   return {
     ...template,
-    url: urlEncoded(fill(url, inUrl)),
+    url: urlEncoded(fill(login, formEncoded) + fill(url.slice(login.length), inUrl)),
     headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, fill(text, inHeader)])),
     ...(body !== undefined && { body: fill(body, bodyEncoder(template)) }),
     ...(form && { body: form.text }),
