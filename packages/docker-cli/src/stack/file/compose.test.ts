@@ -16,6 +16,17 @@ const serviceLines = (members: string): string =>
     .replace(/^ {4}/gm, '').replace('image: x\n', '');
 
 describe('docker stack config', () => {
+  it("gives an empty variable the client's value, and accepts oom_score_adj", () => {
+    const file = 'services: {a: {oom_score_adj: $N, environment: {A: "", B: "", C: null}}}';
+    expect(configOf({ 'a.yml': file }, { A: 'west', N: '5' }))
+      .toMatch(/ a:\n {4}environment:\n +A: west\n +B: ""\n +C: null\n$/);
+  });
+
+  it('takes both separators in extra_hosts', () => {
+    expect(serviceLines('extra_hosts: ["a=1.2.3.4", "b:::1", "c=[::1]", d]'))
+      .toBe('extra_hosts:\n  - a:1.2.3.4\n  - b:::1\n  - c:::1\n');
+  });
+
   it('writes short forms out, members in the order of the client', () => {
     expect(serviceLines('volumes: [data:/d:ro], ports: ["127.0.0.1:80:80", "81-82:81-82/udp"], init: false, '
       + 'command: "sh -c \'a b\'", deploy: {restart_policy: {window: 60s}, resources: {limits: {memory: 50M}}, '

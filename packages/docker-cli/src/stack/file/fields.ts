@@ -84,9 +84,16 @@ export const labels: Field = filled((value) => pairs(value, '') as Json);
 
 export const variables: Field = filled((value) => pairs(value, null) as Json);
 
-/** `NAME:ADDRESS` lines. The client prints an address that is a number as Go prints a mistake. */
+/**
+ * `NAME:ADDRESS` lines, also from `NAME=ADDRESS`; one without an address is dropped. The client prints an address that
+ * is a number as Go prints a mistake.
+ */
 export const hosts: Field = (value, place) => {
   const shown = (address: Json): string => (typeof address === 'number' ? `%!s(int=${address})` : String(address));
-  return texts(Array.isArray(value) ? value
-    : Object.entries(recordOf(value)).map(([name, address]) => `${name}:${shown(address ?? null)}`).sort(), place);
+  const lines = Array.isArray(value) ? value.map(String) : Object.entries(recordOf(value))
+    .map(([name, address]) => (address === null ? name : `${name}=${shown(address!)}`)).sort();
+  return texts(lines.flatMap((line) => {
+    const [, name, address] = /^(.*?)=(.*)$/.exec(line) ?? /^(.*?):(.*)$/.exec(line) ?? [];
+    return address === undefined ? [] : `${name}:${address.replace(/^\[(.+)\]$/, '$1')}`;
+  }), place);
 };

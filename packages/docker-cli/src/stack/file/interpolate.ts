@@ -13,7 +13,7 @@ type Cast = 'whole' | 'number' | 'flag';
 /** Where the schema wants no text. `*` is any name, `[]` a member of a list. */
 const CASTS: ReadonlyMap<string, Cast> = new Map([
   ...places('whole', 'services.*.', 'configs.[].mode secrets.[].mode healthcheck.retries ports.[].target ' +
-    'ports.[].published ulimits.* ulimits.*.hard ulimits.*.soft'),
+    'oom_score_adj ports.[].published ulimits.* ulimits.*.hard ulimits.*.soft'),
   ...places('whole', 'services.*.deploy.', 'replicas update_config.parallelism rollback_config.parallelism ' +
     'restart_policy.max_attempts placement.max_replicas_per_node'),
   ...places('number', 'services.*.deploy.', 'update_config.max_failure_ratio rollback_config.max_failure_ratio'),

@@ -119,13 +119,13 @@ class ComposeFolder {
     return this.located(path.replace(/^~/, this.context.env?.get('HOME') ?? '~'));
   }
 
-  /** A service with the variables of its files below its own; what has no value takes the client's. */
+  /** A service with the variables of its files below its own; what is empty or has no value takes the client's. */
   withVariables(service: JsonRecord): JsonRecord {
     const files = typeof service['env_file'] === 'string' ? [service['env_file']] : listOf(service['env_file']);
     const lines = files.flatMap((path) => readVariables(this.context, this.located(textOf(path))));
     const given = { ...pairs([...lines], null), ...pairs(service['environment'] ?? null, null) };
     if (Object.keys(given).length === 0) return service;
     return { ...service, environment: jsonRecord(Object.entries(given).map(([key, value]) =>
-      [key, value ?? this.context.env?.get(key) ?? null])) as Json };
+      [key, value || (this.context.env?.get(key) ?? value ?? null)])) as Json };
   }
 }

@@ -28,12 +28,14 @@ function shortest(value: Json, place: string): Json | undefined {
   return text === '0s' ? undefined : text;
 }
 
+const RESOURCE: Field = (value) => ({ kind: '', value: 0, ...recordOf(value) }) as Json;
+
 const DEPLOY = struct({
   mode: plain, replicas: kept, labels, update_config: UPDATE, rollback_config: UPDATE,
   resources: filled(struct({
     limits: struct({ cpus: plain, memory: bytes, pids: plain }),
     reservations: struct({ cpus: plain, memory: bytes, generic_resources: members(struct({
-      discrete_resource_spec: struct({ kind: plain, value: plain }) })) }),
+      discrete_resource_spec: RESOURCE })) }),
   })),
   restart_policy: struct({ condition: plain, delay: duration, max_attempts: kept, window: duration }),
   placement: filled(struct({ constraints: texts, preferences: members(struct({ spread: plain })),
@@ -87,6 +89,7 @@ function volumes({ located }: ComposePlace): Field {
   });
 }
 
+/** The client accepts `oom_score_adj`, and then drops it. */
 export function serviceForm(service: JsonRecord, place: ComposePlace): JsonRecord {
   const form = struct({
     build: BUILD, cap_add: texts, cap_drop: texts, cgroupns_mode: plain, cgroup_parent: plain, command,

@@ -71,7 +71,7 @@ const SERVICE = mapping({
     start_period: since(4, DURATION), start_interval: since(12, DURATION) }),
   hostname: STRING, image: STRING, init: since(7, BOOLEAN), ipc: STRING, isolation: since(5, STRING), labels: PAIRS,
   links: SET, logging: mapping({ driver: STRING, options: mappingOf(plain('string', 'number', 'null')) }),
-  mac_address: STRING, network_mode: STRING,
+  mac_address: STRING, network_mode: STRING, oom_score_adj: since(13, INTEGER),
   networks: either(SET, named(either(mapping({ aliases: SET, ipv4_address: STRING, ipv6_address: STRING,
     driver_opts: since(13, OPTIONS) }), plain('null')))),
   pid: plain('string', 'null'), ports: { ...PORTS, flaws: (value, path, minor) =>
@@ -91,7 +91,8 @@ const NETWORK = mapping({
 }, { extensions: 7 });
 const VOLUME = mapping({ name: since(4, STRING), driver: STRING, driver_opts: OPTIONS, external: EXTERNAL,
   labels: PAIRS }, { extensions: 7 });
-const CONFIG = { name: since(5, STRING), file: STRING, external: EXTERNAL, labels: PAIRS,
+const EXTERNAL_FILE = { ...EXTERNAL, flaws: either(BOOLEAN, mapping({ name: STRING }, { open: true })).flaws };
+const CONFIG = { name: since(5, STRING), file: STRING, external: EXTERNAL_FILE, labels: PAIRS,
   template_driver: since(8, STRING) };
 const SECRET = { ...CONFIG, driver: since(8, STRING), driver_opts: since(8, OPTIONS) };
 
