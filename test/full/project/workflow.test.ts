@@ -113,7 +113,7 @@ describe('for GitLab', () => {
     });
     expect((await folder.netreel('init --no-trial --ci gitlab')).stdout).toContain('local: .gitlab/netreel.yml');
     expect(folder.read('.gitlab-ci.yml')).toBe('mine');
-    expect(folder.read('.gitlab/netreel.yml')).toMatch(/dind.*docker compose build.*netreel drill/s);
+    expect(folder.read('.gitlab/netreel.yml')).toMatch(/dind.*docker:29-cli.*docker compose build.*netreel drill/s);
     expect((await folder.netreel('init --ci gitlab')).stderr).toContain('overwrites nothing');
   });
 });

@@ -17,8 +17,11 @@ const DOCKER_VARIABLES = {
   DOCKER_CERT_PATH: '/certs/client',
   DOCKER_TLS_VERIFY: '1',
 };
-const INSTALL_DOCKER =
-  'apt-get update && apt-get install -y --no-install-recommends docker-cli docker-buildx docker-compose';
+/** Debian's Compose and Buildx refuse newer keys and ignore DOCKER_AUTH_CONFIG, so these come from Docker's image. */
+const INSTALL_DOCKER = [
+  'apt-get update && apt-get install -y --no-install-recommends docker-cli',
+  'docker cp "$(docker create docker:29-cli)":/usr/local/libexec/docker/cli-plugins ~/.docker/',
+];
 /** What `docker login` writes. Docker and Netreel both read it. */
 const LOGIN = [
   'mkdir -p ~/.docker',
@@ -57,7 +60,7 @@ function textOf({ project, installation, imageOptions }: DrillJob): string {
     script: [
       ...LOGIN,
       ...(folder === '' ? [] : [`cd ${shellWord(`./${folder}`)}`]),
-      ...(builds ? [INSTALL_DOCKER, composeLine(project, '.', ['build'])] : []),
+      ...(builds ? [...INSTALL_DOCKER, composeLine(project, '.', ['build'])] : []),
       // All lines share one shell.
       ...installation.lines.map((line) => (line.startsWith('cd ') ? `(${line})` : line)),
       [installation.command, 'drill --junit drill.xml --html drill.html', ...imageOptions].join(' '),
