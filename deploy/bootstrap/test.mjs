@@ -10,7 +10,7 @@ import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
 import { overBudget, saveAsUsual } from '../../test/support/jest/cpu-budget.cjs';
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
-import { unexpectedSkips } from '../../test/support/jest/skips.mjs';
+import { skipLines, skipsOf } from '../../test/support/jest/skips.mjs';
 import { prepareServers } from './servers.mjs';
 
 const QUICK_PROJECTS = ['unit', 'quick'];
@@ -59,7 +59,6 @@ const report = join(folder, 'report.json');
 const cpuLog = join(folder, 'cpu.jsonl');
 let passed = 0;
 let failed = 1;
-let skipped = 0;
 try {
   checkNode();
   console.log('Netreel: setting up');
@@ -78,16 +77,14 @@ try {
   if (process.env.WRITE_CPU_TIMES) saveAsUsual(measurements);
   const result = JSON.parse(readFileSync(report, 'utf8'));
   passed = result.numPassedTests;
-  skipped = result.numPendingTests + result.numTodoTests;
   // A file that could not even be loaded counts as one failure.
   failed = result.numFailedTests + result.numRuntimeErrorTestSuites;
   // A name pattern skips all other tests.
-  if (process.env.CI === 'true' && !words.some((word) => /^(-t|--testNamePattern)/.test(word))) {
-    const unexpected = unexpectedSkips(result, root);
-    for (const name of unexpected) console.log(`✗ skipped, which CI=true does not allow: ${name}`);
-    skipped -= unexpected.length;
-    failed += unexpected.length;
-  }
+  const skips = words.some((word) => /^(-t|--testNamePattern)/.test(word)) ? [] : skipsOf(result, root);
+  const refused = skips.filter(({ reason }) => process.env.CI === 'true' && reason === undefined);
+  for (const line of skipLines(skips.filter((each) => !refused.includes(each)))) console.log(line);
+  for (const { file, name } of refused) console.log(`✗ skipped, which CI=true does not allow: ${file}: ${name}`);
+  failed += refused.length;
   if (status !== 0 && failed === 0) failed = 1;
   if (passed === 0 && failed === 0) failed = 1;
 } catch (error) {
@@ -95,6 +92,5 @@ try {
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
-if (skipped > 0) console.log(`${skipped} skipped: what they need is not on this machine (see above)`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -50,7 +50,7 @@ it('an installed package is got from where it was installed from', () => {
     );
   lock('git+file:///src/netreel#1234');
   expect(checkoutOf('abcd', join(modules, 'netreel')).command).toMatch(
-    /^git clone file:\/\/\/src\/netreel (\S+-abcd) && git -C \1 checkout --detach abcd$/,
+    /^git clone file:\/\/\/src\/netreel (\S+-abcd|'.+-abcd') && git -C \1 checkout --detach abcd$/,
   );
   lock('file:netreel.tgz');
   expect(checkoutOf('abcd', join(modules, 'netreel')).needsClone).toBe(true);

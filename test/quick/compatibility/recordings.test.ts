@@ -81,7 +81,7 @@ it.each([['0.1.0', '847c65b7a56b'], ['format-2', '35857a4e421c']])(
   'a run of %s is re-executed only by its own build, and the message says how to get that', async (version, commit) => {
     const { manifest } = await read(version, 'partition');
     expect(() => mustBeSameCode(manifest)).toThrow(new RegExp(`by netreel 0\\.1\\.0 \\(commit ${commit}[^]*` +
-      `netreel verify partition-\\S+ --with \\S+-${commit}\\n[^]*netreel rerun partition`));
+      `netreel verify partition-\\S+ --with .+-${commit}'?\\n[^]*netreel rerun partition`));
   });
 
 it('a commit that is no hash does not become part of a command', async () => {

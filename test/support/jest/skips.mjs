@@ -2,6 +2,7 @@
 
 import { relative } from 'node:path';
 
+const NAMES_SHOWN = 5;
 const ALLOWED = [
   {
     file: 'packages/nodejs/src/http2/flaws.test.ts',
@@ -10,13 +11,30 @@ const ALLOWED = [
   },
 ];
 
-/** The skipped tests of jest's JSON report that are not listed above, as `FILE: NAME`. */
-export function unexpectedSkips({ testResults }, root) {
+/** The skipped tests of jest's JSON report. Those that are listed above have a `reason`. */
+export function skipsOf({ testResults }, root) {
   return testResults.flatMap(({ name: path, assertionResults }) => {
     const file = relative(root, path);
     return assertionResults
       .filter(({ status }) => status === 'pending' || status === 'todo')
-      .filter(({ fullName }) => !ALLOWED.some((allowed) => allowed.file === file && allowed.name.test(fullName)))
-      .map(({ fullName }) => `${file}: ${fullName}`);
+      .map(({ fullName: name }) => {
+        const reason = ALLOWED.find((allowed) => allowed.file === file && allowed.name.test(name))?.reason;
+        return { file, name, reason };
+      });
+  });
+}
+
+/** For each file, why its tests were skipped and the first of their names. */
+export function skipLines(skips) {
+  return [...new Set(skips.map(({ file }) => file))].flatMap((file) => {
+    const own = skips.filter((each) => each.file === file);
+    const reasons = new Set(
+      own.map(({ reason }) => reason ?? 'this machine lacks a program or a right that they need'),
+    );
+    return [
+      `${own.length} skipped in ${file}: ${[...reasons].join('; ')}`,
+      ...own.slice(0, NAMES_SHOWN).map(({ name }) => `    ${name}`),
+      ...(own.length > NAMES_SHOWN ? [`    and ${own.length - NAMES_SHOWN} more`] : []),
+    ];
   });
 }
