@@ -34,6 +34,7 @@ export {
   worstOf,
 } from './judge/variants.js';
 export { type Census, censusOf } from './observe/census.js';
+export { type Lookup, lookupsIn } from './observe/lookups.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';

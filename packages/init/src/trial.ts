@@ -11,6 +11,7 @@ import type { CaveatGroup, LabFold } from '@netreel/views';
 import type { Deployment, Scenario, StepResult } from '@netreel/world';
 import { CpuBudget } from './cpu-budget.js';
 import { LabClient } from './http/lab-client.js';
+import type { Install } from './package-installs.js';
 import { waitCommand } from './probes.js';
 import { Clients, type Endpoint, publishKey } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
@@ -63,6 +64,7 @@ export interface TrialRun<T> {
   readonly flows: readonly Flow[];
   readonly standIns: readonly string[];
   readonly caveats: readonly CaveatGroup[];
+  readonly installs: readonly Install[];
   readonly missedNames: readonly string[];
 }
 
@@ -118,7 +120,9 @@ export async function tryProject<T>(
   if (watch.fold) plan.ended?.(outcome.run, watch.fold());
   const { run, caveats = [] } = redaction.mask(outcome, ['name']);
   const failure = redaction.mask(failureOf(deployment, outcome, lab.results));
-  return { run, caveats, failure, result, missedNames, standIns: watch.standIns(), flows: watch.flows.all() };
+  const unanswered = [...watch.installs.values()].filter(({ name }) => missedNames.includes(name));
+  const installs = redaction.mask(unanswered, ['name', 'service']);
+  return { run, caveats, failure, result, missedNames, installs, standIns: watch.standIns(), flows: watch.flows.all() };
 }
 
 const withoutChecks = (scenario: Scenario): Scenario => ({

@@ -44,6 +44,22 @@ async function drill(folder: ProjectFolder, options: string): Promise<DrillRepor
   return JSON.parse(stdout) as DrillReport;
 }
 
+it(
+  'gives the mirror of a package manager no placeholder, and says how to do without it',
+  async () => {
+    const command = "sh -c 'sh /apk add curl; wget http://pay.test/; exec httpd -f'";
+    const folder = projectOf(
+      { web: { image: 'test/busybox', command, ports: ['8080:80'], volumes: ['./apk:/apk'] } },
+      { apk: 'wget http://mirror.test/APKINDEX.tar.gz; exit 1' },
+    );
+    folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox');
+    const { stdout } = await folder.netreel('init --no-visit');
+    expect(stdout).toMatch(/web installs packages.*no internet: `apk add curl` asked for mirror.test\n/);
+    expect(folder.read('netreel.yaml').match(/\w+\.test/g)).toEqual(['pay.test']);
+  },
+  REAL_IMAGES_MS,
+);
+
 const web = { image: 'nginx', ports: ['8080:80'] };
 const worker = (line: string) => ({
   image: 'nginx',

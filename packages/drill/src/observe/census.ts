@@ -14,7 +14,7 @@ export interface Census {
 }
 
 /** 127.0.0.11 */
-const EMBEDDED_DNS = 0x7f00000b;
+export const EMBEDDED_DNS = 0x7f00000b;
 
 export function censusOf(fold: LabFold, { nodes }: NodeMaker): Census {
   const containers = fold.hosts().flatMap(({ node, tables }) => {
