@@ -19,7 +19,7 @@ import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import type { Interaction } from './collect/interactive.js';
 import { DataChoice } from './data/choice.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
-import { surveyWithGroups } from './groups/survey.js';
+import { surveyWithGroups } from './group-survey.js';
 import { recordingOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';

@@ -72,6 +72,19 @@ it(
 );
 
 it(
+  'finds members that meet at the ports of their host, and leaves them there',
+  async () => {
+    const folder = projectOf({
+      db1: redis('--replicaof host.docker.internal 7002', { extra_hosts: ['host.docker.internal:host-gateway'] }),
+      db2: redis('', { ports: ['7002:6379'] }),
+    });
+    expect((await folder.netreel('init --images simulated --hosts 2')).stdout).toContain('db1, db2 are the group db');
+    expect(new Set(folder.read('netreel.yaml').match(/(?<=db\d: )host\d/g)).size).toBe(1);
+  },
+  TIME_MS,
+);
+
+it(
   'says why a group gets no writes',
   async () => {
     const folder = projectOf({ db1: redis(FOLLOW), db2: redis('--min-replicas-to-write 2') });

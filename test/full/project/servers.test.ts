@@ -60,6 +60,7 @@ it(
           environment: { REDIS_PASSWORD_FILE: '/run/secrets/key' },
         },
         bus: { image: 'test/nats', command: '-p 5432', ports: ['5432:5432'] },
+        stream: { image: 'test/nats', command: '-js --auth sesame', ports: ['4222:4222'] },
         checked: unknown(7005, 'nc localhost 7 | grep ready'),
         built: { ...unknown(7007, ''), image: undefined, healthcheck: undefined, build: '.' },
         idle: unknown(7006, 'true'),
@@ -72,7 +73,8 @@ it(
     });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox', 'redis', 'nats');
     const { stdout } = await folder.netreel('init');
-    expect(stdout).toContain('bus answers as NATS');
+    expect(stdout).toMatch(/bus answers as NATS, but gets no writes: .*JetStream is off/);
+    expect(stdout).toMatch(/stream may lose writes.*sync_interval/);
     expect(stdout).toMatch(/locked answers as Redis, but gets no writes: .*NOAUTH/);
     expect(stdout).toContain('idle gets only bare connections, which prove nothing');
     const scenario = folder.read('netreel.yaml');
@@ -81,6 +83,7 @@ it(
       'checked-health',
       'built-health',
       'filed-writes',
+      'stream-writes',
     ]);
     expect(scenario).toContain('members: [ copy, main ]');
     expect(scenario).toContain('- host1: sync');

@@ -4,12 +4,14 @@ import type { Census } from '@netreel/drill';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { Turn } from '@netreel/views';
 import type { Endpoint } from '../requests.js';
-import { environmentOf } from '../servers/environment.js';
-import type { Replicated } from '../servers/protocol.js';
 import { answerCommand } from '../servers/ask-servers.js';
+import type { Protocol, Store } from '../servers/protocol.js';
+import { PROTOCOLS } from '../servers/protocols.js';
+import { settingsOf } from '../servers/settings.js';
 import type { LabScript } from '../trial-lab.js';
 import type { TrialView } from '../trial.js';
-import { REPLICATED } from './servers.js';
+
+type Replicated = Protocol & { readonly store: Store & Required<Pick<Store, 'group'>> };
 
 interface Instance {
   /** Its service, or a slot such as `replica.2`. */
@@ -31,8 +33,11 @@ export interface FoundGroup {
   readonly members: readonly Member[];
   /** From the moment at which all members listened until the last one had joined. */
   readonly formingSeconds: number;
+  /** Its members call each other at the ports that their host publishes, and so cannot run apart. */
+  readonly meetsAtHost: boolean;
 }
 
+const REPLICATED = PROTOCOLS.filter((each): each is Replicated => typeof each.store === 'object' && !!each.store.group);
 const POLL_SECONDS = 3;
 /** A script often joins the members, after a pause. */
 const PATIENCE_SECONDS = { forSibling: 12, forConnection: 60 } as const;
@@ -64,9 +69,11 @@ export function* discoverGroups(
   for (const instances of linked) {
     const kind = instances[0]!.kind!;
     const members = yield* answering(view, project, instances);
-    if (members.length > 1) groups.push({ kind, members, formingSeconds });
+    const census = view.census();
+    const meetsAtHost = instances.some((a) => instances.some((b) => a !== b && callsAtHost(a, b, census)));
+    if (members.length > 1) groups.push({ kind, members, formingSeconds, meetsAtHost });
     const silent = instances.filter(({ name }) => !members.some((each) => each.name === name));
-    const cause = `no answer as ${kind.protocol.name} came within a minute, without TLS`;
+    const cause = `no answer as ${kind.name} came within a minute, without TLS`;
     if (silent.length > 0) notes.push(untestedNote(silent, cause));
   }
   return { groups, notes };
@@ -80,16 +87,17 @@ function instancesOf({ services }: ProjectSummary, { containers }: Census): Inst
     .flatMap((service) =>
       service.containers.map((container, index, { length }) => {
         const { commands = [], ports = [] } = containers.find(({ name }) => name === container) ?? {};
-        const kind = REPLICATED.find(({ process }) => commands.some((line) => process.test(line)));
+        const kind = REPLICATED.find(({ store }) => commands.some((line) => store.group.process.test(line)));
         const name = length > 1 ? `${service.name}.${index + 1}` : service.name;
         return { name, service, container, host: service.hosts[index]!, kind, ports };
       }),
     );
 }
 
-function componentsOf(all: readonly Instance[], { connections }: Census): Instance[][] {
+function componentsOf(all: readonly Instance[], census: Census): Instance[][] {
   const calls = (a: Instance, b: Instance): boolean =>
-    connections.some(({ client, server }) => client === a.service.name && server === b.service.name);
+    census.connections.some(({ client, server }) => client === a.service.name && server === b.service.name)
+    || callsAtHost(a, b, census);
   const open = new Set(all.filter(listens));
   const components: Instance[][] = [];
   for (const first of open) {
@@ -103,6 +111,14 @@ function componentsOf(all: readonly Instance[], { connections }: Census): Instan
     components.push(all.filter((each) => component.has(each)));
   }
   return components;
+}
+
+/** Such a connection goes to an address of no container, such as that of `host.docker.internal`. */
+function callsAtHost(a: Instance, b: Instance, { connections }: Census): boolean {
+  const published = (b.service.settings.ports ?? []).map((port) => Number(port.published));
+  return connections.some(
+    ({ client, server, port }) => client === a.service.name && !server && published.includes(port),
+  );
 }
 
 /** How long a container that is in no group may still join one. */
@@ -135,11 +151,11 @@ function* answering(view: TrialView, project: ProjectSummary, instances: readonl
   }
 }
 
-function* ask({ lab }: TrialView, { protocol }: Replicated, instance: Instance): LabScript<Member | undefined> {
+function* ask({ lab }: TrialView, protocol: Replicated, instance: Instance): LabScript<Member | undefined> {
   const { name, service, container, host, ports } = instance;
   const { usualPort } = protocol;
   for (const port of ports.includes(usualPort) ? [usualPort] : [...ports].sort((a, b) => a - b)) {
-    for (const exchange of protocol.questions(environmentOf(service))) {
+    for (const exchange of protocol.questions(settingsOf(service))) {
       const member = { name, service, container, port, exchange };
       const question = answerCommand({ endpoint: innerEndpointOf(member), exchange });
       if ((yield* lab.command(host, `docker exec ${container} ${question}`)).exit === 0) return member;

@@ -5,7 +5,7 @@ import { type ProjectSummary, summariseProject } from '@netreel/scenario';
 import { freeName } from '../har/secrets.js';
 import { withHostNames } from '../host-names.js';
 import { Clients, endpointsOf, publishedInLab, workloadName } from '../requests.js';
-import type { SurveyPlan } from '../survey.js';
+import type { TrialPlan } from '../trial.js';
 import { type FoundGroup, innerEndpointOf } from './discover.js';
 import type { PlannedGroup } from './writes.js';
 
@@ -14,15 +14,17 @@ export interface WantedGroup extends FoundGroup {
   readonly isInside: boolean;
 }
 
+type Placed = Omit<TrialPlan, 'secrets'> & { readonly recording?: object | undefined };
+
 const MEMBER_PORTS_FROM = 19_000;
 
 export const canPublish = ({ members }: FoundGroup): boolean =>
   members.every(({ service }) => service.containers.length === 1 && !service.isInternal);
 
-export function planGroups(
-  usual: SurveyPlan,
+export function planGroups<Plan extends Placed>(
+  usual: Plan,
   wanted: readonly WantedGroup[],
-): { readonly plan: SurveyPlan; readonly groups: PlannedGroup[] } {
+): { readonly plan: Plan; readonly groups: PlannedGroup[] } {
   if (wanted.length === 0) return { plan: usual, groups: [] };
   // A recording's requests have their hosts already.
   const project = usual.recording ? usual.project : spread(usual, wanted);
@@ -53,19 +55,19 @@ export function planGroups(
 /** `db1` and `db2` are the group `db`. */
 function nameOf({ kind, members }: FoundGroup, taken: ReadonlySet<string>): string {
   const [stem = '', ...others] = new Set(members.map(({ name }) => name.replace(/[-_.]?\d+$/, '')));
-  const name = others.length === 0 && stem.length > 1 ? workloadName(stem) : kind.server;
+  const name = others.length === 0 && stem.length > 1 ? workloadName(stem) : kind.store.group.server;
   return taken.has(name) ? `${name}-group` : name;
 }
 
 /** The members of each group take the hosts in turn, unless they cannot run apart. */
-function spread(usual: SurveyPlan, groups: readonly FoundGroup[]): ProjectSummary {
+function spread(usual: Placed, groups: readonly FoundGroup[]): ProjectSummary {
   const {
     keys,
     project: { hostCount, services },
   } = usual;
   if (hostCount === 1) return usual.project;
   const wishes = new Map(services.map(({ name, hosts }) => [name, [...hosts]]));
-  for (const { members } of groups) {
+  for (const { members } of groups.filter(({ meetsAtHost }) => !meetsAtHost)) {
     members.forEach(({ service, container }, index) => {
       wishes.get(service.name)![service.containers.indexOf(container)] = `host${(index % hostCount) + 1}`;
     });

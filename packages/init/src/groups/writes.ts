@@ -3,12 +3,11 @@
 import { readClientHistory, readGroupRecord } from '@netreel/views';
 import type { Clients, Endpoint } from '../requests.js';
 import { answerCommand } from '../servers/ask-servers.js';
-import { CLIENT_TIMEOUT, type ServerTrial } from '../servers/server-trial.js';
-import { findClient, operationsOf, targetsOf } from '../servers/writes.js';
+import type { ServerTrial } from '../servers/server-trial.js';
+import { targetsOf, withLogin } from '../servers/writes.js';
 import type { Traffic } from '../traffic.js';
 import type { LabScript } from '../trial-lab.js';
 import type { FoundGroup } from './discover.js';
-import { configurationOf } from './logins.js';
 
 export interface PlannedGroup extends FoundGroup {
   readonly name: string;
@@ -35,32 +34,19 @@ export function* trafficOfGroup(
   }));
   const forming = formingSteps(clients, group);
   yield* trial.lab.run(...forming);
-  const client = yield* findClient(trial, kind.store, servers[0]!);
-  if (typeof client === 'string') return client;
-  const { from, program, setUp } = client;
-  const logins = members
-    .flatMap(({ service }) => kind.store.logins(configurationOf(service)))
-    .sort((a, b) => Number(!a.password) - Number(!b.password));
-  const failures: string[] = [];
-  for (const login of new Map(logins.map((each) => [JSON.stringify(each), each])).values()) {
-    const { add, read, leader, encoding } = operationsOf(trial, kind.store, program, login);
+  const { server, rate } = kind.store.group;
+  return yield* withLogin(trial, kind.store, servers, function* ({ keys, setUp }): LabScript<Traffic | string> {
+    const { from, ...others } = keys;
     const keysFor = (names: readonly string[]) => ({
-      group: { name, server: kind.server, members: names },
+      group: { name, server, members: names },
       from,
       to: servers.filter((_, index) => names.includes(members[index]!.name)).flatMap((each) => targetsOf(each, from)),
-      rate: kind.rate,
-      timeout: CLIENT_TIMEOUT,
       keys: ['group'],
-      ...(encoding && { encoding }),
-      add,
-      read,
-      ...(leader && { leader }),
+      ...others,
+      rate: rate ?? keys.rate,
     });
     const names = yield* membersWithCopy(trial, keysFor(members.map((each) => each.name)));
-    if (typeof names === 'string') {
-      failures.push(names);
-      continue;
-    }
+    if (typeof names === 'string') return names;
     const workload = trial.secrets.declared({ name: `${name}-writes`, ...keysFor(names) });
     return {
       comment: `Writes to the group ${name}, which go to another member after a failure.`,
@@ -71,8 +57,7 @@ export function* trafficOfGroup(
       secrets: trial.secrets.usedBy(workload),
       notes: [`${names.join(', ')} are the group ${name}; a drill tests its failover`],
     };
-  }
-  return failures[0]!;
+  });
 }
 
 function formingSteps(clients: Clients, { members, endpoints, formingSeconds }: PlannedGroup): object[] {

@@ -100,27 +100,23 @@ function* writeToAll(
 ): LabScript<{ writes: Writes[]; notes: string[] }> {
   const writes: Writes[] = [];
   const notes: string[] = [];
-  const unwritten = new Map<Recognised, string>();
   const open = new Set<Server>(servers);
-  for (const server of servers) {
+  const isFallback = ({ protocol: { store } }: Recognised) => typeof store === 'string' || store.isFallback === true;
+  for (const server of [...servers].sort((a, b) => Number(isFallback(a)) - Number(isFallback(b)))) {
     if (!open.delete(server)) continue;
+    const written = namesOf(writes.flatMap(({ members }) => members));
+    if (isFallback(server) && written.includes(server.service.name)) continue;
     const { protocol, service } = server;
     const peers = servers.filter((each) => open.has(each) && each.protocol === protocol);
     const found =
       typeof protocol.store === 'string' ? protocol.store : yield* writesOf(trial, protocol.store, server, peers);
     if (typeof found === 'string') {
-      unwritten.set(server, found);
+      notes.push(`${service.name} answers as ${protocol.name}, but gets no writes: ${found}`);
       continue;
     }
     writes.push(found);
     for (const member of found.members) open.delete(member);
     if (found.volatility) notes.push(`${service.name} may lose writes without failing a drill: ${found.volatility}`);
-  }
-  const written = namesOf(writes.flatMap(({ members }) => members));
-  for (const [{ service, protocol }, reason] of unwritten) {
-    // Another port of the service may stand in for a protocol that never takes writes.
-    if (typeof protocol.store === 'string' && written.includes(service.name)) continue;
-    notes.push(`${service.name} answers as ${protocol.name}, but gets no writes: ${reason}`);
   }
   return { writes, notes };
 }

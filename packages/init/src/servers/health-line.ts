@@ -2,7 +2,7 @@
 
 import { shellWord } from '@netreel/lab';
 import type { ServiceSummary } from '@netreel/scenario';
-import { VARIABLE } from './environment.js';
+import { VARIABLE } from './settings.js';
 
 /** The line sets the service's variables that it names. Undefined if the check is switched off. */
 export function healthLineOf({ settings }: ServiceSummary, [form, ...words]: readonly string[]): string | undefined {

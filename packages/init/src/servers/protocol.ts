@@ -1,16 +1,15 @@
-// What a row of the table of protocols declares.
+// What a file in `protocols` declares, and the pieces that several of them use.
 
 import type { GroupServer } from '@netreel/scenario';
 import type { Turn } from '@netreel/views';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { Settings } from './settings.js';
 
 export interface Protocol {
   readonly name: string;
   /** It only decides which question is tried first. */
   readonly usualPort: number;
   /** Exchanges that need no password. The first that is answered recognises the server. */
-  questions(environment: Environment): readonly (readonly Turn[])[];
+  questions(setting: Settings): readonly (readonly Turn[])[];
   /** Its port answers HTTP too. A port that does so is asked only if it has this page. */
   readonly page?: { readonly path: string; readonly text: string };
   /** The server logs each question as a failed login, so a client that can log in replaces it. */
@@ -19,45 +18,51 @@ export interface Protocol {
   readonly store: Store | string;
 }
 
-/** A server that runs as a group. */
-export interface Replicated {
-  readonly server: GroupServer;
-  readonly protocol: Protocol;
-  /** Matches a command line of a member. A proxy answers as a member does, but has no such process. */
-  readonly process: RegExp;
-  readonly store: Store;
-  /** Of each client's writes. */
-  readonly rate: string;
-}
-
+/** How a server takes writes, alone or as a member of a group. */
 export interface Store {
-  /** The names and places of the image's client. Without any, the operations are HTTP requests. */
-  readonly programs: readonly string[];
-  /** Each start of the client takes about a second of CPU time. */
-  readonly isCostly?: true;
+  /** The names and places of the image's client. Without any, the operations need no program. */
+  readonly programs?: readonly string[];
+  /** Of each client's writes; 1/s by default. */
+  readonly rate?: string;
+  /** It gets no writes if another port of its service does. */
+  readonly isFallback?: true;
   /** In the order in which they are tried. */
-  logins(environment: Environment): readonly Login[];
+  logins(setting: Settings): readonly Login[];
   /** The first `add` creates its table, so that a server which has lost all shows lost writes. */
-  operations(program: string, login: ShellLogin): Operations;
+  operations(login: ClientLogin): Operations;
+  /** Why a single server with these settings may lose a write. */
+  volatility?(setting: Settings): string | undefined;
+  /** A shell line that succeeds if a single server promises to keep each write, and what that takes. */
+  readonly durability?: Pick<Store, 'programs'> & { readonly settings: string; test(login: ClientLogin): string };
+  /** `process` matches a command line of a member. A proxy answers as a member does, but has no such process. */
+  readonly group?: { readonly server: GroupServer; readonly process: RegExp; readonly rate?: string };
 }
 
-export interface Login {
-  readonly user?: string | undefined;
-  readonly password?: string | undefined;
-  readonly database?: string | undefined;
-}
+export type Login = Readonly<Partial<Record<'user' | 'password' | 'database', string | undefined>>>;
 
-/** Each value is a word of a shell line, or empty. For HTTP requests it has no quotes. */
-export type ShellLogin = Readonly<Record<keyof Login, string>>;
+/** What is not given is empty. The password is `$NAME` of a secret. No value has quotes. */
+export type ClientLogin = Readonly<Record<keyof Login | 'program', string>>;
 
 export interface Operations {
   readonly add: string | object;
   readonly read: object;
+  /** It succeeds only on the leader of a group. */
   readonly leader?: object;
   readonly encoding?: 'base64';
-  /**
-   * A shell line that succeeds if the server promises to keep each write, and what that takes. A
-   * text says why it never does.
-   */
-  readonly durability?: { readonly test: string; readonly settings: string } | string;
+}
+
+export const { raw } = String;
+export const zeros = (count: number): string => raw`\0`.repeat(count);
+export const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+/** Sets `$host` and `$port`. */
+export const SPLIT_TARGET = 'at=$target; host=${at%:*}; port=${at#*:};';
+
+/** The operations of a built-in client. */
+export function builtIn(scheme: string, { namesLeader = false } = {}): Store['operations'] {
+  return ({ user, password, database }) => {
+    const login = (user || password) && `${user}:${password}@`;
+    const url = { client: `${scheme}://${login}$target${database && `/${database}`}` };
+    return { add: url, read: url, ...(namesLeader && { leader: url }) };
+  };
 }

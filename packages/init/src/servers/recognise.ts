@@ -3,10 +3,10 @@
 import type { Turn } from '@netreel/views';
 import { targetKeys } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
-import { environmentOf } from './environment.js';
 import type { Protocol } from './protocol.js';
 import { PROTOCOLS } from './protocols.js';
 import { type Server, type ServerTrial, innerPortOf } from './server-trial.js';
+import { settingsOf } from './settings.js';
 
 export interface Recognised extends Server {
   readonly protocol: Protocol;
@@ -27,10 +27,10 @@ export function* recogniseAll(trial: ServerTrial, servers: readonly Server[]): L
 
 function* recognise(trial: ServerTrial, server: Server): LabScript<Recognised | undefined> {
   const rank = ({ usualPort }: Protocol) => Number(usualPort !== innerPortOf(server));
-  const environment = environmentOf(server.service);
+  const setting = settingsOf(server.service);
   for (const protocol of [...PROTOCOLS].sort((a, b) => rank(a) - rank(b))) {
     if (server.speaksHttp && !(yield* hasPageOf(trial, server, protocol))) continue;
-    for (const exchange of protocol.questions(environment)) {
+    for (const exchange of protocol.questions(setting)) {
       const failure = yield* trial.failureOf({ ...targetKeys(server.endpoint, undefined), exchange });
       if (failure === undefined) return { ...server, protocol, exchange };
     }

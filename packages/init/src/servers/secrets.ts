@@ -4,12 +4,10 @@
 import { shellWord } from '@netreel/lab';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
-import { configurationOf } from '../groups/logins.js';
-import { REPLICATED } from '../groups/servers.js';
 import { freeName } from '../har/secrets.js';
-import { environmentOf } from './environment.js';
 import { healthLineOf } from './health-line.js';
 import { PROTOCOLS } from './protocols.js';
+import { settingsOf } from './settings.js';
 
 export class ServerSecrets {
   /** By name. */
@@ -20,10 +18,8 @@ export class ServerSecrets {
     private readonly redaction: ReportRedaction,
   ) {
     for (const service of services) {
-      const environment = environmentOf(service);
-      const logins = PROTOCOLS.flatMap(({ store }) => (typeof store === 'string' ? [] : store.logins(environment)));
-      const configuration = configurationOf(service);
-      logins.push(...REPLICATED.flatMap(({ store }) => store.logins(configuration)));
+      const setting = settingsOf(service);
+      const logins = PROTOCOLS.flatMap(({ store }) => (typeof store === 'string' ? [] : store.logins(setting)));
       for (const { password } of logins) if (password) this.add(service, 'password', password);
       const line = healthLineOf(service, service.settings.healthcheck?.test ?? []);
       if (line !== undefined && this.mask(line) !== line) this.add(service, 'health_check', line);

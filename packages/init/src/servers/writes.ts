@@ -1,13 +1,12 @@
-// A workload that writes to a server, and reads back from all that share its data.
+// Logs in to a server or a group, and makes a workload that writes and reads back from all that share the data.
 
-import { shellWord } from '@netreel/lab';
 import { readClientHistory } from '@netreel/views';
 import { clientOf } from '../requests.js';
 import type { WrittenWorkload } from '../traffic.js';
 import type { LabScript } from '../trial-lab.js';
-import { environmentOf } from './environment.js';
-import type { Login, Operations, Store } from './protocol.js';
+import type { ClientLogin, Operations, Store } from './protocol.js';
 import { CLIENT_TIMEOUT, type Server, type ServerTrial, seenByClient } from './server-trial.js';
+import { settingsOf } from './settings.js';
 
 export interface Writes {
   readonly setUp: readonly object[];
@@ -24,9 +23,45 @@ interface Client {
   readonly setUp: readonly object[];
 }
 
+/** A client with one of the logins. `keys` are those of its workload. */
+export interface Writer extends Client {
+  readonly login: ClientLogin;
+  readonly keys: Operations & { readonly from: string; readonly rate: string; readonly timeout: string };
+}
+
 /** A replica has this long to show a write. */
 const REPLICATION_TIME = '6s';
 const SCRATCH_FOLDER = /^(\/var)?\/(tmp|run|dev|log)\b/;
+
+/** What `prove` makes of the first login that works. A text, also one of `prove`, says why nothing is written. */
+export function* withLogin<T extends object>(
+  trial: ServerTrial,
+  store: Store,
+  servers: readonly Server[],
+  prove: (writer: Writer) => LabScript<T | string>,
+): LabScript<T | string> {
+  const client = yield* findClient(trial, store, servers[0]!);
+  if (typeof client === 'string') return client;
+  const logins = servers
+    .flatMap(({ service }) => store.logins(settingsOf(service)))
+    .map(({ user = '', password = '', database = '' }) => ({
+      program: client.program,
+      user,
+      password: password && `$${trial.secrets.nameOf(password)!}`,
+      database,
+    }));
+  const failures: string[] = [];
+  let telling: string | undefined;
+  for (const login of new Map(logins.map((each) => [JSON.stringify(each), each])).values()) {
+    const keys = { from: client.from, rate: store.rate ?? '1/s', timeout: CLIENT_TIMEOUT, ...store.operations(login) };
+    const outcome = yield* prove({ ...client, login, keys });
+    if (typeof outcome !== 'string') return outcome;
+    failures.push(outcome);
+    // The refusal of a login without a password says least.
+    if (login.password) telling ??= outcome;
+  }
+  return telling ?? failures[0]!;
+}
 
 /** `peers` speak the same protocol. A text says why nothing is written. */
 export function* writesOf(
@@ -36,67 +71,31 @@ export function* writesOf(
   peers: readonly Server[],
 ): LabScript<Writes | string> {
   if (isBalanced(server)) return 'its replicas share one address, and may not share their data';
-  const client = yield* findClient(trial, store, server);
-  if (typeof client === 'string') return client;
-  const { from, program, setUp } = client;
   const candidates = [
     server,
     ...peers.filter((each) => !isBalanced(each) && each.endpoint.network === server.endpoint.network),
   ];
-  const failures: string[] = [];
-  for (const login of store.logins(environmentOf(server.service))) {
-    const { durability, read, ...operations } = operationsOf(trial, store, program, login);
+  return yield* withLogin(trial, store, [server], function* (writer): LabScript<Writes | string> {
+    const { from, rate, timeout, encoding, add, read } = writer.keys;
     // Reads come only first and last, so that none keeps the client at a read-only replica.
     const keys = {
-      timeout: CLIENT_TIMEOUT,
+      rate,
+      timeout,
       clients: 1,
       keys: [server.name.replaceAll('-', '_')],
-      ...operations,
+      ...(encoding && { encoding }),
+      add,
       read: { ...read, weight: 0 },
     };
     const outcome = yield* tryWrite(trial, { from, ...keys }, candidates);
-    if (typeof outcome === 'string') {
-      failures.push(outcome);
-      continue;
-    }
-    const { writer, members } = outcome;
-    const volatility = yield* volatilityOf(trial, server, from, writer, durability);
+    if (typeof outcome === 'string') return outcome;
+    const { target, members } = outcome;
+    const volatility = yield* volatilityOf(trial, store, server, writer, target);
     // Replicas are targets too, since a failover may make one the primary.
-    const to = [...new Set([writer, ...members.flatMap((each) => targetsOf(each, from))])];
-    return {
-      setUp,
-      members,
-      volatility,
-      workload: {
-        name: `${server.name}-writes`,
-        from,
-        to,
-        rate: store.isCostly ? '15/m' : '1/s',
-        ...keys,
-        ...(volatility && { check: 'liveness' }),
-      },
-    };
-  }
-  return failures.at(-1)!;
-}
-
-/** The password becomes the name of its secret. */
-export function operationsOf(
-  { secrets }: ServerTrial,
-  store: Store,
-  program: string,
-  { user = '', password = '', database = '' }: Login,
-): Operations {
-  return store.operations(
-    program,
-    program === ''
-      ? { user, password: password && `$${secrets.nameOf(password)!}`, database }
-      : {
-          user: user && shellWord(user),
-          password: password && secrets.word(password),
-          database: database && shellWord(database),
-        },
-  );
+    const to = [...new Set([target, ...members.flatMap((each) => targetsOf(each, from))])];
+    const workload = { name: `${server.name}-writes`, from, to, ...keys, ...(volatility && { check: 'liveness' }) };
+    return { setUp: writer.setUp, members, volatility, workload };
+  });
 }
 
 function isBalanced({
@@ -113,8 +112,12 @@ export function targetsOf({ endpoint }: Server, from: string): string[] {
   return via.map((each) => `${each}:${port}`);
 }
 
-export function* findClient(trial: ServerTrial, { programs }: Store, server: Server): LabScript<Client | string> {
-  if (programs.length === 0) return { from: clientOf(server.endpoint), program: '', setUp: [] };
+function* findClient(
+  trial: ServerTrial,
+  { programs }: Pick<Store, 'programs'>,
+  server: Server,
+): LabScript<Client | string> {
+  if (programs === undefined) return { from: clientOf(server.endpoint), program: '', setUp: [] };
   const container = yield* trial.startClient(server);
   if (typeof container === 'string') return container;
   const { host, name, start } = container;
@@ -130,7 +133,7 @@ function* tryWrite(
   trial: ServerTrial,
   keys: { readonly from: string },
   candidates: readonly Server[],
-): LabScript<{ readonly writer: string; readonly members: readonly Server[] } | string> {
+): LabScript<{ readonly target: string; readonly members: readonly Server[] } | string> {
   const { stdout, stderr } = yield* trial.run({
     ...keys,
     to: candidates.flatMap((each) => targetsOf(each, keys.from)),
@@ -142,28 +145,28 @@ function* tryWrite(
     .filter(({ phase, result }) => phase === 'final' && [result].flat().includes(write?.value))
     .map(({ target }) => target);
   const members = candidates.filter((each) => targetsOf(each, keys.from).some((target) => holders.includes(target)));
-  if (write !== undefined && members[0] === candidates[0]) {
-    return { writer: write.target!, members };
-  }
+  if (write !== undefined && members[0] === candidates[0]) return { target: write.target!, members };
   return operations.find(({ reason }) => reason)?.reason ?? (stderr.trim() || 'a write did not come back');
 }
 
 function* volatilityOf(
   trial: ServerTrial,
-  { service: { settings } }: Server,
-  from: string,
-  target: string,
-  durability: Operations['durability'],
+  store: Store,
+  server: Server,
+  writer: Writer,
+  written: string,
 ): LabScript<string | undefined> {
+  const { settings } = server.service;
   const mounted = (settings.volumes ?? []).filter(({ type }) => type === 'tmpfs').map((each) => each.target);
   const inMemory = [...(settings.tmpfs ?? []), ...mounted].find((folder) => !SCRATCH_FOLDER.test(folder));
   if (inMemory !== undefined) return `${inMemory} is a tmpfs`;
-  if (typeof durability !== 'object') return durability;
-  const failure = yield* trial.failureOf({
-    from,
-    to: `tcp://${target}`,
-    timeout: CLIENT_TIMEOUT,
-    run: durability.test.replaceAll('$target', target),
-  });
+  const { durability } = store;
+  if (durability === undefined) return store.volatility?.(settingsOf(server.service));
+  const client = durability.programs ? yield* findClient(trial, durability, server) : writer;
+  if (typeof client === 'string') return `its settings are unknown, as ${client}`;
+  const { from, program } = client;
+  const target = writer.from === 'router' && from !== 'router' ? written.replace(':', '.lab:') : written;
+  const run = durability.test({ ...writer.login, program }).replaceAll('$target', target);
+  const failure = yield* trial.failureOf({ from, to: `tcp://${target}`, timeout: CLIENT_TIMEOUT, run });
   return failure === undefined ? undefined : `it does not report ${durability.settings}`;
 }

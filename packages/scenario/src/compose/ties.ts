@@ -87,8 +87,9 @@ function byFolders(snapshot: Snapshot, service: ComposeService): readonly Tie[] 
 }
 
 function byHost(snapshot: Snapshot, name: string, service: ComposeService): readonly Tie[] {
-  const { network_mode: mode, environment, command } = service;
-  const reachesHost = mode === 'host' || JSON.stringify([environment, command]).includes('host.docker.internal');
+  const { network_mode: mode, environment, command, healthcheck } = service;
+  const reachesHost =
+    mode === 'host' || JSON.stringify([environment, command, healthcheck]).includes('host.docker.internal');
   const tie = (test: (other: ComposeService) => boolean, reason: string): Tie =>
     loose([name, ...namesWhere(snapshot, test)], reason);
   return [

@@ -3,14 +3,14 @@
 
 import type { ProjectContext } from '@netreel/project';
 import type { ProjectSummary } from '@netreel/scenario';
-import { ServerTrial } from '../servers/server-trial.js';
-import { type Survey, type SurveyPlan, surveyProject } from '../survey.js';
-import { NO_TRAFFIC, type Traffic } from '../traffic.js';
-import type { LabScript } from '../trial-lab.js';
-import type { TrialView } from '../trial.js';
-import { type FoundGroup, discoverGroups, untestedNote } from './discover.js';
-import { type WantedGroup, canPublish, planGroups } from './plan.js';
-import { trafficOfGroup } from './writes.js';
+import { type FoundGroup, discoverGroups, untestedNote } from './groups/discover.js';
+import { type WantedGroup, canPublish, planGroups } from './groups/plan.js';
+import { trafficOfGroup } from './groups/writes.js';
+import { ServerTrial } from './servers/server-trial.js';
+import { type Survey, type SurveyPlan, surveyProject } from './survey.js';
+import { NO_TRAFFIC, type Traffic } from './traffic.js';
+import type { LabScript } from './trial-lab.js';
+import type { TrialView } from './trial.js';
 
 const namesOf = ({ members }: FoundGroup): string => members.map(({ name }) => name).join(', ');
 
