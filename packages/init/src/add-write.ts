@@ -7,15 +7,15 @@ import { ScenarioText, projectKeyOf, readScenarioFile, readTextFile, summarisePr
 import { sharing } from '@netreel/share';
 import { isClusterHost } from '@netreel/sim';
 import type { Interaction } from './collect/interactive.js';
-import { storeSecrets } from './har/secrets.js';
-import { withHostNames } from './host-names.js';
-import { withSteps } from './insert-steps.js';
-import { trafficAdvice } from './request-advice.js';
-import { Clients, endpointsOf } from './requests.js';
-import { rewriteFile } from './rewrite-file.js';
-import { stackEndpointsOf } from './stack-endpoints.js';
-import { StartMeter } from './start-times.js';
-import { surveyProject } from './survey.js';
+import { storeSecrets } from './http/secrets.js';
+import { withHostNames } from './project/host-names.js';
+import { Clients, endpointsOf } from './project/requests.js';
+import { stackEndpointsOf } from './project/stack-endpoints.js';
+import { StartMeter } from './start/start-times.js';
+import { surveyProject } from './survey/survey.js';
+import { withSteps } from './write/insert-steps.js';
+import { trafficAdvice } from './write/request-advice.js';
+import { rewriteFile } from './write/rewrite-file.js';
 
 export interface AddedWrite {
   /** The names of the new workloads. Without any, the file is unchanged. */

@@ -15,61 +15,37 @@ import {
 } from '@netreel/project';
 import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
-import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
+import { recordingOf } from './collect/har/recording.js';
 import type { Interaction } from './collect/interactive.js';
+import { type HintOptions, type Hints, hasHints, readHints } from './collect/visitor/hints.js';
 import { DataChoice } from './data/choice.js';
-import { fromScenario, isScenarioFile } from './from-scenario.js';
-import { surveyWithGroups } from './group-survey.js';
-import { recordingOf } from './har/recording.js';
-import { storeSecrets } from './har/secrets.js';
-import { withHostNames } from './host-names.js';
-import { NO_STUBS, type Stubs } from './outside-stubs.js';
-import { untriedTests } from './own-tests.js';
-import { Clients, type Requests, endpointsOf, guessesOf } from './requests.js';
-import { type LabKeys, scenarioText } from './scenario-text.js';
-import { selectProject } from './selection.js';
-import { stackEndpointsOf } from './stack-endpoints.js';
-import { StartMeter } from './start-times.js';
-import type { Survey } from './survey.js';
-import type { Traffic } from './traffic.js';
-import { type HintOptions, type Hints, hasHints, readHints } from './visitor/hints.js';
-import { workflowFor, workflowPath } from './workflow.js';
+import { storeSecrets } from './http/secrets.js';
+import { HOSTS_MAX, planCluster } from './project/cluster-plan.js';
+import { withHostNames } from './project/host-names.js';
+import type { LabKeys } from './project/lab-keys.js';
+import { Clients, endpointsOf, guessesOf } from './project/requests.js';
+import { type ProjectChoice, selectProject } from './project/selection.js';
+import { stackEndpointsOf } from './project/stack-endpoints.js';
+import { untriedTests } from './prove/own-tests.js';
+import { NO_STUBS } from './start/outside-stubs.js';
+import { StartMeter } from './start/start-times.js';
+import { surveyWithGroups } from './survey/group-survey.js';
+import type { Survey } from './survey/survey.js';
+import { fromScenario, isScenarioFile } from './write/from-scenario.js';
+import type { Inspection } from './write/inspection.js';
+import { scenarioText } from './write/scenario-text.js';
+import { workflowFor, workflowPath } from './write/workflow.js';
 
-export interface InitRequest extends HintOptions {
-  /** Compose or stack files as with `-f`, one folder, or a scenario of `clone`. */
-  readonly files: readonly string[];
-  readonly profiles?: readonly string[] | undefined;
-  readonly envFiles?: readonly string[] | undefined;
+export interface InitRequest extends ProjectChoice, HintOptions {
   readonly images: 'real' | 'simulated';
   readonly trial: boolean;
   /** With false, the trial asks only for front pages and health checks. */
   readonly visit?: boolean | undefined;
-  /** The project is spread over so many; by default it has one. */
-  readonly hosts?: number | undefined;
-  /** Whether the files are a stack. By default their names and keys tell. */
-  readonly swarm?: boolean | undefined;
   /** A HAR file with requests to repeat. */
   readonly har?: string | undefined;
   /** The user shows a write in the lab. */
   readonly interaction?: Interaction | undefined;
-  /** A Compose service that runs the team's tests. */
-  readonly test?: string | undefined;
   readonly ci?: 'github' | 'gitlab' | undefined;
-}
-
-/** What `init` has found out about a project. */
-export interface Inspection {
-  readonly project: ProjectSummary;
-  /** Undefined for a Compose project. */
-  readonly cluster: ClusterPlan | undefined;
-  readonly services: readonly ResolvedService[];
-  /** Why real images, which the scenario asks for, cannot run on this machine. */
-  readonly obstacle: string | undefined;
-  readonly trial: Survey | undefined;
-  readonly dataNotes: readonly string[];
-  readonly stubs: Stubs;
-  readonly requests: readonly Requests[];
-  readonly traffic: readonly Traffic[];
 }
 
 export interface InitResult {

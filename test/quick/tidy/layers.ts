@@ -82,6 +82,9 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 
 /** The folders of `lab`. Each imports only earlier ones, and the files directly in `src`, which import none of them. */
 const LAB_FOLDERS = ['past', 'reexecute', 'fork', 'record', 'live'];
+/** The stages of `init`. Each imports only earlier ones, and none imports the files directly in `src`. */
+const INIT_FOLDERS = ['project', 'script', 'http', 'servers', 'start', 'groups', 'collect', 'reduce', 'prove', 'survey',
+  'write', 'data'];
 
 interface Door {
   /** The package that may name it; or several. */
@@ -108,10 +111,10 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'pako': { rooms: ['nodejs', 'programs'],
     files: ['packages/nodejs/src/bindings/deflate.ts', 'packages/programs/src/program/load/http/body-decoder.ts'] },
   'htmlparser2': { rooms: ['programs', 'init'],
-    files: ['packages/programs/src/program/load/http/page-fields.ts', 'packages/init/src/visitor/page.ts',
+    files: ['packages/programs/src/program/load/http/page-fields.ts', 'packages/init/src/collect/visitor/page.ts',
       'packages/programs/src/program/load/content/traits.ts'] },
   'tar-stream': { rooms: ['images', 'init', 'confirm'], files: ['packages/images/src/read/tar.ts',
-    'packages/images/src/testing.ts', 'packages/init/src/own-package.ts',
+    'packages/images/src/testing.ts', 'packages/init/src/write/own-package.ts',
     'packages/confirm/src/engine/archive.ts'] },
   '@types/tar-stream': { rooms: ['images', 'init', 'confirm'] },
   'http-proxy-agent': { room: 'images', file: 'packages/images/src/registry/proxy.ts' },
@@ -193,7 +196,15 @@ function refusalOfPath(folder: string, file: string, text: string): string | und
   const target = parts.join('/');
   if (!target.startsWith(`${folder}/`)) return `${text} leaves ${folder}; import the other package by its name`;
   if (!/\.(js(on)?|css)$/.test(text)) return `${text} has no ending; write ${text}.js`;
+  if (folder === 'packages/init') return refusalInInit(file, target);
   return folder === 'packages/lab' ? refusalInLab(file, target) : undefined;
+}
+
+function refusalInInit(file: string, target: string): string | undefined {
+  const [from, to] = [file, target].map((path) => path.split('/').slice(3, -1)[0]);
+  if (from === undefined || file.endsWith('.test.ts')) return undefined;
+  if (INIT_FOLDERS.slice(0, INIT_FOLDERS.indexOf(from) + 1).includes(to!)) return undefined;
+  return `${from} may not import ${to ?? 'a file directly in src'}; the order is ${INIT_FOLDERS.join(', ')}`;
 }
 
 function refusalInLab(file: string, target: string): string | undefined {

@@ -1,22 +1,22 @@
 // The stage that collects traffic in a running project: by probes, and from the one source that the user has chosen.
 
 import type { ProjectSummary } from '@netreel/scenario';
-import { logsOfClosed } from '../closed-ports.js';
-import { play } from '../har/play.js';
-import type { Recording } from '../har/recording.js';
-import type { Site } from '../har/sites.js';
+import type { Site } from '../http/sites.js';
 import type { Trace } from '../http/trace.js';
-import { Probes } from '../probes.js';
-import { type Answers, type Endpoint, type Requests, guessesOf, servedBy, speaksHttp } from '../requests.js';
-import type { LabScript } from '../trial-lab.js';
-import type { TrialView } from '../trial.js';
-import type { Hints } from '../visitor/hints.js';
-import { browserFor } from '../visitor/site-name.js';
-import type { Visit } from '../visitor/visit.js';
-import { unusedHints, visitSites } from '../visitor/visitor.js';
+import { type Answers, type Endpoint, type Requests, guessesOf, servedBy, speaksHttp } from '../project/requests.js';
+import type { LabScript } from '../script/trial-lab.js';
+import { logsOfClosed } from '../start/closed-ports.js';
+import { Probes } from '../start/probes.js';
+import type { TrialView } from '../start/trial.js';
 import { browse } from './browser/browse.js';
+import { play } from './har/play.js';
+import type { Recording } from './har/recording.js';
 import { type Interaction, askUser } from './interactive.js';
 import { isPublished } from './proxy/open-lab.js';
+import type { Hints } from './visitor/hints.js';
+import { browserFor } from './visitor/site-name.js';
+import type { Visit } from './visitor/visit.js';
+import { unusedHints, visitSites } from './visitor/visitor.js';
 
 /** With none of them, there are only the probes. */
 export interface Sources {

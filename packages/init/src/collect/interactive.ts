@@ -1,12 +1,12 @@
 // `init --interactive`: the user shows a write once, and sees at once what has become of it.
 
 import type { ListenAddress } from '@netreel/lab';
-import type { Site } from '../har/sites.js';
 import { TYPED_WORD } from '../http/markers.js';
+import type { Site } from '../http/sites.js';
 import type { Trace } from '../http/trace.js';
-import { servedBy } from '../requests.js';
-import type { LabScript } from '../trial-lab.js';
-import type { TrialView } from '../trial.js';
+import { servedBy } from '../project/requests.js';
+import type { LabScript } from '../script/trial-lab.js';
+import type { TrialView } from '../start/trial.js';
 import type { Capture } from './proxy/capture.js';
 import { withProxy } from './proxy/open-lab.js';
 import { type News, WordWatch } from './proxy/word-watch.js';

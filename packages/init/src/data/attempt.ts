@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { type FolderNode, HOST_TREE } from '@netreel/engine';
 import type { ProjectLayout } from '@netreel/scenario';
 import type { LabFold } from '@netreel/views';
-import { closedEndpointsOf } from '../closed-ports.js';
-import { frontPathOf } from '../requests.js';
-import type { Survey, SurveyPlan } from '../survey.js';
+import { frontPathOf } from '../project/requests.js';
+import { closedEndpointsOf } from '../start/closed-ports.js';
+import type { Survey, SurveyPlan } from '../survey/survey.js';
 
 export interface Attempt<T> {
   readonly survey: T;

@@ -4,9 +4,9 @@ import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProjectContext } from '@netreel/project';
 import { ScenarioText, projectKeyOf, readScenarioFile, readTextFile, summariseProject } from '@netreel/scenario';
-import { rewriteFile } from '../rewrite-file.js';
-import { DATA_COMMENT } from '../scenario-text.js';
-import { withProjectKey } from '../set-key.js';
+import { rewriteFile } from '../write/rewrite-file.js';
+import { DATA_COMMENT } from '../write/scenario-text.js';
+import { withProjectKey } from '../write/set-key.js';
 import { DataChoice } from './choice.js';
 
 type Written = Readonly<Record<string, unknown>>;

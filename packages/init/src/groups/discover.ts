@@ -3,13 +3,13 @@
 import type { Census } from '@netreel/drill';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { Turn } from '@netreel/views';
-import type { Endpoint } from '../requests.js';
+import type { Endpoint } from '../project/requests.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { answerCommand } from '../servers/ask-servers.js';
 import type { Protocol, Store } from '../servers/protocol.js';
 import { PROTOCOLS } from '../servers/protocols.js';
 import { settingsOf } from '../servers/settings.js';
-import type { LabScript } from '../trial-lab.js';
-import type { TrialView } from '../trial.js';
+import type { TrialView } from '../start/trial.js';
 
 type Replicated = Protocol & { readonly store: Store & Required<Pick<Store, 'group'>> };
 

@@ -2,10 +2,10 @@
 
 import { UserError } from '@netreel/errors';
 import { type ProjectSummary, summariseProject } from '@netreel/scenario';
-import { freeName } from '../har/secrets.js';
-import { withHostNames } from '../host-names.js';
-import { Clients, endpointsOf, publishedInLab, workloadName } from '../requests.js';
-import type { TrialPlan } from '../trial.js';
+import { freeName } from '../http/secrets.js';
+import { withHostNames } from '../project/host-names.js';
+import { Clients, endpointsOf, publishedInLab, workloadName } from '../project/requests.js';
+import type { TrialPlan } from '../start/trial.js';
 import { type FoundGroup, innerEndpointOf } from './discover.js';
 import type { PlannedGroup } from './writes.js';
 

@@ -1,12 +1,12 @@
 // The workload of a group, as far as it works in the trial.
 
 import { readClientHistory, readGroupRecord } from '@netreel/views';
-import type { Clients, Endpoint } from '../requests.js';
+import type { Clients, Endpoint } from '../project/requests.js';
+import type { Traffic } from '../project/traffic.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { answerCommand } from '../servers/ask-servers.js';
 import type { ServerTrial } from '../servers/server-trial.js';
 import { targetsOf, withLogin } from '../servers/writes.js';
-import type { Traffic } from '../traffic.js';
-import type { LabScript } from '../trial-lab.js';
 import type { FoundGroup } from './discover.js';
 
 export interface PlannedGroup extends FoundGroup {

@@ -1,7 +1,7 @@
 // A read or a write that was found, and that a workload could repeat.
 
 import type { Reach } from '@netreel/drill';
-import { isWrite } from '../har/select.js';
+import { isWrite } from './exchange.js';
 import type { Visited } from './lab-client.js';
 
 export interface Action {

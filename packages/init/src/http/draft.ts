@@ -1,12 +1,12 @@
 // A workload whose requests are still exchanges, and the keys that a scenario gets for it.
 
 import { isSafe } from '@netreel/programs';
-import type { Secrets } from '../har/secrets.js';
-import { type Exchange, sentTextOf } from '../har/select.js';
-import { Sequence, type Variation, type WrittenRequest } from '../har/sequence.js';
-import { type Site, viaOf } from '../har/sites.js';
-import { clientOf } from '../requests.js';
-import { hasPassword } from '../har/password-fields.js';
+import { clientOf } from '../project/requests.js';
+import { type Exchange, sentTextOf } from './exchange.js';
+import { hasPassword } from './password-fields.js';
+import type { Secrets } from './secrets.js';
+import { Sequence, type Variation, type WrittenRequest } from './sequence.js';
+import { type Site, viaOf } from './sites.js';
 
 /** In the order in which a workload sends them. */
 export const PHASES = ['setup', 'login', 'once', 'requests'] as const;

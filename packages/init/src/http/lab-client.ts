@@ -7,11 +7,11 @@ import { type CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } 
 import type { HarBody, HarResponse } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
-import { parseJson } from '../har/offers.js';
-import { type Exchange, isWrite } from '../har/select.js';
-import { type Site, viaOf } from '../har/sites.js';
-import type { Clients } from '../requests.js';
-import type { LabScript, TrialLab } from '../trial-lab.js';
+import type { Clients } from '../project/requests.js';
+import type { LabScript, TrialLab } from '../script/trial-lab.js';
+import { type Exchange, isWrite } from './exchange.js';
+import { parseJson } from './offers.js';
+import { type Site, viaOf } from './sites.js';
 
 /** An exchange that took place in the lab. Without a response, it has the status 0. */
 export interface Visited extends Exchange {

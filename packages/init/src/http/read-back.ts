@@ -3,15 +3,15 @@
 
 import { CookieJar, addressesOfItem, decoyOf, itemWith, parseAddress } from '@netreel/programs';
 import { headerOf } from '@netreel/scenario';
-import { parseJson } from '../har/offers.js';
-import { hasPassword } from '../har/password-fields.js';
-import { type Exchange, isWrite, sentTextOf, textOf } from '../har/select.js';
-import { DROPPED_HEADERS } from '../har/template.js';
-import { pairsOf } from '../har/values.js';
+import type { LabScript } from '../script/trial-lab.js';
+import { type Exchange, isWrite, sentTextOf, textOf } from './exchange.js';
 import type { LabClient, Outgoing, Visited } from './lab-client.js';
+import { parseJson } from './offers.js';
+import { hasPassword } from './password-fields.js';
 import { shows } from './status.js';
+import { DROPPED_HEADERS } from './template.js';
 import type { Trace } from './trace.js';
-import type { LabScript } from '../trial-lab.js';
+import { pairsOf } from './values.js';
 
 const TRIES_MAX = 40;
 

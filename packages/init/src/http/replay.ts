@@ -2,11 +2,11 @@
 
 import { CookieJar, type RequestPlan, filledRequest, parseAddress, savedValue } from '@netreel/programs';
 import { headerOf, readRequests } from '@netreel/scenario';
-import { type Exchange, textOf } from '../har/select.js';
-import type { WrittenRequest } from '../har/sequence.js';
-import type { Site } from '../har/sites.js';
-import type { LabScript } from '../trial-lab.js';
+import type { LabScript } from '../script/trial-lab.js';
+import { type Exchange, textOf } from './exchange.js';
 import type { LabClient, Visited } from './lab-client.js';
+import type { WrittenRequest } from './sequence.js';
+import type { Site } from './sites.js';
 import { statusOf } from './status.js';
 
 const TOO_MANY_REQUESTS = 429;

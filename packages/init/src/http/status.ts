@@ -1,10 +1,10 @@
 // What a response says about its request, for decisions and for messages.
 
 import { contentOf, countText } from '@netreel/programs';
-import { parseJson } from '../har/offers.js';
-import { type Exchange, textOf } from '../har/select.js';
-import { slotsOf } from '../har/template.js';
-import { isPassword, isToken } from '../har/values.js';
+import { type Exchange, textOf } from './exchange.js';
+import { parseJson } from './offers.js';
+import { slotsOf } from './template.js';
+import { isPassword, isToken } from './values.js';
 
 const REASON_LENGTH_MAX = 160;
 const DEPTH_MAX = 5;

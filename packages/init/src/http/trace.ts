@@ -1,8 +1,8 @@
 // What every source of traffic gives to the reducer: the exchanges that took place in the lab.
 
-import { type Exchange, isPage, isWrite, sentTextOf } from '../har/select.js';
-import type { Site } from '../har/sites.js';
+import { type Exchange, isPage, isWrite, sentTextOf } from './exchange.js';
 import type { Visited } from './lab-client.js';
+import type { Site } from './sites.js';
 
 export interface Trace {
   /** A HAR file, command lines of curl, the user's own clients, or the browser that `init` drives. */

@@ -1,11 +1,11 @@
 // Which exchanges of a trace take values from which others.
 
 import { headerOf } from '@netreel/scenario';
-import { hasPassword } from '../har/password-fields.js';
-import { Secrets } from '../har/secrets.js';
-import { type Exchange, isWrite } from '../har/select.js';
-import { type Binding, Sequence, type Variation } from '../har/sequence.js';
-import { isOpaque, pairsOf } from '../har/values.js';
+import { type Exchange, isWrite } from '../http/exchange.js';
+import { hasPassword } from '../http/password-fields.js';
+import { Secrets } from '../http/secrets.js';
+import { type Binding, Sequence, type Variation } from '../http/sequence.js';
+import { isOpaque, pairsOf } from '../http/values.js';
 
 export const cookiesSetBy = ({ response }: Exchange): string[] =>
   response.headers.flatMap(({ name, value }) => (name === 'set-cookie' ? (pairsOf(value)[0]?.name ?? []) : []));

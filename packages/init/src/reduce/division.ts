@@ -1,8 +1,8 @@
 // Divides the needed exchanges into those that run once, once for each session, and each time.
 
-import { hasPassword } from '../har/password-fields.js';
-import { type Exchange, isWrite } from '../har/select.js';
 import type { Draft, Phase } from '../http/draft.js';
+import { type Exchange, isWrite } from '../http/exchange.js';
+import { hasPassword } from '../http/password-fields.js';
 import { shapeOf } from '../http/trace.js';
 import { type Dependencies, isIndispensable } from './dependencies.js';
 

@@ -2,14 +2,14 @@
 // The set-up and what is sent once have happened already, so their values come from the trace.
 
 import { idOf } from '@netreel/programs';
-import { Secrets } from '../har/secrets.js';
-import { type Exchange, isWrite, redirectOf } from '../har/select.js';
-import type { Site } from '../har/sites.js';
 import { type Draft, type Step, type WrittenDraft, exchangesOf, writeDraft } from '../http/draft.js';
+import { type Exchange, isWrite, redirectOf } from '../http/exchange.js';
 import type { LabClient, Visited } from '../http/lab-client.js';
 import { Replay } from '../http/replay.js';
+import { Secrets } from '../http/secrets.js';
+import type { Site } from '../http/sites.js';
 import { shows } from '../http/status.js';
-import type { LabScript } from '../trial-lab.js';
+import type { LabScript } from '../script/trial-lab.js';
 
 /** Why a draft does not hold. */
 export interface Failure {

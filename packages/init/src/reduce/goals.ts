@@ -1,15 +1,15 @@
 // Chooses the writes of a trace that are worth repeating, and has each reduced.
 
-import { hasPassword } from '../har/password-fields.js';
-import { type Exchange, isWrite, sentTextOf } from '../har/select.js';
-import { patternOf, typedTextsOf } from '../har/typed-text.js';
 import { exchangesOf } from '../http/draft.js';
+import { type Exchange, isWrite, sentTextOf } from '../http/exchange.js';
 import type { LabClient, Visited } from '../http/lab-client.js';
 import { formatsFor } from '../http/markers.js';
+import { hasPassword } from '../http/password-fields.js';
 import { findReads } from '../http/read-back.js';
 import { describeAnswer } from '../http/status.js';
 import { type Trace, describeRequest, shapeOf } from '../http/trace.js';
-import type { LabScript } from '../trial-lab.js';
+import { patternOf, typedTextsOf } from '../http/typed-text.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { Experiments, type Failure } from './experiments.js';
 import { type Goal, type Reduction, Reducer } from './reducer.js';
 

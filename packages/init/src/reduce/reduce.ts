@@ -1,17 +1,17 @@
 // The stage that turns what all sources have collected into drafts of workloads.
 
 import { CookieJar } from '@netreel/programs';
-import { withPasswordFields } from '../har/password-fields.js';
-import { type Exchange, isWrite, sentTextOf } from '../har/select.js';
-import type { Site } from '../har/sites.js';
 import { type Action, actionOf, readOf } from '../http/action.js';
 import type { Draft } from '../http/draft.js';
+import { type Exchange, isWrite, sentTextOf } from '../http/exchange.js';
 import type { LabClient } from '../http/lab-client.js';
 import { UNIQUE_TEXT, WRITE_SUFFIX, formatsFor } from '../http/markers.js';
+import { withPasswordFields } from '../http/password-fields.js';
+import type { Site } from '../http/sites.js';
 import { isSuccess } from '../http/status.js';
 import type { Trace } from '../http/trace.js';
-import { servedBy, workloadName } from '../requests.js';
-import type { LabScript } from '../trial-lab.js';
+import { servedBy, workloadName } from '../project/requests.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { Experiments } from './experiments.js';
 import { type ReducedTrace, TraceReducer } from './goals.js';
 import { Reducer } from './reducer.js';

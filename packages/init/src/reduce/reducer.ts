@@ -4,11 +4,11 @@
 // 3. which requests are needed at all, by delta debugging;
 // 4. which of them run once, once for each session, or each time.
 
-import { hasPassword } from '../har/password-fields.js';
-import { type Exchange, isWrite, sentTextOf } from '../har/select.js';
 import type { Draft } from '../http/draft.js';
+import { type Exchange, isWrite, sentTextOf } from '../http/exchange.js';
 import type { Visited } from '../http/lab-client.js';
-import type { LabScript } from '../trial-lab.js';
+import { hasPassword } from '../http/password-fields.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { Dependencies, isIndispensable } from './dependencies.js';
 import { type Division, type Selection, divisionsOf, draftOf, historyOf } from './division.js';
 import type { Experiments, Failure } from './experiments.js';

@@ -1,9 +1,9 @@
 // The ways in which one visit may have to differ from the last, for the reducer to try in turn.
 
-import { type Exchange, isWrite, textOf } from '../har/select.js';
-import { type Variation, keyOf } from '../har/sequence.js';
-import { FREE_TEXT } from '../har/typed-text.js';
-import { type Slot, UUIDS, isFormToken, isOpaque } from '../har/values.js';
+import { type Exchange, isWrite, textOf } from '../http/exchange.js';
+import { type Variation, keyOf } from '../http/sequence.js';
+import { FREE_TEXT } from '../http/typed-text.js';
+import { type Slot, UUIDS, isFormToken, isOpaque } from '../http/values.js';
 import type { Dependencies } from './dependencies.js';
 
 export interface Adaptation extends Variation {

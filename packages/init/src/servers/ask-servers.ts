@@ -4,10 +4,18 @@ import type { Reach } from '@netreel/drill';
 import { shellWord } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import { wordsOfTurns } from '@netreel/views';
-import { freeName } from '../har/secrets.js';
-import { type Answers, type Clients, type Endpoint, speaksHttp, targetKeys, urlOf, workloadName } from '../requests.js';
-import type { Traffic, WrittenWorkload } from '../traffic.js';
-import type { LabScript, TrialLab } from '../trial-lab.js';
+import { freeName } from '../http/secrets.js';
+import {
+  type Answers,
+  type Clients,
+  type Endpoint,
+  speaksHttp,
+  targetKeys,
+  urlOf,
+  workloadName,
+} from '../project/requests.js';
+import type { Traffic, WrittenWorkload } from '../project/traffic.js';
+import type { LabScript, TrialLab } from '../script/trial-lab.js';
 import { healthQuestions } from './health-check.js';
 import { type Recognised, recogniseAll } from './recognise.js';
 import type { ServerSecrets } from './secrets.js';

@@ -3,9 +3,9 @@
 
 import { shellWord } from '@netreel/lab';
 import { OUTSIDE_HOST, type ServiceSummary } from '@netreel/scenario';
-import { targetKeys } from '../requests.js';
-import type { WrittenWorkload } from '../traffic.js';
-import type { LabScript } from '../trial-lab.js';
+import { targetKeys } from '../project/requests.js';
+import type { WrittenWorkload } from '../project/traffic.js';
+import type { LabScript } from '../script/trial-lab.js';
 import { healthLineOf } from './health-line.js';
 import {
   CLIENT_TIMEOUT,

@@ -1,8 +1,8 @@
 // Recognises a server by the question that it answers.
 
 import type { Turn } from '@netreel/views';
-import { targetKeys } from '../requests.js';
-import type { LabScript } from '../trial-lab.js';
+import { targetKeys } from '../project/requests.js';
+import type { LabScript } from '../script/trial-lab.js';
 import type { Protocol } from './protocol.js';
 import { PROTOCOLS } from './protocols.js';
 import { type Server, type ServerTrial, innerPortOf } from './server-trial.js';

@@ -4,7 +4,7 @@
 import { shellWord } from '@netreel/lab';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
-import { freeName } from '../har/secrets.js';
+import { freeName } from '../http/secrets.js';
 import { healthLineOf } from './health-line.js';
 import { PROTOCOLS } from './protocols.js';
 import { settingsOf } from './settings.js';

@@ -4,8 +4,8 @@ import { shellWord } from '@netreel/lab';
 import { OUTSIDE_HOST, type ServiceSummary } from '@netreel/scenario';
 import { readLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
-import type { Clients, Endpoint } from '../requests.js';
-import type { LabScript, TrialLab } from '../trial-lab.js';
+import type { Clients, Endpoint } from '../project/requests.js';
+import type { LabScript, TrialLab } from '../script/trial-lab.js';
 import type { ServerSecrets } from './secrets.js';
 
 export interface Server {

@@ -1,9 +1,9 @@
 // Logs in to a server or a group, and makes a workload that writes and reads back from all that share the data.
 
 import { readClientHistory } from '@netreel/views';
-import { clientOf } from '../requests.js';
-import type { WrittenWorkload } from '../traffic.js';
-import type { LabScript } from '../trial-lab.js';
+import { clientOf } from '../project/requests.js';
+import type { WrittenWorkload } from '../project/traffic.js';
+import type { LabScript } from '../script/trial-lab.js';
 import type { ClientLogin, Operations, Store } from './protocol.js';
 import { CLIENT_TIMEOUT, type Server, type ServerTrial, seenByClient } from './server-trial.js';
 import { settingsOf } from './settings.js';

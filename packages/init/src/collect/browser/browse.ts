@@ -1,17 +1,17 @@
 // Lets a browser look for a write, where forms and API descriptions have given none.
 
 import { MILLISECOND } from '@netreel/sim';
-import { isWrite, sentTextOf, textOf } from '../../har/select.js';
-import type { Site } from '../../har/sites.js';
+import { isWrite, sentTextOf, textOf } from '../../http/exchange.js';
+import type { Site } from '../../http/sites.js';
 import { isAccepted } from '../../http/status.js';
 import type { Trace } from '../../http/trace.js';
-import { servedBy } from '../../requests.js';
-import type { LabScript } from '../../trial-lab.js';
-import type { TrialView } from '../../trial.js';
-import { MADE_UP } from '../../visitor/credentials.js';
-import type { Visit } from '../../visitor/visit.js';
+import { servedBy } from '../../project/requests.js';
+import type { LabScript } from '../../script/trial-lab.js';
+import type { TrialView } from '../../start/trial.js';
 import { ANY_LOCAL_PORT, isPublished, withProxy } from '../proxy/open-lab.js';
 import { WordWatch } from '../proxy/word-watch.js';
+import { MADE_UP } from '../visitor/credentials.js';
+import type { Visit } from '../visitor/visit.js';
 import { type Feedback, drive } from './driver.js';
 import { findBrowser } from './installed.js';
 

@@ -3,7 +3,7 @@
 import { debuglog } from 'node:util';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { TYPED_WORD } from '../../http/markers.js';
-import { type Account, MADE_UP } from '../../visitor/credentials.js';
+import { type Account, MADE_UP } from '../visitor/credentials.js';
 import { type Control, listControls } from './controls.js';
 import { confiningOptions, hasSandbox } from './installed.js';
 import { ClickChooser, isPasswordField, valueFor } from './strategy.js';

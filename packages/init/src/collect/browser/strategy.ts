@@ -1,7 +1,7 @@
 // What the browser types and clicks next. It knows no application, only the English words of usual buttons.
 
 import { TYPED_WORD } from '../../http/markers.js';
-import type { Account } from '../../visitor/credentials.js';
+import type { Account } from '../visitor/credentials.js';
 import type { Control } from './controls.js';
 
 const HARMFUL =

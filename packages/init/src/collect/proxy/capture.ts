@@ -5,9 +5,9 @@ import { gunzipSync } from 'node:zlib';
 import type { ReachLog } from '@netreel/drill';
 import { textOf } from '@netreel/engine';
 import type { SimTime } from '@netreel/sim';
-import { withPasswordFields } from '../../har/password-fields.js';
-import { type Exchange, isWrite, omissionOf } from '../../har/select.js';
+import { type Exchange, isWrite, omissionOf } from '../../http/exchange.js';
 import { type Visited, bodyOf, responseOf } from '../../http/lab-client.js';
+import { withPasswordFields } from '../../http/password-fields.js';
 import { withoutRepeatedReads } from '../../http/trace.js';
 
 export interface Captured extends Exchange {

@@ -1,10 +1,10 @@
 // Opens a trial's lab to real clients, behind the recording proxy.
 
 import type { ListenAddress } from '@netreel/lab';
-import { isWrite } from '../../har/select.js';
-import type { Site } from '../../har/sites.js';
-import type { LabScript } from '../../trial-lab.js';
-import type { TrialView } from '../../trial.js';
+import { isWrite } from '../../http/exchange.js';
+import type { Site } from '../../http/sites.js';
+import type { LabScript } from '../../script/trial-lab.js';
+import type { TrialView } from '../../start/trial.js';
 import { RecordingProxy } from './recording-proxy.js';
 
 export const ANY_LOCAL_PORT: ListenAddress = { host: '127.0.0.1', port: 0 };

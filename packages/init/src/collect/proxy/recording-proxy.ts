@@ -10,7 +10,7 @@ import type { ReachLog } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { ListenAddress, RealClients } from '@netreel/lab';
 import { privateCredentials } from '@netreel/scenario';
-import type { Site } from '../../har/sites.js';
+import type { Site } from '../../http/sites.js';
 import { BodyCopy, Capture } from './capture.js';
 import { Routes, START_URL } from './routes.js';
 

@@ -1,7 +1,7 @@
 // Which site of the lab a request to the recording proxy is for. Any other address gets no route.
 
-import { type Site, bestEndpoint, portOf, serves, siteAt } from '../../har/sites.js';
-import { servedBy, workloadName } from '../../requests.js';
+import { type Site, bestEndpoint, portOf, serves, siteAt } from '../../http/sites.js';
+import { servedBy, workloadName } from '../../project/requests.js';
 
 /** A browser that asks the proxy for this address is sent to the application. */
 export const START_URL = 'http://netreel.invalid/';

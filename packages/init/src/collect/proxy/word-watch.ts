@@ -1,13 +1,13 @@
 // Follows the typed word through the traffic of real clients, while they are still at work.
 
-import { hasPassword } from '../../har/password-fields.js';
-import { type Exchange, isWrite, sentTextOf } from '../../har/select.js';
+import { type Exchange, isWrite, sentTextOf } from '../../http/exchange.js';
 import { TYPED_WORD } from '../../http/markers.js';
+import { hasPassword } from '../../http/password-fields.js';
 import { findReads } from '../../http/read-back.js';
 import { describeAnswer, isAccepted, shows } from '../../http/status.js';
 import { type Trace, describeRequest, shapeOf } from '../../http/trace.js';
-import type { LabScript } from '../../trial-lab.js';
-import type { TrialView } from '../../trial.js';
+import type { LabScript } from '../../script/trial-lab.js';
+import type { TrialView } from '../../start/trial.js';
 import type { RecordingProxy } from './recording-proxy.js';
 
 export interface News {

@@ -1,0 +1,98 @@
+// The workflow for GitHub Actions.
+
+import { relative } from 'node:path';
+import { SCENARIO_FILE, composeLine } from '@netreel/project';
+import type { ProjectSummary } from '@netreel/scenario';
+import { stringify } from 'yaml';
+import { repositoryTop } from '../../project/repository.js';
+import type { CiService, DrillJob } from './service.js';
+
+const REPORT_OPTIONS = '--junit drill.xml --html drill.html --markdown "$GITHUB_STEP_SUMMARY"';
+/** Outside the checkout, so that no build takes it into its context. */
+const IMAGE_STORE = '/tmp/netreel-images';
+
+const LOGIN = {
+  if: "env.HAS_LOGIN == 'true'",
+  uses: 'docker/login-action@v4',
+  with: {
+    registry: '${{ vars.REGISTRY }}',
+    username: '${{ vars.REGISTRY_USERNAME }}',
+    password: '${{ secrets.REGISTRY_PASSWORD }}',
+  },
+};
+const PACKAGES_LOGIN = {
+  uses: LOGIN.uses,
+  with: { registry: 'ghcr.io', username: '${{ github.actor }}', password: '${{ secrets.GITHUB_TOKEN }}' },
+};
+
+export const github: CiService = {
+  path: () => '.github/workflows/netreel.yml',
+  checkout: 'GITHUB_WORKSPACE',
+  secretsPlace: "the repository's secrets for Actions",
+  variablesPlace: 'under env in the workflow',
+  textOf,
+};
+
+function textOf({ project, installation, imageOptions, secrets }: DrillJob): string {
+  const usesPackages = project?.services.some(({ settings }) => settings.image?.startsWith('ghcr.io/'));
+  const fromTop = (path: string): string => literal(relative(repositoryTop(), path));
+  const hashed = (project?.composeFiles ?? [SCENARIO_FILE]).map((file) => `'${fromTop(file).replaceAll("'", "''")}'`);
+  const cache = { path: IMAGE_STORE, key: `netreel-images-\${{ hashFiles(${hashed.join(', ')}) }}` };
+  const run = (line: string): object => ({ run: literal(line) });
+  // Pull requests can read the cache, so images that may be private stay out of it.
+  const save = {
+    if: "${{ !cancelled() && steps.images.outputs.cache-hit != 'true' && env.HAS_LOGIN != 'true' }}",
+    uses: 'actions/cache/save@v6',
+    with: cache,
+  };
+  const steps = [
+    { uses: 'actions/checkout@v7' },
+    { uses: 'actions/setup-node@v7', with: { 'node-version': 22, 'package-manager-cache': false } },
+    usesPackages ? PACKAGES_LOGIN : { id: 'images', uses: 'actions/cache/restore@v6', with: cache },
+    LOGIN,
+    ...(project === undefined ? [] : imageLines(project)).map(run),
+    ...installation.lines.map(run),
+    {
+      ...run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
+      ...(secrets.length > 0 && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }),
+    },
+    ...(usesPackages ? [] : [save]),
+    {
+      if: 'always()',
+      uses: 'actions/upload-artifact@v7',
+      with: { name: 'drill', path: `${fromTop('drill.xml')}\n${fromTop('drill.html')}\n` },
+    },
+  ];
+  // The names of built images follow from the project's, which must not depend on the name of the
+  // checkout.
+  const env = {
+    COMPOSE_PROJECT_NAME: project?.name,
+    NETREEL_FROM_ENGINE: 'unix:///var/run/docker.sock',
+    NETREEL_IMAGE_STORE: IMAGE_STORE,
+    // A step's condition cannot read secrets.
+    HAS_LOGIN: "${{ secrets.REGISTRY_PASSWORD != '' }}",
+  };
+  const defaults = fromTop('.') === '' ? undefined : { run: { 'working-directory': fromTop('.') } };
+  const drill = { 'runs-on': 'ubuntu-latest', 'timeout-minutes': 45, env, defaults, steps };
+  const workflow = {
+    name: 'netreel',
+    on: ['push', 'pull_request'],
+    permissions: { contents: 'read', ...(usesPackages && { packages: 'read' }) },
+    jobs: { drill },
+  };
+  return stringify(workflow, { lineWidth: 0, aliasDuplicateObjects: false });
+}
+
+function imageLines(project: ProjectSummary): string[] {
+  const built = project.services.filter(({ settings }) => settings.build !== undefined);
+  const isAllBuilt = built.length === project.services.length;
+  return [
+    ...(built.length === 0 ? [] : [composeLine(project, '.', ['build'])]),
+    // A service may use the image that another one builds. The drill fails for an image that is
+    // really missing.
+    ...(isAllBuilt ? [] : [composeLine(project, '.', ['pull', '--ignore-buildable', '--ignore-pull-failures'])]),
+  ];
+}
+
+/** GitHub evaluates `${{` wherever it stands. */
+const literal = (text: string): string => text.replaceAll('${{', () => "${{ '${{' }}");

@@ -1,0 +1,138 @@
+// The text of the scenario that `netreel init` writes.
+
+import { NEWEST_GENERATION, OUTSIDE_HOST, type ProjectSummary } from '@netreel/scenario';
+import { writeDuration } from '@netreel/sim';
+import { Document, stringify, visit } from 'yaml';
+import type { ClusterPlan } from '../project/cluster-plan.js';
+import type { LabKeys } from '../project/lab-keys.js';
+import { Clients, type Requests, answerCommand, publishKey, targetKeys } from '../project/requests.js';
+import type { Traffic } from '../project/traffic.js';
+import { stubLines } from '../start/outside-stubs.js';
+import type { Inspection } from './inspection.js';
+
+export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
+export const SET_UP_COMMENT = 'Sets the application up, once for all faults.';
+export const DATA_COMMENT = 'these begin empty in a lab';
+export const LASTING = '30s';
+export const ASSUMED_START = '100ms';
+/** A swarm's virtual addresses forget a connection after 15 minutes. */
+export const CLUSTER_IDLE = '16m';
+const FLOW_LENGTH_MAX = 90;
+
+/** A value on one line. */
+const flow = (value: unknown): string =>
+  stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
+const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
+
+export function scenarioText({ project, requests, traffic, trial, stubs }: Inspection, keys: LabKeys): string {
+  const endpoints = [...requests.map(({ endpoint }) => endpoint), ...traffic.flatMap((each) => each.endpoints)];
+  const clients = new Clients(project, endpoints);
+  const placement = project.services.map(
+    ({ name, hosts }) => `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`,
+  );
+  const { publish } = publishKey(endpoints);
+  const asked = requests.length > 0;
+  return `${[
+    '# netreel run netreel.yaml        runs the project without faults',
+    '# netreel drill                   tries each service against each fault',
+    '# netreel explore netreel.yaml    searches combinations of faults',
+    ...labLines(keys),
+    ...(keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:']),
+    ...Object.entries(keys.settings).map(
+      ([key, value]) => `  ${key}: ${flow(value)}${key === 'data' ? `   # ${DATA_COMMENT}` : ''}`,
+    ),
+    ...(publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`]),
+    ...(project.hostCount === 1 || keys.cluster
+      ? []
+      : ['  placement:   # services that share a volume need the same host', ...placement]),
+    ...(traffic.some(({ setUp }) => setUp.some((step) => OUTSIDE_HOST in step))
+      ? [`outside-host: true   # clients run on ${OUTSIDE_HOST}, which no fault hits`]
+      : []),
+    ...stubLines(stubs),
+    'start-times:   # how long each service computes until it is ready',
+    ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, trial?.startTimesNs.get(name))),
+    `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   ` + '# the longest time without requests to survive',
+    ...(asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : []),
+    '',
+    'steps:',
+    ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
+    ...stepLines(
+      SET_UP_COMMENT,
+      traffic.flatMap(({ setUp }) => setUp),
+    ),
+    ...(asked
+      ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
+      : []),
+    ...(asked || traffic.some(({ workloads }) => workloads.length > 0)
+      ? []
+      : [
+          '  # No port was found to send requests to, and netreel drill needs some, such as:',
+          '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }',
+        ]),
+    ...requests.map(
+      ({ name, endpoint, path, rate }) =>
+        `  - workload: ${flow({ name, ...targetKeys(endpoint, path), rate, for: LASTING })}`,
+    ),
+    ...traffic.flatMap((each) => stepLines(each.comment, workloadSteps(each, LASTING))),
+    `  - wait: ${LASTING}`,
+    ...(asked ? ['  - use: answers'] : []),
+    ...stepLines(
+      'These must succeed after every fault.',
+      traffic.flatMap(({ checks }) => checks),
+    ),
+    '  # Your own test goes here. It must exit with 0 after every fault.',
+    `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
+  ].join('\n')}\n`;
+}
+
+const labLines = (keys: LabKeys): string[] => [
+  `name: ${flow(keys.name)}`,
+  `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
+  `engine: ${keys.engine}`,
+  `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
+  `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
+  `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
+  `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
+];
+
+export const workloadSteps = ({ workloads }: Traffic, lasting: unknown): object[] =>
+  workloads.map(({ name, ...rest }) => ({ workload: { name, for: lasting, ...rest } }));
+
+export function stepLines(comment: string, steps: readonly object[]): string[] {
+  if (steps.length === 0) return [];
+  const document = new Document(steps, { version: '1.1', aliasDuplicateObjects: false });
+  visit(document, {
+    Collection(_, node, parents) {
+      const json = JSON.stringify(node.toJSON());
+      // The list and its steps stay blocks.
+      node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
+    },
+  });
+  const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedAsJSON: true, directives: false });
+  return [`# ${comment}`, ...text.trimEnd().split('\n')].map((line) => `  ${line}`);
+}
+
+const clusterLines = ({ hosts, swarm }: ClusterPlan): string[] => [
+  `hosts: ${flow(hosts)}`,
+  'swarm:   # the smallest that suits the stack; make it like yours',
+  ...Object.entries(swarm).map(([key, value]) => `  ${key}: ${flow(value)}`),
+];
+
+const startLine = (service: string, ns: number | undefined): string =>
+  `  ${flow(service)}: ${ns === undefined ? `${ASSUMED_START}   # not measured` : writeDuration(ns)}`;
+
+const answerStep =
+  (clients: Clients) =>
+  ({ endpoint, path }: Requests): readonly string[] => [
+    `    - ${stepLine(clients.step(endpoint, answerCommand(endpoint, path)))}`,
+    '      within: 1m',
+  ];
+
+function testExample({ services }: ProjectSummary, requests: readonly Requests[]): string {
+  const running = services.filter(({ isJob }) => !isJob);
+  const { name, hosts } =
+    running.find(({ settings }) => settings.build !== undefined)
+    ?? running.find((each) => each.name === requests[0]?.endpoint.service)
+    ?? services[0]!;
+  return `${hosts[0]}: docker compose exec ${name} ./run-tests`;
+}
