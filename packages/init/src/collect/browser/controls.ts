@@ -30,7 +30,7 @@ export function listControls(): Control[] {
       ...(each.shadowRoot ? below(each.shadowRoot) : []),
     ]);
   const kindOf = (element: HTMLElement): Control['kind'] | undefined => {
-    if (element.matches(FIELD)) return element.matches('[readonly]') ? 'button' : 'field';
+    if (element.matches(FIELD)) return element.matches('[readonly],[role=combobox]') ? 'button' : 'field';
     if (element.matches('select')) return 'select';
     if (element.matches('input[type=checkbox]')) return 'checkbox';
     const points = (each: Element | null): boolean => each !== null && getComputedStyle(each).cursor === 'pointer';

@@ -31,6 +31,10 @@ export interface Drive {
 
 const BUDGET = { steps: 40, seconds: 120 } as const;
 const debug = debuglog('netreel');
+/** A page may stay blank for a while after its last request, as it starts a worker or compiles WebAssembly. */
+const BLANK_ROUNDS_MAX = 12;
+/** A form gets its required fields, then all, and is then left alone. */
+const FILLINGS_MAX = 3;
 const ACTION_MS = 5000;
 /** A page has settled after this long without traffic. A request that stays open may be a long poll. */
 const QUIET_MS = { idle: 500, busy: 3000, most: 20_000 } as const;
@@ -59,6 +63,8 @@ class Driver {
   private readonly chooser = new ClickChooser();
   /** The accounts that no login has refused yet. */
   private accounts: Account[];
+  /** How often each form has been filled. */
+  private readonly fillings = new Map<string, number>();
   private hasReturned = false;
   private lastLogin = '';
 
@@ -72,7 +78,7 @@ class Driver {
   async run(): Promise<void> {
     const { feedback } = this.plan;
     await this.open();
-    for (let step = 0, idle = 0; step < BUDGET.steps && idle < 3; step++) {
+    for (let step = 0, idle = 0; step < BUDGET.steps && idle < BLANK_ROUNDS_MAX; step += Number(idle === 0)) {
       await this.settle();
       if (feedback.isRead()) return;
       const controls = await this.controls();
@@ -83,7 +89,7 @@ class Driver {
         continue;
       }
       idle = controls.length === 0 ? idle + 1 : 0;
-      await this.act(controls);
+      if (idle === 0) await this.act(controls);
     }
   }
 
@@ -109,7 +115,9 @@ class Driver {
   private async act(controls: readonly Control[]): Promise<void> {
     const account = this.accountFor(controls);
     const needsAccount = account === undefined && controls.some(isPasswordField) && this.accounts.length === 0;
-    const typed = needsAccount ? undefined : await this.fill(controls, account);
+    const typed = needsAccount ? undefined : await this.fill(account ? controls : this.toFill(controls), account);
+    // A page may check the fields before it enables the button.
+    if (typed !== undefined) await this.page.waitForTimeout(QUIET_MS.idle);
     const button = this.chooser.choose(await this.controls(), typed !== undefined, needsAccount);
     debug('browser at %s: typed into %j, clicks %j', this.page.url(), typed?.words, button?.words);
     if (button !== undefined)
@@ -128,6 +136,15 @@ class Driver {
     this.lastLogin = signature;
     if (passwords.length === 0) return undefined;
     return passwords.length > 1 || fields.length > 2 ? MADE_UP : this.accounts[0];
+  }
+
+  private toFill(controls: readonly Control[]): readonly Control[] {
+    const fields = controls.filter(({ kind }) => kind === 'field');
+    const form = `${new URL(this.page.url()).pathname} ${fields.map(({ words }) => words).join()}`;
+    const count = (this.fillings.get(form) ?? 0) + 1;
+    this.fillings.set(form, count);
+    const required = controls.filter(({ isRequired }) => isRequired);
+    return count > FILLINGS_MAX ? [] : count === 1 && required.length > 0 ? required : controls;
   }
 
   /** Returns the last field that it has typed into. */
