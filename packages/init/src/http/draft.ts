@@ -8,6 +8,8 @@ import type { Secrets } from './secrets.js';
 import { Sequence, type Variation, type WrittenRequest } from './sequence.js';
 import { type Site, viaOf } from './sites.js';
 
+const ORIGIN_HEADERS = ['origin', 'referer'];
+
 /** In the order in which a workload sends them. */
 export const PHASES = ['setup', 'login', 'once', 'requests'] as const;
 export type Phase = (typeof PHASES)[number];
@@ -99,13 +101,17 @@ export function keysOf(draft: Draft, all: readonly Site[], secrets: Secrets): Re
 const withoutChecks = (request: WrittenRequest): object =>
   Object.fromEntries(Object.entries(request).filter(([key]) => key !== 'ok' && key !== 'save'));
 
-/** Removes the headers that all requests have alike, and returns them. */
+/** Removes the headers that all requests have alike, and returns them. An origin does no harm to a read. */
 function takeSharedHeaders(requests: readonly WrittenRequest[]): Record<string, string> {
-  const shared = Object.entries(requests[0]?.headers ?? {}).filter(([name, value]) =>
-    requests.every(({ headers }) => headers?.[name] === value),
+  const all = new Map(requests.flatMap(({ headers = {} }) => Object.entries(headers)));
+  const shared = [...all].filter(([name, value]) =>
+    requests.every(
+      ({ http, headers }) =>
+        headers?.[name] === value || (ORIGIN_HEADERS.includes(name) && !headers?.[name] && http.startsWith('GET /')),
+    ),
   );
   for (const request of requests) {
-    for (const [name] of shared) delete request.headers![name];
+    for (const [name] of shared) delete request.headers?.[name];
     if (Object.keys(request.headers ?? {}).length === 0) delete request.headers;
   }
   return Object.fromEntries(shared);

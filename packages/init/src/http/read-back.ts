@@ -8,7 +8,7 @@ import { type Exchange, isWrite, sentTextOf, textOf } from './exchange.js';
 import type { LabClient, Outgoing, Visited } from './lab-client.js';
 import { parseJson } from './offers.js';
 import { hasPassword } from './password-fields.js';
-import { shows } from './status.js';
+import { isFile, shows } from './status.js';
 import { DROPPED_HEADERS } from './template.js';
 import type { Trace } from './trace.js';
 import { pairsOf } from './values.js';
@@ -69,7 +69,7 @@ const costOf = (exchange: Exchange): number => textOf(exchange).length * (isWrit
 function likenessOf(read: Visited, write: Exchange): number {
   const segments = write.request.url.pathname.split('/');
   const common = read.request.url.pathname.split('/').filter((each) => segments.includes(each));
-  return common.length - Number(isWrite(read)) / 2 - 10 * Number(mayHaveStored(read));
+  return common.length - Number(isWrite(read)) / 2 - 5 * Number(mayHaveStored(read)) - 20 * Number(isFile(read));
 }
 
 /** Where HTTP and the response itself say that the item is. */

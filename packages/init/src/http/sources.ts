@@ -4,6 +4,7 @@ import { headerOf } from '@netreel/scenario';
 import { HEADER_TOKENS } from './conventions.js';
 import { type Exchange, isPage, isWrite, sentTextOf, textOf } from './exchange.js';
 import { type Place, isFieldName, offersOf } from './offers.js';
+import { hasPassword } from './password-fields.js';
 import { type Slot, isFormToken, isIdName, isOpaque, isToken, pairsOf, wordsOf } from './values.js';
 
 export interface Source extends Place {
@@ -82,7 +83,13 @@ export class Sources {
   /** The answer in which the recording shows a token. */
   recorded(slot: Slot): Source | undefined {
     // A form's token may change with each page, whereas an id comes from the answer that first had it.
-    return this.offers.get(slot.value)?.at(isFormToken(slot) ? -1 : 0) ?? this.inText(slot);
+    const offers = this.offers.get(slot.value) ?? [];
+    if (isFormToken(slot)) return offers.at(-1) ?? this.inText(slot);
+    // A login may return the same token or id as the sign-up, and only the login can be repeated.
+    const [first] = offers;
+    const login =
+      first && hasPassword(first.exchange) && offers.filter(({ exchange }) => hasPassword(exchange)).at(-1)!;
+    return (login ? offers.find(({ exchange }) => exchange === login.exchange) : first) ?? this.inText(slot);
   }
 
   private inText({ name, value }: Slot): Source | undefined {

@@ -1,6 +1,7 @@
 // What a response says about its request, for decisions and for messages.
 
 import { contentOf, countText } from '@netreel/programs';
+import { headerOf } from '@netreel/scenario';
 import { type Exchange, textOf } from './exchange.js';
 import { parseJson } from './offers.js';
 import { slotsOf } from './template.js';
@@ -13,6 +14,10 @@ export const statusOf = ({ response }: Exchange): number => response.status;
 export const isSuccess = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 300;
 export const isAccepted = (exchange: Exchange): boolean => statusOf(exchange) >= 200 && statusOf(exchange) < 400;
 export const isDenied = (exchange: Exchange): boolean => [401, 403].includes(statusOf(exchange));
+
+/** A web server names the date of a file, or offers ranges of it. Such a page answers without the application. */
+export const isFile = ({ response }: Exchange): boolean =>
+  headerOf(response, 'last-modified') !== undefined || headerOf(response, 'accept-ranges') === 'bytes';
 
 export const shows = (exchange: Exchange, text: string): boolean =>
   isSuccess(exchange) && countText(textOf(exchange), text) > 0;

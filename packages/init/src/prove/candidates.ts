@@ -1,6 +1,5 @@
 // Writes drafts out as the keys of workloads, with one set of secrets and one set-up for all.
 
-import { headerOf } from '@netreel/scenario';
 import { RESTART_SECONDS } from '../collect/visitor/entrance.js';
 import type { Action } from '../http/action.js';
 import { type Draft, exchangesOf, keysOf, writeDraft } from '../http/draft.js';
@@ -111,8 +110,3 @@ function plainPathOf({ kind, login, exchanges }: Action): string | undefined {
     kind === 'read' && login.length === 0 && headers.every(({ name }) => ['accept', 'cookie'].includes(name));
   return isPlain && /^[\w./-]+$/.test(url.pathname) ? url.pathname : undefined;
 }
-
-/** A web server names the date of a file, or offers ranges of it. Such a page answers without the application. */
-export const isFile = ({ action: { exchanges } }: Candidate): boolean =>
-  headerOf(exchanges[0]!.response, 'last-modified') !== undefined
-  || headerOf(exchanges[0]!.response, 'accept-ranges') === 'bytes';

@@ -8,12 +8,13 @@ import { readLoad } from '@netreel/views';
 import { SIDE_WORK, wordsOfUrl } from '../collect/visitor/frontier.js';
 import { type Action, mainExchangeOf } from '../http/action.js';
 import { viaOf } from '../http/sites.js';
+import { isFile } from '../http/status.js';
 import { describeRequest } from '../http/trace.js';
 import { type Endpoint, type Requests, servedBy, targetKeys, workloadName } from '../project/requests.js';
 import { NO_TRAFFIC, type Traffic, type WrittenWorkload } from '../project/traffic.js';
 import { type LabScript, TrialLab } from '../script/trial-lab.js';
 import { firstFailure } from '../start/probes.js';
-import { type Candidate, type Candidates, isFile } from './candidates.js';
+import type { Candidate, Candidates } from './candidates.js';
 
 export interface Choice {
   /** The cheap reads that measure availability. */
@@ -130,7 +131,7 @@ export class Chooser {
       : own.sort(
           (a, b) =>
             b.action.reach.reached.length - a.action.reach.reached.length
-            || Number(isFile(a)) - Number(isFile(b))
+            || Number(isFile(a.action.exchanges[0]!)) - Number(isFile(b.action.exchanges[0]!))
             || priceOf(a) - priceOf(b),
         );
     const { url } = own[0]!.site;

@@ -89,7 +89,7 @@ class Driver {
         continue;
       }
       idle = controls.length === 0 ? idle + 1 : 0;
-      if (idle === 0) await this.act(controls);
+      await (idle === 0 ? this.act(controls) : this.press('Escape'));
     }
   }
 
