@@ -32,7 +32,7 @@ export interface Drive {
 const BUDGET = { steps: 40, seconds: 120 } as const;
 const debug = debuglog('netreel');
 /** A page may stay blank for a while after its last request, as it starts a worker or compiles WebAssembly. */
-const BLANK_ROUNDS_MAX = 12;
+const BLANK_ROUNDS = { first: 12, later: 60 } as const;
 /** A form gets its required fields, then all, and is then left alone. */
 const FILLINGS_MAX = 3;
 const ACTION_MS = 5000;
@@ -78,7 +78,11 @@ class Driver {
   async run(): Promise<void> {
     const { feedback } = this.plan;
     await this.open();
-    for (let step = 0, idle = 0; step < BUDGET.steps && idle < BLANK_ROUNDS_MAX; step += Number(idle === 0)) {
+    for (
+      let step = 0, idle = 0;
+      step < BUDGET.steps && idle < (step === 0 ? BLANK_ROUNDS.first : BLANK_ROUNDS.later);
+      step += Number(idle === 0)
+    ) {
       await this.settle();
       if (feedback.isRead()) return;
       const controls = await this.controls();
