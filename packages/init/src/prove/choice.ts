@@ -1,6 +1,7 @@
 // Chooses the fewest and cheapest requests that reach the most services. Each has to prove itself
 // as a workload, in a lab that has only been set up.
 
+import { debuglog } from 'node:util';
 import { type Reach, ReachLog } from '@netreel/drill';
 import { withTrialReadBack } from '@netreel/project';
 import { isClusterHost } from '@netreel/sim';
@@ -25,6 +26,8 @@ export interface Choice {
   /** No write that was wanted is missing. */
   readonly isComplete: boolean;
 }
+
+const debug = debuglog('netreel');
 
 type Kind = Action['kind'];
 
@@ -183,9 +186,10 @@ export class Chooser {
     const stem = workloadName(servedBy(site.endpoint));
     const reach = yield* this.prove(kind, stem, { ...keys, ...PACE[kind].keys, for: PACE[kind].for });
     if (typeof reach === 'string') {
+      debug('%s fails: %j', reach, keys);
       const failure =
         `${describeRequest(mainExchangeOf(action))} worked once, `
-        + `and is left out as it fails when repeated: ${reach}`;
+        + `and is left out as it fails in a new lab: ${reach}`;
       if (isGiven)
         this.notes.push(trace?.given ? `--request ${failure}\nWrite $id where a value has to be unique.` : failure);
       this.isComplete &&= !isGiven;

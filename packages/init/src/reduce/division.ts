@@ -54,8 +54,12 @@ export function draftOf(
   const sourcesOf = (users: readonly Exchange[]): Exchange[] =>
     users.flatMap((each) => dependencies.bindingsOf(each).map(({ source }) => source));
   const supplies = new Set(sourcesOf(steps));
-  // The reader of a new session has only the login's values.
-  const ofReader = loginEnd && read && read.request.method !== 'GET' ? sourcesOf([read]) : [];
+  // The reader of a new session has only the login's values. A page that follows a later write may depend on it.
+  const firstWrite = all.find((each) => isWrite(each) && !isUpTo(each, loginEnd));
+  const ofReader =
+    loginEnd && read && read.request.method !== 'GET'
+      ? sourcesOf([read]).filter((each) => isUpTo(each, firstWrite))
+      : [];
   const phaseOf = (exchange: Exchange): Phase | undefined => {
     if (past.has(exchange)) {
       const isBeforeSession = loginEnd ? isUpTo(exchange, loginEnd) : hasPassword(exchange) && !inheritsSession;
