@@ -185,7 +185,8 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
   const question = questionOf(workload, to, mistake);
   const httpKey = firstKeyOf({ ...workload, ...(workload.run && { secrets: undefined }) },
-    { ...sessionKeys, ...visitKeys, requests: requestsShape, stream: streamShape, 'read-back': contentKeys['read-back'] });
+    { ...sessionKeys, ...visitKeys, requests: requestsShape, stream: streamShape,
+      'read-back': contentKeys['read-back'] });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
   const contentKey = (['read-back', 'describe-answers'] as const).find((key) => workload[key]);

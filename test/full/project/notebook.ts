@@ -75,7 +75,7 @@ export async function signedIn(address: string, password = PASSWORD) {
   const call = async (method: string, path: string, body?: object) => {
     const isBinary = Buffer.isBuffer(body);
     const type = body && { 'content-type': isBinary ? 'application/x-protobuf' : 'application/json' };
-    const content = body === undefined ? null : isBinary ? body : JSON.stringify(body);
+    const content = body === undefined ? null : isBinary ? new Uint8Array(body) : JSON.stringify(body);
     const response = await fetch(`${address}/api/${path}`, { method, headers: { ...headers, ...type }, body: content });
     return (await response.json()) as Record<string, unknown>;
   };

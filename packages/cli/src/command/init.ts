@@ -79,15 +79,14 @@ async function addCommand(
   ) {
     throw new UserError(
       EXIT.wrong,
-      `--interactive adds a write to ${SCENARIO_FILE}, and takes the project from there; give no other choices`,
+      `--interactive adds a write to the project of ${SCENARIO_FILE}; give no other choices`,
     );
   }
   const progress = ProgressLine.withBusyPrograms(context);
   const { workloads, notes } = await addWrite(await projectContext(context), interaction).finally(() => progress.end());
   const added = `Added ${workloads.join(' and ')} to ${SCENARIO_FILE}. Next: ${netreelLine('drill')}`;
-  context.out(
-    `\n${[marked(notes), workloads.length > 0 ? added : `No write was added. ${SCENARIO_FILE} is as it was.`].filter(Boolean).join('\n\n')}\n`,
-  );
+  const result = workloads.length > 0 ? added : `No write was added. ${SCENARIO_FILE} is as it was.`;
+  context.out(`\n${[marked(notes), result].filter(Boolean).join('\n\n')}\n`);
   if (workloads.length === 0) context.exit(EXIT.failed);
 }
 

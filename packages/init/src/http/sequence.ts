@@ -165,7 +165,7 @@ export class Sequence {
     });
   }
 
-  /** Undefined for a cookie that holds nothing from an answer and that the request does not repeat, such as a tracker's. */
+  /** Undefined for a cookie that holds nothing from an answer and that the request does not repeat. */
   private cookieText({ name, decoded, raw }: ScriptCookie, request: Exchange['request']): string | undefined {
     const source = isOpaque(decoded.value) ? this.sources.recorded(decoded) : undefined;
     if (source !== undefined) return `${name}=$${this.saved(source, decoded.value)}`;

@@ -99,8 +99,9 @@ export class Chooser {
     yield* this.cover('write', names);
     const workloads = this.chosen.map(({ workload }) => workload);
     const text = JSON.stringify([setUp, workloads]);
+    const origin = this.chosen.some(({ candidate }) => candidate.name) ? 'What was recorded' : 'What the visitor found';
     const traffic = {
-      comment: `What ${this.chosen.some(({ candidate }) => candidate.name) ? 'was recorded' : 'the visitor found'}. Each visit sends all requests, in their order; $id is new each time.`,
+      comment: `${origin}. Each visit sends all requests, in their order; $id is new each time.`,
       setUp,
       workloads,
       checks: [],

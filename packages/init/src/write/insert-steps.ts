@@ -20,7 +20,8 @@ export function withSteps(original: string, traffic: Traffic): string {
   if (!isSeq(steps) || steps.flow || items.length === 0) {
     throw new UserError(
       EXIT.wrong,
-      `${SCENARIO_FILE} has no list of steps with one dash for each; add these yourself:\n${[...setUp, ...added].join('\n')}`,
+      `${SCENARIO_FILE} has no list of steps with one dash for each; add these yourself:\n`
+        + [...setUp, ...added].join('\n'),
     );
   }
   const lineStartOf = (at: number): number => text.lastIndexOf('\n', at - 1) + 1;
