@@ -84,7 +84,11 @@ withRegistry('a registry', () => {
     const url = /manifest|index/.test(mediaType)
       ? `${base}/manifests/${tag ?? digest}`
       : `${(await fetch(`${base}/blobs/uploads/`, { method: 'POST' })).headers.get('location')!}&digest=${digest}`;
-    const response = await fetch(url, { method: 'PUT', body: content, headers: { 'content-type': mediaType } });
+    const response = await fetch(url, {
+      method: 'PUT',
+      body: Buffer.from(content),
+      headers: { 'content-type': mediaType },
+    });
     expect(await response.text()).toBe('');
     return { mediaType, digest, size: Buffer.byteLength(content) };
   }

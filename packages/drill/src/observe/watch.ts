@@ -105,6 +105,7 @@ export class DrillWatch {
   private readonly outside: OutsideWatch;
   private harm: HarmWatch | undefined;
   private readonly reach: ReachLog | undefined;
+  private endEarlyReach: (() => void) | undefined;
 
   constructor(
     private readonly order: WatchOrder,
@@ -118,6 +119,7 @@ export class DrillWatch {
   before(next: SimTime): void {
     const { results, workloadsAt } = this.lab;
     if (this.order.harm && !this.harm && workloadsAt() <= next + GRAIN_NS) this.watchHarm(this.order.harm);
+    if (this.reach && !this.begun && workloadsAt() <= next + GRAIN_NS) this.endEarlyReach ??= this.watchEarlyReach();
     while (this.begun === undefined && this.resultsSeen < results.length) {
       const result = results[this.resultsSeen++]!;
       if (result.index === this.order.waitIndex) this.begin(result);
@@ -163,7 +165,19 @@ export class DrillWatch {
     watchPackets(maker, world, harm, 0);
   }
 
+  /** A write that is made once comes before the wait. */
+  private watchEarlyReach(): () => void {
+    const { maker, world } = this.lab;
+    const { onActivity } = maker;
+    maker.onActivity = (activity) => {
+      onActivity?.(activity);
+      this.reach!.activity(activity);
+    };
+    return watchPackets(maker, world, new PacketTally(() => this.fold(), 0, this.reach), 0);
+  }
+
   private begin(wait: StepResult): void {
+    this.endEarlyReach?.();
     const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
     const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs, this.reach);
     const { maker, world } = this.lab;
