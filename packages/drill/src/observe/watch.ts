@@ -168,9 +168,8 @@ export class DrillWatch {
   /** A write that is made once comes before the wait. */
   private watchEarlyReach(): () => void {
     const { maker, world } = this.lab;
-    const { onActivity } = maker;
     maker.onActivity = (activity) => {
-      onActivity?.(activity);
+      this.harm?.activity(activity);
       this.reach!.activity(activity);
     };
     return watchPackets(maker, world, new PacketTally(() => this.fold(), 0, this.reach), 0);
