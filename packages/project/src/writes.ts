@@ -12,7 +12,10 @@ const UUID = '-4[\\da-f]{3}-8[\\da-f]{3}-[\\da-f]{12}';
 const ENCODED_LENGTH_MIN = 7;
 
 export function isWriting(workload: Workload): boolean {
-  return hasOperations(workload) || requestsOf(workload).some(({ method }) => /^(POST|PUT|PATCH|DELETE)$/.test(method));
+  return (
+    hasOperations(workload)
+    || requestsOf(workload).some(({ method }) => /^(POST|PUT|PATCH|DELETE|MKCOL|MKCALENDAR|PROPPATCH)$/.test(method))
+  );
 }
 
 /** A steady workload whose answers have a content. */

@@ -3,7 +3,7 @@
 import { type Exchange, isWrite, textOf } from '../http/exchange.js';
 import { type Variation, keyOf } from '../http/sequence.js';
 import { FREE_TEXT } from '../http/typed-text.js';
-import { type Slot, UUIDS, isFormToken, isOpaque } from '../http/values.js';
+import { type Slot, UUID, UUIDS, isFormToken, isOpaque } from '../http/values.js';
 import type { Dependencies } from './dependencies.js';
 
 export interface Adaptation extends Variation {
@@ -46,7 +46,10 @@ export function adaptationsOf(
     ...texts.slice(0, TEXTS_MAX).map((text) => ({ fresh: [...ids, text] })),
     { fresh: [...ids, ...texts], followed },
   ];
-  const all = [{ fresh: ids, idFormat: formats[0] }, ...sets.map((each) => ({ ...each, idFormat: formats.at(-1) }))];
+  const all = [
+    { fresh: ids, idFormat: usableFormats(ids, formats)[0] },
+    ...sets.map((each) => ({ ...each, idFormat: formats.at(-1) })),
+  ];
   const keyed = all.map(({ fresh = [], followed: keys = [], idFormat }: Adaptation) => ({
     fresh,
     followed: keys,
@@ -67,6 +70,17 @@ export function simplificationsOf(
     ...formats
       .slice(0, formats.indexOf(idFormat))
       .reverse()
-      .map((format) => (each: Adaptation) => ({ ...each, idFormat: format })),
+      .map(
+        (format) => (each: Adaptation) =>
+          usableFormats(each.fresh!, formats).includes(format) ? { ...each, idFormat: format } : each,
+      ),
   ];
+}
+
+/** Beside a `$uuid`, a drill takes `$id` for the marker only if it has a format. */
+function usableFormats(
+  fresh: readonly string[],
+  formats: readonly (string | undefined)[],
+): readonly (string | undefined)[] {
+  return formats.length > 1 && fresh.some((value) => UUID.test(value)) ? formats.slice(1) : formats;
 }

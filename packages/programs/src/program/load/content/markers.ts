@@ -16,13 +16,22 @@ export interface WritingRequest {
 export const idOf = ({ name, idFormat }: Pick<VisitPlan, 'name' | 'idFormat'>, number: number): string =>
   idFormat?.replace(/0+$/, (zeros) => String(number).padStart(zeros.length, '0')) ?? `${name}-${number}`;
 
-export function writingRequestOf(requests: readonly RequestTemplate[]): WritingRequest | undefined {
-  for (const placeholder of ['uuid', 'id'] as const) {
-    const place = requests.findIndex(
-      (request) =>
-        ['POST', 'PUT', 'PATCH'].includes(request.method) && !isSafe(request) && carries(request, placeholder),
-    );
-    if (place >= 0) return { place, placeholder };
+/** The second are those of WebDAV and CalDAV, which may only prepare the place for a later request. */
+const STORING_METHODS = [
+  ['POST', 'PUT', 'PATCH'],
+  ['MKCOL', 'MKCALENDAR', 'PROPPATCH'],
+];
+
+/** A workload with an `idFormat` has fitted its `$id` to a stored field, and its `$uuid` may be a mere request id. */
+export function writingRequestOf(requests: readonly RequestTemplate[], idFormat?: string): WritingRequest | undefined {
+  const placeholders: MarkerName[] = idFormat === undefined ? ['uuid', 'id'] : ['id', 'uuid'];
+  for (const methods of STORING_METHODS) {
+    for (const placeholder of placeholders) {
+      const place = requests.findIndex(
+        (request) => methods.includes(request.method) && !isSafe(request) && carries(request, placeholder),
+      );
+      if (place >= 0) return { place, placeholder };
+    }
   }
   return undefined;
 }

@@ -29,9 +29,9 @@ export class WriteLog {
   }
 
   /** Undefined for a workload that reads nothing back. */
-  static of({ requests, once = [], readBack }: VisitPlan, base: HttpAddress): WriteLog | undefined {
+  static of({ requests, once = [], readBack, idFormat }: VisitPlan, base: HttpAddress): WriteLog | undefined {
     const own = [requests, once].find((each) => writingRequestOf(each) !== undefined);
-    return readBack && own && new WriteLog(own, writingRequestOf(own)!, base, readBack.requests);
+    return readBack && own && new WriteLog(own, writingRequestOf(own, idFormat)!, base, readBack.requests);
   }
 
   begin(number: number, sentAt: SimTime, session: Session): Write {
