@@ -10,6 +10,7 @@ async function call(method, path, body) {
 
 function ask(label, type, button) {
   document.body.innerHTML = `<form><label>${label} <input type="${type}"></label><button>${button}</button></form>`;
+  document.body.insertAdjacentHTML('beforeend', '<li role="tab">Help</li><svg role="button"></svg>');
   return new Promise((resolve) => {
     document.querySelector('form').onsubmit = (event) => {
       event.preventDefault();

@@ -10,7 +10,7 @@ import type { LabScript } from '../../script/trial-lab.js';
 import type { TrialView } from '../../start/trial.js';
 import { ANY_LOCAL_PORT, isPublished, withProxy } from '../proxy/open-lab.js';
 import { WordWatch } from '../proxy/word-watch.js';
-import { MADE_UP } from '../visitor/credentials.js';
+import { MADE_UP, basicAuthorization } from '../visitor/credentials.js';
 import type { Visit } from '../visitor/visit.js';
 import { type Feedback, drive } from './driver.js';
 import { findBrowser } from './installed.js';
@@ -47,7 +47,7 @@ const runsScripts = ({ front }: Visit): boolean =>
 function* browseSite(
   view: TrialView,
   program: string,
-  { accounts, site }: Visit,
+  { accounts, site, browser }: Visit,
   sites: readonly Site[],
   tell: (line: string) => void,
 ): LabScript<Trace | string | undefined> {
@@ -67,7 +67,10 @@ function* browseSite(
       traffic: () => ({ sinceMs: proxy.activeAtMs, isBusy: proxy.openCount > 0 || watch.isBusy }),
       dateMs: () => view.lab.scenario.lab.epochSeconds! * 1000 + view.realClients.now / MILLISECOND,
     };
-    const driven = drive({ program, proxyPort, url: site.url.href, accounts, feedback }).then(
+    const basicAccount = accounts.find(
+      (each) => basicAuthorization(each)['authorization'] === browser.headers['authorization'],
+    );
+    const driven = drive({ program, proxyPort, url: site.url.href, accounts, basicAccount, feedback }).then(
       () => undefined,
       (error: Error) => error.message.split('\n')[0]!,
     );

@@ -48,8 +48,14 @@ export function listControls(): Control[] {
       && (element.contains(top) || (element.matches('input,textarea') && element.parentElement!.contains(top)))
     );
   };
+  // A list item's value is a number, and a part of an SVG has no rendered text.
+  const textOf = (element: HTMLInputElement): string =>
+    element.matches('input,textarea,select') ? element.value : (element.innerText ?? element.textContent);
   const wordsOf = (element: HTMLInputElement, isButton: boolean): string => {
-    const text = isButton ? element.innerText || element.value : `${element.name ?? ''} ${element.id}`;
+    // An id with numbers may be new each time that a form opens.
+    const text = isButton
+      ? element.innerText || textOf(element)
+      : `${element.name ?? ''} ${/\d.*\d/.test(element.id) ? '' : element.id}`;
     const icon =
       isButton && !text
         ? [element, ...element.querySelectorAll('i,svg,use,span')].map(
@@ -80,7 +86,7 @@ export function listControls(): Control[] {
       kind,
       type: element.matches('input') ? element.type : '',
       words: wordsOf(element, kind === 'button'),
-      isEmpty: kind === 'checkbox' ? !element.checked : (element.value ?? element.innerText).trim() === '',
+      isEmpty: kind === 'checkbox' ? !element.checked : textOf(element).trim() === '',
       isRequired: element.matches('[required],[aria-required=true]'),
       submits: Boolean(element.form) && element.type === 'submit',
       isInDialog: element.closest('dialog,[role=dialog],[role=menu],[role=listbox],[aria-modal=true]') !== null,

@@ -1,7 +1,7 @@
 // Drives a browser through an application until a typed word has been stored and read back.
 
 import { debuglog } from 'node:util';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser, Frame, Locator, Page } from 'playwright-core';
 import { TYPED_WORD } from '../../http/markers.js';
 import { type Account, MADE_UP } from '../visitor/credentials.js';
 import { type Control, listControls } from './controls.js';
@@ -26,6 +26,8 @@ export interface Drive {
   readonly url: string;
   /** The likeliest first. */
   readonly accounts: readonly Account[];
+  /** It answers the browser's own question for a password. */
+  readonly basicAccount: Account | undefined;
   readonly feedback: Feedback;
 }
 
@@ -58,6 +60,11 @@ export async function drive(plan: Drive): Promise<void> {
   }
 }
 
+function nothing(error: Error): [] {
+  debug('browser: %s', error.message);
+  return [];
+}
+
 class Driver {
   private page!: Page;
   private readonly chooser = new ClickChooser();
@@ -67,6 +74,7 @@ class Driver {
   private readonly fillings = new Map<string, number>();
   private hasReturned = false;
   private lastLogin = '';
+  private readonly frames = new WeakMap<Control, Frame>();
 
   constructor(
     private readonly browser: Browser,
@@ -100,7 +108,9 @@ class Driver {
   /** Begins with no cookies and no storage. */
   private async open(): Promise<void> {
     await this.browser.contexts()[0]?.close();
+    const { basicAccount } = this.plan;
     const context = await this.browser.newContext({
+      ...(basicAccount && { httpCredentials: { username: basicAccount.user, password: basicAccount.password } }),
       locale: 'en-US',
       viewport: { width: 1400, height: 1000 },
       reducedMotion: 'reduce',
@@ -122,7 +132,7 @@ class Driver {
     const typed = needsAccount ? undefined : await this.fill(account ? controls : this.toFill(controls), account);
     // A page may check the fields before it enables the button.
     if (typed !== undefined) await this.page.waitForTimeout(QUIET_MS.idle);
-    const button = this.chooser.choose(await this.controls(), typed !== undefined, needsAccount);
+    const button = this.chooser.choose(await this.controls(), typed?.words, needsAccount);
     debug('browser at %s: typed into %j, clicks %j', this.page.url(), typed?.words, button?.words);
     if (button !== undefined)
       await this.at(button)
@@ -181,13 +191,20 @@ class Driver {
     }
   }
 
-  /** Empty while the page navigates. */
-  private controls(): Promise<Control[]> {
-    return this.page.evaluate(listControls).catch(() => []);
+  /** Editors and dialogs often have frames of their own. A frame has no controls while it navigates. */
+  private async controls(): Promise<Control[]> {
+    const all: Control[] = [];
+    for (const frame of this.page.frames()) {
+      for (const control of await frame.evaluate(listControls).catch(nothing)) {
+        this.frames.set(control, frame);
+        all.push(control);
+      }
+    }
+    return all;
   }
 
-  private at({ id }: Control): Locator {
-    return this.page.locator(`[data-netreel="${id}"]`);
+  private at(control: Control): Locator {
+    return this.frames.get(control)!.locator(`[data-netreel="${control.id}"]`);
   }
 
   private press(key: string): Promise<void> {

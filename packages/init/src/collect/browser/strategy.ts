@@ -7,6 +7,7 @@ import type { Control } from './controls.js';
 const HARMFUL =
   /\b(log ?out|sign ?out|delete|remove|cancel|shut ?down|restart|forgot|reset|docs|documentation|help|upgrade|theme|import|export|download)\b/;
 const CREATES = /\b(create|new|add|plus|compose|write)\b|^\+/;
+const EDITS = /\b(edit|rename)\b/;
 const SUBMITS =
   /\b(save|create|submit|ok|next|continue|add|apply|confirm|send|post|publish|deploy|finish|done|start|set ?up|log ?in|sign ?(in|up)|register)\b/;
 const DISMISSES = /\b(accept|acknowledge|agree|skip|got it|get started|not now|no thanks|later|close|dismiss)\b/;
@@ -34,14 +35,21 @@ export function valueFor(
 
 export class ClickChooser {
   private readonly counts = new Map<string, number>();
+  /** The words of the controls at the last choice. */
+  private shown = new Set<string>();
 
-  /** `hasTyped`: a form waits to be sent. `needsAccount`: every known account was refused. */
-  choose(controls: readonly Control[], hasTyped: boolean, needsAccount: boolean): Control | undefined {
-    const keyOf = ({ words }: Control): string => `${String(hasTyped)} ${words}`;
+  /** `typed`: the words of a field whose form waits to be sent. `needsAccount`: every known account was refused. */
+  choose(controls: readonly Control[], typed: string | undefined, needsAccount: boolean): Control | undefined {
+    const { shown } = this;
+    const hasTyped = typed !== undefined;
+    this.shown = new Set(controls.map(({ words }) => words));
+    const keyOf = ({ words }: Control): string => JSON.stringify([typed, words]);
     const scoreOf = (control: Control): number => {
       const { words, submits, isInDialog } = control;
       const sends = 5 * Number(SUBMITS.test(words)) + 3 * Number(submits);
-      const opens = 4 * Number(CREATES.test(words)) + 3 * Number(DISMISSES.test(words)) + sends / 4;
+      const leads = 4 * Number(CREATES.test(words)) + 3 * Number(EDITS.test(words) || DISMISSES.test(words));
+      // What the last click has brought up is its menu or its dialog.
+      const opens = leads + Number(!shown.has(words)) + sends / 4;
       const signsUp = SIGNS_UP.test(words) && !submits ? (needsAccount ? 12 : -3) : 0;
       const times = this.counts.get(keyOf(control)) ?? 0;
       return (hasTyped ? sends + opens / 4 : opens) + signsUp + Number(isInDialog) - words.length / 100 - 3 * times;
