@@ -31,8 +31,10 @@ async function saveNote(address: string) {
   await call('POST', 'theme', { dark: true });
   await call('POST', 'terms', {});
   const { id: book } = await call('POST', 'books', { name: 'Inbox' });
+  const longPoll = call('GET', 'news');
   await call('POST', 'notes', { book, title: 'Too long: netreel42', key: randomUUID() });
   await call('POST', 'notes', { book, title: 'netreel42', key: randomUUID() });
+  await longPoll;
 }
 
 test('a session becomes a few requests, whose lost writes a drill finds', async () => {
@@ -83,6 +85,29 @@ test('a version number comes from an earlier response, whatever its name', async
     { body: '{"text":"$id","baseVersion":$version}' },
     { http: 'GET /api/board' },
   ]);
+});
+
+test('a ticket comes from a refusal, and neither a preview nor a request id is taken for the write', async () => {
+  const folder = notebook(top, { FORGETS: 'yes' });
+  const said = await interactively(folder, SIMULATED, async ({ address }) => {
+    const call = await signedIn(address);
+    await call('POST', 'tasks', {});
+    const { csrf } = await call('GET', 'tasks/form');
+    await call('POST', 'tasks', { csrf, text: 'netreel42', preview: true });
+    await call('POST', 'tasks', { csrf, text: 'netreel42', request: randomUUID() });
+  });
+  expect(said).toMatch(/web .* written /);
+  expect(recordedOf(folder)).toMatchObject({
+    secrets: ['RECORDED_PASSWORD'],
+    login: [{ http: 'POST /api/enter' }, { ok: 409, save: { ticket: 'header x-ticket' } }],
+    requests: [
+      { save: { csrf: '.csrf' } },
+      { body: '{"csrf":"$csrf","text":"$id","request":"$uuid"}' },
+      { http: 'GET /api/tasks' },
+    ],
+  });
+  const { stdout } = await folder.netreel('drill --fault kill --parallel 0');
+  expect(stdout).toMatch(/acknowledged writes of recorded (is|are) missing/);
 });
 
 test('a binary body gets a marker of the same length, which a POST reads back', async () => {
@@ -144,6 +169,11 @@ test('without a write the scenario stays as it was', async () => {
   expect((await without.netreel('init --images simulated')).stdout).toMatch(
     /With Chrome, Chromium or Edge[^]*--interactive/,
   );
+});
+
+(browserPath ? test : test.skip)('its browser passes Basic authentication, and types in a frame', async () => {
+  const { stdout } = await notebook(top, { SITE_PASSWORD: PASSWORD }).netreel('init --images simulated');
+  expect(stdout).toMatch(/web .* written /);
 });
 
 (browserPath ? test : test.skip)("its browser passes HTTPS, and never reaches the user's own copy", async () => {

@@ -77,6 +77,7 @@ export async function signedIn(address: string, password = PASSWORD) {
     const type = body && { 'content-type': isBinary ? 'application/x-protobuf' : 'application/json' };
     const content = body === undefined ? null : isBinary ? new Uint8Array(body) : JSON.stringify(body);
     const response = await fetch(`${address}/api/${path}`, { method, headers: { ...headers, ...type }, body: content });
+    if (response.headers.has('x-ticket')) headers['x-ticket'] = response.headers.get('x-ticket')!;
     return (await response.json()) as Record<string, unknown>;
   };
   if (!(await call('GET', 'status'))['ready']) await call('POST', 'first-run', { password });

@@ -27,7 +27,10 @@ export function* findReads(
   { wanted, isAtWork }: { readonly wanted: number; readonly isAtWork: boolean },
 ): LabScript<Visited[]> {
   const { exchanges } = trace;
-  const later = exchanges.slice(exchanges.indexOf(write) + 1).filter((each) => mayRead(each, text));
+  // A long poll from before the write shows news, which a server need not keep.
+  const later = exchanges
+    .slice(exchanges.indexOf(write) + 1)
+    .filter((each) => each.number > write.number && mayRead(each, text));
   const recorded = later.filter((each) => shows(each, text)).sort((a, b) => costOf(a) - costOf(b));
   const others = exchanges
     .filter((each) => mayRead(each, text) && !recorded.includes(each) && !(isAtWork && mayHaveStored(each)))

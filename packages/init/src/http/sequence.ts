@@ -7,7 +7,7 @@ import { type ScriptCookie, scriptCookiesOf } from './script-cookies.js';
 import { type Secrets, type Substitution, freeName, substituted } from './secrets.js';
 import { type Source, Sources } from './sources.js';
 import { type Piece, literal, pathText, slotsOf, templateOf, written } from './template.js';
-import { type Slot, UUID, embeddedValues, isFormToken, isOpaque, isPassword, wordsOf } from './values.js';
+import { type Slot, UUID, embeddedValues, isFormToken, isOpaque, isPassword, isToken, wordsOf } from './values.js';
 
 /** The long form of a workload's request. */
 export interface WrittenRequest {
@@ -41,6 +41,8 @@ export interface SequenceOptions extends Variation {
 export interface Binding {
   readonly value: string;
   readonly source: Exchange;
+  /** The response calls it so. */
+  readonly isToken: boolean;
 }
 
 export const keyOf = ({ name, value }: Slot): string => `${name}=${value}`;
@@ -193,7 +195,7 @@ export class Sequence {
 
   private saved(source: Source, value: string): string {
     const { exchange, name } = source;
-    this.current.push({ value, source: exchange });
+    this.current.push({ value, source: exchange, isToken: isToken({ part: 'form', name, value }) });
     const place = this.placeOf(source);
     const save = (this.written.get(exchange)!.save ??= {});
     const words = wordsOf(name).replace(/^x /, '').replaceAll(' ', '_') || 'value';

@@ -8,7 +8,7 @@ export interface Trace {
   /** A HAR file, command lines of curl, the user's own clients, or the browser that `init` drives. */
   readonly source: 'har' | 'lines' | 'user' | 'browser';
   readonly sites: readonly Site[];
-  /** In their order. The server has accepted each, and none is for a static file. */
+  /** In their order. The server has accepted each that is no challenge, and none is for a static file. */
   readonly exchanges: readonly Visited[];
   /** Finds the text that was typed in order to be stored. Without it, the reducer tries the texts of each write. */
   readonly marker?: RegExp;

@@ -73,4 +73,5 @@ export class Dependencies {
 }
 
 /** A recorded token or a new item's id may still work in this lab, but in no other. */
-export const isIndispensable = ({ value, source }: Binding): boolean => isOpaque(value) || isWrite(source);
+export const isIndispensable = ({ value, source, isToken }: Binding): boolean =>
+  isToken || isOpaque(value) || isWrite(source);

@@ -3,6 +3,7 @@
 import type { Draft, Phase } from '../http/draft.js';
 import { type Exchange, isWrite } from '../http/exchange.js';
 import { hasPassword } from '../http/password-fields.js';
+import { isAccepted } from '../http/status.js';
 import { shapeOf } from '../http/trace.js';
 import { type Dependencies, isIndispensable } from './dependencies.js';
 
@@ -65,7 +66,8 @@ export function draftOf(
       const isBeforeSession = loginEnd ? isUpTo(exchange, loginEnd) : hasPassword(exchange) && !inheritsSession;
       return isBeforeSession ? 'setup' : 'once';
     }
-    if (isUpTo(exchange, loginEnd)) return 'login';
+    // A challenge's token ends with the session, as at a restart.
+    if (isUpTo(exchange, loginEnd) || !isAccepted(exchange)) return 'login';
     if (isUpTo(selection.first, exchange)) return 'requests';
     if (isWrite(exchange)) return isUpTo(exchange, onceEnd) ? 'once' : 'requests';
     if (ofReader.includes(exchange)) return 'login';

@@ -40,13 +40,21 @@ export class TraceReducer {
     if (trace.given) yield* this.reduceGiven(trace.given);
     else {
       const writes = trace.exchanges.filter((each) => isWrite(each) && !hasPassword(each));
-      for (const write of writes) if (this.isOpen(write)) yield* this.reduceMarked(write, [write], []);
+      for (const write of this.withoutPreviews(writes))
+        if (this.isOpen(write)) yield* this.reduceMarked(write, [write], []);
       // A job or a vote never comes back, but may get to further services.
       for (const write of [...writes].reverse())
         if (this.isOpen(write) && this.addsService(write)) yield* this.reducePlain([write], []);
       if (writes.length === 0 && trace.source === 'har') yield* this.reduceReads();
     }
     return { trace, reductions, problems };
+  }
+
+  /** Of the requests that send the marker in the same way, the last one has saved it. */
+  private withoutPreviews(writes: readonly Visited[]): Visited[] {
+    const marked = writes.filter((each) => this.markerIn(each) !== undefined);
+    const last = new Map(marked.map((each) => [shapeOf(each), each]));
+    return writes.map((each) => (marked.includes(each) ? last.get(shapeOf(each))! : each));
   }
 
   private isOpen(write: Exchange): boolean {

@@ -1,15 +1,20 @@
 // A single-page application whose API has the habits that a recording cannot simply repeat.
-// With FORGETS it loses its notes at each start, and with TLS it speaks HTTPS.
+// With FORGETS it loses its notes at each start, and with TLS it speaks HTTPS. With SITE_PASSWORD it asks for Basic
+// authentication, and shows its page in a frame.
 const { randomBytes } = require('node:crypto');
+const { EventEmitter, once } = require('node:events');
 const fs = require('node:fs');
 const { buffer } = require('node:stream/consumers');
 
 const FILE = '/data/state.json';
-const EMPTY = { books: {}, notes: [], messages: [], motto: '', board: { version: 7, cards: [] } };
+const EMPTY = { books: {}, notes: [], messages: [], tasks: [], motto: '', board: { version: 7, cards: [] } };
 const state = fs.existsSync(FILE) ? JSON.parse(fs.readFileSync(FILE, 'utf8')) : EMPTY;
-if (process.env.FORGETS) Object.assign(state, { notes: [], motto: '' });
+if (process.env.FORGETS) Object.assign(state, { notes: [], tasks: [], motto: '' });
 const sessions = new Set();
+const news = new EventEmitter();
 const fresh = () => randomBytes(12).toString('hex');
+const ticket = fresh();
+const formToken = fresh().replace(/\d/g, 'x');
 
 const OPEN = {
   'GET /api/status': () => [200, { ready: state.password !== undefined }],
@@ -43,8 +48,10 @@ const GUARDED = {
     if (!/^[a-z\d]{1,10}$/.test(note.title)) return [422, { errors: { title: ['has up to ten letters and digits'] } }];
     if (state.notes.some(({ key }) => key === note.key)) return [409, { error: 'this note exists' }];
     state.notes.push(note);
+    news.emit('note', note);
     return [201, {}];
   },
+  'GET /api/news': () => once(news, 'note').then(([note]) => [200, note]),
   'GET /api/motto': () => [200, { motto: state.motto }],
   'PUT /api/motto': ({ motto }) => [200, { saved: Boolean((state.motto = motto)) }],
   'GET /api/board': () => [200, state.board],
@@ -52,6 +59,13 @@ const GUARDED = {
     if (baseVersion !== state.board.version) return [409, { error: 'the board has changed' }];
     state.board = { version: baseVersion + 1, cards: [...state.board.cards, text] };
     return [200, {}];
+  },
+  'GET /api/tasks/form': () => [200, { csrf: formToken }],
+  'GET /api/tasks': () => [200, state.tasks.map(({ text }) => text)],
+  'POST /api/tasks': (task) => {
+    if (task.preview) return [200, { text: task.text }];
+    if (state.tasks.some(({ request }) => request === task.request)) return [409, { error: 'it was sent before' }];
+    return [201, { count: state.tasks.push(task) }];
   },
   'POST /api/messages/list': () => [200, state.messages],
   'POST /api/messages': (_, bytes) => {
@@ -63,8 +77,15 @@ const GUARDED = {
 
 async function serve(request, response) {
   const route = `${request.method} ${request.url}`;
-  if (route === 'GET /' || route === 'GET /app.js') {
-    const isPage = route === 'GET /';
+  const { SITE_PASSWORD } = process.env;
+  if (SITE_PASSWORD && request.headers.authorization !== `Basic ${btoa(`admin:${SITE_PASSWORD}`)}`)
+    return response.writeHead(401, { 'www-authenticate': 'Basic realm="notebook"' }).end();
+  if (SITE_PASSWORD && route === 'GET /')
+    return response.writeHead(200, { 'content-type': 'text/html' }).end('<script></script><iframe src="/page">');
+  if (route === 'POST /api/tasks' && request.headers['x-ticket'] !== ticket)
+    return response.writeHead(409, { 'x-ticket': ticket }).end('{}');
+  if (['GET /', 'GET /page', 'GET /app.js'].includes(route)) {
+    const isPage = route !== 'GET /app.js';
     const type = isPage ? 'text/html' : 'text/javascript';
     response.writeHead(200, { 'content-type': type, 'last-modified': 'Mon, 01 Jan 2024 00:00:00 GMT' });
     return response.end(
@@ -74,7 +95,7 @@ async function serve(request, response) {
   const bytes = await buffer(request);
   const json = request.headers['content-type']?.includes('json') ? JSON.parse(bytes) : {};
   const handle = OPEN[route] ?? (sessions.has(request.headers['x-entry']) ? GUARDED[route] : () => [401, {}]);
-  const [status, body] = handle?.(json, bytes) ?? [404, {}];
+  const [status, body] = (await handle?.(json, bytes)) ?? [404, {}];
   if (request.method !== 'GET' && !route.endsWith('/list') && status < 300) {
     fs.writeFileSync(FILE, JSON.stringify(state), { flush: true });
   }

@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import type { ReachLog } from '@netreel/drill';
 import { textOf } from '@netreel/engine';
 import type { SimTime } from '@netreel/sim';
+import { challengesOf } from '../../http/challenges.js';
 import { type Exchange, isWrite, omissionOf } from '../../http/exchange.js';
 import { type Visited, bodyOf, responseOf } from '../../http/lab-client.js';
 import { withPasswordFields } from '../../http/password-fields.js';
@@ -26,6 +27,9 @@ export interface PendingExchange {
 }
 
 const LIMITS = { bodyBytes: 8 * 1_048_576, allBytes: 256 * 1_048_576, exchanges: 20_000 } as const;
+
+/** A long poll begins before the write that it reports, and must not pass for the source of that write's values. */
+const momentOf = (exchange: Captured): SimTime => (isWrite(exchange) ? exchange.sentAt : exchange.endedAt);
 
 /** The first bytes of a body that streams by. */
 export class BodyCopy {
@@ -85,9 +89,11 @@ export class Capture {
     this.onExchange();
   }
 
-  /** What a workload could send again, in the order in which it was sent. `passwords` were typed. */
+  /** What a workload could send again, in the order of cause and effect. `passwords` were typed. */
   usable(passwords: readonly string[]): Visited[] {
-    const kept = this.exchanges.filter((each) => omissionOf(each) === undefined).sort((a, b) => a.number - b.number);
+    const all = [...this.exchanges].sort((a, b) => momentOf(a) - momentOf(b) || a.number - b.number);
+    const challenges = challengesOf(all);
+    const kept = all.filter((each) => omissionOf(each) === undefined || challenges.has(each));
     const visited = withoutRepeatedReads(kept).map((each) => ({
       ...each,
       reach: this.log.ofRequest({ ...each, isWrite: each.request.method !== 'GET' }),

@@ -1,5 +1,6 @@
 // Follows the typed word through the traffic of real clients, while they are still at work.
 
+import { asksForPassword } from '../../http/challenges.js';
 import { type Exchange, isWrite, sentTextOf } from '../../http/exchange.js';
 import { TYPED_WORD } from '../../http/markers.js';
 import { hasPassword } from '../../http/password-fields.js';
@@ -65,6 +66,8 @@ export class WordWatch {
     this.told.add(key);
     const refuse = (words: string): void =>
       this.tell({ kind: 'refused', words: `${describeRequest(exchange)} ${words}` });
+    // A browser sends its password only when it is asked for it.
+    if (asksForPassword(exchange)) return;
     if (!isAccepted(exchange)) return refuse(`got ${describeAnswer(exchange)}`);
     const { client } = this.view;
     yield* client.pause(SETTLE_SECONDS);
