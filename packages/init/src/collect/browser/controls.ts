@@ -18,23 +18,28 @@ export interface Control {
   readonly isInDialog: boolean;
 }
 
+export const SELECTORS = {
+  field:
+    'textarea,[contenteditable=""],[contenteditable=true],'
+    + 'input:not([type=checkbox],[type=radio],[type=submit],[type=button],[type=file],[type=hidden])',
+  button:
+    'a[href],button,summary,input[type=submit],input[type=button],'
+    + '[role=button],[role=menuitem],[role=option],[role=tab],[role=link]',
+};
+
 /** It is sent to the browser as text, and so uses nothing from outside itself. */
-export function listControls(): Control[] {
-  const FIELD =
-    'textarea,[contenteditable=""],[contenteditable=true],input:not([type=checkbox],[type=radio],[type=submit],[type=button],[type=file],[type=hidden])';
-  const BUTTON =
-    'a[href],button,summary,input[type=submit],input[type=button],[role=button],[role=menuitem],[role=option],[role=tab],[role=link]';
+export function listControls({ field, button }: typeof SELECTORS): Control[] {
   const below = (root: ParentNode): HTMLElement[] =>
     [...root.querySelectorAll<HTMLElement>('*')].flatMap((each) => [
       each,
       ...(each.shadowRoot ? below(each.shadowRoot) : []),
     ]);
   const kindOf = (element: HTMLElement): Control['kind'] | undefined => {
-    if (element.matches(FIELD)) return element.matches('[readonly],[role=combobox]') ? 'button' : 'field';
+    if (element.matches(field)) return element.matches('[readonly],[role=combobox]') ? 'button' : 'field';
     if (element.matches('select')) return 'select';
     if (element.matches('input[type=checkbox]')) return 'checkbox';
     const points = (each: Element | null): boolean => each !== null && getComputedStyle(each).cursor === 'pointer';
-    return element.matches(BUTTON) || (points(element) && !points(element.parentElement)) ? 'button' : undefined;
+    return element.matches(button) || (points(element) && !points(element.parentElement)) ? 'button' : undefined;
   };
   const isUncovered = (element: HTMLElement): boolean => {
     const { x, y, width, height } = element.getBoundingClientRect();
@@ -65,12 +70,8 @@ export function listControls(): Control[] {
     const named = [element.ariaLabel, element.title, element.placeholder, element.labels?.[0]?.innerText, text].filter(
       Boolean,
     );
-    return (named.length > 0 ? named : icon)
-      .join(' ')
-      .replace(/[\s_-]+/g, ' ')
-      .trim()
-      .toLowerCase()
-      .slice(0, 80);
+    const words = (named.length > 0 ? named : icon).join(' ').replace(/[\s_-]+/g, ' ');
+    return words.trim().toLowerCase().slice(0, 80);
   };
   return below(document.body).flatMap((each, id) => {
     each.removeAttribute('data-netreel');

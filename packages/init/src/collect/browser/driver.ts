@@ -4,7 +4,7 @@ import { debuglog } from 'node:util';
 import type { Browser, Frame, Locator, Page } from 'playwright-core';
 import { TYPED_WORD } from '../../http/markers.js';
 import { type Account, MADE_UP } from '../visitor/credentials.js';
-import { type Control, listControls } from './controls.js';
+import { type Control, SELECTORS, listControls } from './controls.js';
 import { confiningOptions, hasSandbox } from './installed.js';
 import { ClickChooser, isPasswordField, valueFor } from './strategy.js';
 
@@ -195,7 +195,7 @@ class Driver {
   private async controls(): Promise<Control[]> {
     const all: Control[] = [];
     for (const frame of this.page.frames()) {
-      for (const control of await frame.evaluate(listControls).catch(nothing)) {
+      for (const control of await frame.evaluate(listControls, SELECTORS).catch(nothing)) {
         this.frames.set(control, frame);
         all.push(control);
       }

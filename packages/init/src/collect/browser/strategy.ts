@@ -4,12 +4,18 @@ import { TYPED_WORD } from '../../http/markers.js';
 import type { Account } from '../visitor/credentials.js';
 import type { Control } from './controls.js';
 
-const HARMFUL =
-  /\b(log ?out|sign ?out|delete|remove|cancel|shut ?down|restart|forgot|reset|docs|documentation|help|upgrade|theme|import|export|download)\b/;
+const anyOf = (...lists: string[]): RegExp => new RegExp(`\\b(${lists.join('|')})\\b`);
+
+const HARMFUL = anyOf(
+  'log ?out|sign ?out|delete|remove|cancel|shut ?down|restart|forgot|reset',
+  'docs|documentation|help|upgrade|theme|import|export|download',
+);
 const CREATES = /\b(create|new|add|plus|compose|write)\b|^\+/;
 const EDITS = /\b(edit|rename)\b/;
-const SUBMITS =
-  /\b(save|create|submit|ok|next|continue|add|apply|confirm|send|post|publish|deploy|finish|done|start|set ?up|log ?in|sign ?(in|up)|register)\b/;
+const SUBMITS = anyOf(
+  'save|create|submit|ok|next|continue|add|apply|confirm|send|post|publish|deploy|finish|done|start',
+  'set ?up|log ?in|sign ?(in|up)|register',
+);
 const DISMISSES = /\b(accept|acknowledge|agree|skip|got it|get started|not now|no thanks|later|close|dismiss)\b/;
 const SIGNS_UP = /\b(sign ?up|register|create .*account)\b/;
 const SEARCH = /\b(search|filter|find|query)\b/;
