@@ -123,7 +123,7 @@ const asCommonJs = {
 
 /**
  * The index of htmlparser2 imports libraries for a DOM, which build large tables when they load. A
- * lab only parses, so its ES build leaves them out, and whoever needs them gets the CommonJS build.
+ * lab only parses, so its ES build leaves them out.
  */
 const domApart = {
   name: 'dom-apart',
@@ -132,8 +132,7 @@ const domApart = {
       const { path, kind, importer, resolveDir } = args;
       // The call below comes here again, without an importer.
       if (importer === '' || kind !== 'import-statement') return undefined;
-      const needsDom = path === 'htmlparser2' && !importer.startsWith(join(root, 'packages', 'programs'));
-      const found = await build.resolve(path, { kind: needsDom ? 'require-call' : kind, resolveDir });
+      const found = await build.resolve(path, { kind, resolveDir });
       return { ...found, sideEffects: false };
     });
   },

@@ -6,8 +6,10 @@ import { idPattern } from '@netreel/project';
 export const WRITE_SUFFIX = '-write';
 /** The name of the workload that repeats what a person did. */
 export const RECORDED_WORKLOAD = 'recorded';
+/** With four digits, what the visitor writes where a field takes only few letters and digits. */
+export const SHORT_STEM = 'nrz';
 /** What the visitor writes. */
-export const UNIQUE_TEXT = /visit-write-\d+/;
+export const UNIQUE_TEXT = /visit-write-\d+|(?:nrz|NRZ)\d{4}/;
 /** What is typed in a browser. Lower-case letters and digits suit most fields. */
 export const TYPED_WORD = 'netreel42';
 

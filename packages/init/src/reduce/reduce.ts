@@ -80,9 +80,11 @@ function* draftOfAction(client: LabClient, site: Site, action: Action, index: nu
   const all = [...action.login, ...action.exchanges];
   const exchanges: Exchange[] = withPasswordFields(all, all);
   const [login, requests] = [exchanges.slice(0, action.login.length), exchanges.slice(action.login.length)];
-  const own = { login, requests, marker: UNIQUE_TEXT };
   const write = requests.find(isWrite);
   const text = write && UNIQUE_TEXT.exec(write.request.url.href + sentTextOf(write.request))?.[0];
+  // The visitor takes a short text only where a field's constraints ask for it.
+  const idFormat = text === undefined || text.includes(WRITE_SUFFIX) ? undefined : formatsFor(text, index).at(-1);
+  const own = { login, requests, marker: UNIQUE_TEXT, idFormat };
   if (!action.isReadBack || text === undefined || action.addsUpload) return own;
   const [read, experiments] = [requests.at(-1)!, new Experiments(client, [site], longNameOf(site))];
   if (!(yield* experiments.repeats({ ...own, requests: requests.slice(0, -1), read })).failure) return own;

@@ -1,144 +1,116 @@
-// Makes a request for an operation of an API, with values that fit its schemas.
+// Makes a request for an operation of an API, with values that are encoded as its document says.
 
 import type { Outgoing } from '../../http/lab-client.js';
-import { wordsOf } from '../../http/values.js';
 import type { Filler } from './field-values.js';
 import type { FileFiller } from './file-values.js';
 import { type Part, encodeForm, isMultipart } from './form.js';
-import { ApiDocument, type ApiObject, type ApiOperation, listOf, objectOf } from './openapi.js';
+import { type ApiBody, type ApiDocument, type ApiObject, type ApiOperation, objectOf } from './openapi.js';
+import { SchemaValues, exampleOf, isFile } from './schema-values.js';
 
-const DEPTH_MAX = 5;
-/** Schemas that refer to each other would multiply. */
-const VALUES_MAX = 500;
+type Pair = [name: string, value: string];
 
-const isFile = ({ format, type, contentMediaType }: ApiObject): boolean =>
-  format === 'binary' || type === 'file' || contentMediaType !== undefined;
-
-export const exampleOf = (schema: ApiObject): unknown =>
-  schema['const']
-  ?? schema['default']
-  ?? schema['example']
-  ?? listOf(schema['examples'])[0]
-  ?? listOf(schema['enum'])[0];
+/** By OpenAPI's `style`, and by Swagger's `collectionFormat`. */
+const DELIMITERS = new Map(Object.entries({ spaceDelimited: ' ', pipeDelimited: '|', ssv: ' ', tsv: '\t', pipes: '|' }));
 
 export class ApiRequest {
-  private count = 0;
+  private readonly values: SchemaValues;
 
   /** With `usesExamples`, optional values are sent too where the document has an example. */
   constructor(
-    private readonly document: ApiDocument,
-    private readonly fill: Filler,
-    private readonly usesExamples = false,
+    document: ApiDocument,
+    fill: Filler,
+    usesExamples = false,
     private readonly attach?: FileFiller,
-  ) {}
+  ) {
+    this.values = new SchemaValues(document, fill, usesExamples);
+  }
 
   /** `url` has the parameters of the path already. */
   for({ method, parameters, body }: ApiOperation, url: URL): Outgoing {
     const headers: Record<string, string> = { accept: 'application/json' };
-    for (const { name, place, schema } of parameters.filter(({ isRequired }) => isRequired)) {
-      const value = String(exampleOf(schema) ?? this.valueOf(name, schema, true, 1));
-      if (place === 'query') url.searchParams.set(name, value);
-      if (place === 'header' && /^[\w-]+$/.test(name) && !/auth|key$/i.test(name))
-        headers[name.toLowerCase()] = value.replace(/\s+/g, ' ');
+    for (const { name, place, schema, encoding } of parameters.filter(({ isRequired }) => isRequired)) {
+      if (place !== 'query' && place !== 'header') continue;
+      const value = exampleOf(schema) ?? this.values.valueOf(name, schema, true, 1);
+      if (place === 'query') {
+        for (const pair of pairsOf(name, value, encoding)) url.searchParams.append(...pair);
+      } else if (/^[\w-]+$/.test(name) && !/auth|key$|^(accept|content-type)$/i.test(name)) {
+        headers[name.toLowerCase()] = joined(value, encoding).replace(/\s+/g, ' ');
+      }
     }
     if (body === undefined || method === 'GET') return { method, url, headers };
     const { contentType, body: text } = this.encode(body);
+    // An API that takes a JSON of its own, such as JSON:API, answers with that too.
+    if (contentType.includes('+json')) headers['accept'] = `${contentType}, application/json`;
     return { method, url, headers: { ...headers, 'content-type': contentType }, body: text };
   }
 
-  private encode({ mediaType, schema }: NonNullable<ApiOperation['body']>): { contentType: string; body: string } {
-    const isJson = mediaType.includes('json');
-    const value = this.valueOf('content', isJson ? { type: 'object', ...this.flattened(schema) } : schema, true, 0);
-    if (!mediaType.includes('form')) {
-      return { contentType: mediaType, body: isJson ? JSON.stringify(value ?? {}) : String(value) };
-    }
-    const files = this.fileFieldsOf({ mediaType, schema });
-    const texts = Object.entries(objectOf(value)).flatMap(([name, each]): Part[] =>
-      files.has(name) ? [] : [[name, String(each)]],
+  /** By their names, with the media types that they take. */
+  fileFieldsOf(body: ApiBody | undefined): Map<string, string> {
+    const { values } = this;
+    const properties = body && isMultipart(body.mediaType) ? values.flattened(body.schema)['properties'] : {};
+    return new Map(
+      Object.entries(objectOf(properties)).flatMap(([name, written]) => {
+        const own = values.flattened(written);
+        const schema = own['type'] === 'array' ? values.flattened(own['items']) : own;
+        const accept = objectOf(body!.encodings[name])['contentType'] ?? schema['contentMediaType'] ?? '';
+        return isFile(schema) ? [[name, String(accept)]] : [];
+      }),
     );
+  }
+
+  private encode(body: ApiBody): { contentType: string; body: string } {
+    const { mediaType, schema, encodings } = body;
+    const isJson = mediaType.includes('json');
+    const whole = isJson ? { type: 'object', ...this.values.flattened(schema) } : schema;
+    const value = this.values.valueOf('content', whole, true, 0);
+    if (isJson) return { contentType: mediaType, body: JSON.stringify(value ?? {}) };
+    if (!mediaType.includes('form')) return { contentType: mediaType, body: plain(value) };
+    const files = this.fileFieldsOf(body);
+    const texts = Object.entries(objectOf(value))
+      .filter(([name]) => !files.has(name))
+      .flatMap(([name, each]) => (isMultipart(mediaType) ? partsOf : pairsOf)(name, each, objectOf(encodings[name])));
     const attached = [...files].flatMap(([name, accept]): Part[] =>
       this.attach ? [[name, this.attach(name, accept)]] : [],
     );
     return encodeForm([...texts, ...attached], mediaType);
   }
+}
 
-  /** By their names, with the media types that they take. */
-  fileFieldsOf(body: ApiOperation['body']): Map<string, string> {
-    const properties = body && isMultipart(body.mediaType) ? this.flattened(body.schema)['properties'] : {};
-    return new Map(
-      Object.entries(objectOf(properties)).flatMap(([name, written]) => {
-        const own = this.flattened(written);
-        const schema = own['type'] === 'array' ? this.flattened(own['items']) : own;
-        return isFile(schema) ? [[name, String(schema['contentMediaType'] ?? '')]] : [];
-      }),
-    );
-  }
+const plain = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value ?? ''));
 
-  private valueOf(name: string, written: unknown, isRequired: boolean, depth: number): unknown {
-    const schema = this.flattened(written);
-    if (depth > DEPTH_MAX || this.count > VALUES_MAX || (schema['readOnly'] && depth > 0)) {
-      return undefined;
-    }
-    const type = [schema['type'] ?? (schema['properties'] ? 'object' : 'string')]
-      .flat()
-      .find((each) => each !== 'null');
-    const example = exampleOf(schema);
-    const isFree = (schema['const'] ?? schema['enum']) === undefined;
-    if ((type === 'string' || type === 'file') && isFree) {
-      return this.textOf(name, schema, isRequired);
-    }
-    if (!isRequired) return this.usesExamples ? example : undefined;
-    if (type === 'object') return this.objectOf(schema, depth);
-    if (type === 'array' && depth === 0) {
-      return [this.valueOf(name, { type: 'object', ...this.flattened(schema['items']) }, true, 0)];
-    }
-    if (type === 'array') return example ?? [this.valueOf(name, schema['items'], true, depth + 1)];
-    return example ?? (type === 'boolean' ? true : Math.max(1, Number(schema['minimum'] ?? 1)));
-  }
+/** For a query or a URL-encoded form. */
+function pairsOf(name: string, value: unknown, encoding: ApiObject): Pair[] {
+  const { style = 'form', explode = style === 'form', contentType } = encoding;
+  if (String(contentType).includes('json')) return [[name, JSON.stringify(value)]];
+  if (typeof value !== 'object' || value === null) return [[name, plain(value)]];
+  const members = Object.entries(value);
+  if (style === 'deepObject') return members.flatMap(([key, each]) => pairsOf(`${name}[${key}]`, each, encoding));
+  if (!explode) return [[name, joined(value, encoding)]];
+  return members.map(([key, each]) => [Array.isArray(value) ? name : key, plain(each)]);
+}
 
-  /** A field that holds no content, such as a type, takes its example. */
-  private textOf(name: string, schema: ApiObject, isRequired: boolean): unknown {
-    const field = { words: wordsOf(name), type: String(schema['format'] ?? 'text'), isRequired: isFile(schema) };
-    const example = isRequired || this.usesExamples ? exampleOf(schema) : undefined;
-    const literal = /^\^?(\w+)\$?$/.exec(String(schema['pattern'] ?? ''))?.[1];
-    return literal ?? this.fill(field, '') ?? example ?? this.fill({ ...field, isRequired }, '');
-  }
+function joined(value: unknown, { style, explode }: ApiObject): string {
+  if (typeof value !== 'object' || value === null) return plain(value);
+  const delimiter = DELIMITERS.get(String(style)) ?? ',';
+  const items = Array.isArray(value)
+    ? value.map(plain)
+    : Object.entries(value).map(([key, each]) => key + (explode ? '=' : delimiter) + plain(each));
+  return items.join(delimiter);
+}
 
-  private objectOf(schema: ApiObject, depth: number): object {
-    // A body that may have any members gets those of its example, or a name.
-    const shown = Object.entries(objectOf(schema['example'])).map(
-      ([name, example]) => [name, { type: typeof example, example }] as const,
-    );
-    const declared = Object.entries(objectOf(schema['properties']));
-    const properties =
-      [declared, shown].find(({ length }) => length > 0) ?? (depth === 0 ? [['name', {}] as const] : []);
-    const isRequired = (name: string): boolean => declared.length <= 1 || listOf(schema['required']).includes(name);
-    return Object.fromEntries(
-      properties
-        .map(([name, each]) => [name, this.valueOf(name, each, isRequired(name), depth + 1)])
-        .filter(([, value]) => value !== undefined),
-    );
-  }
+/** Without a style, each item of a list is a part, and an object is JSON. */
+function partsOf(name: string, value: unknown, encoding: ApiObject): Part[] {
+  if ((encoding['style'] ?? encoding['explode']) !== undefined) return pairsOf(name, value, encoding);
+  return [value].flat().map((each): Part => {
+    const stated = encoding['contentType'] ?? (typeof each === 'object' ? 'application/json' : undefined);
+    if (typeof stated !== 'string') return [name, plain(each)];
+    const type = stated.split(',')[0]!.trim();
+    return [name, { type, text: type.includes('json') ? JSON.stringify(each) : plain(each) }];
+  });
+}
 
-  /** One schema of all parts of `allOf`, and the first of several choices. */
-  private flattened(written: unknown): ApiObject {
-    const { allOf, oneOf, anyOf, ...own } = this.document.resolve(written);
-    if (++this.count > VALUES_MAX) return own;
-    const choice = listOf(oneOf ?? anyOf)
-      .filter((each) => objectOf(each)['type'] !== 'null')
-      .slice(0, 1);
-    return [...listOf(allOf), ...choice]
-      .map((each) => this.flattened(each))
-      .reduce(
-        (all, part) => ({
-          ...part,
-          ...all,
-          required: [...listOf(all['required']), ...listOf(part['required'])],
-          ...(part['properties'] !== undefined && {
-            properties: { ...objectOf(all['properties']), ...objectOf(part['properties']) },
-          }),
-        }),
-        own,
-      );
-  }
+/** The text that stands for a parameter in a path. */
+export function segmentOf(name: string, value: unknown, encoding: ApiObject = {}): string {
+  const text = encodeURIComponent(joined(value, encoding)).replaceAll('%2C', ',');
+  return encoding['style'] === 'matrix' ? `;${name}=${text}` : encoding['style'] === 'label' ? `.${text}` : text;
 }

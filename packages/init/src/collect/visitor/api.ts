@@ -8,12 +8,13 @@ import { isDenied, isSuccess, statusOf } from '../../http/status.js';
 import { wordsOf } from '../../http/values.js';
 import type { LabScript } from '../../script/trial-lab.js';
 import { apiUrl, enterApi } from './api-entrance.js';
-import { ApiRequest, exampleOf } from './api-request.js';
+import { ApiRequest, segmentOf } from './api-request.js';
 import { contentFiller } from './field-values.js';
 import { FILE_FORMATS, fileFiller } from './file-values.js';
 import { findText } from './find-text.js';
 import { HARMFUL, SIDE_WORK } from './frontier.js';
 import { ApiDocument, type ApiOperation, objectOf, parseApiDocument } from './openapi.js';
+import { exampleOf } from './schema-values.js';
 import { Visit } from './visit.js';
 
 /** Where frameworks serve the document, or a page that names it. */
@@ -43,7 +44,7 @@ const READS_MAX = 6;
 const WRITES_MAX = 16;
 const UPLOADS_MAX = 2;
 /** A POST with such a word changes nothing, or only a session. */
-const NO_WRITE = /\b(log ?in|sign ?(in|up)|auth|password|search|query|validate|verify|preview|render|test)\b/;
+export const NO_WRITE = /\b(log ?in|sign ?(in|up)|auth|password|search|query|validate|verify|preview|render|test)\b/;
 const PARAMETER = /\{([^}]+)\}/;
 
 export function* findDocument(visit: Visit): LabScript<ApiDocument | undefined> {
@@ -75,14 +76,14 @@ export class ApiExplorer {
 
   constructor(
     private readonly visit: Visit,
-    private readonly document: ApiDocument,
+    private document: ApiDocument,
   ) {}
 
   *explore(): LabScript<void> {
     const { visit } = this;
-    const operations = this.ranked();
+    [visit.apiPrefix, this.document] = yield* this.findServer();
+    const operations = ranked(this.document);
     const reads = operations.filter(({ method, path }) => method === 'GET' && !PARAMETER.test(path));
-    visit.apiPrefix = yield* this.findPrefix(reads.filter(({ path }) => path !== '/').slice(0, 2));
     for (const operation of reads.slice(0, READS_MAX)) {
       visit.see({
         exchange: yield* this.send(
@@ -101,32 +102,26 @@ export class ApiExplorer {
     }
   }
 
-  /** The server of a single-page application answers unknown paths with its page. */
-  private *findPrefix(reads: readonly ApiOperation[]): LabScript<string> {
-    for (const prefix of USUAL_PREFIXES) {
-      for (const { path } of reads) {
-        const answer = yield* this.visit.browser.send({ url: apiUrl(this.visit, path, prefix) });
-        const isUnknown = statusOf(answer) === 404 || (isSuccess(answer) && answer.response.mediaType.includes('html'));
-        if (!isUnknown) return prefix;
+  /** A guard may refuse unknown paths too, so the server that answers a read is better than one that refuses it. */
+  private *findServer(): LabScript<[prefix: string, document: ApiDocument]> {
+    const { visit, document } = this;
+    const { servers } = document;
+    const groups = [...USUAL_PREFIXES.map((prefix) => [prefix, servers] as const), ['', [document.at('')]] as const];
+    for (const [prefix, group] of groups) {
+      let refusing: ApiDocument | undefined;
+      for (const server of group) {
+        for (const path of probesOf(server)) {
+          const answer = yield* visit.browser.send({ url: apiUrl(visit, path, prefix) });
+          // The server of a single-page application answers unknown paths with its page.
+          if (statusOf(answer) === 404 || (isSuccess(answer) && answer.response.mediaType.includes('html'))) continue;
+          if (isSuccess(answer)) return [prefix, server];
+          refusing ??= server;
+          break;
+        }
       }
+      if (refusing !== undefined) return [prefix, refusing];
     }
-    return '';
-  }
-
-  /** An API has the most operations for what it is about. */
-  private ranked(): ApiOperation[] {
-    const useful = this.document.operations.filter(({ path }) => !HARMFUL.test(wordsOf(path)));
-    const below = new Map<string, number>();
-    for (const { path } of useful) {
-      for (const { index } of path.matchAll(/\/\{/g))
-        below.set(path.slice(0, index), (below.get(path.slice(0, index)) ?? 0) + 1);
-    }
-    const rankOf = ({ path, method }: ApiOperation): number =>
-      path.split('{').length
-      + (SIDE_WORK.test(wordsOf(path)) ? 4 : 0)
-      + (method === 'PUT' ? 1 : 0)
-      - Math.log2(1 + (below.get(withoutSlash(path)) ?? 0));
-    return useful.sort((a, b) => rankOf(a) - rankOf(b));
+    return ['', document];
   }
 
   private *send(request: Outgoing): LabScript<Visited> {
@@ -154,15 +149,17 @@ export class ApiExplorer {
 
   private *tryWrite(operation: ApiOperation, usesExamples: boolean, format?: number): LabScript<boolean> {
     const { visit } = this;
-    const text = visit.browser.uniqueText();
+    const requestWith = (text: string, path = operation.path): Outgoing =>
+      new ApiRequest(
+        this.document,
+        contentFiller(text, usesExamples && !operation.body?.schema['required']),
+        usesExamples,
+        format === undefined ? undefined : fileFiller(text, format),
+      ).for(operation, apiUrl(visit, path));
+    const text = visit.browser.fittingText(requestWith);
     const place = yield* this.placeOf(operation, text);
     if (place === undefined) return false;
-    const request = new ApiRequest(
-      this.document,
-      contentFiller(text, usesExamples && !operation.body?.schema['required']),
-      usesExamples,
-      format === undefined ? undefined : fileFiller(text, format),
-    ).for(operation, apiUrl(visit, place.path));
+    const request = requestWith(text, place.path);
     const answer = yield* this.send(request);
     if (!isSuccess(answer)) {
       visit.refusedWrite ??= answer;
@@ -205,11 +202,12 @@ export class ApiExplorer {
       const sources = isNew ? [] : (this.creations.get(list) ?? [yield* this.read(list)]);
       const listed =
         sources.length > 0 && isSuccess(sources.at(-1)!) ? idIn(parseJson(textOf(sources.at(-1)!)), name) : undefined;
-      const value = isNew ? text : (listed ?? exampleOf(parameters.find((each) => each.name === name)?.schema ?? {}));
+      const parameter = parameters.find((each) => each.name === name && each.place === 'path');
+      const value = isNew ? text : (listed ?? exampleOf(parameter?.schema ?? {}));
       if (value === undefined) return undefined;
       // A name such as `default` is the same in every lab.
       if (listed !== undefined && /\d/.test(listed)) for (const each of sources) before.add(each);
-      path = path.replace(whole, encodeURIComponent(String(value)));
+      path = path.replace(whole, segmentOf(name, value, parameter?.encoding));
     }
     return { path, before: [...before] };
   }
@@ -235,6 +233,31 @@ export class ApiExplorer {
       .flatMap((each) => this.visit.browser.resolve(each, url) ?? []);
   }
 }
+
+/** An API has the most operations for what it is about. */
+function ranked({ operations }: ApiDocument): ApiOperation[] {
+  const useful = operations.filter(({ path }) => !HARMFUL.test(wordsOf(path)));
+  const below = new Map<string, number>();
+  for (const { path } of useful) {
+    for (const { index } of path.matchAll(/\/\{/g))
+      below.set(path.slice(0, index), (below.get(path.slice(0, index)) ?? 0) + 1);
+  }
+  const rankOf = ({ path, method }: ApiOperation): number =>
+    path.split('{').length
+    + (SIDE_WORK.test(wordsOf(path)) ? 4 : 0)
+    + (method === 'PUT' ? 1 : 0)
+    - Math.log2(1 + (below.get(withoutSlash(path)) ?? 0));
+  return useful.sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The paths by which a server is tried. A path that only takes writes may still answer 405. */
+const probesOf = (document: ApiDocument): string[] =>
+  ranked(document)
+    .filter(({ path }) => path !== '/' && !PARAMETER.test(path))
+    .sort((a, b) => Number(b.method === 'GET') - Number(a.method === 'GET'))
+    .map(({ path }) => path)
+    .filter((path, index, all) => all.indexOf(path) === index)
+    .slice(0, 2);
 
 const withoutSlash = (path: string): string => path.replace(/\/$/, '');
 

@@ -5,7 +5,7 @@ import { CookieJar } from '@netreel/programs';
 import { HEADER_TOKENS } from '../../http/conventions.js';
 import { isWrite, redirectOf } from '../../http/exchange.js';
 import type { LabClient, Outgoing, Visited } from '../../http/lab-client.js';
-import { WRITE_SUFFIX } from '../../http/markers.js';
+import { SHORT_STEM, WRITE_SUFFIX } from '../../http/markers.js';
 import type { Site } from '../../http/sites.js';
 import { statusOf } from '../../http/status.js';
 import type { LabScript } from '../../script/trial-lab.js';
@@ -39,6 +39,17 @@ export class Browser {
   /** A new text that looks like a workload's `$id`. */
   uniqueText(): string {
     return `visit${WRITE_SUFFIX}-${this.site.endpoint.port % 1000}${1000 + this.count}`;
+  }
+
+  /** Of that text and two short ones, the first that fits the most fields of a request. */
+  fittingText(requestWith: (text: string) => Outgoing): string {
+    const short = `${SHORT_STEM}${1000 + this.client.count}`;
+    const texts = [this.uniqueText(), short, short.toUpperCase()];
+    const counts = texts.map((text) => {
+      const { url, body } = requestWith(text);
+      return `${url.href} ${body}`.split(text).length;
+    });
+    return texts[counts.indexOf(Math.max(...counts))]!;
   }
 
   /** Undefined for a reference to another site. */

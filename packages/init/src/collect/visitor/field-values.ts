@@ -1,5 +1,6 @@
 // What the visitor types into a field of a form or of an API's request.
 
+import { type Constraints, type Range, fits, numberWithin, padded, textWithin } from './constraints.js';
 import { type Account, type Database, MADE_UP } from './credentials.js';
 
 export interface Field {
@@ -8,6 +9,8 @@ export interface Field {
   /** An input's type, or a schema's format. */
   readonly type: string;
   readonly isRequired: boolean;
+  readonly constraints?: Constraints;
+  readonly range?: Range;
 }
 
 /** Undefined leaves a field as it is. `preset` is the value that it has already. */
@@ -15,20 +18,27 @@ export type Filler = (field: Field, preset: string) => string | undefined;
 
 const BY_TYPE = new Map(
   Object.entries({
-    'number': '1',
-    'range': '1',
     'date': '2030-01-02',
     'time': '12:00',
     'datetime-local': '2030-01-02T12:00',
     'date-time': '2030-01-02T12:00:00Z',
+    'full-time': '12:00:00Z',
+    'duration': 'PT1H',
     'month': '2030-01',
+    'week': '2030-W01',
     'color': '#336699',
     'tel': '+15555550100',
     'ipv4': '192.0.2.1',
+    'ipv6': '2001:db8::1',
+    'byte': 'c2FtcGxl',
     'uuid': '00000000-0000-4000-8000-000000000000',
   }),
 );
 
+/** A schema may give these formats to a text too. */
+const NUMERIC = /^(number|range|u?int(32|64)|decimal|float|double)$/;
+/** The length of `a-write-1`. No `$id` of the default format is shorter. */
+const ID_LENGTH_MIN = 9;
 const CONTENT = /name|title|subject|text|content|body|message|description|comment|note|label|summary|slug|identifier/;
 const DATABASE = /\b(db|database|mysql|pgsql|postgres)|\bdb\b/;
 const OTHER_SERVER = /smtp|ldap|proxy|imap|oauth|captcha/;
@@ -45,14 +55,27 @@ const isUrlField = ({ words, type }: Field): boolean =>
  */
 export function contentFiller(text: string, isThorough = false): Filler {
   return (field, preset) => {
-    const { words, type, isRequired } = field;
+    const { words, type, isRequired, constraints = {} } = field;
     const isContent = CONTENT.test(words) || type === 'textarea';
     if (preset !== '' || !(isRequired || isContent || isThorough)) return undefined;
     if (isPasswordField(field)) return MADE_UP.password;
-    if (isEmailField(field)) return `${text}@example.com`;
-    if (isUrlField(field)) return `http://example.com/${text}`;
-    return BY_TYPE.get(type) ?? (/\bdate\b/.test(words) ? BY_TYPE.get('date') : text);
+    const candidates = candidatesFor(field, text);
+    const valid = candidates.find((each) => fits(each, constraints));
+    return valid ?? (isRequired ? (textWithin(constraints) ?? candidates[0]) : undefined);
   };
+}
+
+function candidatesFor(field: Field, text: string): string[] {
+  const { words, type, range = {}, constraints: { minLength = 0 } = {} } = field;
+  if (NUMERIC.test(type)) return [String(numberWithin(range))];
+  if (isEmailField(field)) return [`${text}@example.com`];
+  if (isUrlField(field)) return ['http', 'https'].map((scheme) => `${scheme}://example.com/${text}`);
+  if (type === 'hostname') return [`${text}.example.com`];
+  const fixed = BY_TYPE.get(type) ?? (/\bdate\b/.test(words) ? BY_TYPE.get('date') : undefined);
+  if (fixed !== undefined) return [fixed];
+  // The field has to be long enough with a workload's `$id` too.
+  const missing = minLength - Math.min(text.length, ID_LENGTH_MIN);
+  return missing > 0 ? ['-', ' ', 'x'].map((gap) => text + padded(gap === 'x' || missing > 1 ? gap : 'x', missing)) : [text];
 }
 
 /** An optional field may have rules of its own, such as letters only. */
@@ -81,7 +104,8 @@ export function accountFiller(account: Account, database: Database | undefined, 
     if (preset !== '') return undefined;
     if (isEmailField(field)) return account.email;
     const isName = /user|login|admin|account|nick/.test(words);
-    return contentFiller(account.user, isName)(field, preset);
+    // A login has to repeat the name as it is.
+    return contentFiller(account.user, isName)(isName ? { ...field, constraints: {} } : field, preset);
   };
 }
 

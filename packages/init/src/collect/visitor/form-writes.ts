@@ -2,6 +2,7 @@
 
 import { redirectOf } from '../../http/exchange.js';
 import type { Outgoing, Visited } from '../../http/lab-client.js';
+import { SHORT_STEM } from '../../http/markers.js';
 import { isAccepted } from '../../http/status.js';
 import type { LabScript } from '../../script/trial-lab.js';
 import { signatureOf } from './entrance.js';
@@ -55,7 +56,8 @@ export function* tryForm(visit: Visit, form: Form, referrer: URL | undefined): L
   function* writeBy(attempts: readonly Attempt[], triesAll: boolean): LabScript<FormWrite | undefined> {
     let unread: FormWrite | undefined;
     for (const attempt of distinctAttempts(form, attempts)) {
-      const write = yield* writeOf(visit, yield* sender.send(attempt, visit.browser.uniqueText()), referrer);
+      const text = visit.browser.fittingText((each) => requestOf(form, attempt, each));
+      const write = yield* writeOf(visit, yield* sender.send(attempt, text), referrer);
       if (write?.readBack !== undefined || (write && !triesAll)) return write;
       unread ??= write;
     }
@@ -83,7 +85,7 @@ export function uploadAttempts(known?: Attempt['fill']): Attempt[] {
 
 /** Without those that send the same as an earlier one, or that leave out the text which an earlier one has. */
 export function distinctAttempts(form: Form, attempts: readonly Attempt[]): Attempt[] {
-  const text = 'unique-text';
+  const text = `${SHORT_STEM}0000`;
   const bodies = attempts.map((each) => requestOf(form, each, text).body!);
   return attempts.filter(
     ({ fill }, index) =>

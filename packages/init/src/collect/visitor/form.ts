@@ -3,11 +3,12 @@
 import { multipartBody } from '@netreel/programs';
 import type { Outgoing } from '../../http/lab-client.js';
 import { wordsOf } from '../../http/values.js';
+import { type Constraints, type Range, numberOf, numberWithin, patternOf } from './constraints.js';
 import type { Filler } from './field-values.js';
 import type { FileFiller, SentFile } from './file-values.js';
 import { AS_BROWSER, type Control, type Form } from './page.js';
 
-export type Part = readonly [name: string, value: string | SentFile];
+export type Part = readonly [name: string, value: string | (Omit<SentFile, 'name'> & Partial<SentFile>)];
 
 /** What a browser sends for an input in which no file is chosen. */
 const NO_FILE: SentFile = { name: '', type: 'application/octet-stream', text: '' };
@@ -42,13 +43,45 @@ export function submission(form: Form, fill: Filler, attach?: FileFiller): Outgo
     }
     const isAlone = typed.filter((each) => each.type !== 'password').length === 1;
     // A name such as `user[city]` begins with its model, which says nothing about the field.
-    const field = { words: wordsOf(name.replace(/^(user|account)\[/, '')), type, isRequired: isRequired || isAlone };
-    return [[name, (typed.includes(control) ? fill(field, value) : undefined) ?? value]];
+    const words = wordsOf(name.replace(/^(user|account)\[/, ''));
+    const field = { words, type, isRequired: isRequired || isAlone, constraints: constraintsOf(control) };
+    const filled = typed.includes(control) ? fill({ ...field, range: rangeOf(control) }, value) : undefined;
+    return [[name, filled ?? (value || defaultOf(control))]];
   });
   const { contentType, body } = encodeForm(parts, form.enctype);
   // Frameworks check the origin of a form over HTTPS.
   const headers = { ...AS_BROWSER, 'content-type': contentType, 'origin': form.action.origin };
   return { method: 'POST', url: form.action, headers, body };
+}
+
+function constraintsOf({ type, attributes: { minlength, maxlength, pattern, min, max, step } }: Control): Constraints {
+  // Steps count from the earliest time, which is therefore always valid.
+  if (/^(date|time|month|week)/.test(type)) return { earliest: min || undefined, latest: (step && min) || max || undefined };
+  if (type === 'number' || type === 'range') return {};
+  const lengthOf = (written: string | undefined): number | undefined => numberOf(written?.match(/^\s*\d+/)?.[0]);
+  return {
+    minLength: lengthOf(minlength),
+    maxLength: lengthOf(maxlength),
+    // Browsers ignore a pattern that is wrong under the flag v. Its server may still hold to it.
+    pattern: pattern && type !== 'textarea' ? patternOf(`^(?:${pattern})$`, ['v', '']) : undefined,
+  };
+}
+
+function rangeOf({ type, attributes: { min, max, step } }: Control): Range {
+  const isSlider = type === 'range';
+  return {
+    min: numberOf(min) ?? (isSlider ? 0 : undefined),
+    max: numberOf(max) ?? (isSlider ? 100 : undefined),
+    step: step?.toLowerCase() === 'any' ? undefined : (numberOf(step) ?? 1),
+    base: numberOf(min),
+  };
+}
+
+/** A slider and a colour are never empty. */
+function defaultOf(control: Control): string {
+  if (control.type !== 'range') return control.type === 'color' ? '#000000' : '';
+  const range = rangeOf(control);
+  return String(numberWithin(range, (range.min! + range.max!) / 2));
 }
 
 function isChecked({ controls }: Form, control: Control): boolean {
@@ -68,7 +101,7 @@ export function encodeForm(parts: readonly Part[], enctype: string): { contentTy
     );
     return { contentType: type, body: text };
   }
-  const pairs = parts.map(([name, value]): [string, string] => [name, typeof value === 'string' ? value : value.name]);
+  const pairs = parts.map(([name, value]): [string, string] => [name, typeof value === 'string' ? value : (value.name ?? value.text)]);
   return enctype.toLowerCase() === 'text/plain'
     ? { contentType: 'text/plain', body: pairs.map((pair) => `${pair.join('=')}\r\n`).join('') }
     : { contentType: 'application/x-www-form-urlencoded', body: new URLSearchParams(pairs).toString() };

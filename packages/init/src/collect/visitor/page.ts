@@ -1,11 +1,11 @@
 // The links and forms of an answer. No script runs.
 
-import { DomUtils, parseDocument } from 'htmlparser2';
 import { textOf } from '../../http/exchange.js';
 import type { Visited } from '../../http/lab-client.js';
 import { wordsOf } from '../../http/values.js';
 import type { LabScript } from '../../script/trial-lab.js';
 import { Browser } from './browser.js';
+import { type Element, controlsByForm, elementsOf, textIn } from './html-tree.js';
 
 export const CREATES = /\b(new|create|add|compose|write|upload|attach|submit)\b/;
 
@@ -40,13 +40,12 @@ export interface Page {
   readonly forms: readonly Form[];
 }
 
-type Element = ReturnType<typeof DomUtils.findAll>[number];
 type Resolve = (reference: string, base: URL) => URL | undefined;
 
 export const AS_BROWSER = { accept: 'text/html,*/*;q=0.8' } as const;
 const PAGE_LENGTH_MAX = 1_000_000;
 const LINKS_MAX = 500;
-const CONTROL_TAGS = ['input', 'textarea', 'select', 'button'];
+const BUTTONS = ['submit', 'image', 'button', 'reset'];
 
 export function* openPage(browser: Browser, url: URL): LabScript<Page> {
   const chain = yield* browser.follow({ url, headers: AS_BROWSER });
@@ -67,33 +66,42 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
       : null;
     return { exchange, links: linksOf(urls ?? [], url), forms: [] };
   }
-  const elements = DomUtils.findAll(() => true, parseDocument(text).children);
+  const elements = elementsOf(text);
   const named = (...tags: string[]): Element[] => elements.filter(({ name }) => tags.includes(name));
-  const base = resolve(named('base')[0]?.attribs['href'] ?? '', url) ?? url;
+  const base = resolve(named('base').find(({ attributes }) => 'href' in attributes)?.attributes['href'] ?? '', url) ?? url;
   const references = named('a', 'area', 'iframe', 'frame', 'meta').flatMap(
-    ({ attribs }) =>
-      attribs['href'] ?? attribs['src'] ?? /^\d+; *url=['"]?([^'"]*)/i.exec(attribs['content'] ?? '')?.[1] ?? [],
+    ({ attributes: { href, src, content = '' } }) => href ?? src ?? /^\d+; *url=['"]?([^'"]*)/i.exec(content)?.[1] ?? [],
   );
+  const options = new Map(named('select').map((each): [Element | undefined, Element[]] => [each, []]));
+  for (const option of named('option')) options.get(option.select)?.push(option);
   const starters: Form[] = [];
-  const forms = named('form').flatMap((form) => {
-    const { method = '', 'hx-post': scripted, 'action': written = scripted, id } = form.attribs;
+  const forms = [...controlsByForm(text, elements)].flatMap(([{ attributes }, owned]) => {
+    const enabled = owned.filter(({ isDisabled }) => !isDisabled);
+    const button = submitterOf(enabled);
+    const { 'hx-post': scripted, id } = attributes;
+    const setting = (name: string): string | undefined => button?.attributes[`form${name}`] ?? attributes[name];
+    const written = setting('action') ?? scripted;
     const action = written ? resolve(written, base) : url;
     if (action === undefined) return [];
-    const inside = DomUtils.findAll(
-      ({ name, attribs }) => CONTROL_TAGS.includes(name) && !attribs['form'],
-      form.children,
-    );
-    const outside = id ? named(...CONTROL_TAGS).filter(({ attribs }) => attribs['form'] === id) : [];
-    const found = formOf(exchange, action, form, [...inside, ...outside]);
-    if (method.toLowerCase() === 'post' || scripted) return found;
+    const found = {
+      page: exchange,
+      action,
+      enctype: button?.attributes['formenctype'] ?? attributes['hx-encoding'] ?? attributes['enctype'] ?? '',
+      controls: enabled
+        .filter((each) => each === button || !BUTTONS.includes(typeOf(each)))
+        .flatMap((each) => controlsOf(each, options.get(each) ?? [])),
+      words: wordsOf([action.pathname, action.searchParams.get('action'), id, button && labelOf(button)].join(' ')),
+    };
+    const method = setting('method')?.toLowerCase();
+    if (method === 'post' || scripted) return found;
     // A form that is sent by GET is a link. One that adds something leads to the form that writes.
-    if (CREATES.test(found.words)) starters.push(found);
+    if (method !== 'dialog' && CREATES.test(found.words)) starters.push(found);
     return [];
   });
   const labels = new Map(
     named('a')
       .slice(0, LINKS_MAX)
-      .map((each) => [resolve(each.attribs['href'] ?? '', base)?.href ?? '', wordsOf(DomUtils.textContent(each))]),
+      .map((each) => [resolve(each.attributes['href'] ?? '', base)?.href ?? '', wordsOf(textIn(each))]),
   );
   const links = linksOf(references, base);
   for (const { action, controls, words } of starters) {
@@ -106,46 +114,36 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
   return { exchange, links, labels, forms };
 }
 
-function formOf(page: Visited, action: URL, { attribs }: Element, elements: readonly Element[]): Form {
-  const enabled = elements.filter((each) => !('disabled' in each.attribs));
-  const buttons = enabled.filter((each) => typeOf(each) === 'submit');
-  const labelOf = (button: Element): string => `${button.attribs['value'] ?? ''} ${DomUtils.textContent(button)}`;
-  const button = buttons.find((each) => !/cancel|preview|back|delete|remove|test/i.test(labelOf(each))) ?? buttons[0];
-  const sent = enabled.filter(
-    (each) =>
-      each.attribs['name'] && (each === button || !['submit', 'button', 'reset', 'image'].includes(typeOf(each))),
-  );
-  return {
-    page,
-    action,
-    enctype: button?.attribs['formenctype'] ?? attribs['hx-encoding'] ?? attribs['enctype'] ?? '',
-    controls: sent.map(controlOf),
-    words: wordsOf(
-      [action.pathname, action.searchParams.get('action'), attribs['id'], button && labelOf(button)].join(' '),
-    ),
-  };
+function submitterOf(controls: readonly Element[]): Element | undefined {
+  const buttons = controls.filter((each) => ['submit', 'image'].includes(typeOf(each)));
+  return buttons.find((each) => !/cancel|preview|back|delete|remove|test/i.test(labelOf(each))) ?? buttons[0];
 }
 
-function typeOf({ name, attribs: { type } }: Element): string {
-  if (name === 'input' || name === 'button') {
-    return type?.toLowerCase() ?? (name === 'input' ? 'text' : 'submit');
-  }
-  return name;
+const labelOf = (button: Element): string =>
+  `${button.attributes['value'] ?? button.attributes['alt'] ?? ''} ${textIn(button)}`;
+
+function typeOf({ name, attributes }: Element): string {
+  const type = attributes['type']?.toLowerCase() ?? '';
+  if (name === 'button') return type === 'button' || type === 'reset' ? type : 'submit';
+  return name === 'input' ? type || 'text' : name;
 }
 
-function controlOf(element: Element): Control {
-  const { attribs: attributes } = element;
+/** An image sends the place of the click. */
+function controlsOf(element: Element, all: readonly Element[]): Control[] {
+  const { attributes } = element;
+  const { name, multiple } = attributes;
   const type = typeOf(element);
-  const options = DomUtils.findAll(({ name }) => name === 'option', element.children);
-  const valueOf = (each: Element): string => each.attribs['value'] ?? DomUtils.textContent(each).trim();
+  if (type === 'image') {
+    const names = ['x', 'y'].map((axis) => (name ? `${name}.${axis}` : axis));
+    return names.map((each) => ({ name: each, type: 'submit', attributes, options: [], value: '0' }));
+  }
+  if (!name) return [];
+  const valueOf = (each: Element): string =>
+    each.attributes['value'] ?? (each.name === 'button' ? '' : textIn(each).trim());
+  const options = all.filter(({ isDisabled }) => !isDisabled);
   const selected =
-    options.find(({ attribs }) => 'selected' in attribs) ?? ('multiple' in attributes ? undefined : options[0]);
+    options.find((each) => 'selected' in each.attributes) ?? (multiple === undefined ? options[0] : undefined);
   const shown = type === 'select' ? selected : element;
-  return {
-    name: attributes['name']!,
-    type,
-    attributes,
-    options: options.map(valueOf),
-    value: shown ? valueOf(shown) : '',
-  };
+  const value = type === 'hidden' && name.toLowerCase() === '_charset_' ? 'UTF-8' : shown ? valueOf(shown) : '';
+  return [{ name, type, attributes, options: options.map(valueOf), value }];
 }
