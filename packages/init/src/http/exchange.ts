@@ -15,6 +15,8 @@ export interface Exchange extends HarEntry {
   readonly response: HarResponse;
   /** Its answer has to hold the unique text of an earlier write. */
   readonly showsUniqueText?: boolean;
+  /** A text or an `/expression/` that its answer has to hold, where an error has the same status. */
+  readonly successText?: string;
   /** The id of an item that was just made, where the answer has it, and the other names that had this value before. */
   readonly newItem?: { readonly id: string; readonly place: string; readonly namesakes: readonly string[] };
 }

@@ -102,6 +102,7 @@ export class Sequence {
 
   private write(exchange: Exchange, redirect: Source | undefined, cookies: readonly ScriptCookie[]): WrittenRequest {
     const { request } = exchange;
+    const successText = exchange.showsUniqueText ? '$id' : exchange.successText;
     const url = redirect === undefined ? request.url : new URL(request.url.origin);
     const { path, headers, content } = templateOf({ ...request, url }, (slot) => this.replace(slot, exchange));
     const token = this.isSanitized ? this.sources.accessToken : undefined;
@@ -114,7 +115,7 @@ export class Sequence {
       http: `${request.method} ${target}`,
       ...(Object.keys(headers).length > 0 && { headers }),
       ...content,
-      ok: exchange.showsUniqueText ? [exchange.response.status, '$id'] : expectedStatus(exchange),
+      ok: successText === undefined ? expectedStatus(exchange) : [exchange.response.status, successText],
     };
   }
 

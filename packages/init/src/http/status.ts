@@ -25,14 +25,21 @@ export const shows = (exchange: Exchange, text: string): boolean =>
 /** Such as `the status 400 (folder is required)`. */
 export function describeAnswer(exchange: Exchange): string {
   if (statusOf(exchange) === 0) return `no answer (${textOf(exchange).trim()})`;
-  const reason = isAccepted(exchange) ? '' : reasonOf(exchange);
+  const reason = isAccepted(exchange) && errorsOf(exchange) === undefined ? '' : reasonOf(exchange);
   return `the status ${statusOf(exchange)}${reason && ` (${reason})`}`;
+}
+
+/** The messages of GraphQL's errors, which come with a status of success. */
+function errorsOf(exchange: Exchange): unknown[] | undefined {
+  const { errors } = (parseJson(textOf(exchange)) ?? {}) as { errors?: ({ message?: unknown } | null)[] };
+  const messages = Array.isArray(errors) ? errors.flatMap((each) => each?.message ?? []) : [];
+  return isAccepted(exchange) && messages.length > 0 ? messages : undefined;
 }
 
 /** The server's own words, on one line, without the request's secrets. */
 function reasonOf(exchange: Exchange): string {
   const text = textOf(exchange);
-  const json = parseJson(text);
+  const json = errorsOf(exchange) ?? parseJson(text);
   let words = json === undefined ? contentOf(text).visible : textsIn(json, 0).join('; ');
   for (const slot of slotsOf(exchange.request)) {
     if (isPassword(slot) || isToken(slot)) words = words.replaceAll(slot.value, '…');

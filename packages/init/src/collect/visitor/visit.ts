@@ -16,6 +16,7 @@ import { CREATES, type Page } from './page.js';
 /** So many writes give a choice. Twice as many end the search even if a service was not reached. */
 const WRITES_WANTED = 3;
 const API_DOCUMENT = /(?<=["'=])[\w./:-]{0,200}(?:openapi|swagger|api-docs)[\w./-]{0,100}(?=["'?])/gi;
+const GRAPHQL_PATH = /(?<=["'])[\w./:-]{0,200}\/graphql\/?(?=["'?])/gi;
 
 export class Visit {
   /** The requests that are sent once, such as an installer's. Each list has its own session. */
@@ -37,6 +38,8 @@ export class Visit {
   readonly doors: URL[] = [];
   /** The URLs in its pages that may lead to an OpenAPI document. */
   readonly documentUrls = new Set<string>();
+  /** Those that may be a GraphQL endpoint. */
+  readonly graphqlUrls = new Set<string>();
 
   /** `goals`: the services that a write should get to. */
   constructor(
@@ -87,6 +90,10 @@ export class Visit {
           ? this.browser.resolve(reference, exchange.request.url)
           : undefined;
       if (url !== undefined && !STATIC_PATHS.test(url.pathname)) this.documentUrls.add(url.href);
+    }
+    for (const reference of textOf(exchange).match(GRAPHQL_PATH) ?? []) {
+      const url = this.browser.resolve(reference, exchange.request.url);
+      if (url !== undefined) this.graphqlUrls.add(url.href);
     }
   }
 

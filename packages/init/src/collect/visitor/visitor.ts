@@ -13,6 +13,7 @@ import { REQUESTS_MAX } from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
 import { enter } from './entrance.js';
+import { exploreGraphql } from './graphql.js';
 import type { Hints } from './hints.js';
 import type { ApiDocument } from './openapi.js';
 import { sendLines } from './send-lines.js';
@@ -77,6 +78,7 @@ function* explore(visit: Visit, given: ApiDocument | undefined, requests: readon
   yield* crawl(visit);
   const document = given ?? (visit.coversAll ? undefined : yield* findDocument(visit));
   if (document !== undefined) yield* new ApiExplorer(visit, document).explore();
+  if (!visit.coversAll && requests.length === 0) yield* exploreGraphql(visit);
   if (visit.coversAll) visit.needs.length = 0;
   if (requests.length > 0) visit.given = yield* sendLines(visit, requests);
   const { refusedWrite, writes, needs } = visit;
