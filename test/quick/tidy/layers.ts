@@ -113,6 +113,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'htmlparser2': { room: 'programs', files: ['packages/programs/src/program/load/http/page-fields.ts',
     'packages/programs/src/program/load/content/traits.ts'] },
   'parse5': { room: 'init', file: 'packages/init/src/collect/visitor/html-tree.ts' },
+  'graphql': { room: 'init', file: 'packages/init/src/collect/visitor/graphql.test.ts' },
   'randexp': { room: 'init', file: 'packages/init/src/collect/visitor/constraints.ts' },
   'tar-stream': { rooms: ['images', 'init', 'confirm'], files: ['packages/images/src/read/tar.ts',
     'packages/images/src/testing.ts', 'packages/init/src/write/own-package.ts',

@@ -10,7 +10,9 @@ import { SchemaValues, exampleOf, isFile } from './schema-values.js';
 type Pair = [name: string, value: string];
 
 /** By OpenAPI's `style`, and by Swagger's `collectionFormat`. */
-const DELIMITERS = new Map(Object.entries({ spaceDelimited: ' ', pipeDelimited: '|', ssv: ' ', tsv: '\t', pipes: '|' }));
+const DELIMITERS = new Map(
+  Object.entries({ spaceDelimited: ' ', pipeDelimited: '|', ssv: ' ', tsv: '\t', pipes: '|' }),
+);
 
 export class ApiRequest {
   private readonly values: SchemaValues;

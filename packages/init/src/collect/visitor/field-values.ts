@@ -75,7 +75,9 @@ function candidatesFor(field: Field, text: string): string[] {
   if (fixed !== undefined) return [fixed];
   // The field has to be long enough with a workload's `$id` too.
   const missing = minLength - Math.min(text.length, ID_LENGTH_MIN);
-  return missing > 0 ? ['-', ' ', 'x'].map((gap) => text + padded(gap === 'x' || missing > 1 ? gap : 'x', missing)) : [text];
+  return missing > 0
+    ? ['-', ' ', 'x'].map((gap) => text + padded(gap === 'x' || missing > 1 ? gap : 'x', missing))
+    : [text];
 }
 
 /** An optional field may have rules of its own, such as letters only. */

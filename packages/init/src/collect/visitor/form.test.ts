@@ -1,3 +1,4 @@
+import { Browser } from './browser.js';
 import { MADE_UP, credentialsOf } from './credentials.js';
 import { accountFiller, contentFiller } from './field-values.js';
 import { fileFiller } from './file-values.js';
@@ -37,8 +38,49 @@ test.each([
   ['<input type=radio name=a value=1><input type=radio name=a value=2 checked>', 'a=2'],
   ['<button name=do value=x>Delete</button><button name=do value=y>Save</button>', 'do=y'],
   ['</form><textarea form=f name=a></textarea>', 'a=T'],
+  ['<input name=a><input name=b form=other><input name=c form="">', 'a=T'],
+  ['<fieldset disabled><legend><input name=a></legend><input name=b></fieldset>', 'a=T'],
+  ['<input name=a><template><input name=b></template>', 'a=T'],
+  ['<select name=a><optgroup disabled><option>no</optgroup><option disabled>no<option>yes</select>', 'a=yes'],
+  ['<input type=image name=go><input type=hidden name=_charset_>', 'go.x=0&go.y=0&_charset_=UTF-8'],
+  ['<input name=a type=number min=2.5 step=2><input name=b type=range max=10 readonly>', 'a=2.5&b=5'],
+  ['<input name=a type=number max=-3 step=2>', 'a=-4'],
+  ['<input name=a type=date max=2020-05-06>', 'a=2020-05-06'],
+  ['<input name=a minlength=4>', 'a=T-xx'],
+  [
+    '<input name=title><input name=name pattern="[a-z]+"><input name=b required pattern="[a-z]+">',
+    'title=T&name=&b=sample',
+  ],
 ])('%s is sent as %s', (controls, body) => {
   expect(sent(controls)).toBe(body);
+});
+
+test('a required field gets a text of its pattern', () => {
+  expect(sent('<input name=a pattern="[A-Z]{2}-\\d{3}">')).toMatch(/^a=[A-Z]{2}-\d{3}$/);
+});
+
+test.each([
+  ['', 'visit-write-801000'],
+  ['maxlength=10', 'nrz1007'],
+  ['pattern="[A-Z0-9]+"', 'NRZ1007'],
+])('a field with "%s" gets the marker %s', (constraint, marker) => {
+  const [form] = page(`<form method=post><input name=a ${constraint}>`).forms;
+  const browser = new Browser({ count: 7 } as never, { endpoint: { port: 8080 } } as never);
+  expect(browser.fittingText((text) => submission(form!, contentFiller(text)))).toBe(marker);
+});
+
+test("a button's action and method replace those of its form", () => {
+  const { forms } = page('<form action=/a><button formaction=/b formmethod=post>Save</button></form>');
+  expect(forms.map(({ action }) => action.pathname)).toEqual(['/b']);
+});
+
+test('a form between the rows of a table owns the controls up to its end tag', () => {
+  const { forms } = page('<table><form method=post><tr><td><input name=a></tr></form><tr><td><input name=b></table>');
+  expect(forms[0]!.controls.map(({ name }) => name)).toEqual(['a']);
+});
+
+test.each(['<div>', '<a href=/><span>row'])('a page that never closes %s keeps its form', (row) => {
+  expect(page(`<form method=post><input name=a></form>${row.repeat(12_000)}`).forms).toHaveLength(1);
 });
 
 test.each([

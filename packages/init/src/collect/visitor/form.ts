@@ -56,7 +56,8 @@ export function submission(form: Form, fill: Filler, attach?: FileFiller): Outgo
 
 function constraintsOf({ type, attributes: { minlength, maxlength, pattern, min, max, step } }: Control): Constraints {
   // Steps count from the earliest time, which is therefore always valid.
-  if (/^(date|time|month|week)/.test(type)) return { earliest: min || undefined, latest: (step && min) || max || undefined };
+  if (/^(date|time|month|week)/.test(type))
+    return { earliest: min || undefined, latest: (step && min) || max || undefined };
   if (type === 'number' || type === 'range') return {};
   const lengthOf = (written: string | undefined): number | undefined => numberOf(written?.match(/^\s*\d+/)?.[0]);
   return {
@@ -101,7 +102,10 @@ export function encodeForm(parts: readonly Part[], enctype: string): { contentTy
     );
     return { contentType: type, body: text };
   }
-  const pairs = parts.map(([name, value]): [string, string] => [name, typeof value === 'string' ? value : (value.name ?? value.text)]);
+  const pairs = parts.map(([name, value]): [string, string] => [
+    name,
+    typeof value === 'string' ? value : (value.name ?? value.text),
+  ]);
   return enctype.toLowerCase() === 'text/plain'
     ? { contentType: 'text/plain', body: pairs.map((pair) => `${pair.join('=')}\r\n`).join('') }
     : { contentType: 'application/x-www-form-urlencoded', body: new URLSearchParams(pairs).toString() };

@@ -8,7 +8,16 @@ import { wordsOf } from '../../http/values.js';
 import type { LabScript } from '../../script/trial-lab.js';
 import { type Account, MADE_UP, accountOf, basicAuthorization } from './credentials.js';
 import { type Filler, accountFiller, loginFiller } from './field-values.js';
-import { answerOf, argumentsOf, expecting, lacksRights, postOf, recordsIn, requestOf, resultOf } from './graphql-request.js';
+import {
+  answerOf,
+  argumentsOf,
+  expecting,
+  lacksRights,
+  postOf,
+  recordsIn,
+  requestOf,
+  resultOf,
+} from './graphql-request.js';
 import type { GraphqlSchema, RootField } from './graphql-schema.js';
 import { listOf, objectOf } from './openapi.js';
 import type { Visit } from './visit.js';
@@ -78,7 +87,9 @@ export function* enterGraphql(visit: Visit, schema: GraphqlSchema, refused: Outg
   const send = (field: RootField, fill: Filler): LabScript<Visited> =>
     browser.send(requestOf(schema, refused.url, field, argumentsOf(schema, field, fill)));
   const named = (words: RegExp, fields: readonly RootField[]): RootField[] =>
-    fields.filter((each) => words.test(wordsOf(each.name)) && !OTHER.test(wordsOf(each.name)) && takesPassword(schema, each));
+    fields.filter(
+      (each) => words.test(wordsOf(each.name)) && !OTHER.test(wordsOf(each.name)) && takesPassword(schema, each),
+    );
   const signUps = named(SIGN_UP, schema.mutations);
   const logins = named(LOGIN, [...schema.mutations, ...schema.queries]).filter((each) => !signUps.includes(each));
 
@@ -89,7 +100,11 @@ export function* enterGraphql(visit: Visit, schema: GraphqlSchema, refused: Outg
         const result = resultOf(answer, field.name);
         const token = tokenIn(result);
         const hasCookie = result !== undefined && headerOf(answer.response, 'set-cookie') !== undefined;
-        if (!(yield* authorize(visit, refused, [...(token ? headersFor(token) : []), ...(hasCookie ? [{}] : [])]))) continue;
+        if (!(yield* authorize(visit, refused, [...(token ? headersFor(token) : []), ...(hasCookie ? [{}] : [])]))) {
+          if (token === undefined) continue;
+          // An account may log in, and still lack the right to this one request.
+          browser.headers = { ...browser.headers, ...headersFor(token)[0] };
+        }
         visit.loggedIn([expecting(answer, field.name)]);
         return true;
       }

@@ -12,7 +12,7 @@ import { SchemaValues } from './schema-values.js';
 /** As in `edges { node { title } }`. */
 const DEPTH_MAX = 3;
 const BRANCHES_MAX = 4;
-const LEAVES_MAX = 12;
+const LEAVES_MAX = 24;
 const ID = /^(_?id|uuid|documentId)$/;
 const DENIAL = /auth|log(ged)? ?in|sign(ed)? ?in|permission|forbidden|denied|access|token|credential/i;
 
@@ -23,31 +23,38 @@ export const postOf = (url: URL, query: string, variables?: ApiObject): Outgoing
   body: JSON.stringify({ query, variables }),
 });
 
-export const argumentsOf = (schema: GraphqlSchema, { args }: Member, fill: Filler): ApiObject =>
-  objectOf(new SchemaValues(schema, fill).valueOf('', schema.schemaOf(args), true, 1));
+export const argumentsOf = (schema: GraphqlSchema, field: Member, fill: Filler): ApiObject =>
+  objectOf(new SchemaValues(schema, fill).valueOf('', schema.argumentsOf(field), true, 1));
 
 /** Values go as variables, in which a workload finds its markers, ids and passwords. */
 export function requestOf(schema: GraphqlSchema, url: URL, field: RootField, values: ApiObject): Outgoing {
   const given = field.args.filter(({ name }) => Object.hasOwn(values, name));
-  const listed = (each: (member: Member) => string): string => (given.length > 0 ? `(${given.map(each).join(', ')})` : '');
+  const listed = (each: (member: Member) => string): string =>
+    given.length > 0 ? `(${given.map(each).join(', ')})` : '';
   const head = field.operation + listed(({ name, written }) => `$${name}: ${written}`);
   const call = field.name + listed(({ name }) => `${name}: $${name}`);
   return postOf(url, `${head} { ${call}${selectionOf(schema, field.type, 1)} }`, given.length > 0 ? values : undefined);
 }
 
 /** The ids and texts of the items, through the payloads, pages and edges around them. */
-function selectionOf(schema: GraphqlSchema, type: string, depth: number): string {
+function selectionOf(schema: GraphqlSchema, type: string, depth: number, taken = new Map<string, string>()): string {
   const { kind, members, choices } = schema.typeOf(type);
   if (kind === 'SCALAR' || kind === 'ENUM') return '';
-  const leaves = members.filter(
-    (each) => isPlain(each) && schema.isLeaf(each) && (ID.test(each.name) || /^String$|token|jwt/i.test(each.type)),
-  );
-  const fragments = depth < DEPTH_MAX ? choices.slice(0, BRANCHES_MAX) : [];
-  const selected = [
-    ...leaves.filter(({ name }) => !/password|^cursor$|^clientMutationId$/i.test(name)).slice(0, LEAVES_MAX).map(({ name }) => name),
-    ...branchesOf(schema, type, depth).map((each) => each.name + selectionOf(schema, each.type, depth + 1)),
-    ...fragments.map((each) => `... on ${each}${selectionOf(schema, each, depth + 1)}`),
-  ];
+  // The fragments of one selection may share a name only if its type is the same.
+  const isFree = ({ name, written }: Member): boolean => {
+    if (!taken.has(name)) taken.set(name, written);
+    return taken.get(name) === written;
+  };
+  const leaves = members
+    .filter((each) => isPlain(each) && schema.isLeaf(each) && !/password|^cursor$|^clientMutationId$/i.test(each.name))
+    .filter((each) => ID.test(each.name) || /^String$|token|jwt/i.test(each.type))
+    .slice(0, LEAVES_MAX);
+  const selected = [...leaves, ...branchesOf(schema, type, depth)]
+    .filter(isFree)
+    .map((each) => each.name + selectionOf(schema, each.type, depth + 1));
+  for (const choice of depth < DEPTH_MAX ? choices.slice(0, BRANCHES_MAX) : []) {
+    selected.push(`... on ${choice}${selectionOf(schema, choice, depth + 1, taken)}`);
+  }
   return ` { ${selected.join(' ') || '__typename'} }`;
 }
 
@@ -59,7 +66,9 @@ const isItem = (schema: GraphqlSchema, type: string): boolean =>
 function branchesOf(schema: GraphqlSchema, type: string, depth: number): Member[] {
   const members = depth < DEPTH_MAX ? schema.typeOf(type).members : [];
   return members
-    .filter((each) => isPlain(each) && !schema.isLeaf(each) && each.type !== schema.queryType && each.name !== 'pageInfo')
+    .filter(
+      (each) => isPlain(each) && !schema.isLeaf(each) && each.type !== schema.queryType && each.name !== 'pageInfo',
+    )
     .filter(({ name }) => !isItem(schema, type) || name === 'attributes')
     .slice(0, BRANCHES_MAX);
 }

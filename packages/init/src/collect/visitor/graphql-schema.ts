@@ -30,7 +30,10 @@ interface NamedType {
 export const INTROSPECTION = `{ __schema { queryType { name } mutationType { name } types { kind name
   fields { name args { ...Input } type { ...Type } } inputFields { ...Input } enumValues { name } possibleTypes { name } } } }
   fragment Input on __InputValue { name defaultValue type { ...Type } }
-  fragment Type on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`.replace(/\s+/g, ' ');
+  fragment Type on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`.replace(
+  /\s+/g,
+  ' ',
+);
 
 /** The JSON Schemas of scalars, by the names that the specification and the usual libraries give them. */
 const SCALARS: readonly (readonly [RegExp, ApiObject])[] = [
@@ -72,10 +75,15 @@ export class GraphqlSchema {
     return ['SCALAR', 'ENUM'].includes(this.typeOf(type).kind);
   }
 
-  /** Arguments as one JSON Schema, whose references `resolve` follows. */
-  schemaOf(members: readonly Member[]): ApiObject {
+  /** A field's arguments as one JSON Schema, whose references `resolve` follows. */
+  argumentsOf({ args }: Member): ApiObject {
     // Many servers let the one input be null, and then fail.
-    const inputs = members.filter((each) => !this.isLeaf(each) && /^(input|data|objects?|record)$/.test(each.name));
+    const objects = args.filter((each) => !this.isLeaf(each));
+    const inputs = objects.filter(({ name }) => objects.length === 1 || /^(input|data|objects?|record)$/.test(name));
+    return this.schemaOf(args, inputs);
+  }
+
+  private schemaOf(members: readonly Member[], inputs: readonly Member[] = []): ApiObject {
     const properties = members.map(({ name, type, isList }) => {
       const item = /(^id|_id|[a-z]I[dD])$/.test(name) ? this.idSchemaOf(type) : { $ref: type };
       return [name, isList ? { type: 'array', items: item } : item];

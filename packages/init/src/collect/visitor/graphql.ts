@@ -9,7 +9,18 @@ import { NO_WRITE } from './api.js';
 import { type Filler, contentFiller } from './field-values.js';
 import { HARMFUL, SIDE_WORK } from './frontier.js';
 import { enterGraphql, findEndpoint, presentCredentials, takesPassword } from './graphql-entrance.js';
-import { answerOf, argumentsOf, expecting, idOf, lacksRights, postOf, recordsIn, requestOf, resultOf, typesShownBy } from './graphql-request.js';
+import {
+  answerOf,
+  argumentsOf,
+  expecting,
+  idOf,
+  lacksRights,
+  postOf,
+  recordsIn,
+  requestOf,
+  resultOf,
+  typesShownBy,
+} from './graphql-request.js';
 import { GraphqlSchema, INTROSPECTION, type RootField } from './graphql-schema.js';
 import { type ApiObject, objectOf } from './openapi.js';
 import { CREATES } from './page.js';
@@ -21,7 +32,9 @@ interface Item {
   readonly exchanges: readonly Visited[];
 }
 
-const UNDOES = /\b(clear|drop|truncate|erase|wipe|empty|cancel|archive|discard|prune|ban|block|un[a-z]+)\b/;
+const UNDOES = /\b(clear|drop|truncate|erase|wipe|empty|cancel|archive|discard|prune|ban|block|un(?!i)[a-z]+)\b/;
+/** A changed setting could lock the visitor out. */
+const SETTING = /setting|config|preference/;
 const ADDS = /\b(insert|post|send|save)\b/;
 const PAGE_SIZE = /^(first|last|limit|take|per_?page|page_?size)$/i;
 const ITEMS_WANTED = 100;
@@ -58,7 +71,9 @@ class GraphqlExplorer {
 
   *explore(): LabScript<void> {
     const { visit, schema } = this;
-    const list = schema.queries.find((each) => !schema.isLeaf(each) && each.isList && !each.args.some((arg) => arg.isRequired));
+    const list = schema.queries.find(
+      (each) => !schema.isLeaf(each) && each.isList && !each.args.some((arg) => arg.isRequired),
+    );
     if (list !== undefined) {
       const answer = yield* visit.browser.send(this.queryOf(list, {})!);
       if (resultOf(answer, list.name) !== undefined) visit.see({ exchange: expecting(answer, list.name) });
@@ -74,7 +89,8 @@ class GraphqlExplorer {
   private ranked(): RootField[] {
     const ranks = this.schema.mutations.flatMap((mutation) => {
       const words = wordsOf(mutation.name);
-      if ([HARMFUL, UNDOES, NO_WRITE].some((each) => each.test(words)) || takesPassword(this.schema, mutation)) return [];
+      if ([HARMFUL, UNDOES, SETTING, NO_WRITE].some((each) => each.test(words)) || takesPassword(this.schema, mutation))
+        return [];
       if (!JSON.stringify(this.argumentsWith(mutation, 'TEXT', true)).includes('TEXT')) return [];
       const adds = CREATES.test(words) || ADDS.test(words);
       const takesList = mutation.isList || mutation.args.some(({ isList }) => isList);
@@ -107,7 +123,8 @@ class GraphqlExplorer {
   private *tryWrite(mutation: RootField, isThorough: boolean): LabScript<boolean> {
     const { visit, schema } = this;
     const references = this.referencesOf(mutation);
-    for (const subject of references) if (!this.items.get(subject)) this.items.set(subject, yield* this.listed(subject));
+    for (const subject of references)
+      if (!this.items.get(subject)) this.items.set(subject, yield* this.listed(subject));
     const text = visit.browser.uniqueText();
     const request = requestOf(schema, this.url, mutation, this.argumentsWith(mutation, text, isThorough));
     if (!request.body!.includes(text)) return false;
@@ -123,7 +140,9 @@ class GraphqlExplorer {
     const found = yield* this.readBack(mutation, own, text);
     // A payload may report an error as data. Without a read-back, only a stored text tells it from a write.
     if (found === undefined && answer.reach.stored.length === 0 && answer.reach.written.length < 2) return false;
-    const write = textOf(answer).includes(text) ? { ...answer, showsUniqueText: true } : expecting(answer, mutation.name);
+    const write = textOf(answer).includes(text)
+      ? { ...answer, showsUniqueText: true }
+      : expecting(answer, mutation.name);
     const exchanges = [...new Set(references.flatMap((each) => this.items.get(each)?.exchanges ?? [])), write];
     for (const type of record ? typesShownBy(schema, mutation.type).slice(0, 2) : []) {
       this.items.set(wordsOf(type), { id: String(idOf(record!)), exchanges });
@@ -145,7 +164,8 @@ class GraphqlExplorer {
   }
 
   private *listed(subject: string): LabScript<Item | undefined> {
-    const shown = ({ type }: RootField): boolean => typesShownBy(this.schema, type).some((each) => wordsOf(each) === subject);
+    const shown = ({ type }: RootField): boolean =>
+      typesShownBy(this.schema, type).some((each) => wordsOf(each) === subject);
     const query = this.schema.queries.find((each) => shown(each) && this.queryOf(each, {}) !== undefined);
     if (query === undefined) return undefined;
     const answer = yield* this.visit.browser.send(this.queryOf(query, {})!);
@@ -154,7 +174,11 @@ class GraphqlExplorer {
   }
 
   /** The queries for the mutation's own types come first, and among them those for the one item. */
-  private *readBack(mutation: RootField, record: ApiObject, text: string): LabScript<{ read: Visited; isOwn: boolean } | undefined> {
+  private *readBack(
+    mutation: RootField,
+    record: ApiObject,
+    text: string,
+  ): LabScript<{ read: Visited; isOwn: boolean } | undefined> {
     const { schema, visit } = this;
     const types = typesShownBy(schema, mutation.type).filter((each) => schema.typeOf(each).kind === 'OBJECT');
     const stems = wordsOf(mutation.name).split(' ').slice(1);
@@ -169,7 +193,8 @@ class GraphqlExplorer {
     });
     for (const { query, request, isOwn } of candidates.sort((a, b) => a.rank - b.rank).slice(0, QUERIES_MAX)) {
       const read = yield* visit.browser.send(request);
-      if (resultOf(read, query.name) !== undefined && shows(read, text)) return { read: expecting(read, query.name), isOwn };
+      if (resultOf(read, query.name) !== undefined && shows(read, text))
+        return { read: expecting(read, query.name), isOwn };
     }
     return undefined;
   }

@@ -36,7 +36,13 @@ export interface ApiOperation {
 
 const FILE_LIMIT = { kind: 'an OpenAPI document', megabytes: 8 };
 const METHODS = ['get', 'post', 'put'];
-const MEDIA_TYPES = [/^application\/json\b/, /json|^(\*|application)\/\*/, /urlencoded/, /multipart/, /text\/plain|octet-stream/];
+const MEDIA_TYPES = [
+  /^application\/json\b/,
+  /json|^(\*|application)\/\*/,
+  /urlencoded/,
+  /multipart/,
+  /text\/plain|octet-stream/,
+];
 const REFERENCES_MAX = 10;
 const SERVERS_MAX = 5;
 /** The URL of a server that is not at a public name. */
@@ -81,14 +87,24 @@ export class ApiDocument {
       .flatMap(([path, written]) => {
         const item = this.resolve(written);
         return METHODS.filter((method) => item[method] && !objectOf(item[method])['deprecated']).map((method) =>
-          this.operationOf(method, (basesOf(objectOf(item[method]))[0] ?? basesOf(item)[0] ?? base) + path, objectOf(item[method]), item),
+          this.operationOf(
+            method,
+            (basesOf(objectOf(item[method]))[0] ?? basesOf(item)[0] ?? base) + path,
+            objectOf(item[method]),
+            item,
+          ),
         );
       });
   }
 
   /** The same API at each of its servers, the likeliest first. */
   get servers(): ApiDocument[] {
-    return [this, ...basesOf(this.root).slice(1, SERVERS_MAX).map((base) => this.at(base))];
+    return [
+      this,
+      ...basesOf(this.root)
+        .slice(1, SERVERS_MAX)
+        .map((base) => this.at(base)),
+    ];
   }
 
   at(base: string): ApiDocument {
@@ -123,7 +139,9 @@ export class ApiDocument {
     const parameters = [...listOf(operation['parameters']), ...listOf(item['parameters'])]
       .map((each) => this.parameterOf(this.resolve(each)))
       // An operation's own parameter replaces that of its path.
-      .filter((each, index, all) => index === all.findIndex(({ name, place }) => name === each.name && place === each.place));
+      .filter(
+        (each, index, all) => index === all.findIndex(({ name, place }) => name === each.name && place === each.place),
+      );
     const content = objectOf(this.resolve(operation['requestBody'])['content']);
     const mediaType = chosenOf(Object.keys(content));
     const media = objectOf(content[mediaType ?? '']);
@@ -175,11 +193,14 @@ const concrete = (mediaType: string): string => (mediaType.includes('*') ? 'appl
 /** Swagger 2 describes a body among the parameters. */
 function swaggerBodyOf(parameters: readonly ApiParameter[], consumes: readonly string[]): ApiBody | undefined {
   const whole = parameters.find(({ place }) => place === 'body');
-  if (whole !== undefined) return { mediaType: concrete(chosenOf(consumes) ?? '*'), schema: whole.schema, encodings: {} };
+  if (whole !== undefined)
+    return { mediaType: concrete(chosenOf(consumes) ?? '*'), schema: whole.schema, encodings: {} };
   const fields = parameters.filter(({ place }) => place === 'formData');
   if (fields.length === 0) return undefined;
   const properties = Object.fromEntries(fields.map(({ name, schema }) => [name, schema]));
-  const stated = fields.some(({ schema }) => schema['type'] === 'file') ? undefined : consumes.find((each) => each.includes('urlencoded'));
+  const stated = fields.some(({ schema }) => schema['type'] === 'file')
+    ? undefined
+    : consumes.find((each) => each.includes('urlencoded'));
   return {
     mediaType: stated ?? 'multipart/form-data',
     schema: { properties, required: fields.filter(({ isRequired }) => isRequired).map(({ name }) => name) },

@@ -68,9 +68,11 @@ export function pageOf(browser: Pick<Browser, 'resolve'>, exchange: Visited): Pa
   }
   const elements = elementsOf(text);
   const named = (...tags: string[]): Element[] => elements.filter(({ name }) => tags.includes(name));
-  const base = resolve(named('base').find(({ attributes }) => 'href' in attributes)?.attributes['href'] ?? '', url) ?? url;
+  const base =
+    resolve(named('base').find(({ attributes }) => 'href' in attributes)?.attributes['href'] ?? '', url) ?? url;
   const references = named('a', 'area', 'iframe', 'frame', 'meta').flatMap(
-    ({ attributes: { href, src, content = '' } }) => href ?? src ?? /^\d+; *url=['"]?([^'"]*)/i.exec(content)?.[1] ?? [],
+    ({ attributes: { href, src, content = '' } }) =>
+      href ?? src ?? /^\d+; *url=['"]?([^'"]*)/i.exec(content)?.[1] ?? [],
   );
   const options = new Map(named('select').map((each): [Element | undefined, Element[]] => [each, []]));
   for (const option of named('option')) options.get(option.select)?.push(option);

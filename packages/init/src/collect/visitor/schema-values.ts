@@ -131,8 +131,9 @@ export class SchemaValues {
       ...objectOf(schema['properties']),
       ...Object.fromEntries(required.map((name) => [name, objectOf(schema['properties'])[name] ?? {}])),
     });
-    const isOpen = depth === 0 && schema['additionalProperties'] !== false;
-    const properties = [declared, shown].find(({ length }) => length > 0) ?? (isOpen ? [['name', {}] as const] : []);
+    const { additionalProperties: other } = schema;
+    const isOpen = depth === 0 && other !== false;
+    const properties = [declared, shown].find(({ length }) => length > 0) ?? (isOpen ? [['name', other] as const] : []);
     const isRequired = (name: string): boolean => declared.length <= 1 || required.includes(name);
     return Object.fromEntries(
       properties
