@@ -96,10 +96,10 @@ export const lacksRights = (exchange: Exchange): boolean =>
     return DENIAL.test(`${String(message)} ${String(objectOf(extensions)['code'])}`);
   });
 
-/** A workload has to tell an error from a result too. */
-export const expecting = <Sent extends Exchange>(exchange: Sent, field: string): Sent => ({
+/** A workload has to tell an error from a result too. A payload with an error of its own lacks the member `inner`. */
+export const expecting = <Sent extends Exchange>(exchange: Sent, field: string, inner?: string): Sent => ({
   ...exchange,
-  successText: `/"${field}": ?[^nf ]/`,
+  successText: `/"${field}": ?[^nf ]${inner === undefined ? '' : `[^]*"${inner}": ?"`}/`,
 });
 
 /** All records in a result, the outer ones first. */

@@ -71,12 +71,10 @@ test('it signs up, logs in, stores a text in a listed folder, and reads the new 
     ({ request }) => /\{ (\w+)/.exec(request.body!.text!)![1],
   );
   expect(fields).toEqual(['signUp', 'logIn', 'folders', 'createNote', 'note']);
-  // An error has the status 200 too.
-  expect(write!.exchanges).toMatchObject([
-    { successText: expect.stringContaining('folders') },
-    { showsUniqueText: true },
-    { showsUniqueText: true },
-  ]);
+  // An error has the status 200 too, and may quote the text.
+  const success = new RegExp(write!.exchanges[1]!.successText!.slice(1, -1));
+  const answers = ['{"id":"2","title":"a"}}}', 'null},"errors":[{"message":"a"}]}', '{"title":null}}}'];
+  expect(answers.map((each) => success.test(`{"data":{"createNote":${each}`))).toEqual([true, false, false]);
   expect(bodies.join()).not.toContain('deleteNote');
 });
 

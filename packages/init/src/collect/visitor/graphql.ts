@@ -1,6 +1,5 @@
 // Reads a GraphQL API's introspection, and tries its mutations until a query shows their text again.
 
-import { textOf } from '../../http/exchange.js';
 import type { Outgoing, Visited } from '../../http/lab-client.js';
 import { describeAnswer, shows } from '../../http/status.js';
 import { wordsOf } from '../../http/values.js';
@@ -70,18 +69,26 @@ class GraphqlExplorer {
   ) {}
 
   *explore(): LabScript<void> {
-    const { visit, schema } = this;
-    const list = schema.queries.find(
-      (each) => !schema.isLeaf(each) && each.isList && !each.args.some((arg) => arg.isRequired),
-    );
-    if (list !== undefined) {
-      const answer = yield* visit.browser.send(this.queryOf(list, {})!);
-      if (resultOf(answer, list.name) !== undefined) visit.see({ exchange: expecting(answer, list.name) });
-    }
+    const { visit } = this;
+    yield* this.findRead();
     const earlier = visit.writes.length;
     for (const mutation of this.ranked().slice(0, MUTATIONS_MAX)) {
       if (visit.hasEnough(earlier)) return;
       if (!(yield* this.tryWrite(mutation, false))) yield* this.tryWrite(mutation, true);
+    }
+  }
+
+  /** A query that anyone may send, by which availability is measured. */
+  private *findRead(): LabScript<void> {
+    const { visit, schema } = this;
+    const reads = schema.queries.filter(
+      (each) => each.type !== schema.queryType && this.queryOf(each, {}) !== undefined,
+    );
+    for (const query of reads
+      .sort((a, b) => Number(schema.isLeaf(a)) - Number(schema.isLeaf(b)))
+      .slice(0, QUERIES_MAX)) {
+      const answer = yield* visit.browser.send(this.queryOf(query, {})!);
+      if (resultOf(answer, query.name) !== undefined) return visit.see({ exchange: expecting(answer, query.name) });
     }
   }
 
@@ -135,14 +142,17 @@ class GraphqlExplorer {
       visit.refusedWrite ??= answer;
       return false;
     }
+    const hasText = (value: unknown): boolean => typeof value === 'string' && value.includes(text);
     const record = recordsIn(result).find((each) => JSON.stringify(each).includes(text) && idOf(each) !== undefined);
     const own = record ?? recordsIn(result)[0] ?? (typeof result === 'boolean' ? {} : { id: result });
     const found = yield* this.readBack(mutation, own, text);
     // A payload may report an error as data. Without a read-back, only a stored text tells it from a write.
     if (found === undefined && answer.reach.stored.length === 0 && answer.reach.written.length < 2) return false;
-    const write = textOf(answer).includes(text)
-      ? { ...answer, showsUniqueText: true }
-      : expecting(answer, mutation.name);
+    const [shown] =
+      recordsIn(result)
+        .flatMap((each) => Object.entries(each))
+        .find(([, value]) => hasText(value)) ?? [];
+    const write = expecting(answer, mutation.name, shown);
     const exchanges = [...new Set(references.flatMap((each) => this.items.get(each)?.exchanges ?? [])), write];
     for (const type of record ? typesShownBy(schema, mutation.type).slice(0, 2) : []) {
       this.items.set(wordsOf(type), { id: String(idOf(record!)), exchanges });
