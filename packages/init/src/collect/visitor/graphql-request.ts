@@ -62,7 +62,7 @@ const isPlain = ({ args }: Member): boolean => !args.some(({ isRequired }) => is
 const isItem = (schema: GraphqlSchema, type: string): boolean =>
   schema.typeOf(type).members.some(({ name }) => ID.test(name));
 
-/** An item's relations are left out, as they may need other rights. Strapi keeps an item's values under `attributes`. */
+/** An item's relations are left out, as they may need other rights. Strapi has its values under `attributes`. */
 function branchesOf(schema: GraphqlSchema, type: string, depth: number): Member[] {
   const members = depth < DEPTH_MAX ? schema.typeOf(type).members : [];
   return members

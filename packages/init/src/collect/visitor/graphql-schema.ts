@@ -28,7 +28,8 @@ interface NamedType {
 
 /** Servers limit the depth of queries, so this one goes no deeper than `[T!]!` needs. */
 export const INTROSPECTION = `{ __schema { queryType { name } mutationType { name } types { kind name
-  fields { name args { ...Input } type { ...Type } } inputFields { ...Input } enumValues { name } possibleTypes { name } } } }
+  fields { name args { ...Input } type { ...Type } }
+  inputFields { ...Input } enumValues { name } possibleTypes { name } } } }
   fragment Input on __InputValue { name defaultValue type { ...Type } }
   fragment Type on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`.replace(
   /\s+/g,
