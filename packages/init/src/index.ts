@@ -3,7 +3,7 @@ export { findBrowser, hasDisplay, openWindow } from './collect/browser/installed
 export type { Interaction, Invitation } from './collect/interactive.js';
 export { START_URL } from './collect/proxy/routes.js';
 export { type InitResult, initProject, projectOwner } from './init-project.js';
-export { type ServiceReport, adviceOf, isReady, serviceReports } from './write/report.js';
+export { type ServiceReport, adviceOf, hasWebSite, isReady, serviceReports } from './write/report.js';
 export { repositoryTop } from './project/repository.js';
 export { selectProject } from './project/selection.js';
 export { updateScenario } from './write/update.js';

@@ -9,6 +9,7 @@ import {
   addWrite,
   adviceOf,
   initProject,
+  hasWebSite,
   isReady,
   serviceReports,
   initCoverageOf,
@@ -59,7 +60,7 @@ export async function initCommand(
   const progress = ProgressLine.withBusyPrograms(context);
   const result = await initProject(await projectContext(context), request).finally(() => progress.end());
   context.out(
-    `${paragraphsOf(result)
+    `${paragraphsOf(result, (options.interactive ?? options.har ?? options.request ?? options.test) !== undefined)
       .filter((each) => each !== '')
       .join('\n\n')}\n`,
   );
@@ -90,13 +91,13 @@ async function addCommand(
   if (workloads.length === 0) context.exit(EXIT.failed);
 }
 
-function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
+function paragraphsOf({ written, inspection, notes }: InitResult, hasRecorded: boolean): string[] {
   const coverage = inspection === undefined ? [] : initCoverageOf(inspection);
   const lack = uncheckedOf(coverage).length > 0 ? ' It reads no write back.' : ' It tests no write.';
   const gap = coverage.length === 0 || testsWrites(coverage) ? '' : lack;
   const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.${gap}`;
-  const lacksWrite = gap !== '' && uncheckedOf(coverage).length === 0;
-  const canShow = lacksWrite && inspection!.requests.some(({ path }) => path !== undefined);
+  // Whoever has just recorded a write has no better one to show.
+  const canShow = gap !== '' && hasWebSite(inspection!) && !(hasRecorded && uncheckedOf(coverage).length > 0);
   const next = `${wrote} Next: ${canShow ? netreelLine('init', '--interactive') : netreelLine('drill')}`;
   if (inspection === undefined) {
     return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];

@@ -10,7 +10,7 @@ import {
   simulatedFidelity,
 } from '@netreel/project';
 import { summariseCaveats } from '@netreel/views';
-import { frontPathOf, servedBy, urlOf } from '../project/requests.js';
+import { frontPathOf, servedBy, speaksHttp, urlOf } from '../project/requests.js';
 import { closedEndpointsOf, portInUse } from '../start/closed-ports.js';
 import { stubAdvice } from '../start/outside-stubs.js';
 import { initCoverageOf } from './coverage.js';
@@ -77,6 +77,12 @@ export function isReady(inspection: Inspection): boolean {
     && !inspection.traffic.some(({ isBroken }) => isBroken)
   );
 }
+
+/** Whether `--interactive` has something to open. */
+export const hasWebSite = ({ trial }: Inspection): boolean =>
+  [...(trial?.answers ?? [])].some(
+    ([{ network, service }, own]) => network === undefined && speaksHttp(own) && !trial!.standIns.includes(service),
+  );
 
 const hasWorkloads = ({ requests, traffic }: Pick<Inspection, 'requests' | 'traffic'>): boolean =>
   requests.length > 0 || traffic.some(({ workloads }) => workloads.length > 0);
