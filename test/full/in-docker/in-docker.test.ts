@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -117,6 +117,27 @@ jest.setTimeout(180_000);
     expect(results[0]).toEqual(results[1]);
     expect(readFileSync(join(folder, 'reports/on.xml'), 'utf8')).toContain('<testsuite');
     expect(String(execFileSync('find', [join(folder, 'reports/on'), project, '!', '-uid', String(USER)]))).toBe('');
+  });
+
+  it('opens the browser of init --interactive on this machine, and passes its requests to the lab', async () => {
+    const browser = join(folder, 'reports/browser');
+    writeFileSync(browser, '#!/bin/sh\necho "$@" >"$0.new"; mv "$0.new" "$0.options"; exec sleep 600\n', {
+      mode: 0o755,
+    });
+    rmSync(join(project, 'netreel.yaml'), { force: true });
+    const child = start([launcher, 'init', '--interactive', '--in-docker'], {
+      NETREEL_BROWSER: browser,
+      DISPLAY: ':0',
+    });
+    const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+    while (!existsSync(`${browser}.options`) && child.exitCode === null) await sleep(100);
+    if (child.exitCode !== null) throw new Error((await ended).join('\n'));
+    const [, address] = /--proxy-server=(\S+)/.exec(readFileSync(`${browser}.options`, 'utf8'))!;
+    const page = await (await fetch(address!)).text();
+    child.stdin.end('\n');
+    const [stdout, stderr] = await ended;
+    expect([page, child.exitCode]).toEqual(['welcome', 0]);
+    expect(stderr + stdout).toMatch(new RegExp(`Open web at ${address}/[^]*Wrote netreel.yaml`));
   });
 
   it('records a run that is the same outside, and copies an image again only when it is rebuilt', async () => {

@@ -44,6 +44,7 @@ export function interactionOf(context: CommandContext, options: InteractiveOptio
 /** With `--in-docker`, the browser runs on this machine, and opens when the lab in the container answers. */
 export function browseWhenReady(context: CommandContext, address: ListenAddress): () => Promise<void> {
   const browser = hasDisplay() ? findBrowser() : undefined;
+  for (const line of exposureLines(address)) context.notice(line);
   let isOver = false;
   const opened = (async () => {
     while (browser !== undefined && !isOver) {
@@ -93,11 +94,12 @@ function invitationLines({ word, port, sites }: Invitation, address: ListenAddre
     ...(hasDisplay() || !isLoopback(address.host)
       ? []
       : [`From another machine, first run: ssh -L ${port}:127.0.0.1:${port} THIS-MACHINE`]),
-    ...(isLoopback(address.host)
-      ? []
-      : [`Whoever reaches port ${port} of this machine can use the lab's copy meanwhile.`]),
+    ...exposureLines({ ...address, port }),
     `A page may send such a client to ${new URL(main!.url).origin}, where your own copy may be running.`,
     `To rule that out, make ${own} the client's proxy for all addresses, localhost included.`,
     '',
   ];
 }
+
+const exposureLines = ({ host, port }: ListenAddress): string[] =>
+  isLoopback(host) ? [] : [`Whoever reaches port ${port} of this machine can use the lab's copy meanwhile.`];

@@ -67,6 +67,8 @@ function obstacleOf({ paths }: CommandContext, command: Command): string | undef
   const refusal = (what: string, reason: string): string => `${what} does not work with --in-docker: ${reason}`;
   if (name in COMMAND_OBSTACLES) return refusal(name, COMMAND_OBSTACLES[name]!);
   for (const [option, reason] of Object.entries(OPTION_OBSTACLES)) {
+    // The port of `init --interactive` is on this machine, and is forwarded.
+    if (name === 'init' && option === 'listen') continue;
     if (options[option] !== undefined) return refusal(`${name} --${option}`, reason);
   }
   if (options['mode'] === 'processes') return refusal('--mode processes', 'the container has no Redis and no NATS');
