@@ -100,9 +100,11 @@ it('what no run needs is unneeded, unpacked copies too', () => {
   expect(unneeded(run({ build: 'ffffffffffff' }))).toEqual([`${BUILD}.build`, basename(root)].sort());
 });
 
-it('every optional dependency of the package is kept', () => {
+it('every optional dependency on which a run can depend is kept', () => {
   const { optionalDependencies } = JSON.parse(readFileSync(join(__dirname, '../../../package.json'), 'utf8'));
-  expect(OPTIONAL_PACKAGES).toEqual(expect.arrayContaining(Object.keys(optionalDependencies)));
+  // What the browser of init sends is a recorded input.
+  const used = Object.keys(optionalDependencies).filter((name) => name !== 'playwright-core');
+  expect(OPTIONAL_PACKAGES).toEqual(expect.arrayContaining(used));
 });
 
 it('the libraries of Node.js are named only if its version is the same', () => {

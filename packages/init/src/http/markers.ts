@@ -32,3 +32,10 @@ export function formatsFor(text: string, index: number): (string | undefined)[] 
   const stems = [stem, text === text.toUpperCase() ? alike.toUpperCase() : alike];
   return [undefined, ...new Set(stems.map((each) => each + '0'.repeat(DIGITS)))];
 }
+
+/** The index after that of the last format in a text. */
+export const formatCountIn = (text: string): number =>
+  Math.max(
+    0,
+    ...[...text.toLowerCase().matchAll(/\bnr([a-y])x*0{4}\b/g)].map(([, letter]) => parseInt(letter!, 36) - 9),
+  );

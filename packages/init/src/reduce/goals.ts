@@ -27,7 +27,7 @@ export class TraceReducer {
   private readonly reductions: Reduction[] = [];
   private readonly problems = new Map<string, string>();
 
-  /** `name`: that of the workloads. `index` is different for each trace of a project. */
+  /** `name`: that of the workloads. Their formats of `$id` begin at `index`. */
   constructor(
     private readonly client: LabClient,
     private readonly trace: Trace,
@@ -143,7 +143,7 @@ export class TraceReducer {
   }
 
   private formatsFor(text: string): (string | undefined)[] {
-    return formatsFor(text, this.index * LIMITS.writes + this.reductions.length);
+    return formatsFor(text, this.index + this.reductions.length);
   }
 }
 

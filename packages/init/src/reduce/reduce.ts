@@ -5,7 +5,7 @@ import { type Action, actionOf, readOf } from '../http/action.js';
 import type { Draft } from '../http/draft.js';
 import { type Exchange, isWrite, sentTextOf } from '../http/exchange.js';
 import type { LabClient } from '../http/lab-client.js';
-import { UNIQUE_TEXT, WRITE_SUFFIX, formatsFor } from '../http/markers.js';
+import { UNIQUE_TEXT, WRITE_SUFFIX, formatCountIn, formatsFor } from '../http/markers.js';
 import { withPasswordFields } from '../http/password-fields.js';
 import type { Site } from '../http/sites.js';
 import { isSuccess } from '../http/status.js';
@@ -41,28 +41,30 @@ export interface Reduced {
 
 const ANONYMOUS_READS_MAX = 12;
 
+/** `formatsTaken`: the number of formats of `$id` that other workloads of the scenario may have. */
 export function* reduceAll(
   client: LabClient,
   visits: readonly SiteActions[],
   traces: readonly Trace[],
+  formatsTaken: number,
 ): LabScript<Reduced> {
   const proposals: Proposal[] = [];
   const reduced: ReducedTrace[] = [];
+  const nextFormat = (): number =>
+    Math.max(formatsTaken, formatCountIn(proposals.map(({ draft }) => draft.idFormat).join()));
   for (const { site, actions } of visits) {
     for (const action of shortList(actions)) {
-      const draft = yield* draftOfAction(client, site, action, traces.length * 4 + proposals.filter(hasFormat).length);
+      const draft = yield* draftOfAction(client, site, action, nextFormat());
       proposals.push({ action, sites: [site], draft });
     }
   }
-  for (const [index, trace] of traces.entries()) {
-    const result = yield* new TraceReducer(client, trace, longNameOf(trace.sites[0]!), index).reduce();
+  for (const trace of traces) {
+    const result = yield* new TraceReducer(client, trace, longNameOf(trace.sites[0]!), nextFormat()).reduce();
     reduced.push(result);
     proposals.push(...proposalsOf(result), ...(yield* anonymousReadsOf(client, trace)));
   }
   return { proposals, traces: reduced };
 }
-
-const hasFormat = ({ draft }: Proposal): boolean => draft.idFormat !== undefined;
 
 /** No name of a workload for this site is longer. */
 const longNameOf = ({ endpoint }: Site): string =>

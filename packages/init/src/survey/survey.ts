@@ -8,6 +8,7 @@ import { SECRETS_FILE, readSecrets } from '@netreel/scenario';
 import type { Scenario } from '@netreel/world';
 import { type Collected, type Sources, collect } from '../collect/collect.js';
 import { isWrite } from '../http/exchange.js';
+import { formatCountIn } from '../http/markers.js';
 import { isAccepted, statusOf } from '../http/status.js';
 import { type Requests, guessesOf } from '../project/requests.js';
 import type { Traffic } from '../project/traffic.js';
@@ -171,7 +172,7 @@ function* explore(
   const tell = (line: string): void => context.progress?.(line);
   const collected = yield* collect(view, { ...plan, wantsRealImages: plan.keys?.images === 'real', tell });
   const { answers, guesses, visits, traces } = collected;
-  const reduced = yield* reduceAll(client, visits, traces);
+  const reduced = yield* reduceAll(client, visits, traces, formatCountIn(plan.base?.text ?? ''));
   const hasWrite = reduced.proposals.some(({ action }) => action.kind === 'write');
   const unvisited = guesses.filter(
     ({ endpoint }) => !visits.some(({ site, actions }) => site.endpoint === endpoint && actions.length > 0),
