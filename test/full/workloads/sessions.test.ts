@@ -95,8 +95,12 @@ test(
 );
 
 test.each([
-  ['login', harWith('wrong'), 'HTTP 200 for POST /login'],
-  ['sign-up', { log: { entries: [entry('/signup', 201, { password: 'new' }), entry('/', 200)] } }, 'HTTP 302 for POST'],
+  ['login', harWith('wrong'), 'POST /login got the status 200, not 303'],
+  [
+    'sign-up',
+    { log: { entries: [entry('/signup', 201, { password: 'new' }), entry('/', 200)] } },
+    'POST /signup got the status 302, not 201',
+  ],
 ])(
   'init says that a recorded %s fails',
   (name, har, cause) => {

@@ -1,13 +1,13 @@
 // Sends the requests of a HAR file once in the lab. That gives whole responses, which browsers often do not save.
 
 import { writeDraft } from '../../http/draft.js';
-import { isWrite } from '../../http/exchange.js';
+import { type Exchange, isWrite } from '../../http/exchange.js';
 import type { LabClient, Visited } from '../../http/lab-client.js';
-import { withPasswordFields } from '../../http/password-fields.js';
+import { hasPassword, withPasswordFields } from '../../http/password-fields.js';
 import { Replay, type Replayed } from '../../http/replay.js';
 import { Secrets } from '../../http/secrets.js';
 import { keyOf } from '../../http/sequence.js';
-import { describeAnswer, isAccepted, statusOf } from '../../http/status.js';
+import { describeAnswer, isAccepted, isSuccess, statusOf } from '../../http/status.js';
 import { slotsOf } from '../../http/template.js';
 import { type Trace, describeRequest } from '../../http/trace.js';
 import { isPassword } from '../../http/values.js';
@@ -38,7 +38,7 @@ export function* play(client: LabClient, recording: Recording): LabScript<Played
   );
   const session = new Replay(client, sites, new Map(secrets.used));
   const accepted: Visited[] = [];
-  const refusals: { readonly isWrite: boolean; readonly words: string }[] = [];
+  const refusals: { readonly recorded: Exchange; readonly words: string }[] = [];
   let retries = RETRY.times as number;
   for (const { request, exchange } of requests) {
     // A value that the lab's response lacks stays as it was recorded.
@@ -50,15 +50,27 @@ export function* play(client: LabClient, recording: Recording): LabScript<Played
       replayed = yield* session.send(request, !isWrite(exchange));
     }
     const got = replayed?.exchange;
-    if (got && isAccepted(got)) accepted.push({ ...got, resourceType: exchange.resourceType });
-    else if (got) refusals.push({ isWrite: isWrite(got), words: `${describeRequest(got)} got ${describeAnswer(got)}` });
+    if (got === undefined) continue;
+    const words = refusalOf(got, exchange);
+    if (words === undefined) accepted.push({ ...got, resourceType: exchange.resourceType });
+    else refusals.push({ recorded: exchange, words });
   }
   const passwords = slots.filter(isPassword).map(({ value }) => value);
+  // After a refused login, the pages that answer are not those that the user saw.
+  const isLockedOut = refusals.some(({ recorded }) => hasPassword(recorded)) && !accepted.some(isWrite);
   return {
-    trace: { source: 'har', sites, exchanges: withPasswordFields(accepted, accepted, passwords) },
-    refusals: [...new Set(refusals.filter((each) => each.isWrite).map(({ words }) => words))],
+    trace: { source: 'har', sites, exchanges: isLockedOut ? [] : withPasswordFields(accepted, accepted, passwords) },
+    refusals: [...new Set(refusals.filter(({ recorded }) => isWrite(recorded)).map(({ words }) => words))],
     firstRefusal: refusals[0]?.words,
   };
+}
+
+/** A server also refuses a write by showing its form again, or by a redirect to the login. */
+function refusalOf(got: Exchange, recorded: Exchange): string | undefined {
+  const words = `${describeRequest(got)} got ${describeAnswer(got)}`;
+  if (!isAccepted(got)) return words;
+  const differs = isWrite(got) && isAccepted(recorded) && isSuccess(got) !== isSuccess(recorded);
+  return differs ? `${words}, not ${statusOf(recorded)} as recorded` : undefined;
 }
 
 const isDown = (replayed: Replayed | undefined): boolean =>
