@@ -53,8 +53,11 @@ export class Session {
     const [route, query] = path.slice(1).split('?') as [Route, string];
     const argument: unknown = JSON.parse(decodeURIComponent(query));
     // The agent resets the stream of a connection at once if nothing listens on its port yet.
-    if (!stream.destroyed && !stream.closed) stream.respond();
-    else return route === 'connection' && this.connections.get(argument as number)?.destroy();
+    if (stream.destroyed || stream.closed) {
+      if (route === 'connection') this.connections.get(argument as number)?.destroy();
+      return undefined;
+    }
+    stream.respond();
     const { openStoreOf, packParcel, parcelsOf } = await loadStoreCode();
     const store = openStoreOf(this.context.paths.home);
     const reply = (value: unknown): unknown => stream.end(JSON.stringify(value));
