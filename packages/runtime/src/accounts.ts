@@ -86,7 +86,8 @@ export function accountFiles(plan: AccountsPlan): ReadonlyMap<string, string> {
     })),
   ];
   const acl = (users: readonly Account[]): string[] => [
-    'user default off',
+    // Nobody can sign in as this user, but Redis replays its append-only file with this user's rights.
+    'user default off ~* &* +@all',
     ...users.map(
       ({ name, rules }) =>
         `user ${name} on #${createHash('sha256').update(passwordOf(name)).digest('hex')} resetchannels ${rules}`,

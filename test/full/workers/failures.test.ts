@@ -20,7 +20,10 @@ describeWith('redis', 'workers', () => {
     await local('cluster', 'accounts', '--redis', `redis://127.0.0.1:${port}`, '--out', folder).ended;
     const configFile = join(folder, 'redis-users.conf');
     // `testServer` probes without an account.
-    writeFileSync(configFile, readFileSync(configFile, 'utf8').replace('default off', 'default on nopass +ping +info'));
+    writeFileSync(
+      configFile,
+      readFileSync(configFile, 'utf8').replace(/default off.*/, 'default on nopass +ping +info'),
+    );
     redis = await testServer('redis', { port, configFile, extraArguments: ['--appendonly', 'no', '--save', ''] });
   });
   const local = (...words: string[]): Started => new Started(words, join(folder, 'laptop'));
