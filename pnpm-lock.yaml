@@ -1463,6 +1463,12 @@ importers:
       '@netreel/host':
         specifier: workspace:*
         version: link:../../packages/host
+      '@netreel/images':
+        specifier: workspace:*
+        version: link:../../packages/images
+      '@netreel/outside':
+        specifier: workspace:*
+        version: link:../../packages/outside
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol

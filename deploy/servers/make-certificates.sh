@@ -1,6 +1,8 @@
 #!/bin/sh
 # Makes a certificate authority (once) and one certificate for the Redis and NATS servers, valid for two years.
 # Run it again to renew the certificate or to change its names.
+# It also makes the folders docker-agent and docker-client, for the Docker API of a live lab. They have an authority of
+# their own, so that the certificate of a server opens no Docker API.
 set -eu
 [ $# -ge 2 ] || { echo "usage: $0 FOLDER NAME_OR_ADDRESS..." >&2; exit 2; }
 folder=$1
@@ -17,15 +19,40 @@ done
 mkdir -p -- "$folder"
 umask 077
 cd -- "$folder"
-trap 'rm -f server.csr server.ext server.new' EXIT
-for key in ca.key server.key; do
-  [ -f $key ] || openssl ecparam -name prime256v1 -genkey -noout -out $key
-done
-[ -f ca.pem ] || openssl req -x509 -new -key ca.key -sha256 -days 3650 -subj '/CN=Netreel cluster CA' -out ca.pem
-openssl req -new -key server.key -subj '/CN=Netreel server' -out server.csr
+trap 'rm -f request.csr request.ext request.new' EXIT
+
+new_key() {
+  [ -f "$1" ] || openssl ecparam -name prime256v1 -genkey -noout -out "$1"
+}
+
+# authority NAME SUBJECT
+authority() {
+  new_key "$1.key"
+  [ -f "$1.pem" ] || openssl req -x509 -new -key "$1.key" -sha256 -days 3650 -subj "/CN=$2" -out "$1.pem"
+  chmod 644 "$1.pem"
+}
+
+# certify AUTHORITY KEY CERTIFICATE SUBJECT EXTENSION...
+certify() {
+  signer=$1 key=$2 certificate=$3 subject=$4
+  shift 4
+  new_key "$key"
+  openssl req -new -key "$key" -subj "/CN=$subject" -out request.csr
+  printf '%s\n' "$@" > request.ext
+  openssl x509 -req -in request.csr -CA "$signer.pem" -CAkey "$signer.key" -CAcreateserial -sha256 -days 730 \
+    -extfile request.ext -out request.new
+  chmod 644 request.new
+  mv request.new "$certificate"
+}
+
+names=subjectAltName=${names#,}
+authority ca 'Netreel cluster CA'
 # Servers are also each other's clients: replicas, Sentinels and NATS routes.
-printf 'subjectAltName=%s\nextendedKeyUsage=serverAuth,clientAuth\n' "${names#,}" > server.ext
-openssl x509 -req -in server.csr -CA ca.pem -CAkey ca.key -CAcreateserial -sha256 -days 730 -extfile server.ext \
-  -out server.new
-mv server.new server.pem
-chmod 644 ca.pem server.pem
+certify ca server.key server.pem 'Netreel server' "$names" extendedKeyUsage=serverAuth,clientAuth
+
+authority docker-ca 'Netreel Docker CA'
+mkdir -p docker-agent docker-client
+cp docker-ca.pem docker-agent/ca.pem
+cp docker-ca.pem docker-client/ca.pem
+certify docker-ca docker-agent/key.pem docker-agent/cert.pem 'Netreel agent' "$names" extendedKeyUsage=serverAuth
+certify docker-ca docker-client/key.pem docker-client/cert.pem 'Netreel client' extendedKeyUsage=clientAuth

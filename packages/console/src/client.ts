@@ -8,7 +8,7 @@ import { type Socket, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { checkedTlsFiles, isLoopback } from '@netreel/lab';
+import { checkedTlsFiles, isLoopback } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { type ClientOptions, WebSocket } from 'ws';
 import type { CommandResult, LabInfo } from './api.js';

@@ -3,7 +3,8 @@
 
 import { X509Certificate, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { certifies, isLoopback } from '@netreel/lab';
+import { isLoopback } from '@netreel/docker-socket';
+import { certifies } from '@netreel/lab';
 
 const TOKEN_BYTES = 18;
 

@@ -1,7 +1,7 @@
 // Routes that act on a live lab.
 
-import { connect } from 'node:net';
-import { type LabState, addressOf, labsUp } from '@netreel/lab';
+import { type Socket, connect } from 'node:net';
+import { type LabState, engineOf, labsUp } from '@netreel/lab';
 import type { WebSocket } from 'ws';
 import type { CommandResult, LabInfo, ShownMoment } from './api.js';
 import { ALLOWED_COMMANDS, isAllowed, located, runCommand } from './commands.js';
@@ -48,8 +48,9 @@ export const LAB_ROUTES: readonly Route[] = [
       + 'the input.',
     returns: "the engine's bytes in the same form",
     connect: (socket, request) => {
-      const path = addressOf(ownLab(request), request.parameters.text('HOST')).replace('unix://', '');
-      tunnel(connect({ path, allowHalfOpen: true }), socket);
+      const engine = engineOf(ownLab(request), request.parameters.text('HOST'));
+      const stream = typeof engine === 'string' ? connect(engine) : (engine.open() as Socket);
+      tunnel(Object.assign(stream, { allowHalfOpen: true }), socket);
     },
   },
   {

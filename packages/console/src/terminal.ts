@@ -1,7 +1,7 @@
 // A shell in a container of a lab that is up, as `docker exec -it` opens one, over a WebSocket of the page.
 
 import { DockerClient } from '@netreel/docker-socket';
-import type { LabState } from '@netreel/lab';
+import { type LabState, engineOf } from '@netreel/lab';
 import type { WebSocket } from 'ws';
 
 /** Messages of the page: what was typed, or the size of its window. */
@@ -21,15 +21,9 @@ function messageIn(text: string): TerminalMessage {
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash; exec sh'];
 
-export async function openTerminal(
-  page: WebSocket,
-  { hosts }: LabState,
-  host: string,
-  container: string,
-): Promise<void> {
-  const address = hosts[host];
-  if (address === undefined) return page.close(1008, `there is no host ${host}`);
-  const client = new DockerClient(address.replace('unix://', ''));
+export async function openTerminal(page: WebSocket, lab: LabState, host: string, container: string): Promise<void> {
+  if (lab.hosts[host] === undefined) return page.close(1008, `there is no host ${host}`);
+  const client = new DockerClient(engineOf(lab, host));
   const post = (path: string, body: object | null, query = {}): ReturnType<DockerClient['send']>['answer'] =>
     client.send({ method: 'POST', path, query, body: body as never }).answer;
   // What is typed before the shell is there waits for it.

@@ -6,6 +6,7 @@ export type { EngineRequest } from './engine-client.js';
 export { FrameReader } from './frame.js';
 export { DockerSocket } from './server.js';
 export type { Place, TlsFiles } from './server.js';
-export { placeOf, readTlsFolder } from './address.js';
+export { checkedTlsFiles, isLoopback, placeOf, readTlsFolder, tcpAddress } from './address.js';
+export { type Dialer, dialerOf } from './dial.js';
 export { DockerClient } from './client.js';
 export type { HeardStreams, SentCall } from './client.js';

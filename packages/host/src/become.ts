@@ -1,6 +1,7 @@
 // By the kind of node: a host, the overlay coordinator, the router.
 
-import { type ContainedFailure, type Envelope, type FrameBytes, type Machine, hasRealImages } from '@netreel/sim';
+import { type AnyRecord, type ContainedFailure, type Envelope, type FrameBytes, type Machine,
+  hasRealImages } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
 import type { ActivityObserver } from './fault/activity.js';
 import type { Guests } from './guests.js';
@@ -55,6 +56,16 @@ export class NodeMaker {
   close(): void {
     for (const node of this.nodes.values()) if (!(node instanceof OverlayNode)) node.processes.discard('lab-end');
     for (const runtime of this.guests.runtimes ?? []) runtime.close?.();
+  }
+
+  /** The inputs that end a node's connections with real programs, for a lab that goes on without those programs. */
+  endings(index: number): readonly AnyRecord[] {
+    const node = this.nodes.get(index)!;
+    if (node instanceof OverlayNode) return [];
+    const closed = node.outside.open().map((connection) => ({ type: 'OutsideClosed', connection, reset: true }));
+    return node instanceof RouterNode ? closed : [...closed,
+      ...node.interfaces.open().map((lease) => ({ type: 'InterfacesReturned', lease })),
+      ...node.realPrograms.open().map((program) => ({ type: 'ProgramEnded', program, status: 137 }))];
   }
 
   /** The envelope has been written and goes on as bytes: its frame's buffer is free again. */

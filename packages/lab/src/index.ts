@@ -7,16 +7,18 @@ export type { LabStatus } from './live/control.js';
 export { startDetached } from './live/detach.js';
 export { needsInventory, withNames } from './live/fault-names.js';
 export type { FaultRequest } from './live/fault-registry.js';
-export { addressOf, findLab, findOwnLab, mustFindLab, storeLiveRuns } from './live/find.js';
 export {
-  type ListenAddress,
-  certifies,
-  checkedTlsFiles,
-  isLoopback,
-  listenAddress,
-  readListenAddress,
-  originOf,
-} from './live/listen-address.js';
+  addressOf,
+  certificatesFor,
+  engineOf,
+  findDeployed,
+  findLab,
+  findOwnLab,
+  mustFindLab,
+  mustFindLocalLab,
+  storeLiveRuns,
+} from './live/find.js';
+export { type ListenAddress, certifies, listenAddress, readListenAddress, originOf } from './live/listen-address.js';
 export type { LivePacketNews } from './live/live-packets.js';
 export type { PreparedLab } from './live/embedded-lab.js';
 export type { LabPast } from './fork/lab-past.js';
@@ -27,6 +29,9 @@ export type { Inventory } from './live/inventory.js';
 export { runRemote } from './live/remote.js';
 export { LiveService } from './live/serve.js';
 export type { LiveOptions } from './live/serve.js';
+export { liveSpec } from './live/session.js';
+export { conductLiveLab } from './live/cluster/live-conductor.js';
+export { liveSettings } from './live/cluster/live-settings.js';
 export { testBed } from './live/test-bed.js';
 export { momentOf } from './moment.js';
 export { buildKey } from './past/build-key.js';

@@ -11,15 +11,12 @@ export interface PlayedSteps {
   readonly failures: readonly string[];
 }
 
-/** What is known of a lab that is up. */
-export interface LabState {
+/** What a lab that is up tells of itself. */
+export interface LabDescription {
   /** Of the scenario that it was started with. */
   readonly steps?: PlayedSteps;
   /** The names of its outside services. */
   readonly outside?: readonly string[];
-  /** Absent for the first lab. */
-  readonly name?: string;
-  readonly pid: number;
   readonly run: string;
   readonly mode: 'embedded' | 'processes';
   readonly pace: '1x' | 'max';
@@ -27,12 +24,30 @@ export interface LabState {
   readonly apiVersion: string;
   /** The release that each host started with. Absent where an earlier build started the lab. */
   readonly engines?: { readonly [host: string]: string };
-  /** DOCKER_HOST of each host, in their order. */
+  /** DOCKER_HOST of each host, in their order; empty for one whose agent does not listen. */
   readonly hosts: { readonly [name: string]: string };
+  /** The hosts whose address needs a client certificate. */
+  readonly secured?: readonly string[];
   /** Names of all that sends and receives: hosts, the router, the overlay service if there is one. */
   readonly nodes: readonly string[];
+}
+
+/** The servers of a deployed lab. The URLs hold passwords. */
+export interface ClusterAddress {
+  readonly run: string;
+  readonly redisUrl: string;
+  readonly natsUrl: string;
+  readonly patienceMs: number;
+}
+
+/** What is known of a lab that is up. */
+export interface LabState extends LabDescription {
+  /** Absent for the first lab. */
+  readonly name?: string;
+  /** 0 for a deployed lab. */
+  readonly pid: number;
   /** Where the lab takes orders. */
-  readonly control: string;
+  readonly control: string | ClusterAddress;
   /** Holds its sockets. */
   readonly folder: string;
   /** Of a lab over processes: the Redis that has its history until it is down. The URL holds its password. */
@@ -94,9 +109,13 @@ export function isLive(paths: Paths, run: string): boolean {
   return labsUp(paths).some((lab) => lab.run === run);
 }
 
+/** The deployed lab that a search from these paths has found. It has no file on this machine. */
+export const deployedLabs = new WeakMap<Paths, LabState>();
+
 /** Every lab that is up and writes runs that are read from here. */
 export function labsUp(paths: Paths): readonly LabState[] {
-  return [paths, ...(paths.beside === undefined ? [] : [paths.beside])].flatMap(labsIn);
+  const local = [paths, ...(paths.beside === undefined ? [] : [paths.beside])].flatMap(labsIn);
+  return [...local, ...deployedLabs.has(paths) ? [deployedLabs.get(paths)!] : []];
 }
 
 function labsIn(paths: Paths): readonly LabState[] {

@@ -23,11 +23,13 @@ interface Connected {
 
 export class RealConnections {
   private readonly connected = new Map<number, Connected>();
-  private last = 0;
+  /** The number of the last connection. */
+  last = 0;
 
   constructor(
     private readonly order: (node: number, body: AnyRecord) => void,
     private readonly onOverload: () => void,
+    private readonly onEnded: (connection: number) => void = () => undefined,
   ) {}
 
   get count(): number {
@@ -47,29 +49,37 @@ export class RealConnections {
       connection,
       socket,
       (body) => this.order(node, body),
-      () => this.connected.delete(connection),
+      () => this.forget(connection),
     );
     this.connected.set(connection, { node, hear: (news) => stream.hear(news), reset: () => stream.reset() });
     socket.resume();
     return stream;
   }
 
-  /** Opens a connection for a new UDP client. Returns undefined if there are too many. */
-  connectUdp(target: Target, hear: (news: OutsideNews) => void): number | undefined {
-    const connection = this.begin('udp', target);
+  /** Opens a connection without a socket of its own here. Returns undefined if there are too many. */
+  connect(protocol: string, target: Target, hear: (news: OutsideNews) => void): number | undefined {
+    const connection = this.begin(protocol, target);
     if (connection !== undefined) this.connected.set(connection, { node: target.node, hear, reset: () => undefined });
     return connection;
   }
 
   send(connection: number, payload: Uint8Array): void {
-    const { node } = this.connected.get(connection)!;
-    this.order(node, { type: 'OutsideSent', connection, payload } as unknown as AnyRecord);
+    this.give(connection, { type: 'OutsideSent', payload });
   }
 
-  close(connection: number): void {
-    const { node } = this.connected.get(connection)!;
-    this.connected.delete(connection);
-    this.order(node, { type: 'OutsideClosed', connection, reset: false } as AnyRecord);
+  close(connection: number, reset = false): void {
+    this.give(connection, { type: 'OutsideClosed', reset });
+    this.forget(connection);
+  }
+
+  /** Submits an input of a connection, unless that has ended. */
+  give<I extends AnyRecord>(connection: number, input: I): void {
+    const connected = this.connected.get(connection);
+    if (connected !== undefined) this.order(connected.node, { ...input, connection });
+  }
+
+  forget(connection: number): void {
+    if (this.connected.delete(connection)) this.onEnded(connection);
   }
 
   hear(news: Extract<OutsideNews, { readonly connection: number }>): void {

@@ -1,8 +1,11 @@
+export { AgentPorts, type ConnectionNews, type PortReport, type PublishAddress } from './agent-ports.js';
 export { programsNamed } from './allowed-programs.js';
 export { RealConnections } from './connections.js';
 export { enter } from './enter.js';
 export { freePort } from './free-port.js';
 export { type NextPorts, withFreePorts } from './free-ports.js';
-export { type ForwardedPort, Outside, type OutsideFigures } from './outside.js';
+export { Outside, type OutsideFigures } from './outside.js';
+export type { ForwardedPort } from './port-forwards.js';
+export { RelayedPorts } from './relayed-ports.js';
 export type { JoinedMachine } from './remote-machines.js';
 export { TcpForward } from './tcp-forward.js';

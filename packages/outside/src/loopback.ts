@@ -1,4 +1,4 @@
-// Binds a loopback port for IPv4 and IPv6, since `localhost` may resolve to either.
+// Binds a port of this machine. On the loopback it binds IPv4 and IPv6, since `localhost` may resolve to either.
 
 /** A TCP or UDP listener. */
 export interface Bindable {
@@ -15,12 +15,16 @@ export interface Bound<L> {
 
 const ATTEMPTS = 10;
 
-/** Binds the first available port of `wanted`, or else any free port. */
-export async function bindLoopback<L extends Bindable>(wanted: readonly number[], make: () => L): Promise<Bound<L>> {
+/** Binds the first available port of `wanted`, or else any free port. Without an `address`: of the loopback. */
+export async function bindPort<L extends Bindable>(
+  wanted: readonly number[],
+  address: string | undefined,
+  make: () => L,
+): Promise<Bound<L>> {
   let why: string | undefined;
   for (let attempt = 0; ; attempt++) {
     try {
-      return { ...(await bindBoth(wanted[attempt] ?? 0, make)), why };
+      return { ...(await bindAt(wanted[attempt] ?? 0, address, make)), why };
     } catch (error) {
       const reason = reasonOf(error as NodeJS.ErrnoException, wanted[attempt] ?? 0);
       if (reason === undefined || attempt === ATTEMPTS) throw error;
@@ -29,9 +33,14 @@ export async function bindLoopback<L extends Bindable>(wanted: readonly number[]
   }
 }
 
-async function bindBoth<L extends Bindable>(wanted: number, make: () => L): Promise<Omit<Bound<L>, 'why'>> {
+async function bindAt<L extends Bindable>(
+  wanted: number,
+  address: string | undefined,
+  make: () => L,
+): Promise<Omit<Bound<L>, 'why'>> {
   const first = make();
-  const port = await first.bind(wanted, '127.0.0.1');
+  const port = await first.bind(wanted, address ?? '127.0.0.1');
+  if (address !== undefined) return { port, listeners: [first] };
   const second = make();
   try {
     await second.bind(port, '::1');

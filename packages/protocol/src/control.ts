@@ -31,12 +31,13 @@ export const controlMessages = defineRecords({
    * `waits`: whom the clients of the node's own process keep waiting, as in {@link Asked}; `told`: one was answered.
    * `outside`: what leaves the node for real programs of the user's machine, or null. `windows`: how many it ran; the
    * last one ended at `until`. `unstored`: where the windows of this grant's commits begin that are not stored.
+   * `sizeBytes`: of this grant's commits.
    */
   Done: {
     number: 354,
     fields: { node: 'text', window: 'int', nextAt: 'ns', sent: 'ints', records: 'int', commits: 'int', chain: 'text',
       answers: 'json', arrivals: 'ints', frames: 'int', waits: 'text', told: 'flag', outside: 'json', windows: 'int',
-      until: 'ns', stored: 'int', unstored: 'ints' },
+      until: 'ns', stored: 'int', unstored: 'ints', sizeBytes: 'int' },
   },
   /**
    * Conductor: where are you? The node first lives what its journal holds, and has its journal hold what it lived.
@@ -49,19 +50,31 @@ export const controlMessages = defineRecords({
     fields: { node: 'text', window: 'int', anew: 'flag', expected: 'ints', until: 'ns', commits: 'int',
       unstored: 'ints' },
   },
-  /** Node: its last window was [from, until), both 0 before the first; the rest as in Done. */
+  /**
+   * Node: its last window was [from, until), both 0 before the first. `endings`: the inputs that end its connections
+   * with real programs, which have not outlived the previous conductor. The rest is as in Done.
+   */
   Located: {
     number: 356,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', nextAt: 'ns', sent: 'ints', commits: 'int',
-      chain: 'text', machine: 'text' },
+      chain: 'text', machine: 'text', endings: 'json' },
   },
   /** Node: its history ends with `commits`, before what the conductor was told of: a store lost the rest. */
   Lost: { number: 357, fields: { node: 'text', window: 'int', commits: 'int' } },
   /**
    * Node process that has clients of its own: in its life `life` they have ordered `count` things, and `waits` (nobody,
-   * time or person) is who is kept waiting. Repeated until all of them were granted.
+   * time or person) is who is kept waiting. Those before the number `first` were granted. Repeated until all were.
    */
-  Asked: { number: 1100, fields: { node: 'text', life: 'int', count: 'int', waits: 'text' } },
+  Asked: { number: 1100, fields: { node: 'text', life: 'int', count: 'int', waits: 'text', first: 'int' } },
+  /**
+   * Between the conductor of a live lab and the agent of a host, both ways: `items` of an ordered stream, after
+   * `before` earlier ones. The sender has `received` so many of the opposite stream. `sender` and `receiver` are the
+   * epochs of the two processes, as far as the sender knows them.
+   */
+  Relayed: {
+    number: 1103,
+    fields: { sender: 'int', receiver: 'int', before: 'int', received: 'int', items: 'json' },
+  },
   /**
    * Member of the joint grant `window`, to the others: it has run the window of that `index`, from 0. `sent`: for each
    * member that gets envelopes of it, its place among the members and the count so far; `arrivals`: when the first one

@@ -7,3 +7,4 @@ export type { SubmitOptions } from './submit/submission.js';
 export type { PlacedLab, Progress, RunResult, RunTask, ScenarioRunner } from './task.js';
 export type { WorkerSettings } from './worker/settings.js';
 export { QueueWorker } from './worker/worker.js';
+export { imagesFor, readParcel } from './submit/images.js';

@@ -1,7 +1,7 @@
 // Least-privilege accounts for a shared Redis and NATS: the servers' user files, and each account's settings.
 
 import { createHash } from 'node:crypto';
-import { CONDUCTOR_SUBJECTS, type SubjectRights, agentSubjects } from './bus/subjects.js';
+import { CALLER_SUBJECTS, CONDUCTOR_SUBJECTS, type SubjectRights, agentSubjects } from './bus/subjects.js';
 import { checkName } from './journal/journal.js';
 import { nodeKeys } from './journal/redis/store.js';
 import { WrongSetting } from './loop/service-config.js';
@@ -47,8 +47,13 @@ const QUEUE = `~{netreel}:queue:* +@read +@write -@dangerous +eval +evalsha +scr
 
 const ROLES: readonly Account[] = [
   { name: 'admin', rules: '~* &* +@all' },
-  { name: 'operator', rules: `~netreel:* ~{netreel}:* +@all -@admin -@dangerous ${CONNECT}` },
+  {
+    name: 'operator',
+    rules: `~netreel:* ~{netreel}:* +@all -@admin -@dangerous ${CONNECT}`,
+    subjects: CALLER_SUBJECTS,
+  },
   { name: 'reader', rules: READ },
+  { name: 'lab-user', rules: READ, subjects: CALLER_SUBJECTS },
   {
     name: 'worker',
     isQueueOnly: true,
@@ -121,6 +126,7 @@ function settingsOf(
   { name, subjects, nodes, isQueueOnly }: Account,
   { redisUrl, natsUrl, passwordOf }: AccountsPlan,
 ): string[] {
+  const isService = subjects !== undefined && subjects !== CALLER_SUBJECTS;
   const signedIn = (url: string): string => url.replace('://', `://${name}:${passwordOf(name)}@`);
   const redis =
     signedIn(redisUrl)
@@ -129,7 +135,7 @@ function settingsOf(
       : `?sentinelUsername=${DISCOVERY.name}&sentinelPassword=${passwordOf(DISCOVERY.name)}`);
   return [
     `NETREEL_REDIS='${redis}'`,
-    ...(subjects !== undefined || isQueueOnly === true ? [] : [`NETREEL_JOURNAL='${redis}'`]),
+    ...(isService || isQueueOnly === true ? [] : [`NETREEL_JOURNAL='${redis}'`]),
     ...(subjects === undefined || natsUrl === undefined ? [] : [`NETREEL_NATS='${signedIn(natsUrl)}'`]),
     ...(nodes === undefined ? [] : [`NETREEL_NODES='${nodes.join(',')}'`]),
   ];

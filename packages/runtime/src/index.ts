@@ -1,7 +1,7 @@
 export { JournalFault, checkName, entryId } from './journal/journal.js';
 export type {
   AppendResult, CommitBytes, Journal, JournalFaultCode, LastCommit, NodeWriter, PlacedCommit, Position, ReadOptions,
-  RunFork, RunManifest, StoredCommit,
+  LiveSettings, RunFork, RunManifest, StoredCommit,
 } from './journal/journal.js';
 export { ChainReader } from './journal/reading.js';
 export { Waymarks, startingMark } from './journal/seek/waymarks.js';
@@ -28,7 +28,8 @@ export { natsBus } from './bus/nats.js';
 export type { NatsBusOptions } from './bus/nats.js';
 export { lossyBus } from './bus/lossy.js';
 export type { Losses, LossCounts, LossyBus } from './bus/lossy.js';
-export { allControl, controlSubject, envelopesFor, envelopeSubject, matches } from './bus/subjects.js';
+export { allControl, controlSubject, envelopesFor, envelopeSubject, matches, replySubject,
+  requestSubject } from './bus/subjects.js';
 export { threadedJournal } from './journal/thread/threaded.js';
 export type { JournalListeners, JournalPlace } from './journal/place.js';
 export { DraftReel } from './journal/file/draft.js';
@@ -61,7 +62,8 @@ export type { DifferingProgram } from './loop/differing-program.js';
 export { HistoryDiffers, Replaced, TailLost } from './loop/trouble.js';
 export type { NodeFactory } from './loop/node-runner.js';
 export type { ClientNews } from './loop/conductor.js';
-export type { NodeClients } from './live/client-side.js';
+export type { ApiReport, ConductorLink, NodeClients } from './live/client-side.js';
+export { Relay, type Relayed } from './live/relay.js';
 export { recordOf } from './live/bytes-in-json.js';
 export { MORE, OutsideQueue } from './live/outside-queue.js';
 export { LiveLoop } from './live/live-loop.js';

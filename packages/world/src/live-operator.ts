@@ -37,6 +37,10 @@ export class LiveOperator implements Operator {
     return heard;
   }
 
+  get lastAdmittedAt(): SimTime {
+    return this.lastAt;
+  }
+
   /** Whether somebody has been answered and not yet told. */
   get hasHeard(): boolean {
     return this.heard.length > 0;

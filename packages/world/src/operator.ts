@@ -58,5 +58,5 @@ export function isLastAnswer(record: HistoryRecord): boolean {
 /** In a live lab, the calls of its scenario's steps are numbered from here on, and those of clients below. */
 export const STEP_CALLS_FROM = 0x1_0000_0000_0000;
 
-export const isAnswerToStep = ({ body }: HistoryRecord): boolean =>
-  ((body as { call?: number }).call ?? 0) >= STEP_CALLS_FROM;
+export const isAnswerToClient = ({ body }: HistoryRecord): boolean =>
+  ((body as { call?: number }).call ?? STEP_CALLS_FROM) < STEP_CALLS_FROM;

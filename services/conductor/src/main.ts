@@ -1,7 +1,7 @@
 // Runs a scenario over node processes: reads it from the run's manifest, carries its commands out, grants windows.
 // Prints a JSON line for every step that ended, for whatever the run waits for, for the end and for the verdict.
 
-import { isOutcome } from '@netreel/lab';
+import { conductLiveLab, isOutcome } from '@netreel/lab';
 import { HistoryDiffers, SERVICE_EXIT, serveConductor } from '@netreel/runtime';
 import { readScenario } from '@netreel/scenario';
 import { ScenarioOperator } from '@netreel/world';
@@ -24,6 +24,7 @@ void serveConductor(loadConfig, {
     if (!context.config.givesVerdict) return undefined;
     return (await import('./verdict.js')).storeVerdict(context, operator, ended);
   },
+  conductLive: (context, epoch) => conductLiveLab(context, epoch, print),
   report: (summary) => {
     if (!isOutcome(summary)) throw new HistoryDiffers('the run is over, but its summary in the journal is damaged');
     print(summary);

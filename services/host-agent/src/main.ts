@@ -6,7 +6,8 @@ import { CutOffs, canFork, labGuests } from '@netreel/guests';
 import { historyCodec } from '@netreel/protocol';
 import { OutsideQueue, failureLog, serveNodes } from '@netreel/runtime';
 import { loadConfig } from './config.js';
-import { DockerClients } from './docker-clients.js';
+import { clientsOf } from './docker-clients.js';
+import { fetchImages } from './images.js';
 
 const cutOffs = new CutOffs();
 const guests = labGuests(cutOffs);
@@ -21,6 +22,10 @@ void serveNodes('host-agent', loadConfig, (log) => {
     release: (envelope) => maker.release(envelope),
     learn: (commit) => cutOffs.learn(commit),
     outside,
+    endings: (node) => maker.endings(node),
     hasThreads: () => !canFork(guests.runtimes),
   };
-}, historyCodec, (node, lab, config) => new DockerClients(node, lab, config, maker));
+}, historyCodec, async (context) => {
+  await fetchImages(context);
+  return clientsOf(context, maker);
+});

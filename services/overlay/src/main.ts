@@ -17,6 +17,7 @@ void serveNodes('overlay', loadConfig, (log) => {
     become: (machine) => { maker.become(machine); },
     release: (envelope) => maker.release(envelope),
     outside,
+    endings: (node) => maker.endings(node),
     hasThreads: () => !canFork(runtimes),
   };
 }, historyCodec);

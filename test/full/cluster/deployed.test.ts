@@ -18,7 +18,7 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
 (canDeploy ? describe : describe.skip)('a deployed run (needs Redis 7, NATS and openssl)', () => {
   const shell = terminal();
   const deployment = new Deployment(join(shell.folder, 'etc'));
-  const [setUp, runByHand] = blocksOf('deploy/README.md', 'sh');
+  const [setUp, , , runByHand] = blocksOf('deploy/README.md', 'sh');
   const ports = { 6379: 0, 4222: 0 };
   const etc = { '/etc/netreel': deployment.folder };
   const redis = (account: string | undefined, ...words: string[]): Promise<string> =>
@@ -61,13 +61,15 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
     const file = join(shell.folder, 'fails.yaml');
     writeFileSync(file, `${readFileSync(join(__dirname, 'two-hosts.yaml'), 'utf8')}never: [ContainerDied]\n`);
     const others = ['host1', 'overlay'].map((account) => deployment.service(account, 'lost'));
-    const host2 = deployment.service('host2', 'lost', { NETREEL_METRICS: '0' });
+    const listening = { NETREEL_LISTEN: `unix://${join(shell.folder, 'host2.sock')}` };
+    const host2 = deployment.service('host2', 'lost', { NETREEL_METRICS: '0', ...listening });
     await host2.says('waiting: the journal has no run lost');
     await deployment.netreel('operator', ['cluster', 'prepare', 'lost', file]).exits(0);
     const first = deployment.service('conductor', 'lost', { ...pausing(3), NETREEL_METRICS: '0' });
     const get = (service: Started, path: string): Promise<Response> =>
       fetch(`${service.log.find((line) => 'url' in line)!['url']}${path}`);
     await first.atStep(3, async () => {
+      await host2.says('NETREEL_LISTEN has no effect');
       expect(await (await get(host2, '/metrics')).text()).toMatch(/^netreel_windows_total\{.*node="host2"\} [1-9]/m);
       host2.child.kill('SIGTERM');
       await host2.exits(143);
@@ -101,6 +103,7 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
   it('exits 2 for a wrong setting, node or account', async () => {
     await deployment.netreel('operator', ['cluster', 'prepare', 'new', TOUR]).exits(0);
     for (const [settings, message] of [
+      [{ NETREEL_PUBLISH: 'everywhere' }, 'an IP address or none'],
       [{ NETREEL_PATIENCE: '60' }, 'a duration such as'],
       [{ NETREEL_NODES: 'host9' }, 'has no node host9'],
       [{ NETREEL_NODES: 'host2' }, 'access rules'],
@@ -141,6 +144,7 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
       'PUB netreel.new.control.conductor.host2 0\r\n',
       'PUB netreel.new.node.host3.host2.FrameCrossed 0\r\n',
       'SUB netreel.new.node.host2.> 1',
+      'PUB netreel.new.request.anybody 0\r\n',
       'SUB > 1',
     ]) {
       expect(await nats('host1', line)).toContain('Permissions Violation');

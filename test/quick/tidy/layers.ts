@@ -76,7 +76,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'guests', 'world', 'views',
     'process'],
   'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab', 'errors'],
-  'host-agent': ['sim', 'host', 'guests', 'world', 'protocol', 'docker-socket', 'runtime'],
+  'host-agent': ['sim', 'host', 'guests', 'world', 'protocol', 'docker-socket', 'runtime', 'images', 'outside'],
   'overlay-service': ['sim', 'host', 'guests', 'world', 'protocol', 'runtime'],
 };
 

@@ -2,7 +2,7 @@
 // and `stop` are about it as about any other.
 
 import { DockerClient, type SentCall } from '@netreel/docker-socket';
-import { addressOf, mustFindLab, orderControl } from '@netreel/lab';
+import { addressOf, mustFindLocalLab, orderControl } from '@netreel/lab';
 import { enter } from '@netreel/outside';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
@@ -30,7 +30,7 @@ export async function attachCommand(
   if (words.length === 0) {
     throw new UserError(EXIT.wrong, 'give the command after --: netreel attach web -- curl http://db');
   }
-  const state = await mustFindLab(context.paths, context.notice);
+  const state = await mustFindLocalLab(context, 'attach');
   const host = options.host ?? Object.keys(state.hosts)[0]!;
   const socket = addressOf(state, host).replace(/^unix:\/\//, '');
   const container = await StandIn.start(new DockerClient(socket), network, words, options);

@@ -54,7 +54,7 @@ export async function recordBranch(
       manifest.scenario,
       'embedded',
       new Date(),
-      forks.length === 0 ? undefined : forks,
+      forks.length === 0 ? {} : { forks },
     );
     keepBuild(paths);
     const index = new BackgroundIndex({ paths, run: made.run });

@@ -1,42 +1,11 @@
-// netreel cluster prepare|accounts: what a run over several machines needs before its processes start.
+// netreel cluster accounts: the users of a Redis and a NATS that several machines share.
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newManifest, withJournal } from '@netreel/lab';
-import { missedFolders, sharing, unusedEntries } from '@netreel/share';
-import { WrongAddress, WrongSetting, accountFiles, checkName, keepFiles } from '@netreel/runtime';
+import { WrongAddress, WrongSetting, accountFiles } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
-import { readScenarioFile } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
-
-export interface PrepareOptions {
-  readonly redis: string;
-  readonly seed?: number;
-}
-
-/** Idempotent, because supervisors repeat it: a run that exists is left alone. */
-export async function prepareCommand(
-  context: CommandContext,
-  run: string,
-  file: string,
-  options: PrepareOptions,
-): Promise<void> {
-  checkName('run', run);
-  const { scenario, text } = readScenarioFile(file, options.seed, sharing(context));
-  [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
-  const manifest = newManifest(run, scenario, text, 'processes', new Date());
-  await withJournal(context.paths, options, context.notice, async (journal) => {
-    const stored = await journal.manifest(run);
-    if (stored !== undefined && (stored.scenario !== text || stored.seed !== manifest.seed)) {
-      throw new UserError(EXIT.wrong, `run ${run} exists with another scenario or seed; choose another name`);
-    }
-    // Files first: agents that are already waiting start as soon as they see the manifest.
-    await keepFiles(journal, manifest);
-    if (stored === undefined) await journal.create(manifest);
-    context.out(`${run}: ${stored === undefined ? 'prepared' : 'there already'}\n`);
-  });
-}
 
 export interface AccountsOptions {
   readonly redis: string;

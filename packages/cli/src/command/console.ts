@@ -8,6 +8,7 @@ import {
   CONSOLE_TOKEN,
   type JournalChoice,
   type LabState,
+  findDeployed,
   labsUp,
   listenAddress,
   pathsOfLab,
@@ -40,9 +41,11 @@ export async function consoleCommand(
   const token = process.env[CONSOLE_TOKEN];
   const handed = token === undefined ? undefined : new HandedSockets();
   const paths = name === undefined ? context.paths : pathsOfLab(context.paths, name);
-  const live = reference === undefined ? liveLab(context, name) : undefined;
+  const live = reference === undefined ? await liveLab(context, name) : undefined;
+  const cluster = typeof live?.control === 'object' ? live.control : undefined;
   // A lab over processes writes into its Redis.
-  const choice: JournalChoice = redis !== undefined ? { redis } : live?.redisUrl === undefined ? {} : { redis: true };
+  const choice: JournalChoice =
+    redis !== undefined ? { redis } : live?.redisUrl === undefined ? {} : { redis: cluster?.redisUrl ?? true };
   // A run that is being written ends in the middle of an entry: that is no trouble.
   const tell = live === undefined ? notice : (): void => undefined;
   const serve = async (journal: Journal, run?: string): Promise<void> => {
@@ -76,6 +79,8 @@ export async function consoleCommand(
     await server.close();
     // Else the lab and its console would wait for each other.
     if (handed !== undefined && process.connected) process.disconnect();
+    // A request to a conductor that is away would keep this process alive.
+    if (cluster !== undefined) process.exit();
   };
   if (reference !== undefined || live !== undefined || listSearches(paths.home).length === 0) {
     return withRun(paths, choice, reference ?? live?.run ?? 'last', tell, serve);
@@ -92,9 +97,11 @@ async function recordedRunOf(context: CommandContext, file: string): Promise<str
   return (await runAndRecord(context, scenario, text, { result: () => undefined, notice: context.notice })).run;
 }
 
-function liveLab({ paths }: CommandContext, name: string | undefined): LabState | undefined {
+async function liveLab({ paths, notice }: CommandContext, name: string | undefined): Promise<LabState | undefined> {
   const found = labsUp(paths).find((lab) => lab.name === name);
-  if (found !== undefined || name === undefined) return found;
+  if (found !== undefined) return found;
+  // The console outlasts a restart of any part of a deployed lab.
+  if (name === undefined) return findDeployed(paths, notice, 'forever');
   throw new UserError(EXIT.missing, `no lab ${name} is up`);
 }
 

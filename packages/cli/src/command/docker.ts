@@ -1,21 +1,22 @@
 // netreel docker and env: both ways to type docker's own words on a host of the lab. Typed again and again, so this
 // file and what it imports stay light.
 
-import { labWords, netreelLine, shellWord, addressOf, mustFindLab, runRemote } from '@netreel/lab';
+import { labWords, netreelLine, shellWord, addressOf, certificatesFor, engineOf, mustFindLab,
+  runRemote } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 /** The built-in docker command line, typed on a host of the lab. */
 export async function dockerCommand(context: CommandContext, host: string, words: readonly string[]): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  const socket = addressOf(state, host).replace(/^unix:\/\//, '');
-  context.exit(await runRemote(socket, words));
+  context.exit(await runRemote(engineOf(state, host), words));
 }
 
 /** Without a host docker means the first one; how to get to the others stands beside it, as a comment. */
 export async function envCommand(context: CommandContext, host: string | undefined,
   options: { readonly unset?: boolean }): Promise<void> {
   if (options.unset === true) {
-    context.out('unset DOCKER_HOST DOCKER_BUILDKIT\n');
+    const isSecured = process.env['NETREEL_RUN'] && process.env['DOCKER_TLS_VERIFY'];
+    context.out(`unset DOCKER_HOST DOCKER_BUILDKIT${isSecured ? ' DOCKER_TLS_VERIFY' : ''}\n`);
     return;
   }
   const state = await mustFindLab(context.paths, context.notice);
@@ -23,6 +24,7 @@ export async function envCommand(context: CommandContext, host: string | undefin
   const chosen = host ?? names[0]!;
   // Clients build with BuildKit unless they are told not to, whatever the engine says, and a lab has none.
   context.out(`export DOCKER_HOST=${shellWord(addressOf(state, chosen))}\nexport DOCKER_BUILDKIT=0\n`);
+  if (certificatesFor(state, chosen) !== undefined) context.out('export DOCKER_TLS_VERIFY=1\n');
   if (host === undefined && names.length > 1) context.out(`# ${chosen}; the others are ${names.slice(1).join(', ')}: ` +
     `eval "$(${netreelLine('env', ...labWords(context.paths), names[1]!)})"\n`);
 }

@@ -88,5 +88,9 @@ function drawn(option: string, value: unknown, hosts: readonly string[]): unknow
 
 export async function wishFaults(context: CommandContext, faults: FaultRequest): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  context.out(`${await orderControl(state.control, { do: 'fault', faults })}\n`);
+  const table = await orderControl(state.control, { do: 'fault', faults }).catch((error: unknown) => {
+    const isPending = error instanceof UserError && error.exit === EXIT.unreachable;
+    throw isPending ? new UserError(error.exit, `${error.message}; the command may still take effect`) : error;
+  });
+  context.out(`${table}\n`);
 }

@@ -6,7 +6,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT, UserError } from '@netreel/errors';
 import { type Interaction, type Invitation, START_URL, findBrowser, hasDisplay, openWindow } from '@netreel/init';
-import { type ListenAddress, isLoopback, readListenAddress } from '@netreel/lab';
+import { isLoopback } from '@netreel/docker-socket';
+import { type ListenAddress, readListenAddress } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 interface InteractiveOptions {

@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import { DockerClient } from '@netreel/docker-socket';
-import { addressOf, mustFindLab, orderControl } from '@netreel/lab';
+import { addressOf, mustFindLocalLab, orderControl } from '@netreel/lab';
 import type { JoinedMachine } from '@netreel/outside';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
@@ -26,7 +26,7 @@ export async function joinCommand(
   { name, alias = [], port, ...options }: JoinOptions,
 ): Promise<void> {
   if (!isIPv4(machine)) throw new UserError(EXIT.wrong, `${machine}: expected the IPv4 address of the other machine`);
-  const state = await mustFindLab(context.paths, context.notice);
+  const state = await mustFindLocalLab(context, 'join');
   const host = options.host ?? Object.keys(state.hosts)[0]!;
   const client = new DockerClient(addressOf(state, host).replace(/^unix:\/\//, ''));
   await askEngine(client, 'POST', '/images/create', { fromImage: IMAGE, tag: 'latest' });

@@ -18,12 +18,20 @@ import { type RunEntry, RunStore, expiredRuns } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
 
+export interface RemoveOptions {
+  readonly store?: string;
+  readonly redis?: string;
+  readonly force?: boolean;
+}
+
 /** Deletes all of them, or none if one cannot be deleted. */
 export async function removeCommand(
   context: CommandContext,
   references: readonly string[],
-  store?: string,
+  { store, redis, force = false }: RemoveOptions,
 ): Promise<void> {
+  if (redis !== undefined) return removeFromRedis(context, references, redis, force);
+  if (force) throw new UserError(EXIT.wrong, '--force needs --redis');
   if (store !== undefined) return removeStored(context, references, store);
   const { paths, notice } = context;
   await withJournal(paths, {}, notice, async (journal) => {
@@ -43,6 +51,25 @@ export async function removeCommand(
         )}\` ends it`,
       );
     for (const run of runs) context.out(`${run} deleted, ${sizeText(await removeRun(paths, journal, run))}\n`);
+  });
+}
+
+function removeFromRedis(
+  { paths, notice, out }: CommandContext,
+  references: readonly string[],
+  redis: string,
+  force: boolean,
+): Promise<void> {
+  return withJournal(paths, { redis }, notice, async (journal) => {
+    const runs = new Set(await Promise.all(references.map((each) => runNamed(journal, each, ['--redis', redis]))));
+    for (const run of force ? [] : runs) {
+      if ((await journal.manifest(run))?.live === undefined || (await journal.summary(run)) !== undefined) continue;
+      throw new UserError(EXIT.wrong, `the lab ${run} is not down; --force deletes it all the same`);
+    }
+    for (const run of runs) {
+      await journal.remove(run);
+      out(`${run} deleted\n`);
+    }
   });
 }
 

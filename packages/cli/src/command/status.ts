@@ -63,6 +63,7 @@ function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, statu
     outside: status?.outside ?? null,
     console: status?.console ?? null,
     history: status?.history ?? null,
+    ...(status?.waits && { waits: status.waits }),
   };
 }
 
@@ -72,7 +73,8 @@ function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undef
     ({ name, untilNs, what }) => `${name}: ${what}${untilNs === null ? '' : ` (until ${formatTime(untilNs)})`}`,
   );
   const ports = (status?.ports ?? []).map(
-    ({ host, port, protocol, localPort }) => `localhost:${localPort}  ${host}:${port}/${protocol}`,
+    ({ host, port, protocol, localPort, machine = 'localhost' }) =>
+      `${machine}:${localPort}  ${host}:${port}/${protocol}`,
   );
   const real = status?.outside ?? undefined;
   const met =
@@ -88,10 +90,14 @@ function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undef
         ];
   return [
     ['lab', `up${lived}, recorded as ${run}`],
+    ...(status?.waits ?? []).map((wait) => ['waiting', wait]),
     ['mode', mode],
     ['pace', pace],
     ...historyRows(status?.history),
-    ...Object.entries(hosts).map(([name, address], index) => [index === 0 ? 'hosts' : '', `${name}  ${address}`]),
+    ...Object.entries(hosts).map(([name, address], index) => [
+      index === 0 ? 'hosts' : '',
+      `${name}  ${address || 'no Docker API'}`,
+    ]),
     ...ports.map((port, index) => [index === 0 ? 'ports' : '', port]),
     ...met,
     ...(status?.console === undefined || status.console === null ? [] : [['console', status.console]]),

@@ -2,7 +2,8 @@
 
 import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
-  readState, type LiveOptions, LiveService, listenAddress, testBed, orderControl, queryControl } from '@netreel/lab';
+  mustFindLocalLab, readState, type LiveOptions, LiveService, listenAddress, testBed, orderControl,
+  queryControl } from '@netreel/lab';
 import { programsNamed } from '@netreel/outside';
 import { liveSharing, shareNamed, unusedEntries } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
@@ -53,14 +54,7 @@ const LOOK_AGAIN_MS = 20;
 
 export async function upCommand(context: CommandContext, file: string | undefined, options: UpOptions): Promise<void> {
   if (options.on === undefined) await mustBeDown(context);
-  const { scenario: read, text } = labFor(context, file, options);
-  // The offered API and the ports that they reach are part of the lab: the run replays with them.
-  const scenario = { ...read, ...(options.steps === false ? { steps: [], meanwhile: [] } : {}),
-    lab: { ...read.lab, ...(options.api === undefined ? {} : { apiVersion: options.api }),
-    ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
-    ...(options.open === undefined ? {} : { userPorts: options.open }) } };
-  // Without steps, all names are for commands that are yet to be typed.
-  if (scenario.steps.length > 0) unusedEntries(scenario).forEach(context.notice);
+  const { scenario, text } = liveScenario(context, file, options);
   if (options.on !== undefined) return (await import('./up-remote.js')).upOnWorker(context, scenario, text, options);
   const settings = liveOptions(options);
   // Also before detaching, so that warnings reach the terminal.
@@ -71,6 +65,22 @@ export async function upCommand(context: CommandContext, file: string | undefine
   }
   await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice)
     .finally(() => pinned?.release()));
+}
+
+/** The options that say what a live lab is made of. */
+export type LabOptions = Pick<UpOptions, 'hosts' | 'engine' | 'api' | 'seed' | 'steps' | 'share' | 'images' | 'open'>;
+
+export function liveScenario(context: CommandContext, file: string | undefined, options: LabOptions):
+  ReturnType<typeof readScenarioFile> {
+  const { scenario: read, text } = labFor(context, file, options);
+  // The offered API and the ports that they reach are part of the lab: the run replays with them.
+  const scenario = { ...read, ...(options.steps === false ? { steps: [], meanwhile: [] } : {}),
+    lab: { ...read.lab, ...(options.api === undefined ? {} : { apiVersion: options.api }),
+    ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
+    ...(options.open === undefined ? {} : { userPorts: options.open }) } };
+  // Without steps, all names are for commands that are yet to be typed.
+  if (scenario.steps.length > 0) unusedEntries(scenario).forEach(context.notice);
+  return { scenario, text };
 }
 
 /** All hosts deploy the same images. A later `docker pull` in the lab resolves its name anew. */
@@ -99,7 +109,7 @@ export async function stayUp(context: CommandContext, service: LiveService): Pro
 
 /** The lab of a file, or the test bed: hosts on one underlay with the router and what lies outside. */
 function labFor(context: CommandContext, file: string | undefined,
-  options: UpOptions): ReturnType<typeof readScenarioFile> {
+  options: LabOptions): ReturnType<typeof readScenarioFile> {
   // --api alone picks the engine that had that API, whatever the user's default is.
   const engine = { override: options.engine, ...(options.api === undefined ? {} : { environment: {} }) };
   if (file !== undefined) {
@@ -179,7 +189,7 @@ export async function downCommand(context: CommandContext): Promise<void> {
   if (state === undefined) return;
   await askControl(state.control, { do: 'down' });
   const deadlineMs = wallClock.nowMs() + UP_MS;
-  while (labsUp(context.paths).some(({ pid }) => pid === state.pid)) {
+  while (labsUp(context.paths).some(({ pid }) => pid === state.pid && pid !== 0)) {
     if (wallClock.nowMs() > deadlineMs) throw new UserError(EXIT.unreachable, `the lab (${state.pid}) did not stop`);
     await wallClock.sleep(LOOK_AGAIN_MS);
   }
@@ -188,7 +198,7 @@ export async function downCommand(context: CommandContext): Promise<void> {
 
 /** Fresh hosts behind the same sockets; what was lived so far is a run of its own. */
 export async function resetCommand(context: CommandContext): Promise<void> {
-  const state = await mustFindLab(context.paths, context.notice);
+  const state = await mustFindLocalLab(context, 'reset');
   await orderControl(state.control, { do: 'reset' }, EXIT.unreachable);
 }
 

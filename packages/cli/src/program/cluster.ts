@@ -1,29 +1,26 @@
 // Commands that spread one run over several machines.
 
 import { type Command, Option } from 'commander';
-import type { AccountsOptions, PrepareOptions } from '../command/cluster.js';
+import type { PrepareOptions } from '../command/cluster-prepare.js';
+import type { AccountsOptions } from '../command/cluster.js';
 import type { CommandContext } from '../command/context.js';
+import { EXIT, UserError } from '@netreel/errors';
 import { seed } from './arguments.js';
+import { imagesOption } from './images.js';
+import { LAB_OPTIONS } from './live.js';
 
 const SERVICES = {
-  'conductor': 'drive the prepared run NETREEL_RUN to its verdict; exits 1 if a check failed',
+  'conductor':
+    'drive the prepared run NETREEL_RUN to its verdict, or a live lab until it is down; exits 1 if a check failed',
   'host-agent': 'execute the hosts NETREEL_NODES of the run NETREEL_RUN',
   'overlay': 'execute the overlay coordinator and the router of the run NETREEL_RUN',
 };
 
 export function addCluster(program: Command, context: CommandContext): void {
-  const commands = () => import('../command/cluster.js');
-  const cluster = program.command('cluster').description('spread one run over machines that share Redis and NATS');
-  cluster
-    .command('prepare')
-    .argument('<run>', 'a name for the run')
-    .argument('<file>', 'a scenario file')
-    .description('store a scenario and its shared folders in Redis, where conductor and agents find them')
-    .addOption(new Option('--redis <url>', 'the Redis server').env('NETREEL_REDIS').makeOptionMandatory())
-    .option('--seed <n>', 'override the seed of the scenario', seed)
-    .action(async (run: string, file: string, options: PrepareOptions) =>
-      (await commands()).prepareCommand(context, run, file, options),
-    );
+  const cluster = program
+    .command('cluster')
+    .description('spread a live lab or one run over machines that share Redis and NATS');
+  addPrepare(cluster, context);
   for (const [service, description] of Object.entries(SERVICES)) {
     cluster
       .command(service)
@@ -38,6 +35,24 @@ export function addCluster(program: Command, context: CommandContext): void {
     .option('--nats <url>', 'the address of NATS, without credentials; workers do not need it')
     .requiredOption('-o, --out <folder>', 'where to write; accounts that are already there keep their passwords')
     .action(async (agents: string[], options: AccountsOptions) =>
-      (await commands()).accountsCommand(context, agents, options),
+      (await import('../command/cluster.js')).accountsCommand(context, agents, options),
     );
+}
+
+function addPrepare(cluster: Command, context: CommandContext): void {
+  const liveOptions = [...Object.values(LAB_OPTIONS).map((make) => make()), imagesOption()];
+  const prepare = cluster
+    .command('prepare')
+    .argument('<run>', 'a name for the run')
+    .argument('[file]', 'a scenario file; a live lab needs none')
+    .description('store a scenario and its shared folders in Redis, where conductor and agents find them')
+    .addOption(new Option('--redis <url>', 'the Redis server').env('NETREEL_REDIS').makeOptionMandatory())
+    .option('--seed <n>', 'override the seed of the scenario', seed)
+    .option('--live', 'make a live lab, which goes on after its steps; the options below need this one')
+    .action(async (run: string, file: string | undefined, options: PrepareOptions) => {
+      const given = liveOptions.find((option) => prepare.getOptionValueSource(option.attributeName()) === 'cli');
+      if (given !== undefined && options.live !== true) throw new UserError(EXIT.wrong, `${given.long} needs --live`);
+      await (await import('../command/cluster-prepare.js')).prepareCommand(context, run, file, options);
+    });
+  for (const option of liveOptions) prepare.addOption(option);
 }

@@ -46,7 +46,7 @@ export function addImageOptions(program: Command): void {
   }
 }
 
-function imagesOption(): Option {
+export function imagesOption(): Option {
   return new Option(
     '--images <choice>',
     'real: run real images; simulated: run none; '

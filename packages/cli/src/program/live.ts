@@ -8,14 +8,29 @@ import type { JoinOptions } from '../command/join.js';
 import type { UpOptions } from '../command/up.js';
 import { apiVersion, bytes, engine, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
 
+/** The options that `up` shares with `cluster prepare --live`. */
+export const LAB_OPTIONS = {
+  hosts: () => new Option('--hosts <number>', 'number of hosts when no file is given: host1, host2 and so on')
+    .argParser(hostCount),
+  pace: () => new Option('--pace <pace>', '1x: virtual time follows the wall clock; max: it skips idle periods')
+    .choices(['1x', 'max']).default('1x'),
+  engine,
+  share: () => new Option('--share <folder>', 'give every host a snapshot of this folder under the same path, for ' +
+    'docker run -v (repeatable)').argParser((folder, before: readonly string[] = []) => [...before, folder]),
+  maxHistory: () => new Option('--max-history <size>', 'end the lab when its history has this size, such as 500MB ' +
+    '(default: 2GB over processes, otherwise no limit)').argParser(bytes),
+  steps: () => new Option('--no-steps', 'start the hosts of the file without running its steps'),
+  swarm: () => new Option('--swarm',
+    'join all hosts into one swarm, also after a reset; the first host is its manager'),
+};
+
 function addUp(program: Command, context: CommandContext): void {
   program.command('up').argument('[file]', 'a scenario; the lab is ready when its steps have run')
     .description('start a live lab, with a Docker socket for each host')
-    .option('--hosts <number>', 'number of hosts when no file is given: host1, host2 and so on', hostCount)
+    .addOption(LAB_OPTIONS.hosts())
     .addOption(new Option('--mode <mode>', 'run all hosts in one process, or one process per host')
       .choices(['embedded', 'processes']).default('embedded'))
-    .addOption(new Option('--pace <pace>', '1x: virtual time follows the wall clock; max: it skips idle periods')
-      .choices(['1x', 'max']).default('1x'))
+    .addOption(LAB_OPTIONS.pace())
     .option('-d, --detach', 'run in the background; return when every host answers')
     .addOption(engine())
     .option('--api <version>', 'Docker API version that the hosts offer (default: the engine\'s highest); ' +
@@ -23,8 +38,7 @@ function addUp(program: Command, context: CommandContext): void {
     .option('--seed <number>', 'seed of all random numbers in the lab', seed)
     .option('--tcp <[address:]port>', 'also serve the Docker API over TCP, one port per host starting at this one')
     .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem; required to listen beyond loopback')
-    .option('--share <folder>', 'give every host a snapshot of this folder under the same path, for docker run -v ' +
-      '(repeatable)', (folder: string, before: readonly string[] = []) => [...before, folder])
+    .addOption(LAB_OPTIONS.share())
     .option('--no-ports', 'do not open published ports on this machine\'s loopback')
     .option('--open <port>', 'let containers reach this port of this machine at host.docker.internal (repeatable)',
       userPort)
@@ -34,10 +48,10 @@ function addUp(program: Command, context: CommandContext): void {
       inspectorPort)
     .addOption(new Option('--console-listen <[address:]port>',
       'address of the console and the HTTP API (default: a free port on 127.0.0.1)').conflicts('console'))
-    .option('--max-history <size>', 'end the lab when its history has this size, such as 2GB', bytes)
-    .option('--no-steps', 'start the hosts of the file without running its steps')
+    .addOption(LAB_OPTIONS.maxHistory())
+    .addOption(LAB_OPTIONS.steps())
     .option('--no-console', 'do not serve the browser console')
-    .option('--swarm', 'join all hosts into one swarm, also after a reset; the first host is its manager')
+    .addOption(LAB_OPTIONS.swarm())
     .option('--name <name>', 'name the lab, to run several; other commands select it by --name or NETREEL_LAB')
     .action(async (file: string | undefined, options: UpOptions & NamedLab) =>
       (await import('../command/up.js')).upCommand(forLab(context, options), file, options));

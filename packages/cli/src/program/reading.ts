@@ -1,11 +1,11 @@
 // Commands that look at recorded runs.
 
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import type { ConsoleCommandOptions } from '../command/console.js';
 import type { DebugOptions } from '../command/debug.js';
 import type { MapOptions } from '../command/map.js';
-import type { PruneOptions } from '../command/prune.js';
+import type { PruneOptions, RemoveOptions } from '../command/prune.js';
 import type { ReachOptions } from '../command/reach.js';
 import type { ReplayOptions } from '../command/replay.js';
 import type { ServeOptions } from '../command/serve.js';
@@ -22,8 +22,10 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .action(async (options) => (await import('../command/ls.js')).listCommand(context, options));
   program.command('rm').argument('<run...>')
     .description('delete recorded runs; deletes none if one of them does not exist')
-    .action(async (runs: string[], { store }: PruneOptions) =>
-      (await import('../command/prune.js')).removeCommand(context, runs, store));
+    .addOption(new Option('--redis <url>', 'delete from this Redis server').conflicts('store'))
+    .option('--force', 'with --redis: also delete a live lab that is not down')
+    .action(async (runs: string[], options: RemoveOptions) =>
+      (await import('../command/prune.js')).removeCommand(context, runs, options));
   program.command('prune')
     .description('delete old runs (default: older than 7d and not among the newest 20) and builds that no run needs')
     .option('--older-than <age>', 'delete only runs older than this, such as 7d or 12h', ageMs)

@@ -15,8 +15,8 @@ afterAll(() => {
 });
 
 beforeAll(async () => {
-  server = await serveControl(socket, { state: () => 'here',
-    attach: ({ host }) => (host === 'host1' ? Promise.resolve(42) : Promise.reject(new Error(`no host ${host}`))) });
+  server = await serveControl(socket, () => ({ state: () => 'here',
+    attach: ({ host }) => (host === 'host1' ? Promise.resolve(42) : Promise.reject(new Error(`no host ${host}`))) }));
 });
 
 describe('the control socket of a lab', () => {

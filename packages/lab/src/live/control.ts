@@ -1,9 +1,11 @@
-// Requests to a live lab from other netreel commands: one line of JSON each way, over the lab's control socket.
+// Requests to a live lab from other netreel commands: one line of JSON each way, over the lab's control socket. A
+// deployed lab takes the same requests over NATS.
 
 import { createConnection } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { EXIT, UserError } from '@netreel/errors';
 import type { ForwardedPort, JoinedMachine, OutsideFigures } from '@netreel/outside';
+import type { ClusterAddress, LabDescription } from '../state-files.js';
 import type { FaultRequest, ActiveFault } from './fault-registry.js';
 import type { HistoryUse } from './history-gauge.js';
 import type { LabProgress, LivePacketNews } from './live-packets.js';
@@ -21,12 +23,13 @@ interface ControlCalls {
   state: { args: object; value: string };
   down: { args: object; value: string };
   reset: { args: object; value: string };
+  describe: { args: object; value: LabDescription };
   status: { args: object; value: LabStatus };
   packets: { args: object; value: LivePacketNews };
   progress: { args: object; value: LabProgress };
   step: { args: { readonly windows: number }; value: null };
   /** Answers with the active faults, one on each line. */
-  fault: { args: { readonly faults: FaultRequest }; value: string };
+  fault: { args: { readonly faults: FaultRequest; readonly isRepeated?: boolean }; value: string };
   /** Creates namespaces with the interfaces of a running container. Answers with the id of their first process. */
   attach: { args: ContainerPlace & { readonly rootless: boolean }; value: number };
   /** Announces that a container, which has not started yet, stands for another machine. */
@@ -57,14 +60,23 @@ export interface LabStatus {
   readonly console?: string | null;
   /** Absent where an earlier release runs the lab. */
   readonly history?: HistoryUse;
+  /** What a lab over processes is waiting for, such as an agent. */
+  readonly waits?: readonly string[];
 }
+
+/** The path of a control socket, or a deployed lab. */
+export type ControlAddress = string | ClusterAddress;
 
 /** A client that found the queue full tries again after so long. */
 const QUEUE_FULL_MS = 200;
 
 /** The lab's answer; undefined when there is no lab at that socket, or `signal` aborts. */
-export async function askControl<K extends ControlKind>(path: string, request: ControlRequest<K>,
+export async function askControl<K extends ControlKind>(path: ControlAddress, request: ControlRequest<K>,
   signal?: AbortSignal): Promise<ControlAnswer<K> | undefined> {
+  if (typeof path !== 'string') {
+    const { askCluster } = await import('./cluster/bus-control.js');
+    return await askCluster(path, request, signal) as ControlAnswer<K> | undefined;
+  }
   for (;;) {
     const line = await exchange(path, JSON.stringify(request), signal);
     if (line !== QUEUE_FULL) return line === '' ? undefined : readAnswer(line) as ControlAnswer<K>;
@@ -73,14 +85,14 @@ export async function askControl<K extends ControlKind>(path: string, request: C
 }
 
 /** The value of the answer; undefined if the lab refuses or is gone. */
-export async function queryControl<K extends ControlKind>(path: string, request: ControlRequest<K>):
+export async function queryControl<K extends ControlKind>(path: ControlAddress, request: ControlRequest<K>):
 Promise<ControlValue<K> | undefined> {
   const answer = await askControl(path, request);
   return answer?.ok === true ? answer.value : undefined;
 }
 
 /** The value of the answer. Throws a `UserError` with the status `exit` if the lab refuses or is gone. */
-export async function orderControl<K extends ControlKind>(path: string, request: ControlRequest<K>,
+export async function orderControl<K extends ControlKind>(path: ControlAddress, request: ControlRequest<K>,
   exit: number = EXIT.missing): Promise<ControlValue<K>> {
   const answer = await askControl(path, request);
   if (answer?.ok !== true) throw new UserError(exit, answer?.text ?? 'the lab has stopped');

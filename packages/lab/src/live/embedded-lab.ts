@@ -3,12 +3,12 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CallDesk, type EngineDoor } from '@netreel/docker-socket';
-import { HostNode, type LiveNode, NodeMaker, type OutsideNews, RouterNode } from '@netreel/host';
+import { HostNode, type LiveNode, NodeMaker, type OutsideNews } from '@netreel/host';
 import { CutOffs, labGuests } from '@netreel/guests';
 import { type Journal, type RunManifest, failureLog, fileJournal } from '@netreel/runtime';
 import type { AnyRecord, EngineProfile, LabSpec, SimTime } from '@netreel/sim';
-import { type Operator, sideBySide, LiveOperator, World } from '@netreel/world';
-import type { NextPorts } from '@netreel/outside';
+import { type Operator, type Scenario, sideBySide, LiveOperator, World } from '@netreel/world';
+import { type NextPorts, withFreePorts } from '@netreel/outside';
 import { OpenDebugging } from '@netreel/debug';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
@@ -19,12 +19,14 @@ import { Recorder } from '../record/record.js';
 import { namesOf } from '../reexecute/packet-observer.js';
 import { watchPackets } from '../reexecute/watch-packets.js';
 import { DeferredStore } from './deferred-store.js';
-import type { Closed, LabMaker, LiveLab } from './lab.js';
+import { HistoryGauge } from './history-gauge.js';
+import type { Closed, LabEvents, LabMaker, LabRun, LiveLab } from './lab.js';
+import { LiveSession, type SessionOptions } from './session.js';
 import { type LabPast, comparing, forksOf, runPast } from '../fork/lab-past.js';
 
 /** A lab that has re-executed its past already. */
 export interface PreparedLab {
-  readonly lab: LiveLab;
+  readonly lab: EmbeddedLab;
   /** Stores how its run ended, and closes the run's file. */
   finish(outcome: Outcome | undefined): Promise<void>;
 }
@@ -34,39 +36,47 @@ export class EmbeddedLabs implements LabMaker {
   private index: BackgroundIndex | undefined;
 
   /** `past`: what each lab begins with. `isDebugged`: debuggers may come. `prepared`: the first lab. */
-  constructor(private readonly paths: Paths, notice: (text: string) => void, private readonly past?: LabPast,
-    private readonly isDebugged = false, private prepared?: PreparedLab) {
-    this.journal = fileJournal(paths.runs, { report: notice, dense: true });
+  constructor(private readonly paths: Paths, private readonly options: SessionOptions,
+    private readonly events: LabEvents, private readonly past?: LabPast, private readonly isDebugged = false,
+    private prepared?: PreparedLab) {
+    this.journal = fileJournal(paths.runs, { report: events.notice, dense: true });
   }
 
-  async open(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
-    const lab = this.prepared?.lab ?? await this.create(planned, text);
-    keepBuild(this.paths);
-    this.index = new BackgroundIndex({ paths: this.paths, run: lab.manifest.run });
-    return lab;
+  async start(scenario: Scenario, text: string): Promise<LabRun> {
+    const { paths, options } = this;
+    const lab = this.prepared?.lab ?? await this.create(scenario, text);
+    const { run } = lab.manifest;
+    keepBuild(paths);
+    this.index = new BackgroundIndex({ paths, run });
+    const sizeBytes = (): number => statSync(join(paths.runs, `${run}.reel`), { throwIfNoEntry: false })?.size ?? 0;
+    const gauge = new HistoryGauge(paths.home, sizeBytes, options.historyBytesMax);
+    const session = new LiveSession(lab, scenario, options, gauge, this.events);
+    await session.start(this.past);
+    const opensPorts = session.outside !== undefined && options.outside?.ports === true;
+    const door = (host: string): EngineDoor =>
+      (opensPorts ? withFreePorts(lab.door(host), lab.nextPorts(host)) : lab.door(host));
+    return { name: run, steps: session.steps, engines: { door, profileOf: lab.profileOf },
+      handlers: { ...session.labHandlers(), ...session.machineHandlers() }, status: () => session.status(),
+      finish: async () => this.finish(run, await session.finish()) };
   }
 
-  private async create(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
+  private async create(planned: Scenario, text: string): Promise<EmbeddedLab> {
     const { past, journal } = this;
     // What has a past has its dates.
     const lab = past?.plan.lab ?? planned.lab;
     const manifest = await createRun(journal, { name: planned.name, lab }, text, 'embedded', new Date(),
-      past && forksOf(past));
+      past && { forks: forksOf(past) });
     const opened = new EmbeddedLab(manifest, lab, await Recorder.open(lab, manifest.run, journal), past,
       past?.plan.cutOffs.forkedAt(past.fork.at) ?? new CutOffs(), this.isDebugged);
     await opened.begin();
     return opened;
   }
 
-  async finish(run: string, outcome: Outcome | undefined): Promise<void> {
+  private async finish(run: string, outcome: Outcome | undefined): Promise<void> {
     if (this.prepared !== undefined) await this.prepared.finish(outcome);
     else if (outcome !== undefined) await this.journal.finish(run, outcome as never);
     this.prepared = undefined;
     await this.index?.finish();
-  }
-
-  sizeBytes(run: string): number {
-    return statSync(join(this.paths.runs, `${run}.reel`), { throwIfNoEntry: false })?.size ?? 0;
   }
 
   close(): Promise<void> {
@@ -119,17 +129,7 @@ export class EmbeddedLab implements LiveLab {
   /** Ports of the past are open, and real programs of the past are gone. */
   private meetOutside(node: LiveNode, index: number): void {
     if (node instanceof HostNode) this.leaving.push([index, { kind: 'published', ports: node.ports.all() }]);
-    if (!(node instanceof HostNode || node instanceof RouterNode)) return;
-    for (const connection of node.outside.open()) {
-      this.operator.admit(index, { type: 'OutsideClosed', connection, reset: true } as AnyRecord, this.until());
-    }
-    if (!(node instanceof HostNode)) return;
-    for (const lease of node.interfaces.open()) {
-      this.operator.admit(index, { type: 'InterfacesReturned', lease } as AnyRecord, this.until());
-    }
-    for (const program of node.realPrograms.open()) {
-      this.operator.admit(index, { type: 'ProgramEnded', program, status: 137 } as AnyRecord, this.until());
-    }
+    for (const body of this.maker.endings(index)) this.operator.admit(index, body, this.until());
   }
 
   readonly door = (host: string): EngineDoor => this.desks.get(this.indexOf(host))!;

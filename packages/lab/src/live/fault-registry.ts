@@ -3,7 +3,6 @@
 import { type FaultRule, describeFault } from '@netreel/host';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
-import type { LiveLab } from './lab.js';
 import type { LabPast } from '../fork/lab-past.js';
 
 /** What a command wants done about faults; the book answers with what holds then. */
@@ -31,20 +30,23 @@ interface Entry {
 export class FaultRegistry {
   private readonly entries = new Map<string, Entry>();
 
-  constructor(private readonly lab: LiveLab, private readonly spec: LabSpec) {}
+  constructor(private readonly lab: { clock(): SimTime; order(node: number, body: AnyRecord): void },
+    private readonly spec: LabSpec) {}
 
-  /** Why not; undefined when it was done. */
-  carryOut({ add, lift }: FaultRequest): string | undefined {
+  /** Why not; undefined when it was done. `isRepeated`: an earlier conductor may have done it without answering. */
+  carryOut({ add, lift }: FaultRequest, isRepeated = false): string | undefined {
     const now = this.lab.clock();
     this.forgetEnded(now);
     if (add !== undefined) {
-      if (this.entries.has(add.name)) return `fault ${add.name} already exists; remove it first, or give --id`;
+      const known = this.entries.get(add.name)?.rules.map(describeFault);
+      const isSame = isRepeated && known?.every((rule) => add.rules.map(describeFault).includes(rule)) === true;
+      if (known !== undefined && !isSame) return `fault ${add.name} already exists; remove it first, or give --id`;
       const until = add.forNs === undefined ? NEVER : now + add.forNs;
       const rules = add.rules.map((rule) => ({ ...rule, until }));
       for (const rule of rules) this.sendToAll({ type: 'FaultOrdered', rule } as unknown as AnyRecord);
       this.entries.set(add.name, { rules, from: now, until });
     }
-    const unknown = lift?.find((name) => !this.entries.has(name));
+    const unknown = isRepeated ? undefined : lift?.find((name) => !this.entries.has(name));
     if (unknown !== undefined) return `no fault ${unknown}; there are ${[...this.entries.keys()].join(', ') || 'none'}`;
     for (const name of new Set(lift?.length === 0 ? this.entries.keys() : lift)) {
       this.entries.delete(name);
@@ -64,15 +66,17 @@ export class FaultRegistry {
   /** Keeps track of the faults that a fork inherits. */
   notePast({ plan, fork }: LabPast): void {
     // Every node gets every order.
-    for (const { node, at: from, body } of plan.inputs) {
-      if (node !== 0 || from >= fork.at) continue;
-      if (body.type === 'FaultLifted') this.entries.delete((body as unknown as { id: string }).id.split('/')[0]!);
-      if (body.type !== 'FaultOrdered') continue;
-      const { rule } = body as unknown as { rule: FaultRule };
-      const name = rule.id.split('/')[0]!;
-      const others = this.entries.get(name)?.rules.filter(({ id, until }) => id !== rule.id && until > from) ?? [];
-      this.entries.set(name, { rules: [...others, rule], from, until: rule.until });
-    }
+    for (const { node, at, body } of plan.inputs) if (node === 0 && at < fork.at) this.noteOrder(at, body);
+  }
+
+  /** Keeps track of a recorded input, if it is about faults. */
+  noteOrder(from: SimTime, body: AnyRecord): void {
+    if (body.type === 'FaultLifted') this.entries.delete((body as unknown as { id: string }).id.split('/')[0]!);
+    if (body.type !== 'FaultOrdered') return;
+    const { rule } = body as unknown as { rule: FaultRule };
+    const name = rule.id.split('/')[0]!;
+    const others = this.entries.get(name)?.rules.filter(({ id, until }) => id !== rule.id && until > from) ?? [];
+    this.entries.set(name, { rules: [...others, rule], from, until: rule.until });
   }
 
   /** What holds now. */

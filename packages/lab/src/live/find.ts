@@ -1,19 +1,33 @@
 // The lab that is up, for commands that need one.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { type Dialer, dialerOf, readTlsFolder } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '../invocation.js';
 import type { Paths } from '../paths.js';
 import { askControl } from './control.js';
-import { type LabState, labWords, labsUp, logOf, readState, removeState } from '../state-files.js';
+import { type LabState, deployedLabs, labWords, labsUp, logOf, readState, removeState } from '../state-files.js';
 
 /** Ends what a lab says that cannot go on. */
 export const LAB_ENDS = 'the lab ends here';
 
-/** The lab that is up: of the home folder, else the one that the checkout itself has. */
+/** The lab that is up: of the home folder, else of the checkout itself, else the deployed one of the settings. */
 export async function findLab(paths: Paths, notice: (text: string) => void): Promise<LabState | undefined> {
   return await findOwnLab(paths, notice)
-    ?? (paths.beside === undefined ? undefined : findOwnLab(paths.beside, notice));
+    ?? (paths.beside === undefined ? undefined : await findOwnLab(paths.beside, notice))
+    ?? findDeployed(paths, notice);
+}
+
+/** `patience` is the default of NETREEL_PATIENCE. */
+export async function findDeployed(paths: Paths, notice: (text: string) => void, patience = '30s'):
+  Promise<LabState | undefined> {
+  if (paths.lab !== undefined || !process.env['NETREEL_RUN'] || !process.env['NETREEL_NATS']) return undefined;
+  const environment = { ...process.env, NETREEL_PATIENCE: process.env['NETREEL_PATIENCE'] || patience };
+  const state = await (await import('./cluster/deployed-lab.js')).findDeployedLab(environment, notice);
+  if (state !== undefined) deployedLabs.set(paths, state);
+  return state;
 }
 
 /** Of the home folder alone; what a killed lab left behind is noticed, told of and taken away. */
@@ -55,6 +69,36 @@ export async function storeLiveRuns(paths: Paths): Promise<void> {
 /** The DOCKER_HOST of a host of the lab. */
 export function addressOf(state: LabState, host: string): string {
   const address = state.hosts[host];
+  if (address === '') throw new UserError(EXIT.missing, `${host} has no Docker API: its agent has no NETREEL_LISTEN`);
   if (address !== undefined) return address;
   throw new UserError(EXIT.missing, `no host ${host} in this lab; there are ${Object.keys(state.hosts).join(', ')}`);
+}
+
+/** The folder with the client certificate for a host of the lab; undefined if it needs none. */
+export function certificatesFor(state: LabState, host: string): string | undefined {
+  if (state.secured?.includes(host) !== true) return undefined;
+  return resolve(process.env['DOCKER_CERT_PATH'] || join(homedir(), '.docker'));
+}
+
+/** What a `DockerClient` reaches a host of the lab by. */
+export function engineOf(state: LabState, host: string): string | Dialer {
+  const address = addressOf(state, host);
+  if (address.startsWith('unix://')) return address.slice('unix://'.length);
+  const folder = certificatesFor(state, host);
+  try {
+    return dialerOf(address, folder === undefined ? false : readTlsFolder(folder));
+  } catch (error) {
+    throw new UserError(EXIT.wrong, `${host} needs a client certificate, and ${(error as Error).message}; `
+      + 'DOCKER_CERT_PATH names a folder with ca.pem, cert.pem and key.pem');
+  }
+}
+
+/** The lab that is up, for a command that acts on the lab's own machine. */
+export async function mustFindLocalLab(
+  { paths, notice }: { readonly paths: Paths; readonly notice: (text: string) => void },
+  command: string,
+): Promise<LabState> {
+  const state = await mustFindLab(paths, notice);
+  if (typeof state.control === 'string') return state;
+  throw new UserError(EXIT.wrong, `${command} needs a lab that \`netreel up\` has started; ${state.run} is deployed`);
 }

@@ -2,7 +2,7 @@
 // re-executed in one piece, right behind its journal, and that copy is tapped.
 
 import type { Journal } from '@netreel/runtime';
-import { queryControl } from './control.js';
+import { type ControlAddress, queryControl } from './control.js';
 import { type LivePacketNews, LivePackets } from './live-packets.js';
 import type { LabState } from '../state-files.js';
 import { GrowingPlan, runInputs } from '../reexecute/growing-plan.js';
@@ -15,7 +15,7 @@ export class Follower {
   private readonly packets: LivePackets;
 
   private constructor(
-    private readonly control: string,
+    private readonly control: ControlAddress,
     private readonly growing: GrowingPlan,
   ) {
     const { lab } = growing.plan;

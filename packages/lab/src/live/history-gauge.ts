@@ -6,7 +6,7 @@ export interface HistoryUse {
   readonly bytes: number;
   /** Over the last half hour; null during the lab's first two. */
   readonly bytesPerDay: number | null;
-  /** Of the disk that holds it. */
+  /** Of the disk that holds it; of a history in Redis, up to its limit. */
   readonly freeBytes: number;
   /** The size at which the lab ends; null for none. */
   readonly limitBytes: number | null;
@@ -23,9 +23,9 @@ const DAY_MS = 24 * HOUR_MS;
 export class HistoryGauge {
   private readonly samples: { readonly atMs: number; readonly bytes: number }[] = [];
 
-  /** `folder`: one on the disk that holds the history. */
+  /** `folder`: one on the disk that holds the history; none for Redis. */
   constructor(
-    private readonly folder: string,
+    private readonly folder: string | undefined,
     private readonly sizeBytes: () => number,
     private readonly limitBytes: number | undefined,
   ) {}
@@ -38,11 +38,16 @@ export class HistoryGauge {
     const spanMs = nowMs - samples[0]!.atMs;
     const bytesPerDay =
       spanMs < SPAN_MS.least ? null : Math.round((Math.max(bytes - samples[0]!.bytes, 0) * DAY_MS) / spanMs);
-    // The folder may have been deleted under the lab, which still writes to its open file.
-    const { bavail, bsize } = statfsSync(existsSync(this.folder) ? this.folder : '/');
-    const use = { bytes, bytesPerDay, freeBytes: bavail * bsize, limitBytes };
+    const freeBytes = this.folder === undefined ? Math.max(limitBytes! - bytes, 0) : freeBytesOf(this.folder);
+    const use = { bytes, bytesPerDay, freeBytes, limitBytes };
     return { ...use, warning: warningOf(use) };
   }
+}
+
+function freeBytesOf(folder: string): number {
+  // The folder may have been deleted under the lab, which still writes to its open file.
+  const { bavail, bsize } = statfsSync(existsSync(folder) ? folder : '/');
+  return bavail * bsize;
 }
 
 function warningOf({ bytes, bytesPerDay, freeBytes, limitBytes }: Omit<HistoryUse, 'warning'>): string | null {
@@ -50,7 +55,7 @@ function warningOf({ bytes, bytesPerDay, freeBytes, limitBytes }: Omit<HistoryUs
   if (bytesPerDay === null || leftBytes >= bytesPerDay) return null;
   const hours = Math.ceil(((Math.max(leftBytes, 1) / bytesPerDay) * DAY_MS) / HOUR_MS);
   const within = `within ${hours === 1 ? 'an hour' : `${hours} hours`} at this rate`;
-  return leftBytes < freeBytes
+  return leftBytes === (limitBytes ?? Infinity) - bytes
     ? `the history reaches --max-history ${within}`
     : `the disk is full ${within}; prune makes room, and reset begins a new run`;
 }

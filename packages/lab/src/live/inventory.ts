@@ -4,6 +4,7 @@ import { DockerClient } from '@netreel/docker-socket';
 import { serviceNamesOf } from '@netreel/host';
 import type { Json } from '@netreel/sim';
 import type { LabState } from '../state-files.js';
+import { engineOf } from './find.js';
 
 /** Something that goes by a name and an id. */
 export interface Named {
@@ -25,7 +26,8 @@ const PATIENCE_MS = 2_000;
 /** What each host has; nothing of hosts whose engine does not answer. */
 export async function inventoryOf(state: LabState): Promise<readonly (Inventory | string)[]> {
   return Promise.all(Object.entries(state.hosts).map(async ([host, address]) => {
-    const client = new DockerClient(address.replace(/^unix:\/\//, ''));
+    if (address === '') return host;
+    const client = new DockerClient(engineOf(state, host));
     const [containers, networks] = await Promise.all(
       [ask(client, '/containers/json', { all: '1' }), ask(client, '/networks', {})]);
     return containers === undefined || networks === undefined ? host : readInventory(host, containers, networks);

@@ -3,12 +3,14 @@
 import type { EngineDoor } from '@netreel/docker-socket';
 import type { OutsideNews } from '@netreel/host';
 import type { LiveWorld, RunManifest } from '@netreel/runtime';
-import type { AnyRecord, EngineProfile, LabSpec, SimTime } from '@netreel/sim';
+import type { AnyRecord, EngineProfile, SimTime } from '@netreel/sim';
 import type { CaveatGroup, Names } from '@netreel/views';
-import type { Operator } from '@netreel/world';
-import type { NextPorts } from '@netreel/outside';
-import type { Outcome } from '../outcome.js';
+import type { Operator, Scenario } from '@netreel/world';
 import type { PacketObserver } from '../reexecute/watch-packets.js';
+import type { PlayedSteps } from '../state-files.js';
+import type { ControlHandlers } from './control-server.js';
+import type { LabStatus } from './control.js';
+import type { FaultRegistry } from './fault-registry.js';
 
 export interface LiveLab extends LiveWorld {
   readonly manifest: RunManifest;
@@ -17,14 +19,12 @@ export interface LiveLab extends LiveWorld {
   onInput: () => void;
   /** Told what leaves a node for real programs, once its window is stored; set by the driver of the lab. */
   onOutside: (node: number, news: OutsideNews) => void;
-  /** A host's engine, for a socket of this process. Absent where each host's own process listens. */
-  readonly door?: (host: string) => EngineDoor;
-  /** The engine version behind a door. */
-  readonly profileOf?: (host: string) => EngineProfile;
-  /** Which published ports that engine gives next where nobody chooses; there where the door is. */
-  readonly nextPorts?: (host: string) => NextPorts;
   /** Lets another operator act beside the clients; called before the first window. */
   addOperator(operator: Operator): void;
+  /** Goes on from what the journal holds, before the first window; absent where a run has only one driver. */
+  resume?(faults: FaultRegistry): Promise<void>;
+  /** Resolves once the inputs so far are in the journal; absent where a run does not outlive this process. */
+  inputsStored?(): Promise<void>;
   /** Admits something that reaches a node from outside. */
   order(node: number, body: AnyRecord): void;
   /** Shows every packet from now on, until the answer is called; absent where nodes are in processes of their own. */
@@ -46,14 +46,30 @@ export interface Closed {
   readonly caveats: readonly CaveatGroup[];
 }
 
-/** Makes labs, and owns what they have in common. */
+export interface LabEvents {
+  readonly notice: (text: string) => void;
+  /** The lab has to end for this reason, in good order. */
+  readonly end: (why: string) => void;
+  /** A window could not be executed or stored. */
+  readonly fail: (error: Error) => void;
+}
+
+/** One run of a lab, as the process that has its sockets sees it. */
+export interface LabRun {
+  readonly name: string;
+  readonly steps: PlayedSteps | undefined;
+  readonly handlers: ControlHandlers;
+  /** Absent where each host's own process listens. */
+  readonly engines?: { door(host: string): EngineDoor; profileOf(host: string): EngineProfile };
+  status(): Promise<LabStatus>;
+  finish(): Promise<void>;
+}
+
+/** Starts one run after the other, and owns what they have in common. */
 export interface LabMaker {
-  open(planned: { readonly name: string; readonly lab: LabSpec }, text: string): Promise<LiveLab>;
-  /** Keeps how a run ended. */
-  finish(run: string, outcome: Outcome | undefined): Promise<void>;
+  /** Resolves when the scenario's steps have run. */
+  start(scenario: Scenario, text: string): Promise<LabRun>;
   close(): Promise<void>;
-  /** The bytes that a run which is being recorded takes on disk. */
-  sizeBytes(run: string): number;
   /** The Redis that holds the history of the lab that is up, if one does. */
   readonly redisUrl?: string;
 }

@@ -3,8 +3,7 @@
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
-import { createSecureContext } from 'node:tls';
-import { readTlsFolder } from '@netreel/docker-socket';
+import { checkedTlsFiles, isLoopback, readTlsFolder } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 
 export interface ListenAddress {
@@ -13,9 +12,6 @@ export interface ListenAddress {
   /** Holds ca.pem, cert.pem and key.pem. */
   readonly tlsFolder?: string;
 }
-
-export const isLoopback = (host: string): boolean =>
-  host === 'localhost' || host === '::1' || host === '[::1]' || (isIP(host) === 4 && host.startsWith('127.'));
 
 /** Parses the `[ADDRESS:]PORT` given to `option`. */
 export function readListenAddress(option: string, text: string): ListenAddress {
@@ -41,26 +37,6 @@ export function listenAddress(option: string, text: string, tlsFolder: string | 
     `${host} can be reached from other machines, and a client has full control of `
       + 'the lab: give --tls a folder with ca.pem, cert.pem and key.pem',
   );
-}
-
-/** Reads ca.pem, cert.pem and key.pem, and checks that they parse and that the key belongs to the certificate. */
-export function checkedTlsFiles(folder: string): ReturnType<typeof readTlsFolder> {
-  const attempt = <T>(prefix: string, work: () => T): T => {
-    try {
-      return work();
-    } catch (error) {
-      const { reason, message } = error as Error & { readonly reason?: string };
-      throw new UserError(EXIT.wrong, `${prefix}${reason ?? message}`);
-    }
-  };
-  const files = attempt('', () => readTlsFolder(folder));
-  attempt(`${folder}: ca.pem is not a certificate: `, () => new X509Certificate(files.ca));
-  attempt(`${folder}: cert.pem is not a certificate: `, () => new X509Certificate(files.cert));
-  // An empty key would be taken for "no key".
-  attempt(`${folder}: key.pem is not the key of cert.pem: `, () =>
-    createSecureContext({ ...files, key: Buffer.from(files.key) }),
-  );
-  return files;
 }
 
 /** Whether a certificate is valid for a DNS name or an IP address. */

@@ -16,7 +16,7 @@ export async function playSteps(
   formsSwarm = false,
 ): Promise<PlayedSteps | undefined> {
   const hasSteps = scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0;
-  if (!hasSteps && !formsSwarm) return undefined;
+  if (!hasSteps && !formsSwarm) return lab.resume?.(faults).then(() => undefined);
   const manager = scenario.lab.nodes.find(isClusterHost)!.name;
   const joining = formsSwarm && !scenario.formsSwarm ? swarmSteps(scenario.lab, [manager]) : [];
   const failures: string[] = [];
@@ -30,6 +30,7 @@ export async function playSteps(
     else refusal ??= `${step.host} could not join the swarm: ${result.stderr.trim()}`;
   };
   lab.addOperator(script);
+  await lab.resume?.(faults);
   while (!script.done() && refusal === undefined && (await lab.step(NEVER)));
   if (refusal !== undefined) throw new UserError(EXIT.unreachable, refusal);
   return hasSteps ? { count: scenario.steps.length, failures } : undefined;

@@ -2,7 +2,7 @@
 // what it writes appears at once, and what is typed goes in.
 
 import { isatty } from 'node:tty';
-import { DockerClient, type SentCall } from '@netreel/docker-socket';
+import { type Dialer, DockerClient, type SentCall } from '@netreel/docker-socket';
 import { type ApiStep, type CliContext, type Command, EVERYDAY, runAmong } from '@netreel/docker-cli';
 import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
 import { SECOND, epochSeconds } from '@netreel/sim';
@@ -13,8 +13,8 @@ import { wait } from './wait.js';
 type Asking = Extract<ApiStep, { kind: 'call' | 'begin' }>;
 
 /** Runs one command line; its exit status. */
-export async function runRemote(socketPath: string, words: readonly string[]): Promise<number> {
-  const remote = new RemoteConversation(new DockerClient(socketPath, ''));
+export async function runRemote(engine: string | Dialer, words: readonly string[]): Promise<number> {
+  const remote = new RemoteConversation(new DockerClient(engine, ''));
   try {
     return await remote.run(words);
   } finally {

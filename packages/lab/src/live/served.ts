@@ -69,7 +69,7 @@ export class ServedMoment {
 
   static async start(paths: Paths, journal: Journal, run: string, moment: string): Promise<ServedMoment> {
     const served = new ServedMoment(paths, journal);
-    served.control = await serveControl(join(served.folder, 'control.sock'), served.controlHandlers());
+    served.control = await serveControl(join(served.folder, 'control.sock'), () => served.controlHandlers());
     try {
       await served.show(run, moment);
     } catch (error) {

@@ -123,7 +123,7 @@ export class Standby {
       '',
       'embedded',
       new Date(),
-      forksOf(past),
+      { forks: forksOf(past) },
     );
     this.moveIndex(marksFolder(paths, runs, lab.manifest.run));
     rmSync(join(this.folder, `${DRAFT}.reel`));

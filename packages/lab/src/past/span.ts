@@ -46,6 +46,7 @@ export async function mustHaveReached(journal: Journal, run: string, lab: LabSpe
     );
   if (at === NEVER || at === 0) return;
   const summary = (await journal.summary(run)) as unknown as Outcome | undefined;
+  if (summary === undefined && (await journal.manifest(run))?.live !== undefined) return;
   const until = summary?.virtualNs ?? (await lastRecordAt(journal, run, names));
   if (at > until)
     throw new UserError(

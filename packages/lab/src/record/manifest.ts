@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Journal, JournalFault, type RunFork, type RunManifest, buildHash, keepFiles } from '@netreel/runtime';
+import { type Journal, JournalFault, type RunManifest, buildHash, keepFiles } from '@netreel/runtime';
 import { schemaVersion } from '@netreel/protocol';
 import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -15,7 +15,8 @@ import type { Paths } from '../paths.js';
 
 /** Makes the run in the journal, named after the scenario and the moment. */
 export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, scenario: Pick<Scenario, 'name' | 'lab'>,
-  text: string, mode: string, now: Date, forks?: readonly RunFork[], suffix = ''): Promise<RunManifest> {
+  text: string, mode: string, now: Date, more: Pick<RunManifest, 'forks' | 'live'> = {},
+  suffix = ''): Promise<RunManifest> {
   // A wrong setting is reported before the run exists.
   payloadBudget(scenario.lab);
   const machine = machineFor(scenario.lab);
@@ -23,8 +24,7 @@ export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, sc
   const stamp = now.toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15);
   for (let attempt = 1; ; attempt++) {
     const run = `${slug}-${stamp}${suffix}${attempt === 1 ? '' : `-${attempt}`}`;
-    const manifest = { ...newManifest(run, scenario, text, mode, now), ...machine,
-      ...(forks === undefined ? {} : { forks }) };
+    const manifest = { ...newManifest(run, scenario, text, mode, now), ...machine, ...more };
     try {
       await journal.create(manifest);
       await keepFiles(journal, manifest);

@@ -36,6 +36,16 @@ export function allReports(run: string): string {
   return `netreel.${word(run)}.control.conductor.*`;
 }
 
+/** A request to the conductor of a live lab, from the command `caller`; `*` for all. */
+export function requestSubject(run: string, caller: string): string {
+  return `netreel.${word(run)}.request.${caller === '*' ? caller : word(caller)}`;
+}
+
+/** The replies to that command. */
+export function replySubject(run: string, caller: string): string {
+  return `netreel.${word(run)}.reply.${word(caller)}`;
+}
+
 /** The node that sent on an envelope subject or a report subject. */
 export function senderOf(subject: string): string {
   return subject.split('.')[4] ?? '';
@@ -48,7 +58,11 @@ export interface SubjectRights {
 
 /** What the conductor of any run needs. */
 export const CONDUCTOR_SUBJECTS: SubjectRights =
-  { publish: ['netreel.*.control.*'], subscribe: ['netreel.*.control.conductor.*'] };
+  { publish: ['netreel.*.control.*', 'netreel.*.reply.*'],
+    subscribe: ['netreel.*.control.conductor.*', 'netreel.*.request.*'] };
+
+/** What commands need to act on a live lab. */
+export const CALLER_SUBJECTS: SubjectRights = { publish: ['netreel.*.request.*'], subscribe: ['netreel.*.reply.*'] };
 
 /** What the agent of `nodes` needs, in any run. */
 export function agentSubjects(nodes: readonly string[]): SubjectRights {

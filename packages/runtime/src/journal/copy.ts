@@ -26,7 +26,8 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   changes?: CopyChanges): Promise<void> {
   const manifest = await source.manifest(run);
   if (manifest === undefined) throw new JournalFault('missing', `there is no run ${run}`);
-  const changed = { ...manifest, ...changes?.manifest };
+  // A copy is a recording: no conductor resumes it, and no agent fetches its images.
+  const { live: _live, images: _images, ...changed } = { ...manifest, ...changes?.manifest };
   await target.create({ ...changed, run: as });
   for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
   await copyBundles(source, target, changed);

@@ -37,6 +37,21 @@ export interface RunManifest {
   readonly forks?: readonly RunFork[];
   /** It is a copy that lacks what was said over the network: it can be read, and not executed again. */
   readonly withoutPayload?: boolean;
+  /** Only of a live lab over processes: what its conductor and agents need to know beside the LabSpec. */
+  readonly live?: LiveSettings;
+  /** Only of a run for several machines: the real images that its agents fetch from the journal's bundles. */
+  readonly images?: {
+    readonly names: readonly { readonly name: string; readonly id: string; readonly failure: string }[];
+    readonly parcels: readonly string[];
+  };
+}
+
+export interface LiveSettings {
+  readonly pace: '1x' | 'max';
+  readonly playsSteps: boolean;
+  readonly formsSwarm: boolean;
+  /** The lab ends when its history has this size. */
+  readonly historyBytesMax: number;
 }
 
 /** A moment from which a run goes on differently. */

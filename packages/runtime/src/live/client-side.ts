@@ -1,18 +1,36 @@
 // The clients that a node's own process serves. What they order is held here until the conductor gives it a moment;
-// what they are answered is told to them here, once it is in the journal. Only counts go over the bus.
+// what they are answered is told to them here, once it is in the journal. Of those, only counts go over the bus.
 
 import type { ClientOrder, ControlMessage } from '@netreel/protocol';
 import type { AnyRecord, HistoryRecord } from '@netreel/sim';
+import { Relay, type RelayListener, type Relayed } from './relay.js';
 
 /** Clients of one node, as whoever serves them shows them to its process. */
-export interface NodeClients {
-  /** Begins to serve them. `order` has a record admitted; `life` counts the lives of this node's process, from 1. */
-  open(order: (body: AnyRecord) => void, life: number): Promise<void>;
+export interface NodeClients extends RelayListener {
+  /** Begins to serve them. */
+  open(conductor: ConductorLink): Promise<void>;
   /** A window was lived and recorded; `answers` are for clients here, or for such as are gone. */
   lived(answers: readonly HistoryRecord[]): void;
   /** Whom they keep waiting: nobody, somebody for time to pass, or the lab for a person. */
   waiting(): 'nobody' | 'time' | 'person';
   close(): Promise<void>;
+}
+
+/** What the clients of a node have of its process. */
+export interface ConductorLink {
+  /** Counts the lives of this node's process, from 1. */
+  readonly life: number;
+  /** Has a record admitted at this node. */
+  readonly order: (body: AnyRecord) => void;
+  /** Sends an item to the conductor, which gets each one once and in order. */
+  readonly relay: (item: object) => void;
+}
+
+/** The first item that an agent relays to a conductor. `address` is empty if the host serves no Docker API. */
+export interface ApiReport {
+  readonly kind: 'api';
+  readonly address: string;
+  readonly isSecured: boolean;
 }
 
 /** An input as a grant has it. */
@@ -29,18 +47,27 @@ export class ClientSide {
   private count = 0;
   private asking = false;
   private timer: NodeJS.Timeout | undefined;
+  private readonly relay: Relay;
 
   constructor(private readonly node: string, private readonly clients: NodeClients, private readonly life: number,
-    private readonly publish: (message: ControlMessage) => void) {}
+    private readonly publish: (message: ControlMessage) => void) {
+    this.relay = new Relay(life, publish, clients);
+  }
 
   async open(): Promise<void> {
-    await this.clients.open((body) => this.order(body), this.life);
+    await this.clients.open({ life: this.life, order: (body) => this.order(body),
+      relay: (item) => this.relay.send(item) });
     this.timer = setInterval(() => { if (this.held.size > 0) this.ask(); }, REPEAT_MS);
   }
 
   async close(): Promise<void> {
     clearInterval(this.timer);
+    this.relay.close();
     await this.clients.close();
+  }
+
+  relayed(message: Relayed): void {
+    this.relay.hear(message);
   }
 
   /** Inputs with what clients sent in its place. */
@@ -68,7 +95,7 @@ export class ClientSide {
 
   private ask(): void {
     this.publish({ type: 'Asked', node: this.node, life: this.life, count: this.count,
-      waits: this.clients.waiting() });
+      first: this.held.keys().next().value ?? this.count + 1, waits: this.clients.waiting() });
   }
 
   private take({ life, number }: ClientOrder): AnyRecord {

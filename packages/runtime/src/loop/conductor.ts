@@ -2,12 +2,14 @@
 // decides when a window is executed, never what happens in it. It keeps nothing that does not follow from nodes and
 // journals, so another one can take over at any moment.
 
+import type { ControlMessage } from '@netreel/protocol';
 import { genesisHash } from '@netreel/protocol/chain';
 import { type HistoryRecord, type Json, type LabSpec, NEVER, type SimTime, Underlay } from '@netreel/sim';
 import type { Ending, Operator, Order, Window } from '@netreel/world';
 import { DatedOperator } from '@netreel/world/dated-operator';
 import { WindowPlanner } from '@netreel/world/window';
 import type { Journal } from '../journal/journal.js';
+import type { RecordedCommit } from '../journal/windows.js';
 import { jsonOf } from '../live/bytes-in-json.js';
 import type { Done, Located } from './node-runner.js';
 import { type Asked, type NodeAnswer, Orders, type OrdersOptions } from './orders.js';
@@ -39,6 +41,8 @@ export class Conductor {
   grants = 0;
   records = 0;
   frames = 0;
+  /** Of all commits. */
+  sizeBytes = 0;
   until: SimTime = 0;
   private planner!: WindowPlanner;
   // By node: what it told last.
@@ -64,6 +68,11 @@ export class Conductor {
     return this.orders.repeats;
   }
 
+  /** The number of each node's last commit. */
+  get lastCommits(): readonly number[] {
+    return this.commits;
+  }
+
   /**
    * Conducts a run from wherever its nodes are until all of it is stored. If windows are lost for good, it tells
    * `onRestart` and begins at 0 with a new operator.
@@ -74,7 +83,7 @@ export class Conductor {
       const operator = newOperator();
       try {
         if (anew) await this.beginAnew();
-        else if (!await this.takeUp(operator, journal)) throw new TailLost('the journal lost earlier inputs');
+        else await this.takeUp(operator, journal);
         const ending = await this.conduct(operator);
         await this.settle();
         return { operator, ending };
@@ -92,20 +101,22 @@ export class Conductor {
   }
 
   /**
-   * Brings `operator` and this conductor to where the nodes are. False, or TailLost, when that cannot be: what is
-   * missing was lost by a store, and all has to begin anew.
+   * Brings `operator` and this conductor to the beginning of the last window, which is granted again next, and returns
+   * where the nodes are. `see` gets the commits before that window. Rejects with TailLost if a store has lost inputs.
    */
-  async takeUp(operator: Operator, journal: Journal): Promise<boolean> {
+  async takeUp(operator: Operator, journal: Journal, see?: (recorded: RecordedCommit) => void):
+    Promise<readonly Located[]> {
     const { lab, run } = this.options;
     const dated = new DatedOperator(lab, operator);
     const first = await this.gather();
-    if (first.every(({ until }) => until === 0)) return true;
+    if (first.every(({ until }) => until === 0)) return first;
     const last = first.reduce((latest, each) => (each.until > latest.until ? each : latest));
     // What was under way to a node decides when it has something to do.
     this.sent = first.map(({ sent }) => sent);
     const located = await this.locate(false, this.sent, last.from);
-    const { whole, records, frames } = await replayTo(dated, journal, run, lab, last.from);
-    if (!whole) return false;
+    const { whole, records, frames, sizeBytes } = await replayTo(dated, journal, run, lab, last.from, see);
+    if (!whole) throw new TailLost('the journal lost earlier inputs');
+    this.sizeBytes = sizeBytes;
     this.records = records;
     this.frames = frames;
     this.until = last.from;
@@ -116,7 +127,7 @@ export class Conductor {
       this.chains[index] = chain;
     });
     this.planner.repeat({ from: last.from, until: last.until });
-    return true;
+    return located;
   }
 
   /** Has all nodes forget what they lived and begin at 0; journals recognise what they hold. */
@@ -180,6 +191,11 @@ export class Conductor {
     this.orders.abandon();
   }
 
+  /** Says something to a node that needs no answer. */
+  tell(node: string, message: ControlMessage): void {
+    this.orders.tell(node, message);
+  }
+
   /** Tells every process that the run is over. */
   stop(reason: string): Promise<void> {
     return this.orders.stop(this.options.lab.nodes.map(({ name }) => name), reason);
@@ -192,7 +208,7 @@ export class Conductor {
     this.commits = lab.nodes.map(() => 0);
     this.chains = lab.nodes.map(({ name }) => genesisHash(name));
     this.unstored = lab.nodes.map(() => []);
-    this.records = this.frames = this.until = 0;
+    this.records = this.frames = this.sizeBytes = this.until = 0;
   }
 
   private async locate(anew: boolean, sent: readonly (readonly number[])[],
@@ -258,6 +274,7 @@ export class Conductor {
     this.sent[node] = done.sent;
     this.records += done.records;
     this.frames += done.frames;
+    this.sizeBytes += done.sizeBytes;
     for (let target = 0; target < arrivals.length; target++) {
       if (arrivals[target]! > 0) this.planner.expects(target, arrivals[target]!);
     }

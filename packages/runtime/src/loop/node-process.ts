@@ -96,6 +96,8 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
           } else if (message.type === 'Grant' || message.type === 'Locate') {
             options.waits?.set('conductor', undefined);
             seat.heard(message).catch(fail);
+          } else if (message.type === 'Relayed') {
+            seat.relayed(message);
           }
         }));
       }

@@ -4,9 +4,9 @@
 import { hostname } from 'node:os';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Codec, ControlMessage, EnvelopeBatch } from '@netreel/protocol';
-import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime, Underlay,
+import { type AnyRecord, type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime, Underlay,
   assert, formatTime } from '@netreel/sim';
-import { isAnswerToStep } from '@netreel/world/operator';
+import { isAnswerToClient } from '@netreel/world/operator';
 import { wallClock } from '../clock.js';
 import type { Journal, NodeWriter, StoredCommit } from '../journal/journal.js';
 import { recordOf } from '../live/bytes-in-json.js';
@@ -39,6 +39,8 @@ export interface NodeFactory {
   readonly hasThreads?: () => boolean;
   /** What leaves nodes for real programs, where any are served. */
   readonly outside?: OutsideQueue;
+  /** The inputs that end a node's connections with real programs. */
+  endings?(node: number): readonly AnyRecord[];
 }
 
 export interface NodeRunnerOptions {
@@ -75,6 +77,8 @@ export class NodeRunner {
   isJoined = false;
   /** Clients that this process serves; without any, answers go to the conductor. */
   private clients: ClientSide | undefined;
+  /** The clients have been told the answers of all windows up to here. */
+  private toldUntil: SimTime = 0;
   /** Whether what was recorded before this process came was lived. */
   private caughtUp: boolean;
   /** How often something the bus lost was fetched from a journal. */
@@ -304,7 +308,7 @@ export class NodeRunner {
     }
     return { type: 'Located', node: this.node, window, from: this.last.from, until: this.last.until,
       nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.appender.chain,
-      machine: hostname() };
+      machine: hostname(), endings: (this.options.factory.endings?.(this.machine.index) ?? []) as unknown as Json };
   }
 
   /** Looks whether the journal still has all that was appended, and appends what it lost. */
@@ -342,14 +346,16 @@ export class NodeRunner {
   }
 
   private answer({ window, commits }: Grant, report: WindowReport, nextAt: SimTime): Done {
-    const { until, windows, records, frames, answers, arrivals } = report;
-    // Told to clients here, they need go no further, unless a scenario's step waits for one.
-    const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
+    const { until, windows, records, frames, answers, arrivals, sizeBytes } = report;
+    // A new conductor grants the last window again.
+    const { waits, told } = this.clients?.tell(until > this.toldUntil ? answers : []) ?? { waits: '', told: false };
+    this.toldUntil = until;
+    const passedOn = this.clients === undefined ? answers : answers.filter((each) => !isAnswerToClient(each));
     const { stored, chain } = this.appender;
-    return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
+    return { type: 'Done', node: this.node, window, until, windows, records, frames, sizeBytes, waits, told,
       nextAt, sent: this.sent.slice(), commits: this.commits, stored, unstored: this.appender.unstoredAfter(commits),
       chain: stored === this.commits ? chain : '',
-      answers: told && !answers.some(isAnswerToStep) ? [] : answers as unknown as Json,
+      answers: passedOn as unknown as Json,
       arrivals, outside: this.options.factory.outside?.take(this.machine.index) ?? null };
   }
 }

@@ -5,6 +5,7 @@ import { type Codec, type ControlMessage } from '@netreel/protocol';
 import type { Bus, Subscription } from '../bus/bus.js';
 import { allReports, controlSubject, senderOf } from '../bus/subjects.js';
 import { TimeTried, wallClock } from '../clock.js';
+import type { Relayed } from '../live/relay.js';
 import { Roster } from './roster.js';
 import { Replaced } from './trouble.js';
 import { WAIT_CAUSES, type WaitListener } from './waits.js';
@@ -26,6 +27,7 @@ export interface OrdersOptions {
   readonly onWait?: WaitListener;
   /** Told what clients of node processes have ordered. */
   readonly onAsked?: (asked: Asked) => void;
+  readonly onRelayed?: (node: string, message: Relayed) => void;
 }
 
 export type Asked = Extract<ControlMessage, { type: 'Asked' }>;
@@ -159,6 +161,11 @@ export class Orders {
     this.subscription?.unsubscribe();
   }
 
+  /** Says something to a node that needs no answer. */
+  tell(node: string, message: ControlMessage): void {
+    this.publish(node, this.options.codec.encodeRecord(message));
+  }
+
   private fail(error: Error): void {
     this.failure = error;
     this.endWait()?.reject(error);
@@ -179,6 +186,8 @@ export class Orders {
     const order = waiting?.repeated.get(node);
     if (message.type === 'Asked') {
       this.options.onAsked?.(message);
+    } else if (message.type === 'Relayed') {
+      this.options.onRelayed?.(node, message);
     } else if (message.type === 'Hello' && order !== undefined) {
       // A process that has just started has missed its order.
       this.publish(node, order.bytes);

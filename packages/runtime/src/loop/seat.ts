@@ -5,6 +5,7 @@ import { type ControlMessage, type EnvelopeBatch, controlCodec } from '@netreel/
 import { PEERS_KIND, envelopeSubject, reportSubject, senderOf } from '../bus/subjects.js';
 import type { NodeWriter } from '../journal/journal.js';
 import { ClientSide } from '../live/client-side.js';
+import type { Relayed } from '../live/relay.js';
 import { failPoint } from './fail-points.js';
 import type { NodeProcessOptions } from './node-process.js';
 import { NodeRunner } from './node-runner.js';
@@ -109,6 +110,10 @@ export class Seat {
       if (this.runner.appender.hasUnsent) this.storeSoon();
       await this.host.rest();
     });
+  }
+
+  relayed(message: Relayed): void {
+    this.clients?.relayed(message);
   }
 
   /** What the journal lost of this node, it gets again. */

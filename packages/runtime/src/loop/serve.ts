@@ -18,15 +18,22 @@ import { SERVICE_EXIT, type ServiceContext, runService } from './service.js';
 import { type ServiceConfig, WrongSetting } from './service-config.js';
 import type { WaitListener } from './waits.js';
 
-/** Executes the configured nodes until the run is over. `clientsOf` serves a node's clients in a live lab. */
+/** Makes an agent ready for its run. In a live lab it returns who serves the clients of each node. */
+export type AgentSetUp = (context: ServiceContext) => Promise<((node: string) => NodeClients | undefined) | undefined>;
+
+/** Executes the configured nodes until the run is over. */
 export async function serveNodes(name: string, load: () => ServiceConfig, factoryOf: (log: Log) => NodeFactory,
-  codec: Codec, clientsOf?: (node: string, lab: LabSpec, config: ServiceConfig) => NodeClients): Promise<void> {
+  codec: Codec, setUp?: AgentSetUp): Promise<void> {
   await forkIfTemplate();
   let tellConductor: WaitListener | undefined;
-  const work = async ({ config, log, journal, bus, manifest, waits, progress }: ServiceContext): Promise<number> => {
-    const { run, nodes } = config;
+  const work = async (context: ServiceContext): Promise<number> => {
+    const { config, log, journal, bus, manifest, waits, progress } = context;
+    const { run } = config;
     const lab = manifest.lab as unknown as LabSpec;
     const known = lab.nodes.map((node) => node.name);
+    // One account serves every run, and a lab whose swarm has its own managers has no coordinator.
+    const skipsOverlay = !known.includes('overlay') && config.nodes.length > 1;
+    const nodes = config.nodes.filter((node) => node !== 'overlay' || !skipsOverlay);
     const unknown = nodes.find((node) => !known.includes(node));
     if (unknown !== undefined) {
       throw new WrongSetting(`NETREEL_NODES: run ${run} has no node ${unknown}; its nodes are ${known.join(', ')}`);
@@ -35,9 +42,9 @@ export async function serveNodes(name: string, load: () => ServiceConfig, factor
       for (const node of nodes) bus.publish(reportSubject(run, node), controlCodec.encodeRecord(waitsMessage(wait)));
     };
     await bringFiles(journal, manifest);
+    const clientsOf = await setUp?.(context);
     const { repairs } = await runNodes({ run, lab, nodes, factory: factoryOf(log), codec, journal, bus, waits, progress,
-      sleepers: StandbyCopies.at(config.sleepersAt, config.sleepersMs),
-      clientsOf: (node) => (config.listen.length === 0 ? undefined : clientsOf?.(node, lab, config)) });
+      sleepers: StandbyCopies.at(config.sleepersAt, config.sleepersMs), ...(clientsOf && { clientsOf }) });
     log.info({ windows: progress.windows, repairs }, 'the run is over');
     return SERVICE_EXIT.ended;
   };
@@ -54,6 +61,8 @@ export interface ConductorJob<O extends Operator> {
   onRestart(reason: string): void;
   /** Stores the run's summary and returns it; undefined if that is left to the parent process. */
   conclude(context: ServiceContext, operator: O, ending: Ending, conductor: Conductor): Promise<Json | undefined>;
+  /** Conducts a live lab until it is down, and returns its summary if it has stored one. */
+  conductLive(context: ServiceContext, epoch: number): Promise<Json | undefined>;
   /** Reports a summary, new or stored earlier, and returns the exit status. */
   report(summary: Json): number;
 }
@@ -63,6 +72,9 @@ export function serveConductor<O extends Operator>(load: () => ServiceConfig, jo
   const work = async (context: ServiceContext): Promise<number> => {
     const { config: { run, patienceMs = Infinity }, bus, journal, manifest, log, waits, progress } = context;
     const { epoch } = await journal.writer(run, 'conductor');
+    const exitStatus = (summary: Json | undefined): number =>
+      (summary === undefined ? SERVICE_EXIT.ended : job.report(summary));
+    if (manifest.live !== undefined) return exitStatus(await job.conductLive(context, epoch));
     const conductor: Conductor = new Conductor({ run, lab: manifest.lab as unknown as LabSpec, bus, codec: controlCodec,
       epoch, patienceMs, onWait: (wait) => waits.set('nodes', wait),
       onWindow: (until) => Object.assign(progress, { until, windows: conductor.windows, grants: conductor.grants }) });
@@ -72,7 +84,7 @@ export function serveConductor<O extends Operator>(load: () => ServiceConfig, jo
     });
     const summary = await job.conclude(context, operator, ending, conductor);
     await conductor.stop('the run is over');
-    return summary === undefined ? SERVICE_EXIT.ended : job.report(summary);
+    return exitStatus(summary);
   };
   return runService({ name: 'conductor', errorStatus: SERVICE_EXIT.crashed, work, onWait: job.onWait,
     finished: (summary) => job.report(summary) }, load);

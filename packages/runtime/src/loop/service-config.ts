@@ -1,5 +1,6 @@
 // What a process of a run is told by its environment: one documented object, every mistake named at once.
 
+import { isIP } from 'node:net';
 import { MILLISECOND, parseDuration } from '@netreel/sim';
 import type { LogLevel } from '../log.js';
 import { WrongAddress, natsAddress, redisAddress } from '../server-address.js';
@@ -15,12 +16,18 @@ export interface ServiceConfig {
   /** NETREEL_NODES: names of the nodes that the process lives, separated by commas. */
   readonly nodes: readonly string[];
   /**
-   * NETREEL_LISTEN: where the clients of the (one) node find it: `unix:///path`, `tcp://host:port`, separated by
+   * NETREEL_LISTEN: where a live lab's hosts serve the Docker API: `unix:///path`, `tcp://host:port`, separated by
    * commas. Empty for none.
    */
   readonly listen: readonly string[];
   /** NETREEL_TLS: the folder of the certificates for TCP; empty for none. */
   readonly tlsFolder: string;
+  /** NETREEL_ADVERTISE: the name or address by which clients reach this machine; empty for the default. */
+  readonly advertise: string;
+  /** NETREEL_PUBLISH: the address at which a live lab's published ports open; empty for the loopback, or `none`. */
+  readonly publish: string;
+  /** NETREEL_OUTSIDE: set by `netreel up`, as JSON: the ports and programs of this machine that the lab may use. */
+  readonly outside: string;
   /** NETREEL_ENDS_WITH_INPUT=1: ends when its standard input does, so that it never outlives whoever started it. */
   readonly endsWithInput: boolean;
   /**
@@ -84,9 +91,14 @@ export function readServiceConfig(environment: Readonly<Record<string, string | 
   const patienceNs = patience === 'forever' ? Infinity : parseDuration(patience);
   if (patience !== '' && !patienceNs) mistakes.push(
     `NETREEL_PATIENCE should be a duration such as 90s or 2h, or forever, is ${JSON.stringify(patience)}`);
+  const publish = environment['NETREEL_PUBLISH'] ?? '';
+  if (!['', 'none'].includes(publish) && isIP(publish) === 0) mistakes.push(
+    `NETREEL_PUBLISH should be an IP address or none, is ${JSON.stringify(publish)}`);
+  const advertise = text('NETREEL_ADVERTISE', /^[\w.:-]*$/, 'a host name or an IP address');
   if (mistakes.length > 0) throw new WrongSetting(`settings are missing: ${mistakes.join('; ')}`);
   const listen = (environment['NETREEL_LISTEN'] ?? '').split(',').filter((address) => address !== '');
-  return { run, redisUrl, natsUrl, nodes, listen, tlsFolder: environment['NETREEL_TLS'] ?? '',
+  return { run, redisUrl, natsUrl, nodes, listen, tlsFolder: environment['NETREEL_TLS'] ?? '', advertise, publish,
+    outside: environment['NETREEL_OUTSIDE'] ?? '',
     patienceMs: patienceNs === undefined ? undefined : patienceNs / MILLISECOND,
     metricsAt: environment['NETREEL_METRICS'] ?? '', givesVerdict: environment['NETREEL_VERDICT'] !== '0',
     endsWithInput: environment['NETREEL_ENDS_WITH_INPUT'] === '1',

@@ -75,6 +75,8 @@ export async function runService(role: Role, load: () => ServiceConfig): Promise
     const config = load();
     log = createLog(role.name, config.logLevel, { ...labelsOf(role, config), machine: hostname() });
     if (config.endsWithInput) {
+      // A terminal signals the whole group of processes. The parent ends this one when its work is done.
+      for (const signal of ['SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined);
       process.stdin
         .on('end', () => process.exit(SERVICE_EXIT.ended))
         .on('error', () => undefined)

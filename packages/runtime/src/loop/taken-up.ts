@@ -4,7 +4,7 @@
 import type { LabSpec, SimTime } from '@netreel/sim';
 import { type Operator, isAnswer } from '@netreel/world/operator';
 import type { Journal } from '../journal/journal.js';
-import { recordedWindows } from '../journal/windows.js';
+import { type RecordedCommit, recordedWindows } from '../journal/windows.js';
 
 /** What came of the windows that were read. */
 export interface TakenUp {
@@ -12,29 +12,35 @@ export interface TakenUp {
   readonly whole: boolean;
   readonly records: number;
   readonly frames: number;
+  readonly sizeBytes: number;
 }
 
 /** Shows an operator every recorded window that begins before `until`, as if it conducted them. */
 export async function replayTo(operator: Operator, journal: Journal, run: string, lab: LabSpec,
-  until: SimTime): Promise<TakenUp> {
+  until: SimTime, see?: (recorded: RecordedCommit) => void): Promise<TakenUp> {
   let records = 0;
   let frames = 0;
+  let sizeBytes = 0;
   for await (const window of recordedWindows(journal, run, lab, until - 1)) {
     const { from, until: ends } = window[0]!.commit;
     while (operator.wakeAt() < Math.min(from, operator.nextAt())) operator.wake(operator.wakeAt());
-    if (operator.nextAt() < from) return { whole: false, records, frames };
+    if (operator.nextAt() < from) return { whole: false, records, frames, sizeBytes };
     let orders = operator.take(ends).length;
-    for (const { node, commit } of window) {
+    for (const recorded of window) {
+      const { node, commit, stored } = recorded;
       records += commit.records.length;
+      sizeBytes += stored.bytes.length;
+      see?.(recorded);
       for (const record of commit.records) {
         if (record.kind === 'input') orders--;
         else if (record.kind === 'envelope' && record.body.type === 'FrameCrossed') frames++;
         else if (isAnswer(record)) operator.observe(node, record);
       }
     }
-    if (orders !== 0) return { whole: false, records, frames };
+    // A live lab also has the inputs of its clients.
+    if (lab.isLive === true ? orders > 0 : orders !== 0) return { whole: false, records, frames, sizeBytes };
     operator.windowEnded(ends);
   }
   while (operator.wakeAt() < Math.min(until, operator.nextAt())) operator.wake(operator.wakeAt());
-  return { whole: operator.nextAt() >= until, records, frames };
+  return { whole: operator.nextAt() >= until, records, frames, sizeBytes };
 }

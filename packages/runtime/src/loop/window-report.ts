@@ -16,7 +16,7 @@ export class WindowReport {
   readonly arrivals: SimTime[] = [];
   /** Whether these windows follow from their bounds and stored envelopes alone, and nothing of them leaves the node. */
   isInternal = true;
-  private sizeBytes = 0;
+  sizeBytes = 0;
 
   constructor(
     readonly from: SimTime,

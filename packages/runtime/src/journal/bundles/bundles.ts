@@ -48,7 +48,7 @@ export async function copyBundles(source: Journal, target: Journal, manifest: Ru
 
 /** Those that none of the runs needs. */
 export function unneeded(digests: Iterable<string>, runs: readonly RunManifest[]): readonly string[] {
-  const needed = new Set(runs.flatMap(bundlesOf));
+  const needed = new Set(runs.flatMap((run) => [...bundlesOf(run), ...(run.images?.parcels ?? [])]));
   return [...digests].filter((digest) => !needed.has(digest));
 }
 

@@ -1,0 +1,95 @@
+// netreel cluster prepare: stores a run in Redis, where its conductor and agents find it.
+
+import { liveSettings, liveSpec, newManifest, withJournal } from '@netreel/lab';
+import { imagesFor, readParcel } from '@netreel/queue';
+import { missedFolders, sharing, unusedEntries } from '@netreel/share';
+import { type Journal, type RunManifest, checkName, keepFiles } from '@netreel/runtime';
+import { EXIT, UserError } from '@netreel/errors';
+import { readScenarioFile } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
+import type { CommandContext } from './context.js';
+import { type LabOptions, type UpOptions, liveScenario } from './up.js';
+
+export interface PrepareOptions extends LabOptions, Partial<Pick<UpOptions, 'pace' | 'swarm' | 'maxHistory'>> {
+  readonly redis: string;
+  readonly live?: boolean;
+}
+
+/** Idempotent, because supervisors repeat it: a run that exists is left alone. */
+export async function prepareCommand(
+  context: CommandContext,
+  run: string,
+  file: string | undefined,
+  options: PrepareOptions,
+): Promise<void> {
+  checkName('run', run);
+  const planned = (options.live === true ? liveManifest : scenarioManifest)(context, run, file, options);
+  await withJournal(context.paths, options, context.notice, async (journal) => {
+    const stored = await journal.manifest(run);
+    if (stored !== undefined && !isSameRun(stored, planned)) {
+      throw new UserError(EXIT.wrong, `run ${run} exists with another scenario or seed; choose another name`);
+    }
+    if (stored?.live !== undefined && (await journal.summary(run)) !== undefined) {
+      throw new UserError(EXIT.wrong, `the lab ${run} is down, and its history is kept; choose another name`);
+    }
+    // Files first: agents that are already waiting start as soon as they see the manifest.
+    await keepFiles(journal, planned);
+    if (stored === undefined) await journal.create({ ...planned, ...(await sendImages(context, journal, planned)) });
+    context.out(`${run}: ${stored === undefined ? 'prepared' : 'there already'}\n`);
+  });
+}
+
+function scenarioManifest(
+  context: CommandContext,
+  run: string,
+  file: string | undefined,
+  { seed }: PrepareOptions,
+): RunManifest {
+  if (file === undefined) throw new UserError(EXIT.wrong, 'give a scenario file, or --live for a lab without one');
+  const { scenario, text } = readScenarioFile(file, seed, sharing(context));
+  [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
+  return newManifest(run, scenario, text, 'processes', new Date());
+}
+
+function liveManifest(
+  context: CommandContext,
+  run: string,
+  file: string | undefined,
+  options: PrepareOptions,
+): RunManifest {
+  const { scenario, text } = liveScenario(context, file, options);
+  const { pace = '1x', swarm = false, maxHistory } = options;
+  const settings = {
+    mode: 'processes',
+    pace,
+    swarm,
+    outside: { ports: true, open: [] },
+    ...(maxHistory !== undefined && { historyBytesMax: maxHistory }),
+  } as const;
+  const lab = liveSpec(scenario.lab, settings);
+  return {
+    ...newManifest(run, { ...scenario, lab }, text, 'processes', new Date()),
+    live: liveSettings(scenario, settings),
+  };
+}
+
+function isSameRun(stored: RunManifest, planned: RunManifest): boolean {
+  // Options shape a live lab as its file does. Its date is that of its first preparation.
+  const shapeOf = ({ live, lab }: RunManifest): string =>
+    JSON.stringify(live === undefined ? null : [live, { ...(lab as object), epochSeconds: 0 }]);
+  return stored.scenario === planned.scenario && stored.seed === planned.seed && shapeOf(stored) === shapeOf(planned);
+}
+
+/** Stores the real images of a live lab for its agents. */
+async function sendImages(
+  { notice }: CommandContext,
+  { bundles }: Journal,
+  { live, lab, scenario }: RunManifest,
+): Promise<Pick<RunManifest, 'images'>> {
+  const images = live && (await imagesFor(lab as unknown as LabSpec, scenario, notice));
+  if (images === undefined) return {};
+  for (const parcel of images.parcels) {
+    if (!(await bundles.has(parcel))) await bundles.keep(parcel, await readParcel(parcel));
+  }
+  return { images };
+}

@@ -1,0 +1,214 @@
+// A live lab whose nodes are in the processes of agents, as its conductor drives it. The conductor keeps nothing that
+// does not follow from the journal and the agents, so a new one resumes the lab at any moment.
+
+import { CLIENTS_MAX, type OutsideNews } from '@netreel/host';
+import { controlCodec, historyHash } from '@netreel/protocol';
+import {
+  type ClientNews,
+  Conductor,
+  type MORE,
+  type Relayed,
+  type RunManifest,
+  type ServiceContext,
+  recordOf,
+} from '@netreel/runtime';
+import { type AnyRecord, type Commit, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
+import { DatedOperator, LiveOperator, type Operator, sideBySide } from '@netreel/world';
+import { decodeStored } from '../../past/stored-order.js';
+import { caveatsIn } from '../../record/histories.js';
+import type { FaultRegistry } from '../fault-registry.js';
+import type { Closed, LiveLab } from '../lab.js';
+import { FaultOrders } from './fault-orders.js';
+import { WindowLimit } from './window-limit.js';
+
+/** An input that changes nothing on any kind of node. */
+const NO_INPUT = { type: 'FaultLifted', id: '' };
+/** Redis keeps a link, an id and the names of three fields with each commit. */
+const ENTRY_BYTES = 64;
+
+export class ConductedLab implements LiveLab {
+  clock: () => SimTime = () => 0;
+  onInput: () => void = () => undefined;
+  onOutside: LiveLab['onOutside'] = () => undefined;
+  onRelayed: (node: string, message: Relayed) => void = () => undefined;
+  readonly manifest: RunManifest;
+  readonly conductor: Conductor;
+  /** The highest number that a real client's connection had under earlier conductors. */
+  lastConnection = 0;
+  private readonly spec: LabSpec;
+  private readonly operator = new LiveOperator();
+  private operators: Operator = this.operator;
+  private readonly crowding: WindowLimit;
+  /** By node: whom its clients keep waiting. */
+  private readonly waits = new Map<number, string>();
+  /** By node: how much of what its clients ordered was admitted, in which life of its process. */
+  private readonly admitted = new Map<number, { readonly life: number; readonly count: number }>();
+  /** Callers of `inputsStored`, in the order of their moments. */
+  private readonly awaiting: { readonly at: SimTime; readonly resolve: () => void }[] = [];
+  private told = false;
+  private isResumed = false;
+
+  constructor(
+    private readonly context: ServiceContext,
+    epoch: number,
+  ) {
+    const { manifest, bus, config, waits } = context;
+    this.manifest = manifest;
+    this.spec = manifest.lab as unknown as LabSpec;
+    this.crowding = new WindowLimit(Underlay.of(this.spec).lookaheadNs);
+    this.conductor = new Conductor({
+      run: manifest.run,
+      lab: this.spec,
+      bus,
+      codec: controlCodec,
+      epoch,
+      patienceMs: config.patienceMs ?? Infinity,
+      onWait: (wait) => waits.set('nodes', wait),
+      onClients: (news) => this.hear(news),
+      onRelayed: (node, message) => this.onRelayed(node, message),
+    });
+  }
+
+  /** What the history takes of Redis' memory. */
+  get sizeBytes(): number {
+    const { sizeBytes, lastCommits } = this.conductor;
+    return sizeBytes + ENTRY_BYTES * lastCommits.reduce((sum, count) => sum + count, 0);
+  }
+
+  addOperator(operator: Operator): void {
+    this.operators = sideBySide(new DatedOperator(this.spec, operator), this.operators);
+  }
+
+  async resume(faults: FaultRegistry): Promise<void> {
+    const {
+      conductor,
+      context: { journal },
+      manifest: { run },
+      spec: { nodes },
+    } = this;
+    const faultOrders = new FaultOrders(nodes.length);
+    const read = nodes.map(() => 0);
+    const note = (node: number, { number, records }: Commit): void => {
+      read[node] = number;
+      this.operator.takeHeard();
+      for (const { kind, at, body } of records) {
+        if (kind !== 'input') continue;
+        const { connection = 0, id } = body as { readonly connection?: number; readonly id?: string };
+        if (connection <= CLIENTS_MAX) this.lastConnection = Math.max(this.lastConnection, connection);
+        const isOfFaults = body.type === 'FaultOrdered' || (body.type === 'FaultLifted' && id !== NO_INPUT.id);
+        if (isOfFaults && faultOrders.add(node, body)) faults.noteOrder(at, body);
+      }
+    };
+    const located = await conductor.takeUp(this.operators, journal, ({ node, commit }) => note(node, commit));
+    await this.completeLastWindow(located);
+    for (const [node, { name }] of nodes.entries()) {
+      for await (const stored of journal.read(run, name, { afterNumber: read[node]! })) {
+        note(node, decodeStored(run, name, stored));
+      }
+    }
+    located.forEach(({ endings }, node) => {
+      for (const body of [...faultOrders.missingAt(node), ...(endings as unknown as AnyRecord[])])
+        this.order(node, body);
+    });
+    this.isResumed = true;
+  }
+
+  async step(limitAt: SimTime): Promise<boolean> {
+    const { conductor, awaiting } = this;
+    const hasRun = (await conductor.step(this.operators, limitAt)) === undefined;
+    const { windows, grants, until } = conductor;
+    Object.assign(this.context.progress, { windows, grants, until });
+    while (awaiting.length > 0 && awaiting[0]!.at < until) awaiting.shift()!.resolve();
+    return hasRun;
+  }
+
+  inputsStored(): Promise<void> {
+    const at = this.operator.lastAdmittedAt;
+    return at < this.until() ? Promise.resolve() : new Promise((resolve) => void this.awaiting.push({ at, resolve }));
+  }
+
+  dueAt(): SimTime {
+    return Math.min(this.operators.nextAt(), this.conductor.earliest());
+  }
+
+  until(): SimTime {
+    return this.conductor.until;
+  }
+
+  deliver(): boolean {
+    const { told } = this;
+    this.told = false;
+    // Agents answer their own clients.
+    this.operator.takeHeard();
+    return told;
+  }
+
+  waitedFor(): boolean {
+    const all = [...this.waits.values()];
+    return all.includes('time') && !all.includes('person');
+  }
+
+  order(node: number, body: AnyRecord): void {
+    this.operator.admit(node, body, this.crowding.notBefore(body, this.clock()));
+    this.onInput();
+  }
+
+  abandon(): void {
+    this.conductor.abandon();
+  }
+
+  async close(): Promise<Closed> {
+    const { until, records, frames } = this.conductor;
+    return {
+      until,
+      records,
+      frames,
+      history: historyHash(this.conductor.lastLinks()),
+      caveats: await caveatsIn(this.context.journal, this.manifest),
+    };
+  }
+
+  /**
+   * The previous conductor may have granted its last window to some nodes only, and the input that began the window
+   * may be lost with it. Windows follow from inputs, so another input takes its place.
+   */
+  private async completeLastWindow(
+    located: readonly { readonly from: SimTime; readonly until: SimTime }[],
+  ): Promise<void> {
+    const { from, until } = located.reduce((latest, each) => (each.until > latest.until ? each : latest));
+    if (until === 0) return;
+    const behind = located.findIndex((each) => each.until < until);
+    if (behind >= 0) this.operator.repeat([{ node: behind, at: from, body: NO_INPUT }]);
+    while (this.until() < until && (await this.step(until)));
+  }
+
+  private tellOutside(node: number, list: readonly Json[]): void {
+    for (const json of list) {
+      const news = recordOf<OutsideNews | typeof MORE>(json as object);
+      // An answer has no room for all: the node gets a reason to give another one, which does nothing else.
+      if (news.kind === 'more') this.order(node, { type: 'OutsideRead', connection: 0, total: 0 } as AnyRecord);
+      else this.onOutside(node, news);
+    }
+  }
+
+  private hear(news: ClientNews): void {
+    if (news.kind === 'outside') return this.tellOutside(news.node, news.news);
+    if (news.kind === 'lived') {
+      this.waits.set(news.node, news.waits);
+      this.told ||= news.told;
+      return;
+    }
+    const {
+      node,
+      asked: { life, first, count, waits },
+    } = news;
+    const before = this.admitted.get(node) ?? { life: 0, count: 0 };
+    // An agent repeats this message, and an earlier one may come from a process that is gone.
+    if (!this.isResumed || life < before.life || (life === before.life && count <= before.count)) return;
+    this.waits.set(node, waits);
+    for (let number = Math.max(first, life === before.life ? before.count + 1 : 1); number <= count; number++) {
+      this.order(node, { type: 'ClientOrder', life, number } as AnyRecord);
+    }
+    this.admitted.set(node, { life, count });
+  }
+}

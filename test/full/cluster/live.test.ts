@@ -1,0 +1,199 @@
+// A live lab deployed as deploy/README.md says, with TLS and accounts: its users, its failures and its limits.
+
+import { once } from 'node:events';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { get } from 'node:https';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DockerClient, dialerOf } from '@netreel/docker-socket';
+import { freePort } from '../../../packages/runtime/src/servers.js';
+import { until } from '../../support/cluster.js';
+import { ROOT } from '../../support/command.js';
+import { testImageFolders } from '../../support/images/store.js';
+import { blocksOf } from '../../support/markdown.js';
+import { isInstalled, terminal } from '../../support/terminal.js';
+import { Deployment, type Started, canDeploy } from './deployment.js';
+
+type Strings = Readonly<Record<string, string>>;
+
+(canDeploy ? describe : describe.skip)('a deployed live lab (needs Redis 7, NATS and openssl)', () => {
+  const shell = terminal();
+  const deployment = new Deployment(join(shell.folder, 'etc'));
+  const [setUp, startLab, workInLab] = blocksOf('deploy/README.md', 'sh');
+  const etc = { '/etc/netreel': deployment.folder };
+  const ports = { redis: 0, nats: 0, host1: 0, host2: 0, web: 0 };
+  const certificates = join(deployment.folder, 'docker-client');
+  const parts = new Map<string, Started>();
+  let redisConfig: string;
+  let run: string;
+
+  const settingsOf = (part: string): Strings =>
+    part !== 'host1' && part !== 'host2'
+      ? {}
+      : {
+          NETREEL_LISTEN: `tcp://127.0.0.1:${ports[part]}`,
+          NETREEL_TLS: join(deployment.folder, 'docker-agent'),
+          NETREEL_IMAGE_STORE: join(shell.folder, `images-of-${part}`),
+        };
+
+  async function start(...names: string[]): Promise<void> {
+    for (const name of names) {
+      if (name === 'redis') parts.set(name, await deployment.redis(redisConfig));
+      else if (name !== 'nats') parts.set(name, deployment.service(name, run, settingsOf(name)));
+      else parts.set(name, await deployment.nats('nats.conf', ['--addr', '127.0.0.1', '--port', String(ports.nats)]));
+    }
+  }
+
+  const kill = (...names: string[]): Promise<unknown> => Promise.all(names.map((name) => parts.get(name)!.kill()));
+
+  const user = (words: readonly string[], more: Strings = {}, account = 'lab-user'): Started =>
+    deployment.netreel(account, words, { NETREEL_RUN: run, DOCKER_CERT_PATH: certificates, ...more });
+
+  const output = async (line: string): Promise<string> => (await user(line.split(' ')).exits(0)).stdout;
+
+  const remove = (account: string): Started =>
+    user(['rm', run, '--redis', deployment.settingsOf(account)['NETREEL_REDIS']!], {}, account);
+
+  async function prepare(name: string, ...words: string[]): Promise<void> {
+    run = name;
+    await user(['cluster', 'prepare', name, '--live', ...words], {}, 'operator').exits(0);
+  }
+
+  /** The status of a Docker API call; 0 if the connection failed. */
+  async function post(host: 'host1' | 'host2', path: string, body: Strings): Promise<number> {
+    const client = new DockerClient(dialerOf(`tcp://127.0.0.1:${ports[host]}`, certificates));
+    return (await client.send({ method: 'POST', path, query: {}, body }).answer.catch(() => ({ status: 0 }))).status;
+  }
+
+  const isServed = (): Promise<boolean> =>
+    fetch(`http://127.0.0.1:${ports.web}`, { headers: { connection: 'close' } })
+      .then(async (response) => (await response.text()).includes('Welcome to nginx'))
+      .catch(() => false);
+
+  beforeAll(async () => {
+    symlinkSync(join(ROOT, 'deploy'), join(shell.folder, 'deploy'));
+    for (const name of ['redis', 'nats', 'host1', 'host2', 'web'] as const) ports[name] = await freePort();
+    const addresses = { ':6379': `:${ports.redis}`, ':4222': `:${ports.nats}`, '10.0.0.1': '127.0.0.1' };
+    await shell.type(setUp!, { ...addresses, ...etc });
+    redisConfig = deployment.redisConfig('redis', ['bind 127.0.0.1', `tls-port ${ports.redis}`, 'appendfsync always']);
+    await start('redis', 'nats');
+  });
+  afterAll(() => deployment.end());
+
+  (isInstalled('docker') ? it : it.skip)('starts and serves as the page says, and all its processes exit', async () => {
+    const printed = await shell.type(`trap 'kill $(jobs -p) || true' EXIT\n${startLab}\n${workInLab}\nwait`, {
+      '10.0.0.1:2376': `127.0.0.1:${ports.host1}`,
+      '10.0.0.2:2376': `127.0.0.1:${ports.host2}`,
+      ...etc,
+    });
+    expect(printed).toMatch(new RegExp(`^hosts +host1 +tcp://127.0.0.1:${ports.host1}$`, 'm'));
+    expect(printed).toMatch(/Welcome to nginx[^]*^partition [^]* web$[^]*team is down[^]*every one equal/m);
+    expect(existsSync(join(shell.folder, 'team.reel'))).toBe(true);
+  });
+
+  it('runs its steps once, and opens published ports at the agent', async () => {
+    const file = join(shell.folder, 'shop.yaml');
+    const steps = [
+      { host1: 'docker network create -d overlay --attachable net' },
+      { host1: `docker run -d --name web --network net -p ${ports.web}:80 nginx` },
+      { host2: 'docker run -d --name box --network net busybox sleep 1d' },
+    ];
+    writeFileSync(file, JSON.stringify({ hosts: 2, steps }));
+    await prepare('shop', file);
+    await start('host1', 'host2', 'overlay', 'conductor');
+    expect(await output('status')).toContain(`localhost:${ports.web}  host1:${ports.web}/tcp`);
+    expect(await isServed()).toBe(true);
+    expect(await output('fault add --delay 1ms --from host1')).toMatch(/^delay /m);
+  });
+
+  it.each([['host1'], ['overlay'], ['conductor'], ['nats'], ['redis'], ['redis nats host1 host2 overlay conductor']])(
+    'goes on with its containers, ports and faults after a kill of %s',
+    async (names) => {
+      await kill(...names.split(' '));
+      await start(...names.split(' '));
+      await until(isServed);
+      expect(await output('fault ls')).toMatch(/^delay /m);
+      expect(await output('docker host2 exec box wget -qO- web')).toContain('Welcome to nginx');
+    },
+  );
+
+  it('loses no acknowledged command while its conductor and an agent are killed under load', async () => {
+    const created: string[] = [];
+    let isLoaded = true;
+    const load = (['host1', 'host2'] as const).map(async (host) => {
+      for (let number = 0; isLoaded; number++) {
+        const name = `${host}-${number}`;
+        if ((await post(host, '/volumes/create', { Name: name })) === 201) created.push(name);
+        else await sleep(20);
+      }
+    });
+    for (const names of [['conductor'], ['conductor', 'host2'], ['conductor']]) {
+      const before = created.length;
+      await until(() => created.length > before + 10);
+      await kill(...names);
+      const fault = user(['fault', 'add', '--loss', '0.001%', '--id', `round${before}`]);
+      await start(...names);
+      await fault.exits(0);
+    }
+    isLoaded = false;
+    await Promise.all(load);
+    const listed = `${await output('docker host1 volume ls -q')}${await output('docker host2 volume ls -q')}`;
+    expect(listed.split('\n')).toEqual(expect.arrayContaining(created));
+    expect((await output('fault ls')).match(/^round\d+ /gm)).toHaveLength(3);
+  });
+
+  it('says which part it is waiting for', async () => {
+    await kill('host2');
+    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '1s' }).exits(5);
+    expect(impatient.stderr).toMatch(/is waiting: no answer from host2 on .*; the command may still take effect/);
+    expect(await output('status')).toMatch(/^waiting +no answer from host2/m);
+    await kill('conductor');
+    expect((await user(['status'], { NETREEL_PATIENCE: '1s' }).exits(5)).stderr).toContain('conductor of the lab shop');
+    await start('host2', 'conductor');
+    await output('fault clear');
+  });
+
+  it('shows itself in a console on another machine, to those who have the token', async () => {
+    const server = user(['console']);
+    await server.says('/#');
+    const [origin, token] = server.stdout.trim().split('/#');
+    expect((await fetch(`${origin}/api/lab`)).status).toBe(401);
+    const lab = await fetch(`${origin}/api/lab`, { headers: { 'x-netreel-token': token! } });
+    expect(await lab.json()).toMatchObject({ run: 'shop', hosts: ['host1', 'host2'], ports: [{ port: ports.web }] });
+    await server.kill();
+  });
+
+  it('takes no client without the certificate, and no command without the account', async () => {
+    const read = (...path: string[]): Buffer => readFileSync(join(deployment.folder, ...path));
+    for (const credentials of [{}, { cert: read('server.pem'), key: read('server.key') }]) {
+      const request = get(`https://127.0.0.1:${ports.host1}/_ping`, { ca: read('docker-ca.pem'), ...credentials });
+      await expect(once(request, 'response')).rejects.toThrow();
+    }
+    expect((await user(['fault', 'ls'], {}, 'host1').exits(2)).stderr).toContain('NATS');
+    expect((await remove('operator').exits(2)).stderr).toContain('shop is not down');
+    expect((await user(['reset']).exits(2)).stderr).toContain('shop is deployed');
+    const open = deployment.service('host1', run, { NETREEL_LISTEN: `tcp://0.0.0.0:${ports.host1}` });
+    expect((await open.exits(2)).log.at(-1)!['msg']).toContain('set NETREEL_TLS');
+  });
+
+  it('ends with one history, which one process re-executes', async () => {
+    expect(await output('down')).toBe('shop is down; its history is kept\n');
+    for (const part of ['host1', 'host2', 'overlay', 'conductor']) await parts.get(part)!.exits(0);
+    expect(await output('verify shop')).toContain('every one equal');
+    expect((await remove('lab-user').exits(2)).stderr).toContain('Redis');
+    expect((await user(['env']).exits(3)).stderr).toContain('the run shop of NETREEL_RUN is over');
+    expect((await remove('operator').exits(0)).stdout).toBe('shop deleted\n');
+  });
+
+  it('brings real images to its agents, and ends in good order at the limit of its history', async () => {
+    await user(['image', 'load', testImageFolders('busybox')[0]!]).exits(0);
+    await prepare('real', '--hosts', '2', '--images', 'test/busybox=real', '--max-history', '2MB');
+    await start('host1', 'host2', 'overlay', 'conductor');
+    await output('status');
+    expect(await output('docker host2 run --rm test/busybox sha256sum /bin/busybox')).toMatch(/^[\da-f]{64} /);
+    const label = 'x'.repeat(200_000);
+    while ((await post('host1', '/volumes/create', { Name: '', Driver: label })) !== 0);
+    expect((await parts.get('conductor')!.exits(0)).stdout).toContain('has reached --max-history and is kept whole');
+    expect(await output('verify real')).toContain('every one equal');
+  });
+});
