@@ -153,7 +153,7 @@ jest.setTimeout(600_000);
       workload: { for: '18s' },
       cell: { within: '30s', failures: [{ kind: 'lost' }] },
     });
-    expect((await shop.run()).stdout).toMatch(/did not happen.*recovered; [1-9][^;]*cannot lose power.*no acquittal/s);
+    expect((await shop.run()).stdout).toMatch(/did not happen.*recovered; [1-9][^;]*cannot lose power.*still be real/s);
   });
 
   it.concurrent('gives no verdict on a copy that fails by itself, and masks its secrets', async () => {

@@ -1,5 +1,5 @@
 # netreel drill --service redis --fault kill --lasting 3s --within 20s
-# Evidence against redis: redis had the text only in memory
+# Evidence against redis: redis had the write only in memory
 defaults: 3
 hosts: 1
 engine: 28

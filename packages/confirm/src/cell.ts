@@ -61,17 +61,17 @@ export function readCell(file: string, sharer: Sharer): Cell {
   const refuse = (reason: string): UserError => new UserError(EXIT.wrong, `${file}: ${reason}`);
   const hosts = new Set(compose?.services.flatMap(({ containers }) => containers.map(({ host }) => host)));
   if (scenario.formsSwarm || hosts.size > 1)
-    throw refuse("one engine cannot play a swarm's nodes or several hosts, so this cell is not repeated");
+    throw refuse("one engine cannot play a swarm's nodes or several hosts, so this fault is not repeated");
   if (!steps.some(isFaultWait)) {
-    throw refuse('this is no cell; a drill writes a file for each into .netreel/drills');
+    throw refuse('this scenario is not from a drill, which writes one for each test into .netreel/drills');
   }
   const written = (source.value as Written)['steps'] as Written[];
   if (written.some((step) => Array.isArray((step['workload'] as Written | undefined)?.['pause']))) {
-    throw refuse('a soak, or another cell with several pauses, would take its whole length in real time');
+    throw refuse('a soak, or another test with several pauses, would take its whole length in real time');
   }
-  if (compose === undefined) throw refuse('only the cell of a Compose project can be repeated');
+  if (compose === undefined) throw refuse('only a test of a Compose project can be repeated');
   if (meanwhile.some((step) => step.kind === 'command' && step.command.includes('netreel-forget-files'))) {
-    throw refuse('a restore replaces its host, so this cell is not repeated on a real engine');
+    throw refuse('a restore replaces its host, so it is not repeated on a real engine');
   }
   const { project, versions, old } = snapshotOf(source);
   if (versions?.list.length) throw refuse("a step changes the project's variables, which the copy cannot follow");

@@ -42,7 +42,7 @@ export async function mustSuit(engine: Engine, cell: Cell, faults: readonly Real
   if (filtersPackets(cell, faults) && !runsOwnBinaries(engine))
     throw new UserError(
       EXIT.wrong,
-      `this cell acts on packets, for which confirm has to run on Linux for ${engine.version.Arch}`,
+      `this fault acts on packets, for which confirm has to run on Linux for ${engine.version.Arch}`,
     );
   const images = [
     ...Object.keys(project.services).map((name) => imageOf(project, name)),
@@ -114,11 +114,11 @@ export function limitsOf(cell: Cell, faults: readonly RealFault[]): string[] {
     has('start-order') && !has('power-loss') && 'the engine chooses the order of restarts',
     'an engine cannot hit an exact moment, such as one step of a write',
     labFailures?.some(({ kind }) => kind === 'other')
-      && 'an engine does not show the trail of a job or of an outside call',
-    scenario.lab.outside && 'the copy has no outside services',
+      && 'an engine does not show what becomes of a job or of a call to an external API',
+    scenario.lab.outside && 'the copy has no mocks of external APIs',
     workloads.some(({ readBackNs = 0 }) => readBackNs > READ_BACK_MAX_NS)
       && `a missing write is awaited for only ${writeDuration(READ_BACK_MAX_NS)}`,
-    workloads.some(({ isBare }) => isBare) && 'bare connections end at a relay, and always succeed',
+    workloads.some(({ isBare }) => isBare) && 'probes that only open a connection end at a relay, and always succeed',
     scenario.steps.some((step) => isLeftOut(cell, step)) && 'workloads with local-port are left out',
     (labChecks.length > 0 || scenario.steps.some(({ kind }) => kind === 'check'))
       && "checks of the lab's tables are left out",

@@ -45,13 +45,13 @@ export function withText(failure: CellFailure): Failure {
     down: `${service} is down or unhealthy`,
     requests: 'requests still fail',
     silence: `${service} runs, but never talks to ${peer} again`,
-    answer: 'answers lack what they had',
+    answer: 'responses lack what they had',
     lost: 'acknowledged writes are lost',
     damaged: 'acknowledged writes are damaged',
     doubled: 'a write is listed twice',
     folder: `${service} has lost the files in ${folder}`,
     check: 'a step or a check fails',
-    other: 'a job, an outside call or a command is unfinished or repeated',
+    other: 'a job, a call to an external API or a command is unfinished or repeated',
   };
   return { ...failure, text: texts[kind] };
 }
@@ -85,7 +85,7 @@ export function confirmationLines(result: Confirmation): string[] {
     row('Docker', `${verdictOf(result)}, on ${engine}`),
     ...runs.map((run, index) => row(`run ${index + 1}`, describeRepeat(run))),
     ...limits.map((limit) => row('limit', limit)),
-    ...(isOpen ? ["With these limits, that the lab's failure did not happen is no acquittal."] : []),
+    ...(isOpen ? ['Not reproduced. Docker could not apply this fault exactly, so the finding may still be real.'] : []),
   ];
 }
 

@@ -128,7 +128,9 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   };
   let trial: Awaited<ReturnType<typeof surveyWithGroups>> | undefined;
   if (request.trial) {
-    context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
+    context.progress?.(
+      'Starting it in a lab of simulated hosts, to probe its ports and time its start (--no-trial skips this)',
+    );
     const imageOptions = imitationOptions(project, images === undefined ? services : missingOf(services));
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
     const newMeter = (placed: ProjectSummary) =>
@@ -166,8 +168,8 @@ function hintsOf(request: InitRequest): Hints | undefined {
   if (!hasHints(request)) return undefined;
   throw new UserError(
     EXIT.wrong,
-    '--login, --header, --openapi and --request are for the visitor, '
-      + 'which does not run with --interactive, --har, --no-visit or --no-trial',
+    '--login, --header, --openapi and --request are for exploring the application, '
+      + 'which init does not do with --interactive, --har, --no-visit or --no-trial',
   );
 }
 

@@ -46,7 +46,7 @@ export const clientsKeys = {
     .optional()
     .describe('How many keys or accounts there are, numbered from 1, or their names (default: 1)'),
   clients: whole(1, CLIENTS_MAX).optional().describe('How many clients work at the same time (default: 5)'),
-  failed: patterns.optional().describe('For all operations: answers which mean that it certainly had no effect'),
+  failed: patterns.optional().describe('For all operations: responses which mean that it certainly had no effect'),
   encoding: oneOf(['plain', 'base64']).optional().describe('How keys and values are sent and read (default: plain)'),
   recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
 };

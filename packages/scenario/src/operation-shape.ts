@@ -17,11 +17,11 @@ const longForm = z.strictObject({
   run: word.optional().describe('A shell line, which runs where the workload does'),
   call: word.optional().describe('FILE.js#EXPORT, with the path that the file has in the container'),
   client: word.optional().describe('An amqp://, nats://, redis:// or zookeeper:// URL for a built-in client'),
-  value: place.optional().describe('Where the result is in the answer: .a.json[0].path or /an (expression)/'),
+  value: place.optional().describe('Where the result is in the response: .a.json[0].path or /an (expression)/'),
   ok: patterns.optional().describe('What a success looks like (default: HTTP 2xx, exit 0, or a return)'),
-  failed: patterns.optional().describe('Answers which mean that the operation certainly had no effect'),
-  declined: patterns.optional().describe('Answers which mean that its condition did not hold'),
-  absent: patterns.optional().describe('Answers of a read which mean that the key has no value (default: 404)'),
+  failed: patterns.optional().describe('Responses which mean that the operation certainly had no effect'),
+  declined: patterns.optional().describe('Responses which mean that its condition did not hold'),
+  absent: patterns.optional().describe('Responses to a read which mean that the key has no value (default: 404)'),
   weight: whole(0, 1000).optional().describe('How often it is drawn, relative to the others'),
 });
 

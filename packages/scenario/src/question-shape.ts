@@ -10,7 +10,7 @@ const TURNS_MAX = 20;
 
 const turn = z.strictObject({
   send: text.optional().describe(String.raw`Bytes to send: a text with the escapes \xHH, \0, \t, \n, \r and \\`),
-  expect: text.optional().describe('A regular expression that the bytes of the answer must match'),
+  expect: text.optional().describe('A regular expression that the bytes of the response must match'),
 });
 
 export const questionKeys = {
@@ -20,7 +20,7 @@ export const questionKeys = {
     .max(TURNS_MAX)
     .optional()
     .describe('For tcp: what is sent and expected on each connection, in this order'),
-  'run': word.optional().describe('For tcp: a shell line that asks the server, and must exit with 0'),
+  'run': word.optional().describe('For tcp: a shell line that probes the server, and must exit with 0'),
   'local-port': whole(1, 65_535)
     .optional()
     .describe('For run: a port of localhost that leads to the server, which must answer there'),

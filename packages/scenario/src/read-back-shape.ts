@@ -24,5 +24,5 @@ export const contentKeys = {
     .describe('Looks for the $uuid or $id of each write after the last request; false keeps a drill from it'),
   'describe-answers': flag
     .optional()
-    .describe('Adds the words and fields of answers to the result; false keeps a drill from comparing them'),
+    .describe('Adds the words and fields of responses to the result; false keeps a drill from comparing them'),
 };

@@ -99,7 +99,7 @@ export const requestKeys = {
     .optional()
     .describe('The fields of a form, in place of body'),
   ...uploadKeys,
-  headers: headers.optional().describe('Header fields of the request'),
+  headers: headers.optional().describe('Headers of the request'),
   redirects: flag.optional().describe('Whether redirects are followed'),
 };
 

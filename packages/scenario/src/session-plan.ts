@@ -32,7 +32,7 @@ export const viaShape = hosts.or(
 );
 
 export const sessionKeys = {
-  headers: headers.optional().describe('Header fields of all HTTP requests'),
+  headers: headers.optional().describe('Headers of all HTTP requests'),
   redirects: flag.optional().describe('Whether redirects are followed'),
   setup: requestsShape.optional().describe('Requests that are sent once, before all others, such as a sign-up'),
   login: requestsShape.optional().describe('Requests that begin each session'),

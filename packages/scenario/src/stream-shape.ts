@@ -27,7 +27,7 @@ const turn = z.strictObject({
 export const streamShape = turn.extend({
   'websocket': word.optional().describe('The path or URL of a WebSocket (default: to, if it has ws:// or wss://)'),
   'events': word.optional().describe('The path or URL of server-sent events, in place of websocket'),
-  'headers': headers.optional().describe('More header fields, such as Sec-WebSocket-Protocol'),
+  'headers': headers.optional().describe('More headers, such as Sec-WebSocket-Protocol'),
   'subscribe': z
     .array(turn)
     .max(TURNS_MAX)
@@ -36,7 +36,7 @@ export const streamShape = turn.extend({
   'replies': z
     .record(z.string(), text)
     .optional()
-    .describe("The answers to the server's heartbeats, by their whole texts"),
+    .describe("The replies to the server's heartbeats, by their whole texts"),
   'reconnect-after': duration
     .refine((ns) => ns > 0, 'expected a positive time, such as 30s')
     .optional()

@@ -164,7 +164,7 @@ jest.setTimeout(300_000);
     [/cannot play a swarm's nodes/, { scenario: { hosts: 2, swarm: true } }],
     [/cannot play .* several hosts/, { scenario: { hosts: 2 }, store: { volumes: [] } }],
     [
-      /cannot repeat the fault .*disk.*no acquittal/,
+      /cannot repeat the fault .*disk.*may still be real/,
       { faults: [{ fault: { disk: 'full', container: 'web', for: '1s' } }] },
     ],
     [/would act beyond the copy, by POST \/volumes\/prune/, { steps: [{ host1: 'docker volume prune -f' }] }],

@@ -28,7 +28,7 @@ steps:
     ['drill', file, '--fault', 'kill,partition', '--lasting', '3s', '--parallel', '1', '--html', page, '--json'],
     { home },
   );
-  expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining('1 of 2 cells failed') });
+  expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(' passed, 1 failed') });
   table = lastObject<DrillTable>(ended);
 });
 

@@ -20,7 +20,7 @@ const link = (id: string) => `[${code(id)}](./${id}.md)`;
 const wrapped = (text: string) => text.replace(/(.{1,100})(?: |$)/g, '$1\n').trimEnd();
 const block = (language: string, text: string) => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
 
-const SAFE_STEPS = 'See [how to apply a remedy](../drill.md#apply-a-remedy-to-a-running-system).';
+const SAFE_STEPS = 'See [how to apply a fix](../drill.md#apply-a-fix-to-a-running-system).';
 
 function expectFile(path: string, parts: readonly string[]): void {
   const text = `${parts.join('\n\n')}\n`;
@@ -66,10 +66,10 @@ it.each(ids)('the page of %s is current', async (id) => {
     wrapped(docs.summary),
     explains.length === 0
       ? 'The finding is a warning, which fails a drill only with `--strict`.'
-      : 'The finding is a failure where it explains a failed cell, and otherwise a warning.',
+      : 'The finding is a failure where it explains a failed test, and otherwise a warning.',
     '## Why',
     wrapped(docs.why),
-    '## Remedy',
+    '## Fix',
     wrapped(docs.remedy),
     ...(docs.caution === undefined ? [] : ['## On a running system', wrapped(docs.caution), SAFE_STEPS]),
     '## A project that fails',
@@ -79,7 +79,7 @@ it.each(ids)('the page of %s is current', async (id) => {
     ]),
     `Try it in a copy of [its folder](../../examples/rules/${id}):`,
     block('sh', command),
-    '## The mended project',
+    '## The fixed project',
     ...Object.keys(changed).flatMap((name) => [`${code(name)}:`, block('diff', changeOf(folder, name))]),
     '## Accept it',
     'With this in `netreel.yaml`, the finding stays visible and fails nothing:',

@@ -51,7 +51,7 @@ it('a run lists its caveats in the summary, as JSON, JUnit and HTML, and holds',
   const [junit, html] = [join(home, 'run.xml'), join(home, 'run.html')];
   const ran = await call('run', file, '--json', '--junit', junit, '--html', html);
   expect([ran.status, lastObject<Outcome>(ran).caveats]).toEqual([0, CAVEATS]);
-  expect(ran.stderr).toContain(`! The verdict does not cover:\n    ${LINE}\n`);
+  expect(ran.stderr).toContain(`! The result does not cover:\n    ${LINE}\n`);
   expect(readFileSync(junit, 'utf8')).toContain(`<property name="caveat" value="${LINE}"/>`);
   expect(readFileSync(html, 'utf8')).toContain(`<li>${LINE}</li>`);
 });

@@ -73,15 +73,13 @@ it('is compiled anew when a file has changed, also to one of the same length', a
   const changed = readdirSync(join(root, 'dist'))
     .filter((name) => name.endsWith('.js'))
     .map((name) => join(root, 'dist', name))
-    .filter((path) => readFileSync(path, 'utf8').includes('rewind and replay'));
+    .filter((path) => readFileSync(path, 'utf8').includes('Simulates Docker'));
   expect(changed.length).toBeGreaterThan(0);
   const before = changed.map((path) => readFileSync(path, 'utf8'));
-  changed.forEach((path, index) =>
-    writeFileSync(path, before[index]!.replace('rewind and replay', 'REWIND AND REPLAY')),
-  );
+  changed.forEach((path, index) => writeFileSync(path, before[index]!.replace('Simulates Docker', 'SIMULATES DOCKER')));
   const { stdout } = await netreel(['--help'], { home: join(folder, 'home'), root });
   changed.forEach((path, index) => writeFileSync(path, before[index]!));
-  expect(stdout).toContain('REWIND AND REPLAY');
+  expect(stdout).toContain('SIMULATES DOCKER');
 });
 
 it('is kept whole by several that start at once, and for each choice of flags', async () => {

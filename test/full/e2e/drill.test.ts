@@ -99,7 +99,7 @@ describe('a proxy, its server, and a service that nobody uses', () => {
 
   it('writes Markdown in which names stay text', () => {
     const markdown = drillMarkdown({ ...report, name: '<b>|*' });
-    expect(markdown).toContain('### Drill of \\<b\\>\\|\\*: 4 of 18 cells failed');
+    expect(markdown).toContain('### Drill of \\<b\\>\\|\\*: 8 passed, 4 failed');
     expect(markdown).toMatch(/^\| idle \| \*\*✗ stays down\*\*<br>critical \|/m);
   });
 
@@ -125,7 +125,7 @@ describe('a proxy, its server, and a service that nobody uses', () => {
     expect(cellOf(report, 'idle', 'freeze').doubts).toEqual(['no request depends on idle: it has no traffic at all']);
     expect(cellOf(report, 'api', 'dns').doubts).toEqual([expect.stringContaining('the fault hit nothing')]);
     expect(report.junit).toContain('<testsuites tests="18" failures="4" skipped="6"');
-    expect(report.printed).toContain('4 of 18 cells failed; 6 showed little or nothing');
+    expect(report.printed).toContain('8 passed, 4 failed, 6 inconclusive');
   });
 
   it('keeps the lost packets, and not the usual log lines', () => {

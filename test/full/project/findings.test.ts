@@ -181,7 +181,7 @@ describe('drill.accept', () => {
   it('keeps a finding in every report, fails nothing, and names an entry without effect', async () => {
     const folder = projectOf(example('no-restart-policy'), accept('web', 'wbe'));
     const { status, stdout } = await folder.netreel('drill --strict --parallel 0 --junit x --html h --markdown m');
-    expect(stdout).toMatch(/○ web down[^]*no effect for no-restart-policy of wbe[^]*1 accepted finding/);
+    expect(stdout).toMatch(/○ web down[^]*no effect for no-restart-policy of wbe[^]*0 failed, 1 accepted/);
     expect(status).toBe(0);
     for (const text of [stdout, ...['x', 'h', 'm'].map((name) => folder.read(name))]) {
       expect(text).toContain('accepted: started by hand');

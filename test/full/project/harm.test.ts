@@ -79,7 +79,7 @@ test.each([
 });
 
 test.each([
-  ['paging gzip', 'host1 power-loss', /pages show only 5 of.*hidden in the files of store/],
+  ['paging gzip', 'host1 power-loss', /pages show only 5 of.*cannot be traced in the files of store/],
   ['expiry', 'store kill', /pages show only/],
   ['retry unique', 'store partition', /its answer is lost/],
   ['error-as-200', 'store partition', /its answer is lost/],

@@ -42,7 +42,7 @@ it('a power loss that takes unsynced appends is minor, and passes the gate of th
   const [warning, headline] = stdout.split('\n\n');
   expect(warning).toMatch(/^! Not the real images/);
   expect(headline).toMatch(/^Minor: when the power of host1 is off for 3s, web loses the writes of the last 3\S*s,/);
-  expect(stdout).toMatch(/^~ 1 of 1 cell failed; 1 is below fail-on major/m);
+  expect(stdout).toMatch(/^~ 0 passed, 1 failed; 1 is below fail-on major/m);
   expect(status).toBe(0);
 });
 

@@ -228,7 +228,7 @@ test('init writes a placeholder for each name that its trials meet', async () =>
     fetch('https://login.test').then(() => http.createServer((_, out) =>
       fetch('https://pay.test').then(() => out.end(), () => out.writeHead(502).end())).listen(80))`;
   const folder = projectOf({ web: { image: 'node:22', ports: ['8080:80'], command: ['node', '-e', script] } }, {});
-  expect((await folder.netreel('init --images simulated')).stdout).toContain('Outside services: login.test, pay.test');
+  expect((await folder.netreel('init --images simulated')).stdout).toContain('External APIs: login.test, pay.test');
   const { cells, caveats } = await drill(folder, '--service pay.test --fault refuse');
   expect(cells).toMatchObject([{ state: 'recovered' }]);
   expect(caveats).toMatchObject([{ kind: 'stand-in', count: 2 }]);

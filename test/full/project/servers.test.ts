@@ -76,7 +76,7 @@ it(
     expect(stdout).toMatch(/bus answers as NATS, but gets no writes: .*JetStream is off/);
     expect(stdout).toMatch(/stream may lose writes.*sync_interval/);
     expect(stdout).toMatch(/locked answers as Redis, but gets no writes: .*NOAUTH/);
-    expect(stdout).toContain('idle gets only bare connections, which prove nothing');
+    expect(stdout).toContain('idle is probed only by opening a connection, which proves nothing');
     const scenario = folder.read('netreel.yaml');
     expect(scenario.match(/\w+-(writes|health)\b/g)).toEqual([
       'redis-writes',
@@ -152,7 +152,7 @@ it(
     ];
     const folder = new ProjectFolder(top, { 'netreel.yaml': JSON.stringify({ hosts: 1, steps }) });
     const { cells } = await drillFolder(folder, { faults: ['freeze', 'delay'] });
-    const doubted = cells.filter(({ doubts }) => doubts.some((each) => each.includes('bare')));
+    const doubted = cells.filter(({ doubts }) => doubts.some((each) => each.includes('only by opening a connection')));
     expect(doubted.map(({ service }) => service)).toEqual(['store', 'store']);
   },
   TIME_MS,

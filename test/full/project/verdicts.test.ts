@@ -154,7 +154,7 @@ test('writes that cannot be read back are neither kept nor lost', async () => {
     'data unknown',
   ]);
   expect(report.cells[0]!.verdicts.writes.reason).toMatch(/GET \/store gives 429/);
-  expect(verdictWords(report)).toContain('unknown: writes in 1 cell');
+  expect(verdictWords(report)).toContain('not checked: writes in 1 test');
 });
 
 describe.each([

@@ -105,7 +105,7 @@ test('a line of curl that is sent to the login is no write, unless it signs up',
 test('a drill that tests nothing says so, and fails only a new scenario', () => {
   const { netreel, scenario, file } = board({}, '--no-visit');
   const drill = () => netreel('drill --service cache --fault freeze --parallel 0');
-  const stdout = expect.stringMatching(/^[?✗] No cell tested anything.*no write was tested/m);
+  const stdout = expect.stringMatching(/^[?✗] Nothing was tested.*no write was tested/m);
   expect(drill()).toMatchObject({ status: 1, stdout });
   writeFileSync(file, scenario().replace(/^defaults.*/m, ''));
   expect(drill()).toMatchObject({ status: 0, stdout });

@@ -70,7 +70,7 @@ describe('a project without package.json, whose scenario is there already', () =
   it('gets a copy of Netreel that drills', async () => {
     await folder.run('tar', ['-xzf', '.github/netreel.tgz', '-C', '..']);
     const { stdout, status } = await folder.run('../package/netreel', ['drill', '--fault', 'freeze']);
-    expect([stdout, status]).toEqual([expect.stringContaining('None of 1 cell failed'), 0]);
+    expect([stdout, status]).toEqual([expect.stringContaining(' passed, 0 failed'), 0]);
   });
 
   (hasActionlint ? it : it.skip)('passes actionlint', async () => {

@@ -85,7 +85,7 @@ describe('fail-on', () => {
   });
 
   it('keeps a failure visible', () => {
-    expect(verdictWords(gated(minor, 'major'))).toMatch(/^1 of 1 cell failed; 1 is below fail-on major and does not/);
+    expect(verdictWords(gated(minor, 'major'))).toMatch(/^0 passed, 1 failed; 1 is below fail-on major and does not/);
     expect(drillJunit(gated(minor, 'major'))).toContain('<skipped message="minor, which is below fail-on major');
   });
 

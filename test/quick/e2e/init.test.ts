@@ -17,7 +17,7 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
   cpSync(join(ROOT, 'examples/guestbook'), folder, { recursive: true });
   writeFileSync(join(folder, 'package-lock.json'), '{ "packages": { "node_modules/netreel": {} } }');
   const { stdout } = netreel('init', '--images', 'simulated', '--ci', 'github');
-  expect(stdout).toMatch(/web +host1 +imitation .*http:\/\/host1:8080\/\napi +host1 +your code/);
+  expect(stdout).toMatch(/web +host1 +simulated .*http:\/\/host1:8080\/\napi +host1 +your code/);
   expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8')).toMatch(
     /npm ci\n.*npx --no netreel drill --quick --junit/s,
   );

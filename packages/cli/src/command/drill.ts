@@ -156,7 +156,7 @@ async function runDrill(
       },
       began: (stage) => {
         if (stage === 'cells') onStart();
-        else progress.tell('Trying the remedies');
+        else progress.tell('Trying the fixes');
         line = () => 'running without a fault';
         // One run can take long, so the line is shown by the clock and not by cells.
         timer ??= setInterval(() => progress.show(line), 200);

@@ -103,16 +103,18 @@ function paragraphsOf({ written, inspection, notes }: InitResult, hasRecorded: b
     return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];
   }
   const table = columns([
-    ['SERVICE', 'HOST', 'RUNS AS', '', 'COVERED', 'REQUESTS'],
+    ['SERVICE', 'HOST', 'RUNS AS', '', 'COVERAGE', 'REQUESTS'],
     ...serviceReports(inspection).map(rowOf),
   ]);
   return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...notes]), isReady(inspection) ? next : wrote];
 }
 
+const KIND_WORDS: Partial<Record<ServiceReport['kind'], string>> = { runtime: 'your code', imitation: 'simulated' };
+
 const rowOf = ({ name, hosts, kind, detail, urls, coverage }: ServiceReport): string[] => [
   name,
   hosts.join(', '),
-  kind === 'runtime' ? 'your code' : kind,
+  KIND_WORDS[kind] ?? kind,
   detail,
   coverage ? describeCoverage(coverage) : '',
   urls.join(', '),

@@ -6,8 +6,8 @@ import type { CommandContext } from '../command/context.js';
 export function addConfirm(program: Command, context: CommandContext): void {
   program
     .command('confirm')
-    .argument('<cell-file>', 'a scenario that a drill has written, in .netreel/drills')
-    .description('repeat one cell of a drill on a real engine, in a copy of the project')
+    .argument('<cell-file>', "the scenario that a finding names after 'open', in .netreel/drills")
+    .description("repeat a finding's fault on a real Docker engine, in a copy of the project")
     .requiredOption('--docker <url>', 'the engine: unix:///PATH, ssh://[USER@]HOST or tcp://HOST:PORT')
     .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem for a tcp:// engine')
     .option('--repeats <count>', 'runs with the fault', repeats, 3)

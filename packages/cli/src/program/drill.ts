@@ -38,7 +38,9 @@ export function addDrill(program: Command, context: CommandContext): void {
   const drill = program
     .command('drill')
     .argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
-    .description('try each service against each fault under steady requests, and show what recovers')
+    .description(
+      'break each service in each way under steady requests, and show what stays down and which data is lost',
+    )
     .option('--quick', 'only the everyday events, in one run: down and up, reboot, power loss, crash and redeploy')
     .addOption(
       names('--service', 'only these rows, such as services, containers or hosts (default: explore.targets, else all)'),
@@ -49,8 +51,8 @@ export function addDrill(program: Command, context: CommandContext): void {
         '--fault',
         'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
           + 'power-loss, idle, soak; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
-          + 'of groups: lost, link; '
-          + 'of outside services: hang, refuse, slow, 503, 429, lose-answer; '
+          + 'of replicated servers: lost, link; '
+          + 'of external APIs: hang, refuse, slow, 503, 429, lose-answer; '
           + 'with drill.backup: restore; of an upgrade: upgrade, rollback, interrupted-upgrade',
       ),
     )
@@ -65,20 +67,20 @@ export function addDrill(program: Command, context: CommandContext): void {
         .argParser(soakLength)
         .conflicts('quick'),
     )
-    .option('--failed', 'only the cells that failed when they last ran')
+    .option('--failed', 'only the tests that failed when they last ran')
     .option('--time <duration>', 'end within this wall-clock time, and say what was not tried', seconds)
     .option('--no-cache', 'use no run of an earlier drill, and keep none')
     .option('--shortcuts', 'leave out requests and runs that show nothing new (default with the preset deep)')
     .option('--no-shortcuts', 'send every request and make every run')
-    .option('--profile', 'show where the time went')
-    .option('--baseline <file>', 'a table that --json printed; fail only if a cell gets worse')
+    .option('--profile', "show where the time went (Compose's profiles belong to init)")
+    .option('--baseline <file>', 'an earlier output of --json; fail only if a test gets worse')
     .addOption(
       new Option(
         '--fail-on <impact>',
         'fail only for findings of this impact or worse (default: drill.fail-on, else for every failure)',
       ).choices(['critical', 'major', 'minor']),
     )
-    .option('--strict', 'fail if a cell tested nothing, or there are caveats or warnings')
+    .option('--strict', 'also fail for warnings, untested faults, and anything that the result does not cover')
     .option('--seed <number>', 'override the seed of the file', seed)
     .addOption(engine())
     .addOption(variable())
@@ -94,18 +96,18 @@ export function addDrill(program: Command, context: CommandContext): void {
   program
     .command('explain')
     .argument('[rule]', 'the rule that a finding names (default: list all)')
-    .description('describe a rule of the drill, with a project that fails and its remedy')
+    .description('describe a rule of the drill, with a project that fails and its fix')
     .action(async (rule: string | undefined) => (await import('../command/explain.js')).explainCommand(context, rule));
 }
 
 const withReports = (drill: Command): Command =>
   drill
     .addOption(
-      new Option('--record <cells>', 'the cells whose runs are recorded at once')
+      new Option('--record <cells>', 'the tests whose runs are recorded for the console')
         .choices(['failed', 'all', 'none'])
         .default('failed'),
     )
     .option('--html <file>', 'write the page here (default: in the folder drills of the home folder)')
-    .option('--junit <file>', 'write the cells as JUnit XML')
+    .option('--junit <file>', 'write the tests as JUnit XML')
     .option('--markdown <file>', 'write the table as Markdown, such as for the summary of a CI job')
     .option('--json', 'print the table as one JSON object on the last line');

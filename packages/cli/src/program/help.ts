@@ -3,7 +3,20 @@
 import { type Command, Help } from 'commander';
 import { netreelLine } from '@netreel/lab';
 
-const MAIN_COMMANDS = ['init', 'drill', 'explore', 'run', 'console', 'verify', 'up', 'down', 'image', 'doctor'];
+const MAIN_COMMANDS = [
+  'init',
+  'drill',
+  'confirm',
+  'explain',
+  'explore',
+  'run',
+  'console',
+  'verify',
+  'up',
+  'down',
+  'image',
+  'doctor',
+];
 
 const DEFAULT_GROUP = 'Recorded runs:';
 const GROUPS: Readonly<Record<string, readonly string[]>> = {

@@ -12,11 +12,13 @@ export function addInit(program: Command, context: CommandContext): void {
   program
     .command('init')
     .argument('[file...]', 'compose or stack files, their folder, or a scenario of clone (default: this folder)')
-    .description('write netreel.yaml for a Compose project or a stack, and say what is real in it')
-    .option('--profile <name>', 'enable a profile of the project; repeatable', repeated)
+    .description(
+      'write netreel.yaml, the scenario that tells a drill how to start and use your Compose project or stack',
+    )
+    .option('--profile <name>', 'enable a Compose profile; repeatable', repeated)
     .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
     .addOption(
-      new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
+      new Option('--images <choice>', 'run your real images, or simulate them with built-in imitations')
         .choices(['real', 'simulated'])
         .default('real'),
     )
@@ -38,9 +40,9 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--openapi <file>', "the API's description, if the application serves none")
     .option('--request <line>', 'also send this command line of curl; repeatable', repeated)
     .option('--login <user:password>', "an account that the project's environment does not name")
-    .option('--header <field>', "send NAME: VALUE, such as an API's token, with all requests; repeatable", repeated)
+    .option('--header <header>', "send NAME: VALUE, such as an API's token, with all requests; repeatable", repeated)
     .option('--no-visit', 'ask only for front pages and health checks, instead of exploring the application')
-    .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
+    .option('--no-trial', 'guess the requests, instead of starting the project once to try them')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github', 'gitlab']))
     .addOption(
       new Option(

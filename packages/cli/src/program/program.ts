@@ -20,7 +20,10 @@ import { addWorkerOptions, addWorkers } from './workers.js';
 /** Every command with its arguments and options. `behind`: the words after a `--`, which are another program's. */
 export function programOf(context: CommandContext, behind: readonly string[] = []): Command {
   const program = new Command('netreel')
-    .description('A Docker network that you can break, rewind and replay.')
+    .description(
+      'Simulates Docker hosts and networks. It runs your containers through crashes, partitions and power losses, '
+        + 'tells you what stays broken and which data is lost, and replays any run.',
+    )
     .version(versionText(), '-V, --version', 'print the version, the commit and the name of the build')
     .exitOverride()
     .enablePositionalOptions()

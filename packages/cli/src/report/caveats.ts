@@ -17,7 +17,7 @@ export function caveatLines(caveats: readonly CaveatGroup[] = []): string[] {
   const lines = summariseCaveats(caveats, SUBJECTS_PER_LINE);
   const more = lines.length - LINES_MAX;
   return [
-    '! The verdict does not cover:',
+    '! The result does not cover:',
     ...lines.slice(0, LINES_MAX).map((line) => `    ${line}`),
     ...(more > 0 ? [`    and ${more} more, which --json lists`] : []),
   ];
@@ -31,7 +31,7 @@ export function caveatSection(caveats: readonly CaveatGroup[] = [], notes: reado
   const details = all.every((line) => summary.includes(line))
     ? ''
     : `<details><summary>All caveats</summary>${list(all)}</details>`;
-  return `<section><h2>What the verdict does not cover</h2>${list(summary)}${details}</section>`;
+  return `<section><h2>What the result does not cover</h2>${list(summary)}${details}</section>`;
 }
 
 const list = (lines: readonly string[]): string =>

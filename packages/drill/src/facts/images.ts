@@ -33,7 +33,7 @@ export function describeImage({ image, id, kind }: ServiceImage): string {
     case 'real':
       return `${image} (${id.slice(0, SHORT_ID)})`;
     case 'runtime':
-      return "your code on Netreel's own runtime";
+      return 'your code, without its image';
     case 'imitation':
       return `an imitation of ${image}`;
     case 'stand-in':

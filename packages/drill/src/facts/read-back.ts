@@ -111,7 +111,7 @@ export function unreadReasonOf(usual: ReadBackRecord, now: ReadBackRecord): stri
       const unread = readings.find(({ status }) => isUnread(page, status, readings));
       const request = requestOf(page, usual);
       if (unread?.failure !== undefined) return `${request} fails: ${unread.failure}`;
-      if (unread !== undefined || readings.length === 0) return `${request} gives ${unread?.status || 'no answer'}`;
+      if (unread !== undefined || readings.length === 0) return `${request} gives ${unread?.status || 'no response'}`;
       return isOtherPage(page, usual, now) ? `${request} gives another page than usual` : undefined;
     });
   return reasons.includes(undefined) ? undefined : reasons[0];

@@ -16,7 +16,7 @@ export function bareConnectionDoubt(facts: CellFacts, requests: readonly Request
   }
   return {
     text:
-      `${facts.target.name} is tested only by bare connections, which a frozen server accepts too; `
+      `${facts.target.name} is probed only by opening a connection, which a frozen server accepts too; `
       + 'give the workload an exchange or an HTTP URL',
   };
 }

@@ -88,7 +88,7 @@ function changedAnswers(
             aspect: 'answer',
             service,
             isAdvisory: !change.isLoss,
-            text: `the answer to ${request} ${change.words}`,
+            text: `the response to ${request} ${change.words}`,
           },
         ];
       }
@@ -101,7 +101,8 @@ function changedAnswers(
       return [
         warning(
           { aspect: 'answer', service },
-          `the answer to ${request} changed at least every ${roughly(usualNs)}, and now not for ${roughly(lastSameNs)}`,
+          `the response to ${request} changed at least every ${roughly(usualNs)}, `
+            + `and now not for ${roughly(lastSameNs)}`,
         ),
       ];
     }),

@@ -21,7 +21,7 @@ interface Harm extends Pick<Ranking, 'consequence' | 'lossReach'> {
   readonly extent: Extent;
 }
 
-export const NO_FAILURE: Ranking = { impact: 'minor', consequence: 'it is a warning, and fails no cell' };
+export const NO_FAILURE: Ranking = { impact: 'minor', consequence: 'it is a warning, and fails no test' };
 export const NO_VERDICT: Ranking = { impact: 'major', consequence: 'the run gives no verdict' };
 
 /** The worst first. */

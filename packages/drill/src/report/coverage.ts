@@ -83,7 +83,7 @@ export const describeCoverage = ({ state }: ServiceCoverage): string => STATE_WO
 /** One line with all services, and one for each step. */
 export function coverageLines(coverage: readonly ServiceCoverage[]): string[] {
   const states = coverage.map((each) => `${each.service} ${describeCoverage(each)}`);
-  return [`Covered: ${states.join(', ')}`, ...nextStepLines(coverage)];
+  return [`Coverage: ${states.join(', ')}`, ...nextStepLines(coverage)];
 }
 
 export function nextStepLines(coverage: readonly ServiceCoverage[]): string[] {

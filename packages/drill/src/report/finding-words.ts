@@ -84,14 +84,14 @@ export function findingParts(finding: ShownFinding): readonly (readonly [label: 
     plot: finding.plot ? plotLines(finding.plot) : [],
     output,
     also: others.map(({ title }) => title),
-    remedy: remedy === undefined ? [] : [`${remedy}${where}`],
+    fix: remedy === undefined ? [] : [`${remedy}${where}`],
     tried: [
       ...(trial === undefined
         ? []
         : trialLines(others.length === 0 ? trial : { ...trial, passed: cells.length }, cells.length)),
       ...rolloutLines(finding),
     ],
-    cells: [rows.join(', ')],
+    faults: [rows.join(', ')],
     rule: [`${rule}, of ${services}: \`${netreelLine('explain', rule)}\``],
     open: [file ?? [], unsafe?.file ?? []].flat().map((each) => netreelLine('console', each)),
   }).filter(([, lines]) => lines.length > 0);
@@ -115,7 +115,7 @@ function trialLines({ helps, passed, uncovered, obstacle }: RemedyTrial, count: 
   if (!helps) return ['the usual change of the Compose file did not help, and is not advised'];
   const rest = passed < count ? `; another cause remains in ${count - passed}` : '';
   return [
-    `with this, ${counted(passed, 'cell')} ${passed === 1 ? 'passes' : 'pass'}${rest}`,
+    `with this fix, ${counted(passed, 'test')} ${passed === 1 ? 'passes' : 'pass'}${rest}`,
     ...uncovered.map(({ title, evidence }) => `it uncovers: ${title} (${evidence.join('; ')})`),
   ];
 }

@@ -40,10 +40,10 @@ export const MARKS: Readonly<Record<Tone, string>> = {
 /** What each tone means. */
 export const LEGEND: Readonly<Record<Tone, string>> = {
   good: 'no request failed',
-  hurt: 'requests failed, then it recovered',
-  bad: 'no recovery, or a check failed',
-  accepted: 'fails, and is accepted',
-  unknown: 'shows little or nothing',
+  hurt: 'requests failed, then the system recovered',
+  bad: 'the system did not recover, lost data or failed a check',
+  accepted: 'failed, but you have accepted it',
+  unknown: 'inconclusive',
   none: 'nothing to test',
 };
 
@@ -70,7 +70,7 @@ export function headlineOf(cell: Cell): string {
       if (cell.writeHarm) return HARM_WORDS[cell.writeHarm];
       return cell.lostFolder === undefined ? 'check failed' : 'data lost';
     case 'unfinished':
-      return 'no verdict';
+      return 'no result';
     case 'skipped':
       return cell.isNeedless ? '' : 'skipped';
     case 'recovered':
@@ -82,7 +82,7 @@ export function headlineOf(cell: Cell): string {
 }
 
 function troubleWords({ service, troubled, isStillFailing, silent, hasWrongAnswers }: Cell): string {
-  if (hasWrongAnswers && troubled.length === 0 && !isStillFailing) return 'wrong answer';
+  if (hasWrongAnswers && troubled.length === 0 && !isStillFailing) return 'wrong response';
   if (silent !== undefined) {
     return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
   }
@@ -173,7 +173,7 @@ export function storyOf(cell: Cell): string[] {
     ),
     ...after,
     ...(slow > 0 ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`] : []),
-    ...(cell.lateNs ? [`writes arrived late, up to ${roughly(cell.lateNs)} after their answer`] : []),
+    ...(cell.lateNs ? [`writes arrived late, up to ${roughly(cell.lateNs)} after their response`] : []),
     ...recovery,
     ...(state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell)] : []),
   ];
@@ -212,23 +212,23 @@ export const colourOf = (cell: Cell): Tone =>
 export function verdictWords(report: DrillReport): string {
   const { cells, changes, findings, interrupted, isOutOfTime, untried } = report;
   const count = (tone: Tone): number => cells.filter((cell) => toneOf(cell) === tone).length;
-  const [bad, unknown] = [count('bad'), count('unknown')];
   const worse = changes?.filter(({ kind }) => kind === 'worse').length;
-  const of = `of ${counted(cells.length - count('none'), 'cell')}`;
-  const main =
-    worse !== undefined
-      ? `${worse === 0 ? 'None' : worse} ${of} got worse than the baseline${bad === 0 ? '' : `; ${bad} failed`}`
-      : `${bad === 0 ? 'None' : bad} ${of} failed`;
+  const counts = [
+    `${count('good') + count('hurt')} passed`,
+    `${count('bad')} failed`,
+    ...(count('accepted') > 0 ? [`${count('accepted')} accepted`] : []),
+    ...(count('unknown') > 0 ? [`${count('unknown')} inconclusive`] : []),
+  ].join(', ');
   const isRefused = report.strict && (cells.some(failsStrictly) || report.caveats.length > 0);
   const warnings = findings.filter(isOpenWarning).length;
-  const accepted = findings.filter((each) => each.accepted !== undefined).length;
+  const accepted = findings.filter((each) => each.severity === 'warning' && each.accepted !== undefined).length;
   const unchecked = uncheckedOf(report.coverage);
   return [
-    testedNothing(report) && !interrupted ? 'No cell tested anything' : main,
+    testedNothing(report) && !interrupted ? 'Nothing was tested' : counts,
+    worse !== undefined && `${worse === 0 ? 'none' : worse} got worse than the baseline`,
     gateWords(report),
     warnings > 0 && counted(warnings, 'warning'),
-    accepted > 0 && counted(accepted, 'accepted finding'),
-    unknown > 0 && `${unknown} showed little or nothing`,
+    accepted > 0 && counted(accepted, 'accepted warning'),
     isRefused && '--strict refuses what is untested',
     untried && `${isOutOfTime ? 'out of time' : 'interrupted'} with ${untried.length} to go`,
     soakWords(cells),
@@ -251,16 +251,16 @@ function gateWords(report: DrillReport): string {
     : `${below} and ${length === 1 ? 'does' : 'do'} not count`;
 }
 
-/** Such as `unknown: writes in 2 cells, responses in 3 cells`; empty if all is known. */
+/** Such as `not checked: writes in 2 tests, responses in 3 tests`; empty if all is known. */
 function unknownWords({ cells, coverage }: DrillTable): string {
   const tried = cells.filter(({ state }) => state !== 'skipped');
   const parts = DRILL_PROPERTIES.filter((property) => property !== 'writes' || testsWrites(coverage)).flatMap(
     (property) => {
       const { length } = tried.filter(({ verdicts }) => verdicts[property].state === 'unknown');
-      return length === 0 ? [] : `${property} in ${counted(length, 'cell')}`;
+      return length === 0 ? [] : `${property} in ${counted(length, 'test')}`;
     },
   );
-  return parts.length === 0 ? '' : `unknown: ${parts.join(', ')}`;
+  return parts.length === 0 ? '' : `not checked: ${parts.join(', ')}`;
 }
 
 /** What a pass of a quick drill does not cover; undefined for any other. */

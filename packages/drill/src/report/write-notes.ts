@@ -12,11 +12,9 @@ export function writeNotes(control: Control): string[] {
     .filter((step) => step.kind === 'file' && step.isOpaque);
   return [
     ...writers.flatMap((name) => readBackNote(control, name)),
-    ...hidden.map((where) => `the trail of writes is hidden ${where}`),
+    ...hidden.map((where) => `writes cannot be traced ${where}`),
     ...new Set(
-      opaque.map(
-        ({ from }) => `the trail of writes is hidden in the files of ${from}, which may be compressed or encoded`,
-      ),
+      opaque.map(({ from }) => `writes cannot be traced in the files of ${from}, which may be compressed or encoded`),
     ),
   ];
 }
@@ -26,7 +24,7 @@ function readBackNote(control: Control, workload: string): string[] {
   if (pages.some(({ extent }) => extent === 'all')) return [];
   const remedy = 'name a page for each write under read-back.requests';
   if (pages.length === 0) {
-    return [`no page shows the writes of ${workload}, so only their trail is judged; ${remedy}`];
+    return [`no page shows the writes of ${workload}, so only their trace is judged; ${remedy}`];
   }
   const most = Math.max(...pages.map(({ shown }) => shown.length));
   return [

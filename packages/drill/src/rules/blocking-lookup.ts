@@ -8,11 +8,11 @@ export const rule: Rule = {
   id: 'blocking-lookup',
   explains: [],
   docs: {
-    summary: 'A system does without a stopped service only while the upstream DNS server answers.',
+    summary: 'The system survives a stopped service only as long as the upstream DNS server responds.',
     why:
-      "Docker's DNS server does not know the name of a stopped container, and forwards the "
-      + 'question. Without an answer each lookup takes seconds, and a program that waits for it '
-      + 'misses its failover or its fallback.',
+      "Docker's DNS server does not know the name of a stopped container, so it forwards the query upstream. If "
+      + 'no response comes, each lookup takes seconds. A program that blocks on the lookup then misses its failover '
+      + 'or its fallback.',
     remedy:
       'Give the service a fixed address, and let its clients use that instead of its name. Or '
       + 'let them look the name up in the background, with a short timeout.',

@@ -8,14 +8,14 @@ export const rule: Rule = {
   explains: ['change'],
   supersedes: ['lasting-change'],
   docs: {
-    summary: 'Requests succeed again, but their answers are not what they were.',
+    summary: 'Requests succeed again, but their responses are not what they were.',
     why:
-      'A program that meets an error may keep its result: an empty list in a cache, or a feature '
-      + 'that it has turned off. Content that is gone, or another state, fails the cell. Another '
-      + 'value in the same place is a warning.',
+      'A program that meets an error may keep the result of that error, such as an empty list in a cache, or a '
+      + 'feature that it has turned off. The test fails if content is gone or the response reports another state. '
+      + 'If only a value differs, the finding is a warning.',
     remedy:
-      'Keep no failure for good: try again at the next request, or after a short time. If the '
-      + 'answer may differ, give the workload `describe-answers: false`.',
+      'Do not cache a failure for ever: try again at the next request, or after a short time. If the response is '
+      + 'allowed to differ, give the workload `describe-answers: false`.',
   },
   match: (facts) => {
     const changes = ofKind(facts.harms, 'change');

@@ -8,13 +8,13 @@ export const rule: Rule = {
   id: 'cold-cache',
   explains: [],
   docs: {
-    summary: 'With an empty cache, requests wait for an outside service that they rarely need.',
+    summary: 'With an empty cache, requests wait for an external API that they rarely need.',
     why:
-      'A cached answer hides that requests depend on a call. After a restart the cache is '
-      + 'empty. If only good answers are kept, every request then makes the call and waits.',
+      'A cached response hides that requests depend on an external API. After a restart the cache is empty. If '
+      + 'the API is down and only good responses are cached, every request calls it and waits.',
     remedy:
-      'Refresh the value in the background, and answer without it meanwhile. Otherwise give '
-      + 'the call a short timeout, and cache its failure too.',
+      'Refresh the value in the background, and respond without it meanwhile. Otherwise give the call a short '
+      + 'timeout, and cache its failure too.',
   },
   match: (facts) => {
     const { variant, control } = facts;

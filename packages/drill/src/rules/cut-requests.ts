@@ -9,8 +9,8 @@ export const rule: Rule = {
   docs: {
     summary: 'A service drops the requests in flight when it is stopped.',
     why:
-      'The program exits at once on its stop signal. Clients of requests that it has begun '
-      + 'get no answer, and cannot tell whether those took effect.',
+      'The program exits at once on its stop signal. Clients whose requests are in flight get no response, and '
+      + 'cannot tell whether those requests took effect.',
     remedy:
       'On that signal, stop accepting connections, finish the open requests, and then exit. '
       + 'If the server does so on another signal, name that as `stop_signal`.',

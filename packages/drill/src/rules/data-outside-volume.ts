@@ -12,10 +12,10 @@ export const rule: Rule = {
   docs: {
     summary: 'A service keeps data in its container, and loses it at every redeploy.',
     why:
-      'A redeploy removes the container with all files that are in no volume. A restart '
-      + 'keeps them, so the loss often shows only at the first upgrade. The drill takes a '
-      + 'file for data if the program calls `fsync` on it, or if a write has created it and it is '
-      + 'no cache. The finding is a warning where the drill cannot tell that.',
+      'A redeploy removes the container, with all files that are not in a volume. A restart keeps them, so the '
+      + 'loss often shows only at the first upgrade. The drill regards a file as data if the program calls `fsync` '
+      + 'on it, or if a request has created it and it is not a cache. Where the drill cannot tell, the finding is a '
+      + 'warning.',
     remedy:
       'Mount a named volume at the folder, or let the program write into the volume that it '
       + 'has. The drill tries the volume, and the copy of the present files into it.',

@@ -7,14 +7,14 @@ export const rule: Rule = {
   explains: OUTAGE,
   supersedes: ['crash-loop'],
   docs: {
-    summary: 'A cell fails because of a known bug of Docker.',
+    summary: 'A test fails because of a known bug of Docker.',
     why:
       'Each engine version in a lab has the known bugs of that release. If no other rule '
       + "names the cause of a swarm's failure, the drill repeats the run without each bug, "
       + 'and reports the one without which it passes.',
     remedy:
-      'Move to a release without the bug, and write it as `engine` in the scenario. The '
-      + "finding names the bug's report, and the release that mends it if there is one.",
+      "Move to a release without the bug, and write it as `engine` in the scenario. The finding names the bug's "
+      + 'report, and the release that fixes it if there is one.',
     caution:
       'An upgrade of Docker stops the containers of its host. Upgrade one node at a time, so that the '
       + 'managers keep their quorum.',
@@ -29,7 +29,7 @@ export const rule: Rule = {
         title: `a known bug of Docker: ${bug} (${source})`,
         evidence: [...cell.problems.slice(0, 1), faithful, 'the same run passes on engines without this bug'],
         remedy:
-          fixedIn === undefined ? 'no release is known to mend it' : `upgrade to Docker ${fixedIn}, which mends it`,
+          fixedIn === undefined ? 'no release is known to fix it' : `upgrade to Docker ${fixedIn}, which fixes it`,
       },
     ];
   },

@@ -11,13 +11,12 @@ export const rule: Rule = {
   docs: {
     summary: 'A write is carried out twice.',
     why:
-      'A client that gets no answer cannot know whether the service has acted. If it sends '
-      + 'the request again with no idempotency key, or with a new one, the service charges or '
-      + 'mails twice. So does a job that is delivered again after a crash, and a store then has two records.',
+      'A client that gets no response cannot know whether the server has acted. If it sends the request again '
+      + 'without an idempotency key, or with a new one, the server charges or mails twice. The same happens when a '
+      + 'job is delivered again after a crash, and the database then has two records.',
     remedy:
-      'Make one `Idempotency-Key` for each operation and send it with every attempt, or do '
-      + 'not retry. If a repetition does no harm, list the request under the outside '
-      + "service's `idempotent` in the scenario.",
+      'Make one `Idempotency-Key` for each operation and send it with every attempt, or do not retry. If a '
+      + 'repetition does no harm, list the request under `idempotent` for that external API in the scenario.',
   },
   match: (facts) => [...atOutsideServices(facts), ...inStores(facts)],
 };
@@ -31,7 +30,7 @@ function atOutsideServices(facts: JudgedRun): Match[] {
       `a write of ${call.client} arrives twice at ${call.service}, `
       + (call.idempotencyKey === '' ? 'without an idempotency key' : 'each time with a new idempotency key'),
     evidence: [
-      `${callWords(call)} was carried out, ${call.ending === 'answered' ? '' : 'got no answer, '}`
+      `${callWords(call)} was carried out, ${call.ending === 'answered' ? '' : 'got no response, '}`
         + `and came again: ${surplus} too many in all`,
     ],
     remedy:

@@ -11,8 +11,9 @@ export const rule: Rule = {
   docs: {
     summary: 'A group of replicated servers loses writes that it has acknowledged.',
     why:
-      'Many servers acknowledge a write before a follower or the disk has it, as their manuals '
-      + 'say. A leader that restarts without its data before an election even empties its followers.',
+      'Many servers acknowledge a write before a follower or the disk has it, as their manuals say. If a leader '
+      + 'restarts without its data before another is elected, its followers copy the empty state and lose their '
+      + 'data too.',
     remedy:
       'Use synchronous replication, and sync to a named volume. The finding names the setting that '
       + 'ends or bounds the loss. Redis can only bound it, and then gets a warning.',

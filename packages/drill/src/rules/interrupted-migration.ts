@@ -8,11 +8,12 @@ export const rule: Rule = {
   docs: {
     summary: 'A migration that a crash has interrupted is not finished by the next start.',
     why:
-      'A migration changes the data in several steps, and notes at its end that it is done. After a crash in '
-      + 'between, the next start repeats the first steps on data that has them already, or skips the last ones.',
+      'A migration changes the data in several steps, and records at its end that it is done. After a crash in '
+      + 'between, the next start either repeats the first steps on data that is already converted, or skips the '
+      + 'last steps.',
     remedy:
-      'Put the steps and the note into one transaction, or make each step safe to repeat. Write converted '
-      + 'files under another name, and rename them at the end.',
+      'Put the steps and the record of their completion into one transaction, or make each step safe to repeat. '
+      + 'Write converted files under another name, and rename them at the end.',
     caution: BACKUP_CAUTION,
   },
   match: (facts) => {

@@ -23,9 +23,9 @@ export const rule: Rule = {
   docs: {
     summary: 'A crash within a write leaves a file empty or locked, and the service fails from then on.',
     why:
-      'A program that overwrites a file first empties it, and one that locks by creating a file '
-      + 'has to remove it. The time in between is short, but it comes with every write, and no '
-      + 'restart repairs the damage.',
+      'A program that overwrites a file first truncates it, and a program that locks by creating a file has to '
+      + 'remove that file again. A crash in between leaves the file empty or locked. The window is short, but it '
+      + 'comes with every write, and no restart repairs the damage.',
     remedy:
       'Write a new file, sync it, and rename it over the old one. Remove stale lock files at the '
       + 'start, or use `flock`.',

@@ -26,12 +26,12 @@ export const rule: Rule = {
   docs: {
     summary: 'Requests succeed again, but a part of a service has not come back.',
     why:
-      'A process, a listening port, a subscription or a connection that every run without a '
-      + 'fault has is missing, requests no longer reach a service, or a new error line never '
-      + 'stops. Your requests do not need that part, but others may.',
+      'Something that every run without a fault has is now missing: a process, a listening port, a subscription '
+      + 'or a connection. The rule also applies if requests no longer reach a service, or if a new error line keeps '
+      + 'appearing in a log. Your requests do not need the missing part, but others may.',
     remedy:
-      'Let the program restore the part, or exit so that Docker starts it again. A workload '
-      + 'that needs the part turns this warning into a verdict.',
+      'Let the program restore the part, or exit so that Docker starts it again. To have the drill fail for it, '
+      + 'add a workload that needs the part.',
   },
   match: ({ harms, run }) => {
     const changes = ASPECTS.flatMap(([aspect, words, remedy]) =>

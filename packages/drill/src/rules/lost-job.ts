@@ -16,13 +16,12 @@ export const rule: Rule = {
   docs: {
     summary: 'A write was accepted, and a later step of its work never happens.',
     why:
-      'A service answers, or marks a job as done, before it has done the work. If it ends or '
-      + 'meets an error in between, nothing remembers the job. The drill first waits for a '
-      + 'redelivery, by default for 65 minutes. The finding is a warning if neither a page nor '
-      + 'an outside service shows the loss.',
+      'A service responds, or marks a job as done, before it has done the work. If it crashes or meets an error '
+      + 'in between, nothing remembers the job. The drill first waits for a redelivery, by default for 65 minutes. '
+      + 'The finding is a warning if neither a page nor an external API shows the loss.',
     remedy:
-      'Store the job before the answer, in the same transaction as its data. Acknowledge it only '
-      + 'after the work, and retry after an error. The work then needs an idempotency key.',
+      'Store the job before you respond, in the same transaction as its data. Acknowledge it only after the work, '
+      + 'and retry after an error. The work then needs an idempotency key.',
   },
   match: (facts) => [...ofTracedWrites(facts), ...ofCheckedWorkloads(facts)],
 };
@@ -93,7 +92,7 @@ const halfDone = (service: string, work: string, seen: readonly string[]): Expla
 
 function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Explanation {
   if (write.answer === undefined) {
-    return halfDone(service, 'queued its job', [`${service} had stored the text`]);
+    return halfDone(service, 'queued its job', [`${service} had stored the write`]);
   }
   return {
     title: `after a fault of ${service}, a job stays unfinished`,
@@ -106,7 +105,7 @@ function explanationOf(facts: JudgedRun, write: TracedWrite, service: string, ne
   if (next.kind === 'message' && next.isToClient) {
     return {
       title: `${service} never gets some of its work from ${next.from}`,
-      seen: [`${next.from} got the text, and ${service} never did`],
+      seen: [`${next.from} got the write, and ${service} never did`],
       remedy:
         `let ${next.from} keep each message until ${service} has acknowledged `
         + `it, and let ${service} subscribe again whenever it reconnects`,
@@ -129,7 +128,7 @@ function explanationOf(facts: JudgedRun, write: TracedWrite, service: string, ne
   const taken = source === undefined ? undefined : write.steps.find(isTaking);
   const end = endWords(facts, service, taken?.at ?? write.sentAt);
   const seen = [
-    `${service} ${taken ? `took the text from ${taken.from}` : 'had the text'}, and had not ${work}`,
+    `${service} ${taken ? `took the write from ${taken.from}` : 'had the write'}, and had not ${work}`,
     ...end,
   ];
   if (source !== undefined) return { seen, ...takenTooEarly(service, source, work) };

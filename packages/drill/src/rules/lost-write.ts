@@ -19,12 +19,12 @@ export const rule: Rule = {
   docs: {
     summary: 'A write was acknowledged, and is gone or damaged after the fault.',
     why:
-      'An answer promises that the write is safe. A crash takes what is only in memory, a power '
-      + 'loss what is not synced, and a redeploy what is in no volume. The finding says where '
-      + 'the write was at that moment. It is a warning if no page shows such writes.',
+      'A successful response promises that the write is safe. But a crash loses what is only in memory, a power '
+      + 'loss loses what is not synced, and a redeploy loses what is not in a volume. The finding says where the '
+      + 'write was at that moment. It is a warning if no page shows such writes.',
     remedy:
-      'Store and sync first, and answer then. Servers have an option for that, which the drill '
-      + 'tries where it fits on the command line. If such writes may be lost, accept the finding.',
+      'Store and sync the write first, and respond afterwards. Servers have an option for that, which the drill '
+      + 'tries if it can be given on the command line. If such writes may be lost, accept the finding.',
     caution: `${CAUTIONS.appendOnly} ${CAUTIONS.volume}`,
   },
   match: (facts) => {
@@ -66,7 +66,7 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
     case 'memory':
       return {
         title: inMemory(service),
-        seen: `${service} had the text only in memory`,
+        seen: `${service} had the write only in memory`,
         ...durabilityRemedy(facts, service),
       };
     case 'unsynced':
@@ -112,13 +112,13 @@ function explanationOf(facts: JudgedRun, cause: Break): Explanation {
     case 'unreplicated':
       return {
         title: `${service} acknowledges writes that its replica lacks`,
-        seen: `${service} never passed the text on to its replica`,
+        seen: `${service} never passed the write on to its replica`,
         remedy: 'let a write wait until a replica has it, and let a primary without replicas refuse writes',
       };
     default:
       return {
         title: `after the fault, writes to ${service} cannot be read as before`,
-        seen: 'its trail is the usual one, as far as it can be seen',
+        seen: 'its trace is the usual one, as far as it can be seen',
       };
   }
 }

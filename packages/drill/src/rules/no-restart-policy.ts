@@ -14,8 +14,8 @@ export const rule: Rule = {
       + '`on-failure` does not start one that has exited with status 0, as most servers do '
       + 'when Docker itself stops. In Compose, `deploy.restart_policy` replaces `restart`.',
     remedy:
-      'Give the service `restart: unless-stopped`, or its `restart_policy` `condition: '
-      + 'any`. The drill tries this.',
+      'Give the service `restart: unless-stopped`, or set `condition: any` in its `restart_policy`. The drill '
+      + 'tries this.',
   },
   match: (facts) =>
     exitedOf(facts)

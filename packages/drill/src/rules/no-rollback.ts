@@ -10,7 +10,7 @@ export const rule: Rule = {
     why:
       'By default a swarm pauses an update whose new tasks fail. It does not bring back the '
       + 'old tasks that it has stopped.',
-    remedy: 'Give `update_config` `failure_action: rollback`. The drill tries this.',
+    remedy: 'Set `failure_action: rollback` in `update_config`. The drill tries this.',
   },
   match: onLossyUpdate('broken', (facts, service, loss) => {
     const {

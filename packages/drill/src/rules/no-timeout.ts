@@ -13,7 +13,7 @@ export const rule: Rule = {
   explains: OUTAGE,
   supersedes: ['crash-loop', 'cold-cache'],
   docs: {
-    summary: 'A service waits for an outside service without a limit, or too long.',
+    summary: 'A service waits for an external API without a timeout, or for too long.',
     why:
       'Many HTTP clients wait for ever by default, or for minutes. Each waiting call holds '
       + 'a worker or a connection, until none is left for other requests. The drill waits two '

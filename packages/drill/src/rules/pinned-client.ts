@@ -11,7 +11,7 @@ export const rule: Rule = {
   explains: OUTAGE,
   supersedes: ['crash-loop', 'single-point-of-failure'],
   docs: {
-    summary: 'A group fails over, and a service keeps asking the member that it always asked.',
+    summary: 'Replicated servers fail over, but a client keeps connecting to the same member.',
     why:
       'A connection string with one host leads to one member. After a failover, that member is '
       + 'gone or only serves reads.',

@@ -10,10 +10,10 @@ export const rule: Rule = {
   id: 'retry-storm',
   explains: [],
   docs: {
-    summary: 'Retries multiply the calls to an outside service while it fails.',
+    summary: 'Retries multiply the calls to an external API while it fails.',
     why:
-      'Each retry adds load when the service can bear it least, and retries in several '
-      + 'layers multiply. The drill reports 2.5 times the usual calls or more.',
+      'Each retry adds load when the API can bear it least, and retries in several layers multiply. The drill '
+      + 'reports this if it sees at least 2.5 times the usual number of calls.',
     remedy: 'Retry in one layer only, limit retries by a budget or a circuit breaker, and heed `Retry-After`.',
   },
   match: (facts) =>

@@ -17,7 +17,7 @@ export const rule: Rule = {
     why:
       'Only Compose knows `depends_on`. At a boot or a restart Docker starts containers in '
       + 'any order, and a program that tries its server once may try too early.',
-    remedy: 'Let the program retry until the server answers, or exit so that Docker starts it again.',
+    remedy: 'Let the program retry until it can connect to the server, or exit so that Docker starts it again.',
   },
   match: (facts) => {
     if (facts.cell.state !== 'not-recovered') return [];

@@ -10,10 +10,10 @@ export const rule: Rule = {
   docs: {
     summary: 'The swarm gives up on the tasks of a service.',
     why:
-      'With `condition: none` a swarm replaces no task, and with `on-failure` none that has '
-      + 'completed. A task also completes if it exits with 0 when Docker stops it: because it is '
-      + 'unhealthy, or because Docker itself stops and needs less than 2 s for that. '
-      + 'With `max_attempts` and no `window`, all attempts count, however long ago they were.',
+      'With `condition: none` a swarm replaces no task, and with `on-failure` it does not replace a task that has '
+      + 'completed. A task also counts as completed if it exits with 0 when Docker stops it. Docker does that when '
+      + 'the task is unhealthy, or when Docker itself stops and needs less than 2 s for that. With `max_attempts` '
+      + 'and no `window`, all attempts count, however long ago they were.',
     remedy: 'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill tries the condition.',
   },
   match: ({ symptoms, run, control }) =>

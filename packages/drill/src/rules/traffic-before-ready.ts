@@ -12,7 +12,7 @@ export const rule: Rule = {
     why:
       'A swarm adds a task to the load balancer as soon as its container has started, '
       + 'unless it has a health check.',
-    remedy: 'Give the service a `healthcheck` that asks the port on which it serves.',
+    remedy: 'Give the service a `healthcheck` that probes the port on which it serves.',
   },
   match: onLossyUpdate('good', (facts, service, loss) => {
     const { run, cell, target } = facts;

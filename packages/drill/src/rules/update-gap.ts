@@ -16,8 +16,8 @@ export const rule: Rule = {
       + 'or a `parallelism` that covers all, nothing serves in between. A single task with '
       + 'data is not reported, since two must not have its volume open.',
     remedy:
-      'Give `update_config` `order: start-first` for one replica, or `parallelism: 1` for '
-      + 'several. The drill tries this.',
+      'In `update_config`, set `order: start-first` for one replica, or `parallelism: 1` for several. The drill '
+      + 'tries this.',
     caution:
       'With `start-first` two tasks run at once. Do not use it for a service that must be the only one to '
       + 'open its files.',

@@ -24,7 +24,7 @@ export const shows = (exchange: Exchange, text: string): boolean =>
 
 /** Such as `the status 400 (folder is required)`. */
 export function describeAnswer(exchange: Exchange): string {
-  if (statusOf(exchange) === 0) return `no answer (${textOf(exchange).trim()})`;
+  if (statusOf(exchange) === 0) return `no response (${textOf(exchange).trim()})`;
   const reason = isAccepted(exchange) && errorsOf(exchange) === undefined ? '' : reasonOf(exchange);
   return `the status ${statusOf(exchange)}${reason && ` (${reason})`}`;
 }

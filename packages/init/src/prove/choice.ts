@@ -99,7 +99,9 @@ export class Chooser {
     yield* this.cover('write', names);
     const workloads = this.chosen.map(({ workload }) => workload);
     const text = JSON.stringify([setUp, workloads]);
-    const origin = this.chosen.some(({ candidate }) => candidate.name) ? 'What was recorded' : 'What the visitor found';
+    const origin = this.chosen.some(({ candidate }) => candidate.name)
+      ? 'What was recorded'
+      : 'What init found by using the application';
     const traffic = {
       comment: `${origin}. Each visit sends all requests, in their order; $id is new each time.`,
       setUp,

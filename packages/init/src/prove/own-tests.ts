@@ -47,7 +47,7 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
   if (first.exit !== 0) {
     return unproven(
       `The tests of ${name} ${failureOf(first)}\n`
-        + `The lab begins with empty volumes, and has no internet. Mend that, ${AGAIN}.`,
+        + `The lab begins with empty volumes, and has no internet. Fix that, ${AGAIN}.`,
     );
   }
   const second = yield* runTests(view, service);

@@ -89,7 +89,7 @@ function unprovenTraffic({ guess }: Recording, { refusal }: Collected): Traffic 
   const remedy =
     refusal === undefined
       ? `They worked once. In ${SCENARIO_FILE}, put $id into each value that has to be unique.`
-      : `The lab begins with empty volumes: record the sign-up too, or mend the workload in ${SCENARIO_FILE}.`;
+      : `The lab begins with empty volumes: record the sign-up too, or fix the workload in ${SCENARIO_FILE}.`;
   const note = `The recorded requests fail in the lab${refusal === undefined ? '' : `: ${refusal}`}\n${remedy}`;
   return { ...guess, notes: [...guess.notes, note], isBroken: true };
 }

@@ -56,7 +56,7 @@ export function* askServers(
   const asked = [...known, ...health.questions.map(({ server }) => server)];
   const written = namesOf(writes.flatMap(({ members }) => members));
   return {
-    comment: 'Questions that only a working server answers, and writes that are read back.',
+    comment: 'Probes that only a working server passes, and writes that are read back.',
     setUp: [
       ...checks,
       ...syncSteps(writes.flatMap(({ members }) => members)),

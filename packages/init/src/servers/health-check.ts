@@ -39,8 +39,8 @@ export function* healthQuestions(
     if (typeof found === 'string') {
       notes.set(
         service,
-        `${service} gets only bare connections, which prove nothing: port ${port} `
-          + `answers no known question, and ${found}. Give its workload a URL or an exchange`,
+        `${service} is probed only by opening a connection, which proves nothing: port ${port} `
+          + `speaks no known protocol, and ${found}. Give its workload a URL or an exchange`,
       );
     } else {
       notes.delete(service);

@@ -54,7 +54,7 @@ export async function tryWithStubs<T extends Tried>(
   for (let round = 0; round < RETRIALS_MAX && trial.failure?.kind !== 'no-image'; round++) {
     const added = newNamesOf(project, endpoints, { ...known, names }, trial);
     if (added.length === 0) break;
-    context.progress?.(`Starting it again, with answers from ${added.join(', ')}`);
+    context.progress?.(`Starting it again, with a mock of ${added.join(', ')}`);
     const all = [...names, ...added].sort();
     const next = await run(placeholdersFor(all));
     if (next.success < trial.success) {
@@ -95,27 +95,29 @@ function isOwn({ services }: ProjectSummary, endpoints: readonly Endpoint[], nam
 export function stubLines({ names, harmful }: Stubs): string[] {
   const linesOf = (name: string): string[] => [
     `  ${name}:`,
-    '    placeholder: true   # fill in its real answers, then remove this line',
+    '    placeholder: true   # fill in its real responses, then remove this line',
     '    answers:',
     '      "* /*": { status: 200, body: {} }',
   ];
   if (names.length + harmful.length === 0) return [];
   return [
-    'outside:   # services that the project calls; nothing leaves the lab',
+    'outside:   # mocks of the external APIs that the project calls; nothing leaves the lab',
     ...names.flatMap(linesOf),
     ...harmful.flatMap(linesOf).map((line) => `#${line}`),
   ];
 }
 
 export function stubAdvice({ names, harmful, installs }: Stubs): string[] {
-  const remedy = `write the real answers under outside in ${SCENARIO_FILE}`;
+  const remedy = `write the real responses under outside in ${SCENARIO_FILE}`;
   return [
     ...installAdvice(installs),
-    ...(names.length === 0 ? [] : [`Outside services: ${names.join(', ')}\nEach answers 200 with {}; ${remedy}.`]),
+    ...(names.length === 0
+      ? []
+      : [`External APIs: ${names.join(', ')}\nA mock answers each with 200 and {}; ${remedy}.`]),
     ...(harmful.length === 0
       ? []
       : [
-          `Outside services that are commented out: ${harmful.join(', ')}\n`
+          `External APIs that are commented out: ${harmful.join(', ')}\n`
             + `The project fails if they answer {}; ${remedy}.`,
         ]),
   ];

@@ -107,7 +107,7 @@ async function proveAnew(
   const second = await run(
     withNames(first, early),
     false,
-    first.result ? `with answers from ${early.join(', ')}` : 'to check that the chosen requests can be repeated',
+    first.result ? `with a mock of ${early.join(', ')}` : 'to check that the chosen requests can be repeated',
   );
   if (first.result !== undefined && successOf(second) < successOf(first)) return asHarmful(first, early);
   if (second.result?.isComplete !== true) {
@@ -115,13 +115,13 @@ async function proveAnew(
     // A project that does not even start has got placeholders which it cannot bear.
     const isWithout = early.length > 0 && first.result === undefined && (second.result === undefined || !hasHistory);
     if (!hasHistory && !isWithout) return second;
-    const reason = isWithout ? `without answers from ${early.join(', ')}` : 'with all that was done before the write';
+    const reason = isWithout ? `without a mock of ${early.join(', ')}` : 'with all that was done before the write';
     const third = await run(isWithout ? first.stubs : second.stubs, hasHistory, reason);
     return successOf(third) > successOf(second) ? asHarmful(third, isWithout ? early : []) : second;
   }
   const late = namesOf(second, second.missedNames);
   if (late.length === 0) return second;
-  const third = await run(withNames(second, late), false, `with answers from ${late.join(', ')}`);
+  const third = await run(withNames(second, late), false, `with a mock of ${late.join(', ')}`);
   return successOf(third) < successOf(second) ? asHarmful(second, late) : third;
 }
 

@@ -36,7 +36,7 @@ export async function fromScenario(context: ProjectContext, file: string): Promi
   const observe = (more: readonly object[]): Promise<Observation> =>
     observed(contentWith([...more, { wait: '5s' }]), written);
 
-  context.progress?.(`Starting ${file}, to see what answers`);
+  context.progress?.(`Starting ${file}, to probe its ports`);
   const seen = await observe([]);
   const requests = requestsOf(await answersOf(endpointsIn(seen), observe));
   const workloads = requests.map(({ name, endpoint, path, rate }) => ({

@@ -63,7 +63,7 @@ function fidelityOf(
   const kind = simulatedFidelity(base);
   if (kind === 'stand-in') return { kind, detail: `for ${base}: it only answers on its ports` };
   if (trial?.standIns.includes(name)) return { kind: 'stand-in', detail: 'the lab lacks its program or its packages' };
-  return { kind, detail: kind === 'runtime' ? `on Netreel's runtime, not in ${base}` : `of ${base}` };
+  return { kind, detail: kind === 'runtime' ? `run by Netreel itself, not in ${base}` : `an imitation of ${base}` };
 }
 
 /** Whether a plain `netreel drill` can follow. */
@@ -137,7 +137,7 @@ function imageAdvice(inspection: Inspection): string[] {
 }
 
 function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspection): string[] {
-  if (trial === undefined) return ['The requests are guesses, as no trial has checked them'];
+  if (trial === undefined) return ['The requests are guesses, as init has not started the project'];
   const again = `To have them checked, remove ${SCENARIO_FILE} and run init again.`;
   const isImitated = obstacle !== undefined || missingOf(services).length > 0;
   if (trial.failure !== undefined) {
@@ -171,7 +171,7 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
     ...plain.map(
       ({ name, endpoint }) =>
         `${name} gets only connections, as no usual path gave a status below 400 `
-        + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); `
+        + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no response'}); `
         + 'put a URL into its workload',
     ),
     ...(hasWorkloads({ requests, traffic })

@@ -55,7 +55,7 @@ export function scenarioText({ project, requests, traffic, trial, stubs }: Inspe
     'drill:',
     `  idle: ${keys.cluster ? CLUSTER_IDLE : '11m'}   # the longest time without requests to survive`,
     '  fail-on: major   # minor findings are shown, and fail no drill',
-    ...(asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : []),
+    ...(asked ? ['', 'templates:', '  probes:', ...requests.flatMap(answerStep(clients))] : []),
     '',
     'steps:',
     ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
@@ -64,7 +64,10 @@ export function scenarioText({ project, requests, traffic, trial, stubs }: Inspe
       traffic.flatMap(({ setUp }) => setUp),
     ),
     ...(asked
-      ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
+      ? [
+          '  - use: probes',
+          '  # Steady requests from router, which stands for your users. Prefer paths that use the other services.',
+        ]
       : []),
     ...(asked || traffic.some(({ workloads }) => workloads.length > 0)
       ? []
@@ -78,7 +81,7 @@ export function scenarioText({ project, requests, traffic, trial, stubs }: Inspe
     ),
     ...traffic.flatMap((each) => stepLines(each.comment, workloadSteps(each, LASTING))),
     `  - wait: ${LASTING}`,
-    ...(asked ? ['  - use: answers'] : []),
+    ...(asked ? ['  - use: probes'] : []),
     ...stepLines(
       'These must succeed after every fault.',
       traffic.flatMap(({ checks }) => checks),
@@ -92,7 +95,7 @@ const labLines = (keys: LabKeys): string[] => [
   `name: ${flow(keys.name)}`,
   `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
   `engine: ${keys.engine}`,
-  `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
+  `images: ${keys.images}${keys.images === 'real' ? '' : '   # simulated; write real to run your own images'}`,
   `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
   `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
   `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,

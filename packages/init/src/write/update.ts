@@ -31,7 +31,7 @@ export interface Update {
 const PROJECT_KEYS = {
   'image-lookup': 'with engine-first, the images that you have just built are tested',
   'began': 'with { earliest: DATE }, new certificates are valid',
-  'share-owner': 'with your UID:GID, a service that is not root can read its binds',
+  'share-owner': 'with your UID:GID, a service that is not root can read its bind mounts',
   'start-times': 'with a time for each service, a drill finds races at a start',
 };
 
@@ -64,7 +64,7 @@ function changesBetween(before: object, after: object): Update['changes'] {
     undo: `${name}: ${wereOn.includes(name)}`,
   }));
   if (failsUntested(after) && !failsUntested(before)) {
-    others.push({ effect: 'A drill fails if no cell tests anything', undo: 'drill: { fail-untested: false }' });
+    others.push({ effect: 'A drill fails if it tests nothing', undo: 'drill: { fail-untested: false }' });
   }
   const [oldPreset, preset] = [drillPresetOf(before), drillPresetOf(after)];
   if (preset === oldPreset) return others;

@@ -35,7 +35,7 @@ export function overrideHead(findings: readonly Finding[], rollout: RolloutVerdi
     ...[...new Set(findings.flatMap(({ instruction }) => instruction ?? []))].map(wrapped),
     commands.map((line) => `  ${line}`),
     wrapped(state === 'unknown' ? `Whether a running system keeps its data was not checked: ${reason}.` : ''),
-    ['Remedies that netreel drill has tried. Copy them into your Compose file.'],
+    ['Fixes that netreel drill has tried. Copy them into your Compose file.'],
   ];
   return paragraphs
     .filter(({ length }) => length > 0)

@@ -91,7 +91,7 @@ function remediedScenario({ script: { written }, options, file }: PreparedDrill,
   const files = [...composeFiles.map((path) => relative(folder, path)), OVERRIDE_FILE];
   const key = projectKeyOf(content)!;
   return writeScenario({ ...content, [key]: { ...(content[key] as Written), project: name, files } }, [
-    `${file} with the remedies of ${OVERRIDE_FILE}.`,
+    `${file} with the fixes of ${OVERRIDE_FILE}.`,
   ]);
 }
 

@@ -242,7 +242,7 @@ export class DrillRuns {
   private unhealthy(problems: readonly string[]): UserError {
     const hint = this.script.hasOwnFaults
       ? 'The scenario has faults of its own, which a drill keeps.'
-      : 'Mend that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
+      : 'Fix that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
     const listed = [...new Set(problems)].map((each) => `  ${each}`);
     const lines = ['the system is not healthy even without a fault:', ...listed, hint];
     return new UserError(EXIT.failed, lines.join('\n'));

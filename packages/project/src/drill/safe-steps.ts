@@ -42,7 +42,7 @@ export async function withSafeSteps(
     const { verdict, scenario } = await tryRollout(result, plan, change);
     if (scenario === undefined) return verdict;
     const file = join(folder, `${name}.yaml`);
-    const about = `${drill.file}, whose remedies are applied while it runs.`;
+    const about = `${drill.file}, whose fixes are applied while it runs.`;
     writeUserFile(file, writeScenario(movedTo(file, drill.file, scenario, drill.script.written.files), [about]));
     return { ...verdict, file: relative('.', file) };
   };

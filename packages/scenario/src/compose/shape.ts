@@ -51,7 +51,9 @@ const settings = z.strictObject({
   'owners': z
     .record(z.string(), z.record(z.string(), ownerShape))
     .optional()
-    .describe("By service and path in it: the UID:GID of a bind, or a path in one, that is not the share-owner's"),
+    .describe(
+      "By service and path in it: the UID:GID of a bind mount, or a path in one, that is not the share-owner's",
+    ),
   'wait': z
     .literal(false)
     .or(duration)

@@ -12,7 +12,7 @@ export const OUTSIDE_FAULT = row({
   example: 'hang',
   parameters: ['by'],
   selectors: ['about', 'chance', 'times'],
-  description: 'Break the outside service in about, or all: hang, refuse, slow, lose-answer, or a status such as 503',
+  description: 'Break the external API in about, or all: hang, refuse, slow, lose-answer, or a status such as 503',
   value: z.union(
     [oneOf(['hang', 'refuse', 'slow', 'lose-answer']), whole(400, 599)],
     'expected hang, refuse, slow, lose-answer, or a status from 400 to 599',

@@ -11,8 +11,8 @@ const port = whole(1, 65_535);
 const ports = port.transform((one) => [one]).or(z.array(port).max(20));
 
 const answerShape = z.strictObject({
-  status: whole(200, 599).default(200).describe('Status of the answer (default: 200)'),
-  headers: z.record(z.string(), text).default({}).describe('Its header fields'),
+  status: whole(200, 599).default(200).describe('Status of the response (default: 200)'),
+  headers: z.record(z.string(), text).default({}).describe('Its headers'),
   body: text
     .or(z.record(z.string(), z.unknown()))
     .or(z.array(z.unknown()))
@@ -33,7 +33,7 @@ const containerShape = z.strictObject({
     )
     .default([])
     .describe('Shared folders to mount, such as /stubs:/home/wiremock'),
-  port: port.optional().describe('Its port for plain HTTP, which gets the requests without another answer'),
+  port: port.optional().describe('Its port for plain HTTP, which gets the requests that no other response matches'),
   tcp: z
     .record(z.string(), port)
     .default({})
@@ -44,17 +44,17 @@ const serviceShape = z.strictObject({
   'answers': z
     .record(z.string(), answerShape)
     .default({})
-    .describe('Answers by method and path, such as POST /v1/charges or GET /v1/*; the first that matches'),
-  'har': word.optional().describe('A HAR file with answers of this name'),
+    .describe('Responses by method and path, such as POST /v1/charges or GET /v1/*; the first that matches'),
+  'har': word.optional().describe('A HAR file with responses of this name'),
   'container': containerShape.optional().describe('A container that plays the service, on the host internet'),
   'http': ports.optional().describe('Ports for HTTP (default: 80)'),
   'https': ports.optional().describe('Ports for HTTPS (default: 443)'),
-  'latency': duration.default(20 * MILLISECOND).describe('Time that it takes for an answer (default: 20ms)'),
+  'latency': duration.default(20 * MILLISECOND).describe('Time that it takes for a response (default: 20ms)'),
   'idempotent': names.default([]).describe('Requests that may arrive twice, such as POST /oauth/token'),
   'idempotency-key': word
     .optional()
     .describe('The header or field by which it recognises a repeated write (default: the usual names)'),
-  'placeholder': flag.default(false).describe('Marks answers that are yet to be written; a call is then a caveat'),
+  'placeholder': flag.default(false).describe('Marks responses that are yet to be written; a call is then a caveat'),
 });
 
 export const outsideShape = z

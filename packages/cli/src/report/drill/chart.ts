@@ -10,7 +10,7 @@ const SLOTS = [
   ['.', 'ok', 'answered'],
   ['s', 'slow', 'slow'],
   ['e', 'error', 'error'],
-  ['h', 'hang', 'no answer in time'],
+  ['h', 'hang', 'no response in time'],
 ] as const;
 
 /** One strip for all workloads: the worst of them in each slot. */

@@ -91,7 +91,7 @@ ${clusterPicture(report)}
 ${joinedFindings(report)
   .map((finding) => findingCard(report, finding))
   .join('\n')}
-${list('What the requests do', coverageLines(report.coverage))}
+${list('What the requests reach', coverageLines(report.coverage))}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list(
   'Compared with the baseline',
@@ -157,13 +157,13 @@ function findingCard(report: DrillReport, finding: ShownFinding): string {
     const shown = lines.map(text).join('<br>');
     const withCode = shown.replace(/`([^`]+)`/g, '<code>$1</code>');
     const special: Readonly<Record<string, string>> = {
-      cells: links.join(', '),
+      faults: links.join(', '),
       open: `<code>${shown}</code>`,
       output: `<pre>${shown}</pre>`,
       plot: finding.plot ? growthPlot(finding.plot) : '',
       run: `<pre>${shown}</pre>`,
       caution: `<strong>${withCode}</strong>`,
-      remedy: withCode,
+      fix: withCode,
       rule: withCode,
     };
     return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
@@ -214,10 +214,10 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
 ${requestChart(cell)}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
 ${evidence(
-  'Verdicts',
+  'What was checked',
   propertyRows(cell).map((row) => row.map(text)),
 )}
-${evidence('Variants', variantRows(cell))}
+${evidence('Variants of this fault', variantRows(cell))}
 ${evidence(
   'New log lines',
   burstsOf(logs).map((burst) => [

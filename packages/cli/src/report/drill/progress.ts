@@ -17,7 +17,7 @@ export function progressWords(
   hasFound: boolean,
   limitMs: number,
 ): string {
-  const done = `${bar(share)} ${cellsDone}/${cells} cells`;
+  const done = `${bar(share)} ${cellsDone}/${cells} tests`;
   if (limitMs < (leftMs ?? Infinity)) return `${done}, at most ${roundedUp(limitMs)} left`;
   if (leftMs === undefined) return done;
   return `${done}, about ${roundedUp(leftMs)} left${hasFound ? ', and more for the findings' : ''}`;

@@ -122,13 +122,9 @@ export function explanationLines(report: DrillReport): string[] {
   const { cells, changes = [], overrideFile } = report;
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone));
   const blocks = [
-    wrapped(
-      tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`),
-      '   ',
-      WIDTH_MAX,
-    ),
+    wrapped(['Legend:', ...tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`)], '   ', WIDTH_MAX),
     ...joinedFindings(report).map(findingLines),
-    overrideFile === undefined ? [] : [`The remedies that helped are in ${overrideFile}; your files are as they were.`],
+    overrideFile === undefined ? [] : [`The fixes that helped are in ${overrideFile}. Your files are unchanged.`],
     [
       ...remarks('?', cells, (cell) => [
         ...cell.doubts,

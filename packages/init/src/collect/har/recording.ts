@@ -79,7 +79,7 @@ export function recordingOf(
     notes: [
       `Took ${sent.length} of the ${entries.length} requests in ${file}${omitted.words()}`,
       ...(draft.marker
-        ? ['$id stands in place of a text that you typed, so that a drill can read each write back']
+        ? ['The marker $id replaces a text that you typed, so that a drill can read each write back']
         : []),
       ...[...sequence.staleTokens].map((name) => staleTokenNote(file, name)),
     ],
@@ -113,7 +113,8 @@ const rateFor = (requests: number): string =>
   `${60 / Math.min(Math.ceil(requests / REQUESTS_PER_SECOND), INTERVAL_SECONDS_MAX)}/m`;
 
 const staleTokenNote = (file: string, name: string): string =>
-  `No answer in ${file} has the value of "${name}", so it is sent as recorded; say under \`save\` where it comes from`;
+  `No response in ${file} has the value of "${name}", so it is sent as recorded; `
+  + `say under \`save\` where it comes from`;
 
 class Omissions {
   private readonly counts = new Map<string, number>();

@@ -43,7 +43,7 @@ export function* visitSites(exploration: Exploration, answers: ReadonlyMap<Endpo
     const visit = new Visit(browser, starts, credentials, goals, (words) => tell(`  ${words}`));
     visits.push(visit);
     if (client.count >= ALL_REQUESTS_MAX) {
-      visit.needs.push(`it was not explored, as the visitor has used its ${ALL_REQUESTS_MAX} requests`);
+      visit.needs.push(`it was not explored, as init has used its ${ALL_REQUESTS_MAX} requests`);
       continue;
     }
     tell(`Visiting ${servedBy(endpoint)} at ${url.href}, in the lab`);
