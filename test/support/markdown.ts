@@ -13,6 +13,16 @@ export function blocksOf(page: string, info: string): string[] {
     .map((match) => match[2]!);
 }
 
+/** The commands of the page's `console` blocks, each with the output that is shown below it. */
+export function transcriptOf(page: string): [command: string, shown: string][] {
+  return blocksOf(page, 'console')
+    .flatMap((block) => block.split(/^\$ /m).slice(1))
+    .map((part) => {
+      const [command, ...shown] = part.split('\n');
+      return [command!, shown.join('\n').trimEnd()];
+    });
+}
+
 /** `text` after the change that a `diff` block shows. */
 export function patched(text: string, diff: string): string {
   const linesWith = (sign: string): string =>

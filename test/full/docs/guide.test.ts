@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { blocksOf, patched } from '../../support/markdown.js';
+import { blocksOf, patched, transcriptOf } from '../../support/markdown.js';
 import { isInstalled, terminal } from '../../support/terminal.js';
 import { expectShown } from './shown.js';
 
@@ -30,15 +30,7 @@ it('finds, explains and fixes the missing deadline', async () => {
 });
 
 describe('the recording of that run', () => {
-  const transcript = blocksOf(PAGE, 'console')[0]!
-    .split(/^\$ /m)
-    .slice(1)
-    .map((part) => {
-      const [command, ...shown] = part.split('\n');
-      return [command!, shown.join('\n')];
-    });
-
-  it.each(transcript)('%s prints what the page shows', async (command, shown) => {
+  it.each(transcriptOf(PAGE))('%s prints what the page shows', async (command, shown) => {
     expectShown(await type(command), shown);
   });
 
