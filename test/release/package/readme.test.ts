@@ -1,4 +1,4 @@
-// The links of the packed README: into the package itself, or into the repository once package.json names one.
+// The links of the packed pages lead into the package. Those of README lead to a repository that package.json names.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,13 +27,16 @@ function project(name: string, keys: object): string {
 
 const readmeIn = (place: string): string => readFileSync(join(place, 'README.md'), 'utf8');
 
-it('every page that README.md links to is in the package', () => {
+it('every link of every page in the package leads to a file of the package', () => {
   const place = project('pages', { files: manifest.files });
-  for (const file of run(ROOT, 'git', ['ls-files', '*.md', 'docs', 'LICENSE']).trimEnd().split('\n')) {
-    cpSync(join(ROOT, file), join(place, file));
-  }
+  const tracked = run(ROOT, 'git', ['ls-files', '*.md', 'docs', 'examples', 'scenarios', 'deploy', 'LICENSE']);
+  for (const file of tracked.trimEnd().split('\n')) cpSync(join(ROOT, file), join(place, file));
   const [{ files }] = JSON.parse(run(place, 'npm', ['pack', '--dry-run', '--json'])) as [{ files: { path: string }[] }];
-  expect(checkLinks('README.md', readmeIn(place), withFolders(files.map(({ path }) => path)))).toEqual([]);
+  const packed = files.map(({ path }) => path);
+  const known = withFolders(packed);
+  const pages = packed.filter((path) => path.endsWith('.md'));
+  expect(pages).toContain('docs/reference/drill-json.md');
+  expect(pages.flatMap((page) => checkLinks(page, readFileSync(join(place, page), 'utf8'), known))).toEqual([]);
   expect(readmeIn(place)).toBe(readmeIn(ROOT));
 });
 
