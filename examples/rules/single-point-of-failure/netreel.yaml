@@ -5,7 +5,7 @@ hosts: 1
 engine: 28
 images: any
 compose: .
-drill: { fail-untested: false }   # once mended, no request needs the coordinator
+drill: { fail-untested: false }   # once fixed, no request needs the coordinator
 steps:
   - wait: 3s
   - workload:

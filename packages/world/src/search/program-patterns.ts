@@ -11,7 +11,7 @@ const targets = (count: number): NonNullable<ProgramPattern['needs']> => [
 const OUTSIDE = {
   hitsOutside: true,
   weight: 2,
-  needs: ['an outside service', ({ outside = [] }) => outside.length > 0],
+  needs: ['an external API', ({ outside = [] }) => outside.length > 0],
 } satisfies Partial<ProgramPattern>;
 
 /** A pattern whose place changes gives a seed other schedules, so a new one goes last. */
@@ -150,31 +150,31 @@ export const PROGRAM_PATTERNS: readonly ProgramPattern[] = [
   {
     ...OUTSIDE,
     name: 'outside-hang',
-    description: 'An outside service never answers some calls',
+    description: 'An external API never responds to some calls',
     drawFor: ({ target }) => ({ outside: 'hang', about: target.name }),
   },
   {
     ...OUTSIDE,
     name: 'outside-refuse',
-    description: 'An outside service refuses connections',
+    description: 'An external API refuses connections',
     drawFor: ({ target }) => ({ outside: 'refuse', about: target.name }),
   },
   {
     ...OUTSIDE,
     name: 'outside-slow',
-    description: 'An outside service answers 500 ms to 10 s late',
+    description: 'An external API responds 500 ms to 10 s late',
     drawFor: ({ target, pick }) => ({ outside: 'slow', about: target.name, by: pick(['500ms', '2s', '10s']) }),
   },
   {
     ...OUTSIDE,
     name: 'outside-error',
-    description: 'An outside service answers 503 or 429',
+    description: 'An external API responds with 503 or 429',
     drawFor: ({ target, pick }) => ({ outside: pick([503, 429]), about: target.name }),
   },
   {
     ...OUTSIDE,
     name: 'outside-lose-answer',
-    description: 'An outside service acts, and its answer is lost',
+    description: 'An external API acts, and its response is lost',
     drawFor: ({ target }) => ({ outside: 'lose-answer', about: target.name }),
   },
 ];
