@@ -13,6 +13,7 @@ export {
   engineOf,
   findDeployed,
   findLab,
+  findLocalLab,
   findOwnLab,
   mustFindLab,
   mustFindLocalLab,

@@ -185,6 +185,27 @@ type Strings = Readonly<Record<string, string>>;
     expect((await remove('operator').exits(0)).stdout).toBe('shop deleted\n');
   });
 
+  it('completes a fault that only some nodes had recorded when the conductor died', async () => {
+    // With so long a window, the orders of all nodes fall into one, which host1's order begins.
+    const file = join(shell.folder, 'slow.yaml');
+    writeFileSync(file, JSON.stringify({ hosts: 2, coordinator: false, underlay: { latency: '1s' } }));
+    await prepare('partial', file);
+    await start('host1', 'host2', 'overlay', 'conductor');
+    await output('status');
+    await kill('host1');
+    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '1s' }).exits(5);
+    const nodesWithFault = async (): Promise<unknown> =>
+      (await output('events partial')).match(/^\w+(?= .* FaultAdded )/gm)?.sort();
+    expect(await nodesWithFault()).toEqual(['host2', 'router']);
+    await kill('conductor');
+    await start('host1', 'conductor');
+    expect(await output('fault ls')).toMatch(/^loss /m);
+    await until(async () => String(await nodesWithFault()) === 'host1,host2,router');
+    await output('down');
+    await parts.get('host1')!.exits(0);
+    expect(await output('verify partial')).toContain('every one equal');
+  });
+
   it('brings real images to its agents, and ends in good order at the limit of its history', async () => {
     await user(['image', 'load', testImageFolders('busybox')[0]!]).exits(0);
     await prepare('real', '--hosts', '2', '--images', 'test/busybox=real', '--max-history', '2MB');

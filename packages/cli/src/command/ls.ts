@@ -1,7 +1,7 @@
 // netreel ls: the recorded runs.
 
 import { formatTime } from '@netreel/sim';
-import { findLab, isOutcome, labsUp, type JournalChoice, withJournal } from '@netreel/lab';
+import { findLocalLab, isOutcome, labsUp, type JournalChoice, withJournal } from '@netreel/lab';
 import { type RunListing, listingOf } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
@@ -19,7 +19,7 @@ export async function listCommand(context: CommandContext,
 function journalListings({ paths, notice }: CommandContext, choice: JournalChoice): Promise<RunListing[]> {
   return withJournal(paths, choice, notice, async (journal) => {
     // Reports and cleans up after a lab that was killed.
-    await findLab(paths, notice);
+    await findLocalLab(paths, notice);
     const live = new Set(labsUp(paths).map((lab) => lab.run));
     const listings: RunListing[] = [];
     for (const manifest of await journal.runs()) {

@@ -28,7 +28,7 @@ export interface RemoveOptions {
 export async function removeCommand(
   context: CommandContext,
   references: readonly string[],
-  { store, redis, force = false }: RemoveOptions,
+  { store, redis, force = false }: RemoveOptions = {},
 ): Promise<void> {
   if (redis !== undefined) return removeFromRedis(context, references, redis, force);
   if (force) throw new UserError(EXIT.wrong, '--force needs --redis');

@@ -15,9 +15,12 @@ export const LAB_ENDS = 'the lab ends here';
 
 /** The lab that is up: of the home folder, else of the checkout itself, else the deployed one of the settings. */
 export async function findLab(paths: Paths, notice: (text: string) => void): Promise<LabState | undefined> {
+  return await findLocalLab(paths, notice) ?? findDeployed(paths, notice);
+}
+
+export async function findLocalLab(paths: Paths, notice: (text: string) => void): Promise<LabState | undefined> {
   return await findOwnLab(paths, notice)
-    ?? (paths.beside === undefined ? undefined : await findOwnLab(paths.beside, notice))
-    ?? findDeployed(paths, notice);
+    ?? (paths.beside === undefined ? undefined : findOwnLab(paths.beside, notice));
 }
 
 /** `patience` is the default of NETREEL_PATIENCE. */

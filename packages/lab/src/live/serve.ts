@@ -44,6 +44,8 @@ export class LiveService {
   private control: Server | undefined;
   private console: ConsoleDoor | undefined;
   private inspector: Inspector | undefined;
+  private started: () => void = () => undefined;
+  private readonly start = new Promise<void>((resolve) => { this.started = resolve; });
   private ended: () => void = () => undefined;
   private ending: Promise<void> | undefined;
   /** Kept when the lab is down. */
@@ -71,6 +73,7 @@ export class LiveService {
         : await LocalCluster.start(paths, listening, options, events);
       await service.begin();
       await service.listen(folder, listening);
+      service.started();
     } catch (error) {
       // From here on the process runs, and would not end by itself.
       if (service.control !== undefined) await service.down();
@@ -116,10 +119,10 @@ export class LiveService {
   }
 
   private fail(why: string): void {
-    if (this.ending !== undefined) return;
+    if (this.failed || this.ending !== undefined) return;
     this.failed = true;
     this.notice(`${why}; ${LAB_ENDS}`);
-    void this.down();
+    void this.start.then(() => this.down());
   }
 
   private async begin(): Promise<void> {
