@@ -1,5 +1,7 @@
 // The only place that reads a clock or sets a timer.
 
+import { performance } from 'node:perf_hooks';
+
 /** Time as the machine outside has it. */
 export interface WallClock {
   /** Milliseconds since some fixed moment; never goes back. */
@@ -40,10 +42,20 @@ export class TimedOut extends Error {
   override readonly name = 'TimedOut';
 }
 
-/** `work`, or TimedOut after `limitMs`; what `work` gives later is ignored. */
+/**
+ * `work`, or TimedOut after `limitMs`; what `work` gives later is ignored. A process that has computed for most of that
+ * time has not read its sockets, and gets the time again.
+ */
 export function within<T>(limitMs: number, what: string, work: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new TimedOut(`${what} took longer than ${limitMs} ms`)), limitMs);
+    let usage = performance.eventLoopUtilization();
+    const timer = setTimeout(() => {
+      if (performance.eventLoopUtilization(usage).active < limitMs / 2) {
+        return reject(new TimedOut(`${what} took longer than ${limitMs} ms`));
+      }
+      usage = performance.eventLoopUtilization();
+      timer.refresh();
+    }, limitMs);
     work.then(
       (value) => { clearTimeout(timer); resolve(value); },
       (error: unknown) => { clearTimeout(timer); reject(error as Error); },
