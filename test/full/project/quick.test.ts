@@ -92,6 +92,15 @@ test('an event that fails only after others is reported with them', async () => 
   expect(findings[0]!.action).toMatch(/^Docker on host1 .*; then the power .*; then web crashes$/);
 });
 
+test('an event that is slow alone is still tried after the others', async () => {
+  // The power loss is the second event. Its start takes 17 s alone, and never ends after a clean stop.
+  const script = `[ ${STARTS} = 1 ] || [ -e /data/clean ] || sleep 17; [ ${STARTS} -lt 3 ] || exit 1`;
+  const folder = server(`${script}; trap 'touch /data/clean; sync; exit' TERM; httpd -f -p 80 -h /etc & wait`);
+  const { findings } = await quick(folder, { faults: ['restarts', 'power-loss'] });
+  expect(findings).toMatchObject([{ service: 'web', cells: [{ fault: 'power-loss' }] }]);
+  expect(findings[0]!.action).toMatch(/^Docker on host1 .*; then the power /);
+});
+
 test('a failed step of the scenario is traced to its event', async () => {
   const [first, later] = ['touch /token && sync', 'cat /token'].map((line) => [
     { host1: `docker compose exec web ${line}` },

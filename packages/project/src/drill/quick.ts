@@ -18,6 +18,7 @@ import {
   withOwnBlame,
   withReplacementTime,
 } from '@netreel/drill';
+import { SECOND } from '@netreel/sim';
 import type { DrillProgress } from './forecast.js';
 import { withOlderData } from './older-data.js';
 import { Interrupted } from './run-queue.js';
@@ -62,28 +63,28 @@ export class QuickDrill {
   private async runSequence(events: readonly DrillEvent[]): Promise<void> {
     if (events.length === 0) return;
     const run = await this.runs.runSequence(events, { eachNs: this.slackNs });
-    const legs = factsOf(events, run);
-    const failsAt = run.endedIn ?? legs.findIndex((all) => all.some((facts) => hasFailed(judgeVariant(facts).cell)));
-    const movedAt = legs.findIndex((all, index) => index > 0 && !isInPlace(all[0]!, legs[index - 1]![0]!.run));
-    const soundEnd = Math.min(...[failsAt, movedAt, events.length].filter((index) => index >= 0));
-    const sound = events.slice(0, soundEnd);
+    const stop = firstStopOf(events, run);
     // The scenario's own steps and checks come at the end of the run, and do not tell which event has failed them.
     const isChecked = run.endedIn === undefined && run.failedChecks.length === 0;
-    if (!isChecked && soundEnd === events.length) return this.bisect(events);
-    if (isChecked) await Promise.all(sound.map((event, index) => this.settle(event, legs, index, run)));
-    else await this.runSequence(sound);
-    if (soundEnd === movedAt) return this.runSequence(events.slice(soundEnd));
-    if (soundEnd < events.length) await this.explainLast(events.slice(0, soundEnd + 1), run.legs[soundEnd]!.timing);
-    await this.runSequence(events.slice(soundEnd + 1));
+    if (stop === undefined) return isChecked ? this.settle(events, run) : this.bisect(events);
+    const [earlier, event, later] = [events.slice(0, stop.index), events[stop.index]!, events.slice(stop.index + 1)];
+    await (isChecked ? this.settle(earlier, run) : this.runSequence(earlier));
+    if (stop.reason === 'moved') return this.runSequence([event, ...later]);
+    await this.explainLast([...earlier, event], run.legs[stop.index]!.timing);
+    await this.runSequence(later);
   }
 
-  private async settle(event: DrillEvent, legs: CellFacts[][], index: number, run: SequenceRun): Promise<void> {
-    const leg = legs[index]!;
-    if (!leg.every(isPlainPass)) return this.runAlone(event);
-    this.keep(
-      event,
-      leg.map((facts) => ({ ...judgeLeg(facts, legs[index - 1]?.[0]), facts, scenario: run.content, isLeg: true })),
-    );
+  /** These are the first events of the run, and none has failed. One with a suspicion gets a run of its own. */
+  private async settle(events: readonly DrillEvent[], run: SequenceRun): Promise<void> {
+    const legs = factsOf(events, run);
+    const settleLeg = async (leg: readonly CellFacts[], index: number): Promise<void> => {
+      if (!leg.every(isPlainPass)) return this.runAlone(events[index]!);
+      this.keep(
+        events[index]!,
+        leg.map((facts) => ({ ...judgeLeg(facts, legs[index - 1]?.[0]), facts, scenario: run.content, isLeg: true })),
+      );
+    };
+    await Promise.all(legs.map(settleLeg));
   }
 
   private async bisect(events: readonly DrillEvent[]): Promise<void> {
@@ -105,7 +106,9 @@ export class QuickDrill {
     const recoveryNs = Math.max(...cells.map((cell) => cell.recoveryNs ?? 0));
     const wasSlow = event.variant.lastingNs + recoveryNs > leg.lastingNs + leg.afterNs - STEADY_NS;
     if (wasSlow) this.slackNs = Math.max(this.slackNs, recoveryNs);
-    else if (cells.every(({ lateNs }) => lateNs === undefined)) await this.lookInSequence(events);
+    // A leg that was too short explains the failure only if no other event came before.
+    const isExplained = events.length === 1 && (wasSlow || this.lateNsOf(event) > 0);
+    if (!isExplained) await this.lookInSequence(events);
   }
 
   /**
@@ -114,7 +117,8 @@ export class QuickDrill {
    */
   private async lookInSequence(events: readonly DrillEvent[]): Promise<void> {
     const event = events.at(-1)!;
-    const slack: Slack = { eachNs: this.slackNs, lastAfterNs: event.subjects[0]!.plan.withinNs + STEADY_NS };
+    const lateNs = Math.ceil(this.lateNsOf(event) / SECOND) * SECOND;
+    const slack: Slack = { eachNs: this.slackNs, lastAfterNs: event.subjects[0]!.plan.withinNs + STEADY_NS + lateNs };
     const [run, usual] = await Promise.all([
       this.runs.runSequence(events, slack, 'to the end'),
       this.runs.runSequence(events, slack, 'without events'),
@@ -147,6 +151,11 @@ export class QuickDrill {
     results.forEach(this.onJudged);
   }
 
+  /** How long after their response the writes arrived when the event ran alone. */
+  private lateNsOf(event: DrillEvent): number {
+    return Math.max(...this.results.get(event)!.map(({ cell }) => cell.lateNs ?? 0));
+  }
+
   private fails(event: DrillEvent): boolean {
     return this.results.get(event)!.some(({ cell }) => hasFailed(cell));
   }
@@ -166,9 +175,28 @@ export class QuickDrill {
 
 /** For each leg, the facts of each cell that shares its event. Empty if the run has ended early. */
 const factsOf = (events: readonly DrillEvent[], { facts, legs }: SequenceRun): CellFacts[][] =>
-  facts.map((run, index) =>
-    events[index]!.subjects.map((subject) => ({ ...withReplacementTime(subject), variant: legs[index]!.variant, run })),
-  );
+  facts
+    .slice(0, events.length)
+    .map((run, index) =>
+      events[index]!.subjects.map((subject) => ({
+        ...withReplacementTime(subject),
+        variant: legs[index]!.variant,
+        run,
+      })),
+    );
+
+/** The first event that has failed, or whose services an earlier one has moved to another host. */
+function firstStopOf(
+  events: readonly DrillEvent[],
+  run: SequenceRun,
+): { readonly index: number; readonly reason: 'failed' | 'moved' } | undefined {
+  if (run.endedIn !== undefined) return { index: run.endedIn, reason: 'failed' };
+  for (const [index, leg] of factsOf(events, run).entries()) {
+    if (index > 0 && !isInPlace(leg[0]!, run.facts[index - 1]!)) return { index, reason: 'moved' };
+    if (leg.some((facts) => hasFailed(judgeVariant(facts).cell))) return { index, reason: 'failed' };
+  }
+  return undefined;
+}
 
 function inSequence(facts: CellFacts, events: readonly DrillEvent[], { failedChecks }: SequenceRun): CellFacts {
   const { variant, run } = facts;
