@@ -157,3 +157,4 @@ export { plotAmount, soakNotes } from './report/soak-words.js';
 export type { ServiceChange, UnusedMount, Upgrade, UpgradePlan } from './facts/upgrade.js';
 export { upgradeOutcomeOf } from './judge/upgrade.js';
 export { upgradeVariant } from './plan/columns/upgrade.js';
+export { engineTargetOf, enginesInUse } from './plan/engine-upgrade.js';

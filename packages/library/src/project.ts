@@ -7,7 +7,7 @@ import { machineFor } from '@netreel/lab';
 import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
 import { adviceOf, initProject, serviceReports } from '@netreel/init';
 import { type DrillRequest, type ProjectContext, drillProject } from '@netreel/project';
-import { MILLISECOND, MINUTE } from '@netreel/sim';
+import { MILLISECOND, MINUTE, type EngineVersion, engineNamed, engineVersions } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
 import { nearestPlaces } from './recording.js';
@@ -65,6 +65,8 @@ export interface DrillOptions {
   readonly soak?: Duration;
   /** Drills the upgrade from this Git revision or folder. */
   readonly upgradeFrom?: string;
+  /** Drills the upgrade of Docker to this version, such as 29. */
+  readonly upgradeEngine?: string | number;
   /** By service: its image before the upgrade. */
   readonly oldImages?: Readonly<Record<string, string>>;
   readonly services?: readonly string[];
@@ -256,6 +258,7 @@ function requestOf(file: string | undefined, options: Omit<DrillOptions, 'parall
     quick,
     soak,
     upgradeFrom,
+    upgradeEngine,
     oldImages,
     ...rest
   } = options;
@@ -277,12 +280,19 @@ function requestOf(file: string | undefined, options: Omit<DrillOptions, 'parall
     isQuick: quick,
     soakNs: soak === undefined ? undefined : nanosecondsOf('soak', soak),
     upgradeFrom,
+    upgradeEngine: upgradeEngine === undefined ? undefined : engineOf(upgradeEngine),
     oldImages,
     onlyFailed: failed,
     cache,
     shortcuts,
     timeMs: time === undefined ? undefined : nanosecondsOf('time', time) / MILLISECOND,
   };
+}
+
+function engineOf(given: string | number): EngineVersion {
+  const version = engineNamed(String(given));
+  if (version !== undefined) return version;
+  throw new UserError(EXIT.wrong, `upgradeEngine: expected one of ${engineVersions.join(', ')}`);
 }
 
 function durationOf(key: string, given: Duration): number {

@@ -39,6 +39,7 @@ export const DRILL_FAULT_NAMES = [
   'restore',
   'soak',
   ...UPGRADE_FAULT_NAMES,
+  'engine-upgrade',
 ] as const;
 
 /** What a drill judges in each cell. */

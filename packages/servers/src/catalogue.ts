@@ -14,7 +14,9 @@ import { traefik } from './traefik/traefik.js';
 export const serverPrograms: readonly (readonly [string, Program])[] = [
   ['haproxy', haproxy],
   ['nginx', nginx],
-  ['traefik', traefik],
+  ['traefik', (sys, argv) => traefik(sys, argv)],
+  // Releases before 2.11.31 and 3.6.1 do not negotiate the version of Docker's API.
+  ['traefik-api-1.24', (sys, argv) => traefik(sys, argv, '1.24')],
   ['mosquitto', mosquitto],
   ['mosquitto_passwd', mosquittoPasswd],
   ['mosquitto_pub', mosquittoPub],

@@ -3,7 +3,7 @@
 
 import { relative, resolve } from 'node:path';
 import { type CellFacts, judgeVariant } from '@netreel/drill';
-import { MINUTE, SECOND } from '@netreel/sim';
+import { MINUTE, SECOND, engineNamed } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { EXAMPLE_IDS, exampleOf, saveFacts, savedFacts } from '../../support/drill/examples.js';
 import { drillFolder } from './drill-folder.js';
@@ -18,7 +18,9 @@ function requestOf(command: string, { path }: ProjectFolder) {
   return {
     ...(command.includes('--upgrade-from')
       ? { upgradeFrom: resolve(path, option('upgrade-from')) }
-      : { services: [option('service')] }),
+      : command.includes('--upgrade-engine')
+        ? { upgradeEngine: engineNamed(option('upgrade-engine')) }
+        : { services: [option('service')] }),
     faults: [option('fault')],
     lastingNs: parseInt(option('lasting')) * SECOND,
     shortcuts: !process.env['WRITE_FACTS'],

@@ -26,6 +26,7 @@ export interface DrillCommandOptions extends OnOptions {
   readonly exclude?: readonly string[];
   readonly fault?: readonly string[];
   readonly upgradeFrom?: string;
+  readonly upgradeEngine?: EngineVersion;
   readonly ifChanged?: boolean;
   readonly oldImage?: Readonly<Record<string, string>>;
   /** In nanoseconds of virtual time, as are `within` and `delay`. */
@@ -70,8 +71,8 @@ export async function drillCommand(
   for (const report of [options.html, options.junit, options.markdown]) {
     if (report !== undefined) mustBeWritable(report);
   }
-  if (options.ifChanged && (options.upgradeFrom ?? options.oldImage) === undefined) {
-    throw new UserError(EXIT.wrong, '--if-changed needs --upgrade-from or --old-image');
+  if (options.ifChanged && (options.upgradeFrom ?? options.oldImage ?? options.upgradeEngine) === undefined) {
+    throw new UserError(EXIT.wrong, '--if-changed needs --upgrade-from, --old-image or --upgrade-engine');
   }
   const control = new AbortController();
   const interrupt = (): void => control.abort();
@@ -122,6 +123,7 @@ function requestOf(file: string | undefined, options: DrillCommandOptions): Dril
     faults: options.fault,
     soakNs: options.soak,
     upgradeFrom: options.upgradeFrom,
+    upgradeEngine: options.upgradeEngine,
     oldImages: options.oldImage,
     lastingNs: options.lasting,
     withinNs: options.within,

@@ -4,7 +4,7 @@ import { SECOND } from '@netreel/sim';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import type { DrillCommandOptions } from '../command/drill.js';
-import { ageMs, engine, seconds, seed, variable } from './arguments.js';
+import { ageMs, engine, engineVersion, seconds, seed, variable } from './arguments.js';
 
 const SECONDS_MAX = 1800;
 
@@ -53,11 +53,16 @@ export function addDrill(program: Command, context: CommandContext): void {
           + 'power-loss, idle, soak; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
           + 'of replicated servers: lost, link; '
           + 'of external APIs: hang, refuse, slow, 503, 429, lose-answer; '
-          + 'with drill.backup: restore; of an upgrade: upgrade, rollback, interrupted-upgrade',
+          + 'with drill.backup: restore; of an upgrade: upgrade, rollback, interrupted-upgrade, engine-upgrade',
       ),
     )
     .option('--upgrade-from <old>', 'drill the upgrade from this Git revision or folder, and the way back')
     .option('--old-image <service=image>', 'the image of a service before the upgrade; may be repeated', oldImage)
+    .option(
+      '--upgrade-engine <version>',
+      'drill the upgrade of Docker to this version, one host at a time',
+      engineVersion,
+    )
     .option('--if-changed', 'exit with 0 if the old version and the present one do not differ')
     .addOption(duration('--lasting', 'how long a fault holds', '10s'))
     .addOption(duration('--within', 'time in which the system must recover after a fault', '60s'))

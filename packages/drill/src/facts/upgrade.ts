@@ -44,7 +44,7 @@ export interface UnusedMount {
 }
 
 export interface Upgrade extends UpgradePlan {
-  readonly stage: 'upgrade' | 'rollback' | 'interruption';
+  readonly stage: 'upgrade' | 'rollback' | 'interruption' | 'engine';
   /** Why the new version fails on empty volumes. Only its services are then judged. */
   readonly misfit?: string | undefined;
   /** The service without whose change the upgrade passes. */

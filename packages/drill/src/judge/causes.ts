@@ -56,7 +56,9 @@ export const isOpenFailure = ({ severity, accepted }: Cause): boolean =>
 export function causesOf(facts: JudgedRun): Cause[] {
   const failures = failuresAmong(facts.symptoms);
   // The other rules take for granted that the services have kept their programs and their disks.
-  const asked = facts.variant.effect === 'restore' ? ['incomplete-backup'] : facts.upgrade && RULES_OF_UPGRADES;
+  const hasDeployed = facts.upgrade !== undefined && facts.upgrade.stage !== 'engine';
+  const asked =
+    facts.variant.effect === 'restore' ? ['incomplete-backup'] : hasDeployed ? RULES_OF_UPGRADES : undefined;
   const rules = RULES.filter(({ id }) => asked?.includes(id) !== false);
   const matched = rules.flatMap((rule) =>
     rule

@@ -7,9 +7,10 @@ import { hostsOfTasks, serviceIn } from '../facts/tasks.js';
 import { isServer } from '../plan/rolling-update.js';
 import type { Variant } from '../plan/variant.js';
 import type { Judge } from './symptom.js';
+import { deploysVersion } from './upgrade.js';
 
 export const judgeDocker: Judge = (facts) => ({
-  symptoms: [...(facts.upgrade ? [] : commandProblems(facts.variant, facts.run)), ...swarmProblems(facts)].map(
+  symptoms: [...(deploysVersion(facts) ? [] : commandProblems(facts.variant, facts.run)), ...swarmProblems(facts)].map(
     (text) => ({ kind: 'stuck', text }),
   ),
   notes: swarmNotes(facts),

@@ -4,7 +4,7 @@ import type { CellFacts } from '../facts/facts.js';
 import { totalOf } from '../facts/requests.js';
 import { type UpgradeOutcome, settledAtOf } from '../facts/upgrade.js';
 import { gravestLine } from '../observe/logs.js';
-import { ROLLOUT_TITLE } from '../observe/watch.js';
+import { isDeployment } from '../observe/watch.js';
 import { migrationCallsOf } from '../plan/upgrade-moments.js';
 import { type Cell, hasFailed, roughly } from '../report/table.js';
 import type { Cause } from './causes.js';
@@ -24,8 +24,10 @@ export const RULES_OF_UPGRADES: readonly string[] = [
   'stale-address',
 ];
 
+export const deploysVersion = ({ upgrade, plan }: CellFacts): boolean => (upgrade ?? plan.engineUpgrade) !== undefined;
+
 export const judgeDeployment: Judge = (facts) => {
-  if (facts.upgrade === undefined) return { symptoms: [] };
+  if (!deploysVersion(facts)) return { symptoms: [] };
   const { commands, swarm } = facts.run;
   const problems = [
     ...(hasHung(facts) ? ['the deployment has not ended'] : []),
@@ -37,13 +39,12 @@ export const judgeDeployment: Judge = (facts) => {
   const { outageNs } = totalOf(requestCountsOf(facts));
   return {
     symptoms: [...new Set(problems)].map((text) => ({ kind: 'stuck', text })),
-    notes: outageNs > 0 && facts.upgrade.stage !== 'interruption' ? [`requests failed for ${roughly(outageNs)}`] : [],
+    notes: outageNs > 0 && facts.upgrade?.stage !== 'interruption' ? [`requests failed for ${roughly(outageNs)}`] : [],
   };
 };
 
 const hasHung = ({ run, variant }: CellFacts): boolean =>
-  run.commands.length
-  < variant.steps.filter(({ afterNs, step }) => afterNs >= 0 && step['title'] === ROLLOUT_TITLE).length;
+  run.commands.length < variant.steps.filter(({ afterNs, step }) => afterNs >= 0 && isDeployment(step['title'])).length;
 
 function reasonIn(stderr: string): string {
   const lines = stderr.trim().split('\n');

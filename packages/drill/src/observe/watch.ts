@@ -7,6 +7,7 @@ import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, Workload, World } from '@netreel/world';
 import type { Round } from '../plan/soak.js';
 import { type ContainerState, containersOf } from './containers.js';
+import { type HostEngine, engineOf } from './engines.js';
 import { type DataCall, FileCallLog } from './file-calls.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
 import { type HarmObservation, type HarmOrder, HarmWatch } from './harm.js';
@@ -40,6 +41,7 @@ export interface WatchOrder {
   readonly harm?: HarmOrder;
   readonly rounds?: readonly Round[] | undefined;
   readonly logsFileCalls?: true;
+  readonly watchesEngines?: true;
 }
 
 /** A workload that began before the wait. */
@@ -78,6 +80,8 @@ export interface Observation {
   readonly outside: OutsideObservation;
   /** From the fault on, if they were asked for. */
   readonly fileCalls?: readonly DataCall[];
+  /** If they were asked for. */
+  readonly engines?: readonly HostEngine[];
   /** The commands that began with the fault or deploy a version after that, and have ended. */
   readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
   /** The last lines of what the first step that failed has printed. */
@@ -100,6 +104,9 @@ export interface WatchedLab {
 }
 
 export const ROLLOUT_TITLE = 'Deploy the other version';
+export const ENGINE_UPGRADE_TITLE = 'Upgrade Docker';
+
+export const isDeployment = (title: unknown): boolean => title === ROLLOUT_TITLE || title === ENGINE_UPGRADE_TITLE;
 
 /** A fault begins at a multiple of this, so that its moment reads well. */
 const GRAIN_NS = 100 * MILLISECOND;
@@ -255,7 +262,7 @@ export class DrillWatch {
     for (const each of unwatch) each();
     const { from = faultAt } = this.order;
     const commands = this.lab.results.filter(
-      ({ step }) => step.kind === 'command' && (step.at === from || (step.title === ROLLOUT_TITLE && step.at! > from)),
+      ({ step }) => step.kind === 'command' && (step.at === from || (isDeployment(step.title) && step.at! > from)),
     );
     this.seen = {
       waitAt: wait.startedAt,
@@ -269,6 +276,7 @@ export class DrillWatch {
       connections: openConnections(fold),
       writes: this.writes.all(),
       ...(this.order.logsFileCalls && { fileCalls: this.fileCalls.all() }),
+      ...(this.order.watchesEngines && { engines: this.hosts().map(({ name, live }) => engineOf(name, live, from)) }),
       refusals: tally.flows.refusals,
       swarm: swarmOf(fold),
       outside: this.outside.between(wait.startedAt, wait.endedAt),

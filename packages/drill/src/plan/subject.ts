@@ -7,7 +7,7 @@ import {
   type ProjectSummary,
   type ServiceSummary,
 } from '@netreel/scenario';
-import type { Json } from '@netreel/sim';
+import type { EngineVersion, Json } from '@netreel/sim';
 import type { Control } from '../facts/control.js';
 import type { RunFacts } from '../facts/facts.js';
 import type { Upgrade } from '../facts/upgrade.js';
@@ -31,6 +31,8 @@ export interface Target {
   readonly name: string;
   readonly containers: readonly ContainerState[];
   readonly kind: TargetKind;
+  /** Of an upgrade of Docker: the hosts that get it, in their order. */
+  readonly hosts?: readonly string[];
   /** In a group's rows, the target is the member that has this role at the fault. */
   readonly group?: { readonly name: string; readonly role: Role };
 }
@@ -60,6 +62,8 @@ export interface DrillPlan extends DrillSettings {
   /** The long time without requests. */
   readonly idleNs: number;
   readonly backup?: BackupPlan | undefined;
+  /** The version of Docker that the hosts are upgraded to. */
+  readonly engineUpgrade?: EngineVersion;
   /** The length of a soak, if the command line gives one. */
   readonly soakNs?: number | undefined;
   /** How long a missing job is waited for. */

@@ -5,6 +5,7 @@ import { rule as addressTaken } from './address-taken.js';
 import { rule as anonymousVolume } from './anonymous-volume.js';
 import { rule as blockingLookup } from './blocking-lookup.js';
 import { rule as changedAnswer } from './changed-answer.js';
+import { rule as closedDirectRoute } from './closed-direct-route.js';
 import { rule as coldCache } from './cold-cache.js';
 import { rule as crashLoop } from './crash-loop.js';
 import { rule as cutRequests } from './cut-requests.js';
@@ -35,6 +36,7 @@ import { rule as noRestartPolicy } from './no-restart-policy.js';
 import { rule as noRollback } from './no-rollback.js';
 import { rule as noTimeout } from './no-timeout.js';
 import { rule as nowhereToGo } from './nowhere-to-go.js';
+import { rule as oldApiClient } from './old-api-client.js';
 import { rule as oneWayUpgrade } from './one-way-upgrade.js';
 import { rule as pinnedClient } from './pinned-client.js';
 import { rule as replicasOnOneNode } from './replicas-on-one-node.js';
@@ -63,6 +65,7 @@ export const RULES: readonly Rule[] = [
   anonymousVolume,
   blockingLookup,
   changedAnswer,
+  closedDirectRoute,
   coldCache,
   crashLoop,
   cutRequests,
@@ -93,6 +96,7 @@ export const RULES: readonly Rule[] = [
   noRollback,
   noTimeout,
   nowhereToGo,
+  oldApiClient,
   oneWayUpgrade,
   pinnedClient,
   replicasOnOneNode,

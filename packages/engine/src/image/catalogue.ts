@@ -22,7 +22,7 @@ export interface CatalogueEntry extends ImageDescription {
   readonly source: string;
   readonly programs?: Programs;
   /** The first variant whose regular expression matches the tag replaces the keys that it has. */
-  readonly variants?: readonly (ImageDescription & { readonly tags: string })[];
+  readonly variants?: readonly (ImageDescription & { readonly tags: string; readonly programs?: Programs })[];
 }
 
 export const STAND_INS = data as unknown as readonly CatalogueEntry[];
@@ -90,7 +90,7 @@ export function catalogueImage(reference: string, anyTag: boolean): RemoteImage 
   const base = catalogueImage(description.from ?? STAND_IN, true)!;
   return describedImage(name, base, {
     ...description,
-    files: { ...description.files, ...programFiles(entry.programs) },
+    files: { ...description.files, ...programFiles(description.programs) },
   });
 }
 

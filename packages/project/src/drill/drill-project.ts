@@ -36,7 +36,7 @@ import { RunQueue } from './run-queue.js';
 import { withSafeSteps } from './safe-steps.js';
 import { forRemediedSoak } from './soak-script.js';
 import { runUpgradeDrill } from './upgrade-drill.js';
-import { planUpgrade } from './upgrade-request.js';
+import { type PlannedUpgrade, SameVersion, planUpgrade } from './upgrade-request.js';
 
 export interface DrillRunner extends Omit<DrillHost, 'queue'> {
   /** Ends the drill at once, with the variants that are done. */
@@ -84,7 +84,7 @@ export function drillProject(
         : await requireImages(context, options.project, scenario.lab.images, file);
     offerPreset(context, prepared);
     const redaction = new ReportRedaction(scenario);
-    const upgrade = prepared.old && (await planUpgrade(context, prepared, runner.isRemote));
+    const upgrade = await changedProjectOf(context, prepared, runner.isRemote);
     const cache = request.cache === false ? undefined : openCache(context, prepared, runner.isRemote);
     let { lab } = scenario;
     const queue = new RunQueue({ cache, deadline, signal: runner.signal, openPool: () => runner.openPool(lab) });
@@ -97,7 +97,7 @@ export function drillProject(
         ? runUpgradeDrill(prepared, chosen, upgrade, host)
         : runDrill(prepared.script, chosen, host);
       const result = await running.catch(redaction.rethrow);
-      const isPart = (request.services ?? request.excluded ?? options.faults ?? only ?? upgrade) || request.isQuick;
+      const isPart = (request.services ?? request.excluded ?? options.faults ?? only) || request.isQuick;
       const isWhole = !isPart && !queue.hasEnded;
       const judged = withFiles(result, prepared.script.written, folder);
       const findings = findingsOf(judged.flat()).map((each) => ({
@@ -130,6 +130,21 @@ export function drillProject(
       await queue.close();
     }
   });
+}
+
+/** Docker may still be upgraded below a project that has not changed. */
+async function changedProjectOf(
+  context: ProjectContext,
+  drill: PreparedDrill,
+  isRemote: boolean,
+): Promise<PlannedUpgrade | undefined> {
+  try {
+    return drill.old && (await planUpgrade(context, drill, isRemote));
+  } catch (error) {
+    if (!(error instanceof SameVersion) || drill.options.plan.engineUpgrade === undefined) throw error;
+    context.notice(`${drill.old!.name} and the present project do not differ, so only Docker is upgraded`);
+    return undefined;
+  }
 }
 
 /** The saved cells that this drill is compared with. */

@@ -26,10 +26,11 @@ import {
   writeNotes,
 } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
+import { DRILL_FAULT_NAMES, type ProjectSummary, UPGRADE_FAULT_NAMES } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
 import { usualColumnsOf } from './backup-plan.js';
 import { CellRun } from './cell.js';
+import { planEngineUpgrade } from './engine-upgrade.js';
 import { type CellName, hasCell } from './failed-cells.js';
 import { type DrillProgress, Forecast } from './forecast.js';
 import { QuickDrill } from './quick.js';
@@ -78,8 +79,12 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const cells = options.isQuick ? 1 : (options.only ?? options.faults ?? DRILL_FAULT_NAMES).length;
   const control = await runs.findControl(cells).catch(explainInterruption(options, host));
   const { plan } = options;
-  const { targets, notes } = targetsOf(control, plan.preset, options, script.clients);
-  const faults = DRILL_FAULT_NAMES.filter((fault) => options.columns.includes(fault));
+  const { targets, notes } = plan.engineUpgrade
+    ? planEngineUpgrade(control, options.project?.name ?? 'hosts', plan.engineUpgrade, script.clients)
+    : targetsOf(control, plan.preset, options, script.clients);
+  const faults = DRILL_FAULT_NAMES.filter(
+    (fault) => options.columns.includes(fault) && !UPGRADE_FAULT_NAMES.some((name) => name === fault),
+  );
   const rows = rowsOf(targets, faults, options);
   const subjects = rows.flatMap(({ target, ...row }) =>
     row.faults.map((fault): Subject => ({ target, fault, plan, control })),
@@ -89,7 +94,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const drilled = control.containers.filter(({ name }) => !script.clients.includes(name));
   const services = new Set([
     ...rows.map(({ target }) => target).filter(isOfService),
-    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside' || kind === 'group'),
+    ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside' || kind === 'group' || kind === 'project'),
   ]);
   const isTried = (fault: DrillFaultName): boolean => rows.some((row) => row.faults.includes(fault));
   const leftOut = usualColumnsOf(plan).filter((fault) =>
@@ -135,7 +140,7 @@ function rowsOf(targets: readonly Target[], faults: readonly DrillFaultName[], o
   if (rows.length > 0) return rows;
   if (only !== undefined) throw new UserError(EXIT.wrong, 'this drill has none of the cells that have failed');
   const hint = isQuick ? ' with --quick' : plan.preset.hasAllRows ? '' : ', whose drill has the preset basic';
-  throw new UserError(EXIT.wrong, `${faults.join(', ')} has nothing to act on in this scenario${hint}`);
+  throw new UserError(EXIT.wrong, `${options.columns.join(', ')} has nothing to act on in this scenario${hint}`);
 }
 
 const quickNotes = ({ needsAllRequests }: DrillScript, { isQuick }: DrillOptions): string[] =>

@@ -32,7 +32,7 @@ import type { DrillOptions } from './drill.js';
 import type { RunOptions } from './runs.js';
 import { DrillScript } from './script.js';
 import { withSoakColumn } from './soak-script.js';
-import { type OldVersion, type UpgradeRequest, oldVersionOf } from './upgrade-request.js';
+import { type OldVersion, type UpgradeRequest, oldVersionOf, upgradeColumnsOf } from './upgrade-request.js';
 
 export interface DrillRequest extends Omit<RunOptions, 'hosts'>, UpgradeRequest {
   readonly file?: string | undefined;
@@ -74,8 +74,10 @@ const COMPOSE_FILE = /^(docker-)?compose\.ya?ml$/;
 export function prepareDrill(context: ProjectContext, request: DrillRequest): PreparedDrill {
   const { seed, engine, vars } = request;
   const file = scenarioFile(request.file);
-  const faults = withSoakColumn(request.faults?.map(faultNamed), request.soakNs);
-  const old = oldVersionOf(context, { ...request, faults }, file);
+  const chosen = withSoakColumn(request.faults?.map(faultNamed), request.soakNs);
+  const ofUpgrade = upgradeColumnsOf(context, request, chosen);
+  const faults = ofUpgrade ?? chosen;
+  const old = oldVersionOf(context, request, file);
   const choices = { override: engine, vars, upgradeFrom: old?.key };
   const { text } = readScenarioFile(file, seed, sharing(context), choices, request.images);
   const source = new ScenarioText(file, text, { seed, upgradeFrom: old?.key });
@@ -84,7 +86,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const { targets, hosts } = exploreShape.parse(explore ?? {});
   const shape = drillShape.parse(drill ?? {});
   // The other presets read no write back, and have no down and up.
-  const preset = PRESETS[request.isQuick || old ? 'deep' : drillPresetOf(source.value)];
+  const preset = PRESETS[request.isQuick || ofUpgrade ? 'deep' : drillPresetOf(source.value)];
   for (const { rule } of shape.accept) mustBeRule(rule, `${file}: drill.accept: `);
   const project = projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env);
   const script = new DrillScript(new WrittenScenario(source, scenario.lab));
@@ -96,6 +98,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
     preset,
     idleNs: shape.idle,
     backup: shape.backup && backupPlanOf(shape.backup, project, preset, Object.keys(scenario.files ?? {}), file),
+    ...(request.upgradeEngine && { engineUpgrade: request.upgradeEngine }),
     ...(request.soakNs && { soakNs: request.soakNs }),
     redeliveryNs: shape.redelivery,
     accepted: shape.accept,
@@ -115,9 +118,11 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
     faults,
     columns: columnsWith(plan, faults ?? shape.faults, file),
     services: request.services ?? targets,
+    // The cells of an upgrade are the same in a quick drill, which only has fewer of them.
+    isQuick: request.isQuick && !ofUpgrade,
     takesShortcuts: request.shortcuts ?? preset === PRESETS.deep,
     triesRemedies: !old && (shape.remedies ?? preset.triesRemedies),
-    failsUntested: failsUntested(source.value),
+    failsUntested: request.upgradeEngine !== undefined || failsUntested(source.value),
   };
   return { file, scenario, options, script, old, slug: slugOf(scenario.name) || 'scenario' };
 }

@@ -232,7 +232,8 @@ export class DrillRuns {
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
     const harm = readBackNs > 0 && { harm: { writers: readers, allWriters: writers, afterNs, comparesFiles } };
     const calls = from !== undefined && this.options.logsFileCalls && { logsFileCalls: true as const };
-    return { waitIndex: script.waitIndex, warmupNs, lastingNs, from, rounds, ...reach, ...harm, ...calls };
+    const engines = this.options.plan.engineUpgrade && { watchesEngines: true as const };
+    return { waitIndex: script.waitIndex, warmupNs, lastingNs, from, rounds, ...reach, ...harm, ...calls, ...engines };
   }
 
   controlOf(facts: RunFacts): Control {

@@ -3,6 +3,7 @@
 import {
   type DrillFaultName,
   type Subject,
+  type Target,
   type Upgrade,
   type UpgradePlan,
   drillCoverageOf,
@@ -16,19 +17,25 @@ import {
   writeNotes,
 } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { UPGRADE_FAULT_NAMES, versionFolder } from '@netreel/scenario';
+import { versionFolder } from '@netreel/scenario';
 import { type DrillHost, type DrillOptions, type DrillResult, caveatsOf, explainInterruption } from './drill.js';
 import { CellRun } from './cell.js';
+import { planEngineUpgrade } from './engine-upgrade.js';
 import { hasCell } from './failed-cells.js';
 import { Forecast } from './forecast.js';
 import type { PreparedDrill } from './request.js';
 import { Interrupted } from './run-queue.js';
-import type { PlannedUpgrade } from './upgrade-request.js';
+import { type PlannedUpgrade, SameVersion } from './upgrade-request.js';
 import { type VersionRuns, runsEndingIn, startVersions } from './upgrade-runs.js';
 import { type VariantRun, runUntilRecovery } from './variant.js';
 
-const STAGES = { 'upgrade': 'upgrade', 'rollback': 'rollback', 'interrupted-upgrade': 'interruption' } as const;
-const QUICK_COLUMNS: readonly DrillFaultName[] = ['upgrade', 'rollback'];
+const STAGES = {
+  'upgrade': 'upgrade',
+  'rollback': 'rollback',
+  'interrupted-upgrade': 'interruption',
+  'engine-upgrade': 'engine',
+} as const;
+const COLUMNS = Object.keys(STAGES) as (keyof typeof STAGES)[];
 /** So many services are left out of a failed upgrade in turn. */
 const SUSPECTS_MAX = 4;
 
@@ -39,13 +46,14 @@ export async function runUpgradeDrill(
   host: DrillHost,
 ): Promise<DrillResult> {
   const name = upgradePlan.names.new;
-  const columns = options.faults ?? (options.isQuick ? QUICK_COLUMNS : UPGRADE_FAULT_NAMES);
-  const faults = UPGRADE_FAULT_NAMES.filter(
-    (fault) => columns.includes(fault) && (!options.only || hasCell(options.only, { service: name, fault })),
+  const wanted = COLUMNS.filter(
+    (fault) => options.columns.includes(fault) && (!options.only || hasCell(options.only, { service: name, fault })),
   );
-  if (faults.length === 0) throw new UserError(EXIT.wrong, 'this drill has none of the cells that have failed');
+  if (wanted.length === 0) throw new UserError(EXIT.wrong, 'this drill has none of the cells that have failed');
   const versions = await startVersions(drill, options, host.queue).catch(explainInterruption(options, host));
-  const cells = new UpgradeCells(drill, options, upgradePlan, versions);
+  const engine = wanted.includes('engine-upgrade') ? engineUpgradeOf(drill, versions.new, name, wanted) : undefined;
+  const faults = wanted.filter((fault) => fault !== 'engine-upgrade' || engine!.targets.length > 0);
+  const cells = new UpgradeCells(drill, options, upgradePlan, versions, engine?.targets[0]);
   const count = new Set(['upgrade', ...faults]).size;
   let cellsDone = 0;
   host.planned?.(() => ({ cells: count, cellsDone, share: cellsDone / count, leftMs: undefined }));
@@ -77,11 +85,26 @@ export async function runUpgradeDrill(
     caveats,
     coverage: drillCoverageOf({ control, plan: options.plan }, [], clients),
     nodes: [],
-    notes: [...notes, ...writeNotes(control)],
+    notes: [...notes, ...(engine?.notes ?? []), ...writeNotes(control)],
     judged,
     control,
     runner: runs.runnerFor({ priority: 0, part: 'remedies' }),
   };
+}
+
+/** Hosts that have the version already leave the other columns to be tried. */
+function engineUpgradeOf(
+  { options, script }: PreparedDrill,
+  { control }: VersionRuns,
+  name: string,
+  columns: readonly DrillFaultName[],
+): ReturnType<typeof planEngineUpgrade> {
+  try {
+    return planEngineUpgrade(control, name, options.plan.engineUpgrade!, script.clients);
+  } catch (error) {
+    if (!(error instanceof SameVersion) || columns.length === 1) throw error;
+    return { targets: [], notes: [error.message.split('\n')[0]!] };
+  }
 }
 
 class UpgradeCells {
@@ -90,6 +113,7 @@ class UpgradeCells {
     private readonly options: DrillOptions,
     private readonly plan: UpgradePlan,
     private readonly versions: Record<'old' | 'new', VersionRuns>,
+    private readonly engineTarget: Target | undefined,
   ) {}
 
   /** The variants of one cell; none after an interruption. */
@@ -100,7 +124,8 @@ class UpgradeCells {
       (each) => isRunning(each) && this.plan.changes.some(({ service }) => service === each.service),
     );
     const subject: Subject = {
-      target: { kind: 'project', name: this.plan.names.new, containers },
+      target:
+        fault === 'engine-upgrade' ? this.engineTarget! : { kind: 'project', name: this.plan.names.new, containers },
       fault,
       plan: this.options.plan,
       control,

@@ -2,7 +2,7 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import { type ComposeProject, imageOf } from '@netreel/compose';
-import type { UpgradePlan } from '@netreel/drill';
+import type { DrillFaultName, UpgradePlan } from '@netreel/drill';
 import { fullReference, isRealName, referenceFlaw } from '@netreel/engine';
 import { EXIT, UserError } from '@netreel/errors';
 import { imageIdOf } from '@netreel/images';
@@ -19,6 +19,7 @@ import {
   snapshotOf,
   summariseProject,
 } from '@netreel/scenario';
+import type { EngineVersion } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 import { resolveServices } from '../images/resolve.js';
 import type { DrillRequest, PreparedDrill } from './request.js';
@@ -30,6 +31,8 @@ export interface UpgradeRequest {
   readonly upgradeFrom?: string | undefined;
   /** By service. */
   readonly oldImages?: Readonly<Record<string, string>> | undefined;
+  /** The version of Docker that the hosts get. */
+  readonly upgradeEngine?: EngineVersion | undefined;
 }
 
 export interface OldVersion {
@@ -51,24 +54,40 @@ export class SameVersion extends UserError {}
 
 const NO_STEPS: UpgradeSteps = { 'before': [], 'steps': [], 'rollback': [], 'needs-rollback': false };
 
-/** Undefined for any other drill. */
-export function oldVersionOf(
-  { paths, notice }: ProjectContext,
+const hasOldVersion = ({ upgradeFrom, oldImages = {} }: UpgradeRequest): boolean =>
+  upgradeFrom !== undefined || Object.keys(oldImages).length > 0;
+
+/** Undefined for any other drill. `chosen` are the columns that the command line names. */
+export function upgradeColumnsOf(
+  { notice }: ProjectContext,
   request: DrillRequest,
-  file: string,
-): OldVersion | undefined {
-  const { upgradeFrom, oldImages: images = {}, faults = [], vars } = request;
-  const isUpgrade = upgradeFrom !== undefined || Object.keys(images).length > 0;
-  const stranger = faults.find((fault) => UPGRADE_FAULT_NAMES.some((name) => name === fault) !== isUpgrade);
-  if (stranger !== undefined) {
-    throw wrong(
-      isUpgrade
-        ? `an upgrade has the columns ${UPGRADE_FAULT_NAMES.join(', ')}; drill ${stranger} without the old version`
-        : `the column ${stranger} needs the old version; name it by --upgrade-from or --old-image`,
-    );
+  chosen: readonly DrillFaultName[] | undefined,
+): readonly DrillFaultName[] | undefined {
+  const columns: readonly DrillFaultName[] = [
+    ...(hasOldVersion(request) ? UPGRADE_FAULT_NAMES : []),
+    ...(request.upgradeEngine ? ['engine-upgrade' as const] : []),
+  ];
+  for (const fault of chosen?.filter((each) => !columns.includes(each)) ?? []) {
+    if (fault === 'engine-upgrade') throw wrong(`the column ${fault} needs a version; name it by --upgrade-engine`);
+    if (UPGRADE_FAULT_NAMES.some((name) => name === fault)) {
+      throw wrong(`the column ${fault} needs the old version; name it by --upgrade-from or --old-image`);
+    }
+    if (columns.length === 0) continue;
+    const option = hasOldVersion(request) ? 'the old version' : '--upgrade-engine';
+    throw wrong(`an upgrade has the columns ${columns.join(', ')}; drill ${fault} without ${option}`);
   }
-  if (!isUpgrade) return undefined;
+  if (columns.length === 0) return undefined;
+  if (request.upgradeEngine && chosen?.includes('engine-upgrade') === false) {
+    throw wrong('--upgrade-engine has no effect unless --fault names engine-upgrade');
+  }
   if (request.services) notice('--service chooses no row here: an upgrade is one of the whole project');
+  return chosen ?? columns.filter((fault) => !request.isQuick || fault !== 'interrupted-upgrade');
+}
+
+/** Undefined for a drill without one. */
+export function oldVersionOf({ paths }: ProjectContext, request: DrillRequest, file: string): OldVersion | undefined {
+  const { upgradeFrom, oldImages: images = {}, vars } = request;
+  if (!hasOldVersion(request)) return undefined;
   for (const image of Object.values(images)) {
     if (referenceFlaw(image) !== undefined) throw wrong(`--old-image: ${image}: ${referenceFlaw(image)}`);
   }

@@ -49,6 +49,7 @@ export class EngineClient {
   constructor(
     private readonly sys: Sys,
     private readonly endpoint: string,
+    private readonly api: string | undefined,
   ) {}
 
   *containers(): Operation<readonly Instance[] | string> {
@@ -104,7 +105,7 @@ export class EngineClient {
   *watch(changed: () => Operation<string | undefined>): Operation<string> {
     const socket = yield* this.connect();
     if (typeof socket === 'string') return socket;
-    yield* sendAll(this.sys, socket, bytesOf(`GET ${EVENTS} HTTP/1.1\r\nHost: docker\r\n\r\n`));
+    yield* sendAll(this.sys, socket, bytesOf(`GET ${this.pathOf(EVENTS)} HTTP/1.1\r\nHost: docker\r\n\r\n`));
     let failure: string | undefined;
     // The engine filters the events, so any bytes will do. The head of its answer causes the first call.
     while (failure === undefined) {
@@ -119,7 +120,7 @@ export class EngineClient {
   private *list<T>(target: string): Operation<readonly T[] | string> {
     const socket = yield* this.connect();
     if (typeof socket === 'string') return socket;
-    const answer = yield* forward(this.sys, socket, plainRequest('GET', target, 'docker'), TIMEOUT_NS);
+    const answer = yield* forward(this.sys, socket, plainRequest('GET', this.pathOf(target), 'docker'), TIMEOUT_NS);
     if (typeof answer === 'string') return `no answer from ${this.endpoint}`;
     const decoder = new TextReader();
     let text = '';
@@ -134,6 +135,10 @@ export class EngineClient {
     } catch {
       return `${this.endpoint} did not answer with JSON`;
     }
+  }
+
+  private pathOf(target: string): string {
+    return this.api === undefined ? target : `/v${this.api}${target}`;
   }
 
   private *connect(): Operation<StreamSocket | string> {

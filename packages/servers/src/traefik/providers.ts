@@ -12,10 +12,10 @@ import { Settings, fileSettings } from './settings.js';
 const RETRY_FIRST_NS = SECOND / 2;
 const RETRY_MAX_NS = 60 * SECOND;
 
-export function startProviders(sys: Sys, providers: Settings, routing: Routing): void {
+export function startProviders(sys: Sys, providers: Settings, routing: Routing, api: string | undefined): void {
   if (providers.isOn('file')) routing.update('file', readFiles(sys, providers.under('file'), routing));
   for (const name of ['docker', 'swarm'].filter((each) => providers.isOn(each))) {
-    beside(sys, 'traefik', (own) => followEngine(own, name, providers, routing));
+    beside(sys, 'traefik', (own) => followEngine(own, name, providers, routing, api));
   }
 }
 
@@ -38,9 +38,15 @@ function readFiles({ files, cwd }: Sys, provider: Settings, routing: Routing): S
 }
 
 /** Containers are read after events, and a swarm, whose tasks have none, at intervals. */
-function* followEngine(sys: Sys, name: string, providers: Settings, routing: Routing): Operation<void> {
+function* followEngine(
+  sys: Sys,
+  name: string,
+  providers: Settings,
+  routing: Routing,
+  api: string | undefined,
+): Operation<void> {
   const provider = providers.under(name);
-  const client = new EngineClient(sys, provider.get('endpoint') ?? 'unix:///var/run/docker.sock');
+  const client = new EngineClient(sys, provider.get('endpoint') ?? 'unix:///var/run/docker.sock', api);
   const isSwarm = name === 'swarm' || provider.isOn('swarmMode');
   const restNs = !provider.isOn('watch', true)
     ? NEVER

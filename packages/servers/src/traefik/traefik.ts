@@ -19,7 +19,8 @@ const placesOf = (home = ''): readonly string[] =>
   );
 const PING_TIMEOUT_NS = 5 * SECOND;
 
-export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
+/** Without `api`, it speaks the engine's own version of Docker's API. */
+export function* traefik(sys: Sys, argv: readonly string[], api?: string): Operation<number> {
   if (argv[1] === 'version') {
     sys.stdout('Version:      simulated\n');
     return 0;
@@ -42,7 +43,7 @@ export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
     if (refused !== undefined) return fail(sys, `error while building entryPoint ${name}: ${address}: ${refused}`);
   }
   routing.update('internal', internalSettings(options));
-  startProviders(sys, options.under('providers'), routing);
+  startProviders(sys, options.under('providers'), routing, api);
   yield* listeners.serveUntil(['SIGTERM', 'SIGINT']);
   return 0;
 }

@@ -15,7 +15,7 @@ import { redeploy } from './redeploy.js';
 import { idle, restarts } from './restarts.js';
 import { restore } from './restore.js';
 import { gossip, mtu, vxlan } from './underlay.js';
-import { interruptedUpgrade, rollback, upgrade } from './upgrade.js';
+import { engineUpgrade, interruptedUpgrade, rollback, upgrade } from './upgrade.js';
 
 const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   kill,
@@ -47,6 +47,7 @@ const COLUMNS: Readonly<Record<DrillFaultName, Column>> = {
   upgrade,
   rollback,
   'interrupted-upgrade': interruptedUpgrade,
+  'engine-upgrade': engineUpgrade,
 };
 
 /** A member of a group has the faults of a service, unless its role has its own. */

@@ -1,4 +1,5 @@
-// The columns in which the new version of a project is deployed over the old one, and the old one over the new.
+// The columns in which the new version of a project is deployed over the old one, and the old one over the new, and the
+// one in which Docker is upgraded.
 
 import { SECOND } from '@netreel/sim';
 import { STEADY_NS, runningOf } from '../../facts/control.js';
@@ -6,6 +7,7 @@ import { fileWords } from '../../facts/storage.js';
 import { type UpgradeOutcome, oldRunOf } from '../../facts/upgrade.js';
 import type { DataCall } from '../../observe/file-calls.js';
 import type { Column, Fault } from '../column.js';
+import { engineUpgradeVariant } from '../engine-upgrade.js';
 import { planRollout } from '../rollout.js';
 import type { Subject } from '../subject.js';
 import { type Deployment, deploymentSteps } from '../upgrade-steps.js';
@@ -37,10 +39,18 @@ export const interruptedUpgrade: Column = {
   project: {
     plain: (subject) => interruptions(subject)[0] ?? upgradeVariant(subject),
     inWrite: (subject) => interruptions(subject).slice(1),
-    obstacle: (subject) =>
-      obstacleAfterUpgrade(subject)
-      ?? (subject.upgrade!.outcome!.result === 'passed' ? undefined : 'the upgrade fails even without an interruption'),
+    obstacle: (subject) => unlessPassed(subject, 'the upgrade fails even without an interruption'),
     skipReason: (subject) => (interruptions(subject).length > 0 ? undefined : 'the upgrade changes no data by itself'),
+  },
+};
+
+export const engineUpgrade: Column = {
+  project: {
+    plain: (subject) =>
+      subject.upgrade
+        ? afterUpgrade(subject, (at) => delayed(subject, engineUpgradeVariant(subject), at))
+        : engineUpgradeVariant(subject),
+    obstacle: (subject) => subject.upgrade && unlessPassed(subject, 'the upgrade of the project fails before it'),
   },
 };
 
@@ -53,26 +63,33 @@ function deploying(subject: Subject, action: string, deployment: Deployment, at:
   const steps = deploymentSteps(subject, deployment);
   const services = subject.upgrade!.changes.map(({ service }) => service);
   const { variant } = planRollout(subject, { action, services, steps });
+  const lastingNs = Math.max(INSTANT_NS, ...steps.map(({ afterNs }) => afterNs));
+  return delayed(subject, { ...variant, name: '', lastingNs }, at);
+}
+
+/** A run is as long from `at` on as that of the plain upgrade is. */
+function delayed(subject: Subject, variant: Variant, at: number): Variant {
   const { usual, longest } = variant.reactionNs!;
-  // A run is as long from this deployment on as that of the plain upgrade is.
   const laterNs = wholeSeconds(at - oldRunOf(subject).faultAt);
   return {
     ...variant,
-    name: '',
     at,
-    lastingNs: Math.max(INSTANT_NS, ...steps.map(({ afterNs }) => afterNs)),
     reactionNs: { usual: laterNs + Math.max(usual, subject.plan.lastingNs), longest: laterNs + longest },
   };
 }
 
-/** The variant begins with the way back. The upgrade lies before it, and is followed by some writes. */
 function wayBack(subject: Subject): Variant {
-  const { outcome, from } = subject.upgrade!;
-  const { variant: forward, settledAt, result } = outcome ?? { variant: upgradeVariant(subject) };
+  const action = `${subject.upgrade!.from} is deployed again after the upgrade`;
+  return afterUpgrade(subject, (at) => deploying(subject, action, { to: 'old' }, at));
+}
+
+/** The upgrade and some writes lie before the variant's own moment, which `variantAt` gets. */
+function afterUpgrade(subject: Subject, variantAt: (at: number) => Variant): Variant {
+  const { variant: forward, settledAt, result } = subject.upgrade!.outcome ?? { variant: upgradeVariant(subject) };
   const usedNs = result === 'passed' ? settledAt! - forward.at! + STEADY_NS : OPERATOR_NS;
   const laterNs = wholeSeconds(Math.max(usedNs, forward.lastingNs + STEADY_NS));
-  const back = deploying(subject, `${from} is deployed again after the upgrade`, { to: 'old' }, forward.at! + laterNs);
-  return { ...back, steps: [...back.steps, ...shifted(forward.steps, -laterNs)] };
+  const later = variantAt(forward.at! + laterNs);
+  return { ...later, steps: [...later.steps, ...shifted(forward.steps, -laterNs)] };
 }
 
 function interruptions(subject: Subject): Variant[] {
@@ -114,6 +131,9 @@ function strikeAt(subject: Subject, call: DataCall): Pick<Variant, 'action' | 's
         steps: [faultStep({ 'power-loss': [host], container, ...trigger }, OFF_NS)],
       };
 }
+
+const unlessPassed = (subject: Subject, reason: string): string | undefined =>
+  obstacleAfterUpgrade(subject) ?? (subject.upgrade!.outcome!.result === 'passed' ? undefined : reason);
 
 function obstacleAfterUpgrade({ upgrade: facts }: Subject): string | undefined {
   const { misfit, outcome } = facts!;

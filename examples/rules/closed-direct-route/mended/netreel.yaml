@@ -1,0 +1,11 @@
+# netreel drill --upgrade-engine 28 --fault engine-upgrade --lasting 3s --within 20s
+# Evidence against web: connects to the container's own address, 10.20.0.10
+defaults: 3
+hosts: [server, client]
+coordinator: false
+engine: 27
+images: any
+compose: { placement: { web: server } }
+steps:
+  - server: iptables -P FORWARD ACCEPT
+  - workload: { name: web, from: client, to: "http://192.168.65.11:8080/", rate: 2/s, for: 9s }

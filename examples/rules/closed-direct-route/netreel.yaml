@@ -1,0 +1,12 @@
+# netreel drill --upgrade-engine 28 --fault engine-upgrade --lasting 3s --within 20s
+# Evidence against web: connects to the container's own address, 10.20.0.10
+defaults: 3
+hosts: [server, client]
+coordinator: false
+engine: 27
+images: any
+compose: { placement: { web: server } }
+steps:
+  - server: iptables -P FORWARD ACCEPT
+  - client: ip route add 10.20.0.0/24 via 192.168.65.11
+  - workload: { name: web, from: client, to: "http://10.20.0.10/", rate: 2/s, for: 9s }
