@@ -33,6 +33,14 @@ it.each([
   expect(shell('cmp /a/random /b/random && readlink /b/link && cat /b/link').stdout).toBe('in/x\none\n');
 });
 
+it('tar -h follows a link to a folder, but none that leads in a circle', () => {
+  const { stdout, stderr } = shell(
+    'cd /a; ln -s in also; ln -s . in/p; ln -s .. in/q; tar chf /t .; echo $?; tar tf /t',
+  );
+  expect(stdout).toMatch(/^2\n(.*\n)*\.\/also\/x\n/);
+  expect(stderr.match(/Too many levels of symbolic links/g)).toHaveLength(4);
+});
+
 it('tar and cp -a keep the owners that chown has set', () => {
   shell('chown -R 999:70 /a/in; chmod 700 /a/in; tar cf - -C /a in | tar xf - -C /b; cp -a /b/in /b/copy');
   const header = Buffer.from(shell('tar cf - -C /b copy | base64').stdout, 'base64');

@@ -7,7 +7,6 @@ import { type Operation, SECOND, STAND_IN_FILE, epochSeconds } from '@netreel/si
 import { type TarOptions, fail, readTarOptions } from './options.js';
 
 const NOTHING = new Uint8Array(0);
-/** The limit of links in a path, which `-h` may follow in a circle. */
 const DEPTH_MAX = 256;
 
 export function* tar(sys: Sys, argv: readonly string[]): Operation<number> {
@@ -52,7 +51,7 @@ class Tar {
     const { sys, options } = this;
     if (options.members.length === 0) fail('Cowardly refusing to create an empty archive');
     const entries = options.members.flatMap(({ folder, name }) =>
-      this.entriesAt(absolutePath(this.pathOf(folder), name), name.replace(/^(\.\.\/|\/)+|\/+$/g, '') || '.', 0),
+      this.entriesAt(absolutePath(this.pathOf(folder), name), name.replace(/^(\.\.\/|\/)+|\/+$/g, '') || '.', []),
     );
     if (options.isVerbose) sys[options.archive === '-' ? 'stderr' : 'stdout'](entries.map(shown).join(''));
     const archive = writeArchive(entries);
@@ -62,11 +61,11 @@ class Tar {
     if (refused !== undefined) fail(`${options.archive}: Cannot open: ${refused}`);
   }
 
-  private entriesAt(path: string, name: string, depth: number): ArchiveEntry[] {
+  /** `above` has the folders on the way here. GNU tar follows a link to one of them until it crashes. */
+  private entriesAt(path: string, name: string, above: readonly string[]): ArchiveEntry[] {
     const { files } = this.sys;
     if (this.isExcluded(name) || path === this.pathOf(this.options.archive)) return [];
-    const status =
-      depth > DEPTH_MAX ? 'Too many levels of symbolic links' : files.status(path, this.options.followsLinks);
+    const status = above.length > DEPTH_MAX ? 'File name too long' : files.status(path, this.options.followsLinks);
     if (typeof status === 'string') return this.complain(`${name}: Cannot stat: ${status}`);
     const { kind, mode, owner, modifiedAt } = status;
     this.sys.usesProcessor(1);
@@ -74,8 +73,10 @@ class Tar {
     const entry = { name, mode, owner, seconds, bytes: NOTHING, target: '' };
     if (kind === 'link') return [{ ...entry, kind, target: files.readLink(path)! }];
     if (kind === 'folder') {
+      const identity = `${status.device} ${status.inode}`;
+      if (above.includes(identity)) return this.complain(`${name}: Cannot stat: Too many levels of symbolic links`);
       const inner = (files.list(path) ?? []).flatMap((each) =>
-        this.entriesAt(absolutePath(path, each), `${name}/${each}`, depth + 1),
+        this.entriesAt(absolutePath(path, each), `${name}/${each}`, [...above, identity]),
       );
       return [{ ...entry, kind }, ...inner];
     }
