@@ -10,7 +10,7 @@ const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-floor', 'udp-nat', '
   'history-size', 'reach', 'linearizability', 'tcp-connections', 'agenda', 'codec',
   'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'deployed-lab', 'containers',
   'swarm-scale', 'convergence', 'explore', 'drill', 'drill-account', 'drill-quick', 'node-programs', 'guest-calls',
-  'real-images', 'console', 'yardstick'];
+  'drill-upgrade', 'real-images', 'console', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));
 const REPEAT_LIMIT_MS = 900_000;
 

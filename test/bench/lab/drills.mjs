@@ -29,7 +29,7 @@ export const services = (count) => (folder) => {
   );
 };
 
-/** Without `initWords`, the project brings its scenario. `summarise` adds figures from the report. */
+/** Without `initWords`, the project brings its scenario. `summarise` adds figures afterwards. */
 export function drill(root, fill, initWords, words, summarise = () => ({})) {
   const cwd = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const env = {
@@ -60,7 +60,7 @@ export function drill(root, fill, initWords, words, summarise = () => ({})) {
       cpuS: (familyCpuUs() - sinceUs) / 1e6,
       cells: cells.length,
       ...Object.fromEntries(shares),
-      ...summarise(report),
+      ...summarise(report, cwd, netreel),
     };
   } finally {
     rmSync(cwd, { recursive: true });
