@@ -195,6 +195,16 @@ it.each<[Partial<DrillRequest>, RegExp]>([
   await expect(upgrade(committed(FILES), request)).rejects.toThrow(message);
 });
 
+it('a quick drill is compared with its own columns of a baseline', async () => {
+  const folder = committed(FILES);
+  folder.write({ 'www/index.html': 'two' });
+  const line = 'drill --upgrade-from HEAD --lasting 3s --parallel 0 --json';
+  folder.write({ 'saved.json': (await folder.netreel(line)).stdout });
+  const { stdout, stderr } = await folder.netreel(`${line} --quick --baseline saved.json`);
+  expect(stderr).not.toContain('--quick');
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'held', faults: ['upgrade', 'rollback'], changes: [] });
+});
+
 it('a shallow clone is named as the reason for a missing revision', async () => {
   const folder = committed(FILES);
   folder.write({ '../.git/shallow': git(folder.path, 'rev-parse', 'HEAD') });
