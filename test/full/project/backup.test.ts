@@ -1,5 +1,6 @@
 // The column `restore`. The example of `incomplete-backup` has an archive of the wrong volume, and its mended twin.
 
+import { gunzipSync } from 'node:zlib';
 import type { DrillReport } from '@netreel/drill';
 import { temporaryFolder } from '../../support/command.js';
 import { ProjectFolder } from './folder.js';
@@ -57,6 +58,16 @@ it('names the volume of uploads that no page delivers', async () => {
   expect((await drill(folder)).findings).toMatchObject([
     { title: 'the backup lacks the uploads of web, which are in the volume shop_uploads' },
   ]);
+});
+
+it('the page has the run, without what the scripts pass to a container or get from it', async () => {
+  const save = 'docker compose exec -T web echo sesame-4711 > /dev/null; tar czf /b.tgz config';
+  const folder = projectOf({ ...archiveOf('config'), save });
+  await folder.netreel(`${DRILL.replace('none', 'failed')} --html page.html`);
+  const packed = folder.read('page.html').match(/(?<=>)H4sI[\w+/]+/g)!;
+  const data = packed.map((text) => gunzipSync(Buffer.from(text, 'base64')).toString()).join();
+  expect(data).toContain('exec in shop-web-1: [left out');
+  expect(data).not.toContain('sesame');
 });
 
 it('passes a script that needs a running project, and the files that it names', async () => {

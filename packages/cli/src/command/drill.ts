@@ -203,13 +203,11 @@ async function pageOf({ paths }: CommandContext, report: DrillReport, redaction:
     import('../report/drill/page.js'),
   ]);
   const failedFirst = [...report.cells.filter((cell) => failsDrill(report, cell)), ...report.cells];
-  // The run of a restore has the user's scripts, whose passwords no mask knows.
-  const shown = failedFirst.filter(({ fault }) => fault !== 'restore');
-  const runs = [...new Set(shown.flatMap(({ run }) => run ?? []))].slice(0, SHOWN_RUNS_MAX);
+  const runs = [...new Set(failedFirst.flatMap(({ run }) => run ?? []))].slice(0, SHOWN_RUNS_MAX);
   // Traffic on the map would cost one more execution of each run.
   const embedded = await embeddedConsole(paths, runs, {
     hasTraffic: false,
-    mask: (data) => maskedConsole(data, redaction),
+    mask: (data) => maskedConsole(data, redaction, report.cells),
   });
   return drillPage(report, embedded, runs);
 }

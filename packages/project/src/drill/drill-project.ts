@@ -83,7 +83,7 @@ export function drillProject(
         ? []
         : await requireImages(context, options.project, scenario.lab.images, file);
     offerPreset(context, prepared);
-    const redaction = new ReportRedaction(scenario);
+    const redaction = redactionOf(prepared);
     const upgrade = await changedProjectOf(context, prepared, runner.isRemote);
     const cache = request.cache === false ? undefined : openCache(context, prepared, runner.isRemote);
     let { lab } = scenario;
@@ -130,6 +130,14 @@ export function drillProject(
       await queue.close();
     }
   });
+}
+
+/** The scripts of a backup have passwords of their own. */
+function redactionOf({ scenario, options: { plan } }: PreparedDrill): ReportRedaction {
+  if (plan.backup === undefined) return new ReportRedaction(scenario);
+  const { save, restore, files } = plan.backup;
+  const scripts = Object.fromEntries(files.map(({ path, text }) => [path, text]));
+  return new ReportRedaction({ ...scenario, files: { ...scenario.files, ...scripts, backup: `${save}\n${restore}` } });
 }
 
 /** Docker may still be upgraded below a project that has not changed. */
