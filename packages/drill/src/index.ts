@@ -48,8 +48,8 @@ export { type DrillEvent, everydayEventsOf, isEverydayCell, needsOwnRun } from '
 export { type Leg, type Slack, legsOf, timingOf, withCheckpoints } from './plan/sequence.js';
 export { isCertainFailure, isInPlace, isPlainPass, judgeLeg } from './judge/sequence.js';
 export type { BackupPlan } from './plan/backup-script.js';
-export { restoreVariant } from './plan/columns/restore.js';
-export { differenceInRun, obstacleInRun } from './judge/restore.js';
+export { elsewhereOf, isWorkerOfStack, restoreVariant } from './plan/columns/restore.js';
+export { differenceInRun, doubtOfPlacement, obstacleInRun } from './judge/restore.js';
 export { faultOf } from './plan/columns/all.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
@@ -131,7 +131,7 @@ export {
 export { RULES } from './rules/all.js';
 export { hasJobs, workersOf } from './facts/trails.js';
 export { assessRun } from './judge/assess.js';
-export { type JudgedRun, judgeRun } from './judge/cell.js';
+export { type JudgedRun, emptyCell, judgeRun } from './judge/cell.js';
 export { manualRestartOf } from './judge/manual-restart.js';
 export type { Verdicts } from './judge/verdicts.js';
 export { type Symptom, failuresAmong, ofKind } from './judge/symptom.js';

@@ -4,14 +4,16 @@
 import type { SentWrite } from '@netreel/checkers';
 import { type SimTime, writeDuration } from '@netreel/sim';
 import { type BackupStage, backupLogOf } from '../facts/backup-log.js';
+import { runningOf } from '../facts/control.js';
 import type { CellFacts, FailedCheck, RunFacts } from '../facts/facts.js';
 import { unreadReasonOf } from '../facts/read-back.js';
 import { type RemovedFiles, removedFilesOf } from '../facts/removed-files.js';
-import { containersOf } from '../facts/services.js';
+import { containersOf, isRunning } from '../facts/services.js';
 import { isBelow, mountOf } from '../facts/storage.js';
 import { readBackOf, writersOf } from '../facts/trails.js';
 import { gravestLine } from '../observe/logs.js';
 import type { RestoredPlace } from '../observe/restored-files.js';
+import { elsewhereOf, isWorkerOfStack } from '../plan/columns/restore.js';
 import { judgeRequests } from './recovery.js';
 import { type Judge, type Symptom, ofKind } from './symptom.js';
 import { blocked } from './verdicts.js';
@@ -21,7 +23,7 @@ const UNSUPPORTED = /is not simulated|the built-in client has only|^BusyBox v1\.
 const BINDS_VOLUMES = /\/var\/lib\/docker[^\s:]*:\/|(source|src)=\/var\/lib\/docker/;
 const NO_IMAGE = /^Unable to find image '(.*)' locally/;
 
-const STAGE_WORDS = { save: 'save', restore: 'restore', up: '`docker compose up` after the restore' } as const;
+const STAGE_WORDS = { save: 'save', restore: 'restore', up: 'the start of the project after the restore' } as const;
 
 export const judgeRestore: Judge = (facts) => {
   if (facts.variant.effect !== 'restore') return { symptoms: [] };
@@ -142,4 +144,24 @@ export function differenceInRun({ run, control, plan }: CellFacts): string | und
   if (at >= 0) return lines[at]!.startsWith('BusyBox') ? lines[Math.max(0, at - 1)] : lines[at];
   const isNew = (detail: string): boolean => !control.caveats.some((each) => each.detail === detail);
   return run.caveats.find(({ kind, detail }) => (kind === 'stand-in' || kind === 'no-effect') && isNew(detail))?.detail;
+}
+
+/** Why a restore that has failed on one of several hosts may still work in the way that the team runs it. */
+export function doubtOfPlacement(facts: CellFacts): string | undefined {
+  const { run, control, target } = facts;
+  const moved = runningOf(control).find(({ service, host, mounts }) => {
+    const running = containersOf(run, service).filter(isRunning);
+    return mounts.length > 0 && running.length > 0 && !running.some((each) => each.host === host);
+  });
+  if (moved !== undefined) {
+    return `the swarm has moved ${moved.service} away from its data on ${moved.host}; pin it there by a constraint`;
+  }
+  const save = backupLogOf(run).stages.find(({ name, exit }) => name === 'save' && exit !== 0);
+  if (save !== undefined && elsewhereOf(facts).containers.length > 0) {
+    const advice = 'the lines run on each host that has data, and can tell those apart by `hostname`';
+    return `${target.name} has data that no other host has, and there ${exitWords(save)}; ${advice}`;
+  }
+  return isWorkerOfStack(facts)
+    ? `the restore fails once the tasks run on ${target.name}, and a worker cannot hold them back to try it earlier`
+    : undefined;
 }

@@ -17,6 +17,8 @@ export interface BackupPlan {
   /** The files that the scenario gives each host. */
   readonly givenFiles: readonly string[];
   readonly externalVolumes: readonly string[];
+  /** Of a stack: its name, and the sources of its bind mounts, which a swarm does not create. */
+  readonly stack?: { readonly name: string; readonly binds: readonly string[] };
 }
 
 export interface BackupCourse {
@@ -26,6 +28,10 @@ export interface BackupCourse {
   readonly quietUntilNs: number;
   /** If the project is started before `restore`: how long it then gets. */
   readonly startingNs: number | undefined;
+  /** A worker of a swarm can neither remove nor deploy a stack, and gets its tasks back by itself. */
+  readonly isWorker: boolean;
+  /** The time in which the tasks of a removed stack have ended. */
+  readonly removalNs: number;
 }
 
 export const MARK = 'netreel-backup:';
@@ -41,9 +47,8 @@ export function backupFilesOf({ save, restore, files }: BackupPlan): Record<stri
 }
 
 export function backupScript(plan: BackupPlan, course: BackupCourse): string {
-  const { services, quietFromNs, quietUntilNs, startingNs } = course;
-  const seconds = (ns: number): number => Math.ceil(ns / SECOND);
-  const up = `docker compose up -d ${services.map(shellWord).join(' ')}`;
+  const { quietFromNs, quietUntilNs, startingNs } = course;
+  const { remove, settle, up, wait } = projectLinesOf(plan, course);
   return [
     `exec >&2; export ${NOT_FOUND_LOG_VARIABLE}=${NOT_FOUND_LOG}; : > ${NOT_FOUND_LOG}`,
     `mark() { printf '\\n${MARK} %s\\n' "$*"; }`,
@@ -53,15 +58,35 @@ export function backupScript(plan: BackupPlan, course: BackupCourse): string {
     `(sleep ${seconds(quietUntilNs) - 1}; mark late; finish; kill $$) &`,
     `sleep ${seconds(quietFromNs) + 1} & quiet=$!`,
     'checkout; mark volumes $(docker volume ls -q); own save; mark volumes $(docker volume ls -q)',
+    `mark replacement; ${remove}`,
     ...replacementLines(plan),
+    `mark settle; ${settle}`,
     'checkout; wait $quiet',
-    ...(startingNs === undefined ? [] : [`mark start; ${up}; docker compose await; sleep ${seconds(startingNs)}`]),
+    ...(startingNs === undefined ? [] : [`mark start; ${up}; ${wait}; sleep ${seconds(startingNs)}`]),
     `own restore; mark up; ${up}; mark exit $?; finish`,
   ].join('\n');
 }
 
+const seconds = (ns: number): number => Math.ceil(ns / SECOND);
+
+/** The commands before and after the loss of the host, and those that start the project and wait for it. */
+function projectLinesOf({ stack }: BackupPlan, { services, isWorker, removalNs }: BackupCourse) {
+  if (stack === undefined) {
+    const up = `docker compose up -d ${services.map(shellWord).join(' ')}`;
+    return { remove: ':', settle: ':', up, wait: 'docker compose await' };
+  }
+  const folders = stack.binds.map(shellWord).map((path) => `[ -e ${path} ] || mkdir -p ${path}`);
+  if (isWorker) return { remove: ':', settle: [...folders, ':'].join('; '), up: ':', wait: ':' };
+  return {
+    remove: `docker stack rm ${stack.name}`,
+    settle: [...folders, `sleep ${seconds(removalNs)}`].join('; '),
+    up: `docker stack deploy --detach --resolve-image never -c /stack.yaml ${stack.name}`,
+    wait: `docker stack await ${stack.name}`,
+  };
+}
+
 /** The hosts have the project as one resolved file. */
-function checkoutLines({ folder, composeFiles: [first, ...others], files }: BackupPlan): string[] {
+function checkoutLines({ folder, composeFiles: [first, ...others], files, stack }: BackupPlan): string[] {
   const folders = [...files.map(({ path }) => path), first!, ...others].map((path) => path.replace(/[^/]*$/, ''));
   return [
     `mkdir -p ${[...new Set([folder, ...folders])].map(shellWord).join(' ')}`,
@@ -69,7 +94,7 @@ function checkoutLines({ folder, composeFiles: [first, ...others], files }: Back
       const mode = isExecutable ? ` && chmod +x ${shellWord(path)}` : '';
       return `cat ${STORE}/${index} > ${shellWord(path)}${mode}`;
     }),
-    `cat /compose.yaml > ${shellWord(first!)}`,
+    `cat /${stack ? 'stack' : 'compose'}.yaml > ${shellWord(first!)}`,
     ...others.map((path) => `echo 'services: {}' > ${shellWord(path)}`),
   ];
 }
@@ -79,9 +104,11 @@ function replacementLines({ keep, givenFiles, externalVolumes }: BackupPlan): st
   const volumes = keep.flatMap(({ volume }) => volume ?? []);
   const paths = [...keep.map(({ path }) => path), ...volumes.map(volumeFolder), ...givenFiles, STORE];
   const isKept = ['""', ...volumes.map(shellWord)].join('|');
+  // A swarm prepares the next task at once, and its container holds the volume.
+  const removal = `docker volume rm $name || find ${volumeFolder('$name')} -mindepth 1 -delete`;
   return [
-    'mark replacement; for id in $(docker ps -aq); do docker rm -f $id; done',
-    `for name in $(docker volume ls -q); do case $name in ${isKept}) ;; *) docker volume rm $name;; esac; done`,
+    'for id in $(docker ps -aq); do docker rm -f $id; done',
+    `for name in $(docker volume ls -q); do case $name in ${isKept}) ;; *) ${removal};; esac; done`,
     ...externalVolumes.map((name) => `docker volume create ${shellWord(name)}`),
     `mark kept; netreel-forget-files ${paths.map(shellWord).join(' ')}`,
   ];

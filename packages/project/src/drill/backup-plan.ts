@@ -22,8 +22,8 @@ export function backupPlanOf(
 ): BackupPlan {
   const where = `${file}: drill.backup: `;
   if (!preset.judgesHarm) throw new UserError(EXIT.wrong, `${where}only \`preset: deep\` reads the writes back`);
-  if (project === undefined || project.stackVersion !== undefined) {
-    throw new UserError(EXIT.wrong, `${where}a backup is tried only for a project of the key compose`);
+  if (project === undefined) {
+    throw new UserError(EXIT.wrong, `${where}a backup is tried only for a project of the key compose or stack`);
   }
   const { hostFolder: folder, layout, volumes, composeFiles } = project;
   const onHost = (path: string): string => posix.resolve(folder, relative(layout.folder, path));
@@ -53,8 +53,17 @@ export function backupPlanOf(
     files: [...named].map(([path, file]) => ({ path: onHost(path), ...file })),
     givenFiles: givenFiles.map((path) => posix.resolve('/', path)),
     externalVolumes: Object.values(volumes).flatMap(({ name, isExternal }) => (isExternal ? name : [])),
+    ...(project.stackVersion !== undefined && { stack: { name: project.name, binds: bindsOf(project) } }),
   };
 }
+
+const bindsOf = ({ services }: ProjectSummary): string[] => [
+  ...new Set(
+    services
+      .flatMap(({ settings }) => settings.volumes ?? [])
+      .flatMap(({ type, source }) => (type === 'bind' ? source! : [])),
+  ),
+];
 
 /** Those of the preset. Only a scenario with a backup has `restore`. */
 export const usualColumnsOf = ({ backup, preset }: DrillPlan): readonly DrillFaultName[] =>

@@ -5,7 +5,11 @@ import {
   type CellFacts,
   type Subject,
   differenceInRun,
+  doubtOfPlacement,
+  elsewhereOf,
+  emptyCell,
   hasFailed,
+  isWorkerOfStack,
   obstacleInRun,
   restoreVariant,
   unfinishedVariant,
@@ -23,7 +27,13 @@ export async function runRestore(runs: VariantRunner, given: Subject): Promise<V
     control: { ...control, timing: { ...control.timing, comparesFiles: true } },
   };
   const attempt = async (startsFirst: boolean): Promise<VariantRun> =>
-    withDoubts(await runVariant(runs, subject, restoreVariant(subject, startsFirst)));
+    withDoubts(
+      await runVariant(runs, subject, restoreVariant(subject, startsFirst)),
+      (facts) => differenceWords(facts) ?? doubtOfPlacement(facts),
+    );
+  const needless = await withoutBackup(runs, subject);
+  if (needless !== undefined) return needless;
+  if (isWorkerOfStack(subject)) return attempt(true);
   const bare = await attempt(false);
   if (!hasFailed(bare.cell)) return bare;
   const started = await attempt(true);
@@ -34,15 +44,39 @@ export async function runRestore(runs: VariantRunner, given: Subject): Promise<V
   return troubleOf(started) < troubleOf(bare) ? started : bare;
 }
 
+/**
+ * Other hosts, or a swarm, may bring the writes back by themselves. A pass would then say nothing of the backup, so
+ * the host is first lost without one. Undefined if that does harm.
+ */
+async function withoutBackup(runs: VariantRunner, given: Subject): Promise<VariantRun | undefined> {
+  const { plan, target, control } = given;
+  if (plan.backup!.stack === undefined && elsewhereOf(given).containers.length === 0) return undefined;
+  const subject = { ...given, plan: { ...plan, backup: { ...plan.backup!, save: ':', restore: ':', keep: [] } } };
+  const result = withDoubts(await runVariant(runs, subject, restoreVariant(subject, false)), () => undefined);
+  const { cell, variant } = result;
+  if (cell.state === 'unfinished') return result;
+  if (hasFailed(cell)) return undefined;
+  const { state, reason } = cell.verdicts.writes;
+  const stores = target.containers.some(({ service }) =>
+    control.workloads.some(({ reach }) => reach?.stored.includes(service)),
+  );
+  const problem =
+    state === 'held'
+      ? `the writes outlast the loss of ${target.name} even without a backup, so no restore was tried there`
+      : `nothing would show that the backup restores: ${reason}`;
+  const skipped = emptyCell(given, variant, 'skipped', [problem]);
+  return { variant, causes: [], cell: { ...skipped, ...(state === 'held' && !stores && { isNeedless: true }) } };
+}
+
 /** The way that the script was written for is the one in which it has fewer troubles. */
 const troubleOf = ({ cell, facts }: VariantRun): number =>
   facts === undefined ? Infinity : cell.problems.length + cell.notes.length;
 
 /** A run in which the lab lacked something gives no verdict, and one without a checked write proves nothing. */
-function withDoubts(result: VariantRun): VariantRun {
+function withDoubts(result: VariantRun, doubtOfFailure: (facts: CellFacts) => string | undefined): VariantRun {
   const { facts, cell, scenario, variant } = result;
   if (facts === undefined) return result;
-  const reason = obstacleInRun(facts) ?? (hasFailed(cell) ? differenceWords(facts) : undefined);
+  const reason = obstacleInRun(facts) ?? (hasFailed(cell) ? doubtOfFailure(facts) : undefined);
   if (reason !== undefined) {
     const unfinished = unfinishedVariant(facts, variant, [reason]);
     const consequence = `the drill gives no verdict: ${reason}`;
