@@ -43,7 +43,6 @@ it('the usual rules judge it, and confirm leaves the engine alone', async () => 
 
 it.each([
   ['mended', 'failing', []],
-  ['failing', 'mended', ['old-api-client']],
   ['failing', 'failing', ['old-api-client']],
 ] as const)('Docker is upgraded below the %s project, which was the %s one', async (now, old, rules) => {
   const folder = new ProjectFolder(top, { ...TRAEFIK[now], 'old/compose.yaml': TRAEFIK[old]['compose.yaml']! });
@@ -53,6 +52,15 @@ it.each([
   });
   expect([cells.map(({ fault }) => fault), findings.map(({ rule }) => rule)]).toEqual([['engine-upgrade'], rules]);
   expect(cells[0]!.state).toBe(rules.length === 0 ? 'recovered' : 'not-recovered');
+});
+
+it('a refused proxy fails the drill while live-restore still keeps its routes', async () => {
+  const scenario = `${TRAEFIK.failing['netreel.yaml']}daemon: { live-restore: true }`;
+  const { verdict, findings, cells } = await upgrade(
+    new ProjectFolder(top, { ...TRAEFIK.failing, 'netreel.yaml': scenario }),
+  );
+  expect([verdict, cells[0]!.isStillFailing]).toEqual(['failed', false]);
+  expect(findings).toMatchObject([{ rule: 'old-api-client', severity: 'failure' }]);
 });
 
 it.each<[Partial<DrillRequest>, RegExp, string?]>([

@@ -1,8 +1,9 @@
 // Whether the deployment of a version has ended, and what follows from an upgrade for its other columns.
 
-import type { CellFacts } from '../facts/facts.js';
+import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { totalOf } from '../facts/requests.js';
 import { type UpgradeOutcome, settledAtOf } from '../facts/upgrade.js';
+import type { RefusedClient } from '../observe/engines.js';
 import { gravestLine } from '../observe/logs.js';
 import { isDeployment } from '../observe/watch.js';
 import { migrationCallsOf } from '../plan/upgrade-moments.js';
@@ -35,6 +36,7 @@ export const judgeDeployment: Judge = (facts) => {
     ...(swarm?.services ?? [])
       .filter(({ updateState }) => !['', 'completed'].includes(updateState))
       .map(({ name, updateState }) => `the update of ${name} is in the state ${updateState}`),
+    ...newlyRefusedOf(facts).map(({ service }) => `${service} can no longer use the Docker API`),
   ];
   const { outageNs } = totalOf(requestCountsOf(facts));
   return {
@@ -42,6 +44,14 @@ export const judgeDeployment: Judge = (facts) => {
     notes: outageNs > 0 && facts.upgrade?.stage !== 'interruption' ? [`requests failed for ${roughly(outageNs)}`] : [],
   };
 };
+
+/** One client for each service that the old engine has accepted. */
+export function newlyRefusedOf({ run, control }: CellFacts): RefusedClient[] {
+  const refusedIn = ({ engines = [] }: RunFacts): RefusedClient[] => engines.flatMap((each) => each.refusedClients);
+  const known = refusedIn(control).map(({ service }) => service);
+  const refused = refusedIn(run).filter(({ service }) => !known.includes(service));
+  return [...new Map(refused.map((each) => [each.service, each])).values()];
+}
 
 const hasHung = ({ run, variant }: CellFacts): boolean =>
   run.commands.length < variant.steps.filter(({ afterNs, step }) => afterNs >= 0 && isDeployment(step['title'])).length;

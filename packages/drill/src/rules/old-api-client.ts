@@ -1,9 +1,6 @@
-import type { RunFacts } from '../facts/facts.js';
-import type { RefusedClient } from '../observe/engines.js';
+import { newlyRefusedOf } from '../judge/upgrade.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
-
-const refusedIn = ({ engines = [] }: RunFacts): RefusedClient[] => engines.flatMap((each) => each.refusedClients);
 
 export const rule: Rule = {
   id: 'old-api-client',
@@ -15,24 +12,20 @@ export const rule: Rule = {
       'Proxies, dashboards and updaters read the Docker socket, and some always ask for one API version. '
       + 'Docker 29 raised the oldest version that it accepts. Traefik before 2.11.31 and 3.6.1 asks for 1.24, '
       + 'so it finds no containers and responds with 404 (traefik/traefik#12253). The drill looks for the '
-      + "engine's message in the containers' logs. If the requests still succeed, the finding is a warning.",
+      + "engine's message in the containers' logs. It fails even if the requests still succeed, "
+      + 'as they do until a proxy is restarted.',
     remedy:
       'Before you upgrade Docker, move the service to a release that negotiates the API version. '
       + '`--upgrade-from` together with `--upgrade-engine` tries both steps in that order.',
   },
-  match: ({ run, control, plan }) => {
-    const known = refusedIn(control).map(({ service }) => service);
-    const refused = refusedIn(run).filter(({ service }) => !known.includes(service));
-    return [...new Map(refused.map((each) => [each.service, each])).values()].map(
-      ({ service, api, oldestApi, line }) => ({
-        service,
-        title: `${service} uses version ${api} of the Docker API, which Docker ${plan.engineUpgrade} refuses`,
-        evidence: [`${service} logs: ${line}`],
-        key: 'image',
-        remedy:
-          `before you upgrade Docker, move ${service} to a release that negotiates the API version, `
-          + `or asks for ${oldestApi} or later`,
-      }),
-    );
-  },
+  match: (facts) =>
+    newlyRefusedOf(facts).map(({ service, api, oldestApi, line }) => ({
+      service,
+      title: `${service} uses version ${api} of the Docker API, which Docker ${facts.plan.engineUpgrade} refuses`,
+      evidence: [`${service} logs: ${line}`],
+      key: 'image',
+      remedy:
+        `before you upgrade Docker, move ${service} to a release that negotiates the API version, `
+        + `or asks for ${oldestApi} or later`,
+    })),
 };
