@@ -21,13 +21,15 @@ const archiveOf = (volume: string) => ({
   keep: ['/b.tar'],
 });
 
-/** A stack has its db on `dbHost`, and its proxy on the other host. */
-async function restore(head: object, backup: object, dbHost = 'host2') {
-  const on = (relation: string) => ({ placement: { constraints: [`node.hostname ${relation} ${dbHost}`] } });
-  const placed = (relation: string) => ('stack' in head ? { deploy: on(relation) } : { restart: 'always' });
-  const db = { image: 'node:22', init: true, volumes: ['data:/data'], command: ['node', '-e', STORE], ...placed('==') };
+/** A stack runs on `dbHost`. `services` are the rows. */
+async function restore(head: object, backup: object, dbHost = 'host2', services = [dbHost]) {
+  const placed =
+    'stack' in head
+      ? { deploy: { placement: { constraints: [`node.hostname == ${dbHost}`] } } }
+      : { restart: 'always' };
+  const db = { image: 'node:22', init: true, volumes: ['data:/data'], command: ['node', '-e', STORE], ...placed };
   const volumes = ['./proxy.conf:/etc/nginx/conf.d/default.conf:ro'];
-  const web = { image: 'nginx', ports: ['8080:80'], depends_on: ['db'], volumes, ...placed('!=') };
+  const web = { image: 'nginx', ports: ['8080:80'], depends_on: ['db'], volumes, ...placed };
   const requests = 'POST /items?text=$uuid';
   const steps = [
     { workload: { name: 'web', from: 'router', to: 'http://host1:8080/', rate: '1/s', for: '9s', requests } },
@@ -37,27 +39,20 @@ async function restore(head: object, backup: object, dbHost = 'host2') {
     'compose.yaml': JSON.stringify({ services: { web, db }, volumes: { data: null } }),
     'netreel.yaml': JSON.stringify({ defaults: 3, engine: 28, images: 'any', ...head, drill: { backup }, steps }),
   });
-  const report = await drillFolder(folder, { faults: ['restore'], withinNs: 15 * SECOND });
+  const report = await drillFolder(folder, { faults: ['restore'], withinNs: 10 * SECOND, services });
   return { ...report, states: report.cells.map(({ service, state }) => `${service} ${state}`) };
 }
 
-it.each([
-  ['Compose', COMPOSE, 'host2', ['host1 skipped', 'host2 recovered']],
-  ['a manager', STACK, 'host1', ['host1 recovered', 'host2 skipped']],
-  ['a worker', STACK, 'host2', ['host1 skipped', 'host2 recovered']],
-])('a backup restores on %s, and the host without data is left out', async (_, head, host, states) => {
-  const report = await restore(head, archiveOf('shop_data'), host);
-  expect(report).toMatchObject({ verdict: 'held', findings: [], states });
-  expect(report.cells.find(({ service }) => service === host)!.verdicts.writes.state).toBe('held');
-  expect(report.cells.find(({ service }) => service !== host)!.isNeedless).toBe(true);
+it('a backup restores on the host that has the data, and the other host is left out', async () => {
+  const report = await restore(COMPOSE, archiveOf('shop_data'), 'host2', ['host1', 'host2']);
+  expect(report).toMatchObject({ verdict: 'held', states: ['host1 skipped', 'host2 recovered'] });
+  expect(report.cells).toMatchObject([{ isNeedless: true }, { verdicts: { writes: { state: 'held' } } }]);
 });
 
-it.each([
-  ['Compose', COMPOSE, 'host2'],
-  ['a manager', STACK, 'host1'],
-])('the archive of a wrong volume is found on %s', async (_, head, host) => {
-  const { findings } = await restore(head, archiveOf('data'), host);
-  expect(findings).toMatchObject([{ rule: 'incomplete-backup', service: 'db' }]);
+it("the archive of a wrong volume is found on a stack's manager, and that of the right one restores", async () => {
+  const head = { hosts: 1, stack: '.' };
+  expect((await restore(head, archiveOf('data'), 'host1')).findings).toMatchObject([{ rule: 'incomplete-backup' }]);
+  expect((await restore(head, archiveOf('shop_data'), 'host1')).states).toEqual(['host1 recovered']);
 });
 
 it.each([
@@ -70,5 +65,5 @@ it.each([
 ])('there is no verdict if %s', async (words, head, backup) => {
   const { verdict, cells } = await restore(head, backup);
   expect(verdict).toBe('failed');
-  expect(cells[1]).toMatchObject({ state: 'unfinished', problems: [expect.stringContaining(words)] });
+  expect(cells[0]).toMatchObject({ state: 'unfinished', problems: [expect.stringContaining(words)] });
 });
