@@ -1,4 +1,8 @@
 // Notices clients of an outside service that hang for good, or repeat a write.
+//
+// A client hangs if one call is still open and it makes none of its usual later ones. A write is repeated if the
+// service acts on it again after a lost response, which an idempotency key prevents. A few surplus calls may be chance,
+// and count for nothing. A call that is never repeated is left to `writes.ts`, which knows what was acknowledged.
 
 import { callWords, callsTo, groupCalls, longestWaitsOf, routeOf } from '../facts/calls.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';

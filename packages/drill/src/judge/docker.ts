@@ -1,4 +1,8 @@
 // Whether Docker has finished what the fault began, and its managers have a quorum.
+//
+// The fault's commands must end with success, and a rolling update must complete, or stop if its release is broken.
+// Fewer tasks, or all tasks on one node, are only notes, since the service still works. The commands of an upgrade are
+// left to `upgrade.ts`, and the state of the containers to `recovery.ts`.
 
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { fidelityOf } from '../facts/images.js';

@@ -1,4 +1,8 @@
 // Whether a group of replicated servers took writes, kept them, and brought them to every member.
+//
+// A pause in the writes fails only while one member is away, since no group has to work without a majority. A lost
+// write is a warning where no setting could prevent it. Only the last read of each member counts: stale reads before it
+// are not judged, as most servers allow them. `checks.ts` says whether the writes could be read at all.
 
 import { SECOND } from '@netreel/sim';
 import type { CellFacts, FailedCheck } from '../facts/facts.js';

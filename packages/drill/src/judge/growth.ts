@@ -1,4 +1,7 @@
 // Notices what grows without bound in a soak. It fails the cell if it has met its limit, or will within a month.
+//
+// It counts connections, descriptors, processes and threads. Files and logs fail no cell, since the size of the user's
+// disk is unknown. Memory is not watched, and neither are imitations, which hold other things than their models.
 
 import { HOUR, type SimTime } from '@netreel/sim';
 import type { CellFacts, RunFacts } from '../facts/facts.js';

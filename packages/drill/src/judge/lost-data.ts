@@ -1,4 +1,8 @@
 // Notices data that was removed with a container, or left behind on a node.
+//
+// The evidence is where a service keeps its files, so no workload has to read them back. Files that may be a cache are
+// only a note, and a volume that real nodes may share is only a reservation. These judges never say that writes hold,
+// since a file in the right place may still lack them.
 
 import { type Pair, connectionsOf } from '../facts/conversations.js';
 import type { CellFacts } from '../facts/facts.js';

@@ -1,4 +1,8 @@
 // Whether and when all containers ran and all requests succeeded again.
+//
+// A service has recovered if its containers have run since the deadline, and passed a health check after the fault. A
+// workload has recovered if no request fails after the deadline. Failures before it are counted and fail nothing, since
+// every fault may cost an outage. Neither judge looks at what a response contains or at what is stored.
 
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import { STEADY_NS, isWanted, wantedCountOf } from '../facts/control.js';

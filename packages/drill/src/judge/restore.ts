@@ -1,5 +1,8 @@
-// What a restore owes: every write from before the backup, with its files, and every write after the restore. The
-// other judges check that, once the writes in between no longer count as acknowledged.
+// What a restore owes: every write from before the backup, with its files, and every write after the restore. The other
+// judges check that, once the writes in between no longer count as acknowledged.
+//
+// This judge adds the uploads that are gone and the writes that cannot be read. A script's exit status is only a note,
+// since the data shows whether it has worked. Data that no workload has written is not judged.
 
 import type { SentWrite } from '@netreel/checkers';
 import { type SimTime, writeDuration } from '@netreel/sim';

@@ -1,4 +1,8 @@
 // Notices services that have stopped talking to each other.
+//
+// This finds a worker that runs and does no work, which neither requests nor health checks show. Only pairs that talk
+// regularly without a fault count, since a rare contact may just not be due. A pair with a successor has failed over.
+// The content of their traffic is not read, so a client that only sends heartbeats passes.
 
 import { SECOND } from '@netreel/sim';
 import { type Control, isWanted } from '../facts/control.js';

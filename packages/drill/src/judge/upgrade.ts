@@ -1,4 +1,7 @@
 // Whether the deployment of a version has ended, and what follows from an upgrade for its other columns.
+//
+// Every command of the deployment must end with success, and a swarm's update must complete. The outage on the way is
+// only a note, since Compose replaces no container without one. The other judges check the services and the data.
 
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { totalOf } from '../facts/requests.js';

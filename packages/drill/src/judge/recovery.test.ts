@@ -1,0 +1,35 @@
+import { SECOND } from '@netreel/sim';
+import type { ContainerState } from '../observe/containers.js';
+import { judgeRequests, judgeServices } from './recovery.js';
+import { container, requests, verdictOf } from './testing.js';
+
+const DOWN = { recovery: 'failed', failures: ['down'] };
+
+const checkedAt = (second: number, hasPassed: boolean) => ({
+  health: { intervalNs: SECOND, last: { startedAt: second * SECOND, hasPassed, output: '' } },
+});
+
+it.each<[string, Partial<ContainerState>, object]>([
+  ['runs again in time', { startedAt: 11 * SECOND }, { recovery: 'held' }],
+  ['has exited', { status: 'exited', exitCode: 137 }, DOWN],
+  ['started only in the last second', { startedAt: 19 * SECOND }, DOWN],
+  ['passes its health check', checkedAt(19, true), { recovery: 'held' }],
+  ['fails its health check', checkedAt(19, false), DOWN],
+  ['passed its last health check before the fault', checkedAt(4, true), DOWN],
+])('judges a service that %s', (_, db, verdict) => {
+  const containers = [container('web'), container('db', db)];
+  expect(verdictOf(judgeServices, { run: { containers } })).toEqual(verdict);
+});
+
+it.each([
+  ['.....eeeee..........', {}],
+  ['.....eeeeeeeeee.....', {}],
+  ['.....eeeeeeeeeee....', { recovery: 'failed', failures: ['requests'] }],
+  ['.....eeeee........e.', { recovery: 'failed', failures: ['requests'] }],
+])('gives the requests %s five seconds to recover', (marks, verdict) => {
+  expect(verdictOf(judgeRequests, { run: { workloads: [requests(marks)] } })).toEqual(verdict);
+});
+
+it('fails a workload that has no result', () => {
+  expect(verdictOf(judgeRequests, { run: { workloads: [] } })).toEqual({ recovery: 'failed', failures: ['requests'] });
+});
