@@ -40,6 +40,7 @@ it.each([
 it.each([
   [{ ...CACHE, 'start-times': { cache: '1s' } }, ['redis', 'redis:7', 'docker.io/library/redis']],
   [steps('for each in redis nginx; do docker run -d $each; done'), ['nginx']],
+  [steps('docker run -e SERVERS="a:2888;2181 b:2888;2181" zookeeper'), ['zookeeper']],
   [steps('docker service update --image=ghcr.io/a/b:2 web'), ['ghcr.io/a/b']],
   [{ ...PROJECT, 'start-times': { 'db.1': '1s', 'shop-web-1': '1s' } }, ['postgres:16', 'node', 'shop-web']],
   [{ 'share': { '.': '/shop' }, 'start-times': { shop_db: '1s' } }, ['postgres:17']],

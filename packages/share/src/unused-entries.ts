@@ -9,7 +9,7 @@ import { filesOf } from './secrets.js';
 /** Shared files from which a step can start containers. */
 const DEFINITION = /(?:\.(?:ya?ml|sh|env)|(?:Docker|Container|Make)file[^/]*)$/i;
 const DEFINITION_BYTES_MAX = 1_000_000;
-const IMAGE_COMMAND = /\bdocker\b[^\n;&|]*? (?:run|create|pull|update|tag)\b((?:\\\n|[^\n;&|])*)/g;
+const IMAGE_COMMAND = /\bdocker\b[^\n;&|]*? (?:run|create|pull|update|tag)\b((?:\\\n|"[^"\n]*"|'[^'\n]*'|[^\n;&|])*)/g;
 /** Options whose values are often named as an image is. */
 const NAMING_OPTION = /\s(?:--(?:name|hostname|net|network|network-alias|link|user)|-[hu])[ =]\S+/g;
 /** The name of a container, or a key of a Compose file, which may be that of a service. */
