@@ -3,7 +3,7 @@
 import { MILLISECOND } from '@netreel/sim';
 import { isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
-import { shapeOf } from '../observe/logs.js';
+import { gravestLine, shapeOf } from '../observe/logs.js';
 import { hasFailed } from '../report/table.js';
 import { rule as lostNamespace } from '../rules/lost-namespace.js';
 import { rule as staleAddress } from '../rules/stale-address.js';
@@ -72,14 +72,17 @@ export function upgradeMatch(facts: JudgedRun, service: string, title: string): 
   };
 }
 
-/** A server often gives the reason in the line before or after its fatal one. */
+/** A server often gives the reason in the line before or after its fatal one, or in the first of several errors. */
 function lastWordsOf({ run }: JudgedRun, container: ContainerState): string[] {
   const lines = run.logs.filter((each) => each.container === container.name);
   const place = lines.findIndex(({ text }) => shapeOf(text) === shapeOf(container.fatalLine ?? ''));
   const [status, ...fatal] = exitLines(container);
-  const around = (place < 0 ? [] : lines.slice(Math.max(0, place - 1), place + 2))
-    .filter(({ at, text }) => Math.abs(at - lines[place]!.at) <= NEIGHBOUR_NS && !/^\s/.test(text))
-    .map(({ text }) => text);
+  const nearby = (from: number, until: number): string[] =>
+    (place < 0 ? [] : lines.slice(Math.max(0, from), until))
+      .filter(({ at, text }) => Math.abs(at - lines[place]!.at) <= NEIGHBOUR_NS && !/^\s/.test(text))
+      .map(({ text }) => text);
+  const errors = nearby(0, place).filter((line) => gravestLine([line]) !== undefined);
+  const around = errors.length > 1 ? [errors[0]!, ...nearby(place - 1, place + 1)] : nearby(place - 1, place + 2);
   return [status!, ...(around.length > 1 ? around.map((line) => `it logs: ${line}`) : fatal)];
 }
 

@@ -1,6 +1,9 @@
+import { SECOND } from '@netreel/sim';
 import type { Upgrade } from '../facts/upgrade.js';
 import { ROLLOUT_TITLE } from '../observe/watch.js';
-import { swarm, verdictOf } from './testing.js';
+import { judgeRun } from './cell.js';
+import { container, factsOf, swarm, verdictOf } from './testing.js';
+import { upgradeMatch } from './upgrade-evidence.js';
 import { judgeDeployment } from './upgrade.js';
 
 const upgrade: Upgrade = {
@@ -24,4 +27,20 @@ it.each([
   ['is rolled back by the swarm', { commands, swarm: swarm({ updateState: 'rollback_completed' }) }, STUCK],
 ])('judges a deployment that %s', (_, run, verdict) => {
   expect(verdictOf(judgeDeployment, { upgrade, variant, run })).toEqual(verdict);
+});
+
+it('quotes the first of the errors that end a server, since the later ones follow from it', () => {
+  const lines = [
+    '[System] InnoDB initialization has started.',
+    '[ERROR] Cannot boot server version 80033 on data directory built by version 80402.',
+    '[ERROR] Failed to initialize DD Storage Engine',
+    '[ERROR] Data Dictionary initialization failed.',
+    '[ERROR] Aborting',
+    '[System] Shutdown complete',
+  ];
+  const db = container('db', { status: 'exited', exitCode: 1, startedAt: 6 * SECOND, fatalLine: lines[4] });
+  const logs = lines.map((text) => ({ at: 7 * SECOND, container: 'db', text, count: 1 }));
+  const facts = factsOf({ upgrade, variant, run: { commands, containers: [container('web'), db], logs } });
+  const evidence = upgradeMatch(judgeRun(facts), 'db', '').evidence.join('\n');
+  expect(lines.filter((line) => evidence.includes(line))).toEqual([lines[1], lines[3], lines[4]]);
 });
