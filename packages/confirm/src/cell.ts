@@ -74,7 +74,7 @@ export function readCell(file: string, sharer: Sharer): Cell {
     throw refuse('a restore replaces its host, so it is not repeated on a real engine');
   }
   if (meanwhile.some((step) => step.kind === 'command' && step.command.includes('docker-ce='))) {
-    throw refuse('this cell upgrades Docker itself, so it is not repeated on a real engine');
+    throw refuse('this test upgrades Docker itself, so it is not repeated on a real engine');
   }
   const { project, versions, old } = snapshotOf(source);
   if (versions?.list.length) throw refuse("a step changes the project's variables, which the copy cannot follow");

@@ -47,7 +47,7 @@ export async function run(variant, { quick }) {
     for (const mode of ['embedded', 'processes']) {
       labs[mode] = await startLab(home, mode, variant === 'idle swarm' ? ['--swarm'] : []);
     }
-    if (variant === 'restart') return await restart(labs.processes, quick ? 50 : 5_000);
+    if (variant === 'restart') return await restart(labs.processes, quick ? 50 : 2_000);
     if (variant.startsWith('idle')) return await idle(labs, quick ? 500 : 30_000);
     const count = variant === 'docker run' ? 1 : REQUESTS;
     const workOn = (lab) => () => (count === 1 ? lab.docker('run', '--rm', 'busybox', 'true') : lab.request(count));
