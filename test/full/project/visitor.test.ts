@@ -102,6 +102,28 @@ test('a line of curl that is sent to the login is no write, unless it signs up',
   expect(saidFor('password')).not.toContain('a redirect to /login');
 });
 
+test('it gives Basic authentication to a login page that starts a session, and repeats that after a crash', () => {
+  const server = `const fs = require('fs'), session = 's=' + require('crypto').randomUUID();
+  require('http').createServer(async (request, response) => {
+    const { url, method, headers } = request;
+    if (url === '/login') return headers.authorization === 'Basic ' + btoa('admin:${KEY}')
+      ? response.writeHead(302, { location: '/', 'set-cookie': session }).end()
+      : response.writeHead(401, { 'www-authenticate': 'Basic realm=notes' }).end();
+    const isUser = headers.cookie === session;
+    if (method === 'POST' && !isUser) return response.writeHead(403).end();
+    fs.appendFileSync('/data/notes', await require('stream/consumers').text(request));
+    response.setHeader('content-type', 'text/html')
+      .end(fs.readFileSync('/data/notes') + (isUser ? '<form method=post><input name=note></form>' : ''));
+  }).listen(80)`;
+  const environment = { ADMIN_USER: 'admin', ADMIN_PASSWORD: KEY };
+  const service = { image: 'node:22', restart: 'always', ports: ['8080:80'], volumes: ['data:/data'], environment };
+  const { said, scenario, netreel } = project({ web: { ...service, command: ['node', '-e', server] } });
+  expect(said).toMatch(/logged in by GET \/login\n *wrote by POST \//);
+  expect(scenario()).not.toContain(btoa(`admin:${KEY}`));
+  const { stdout } = netreel('drill --service web --fault kill --json --parallel 0');
+  expect(JSON.parse(stdout)).toMatchObject({ cells: [{ state: 'recovered' }], coverage: [{ state: 'written' }] });
+});
+
 test('a drill that tests nothing says so, and fails only a new scenario', () => {
   const { netreel, scenario, file } = board({}, '--no-visit');
   const drill = () => netreel('drill --service cache --fault freeze --parallel 0');

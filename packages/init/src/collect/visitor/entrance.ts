@@ -1,6 +1,7 @@
 // Gets into a site by its forms: through its installer, its sign-up and its login.
 
 import { headerOf, wordsOf } from '@netreel/scenario';
+import { asksForPassword } from '../../http/challenges.js';
 import type { Visited } from '../../http/lab-client.js';
 import { isAccepted, statusOf } from '../../http/status.js';
 import { describeRequest } from '../../http/trace.js';
@@ -46,7 +47,7 @@ export function* enter(visit: Visit): LabScript<void> {
   const installer = front.forms.find(isInstallerForm);
   if (installer !== undefined) yield* register(visit, installer, front.detour);
   let forms = yield* lookAround(visit);
-  if (yield* logIn(visit, forms, visit.accounts)) return;
+  if (visit.login.length > 0 || (yield* logIn(visit, forms, visit.accounts))) return;
   const signUp = forms.find(isAccountForm) ?? forms.find(isInstallerForm);
   if (signUp !== undefined && installer === undefined) {
     const page = yield* openPage(browser, signUp.page.request.url);
@@ -73,6 +74,14 @@ export function* passChallenge(visit: Visit, denied: Visited): LabScript<boolean
   return false;
 }
 
+/** A login page may be the only one that reads the password, and then starts a session for the others. */
+function* passDoor(visit: Visit, denied: Visited): LabScript<void> {
+  if (!(yield* passChallenge(visit, denied))) return;
+  const answer = visit.browser.session.at(-1)!;
+  const startsSession = headerOf(answer.response, 'set-cookie') !== undefined;
+  if (startsSession && LOGIN.test(wordsOfUrl(denied.request.url))) visit.loggedIn([answer]);
+}
+
 /** Reads the pages that need no session, and returns their forms. */
 function* lookAround(visit: Visit): LabScript<Form[]> {
   const { browser } = visit;
@@ -85,8 +94,9 @@ function* lookAround(visit: Visit): LabScript<Form[]> {
     const link = frontier.next();
     if (link === undefined) break;
     const page = yield* openPage(browser, link.url);
-    if (link.depth > 0 && !browser.headers['authorization'] && visit.needs.length === 0)
-      yield* passChallenge(visit, page.exchange);
+    // The usual doors are guesses, so only a demand for a password shows that one exists.
+    const isDoor = link.depth > 0 || (!visit.starts.includes(link.url) && asksForPassword(page.exchange));
+    if (isDoor && !browser.headers['authorization'] && visit.needs.length === 0) yield* passDoor(visit, page.exchange);
     visit.see(page);
     frontier.add(page, link);
     forms.push(...page.forms);
