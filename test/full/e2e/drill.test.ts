@@ -249,6 +249,11 @@ describe('what is not drilled', () => {
     [[web()], '', 'the scenario has no workload'],
     [[web(), VISITORS.replace('8080/', '8080/missing')], '', /not healthy even without a fault:\n.*HTTP 404/],
     [[web('--health-interval 1s --health-cmd false'), VISITORS], '', '  web fails its health check'],
+    [
+      [web().replace('nginx', 'busybox cat /db.json'), VISITORS],
+      '',
+      /keeps restarting.*\n {2}web logs: cat: .*db.json/,
+    ],
     [[web(), VISITORS.replace('2/s', '6/m')], '', 'too slow for a drill'],
     [[web(), VISITORS], '--service wbe', 'no service "wbe" is running; there are web'],
     [[web(), VISITORS], '--fault frieze', 'no fault "frieze"'],

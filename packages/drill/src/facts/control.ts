@@ -48,9 +48,16 @@ export function controlOf(run: RunFacts, isNeeded: IsNeeded): Control {
     const count = Math.max(1, containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length);
     const trouble = serviceTrouble(service, containers, count, { runningSince: run.faultAt, checkedSince: 0 });
     if (trouble === undefined) wanted.push({ service, count });
-    else (isNeeded(containers) && !isPeriodic(all) ? problems : ignored).push(trouble);
+    else if (isNeeded(containers) && !isPeriodic(all)) problems.push(trouble, ...lastWordsOf(containers));
+    else ignored.push(trouble);
   }
   return { ...run, problems, wanted, ignored };
+}
+
+/** The line with which the first of these containers that is down has ended. */
+function lastWordsOf(containers: readonly ContainerState[]): string[] {
+  const ended = containers.find((each) => !isRunning(each) && each.fatalLine !== undefined);
+  return ended === undefined ? [] : [`${ended.service} logs: ${ended.fatalLine!}`];
 }
 
 export const wantedCountOf = ({ wanted }: Control, name: string): number =>

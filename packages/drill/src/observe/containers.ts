@@ -26,7 +26,7 @@ export interface ContainerState {
   readonly restartLimit: number;
   /** The engine's reason, if its last start failed. */
   readonly startError: string;
-  /** What its last process printed before it ended, if that was after the fault. */
+  /** What its last process printed before it ended. If the process has met the fault, only later lines count. */
   readonly fatalLine: string | undefined;
   /** The command lines of its first process and of that one's first child. */
   readonly commands: readonly (readonly string[])[];
@@ -103,7 +103,7 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
     restartLimit: spec.host.restartPolicy.maximumRetryCount,
     startError: row.error,
     netns: row.netns,
-    fatalLine: fatalLineOf(row, faultAt),
+    fatalLine: fatalLineOf(row, status !== 'running' && (row.diedAt ?? 0) < faultAt ? 0 : faultAt),
     commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
     stopSignal: spec.stopSignal || 'SIGTERM',
     graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
