@@ -64,7 +64,8 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const keepsScenario = request.ci !== undefined && exists(SCENARIO_FILE);
   const written = keepsScenario ? [] : [SCENARIO_FILE];
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath(request.ci)])].find(exists);
-  if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
+  if (taken !== undefined)
+    throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing; remove it to start again`);
   const hasChoices =
     request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har ?? request.test) !== undefined;
   if (keepsScenario && (hasChoices || hasHints(request))) {

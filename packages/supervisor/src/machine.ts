@@ -44,7 +44,7 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
   const missing = traceCalls.whyUnavailable();
   if (missing !== undefined) {
     const install = missing.includes('koffi')
-      ? 'install Netreel with its optional dependencies'
+      ? 'install Netreel again with npm install --include=optional, which needs the npm registry'
       : 'add --in-docker, use a virtual machine with Linux and glibc on x86-64 or arm64';
     return { cause: missing, remedy: `${install}, or ${WORKER}` };
   }

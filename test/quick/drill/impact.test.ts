@@ -67,7 +67,7 @@ describe('an impact', () => {
     const outage = judgeVariant(factsOf('no-restart-policy'));
     expect(findingsOf([minor, outage]).map(({ rule }) => rule)).toEqual(['no-restart-policy', 'lost-write']);
     expect(worstFindingWords(tableOf(minor, judgeVariant(lossWith(LATEST))))).toBe(
-      'Major: when redis crashes, redis loses the writes of the last 3.5s, but none that is 68s old.',
+      'Major: when redis crashes, redis loses the writes of the last 3.5s, but keeps those that are 68s old.',
     );
   });
 });

@@ -77,7 +77,7 @@ function harmOfLoss({ variant, upgrade }: CellFacts, service: string, symptom: S
   }
   const extent = variant.poweredOff !== undefined && ends === 'at-fault' ? 'passing' : 'limited';
   const latest = `the writes of the last ${roughly(lostNs)}${ends === 'later' ? ' and some later ones' : ''}`;
-  return harm(extent, `${latest}, but none that is ${roughly(keptNs)} old`);
+  return harm(extent, `${latest}, but keeps those that are ${roughly(keptNs)} old`);
 }
 
 function harmOf(symptom: Symptom): Harm {

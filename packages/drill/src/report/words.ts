@@ -269,7 +269,8 @@ export function quickWords({ quick }: DrillTable): string | undefined {
   const faults = [...quick.leftOut, 'slow starts', 'other start orders', 'faults in the middle of a write'];
   return (
     'This quick drill tried the everyday events. Only the whole drill, without --quick, tries '
-    + `${new Intl.ListFormat('en-GB').format(faults)}. It also sends steady requests, which show short outages.`
+    + `${new Intl.ListFormat('en-GB').format(faults)}. `
+    + 'The whole drill also sends steady requests, which show short outages.'
   );
 }
 

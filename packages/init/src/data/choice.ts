@@ -122,13 +122,16 @@ export class DataChoice {
       ...(lines.length > 0
         ? [
             [
-              'Your data stays out of labs and recordings. These begin empty; the key data changes that:',
+              'Your data stays out of labs and recordings. These begin empty, by the key data in netreel.yaml:',
               ...lines,
             ].join('\n'),
           ]
         : []),
       ...(shared.length > 0
-        ? [`Shared and recorded as code or settings: ${shared.join(', ')}. List any data there under the key data`]
+        ? [
+            `These bind mounts are copied into labs and recordings, as code or settings: ${shared.join(', ')}. `
+              + 'If one holds data, list it under the key data in netreel.yaml',
+          ]
         : []),
     ];
   }

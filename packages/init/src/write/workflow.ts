@@ -4,7 +4,14 @@ import { existsSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { shellWord } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
-import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
+import {
+  type ProjectSummary,
+  SECRETS_FILE,
+  ScenarioText,
+  projectKeyOf,
+  readScenarioFile,
+  summariseProject,
+} from '@netreel/scenario';
 import { DataPaths } from '@netreel/share';
 import type { LabImages } from '@netreel/sim';
 import { notCheckedOut, repositoryTop } from '../project/repository.js';
@@ -36,7 +43,10 @@ export async function workflowFor(serviceName: ServiceName): Promise<Workflow> {
   const secrets = Object.keys(scenario.lab.privateVariables ?? {}).filter((name) => !project?.variables.includes(name));
   files.set(workflowPath(serviceName), service.textOf({ project, installation, imageOptions, secrets }));
   const notes = [...(service.notes?.() ?? []), ...(project === undefined ? [] : missingOnRunner(project, service))];
-  if (secrets.length > 0) notes.push(`Add ${secrets.join(', ')} to ${service.secretsPlace}`);
+  if (secrets.length > 0) {
+    const source = existsSync(SECRETS_FILE) ? `; ${SECRETS_FILE} has the values that init has chosen` : '';
+    notes.push(`Add ${secrets.join(', ')} to ${service.secretsPlace}${source}`);
+  }
   if (imageOptions.length > 0) notes.push(`${SCENARIO_FILE} chooses imitations; the workflow drills the real images`);
   if (installation.copy !== undefined) {
     const path = relative('.', installation.copy);

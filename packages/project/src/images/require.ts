@@ -62,7 +62,7 @@ export function missingAdvice(
     'To get them:',
     `  ${commands.join(' && ')}`,
     ...lookup,
-    `  (\`${netreelLine('image', 'load', 'FILE')}\` takes what \`docker save\` wrote on another machine)`,
+    `  (\`${netreelLine('image', 'load', 'FILE')}\`, run in this folder, takes a file that \`docker save\` wrote)`,
     ...imitationOffer(project, missing, file),
   ];
 }

@@ -27,7 +27,9 @@ function entriesText(value: unknown, names: Names): string {
 export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   ApiCalled: ({ line, request }) => {
     const { method, path } = request as { method: string; path: string };
-    return `$ ${String(line)} (${method} ${path.replace(/[0-9a-f]{64}/g, (id) => id.slice(0, 12))})`;
+    const call = `${method} ${path.replace(/[0-9a-f]{64}/g, (id) => id.slice(0, 12))}`;
+    // The line of a real client's call is the call itself.
+    return line === `${method} ${path}` ? `$ ${call}` : `$ ${String(line)} (${call})`;
   },
   HostCommanded: ({ line }) => `$ ${String(line)}`,
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
