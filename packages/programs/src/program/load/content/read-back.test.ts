@@ -69,6 +69,21 @@ function visit(requests: object[], respond: (request: Seen) => string, more = {}
   return { record, proven: provenWritesOf(record).map(({ number }) => number), seen: web.seen };
 }
 
+it('a server that stops sending Location, as after an upgrade, has each write on every page that has one', () => {
+  const notes: { id: number; title: string }[] = [];
+  const { record } = visit([{ body: '$id' }], ({ method, target, text }) => {
+    if (method === 'POST') {
+      const id = notes.push({ id: notes.length + 1, title: text });
+      return id <= 2 ? answer(201, '{}', `Location: /api/${id}`) : answer(201, '{}');
+    }
+    const found = target === '/api' ? notes : notes.find(({ id }) => target === `/api/${id}`);
+    return found ? answer(200, JSON.stringify(found)) : answer(404);
+  });
+  const showing = record.pages.filter(({ readings }) => readings.some(({ count }) => count > 0));
+  expect(showing.length).toBeGreaterThan(1);
+  expect(showing.filter(({ readings }) => readings.some(({ count }) => count === 0))).toEqual([]);
+});
+
 describe('a marker counts as read back', () => {
   const SEARCH = [{ body: '$id' }, { method: 'GET', url: '/search?q=$id' }];
   const search = (stores: boolean) => {

@@ -69,7 +69,9 @@ export class Write {
     const content = contentOf(answer.text);
     this.answer = { at, status: answer.head.status, traits: traitsOf(answer, content) };
     const address = this.addressOf(request)!;
-    this.add('location', within(address, [answer.head.field('location') ?? answer.address.text]));
+    // One version of an application may send a Location, and the next none. Their pages must not be compared.
+    const location = answer.head.field('location');
+    this.add(location === undefined ? 'landing' : 'location', within(address, [location ?? answer.address.text]));
     this.add('answer', addressesOfItem(itemWith(content.json, this.text) ?? content.json ?? {}, address));
   }
 
