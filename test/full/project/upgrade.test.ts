@@ -147,6 +147,7 @@ it('requests that do not fit the new version are no loss, and no pass', async ()
   const result = await upgrade(folder, { faults: undefined });
   expect(result).toMatchObject({ verdict: 'failed', findings: [] });
   expect(result.cells[0]!.doubts.join()).toMatch(/does not fit the new version even on empty volumes.*404/);
+  expect(JSON.stringify(result.coverage)).not.toContain('not-reached');
 });
 
 it('hosts take turns, so that a replica always runs', async () => {

@@ -68,7 +68,9 @@ export async function runUpgradeDrill(
   const later = first.length === 0 ? [] : faults.filter((fault) => fault !== 'upgrade');
   const others = await Promise.all(later.map((fault) => judge(fault, outcome)));
   const judged = [...(faults.includes('upgrade') ? [first] : []), ...others].filter(({ length }) => length > 0);
-  const { control, runs } = versions.new;
+  const { control, runs, misfit } = versions.new;
+  // Requests that fail on the new version reach nothing there, which no further workload would change.
+  const covered = misfit === undefined ? control : versions.old.control;
   const { clients } = drill.script;
   const caveats = caveatsOf(
     { ...control, caveats: [...control.caveats, ...versions.old.control.caveats] },
@@ -83,7 +85,7 @@ export async function runUpgradeDrill(
       caveats,
     ),
     caveats,
-    coverage: drillCoverageOf({ control, plan: options.plan }, [], clients),
+    coverage: drillCoverageOf({ control: covered, plan: options.plan }, [], clients),
     nodes: [],
     notes: [...notes, ...(engine?.notes ?? []), ...writeNotes(control)],
     judged,
