@@ -29,7 +29,8 @@ test('every program that a package holds is there', () => {
 });
 
 test('every program is in some image or package', () => {
-  const held = new Set([...programsOfImages(), ...[...Object.values(APT), ...Object.values(APK), ...STAND_INS]
+  const images = STAND_INS.flatMap((entry) => [entry, ...entry.variants ?? []]);
+  const held = new Set([...programsOfImages(), ...[...Object.values(APT), ...Object.values(APK), ...images]
     .flatMap(({ programs = {} }) => Object.values(programs))].map((name) => name.slice(name.indexOf('/') + 1)));
   // corepack installs pnpm.
   const own = new Set(['docker-entrypoint.sh', '/docker-entrypoint.sh', 'pnpm']);
