@@ -93,5 +93,8 @@ function packetActionOf({ effect, inside, traffic, from }: FaultRule): Action | 
 }
 
 function refuse(what: string): never {
-  throw new UserError(EXIT.wrong, `a real engine cannot repeat ${what}. Nothing was tried, which is no acquittal`);
+  throw new UserError(
+    EXIT.wrong,
+    `a real engine cannot repeat ${what}. Nothing was tried, so the finding may still be real`,
+  );
 }
