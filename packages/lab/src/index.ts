@@ -9,8 +9,6 @@ export { needsInventory, withNames } from './live/fault-names.js';
 export type { FaultRequest } from './live/fault-registry.js';
 export {
   addressOf,
-  certificatesFor,
-  engineOf,
   findDeployed,
   findLab,
   findLocalLab,
@@ -27,6 +25,7 @@ export { isLive, isProcess, labWords, labsUp, logOf, readState } from './state-f
 export type { LabState } from './state-files.js';
 export { inventoryOf, readInventory } from './live/inventory.js';
 export type { Inventory } from './live/inventory.js';
+export { certificatesFor, engineOf } from './live/host-access.js';
 export { runRemote } from './live/remote.js';
 export { LiveService } from './live/serve.js';
 export type { LiveOptions } from './live/serve.js';

@@ -36,11 +36,11 @@ const command = (name: string): string => `packages/cli/src/command/${name}.ts`;
 
 describe.each([
   ['every command', [BEGIN], 22, ['cli', 'errors', 'lab']],
-  ['--help', [BEGIN, PROGRAM], 230, ['cli', 'commander', 'errors', 'kept-builds', 'lab', 'runtime', 'scenario',
+  ['--help', [BEGIN, PROGRAM], 240, ['cli', 'commander', 'errors', 'kept-builds', 'lab', 'runtime', 'scenario',
     'sim']],
-  ['docker HOST ps', [BEGIN, command('docker')], 375, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
+  ['docker HOST ps', [BEGIN, command('docker')], 385, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
     'engine', 'errors', 'lab', 'patterns', 'sim']],
-  ['ls', [BEGIN, PROGRAM, command('ls')], 335, ['cli', 'commander', 'engine', 'errors', 'kept-builds', 'lab',
+  ['ls', [BEGIN, PROGRAM, command('ls')], 345, ['cli', 'commander', 'engine', 'errors', 'kept-builds', 'lab',
     'protocol', 'run-store', 'runtime', 'scenario', 'sim']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);

@@ -1,9 +1,6 @@
 // The lab that is up, for commands that need one.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { type Dialer, dialerOf, readTlsFolder } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '../invocation.js';
 import type { Paths } from '../paths.js';
@@ -75,25 +72,6 @@ export function addressOf(state: LabState, host: string): string {
   if (address === '') throw new UserError(EXIT.missing, `${host} has no Docker API: its agent has no NETREEL_LISTEN`);
   if (address !== undefined) return address;
   throw new UserError(EXIT.missing, `no host ${host} in this lab; there are ${Object.keys(state.hosts).join(', ')}`);
-}
-
-/** The folder with the client certificate for a host of the lab; undefined if it needs none. */
-export function certificatesFor(state: LabState, host: string): string | undefined {
-  if (state.secured?.includes(host) !== true) return undefined;
-  return resolve(process.env['DOCKER_CERT_PATH'] || join(homedir(), '.docker'));
-}
-
-/** What a `DockerClient` reaches a host of the lab by. */
-export function engineOf(state: LabState, host: string): string | Dialer {
-  const address = addressOf(state, host);
-  if (address.startsWith('unix://')) return address.slice('unix://'.length);
-  const folder = certificatesFor(state, host);
-  try {
-    return dialerOf(address, folder === undefined ? false : readTlsFolder(folder));
-  } catch (error) {
-    throw new UserError(EXIT.wrong, `${host} needs a client certificate, and ${(error as Error).message}; `
-      + 'DOCKER_CERT_PATH names a folder with ca.pem, cert.pem and key.pem');
-  }
 }
 
 /** The lab that is up, for a command that acts on the lab's own machine. */
