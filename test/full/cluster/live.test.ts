@@ -144,11 +144,11 @@ type Strings = Readonly<Record<string, string>>;
 
   it('says which part it is waiting for', async () => {
     await kill('host2');
-    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '1s' }).exits(5);
+    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '3s' }).exits(5);
     expect(impatient.stderr).toMatch(/is waiting: no answer from host2 on .*; the command may still take effect/);
     expect(await output('status')).toMatch(/^waiting +no answer from host2/m);
     await kill('conductor');
-    expect((await user(['status'], { NETREEL_PATIENCE: '1s' }).exits(5)).stderr).toContain('conductor of the lab shop');
+    expect((await user(['status'], { NETREEL_PATIENCE: '3s' }).exits(5)).stderr).toContain('conductor of the lab shop');
     await start('host2', 'conductor');
     await output('fault clear');
   });
@@ -193,7 +193,7 @@ type Strings = Readonly<Record<string, string>>;
     await start('host1', 'host2', 'overlay', 'conductor');
     await output('status');
     await kill('host1');
-    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '1s' }).exits(5);
+    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '3s' }).exits(5);
     const nodesWithFault = async (): Promise<unknown> =>
       (await output('events partial')).match(/^\w+(?= .* FaultAdded )/gm)?.sort();
     expect(await nodesWithFault()).toEqual(['host2', 'router']);
@@ -203,6 +203,7 @@ type Strings = Readonly<Record<string, string>>;
     await until(async () => String(await nodesWithFault()) === 'host1,host2,router');
     await output('down');
     await parts.get('host1')!.exits(0);
+    expect(await output('replay partial')).toContain('the conductor has restarted');
     expect(await output('verify partial')).toContain('every one equal');
   });
 

@@ -34,7 +34,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostCommanded: ({ line }) => `$ ${String(line)}`,
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
-  FaultLifted: ({ id }) => `fault ${String(id)} removal requested`,
+  // A conductor that resumes a live lab gives an input without an id, which has no effect.
+  FaultLifted: ({ id }) => (id === '' ? 'the conductor has restarted' : `fault ${String(id)} removal requested`),
   ApiAnswered: ({ call, status, body }) => {
     const message = (body as { message?: string } | null)?.message;
     return `call ${Number(call)} answered ${Number(status)}${message === undefined ? '' : `: ${message}`}`;
