@@ -1,6 +1,6 @@
 // The upgrade of Docker itself: one host after the other gets the new version, which restarts its containers.
 
-import { type EngineVersion, SECOND, isAtLeast } from '@netreel/sim';
+import { type EngineVersion, isAtLeast } from '@netreel/sim';
 import { type Control, STEADY_NS, runningOf } from '../facts/control.js';
 import { longestReplacementNs } from '../facts/tasks.js';
 import type { HostEngine } from '../observe/engines.js';
@@ -8,6 +8,7 @@ import { ENGINE_UPGRADE_TITLE } from '../observe/watch.js';
 import { inTurnNs } from './down-up.js';
 import { type Subject, type Target, longestGraceNs } from './subject.js';
 import type { Variant } from './variant.js';
+import { wholeSeconds } from './whole-seconds.js';
 
 /** The hosts that run a service or belong to the swarm. `clients` send the requests, and are no services. */
 export function enginesInUse(control: Control, clients: readonly string[]): HostEngine[] {
@@ -37,7 +38,6 @@ export function engineTargetOf(
 export function engineUpgradeVariant(subject: Subject): Variant {
   const { target, plan } = subject;
   const [hosts, version] = [target.hosts!, plan.engineUpgrade!];
-  const wholeSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;
   const turnsNs = hosts.map((host) => {
     const containers = target.containers.filter((each) => each.host === host);
     return wholeSeconds(inTurnNs(plan, { ...target, containers }) + longestReplacementNs(subject) + STEADY_NS);

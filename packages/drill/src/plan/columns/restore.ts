@@ -10,6 +10,7 @@ import { inTurnNs } from '../down-up.js';
 import { hostSendsRequests } from '../preconditions.js';
 import { type Subject, type Target, hostsOf, longestGraceNs, servicesOf, startTimeNs } from '../subject.js';
 import type { Variant } from '../variant.js';
+import { wholeSeconds } from '../whole-seconds.js';
 
 /** A database without a health check gets this long to set up its empty volume, beside its start time. */
 const FIRST_START_NS = 10 * SECOND;
@@ -92,5 +93,3 @@ function obstacleToRestore(subject: Subject): string | undefined {
     ? `${foreign.name} is no part of the project, so a new host would lack it`
     : hostSendsRequests(subject);
 }
-
-const wholeSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;

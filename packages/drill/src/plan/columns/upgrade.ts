@@ -12,6 +12,7 @@ import { planRollout } from '../rollout.js';
 import type { Subject } from '../subject.js';
 import { type Deployment, deploymentSteps } from '../upgrade-steps.js';
 import { INSTANT_NS, type Variant, faultStep } from '../variant.js';
+import { wholeSeconds } from '../whole-seconds.js';
 
 /** An operator takes a failed upgrade back after this time. */
 const OPERATOR_NS = 30 * SECOND;
@@ -143,5 +144,3 @@ function obstacleAfterUpgrade({ upgrade: facts }: Subject): string | undefined {
 
 const shifted = (steps: Variant['steps'], byNs: number): Variant['steps'] =>
   steps.map(({ afterNs, step }) => ({ afterNs: afterNs + byNs, step }));
-
-const wholeSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;
