@@ -28,6 +28,14 @@ describe('the faults of a live lab', () => {
     expect(orders).toEqual(['FaultOrdered', 'FaultLifted']);
   });
 
+  it('take a repeated request for done only if an earlier conductor has lifted that fault', () => {
+    const { book } = opened();
+    book.noteOrder(SECOND, { type: 'FaultLifted', id: 'loss' } as never);
+    expect(book.carryOut({ lift: ['loss'] }, true)).toBeUndefined();
+    expect(book.carryOut({ lift: ['los'] }, true)).toBe('no fault los; there are none');
+    expect(book.carryOut({ lift: ['loss'] })).toBe('no fault loss; there are none');
+  });
+
   it('are listed with whom and what they are about', () => {
     const { book } = opened();
     book.carryOut({ add: { name: 'cut', rules: rules('cut', { drop: 'all', from: 'host1', network: 'ov' }) } });

@@ -29,6 +29,8 @@ interface Entry {
 
 export class FaultRegistry {
   private readonly entries = new Map<string, Entry>();
+  /** The faults that the recorded past has lifted. */
+  private readonly liftedEarlier = new Set<string>();
 
   constructor(private readonly lab: { clock(): SimTime; order(node: number, body: AnyRecord): void },
     private readonly spec: LabSpec) {}
@@ -46,7 +48,7 @@ export class FaultRegistry {
       for (const rule of rules) this.sendToAll({ type: 'FaultOrdered', rule } as unknown as AnyRecord);
       this.entries.set(add.name, { rules, from: now, until });
     }
-    const unknown = isRepeated ? undefined : lift?.find((name) => !this.entries.has(name));
+    const unknown = lift?.find((name) => !this.entries.has(name) && !(isRepeated && this.liftedEarlier.has(name)));
     if (unknown !== undefined) return `no fault ${unknown}; there are ${[...this.entries.keys()].join(', ') || 'none'}`;
     for (const name of new Set(lift?.length === 0 ? this.entries.keys() : lift)) {
       this.entries.delete(name);
@@ -71,7 +73,11 @@ export class FaultRegistry {
 
   /** Keeps track of a recorded input, if it is about faults. */
   noteOrder(from: SimTime, body: AnyRecord): void {
-    if (body.type === 'FaultLifted') this.entries.delete((body as unknown as { id: string }).id.split('/')[0]!);
+    if (body.type === 'FaultLifted') {
+      const name = (body as unknown as { id: string }).id.split('/')[0]!;
+      this.entries.delete(name);
+      this.liftedEarlier.add(name);
+    }
     if (body.type !== 'FaultOrdered') return;
     const { rule } = body as unknown as { rule: FaultRule };
     const name = rule.id.split('/')[0]!;
