@@ -142,14 +142,15 @@ type Strings = Readonly<Record<string, string>>;
     expect((await output('fault ls')).match(/^round\d+ /gm)).toHaveLength(3);
   });
 
-  it('says which part it is waiting for', async () => {
+  it('says which part it is waiting for, and that it can be resumed after a down without that part', async () => {
     await kill('host2');
-    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '3s' }).exits(5);
+    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '10s' }).exits(5);
     expect(impatient.stderr).toMatch(/is waiting: no answer from host2 on .*; the command may still take effect/);
     expect(await output('status')).toMatch(/^waiting +no answer from host2/m);
-    await kill('conductor');
+    expect((await user(['down']).exits(5)).stderr).toMatch(/its run is unfinished \(no answer from host2/);
+    await kill('conductor', 'host1', 'overlay');
     expect((await user(['status'], { NETREEL_PATIENCE: '3s' }).exits(5)).stderr).toContain('conductor of the lab shop');
-    await start('host2', 'conductor');
+    await start('host1', 'host2', 'overlay', 'conductor');
     await output('fault clear');
   });
 
@@ -193,7 +194,7 @@ type Strings = Readonly<Record<string, string>>;
     await start('host1', 'host2', 'overlay', 'conductor');
     await output('status');
     await kill('host1');
-    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '3s' }).exits(5);
+    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '10s' }).exits(5);
     const nodesWithFault = async (): Promise<unknown> =>
       (await output('events partial')).match(/^\w+(?= .* FaultAdded )/gm)?.sort();
     expect(await nodesWithFault()).toEqual(['host2', 'router']);

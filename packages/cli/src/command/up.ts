@@ -187,7 +187,8 @@ function releaseList(engines: NonNullable<LabState['engines']>): string {
 export async function downCommand(context: CommandContext): Promise<void> {
   const state = await findLab(context.paths, context.notice);
   if (state === undefined) return;
-  await askControl(state.control, { do: 'down' });
+  const answer = await askControl(state.control, { do: 'down' });
+  if (answer?.ok === false) throw new UserError(EXIT.unreachable, answer.text);
   const deadlineMs = wallClock.nowMs() + UP_MS;
   while (labsUp(context.paths).some(({ pid }) => pid === state.pid && pid !== 0)) {
     if (wallClock.nowMs() > deadlineMs) throw new UserError(EXIT.unreachable, `the lab (${state.pid}) did not stop`);

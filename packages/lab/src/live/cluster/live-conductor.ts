@@ -59,6 +59,7 @@ class LiveConductor {
     const lab = (this.lab = new ConductedLab(context, epoch));
     // The manifest comes from another machine, and has no say in what the lab may use of this one.
     const allowed = JSON.parse(config.outside || '{ "open": [], "ports": true }') as OutsideOptions;
+    // The agents open published ports. At pace max nobody does, and the session says so if they were asked for.
     const outside = { ...allowed, ports: pace === 'max' && allowed.ports };
     const events: LabEvents = {
       notice: (notice) => print({ notice }),
@@ -79,9 +80,13 @@ class LiveConductor {
     handlers.catch(this.fail);
     const finished = this.stopped.then(() => this.finish());
     const down = async (): Promise<string> => {
+      const missing = this.waits().join('; ') || 'an agent has not answered';
       this.stop();
-      await finished;
-      return manifest.run;
+      if ((await finished) !== undefined) return manifest.run;
+      throw new Error(
+        `the lab ${manifest.run} has stopped, but its run is unfinished (${missing}); `
+          + 'its history is kept, and starting its parts again resumes it',
+      );
     };
     const answer = async (request: object): Promise<object> =>
       // A lab that waits for an agent can be ended, too. After a failed start, the next conductor answers.

@@ -185,9 +185,10 @@ class ClusterRun implements LabRun {
       {
         line: (line) => this.heard(line),
         notice: events.notice,
-        gaveUp: (why) => this.end(why, name === 'conductor' || this.state === 'starting'),
+        // The conductor answers no request until all agents have started.
+        gaveUp: (why) => (name === 'conductor' || this.state === 'starting' ? this.loseConductor(why) : this.end(why)),
         ended: () => {
-          if (name === 'conductor') this.end('the conductor has ended', true);
+          if (name === 'conductor') this.loseConductor('the conductor has ended');
         },
       },
       sleepers,
@@ -199,11 +200,16 @@ class ClusterRun implements LabRun {
   private heard(line: string): void {
     const said: Partial<ConductorLine> = line.startsWith('{') ? (JSON.parse(line) as ConductorLine) : { notice: line };
     if ('notice' in said) this.cluster.events.notice(said.notice!);
-    else if ('ends' in said) this.end(said.ends!, false);
+    else if ('ends' in said) this.end(said.ends!);
   }
 
-  private end(why: string, isSilent: boolean): void {
-    if (isSilent) this.ending ??= why;
+  /** Open and later requests fail with `why`. */
+  private loseConductor(why: string): void {
+    this.ending ??= why;
+    this.end(why);
+  }
+
+  private end(why: string): void {
     if (this.state === 'up') this.cluster.events.end(why);
   }
 }
