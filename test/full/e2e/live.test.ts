@@ -148,6 +148,9 @@ describe('a second lab', () => {
     expect(other.startsWith(socket('live-other'))).toBe(true);
     expect(other).toContain('# host1; the others are host2, host3: eval "$(./netreel env --name other host2)"');
     expect((await call('env', '--unset')).stdout).toBe('unset DOCKER_HOST DOCKER_BUILDKIT\n');
+    const afterTls = { home, environment: { DOCKER_TLS_VERIFY: '1' } };
+    expect((await netreel(['env'], afterTls)).stdout).toBe(`${socket('live')}unset DOCKER_TLS_VERIFY\n`);
+    expect((await netreel(['env', '--unset'], afterTls)).stdout).toContain('DOCKER_TLS_VERIFY');
     expect(await call('docker', '--help')).toMatchObject({ status: 0,
       stdout: expect.stringContaining('netreel docker [options] <host> [words...]') as string });
   });

@@ -14,9 +14,10 @@ export async function dockerCommand(context: CommandContext, host: string, words
 /** Without a host docker means the first one; how to get to the others stands beside it, as a comment. */
 export async function envCommand(context: CommandContext, host: string | undefined,
   options: { readonly unset?: boolean }): Promise<void> {
+  // With this variable, docker speaks TLS to every host, even over a socket.
+  const asksForTls = Boolean(process.env['DOCKER_TLS_VERIFY']);
   if (options.unset === true) {
-    const isSecured = process.env['NETREEL_RUN'] && process.env['DOCKER_TLS_VERIFY'];
-    context.out(`unset DOCKER_HOST DOCKER_BUILDKIT${isSecured ? ' DOCKER_TLS_VERIFY' : ''}\n`);
+    context.out(`unset DOCKER_HOST DOCKER_BUILDKIT${asksForTls ? ' DOCKER_TLS_VERIFY' : ''}\n`);
     return;
   }
   const state = await mustFindLab(context.paths, context.notice);
@@ -25,6 +26,7 @@ export async function envCommand(context: CommandContext, host: string | undefin
   // Clients build with BuildKit unless they are told not to, whatever the engine says, and a lab has none.
   context.out(`export DOCKER_HOST=${shellWord(addressOf(state, chosen))}\nexport DOCKER_BUILDKIT=0\n`);
   if (certificatesFor(state, chosen) !== undefined) context.out('export DOCKER_TLS_VERIFY=1\n');
+  else if (asksForTls) context.out('unset DOCKER_TLS_VERIFY\n');
   if (host === undefined && names.length > 1) context.out(`# ${chosen}; the others are ${names.slice(1).join(', ')}: ` +
     `eval "$(${netreelLine('env', ...labWords(context.paths), names[1]!)})"\n`);
 }
