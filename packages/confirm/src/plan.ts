@@ -89,7 +89,10 @@ export function announcementOf(
   return [
     `On ${engine.url}, confirm will create and then remove, named ${owner.name}*:`,
     ...Object.entries(rows).flatMap(([head, text]) => (text ? `    ${head.padEnd(12)}${text}` : [])),
-    `${runs} runs, the ${controls} without the fault, take at least ${writeDuration(runs * runNs)}.`,
+    `${runs} runs, the ${controls} without the fault, take ${writeDuration(runs * runNs)} and the time to start.`,
+    ...(cell.afterNs < cell.withinNs
+      ? [`If the copy is slow to recover, further and longer runs give it all ${writeDuration(cell.withinNs)}.`]
+      : []),
   ];
 }
 
