@@ -115,9 +115,13 @@ function dataWordsOf({ state, verdicts: { writes } }: Cell): string[] {
   return writes.state === 'failed' ? ['data harmed'] : writes.isBlocked ? ['data unknown'] : [];
 }
 
+/** Where nobody could read the writes, a count of 0 does not show that none is lost. */
+const isLossUnknown = (cell: Cell): boolean => lostCountOf(cell) === 0 && cell.verdicts.writes.isBlocked === true;
+
 function figuresOf(cell: Cell): string[] {
   if (cell.groups === undefined) return requestHarmOf(cell);
-  const figures = [`no writes: ${roughly(longestStallOf(cell))}`, `lost: ${lostCountOf(cell)}`];
+  const lost = isLossUnknown(cell) ? '?' : lostCountOf(cell);
+  const figures = [`no writes: ${roughly(longestStallOf(cell))}`, `lost: ${lost}`];
   const hasMore = cell.requests.length > cell.groups.length || cell.variants?.some(hasFailed);
   return hasMore ? [...figures, ...requestHarmOf(cell)] : figures;
 }
@@ -169,7 +173,8 @@ export function storyOf(cell: Cell): string[] {
     ...(requests.length === 0 ? [] : [callers]),
     ...(cell.groups ?? []).map(
       ({ name, noWritesNs, lost, acknowledged }) =>
-        `${name} took no write for ${roughly(noWritesNs)}, and lost ${lost} of ${acknowledged}`,
+        `${name} took no write for ${roughly(noWritesNs)}, and `
+        + (isLossUnknown(cell) ? `its ${acknowledged} writes are unchecked` : `lost ${lost} of ${acknowledged}`),
     ),
     ...after,
     ...(slow > 0 ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`] : []),
