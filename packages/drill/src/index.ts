@@ -40,7 +40,7 @@ export {
 export { type Census, censusOf } from './observe/census.js';
 export { type Lookup, lookupsIn } from './observe/lookups.js';
 export { type Flow, FlowTally } from './observe/flows.js';
-export { lastLinesOf } from './observe/logs.js';
+export { lastLinesOf, latestLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
 export { DrillWatch, type Observation, type WatchOrder, observedWorkloadsOf } from './observe/watch.js';
 export { type SequenceObservation, type SequenceOrder, SequenceWatch } from './observe/sequence.js';

@@ -1,6 +1,6 @@
 // One trial of a search: a scenario that runs without a recorded history and is evaluated by the usual checks.
 
-import { DrillWatch, SequenceWatch, SubscriptionLog } from '@netreel/drill';
+import { DrillWatch, SequenceWatch, SubscriptionLog, latestLinesOf } from '@netreel/drill';
 import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay, formatTime } from '@netreel/sim';
@@ -173,7 +173,8 @@ export class TrialRun {
         if (phases?.isOver(next) === true || (watch instanceof SequenceWatch && watch.isOver)) break;
         if (performance.now() - startedMs > limitMs * (phases?.begun ?? 1)) {
           return this.aborted({ ...TIMED_OUT, detail: `the run was still at ${formatTime(world.until)} after its limit `
-            + `of ${Math.ceil(limitMs / 1000)} s of wall time` }, phases);
+            + `of ${Math.ceil(limitMs / 1000)} s of wall time`, ...(watch && { logs: latestLinesOf(this.fold) }) },
+          phases);
         }
         ending = this.advance(phases?.begun);
         if (until !== undefined && judge.violations().some(({ name, detail, trouble = kindOf(detail) }) =>

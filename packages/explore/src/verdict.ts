@@ -34,6 +34,8 @@ export interface Failure extends FailureSignature {
   readonly anomaly?: Anomaly;
   /** Set for a command or a check that looks once, and might hold if it came later. */
   readonly isFinal?: true;
+  /** For a drill's run that has timed out: what its containers were logging. */
+  readonly logs?: readonly string[];
 }
 
 export interface Verdict {

@@ -199,3 +199,17 @@ test('--failed tries the failed cells until they have passed', async () => {
   expect(await again()).toMatchObject({ verdict: 'held', cells });
   await expect(again()).rejects.toThrow('no cell is left');
 });
+
+test('a run that exceeds its time says what its containers were logging', async () => {
+  const command = ['sh', '-c', 'while sleep 0.01; do echo "Error: no database"; echo retrying; done'];
+  const folder = new ProjectFolder(top, {
+    'compose.yaml': JSON.stringify({ services: { web: { image: 'busybox', command } } }),
+    'netreel.yaml': FILES['netreel.yaml'].replace('steps:', 'steps:\n  - wait: 1h'),
+  });
+  // The wall clock advances by a millisecond each time that it is read.
+  let nowMs = performance.now();
+  const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs++);
+  await expect(drillFolder(folder, { ...FREEZE, runTimeMs: 2_000 }).finally(() => clock.mockRestore())).rejects.toThrow(
+    /did not end in time:\n {2}run-time: .*\n {2}shop-web-1 logs: Error: no database\n--run-time gives/,
+  );
+});

@@ -21,9 +21,7 @@ const TEXT_MAX = 300;
 
 /** The new lines of all containers from `faultAt` on, by time. Lines since `warmupAt` show what is usual. */
 export function newLogLines(fold: LabFold, warmupAt: SimTime, faultAt: SimTime): LogLine[] {
-  return fold
-    .hosts()
-    .flatMap(({ tables }) => [...tables.engine.containers.values()])
+  return containersIn(fold)
     .flatMap((row) => newLinesOf(row, warmupAt, faultAt))
     .sort((a, b) => a.at - b.at)
     .slice(0, LINES_MAX);
@@ -62,6 +60,21 @@ export function fatalLineOf(
   const lines = wholeLines(life.slice(-LAST_PIECES).filter(({ at }) => at >= from)).map(({ text }) => text);
   return lines.find((line) => FATAL_RECORD.test(line)) ?? gravestLine(lines.slice(-LAST_LINES)) ?? lines.at(-1);
 }
+
+const LATEST_CONTAINERS = 3;
+
+/** For a run that is cut off: a line of each container that has printed last, an error if there is one. */
+export function latestLinesOf(fold: LabFold): string[] {
+  return containersIn(fold)
+    .map(({ name, output }) => ({ name, lines: wholeLines(output.slice(-LAST_PIECES)).slice(-LAST_LINES) }))
+    .filter(({ lines }) => lines.length > 0)
+    .sort((a, b) => b.lines.at(-1)!.at - a.lines.at(-1)!.at)
+    .slice(0, LATEST_CONTAINERS)
+    .map(({ name, lines }) => `${name} logs: ${gravestLine(lines.map(({ text }) => text)) ?? lines.at(-1)!.text}`);
+}
+
+const containersIn = (fold: LabFold): ContainerRow[] =>
+  fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);
 
 /** The last line that reports an error. The frames of a stack trace are indented, and do not count. */
 export function gravestLine(lines: readonly string[]): string | undefined {

@@ -27,7 +27,7 @@ import {
   withConditions,
 } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import type { Failure, Job } from '@netreel/explore';
+import { type Failure, type Job, TIMED_OUT } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
 import { canReadBack, isWriting, uniqueTextOf } from '../writes.js';
 import type { TimedVerdict } from './run-cache.js';
@@ -43,6 +43,13 @@ export interface Run {
   /** Undefined if the run did not reach the end of its wait. */
   readonly facts: RunFacts | undefined;
 }
+
+/** Why a run has no facts. */
+export const problemsOf = ({ failures }: Pick<Run, 'failures'>): string[] =>
+  failures.flatMap((each) => [describeCheck(each), ...(each.logs ?? [])]);
+
+export const hasTimedOut = ({ failures }: Pick<Run, 'failures'>): boolean =>
+  failures.some(({ check }) => check === TIMED_OUT.check);
 
 /** A run with several events. */
 export interface SequenceRun {
@@ -116,10 +123,11 @@ export class DrillRuns {
     };
     for (let attempt = 1; ; attempt++) {
       const ticket: Ticket = { priority: 0, part: 'no fault', workers: attempt === 1 ? cells : 1 };
-      const { facts, failures, wallMs, setupMs } = await this.run(ticket, timing);
+      const run = await this.run(ticket, timing);
+      const { facts, failures, wallMs, setupMs } = run;
       this.controlCost = { setupMs: Math.max(setupMs, this.controlCost.setupMs), restMs: wallMs - setupMs };
       this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * wallMs);
-      if (facts === undefined) throw this.unhealthy(failures.map(describeCheck));
+      if (facts === undefined) throw hasTimedOut(run) ? tooSlow(run) : this.unhealthy(problemsOf(run));
       const control = this.controlOf(facts);
       const { problems } = control;
       const fitted = fittedTo(timing, facts);
@@ -244,8 +252,17 @@ export class DrillRuns {
     const hint = this.script.hasOwnFaults
       ? 'The scenario has faults of its own, which a drill keeps.'
       : 'Fix that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
-    const listed = [...new Set(problems)].map((each) => `  ${each}`);
-    const lines = ['the system is not healthy even without a fault:', ...listed, hint];
-    return new UserError(EXIT.failed, lines.join('\n'));
+    return refusal('the system is not healthy even without a fault:', problems, hint);
   }
+}
+
+const tooSlow = (run: Run): UserError =>
+  refusal(
+    'the run without a fault did not end in time:',
+    problemsOf(run),
+    '--run-time gives it more time. A program that retries or restarts without a pause slows a lab down.',
+  );
+
+function refusal(head: string, problems: readonly string[], hint: string): UserError {
+  return new UserError(EXIT.failed, [head, ...[...new Set(problems)].map((each) => `  ${each}`), hint].join('\n'));
 }

@@ -6,7 +6,6 @@ import {
   type Control,
   SOAK_NS,
   type Subject,
-  describeCheck,
   growthsOf,
   judgeVariant,
   loadedTiming,
@@ -20,7 +19,7 @@ import {
 } from '@netreel/drill';
 import { TIMED_OUT } from '@netreel/explore';
 import { Interrupted, type RunQueue } from './run-queue.js';
-import type { DrillRuns, Run } from './runs.js';
+import { type DrillRuns, type Run, hasTimedOut, problemsOf } from './runs.js';
 import { fittedLengthNs } from './soak-length.js';
 import type { VariantRun } from './variant.js';
 
@@ -96,13 +95,12 @@ export class Soak {
 }
 
 /** A soak that got nowhere is no pass. */
-function unfinished(subject: Subject, { failures, content }: Run): VariantRun {
-  const isLate = failures.some(({ check }) => check === TIMED_OUT.check);
-  const hint = isLate ? ['no soak was finished in its time; --time gives it more'] : [];
+function unfinished(subject: Subject, run: Run): VariantRun {
+  const hint = hasTimedOut(run) ? ['no soak was finished in its time; --time gives it more'] : [];
   const judged = unfinishedVariant(subject, soakVariant(subject.plan.soakNs ?? SOAK_NS.usual), [
-    ...failures.map(describeCheck),
+    ...problemsOf(run),
     ...hint,
   ]);
   const causes = judged.causes.map((cause) => ({ ...cause, service: 'project', title: 'the soak gives no verdict' }));
-  return { ...judged, causes, scenario: content };
+  return { ...judged, causes, scenario: run.content };
 }

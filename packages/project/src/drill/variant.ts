@@ -10,7 +10,6 @@ import {
   UNEXPLAINED,
   type Variant,
   type Written,
-  describeCheck,
   faultMoment,
   hasFailed,
   hitsNothing,
@@ -29,7 +28,7 @@ import {
 import { type QuirkName, SECOND } from '@netreel/sim';
 import { readBackTimeOf, withSecondLook } from './second-look.js';
 import { bugBehind } from './known-bugs.js';
-import type { Run, VariantRunner } from './runs.js';
+import { type Run, type VariantRunner, problemsOf } from './runs.js';
 import { type Injection, withCheckedReadBack } from './script.js';
 
 export interface VariantRun extends JudgedVariant {
@@ -119,7 +118,7 @@ export async function runUntilRecovery(
   if (longControl?.problems.length === 0) {
     return judged({ ...subject, control: longControl }, variant, run);
   }
-  const problems = (longControl?.problems ?? usual.failures.map(describeCheck)).map(
+  const problems = (longControl?.problems ?? problemsOf(usual)).map(
     (each) => `a longer run fails even without a fault: ${each}`,
   );
   return { ...unfinishedVariant(subject, variant, problems), scenario: run.content };
@@ -150,7 +149,7 @@ const hasChanged = (facts: CellFacts): boolean => ofKind(judgeRun(facts).harms, 
 function judged(subject: Subject, variant: Variant, run: Run): VariantRun {
   const scenario = run.content;
   if (run.facts === undefined) {
-    return { ...unfinishedVariant(subject, variant, run.failures.map(describeCheck)), scenario };
+    return { ...unfinishedVariant(subject, variant, problemsOf(run)), scenario };
   }
   const facts = { ...subject, variant, run: run.facts };
   return { ...judgeVariant(facts), facts, scenario };
