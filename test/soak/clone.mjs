@@ -39,7 +39,10 @@ class Generator {
 
   pick(choices) {
     return choices[
-      createHash('sha256').update(`${this.seed}/${this.draws++}`).digest().readUInt32BE() % choices.length
+      createHash('sha256')
+        .update(`${this.seed}/${this.draws++}`)
+        .digest()
+        .readUInt32BE() % choices.length
     ];
   }
 

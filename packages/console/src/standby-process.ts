@@ -9,7 +9,8 @@ import type { RunSource } from './runs.js';
 
 /** `lab` is the name of the new lab, and `at` a moment as `fork --at` takes it. */
 export type StandbyOrder =
-  { readonly do: 'approach'; readonly at: number } | { readonly do: 'fork'; readonly at: string; readonly lab: string };
+  | { readonly do: 'approach'; readonly at: number }
+  | { readonly do: 'fork'; readonly at: string; readonly lab: string };
 
 /** `goal`: of the order that is carried out. `greeting`: the lab is up, and `fork --detach` would have printed this. */
 export type StandbyReport = { readonly reached: number; readonly goal?: number } | { readonly greeting: string };

@@ -14,10 +14,10 @@ export interface LabImageStore extends Omit<RealImages, 'lookUp'> {
   readonly answers: ReadonlyMap<string, ImageAnswer>;
 }
 
-/* eslint-disable @typescript-eslint/no-require-imports -- an engine cannot wait for `import()` */
+/* oxlint-disable typescript/no-require-imports -- an engine cannot wait for `import()` */
 const lookupCode = () => require('./lookup.js') as typeof import('./lookup.js');
 const datesCode = () => require('./dates.js') as typeof import('./dates.js');
-/* eslint-enable @typescript-eslint/no-require-imports */
+/* oxlint-enable typescript/no-require-imports */
 
 /** How a lab with these images looks a full name up. */
 export const lookupRules = (name: string, images: LabImages | undefined): LookupRules => ({

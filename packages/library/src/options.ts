@@ -79,7 +79,10 @@ export interface LabOptions {
   };
   /** The known Docker bugs to reproduce: those of the engine's version by default. */
   readonly behaviour?:
-    'faithful' | 'fixed' | { readonly fixed: readonly string[] } | { readonly faithful: readonly string[] };
+    | 'faithful'
+    | 'fixed'
+    | { readonly fixed: readonly string[] }
+    | { readonly faithful: readonly string[] };
   /** Timeout of a command line: 10 minutes of virtual time by default. */
   readonly within?: Duration;
 }

@@ -46,7 +46,8 @@ export interface HttpRequest {
 
 /** A string is the body of a response with status 200. */
 export type HttpAnswer =
-  string | { readonly status?: number; readonly headers?: { readonly [name: string]: string }; readonly body?: string };
+  | string
+  | { readonly status?: number; readonly headers?: { readonly [name: string]: string }; readonly body?: string };
 
 /** Serves HTTP on a port until the program gets a stop signal: `(sys) => serveHttp(sys, 80, () => 'hello\n')`. */
 export function serveHttp(sys: Sys, port: number, answer: (request: HttpRequest) => HttpAnswer): Operation<number> {

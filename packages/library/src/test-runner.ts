@@ -24,7 +24,8 @@ interface VitestTask {
 function stateOfExpect(): ExpectState {
   const known = globalThis as { readonly [key: symbol]: unknown; readonly expect?: unknown };
   const expects = [known[Symbol.for('expect-global')], known.expect] as (
-    { getState?: () => ExpectState } | undefined
+    | { getState?: () => ExpectState }
+    | undefined
   )[];
   for (const expect of expects) {
     const state = expect?.getState?.();

@@ -15,11 +15,11 @@ export {
 } from './debugging.js';
 export { LIBRARY_FILE, SIMULATOR } from './internals/place.js';
 
-// eslint-disable-next-line @typescript-eslint/no-require-imports -- by the program that needs it, and at once
+// oxlint-disable-next-line typescript/no-require-imports -- by the program that needs it, and at once
 const load = (): typeof import('./runtime.js') => require('./runtime.js') as typeof import('./runtime.js');
 
 type TlsModule = typeof import('./secure/tls-client.js');
-// eslint-disable-next-line @typescript-eslint/no-require-imports -- by the first connection, and at once
+// oxlint-disable-next-line typescript/no-require-imports -- by the first connection, and at once
 const loadTls = (): TlsModule => require('./secure/tls-client.js') as TlsModule;
 
 /** The runtime of one lab. */

@@ -59,7 +59,8 @@ export function readBracket(pattern: string, at: number, rules: BracketRules): B
 }
 
 type Item =
-  { readonly code: number; readonly end: number } | { readonly ranges: readonly Range[]; readonly end: number };
+  | { readonly code: number; readonly end: number }
+  | { readonly ranges: readonly Range[]; readonly end: number };
 
 function readItem(pattern: string, at: number, rules: BracketRules): Item | BracketFlaw {
   const mark = pattern[at + 1];

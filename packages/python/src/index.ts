@@ -8,7 +8,7 @@ let loaded: typeof import('./run.js') | undefined;
 /** The runtime of one lab. It takes no program where the package `pyodide` is not installed. */
 export function pythonRuntime(cutOffs: CutOffs): GuestRuntime {
   const python: Program = (sys, argv) => {
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- a program cannot wait for `import()`
+    // oxlint-disable-next-line typescript/no-require-imports -- a program cannot wait for `import()`
     loaded ??= require('./run.js') as NonNullable<typeof loaded>;
     return loaded.run(sys, argv, cutOffs);
   };

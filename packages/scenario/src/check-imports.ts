@@ -13,7 +13,7 @@ const WAY_OUT =
 /** As CommonJS, without types. */
 export function compiled(file: string, source: string): string {
   // Only checks of people's own need it.
-  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  // oxlint-disable-next-line typescript/no-require-imports
   const { transform } = require('sucrase') as typeof import('sucrase');
   return transform(source, { transforms: ['typescript', 'imports'], filePath: file }).code;
 }

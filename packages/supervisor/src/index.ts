@@ -45,6 +45,6 @@ export function machineFacts(wanted?: ProcessorName): MachineFacts {
 }
 
 function supervisor(): NonNullable<typeof loaded> {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- a program cannot wait for `import()`
+  // oxlint-disable-next-line typescript/no-require-imports -- a program cannot wait for `import()`
   return (loaded ??= require('./run.js') as NonNullable<typeof loaded>);
 }

@@ -1,49 +1,52 @@
 // Runs the linter and the formatter over the repository. Both leave out the files of `exempt-files.txt`.
 
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { ROOT, temporaryFolder } from '../../support/command.js';
 
-const ROOT = join(__dirname, '../../..');
+const folder = temporaryFolder();
+const env = { ...process.env, PATH: [join(ROOT, 'test/lint/node_modules/.bin'), process.env['PATH']].join(delimiter) };
 
-function run(tool: string, args: readonly string[], input = '') {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ['--max-semi-space-size=64', `test/lint/node_modules/${tool}`, ...args],
-    { encoding: 'utf8', cwd: ROOT, input },
-  );
+function run(line: string, input = '') {
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', line], { encoding: 'utf8', cwd: ROOT, env, input });
   return { status, output: stdout + stderr };
 }
 
-const lint = (args: readonly string[], input?: string) =>
-  run('eslint/bin/eslint.js', ['--config', 'test/lint/eslint.config.js', '--max-warnings', '0', ...args], input);
-const format = (args: readonly string[], input?: string) => run('prettier/bin/prettier.cjs', args, input);
+const LINT = 'npm run --silent lint -- --format unix';
+const PROMISES = 'oxlint --format unix --type-aware --allow all --deny typescript/no-floating-promises';
 
 it('every file that is not exempt passes the linter', () => {
-  // No rule looks beyond its file, so one that passed with the same text and rules is not read again.
-  expect(lint(['--cache', '--cache-strategy', 'content', '--cache-location', '.netreel/eslint-cache', '.'])).toEqual({
-    status: 0,
-    output: '',
-  });
+  expect(run(LINT)).toMatchObject({ status: 0, output: expect.not.stringContaining('[Error') });
 });
 
-it('the linter complains of a new file that breaks a rule', () => {
-  const { status, output } = lint(
-    ['--stdin', '--stdin-filename', 'packages/sim/src/never-written.ts'],
-    'let unchanged = 1;\n',
-  );
-  expect(output).toContain('prefer-const');
-  expect(status).toBe(1);
+it('the linter reads a new file, and not an exempt one', () => {
+  const files = run(`${LINT} --debug files`).output.split('\n');
+  expect(files).toContain('test/full/rules/lint.test.ts');
+  expect(files).not.toContain('jest.config.cjs');
+});
+
+// This rule also holds for exempt sources. It needs types, and so a build.
+it('every promise in the sources is awaited, handled or marked by void', () => {
+  const line = `${PROMISES} --ignore-pattern '*.{test.ts,cjs}' packages/*/src services/*/src`;
+  expect(run(line)).toMatchObject({ status: 0, output: expect.not.stringContaining('[Error') });
+});
+
+it.each([
+  ['prefer-const', `${LINT} --config .oxlintrc.jsonc`, 'let unchanged = 1;\nconsole.log(unchanged);\n'],
+  ['no-floating-promises', PROMISES, 'Promise.resolve();\n'],
+])('the linter complains of a file that breaks %s', (rule, line, text) => {
+  const file = join(folder, `${rule}.ts`);
+  writeFileSync(file, text);
+  expect(run(`${line} ${file}`)).toEqual({ status: 1, output: expect.stringContaining(`(${rule})`) });
 });
 
 it('every file that is not exempt is as `pnpm format` leaves it', () => {
-  expect(format(['--cache', '--list-different', '**/*.{js,cjs,mjs,ts,cts,mts,tsx}'])).toEqual({
-    status: 0,
-    output: '',
-  });
-}, 600_000);
+  expect(run('npm run --silent format -- --list-different')).toEqual({ status: 0, output: '' });
+});
 
 it('the formatter changes a new file, and not an exempt one', () => {
-  const formatted = (path: string) => format(['--stdin-filepath', path], 'f( "a" )\n').output;
+  const formatted = (path: string) => run(`oxfmt --stdin-filepath ${path}`, 'f( "a" )\n').output;
   expect(formatted('packages/sim/src/never-written.ts')).toBe("f('a');\n");
   expect(formatted('jest.config.cjs')).toBe('f( "a" )\n');
 });

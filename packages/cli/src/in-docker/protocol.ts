@@ -33,4 +33,13 @@ export interface StoreListing {
 
 /** The path of a request is `/ROUTE?ARGUMENT`, with the argument in JSON. */
 export type Route =
-  'job' | 'events' | 'stdin' | 'stdout' | 'stderr' | 'connection' | 'resolve' | 'store' | 'parcels' | 'parcel';
+  | 'job'
+  | 'events'
+  | 'stdin'
+  | 'stdout'
+  | 'stderr'
+  | 'connection'
+  | 'resolve'
+  | 'store'
+  | 'parcels'
+  | 'parcel';

@@ -34,7 +34,8 @@ const SETTLE_MS = 30_000;
 const HEALTH_WAIT_MS_MAX = 600_000;
 
 type Action = { readonly ms: number } & (
-  { readonly verb: 'create' | 'start'; readonly item: Container } | { readonly verb: 'deploy'; readonly item: Service }
+  | { readonly verb: 'create' | 'start'; readonly item: Container }
+  | { readonly verb: 'deploy'; readonly item: Service }
 );
 
 export class Setup {

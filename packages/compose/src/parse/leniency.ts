@@ -29,7 +29,7 @@ export function standardize(text: string): string {
     const column = offset - text.lastIndexOf('\n', offset);
     result += node.source.replace(/\n(?![\r\n])/g, `\n${' '.repeat(Math.min(column, INDENT_MAX))}`);
     // The outer lexer would lose its way inside this node.
-    tokens = tokenize(text, copied);
+    tokens = tokenize(text, copied); // oxlint-disable-line no-useless-assignment -- the loop's head reads it
   }
   return result + text.slice(copied);
 }

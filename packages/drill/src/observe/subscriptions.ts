@@ -14,7 +14,7 @@ export interface Subscription {
 
 const SEARCHED_BYTES = 512;
 
-/* eslint-disable no-control-regex -- These protocols are binary. */
+/* oxlint-disable no-control-regex -- These protocols are binary. */
 const COMMANDS: Readonly<Record<string, RegExp>> = {
   'SUBSCRIBE': /(^|\*\d+\r\n\$\d+\r\n)[ps]?subscribe[\r ]/i,
   'LISTEN': /^[QP]\0[^]{3}(\w*\0)?\s*listen\s/i,
@@ -27,7 +27,7 @@ const COMMANDS: Readonly<Record<string, RegExp>> = {
   'WebSocket': /^GET [^]*\nupgrade: *websocket/i,
   'event stream': /^GET [^]*\naccept: *text\/event-stream/i,
 };
-/* eslint-enable no-control-regex */
+/* oxlint-enable no-control-regex */
 
 export class SubscriptionLog {
   private readonly known = new Map<string, Subscription>();

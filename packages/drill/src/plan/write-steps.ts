@@ -14,7 +14,15 @@ interface Moment {
   readonly service: string;
   readonly at: SimTime;
   readonly kind:
-    'answered' | 'syncing' | 'emptied' | 'locked' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
+    | 'answered'
+    | 'syncing'
+    | 'emptied'
+    | 'locked'
+    | 'taken'
+    | 'passed-on'
+    | 'written'
+    | 'stored'
+    | 'received';
   readonly words: string;
   /** The fault waits for so many of the service's file calls, which all have one time. */
   readonly fileCalls?: number;

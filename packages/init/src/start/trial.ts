@@ -58,7 +58,8 @@ export interface TrialRun<T> {
   readonly run: string;
   /** Why the project did not start. `output` is that of Compose. */
   readonly failure:
-    { readonly kind: FailureKind; readonly service: string | undefined; readonly output: string } | undefined;
+    | { readonly kind: FailureKind; readonly service: string | undefined; readonly output: string }
+    | undefined;
   /** What the script returned; undefined after a failure. */
   readonly result: T | undefined;
   readonly flows: readonly Flow[];

@@ -3,7 +3,7 @@
 
 import type { SLOTS, FLOAT_SLOTS } from './slots.js';
 
-/* eslint-disable @typescript-eslint/no-explicit-any -- the class cannot import WebAssembly's types */
+/* oxlint-disable typescript/no-explicit-any -- the class cannot import WebAssembly's types */
 
 export interface ThreadData {
   readonly block: SharedArrayBuffer;

@@ -19,7 +19,10 @@ const STACK_MB = 64;
 
 /** Why a thread stopped running: a system call, its exit, a trap, or the CPU limit. */
 export type ThreadStop =
-  { readonly call: number } | { readonly ended: number } | { readonly trapped: string } | 'overdue';
+  | { readonly call: number }
+  | { readonly ended: number }
+  | { readonly trapped: string }
+  | 'overdue';
 
 /** A worker ends after this time without a program. Jest loads the package anew for each test file, and a worker
  * keeps its copy alive. */

@@ -13,7 +13,8 @@ export interface Versions extends Pick<ProjectVersions, 'names' | 'envFiles'> {
 }
 
 type Version = { readonly variables: StepVariables['variables']; readonly envTexts: readonly string[] } & (
-  { readonly snapshot: Snapshot } | { readonly problem: string }
+  | { readonly snapshot: Snapshot }
+  | { readonly problem: string }
 );
 
 /** A host's shell sets these itself, and a host's client obeys Compose's settings, except that of the profiles. */

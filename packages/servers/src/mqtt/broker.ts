@@ -28,7 +28,6 @@ export class Broker {
   private readonly filters = new Filters<MqttSubscription>();
   private readonly wills = new Map<string, { readonly will: Will; readonly at: number }>();
   steps = 0;
-  private nextClient = 1;
 
   constructor(
     readonly port: BrokerPort,
@@ -43,7 +42,6 @@ export class Broker {
 
   newClientId(): string {
     const digits = Array.from({ length: 32 }, () => this.port.below(16).toString(16).toUpperCase()).join('');
-    this.nextClient++;
     return `auto-${digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`;
   }
 

@@ -24,7 +24,9 @@ export interface Budget extends Scope {
 }
 
 type Choice =
-  ({ readonly fault: Pattern } & Victims) | { readonly operation: OperationKind } | { readonly step: WrittenStep };
+  | ({ readonly fault: Pattern } & Victims)
+  | { readonly operation: OperationKind }
+  | { readonly step: WrittenStep };
 
 /** `seed` decides the details. */
 export type Action = Choice & { readonly at: SimTime; readonly seed: number };

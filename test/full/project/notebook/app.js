@@ -1,5 +1,4 @@
 // The page of the notebook. It shows its own copy of a new note, and asks the server only at its start.
-/* global document */
 
 let key;
 

@@ -68,7 +68,7 @@ function* logs(session: ComposeSession, flags: Flags, words: readonly string[]):
   return 0;
 }
 
-// eslint-disable-next-line require-yield -- it asks no engine
+// oxlint-disable-next-line require-yield -- it asks no engine
 function* config({ project, output }: ComposeSession, flags: Flags): Conversation<number> {
   if (!flags.bool('quiet')) output.write('stdout', configText(project, flags));
   return 0;

@@ -102,7 +102,7 @@ function headersOf(implied: Record<string, string | undefined>, lines: readonly 
   };
   const given = lines.map(read);
   const own = Object.entries(implied).map(([name, value = '']) => read(`${name}:${value}`));
-  return [...own.filter(({ name }) => !given.some((each) => each.name === name)), ...given].flatMap(
-    ({ name, value }) => (value === '' ? [] : { name, value: value ?? '' }),
+  return [...own.filter(({ name }) => !given.some((each) => each.name === name)), ...given].flatMap(({ name, value }) =>
+    value === '' ? [] : { name, value: value ?? '' },
   );
 }

@@ -84,7 +84,10 @@ function* commandLines({ flags, values, rest }: ParsedOptions, input: string): I
   const room = wholeNumber(values.get('s') ?? String(INT_MAX), 1, INT_MAX) - command.join(' ').length - 1;
   if (words.length === 0 && !flags.has('r')) yield command;
   for (let from = 0, to = 0; from < words.length; from = to) {
-    for (let size = 0; to < words.length && to - from < most && (size += words[to]!.length + 1) <= room;) to++;
+    for (let size = 0; to < words.length && to - from < most; to++) {
+      size += words[to]!.length + 1;
+      if (size > room) break;
+    }
     if (to === from) throw new ProgramFailure('argument line too long', 1);
     yield [...command, ...words.slice(from, to)];
   }

@@ -2,7 +2,9 @@
 
 /** Recognises an answer by its HTTP or exit status, by a text that occurs in it, or by a regular expression. */
 export type AnswerPattern =
-  { readonly status: number } | { readonly text: string } | { readonly expression: string; readonly flags: string };
+  | { readonly status: number }
+  | { readonly text: string }
+  | { readonly expression: string; readonly flags: string };
 
 /** A path into JSON, or a regular expression. */
 export type ValuePlace = { readonly path: readonly string[] } | { readonly expression: string; readonly flags: string };
