@@ -35,10 +35,16 @@ export interface FileStep {
   syncedAt?: SimTime;
   /** By the disk's own account, which includes write-back and the commits of other files. */
   atPowerLoss?: WriteState;
-  /** SQLite has committed it by removing this file. `syncedAt` is of that file's folder. */
-  journal?: { readonly path: string; syncedAt?: SimTime };
+  /** That of the write's last transaction on this file. */
+  journal?: Journal;
   /** The text is not to be seen in it. The service wrote it right after it got the text. */
   readonly isOpaque?: true;
+}
+
+/** SQLite commits a transaction by removing this file. `syncedAt` is of the file's folder. */
+interface Journal {
+  readonly path: string;
+  syncedAt?: SimTime;
 }
 
 export interface CallStep {
@@ -75,6 +81,9 @@ export class TrailLog implements DataListener {
   private readonly unsynced = new Map<string, { syncedAt?: SimTime }[]>();
   /** The writes since the file's journal was last removed, by container and the journal's path. */
   private readonly uncommitted = new Map<string, FileStep[]>();
+  /** By container and the journal's path. */
+  private readonly lastJournals = new Map<string, Journal>();
+  private readonly nextCommits = new Map<Journal, { readonly at: SimTime; readonly journal: Journal }>();
   private readonly states = new Map<FileStep, Activity['atPowerLoss']>();
   private readonly lastCalls = new Map<
     string,
@@ -120,7 +129,7 @@ export class TrailLog implements DataListener {
     if (call === 'fsync' || call === 'sync') {
       return this.sync(call === 'sync' ? [...this.unsynced.keys()] : [key], at);
     }
-    if (call === 'unlink') return this.commit(container, path);
+    if (call === 'unlink') return this.commit(at, container, path);
     // A rename does not name its source, which is as a rule the file that was just written.
     if (call === 'rename' && last.written?.at === at) {
       if (last.written.syncedAt === undefined) listIn(this.unsynced, key).push(last.written);
@@ -167,15 +176,17 @@ export class TrailLog implements DataListener {
       const state = atPowerLoss?.();
       if (state !== undefined) step.atPowerLoss = state;
     }
-    const trails = new Map(writes.map(({ text, sentAt }) => [text, { sentAt, steps: [] as TrailStep[] }]));
+    const trails = new Map(writes.map((write) => [write.text, { ...write, steps: [] as TrailStep[] }]));
     for (const { text, step } of this.steps) {
       const owners = UniqueTexts.readingsOf(text).map((each) => trails.get(each));
       owners.find((each) => each !== undefined && each.sentAt <= step.at)?.steps.push(step);
     }
-    return [...trails.values()].map(({ steps }) => {
+    return [...trails.values()].map(({ steps, answer, acknowledgedAt = answer?.at }) => {
       // A server's end sees every request, without its sender. Only the first is the workload's.
       const known = steps.sort(byTime).filter(({ from }, index) => from !== '' || index === 0);
-      return [...known, ...this.opaqueSteps(known)].sort(byTime);
+      return [...known, ...this.opaqueSteps(known)]
+        .sort(byTime)
+        .map((step) => this.withLastCommit(step, acknowledgedAt));
     });
   }
 
@@ -190,13 +201,25 @@ export class TrailLog implements DataListener {
     });
   }
 
-  private commit(container: string, path: string): void {
+  /** A write may take several transactions, and its trail has only the first. */
+  private withLastCommit(step: TrailStep, until = 0): TrailStep {
+    if (step.kind !== 'file' || step.journal === undefined) return step;
+    let { journal } = step;
+    for (let next = this.nextCommits.get(journal); next && next.at <= until; next = this.nextCommits.get(journal)) {
+      journal = next.journal;
+    }
+    return { ...step, journal };
+  }
+
+  private commit(at: SimTime, container: string, path: string): void {
     const key = `${container} ${path}`;
-    const steps = this.uncommitted.get(key);
-    if (steps === undefined) return;
+    const [steps, previous] = [this.uncommitted.get(key), this.lastJournals.get(key)];
+    if (steps === undefined && previous === undefined) return;
+    const journal: Journal = { path };
     this.uncommitted.delete(key);
-    const journal: FileStep['journal'] = { path };
-    for (const step of steps) step.journal = journal;
+    this.lastJournals.set(key, journal);
+    if (previous !== undefined && this.nextCommits.size < LIMITS.steps) this.nextCommits.set(previous, { at, journal });
+    for (const step of steps ?? []) step.journal = journal;
     listIn(this.unsynced, `${container} ${posix.dirname(path)}`).push(journal);
   }
 

@@ -6,16 +6,18 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 database = sqlite3.connect('/data/notes.db', autocommit=True)
 database.execute(f'pragma synchronous = {sys.argv[1]}')
-database.execute('create table if not exists notes (text)')
+database.execute('create table if not exists notes (text, published)')
 
 
 class Notes(BaseHTTPRequestHandler):
     def do_GET(self):
-        self.answer('\n'.join(text for text, in database.execute('select text from notes')))
+        self.answer('\n'.join(text for text, in database.execute('select text from notes where published')))
 
     def do_POST(self):
         text = self.rfile.read(int(self.headers['content-length'])).decode()
-        database.execute('insert into notes values (?)', [text])
+        # A note takes two transactions, and a power loss can only undo the second.
+        database.execute('insert into notes values (?, false)', [text])
+        database.execute('update notes set published = true where text = ?', [text])
         self.answer('saved')
 
     def answer(self, text):
