@@ -216,3 +216,34 @@ test('with --if-changed, the same version is no error', async () => {
   const { status, stdout } = await committed(FILES).netreel('drill --upgrade-from HEAD --if-changed --json');
   expect([status, JSON.parse(stdout)]).toEqual([0, { skipped: expect.stringContaining('do not differ') }]);
 });
+
+describe('a Redis with only snapshots', () => {
+  const START = '(while sleep 1; do date >> /data/log; done &)';
+  const compose = (tag: string, redisVolume: string, webVolume: string) =>
+    web(`  redis: { image: "redis:${tag}", ports: ["6379:6379"], volumes: ["${redisVolume}:/data"] }`, START)
+      .replace('data:/data', `${webVolume}:/data`)
+      .replace(/data:\n$/, `{ ${redisVolume}: , ${webVolume}: }`);
+  const WRITES = `  - workload:
+      { name: items, from: router, rate: 1/s, for: 9s, clients: 1, check: liveness,
+        add: { client: "redis://host1:6379" }, read: { client: "redis://host1:6379" } }`;
+  const LOSS = expect.stringMatching(/^items has lost writes, as its .* allows: .* lacks \d+ of \d+/);
+
+  it.each([
+    ['keeps its writes', 'cache', 'logs', 'held', [], []],
+    ['loses them with its volume', 'other', 'logs', 'unknown', [LOSS], ['redis']],
+    ['does not vouch for the volume of another service', 'cache', 'other', 'held', [], ['web']],
+  ])('%s', async (_, redisVolume, webVolume, state, notes, leftBehind) => {
+    const folder = committed({
+      ...FILES,
+      'netreel.yaml': scenario(undefined, WRITES),
+      'compose.yaml': compose('7.2', 'cache', 'logs'),
+    });
+    folder.write({ 'compose.yaml': compose('7.4', redisVolume, webVolume) });
+    const { verdict, cells, findings } = await upgrade(folder);
+    expect([verdict, cells[0]!.verdicts.writes.state]).toEqual(['held', state]);
+    expect(cells[0]!.notes.filter((note) => note.includes('lost'))).toEqual(notes);
+    expect(findings.filter(({ rule }) => rule === 'data-left-behind').map(({ service }) => service)).toEqual(
+      leftBehind,
+    );
+  });
+});

@@ -1,6 +1,7 @@
 // Judges the scenario's own steps and checks, and the histories of checked workloads.
 //
 // An anomaly in a history fails `writes`. It is taken from the run that waited longest, so a late job is no loss.
+// A server that may lose writes in a crash mostly saves them at its stop, so an upgrade says whether it has.
 // A history without a final read shows nothing about writes. Any other failed check fails `steps`, unless it
 // passes once the broken services are restarted: then it is a part of their outage.
 
@@ -9,6 +10,7 @@ import type { ObservedWorkload } from '../observe/watch.js';
 import { hasGroupSymptom } from './groups.js';
 import { judgeRequests } from './recovery.js';
 import { type Assessment, type Judge, type Symptom, combined, ofKind } from './symptom.js';
+import { deploysVersion } from './upgrade.js';
 import { type Property, blocked, held } from './verdicts.js';
 
 export const judgeSteps: Judge = (facts) => {
@@ -39,14 +41,23 @@ export const judgeHistories: Judge = (facts) => {
   ]);
 };
 
-function finalReadOf({ run, prolonged = run }: CellFacts, { name, history }: ObservedWorkload): Assessment {
-  if (history === undefined || history.check === 'liveness') return { symptoms: [] };
+function finalReadOf(facts: CellFacts, { name, history, group }: ObservedWorkload): Assessment {
+  const { run, prolonged = run } = facts;
+  const mayLose = history?.check === 'liveness';
+  if (history === undefined || (mayLose && (group !== undefined || !isOrderlyUpgrade(facts)))) return { symptoms: [] };
   const [first, last] = [run, prolonged].map(({ failedChecks }) =>
     failedChecks.find(({ kind, workload }) => kind === 'workload' && workload === name),
   );
   if (last !== undefined && last.anomaly === undefined) {
     return { symptoms: [], verdicts: [blocked('writes', describeCheck(last))] };
   }
+  if (history.allowedLoss !== undefined) {
+    return {
+      symptoms: [],
+      notes: [`${name} has lost writes, as its \`check: liveness\` allows: ${history.allowedLoss}`],
+    };
+  }
+  if (mayLose) return { symptoms: [], verdicts: [held('writes', `the writes of ${name} were read back`)] };
   const reason = `the history of ${name} was checked`;
   return {
     symptoms: [],
@@ -54,6 +65,9 @@ function finalReadOf({ run, prolonged = run }: CellFacts, { name, history }: Obs
     lateNs: first && isLostWrite(first) && !last ? history.endedAt - requestsEndOf(run) : 0,
   };
 }
+
+const isOrderlyUpgrade = (facts: CellFacts): boolean =>
+  deploysVersion(facts) && facts.upgrade?.stage !== 'interruption';
 
 const passesAfterRestart = ({ restarted, prolonged }: CellFacts, { check }: FailedCheck): boolean =>
   restarted !== undefined && !prolonged!.failedChecks.some((each) => each.check === check);

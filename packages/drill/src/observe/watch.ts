@@ -13,6 +13,7 @@ import { type Connection, type Flow, type Refusal, openConnections } from './flo
 import { type HarmObservation, type HarmOrder, HarmWatch } from './harm.js';
 import { type ObservedGroup, observedGroupOf } from './groups.js';
 import { type GrowthObservation, GrowthWatch } from './growth.js';
+import { type ObservedHistory, observedHistoryOf } from './history.js';
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
 import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
@@ -51,8 +52,8 @@ export interface ObservedWorkload extends Pick<Workload, 'isBare' | 'targets'> {
   readonly host: string;
   readonly startedAt: SimTime;
   readonly group?: ObservedGroup;
-  /** Of a checked workload: its check, the container that sends (empty for a host), and the end of its final reads. */
-  readonly history?: { readonly check: string; readonly client: string; readonly endedAt: SimTime };
+  /** Of a checked workload. */
+  readonly history?: ObservedHistory;
   /** Absent if the workload gave no result for each request. */
   readonly load?: NonNullable<ReturnType<typeof readLoad>>;
   readonly reach?: Reach;
@@ -306,7 +307,7 @@ export function observedWorkloadsOf(results: readonly StepResult[], waitAt: SimT
     .flatMap(({ step, startedAt, endedAt, stdout }) => {
       if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
       const load = readLoad(stdout);
-      const { name, isBare, targets, check, container } = step.workload;
+      const { name, isBare, targets } = step.workload;
       return {
         name,
         host: step.host,
@@ -314,7 +315,7 @@ export function observedWorkloadsOf(results: readonly StepResult[], waitAt: SimT
         ...(load && { load }),
         ...(isBare && { isBare }),
         ...(targets && { targets }),
-        ...(check && { history: { check: check.name, client: container, endedAt } }),
+        ...observedHistoryOf(step.workload, stdout, endedAt),
         ...observedGroupOf(step.workload, stdout),
       };
     });

@@ -44,13 +44,25 @@ const mayBeAtFault = (facts: JudgedRun, service: string): boolean =>
   && (facts.upgrade!.culprit ?? service) === service
   && !facts.cell.troubled.some((each) => each.service === service);
 
+/** Writes to this very service were read back after the upgrade. */
+function hasKeptWrites(facts: JudgedRun, service: string): boolean {
+  const lossy = facts.run.workloads.filter(({ history }) => history?.allowedLoss !== undefined).map(({ name }) => name);
+  return (
+    facts.cell.verdicts.writes.state === 'held'
+    && oldRunOf(facts).workloads.some(
+      ({ name, reach }) =>
+        !lossy.includes(name) && reach?.written.includes(service) && !reach.unchecked?.includes(service),
+    )
+  );
+}
+
 function unusedMount(facts: JudgedRun, { service, target, source, isVolume, successor }: UnusedMount): Match[] {
   const old = oldRunOf(facts);
   const isWritten = containersOf(old, service).some((container) =>
     foldersOf(old, container).some((folder) => mountOf(container, folder)?.target === target),
   );
   const isCause = isWritten && mayBeAtFault(facts, service);
-  const isMoved = isWritten && facts.cell.verdicts.writes.state === 'held';
+  const isMoved = isWritten && hasKeptWrites(facts, service);
   const isKnownData = isWritten || (isVolume && !isScratch(target));
   const isRemoved = successor === undefined && containersOf(facts.control, service).length === 0;
   if (!isCause && (isMoved || isRemoved || !isKnownData)) return [];
