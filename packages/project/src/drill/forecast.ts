@@ -7,6 +7,8 @@ export interface DrillProgress {
   readonly share: number;
   /** Undefined while there is too little to go by, and while a variant is overdue. */
   readonly leftMs: number | undefined;
+  /** The cells share a run, which shows no progress until it ends. */
+  readonly isInOneRun?: boolean;
 }
 
 /** One variant's work, from its first run to its verdict. */

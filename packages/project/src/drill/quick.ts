@@ -56,7 +56,8 @@ export class QuickDrill {
 
   progress(): DrillProgress {
     const cellsDone = this.subjects.filter((subject) => this.isDone(subject)).length;
-    return { cells: this.subjects.length, cellsDone, share: this.results.size / this.events.length, leftMs: undefined };
+    const share = this.results.size / this.events.length;
+    return { cells: this.subjects.length, cellsDone, share, leftMs: undefined, isInOneRun: share === 0 };
   }
 
   /** The events after a failure start again from the set-up, so that it hides none of theirs. */

@@ -13,11 +13,11 @@ const SECONDS_MAX = 90;
  * bound.
  */
 export function progressWords(
-  { cellsDone, cells, share, leftMs }: DrillProgress,
+  { cellsDone, cells, share, leftMs, isInOneRun }: DrillProgress,
   hasFound: boolean,
   limitMs: number,
 ): string {
-  const done = `${bar(share)} ${cellsDone}/${cells} tests`;
+  const done = isInOneRun ? 'trying the everyday events' : `${bar(share)} ${cellsDone}/${cells} tests`;
   if (limitMs < (leftMs ?? Infinity)) return `${done}, at most ${roundedUp(limitMs)} left`;
   if (leftMs === undefined) return done;
   return `${done}, about ${roundedUp(leftMs)} left${hasFound ? ', and more for the findings' : ''}`;
