@@ -77,6 +77,20 @@ test('one failure hides no other, and each has the cause of an ordinary cell', a
   ]);
 });
 
+test('a balancer whose few requests miss some of its servers has not fallen silent', async () => {
+  const names = [...'abcdef'];
+  const nginx = { image: 'nginx', restart: 'always' };
+  const proxy = { ...nginx, ports: ['8080:80'], depends_on: names, volumes: ['./conf:/etc/nginx/conf.d/default.conf'] };
+  const upstream = names.map((name) => `server ${name};`).join(' ');
+  const folder = project(
+    { proxy, ...Object.fromEntries(names.map((name) => [name, nginx])) },
+    [{ workload: { ...READS, rate: '5/s' } }],
+    { conf: `upstream all { ${upstream} } server { location / { proxy_pass http://all; } }` },
+  );
+  const { verdict, findings, runs } = await quick(folder, { faults: ['restarts', 'power-loss'] });
+  expect([verdict, findings, runs]).toEqual(['held', [], 2]);
+});
+
 test('a slow start is no failure, and later events get more time', async () => {
   const { verdict, cells, runs } = await quick(server(`[ ${STARTS} = 1 ] || sleep 17`));
   expect(verdict).toBe('held');

@@ -2,12 +2,15 @@
 //
 // This finds a worker that runs and does no work, which neither requests nor health checks show. Only pairs that talk
 // regularly without a fault count, since a rare contact may just not be due. A pair with a successor has failed over.
+// Where only requests make a pair talk, a run with fewer requests has longer pauses, so these are counted in requests.
 // The content of their traffic is not read, so a client that only sends heartbeats passes.
 
-import { SECOND } from '@netreel/sim';
-import { type Control, isWanted } from '../facts/control.js';
+import { SECOND, type SimTime } from '@netreel/sim';
+import { isWanted } from '../facts/control.js';
 import { type Pair, contactsOf, isPair, longestGapNs, pairsOf } from '../facts/conversations.js';
 import { type RunFacts, requestsEndOf } from '../facts/facts.js';
+import { requestsOf } from '../facts/requests.js';
+import { READ_LINGER_NS } from '../observe/reach.js';
 import { servicesOf } from '../plan/subject.js';
 import type { Judge } from './symptom.js';
 
@@ -24,10 +27,15 @@ export interface Silence extends Pair {
  */
 const SILENCE_FACTOR = 3;
 
-export const judgeSilences: Judge = ({ control, run, target, plan }) => {
-  const all = silencesOf(control, run).filter(
-    ({ client, server }) => isWanted(control, client) && isWanted(control, server),
-  );
+/** The same for a pause that is counted in requests. */
+const REQUESTS_FACTOR = 2;
+
+export const judgeSilences: Judge = ({ control, sameTiming, run, target, plan }) => {
+  const isConfirmed = (pair: Pair): boolean =>
+    sameTiming === undefined || silencesOf(sameTiming, run).some((each) => isPair(each, pair));
+  const all = silencesOf(control, run)
+    .filter(({ client, server }) => isWanted(control, client) && isWanted(control, server))
+    .filter((silence) => hasMissedRequests(control, run, silence) ?? isConfirmed(silence));
   // A worker that no longer reads its queue also stops writing to its database; the first is the
   // cause.
   const direct = all.filter(({ server }) => servicesOf(target).includes(server));
@@ -43,7 +51,7 @@ export const judgeSilences: Judge = ({ control, run, target, plan }) => {
 };
 
 /** The pairs that talk regularly without a fault, and no more in this run. */
-function silencesOf(usual: Control, run: RunFacts): Silence[] {
+function silencesOf(usual: RunFacts, run: RunFacts): Silence[] {
   const { timing } = run;
   const endAt = requestsEndOf(run);
   const silentNsOf = (pair: Pair): number => endAt - (contactsOf(run, pair).at(-1) ?? run.faultAt);
@@ -71,3 +79,29 @@ function silencesOf(usual: Control, run: RunFacts): Silence[] {
     return hasSuccessor ? [] : [{ ...pair, silentNs, usualNs }];
   });
 }
+
+/** Whether so many requests came after the pair's last contact that another was due. Undefined if it talks unasked. */
+function hasMissedRequests(usual: RunFacts, run: RunFacts, pair: Pair): boolean | undefined {
+  const contacts = contactsOf(usual, pair).filter((at) => at >= usual.faultAt);
+  const names = usual.workloads.filter(({ reach }) => reach?.reached.includes(pair.client)).map(({ name }) => name);
+  const rounds = usual.workloads.flatMap(({ load }) => load?.readBack?.rounds ?? []);
+  const spans = [...spansOf(usual, names, 0), ...rounds];
+  if (!contacts.every((at) => spans.some((span) => isWithin(at, span)))) return undefined;
+  const lastAt = contactsOf(run, pair).at(-1) ?? run.faultAt;
+  return [names, ...names.map((name) => [name])].some((series) => {
+    const sent = spansOf(usual, series, usual.faultAt);
+    const hits = sent.flatMap((span, place) => (contacts.some((at) => isWithin(at, span)) ? place : []));
+    return spansOf(run, series, lastAt + 1).length >= REQUESTS_FACTOR * longestGapNs(hits, -1, sent.length);
+  });
+}
+
+type Span = readonly [from: SimTime, until: SimTime];
+
+const isWithin = (at: SimTime, [from, until]: Span): boolean => at >= from && at <= until;
+
+/** When the requests of these workloads were under way, in their order. */
+const spansOf = ({ workloads }: RunFacts, names: readonly string[], from: SimTime): Span[] =>
+  workloads
+    .flatMap(({ name, load }) => (load && names.includes(name) ? requestsOf(load, from) : []))
+    .map(({ dueAt, latencyNs }): Span => [dueAt, dueAt + latencyNs + READ_LINGER_NS])
+    .sort(([a], [b]) => a - b);
