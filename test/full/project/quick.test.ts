@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { exampleOf } from '../../support/drill/examples.js';
 import { drillFolder } from './drill-folder.js';
@@ -89,6 +90,19 @@ test('a balancer whose few requests miss some of its servers has not fallen sile
   );
   const { verdict, findings, runs } = await quick(folder, { faults: ['restarts', 'power-loss'] });
   expect([verdict, findings, runs]).toEqual(['held', [], 2]);
+});
+
+test('a server that needs many requests to recover is not taken for broken', async () => {
+  // After a start on used data, every second one of its first 40 requests fails, as with a pool of stale connections.
+  const program = `let stale = fs.existsSync('/data/used') ? 40 : 0;
+    fs.writeFileSync('/data/used', '');
+    http.createServer((_, out) => out.writeHead(stale-- > 0 && stale % 2 ? 500 : 200).end()).listen(80)`;
+  const web = { image: 'node:22', restart: 'always', init: true, ports: ['8080:80'], volumes: ['data:/data'] };
+  const folder = project({ web: { ...web, command: ['node', '-e', program] } }, [
+    { workload: { ...READS, rate: '20/s' } },
+  ]);
+  const { verdict, cells } = await quick(folder, { faults: ['restarts'], withinNs: 6 * SECOND });
+  expect([verdict, cells[0]!.doubts]).toEqual(['held', []]);
 });
 
 test('a slow start is no failure, and later events get more time', async () => {

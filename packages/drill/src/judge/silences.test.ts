@@ -1,6 +1,6 @@
 import { SECOND } from '@netreel/sim';
 import { judgeSilences } from './silences.js';
-import { requests, runOf, verdictOf } from './testing.js';
+import { requests, verdictOf } from './testing.js';
 
 /** `web` talks to the server in each second that has an `x`. */
 function flow(marks: string, server = 'db') {
@@ -34,10 +34,5 @@ describe('in a run with fewer requests', () => {
   ])('judges the silence of %s', (_, usual, verdict) => {
     const history = { usual: { workloads: steady, flows: [usual] }, run: { workloads: few, flows: [STOPPED] } };
     expect(verdictOf(judgeSilences, history)).toEqual(verdict);
-  });
-
-  it('allows the silence of a worker that is as silent with these requests and no fault', () => {
-    const run = { workloads: few, flows: [STOPPED] };
-    expect(verdictOf(judgeSilences, { usual: { flows: [STEADY] }, run, sameTiming: runOf(run) })).toEqual({});
   });
 });

@@ -30,12 +30,10 @@ const SILENCE_FACTOR = 3;
 /** The same for a pause that is counted in requests. */
 const REQUESTS_FACTOR = 2;
 
-export const judgeSilences: Judge = ({ control, sameTiming, run, target, plan }) => {
-  const isConfirmed = (pair: Pair): boolean =>
-    sameTiming === undefined || silencesOf(sameTiming, run).some((each) => isPair(each, pair));
+export const judgeSilences: Judge = ({ control, run, target, plan }) => {
   const all = silencesOf(control, run)
     .filter(({ client, server }) => isWanted(control, client) && isWanted(control, server))
-    .filter((silence) => hasMissedRequests(control, run, silence) ?? isConfirmed(silence));
+    .filter((pair) => !hadTooFewRequests(control, run, pair));
   // A worker that no longer reads its queue also stops writing to its database; the first is the
   // cause.
   const direct = all.filter(({ server }) => servicesOf(target).includes(server));
@@ -80,18 +78,18 @@ function silencesOf(usual: RunFacts, run: RunFacts): Silence[] {
   });
 }
 
-/** Whether so many requests came after the pair's last contact that another was due. Undefined if it talks unasked. */
-function hasMissedRequests(usual: RunFacts, run: RunFacts, pair: Pair): boolean | undefined {
+/** Whether only requests make the pair talk, and too few came after its last contact to expect another. */
+function hadTooFewRequests(usual: RunFacts, run: RunFacts, pair: Pair): boolean {
   const contacts = contactsOf(usual, pair).filter((at) => at >= usual.faultAt);
   const names = usual.workloads.filter(({ reach }) => reach?.reached.includes(pair.client)).map(({ name }) => name);
   const rounds = usual.workloads.flatMap(({ load }) => load?.readBack?.rounds ?? []);
   const spans = [...spansOf(usual, names, 0), ...rounds];
-  if (!contacts.every((at) => spans.some((span) => isWithin(at, span)))) return undefined;
+  if (!contacts.every((at) => spans.some((span) => isWithin(at, span)))) return false;
   const lastAt = contactsOf(run, pair).at(-1) ?? run.faultAt;
-  return [names, ...names.map((name) => [name])].some((series) => {
+  return [names, ...names.map((name) => [name])].every((series) => {
     const sent = spansOf(usual, series, usual.faultAt);
     const hits = sent.flatMap((span, place) => (contacts.some((at) => isWithin(at, span)) ? place : []));
-    return spansOf(run, series, lastAt + 1).length >= REQUESTS_FACTOR * longestGapNs(hits, -1, sent.length);
+    return spansOf(run, series, lastAt + 1).length < REQUESTS_FACTOR * longestGapNs(hits, -1, sent.length);
   });
 }
 

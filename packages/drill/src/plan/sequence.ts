@@ -17,12 +17,17 @@ export interface Leg {
   readonly timing: Timing;
   /** The event's variant, with its moment in this run. */
   readonly variant: Variant & { readonly at: SimTime };
+  /** By workload: the time between its requests, if they are steady from the event on. */
+  readonly intervalsNs?: ReadonlyMap<string, number>;
 }
 
 /** The time that legs get beside what their events usually need. */
 export interface Slack {
   readonly eachNs: number;
-  /** The requests of the last leg go on for this long after its event. */
+  /**
+   * The last leg has steady requests, until this long after its event. Time alone is no chance to recover: each of many
+   * stale connections may have to fail once.
+   */
   readonly lastAfterNs?: number;
 }
 
@@ -32,6 +37,7 @@ const FLUSH_NS = AFTER_NS - SECOND;
 /** From the event on, and back from the end of the requests. */
 const READ_OFFSETS_NS = [0, 300, 1000, 3000, 9000, 27_000].map((ms) => ms * MILLISECOND);
 const LAST_READS_NS = [3 * SECOND, 2 * SECOND, SECOND];
+const STEADY_REQUESTS_MAX = 2_000;
 
 const inWholeSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;
 
@@ -42,18 +48,23 @@ export function legsOf(events: readonly DrillEvent[], slack: Slack): Leg[] {
     const previous = legs.at(-1);
     const startedAt = previous?.endedAt ?? control.waitAt;
     const faultAt = previous ? startedAt + SHOWN_WARMUP_NS : control.faultAt;
+    const steadyNs = event === events.at(-1) ? slack.lastAfterNs : undefined;
     const timing: Timing = {
       ...control.timing,
       ...(previous && { warmupNs: SHOWN_WARMUP_NS }),
-      afterNs: (event === events.at(-1) && slack.lastAfterNs) || AFTER_NS,
+      afterNs: steadyNs ?? AFTER_NS,
       lastingNs: inWholeSeconds(usualLengthNs(event) + slack.eachNs),
       tailNs: inWholeSeconds(SECOND + Math.max(healthCheckNs(control) - STEADY_NS, readBackLengthNs(control))),
     };
     const endedAt = faultAt + timing.lastingNs + timing.afterNs + timing.tailNs;
-    legs.push({ startedAt, faultAt, endedAt, timing, variant: { ...event.variant, at: faultAt - MILLISECOND } });
+    const variant = { ...event.variant, at: faultAt - MILLISECOND };
+    legs.push({ startedAt, faultAt, endedAt, timing, variant, ...(steadyNs && { intervalsNs: intervalsOf(control) }) });
   }
   return legs;
 }
+
+const intervalsOf = ({ workloads }: Control): Map<string, number> =>
+  new Map(workloads.flatMap(({ name, load }) => (load ? [[name, load.intervalNs]] : [])));
 
 /** The event itself, and the start of the services that it has ended. */
 function usualLengthNs({ variant, subjects }: DrillEvent): number {
@@ -83,12 +94,25 @@ export function timingOf(legs: readonly Leg[]): Timing {
 
 /** The workload with only the requests that these legs need. */
 export function withCheckpoints(workload: Written, legs: readonly Leg[], isWriter: boolean): Written {
-  const checkpoints = legs.map((leg) => ({
-    requests: [leg.faultAt - SECOND, ...(isWriter ? writesIn(leg) : readsIn(leg))].map(writeDuration),
-    at: writeDuration(requestsEndOf(leg)),
-  }));
+  const checkpoints = legs.map((leg) => {
+    const steady = steadyRequestsIn(leg, String(workload['name']));
+    const few = [leg.faultAt - SECOND, ...(isWriter ? writesIn(leg) : readsIn(leg))];
+    const requests = [...few.filter((at) => at < (steady[0] ?? Infinity)), ...steady];
+    return { requests: requests.map(writeDuration), at: writeDuration(requestsEndOf(leg)) };
+  });
   const kept = Object.entries(workload).filter(([key]) => key !== 'pause' && key !== 'sparse');
   return { ...Object.fromEntries(kept), rate: '1/s', checkpoints };
+}
+
+/** These count back from the last second, so that even a slow workload has a request there. */
+function steadyRequestsIn(leg: Leg, workload: string): SimTime[] {
+  const usualNs = leg.intervalsNs?.get(workload);
+  if (usualNs === undefined) return [];
+  const lastAt = requestsEndOf(leg) - SECOND;
+  const spanNs = lastAt - leg.faultAt;
+  const intervalNs = Math.ceil(Math.max(usualNs, spanNs / STEADY_REQUESTS_MAX) / MILLISECOND) * MILLISECOND;
+  const length = Math.floor(spanNs / intervalNs) + 1;
+  return Array.from({ length }, (_, index) => lastAt - index * intervalNs).reverse();
 }
 
 /** The first write meets a sudden event. After a stop, whose end has no fixed moment, it meets stale connections. */

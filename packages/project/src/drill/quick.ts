@@ -113,8 +113,8 @@ export class QuickDrill {
   }
 
   /**
-   * An event that passes alone may still fail after others. It gets the whole time to recover, and is compared with
-   * the same requests without any event.
+   * An event that passes alone may still fail after others. It gets steady requests and the whole time to recover, and
+   * is compared with the same requests without any event.
    */
   private async lookInSequence(events: readonly DrillEvent[]): Promise<void> {
     const event = events.at(-1)!;
