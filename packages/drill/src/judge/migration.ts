@@ -1,19 +1,19 @@
 // What a remedy needs on a system that already runs, and the warnings that several rules share.
 
 /** A step beside the change of the Compose file. `project` turns these into commands. */
-export type Migration = { readonly service: string }
+export type Migration = { readonly service: string } & MigrationKind;
+
+type MigrationKind =
   /** The present files of these folders go into their volumes. `newVolumes` has their keys, if all are new. */
-  & (
-    | { readonly kind: 'copy'; readonly folders: readonly string[]; readonly newVolumes?: readonly string[] }
-    /** Redis writes its append-only file before it restarts. `client` is the program that asks it to. */
-    | { readonly kind: 'append-only'; readonly client: string }
-    /** The present host name is kept in this variable of the Compose file. */
-    | { readonly kind: 'hostname'; readonly variable: string }
-    /** The networks with these keys are created anew. */
-    | { readonly kind: 'networks'; readonly keys: readonly string[] }
-    /** The service is restarted after the deployment. */
-    | { readonly kind: 'restart' }
-  );
+  | { readonly kind: 'copy'; readonly folders: readonly string[]; readonly newVolumes?: readonly string[] }
+  /** Redis writes its append-only file before it restarts. `client` is the program that asks it to. */
+  | { readonly kind: 'append-only'; readonly client: string }
+  /** The present host name is kept in this variable of the Compose file. */
+  | { readonly kind: 'hostname'; readonly variable: string }
+  /** The networks with these keys are created anew. */
+  | { readonly kind: 'networks'; readonly keys: readonly string[] }
+  /** The service is restarted after the deployment. */
+  | { readonly kind: 'restart' };
 
 /** Whether the service's data is lost without it. */
 export const keepsData = ({ kind }: Migration): boolean => kind !== 'networks' && kind !== 'restart';
