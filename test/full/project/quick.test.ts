@@ -78,18 +78,26 @@ test('one failure hides no other, and each has the cause of an ordinary cell', a
   ]);
 });
 
-test('a balancer whose few requests miss some of its servers has not fallen silent', async () => {
-  const names = [...'abcdef'];
+describe('a balancer with more servers than an event has requests', () => {
+  const names = [...'abcdefghi'];
   const nginx = { image: 'nginx', restart: 'always' };
   const proxy = { ...nginx, ports: ['8080:80'], depends_on: names, volumes: ['./conf:/etc/nginx/conf.d/default.conf'] };
   const upstream = names.map((name) => `server ${name};`).join(' ');
-  const folder = project(
-    { proxy, ...Object.fromEntries(names.map((name) => [name, nginx])) },
-    [{ workload: { ...READS, rate: '5/s' } }],
-    { conf: `upstream all { ${upstream} } server { location / { proxy_pass http://all; } }` },
-  );
-  const { verdict, findings, runs } = await quick(folder, { faults: ['restarts', 'power-loss'] });
-  expect([verdict, findings, runs]).toEqual(['held', [], 2]);
+  const balancer = () =>
+    project(
+      { proxy, ...Object.fromEntries(names.map((name) => [name, nginx])) },
+      [{ workload: { ...READS, rate: '8/s' } }],
+      { conf: `upstream all { ${upstream} } server { location / { proxy_pass http://all; } }` },
+    );
+
+  test('has not fallen silent', async () => {
+    expect(await quick(balancer(), { faults: ['power-loss'] })).toMatchObject({ verdict: 'held', findings: [] });
+  });
+
+  test('is found to keep the old address of a server that those requests miss', async () => {
+    const { findings } = await quick(balancer(), { faults: ['redeploy'], services: ['a'] });
+    expect(findings).toMatchObject([{ rule: 'stale-address', service: 'proxy', peer: 'a' }]);
+  });
 });
 
 test('a server that needs many requests to recover is not taken for broken', async () => {

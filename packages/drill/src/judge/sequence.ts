@@ -7,6 +7,7 @@ import type { Subject } from '../plan/subject.js';
 import { hasFailed } from '../report/table.js';
 import { keyOf } from './causes.js';
 import { judgeRun } from './cell.js';
+import { hasUnaskedServer } from './silences.js';
 import { failuresAmong, propertyOf } from './symptom.js';
 import { type JudgedVariant, judgeVariant } from './variants.js';
 
@@ -20,7 +21,7 @@ export const isInPlace = ({ target }: Subject, { containers }: RunFacts): boolea
 export function isPlainPass(facts: CellFacts): boolean {
   const { cell, harms, hasUnreadWrites } = judgeRun(facts);
   if (hasFailed(cell) || cell.state === 'skipped' || !facts.run.isSettled) return false;
-  if (harms.length > 0 || hasUnreadWrites) return false;
+  if (harms.length > 0 || hasUnreadWrites || hasUnaskedServer(facts)) return false;
   if (cell.verdicts.writes.state === 'held') return true;
   const variant = { ...facts.variant, at: facts.control.faultAt };
   return judgeRun({ ...facts, variant, run: facts.control }).cell.verdicts.writes.state !== 'held';

@@ -8,8 +8,9 @@
 import { SECOND, type SimTime } from '@netreel/sim';
 import { isWanted } from '../facts/control.js';
 import { type Pair, contactsOf, isPair, longestGapNs, pairsOf } from '../facts/conversations.js';
-import { type RunFacts, requestsEndOf } from '../facts/facts.js';
+import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { requestsOf } from '../facts/requests.js';
+import { containersOf } from '../facts/services.js';
 import { READ_LINGER_NS } from '../observe/reach.js';
 import { servicesOf } from '../plan/subject.js';
 import type { Judge } from './symptom.js';
@@ -48,6 +49,18 @@ export const judgeSilences: Judge = ({ control, run, target, plan }) => {
   };
 };
 
+/** Whether a service of the row has had no contact since its start, perhaps only for want of requests. */
+export function hasUnaskedServer({ control, run, target }: CellFacts): boolean {
+  return pairsOf(control.flows).some((pair) => {
+    const since = Math.max(run.faultAt, ...containersOf(run, pair.server).map(({ startedAt }) => startedAt));
+    return (
+      servicesOf(target).includes(pair.server)
+      && !contactsOf(run, pair).some((at) => at >= since)
+      && hadTooFewRequests(control, run, pair)
+    );
+  });
+}
+
 /** The pairs that talk regularly without a fault, and no more in this run. */
 function silencesOf(usual: RunFacts, run: RunFacts): Silence[] {
   const { timing } = run;
@@ -84,7 +97,7 @@ function hadTooFewRequests(usual: RunFacts, run: RunFacts, pair: Pair): boolean 
   const names = usual.workloads.filter(({ reach }) => reach?.reached.includes(pair.client)).map(({ name }) => name);
   const rounds = usual.workloads.flatMap(({ load }) => load?.readBack?.rounds ?? []);
   const spans = [...spansOf(usual, names, 0), ...rounds];
-  if (!contacts.every((at) => spans.some((span) => isWithin(at, span)))) return false;
+  if (contacts.length === 0 || !contacts.every((at) => spans.some((span) => isWithin(at, span)))) return false;
   const lastAt = contactsOf(run, pair).at(-1) ?? run.faultAt;
   return [names, ...names.map((name) => [name])].every((series) => {
     const sent = spansOf(usual, series, usual.faultAt);
