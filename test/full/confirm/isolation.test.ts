@@ -48,8 +48,13 @@ jest.setTimeout(300_000);
 (canStartEngine ? describe : describe.skip)('the copy of confirm', () => {
   const { address, docker } = testEngine();
   const top = temporaryFolder();
-  const inventory = (): string[] =>
-    ['ps -aq', 'network ls -q', 'volume ls -q', 'images -q'].map((line) => docker(...line.split(' ')));
+  // Docker lists the images of one second in any order.
+  const inventory = (): string[][] =>
+    ['ps -aq', 'network ls -q', 'volume ls -q', 'images -q'].map((line) =>
+      docker(...line.split(' '))
+        .split('\n')
+        .sort(),
+    );
 
   it('leaves the running project and its data alone, and has no way out', async () => {
     const outer = join(top, 'outer');
