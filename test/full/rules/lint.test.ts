@@ -17,7 +17,7 @@ const LINT = 'npm run --silent lint -- --format unix';
 const PROMISES = 'oxlint --format unix --type-aware --allow all --deny typescript/no-floating-promises';
 
 it('every file that is not exempt passes the linter', () => {
-  expect(run(LINT)).toMatchObject({ status: 0, output: expect.not.stringContaining('[Error') });
+  expect(run(LINT)).toEqual({ status: 0, output: '' });
 });
 
 it('the linter reads a new file, and not an exempt one', () => {
@@ -29,7 +29,7 @@ it('the linter reads a new file, and not an exempt one', () => {
 // This rule also holds for exempt sources. It needs types, and so a build.
 it('every promise in the sources is awaited, handled or marked by void', () => {
   const line = `${PROMISES} --ignore-pattern '*.{test.ts,cjs}' packages/*/src services/*/src`;
-  expect(run(line)).toMatchObject({ status: 0, output: expect.not.stringContaining('[Error') });
+  expect(run(line)).toEqual({ status: 0, output: '' });
 });
 
 it.each([
