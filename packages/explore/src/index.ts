@@ -16,5 +16,5 @@ export type { CoverageSummary, FindingRecord, SearchRecord } from './search-reco
 export { type TrialBatch, type TrialExecutor, executeBatch } from './pool/executor.js';
 export { threadExecutor } from './pool/thread-executor.js';
 export { type WorkerPool, localPool, poolOf, threadPool } from './pool/worker-pool.js';
-export { type Failure, TIMED_OUT, type Verdict, withoutNumbers } from './verdict.js';
+export { type Failure, TIMED_OUT, type Verdict, isTimedOut, withoutNumbers } from './verdict.js';
 export { WrittenScenario, waitOf, writeScenario } from './written.js';

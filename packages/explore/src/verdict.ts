@@ -78,7 +78,8 @@ export const SIMULATOR_CHECK = 'netreel';
 
 const LOOK_ONCE: ReadonlySet<Failure['kind']> = new Set(['step', 'eventually', 'unfinished']);
 
-export const isTimedOut = ({ failures }: Verdict): boolean => failures.some((each) => isSame(each, TIMED_OUT));
+export const isTimedOut = ({ failures }: Pick<Verdict, 'failures'>): boolean =>
+  failures.some((each) => isSame(each, TIMED_OUT));
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
   return one.check === other.check && one.trouble === other.trouble;

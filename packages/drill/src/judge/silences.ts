@@ -6,7 +6,7 @@
 // The content of their traffic is not read, so a client that only sends heartbeats passes.
 
 import { SECOND, type SimTime } from '@netreel/sim';
-import { isWanted } from '../facts/control.js';
+import { type Control, isWanted } from '../facts/control.js';
 import { type Pair, contactsOf, isPair, longestGapNs, pairsOf } from '../facts/conversations.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { requestsOf } from '../facts/requests.js';
@@ -62,7 +62,7 @@ export function hasUnaskedServer({ control, run, target }: CellFacts): boolean {
 }
 
 /** The pairs that talk regularly without a fault, and no more in this run. */
-function silencesOf(usual: RunFacts, run: RunFacts): Silence[] {
+function silencesOf(usual: Control, run: RunFacts): Silence[] {
   const { timing } = run;
   const endAt = requestsEndOf(run);
   const silentNsOf = (pair: Pair): number => endAt - (contactsOf(run, pair).at(-1) ?? run.faultAt);
@@ -92,7 +92,7 @@ function silencesOf(usual: RunFacts, run: RunFacts): Silence[] {
 }
 
 /** Whether only requests make the pair talk, and too few came after its last contact to expect another. */
-function hadTooFewRequests(usual: RunFacts, run: RunFacts, pair: Pair): boolean {
+function hadTooFewRequests(usual: Control, run: RunFacts, pair: Pair): boolean {
   const contacts = contactsOf(usual, pair).filter((at) => at >= usual.faultAt);
   const names = usual.workloads.filter(({ reach }) => reach?.reached.includes(pair.client)).map(({ name }) => name);
   const rounds = usual.workloads.flatMap(({ load }) => load?.readBack?.rounds ?? []);

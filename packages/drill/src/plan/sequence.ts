@@ -9,6 +9,7 @@ import { longestReplacementNs } from '../facts/tasks.js';
 import type { DrillEvent } from './everyday.js';
 import { type Written, servicesOf, startTimeNs } from './subject.js';
 import type { Variant } from './variant.js';
+import { wholeSeconds } from './whole-seconds.js';
 
 export interface Leg {
   readonly startedAt: SimTime;
@@ -39,8 +40,6 @@ const READ_OFFSETS_NS = [0, 300, 1000, 3000, 9000, 27_000].map((ms) => ms * MILL
 const LAST_READS_NS = [3 * SECOND, 2 * SECOND, SECOND];
 const STEADY_REQUESTS_MAX = 2_000;
 
-const inWholeSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;
-
 export function legsOf(events: readonly DrillEvent[], slack: Slack): Leg[] {
   const legs: Leg[] = [];
   for (const event of events) {
@@ -53,8 +52,8 @@ export function legsOf(events: readonly DrillEvent[], slack: Slack): Leg[] {
       ...control.timing,
       ...(previous && { warmupNs: SHOWN_WARMUP_NS }),
       afterNs: steadyNs ?? AFTER_NS,
-      lastingNs: inWholeSeconds(usualLengthNs(event) + slack.eachNs),
-      tailNs: inWholeSeconds(SECOND + Math.max(healthCheckNs(control) - STEADY_NS, readBackLengthNs(control))),
+      lastingNs: wholeSeconds(usualLengthNs(event) + slack.eachNs),
+      tailNs: wholeSeconds(SECOND + Math.max(healthCheckNs(control) - STEADY_NS, readBackLengthNs(control))),
     };
     const endedAt = faultAt + timing.lastingNs + timing.afterNs + timing.tailNs;
     const variant = { ...event.variant, at: faultAt - MILLISECOND };

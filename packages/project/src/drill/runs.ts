@@ -27,7 +27,7 @@ import {
   withConditions,
 } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { type Failure, type Job, TIMED_OUT } from '@netreel/explore';
+import { type Failure, type Job, isTimedOut } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
 import { canReadBack, isWriting, uniqueTextOf } from '../writes.js';
 import type { TimedVerdict } from './run-cache.js';
@@ -47,9 +47,6 @@ export interface Run {
 /** Why a run has no facts. */
 export const problemsOf = ({ failures }: Pick<Run, 'failures'>): string[] =>
   failures.flatMap((each) => [describeCheck(each), ...(each.logs ?? [])]);
-
-export const hasTimedOut = ({ failures }: Pick<Run, 'failures'>): boolean =>
-  failures.some(({ check }) => check === TIMED_OUT.check);
 
 /** A run with several events. */
 export interface SequenceRun {
@@ -127,7 +124,7 @@ export class DrillRuns {
       const { facts, failures, wallMs, setupMs } = run;
       this.controlCost = { setupMs: Math.max(setupMs, this.controlCost.setupMs), restMs: wallMs - setupMs };
       this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * wallMs);
-      if (facts === undefined) throw hasTimedOut(run) ? tooSlow(run) : this.unhealthy(problemsOf(run));
+      if (facts === undefined) throw isTimedOut(run) ? tooSlow(run) : this.unhealthy(problemsOf(run));
       const control = this.controlOf(facts);
       const { problems } = control;
       const fitted = fittedTo(timing, facts);

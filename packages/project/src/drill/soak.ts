@@ -17,9 +17,9 @@ import {
   withSoakBlame,
   withoutHarm,
 } from '@netreel/drill';
-import { TIMED_OUT } from '@netreel/explore';
+import { TIMED_OUT, isTimedOut } from '@netreel/explore';
 import { Interrupted, type RunQueue } from './run-queue.js';
-import { type DrillRuns, type Run, hasTimedOut, problemsOf } from './runs.js';
+import { type DrillRuns, type Run, problemsOf } from './runs.js';
 import { fittedLengthNs } from './soak-length.js';
 import type { VariantRun } from './variant.js';
 
@@ -96,7 +96,7 @@ export class Soak {
 
 /** A soak that got nowhere is no pass. */
 function unfinished(subject: Subject, run: Run): VariantRun {
-  const hint = hasTimedOut(run) ? ['no soak was finished in its time; --time gives it more'] : [];
+  const hint = isTimedOut(run) ? ['no soak was finished in its time; --time gives it more'] : [];
   const judged = unfinishedVariant(subject, soakVariant(subject.plan.soakNs ?? SOAK_NS.usual), [
     ...problemsOf(run),
     ...hint,
