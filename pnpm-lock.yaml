@@ -469,9 +469,18 @@ importers:
       '@netreel/networkdb':
         specifier: workspace:*
         version: link:../../docker/networkdb
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../../linux/process
+      '@netreel/programs':
+        specifier: workspace:*
+        version: link:../../linux/programs
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/views':
         specifier: workspace:*
         version: link:../views

@@ -27,6 +27,7 @@ const SAMPLES = {
   'linux-tcp': ['offloads on'],
   'node-programs': ['plain server', 'a request', 'appended lines', '100 idle services', 'PostgreSQL'],
   'reach': ['four overlays'],
+  'trace': ['20 containers'],
   'real-images': ['idle etcd', 'large file'],
   'real-traffic': ['exchange'],
   'recorded-run': ['file'],

@@ -25,7 +25,20 @@ describe('a recorded tour', () => {
   });
 });
 
+it('docs/trace.md traces a recorded run', async () => {
+  writeFileSync(join(folder, 'shop.yaml'), blocksOf('docs/trace.md', 'yaml')[0]!);
+  const output = await type(`${blockWith('docs/trace.md', 'netreel trace').trim()} || echo "exit status $?"`);
+  expect(output.replace(/since .*/, 'since  …')).toContain(`${blocksOf('docs/trace.md', 'text')[0]!.trim()}\nexit status 1`);
+});
+
 describe('a live lab', () => {
+  it.each(['embedded', 'processes'])('is traced, %s', async (mode) => {
+    const output = await type(`./netreel up --hosts 1 --mode ${mode} --detach; trap './netreel down' EXIT
+      ./netreel docker host1 run -d --name app busybox sleep 1d
+      ./netreel trace app outside.lab:80`);
+    expect(output).toContain('✓ app can connect to outside.lab:80');
+  });
+
   itWith('docker', 'curl')('README.md', async () => {
     expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() })).toMatch(
       /Welcome to nginx[^]*time=100\./,

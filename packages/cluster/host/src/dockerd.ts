@@ -85,7 +85,7 @@ export class Dockerd {
   readonly logs: LogBroker;
   readonly encryption: Encryption;
   readonly firewall: Firewall;
-  private readonly names: NameServers;
+  readonly names: NameServers;
   readonly reactor: Reactor;
   readonly overlay: OverlayDriver;
   readonly plugins: Plugins;

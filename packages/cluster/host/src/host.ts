@@ -2,7 +2,7 @@
 
 import type { ApiRequest } from '@netreel/docker-api';
 import { type Engine, findContainer, isRefusal, isRunning, nextHostPorts } from '@netreel/engine';
-import { Kernel, type KernelEvent, UnixListeners } from '@netreel/kernel';
+import { Kernel, type KernelEvent, type ListeningSocket, UnixListeners, reopen, restoreKernel } from '@netreel/kernel';
 import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES,
   gossipMessages } from '@netreel/networkdb';
 import type { SwarmMessage } from '@netreel/swarm';
@@ -19,12 +19,15 @@ import { forgetFiles } from './client/forget-files.js';
 import { hostPrograms } from './client/programs.js';
 import { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
+import { EMBEDDED_DNS } from './drivers/names.js';
+import { sandboxOf } from './drivers/overlay.js';
 import { setKernelDefaults } from './drivers/sandbox.js';
 import { isProxy } from './drivers/publisher.js';
 import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
 import { gatewayOf } from './fabric.js';
 import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
+import { isFrom } from './fault/match.js';
 import { FoundTargets } from './fault/targets.js';
 import type { Guests } from './guests.js';
 import { kernelPort } from './kernel-port.js';
@@ -76,6 +79,7 @@ export class HostNode implements Behaviour {
   private readonly spec: NodeSpec;
   private readonly lines: TypedLines;
   private readonly nics: Nics;
+  private isRestored = false;
 
   /** `tables`: what an earlier life of the machine left on its disk, after a {@link evolveHost} of PowerLost. */
   constructor(private readonly machine: Machine, private readonly pool: FramePool,
@@ -180,6 +184,24 @@ export class HostNode implements Behaviour {
     this.swarm.membership.agent.reportEngine();
   }
 
+  /** Goes on from the tables in place of a boot; see `RestoredNode`. Returns the sockets of programs. */
+  restore(): ListeningSocket[] {
+    const { kernel, tables, machine } = this;
+    this.isRestored = true;
+    this.faults.onChanged = () => undefined;
+    kernel.limitsIcmp = false;
+    const encrypted = [...tables.engine.networks.values()].filter(({ options }) => 'encrypted' in options);
+    const rows = restoreKernel(kernel, { bitsPerSecond: machine.lab.underlay.bitsPerSecond,
+      isEncrypted: ({ netns }) => encrypted.some((network) => sandboxOf(network) === netns) });
+    this.nics.restore();
+    this.dockerd.publisher.reopen(rows);
+    const listeners = rows.flatMap((row) => (row.address === EMBEDDED_DNS ? [] : reopen(kernel, row) ?? []));
+    const isKilled = [...tables.faults.values()]
+      .some((rule) => rule.effect.kind === 'engine-killed' && isFrom(rule, machine.name));
+    if (!isKilled) this.dockerd.names.openAll();
+    return listeners;
+  }
+
   /** From now on only the kernel and Docker's proxies act: for a copy of the lab that is probed. */
   freeze(): void {
     this.life.kill();
@@ -269,6 +291,7 @@ export class HostNode implements Behaviour {
   }
 
   private kernelChanged(event: KernelEvent): void {
+    if (this.isRestored) return;
     this.reach.note(event);
     this.obstacles.note(event);
     this.dockerd?.plugins.note(event);

@@ -7,6 +7,7 @@ export { OverlayNode, emptyOverlayTables, evolveOverlay } from './overlay-node.j
 export type { OverlayTables } from './overlay-node.js';
 export { OUTSIDE_ADDRESS, RouterNode, emptyRouterTables, evolveRouter } from './router-node.js';
 export type { RouterTables } from './router-node.js';
+export { RestoredNode } from './restored-node.js';
 export { netnsDirectory } from './netns-directory.js';
 export { emptyHostTables, evolveHost, reviveHostTables } from './tables.js';
 export type { HostTables } from './tables.js';

@@ -38,6 +38,16 @@ export class Nics {
     }
   }
 
+  /** Finds the NICs in tables that another node has written. */
+  restore(): void {
+    const nics = [...this.kernel.tables.links.values()].filter(({ kind }) => kind === 'nic');
+    for (const [place, port] of this.fabric.ports[this.machine.index]!.entries()) {
+      const link = (nics.find(({ name }) => name === port.name) ?? nics[place])?.index ?? 0;
+      this.links.set(port, link);
+      this.first ||= link;
+    }
+  }
+
   /** Takes ownership of the frame. */
   receive(frame: Frame, sender: number): void {
     const { fabric, kernel, pool } = this;

@@ -1,12 +1,13 @@
 // The way out of the lab: default gateway and name server of all hosts, and what stands for the outside. A Linux box
 // like a host, without Docker; lines can be typed on it, so it is the client outside too.
 
-import { type KernelEvent, Kernel, type KernelTables, emptyKernelTables, evolveKernel } from '@netreel/kernel';
+import { type KernelEvent, Kernel, type KernelTables, type ListeningSocket, emptyKernelTables, evolveKernel,
+  reopen, restoreKernel } from '@netreel/kernel';
 import { type GuestRuntime, MemoryTree, type ProcessTable, Processes, type Program,
   guestFor } from '@netreel/process';
 import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
 import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert, reportCaveat } from '@netreel/sim';
-import { type FramePool, formatIpv4 } from '@netreel/wire';
+import { type FramePool, type Ipv4, formatIpv4 } from '@netreel/wire';
 import { catalogue } from './catalogue.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { made } from './drivers/links.js';
@@ -18,7 +19,7 @@ import { Nics } from './nics.js';
 import { OutsideConnections } from './outside/connections.js';
 import type { TellOutside } from './outside/news.js';
 import { OutsideServices } from './outside/services.js';
-import { openUserMachine } from './outside/user-machine.js';
+import { openUserMachine, userMachineNames } from './outside/user-machine.js';
 import { hostFiles, processPort } from './process-port.js';
 import type { HostInput } from './records.js';
 import { TypedLines } from './typed-lines.js';
@@ -55,10 +56,11 @@ export class RouterNode implements Behaviour {
   private readonly nics: Nics;
 
   constructor(private readonly machine: Machine, private readonly pool: FramePool, tellOutside: TellOutside,
-    private readonly runtimes: readonly GuestRuntime[] = []) {
-    this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool);
+    private readonly runtimes: readonly GuestRuntime[] = [], tables?: RouterTables) {
+    this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool,
+      tables?.kernel);
     this.kernel.flowCache.mode = machine.lab.flowCache ?? 'on';
-    this.tables = emptyRouterTables(this.kernel.tables);
+    this.tables = tables ?? emptyRouterTables(this.kernel.tables);
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
@@ -79,6 +81,27 @@ export class RouterNode implements Behaviour {
     made(kernel.addAddress(loopback, OUTSIDE_ADDRESS, 32));
     this.nics.boot({ ipv6: false });
     made(kernel.setForwarding(HOST_NETNS, true));
+    this.serveNames(() => openUserMachine(kernel, this.outside, machine.lab));
+    if (this.services.services.length === 0) return this.start(whoami, ['whoami']);
+    // Outside services need port 80 of their addresses.
+    for (const { address } of [spec, ...spec.interfaces ?? [], { address: OUTSIDE_ADDRESS }]) {
+      this.start(whoami, ['whoami', formatIpv4(address)]);
+    }
+    this.startGateway();
+  }
+
+  /** Goes on from the tables in place of a boot; see `RestoredNode`. Returns the sockets of programs. */
+  restore(): ListeningSocket[] {
+    const { kernel, machine: { lab } } = this;
+    const rows = restoreKernel(kernel, { bitsPerSecond: lab.underlay.bitsPerSecond, isEncrypted: () => false });
+    this.nics.restore();
+    this.serveNames(() => userMachineNames(lab));
+    return rows.flatMap((row) => reopen(kernel, row) ?? []);
+  }
+
+  /** `furtherNames` is called once the server has its port. */
+  private serveNames(furtherNames: () => readonly (readonly [string, Ipv4])[]): void {
+    const { kernel, machine } = this;
     const socket = kernel.sockets(HOST_NETNS).udp();
     assert(socket.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
     const listener = kernel.sockets(HOST_NETNS).tcpListener();
@@ -87,20 +110,13 @@ export class RouterNode implements Behaviour {
     const { nodes } = machine.lab;
     const hosts = nodes.some(({ isOutside }) => isOutside) ? nodes.filter(({ kind }) => kind === 'host') : [];
     const names = new Map([...hosts.map(({ name, address }) => [`${name.toLowerCase()}.lab`, address] as const),
-      ['router.lab', spec.address], ['outside.lab', OUTSIDE_ADDRESS],
-      ...openUserMachine(kernel, this.outside, machine.lab)]);
+      ['router.lab', nodes[machine.index]!.address], ['outside.lab', OUTSIDE_ADDRESS], ...furtherNames()]);
     new DnsServer({
       socket, listener, zone: { get: (name) => names.get(name) ?? this.services.resolve(name) },
       now: () => machine.now(),
       schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
       cancel: (ticket) => machine.cancel(ticket),
     });
-    if (this.services.services.length === 0) return this.start(whoami, ['whoami']);
-    // Outside services need port 80 of their addresses.
-    for (const { address } of [spec, ...spec.interfaces ?? [], { address: OUTSIDE_ADDRESS }]) {
-      this.start(whoami, ['whoami', formatIpv4(address)]);
-    }
-    this.startGateway();
   }
 
   private startGateway(): void {
@@ -140,7 +156,7 @@ export class RouterNode implements Behaviour {
     if (reset !== undefined) this.uplink.frame(this.pool.adopt({ buffer: reset, start: 0, end: reset.length }), 0);
   }
 
-  private files(): MemoryTree {
+  files(): MemoryTree {
     return new MemoryTree(hostFiles(this.machine.lab, this.machine.index), () => this.machine.now());
   }
 

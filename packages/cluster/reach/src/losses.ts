@@ -4,8 +4,8 @@ import { type FaultRule, describeFault, isAboutTraffic } from '@netreel/host';
 import { type DropReason, FLOOD_ENDS, type Path } from '@netreel/kernel';
 import type { FrameBytes } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
-import type { FrozenLab } from './frozen-lab.js';
-import { portsOf } from './packet-ports.js';
+import { hasPorts, headerOf } from './explain/header.js';
+import type { LabCopy } from './lab-copy.js';
 
 /** Sees what happens to packets while one probe is under way. */
 export interface PacketWatcher {
@@ -46,7 +46,7 @@ const FINAL: ReadonlySet<DropReason> = new Set<DropReason>([
 const CERTAIN_PPM = 1_000_000;
 
 /** Reports to the watcher that `current` returns. */
-export function watchLosses(lab: FrozenLab, current: () => PacketWatcher | undefined): void {
+export function watchLosses(lab: LabCopy, current: () => PacketWatcher | undefined): void {
   const report = (frame: FrameBytes | undefined, loss: Loss): void => {
     const watcher = current();
     watcher?.lost(loss, belongsTo(watcher, frame));
@@ -80,7 +80,8 @@ export function watchLosses(lab: FrozenLab, current: () => PacketWatcher | undef
 }
 
 function belongsTo(watcher: PacketWatcher | undefined, frame: FrameBytes | undefined): boolean {
-  return watcher !== undefined && frame !== undefined && portsOf(frame)?.includes(watcher.port) === true;
+  const header = watcher && frame && headerOf(frame);
+  return header !== undefined && hasPorts(header) && [header.sourcePort, header.targetPort].includes(watcher!.port);
 }
 
 function kindOf(reason: DropReason): Loss['kind'] {

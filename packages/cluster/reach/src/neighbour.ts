@@ -17,7 +17,7 @@ import {
   lastOf6,
   withoutZone,
 } from '@netreel/wire';
-import type { FrozenLab } from './frozen-lab.js';
+import type { LabCopy } from './lab-copy.js';
 import type { Destination } from './ports.js';
 
 /** A way to send to a destination, and the changes that it needs on the neighbour. */
@@ -37,7 +37,7 @@ export class Neighbour {
   private readonly nics: readonly LinkRow[];
 
   constructor(
-    private readonly lab: FrozenLab,
+    private readonly lab: LabCopy,
     router: number,
   ) {
     const { kernel } = lab.nodes.get(router)!;

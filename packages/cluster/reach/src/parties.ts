@@ -1,8 +1,9 @@
 // The senders of a survey: containers, hosts, a neighbour on the underlay and the outside.
 
 import { type ContainerRow, isRunning } from '@netreel/engine';
-import { HOST_NETNS, HostNode, type LiveNode, RouterNode } from '@netreel/host';
+import { HOST_NETNS } from '@netreel/host';
 import type { LabSpec } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
 import type { Party } from './matrix.js';
 
 /** A party and the network namespace in which it lives. */
@@ -16,32 +17,29 @@ const SWARM_SERVICE = 'com.docker.swarm.service.name';
 const COMPOSE_SERVICE = 'com.docker.compose.service';
 
 /** Containers by name, then hosts, the neighbour and the outside. */
-export function residentsOf(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>): Resident[] {
+export function residentsOf(fold: LabFold): Resident[] {
   const machines: Resident[] = [];
   const containers: Resident[] = [];
-  for (const [node, live] of nodes) {
-    if (!(live instanceof HostNode)) continue;
-    const host = lab.nodes[node]!.name;
+  for (const { node, name: host, tables } of fold.hosts()) {
+    if (tables.kernel.netns.size === 0) continue;
     machines.push({ name: host, kind: 'host', aliases: [], node, netns: HOST_NETNS });
-    for (const container of live.tables.engine.containers.values()) {
+    for (const container of tables.engine.containers.values()) {
       if (isRunning(container)) containers.push(containerResident(container, node, host));
     }
   }
-  const router = [...nodes].find(([, live]) => live instanceof RouterNode)?.[0];
-  for (const kind of router === undefined ? [] : (['neighbour', 'outside'] as const)) {
-    machines.push({ name: kind, kind, aliases: [], node: router!, netns: HOST_NETNS });
+  const router = fold.nodes.findIndex(({ kind }) => kind === 'router');
+  for (const kind of router < 0 ? [] : (['neighbour', 'outside'] as const)) {
+    machines.push({ name: kind, kind, aliases: [], node: router, netns: HOST_NETNS });
   }
-  return [...withUniqueNames(containers, machines, lab), ...machines];
+  return [...withUniqueNames(containers, machines, fold.lab), ...machines];
 }
 
 /** The names that would select a party if all hosts had power and all containers ran, and that select none now. */
-export function stoppedNames(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>, parties: readonly Party[]): string[] {
+export function stoppedNames(fold: LabFold, parties: readonly Party[]): string[] {
   const namesOf = ({ name, aliases }: Party): string[] => [name, ...aliases];
   const present = new Set(parties.flatMap(namesOf));
-  const known = [...nodes].flatMap(([node, live]) => {
-    if (!(live instanceof HostNode)) return [];
-    const host = lab.nodes[node]!.name;
-    const containers = [...live.tables.engine.containers.values()];
+  const known = fold.hosts().flatMap(({ node, name: host, tables }) => {
+    const containers = [...tables.engine.containers.values()];
     return [host, ...containers.flatMap((container) => namesOf(containerResident(container, node, host)))];
   });
   return [...new Set(known)].filter((name) => !present.has(name));
@@ -50,7 +48,7 @@ export function stoppedNames(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>,
 /** The swarm service of which the resident is a task. */
 export const serviceOf = ({ container }: Resident): string | undefined => container?.spec.labels[SWARM_SERVICE];
 
-function containerResident(container: ContainerRow, node: number, host: string): Resident {
+export function containerResident(container: ContainerRow, node: number, host: string): Resident {
   const {
     name: fullName,
     netns,

@@ -14,7 +14,7 @@ import {
 } from '@netreel/kernel';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import { type Address, formatAddress, isUnspecified, read32, write32 } from '@netreel/wire';
-import type { FrozenLab } from './frozen-lab.js';
+import type { LabCopy } from './lab-copy.js';
 import { type Loss, type PacketWatcher, watchLosses } from './losses.js';
 import type { ReachState } from './matrix.js';
 
@@ -62,7 +62,7 @@ export class Prober {
 
   /** Reads at `sockets` in place of their programs. */
   constructor(
-    private readonly lab: FrozenLab,
+    private readonly lab: LabCopy,
     sockets: Iterable<ListeningSocket>,
   ) {
     watchLosses(lab, () => this.attempt);
@@ -137,7 +137,7 @@ class Attempt implements PacketWatcher {
   private chanceLoss: Loss | undefined = undefined;
 
   constructor(
-    private readonly lab: FrozenLab,
+    private readonly lab: LabCopy,
     readonly number: number,
   ) {}
 

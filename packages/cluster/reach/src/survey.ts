@@ -13,7 +13,7 @@ import {
   withoutZone,
 } from '@netreel/wire';
 import type { World } from '@netreel/world';
-import { FrozenLab } from './frozen-lab.js';
+import { LabCopy } from './lab-copy.js';
 import {
   type Party,
   type ProbeResult,
@@ -42,7 +42,12 @@ export function surveyReach(
   nodes: ReadonlyMap<number, LiveNode>,
   filter: ReachFilter = {},
 ): Omit<ReachMatrix, 'at'> {
-  const lab = new FrozenLab(world, nodes);
+  return surveyCopy(new LabCopy(world, nodes), filter);
+}
+
+/** The copy is of no other use afterwards. */
+export function surveyCopy(lab: LabCopy, filter: ReachFilter = {}): Omit<ReachMatrix, 'at'> {
+  lab.freeze();
   const survey = new Survey(lab, filter);
   lab.renewNeighbours();
   // The neighbour changes the router, which the probes of all others cross.
@@ -58,11 +63,7 @@ export function surveyReach(
     kind,
     aliases,
   }));
-  return {
-    parties,
-    cells: senders.flatMap((sender) => cells.get(sender)!),
-    stopped: stoppedNames(lab.lab, nodes, parties),
-  };
+  return { parties, cells: senders.flatMap((sender) => cells.get(sender)!), stopped: stoppedNames(lab.fold, parties) };
 }
 
 class Survey {
@@ -78,10 +79,10 @@ class Survey {
   private readonly outcomes = new Map<string, ProbeOutcome>();
 
   constructor(
-    private readonly lab: FrozenLab,
+    private readonly lab: LabCopy,
     { to, port, protocol }: ReachFilter,
   ) {
-    this.residents = residentsOf(lab.lab, lab.nodes);
+    this.residents = residentsOf(lab.fold);
     this.ports = listeningPorts(this.residents, lab.nodes);
     this.wanted = this.ports.filter(
       (each) =>

@@ -49,6 +49,7 @@ export { manifestOf, mustBeNode } from './past/manifest.js';
 export { openRun, pastHost } from './past/open.js';
 export type { OpenedRun } from './past/open.js';
 export { recordsInOrder } from './past/records.js';
+export { type Trace, copierOf, traceAt } from './past/trace.js';
 export { Seeker } from './past/seek.js';
 export { ServedMoment, findServed } from './live/served.js';
 export type { ServedState } from './live/served.js';

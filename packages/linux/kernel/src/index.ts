@@ -19,7 +19,7 @@ export { isRefused, netlinkRefusal, refusalErrorText } from './refusal.js';
 export type { Refused } from './refusal.js';
 export { VETH_DELAY_NS, VethDevice } from './device/veth.js';
 export type { Outlet } from './device/veth.js';
-export type { Crossing, KernelPort, Device, DeviceCounters } from './contract.js';
+export type { Crossing, KernelPort, Device, DeviceCounters, Tap } from './contract.js';
 export { type DropReason, FLOOD_ENDS } from './drop.js';
 export type { Path } from './network/path.js';
 export type {
@@ -42,5 +42,7 @@ export type { BalancedConnectionRow, BalancerRow, RealServerRow, VirtualServiceR
 export { SnmpCounters } from './network/snmp.js';
 export type { AssociationRow } from './xfrm/tables.js';
 export { LINK_KINDS, hasArp } from './link-kinds.js';
+export { isListening, reopen, restoreKernel } from './control/restore.js';
+export { formatCause } from './filter/format.js';
 export { numberLink } from './control/links.js';
 export { LINK_SYSCTLS, linkSysctl, parseLinkSysctl } from './link-sysctls.js';

@@ -47,6 +47,16 @@ export class NameServers {
     else this.awaited.set(netns, container);
   }
 
+  /** Serves the containers of tables that another engine has written. */
+  openAll(): void {
+    const { networks, containers } = this.engine.tables;
+    for (const { id, netns, endpoints } of containers.values()) {
+      const hasNames = endpoints.some(({ network, names }) => names.length > 0
+        && networks.get(network)?.name !== 'bridge');
+      if (hasNames) this.opened(id, netns);
+    }
+  }
+
   private open(container: string, netns: string): void {
     const sockets = this.kernel.sockets(netns);
     const socket = sockets.udp();

@@ -2,7 +2,7 @@
 // from the container's own bridge or from the host's loopback.
 
 import { type EngineEvent, type EngineTables, type ProxyRefusal, type PublishedPort, targetOf } from '@netreel/engine';
-import type { Kernel, TcpListener, UdpSocket } from '@netreel/kernel';
+import type { Kernel, SocketRow, TcpListener, UdpSocket } from '@netreel/kernel';
 import type { FileTree, ProcessTable, Program } from '@netreel/process';
 import { tcpProxy, udpProxy } from '@netreel/programs';
 import { assert } from '@netreel/sim';
@@ -65,6 +65,17 @@ export class Publisher {
     for (const [endpoint, ports] of this.published) {
       const row = this.tables.endpoints.get(endpoint)!;
       for (const port of ports) if (port.hostPort !== 0) this.openProxy(port, targetOf(row, port.hostAddress));
+    }
+  }
+
+  /** Starts the proxies that had one of these sockets, in tables that another engine has written. */
+  reopen(sockets: readonly SocketRow[]): void {
+    const held = new Set(sockets.filter(({ netns }) => netns === HOST_NETNS)
+      .map(({ port, protocol }) => `${port}/${protocol}`));
+    for (const row of this.tables.endpoints.values()) {
+      for (const port of row.published) {
+        if (held.has(`${port.hostPort}/${port.protocol}`)) this.openProxy(port, targetOf(row, port.hostAddress));
+      }
     }
   }
 

@@ -34,7 +34,12 @@ export function openUserMachine(
       ),
     );
   });
-  return [[NAME, ADDRESS]];
+  return userMachineNames({ userPorts });
+}
+
+/** The router's names for the user's machine. */
+export function userMachineNames({ userPorts = [] }: Pick<LabSpec, 'userPorts'>): (readonly [string, Ipv4])[] {
+  return userPorts.length === 0 ? [] : [[NAME, ADDRESS]];
 }
 
 /** Makes a host lead there what its containers send to the same ports of `gateway`, their host-gateway. */

@@ -10,6 +10,7 @@ const MAIN_COMMANDS = [
   'explain',
   'explore',
   'run',
+  'trace',
   'console',
   'verify',
   'up',

@@ -10,6 +10,7 @@ import type { ReachOptions } from '../command/reach.js';
 import type { ReplayOptions } from '../command/replay.js';
 import type { ServeOptions } from '../command/serve.js';
 import type { StraceOptions } from '../command/strace.js';
+import type { TraceOptions } from '../command/trace.js';
 import type { WhyLostOptions } from '../command/why-lost.js';
 import { ageMs, factor, inspectorPort, redis, seed } from './arguments.js';
 import { onRecordingBuild, trust, withBuild } from './recording-build.js';
@@ -82,6 +83,15 @@ export function addReading(program: Command, context: CommandContext, behind: re
 }
 
 function addReach(program: Command, context: CommandContext): void {
+  program.command('trace').argument('<from>', 'a container, a service, a host, neighbour or outside')
+    .argument('<target>', 'such as db:5432, [fd00::2]:53/udp, a URL, or a name alone for a ping')
+    .description('say why a connection fails, and what fixes it')
+    .option('--run <run>', 'a recorded run (default: the live lab, or else the last run)')
+    .option('--at <moment>', 'a moment, such as 12.5s (default: the end)')
+    .option('--json', 'print one JSON object')
+    .addOption(redis())
+    .action(async (from: string, target: string, options: TraceOptions) =>
+      (await import('../command/trace.js')).traceCommand(context, from, target, options));
   program.command('reach').argument('[run]', 'a recorded run', 'last')
     .argument('[other]', 'a moment, such as 12.5s (default: the end), or a second run to compare with')
     .description('show who reaches which listening port, and the rule or route that decides')

@@ -3,7 +3,7 @@
 import {
   PROTOCOL, TCP, TCP_FLAG, tcpOptionBytes, transportChecksum, write16, writeTcpHeader, writeTcpOptions,
   type Address, type Frame, type TcpOption,
-} from '@netreel/wire';
+  IPV6, writeIpv4Header, writeIpv6Header } from '@netreel/wire';
 import { layerOf, type NetworkLayer } from '../../network/layer.js';
 import { DEFAULT_TTL } from '../../network/packet.js';
 import { WINDOW_SHIFT, type Connection, type TcpSide } from './connection.js';
@@ -137,6 +137,17 @@ function finish(side: TcpSide, layer: NetworkLayer, frame: Frame, source: Addres
   side.counters.tcpOutSegs += segments;
   if ((buffer[at + TCP.FLAGS]! & TCP_FLAG.rst) !== 0) side.counters.tcpOutRsts++;
   const path = layer.find(target);
-  if (path.device === undefined) side.core.drop(side.netns, 'no-route', frame);
+  if (path.device === undefined) dropUnrouted(side, frame, source, target);
   else layer.send(path, frame, PROTOCOL.tcp, source, target, DEFAULT_TTL, true);
+}
+
+/** Without its IP header, a tap would read what the pooled buffer held before. */
+function dropUnrouted({ core, netns }: TcpSide, frame: Frame, source: Address, target: Address): void {
+  const { buffer, start, length } = frame;
+  if (typeof target === 'number') {
+    writeIpv4Header(buffer, start, length, 0, 0, DEFAULT_TTL, PROTOCOL.tcp, source as number, target);
+  } else {
+    writeIpv6Header(buffer, start, length - IPV6.LENGTH, PROTOCOL.tcp, DEFAULT_TTL, source as string, target);
+  }
+  core.drop(netns, 'no-route', frame);
 }

@@ -1,12 +1,16 @@
-// A copy of a lab in which only kernels and Docker's proxies still act, so that probes find it as it was at one moment.
+// A copy of a lab at one moment, which probes may change. Only its kernels and Docker's own servers act.
 
 import { HostNode, type LiveNode, RouterNode } from '@netreel/host';
 import type { LabSpec, SimTime } from '@netreel/sim';
-import { Names, liveLab } from '@netreel/views';
+import { type LabFold, Names, liveLab } from '@netreel/views';
 import { type Operator, RecordedOperator, type World } from '@netreel/world';
 
-export class FrozenLab {
+const hasKernel = (live: LiveNode): live is HostNode | RouterNode =>
+  live instanceof HostNode || live instanceof RouterNode;
+
+export class LabCopy {
   readonly lab: LabSpec;
+  readonly fold: LabFold;
   /** The nodes that have a kernel and power. */
   readonly nodes = new Map<number, HostNode | RouterNode>();
   private readonly names: readonly Names[];
@@ -14,17 +18,24 @@ export class FrozenLab {
 
   /** The world is of no other use afterwards. */
   constructor(
-    private readonly world: World,
+    protected readonly world: World,
     readonly allNodes: ReadonlyMap<number, LiveNode>,
+    fold = liveLab(world.lab, allNodes),
   ) {
     this.lab = world.lab;
-    const fold = liveLab(this.lab, allNodes);
+    this.fold = fold;
     this.names = this.lab.nodes.map((_, node) => new Names(fold, node));
     for (const [node, live] of allNodes) {
-      if (live instanceof HostNode || live instanceof RouterNode) {
-        live.freeze();
-        if (live.kernel.tables.netns.size > 0) this.nodes.set(node, live);
-      } else world.machines[node]!.standStill();
+      if (hasKernel(live) && live.kernel.tables.netns.size > 0) this.nodes.set(node, live);
+    }
+  }
+
+  /** Stops programs, engines and the ends of faults. */
+  freeze(): void {
+    for (const [node, machine] of this.world.machines.entries()) {
+      const live = this.allNodes.get(node);
+      if (live !== undefined && hasKernel(live)) live.freeze();
+      else machine.standStill();
     }
   }
 

@@ -1,0 +1,74 @@
+// What a cause is given, and what it says.
+
+import type { DropReason } from '@netreel/kernel';
+import type { Address } from '@netreel/wire';
+import type { Header } from './header.js';
+import type { Scene } from './scene.js';
+
+/** A network namespace of a node. */
+export interface Place {
+  readonly node: number;
+  readonly netns: string;
+}
+
+/** Where a packet of a connection ended. */
+export interface Loss extends Place {
+  /** Empty where the namespace's stack dropped it. */
+  readonly device: string;
+  /** `unanswered`: it reached a socket that nobody serves. */
+  readonly reason: DropReason | 'unanswered';
+  /** The rule, qdisc or route in the words of its tool, or a fault's id. */
+  readonly by: string;
+  /** As it was when it was lost. */
+  readonly packet: Header;
+  /** Who began the connection, and what that client asked for. */
+  readonly client: Place;
+  readonly asked: Pick<Header, 'protocol' | 'target' | 'targetPort'>;
+  /** Whether the packet was on its way back to the client. */
+  readonly isReply: boolean;
+}
+
+/** A name for which a client got no address. */
+export interface FailedLookup {
+  readonly client: Place;
+  readonly name: string;
+  /** `try-again`: no DNS server answered. */
+  readonly failure: 'not-found' | 'no-address' | 'try-again';
+  /** The port that the client wants to connect to; 0 if there is none, or it is not known. */
+  readonly port: number;
+  /** The loss of the question or its answer. */
+  readonly loss?: Loss | undefined;
+}
+
+export interface Explanation {
+  /** The kind of the cause, such as `loopback-listener`. */
+  readonly id: string;
+  readonly text: string;
+  /** The narrowest comes first. */
+  readonly fixes: readonly Fix[];
+  /** The lab does not simulate what decides, so the real thing may work. */
+  readonly isUnknown?: boolean;
+}
+
+export interface Fix {
+  readonly text: string;
+  /** A line to type on that host. */
+  readonly command?: { readonly host: string; readonly line: string };
+  /** The same change in a Compose file. */
+  readonly compose?: string | undefined;
+  /** How a copy of the lab tries it; absent if none can. */
+  readonly change?: Change | undefined;
+}
+
+export type Change =
+  /** `host` is the name that the client uses afterwards, if that changes. */
+  | { readonly kind: 'command'; readonly node: number; readonly line: string; readonly host?: string }
+  | { readonly kind: 'listen'; readonly place: Place; readonly address: Address; readonly port: number }
+  /** An empty `host` stays as it is. */
+  | { readonly kind: 'target'; readonly host: string; readonly port: number }
+  | { readonly kind: 'lift'; readonly fault: string }
+  | { readonly kind: 'mtu'; readonly place: Place; readonly mtu: number };
+
+/** Each gives undefined unless it is the cause. */
+export type LossCause = (loss: Loss, scene: Scene) => Explanation | undefined;
+export type LookupCause = (lookup: FailedLookup, scene: Scene) => Explanation | undefined;

@@ -1,0 +1,78 @@
+// The server listens on the port, but on another address or the other family.
+
+import { HOST_NETNS } from '@netreel/host';
+import { IPV6_UNSPECIFIED, formatAddress, isUnspecified, mappedIpv4, parseAddress } from '@netreel/wire';
+import type { LossCause } from '../cause.js';
+import { publishedPortsOf, targetFix } from '../fixes.js';
+import { formatEndpoint } from '../header.js';
+import { isLoopback, isSamePlace, listOf } from '../scene.js';
+
+export const boundAddress: LossCause = (loss, scene) => {
+  const {
+    reason,
+    isReply,
+    node,
+    netns,
+    client,
+    packet: { protocol, target, targetPort: port },
+  } = loss;
+  if (reason !== 'port-unreachable' || isReply) return undefined;
+  const addresses = scene
+    .listeners(loss)
+    .filter((row) => row.protocol === protocol && row.port === port)
+    .map(({ address }) => (typeof address === 'string' ? (mappedIpv4(address) ?? address) : address));
+  if (addresses.length === 0) return undefined;
+  const server = scene.nameOf(loss);
+  const shown = listOf(addresses.map(formatAddress));
+  const publisher = scene.containers.find(
+    (each) =>
+      netns === HOST_NETNS
+      && each.node === node
+      && publishedPortsOf(scene, each).some(({ hostPort }) => hostPort === port),
+  );
+  if (publisher !== undefined && !isLoopback(target)) {
+    const inner = publishedPortsOf(scene, publisher).find(({ hostPort }) => hostPort === port)!;
+    const isOtherFamily = typeof parseAddress(inner.hostAddress) !== typeof target;
+    const mapping = `${formatEndpoint(target, port)}:${inner.port}`;
+    return {
+      id: 'published-elsewhere',
+      text: `${publisher.name} publishes port ${port} only on ${shown} of ${server}${isOtherFamily ? ', in the other version of IP' : ''}`,
+      fixes: [
+        {
+          text: `create ${publisher.name} anew with -p ${mapping}, which opens it to everybody who reaches that address`,
+        },
+      ],
+    };
+  }
+  if (isSamePlace(loss, client)) {
+    const [first] = addresses;
+    const address = isUnspecified(first!) ? (typeof first === 'number' ? '127.0.0.1' : '::1') : formatAddress(first!);
+    const text = `${server} listens on ${shown}, and not on ${formatAddress(target)}`;
+    return { id: 'bound-address', text, fixes: [targetFix(address, port)] };
+  }
+  // Every address of a host would include its public ones.
+  const address = netns === HOST_NETNS ? target : typeof target === 'number' ? 0 : IPV6_UNSPECIFIED;
+  const program = netns === HOST_NETNS ? `the program on ${server}` : server;
+  const fixes = [
+    {
+      text: `make ${program} listen on ${formatEndpoint(address, port)}`,
+      change: { kind: 'listen', place: { node, netns }, address, port } as const,
+    },
+  ];
+  if (addresses.every(isLoopback)) {
+    return { id: 'loopback-listener', text: `${program} listens only on ${shown}, which is its own loopback`, fixes };
+  }
+  if (addresses.some((each) => typeof each === typeof target)) {
+    return {
+      id: 'bound-address',
+      text: `${program} listens only on ${shown}, and not on ${formatAddress(target)}`,
+      fixes,
+    };
+  }
+  const [has, wanted] = typeof target === 'number' ? ['IPv6', 'IPv4'] : ['IPv4', 'IPv6'];
+  return {
+    id: 'other-family',
+    text: `${program} listens only on ${has} (${shown}), and the connection uses ${wanted}`,
+    fixes,
+  };
+};

@@ -1,0 +1,21 @@
+// Docker has closed FORWARD, and its rules that open it again are gone.
+
+import { HOST_NETNS } from '@netreel/host';
+import type { LossCause } from '../cause.js';
+
+export const dockerRules: LossCause = ({ reason, by, node, netns }, scene) => {
+  if (reason !== 'filtered' || netns !== HOST_NETNS || by !== 'iptables -P FORWARD DROP') return undefined;
+  const rules = scene.host(node)?.kernel.filters.get(netns)?.tables.get('filter')?.get('FORWARD')?.rules;
+  if (rules === undefined || rules.some(({ jump }) => jump === 'DOCKER-USER')) return undefined;
+  const host = scene.nodeName(node);
+  return {
+    id: 'docker-rules-missing',
+    text: `Docker's firewall rules are missing on ${host}, so the policy of FORWARD drops its containers' packets`,
+    fixes: [
+      {
+        text: 'let Docker write its rules again, which stops the containers unless live-restore is on',
+        command: { host, line: 'systemctl restart docker' },
+      },
+    ],
+  };
+};

@@ -1,0 +1,49 @@
+// Nothing listens on a port of a host, although one of its containers has that port.
+
+import { HOST_NETNS } from '@netreel/host';
+import type { LossCause } from '../cause.js';
+import { publishedFix, publishedPortsOf, targetFix } from '../fixes.js';
+import { dnsNameOf, listOf } from '../scene.js';
+
+/** Managers, gossip and tunnels. The first two are no sockets in a lab. */
+const SWARM_PORTS = [2377, 7946, 4789];
+
+export const hostPort: LossCause = ({ reason, node, netns, isReply, client, packet }, scene) => {
+  const tables = scene.host(node);
+  if (reason !== 'port-unreachable' || isReply || netns !== HOST_NETNS || tables === undefined) return undefined;
+  const { protocol, targetPort: port } = packet;
+  const host = scene.nodeName(node);
+  if (SWARM_PORTS.includes(port) && tables.swarm.member.node !== '') {
+    const text = `the packets reach port ${port} of ${host}, but a lab has no socket for the swarm's own ports`;
+    return { id: 'not-simulated', text, fixes: [], isUnknown: true };
+  }
+  const server = scene.servers(protocol, port, node).find((each) => each.node === node);
+  if (server === undefined) {
+    const stopped = scene.stoppedContainers().find(
+      (each) =>
+        each.node === node
+        && Object.values(each.container!.spec.host.portBindings)
+          .flat()
+          .some((binding) => binding?.hostPort === String(port)),
+    );
+    return (
+      stopped && {
+        id: 'stopped',
+        text: `${stopped.name}, which publishes port ${port} of ${host}, is not running`,
+        fixes: [{ text: `start ${stopped.name}` }],
+      }
+    );
+  }
+  const isNeighbour = scene.shared(scene.containerAt(client), server).some(({ name }) => name !== 'bridge');
+  const fixes = [
+    isNeighbour ? targetFix(dnsNameOf(server.container!), port) : publishedFix(scene, client, server, port),
+  ];
+  const published = publishedPortsOf(scene, server).filter((each) => each.port === port && each.protocol === protocol);
+  return published.length === 0
+    ? { id: 'not-published', text: `${server.name} listens on port ${port}, but does not publish it on ${host}`, fixes }
+    : {
+        id: 'wrong-port',
+        text: `${host} publishes port ${port} of ${server.name} as ${listOf(published.map((each) => each.hostPort).sort((a, b) => a - b))}`,
+        fixes,
+      };
+};

@@ -1,0 +1,24 @@
+// The client has no network that leads out.
+
+import type { LossCause } from '../cause.js';
+import { isLoopback, listOf } from '../scene.js';
+
+export const internal: LossCause = ({ reason, client, asked, isReply }, scene) => {
+  const own = scene.containerAt(client);
+  if (own === undefined || isReply || isLoopback(asked.target) || !['no-route', 'filtered'].includes(reason))
+    return undefined;
+  const networks = scene.attachments(own).map(({ network }) => network);
+  if (networks.length === 0) {
+    return {
+      id: 'no-network',
+      text: `${own.name} is on no network`,
+      fixes: [{ text: `create ${own.name} anew on a network` }],
+    };
+  }
+  if (!networks.every((network) => network.internal)) return undefined;
+  return {
+    id: 'internal-network',
+    text: `${own.name} is only on ${listOf(networks.map(({ name }) => name))}, which is internal and leads nowhere else`,
+    fixes: [{ text: `put ${own.name} on a second network that is not internal, which lets it reach the internet too` }],
+  };
+};

@@ -1,0 +1,30 @@
+// Packets leave a host with a container's private address, to which nobody else has a route.
+
+import { formatAddress } from '@netreel/wire';
+import type { LossCause } from '../cause.js';
+import { commandFix } from '../fixes.js';
+import { networkName } from '../scene.js';
+
+export const masquerade: LossCause = (loss, scene) => {
+  const { node, client, packet, isReply, reason } = loss;
+  if (node === client.node || !['no-route', 'neighbour-failed', 'no-carrier', 'filtered'].includes(reason))
+    return undefined;
+  if (!isReply && !(scene.isRouter(node) && reason === 'no-route')) return undefined;
+  const address = isReply ? packet.target : packet.source;
+  const network = scene
+    .attachments(scene.containerAt(client), true)
+    .find(({ endpoint }) => endpoint.address === address && !packet.tunnel)?.network;
+  const pool = network?.ipam.pools[0];
+  if (network?.driver !== 'bridge' || pool === undefined) return undefined;
+  const host = scene.nodeName(client.node);
+  const isOff = network.options['com.docker.network.bridge.enable_ip_masquerade'] === 'false';
+  const why = isOff ? `${networkName(network)} has enable_ip_masquerade=false` : "Docker's NAT rule is missing";
+  const rule = `-s ${formatAddress(pool.network)}/${pool.prefix} ! -o ${network.bridge} -j MASQUERADE`;
+  return {
+    id: 'no-masquerade',
+    text: `packets leave ${host} with the container's address ${formatAddress(address)}, so no answer finds its way back: ${why}`,
+    fixes: [
+      commandFix(scene, client.node, `masquerade ${networkName(network)}`, `iptables -t nat -A POSTROUTING ${rule}`),
+    ],
+  };
+};

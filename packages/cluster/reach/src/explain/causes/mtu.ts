@@ -1,0 +1,33 @@
+// Small packets pass, and large ones are dropped on a narrow part of the path.
+
+import type { Fix, LossCause } from '../cause.js';
+import { faultFix } from '../fixes.js';
+
+const MTU_OPTION = 'com.docker.network.driver.mtu';
+
+export const mtu: LossCause = (loss, scene) => {
+  const { reason, by, node, packet, client } = loss;
+  const rule = scene.faults(node).find(({ id }) => reason === 'fault' && id === by.split(',')[0]);
+  const link = reason === 'mtu-exceeded' ? scene.link(loss, loss.device) : undefined;
+  const limit = rule?.effect.kind === 'mtu' ? rule.effect.mtu : link?.mtu;
+  if (limit === undefined) return undefined;
+  const fitting = limit - (packet.tunnel === undefined ? 0 : packet.tunnel.sizeBytes - packet.sizeBytes);
+  const [attachment] = scene.attachments(scene.containerAt(client));
+  const fix: Fix = {
+    text:
+      attachment === undefined
+        ? `give the interface of ${scene.nameOf(client)} the MTU ${fitting}`
+        : attachment.network.name === 'bridge'
+          ? `set "mtu": ${limit} in /etc/docker/daemon.json on ${scene.nodeName(client.node)}`
+          : `create the network ${attachment.network.name} anew with -o ${MTU_OPTION}=${limit}`,
+    compose: attachment?.network.labels['com.docker.compose.network'] && `driver_opts: { ${MTU_OPTION}: ${limit} }`,
+    change: { kind: 'mtu', place: client, mtu: fitting },
+  };
+  const where = link === undefined ? 'a fault on the path' : scene.linkName(node, link);
+  const overhead = fitting < limit ? `, and the tunnel adds ${limit - fitting}` : '';
+  return {
+    id: 'mtu',
+    text: `small packets pass, but ${where} drops those that are larger than its MTU of ${limit} bytes${overhead}`,
+    fixes: rule === undefined ? [fix] : [fix, faultFix(rule)],
+  };
+};

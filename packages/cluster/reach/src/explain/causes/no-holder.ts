@@ -1,0 +1,34 @@
+// Nobody in the lab has the address.
+
+import { formatAddress, inSubnet } from '@netreel/wire';
+import type { LossCause } from '../cause.js';
+import { networkName } from '../scene.js';
+
+export const noHolder: LossCause = (loss, scene) => {
+  const {
+    reason,
+    node,
+    isReply,
+    packet: { target },
+  } = loss;
+  if (isReply || scene.holders(target, node).length > 0) return undefined;
+  const address = formatAddress(target);
+  if (reason === 'no-route' && scene.isRouter(node)) {
+    const text = `the packets leave the lab, which has no internet and nobody with the address ${address}`;
+    return { id: 'outside-the-lab', text, fixes: [], isUnknown: true };
+  }
+  if (!['neighbour-failed', 'no-carrier', 'no-tunnel-row'].includes(reason)) return undefined;
+  const link = scene.link(loss, loss.device);
+  const network = link && scene.networkOf(node, link);
+  const isOnLink = link?.addresses.some(
+    (own) => typeof target === 'number' && inSubnet(target, own.address, own.prefix),
+  );
+  if (isOnLink !== true) return undefined;
+  return network === undefined
+    ? { id: 'no-such-address', text: `no machine in the lab has the address ${address}`, fixes: [] }
+    : {
+        id: 'no-such-address',
+        text: `no running container has the address ${address} on ${networkName(network)}`,
+        fixes: [{ text: "use the container's name, because its address can change at each start" }],
+      };
+};

@@ -1,0 +1,33 @@
+// A Docker network has the subnet of a real one, so packets for the real one stay on its bridge.
+
+import { HOST_NETNS } from '@netreel/host';
+import { formatAddress, inSubnet } from '@netreel/wire';
+import type { LossCause } from '../cause.js';
+import { networkName } from '../scene.js';
+
+export const overlap: LossCause = (loss, scene) => {
+  const {
+    reason,
+    node,
+    packet: { target },
+    isReply,
+  } = loss;
+  if (typeof target !== 'number' || !['neighbour-failed', 'no-carrier', 'link-down'].includes(reason)) return undefined;
+  const link = scene.link(loss, loss.device);
+  const network = link && scene.networkOf(node, link);
+  const pool = network?.ipam.pools.find((each) => inSubnet(target, each.network, each.prefix));
+  const holder = scene.holders(target, node).find((each) => each.netns === HOST_NETNS && each.link.kind !== 'bridge');
+  if (pool === undefined || holder === undefined || !['bridge', 'overlay'].includes(network!.driver)) return undefined;
+  const subnet = `${formatAddress(pool.network)}/${pool.prefix}`;
+  const fix =
+    network!.name === 'bridge'
+      ? `set "bip" to an unused subnet in /etc/docker/daemon.json on ${scene.nodeName(node)}`
+      : `create ${network!.name} anew with a --subnet that nothing else uses`;
+  return {
+    id: 'overlapping-subnets',
+    text:
+      `${networkName(network!)} on ${scene.nodeName(node)} has the subnet ${subnet}, which includes ${formatAddress(target)} of `
+      + `${scene.nameOf(holder)}, so ${isReply ? 'the answers' : 'the packets'} stay on that network`,
+    fixes: [{ text: fix }],
+  };
+};

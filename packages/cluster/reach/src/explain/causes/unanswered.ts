@@ -1,0 +1,24 @@
+// The kernel accepts the connection for a socket that nobody serves.
+
+import { HOST_NETNS } from '@netreel/host';
+import { formatIpv4 } from '@netreel/wire';
+import type { LossCause } from '../cause.js';
+import { targetFix } from '../fixes.js';
+import { isLoopback } from '../scene.js';
+
+export const unanswered: LossCause = (loss, scene) => {
+  const { reason, node, netns, asked } = loss;
+  if (reason !== 'unanswered') return undefined;
+  const server = scene.containerAt(loss);
+  if (server?.container!.status === 'paused') {
+    const command = { host: scene.nodeName(node), line: `docker unpause ${server.container.name}` };
+    return { id: 'paused', text: `${server.name} is paused`, fixes: [{ text: `let ${server.name} go on`, command }] };
+  }
+  if (netns !== HOST_NETNS || typeof asked.target === 'number') return undefined;
+  const address = isLoopback(asked.target) ? '127.0.0.1' : formatIpv4(scene.fold.lab.nodes[node]!.address);
+  return {
+    id: 'mesh-ipv6',
+    text: "the swarm's routing mesh serves only IPv4; Docker holds the port for IPv6 too, and never answers there",
+    fixes: [targetFix(address, asked.targetPort)],
+  };
+};

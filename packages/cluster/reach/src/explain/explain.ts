@@ -1,0 +1,98 @@
+// Says why a packet was lost or a name was not found: the first cause that recognises it, or else a plain sentence.
+
+import type { Explanation, FailedLookup, LookupCause, Loss, LossCause } from './cause.js';
+import { boundAddress } from './causes/bound-address.js';
+import { dockerRules } from './causes/docker-rules.js';
+import { fault } from './causes/fault.js';
+import { firewall } from './causes/firewall.js';
+import { forwarding } from './causes/forwarding.js';
+import { hostPort } from './causes/host-port.js';
+import { icc } from './causes/icc.js';
+import { internal } from './causes/internal.js';
+import { ipv6 } from './causes/ipv6.js';
+import { localhost } from './causes/localhost.js';
+import { macvlan } from './causes/macvlan.js';
+import { masquerade } from './causes/masquerade.js';
+import { mtu } from './causes/mtu.js';
+import { noHolder } from './causes/no-holder.js';
+import { overlap } from './causes/overlap.js';
+import { separateNetworks } from './causes/separate-networks.js';
+import { staleGossip } from './causes/stale-gossip.js';
+import { staleNeighbour } from './causes/stale-neighbour.js';
+import { unanswered } from './causes/unanswered.js';
+import { wrongPort } from './causes/wrong-port.js';
+import { containerName } from './lookups/container-name.js';
+import { hostAlias } from './lookups/host-alias.js';
+import { nameFault } from './lookups/name-fault.js';
+import { LOOKUP_SENTENCES, LOSS_SENTENCES } from './reasons.js';
+import type { Scene } from './scene.js';
+
+/** A more specific cause stands before one that would match too. */
+const LOSS_CAUSES: readonly LossCause[] = [
+  mtu,
+  fault,
+  unanswered,
+  ipv6,
+  dockerRules,
+  masquerade,
+  overlap,
+  macvlan,
+  staleGossip,
+  staleNeighbour,
+  separateNetworks,
+  firewall,
+  icc,
+  internal,
+  forwarding,
+  boundAddress,
+  localhost,
+  hostPort,
+  wrongPort,
+  noHolder,
+];
+
+const LOOKUP_CAUSES: readonly LookupCause[] = [nameFault, containerName, hostAlias];
+
+export function explainLoss(loss: Loss, scene: Scene): Explanation {
+  const found = firstOf(LOSS_CAUSES, loss, scene);
+  if (found !== undefined) return found;
+  const { node, reason, by, isReply } = loss;
+  const link = scene.link(loss, loss.device);
+  const place = link === undefined ? scene.nameOf(loss) : scene.linkName(node, link);
+  const sentence = `${isReply ? 'on the way back, ' : ''}${place} ${LOSS_SENTENCES[reason]}`;
+  return { id: reason, text: by === '' ? sentence : `${sentence}: ${scene.withNames(node, by)}`, fixes: [] };
+}
+
+export function explainLookup(lookup: FailedLookup, scene: Scene): Explanation {
+  const found = firstOf(LOOKUP_CAUSES, lookup, scene);
+  if (found !== undefined) return found;
+  const { name, failure, loss } = lookup;
+  const sentence = `${name} ${LOOKUP_SENTENCES[failure]}`;
+  if (loss !== undefined) {
+    const cause = explainLoss(loss, scene);
+    // A fix of the question's own target would be taken for one of the connection's.
+    const fixes = cause.fixes.filter(({ change }) => change?.kind !== 'target');
+    return { ...cause, text: `${sentence}: ${cause.text}`, fixes };
+  }
+  if (failure === 'not-found' && name.includes('.')) {
+    return {
+      id: 'outside-the-lab',
+      text: `${sentence}, and the lab does not know the names of the internet`,
+      fixes: [],
+      isUnknown: true,
+    };
+  }
+  return { id: failure === 'not-found' ? 'unknown-name' : failure, text: sentence, fixes: [] };
+}
+
+function firstOf<T>(
+  causes: readonly ((fact: T, scene: Scene) => Explanation | undefined)[],
+  fact: T,
+  scene: Scene,
+): Explanation | undefined {
+  for (const cause of causes) {
+    const explanation = cause(fact, scene);
+    if (explanation !== undefined) return explanation;
+  }
+  return undefined;
+}

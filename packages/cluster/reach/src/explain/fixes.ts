@@ -1,0 +1,98 @@
+// The fixes that several causes offer.
+
+import type { NetworkRow, PublishedPort } from '@netreel/engine';
+import { type FaultRule, isAboutTraffic } from '@netreel/host';
+import { posixWord } from '@netreel/text';
+import { formatIpv4, isUnspecified, parseAddress } from '@netreel/wire';
+import { type Resident, serviceOf } from '../parties.js';
+import type { Fix, Place } from './cause.js';
+import { type Scene, isLoopback } from './scene.js';
+
+export function commandFix(scene: Scene, node: number, text: string, line: string): Fix {
+  return { text, command: { host: scene.nodeName(node), line }, change: { kind: 'command', node, line } };
+}
+
+export function targetFix(host: string, port: number): Fix {
+  const target = port === 0 ? host : `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  return { text: `use ${target} instead`, change: { kind: 'target', host, port } };
+}
+
+export function faultFix(rule: FaultRule): Fix {
+  const [fault = ''] = rule.id.split('/');
+  const canLift = isAboutTraffic(rule) || rule.effect.kind === 'dns';
+  return {
+    text: `end the fault: netreel fault rm ${posixWord(fault)}`,
+    change: canLift ? { kind: 'lift', fault } : undefined,
+  };
+}
+
+/** Puts the client on one of the server's networks. A copy can try that for bridges alone. */
+export function joinFix(scene: Scene, client: Resident, network: NetworkRow): Fix {
+  const { name, spec } = client.container!;
+  const service = serviceOf(client);
+  const line =
+    service === undefined
+      ? `docker network connect ${posixWord(network.name)} ${posixWord(name)}`
+      : `docker service update --network-add ${posixWord(network.name)} ${posixWord(service)}`;
+  const fix = commandFix(scene, client.node, `put ${client.name} on the network ${network.name}`, line);
+  const key = spec.labels['com.docker.compose.service'];
+  const isOwn = network.labels['com.docker.compose.project'] === spec.labels['com.docker.compose.project'];
+  const entry = isOwn ? network.labels['com.docker.compose.network'] : `${network.name}, declared as external,`;
+  return {
+    ...fix,
+    compose: key && `add ${entry} to the networks of ${key}, beside those that it has now`,
+    change: network.driver === 'bridge' && service === undefined ? fix.change : undefined,
+  };
+}
+
+/** Gives two containers of one host a network of their own. */
+export function pairFix(scene: Scene, client: Resident, server: Resident): Fix {
+  const names = [client, server].map(({ container }) => posixWord(container!.name));
+  const network = posixWord(`${client.container!.name}-${server.container!.name}`);
+  const lines = [
+    `docker network create ${network}`,
+    ...names.map((name) => `docker network connect ${network} ${name}`),
+  ];
+  // A network that they share already may answer for the bare name.
+  const isShared = scene.shared(client, server).some(({ name }) => name !== 'bridge');
+  const host = isShared ? `${server.container!.name}.${network}` : server.container!.name;
+  const line = lines.join(' && ');
+  const text = `put ${client.name} and ${server.name} on a network of their own, where the name ${host} resolves`;
+  return { ...commandFix(scene, client.node, text, line), change: { kind: 'command', node: client.node, line, host } };
+}
+
+export const publishedPortsOf = (scene: Scene, server: Resident): PublishedPort[] =>
+  scene.attachments(server, true).flatMap(({ endpoint }) => endpoint.published.filter(({ hostPort }) => hostPort > 0));
+
+/** How a client that shares no network with the server reaches its port. */
+export function reachFixes(scene: Scene, from: Place, server: Resident, port: number): Fix[] {
+  const client = scene.containerAt(from);
+  const networks = scene.attachments(server).map(({ network }) => network);
+  const joinable = networks.filter(
+    ({ name, scope }) => name !== 'bridge' && (scope === 'swarm' || server.node === from.node),
+  );
+  if (client !== undefined && joinable.length > 0)
+    return joinable.slice(0, 1).map((each) => joinFix(scene, client, each));
+  if (client !== undefined && server.node === from.node && networks.length > 0) return [pairFix(scene, client, server)];
+  return port === 0 ? [] : [publishedFix(scene, from, server, port)];
+}
+
+/** Leads through a published port of the server's host. */
+export function publishedFix(scene: Scene, from: Place, server: Resident, port: number): Fix {
+  const isLocal = from.node === server.node && scene.containerAt(from) === undefined;
+  const hostAddress = isLocal ? '127.0.0.1' : formatIpv4(scene.fold.lab.nodes[server.node]!.address);
+  const published = publishedPortsOf(scene, server).find(
+    (each) => each.port === port && (isLocal || !isLoopback(parseAddress(each.hostAddress) ?? 0)),
+  );
+  if (published !== undefined) {
+    const isEverywhere = isUnspecified(parseAddress(published.hostAddress) ?? 0);
+    return targetFix(isEverywhere ? hostAddress : published.hostAddress, published.hostPort);
+  }
+  const mapping = `${hostAddress}:${port}:${port}`;
+  const service = server.container!.spec.labels['com.docker.compose.service'];
+  const exposure = isLocal ? '' : `, which opens it to everybody who reaches ${scene.nodeName(server.node)}`;
+  return {
+    text: `create ${server.name} anew with -p ${mapping}${exposure}`,
+    compose: service && `add "${mapping}" to the ports of ${service}`,
+  };
+}

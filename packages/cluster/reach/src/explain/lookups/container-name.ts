@@ -1,0 +1,114 @@
+// The name is that of a container or a service, which Docker's DNS server does not tell this client.
+
+import type { Resident } from '../../parties.js';
+import type { Explanation, FailedLookup, LookupCause } from '../cause.js';
+import { publishedFix, reachFixes, targetFix } from '../fixes.js';
+import { type Scene, listOf, networkName } from '../scene.js';
+
+export const containerName: LookupCause = (lookup, scene) => {
+  const { client, port } = lookup;
+  const name = lookup.name.toLowerCase().replace(/^tasks\.|\.$/g, '');
+  const own = scene.containerAt(client);
+  const distance = (each: Resident): number =>
+    scene.shared(own, each).length > 0 ? 0 : each.node === client.node ? 1 : 2;
+  const nearest = (all: readonly Resident[]): Resident | undefined =>
+    all.filter((each) => namesOf(each).includes(name)).sort((a, b) => distance(a) - distance(b))[0];
+  const server = nearest(scene.containers);
+  if (server === undefined) {
+    const stopped = nearest(scene.stoppedContainers());
+    if (stopped === undefined) return undefined;
+    const { status, exitCode } = stopped.container!;
+    const state =
+      status === 'created'
+        ? 'has never started'
+        : `${status === 'restarting' ? 'keeps restarting' : 'has exited'} with status ${exitCode}`;
+    return {
+      id: 'stopped',
+      text: `${stopped.name} ${state}, and only a running container has a name`,
+      fixes: [{ text: `start ${stopped.name}; its log may say why it is not running` }],
+    };
+  }
+  if (own === undefined) {
+    const text = `only containers on a network of ${server.name} know its name, and ${scene.nameOf(client)} uses the machine's own DNS server`;
+    return { id: 'name-outside-docker', text, fixes: port === 0 ? [] : [publishedFix(scene, client, server, port)] };
+  }
+  return withoutSharedNetwork(lookup, scene, own, server) ?? onSharedNetwork(lookup, scene, own, server);
+};
+
+function namesOf({ name, aliases, container }: Resident): string[] {
+  const attached = [...container!.attachments.values()].flatMap((each) => each.aliases);
+  const served = container!.endpoints.flatMap(({ names, vipNames }) => [...names, ...vipNames]);
+  return [name, ...aliases, ...attached, ...served, container!.spec.hostname].map((each) => each.toLowerCase());
+}
+
+function withoutSharedNetwork(
+  { port }: FailedLookup,
+  scene: Scene,
+  own: Resident,
+  server: Resident,
+): Explanation | undefined {
+  const shared = scene.shared(own, server);
+  if (shared.some(({ name }) => name !== 'bridge')) return undefined;
+  const fixes = reachFixes(scene, own, server, port);
+  if (shared.length > 0) {
+    const text = `${own.name} and ${server.name} share only the default bridge, which has no DNS names`;
+    return { id: 'default-bridge', text, fixes };
+  }
+  if (scene.containerAt(server) === undefined) {
+    return {
+      id: 'host-network',
+      text: `${server.name} uses the network of its host, so it has no name on any Docker network`,
+      fixes: [{ text: `use the address of ${scene.nodeName(server.node)} instead` }],
+    };
+  }
+  const networksOf = (each: Resident): string =>
+    listOf(scene.attachments(each).map(({ network }) => networkName(network))) || 'no network';
+  const isLocal = scene.attachments(server).every(({ network }) => network.scope !== 'swarm');
+  return isLocal && server.node !== own.node
+    ? {
+        id: 'other-host',
+        text: `${server.name} is on ${networksOf(server)} of ${scene.nodeName(server.node)}, and only an overlay network spans hosts`,
+        fixes,
+      }
+    : {
+        id: 'separate-networks',
+        text: `${server.name} is on ${networksOf(server)}, and ${own.name} only on ${networksOf(own)}`,
+        fixes,
+      };
+}
+
+function onSharedNetwork(
+  { name, port, failure }: FailedLookup,
+  scene: Scene,
+  own: Resident,
+  server: Resident,
+): Explanation | undefined {
+  const shared = scene.shared(own, server);
+  const container = server.container!;
+  if (container.binding === 'waiting') {
+    return {
+      id: 'not-healthy',
+      text: `${server.name} gets its names only once its health check has passed`,
+      fixes: [],
+    };
+  }
+  const served = scene
+    .attachments(server)
+    .filter(({ network }) => shared.some(({ id }) => id === network.id))
+    .flatMap(({ endpoint }) => [...endpoint.vipNames, ...endpoint.names]);
+  if (served.length > 0 && !served.some((each) => each.toLowerCase() === name.toLowerCase())) {
+    const text = `on ${listOf(shared.map(networkName))}, ${server.name} is called ${listOf(served)}, and not ${name}`;
+    return { id: 'other-name', text, fixes: [targetFix(served[0]!, port)] };
+  }
+  if (server.node === own.node || (failure === 'try-again' && !shared.some(({ scope }) => scope === 'swarm')))
+    return undefined;
+  return {
+    id: 'stale-gossip',
+    text: `${server.name} is on ${scene.nodeName(server.node)}, but ${scene.nodeName(own.node)} has not heard of it by gossip`,
+    fixes: [
+      {
+        text: 'check that the hosts reach each other on port 7946, by TCP and UDP; `netreel why-lost` lists dropped gossip',
+      },
+    ],
+  };
+}

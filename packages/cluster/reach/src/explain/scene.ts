@@ -1,0 +1,202 @@
+// The tables of a lab at one moment, as causes ask them: who has an address, who listens, and what things are called.
+
+import { type ContainerRow, type EndpointRow, GATEWAY_BRIDGE, type NetworkRow, isRunning } from '@netreel/engine';
+import { EMBEDDED_DNS, type FaultRule, HOST_NETNS, type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
+import { type KernelTables, type LinkRow, type SocketRow, isListening, linkNamed } from '@netreel/kernel';
+import type { LabFold } from '@netreel/views';
+import { type Address, IPV6_LOOPBACK, isLoopbackIpv4, withoutZone } from '@netreel/wire';
+import { type Resident, containerResident, residentsOf } from '../parties.js';
+import type { Place } from './cause.js';
+
+/** A link that has an address. */
+export interface Holder extends Place {
+  readonly link: LinkRow;
+}
+
+/** A container's place on a network. */
+export interface Attachment {
+  readonly network: NetworkRow;
+  readonly endpoint: EndpointRow;
+}
+
+export const isLoopback = (address: Address): boolean =>
+  typeof address === 'number' ? isLoopbackIpv4(address) : address === IPV6_LOOPBACK;
+
+export const isSamePlace = (a: Place, b: Place): boolean => a.node === b.node && a.netns === b.netns;
+
+export class Scene {
+  readonly residents: readonly Resident[];
+  readonly containers: readonly Resident[];
+
+  /** A scene holds while no container starts or stops. */
+  constructor(readonly fold: LabFold) {
+    this.residents = residentsOf(fold);
+    this.containers = this.residents.filter(({ kind }) => kind === 'container');
+  }
+
+  kernel(node: number): KernelTables | undefined {
+    const each = this.fold.nodes[node];
+    return each?.kind === 'overlay' ? undefined : each?.tables.kernel;
+  }
+
+  host(node: number): HostTables | undefined {
+    const each = this.fold.nodes[node];
+    return each?.kind === 'host' ? each.tables : undefined;
+  }
+
+  nodeName(node: number): string {
+    return this.fold.lab.nodes[node]!.name;
+  }
+
+  isRouter(node: number): boolean {
+    return this.fold.nodes[node]?.kind === 'router';
+  }
+
+  /** Every node knows every fault, but a rule with a count ends at each sender separately. */
+  faults(node: number): FaultRule[] {
+    const each = this.fold.nodes[node];
+    return each === undefined || each.kind === 'overlay' ? [] : [...each.tables.faults.values()];
+  }
+
+  /** The container that owns a namespace. */
+  containerAt(place: Place): Resident | undefined {
+    return this.containers.find((each) => isSamePlace(each, place) && !each.container!.sharesNetns);
+  }
+
+  stoppedContainers(): Resident[] {
+    return this.fold
+      .hosts()
+      .flatMap(({ node, name, tables }) =>
+        [...tables.engine.containers.values()]
+          .filter((row) => !isRunning(row))
+          .map((row) => containerResident(row, node, name)),
+      );
+  }
+
+  /** `web`, `host1`, `the balancer of back on host1`. */
+  nameOf(place: Place): string {
+    const { node, netns } = place;
+    const host = this.nodeName(node);
+    if (netns === HOST_NETNS) return this.isRouter(node) ? 'the router' : host;
+    const container = this.containerAt(place);
+    if (container !== undefined) return container.name;
+    const network = this.networkIn(place);
+    if (network === undefined) return `the namespace ${netns} on ${host}`;
+    return `the ${sandboxOf(network) === netns ? 'bridge' : 'balancer'} of ${network.name} on ${host}`;
+  }
+
+  /** `web eth0`, `bridge of back`, `tunnel of back on host1`. */
+  linkName(node: number, link: LinkRow): string {
+    const network = this.networkOf(node, link);
+    if (link.kind === 'bridge' && network !== undefined) {
+      return network.name === 'bridge' ? 'default bridge' : `bridge of ${network.name}`;
+    }
+    if (link.kind === 'vxlan' && network !== undefined) return `tunnel of ${network.name} on ${this.nodeName(node)}`;
+    const place = { node, netns: link.netns };
+    const owner = this.nameOf(place).replace(/^the /, '');
+    return this.networkIn(place) === undefined ? `${owner} ${link.name}` : owner;
+  }
+
+  link({ node, netns }: Place, name: string): LinkRow | undefined {
+    const kernel = this.kernel(node);
+    return kernel && linkNamed(kernel, netns, name);
+  }
+
+  links({ node, netns }: Place): LinkRow[] {
+    const kernel = this.kernel(node);
+    return (kernel?.netns.get(netns)?.links ?? []).map((index) => kernel!.links.get(index)!);
+  }
+
+  /** The Docker network that a link belongs to. */
+  networkOf(node: number, link: LinkRow): NetworkRow | undefined {
+    const place = { node, netns: link.netns };
+    if (link.netns === HOST_NETNS) return this.networks(node).find(({ bridge }) => bridge === link.name);
+    const own = this.attachments(this.containerAt(place), true).find(
+      ({ endpoint }) => endpoint.interface === link.name,
+    );
+    return own?.network ?? this.networkIn(place);
+  }
+
+  networks(node: number): NetworkRow[] {
+    return [...(this.host(node)?.engine.networks.values() ?? [])];
+  }
+
+  /** Without the networks that a swarm adds by itself, unless `all`. */
+  attachments(resident: Resident | undefined, all = false): Attachment[] {
+    if (resident?.container === undefined) return [];
+    const { endpoints } = (this.containerAt(resident) ?? resident).container!;
+    const { networks } = this.host(resident.node)!.engine;
+    return endpoints
+      .map((endpoint) => ({ endpoint, network: networks.get(endpoint.network)! }))
+      .filter(({ network }) => all || !(network.ingress || network.name === GATEWAY_BRIDGE));
+  }
+
+  /** The networks that two containers have in common. */
+  shared(one: Resident | undefined, other: Resident | undefined): NetworkRow[] {
+    const others = new Set(this.attachments(other).map(({ network }) => network.id));
+    return this.attachments(one)
+      .map(({ network }) => network)
+      .filter(({ id }) => others.has(id));
+  }
+
+  /** Hosts use the same private addresses, so there may be several. Those on `node` come first. */
+  holders(address: Address, node: number): Holder[] {
+    const wanted = typeof address === 'number' ? address : withoutZone(address);
+    const all = this.fold.nodes.flatMap((_, index) =>
+      [...(this.kernel(index)?.links.values() ?? [])]
+        .filter((link) => [...link.addresses, ...link.addresses6].some((row) => row.address === wanted))
+        .map((link) => ({ node: index, netns: link.netns, link })),
+    );
+    return [...all.filter((each) => each.node === node), ...all.filter((each) => each.node !== node)];
+  }
+
+  /** Without Docker's DNS server. */
+  listeners({ node, netns }: Place): SocketRow[] {
+    return [...(this.kernel(node)?.sockets.values() ?? [])].filter(
+      (row) => row.netns === netns && row.address !== EMBEDDED_DNS && isListening(row),
+    );
+  }
+
+  /** The containers with a namespace of their own that listen on a port, nearest to `node` first. */
+  servers(protocol: string, port: number, node: number): Resident[] {
+    const all = this.fold
+      .hosts()
+      .flatMap((host) =>
+        [...host.tables.kernel.sockets.values()]
+          .filter(
+            (row) => row.port === port && row.protocol === protocol && row.address !== EMBEDDED_DNS && isListening(row),
+          )
+          .flatMap(({ netns }) => this.containerAt({ node: host.node, netns }) ?? []),
+      );
+    return [...new Set([...all.filter((each) => each.node === node), ...all])];
+  }
+
+  /** Replaces the generated names of bridges in a rule or route. */
+  withNames(node: number, text: string): string {
+    return text.replace(/\bbr-[0-9a-f]{12}\b/g, (name) => {
+      const network = this.networks(node).find(({ bridge }) => bridge === name);
+      return network === undefined ? name : `<bridge of ${network.name}>`;
+    });
+  }
+
+  /** The overlay whose sandbox or balancer a namespace is. */
+  private networkIn({ node, netns }: Place): NetworkRow | undefined {
+    return this.networks(node).find(
+      (row) => row.driver === 'overlay' && [sandboxOf(row), balancerSandboxOf(row)].includes(netns),
+    );
+  }
+}
+
+/** The name that others should call a container by: that of its service, if it has one. */
+export function dnsNameOf({ name, spec: { labels } }: ContainerRow): string {
+  return labels['com.docker.swarm.service.name'] ?? labels['com.docker.compose.service'] ?? name;
+}
+
+/** `a`, `a and b`, `a, b and 3 more`. */
+export function listOf(items: readonly (string | number)[], most = 3): string {
+  const all = [...new Set(items)];
+  const shown = all.length > most + 1 ? [...all.slice(0, most), `${all.length - most} more`] : all;
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)!}`;
+}
+
+export const networkName = ({ name }: NetworkRow): string => (name === 'bridge' ? 'the default bridge' : name);

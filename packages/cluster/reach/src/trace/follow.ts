@@ -1,0 +1,225 @@
+// Follows a connection in one copy of a lab: the name, each of its addresses, and each task behind a virtual one.
+
+import { HostNode, describeFault, isAboutTraffic } from '@netreel/host';
+import { STAND_IN_FILE } from '@netreel/sim';
+import { type Address, formatAddress } from '@netreel/wire';
+import type { Explanation, Place } from '../explain/cause.js';
+import { explainLoss } from '../explain/explain.js';
+import { formatEndpoint } from '../explain/header.js';
+import { Scene, networkName } from '../explain/scene.js';
+import { Neighbour } from '../neighbour.js';
+import type { Resident } from '../parties.js';
+import { type Attempt, attempt } from './attempt.js';
+import { EchoServer } from './echo-server.js';
+import { lookUp } from './lookup.js';
+import type { Hop } from './packet-log.js';
+import type { RestoredLab } from './restored-lab.js';
+import type { Target } from './target.js';
+
+/** `partial`: some connections work. `unknown`: the lab does not simulate what decides. */
+export type TraceState = 'open' | 'closed' | 'partial' | 'unknown';
+
+/** The connections to one address, or to one task behind a virtual address. */
+export interface Branch {
+  readonly address: string;
+  /** The container or host that the address belongs to, or that the balancer has chosen. */
+  readonly server?: string;
+  readonly network?: string;
+  readonly state: TraceState;
+  readonly there: readonly Hop[];
+  readonly back: readonly Hop[];
+  /** Where the packet was lost. */
+  readonly end?: {
+    readonly host: string;
+    readonly place: string;
+    readonly reason: string;
+    readonly isReply: boolean;
+    readonly isLargeOnly: boolean;
+  };
+  /** The client's address as the server sees it. */
+  readonly clientAddress?: string;
+  readonly mtu?: number;
+}
+
+export interface Followed {
+  readonly state: TraceState;
+  readonly cause: Explanation | undefined;
+  /** Who has resolved the name. */
+  readonly resolvedBy: string | undefined;
+  readonly branches: readonly Branch[];
+  readonly caveats: readonly string[];
+}
+
+interface Outcome extends Branch {
+  readonly cause: Explanation | undefined;
+  readonly isRefused: boolean;
+  readonly isIpv4: boolean;
+}
+
+/** How often a connection is tried while chance decides its fate. */
+const ATTEMPTS_MAX = 10;
+/** Of addresses, and of the tasks behind each. */
+const BRANCHES_MAX = 100;
+
+export function follow(lab: RestoredLab, sender: Resident, target: Target): Followed {
+  const scene = new Scene(lab.fold);
+  const caveats = faultCaveats(scene, sender);
+  const { addresses, by: resolvedBy, cause } = lookUp(lab, scene, sender, target);
+  if (cause !== undefined)
+    return { state: cause.isUnknown ? 'unknown' : 'closed', cause, resolvedBy, branches: [], caveats };
+  const follower = new Follower(lab, scene, sender, target, caveats);
+  const all = follower.limited(addresses, 'addresses').flatMap((address) => follower.outcomesAt(address));
+  const counted = withoutRefusedFamily(all, caveats);
+  const states = new Set(counted.map(({ state }) => state));
+  const state =
+    states.size === 1 ? counted[0]!.state : states.has('open') || states.has('partial') ? 'partial' : 'unknown';
+  // IPv4 says more where both families fail, since most labs have no IPv6.
+  const failed = counted.filter((each) => each.cause !== undefined).sort((a, b) => Number(b.isIpv4) - Number(a.isIpv4));
+  const branches = all.map(({ cause: _cause, isRefused: _isRefused, isIpv4: _isIpv4, ...branch }) => branch);
+  return { state, cause: failed[0]?.cause, resolvedBy, branches, caveats: [...new Set(caveats)] };
+}
+
+class Follower {
+  private readonly server: EchoServer;
+  private readonly neighbour: Neighbour | undefined;
+
+  constructor(
+    private readonly lab: RestoredLab,
+    private readonly scene: Scene,
+    private readonly sender: Resident,
+    private readonly target: Target,
+    private readonly caveats: string[],
+  ) {
+    this.server = new EchoServer(lab, scene);
+    this.neighbour = sender.kind === 'neighbour' ? new Neighbour(lab, sender.node) : undefined;
+  }
+
+  limited<T>(items: readonly T[], what: string): readonly T[] {
+    if (items.length > BRANCHES_MAX) this.caveats.push(`only ${BRANCHES_MAX} of ${items.length} ${what} were tried`);
+    return items.slice(0, BRANCHES_MAX);
+  }
+
+  /** A balancer takes its tasks in turn, so there is one outcome for each of them. */
+  outcomesAt(address: Address): Outcome[] {
+    this.route(address);
+    const known = new Set(this.balanced().map(({ row }) => row));
+    const tries: [Address, Attempt][] = [];
+    let tasks = 1;
+    const tryOnce = (): void => {
+      const result = attempt(this.lab, this.scene, this.server, this.sender, {
+        protocol: this.target.protocol,
+        target: address,
+        targetPort: this.target.port,
+      });
+      const chosen = this.balanced().find(({ row }) => !known.has(row));
+      for (const { row } of this.balanced()) known.add(row);
+      if (tries.length === 0 && chosen !== undefined) tasks = this.limited(chosen.servers, 'tasks').length;
+      tries.push([chosen?.row.server ?? address, result]);
+    };
+    while (tries.length < tasks) tryOnce();
+    while (tries.some(([, { isByChance }]) => isByChance) && tries.length < tasks * ATTEMPTS_MAX) tryOnce();
+    return [...new Set(tries.map(([holder]) => holder))].map((holder) =>
+      this.outcomeOf(
+        address,
+        holder,
+        tries.filter(([each]) => each === holder).map(([, result]) => result),
+      ),
+    );
+  }
+
+  private outcomeOf(address: Address, holderAddress: Address, attempts: readonly Attempt[]): Outcome {
+    const { scene, sender } = this;
+    const best = attempts.find(({ works }) => works) ?? attempts[0]!;
+    const loss = best.loss ?? attempts.find((each) => each.loss !== undefined)?.loss;
+    const holder = scene
+      .holders(holderAddress, sender.node)
+      .find((each) => each.link.kind !== 'loopback' || each.netns === sender.netns);
+    const reached = best.request?.server ?? (loss?.reason === 'port-unreachable' ? loss : undefined);
+    const owner = reached ?? holder;
+    const network = holder && scene.networkOf(holder.node, holder.link);
+    const cause = this.forStandIn(reached, loss && explainLoss(loss, scene));
+    const link = loss && scene.link(loss, loss.device);
+    return {
+      address: formatEndpoint(address, this.target.port),
+      ...(owner && { server: scene.nameOf(owner) }),
+      ...(network && { network: networkName(network) }),
+      state: cause === undefined ? 'open' : best.works ? 'partial' : cause.isUnknown ? 'unknown' : 'closed',
+      there: best.there,
+      back: best.back,
+      ...(loss
+        && !best.works && {
+          end: {
+            host: scene.nodeName(loss.node),
+            place: link ? scene.linkName(loss.node, link) : scene.nameOf(loss),
+            reason: loss.reason,
+            isReply: loss.isReply,
+            isLargeOnly: best.passesSmall,
+          },
+        }),
+      ...(best.request && { clientAddress: formatAddress(best.request.clientAddress) }),
+      ...(best.mtu !== undefined && { mtu: best.mtu }),
+      cause,
+      isRefused: best.isRefused,
+      isIpv4: typeof address === 'number',
+    };
+  }
+
+  /** A stand-in only guesses the ports of its image. */
+  private forStandIn(reached: Place | undefined, cause: Explanation | undefined): Explanation | undefined {
+    const server = reached && this.scene.containerAt(reached);
+    const live = server && this.lab.live(server.node);
+    if (!(live instanceof HostNode) || live.engine.files.of(server!.container!.id)?.stat(STAND_IN_FILE) === undefined)
+      return cause;
+    const fact = `${server!.name} is a stand-in for ${server!.container!.spec.image}, whose real ports the lab does not know`;
+    if (cause === undefined || !['wrong-port', 'no-listener', 'wrong-protocol'].includes(cause.id)) {
+      this.caveats.push(fact);
+      return cause;
+    }
+    return { ...cause, text: `${cause.text}; but ${fact}`, isUnknown: true };
+  }
+
+  private balanced() {
+    return [...this.lab.nodes.values()].flatMap(({ tables }) =>
+      [...tables.kernel.balancers.values()].flatMap(({ connections, services }) =>
+        [...connections.values()].map((row) => ({
+          row,
+          servers: services.get(row.service)?.servers.filter(({ weight }) => weight > 0) ?? [],
+        })),
+      ),
+    );
+  }
+
+  /** The neighbour gives itself a route to the address. */
+  private route(address: Address): void {
+    const [holder] = this.neighbour === undefined ? [] : this.scene.holders(address, this.sender.node);
+    if (holder === undefined) return;
+    const { node, link } = holder;
+    const { prefix } = [...link.addresses, ...link.addresses6].find((row) => row.address === address)!;
+    const [approach] = this.neighbour!.approaches({ address, prefix, port: this.target.port, node, link, backends: 1 });
+    if (approach !== undefined) this.lab.act(this.sender.node, () => approach.setUp());
+  }
+}
+
+/** Most programs go on to the other family if one refuses at once, as for a `localhost` that has ::1 too. */
+function withoutRefusedFamily(outcomes: readonly Outcome[], caveats: string[]): readonly Outcome[] {
+  const refused = outcomes.filter(({ isRefused }) => isRefused);
+  const others = outcomes.filter(({ isIpv4 }) => isIpv4 !== refused[0]?.isIpv4);
+  const isOneFamily = refused.length + others.length === outcomes.length;
+  if (refused.length === 0 || others.length === 0 || !isOneFamily || others.some(({ state }) => state !== 'open'))
+    return outcomes;
+  caveats.push(`a program that tries only ${refused[0]!.address} fails: ${refused[0]!.cause!.text}`);
+  return others;
+}
+
+/** The effects that tables and packets show, or that have nothing to do with the network. */
+const EFFECTS_IN_COPY = ['power-loss', 'pause', 'link-down', 'engine-killed', 'container', 'clock', 'date', 'disk'];
+
+function faultCaveats(scene: Scene, { node }: Resident): string[] {
+  return scene.faults(node).flatMap((rule) => {
+    const { effect, chancePpm } = rule;
+    if (isAboutTraffic(rule))
+      return chancePpm < 1_000_000 ? [`a fault may strike other connections (${describeFault(rule)})`] : [];
+    const isApplied = effect.kind === 'dns' ? !effect.stale : EFFECTS_IN_COPY.includes(effect.kind);
+    return isApplied ? [] : [`a trace does not apply this fault (${describeFault(rule)})`];
+  });
+}

@@ -1,0 +1,87 @@
+// Resolves a name as a program of the sender would: by its own /etc/hosts and /etc/resolv.conf.
+
+import { EMBEDDED_DNS, HostNode, OUTSIDE_ADDRESS } from '@netreel/host';
+import type { Program } from '@netreel/process';
+import { type LookUp, resolve } from '@netreel/programs';
+import { SECOND } from '@netreel/sim';
+import { type Address, DNS_PORT, formatAddress, parseAddress } from '@netreel/wire';
+import type { Explanation } from '../explain/cause.js';
+import { explainLookup } from '../explain/explain.js';
+import type { Scene } from '../explain/scene.js';
+import type { Resident } from '../parties.js';
+import { PacketLog } from './packet-log.js';
+import type { RestoredLab } from './restored-lab.js';
+import type { Target } from './target.js';
+
+export interface Resolved {
+  readonly addresses: readonly Address[];
+  /** Who has answered; absent where the target is an address. */
+  readonly by?: string;
+  /** Why there is no address. */
+  readonly cause?: Explanation;
+}
+
+/** More than the resolver waits for three servers and six search domains. */
+const TIMEOUT_NS = 600 * SECOND;
+
+export function lookUp(lab: RestoredLab, scene: Scene, sender: Resident, { host, port }: Target): Resolved {
+  const literal = parseAddress(host);
+  if (literal !== undefined) return { addresses: [literal] };
+  const live = lab.live(sender.node);
+  const files =
+    live instanceof HostNode
+      ? sender.container === undefined
+        ? live.engine.files.host
+        : live.engine.files.of(sender.container.id)!
+      : live.files();
+  const server =
+    parseAddress(/^nameserver\s+(\S+)/m.exec(files.read('/etc/resolv.conf') ?? '')?.[1] ?? '') ?? OUTSIDE_ADDRESS;
+  const log = new PacketLog(lab, scene, {
+    client: sender,
+    asked: { protocol: 'udp', target: server, targetPort: DNS_PORT },
+  });
+  let found: LookUp | undefined;
+  const program: Program = function* (sys) {
+    found = yield* resolve(sys, host);
+    return 0;
+  };
+  const spec = {
+    program,
+    argv: ['trace'],
+    env: new Map<string, string>(),
+    netns: sender.netns,
+    hostname: sender.name,
+    files,
+  };
+  lab.act(sender.node, () =>
+    live.processes.start(
+      { ...spec, init: false, stdin: 'closed', tty: false, privileged: false },
+      { write: () => {}, ended: () => {} },
+    ),
+  );
+  lab.runUntil(() => found !== undefined, TIMEOUT_NS);
+  log.close();
+  if (found?.ok === true) {
+    const by =
+      log.there.size === 0
+        ? '/etc/hosts'
+        : server === EMBEDDED_DNS
+          ? "Docker's DNS server"
+          : `the DNS server ${formatAddress(server)}`;
+    return { addresses: [...new Set(found.addresses)], by };
+  }
+  const failure = found?.failure ?? 'try-again';
+  const lookup = { client: sender, name: host, failure, port, loss: log.realLosses[0] };
+  return { addresses: [], cause: unsimulatedServer(lab, host) ?? explainLookup(lookup, scene) };
+}
+
+/** The question has reached a program's socket, and programs do not run in a restored lab. */
+function unsimulatedServer(lab: RestoredLab, name: string): Explanation | undefined {
+  const isAsked = [...lab.nodes.keys()].some((node) =>
+    lab.programSockets(node).some((socket) => socket.localPort === DNS_PORT && socket.readable()),
+  );
+  const text = `the question for ${name} reaches a DNS server that is a program of the lab, which a trace does not run`;
+  return isAsked
+    ? { id: 'not-simulated', text, fixes: [{ text: 'trace the address in place of the name' }], isUnknown: true }
+    : undefined;
+}

@@ -1,0 +1,115 @@
+// A copy of a lab that is made from its tables alone, so no program of the lab runs again.
+
+import { type HostNode, RestoredNode, type RouterNode } from '@netreel/host';
+import { type ListeningSocket, reopen } from '@netreel/kernel';
+import { type AnyRecord, type Behaviour, SECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { FramePool } from '@netreel/wire';
+import { World } from '@netreel/world';
+import type { Change, Place } from '../explain/cause.js';
+import { LabCopy } from '../lab-copy.js';
+
+/** Changes the seed, since ids count from 0 again and must differ from those in the tables. */
+const SEED_MASK = 0x5eed;
+const COMMAND_TIMEOUT_NS = 30 * SECOND;
+
+const INERT: Behaviour = { boot: () => {}, onInput: () => {}, onEnvelope: () => {}, evolve: () => {} };
+
+export class RestoredLab extends LabCopy {
+  private constructor(
+    world: World,
+    fold: LabFold,
+    private readonly restored: ReadonlyMap<number, RestoredNode>,
+    private readonly exits: number[],
+  ) {
+    super(world, new Map([...restored].map(([index, { node }]) => [index, node])), fold);
+  }
+
+  /** The copy owns and changes the tables of `fold`, which are those of the moment `at`. */
+  static of(fold: LabFold, at: SimTime): RestoredLab {
+    const pool = new FramePool();
+    const restored = new Map<number, RestoredNode>();
+    const exits: number[] = [];
+    const world = new World(fold.lab, {
+      recording: ({ type }) => type === 'HostCommandEnded',
+      sink: ({ records }) =>
+        exits.push(...records.map(({ body }) => (body as AnyRecord & { exitCode: number }).exitCode)),
+      become: (machine) => {
+        const { kind, tables } = fold.nodes[machine.index]!;
+        machine.seed ^= SEED_MASK;
+        if (kind !== 'overlay') restored.set(machine.index, new RestoredNode(machine, pool, tables, at));
+        machine.become(restored.get(machine.index) ?? INERT);
+      },
+    });
+    const lab = new RestoredLab(world, fold, restored, exits);
+    while (lab.step(at + 1));
+    return lab;
+  }
+
+  /** The sockets on a node that stand for those of programs. */
+  programSockets(node: number): readonly ListeningSocket[] {
+    return this.restored.get(node)?.listeners ?? [];
+  }
+
+  live(node: number): HostNode | RouterNode {
+    return this.nodes.get(node)!;
+  }
+
+  /** Runs until `isDone`, but no longer than `timeoutNs`. */
+  runUntil(isDone: () => boolean, timeoutNs: number): void {
+    const deadline = this.now + timeoutNs;
+    while (!isDone() && this.step(deadline));
+  }
+
+  /** Returns whether the change could be made. */
+  apply(change: Exclude<Change, { kind: 'target' }>, protocol: string): boolean {
+    switch (change.kind) {
+      case 'command':
+        return this.type(change.node, change.line) === 0;
+      case 'listen':
+        return this.rebind(change, protocol);
+      case 'mtu':
+        return this.setMtu(change.place, change.mtu);
+      case 'lift':
+        for (const [node, live] of this.nodes) {
+          this.act(node, () => live.faults.onInput({ type: 'FaultLifted', id: change.fault } as AnyRecord));
+        }
+        return true;
+    }
+  }
+
+  /** Returns the exit status. */
+  private type(node: number, line: string): number | undefined {
+    const call = this.exits.length;
+    const live = this.live(node);
+    this.act(node, () => live.onInput({ type: 'HostCommanded', call, line, piped: true, files: null } as AnyRecord));
+    this.runUntil(() => this.exits.length > call, COMMAND_TIMEOUT_NS);
+    return this.exits[call];
+  }
+
+  private rebind(
+    { place: { node, netns }, address, port }: Extract<Change, { kind: 'listen' }>,
+    protocol: string,
+  ): boolean {
+    const { kernel } = this.live(node);
+    let isBound = false;
+    this.act(node, () => {
+      const open = (): boolean => reopen(kernel, { netns, protocol, address, port }) !== undefined;
+      if ((isBound = open())) return;
+      for (const socket of kernel.stack(netns)!.listeners()) {
+        if (socket.localPort === port && 'accept' in socket === (protocol === 'tcp')) socket.close();
+      }
+      isBound = open();
+    });
+    return isBound;
+  }
+
+  private setMtu({ node, netns }: Place, mtu: number): boolean {
+    const { kernel } = this.live(node);
+    const links = kernel.tables.netns.get(netns)!.links.map((index) => kernel.link(index)!);
+    this.act(node, () => {
+      for (const link of links) if (link.kind !== 'loopback' && link.mtu > mtu) kernel.setMtu(link, mtu);
+    });
+    return true;
+  }
+}

@@ -1,0 +1,166 @@
+// Says why a sender cannot reach a target, and tries each fix in a copy of the lab.
+
+import type { SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import type { Explanation, Fix } from '../explain/cause.js';
+import { type ReachMatrix, isSelected, portLabel, reachChanges } from '../matrix.js';
+import { type Resident, residentsOf } from '../parties.js';
+import { surveyCopy } from '../survey.js';
+import { type Branch, type Followed, type TraceState, follow } from './follow.js';
+import { RestoredLab } from './restored-lab.js';
+import { type Target, formatTarget } from './target.js';
+
+export interface TraceQuestion {
+  /** The name of a sender. */
+  readonly from: string;
+  readonly target: Target;
+  readonly at: SimTime;
+  /** Gives the lab's tables at that moment, each time as a copy that the trace may change. */
+  tables(): LabFold;
+}
+
+export interface TraceCause {
+  readonly id: string;
+  readonly text: string;
+}
+
+export interface TracedFix extends Omit<Fix, 'change'> {
+  /** What a copy of the lab showed with this fix, and with those before it in `after`; null if none could try it. */
+  readonly tried: {
+    readonly state: TraceState;
+    /** The obstacle that the first one had hidden. */
+    readonly next: TraceCause | null;
+    /** The other connections that change; null where the lab is too large to survey them. */
+    readonly opens: readonly Connection[] | null;
+    readonly closes: readonly Connection[] | null;
+  } | null;
+  /** How many fixes must come first: the last one with a lower number, and so on. */
+  readonly after: number;
+}
+
+export interface Connection {
+  readonly from: string;
+  readonly to: string;
+  /** Such as `5432/tcp`. */
+  readonly port: string;
+}
+
+export interface TraceAnswer {
+  readonly from: string;
+  readonly target: string;
+  readonly protocol: Target['protocol'];
+  readonly at: SimTime;
+  readonly state: TraceState;
+  readonly cause: TraceCause | null;
+  readonly resolvedBy: string | null;
+  readonly path: readonly Branch[];
+  readonly fixes: readonly TracedFix[];
+  readonly caveats: readonly string[];
+}
+
+/** How many obstacles are looked for, each behind the other. */
+const OBSTACLES_MAX = 3;
+/** A survey of all ports takes quadratic time. */
+const SURVEYED_PARTIES_MAX = 60;
+
+/** The sender of that name, or the first of the service of that name. */
+export function senderNamed(tables: LabFold, name: string): Resident | undefined {
+  const residents = residentsOf(tables);
+  return residents.find((each) => each.name === name) ?? residents.find((each) => isSelected(each, [name]));
+}
+
+/** The state and the cause alone; undefined if the sender is not running. */
+export function traceState(
+  tables: LabFold,
+  at: SimTime,
+  from: string,
+  target: Target,
+): Pick<Followed, 'state' | 'cause'> | undefined {
+  const sender = senderNamed(tables, from);
+  return sender && follow(RestoredLab.of(tables, at), sender, target);
+}
+
+/** The sender must be running. */
+export function traceConnection(question: TraceQuestion): TraceAnswer {
+  const { from, target, at } = question;
+  const lab = RestoredLab.of(question.tables(), at);
+  const sender = senderNamed(lab.fold, from)!;
+  const { state, cause, resolvedBy, branches, caveats } = follow(lab, sender, target);
+  return {
+    from: sender.name,
+    target: formatTarget(target),
+    protocol: target.protocol,
+    at,
+    state,
+    cause: causeOf(cause),
+    resolvedBy: resolvedBy ?? null,
+    path: branches,
+    fixes: cause === undefined ? [] : new FixTrials(question, sender).of(cause, []),
+    caveats,
+  };
+}
+
+const causeOf = (cause: Explanation | undefined): TraceCause | null =>
+  cause === undefined ? null : { id: cause.id, text: cause.text };
+
+class FixTrials {
+  private before: ReachMatrix | undefined;
+
+  constructor(
+    private readonly question: TraceQuestion,
+    private readonly sender: Resident,
+  ) {}
+
+  /** The fixes of a cause, each followed by those of the obstacle that it uncovers. A fix that does not help is left out. */
+  of(cause: Explanation, earlier: readonly Fix[]): TracedFix[] {
+    return cause.fixes.flatMap((fix): TracedFix[] => {
+      const { change, ...shown } = fix;
+      const after = earlier.length;
+      const applied = [...earlier, fix];
+      const trial = change && this.copyWith(applied);
+      if (trial === undefined) return [{ ...shown, tried: null, after }];
+      const { state, cause: next, branches } = follow(trial.lab, this.sender, trial.target);
+      if (next?.text === cause.text) return [];
+      const isHidden = next !== undefined && applied.length < OBSTACLES_MAX;
+      const changes = state === 'open' ? this.sideEffects(applied, trial.target, branches) : { opens: [], closes: [] };
+      return [
+        { ...shown, tried: { state, next: causeOf(next), ...changes }, after },
+        ...(isHidden ? this.of(next, applied) : []),
+      ];
+    });
+  }
+
+  private copyWith(fixes: readonly Fix[]): { readonly lab: RestoredLab; readonly target: Target } | undefined {
+    const lab = RestoredLab.of(this.question.tables(), this.question.at);
+    let { target } = this.question;
+    for (const { change } of fixes) {
+      if (change!.kind !== 'target' && !lab.apply(change!, target.protocol)) return undefined;
+      if (change!.kind === 'target') target = { ...target, host: change!.host || target.host, port: change!.port };
+      if (change!.kind === 'command' && change!.host !== undefined) target = { ...target, host: change!.host };
+    }
+    return { lab, target };
+  }
+
+  private sideEffects(
+    fixes: readonly Fix[],
+    target: Target,
+    branches: readonly Branch[],
+  ): Pick<NonNullable<TracedFix['tried']>, 'opens' | 'closes'> {
+    if (fixes.every(({ change }) => change!.kind === 'target' || change!.kind === 'mtu'))
+      return { opens: [], closes: [] };
+    const { lab } = this.copyWith(fixes)!;
+    if (residentsOf(lab.fold).length > SURVEYED_PARTIES_MAX) return { opens: null, closes: null };
+    const { at } = this.question;
+    this.before ??= { at, ...surveyCopy(this.copyWith([])!.lab) };
+    const changes = reachChanges(this.before, { at, ...surveyCopy(lab) });
+    const reached = branches.flatMap(({ server }) => server ?? []);
+    // A service is selected by the names of its tasks.
+    const servers = new Set(this.before.parties.filter((party) => isSelected(party, reached)).map(({ name }) => name));
+    const listed = (state: 'before' | 'after'): Connection[] =>
+      changes
+        .filter((each) => each[state] === 'open')
+        .filter(({ cell }) => !(cell.from === this.sender.name && servers.has(cell.to) && cell.port === target.port))
+        .map(({ cell }) => ({ from: cell.from, to: cell.to, port: portLabel(cell) }));
+    return { opens: listed('after'), closes: listed('before') };
+  }
+}

@@ -1,0 +1,64 @@
+import { TestHome } from '../testing.js';
+import { type TraceOptions, traceCommand } from './trace.js';
+
+const home = new TestHome('trace');
+afterAll(() => home.close());
+
+beforeAll(() =>
+  home.record(`name: trace
+engine: 28
+hosts: 1
+steps:
+  - host1: docker network create back
+  - host1: docker run -d --name db --network back busybox httpd -f -p 5432
+  - host1: docker run -d --name app --network back busybox sleep 1d
+  - host1: docker run -d --name worker --network back busybox sleep 1d
+  - wait: 10s
+  - host1: iptables -I DOCKER-USER -p tcp --dport 5432 -j DROP
+  - wait: 10s
+  - host1: iptables -D DOCKER-USER -p tcp --dport 5432 -j DROP
+  - wait: 10s
+  - host1: docker rm -f db && docker run -d --name db --network back busybox httpd -f -p 127.0.0.1:5432
+  - wait: 10s
+  - host1: docker run --name late busybox true
+`),
+);
+
+const trace = (from: string, target: string, options: TraceOptions = {}) =>
+  home.run((context) => traceCommand(context, from, target, options));
+
+it('names the cause, the command since which it holds, and a fix that was tried', async () => {
+  const { text, status } = await trace('app', 'db:5432');
+  expect(text.split('\n')).toEqual([
+    '✗ app cannot connect to db:5432: db listens only on 127.0.0.1, which is its own loopback',
+    "  name   db is 172.18.0.2 on back, by Docker's DNS server",
+    '  there  app eth0 → bridge of back → db eth0: refused by db',
+    expect.stringMatching(/^ {2}since {2}3\d\.\d+s: .*\$ docker rm -f db && docker run/),
+    '  fix    make db listen on 0.0.0.0:5432',
+    '  tried  app then gets through. It also opens db 5432/tcp for worker and host1',
+    '',
+  ]);
+  expect(status).toBe(1);
+});
+
+it('answers for an earlier moment', async () => {
+  const { text, status } = await trace('app', 'db:5432', { at: '5s' });
+  expect([status, text]).toEqual([
+    0,
+    expect.stringMatching(/^✓.*same way.*sees the client as 172\.18\.0\.3.*MTU is 1500/s),
+  ]);
+  expect(JSON.parse((await trace('app', 'db:5432', { at: '15s', json: true })).text)).toMatchObject({
+    state: 'closed',
+    cause: { id: 'firewall' },
+    path: [{ end: { reason: 'filtered' } }],
+    since: { event: expect.stringContaining('iptables -I DOCKER-USER') },
+    fixes: [{ tried: { state: 'open' } }],
+  });
+});
+
+it('says why it cannot ask', async () => {
+  await expect(trace('ap', 'db')).rejects.toThrow('did you mean app?');
+  await expect(trace('late', 'db')).rejects.toThrow('late is not running');
+  await expect(trace('app', 'db:http')).rejects.toThrow('expected NAME:PORT');
+  await expect(trace('app', 'db', { at: '1h' })).rejects.toThrow('ended after');
+});

@@ -1,0 +1,133 @@
+// A trace as text: the verdict and its cause, and then one labelled line for each fact.
+
+import type { Trace } from '@netreel/lab';
+import { type Branch, type Hop, type TracedFix, listOf } from '@netreel/reach';
+import { formatTime } from '@netreel/sim';
+
+type Row = readonly [label: string, text: string];
+
+const BRANCHES_SHOWN = 4;
+const CONNECTIONS_SHOWN = 4;
+
+export function traceText(trace: Trace): string {
+  const { since, fixes, caveats, path } = trace;
+  const shown = [...path]
+    .sort((a, b) => Number(a.state === 'open') - Number(b.state === 'open'))
+    .slice(0, BRANCHES_SHOWN);
+  const rows: Row[] = [
+    ...nameRows(trace),
+    ...shown.flatMap((branch) => branchRows(branch, path.length > 1)),
+    ...(path.length > shown.length
+      ? [['more', `${path.length - shown.length} further paths, which --json has`] as const]
+      : []),
+    ...(since === null
+      ? []
+      : [
+          [
+            'since',
+            `${formatTime(since.at)}: ${since.event}${since.because === null ? '' : `, after ${since.because}`}`,
+          ] as const,
+        ]),
+    ...fixes.flatMap((fix, place) => fixRows(trace.from, fix, fixes.slice(0, place))),
+    ...caveats.map((text): Row => ['note', text]),
+  ];
+  return [headline(trace), ...rows.map(([label, text]) => `  ${label.padEnd(6)} ${text}`), ''].join('\n');
+}
+
+function headline({ from, target, protocol, state, cause, path }: Trace): string {
+  const verb = { tcp: 'connect to', udp: 'reach', ping: 'ping' }[protocol];
+  const failing = path.filter((branch) => branch.state !== 'open').length;
+  switch (state) {
+    case 'open':
+      return `✓ ${from} can ${verb} ${target}`;
+    case 'closed':
+      return `✗ ${from} cannot ${verb} ${target}: ${cause!.text}`;
+    case 'unknown':
+      return `? the lab cannot tell whether ${from} can ${verb} ${target}: ${cause!.text}`;
+    case 'partial':
+      return `✗ ${from} cannot always ${verb} ${target}${path.length > 1 ? `, ${failing} of ${path.length} paths fail` : ''}: ${cause!.text}`;
+  }
+}
+
+function nameRows({ target, protocol, resolvedBy, path }: Trace): Row[] {
+  if (resolvedBy === null) return [];
+  const withoutPort = (text: string): string =>
+    protocol === 'ping' ? text : text.replace(/^\[?(.*?)\]?:\d+(\/udp)?$/, '$1');
+  const addresses = path.map(
+    ({ address, network }) => `${withoutPort(address)}${network === undefined ? '' : ` on ${network}`}`,
+  );
+  return [['name', `${withoutPort(target)} is ${listOf(addresses)}, by ${resolvedBy}`]];
+}
+
+function branchRows(
+  { address, server, state, there, back, end, clientAddress, mtu }: Branch,
+  isOneOfSeveral: boolean,
+): Row[] {
+  const ending = (isReply: boolean): string[] => (end?.isReply === isReply ? [`${endingOf(end)} ${end.place}`] : []);
+  const way = (hops: readonly Hop[], isReply: boolean): string =>
+    [hopsText(hops, !isReply), ...ending(isReply)].filter(Boolean).join(': ');
+  const isMirrored = end === undefined && hopsText([...back].reverse(), false) === hopsText(there, false);
+  const facts = [
+    ...(clientAddress === undefined ? [] : [`${server!} sees the client as ${clientAddress}`]),
+    ...(mtu === undefined ? [] : [`the path's MTU is ${mtu}`]),
+  ];
+  return [
+    ...(isOneOfSeveral
+      ? [['path', `${address}${server === undefined ? '' : ` to ${server}`}: ${state}`] as const]
+      : []),
+    ['there', way(there, false)],
+    ...(back.length === 0 && end?.isReply !== true
+      ? []
+      : [['back', isMirrored ? 'the same way' : way(back, true)] as const]),
+    ...(facts.length === 0 ? [] : [['seen', facts.join(', and ')] as const]),
+  ];
+}
+
+const endingOf = ({ reason, isLargeOnly }: NonNullable<Branch['end']>): string =>
+  isLargeOnly ? 'large packets end at' : reason === 'port-unreachable' ? 'refused by' : 'ends at';
+
+/** `showsNat`: a hop says where NAT, a balancer or a proxy has given the packet another target. */
+function hopsText(hops: readonly Hop[], showsNat: boolean): string {
+  return hops
+    .map(({ place, target }, index) =>
+      showsNat && index > 0 && target !== hops[index - 1]!.target ? `${place} (now to ${target})` : place,
+    )
+    .filter((text, index) => text !== hops[index + 1]?.place)
+    .join(' → ');
+}
+
+function fixRows(
+  from: string,
+  { text, command, compose, tried, after }: TracedFix,
+  earlier: readonly TracedFix[],
+): Row[] {
+  const isAlternative = earlier.some((each) => each.after === after) && earlier.at(-1)!.after >= after;
+  return [
+    [isAlternative ? 'or' : 'fix', text],
+    ...(command === undefined ? [] : [['', `on ${command.host}: ${command.line}`] as const]),
+    ...(compose === undefined ? [] : [['', `in Compose: ${compose}`] as const]),
+    ['tried', tried === null ? 'no, a copy of the lab cannot try this' : trialText(from, tried)],
+  ];
+}
+
+function trialText(from: string, { state, next, opens, closes }: NonNullable<TracedFix['tried']>): string {
+  if (next !== null)
+    return `${state === 'unknown' ? 'then the lab cannot tell' : 'a further obstacle lies behind it'}: ${next.text}`;
+  if (opens === null || closes === null)
+    return `${from} then gets through; the lab is too large to survey what else changes`;
+  const changes = Object.entries({ opens, closes })
+    .filter(([, connections]) => connections.length > 0)
+    .map(([verb, connections]) => {
+      const ports = [...new Set(connections.map(({ to, port }) => `${to} ${port}`))];
+      const texts = ports.map(
+        (label) =>
+          `${label} for ${listOf(connections.filter(({ to, port }) => `${to} ${port}` === label).map((each) => each.from))}`,
+      );
+      const more = texts.length > CONNECTIONS_SHOWN ? `; and ${texts.length - CONNECTIONS_SHOWN} more ports` : '';
+      return `It also ${verb} ${texts.slice(0, CONNECTIONS_SHOWN).join('; ')}${more}`;
+    });
+  return [
+    `${from} then gets through`,
+    ...(changes.length === 0 ? ['No other listening port opens or closes'] : changes),
+  ].join('. ');
+}

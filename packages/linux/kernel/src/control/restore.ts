@@ -1,0 +1,138 @@
+// Makes a kernel work on tables that another kernel has written, for a copy of a lab that is probed.
+// Connections and timers are in no table, so the rows that depend on them are removed.
+
+import type { Stack } from '../contract.js';
+import { BridgeDevice } from '../device/bridge.js';
+import type { NetDevice } from '../device/device.js';
+import { DummyDevice } from '../device/dummy.js';
+import { IpvlanDevice } from '../device/ipvlan.js';
+import { MacvlanDevice } from '../device/macvlan.js';
+import { NicDevice } from '../device/nic.js';
+import { VlanDevice } from '../device/vlan.js';
+import { VxlanPort } from '../device/vxlan-port.js';
+import { VxlanDevice } from '../device/vxlan.js';
+import type { Kernel } from '../kernel.js';
+import { DeviceQueue } from '../qdisc/queue.js';
+import type { ListeningSocket } from '../sockets.js';
+import type { LinkRow, NeighbourRow, SocketRow } from '../tables.js';
+
+/** The settings of devices that no row holds. */
+export interface DeviceSettings {
+  readonly bitsPerSecond: number;
+  isEncrypted(tunnel: LinkRow): boolean;
+}
+
+const BACKLOG = 128;
+
+/** Returns the rows of the sockets that were listening, for {@link reopen}. */
+export function restoreKernel(kernel: Kernel, settings: DeviceSettings): SocketRow[] {
+  const { tables } = kernel;
+  const listening = [...tables.sockets.values()].filter(isListening);
+  forgetConnections(kernel);
+  const links = [...tables.links.values()];
+  for (const link of links) forgetTimers(kernel, link);
+  const lastIndex = links.reduce((most, { kind, index }) => (kind === 'loopback' ? most : Math.max(most, index)), 0);
+  while (kernel.takeIndex() < lastIndex);
+  // A port's device looks for that of its bridge.
+  for (const link of links) if (link.kind === 'bridge') startDevice(kernel, link, settings);
+  for (const link of links) startDevice(kernel, link, settings);
+  for (const link of links) {
+    const bridge = kernel.devices.get(link.master);
+    if (bridge instanceof BridgeDevice) bridge.addPort(link, kernel.devices.get(link.index));
+  }
+  for (const netns of tables.filters.keys()) kernel.stack(netns)?.rulesChanged();
+  for (const [netns, { services }] of tables.balancers) if (services.size > 0) kernel.stack(netns)?.balancer.activate();
+  for (const { qdiscs } of tables.netns.values()) {
+    for (const index of new Set(qdiscs.map(({ link }) => link))) {
+      const device = kernel.device(index)!;
+      device.queue = new DeviceQueue(kernel, device);
+      device.queue.follow(qdiscs.filter(({ link }) => link === index));
+    }
+  }
+  return listening;
+}
+
+export const isListening = ({ protocol, state }: SocketRow): boolean => protocol === 'udp' || state === 'LISTEN';
+
+/** Opens a socket like that of the row; undefined if its port is taken. */
+export function reopen(kernel: Kernel, row: Omit<SocketRow, 'socket'>): ListeningSocket | undefined {
+  const sockets = kernel.sockets(row.netns);
+  const socket = row.protocol === 'tcp' ? sockets.tcpListener() : sockets.udp();
+  socket.v6only = row.v6only === true;
+  const refusal = socket.bind(row.address, row.port) ?? ('listen' in socket ? socket.listen(BACKLOG) : undefined);
+  if (refusal === undefined) return socket;
+  socket.close();
+  return undefined;
+}
+
+function forgetConnections({ tables, port }: Kernel): void {
+  for (const socket of [...tables.sockets.keys()]) port.emit({ type: 'SocketClosed', socket });
+  for (const [netns, { flows }] of tables.filters) {
+    for (const flow of [...flows.keys()]) port.emit({ type: 'FlowExpired', netns, flow });
+  }
+  for (const [netns, { connections }] of tables.balancers) {
+    for (const connection of [...connections.keys()]) {
+      port.emit({ type: 'BalancedConnectionExpired', netns, connection });
+    }
+  }
+}
+
+/** A neighbour keeps its MAC, right or wrong, and is verified after its next use. Bridges learn anew. */
+function forgetTimers({ port }: Kernel, { index: link, base, neighbours, neighbours6 }: LinkRow): void {
+  for (const mac of [...base.fdb.keys()]) port.emit({ type: 'FdbAged', bridge: link, mac });
+  for (const { address, mac, state } of [...neighbours.values()].filter(hasTimer)) {
+    port.emit({ type: 'NeighbourChanged', link, address, mac, state: state === 'INCOMPLETE' ? 'FAILED' : 'STALE' });
+  }
+  for (const { address, mac, state, router = false } of [...neighbours6.values()].filter(hasTimer)) {
+    const atRest = state === 'INCOMPLETE' ? 'FAILED' : 'STALE';
+    port.emit({ type: 'Neighbour6Changed', link, address, mac, state: atRest, router });
+  }
+}
+
+const hasTimer = ({ state }: Pick<NeighbourRow, 'state'>): boolean => !['STALE', 'FAILED', 'PERMANENT'].includes(state);
+
+/** Loopbacks and veths get their devices when a frame needs them. */
+function startDevice(kernel: Kernel, row: LinkRow, settings: DeviceSettings): void {
+  if (kernel.devices.has(row.index) || row.kind === 'loopback' || row.kind === 'veth') return;
+  const device = deviceFor(kernel, row, kernel.stack(row.netns)!, settings);
+  kernel.devices.set(row.index, device);
+  if (row.up) device.open();
+}
+
+function deviceFor(kernel: Kernel, row: LinkRow, stack: Stack, settings: DeviceSettings): NetDevice {
+  const parent = (): NetDevice => {
+    startDevice(kernel, kernel.link(row.base.parent)!, settings);
+    return kernel.device(row.base.parent)!;
+  };
+  switch (row.kind) {
+    case 'bridge':
+      return new BridgeDevice(kernel, row, stack);
+    case 'nic':
+      return new NicDevice(kernel, row, stack, settings.bitsPerSecond);
+    case 'macvlan':
+      return new MacvlanDevice(kernel, row, stack, parent());
+    case 'ipvlan':
+      return new IpvlanDevice(kernel, row, stack, parent());
+    case 'vlan':
+      return new VlanDevice(kernel, row, stack, parent(), row.base.vlan);
+    case 'vxlan': {
+      // Docker and its plugins let a tunnel answer ARP requests where it is the port of a bridge.
+      const isProxy = row.master !== 0;
+      return new VxlanDevice(kernel, row, stack, tunnelPortOf(kernel, row), isProxy, settings.isEncrypted(row));
+    }
+    default:
+      return new DummyDevice(kernel, row, stack);
+  }
+}
+
+/** A tunnel's socket lives in the namespace that has its local address. */
+function tunnelPortOf(kernel: Kernel, { netns: own, base: { local, port } }: LinkRow): VxlanPort {
+  const holder = [...kernel.tables.links.values()].find(({ addresses }) =>
+    addresses.some(({ address }) => address === local),
+  );
+  const netns = holder?.netns ?? own;
+  const place = `${netns}:${port}`;
+  const tunnel = kernel.vxlanPorts.get(place) ?? new VxlanPort(kernel, netns, kernel.stack(netns)!, port);
+  kernel.vxlanPorts.set(place, tunnel);
+  return tunnel;
+}

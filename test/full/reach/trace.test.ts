@@ -1,0 +1,239 @@
+// The causes and fixes of a trace, on labs with ordinary mistakes.
+
+import type { TraceAnswer } from '@netreel/reach';
+import { scenarioOf, tracedLab } from './traced-lab.js';
+
+const idle = (name: string, options = '') => `docker run -d --name ${name} ${options} busybox sleep 1d`;
+const server = (name: string, options = '', address = '80') =>
+  `docker run -d --name ${name} ${options} busybox httpd -f -p ${address}`;
+
+/** The state, the cause, and what each fix gave when it was tried. */
+const summaryOf = ({ state, cause, fixes }: TraceAnswer) =>
+  [state, cause?.id, ...fixes.map(({ tried }) => (tried === null ? 'untried' : (tried.next?.id ?? tried.state)))]
+    .filter(Boolean)
+    .join(' ');
+
+function describeLab(
+  name: string,
+  text: string,
+  cases: readonly (readonly [string, string, string, RegExp?])[],
+  more?: (lab: () => ReturnType<typeof tracedLab>) => void,
+) {
+  describe(name, () => {
+    let lab: ReturnType<typeof tracedLab>;
+    beforeAll(() => void (lab = tracedLab(text)));
+    it.each(cases.map(([from, target, summary, words]) => ({ from, target, summary, words })))(
+      '$from to $target is $summary',
+      ({ from, target, summary, words }) => {
+        const answer = lab.trace(from, target);
+        expect([summaryOf(answer), answer.cause?.text]).toEqual([
+          summary,
+          words ? expect.stringMatching(words) : answer.cause?.text,
+        ]);
+        expect(JSON.stringify([answer.cause, answer.path])).not.toMatch(/br-[0-9a-f]{12}/);
+      },
+    );
+    more?.(() => lab);
+  });
+}
+
+for (const engine of ['20.10', '28']) {
+  describeLab(
+    `bridges on Docker ${engine}`,
+    scenarioOf(`engine: ${engine}\nhosts: 2`, [
+      'docker network create --subnet 10.7.0.0/24 back; docker network create front; docker network create --internal vault',
+      'docker network create -o com.docker.network.bridge.enable_icc=false --subnet 10.8.0.0/24 apart',
+      server('db', '--network back --ip 10.7.0.9 -p 8432:5432', '127.0.0.1:5432'),
+      server('web', '--network back --ip 10.7.0.8 -p 8080:80 -p 8081:81 -p 127.0.0.1:8082:80'),
+      idle('app', '--network back'),
+      idle('worker', '--network back'),
+      idle('proxy', '--network front'),
+      idle('locked', '--network vault'),
+      idle('alone', '--network none'),
+      idle('plain'),
+      server('old', '', '90'),
+      server('one', '--network apart --ip 10.8.0.9', '91'),
+      idle('other', '--network apart'),
+      server('frozen', '--network back', '92'),
+      'sleep 1; docker pause frozen; docker run --name gone --network back busybox true',
+      `host2: ${idle('far')}`,
+    ]),
+    [
+      ['app', 'web:80', 'open'],
+      ['app', 'http://user:secret@web/path', 'open'],
+      ['app', 'web', 'open'],
+      ['web', 'localhost:80', 'open'],
+      ['host1', 'localhost:8080', 'open'],
+      ['outside', '192.168.65.11:8080', 'open'],
+      ['app', 'outside.lab:80', 'open'],
+      ['app', 'db:5432', 'closed loopback-listener open', /only on 127\.0\.0\.1/],
+      ['outside', '192.168.65.11:8432', 'closed loopback-listener open'],
+      ['host1', 'localhost:8432', 'closed loopback-listener open'],
+      ['app', 'localhost:80', 'closed localhost open', /web has that port/],
+      ['app', 'localhost:8080', 'closed localhost open', /port 80 of web/],
+      ['app', 'web:8080', 'closed wrong-port open', /listens on 80/],
+      ['app', 'web:80/udp', 'closed wrong-protocol'],
+      ['app', 'worker:80', 'closed no-listener'],
+      ['host2', '192.168.65.11:8081', 'closed wrong-port untried', /leads to port 81/],
+      ['host2', '192.168.65.11:80', 'closed wrong-port open', /as 8080 and 8082/],
+      ['host2', '192.168.65.11:90', 'closed not-published untried'],
+      ['host2', '192.168.65.11:8082', 'closed published-elsewhere untried', /only on 127\.0\.0\.1/],
+      ['proxy', 'web:80', 'closed separate-networks open', /web is on back.*only on front/],
+      ['proxy', '10.7.0.8:80', 'closed separate-networks open'],
+      ['proxy', 'db:5432', 'closed separate-networks loopback-listener open'],
+      ['plain', 'old:90', 'closed default-bridge open'],
+      ['far', 'web:80', 'closed other-host open'],
+      ['far', '10.7.0.8:80', 'closed other-host open'],
+      ['host1', 'web:80', 'closed name-outside-docker open'],
+      ['other', '10.8.0.9:91', 'closed icc-off open'],
+      ['locked', '203.0.113.10:80', 'closed internal-network untried'],
+      ['alone', '203.0.113.10:80', 'closed no-network untried'],
+      ['app', 'gone:80', 'closed stopped untried'],
+      ['app', 'frozen:92', 'closed paused untried'],
+      ['app', 'nobody:80', 'closed unknown-name'],
+      ['app', '10.7.0.99:80', 'closed no-such-address untried'],
+      ['app', 'host.docker.internal:8080', 'closed host-alias open'],
+      ['app', '[fd00::2]:53/udp', 'closed no-ipv6 untried'],
+      ['app', 'https://example.org', 'unknown outside-the-lab'],
+      ['app', '198.51.100.1:443', 'unknown outside-the-lab'],
+    ],
+    (lab) => {
+      it('shows the path, the address that the server sees, and the MTU', () => {
+        const [branch] = lab().trace('far', '192.168.65.11:8080').path;
+        expect(branch!.there.map(({ place }) => place)).toEqual([
+          'far eth0',
+          'default bridge',
+          'host2 eth0',
+          'host1 eth0',
+          'bridge of back',
+          'web eth0',
+        ]);
+        expect(branch).toMatchObject({ server: 'web', clientAddress: '192.168.65.12', mtu: 1500 });
+        expect(branch!.back.at(-1)!.place).toBe('far eth0');
+      });
+
+      it('says what else a fix opens', () => {
+        const { opens, closes } = lab().trace('app', 'db:5432').fixes[0]!.tried!;
+        expect(opens).toEqual(
+          expect.arrayContaining([
+            { from: 'worker', to: 'db', port: '5432/tcp' },
+            { from: 'outside', to: 'db', port: '5432/tcp' },
+          ]),
+        );
+        expect(closes).toEqual([]);
+      });
+    },
+  );
+}
+
+describeLab(
+  'the settings of hosts',
+  scenarioOf('engine: 28\nhosts: 6', [
+    server('web', '-p 8080:80'),
+    server('agent', '--network host', '9100'),
+    idle('app'),
+    'iptables -P INPUT DROP; iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables -I DOCKER-USER -i eth0 -j DROP',
+    `host2: ${idle('unmasked')}; iptables -t nat -F POSTROUTING`,
+    `host3: ${idle('unrouted')}; sysctl -w net.ipv4.ip_forward=0`,
+    `host4: ${idle('flushed')}; iptables -F`,
+    `host5: docker network create -d macvlan --subnet 192.168.65.0/24 -o parent=eth0 lan; ${server('direct', '--network lan --ip 192.168.65.200')}`,
+    `host6: docker network create --subnet 203.0.113.0/24 clash; ${idle('clashing', '--network clash')}`,
+  ]),
+  [
+    ['app', '172.17.0.1:9100', 'closed firewall open', /-P INPUT DROP/],
+    ['outside', '192.168.65.11:8080', 'closed firewall open', /DOCKER-USER -i eth0 -j DROP/],
+    ['app', '203.0.113.10:80', 'closed firewall open', /drops the answers/],
+    ['unmasked', '203.0.113.10:80', 'closed no-masquerade open', /172\.17\.0\.2/],
+    ['unrouted', '203.0.113.10:80', 'closed not-forwarding open'],
+    ['flushed', '203.0.113.10:80', 'closed docker-rules-missing untried'],
+    ['host5', '192.168.65.200:80', 'closed macvlan-host untried'],
+    ['host4', '192.168.65.200:80', 'open'],
+    ['clashing', '203.0.113.10:80', 'closed overlapping-subnets untried'],
+  ],
+  (lab) => {
+    it('opens a firewall for the one client alone', () => {
+      const [{ command, tried }] = lab().trace('app', '172.17.0.1:9100').fixes as [TraceAnswer['fixes'][0]];
+      expect(command!.line).toBe('iptables -I INPUT -s 172.17.0.3 -d 172.17.0.1 -p tcp --dport 9100 -j ACCEPT');
+      expect(tried!.closes).toEqual([]);
+      expect(tried!.opens!.filter(({ from }) => from !== 'app')).toEqual([]);
+    });
+  },
+);
+
+const swarm = (options: string, ...lines: string[]) =>
+  scenarioOf('engine: 28\nhosts: 2\nswarm: true', [
+    `docker network create -d overlay --attachable ${options} ov`,
+    'docker service create -q --name web --mode global --network ov -p 8080:80 nginx',
+    idle('app', '--network ov'),
+    'wait: 5s',
+    ...lines,
+  ]);
+
+describeLab(
+  'a swarm',
+  swarm('-o encrypted'),
+  [
+    ['app', 'web:80', 'open'],
+    ['app', 'tasks.web:80', 'open'],
+    ['outside', '192.168.65.12:8080', 'open'],
+    ['host1', '[::1]:8080', 'closed mesh-ipv6 open'],
+    ['host2', '192.168.65.11:2377', 'unknown not-simulated'],
+  ],
+  (lab) => {
+    it('follows a virtual address to each task', () => {
+      const { path } = lab().trace('app', 'web:80');
+      expect(path.map(({ server: name }) => name).sort()).toEqual(['web.host1', 'web.host2']);
+      expect(path.find((each) => each.server === 'web.host2')!.there.map(({ place }) => place)).toContain(
+        'tunnel of ov on host1',
+      );
+      expect(path.map(({ mtu }) => mtu)).toEqual([1424, 1424]);
+    });
+  },
+);
+
+describeLab(
+  'an encrypted overlay that has been in use, behind a firewall',
+  swarm(
+    '-o encrypted',
+    'docker exec app wget -qO /dev/null web; docker exec app wget -qO /dev/null web',
+    'host2: iptables -A INPUT -p esp -j DROP',
+  ),
+  [['app', 'web:80', 'partial swarm-port open', /ESP/]],
+);
+
+describeLab('a swarm behind a firewall', swarm('', 'host2: iptables -A INPUT -p udp --dport 4789 -j DROP'), [
+  ['app', 'web:80', 'partial swarm-port open', /4789\/udp/],
+]);
+
+describeLab('a swarm on a narrow path', swarm('', 'fault: { mtu: 1400 }'), [
+  ['app', 'web:80', 'partial mtu open open', /1400/],
+]);
+
+describeLab(
+  'a swarm without gossip',
+  swarm('', 'fault: { drop: all, port: 7946 }', `host2: ${server('late', '--network ov --ip 10.0.1.99')}`),
+  [
+    ['app', 'late:80', 'closed stale-gossip untried'],
+    ['app', '10.0.1.99:80', 'closed stale-gossip untried'],
+  ],
+);
+
+describeLab(
+  'faults and stale entries',
+  scenarioOf('engine: 26\nhosts: 4', [
+    ...[2, 3, 4].map((host) => `host${host}: ${server('web', '-p 80:80')}`),
+    idle('app', '--cap-add NET_ADMIN'),
+    server('first', '--mac-address 02:00:00:00:00:01'),
+    'sleep 1; docker exec app ping -c 1 172.17.0.3; docker rm -f first',
+    server('second', '--mac-address 02:00:00:00:00:02'),
+    'fault: { partition: [[host1], [host2]] }',
+    'fault: { loss: 40%, from: host3 }',
+    'fault: { power-loss: host4 }',
+  ]),
+  [
+    ['app', '192.168.65.12:80', 'closed fault open'],
+    ['app', '192.168.65.13:80', 'partial fault open'],
+    ['app', '192.168.65.14:80', 'closed fault untried', /host4 has no power/],
+    ['app', '172.17.0.3:80', 'partial stale-neighbour untried'],
+  ],
+);
