@@ -124,6 +124,9 @@ describe('the API', () => {
     expect(await statusOf({ origin: 'http://elsewhere.example' })).toBe(403);
     expect(await statusOf({}, `/api/runs/${run}/events?at=soon`)).toBe(400);
     expect(await statusOf({}, `/api/runs/${run}/causes?node=99`)).toBe(404);
+    expect(await statusOf({}, `/api/runs/${run}/trace?target=web`)).toBe(400);
+    expect(await statusOf({}, `/api/runs/${run}/trace?from=client&target=web:0`)).toBe(400);
+    expect(await statusOf({}, `/api/runs/${run}/trace?from=nobody&target=web`)).toBe(404);
   });
 
   it('names the fault behind a suspect', async () => {
@@ -133,6 +136,42 @@ describe('the API', () => {
       at: 2.5e9,
       text: expect.stringContaining('fault-1'),
     });
+  });
+});
+
+inBrowser('a trace', () => {
+  /** How many pixels of the map's upper canvas have that colour of the theme. */
+  const pixelsOf = (colour: string): Promise<number> =>
+    page.evaluate(`(() => {
+      const canvas = document.querySelectorAll('.map canvas')[1];
+      const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+      const wanted = parseInt(getComputedStyle(canvas).getPropertyValue('--${colour}').trim().slice(1) + 'ff', 16);
+      const view = new DataView(data.buffer);
+      let count = 0;
+      for (let place = 0; place < data.length; place += 4) if (view.getUint32(place) === wanted) count++;
+      return count;
+    })()`);
+
+  it('draws the path between two containers to where it breaks, and follows the timeline', async () => {
+    await visit(address.href);
+    await showTab('Trace');
+    await page.getByLabel('Sender').selectOption('client');
+    await page.getByLabel('Container', { exact: true }).selectOption('web');
+    await see('.answer [role=status]', /client → web:80: closed.*partition/);
+    await see('.answer dd', /client eth0 → bridge of front → tunnel of front on host2.*✕/);
+    await see('.answer dd', '2.500 s');
+    expect([(await pixelsOf('bad')) > 100, await pixelsOf('accent')]).toEqual([true, 0]);
+    await page.screenshot({ path: '/tmp/w/console-trace.png' }); // SHOT
+    await page.getByRole('slider').press('End');
+    await see('.answer [role=status]', 'client → web:80: open');
+    await see('.answer dd', /tunnel of front on host1 → bridge of front → web eth0/);
+    expect([await pixelsOf('bad'), (await pixelsOf('accent')) > 100]).toEqual([0, true]);
+    await page.screenshot({ path: '/tmp/w/console-trace-open.png' }); // SHOT
+    await page.getByLabel('Target').fill('web:81');
+    await page.keyboard.press('Enter');
+    await see('.answer [role=status]', 'client → web:81: closed');
+    await page.screenshot({ path: '/tmp/w/console-trace-port.png' }); // SHOT
+    await expectAccessible();
   });
 });
 

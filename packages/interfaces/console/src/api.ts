@@ -7,8 +7,8 @@ import type { Anomaly } from '@netreel/checkers';
 import type { Packet, Station } from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
-export type { Density, EventLine, EventLines, FaultSpan, PictureChange, PictureItem } from '@netreel/lab';
-export type { ReachCell, ReachMatrix } from '@netreel/reach';
+export type { Density, EventLine, EventLines, FaultSpan, PictureChange, PictureItem, Trace } from '@netreel/lab';
+export type { Branch, Hop, ReachCell, ReachMatrix, TracedFix } from '@netreel/reach';
 export type { Packet, Station } from '@netreel/views';
 
 export interface RunList {

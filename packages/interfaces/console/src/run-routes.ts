@@ -1,9 +1,10 @@
 // Routes that read a run, recorded or live.
 
-import { partingsOf } from '@netreel/lab';
+import { partingsOf, traceAt } from '@netreel/lab';
+import { readTarget } from '@netreel/reach';
 import { QUIET_KINDS, RECORD_KINDS, earliest } from '@netreel/views';
 import type { WebSocket } from 'ws';
-import type { Difference, EventLines, Flows, Packets } from './api.js';
+import type { Difference, EventLines, Flows, Packets, Trace } from './api.js';
 import { captureOf } from './capture.js';
 import { causesFor } from './causes.js';
 import { exportScenario } from './export/scenario.js';
@@ -165,6 +166,18 @@ export const RUN_ROUTES: readonly Route[] = [
   },
   {
     method: 'GET',
+    path: '/api/runs/RUN/trace',
+    about: 'The path of one connection at a moment, and why it fails.',
+    takes: {
+      from: 'the sender: a container, a service or a host',
+      target: 'such as `db:5432`, a URL, or a name alone for a ping',
+      at: 'the moment (default, and at most: the end of the run)',
+    },
+    returns: '`{ from, target, at, state, cause, path, since, fixes, caveats }`, as `netreel trace --json` prints',
+    answer: ofRun(trace),
+  },
+  {
+    method: 'GET',
     path: '/api/runs/RUN/difference',
     about: 'Where the histories of two runs first differ.',
     takes: { other: 'a run with the same nodes' },
@@ -195,6 +208,13 @@ export const RUN_ROUTES: readonly Route[] = [
     }),
   },
 ];
+
+function trace({ opened, feed }: ServedRun, { parameters }: ApiRequest): Promise<Trace> {
+  const [from, target] = [parameters.text('from'), readTarget(parameters.text('target'))];
+  if (from === '') throw new HttpError(400, 'from: expected the name of a container, a service or a host');
+  if (typeof target === 'string') throw new HttpError(400, `target: ${target}`);
+  return traceAt(opened.seeker, parameters.number('at', feed.end, feed.end), from, target);
+}
 
 async function difference({ opened }: ServedRun, { runs, parameters }: ApiRequest): Promise<Difference> {
   const other = await runs.get(parameters.text('other'));

@@ -22,6 +22,7 @@ import {
   selected,
   showsInner,
 } from './state.js';
+import { tracedWays } from './traced-path.js';
 import { Traffic } from './traffic.js';
 import { language, t } from './words.js';
 
@@ -105,8 +106,7 @@ class DrawnMap {
         untracked(() => this.drawStill());
       }),
       effect(() => {
-        void flows.value;
-        void selected.value;
+        for (const each of [flows, selected, tracedWays]) void each.value;
         untracked(() => this.setTraffic());
       }),
       effect(() => {
@@ -151,7 +151,8 @@ class DrawnMap {
 
   private setTraffic(): void {
     if (this.layout === undefined) return;
-    this.traffic.set(flows.value, this.layout, lossText, selected.value?.node);
+    this.traffic.set(tracedWays.value === undefined ? flows.value : [], this.layout, lossText, selected.value?.node);
+    this.traffic.setWays(tracedWays.value ?? [], this.layout);
     if (!this.isAnimated) this.drawAir();
   }
 

@@ -17,6 +17,7 @@ import { server } from './server.js';
 import { prepareForks } from './standby.js';
 import { open, refreshRuns, run, runName, showTrouble } from './state.js';
 import { Tables } from './tables.js';
+import { TracePanel } from './trace.js';
 import { Violations } from './violation.js';
 import { language } from './words.js';
 
@@ -38,6 +39,7 @@ const PANELS = {
   packets: Packets,
   tables: Tables,
   reach: Reach,
+  trace: TracePanel,
   logs: Logs,
   terminal: Terminal,
   findings: Findings,

@@ -4,8 +4,9 @@
 import type { Flow, Station } from '@netreel/console';
 import { type Colours, FONT, type View, begin, outline } from './drawing.js';
 import { type Card, type Layout, UNDERLAY_HEIGHT } from './layout.js';
-import { Path } from './path.js';
+import { Path, type Point } from './path.js';
 import { placeName, serviceOf } from './run-history.js';
+import { type DrawnWay, type Way, drawWay, placeWays } from './traced-path.js';
 
 /** Both directions in one, as long as nothing was lost. */
 interface Line {
@@ -38,6 +39,7 @@ const DOT_TRIP_MS = 1_400;
 
 export class Traffic {
   private lines: readonly DrawnLine[] = [];
+  private ways: readonly DrawnWay[] = [];
 
   /** `reason` says in words why something was lost; of many lines those of `focus` are drawn first. */
   set(flows: readonly Flow[], layout: Layout, reason: (lost: string) => string, focus?: number): void {
@@ -56,6 +58,10 @@ export class Traffic {
     });
   }
 
+  setWays(ways: readonly Way[], layout: Layout): void {
+    this.ways = placeWays(ways, layout);
+  }
+
   draw(context: CanvasRenderingContext2D, view: View, colours: Colours, nowMs: number, isMoving: boolean): void {
     begin(context, view);
     const thick = 1 / Math.min(1, view.scale);
@@ -63,7 +69,16 @@ export class Traffic {
     const losses = this.lines.filter(({ lost }) => lost !== '');
     for (const { path } of losses) cross(context, ...path.at(path.middle), 5.5 * thick, colours);
     const right = (context.canvas.width / devicePixelRatio - view.x) / view.scale;
-    for (const label of labelsOf(losses, thick)) drawLabel(context, label, right, colours, thick);
+    for (const { x, y, totals } of labelsOf(losses, thick)) {
+      const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
+      drawLabel(context, label, [x, y], right, colours, thick);
+    }
+    for (const way of this.ways) drawWay(context, way, colours, thick);
+    for (const { dots, ending } of this.ways) {
+      if (ending === undefined) continue;
+      drawLabel(context, ending, dots.at(-1)!, right, colours, thick);
+      cross(context, ...dots.at(-1)!, 7 * thick, colours);
+    }
   }
 }
 
@@ -202,12 +217,12 @@ function drawLine(
 /** `right`: where the map ends. */
 function drawLabel(
   context: CanvasRenderingContext2D,
-  { x: at, y, totals }: Label,
+  label: string,
+  [at, y]: Point,
   right: number,
   colours: Colours,
   thick: number,
 ): void {
-  const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
   context.font = `600 ${11.5 * thick}px ${FONT}`;
   const width = context.measureText(label).width + 10 * thick;
   const x = at + 10 * thick + width > right ? at - 10 * thick - width : at + 10 * thick;

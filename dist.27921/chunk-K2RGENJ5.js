@@ -1,0 +1,493 @@
+
+var post=(path,type,status,more={})=>({method:"POST",path,type,status,...more}),RULES=[post(/^\/containers\/create$/,"ContainerConfigWrapper",500),post(/^\/containers\/.+\/update$/,"UpdateConfig",500),post(/^\/containers\/.+\/exec$/,"ExecConfig",400),post(/^\/exec\/[^/]+\/start$/,"ExecStartCheck",400),post(/^\/commit$/,"ContainerConfigWrapper",500,{optional:true}),post(/^\/networks\/create$/,"NetworkCreateRequest",400),post(/^\/networks\/[^/]+\/connect$/,"NetworkConnect",400),post(/^\/networks\/[^/]+\/disconnect$/,"NetworkDisconnect",400),post(/^\/volumes\/create$/,"VolumeCreateBody",400),post(/^\/auth$/,"AuthConfig",500,{untyped:true}),post(/^\/swarm\/init$/,"InitRequest",400,{untyped:true}),post(/^\/swarm\/join$/,"JoinRequest",400,{untyped:true}),post(/^\/swarm\/update$/,"ClusterSpec",400,{untyped:true}),post(/^\/swarm\/unlock$/,"UnlockRequest",400,{untyped:true}),post(/^\/nodes\/[^/]+\/update$/,"NodeSpec",400,{untyped:true}),post(/^\/services\/(create|[^/]+\/update)$/,"ServiceSpec",400,{untyped:true}),post(/^\/secrets\/(create|[^/]+\/update)$/,"SecretSpec",400,{untyped:true}),post(/^\/configs\/(create|[^/]+\/update)$/,"ConfigSpec",400,{untyped:true})];function bodyRule(method,path){return RULES.find(rule=>rule.method===method&&rule.path.test(path))}var ENDS_EARLY="unexpected end of JSON input";var Complaint=class extends Error{};function decodeJson(text,whole){let{depth,bracket}=depthOf(text);if(depth>1e4)return{flaw:`invalid character '${bracket}' exceeded max depth`};let decoded=decode(text,whole);return depth>100&&"value"in decoded?{value:shallow(decoded.value,100)}:decoded}function decode(text,whole){try{return{value:JSON.parse(text)}}catch{return new Reader(text).read(whole)}}function depthOf(text){let open=0,depth=0;for(let at=0;at<text.length;at++){let char=text[at];if(char==='"')for(at++;at<text.length&&text[at]!=='"';at++)text[at]==="\\"&&at++;else if(char==="["||char==="{"){if(++open>depth&&(depth=open),depth>1e4)return{depth,bracket:char}}else(char==="]"||char==="}")&&open--}return{depth,bracket:""}}function shallow(value,levels){return value===null||typeof value!="object"?value:levels===0?null:Array.isArray(value)?value.map(each=>shallow(each,levels-1)):Object.fromEntries(Object.entries(value).map(([name,each])=>[name,shallow(each,levels-1)]))}var Reader=class{constructor(text){this.text=text;this.at=0}read(whole){try{this.value("looking for beginning of value",0);let end=this.at;return this.blanks(),whole&&this.at<this.text.length&&this.complain("after top-level value"),{value:JSON.parse(this.text.slice(0,end))}}catch(thrown){return thrown instanceof Complaint?{flaw:thrown.message}:{flaw:ENDS_EARLY}}}value(context,depth){this.blanks();let char=this.peek();if(char==="{")return this.object(depth);if(char==="[")return this.array(depth);if(char==='"')return this.string();if(char==="t")return this.literal("true");if(char==="f")return this.literal("false");if(char==="n")return this.literal("null");if(char==="-"||char>="0"&&char<="9")return this.number();this.complain(context)}object(depth){if(this.at++,this.blanks(),this.peek()==="}"){this.at++;return}for(;;)if(this.blanks(),this.peek()!=='"'&&this.complain("looking for beginning of object key string"),this.string(),this.blanks(),this.peek()!==":"&&this.complain("after object key"),this.at++,this.value("looking for beginning of value",depth+1),this.ends("}","after object key:value pair"))return}array(depth){if(this.at++,this.blanks(),this.peek()==="]"){this.at++;return}for(;;)if(this.value("looking for beginning of value",depth+1),this.ends("]","after array element"))return}ends(closing,context){this.blanks();let char=this.peek();return char!==","&&char!==closing&&this.complain(context),this.at++,char===closing}string(){for(this.at++;;){let char=this.peek();if(char==='"'){this.at++;return}if(char<" "&&this.complain("in string literal"),this.at++,char!=="\\")continue;let escaped=this.peek();'bfnrt\\/"u'.includes(escaped)||this.complain("in string escape code"),this.at++;for(let digits=escaped==="u"?4:0;digits>0;digits--)/[0-9a-fA-F]/.test(this.peek())||this.complain("in \\u hexadecimal character escape"),this.at++}}literal(word){for(let[place,expected]of[...word].entries())this.peek()!==expected&&this.complain(place===0?"looking for beginning of value":`in literal ${word} (expecting '${expected}')`),this.at++}number(){this.peek()==="-"&&this.at++,/\d/.test(this.peek())||this.complain("in numeric literal"),this.peek()==="0"?this.at++:this.digits(),this.text[this.at]==="."&&(this.at++,/\d/.test(this.peek())||this.complain("after decimal point in numeric literal"),this.digits()),/[eE]/.test(this.text[this.at]??"")&&(this.at++,/[+-]/.test(this.peek())&&this.at++,/\d/.test(this.peek())||this.complain("in exponent of numeric literal"),this.digits())}digits(){for(;/\d/.test(this.text[this.at]??"");)this.at++}blanks(){for(;` 	\r
+`.includes(this.text[this.at]??"x");)this.at++}peek(){let char=this.text[this.at];if(char===void 0)throw new Complaint(ENDS_EARLY);return char}complain(context){let char=this.peek(),quoted=char==="'"?"'\\''":char==='"'?`'"'`:`'${JSON.stringify(char).slice(1,-1)}'`;throw new Complaint(`invalid character ${quoted} ${context}`)}};function goKind(value){if(Array.isArray(value))return"array";switch(typeof value){case"string":return"string";case"number":return"number";case"boolean":return"bool";default:return value===null?"null":"object"}}function asObject(value){return typeof value=="object"&&value!==null&&!Array.isArray(value)?value:{}}function isObject(value){return typeof value=="object"&&value!==null&&!Array.isArray(value)}function textOf(object,key){let value=object[key];return typeof value=="string"?value:""}function flagOf(object,key){return object[key]===true}function numberOf(object,key,otherwise){let value=object[key];return typeof value=="number"&&Number.isSafeInteger(value)?value:otherwise}function textsOf(object,key){let value=object[key];return typeof value=="string"?[value]:Array.isArray(value)?value.filter(item=>typeof item=="string").slice():void 0}function tableOf(object,key){let value=asObject(object[key]);return Object.fromEntries(Object.keys(value).sort().map(name=>[name,String(value[name]??"")]))}function emptyMembers(object,names){return names.filter(name=>{let value=object[name];return typeof value=="object"&&value!==null&&Object.keys(value).length===0})}function queryFlag(query,name){let value=(query[name]??"").trim().toLowerCase();return!(value===""||value==="0"||value==="no"||value==="false"||value==="none")}function filled(object){return Object.fromEntries(Object.entries(object).filter(([,value])=>value!==""&&!(isObject(value)&&Object.keys(asObject(value)).length===0)))}var CLUSTER_SHAPES=`
+ServiceSpec swarm.ServiceSpec
+  Name string
+  Labels map[string]
+  TaskTemplate TaskSpec
+  Mode ServiceMode
+  UpdateConfig ServiceUpdateConfig
+  RollbackConfig ServiceUpdateConfig
+  Networks []NetworkAttachmentConfig
+  EndpointSpec EndpointSpec
+SecretSpec swarm.SecretSpec
+  Name string
+  Labels map[string]
+  Data bytes
+  Driver Driver
+  Templating Driver
+ConfigSpec swarm.ConfigSpec
+  Name string
+  Labels map[string]
+  Data bytes
+  Templating Driver
+ClusterSpec swarm.Spec
+  Name string
+  Labels map[string]
+  Orchestration OrchestrationConfig
+  Raft RaftConfig
+  Dispatcher DispatcherConfig
+  CAConfig CAConfig
+  TaskDefaults TaskDefaults
+  EncryptionConfig EncryptionConfig
+InitRequest swarm.InitRequest
+  ListenAddr string
+  AdvertiseAddr string
+  DataPathAddr string
+  DataPathPort uint32
+  ForceNewCluster bool
+  Spec ClusterSpec
+  AutoLockManagers bool
+  Availability swarm.NodeAvailability=string
+  DefaultAddrPool []string
+  SubnetSize uint32
+JoinRequest swarm.JoinRequest
+  ListenAddr string
+  AdvertiseAddr string
+  DataPathAddr string
+  RemoteAddrs []string
+  JoinToken string
+  Availability swarm.NodeAvailability=string
+UnlockRequest swarm.UnlockRequest
+  UnlockKey string
+NodeSpec swarm.NodeSpec
+  Name string
+  Labels map[string]
+  Role swarm.NodeRole=string
+  Availability swarm.NodeAvailability=string
+AuthConfig types.AuthConfig
+  username string
+  password string
+  auth string
+  email string
+  serveraddress string
+  identitytoken string
+  registrytoken string
+TaskSpec swarm.TaskSpec
+  ContainerSpec ContainerSpec
+  PluginSpec any
+  NetworkAttachmentSpec NetworkAttachmentSpec
+  Resources ResourceRequirements
+  RestartPolicy TaskRestartPolicy
+  Placement Placement
+  Networks []NetworkAttachmentConfig
+  LogDriver Driver
+  ForceUpdate uint64
+  Runtime swarm.RuntimeType=string
+ServiceMode swarm.ServiceMode
+  Replicated ReplicatedService
+  Global struct {}
+  ReplicatedJob ReplicatedJob
+  GlobalJob struct {}
+ServiceUpdateConfig swarm.UpdateConfig
+  Parallelism uint64
+  Delay time.Duration
+  FailureAction string
+  Monitor time.Duration
+  MaxFailureRatio float32
+  Order string
+NetworkAttachmentConfig swarm.NetworkAttachmentConfig
+  Target string
+  Aliases []string
+  DriverOpts map[string]
+EndpointSpec swarm.EndpointSpec
+  Mode swarm.ResolutionMode=string
+  Ports []PortConfig
+Driver swarm.Driver
+  Name string
+  Options map[string]
+OrchestrationConfig swarm.OrchestrationConfig
+  TaskHistoryRetentionLimit int64
+RaftConfig swarm.RaftConfig
+  SnapshotInterval uint64
+  KeepOldSnapshots uint64
+  LogEntriesForSlowFollowers uint64
+  ElectionTick int
+  HeartbeatTick int
+DispatcherConfig swarm.DispatcherConfig
+  HeartbeatPeriod time.Duration
+CAConfig swarm.CAConfig
+  NodeCertExpiry time.Duration
+  ExternalCAs []ExternalCA
+  SigningCACert string
+  SigningCAKey string
+  ForceRotate uint64
+TaskDefaults swarm.TaskDefaults
+  LogDriver Driver
+EncryptionConfig swarm.EncryptionConfig
+  AutoLockManagers bool
+ContainerSpec swarm.ContainerSpec
+  Image string
+  Labels map[string]
+  Command []string
+  Args []string
+  Hostname string
+  Env []string
+  Dir string
+  User string
+  Groups []string
+  Privileges Privileges
+  Init bool
+  StopSignal string
+  TTY bool
+  OpenStdin bool
+  ReadOnly bool
+  Mounts []Mount
+  StopGracePeriod time.Duration
+  Healthcheck HealthConfig
+  Hosts []string
+  DNSConfig DNSConfig
+  Secrets []SecretReference
+  Configs []ServiceConfigReference
+  Isolation container.Isolation=string
+  Sysctls map[string]
+  CapabilityAdd []string
+  CapabilityDrop []string
+  Ulimits []*Ulimit
+  OomScoreAdj int64
+NetworkAttachmentSpec swarm.NetworkAttachmentSpec
+  ContainerID string
+ResourceRequirements swarm.ResourceRequirements
+  Limits Limit
+  Reservations Resources
+TaskRestartPolicy swarm.RestartPolicy
+  Condition swarm.RestartPolicyCondition=string
+  Delay time.Duration
+  MaxAttempts uint64
+  Window time.Duration
+Placement swarm.Placement
+  Constraints []string
+  Preferences []PlacementPreference
+  MaxReplicas uint64
+  Platforms []Platform
+ReplicatedService swarm.ReplicatedService
+  Replicas uint64
+ReplicatedJob swarm.ReplicatedJob
+  MaxConcurrent uint64
+  TotalCompletions uint64
+PortConfig swarm.PortConfig
+  Name string
+  Protocol swarm.PortConfigProtocol=string
+  TargetPort uint32
+  PublishedPort uint32
+  PublishMode swarm.PortConfigPublishMode=string
+ExternalCA swarm.ExternalCA
+  Protocol swarm.ExternalCAProtocol=string
+  URL string
+  Options map[string]
+  CACert string
+Privileges swarm.Privileges
+  CredentialSpec CredentialSpec
+  SELinuxContext SELinuxContext
+  Seccomp SeccompOpts
+  AppArmor AppArmorOpts
+  NoNewPrivileges bool
+SeccompOpts swarm.SeccompOpts
+  Mode swarm.SeccompMode=string
+  Profile bytes
+AppArmorOpts swarm.AppArmorOpts
+  Mode swarm.AppArmorMode=string
+Mount mount.Mount
+  Type mount.Type=string
+  Source string
+  Target string
+  ReadOnly bool
+  Consistency mount.Consistency=string
+  BindOptions BindOptions
+  VolumeOptions VolumeOptions
+  TmpfsOptions TmpfsOptions
+DNSConfig swarm.DNSConfig
+  Nameservers []string
+  Search []string
+  Options []string
+SecretReference swarm.SecretReference
+  File SecretReferenceFileTarget
+  SecretID string
+  SecretName string
+ServiceConfigReference swarm.ConfigReference
+  File ConfigReferenceFileTarget
+  Runtime struct {}
+  ConfigID string
+  ConfigName string
+Limit swarm.Limit
+  NanoCPUs int64
+  MemoryBytes int64
+  Pids int64
+Resources swarm.Resources
+  NanoCPUs int64
+  MemoryBytes int64
+  GenericResources []GenericResource
+PlacementPreference swarm.PlacementPreference
+  Spread SpreadOver
+Platform swarm.Platform
+  Architecture string
+  OS string
+CredentialSpec swarm.CredentialSpec
+  Config string
+  File string
+  Registry string
+SELinuxContext swarm.SELinuxContext
+  Disable bool
+  User string
+  Role string
+  Type string
+  Level string
+BindOptions mount.BindOptions
+  Propagation mount.Propagation=string
+  NonRecursive bool
+  CreateMountpoint bool
+  ReadOnlyNonRecursive bool
+  ReadOnlyForceRecursive bool
+VolumeOptions mount.VolumeOptions
+  NoCopy bool
+  Subpath string
+  Labels map[string]
+  DriverConfig Driver
+TmpfsOptions mount.TmpfsOptions
+  SizeBytes int64
+  Mode os.FileMode=uint32
+  Options [][]string
+SecretReferenceFileTarget swarm.SecretReferenceFileTarget
+  Name string
+  UID string
+  GID string
+  Mode os.FileMode=uint32
+ConfigReferenceFileTarget swarm.ConfigReferenceFileTarget
+  Name string
+  UID string
+  GID string
+  Mode os.FileMode=uint32
+GenericResource swarm.GenericResource
+  NamedResourceSpec NamedGenericResource
+  DiscreteResourceSpec DiscreteGenericResource
+SpreadOver swarm.SpreadOver
+  SpreadDescriptor string
+NamedGenericResource swarm.NamedGenericResource
+  Kind string
+  Value string
+DiscreteGenericResource swarm.DiscreteGenericResource
+  Kind string
+  Value int64
+`;var DESCRIPTION=`
+ContainerConfigWrapper runconfig.ContainerConfigWrapper
+  ...Config
+  ...HostConfig
+  HostConfig HostConfig
+  NetworkingConfig NetworkingConfig
+Config container.Config
+  Hostname string
+  Domainname string
+  User string
+  AttachStdin bool
+  AttachStdout bool
+  AttachStderr bool
+  ExposedPorts nat.PortSet=map[struct {}]
+  Tty bool
+  OpenStdin bool
+  StdinOnce bool
+  Env []string
+  Cmd words
+  Entrypoint words
+  Shell words
+  Healthcheck HealthConfig
+  Image string
+  Volumes map[struct {}]
+  WorkingDir string
+  NetworkDisabled bool
+  MacAddress string
+  OnBuild []string
+  Labels map[string]
+  StopSignal string
+  StopTimeout int
+  ArgsEscaped bool
+HealthConfig container.HealthConfig
+  Test []string
+  Interval time.Duration
+  Timeout time.Duration
+  StartPeriod time.Duration
+  StartInterval time.Duration
+  Retries int
+HostConfig container.HostConfig
+  Binds []string
+  ContainerIDFile string
+  LogConfig LogConfig
+  NetworkMode container.NetworkMode=string
+  PortBindings nat.PortMap=map[[]PortBinding]
+  RestartPolicy RestartPolicy
+  AutoRemove bool
+  VolumeDriver string
+  VolumesFrom []string
+  CapAdd words
+  CapDrop words
+  Dns []string
+  DnsOptions []string
+  DnsSearch []string
+  ExtraHosts []string
+  GroupAdd []string
+  Links []string
+  OomScoreAdj int
+  Privileged bool
+  PublishAllPorts bool
+  ReadonlyRootfs bool
+  SecurityOpt []string
+  Tmpfs map[string]
+  ShmSize int64
+  Sysctls map[string]
+  Runtime string
+  CgroupnsMode container.CgroupnsMode=string
+  IpcMode container.IpcMode=string
+  Cgroup container.CgroupSpec=string
+  PidMode container.PidMode=string
+  UTSMode container.UTSMode=string
+  UsernsMode container.UsernsMode=string
+  StorageOpt map[string]
+  ConsoleSize []uint
+  Isolation container.Isolation=string
+  Init bool
+  Mounts []Mount
+  MaskedPaths []string
+  ReadonlyPaths []string
+  Annotations map[string]
+  ...ContainerResources
+ContainerResources container.Resources
+  CpuShares int64
+  Memory int64
+  NanoCpus int64
+  CgroupParent string
+  BlkioWeight uint16
+  BlkioWeightDevice []*WeightDevice
+  BlkioDeviceReadBps []*ThrottleDevice
+  BlkioDeviceWriteBps []*ThrottleDevice
+  BlkioDeviceReadIOps []*ThrottleDevice
+  BlkioDeviceWriteIOps []*ThrottleDevice
+  CpuPeriod int64
+  CpuQuota int64
+  CpuRealtimePeriod int64
+  CpuRealtimeRuntime int64
+  CpusetCpus string
+  CpusetMems string
+  Devices []DeviceMapping
+  DeviceCgroupRules []string
+  DeviceRequests []DeviceRequest
+  KernelMemory int64
+  KernelMemoryTCP int64
+  MemoryReservation int64
+  MemorySwap int64
+  MemorySwappiness int64
+  OomKillDisable bool
+  PidsLimit int64
+  Ulimits []*Ulimit
+  CpuCount int64
+  CpuPercent int64
+  IOMaximumIOps uint64
+  IOMaximumBandwidth uint64
+WeightDevice blkiodev.WeightDevice
+  Path string
+  Weight uint16
+ThrottleDevice blkiodev.ThrottleDevice
+  Path string
+  Rate uint64
+DeviceRequest container.DeviceRequest
+  Driver string
+  Count int
+  DeviceIDs []string
+  Capabilities [][]string
+  Options map[string]
+Ulimit units.Ulimit
+  Name string
+  Hard int64
+  Soft int64
+DeviceMapping container.DeviceMapping
+  PathOnHost string
+  PathInContainer string
+  CgroupPermissions string
+LogConfig container.LogConfig
+  Type string
+  Config map[string]
+RestartPolicy container.RestartPolicy
+  Name string
+  MaximumRetryCount int
+PortBinding nat.PortBinding
+  HostIp string
+  HostPort string
+NetworkingConfig network.NetworkingConfig
+  EndpointsConfig map[*EndpointSettings]
+EndpointSettings network.EndpointSettings
+  IPAMConfig EndpointIPAMConfig
+  Links []string
+  Aliases []string
+  NetworkID string
+  EndpointID string
+  Gateway string
+  IPAddress string
+  IPPrefixLen int
+  IPv6Gateway string
+  GlobalIPv6Address string
+  GlobalIPv6PrefixLen int
+  GwPriority int
+  MacAddress string
+  DriverOpts map[string]
+EndpointIPAMConfig network.EndpointIPAMConfig
+  IPv4Address string
+  IPv6Address string
+  LinkLocalIPs []string
+UpdateConfig container.UpdateConfig
+  ...ContainerResources
+  RestartPolicy RestartPolicy
+ExecConfig types.ExecConfig
+  User string
+  Privileged bool
+  Tty bool
+  AttachStdin bool
+  AttachStderr bool
+  AttachStdout bool
+  Detach bool
+  DetachKeys string
+  Env []string
+  WorkingDir string
+  Cmd []string
+  ConsoleSize []uint
+ExecStartCheck types.ExecStartCheck
+  Detach bool
+  Tty bool
+  ConsoleSize []uint
+NetworkCreateRequest types.NetworkCreateRequest
+  CheckDuplicate bool
+  Driver string
+  Scope string
+  EnableIPv4 bool
+  EnableIPv6 bool
+  IPAM IPAM
+  Internal bool
+  Attachable bool
+  Ingress bool
+  ConfigOnly bool
+  ConfigFrom ConfigReference
+  Options map[string]
+  Labels map[string]
+  Name string
+IPAM network.IPAM
+  Driver string
+  Options map[string]
+  Config []IPAMConfig
+IPAMConfig network.IPAMConfig
+  Subnet string
+  IPRange string
+  Gateway string
+  AuxiliaryAddresses map[string]
+ConfigReference network.ConfigReference
+  Network string
+NetworkConnect types.NetworkConnect
+  Container string
+  EndpointConfig EndpointSettings
+NetworkDisconnect types.NetworkDisconnect
+  Container string
+  Force bool
+VolumeCreateBody volume.VolumeCreateBody
+  Driver string
+  DriverOpts map[string]
+  Labels map[string]
+  Name string
+  ClusterVolumeSpec any
+`,SHAPES=readShapes();function memberOf({members},key){return members.get(key)??members.get(folded(key))}function folded(name){return name.toLowerCase().replaceAll("\u017F","s")}function readShapes(){let blocks=new Map(`${DESCRIPTION}${CLUSTER_SHAPES}`.trim().split(/\n+(?=\S)/).map(block=>{let[head="",...lines]=block.split(`
+  `),[name="",title=""]=head.split(" ");return[name,{title,lines}]})),membersOf=struct=>blocks.get(struct).lines.flatMap(line=>{if(line.startsWith("..."))return membersOf(line.slice(3));let space=line.indexOf(" ");return{name:line.slice(0,space),type:line.slice(space+1),owner:struct}});return new Map([...blocks].map(([struct,{title}])=>[struct,{title,members:new Map(membersOf(struct).flatMap(member=>[[member.name,member],[folded(member.name),member]]))}]))}function unmarshal(value,type){try{return{value:decode2(value,type,void 0)}}catch(error){if(error instanceof TypeMismatch)return{flaw:error.message};throw error}}var TypeMismatch=class extends Error{};function decode2(value,given,field,earlier){if(value===null)return zeroOf(given);let type=given.slice(given.startsWith("*")?1:given.indexOf("=")+1),shape=SHAPES.get(type);if(shape!==void 0&&isObject(value))return decodeStruct(value,shape,field,earlier);if(type.startsWith("[]")&&Array.isArray(value))return value.map(item=>decode2(item,type.slice(2),field));if(type.startsWith("map[")&&isObject(value)){let item=type.slice(4,-1);return Object.fromEntries([...Object.entries(asObject(earlier)),...Object.entries(asObject(value))].map(([key,each])=>[key,decode2(each??null,item,field)]))}if(type==="words"&&typeof value=="string")return[value];if(type==="words"&&Array.isArray(value)&&value.every(each=>typeof(each??"")=="string"))return decode2(value,"[]string",field);if(type==="struct {}"&&isObject(value))return{};if(type==="bytes"&&typeof value=="string"){let at=value.search(/[^A-Za-z0-9+/=\r\n]/);if(at>=0)throw new TypeMismatch(`illegal base64 data at input byte ${at}`);return value}if(fits(value,type))return value;throw mismatch(value,given.includes("=")?given.slice(0,given.indexOf("=")):type,field)}function decodeStruct(value,struct,outer,earlier){let document=asObject(value),members={...asObject(earlier)};for(let key of Object.keys(document)){let member=memberOf(struct,key),given=document[key]??null;if(member===void 0)continue;let{name,type}=member;if(given===null){outer===void 0&&type==="string"&&(members[name]??="");continue}members[name]=decode2(given,type,{struct,name,outer},members[name])}return members}function zeroOf(type){return type==="string"?"":type==="struct {}"||SHAPES.has(type)?{}:null}var UINT16_MAX=65535,UINT32_MAX=4294967295;function fits(value,type){let isWithin=max=>Number.isInteger(value)&&Number(value)>=0&&Number(value)<=max;switch(type){case"any":return true;case"string":return typeof value=="string";case"bool":return typeof value=="boolean";case"bytes":return Array.isArray(value)&&value.every(each=>Number.isInteger(each));case"float32":return typeof value=="number";case"uint16":return isWithin(UINT16_MAX);case"uint32":return isWithin(UINT32_MAX);case"uint":case"uint64":return isWithin(1/0);default:return INTEGERS.test(type)&&Number.isInteger(value)}}var INTEGERS=/^(u?int\d*|time\.Duration)$/;function mismatch(value,type,field){let kind=typeof value=="number"&&INTEGERS.test(type)?`number ${value}`:goKind(value),place=field===void 0?"Go value":`Go struct field ${field.struct.title.replace(/^.*\./,"")}.${pathOf(field)}`;return new TypeMismatch(`json: cannot unmarshal ${kind} into ${place} of type ${goType(type)}`)}function pathOf({name,outer}){return outer===void 0?name:`${pathOf(outer)}.${name}`}function goType(type){return type.startsWith("*")?`*${goType(type.slice(1))}`:type.startsWith("[]")?`[]${goType(type.slice(2))}`:type.startsWith("map[")?`map[string]${goType(type.slice(4,-1))}`:type==="words"?"string":type==="bytes"?"[]uint8":SHAPES.get(type)?.title??type}module.exports={bodyRule,SHAPES,asObject,isObject,textOf,flagOf,numberOf,textsOf,tableOf,emptyMembers,queryFlag,filled,decodeJson,goKind,unmarshal};

@@ -1,0 +1,50 @@
+
+var STYLE=`
+body { background: var(--ground); color: var(--text); font: 15px/1.5 system-ui, sans-serif; }
+#console { margin: 24px 0; }
+header, main { max-width: 1400px; margin: 0 auto; padding: 0 20px; }
+header { padding-top: 36px; }
+.eyebrow { margin: 0; color: var(--muted); font-size: 13px; letter-spacing: .04em; }
+h1 { margin: 0 0 4px; font-size: 30px; line-height: 1.2; font-weight: 650; }
+h2 { margin: 36px 0 12px; font-size: 18px; font-weight: 600; }
+.verdict { margin: 0 0 18px; font-size: 18px; font-weight: 600; }
+.verdict.held { color: var(--good); } .verdict.failed { color: var(--bad); }
+dl { display: flex; flex-wrap: wrap; gap: 8px 32px; margin: 0; }
+dt { color: var(--muted); font-size: 13px; } dd { margin: 0; font-variant-numeric: tabular-nums; }
+.timeline { background: var(--panel); border: 1px solid var(--line); border-radius: 8px; padding: 10px;
+  overflow-x: auto; }
+svg { display: block; min-width: 760px; width: 100%; font: 12px system-ui, sans-serif; }
+svg text { fill: var(--text); } svg .tick, svg .quiet { fill: var(--muted); } svg .tick { text-anchor: middle; }
+svg .grid { stroke: var(--line); } svg .rail { stroke: var(--line); stroke-width: 2; }
+svg .phase { stroke: var(--muted); stroke-dasharray: 3 3; } svg .phase-name { font-weight: 600; }
+svg rect.held { fill: var(--accent); } svg rect.failed { fill: var(--bad); }
+svg rect.fault { fill: var(--warn); fill-opacity: .45; stroke: var(--warn); }
+svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
+.key { color: var(--muted); font-size: 13px; } .key span { display: inline-block; width: 12px; height: 12px;
+  border-radius: 2px; margin: 0 5px 0 14px; vertical-align: -1px; } .key span:first-child { margin-left: 0; }
+.key .held { background: var(--accent); } .key .failed { background: var(--bad); }
+.key .fault { background: var(--warn); }
+.failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
+  margin-bottom: 12px; overflow-wrap: anywhere; }
+.failure h3 { margin: 0 0 4px; font-size: 16px; } .failure p { margin: 0; }
+.caveats { background: var(--panel); border: 1px solid var(--warn); border-radius: 8px; margin: 0;
+  padding: 14px 18px 14px 36px; overflow-wrap: anywhere; }
+.caveats + details > summary { margin: 8px 0; }
+.because { margin: 10px 0 0; padding-left: 22px; color: var(--muted); font-size: 13.5px; }
+.when { color: var(--muted); font-size: 13px; font-weight: 400; font-variant-numeric: tabular-nums; margin-left: 12px; }
+.steps { list-style: none; margin: 0; padding: 0; }
+.steps > li { border-top: 1px solid var(--line); padding: 5px 0; } .steps > li:target { background: var(--here); }
+.steps .phase h3 { margin: 14px 0 6px; font-size: 16px; }
+.steps .title { margin: 12px 0 2px; font-weight: 600; }
+.line, summary { overflow-wrap: anywhere; } summary { cursor: pointer; } .line { padding-left: 16px; }
+.number { display: inline-block; min-width: 26px; text-align: right; color: var(--muted); font-size: 13px; }
+.steps .when { display: inline-block; min-width: 104px; text-align: right; margin: 0 14px 0 0; }
+code, pre { font: 13px/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, monospace; }
+li.failed code { color: var(--bad); } li.fault code { color: var(--warn); }
+pre { background: var(--here); border-radius: 6px; padding: 10px 14px; margin: 8px 0 8px 16px; overflow-x: auto;
+  white-space: pre-wrap; overflow-wrap: anywhere; }
+.complaint { margin: 8px 0 0 16px; color: var(--bad); overflow-wrap: anywhere; }
+.checks { color: var(--muted); columns: 2 420px; padding-left: 20px; overflow-wrap: anywhere; }
+.command { margin-left: 0; }
+.hash { color: var(--muted); font-size: 13px; overflow-wrap: anywhere; margin-bottom: 48px; }
+`;module.exports={STYLE};

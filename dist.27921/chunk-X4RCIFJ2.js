@@ -1,0 +1,2 @@
+
+function isBelow(path,folder){return`${path}/`.startsWith(`${folder.replace(/\/$/,"")}/`)}module.exports={isBelow};

@@ -1,0 +1,2 @@
+
+const{sourceTrace}=require("./chunk-A7TNSOAE.js");require("./chunk-VH2TKNJZ.js");module.exports={sourceTrace};
