@@ -997,6 +997,9 @@ importers:
       '@netreel/project':
         specifier: workspace:*
         version: link:../../chaos/project
+      '@netreel/reach':
+        specifier: workspace:*
+        version: link:../../cluster/reach
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../../io/runtime

@@ -31,6 +31,7 @@ export type { ScenarioOutcome, Vars } from './scenario-run.js';
 export { serve, serveHttp } from './serving.js';
 export type { Answer, HttpAnswer, HttpRequest, Service } from './serving.js';
 export type { EngineTables, Tables } from './tables.js';
+export type { Trace, TraceBranch, TraceFix, TraceState } from './trace.js';
 export { UserError } from './user-error.js';
 export { HistoryFailed, assertConservedSum, assertLinearizable, assertNoLostWrites } from './history.js';
 export type { HistoryOperation, Model } from './history.js';

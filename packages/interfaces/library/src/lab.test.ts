@@ -270,3 +270,20 @@ describe('the end of a lab', () => {
     expect(readdirSync(runs).filter((name) => name.startsWith('many-'))).toHaveLength(20);
   });
 });
+
+it('a trace says why a container cannot reach another, and its fix works', async () => {
+  const started = await lab();
+  const host = started.hosts[0]!;
+  await host.run('docker network create back && docker run -d --name web --network back nginx');
+  await host.run('docker run -dit --name app --network back busybox');
+  await started.wait('1s');
+  const cutAfter = started.now;
+  await host.run('docker network disconnect back app');
+  const { state, at, since, fixes } = await started.trace('app', 'web:80');
+  expect([state, at]).toEqual(['closed', started.now]);
+  expect(since!.at).toBeGreaterThanOrEqual(cutAfter);
+  expect(since!.at).toBeLessThanOrEqual(at);
+  await host.run(fixes[0]!.command!.line);
+  expect(await started.trace('app', 'http://web/')).toMatchObject({ state: 'open', path: [{ server: 'web' }] });
+  await expect(started.trace('app', 'web:0')).rejects.toThrow('the target is not valid');
+});

@@ -3,6 +3,8 @@
 import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { lineWith, serviceNamesOf } from '@netreel/host';
+import { traceAt } from '@netreel/lab';
+import { readTarget } from '@netreel/reach';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
 import { Driver, type StageMaker } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
@@ -14,6 +16,7 @@ import { type LabOptions, type PlannedLab, planLab } from './options.js';
 import { Recording } from './recording.js';
 import type { Tables } from './tables.js';
 import { type RunningTest, runningTest } from './test-runner.js';
+import { type Trace, inMilliseconds } from './trace.js';
 import { type WorkloadOptions, runWorkload } from './workload.js';
 
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
@@ -204,6 +207,23 @@ export class Lab implements AsyncDisposable {
     if (complaint === undefined || complaint === '') return;
     const name = typeof check === 'function' ? check.name || 'check' : check;
     throw this.noted(new CheckFailed(name, complaint, this.place()));
+  }
+
+  /**
+   * Says whether a container, service or host reaches a target such as `db:5432` now, and why not, as `netreel trace`
+   * does. No virtual time passes. Throws for an invalid target, a sender that does not run, and inside `explore`.
+   */
+  async trace(from: string, target: string): Promise<Trace> {
+    this.mustLive();
+    if (typeof from !== 'string' || typeof target !== 'string') {
+      throw new UserError(EXIT.wrong, "expected a sender and a target, such as trace('app', 'db:5432')");
+    }
+    const parsed = readTarget(target);
+    if (typeof parsed === 'string') throw new UserError(EXIT.wrong, `the target is not valid: ${parsed}`);
+    const at = this.driver.operator.until;
+    const recorded = await this.recording.open();
+    if (recorded === undefined) throw new UserError(EXIT.wrong, 'a lab of explore keeps no recording to trace in');
+    return inMilliseconds(await traceAt(recorded.seeker, at, from, parsed));
   }
 
   /**

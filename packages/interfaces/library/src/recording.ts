@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Closed, type Outcome, type Paths, createRun, keepBuild, pathsOf } from '@netreel/lab';
+import { type Closed, type OpenedRun, type Outcome, type Paths, createRun, keepBuild, openRun, pathsOf } from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { summariseCaveats } from '@netreel/views';
@@ -39,6 +39,11 @@ export class Recording {
 
   get run(): string {
     return this.manifest.run;
+  }
+
+  /** What is recorded so far; undefined for a recording that is not kept. */
+  async open(): Promise<OpenedRun | undefined> {
+    return this.paths && openRun(this.paths, this.journal, this.run);
   }
 
   note(failure: Error): void {

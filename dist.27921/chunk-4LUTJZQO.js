@@ -1,2 +1,0 @@
-
-const{esm_exports}=require("./chunk-52CN2Q2H.js");require("./chunk-VH2TKNJZ.js");var{program,createCommand,createOption,createArgument,Command,Option,Argument,Help,CommanderError,InvalidArgumentError,InvalidOptionArgumentError}=esm_exports;module.exports={Argument,Command,CommanderError,Help,InvalidArgumentError,InvalidOptionArgumentError,Option,createArgument,createCommand,createOption,program};

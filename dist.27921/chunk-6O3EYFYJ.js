@@ -1,2 +1,0 @@
-
-const{inCalendarOf}=require("./chunk-HYFJUOYP.js");var DatedOperator=class{constructor(lab,operator){this.lab=lab;this.operator=operator}nextAt(){return this.operator.nextAt()}wakeAt(){return this.operator.wakeAt()}wake(now){inCalendarOf(this.lab,()=>this.operator.wake(now))}take(until){return inCalendarOf(this.lab,()=>this.operator.take(until))}observe(node,record){inCalendarOf(this.lab,()=>this.operator.observe(node,record))}windowEnded(until){inCalendarOf(this.lab,()=>this.operator.windowEnded(until))}done(){return this.operator.done()}};module.exports={DatedOperator};

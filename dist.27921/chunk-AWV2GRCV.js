@@ -1,2 +1,0 @@
-
-const{Reexecution}=require("./chunk-GSWOSXXE.js");const{readReplayPlan}=require("./chunk-QNLYF5XE.js");function replayOf(journal,run){return async onCommit=>{let plan=await readReplayPlan(journal,run,onCommit);return{run,lab:plan.lab,lastFrom:plan.lastFrom,start:(debugging,onDifference)=>{let reexecution=new Reexecution(plan,{debugging,...onDifference&&{onDifference}});return{hosts:reexecution.maker.nodes,runUntil:until=>{reexecution.runUntil(until)}}}}}}module.exports={replayOf};

@@ -1,2 +1,0 @@
-
-const{loadStoreCode}=require("./chunk-3QFNUH2D.js");const{hasRealImages}=require("./chunk-P6T5QC4K.js");async function bringImages({run,lab},isThorough=false){if(!hasRealImages(lab.images))return;let{mustBeIntact,mustHaveImage,openStoreOf}=await loadStoreCode(),store=openStoreOf(),checked=new Set;return images=>{for(let image of images)checked.has(image.id)||(checked.add(image.id),mustHaveImage(store,run,image),isThorough&&mustBeIntact(store,image))}}module.exports={bringImages};

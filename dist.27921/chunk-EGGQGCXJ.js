@@ -1,2 +1,0 @@
-
-var COMMIT={node:10,number:16,from:24,until:32,firstSequence:40,record:50,payloads:58},LENGTH_DELIMITED=2;function linkedBytes(bytes){for(let at=0;at<bytes.length;){let start=at,tag=bytes[at++],value=0;for(let scale=1;at<bytes.length;scale*=128){let byte=bytes[at++];if(value+=(byte&127)*scale,byte<128)break}if((tag&7)===LENGTH_DELIMITED&&(at+=value),tag===COMMIT.payloads&&at===bytes.length)return bytes.subarray(0,start)}return bytes}module.exports={COMMIT,linkedBytes};

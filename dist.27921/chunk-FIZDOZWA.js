@@ -1,2 +1,0 @@
-
-function tunnel(stream,peer){stream.on("data",bytes=>{stream.pause(),peer.send(bytes,()=>stream.resume())}),stream.on("end",()=>peer.send(Buffer.alloc(0))),stream.on("drain",()=>peer.resume()),stream.on("error",()=>stream.destroy()),stream.on("close",()=>{peer.resume(),peer.close()}),peer.on("message",bytes=>{stream.writable&&(bytes.length===0?stream.end():stream.write(bytes)||peer.pause())}),peer.on("close",()=>stream.destroySoon())}module.exports={tunnel};

@@ -1,2 +1,0 @@
-
-var latest=[],BrokenAssertion=class extends Error{constructor(message){super(message);this.name="BrokenAssertion";this.isReported=false;latest[0]=this}},latestBrokenAssertion=()=>latest[0];function assert(holds,message){if(!holds)throw new BrokenAssertion(message)}function unreachable(value){throw new BrokenAssertion(`no case for ${JSON.stringify(value)}`)}module.exports={BrokenAssertion,latestBrokenAssertion,assert,unreachable};

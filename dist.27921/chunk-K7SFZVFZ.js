@@ -1,2 +1,0 @@
-
-const{failureText}=require("./chunk-LNCLWRLF.js");var ProgramFailure=class extends Error{constructor(text,end){super(text??String(end));this.text=text;this.end=end;this.name="ProgramFailure"}};function outOfMemory(){return new ProgramFailure("out of memory",1)}function cannotFork(){return new ProgramFailure("can't fork: Resource temporarily unavailable",2)}function endingOf(error){return error instanceof ProgramFailure?error:{text:failureText(error),end:"SIGSEGV"}}module.exports={ProgramFailure,outOfMemory,cannotFork,endingOf};

@@ -1,2 +1,0 @@
-
-var Roots=class{constructor(nodeCount){this.nodeCount=nodeCount;this.texts=new Map}note({node,record},told){if(record.kind==="event")return;let text=record.kind==="input"?told:this.of(record.causeNode,record.causeSequence);text!==void 0&&(this.texts.set(this.key(node,record.sequence),text),this.texts.size>2e5&&this.texts.delete(this.texts.keys().next().value))}of(node,sequence){return this.texts.get(this.key(node,sequence))}key(node,sequence){return sequence*this.nodeCount+node}};module.exports={Roots};

@@ -1,2 +1,0 @@
-
-var JournalFault=class extends Error{constructor(code,message){super(message);this.code=code;this.name="JournalFault"}};function checkName(what,name){if(!/^[A-Za-z0-9][A-Za-z0-9_-]{0,127}$/.test(name))throw new JournalFault("bad-name",`invalid ${what} name: ${JSON.stringify(name)} (letters, digits, "-" and "_" only)`)}function entryId(from,number){return`${from}-${number}`}function oldestFirst(a,b){return a.createdAt!==b.createdAt?a.createdAt<b.createdAt?-1:1:a.run<b.run?-1:a.run>b.run?1:0}module.exports={JournalFault,checkName,entryId,oldestFirst};

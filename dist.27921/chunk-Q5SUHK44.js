@@ -1,2 +1,0 @@
-
-var isPatch=event=>event.type==="FilePatched",patchesLargeFile=event=>isPatch(event)&&event.sizeBytes>1048576,WrittenFiles=class{constructor(){this.totalBytes=0;this.bytesByFile=new Map}see({node,record:{body}}){if(!isPatch(body))return;let key=`${node} ${body.tree} ${body.path}`,before=this.bytesByFile.get(key)??0,after=Math.min(body.sizeBytes,before+body.bytes.length);this.bytesByFile.set(key,after),this.totalBytes+=after-before}};module.exports={patchesLargeFile,WrittenFiles};

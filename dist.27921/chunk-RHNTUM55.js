@@ -1,2 +1,0 @@
-
-const{surveyReach}=require("./chunk-CYYXVXZY.js");const{Reexecution}=require("./chunk-GSWOSXXE.js");const{NEVER}=require("./chunk-CUYMXA77.js");function reachAt(plan,at,filter){let reexecution=new Reexecution(plan);try{reexecution.runUntil(at+1),reexecution.stopComparing();let{world,maker}=reexecution;return{at:at<NEVER?at:plan.lastFrom,...surveyReach(world,maker.nodes,filter)}}finally{reexecution.maker.close()}}module.exports={reachAt};

@@ -1,2 +1,0 @@
-
-const{Engine,EngineError,findEngine}=require("./chunk-KM5WRN4M.js");require("./chunk-QZXUE6FN.js");require("./chunk-KTKA5WLB.js");require("./chunk-KT5GDMEK.js");require("./chunk-GH2VWXUL.js");require("./chunk-3QFNUH2D.js");require("./chunk-IEFG4446.js");require("./chunk-GSWRE5AE.js");require("./chunk-ZG43N3A6.js");require("./chunk-ARYZEFVJ.js");require("./chunk-P6T5QC4K.js");require("./chunk-ZOQV3PVN.js");require("./chunk-GC7PM2FO.js");require("./chunk-X7MJJBPW.js");require("./chunk-VH2TKNJZ.js");module.exports={Engine,EngineError,findEngine};

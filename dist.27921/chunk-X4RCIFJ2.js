@@ -1,2 +1,0 @@
-
-function isBelow(path,folder){return`${path}/`.startsWith(`${folder.replace(/\/$/,"")}/`)}module.exports={isBelow};

@@ -1,2 +1,0 @@
-
-const{require_built}=require("./chunk-6OI3QGPX.js");require("./chunk-XROPTTQD.js");const{__toESM}=require("./chunk-VH2TKNJZ.js");var library=__toESM(require_built()),{Cluster,Command,defaultOptions,Redis,ScanStream,Pipeline,AbstractConnector,SentinelConnector,SentinelIterator,ReplyError,print}=library;module.exports={AbstractConnector,Cluster,Command,Pipeline,Redis,ReplyError,ScanStream,SentinelConnector,SentinelIterator,defaultOptions,print};

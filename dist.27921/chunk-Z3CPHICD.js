@@ -1,2 +1,0 @@
-
-const{fastPool}=require("./chunk-5ESR2HJC.js");const{localPool}=require("./chunk-64RZ3OSV.js");const{machineFor}=require("./chunk-G22OP4IH.js");async function poolFor(context,lab,options){let{on,parallel}=options;return on!==void 0?(await Promise.resolve().then(()=>require("./chunk-4EZK64PA.js"))).poolOnWorkers(context,lab,options):(machineFor(lab),parallel===0?localPool():fastPool(lab,context.notice,parallel))}module.exports={poolFor};

@@ -1,2 +1,0 @@
-
-var isOfDrill=task=>task.kind==="trials"&&task.batch.jobs[0]?.drill!==void 0;module.exports={isOfDrill};

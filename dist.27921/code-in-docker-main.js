@@ -1,2 +1,0 @@
-let $$node_module;const $node_module=()=>$$node_module??=require("node:module");
-                                              var terminals=JSON.parse(process.argv.splice(2,1)[0]);for(let name of["stdin","stdout","stderr"])Object.assign(process[name],terminals[name]);process.stdin.once("resume",()=>process.kill(process.ppid,"SIGUSR2"));(0,$node_module()    .createRequire)(__filename)("../netreel");

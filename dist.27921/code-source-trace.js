@@ -1,2 +1,0 @@
-
-const{sourceTrace}=require("./chunk-A7TNSOAE.js");require("./chunk-VH2TKNJZ.js");module.exports={sourceTrace};
