@@ -157,20 +157,17 @@ inBrowser('a trace', () => {
     await showTab('Trace');
     await page.getByLabel('Sender').selectOption('client');
     await page.getByLabel('Container', { exact: true }).selectOption('web');
-    await see('.answer [role=status]', /client → web:80: closed.*partition/);
+    await see('.answer [role=status]', /client → web:80: closed.*a fault drops the packets/);
     await see('.answer dd', /client eth0 → bridge of front → tunnel of front on host2.*✕/);
     await see('.answer dd', '2.500 s');
     expect([(await pixelsOf('bad')) > 100, await pixelsOf('accent')]).toEqual([true, 0]);
-    await page.screenshot({ path: '/tmp/w/console-trace.png' }); // SHOT
-    await page.getByRole('slider').press('End');
+    for (let second = 0; second < 2; second++) await page.getByRole('slider').press('Shift+ArrowLeft');
     await see('.answer [role=status]', 'client → web:80: open');
     await see('.answer dd', /tunnel of front on host1 → bridge of front → web eth0/);
     expect([await pixelsOf('bad'), (await pixelsOf('accent')) > 100]).toEqual([0, true]);
-    await page.screenshot({ path: '/tmp/w/console-trace-open.png' }); // SHOT
     await page.getByLabel('Target').fill('web:81');
     await page.keyboard.press('Enter');
     await see('.answer [role=status]', 'client → web:81: closed');
-    await page.screenshot({ path: '/tmp/w/console-trace-port.png' }); // SHOT
     await expectAccessible();
   });
 });

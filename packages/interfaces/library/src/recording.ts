@@ -3,7 +3,16 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Closed, type OpenedRun, type Outcome, type Paths, createRun, keepBuild, openRun, pathsOf } from '@netreel/lab';
+import {
+  type Closed,
+  type OpenedRun,
+  type Outcome,
+  type Paths,
+  createRun,
+  keepBuild,
+  openRun,
+  pathsOf,
+} from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { summariseCaveats } from '@netreel/views';
