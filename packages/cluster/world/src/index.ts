@@ -13,7 +13,7 @@ export { openSession } from './scenario/session.js';
 export { TypistFiles, type HostFiles } from './scenario/typist-files.js';
 export { MemoryFiles, type ClientFiles } from '@netreel/docker-cli';
 export type { Session, PendingCall, CommandResult } from './scenario/session.js';
-export { complaintsAbout, mismatchesOf } from './scenario/expect.js';
+export { complaintsAbout, isProgressLine, mismatchesOf } from './scenario/expect.js';
 export type { AlwaysCheck, CheckStep, CommandStep, Expectation, FaultStep, GatherStep, Happening, LiftStep, NamedCheck,
   ReachExpectation,
   PhaseStep, Availability, Scenario, Step, StepResult, TextMatch, WaitStep,

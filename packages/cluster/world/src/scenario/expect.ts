@@ -46,10 +46,12 @@ const ERROR_LINE = /^(docker: |[\w.]*(Error|Exception)\b|(error|fatal|panic)\b)/
 const PROGRESS_LINE = /^(Unable to find image |\S+: Pulling from |[0-9a-f]{12}: |Digest: |Status: |WARNING: )/;
 const COMPOSE_PROGRESS_LINE = /^ ?(Network|Volume|Image|Container) \S+ {2}\w+\r?$/;
 
+export const isProgressLine = (line: string): boolean => PROGRESS_LINE.test(line) || COMPOSE_PROGRESS_LINE.test(line);
+
 /** The line of standard error that most likely says why a command failed. */
 function causeIn(stderr: string): string {
   const lines = stderr.trim().split('\n')
-    .filter((line) => line !== '' && !PROGRESS_LINE.test(line) && !COMPOSE_PROGRESS_LINE.test(line));
+    .filter((line) => line !== '' && !isProgressLine(line));
   const line = lines.find((each) => ERROR_LINE.test(each)) ?? lines[0];
   return line === undefined ? '' : `: ${shortened(line)}`;
 }

@@ -4,7 +4,7 @@ import { describeFault } from '@netreel/host';
 import type { ReportRedaction } from '@netreel/share';
 import { formatTime, writeDuration } from '@netreel/sim';
 import { readableLoad } from '@netreel/views';
-import type { Scenario, StepResult } from '@netreel/world';
+import { type Scenario, type StepResult, isProgressLine } from '@netreel/world';
 import type { RunObserver } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
 import { ProgressLine } from './progress.js';
@@ -86,8 +86,10 @@ function shown(result: StepResult): string[] {
   const lines = textLines(outputOf(result));
   // An id alone tells nobody anything.
   const telling = lines.filter((line) => !/^[0-9a-f]{64}$|^[0-9a-z]{25}$/.test(line));
-  const cut = telling.length > LINES_SHOWN
-    ? [...telling.slice(0, LINES_SHOWN), `… ${telling.length - LINES_SHOWN} more lines`] : telling;
+  // A pull's progress would push out what the command itself has printed, such as its error.
+  const own = telling.filter((line) => !isProgressLine(line) || line.startsWith('WARNING: '));
+  const first = (own.length > 0 && (exit > 0 || telling.length > LINES_SHOWN) ? own : telling).slice(0, LINES_SHOWN);
+  const cut = telling.length > first.length ? [...first, `… ${telling.length - first.length} more lines`] : first;
   return exit > 0 ? [...cut, `exit status ${exit}`] : cut;
 }
 

@@ -1,0 +1,23 @@
+// What a step shows of its command's output.
+
+import type { StepResult } from '@netreel/world';
+import { TestHome } from '../testing.js';
+import { stepPrinter } from './steps.js';
+
+const home = new TestHome('steps');
+afterAll(() => home.close());
+
+it("shows a failing command's error in place of its pull's progress", async () => {
+  const pull = Array.from({ length: 12 }, () => '0123456789ab: Pull complete\n').join('');
+  const result = {
+    step: { kind: 'command', title: '', host: 'host1', command: 'docker run app' },
+    index: 0,
+    endedAt: 0,
+    exit: 1,
+    stdout: '',
+    stderr: `Unable to find image 'app:latest' locally\n${pull}cannot connect to db\n`,
+    complaints: [],
+  } as unknown as StepResult;
+  const { text } = await home.run(async (context) => stepPrinter(context, 1).result(result));
+  expect(text).toMatch(/docker run app\n +cannot connect to db\n +… 13 more lines\n +exit status 1\n$/);
+});
