@@ -38,7 +38,7 @@ it('lists open ports, and closed ones for a chosen target', async () => {
   expect(stdout).toMatch(/^host1 +db +6379\/tcp +open +172.17.0.2:6379 /m);
   expect(stdout).toMatch(/: \d+ open, 2 closed; --all lists the closed ones too\n$/);
   expect((await call('reach', 'last', '--to', 'db', '--port', '6379/tcp')).stdout).toMatch(
-    /^neighbour +db +6379\/tcp +closed +172.17.0.2:6379 +host1: .*raw.* -j DROP/m,
+    /^neighbour +db +6379\/tcp +closed +172.17.0.2:6379 +\S.*\n +host1: .*raw.* -j DROP/m,
   );
 });
 

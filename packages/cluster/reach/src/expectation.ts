@@ -73,12 +73,12 @@ function complaintAbout(target: string, { parties, cells }: Surveyed, expected: 
 }
 
 function describe(cell: ReachCell): string {
-  const { address, decidedBy } = cell.probes[0]!;
+  const { address, decidedBy, cause } = cell.probes[0]!;
   const [kind, verb] =
     cell.state === 'open'
       ? ['port open', 'reaches']
       : cell.state === 'closed'
         ? ['port closed', 'does not reach']
         : ['every probe was lost by chance', 'may reach'];
-  return `${kind}: ${cell.from} ${verb} ${cell.to} ${portLabel(cell)} at ${address} (${decidedBy})`;
+  return `${kind}: ${cell.from} ${verb} ${cell.to} ${portLabel(cell)} at ${address} (${decidedBy})${cause ? `: ${cause.text}` : ''}`;
 }

@@ -1,10 +1,11 @@
 // What the kernels and the underlay do to a probe's packets: the rules that let them pass, and their losses.
 
-import { type FaultRule, describeFault, isAboutTraffic } from '@netreel/host';
+import { type FaultRule, HOST_NETNS, describeFault, isAboutTraffic } from '@netreel/host';
 import { type DropReason, FLOOD_ENDS, type Path } from '@netreel/kernel';
 import type { FrameBytes } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
-import { hasPorts, headerOf } from './explain/header.js';
+import type { Loss as ExplainedLoss } from './explain/cause.js';
+import { type Header, hasPorts, headerOf } from './explain/header.js';
 import type { LabCopy } from './lab-copy.js';
 
 /** Sees what happens to packets while one probe is under way. */
@@ -22,7 +23,11 @@ export interface Loss {
   /** `final`: every such packet is lost. `unresolved`: final unless ARP or NDP was lost by chance. */
   readonly kind: 'final' | 'unresolved' | 'chance';
   readonly describe: () => string;
+  readonly drop: Pick<ExplainedLoss, 'node' | 'netns' | 'device' | 'reason' | 'by'>;
+  readonly packet: Header | undefined;
 }
+
+type Verdict = Pick<Loss, 'kind' | 'describe'>;
 
 /** Losses that follow from tables alone. Any other may spare the next packet. */
 const FINAL: ReadonlySet<DropReason> = new Set<DropReason>([
@@ -47,14 +52,17 @@ const CERTAIN_PPM = 1_000_000;
 
 /** Reports to the watcher that `current` returns. */
 export function watchLosses(lab: LabCopy, current: () => PacketWatcher | undefined): void {
-  const report = (frame: FrameBytes | undefined, loss: Loss): void => {
+  const report = (frame: FrameBytes | undefined, drop: Loss['drop'], verdict: Verdict): void => {
     const watcher = current();
-    watcher?.lost(loss, belongsTo(watcher, frame));
+    if (watcher === undefined) return;
+    const packet = frame && headerOf(frame);
+    watcher.lost({ ...verdict, drop, packet }, hasPort(packet, watcher.port));
   };
   for (const [node, live] of lab.allNodes) {
     if (!('kernel' in live)) continue;
     const { rules } = live.faults;
-    live.uplink.onFaulted = (id, _target, frame) => report(frame, lossByFault([rules.get(id)]));
+    live.uplink.onFaulted = (id, _target, frame) =>
+      report(frame, { node, netns: HOST_NETNS, device: '', reason: 'fault', by: id }, lossByFault([rules.get(id)]));
     live.kernel.addTap({
       frame: () => undefined,
       ruled: (netns, by, frame) => {
@@ -68,8 +76,10 @@ export function watchLosses(lab: LabCopy, current: () => PacketWatcher | undefin
       dropped: (where, reason, frame, by) => {
         // Multicasts of NDP also reach the links that have IPv6 off.
         if (FLOOD_ENDS.has(reason) || reason === 'ipv6-off') return;
+        const [netns = '', device = ''] = where.split('/');
         report(
           frame,
+          { node, netns, device, reason, by },
           reason === 'fault'
             ? lossByFault([...rules.values()].filter(dropsInside))
             : { kind: kindOf(reason), describe: () => `${lab.placeName(node, where)}: ${by === '' ? reason : by}` },
@@ -80,8 +90,11 @@ export function watchLosses(lab: LabCopy, current: () => PacketWatcher | undefin
 }
 
 function belongsTo(watcher: PacketWatcher | undefined, frame: FrameBytes | undefined): boolean {
-  const header = watcher && frame && headerOf(frame);
-  return header !== undefined && hasPorts(header) && [header.sourcePort, header.targetPort].includes(watcher!.port);
+  return watcher !== undefined && hasPort(frame && headerOf(frame), watcher.port);
+}
+
+function hasPort(header: Header | undefined, port: number): boolean {
+  return header !== undefined && hasPorts(header) && (header.sourcePort === port || header.targetPort === port);
 }
 
 function kindOf(reason: DropReason): Loss['kind'] {
@@ -92,7 +105,7 @@ const dropsInside = ({ inside, effect }: FaultRule): boolean =>
   inside !== undefined && !['delay', 'duplicate', 'reorder'].includes(effect.kind);
 
 /** `rules`: those that may have caused the loss. */
-function lossByFault(rules: readonly (FaultRule | undefined)[]): Loss {
+function lossByFault(rules: readonly (FaultRule | undefined)[]): Verdict {
   // A rule with a count is gone after its last strike.
   const isFinal =
     rules.length > 0

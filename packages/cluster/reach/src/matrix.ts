@@ -22,6 +22,8 @@ export interface ProbeResult {
   readonly state: ReachState;
   /** The rules, route or fault that decided. */
   readonly decidedBy: string;
+  /** Why a closed probe was lost, in the words of `netreel trace`. It is worked out when it is first read. */
+  readonly cause?: { readonly id: string; readonly text: string };
 }
 
 /** One sender and one listening port, over one version of IP. */

@@ -14,6 +14,8 @@ import {
 } from '@netreel/kernel';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import { type Address, formatAddress, isUnspecified, read32, write32 } from '@netreel/wire';
+import type { Loss as ExplainedLoss } from './explain/cause.js';
+import { hasPorts } from './explain/header.js';
 import type { LabCopy } from './lab-copy.js';
 import { type Loss, type PacketWatcher, watchLosses } from './losses.js';
 import type { ReachState } from './matrix.js';
@@ -33,6 +35,8 @@ export interface ProbeOutcome {
   /** The socket that read the token. */
   readonly reached?: ListeningSocket;
   readonly decidedBy: string;
+  /** Where a closed probe ended, if that was seen. */
+  readonly loss?: ExplainedLoss | undefined;
 }
 
 /** Long enough for ARP to give up, and for TCP to send its SYN five times. */
@@ -92,7 +96,7 @@ export class Prober {
     while (!attempt.isOver && lab.step(attempt.deadline));
     this.attempt = undefined;
     lab.act(probe.node, () => attempt.close());
-    return attempt.outcome();
+    return attempt.outcome(probe);
   }
 
   /** Empties the socket's queue, which may still hold what came before the survey. */
@@ -198,17 +202,33 @@ class Attempt implements PacketWatcher {
     else socket?.close();
   }
 
-  outcome(): ProbeOutcome {
+  outcome(probe: Probe): ProbeOutcome {
     const { reached, ownLoss, lastLoss, chanceLoss, error } = this;
     if (reached !== undefined) {
       const rules = [...new Set(this.passes.map((describe) => describe()))];
       return { state: 'open', reached, decidedBy: rules.length > 0 ? rules.join('; ') : describePath(this.path) };
     }
-    if (ownLoss?.kind === 'final') return { state: 'closed', decidedBy: ownLoss.describe() };
+    if (ownLoss?.kind === 'final')
+      return { state: 'closed', decidedBy: ownLoss.describe(), loss: this.explicable(probe, ownLoss) };
     if (chanceLoss !== undefined) return { state: 'unknown', decidedBy: chanceLoss.describe() };
     // An address stays unresolved because its ARP requests were dropped, or because nobody has it.
     const loss = ownLoss !== undefined || error === undefined ? (lastLoss ?? ownLoss) : undefined;
-    return { state: 'closed', decidedBy: loss?.describe() ?? error ?? 'no answer' };
+    const decidedBy = loss?.describe() ?? error ?? 'no answer';
+    return { state: 'closed', decidedBy, loss: loss && this.explicable(probe, loss) };
+  }
+
+  /** A lost ARP request stands for the probe's packet that waited for it. */
+  private explicable({ node, netns, protocol, address, port }: Probe, loss: Loss): ExplainedLoss | undefined {
+    const packet = this.ownLoss?.packet ?? loss.packet;
+    if (packet === undefined) return undefined;
+    const isReply = hasPorts(packet) && packet.targetPort === this.port && !packet.isOpening;
+    return {
+      ...loss.drop,
+      packet,
+      client: { node, netns },
+      asked: { protocol, target: address, targetPort: port },
+      isReply,
+    };
   }
 }
 

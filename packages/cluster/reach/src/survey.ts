@@ -13,6 +13,9 @@ import {
   withoutZone,
 } from '@netreel/wire';
 import type { World } from '@netreel/world';
+import type { Loss } from './explain/cause.js';
+import { explainLoss } from './explain/explain.js';
+import { Scene } from './explain/scene.js';
 import { LabCopy } from './lab-copy.js';
 import {
   type Party,
@@ -74,6 +77,7 @@ class Survey {
   private readonly bySocket = new Map<ListeningSocket, ListeningPort>();
   private readonly translated: readonly (Destination & { readonly protocol: Protocol })[];
   private readonly prober: Prober;
+  private scene: Scene | undefined = undefined;
   private neighbour: Neighbour | undefined = undefined;
   /** The present sender's probes, by protocol, address, port and gateway. */
   private readonly outcomes = new Map<string, ProbeOutcome>();
@@ -135,17 +139,29 @@ class Survey {
     for (const destination of this.nearestFirst(sender, target.destinations)) {
       const known = results[familyOf(destination)];
       if (!known.every(isNotOpen)) continue;
-      for (const [address, { state, reached, decidedBy }] of this.probe(sender, target.protocol, destination)) {
+      for (const [address, { state, reached, decidedBy, loss }] of this.probe(sender, target.protocol, destination)) {
         // Hosts use the same private addresses, so a probe may arrive at somebody else.
         const other = reached !== undefined && !target.sockets.includes(reached) && this.bySocket.get(reached)!;
         const result: ProbeResult =
           other === false
-            ? { address, state, decidedBy }
+            ? this.withCause({ address, state, decidedBy }, loss)
             : { address, state: 'closed', decidedBy: `the address leads to ${other.owner.name}` };
         if (!known.some((each) => each.address === address && each.decidedBy === result.decidedBy)) known.push(result);
       }
     }
     return results;
+  }
+
+  /** Most closed probes are never shown, and an explanation searches the tables of the whole lab. */
+  private withCause(result: ProbeResult, loss: Loss | undefined): ProbeResult {
+    if (loss === undefined) return result;
+    let cause: ProbeResult['cause'];
+    const get = (): ProbeResult['cause'] => {
+      if (cause !== undefined) return cause;
+      const { id, text } = explainLoss(loss, (this.scene ??= new Scene(this.lab.fold)));
+      return (cause = { id, text });
+    };
+    return Object.defineProperty(result, 'cause', { get, enumerable: true });
   }
 
   /** A container's address on a network of the sender's says most about why a port is closed. */

@@ -104,8 +104,12 @@ function printMatrix(context: CommandContext, matrix: Surveyed, { all, from, to,
   const rows = cells
     .filter(({ state }) => listsClosed || state !== 'closed')
     .flatMap((cell) =>
-      (cell.state === 'open' ? cell.probes.slice(0, 1) : cell.probes).flatMap(({ address, decidedBy }, place) =>
-        ruleRows([...(place === 0 ? [...namesOf(cell), cell.state] : ['', '', '', '']), address], decidedBy),
+      (cell.state === 'open' ? cell.probes.slice(0, 1) : cell.probes).flatMap(({ address, decidedBy, cause }, place) =>
+        ruleRows(
+          [...(place === 0 ? [...namesOf(cell), cell.state] : ['', '', '', '']), address],
+          decidedBy,
+          cause?.text,
+        ),
       ),
     );
   if (rows.length > 0) context.out(columns([['FROM', 'TO', 'PORT', 'STATE', 'ADDRESS', 'DECIDED BY'], ...rows]));
@@ -129,9 +133,12 @@ function printChanges(context: CommandContext, first: Surveyed, second: Surveyed
   context.out(`✗ ${changes.length} of ${second.cells.length} differ between ${first.run} and ${second.run}\n`);
 }
 
-/** One row for each rule; only the first has the leading columns. */
-function ruleRows(leading: readonly string[], decidedBy: string): string[][] {
-  return decidedBy.split('; ').map((rule, place) => [...leading.map((text) => (place === 0 ? text : '')), rule]);
+/** One row for each rule; only the first has the leading columns. The sentence of a cause comes before the rules. */
+function ruleRows(leading: readonly string[], decidedBy: string, cause?: string): string[][] {
+  return [...(cause === undefined ? [] : [cause]), ...decidedBy.split('; ')].map((rule, place) => [
+    ...leading.map((text) => (place === 0 ? text : '')),
+    rule,
+  ]);
 }
 
 const namesOf = (cell: ReachCell): string[] => [cell.from, cell.to, portLabel(cell)];
