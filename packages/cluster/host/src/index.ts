@@ -16,7 +16,7 @@ export { overlayTasks } from './overlay-tasks.js';
 export { isOfFault, ruleOf } from './fault/tables.js';
 export { describeFault } from './fault/describe.js';
 export { describeTarget, STACK_SERVICE_LABEL, serviceNamesOf, targetsOf } from './fault/targets.js';
-export { MESSAGE_KINDS } from './fault/traffic.js';
+export { CLUSTER_PORT, GOSSIP_PORT, MESSAGE_KINDS, channelOf } from './fault/traffic.js';
 export type { Activity, ActivityObserver } from './fault/activity.js';
 export { STRUCK_SUFFIX, isAboutTraffic } from './fault/rule.js';
 export { isFrom, subnetOf } from './fault/match.js';

@@ -36,6 +36,8 @@ export class Uplink {
   tunnelPort: () => number = () => VXLAN_PORT;
   /** For onlookers alone: a rule swallowed a frame. */
   onFaulted: ((rule: string, target: number, frame: Frame) => void) | undefined = undefined;
+  /** For onlookers alone: a rule swallowed a control message of this type. */
+  onMessageFaulted: ((rule: string, target: number, type: string) => void) | undefined = undefined;
   /** Of a host. */
   obstacles: Obstacles | undefined = undefined;
   private readonly leave = (target: number, body: AnyRecord): void => this.pass(target, body, 0);
@@ -94,6 +96,7 @@ export class Uplink {
     if (fate.lostTo !== '') {
       this.faulted++;
       if (traffic.frame !== undefined) this.lose(traffic.frame, target, fate, waitNs);
+      else this.onMessageFaulted?.(fate.lostTo, target, body.type);
       return;
     }
     for (const afterNs of fate.copies) machine.send(target, this.copyOf(body), waitNs + fate.delayNs + afterNs);

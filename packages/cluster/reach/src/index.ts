@@ -1,6 +1,8 @@
 export { judgeReach, probesPorts } from './expectation.js';
 export { isSelected, portLabel, reachChanges } from './matrix.js';
 export type { ReachCell, ReachFilter, ReachMatrix } from './matrix.js';
+export type { LostFlow } from './lost/flow.js';
+export { FlowWatcher } from './lost/flow-watcher.js';
 export { surveyReach } from './survey.js';
 export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js';
 export { explainLookup, explainLoss } from './explain/explain.js';

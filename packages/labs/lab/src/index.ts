@@ -80,6 +80,7 @@ export { concludeRun, conductAndRecord, runAndRecord, outcomeOf } from './record
 export type { RunObserver } from './record/record-run.js';
 export { captureDevices } from './reexecute/capturing.js';
 export { Follower } from './live/follower.js';
+export { findLostFlows } from './reexecute/lost-flows.js';
 export { TracingObserver, namesOf } from './reexecute/packet-observer.js';
 export {
   OtherBuildError,

@@ -1,8 +1,8 @@
 // What stays the same of a packet on its way: through tunnels, which wrap it; over routers, which count its TTL down;
 // and through NAT, which gives it other addresses and ports. Two sightings with one key are of one packet.
 
-import { ARP, ETHERNET, ETHERTYPE, IPV4, IPV6, PROTOCOL, UDP, VXLAN, VXLAN_PORT, checkIpv4, ipv4HeaderBytes, read16,
-  read32 } from '@netreel/wire';
+import { ARP, ETHERNET, ETHERTYPE, IPV4, IPV6, PROTOCOL, UDP, VXLAN, VXLAN_PORT, checkIpv4, checkIpv6,
+  ipv4HeaderBytes, read16, read32 } from '@netreel/wire';
 
 export interface PacketMark {
   readonly key: string;
@@ -16,9 +16,10 @@ const TCP_BYTES = 20;
 const ICMP_AFTER_IDENTIFIER = 6;
 const DEEPEST_TUNNEL = 4;
 
-/** The mark of what `buffer` holds from `start` on: an Ethernet frame, or a bare IPv4 datagram. */
+/** The mark of what `buffer` holds from `start` on: an Ethernet frame, or a bare datagram. */
 export function markOf(buffer: Uint8Array, start: number, end: number): PacketMark | undefined {
-  return markOfFrame(buffer, start, end, 0) ?? markOfDatagram(buffer, start, end, 0);
+  return markOfFrame(buffer, start, end, 0) ?? markOfDatagram(buffer, start, end, 0)
+    ?? (checkIpv6(buffer, start, end) === undefined ? markOfIpv6(buffer, start, end) : undefined);
 }
 
 function markOfFrame(buffer: Uint8Array, start: number, end: number, depth: number): PacketMark | undefined {

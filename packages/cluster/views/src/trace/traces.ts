@@ -2,7 +2,7 @@
 
 import { FLOOD_ENDS } from '@netreel/kernel';
 import type { Cause, SimTime } from '@netreel/sim';
-import { describeFrame } from '@netreel/wire';
+import { ETHERTYPE, checkIpv4, checkIpv6, describeFrame, encodeEthernet } from '@netreel/wire';
 import { markOf } from './packet.js';
 
 /** One device that a packet passed, or the place where it was lost. */
@@ -22,7 +22,7 @@ export interface Trace {
   readonly hops: Hop[];
   /** As it was first seen, in tcpdump's words. */
   readonly text: string;
-  /** That first sight of it. */
+  /** That first sight of it, as an Ethernet frame. */
   readonly bytes: Uint8Array;
   /** What was being dealt with when it was first seen. */
   readonly cause: Cause & { readonly node: number };
@@ -48,24 +48,25 @@ export class Traces {
   private readonly byKey = new Map<string, Trace[]>();
   private readonly lastOf = new WeakMap<object, Trace>();
 
-  seen(frame: Sighting, hop: Hop, cause: Trace['cause']): void {
+  seen(frame: Sighting, hop: Hop, cause: Trace['cause']): Trace | undefined {
     const trace = this.traceOf(frame, hop, cause);
-    if (trace === undefined) return;
+    if (trace === undefined) return undefined;
     this.lastOf.set(frame, trace);
     trace.hops.push(hop);
+    return trace;
   }
 
   /** `frame` is undefined where a packet had none yet. */
-  lost(frame: Sighting | undefined, hop: Hop, cause: Trace['cause']): void {
-    if (frame === undefined) {
-      this.all.push({ hops: [hop], text: '(a packet that had no frame yet)', bytes: new Uint8Array(0), cause,
-        key: '', source: 0, target: 0 });
-      return;
+  lost(frame: Sighting | undefined, hop: Hop, cause: Trace['cause']): Trace {
+    let trace = frame && (this.traceOf(frame, hop, cause) ?? this.traceInHand(frame, hop));
+    if (trace === undefined) {
+      trace = { hops: [], text: '(a packet that had no frame yet)', bytes: new Uint8Array(0), cause, key: '',
+        source: 0, target: 0 };
+      if (frame === undefined || !FLOOD_ENDS.has(hop.reason)) this.all.push(trace);
     }
-    // In the middle of its headers a frame cannot be read: then it is the packet that it last was.
-    const trace = this.traceOf(frame, hop, cause) ?? this.lastOf.get(frame);
-    trace?.hops.push(hop);
-    this.lastOf.delete(frame);
+    trace.hops.push(hop);
+    if (frame !== undefined) this.lastOf.delete(frame);
+    return trace;
   }
 
   /** Takes out those that were first seen by then: who watches a lab for long has no room for all. */
@@ -86,6 +87,16 @@ export class Traces {
       .sort((a, b) => lossOf(a)!.at - lossOf(b)!.at);
   }
 
+  /**
+   * In the middle of its headers a frame cannot be read: then it is the packet that it last was. Frames are used
+   * again, so that holds only while the node deals with that packet.
+   */
+  private traceInHand(frame: Sighting, { at, node }: Hop): Trace | undefined {
+    const trace = this.lastOf.get(frame);
+    const last = trace?.hops.at(-1);
+    return last?.at === at && last.node === node && !trace!.key.startsWith('arp') ? trace : undefined;
+  }
+
   private traceOf(frame: Sighting, hop: Hop, cause: Trace['cause']): Trace | undefined {
     const { buffer, start, end } = frame;
     const mark = markOf(buffer, start, end);
@@ -103,13 +114,22 @@ export class Traces {
       trace.target = mark.target;
       return trace;
     }
-    const bytes = buffer.slice(start, end);
-    const begun: Trace = { hops: [], text: describeFrame(bytes), bytes, cause: { ...cause, node: hop.node },
+    const begun: Trace = { hops: [], ...firstSight(frame), cause: { ...cause, node: hop.node },
       key: mark.key, source: mark.source, target: mark.target };
     known.unshift(begun);
     this.all.push(begun);
     return begun;
   }
+}
+
+/** A datagram that has no frame yet, as while it waits for ARP, gets an Ethernet header without addresses. */
+function firstSight({ buffer, start, end }: Sighting): Pick<Trace, 'bytes' | 'text'> {
+  const payload = buffer.slice(start, end);
+  const type = checkIpv4(buffer, start, end) === undefined ? ETHERTYPE.ipv4
+    : checkIpv6(buffer, start, end) === undefined ? ETHERTYPE.ipv6 : undefined;
+  if (type === undefined) return { bytes: payload, text: describeFrame(payload) };
+  const bytes = encodeEthernet({ target: 0, source: 0, type, payload });
+  return { bytes, text: describeFrame(bytes).replace(/^.*?: /, '') };
 }
 
 /** The same bytes leave the same device once more: an ARP request that is repeated, not the one that went before. */

@@ -36,16 +36,19 @@ const whyLost = (packet: string, options: WhyLostOptions = {}): Promise<string> 
 describe('why a packet was lost', () => {
   it('is told hop by hop, through the tunnel to the fault that swallowed it, and who sent it', async () => {
     const story = (await whyLost('icmp and host 10.0.1.4')).trimEnd().split('\n');
-    expect(story[0]).toMatch(/10\.0\.1\.4 > 10\.0\.1\.2: ICMP echo request/);
-    expect(story.slice(1, -2).map((line) => line.trim().replace(/^\S+ +/, '').replace(/veth\w+/, 'veth'))).toEqual([
+    expect(story[0]).toBe('✗ box → 10.0.1.2 (ping): 1 packet lost');
+    expect(story[1]).toMatch(/^ {2}why {2}a fault drops the packets/);
+    expect(story[2]).toMatch(/^ {2}fix {2}/);
+    expect(story[3]).toMatch(/10\.0\.1\.4 > 10\.0\.1\.2: ICMP echo request/);
+    expect(story.slice(4, -3).map((line) => line.trim().replace(/^\S+ +/, '').replace(/veth\w+/, 'veth'))).toEqual([
       'host2     out eth0 of box', 'host2     in  veth of network ov', 'host2     out vxlan0 of network ov',
       'host2     out eth0', 'host2     lost, on the wire to host1: fault cut/1-0']);
-    expect(story[story.length - 2]).toMatch(/^ {2}because host2\/\d+ \$ docker exec box ping -c 1 -W 1 web/);
-    expect(story[story.length - 1]).toBe('1 lost');
+    expect(story[story.length - 3]).toMatch(/^ {2}because host2\/\d+ \$ docker exec box ping -c 1 -W 1 web/);
+    expect(story[story.length - 1]).toBe('1 lost in 1 flow');
   });
 
   it('keeps to the span and to the hosts that were asked about', async () => {
-    expect(await whyLost('', { to: '0.5s' })).toBe('no matching packet was lost\n');
+    expect(await whyLost('', { to: '0.5s' })).toMatch(/^no matching packet was lost/);
     expect(await whyLost('icmp and host 10.0.1.4', { host: ['host1'] })).toBe('no matching packet was lost\n');
     await expect(whyLost('', { host: ['host7'] })).rejects.toThrow('no node host7');
     await expect(whyLost('quickly')).rejects.toThrow('syntax error');

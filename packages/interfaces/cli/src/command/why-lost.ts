@@ -1,13 +1,12 @@
-// netreel why-lost: packets that were lost, hop by hop to the place and the reason. No journal holds single frames: the
-// run is lived again up to the end of the span, and watched in it.
+// netreel why-lost: the flows that lost packets, each with its cause, a fix, and the hops of one packet.
 
 import { compileFilter } from '@netreel/programs';
+import type { LostFlow } from '@netreel/reach';
 import { type Journal } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
 import type { Trace } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/errors';
-import { mustBeNode, TracingObserver, namesOf, type ReplayPlan, readReplayPlan, Reexecution, type JournalChoice,
-  withRun, openRun,
+import { mustBeNode, findLostFlows, type ReplayPlan, readReplayPlan, type JournalChoice, withRun, openRun,
   mustHaveReached, spanOf, causesOf } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
@@ -16,6 +15,7 @@ export interface WhyLostOptions extends JournalChoice {
   readonly to?: string;
   readonly host?: readonly string[];
   readonly most?: number;
+  readonly all?: boolean;
   readonly json?: boolean;
 }
 
@@ -31,34 +31,57 @@ export async function whyLostCommand(context: CommandContext, reference: string,
     await mustHaveReached(journal, run, plan.lab, spanOf(options, plan.lab).from);
     const names = plan.lab.nodes.map((node) => node.name);
     for (const host of options.host ?? []) mustBeNode(names, host);
-    const losses = watchLosses(plan, options).filter((trace) => filter(trace.bytes)
+    const found = findLostFlows(plan, spanOf(options, plan.lab), (trace) => filter(trace.bytes)
       && (options.host === undefined || trace.hops.some((hop) => options.host!.includes(names[hop.node]!))));
-    const shown = losses.slice(0, options.most ?? SHOWN);
+    const flows = found.filter(({ isHarmless }) => options.all === true || !isHarmless);
+    const most = options.most ?? SHOWN;
     if (options.json === true) {
-      context.out(`${JSON.stringify(shown.map(({ text, hops }) => ({ packet: text,
-        hops: hops.map((hop) => ({ ...hop, node: names[hop.node]! })) })))}\n`);
+      context.out(`${JSON.stringify(packetsOf(flows, names, most))}\n`);
     } else {
-      for (const trace of shown) await print(context, journal, plan, names, trace);
-      const more = losses.length - shown.length;
-      context.out(losses.length === 0 ? 'no matching packet was lost\n'
-        : `${losses.length} lost${more > 0 ? `, ${more} of them not shown` : ''}\n`);
+      for (const flow of flows.slice(0, most)) {
+        context.out(headingOf(flow));
+        await print(context, journal, plan, names, flow.packets[0]!.trace);
+        context.out('\n');
+      }
+      context.out(summaryOf(flows, most, countOf(found) - countOf(flows)));
     }
-    context.exit(losses.length === 0 ? EXIT.missing : EXIT.held);
+    context.exit(flows.length === 0 ? EXIT.missing : EXIT.held);
   });
 }
 
-function watchLosses(plan: ReplayPlan, options: WhyLostOptions): Trace[] {
-  const { from, upTo } = spanOf(options, plan.lab);
-  const reexecution = new Reexecution(plan);
-  const observer = new TracingObserver(namesOf(plan.lab, reexecution), (node) => plan.lab.nodes[node]!.name);
-  reexecution.watch(observer, from);
-  reexecution.runUntil(upTo);
-  return observer.traces.losses();
+type Flow = ReturnType<typeof findLostFlows>[number];
+
+const countOf = (flows: readonly LostFlow[]): number => flows.reduce((sum, { packets }) => sum + packets.length, 0);
+
+/** The first `most` packets, in the order of their loss. */
+function packetsOf(flows: readonly Flow[], names: readonly string[], most: number): object[] {
+  return flows.flatMap((flow) => flow.packets.map((packet) => ({ ...packet, flow })))
+    .sort((a, b) => a.at - b.at).slice(0, most)
+    .map(({ trace: { text, hops }, flow: { title, kind, packets, isNoticed, isHarmless, cause } }) => ({
+      packet: text,
+      hops: hops.map((hop) => ({ ...hop, node: names[hop.node]! })),
+      flow: { title, kind, count: packets.length, isNoticed, isHarmless },
+      cause: { id: cause.id, text: cause.text, fix: cause.fixes[0]?.text },
+    }));
+}
+
+function headingOf({ title, kind, packets: { length }, isNoticed, isHarmless, cause }: Flow): string {
+  const count = `${length} ${length === 1 ? kind.slice(0, -1) : kind} ${kind === 'lookups' ? 'failed' : 'lost'}`;
+  const [fix] = isHarmless ? [] : cause.fixes;
+  return `${isNoticed ? '✗ ' : ''}${title}: ${count}${isHarmless ? ', harmless' : ''}\n  why  ${cause.text}\n${
+    fix === undefined ? '' : `  fix  ${fix.text}\n`}`;
+}
+
+function summaryOf(flows: readonly Flow[], most: number, hidden: number): string {
+  const hint = hidden === 0 ? '' : `, apart from ${hidden} harmless, which --all lists`;
+  if (flows.length === 0) return `no matching packet was lost${hint}\n`;
+  const more = flows.length > most ? `, ${flows.length - most} of them not shown` : '';
+  return `${countOf(flows)} lost in ${flows.length} ${flows.length === 1 ? 'flow' : 'flows'}${more}${hint}\n`;
 }
 
 async function print(context: CommandContext, journal: Journal, plan: ReplayPlan, names: readonly string[],
   trace: Trace): Promise<void> {
-  context.out(`${trace.text}\n`);
+  context.out(`  ${trace.text}\n`);
   for (const { at, node, direction, place, reason, by } of trace.hops) {
     const why = by === undefined ? reason : `${reason} by ${by}`;
     const what = direction === 'lost' ? `lost, ${place}: ${why}` : `${direction.padEnd(3)} ${place}`;

@@ -130,12 +130,13 @@ function addStories(program: Command, context: CommandContext): void {
     .action(async (run: string, event: string, options) =>
       (await import('../command/why.js')).whyCommand(context, run, event, options));
   program.command('why-lost').argument('<run>').argument('[packet...]', 'a filter, such as icmp and host 10.0.1.2')
-    .description('trace lost packets hop by hop to the reason of the drop')
+    .description('explain lost packets and failed name lookups, flow by flow')
     .addOption(redis())
     .option('--from <moment>', 'start at this virtual time')
     .option('--to <moment>', 'stop at this virtual time')
     .option('--host <name...>', 'only packets that passed these nodes')
-    .option('--most <number>', 'maximum number of packets to show', seed)
+    .option('--most <number>', 'maximum number of flows to show, or of packets in JSON', seed)
+    .option('--all', 'also list harmless losses, such as IPv6 multicasts on links without IPv6')
     .option('--json', 'print JSON')
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, packet: string[], options: WhyLostOptions) =>

@@ -22,6 +22,8 @@ export interface PacketObserver {
   ): void;
   /** A fault rule swallowed a frame on its way to another node. */
   faulted(node: number, rule: string, target: number, frame: FrameBytes, moment: PacketMoment): void;
+  /** A fault rule swallowed a control message, such as gossip, of a record type. */
+  messageFaulted?(node: number, rule: string, target: number, type: string, moment: PacketMoment): void;
   /** A fault rule changed bytes of a frame: its receiver sees another packet. */
   corrupted?(node: number, frame: FrameBytes): void;
   /** A host that had lost its power has it again. */
@@ -76,9 +78,13 @@ function watchNode(
   live.uplink.onFaulted = (rule, target, frame) => {
     if (machine.now() >= from) observer.faulted(node, rule, target, frame, moment());
   };
+  live.uplink.onMessageFaulted = (rule, target, type) => {
+    if (machine.now() >= from) observer.messageFaulted?.(node, rule, target, type, moment());
+  };
   return () => {
     live.kernel.removeTap(tap);
     live.faults.onCorrupted = undefined;
     live.uplink.onFaulted = undefined;
+    live.uplink.onMessageFaulted = undefined;
   };
 }

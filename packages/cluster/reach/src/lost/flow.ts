@@ -1,0 +1,24 @@
+// Lost packets that have the same ends and the same fate.
+
+import type { SimTime } from '@netreel/sim';
+import type { Trace } from '@netreel/views';
+import type { Explanation } from '../explain/cause.js';
+
+export interface LostFlow {
+  /** `web → 10.0.1.2:80/tcp`. */
+  readonly title: string;
+  readonly kind: 'packets' | 'messages' | 'lookups';
+  /** By the tables at the moment of the first loss. */
+  readonly cause: Explanation;
+  /** The losses are normal in a network that works. */
+  readonly isHarmless: boolean;
+  readonly packets: LostPacket[];
+}
+
+export interface LostPacket {
+  readonly at: SimTime;
+  /** Of a failed lookup, its first question. */
+  readonly trace: Trace;
+  /** Whether a program got an error or waited in vain. The answer holds once watching has ended. */
+  readonly isNoticed: () => boolean;
+}

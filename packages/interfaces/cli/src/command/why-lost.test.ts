@@ -1,0 +1,57 @@
+// What why-lost says of flows, name lookups and control messages.
+
+import { TestHome } from '../testing.js';
+import { type WhyLostOptions, whyLostCommand } from './why-lost.js';
+
+const home = new TestHome('why-lost');
+afterAll(() => home.close());
+
+const TEXT = `name: flows
+hosts: 2
+swarm: true
+steps:
+  - host1: docker network create --subnet 10.9.0.0/24 back; docker run -d --name site --network back nginx; sleep 2
+  - host1: docker run -d --name app --network back --dns-search corp.test busybox sleep 1000
+  - fault: { drop: all, port: 7946, from: host1, for: 3s }
+  - wait: 4s
+  - host1: docker exec app wget -qO- site
+  - host1: docker exec app sh -c 'wget -qO- nobody; nc site 81; nc site 81; nc 10.9.0.77 80; true'
+  - host1: iptables -t nat -F POSTROUTING; docker exec app nc -w 1 203.0.113.10 80; true
+`;
+
+let run: string;
+let text: string;
+const whyLost = async (filter: string[], options: WhyLostOptions = {}): Promise<string> =>
+  (await home.run((context) => whyLostCommand(context, run, filter, options))).text;
+
+beforeAll(async () => {
+  run = await home.record(TEXT);
+  text = await whyLost([]);
+});
+
+it('counts the packets of two connections to one port as one flow', () => {
+  expect(text).toMatch(/^✗ app → 10\.9\.0\.2:81\/tcp: 2 packets lost\n {2}why {2}.*site/m);
+});
+
+it('lists a failed lookup once, and none that got an address', () => {
+  expect(text.match(/^.* looks up .*/gm)).toEqual(['✗ app looks up nobody: 1 lookup failed']);
+});
+
+it('lists dropped gossip, behind the later losses that a program noticed', () => {
+  expect(text).toMatch(/^✗[^]*^host1 → host2 7946\/udp \(gossip\): \d+ messages? lost/m);
+  expect(text.slice(text.indexOf('(gossip)'))).not.toContain('✗');
+});
+
+it('matches a filter against a packet that waited for ARP', async () => {
+  expect(await whyLost(['tcp', 'and', 'host', '10.9.0.77'])).toMatch(/> 10\.9\.0\.77\.80: Flags \[S\]/);
+});
+
+it('blames an answer without a route, and not the ARP reply before it', () => {
+  expect(text).toMatch(/^✗ app → 203\.0\.113\.10:80\/tcp.*\n.*10\.9\.0\.3/m);
+  expect(text).not.toContain('ethertype ARP');
+});
+
+it('lists harmless losses only with --all', async () => {
+  expect(text).not.toContain('ipv6-off');
+  expect(await whyLost([], { all: true })).toContain('ipv6-off');
+});
