@@ -17,14 +17,19 @@ const LABS = {
 };
 
 export const variants = Object.keys(LABS);
-export const notes = Object.fromEntries(variants.map((variant) => [variant, 'on one bridge, with a request each second; indexed as a live lab is']));
+export const notes = Object.fromEntries(
+  variants.map((variant) => [variant, 'on one bridge, with a request each second; indexed as a live lab is']),
+);
 
 export function run(variant, { quick }) {
   const { containers, wait } = quick ? LABS['20 containers'] : LABS[variant];
   const steps = [
     'host1: docker network create back',
     `host1: docker run -d --name app --network back busybox sh -c 'while sleep 1; do wget -qO /dev/null web1; done'`,
-    ...Array.from({ length: containers - 2 }, (_, index) => `host1: docker run -d --name web${index} --network back nginx`),
+    ...Array.from(
+      { length: containers - 2 },
+      (_, index) => `host1: docker run -d --name web${index} --network back nginx`,
+    ),
     'host1: docker run -d --name db --network back busybox httpd -f -p 127.0.0.1:5432',
     `wait: ${wait}`,
   ];

@@ -28,7 +28,9 @@ describe('a recorded tour', () => {
 it('docs/trace.md traces a recorded run', async () => {
   writeFileSync(join(folder, 'shop.yaml'), blocksOf('docs/trace.md', 'yaml')[0]!);
   const output = await type(`${blockWith('docs/trace.md', 'netreel trace').trim()} || echo "exit status $?"`);
-  expect(output.replace(/since .*/, 'since  …')).toContain(`${blocksOf('docs/trace.md', 'text')[0]!.trim()}\nexit status 1`);
+  expect(output.replace(/since .*/, 'since  …')).toContain(
+    `${blocksOf('docs/trace.md', 'text')[0]!.trim()}\nexit status 1`,
+  );
 });
 
 describe('a live lab', () => {

@@ -19,7 +19,8 @@ export function randomLab(seed: number, image = 'busybox') {
   const servers = HOSTS.flatMap((host, place) => {
     for (const network of [1, 2])
       lines.push(
-        `${host}: docker network create --subnet 10.${place + 1}.${network}.0/24 ${pick(NETWORK_OPTIONS)} net${network}`,
+        `${host}: docker network create --subnet 10.${place + 1}.${network}.0/24 `
+          + `${pick(NETWORK_OPTIONS)} net${network}`,
       );
     return [1, 2, 3, 4].map((number) => {
       const network = pick([1, 1, 2]);
@@ -29,9 +30,11 @@ export function randomLab(seed: number, image = 'busybox') {
         8080 + number,
       ];
       const published = pick(['', `-p ${port}:80`, `-p ${port}:80`, `-p 127.0.0.1:${port}:80`, `-p ${port}:81`]);
-      const serve = `echo hello > /tmp/index.html; exec httpd -f -h /tmp -p ${pick(['80', '80', '80', '127.0.0.1:80'])}`;
+      const serve =
+        `echo hello > /tmp/index.html; exec httpd -f -h ` + `/tmp -p ${pick(['80', '80', '80', '127.0.0.1:80'])}`;
       lines.push(
-        `${host}: docker run -d --name ${name} --network net${network} --ip ${address} ${published} ${image} sh -c '${serve}'`,
+        `${host}: docker run -d --name ${name} --network net${network} --ip `
+          + `${address} ${published} ${image} sh -c '${serve}'`,
       );
       return { host, name, address, published: `192.168.65.${11 + place}:${port}`, local: `127.0.0.1:${port}` };
     });
@@ -45,7 +48,9 @@ export function randomLab(seed: number, image = 'busybox') {
       '-p tcp --sport 80',
       '-p tcp --dport 8081:8082',
     ]);
-    const rule = `iptables -I ${pick(['DOCKER-USER', 'DOCKER-USER', 'INPUT', 'OUTPUT'])} ${match} -j ${pick(['DROP', 'REJECT'])}`;
+    const rule =
+      `iptables -I ${pick(['DOCKER-USER', 'DOCKER-USER', 'INPUT', 'OUTPUT'])} `
+      + `${match} -j ${pick(['DROP', 'REJECT'])}`;
     lines.push(
       `${host}: ${pick([rule, rule, rule, 'sysctl -w net.ipv4.ip_forward=0', 'iptables -t nat -F POSTROUTING'])}`,
     );

@@ -41,7 +41,8 @@ for (const engine of ['20.10', '28']) {
   describeLab(
     `bridges on Docker ${engine}`,
     scenarioOf(`engine: ${engine}\nhosts: 2`, [
-      'docker network create --subnet 10.7.0.0/24 back; docker network create front; docker network create --internal vault',
+      'docker network create --subnet 10.7.0.0/24 back; docker network '
+        + 'create front; docker network create --internal vault',
       'docker network create -o com.docker.network.bridge.enable_icc=false --subnet 10.8.0.0/24 apart',
       server('db', '--network back --ip 10.7.0.9 -p 8432:5432', '127.0.0.1:5432'),
       server('web', '--network back --ip 10.7.0.8 -p 8080:80 -p 8081:81 -p 127.0.0.1:8082:80'),
@@ -132,11 +133,13 @@ describeLab(
     server('web', '-p 8080:80'),
     server('agent', '--network host', '9100'),
     idle('app'),
-    'iptables -P INPUT DROP; iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables -I DOCKER-USER -i eth0 -j DROP',
+    'iptables -P INPUT DROP; iptables -A INPUT -m conntrack --ctstate ESTABLISHED '
+      + '-j ACCEPT; iptables -I DOCKER-USER -i eth0 -j DROP',
     `host2: ${idle('unmasked')}; iptables -t nat -F POSTROUTING`,
     `host3: ${idle('unrouted')}; sysctl -w net.ipv4.ip_forward=0`,
     `host4: ${idle('flushed')}; iptables -F`,
-    `host5: docker network create -d macvlan --subnet 192.168.65.0/24 -o parent=eth0 lan; ${server('direct', '--network lan --ip 192.168.65.200')}`,
+    `host5: docker network create -d macvlan --subnet 192.168.65.0/24 -o parent=eth0 `
+      + `lan; ${server('direct', '--network lan --ip 192.168.65.200')}`,
     `host6: docker network create --subnet 203.0.113.0/24 clash; ${idle('clashing', '--network clash')}`,
   ]),
   [

@@ -80,5 +80,8 @@ function describe(cell: ReachCell): string {
       : cell.state === 'closed'
         ? ['port closed', 'does not reach']
         : ['every probe was lost by chance', 'may reach'];
-  return `${kind}: ${cell.from} ${verb} ${cell.to} ${portLabel(cell)} at ${address} (${decidedBy})${cause ? `: ${cause.text}` : ''}`;
+  return (
+    `${kind}: ${cell.from} ${verb} ${cell.to} ${portLabel(cell)} at `
+    + `${address} (${decidedBy})${cause ? `: ${cause.text}` : ''}`
+  );
 }

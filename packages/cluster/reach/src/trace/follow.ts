@@ -170,7 +170,8 @@ class Follower {
     const live = server && this.lab.live(server.node);
     if (!(live instanceof HostNode) || live.engine.files.of(server!.container!.id)?.stat(STAND_IN_FILE) === undefined)
       return cause;
-    const fact = `${server!.name} is a stand-in for ${server!.container!.spec.image}, whose real ports the lab does not know`;
+    const fact =
+      `${server!.name} is a stand-in for ${server!.container!.spec.image}, ` + `whose real ports the lab does not know`;
     if (cause === undefined || !['wrong-port', 'no-listener', 'wrong-protocol'].includes(cause.id)) {
       this.caveats.push(fact);
       return cause;

@@ -111,7 +111,10 @@ class FixTrials {
     private readonly sender: Resident,
   ) {}
 
-  /** The fixes of a cause, each followed by those of the obstacle that it uncovers. A fix that does not help is left out. */
+  /**
+   * The fixes of a cause, each followed by those of the obstacle that it uncovers.
+   * A fix that does not help is left out.
+   */
   of(cause: Explanation, earlier: readonly Fix[]): TracedFix[] {
     return cause.fixes.flatMap((fix): TracedFix[] => {
       const { change, ...shown } = fix;

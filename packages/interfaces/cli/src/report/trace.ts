@@ -45,7 +45,10 @@ function headline({ from, target, protocol, state, cause, path }: Trace): string
     case 'unknown':
       return `? the lab cannot tell whether ${from} can ${verb} ${target}: ${cause!.text}`;
     case 'partial':
-      return `✗ ${from} cannot always ${verb} ${target}${path.length > 1 ? `, ${failing} of ${path.length} paths fail` : ''}: ${cause!.text}`;
+      return (
+        `✗ ${from} cannot always ${verb} `
+        + `${target}${path.length > 1 ? `, ${failing} of ${path.length} paths fail` : ''}: ${cause!.text}`
+      );
   }
 }
 
@@ -121,7 +124,8 @@ function trialText(from: string, { state, next, opens, closes }: NonNullable<Tra
       const ports = [...new Set(connections.map(({ to, port }) => `${to} ${port}`))];
       const texts = ports.map(
         (label) =>
-          `${label} for ${listOf(connections.filter(({ to, port }) => `${to} ${port}` === label).map((each) => each.from))}`,
+          `${label} for `
+          + `${listOf(connections.filter(({ to, port }) => `${to} ${port}` === label).map((each) => each.from))}`,
       );
       const more = texts.length > CONNECTIONS_SHOWN ? `; and ${texts.length - CONNECTIONS_SHOWN} more ports` : '';
       return `It also ${verb} ${texts.slice(0, CONNECTIONS_SHOWN).join('; ')}${more}`;

@@ -114,6 +114,6 @@ async function firstThatFails<T>(
 async function sinceOf(seeker: Seeker, { at, node, sequence, kind, text }: EventLine): Promise<Since> {
   const chain = await causesOf(seeker.lab, seeker, { node, sequence });
   const root = chain.at(-1);
-  if (chain.length < 2 || root?.record.kind !== 'input') return { at, event: text, because: null };
+  if (kind === 'fault' || chain.length < 2 || root?.record.kind !== 'input') return { at, event: text, because: null };
   return kind === 'container' ? { at, event: text, because: root.text } : { at, event: root.text, because: null };
 }

@@ -36,10 +36,14 @@ export const boundAddress: LossCause = (loss, scene) => {
     const mapping = `${formatEndpoint(target, port)}:${inner.port}`;
     return {
       id: 'published-elsewhere',
-      text: `${publisher.name} publishes port ${port} only on ${shown} of ${server}${isOtherFamily ? ', in the other version of IP' : ''}`,
+      text:
+        `${publisher.name} publishes port ${port} only on ${shown} of `
+        + `${server}${isOtherFamily ? ', in the other version of IP' : ''}`,
       fixes: [
         {
-          text: `create ${publisher.name} anew with -p ${mapping}, which opens it to everybody who reaches that address`,
+          text:
+            `create ${publisher.name} anew with -p ${mapping}, which `
+            + `opens it to everybody who reaches that address`,
         },
       ],
     };

@@ -43,7 +43,9 @@ export const hostPort: LossCause = ({ reason, node, netns, isReply, client, pack
     ? { id: 'not-published', text: `${server.name} listens on port ${port}, but does not publish it on ${host}`, fixes }
     : {
         id: 'wrong-port',
-        text: `${host} publishes port ${port} of ${server.name} as ${listOf(published.map((each) => each.hostPort).sort((a, b) => a - b))}`,
+        text:
+          `${host} publishes port ${port} of ${server.name} as `
+          + `${listOf(published.map((each) => each.hostPort).sort((a, b) => a - b))}`,
         fixes,
       };
 };

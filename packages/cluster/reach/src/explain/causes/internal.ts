@@ -18,7 +18,9 @@ export const internal: LossCause = ({ reason, client, asked, isReply }, scene) =
   if (!networks.every((network) => network.internal)) return undefined;
   return {
     id: 'internal-network',
-    text: `${own.name} is only on ${listOf(networks.map(({ name }) => name))}, which is internal and leads nowhere else`,
+    text:
+      `${own.name} is only on ${listOf(networks.map(({ name }) => name))}, `
+      + `which is internal and leads nowhere else`,
     fixes: [{ text: `put ${own.name} on a second network that is not internal, which lets it reach the internet too` }],
   };
 };

@@ -21,7 +21,8 @@ export const macvlan: LossCause = (loss, scene) => {
     fixes: [
       {
         text:
-          `give ${host} a ${kind} interface of its own on ${below}, with a free address of that subnet and a route to ${address}; `
+          `give ${host} a ${kind} interface of its own on ${below}, with a `
+          + `free address of that subnet and a route to ${address}; `
           + 'the container must use that address for the host',
       },
     ],

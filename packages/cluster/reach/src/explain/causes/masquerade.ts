@@ -22,7 +22,9 @@ export const masquerade: LossCause = (loss, scene) => {
   const rule = `-s ${formatAddress(pool.network)}/${pool.prefix} ! -o ${network.bridge} -j MASQUERADE`;
   return {
     id: 'no-masquerade',
-    text: `packets leave ${host} with the container's address ${formatAddress(address)}, so no answer finds its way back: ${why}`,
+    text:
+      `packets leave ${host} with the container's address `
+      + `${formatAddress(address)}, so no answer finds its way back: ${why}`,
     fixes: [
       commandFix(scene, client.node, `masquerade ${networkName(network)}`, `iptables -t nat -A POSTROUTING ${rule}`),
     ],

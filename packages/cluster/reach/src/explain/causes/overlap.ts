@@ -26,7 +26,8 @@ export const overlap: LossCause = (loss, scene) => {
   return {
     id: 'overlapping-subnets',
     text:
-      `${networkName(network!)} on ${scene.nodeName(node)} has the subnet ${subnet}, which includes ${formatAddress(target)} of `
+      `${networkName(network!)} on ${scene.nodeName(node)} has the subnet `
+      + `${subnet}, which includes ${formatAddress(target)} of `
       + `${scene.nameOf(holder)}, so ${isReply ? 'the answers' : 'the packets'} stay on that network`,
     fixes: [{ text: fix }],
   };

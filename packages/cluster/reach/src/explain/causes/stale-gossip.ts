@@ -28,7 +28,9 @@ export const staleGossip: LossCause = ({ reason, packet, client, isReply }, scen
     text: `${scene.nameOf(holder)} is on ${scene.nodeName(holder.node)}, but ${scene.nodeName(from!.node)} ${belief}`,
     fixes: [
       {
-        text: 'check that the hosts reach each other on port 7946, by TCP and UDP; `netreel why-lost` lists dropped gossip',
+        text:
+          'check that the hosts reach each other on port 7946, by '
+          + 'TCP and UDP; `netreel why-lost` lists dropped gossip',
       },
     ],
   };

@@ -29,7 +29,8 @@ export const wrongPort: LossCause = (loss, scene) => {
   const throughHost = scene.holders(asked.target, loss.node)[0]?.netns === HOST_NETNS && loss.netns !== HOST_NETNS;
   const outer = published.find(({ hostPort }) => hostPort === port);
   if (outer !== undefined && !throughHost && ports.includes(outer.port)) {
-    const text = `${port} is the port that ${name} publishes on its host; on its own address it listens on ${outer.port}`;
+    const text =
+      `${port} is the port that ${name} publishes on its ` + `host; on its own address it listens on ${outer.port}`;
     return { id: 'wrong-port', text, fixes: [portFix(outer.port)] };
   }
   const other = listeners.find((row) => row.port === port);

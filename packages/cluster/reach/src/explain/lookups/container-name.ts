@@ -29,7 +29,9 @@ export const containerName: LookupCause = (lookup, scene) => {
     };
   }
   if (own === undefined) {
-    const text = `only containers on a network of ${server.name} know its name, and ${scene.nameOf(client)} uses the machine's own DNS server`;
+    const text =
+      `only containers on a network of ${server.name} know its name, and `
+      + `${scene.nameOf(client)} uses the machine's own DNS server`;
     return { id: 'name-outside-docker', text, fixes: port === 0 ? [] : [publishedFix(scene, client, server, port)] };
   }
   return withoutSharedNetwork(lookup, scene, own, server) ?? onSharedNetwork(lookup, scene, own, server);
@@ -67,7 +69,9 @@ function withoutSharedNetwork(
   return isLocal && server.node !== own.node
     ? {
         id: 'other-host',
-        text: `${server.name} is on ${networksOf(server)} of ${scene.nodeName(server.node)}, and only an overlay network spans hosts`,
+        text:
+          `${server.name} is on ${networksOf(server)} of ${scene.nodeName(server.node)}, `
+          + `and only an overlay network spans hosts`,
         fixes,
       }
     : {
@@ -104,10 +108,14 @@ function onSharedNetwork(
     return undefined;
   return {
     id: 'stale-gossip',
-    text: `${server.name} is on ${scene.nodeName(server.node)}, but ${scene.nodeName(own.node)} has not heard of it by gossip`,
+    text:
+      `${server.name} is on ${scene.nodeName(server.node)}, but `
+      + `${scene.nodeName(own.node)} has not heard of it by gossip`,
     fixes: [
       {
-        text: 'check that the hosts reach each other on port 7946, by TCP and UDP; `netreel why-lost` lists dropped gossip',
+        text:
+          'check that the hosts reach each other on port 7946, by '
+          + 'TCP and UDP; `netreel why-lost` lists dropped gossip',
       },
     ],
   };
