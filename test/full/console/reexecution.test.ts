@@ -96,7 +96,9 @@ it.each(['embedded', ...(hasServers ? ['processes'] : [])])(
         for (; ; await sleep(100)) {
           const { packets, trouble } = await ask<Packets>(address, `runs/${run}/packets?text=echo+reply&${span}`);
           expect(trouble).toBe('');
-          if (packets[0] !== undefined) return packets[0];
+          // The fault drops ARP too, so some replies end while they wait for the address.
+          const sent = packets.find(({ lost }) => lost !== 'neighbour-failed');
+          if (sent !== undefined) return sent;
         }
       };
       expect(await firstReply(`from=${virtualNs}`)).toMatchObject({ lost: expect.stringContaining('fault replies') });
