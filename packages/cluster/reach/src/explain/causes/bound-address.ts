@@ -2,10 +2,10 @@
 
 import { HOST_NETNS } from '@netreel/host';
 import { IPV6_UNSPECIFIED, formatAddress, isUnspecified, mappedIpv4, parseAddress } from '@netreel/wire';
-import type { LossCause } from '../cause.js';
+import type { Explanation, Loss, LossCause } from '../cause.js';
 import { publishedPortsOf, targetFix } from '../fixes.js';
 import { formatEndpoint } from '../header.js';
-import { isLoopback, isSamePlace, listOf } from '../scene.js';
+import { type Scene, isLoopback, isSamePlace, listOf } from '../scene.js';
 
 export const boundAddress: LossCause = (loss, scene) => {
   const {
@@ -24,30 +24,8 @@ export const boundAddress: LossCause = (loss, scene) => {
   if (addresses.length === 0) return undefined;
   const server = scene.nameOf(loss);
   const shown = listOf(addresses.map(formatAddress));
-  const publisher = scene.containers.find(
-    (each) =>
-      netns === HOST_NETNS
-      && each.node === node
-      && publishedPortsOf(scene, each).some(({ hostPort }) => hostPort === port),
-  );
-  if (publisher !== undefined && !isLoopback(target)) {
-    const inner = publishedPortsOf(scene, publisher).find(({ hostPort }) => hostPort === port)!;
-    const isOtherFamily = typeof parseAddress(inner.hostAddress) !== typeof target;
-    const mapping = `${formatEndpoint(target, port)}:${inner.port}`;
-    return {
-      id: 'published-elsewhere',
-      text:
-        `${publisher.name} publishes port ${port} only on ${shown} of `
-        + `${server}${isOtherFamily ? ', in the other version of IP' : ''}`,
-      fixes: [
-        {
-          text:
-            `create ${publisher.name} anew with -p ${mapping}, which `
-            + `opens it to everybody who reaches that address`,
-        },
-      ],
-    };
-  }
+  const published = publishedElsewhere(loss, scene, shown);
+  if (published !== undefined) return published;
   if (isSamePlace(loss, client)) {
     const [first] = addresses;
     const address = isUnspecified(first!) ? (typeof first === 'number' ? '127.0.0.1' : '::1') : formatAddress(first!);
@@ -80,3 +58,23 @@ export const boundAddress: LossCause = (loss, scene) => {
     fixes,
   };
 };
+
+/** The listener is Docker's, for a port that is published on the addresses `shown` only. */
+function publishedElsewhere(loss: Loss, scene: Scene, shown: string): Explanation | undefined {
+  const { target, targetPort: port } = loss.packet;
+  if (loss.netns !== HOST_NETNS || isLoopback(target)) return undefined;
+  for (const publisher of scene.containers.filter(({ node }) => node === loss.node)) {
+    const inner = publishedPortsOf(scene, publisher).find(({ hostPort }) => hostPort === port);
+    if (inner === undefined) continue;
+    const family = typeof parseAddress(inner.hostAddress) === typeof target ? '' : ', in the other version of IP';
+    const option = `-p ${formatEndpoint(target, port)}:${inner.port}`;
+    return {
+      id: 'published-elsewhere',
+      text: `${publisher.name} publishes port ${port} only on ${shown} of ${scene.nameOf(loss)}${family}`,
+      fixes: [
+        { text: `create ${publisher.name} anew with ${option}, which opens it to everybody who reaches that address` },
+      ],
+    };
+  }
+  return undefined;
+}
