@@ -23,7 +23,9 @@ const listedIn = (text: string): string[] => [...(text.match(/(?<=^ {2})[a-z][a-
 it.each(['--help', 'help'])('%s lists the main commands, and leads to the others', async (word) => {
   const { text, isError } = await call(word);
   expect(isError).toBe(false);
-  expect(listedIn(text).join(' ')).toBe('confirm console doctor down drill explain explore image init run trace up verify');
+  expect(listedIn(text).join(' ')).toBe(
+    'confirm console doctor down drill explain explore image init run trace up verify',
+  );
   expect(text).toContain('help --all');
 });
 
