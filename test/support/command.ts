@@ -1,7 +1,8 @@
 // The netreel command as people start it: a process of its own, with a folder of its own for what it records.
 
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +29,8 @@ export interface CommandOptions {
   readonly home: string;
   /** Of Node itself, before the script. */
   readonly nodeFlags?: readonly string[];
-  readonly environment?: Readonly<Record<string, string>>;
+  readonly environment?: NodeJS.ProcessEnv;
+  readonly cwd?: string;
   /** Another checkout. */
   readonly root?: string;
   /** What is typed on its standard input. */
@@ -42,18 +44,56 @@ const SIMULATING = ['run', 'verify', 'up', 'fork', 'explore', 'likely', 'clone',
 const flagsFor = ([command = '']: readonly string[]): readonly string[] =>
   (process.versions.node.startsWith('20.') && SIMULATING.includes(command) ? ['--interrupt-budget=700000'] : []);
 
+function invocation(words: readonly string[], options: CommandOptions) {
+  const { home, nodeFlags = flagsFor(words), environment, root = ROOT, cwd } = options;
+  const env = { ...process.env, ...environment, NETREEL_HOME: home };
+  return { args: [...nodeFlags, join(root, 'netreel'), ...words], cwd, env };
+}
+
+/** Starts `netreel WORDS`. The caller reads its output and ends it. */
+export function startNetreel(words: readonly string[], options: CommandOptions): ChildProcessWithoutNullStreams {
+  const { args, cwd, env } = invocation(words, options);
+  return spawn(process.execPath, args, { cwd, env });
+}
+
+/** Runs `netreel WORDS` to its end, and blocks meanwhile. */
+export function netreelSync(words: readonly string[], options: CommandOptions): Ended {
+  const { args, cwd, env } = invocation(words, options);
+  return spawnSync(process.execPath, args, { cwd, env, input: options.input, encoding: 'utf8' });
+}
+
+export interface ServedConsole {
+  readonly address: URL;
+  readonly pid: number;
+  /** Gives the exit status. */
+  stop(): Promise<number | null>;
+}
+
+/** Starts `netreel console WORDS`, and waits for its address. */
+export async function startConsole(words: readonly string[], options: CommandOptions): Promise<ServedConsole> {
+  const child = startNetreel(['console', ...words], options);
+  let stderr = '';
+  child.stderr.on('data', (chunk: Buffer) => { stderr += chunk.toString(); });
+  const exited = once(child, 'exit').then(() => child.exitCode);
+  const printed = await Promise.race([once(child.stdout, 'data'), exited]);
+  if (!Array.isArray(printed)) throw new Error(`the console ended with status ${printed}: ${stderr}`);
+  const stop = (): Promise<number | null> => {
+    child.kill();
+    return exited;
+  };
+  return { address: new URL(String(printed).trim()), pid: child.pid!, stop };
+}
+
 /** Runs `netreel WORDS` to its end. */
 export function netreel(words: readonly string[], options: CommandOptions): Promise<Ended> {
-  const { home, nodeFlags = flagsFor(words), environment = {}, root = ROOT, input = '' } = options;
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [...nodeFlags, join(root, 'netreel'), ...words],
-      { env: { ...process.env, ...environment, NETREEL_HOME: home }, stdio: ['pipe', 'pipe', 'pipe'] });
+    const child = startNetreel(words, options);
     let stdout = '';
     let stderr = '';
     child.stdout.on('data', (chunk: Buffer) => { stdout += chunk.toString(); });
     child.stderr.on('data', (chunk: Buffer) => { stderr += chunk.toString(); });
     child.stdin.on('error', () => undefined);
-    child.stdin.end(input);
+    child.stdin.end(options.input ?? '');
     child.once('error', reject);
     child.once('close', (status) => resolve({ status, stdout, stderr }));
   });

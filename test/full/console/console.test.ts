@@ -1,14 +1,12 @@
 // The console as people use it, in a real browser: recorded runs, findings, reports and a live lab.
 
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { EventLine, EventLines } from '@netreel/console';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { type ServedConsole, lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 import { browserPath, startBrowser, troublesOf, violationsOf } from './browser.js';
 
 if (browserPath === undefined) process.stderr.write('no Chromium on the path: tests of the console are skipped\n');
@@ -50,7 +48,7 @@ function written(name: string, text: string): string {
   return join(folder, name);
 }
 
-let server: ChildProcess;
+let server: ServedConsole;
 let address: URL;
 let run: string;
 let browser: Browser | undefined;
@@ -87,15 +85,12 @@ beforeAll(async () => {
   const ended = await call('run', written('cut.yaml', SCENARIO), '--json', '--html', join(folder, 'run.html'));
   expect(ended).toMatchObject({ status: 0 });
   ({ run } = lastObject<{ run: string }>(ended));
-  server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
-    env: { ...process.env, NETREEL_HOME: folder },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  address = new URL(String(await once(server.stdout!, 'data')).trim());
+  server = await startConsole([run], { home: folder });
+  ({ address } = server);
   address.searchParams.set('at', '3.5');
 });
 afterAll(async () => {
-  server.kill();
+  await server.stop();
   await browser?.close();
 });
 

@@ -1,12 +1,10 @@
 // The page of a drill in a browser, and a cell's scenario in `netreel console`.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { DrillTable } from '@netreel/drill';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 import { browserPath, startBrowser, troublesOf, violationsOf } from './browser.js';
 
 const home = temporaryFolder();
@@ -57,15 +55,7 @@ steps:
 it('opens a cell that was not recorded', async () => {
   const { file, run } = table.cells[1]!;
   expect(run).toBeUndefined();
-  const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', file!], {
-    env: { ...process.env, NETREEL_HOME: home },
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  const ended = once(served, 'close');
-  try {
-    expect(String(await Promise.race([once(served.stdout, 'data'), ended]))).toMatch(/^http:.*run=.*shop/);
-  } finally {
-    served.kill();
-    await ended;
-  }
+  const served = await startConsole([file!], { home });
+  await served.stop();
+  expect(served.address.href).toMatch(/^http:.*run=.*shop/);
 });

@@ -1,6 +1,6 @@
 // What the console's server re-executes on its own: forks ahead of time, and packets that no tap has seen.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { type EventEmitter, on, once } from 'node:events';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandResult, ForkProgress, LabInfo, Packet, Packets } from '@netreel/console';
 import { findServer } from '@netreel/runtime';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { ROOT, lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 
 const WebSocket = createRequire(join(ROOT, 'packages/interfaces/console/package.json'))('ws') as new (
   url: string,
@@ -40,11 +40,8 @@ beforeAll(() => writeFileSync(FILE, SCENARIO));
 
 it('forks from standbys, at the shown moment and ten seconds before it, and leaves none behind', async () => {
   const { run } = lastObject<{ run: string }>(await call('run', FILE, '--json'));
-  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
-    env: { ...process.env, NETREEL_HOME: home },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  const address = new URL(String(await once(server.stdout, 'data')).trim());
+  const server = await startConsole([run], { home });
+  const { address } = server;
   const socket = new WebSocket(`ws://${address.host}/standby/${run}`, ['netreel', address.hash.slice(1)]);
   const prepare = async (at: number): Promise<number> => {
     socket.send(JSON.stringify({ at, isMoving: false }));
@@ -71,13 +68,12 @@ it('forks from standbys, at the shown moment and ten seconds before it, and leav
     expect((await call('docker', '--name', 'before', 'host1', 'ps')).stdout).not.toContain('late');
     expect(await call('fault', 'rm', 'replies', '--name', 'here')).toMatchObject({ status: 0 });
     await prepare(2e9);
-    server.kill();
-    await once(server, 'exit');
+    await server.stop();
     await call('down', '--name', 'here');
     expect(await call('verify', forks[0]!)).toMatchObject({ status: 0 });
     while (readdirSync(join(home, 'seek', '.standby')).length > 0) await sleep(50);
   } finally {
-    server.kill();
+    await server.stop();
     socket.close();
     await Promise.all(['here', 'before'].map((lab) => call('down', '--name', lab)));
   }

@@ -1,12 +1,11 @@
 // A debugger on a program of a recorded run: while it stands still, so does the lab.
 
-import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript-syntax';
 import { Debugger } from './debugger.js';
-import { type Ended, ROOT, netreel, temporaryFolder } from '../../support/command.js';
+import { type Ended, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();
 const home = join(folder, 'home');
@@ -56,10 +55,7 @@ interface Debugged {
 
 /** Starts `netreel debug last WORDS`, and connects. */
 async function debug(...words: string[]): Promise<Debugged> {
-  const child = spawn(process.execPath, [join(ROOT, 'netreel'), 'debug', 'last', ...words, '--port', '0'], {
-    env: { ...process.env, NETREEL_HOME: home },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+  const child = startNetreel(['debug', 'last', ...words, '--port', '0'], { home });
   let stdout = '';
   let stderr = '';
   child.stdout.on('data', (bytes: Buffer) => {

@@ -1,9 +1,9 @@
 // Real programs in simulated networks. The programs are Node.js itself, which is here in any case.
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describeWithServers } from '../../support/cluster.js';
-import { type Ended, ROOT, netreel, temporaryFolder } from '../../support/command.js';
+import { type Ended, ROOT, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
 
 const home = join(temporaryFolder(), 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
@@ -55,11 +55,8 @@ const GET = (url: string): string => `require('http').get('${url}', (response) =
 
 /** Starts a real program in a network, and comes back once it has said so. */
 function attached(network: string, ...options: string[]): Promise<ChildProcess> {
-  const child = spawn(
-    process.execPath,
-    [join(ROOT, 'netreel'), 'attach', network, ...options, '--', process.execPath, '-e', SERVER],
-    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] },
-  );
+  const child = startNetreel(['attach', network, ...options, '--', process.execPath, '-e', SERVER], { home });
+  child.stderr.pipe(process.stderr);
   return new Promise((resolve, reject) => {
     child.stdout.once('data', () => resolve(child));
     child.once('exit', () => reject(new Error('it ended')));

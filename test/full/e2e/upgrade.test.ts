@@ -1,6 +1,6 @@
 // A run outlives its build: it is recorded by an installed package, which is then replaced by another simulator.
 
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '@netreel/lab';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { ROOT, lastObject, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
 import { Debugger } from './debugger.js';
 
 const folder = temporaryFolder();
@@ -86,9 +86,7 @@ async function record(name: string, text: string, ...options: string[]) {
 
 /** Starts a command that stays, and returns the first URL that it prints. */
 async function urlOf(words: string[], stream: 'stdout' | 'stderr') {
-  const child = spawn(process.execPath, [join(root, 'netreel'), ...words], {
-    env: { ...process.env, NETREEL_HOME: home },
-  });
+  const child = startNetreel(words, { home, root });
   children.push(child);
   for await (const line of createInterface({ input: child[stream] })) {
     const [url] = /\w+:\/\/\S+/.exec(line) ?? [];

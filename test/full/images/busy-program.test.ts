@@ -1,10 +1,9 @@
 // Commands name a program that computes without end. Each is ended as soon as its progress line has done so.
 
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { netreelSync, startNetreel, temporaryFolder } from '../../support/command.js';
 import { testImageStore } from '../../support/images/store.js';
 
 const BUSY_LINE = /shop-api-1's program \w+ is busy: \d+ s of CPU/;
@@ -38,12 +37,13 @@ beforeAll(async () => {
 it.each(['run shop.yaml', 'init', 'drill shop.yaml --parallel 1', 'explore shop.yaml --runs 1 --parallel 0'])(
   '%s names a busy program',
   async (line) => {
-    const env = { ...process.env, NETREEL_HOME: join(folder, 'home'), NETREEL_IMAGE_STORE: store };
-    const child = spawn(process.execPath, ['--require', './terminal.cjs', join(ROOT, 'netreel'), ...line.split(' ')], {
+    const child = startNetreel(line.split(' '), {
+      home: join(folder, 'home'),
       cwd: folder,
-      env,
-      stdio: ['ignore', 'ignore', 'pipe'],
+      environment: { NETREEL_IMAGE_STORE: store },
+      nodeFlags: ['--require', './terminal.cjs'],
     });
+    child.stdout.resume();
     let output = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       output += text;
@@ -56,12 +56,8 @@ it.each(['run shop.yaml', 'init', 'drill shop.yaml --parallel 1', 'explore shop.
 
 it('init gives up at its budget, and names the program', () => {
   writeFileSync(join(project, 'compose.yaml'), FILES['compose.yaml'].replace('i=$$((i+1))', 'echo >/dev/null'));
-  const env = { NETREEL_HOME: join(project, 'home'), NETREEL_IMAGE_STORE: store, NETREEL_INIT_CPU_SECONDS: '1' };
-  const { status, stderr } = spawnSync(join(ROOT, 'netreel'), ['init'], {
-    cwd: project,
-    env: { ...process.env, ...env },
-    encoding: 'utf8',
-  });
+  const environment = { NETREEL_IMAGE_STORE: store, NETREEL_INIT_CPU_SECONDS: '1' };
+  const { status, stderr } = netreelSync(['init'], { home: join(project, 'home'), cwd: project, environment });
   expect(stderr).toMatch(/shop-api-1's program \w+ kept the lab busy for 1 s of CPU time, so init gave up/);
   expect(status).toBe(1);
 });

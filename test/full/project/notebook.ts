@@ -1,11 +1,10 @@
 // The notebook as a project, and `init --interactive` on it.
 
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { issue } from '@netreel/scenario';
-import { ROOT } from '../../support/command.js';
+import { startNetreel } from '../../support/command.js';
 import { ProjectFolder } from './folder.js';
 
 export const PASSWORD = 'correct-horse-9';
@@ -45,10 +44,10 @@ export async function interactively(
   act: (session: Session) => Promise<void>,
   environment: object = { NETREEL_BROWSER: 'none' },
 ): Promise<string> {
-  const env = { ...own, ...environment };
-  const child = spawn(process.execPath, [join(ROOT, 'netreel'), 'init', '--interactive', ...options], {
+  const child = startNetreel(['init', '--interactive', ...options], {
+    home: own['NETREEL_HOME']!,
     cwd: path,
-    env,
+    environment: { ...own, ...environment },
   });
   const closed = once(child, 'close');
   let said = '';

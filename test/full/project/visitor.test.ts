@@ -1,9 +1,8 @@
 // The visitor of `init` in a real Node.js application, and what a drill then covers.
 
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { netreelSync, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { ProjectFolder } from './folder.js';
 
@@ -13,9 +12,8 @@ jest.setTimeout(600_000);
 
 function project(services: object, options: string[] = []) {
   const cwd = mkdtempSync(join(top, 'project-'));
-  const env = { ...process.env, NETREEL_HOME: join(cwd, 'home') };
   const netreel = (line: string, more: string[] = []) =>
-    spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' '), ...more], { cwd, env, encoding: 'utf8' });
+    netreelSync([...line.split(' '), ...more], { home: join(cwd, 'home'), cwd });
   cpSync(join(__dirname, 'board'), join(cwd, 'app'), { recursive: true });
   writeFileSync(join(cwd, 'compose.yaml'), JSON.stringify({ name: 'board', services, volumes: { data: {} } }));
   const { stdout, stderr } = netreel('init --images simulated', options);

@@ -1,11 +1,9 @@
 // netreel reach, and the same matrix from the console's API.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReachMatrix } from '@netreel/reach';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 
 const home = temporaryFolder();
 const call = (...words: string[]) => netreel(words, { home });
@@ -64,18 +62,14 @@ it('refuses unknown names and ports', async () => {
 
 it('the console answers with the same matrix', async () => {
   const { run, ...matrix } = lastObject<ReachMatrix & { run: string }>(await call('reach', '--json'));
-  const server = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', run], {
-    env: { ...process.env, NETREEL_HOME: home },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const server = await startConsole([run], { home });
   try {
-    const { origin, hash } = new URL(String(await once(server.stdout, 'data')).trim());
+    const { origin, hash } = server.address;
     const response = await fetch(`${origin}/api/runs/${run}/reach?at=${matrix.at}`, {
       headers: { 'x-netreel-token': hash.slice(1) },
     });
     expect(await response.json()).toEqual(matrix);
   } finally {
-    server.kill();
-    await once(server, 'exit');
+    await server.stop();
   }
 });

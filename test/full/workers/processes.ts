@@ -1,10 +1,10 @@
 // Workers and submitters that a test watches and signals while they run.
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Ended, ROOT } from '../../support/command.js';
+import { type Ended, startNetreel } from '../../support/command.js';
 
 export const PATIENCE_MS = 300_000;
 
@@ -40,10 +40,7 @@ export class Started {
 
   /** Runs `netreel WORDS` with the home folder `home`. */
   constructor(words: readonly string[], home: string, environment: NodeJS.ProcessEnv = {}) {
-    this.child = spawn(process.execPath, [join(ROOT, 'netreel'), ...words], {
-      env: { ...process.env, ...environment, NETREEL_HOME: home },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
+    this.child = startNetreel(words, { home, environment });
     this.child.stdout!.setEncoding('utf8').on('data', (text: string) => {
       this.stdout += text;
     });

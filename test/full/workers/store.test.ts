@@ -1,12 +1,10 @@
 // One suite for both kinds of store, through the bundled command.
 
-import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInstalled } from '../../support/terminal.js';
-import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 import { PATIENCE_MS } from './processes.js';
 import { S3_ENVIRONMENT, startS3 } from './s3-server.js';
 
@@ -72,15 +70,9 @@ describe('without the name of a run', () => {
   });
 
   it('the console opens it', async () => {
-    const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', '--store', store], {
-      env: { ...process.env, NETREEL_HOME: join(folder, 'viewer') },
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-    const exited = once(served, 'exit');
-    const [address] = await Promise.race([once(served.stdout, 'data'), exited]);
-    served.kill();
-    expect(await exited).toEqual([0, null]);
-    expect(String(address)).toContain(newest);
+    const served = await startConsole(['--store', store], { home: join(folder, 'viewer') });
+    expect(await served.stop()).toBe(0);
+    expect(served.address.href).toContain(newest);
   });
 });
 

@@ -1,9 +1,8 @@
 // A Compose service with tests, from `init --test` to the cells of a drill.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { netreelSync, temporaryFolder } from '../../support/command.js';
 import { itInRelease, sample } from '../../support/extent.js';
 
 const SLOW_MS = 600_000;
@@ -12,13 +11,8 @@ const top = temporaryFolder();
 
 function project(line: string, db: object = { restart: 'always' }, options = '') {
   const cwd = mkdtempSync(join(top, 'project-'));
-  const env = { ...process.env, NETREEL_HOME: join(cwd, 'home') };
   const netreel = (words: string): string => {
-    const { stdout, stderr } = spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words.trim().split(' ')], {
-      cwd,
-      env,
-      encoding: 'utf8',
-    });
+    const { stdout, stderr } = netreelSync(words.trim().split(' '), { home: join(cwd, 'home'), cwd });
     return stdout || stderr;
   };
   const services = {

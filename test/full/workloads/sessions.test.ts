@@ -1,9 +1,8 @@
 // Requests with HTTPS and a login against a real Node.js server: typed, and from a HAR file.
 
-import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { netreelSync, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 
 const PASSWORD = 'hunter "2" & $id+ä';
@@ -27,12 +26,8 @@ const top = temporaryFolder();
 
 function project(name: string, files: Readonly<Record<string, object>>) {
   const folder = join(top, name);
-  const netreel = (line: string): SpawnSyncReturns<string> =>
-    spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' ')], {
-      cwd: folder,
-      encoding: 'utf8',
-      env: { ...process.env, NETREEL_HOME: join(folder, 'home'), PASSWORD },
-    });
+  const netreel = (line: string) =>
+    netreelSync(line.split(' '), { home: join(folder, 'home'), cwd: folder, environment: { PASSWORD } });
   cpSync(join(__dirname, 'notes'), join(folder, 'app'), { recursive: true });
   const all = { 'compose.yaml': COMPOSE, 'app/expected.json': { PASSWORD, TITLE }, ...files };
   for (const [file, content] of Object.entries(all)) writeFileSync(join(folder, file), JSON.stringify(content));

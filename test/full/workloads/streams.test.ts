@@ -1,10 +1,9 @@
 // Uploads, WebSockets and event streams against a Node.js server with the package ws.
 
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { ROOT, netreelSync, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 
 const SLOW_MS = 600_000;
@@ -19,12 +18,7 @@ const PUSHED = {
 
 const folder = temporaryFolder();
 const write = (file: string, content: object) => writeFileSync(join(folder, file), JSON.stringify(content));
-const netreel = (line: string) =>
-  spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' ')], {
-    cwd: folder,
-    encoding: 'utf8',
-    env: { ...process.env, NETREEL_HOME: join(folder, 'home') },
-  });
+const netreel = (line: string) => netreelSync(line.split(' '), { home: join(folder, 'home'), cwd: folder });
 const workload = (name: string, keys: object) => ({ workload: { name, ...CLIENT, rate: '2/s', for: '8s', ...keys } });
 
 /** What the checks that failed say. */

@@ -1,17 +1,11 @@
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, temporaryFolder } from '../../support/command.js';
+import { ROOT, netreelSync, temporaryFolder } from '../../support/command.js';
 
 const top = temporaryFolder();
 const folder = join(top, 'guestbook');
 
-const netreel = (...words: readonly string[]): SpawnSyncReturns<string> =>
-  spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words], {
-    cwd: folder,
-    encoding: 'utf8',
-    env: { ...process.env, NETREEL_HOME: join(top, 'home') },
-  });
+const netreel = (...words: readonly string[]) => netreelSync(words, { home: join(top, 'home'), cwd: folder });
 
 test('init leads from the example to a drill that finds its flaw, whose cell shows the fix', () => {
   cpSync(join(ROOT, 'examples/guestbook'), folder, { recursive: true });
