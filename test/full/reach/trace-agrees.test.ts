@@ -7,7 +7,7 @@ import { surveyCopy } from '../../../packages/cluster/reach/src/survey.js';
 import { RestoredLab } from '../../../packages/cluster/reach/src/trace/restored-lab.js';
 import { SCENARIOS } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
-import { randomLab } from './random-lab.js';
+import { randomLab } from '../../support/random-lab.cjs';
 import { scenarioOf, tracedLab } from './traced-lab.js';
 
 const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 200 : 12 }, (_, place) => place + 1);

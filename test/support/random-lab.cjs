@@ -1,6 +1,6 @@
 // Two hosts with random networks, servers and rules, and requests to ask in them.
 
-import { RandomStream } from '@netreel/sim';
+const { createHash } = require('node:crypto');
 
 const HOSTS = ['host1', 'host2'];
 const NETWORK_OPTIONS = [
@@ -12,10 +12,12 @@ const NETWORK_OPTIONS = [
 ];
 const QUESTIONS = 16;
 
-export function randomLab(seed: number, image = 'busybox') {
-  const random = new RandomStream(seed, 'trace');
-  const pick = <T>(items: readonly T[]): T => items[random.below(items.length)]!;
-  const lines: string[] = [];
+/** Each line is `HOST: COMMAND`. A question's `line` fails unless its connection works. */
+exports.randomLab = (seed) => {
+  let draws = 0;
+  const pick = (items) =>
+    items[createHash('sha256').update(`${seed}/${draws++}`).digest().readUInt32BE() % items.length];
+  const lines = [];
   const servers = HOSTS.flatMap((host, place) => {
     for (const network of [1, 2])
       lines.push(
@@ -30,16 +32,23 @@ export function randomLab(seed: number, image = 'busybox') {
         8080 + number,
       ];
       const published = pick(['', `-p ${port}:80`, `-p ${port}:80`, `-p 127.0.0.1:${port}:80`, `-p ${port}:81`]);
-      const serve =
-        `echo hello > /tmp/index.html; exec httpd -f -h ` + `/tmp -p ${pick(['80', '80', '80', '127.0.0.1:80'])}`;
+      const listener = pick(['80', '80', '80', '127.0.0.1:80']);
+      const serve = `echo hello > /tmp/index.html; exec httpd -f -h /tmp -p ${listener}`;
       lines.push(
         `${host}: docker run -d --name ${name} --network net${network} --ip `
-          + `${address} ${published} ${image} sh -c '${serve}'`,
+          + `${address} ${published} busybox sh -c '${serve}'`,
       );
-      return { host, name, address, published: `192.168.65.${11 + place}:${port}`, local: `127.0.0.1:${port}` };
+      return {
+        host,
+        network,
+        name,
+        address,
+        published: `192.168.65.${11 + place}:${port}`,
+        local: `127.0.0.1:${port}`,
+      };
     });
   });
-  for (let count = random.below(4); count > 0; count--) {
+  for (let count = pick([0, 1, 2, 3]); count > 0; count--) {
     const { host, address } = pick(servers);
     const match = pick([
       `-s ${address}`,
@@ -57,12 +66,14 @@ export function randomLab(seed: number, image = 'busybox') {
   }
   lines.push('host1: sleep 1');
   const questions = Array.from({ length: QUESTIONS }, (_, place) => {
-    const [client, server] = [pick(servers), pick(servers)];
+    const client = pick(servers);
+    const near = servers.filter(({ host, network }) => host === client.host && network === client.network);
+    const server = pick(pick([servers, near]));
     // The first two make sure that both answers occur.
     const fixed = [`127.0.0.1:80`, `127.0.0.1:1`][place];
     const target =
       fixed ?? pick([`${server.name}:80`, `${server.address}:80`, server.published, server.published, server.local]);
-    const isHost = fixed === undefined && random.below(4) === 0;
+    const isHost = fixed === undefined && pick([true, false, false, false]);
     const request = `timeout 5 wget -qO /dev/null http://${target}/ 2>/dev/null`;
     return {
       host: client.host,
@@ -72,4 +83,4 @@ export function randomLab(seed: number, image = 'busybox') {
     };
   });
   return { engine: pick(['20.10', '26', '28']), lines, questions };
-}
+};
