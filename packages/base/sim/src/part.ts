@@ -16,6 +16,8 @@ export class MachinePart implements MachinePort {
   /** By ticket, or a number below 0 for what has none, in the order in which it was due. */
   private readonly waiting = new Map<number, () => void>();
   private untimed = 0;
+  /** Counts the calls of {@link abandonTimers}. */
+  private generation = 0;
 
   constructor(private readonly machine: Machine) {
     ({ lab: this.lab, index: this.index, name: this.name, underlay: this.underlay } = machine);
@@ -50,7 +52,9 @@ export class MachinePart implements MachinePort {
   }
 
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket {
+    const { generation } = this;
     const timer = { ticket: 0, fire: (): void => {
+      if (generation !== this.generation) return;
       if (this.alive) handler.fire(argument);
       else this.waiting.set(timer.ticket, () => handler.fire(argument));
     } };
@@ -66,6 +70,11 @@ export class MachinePart implements MachinePort {
   whenAlive(action: () => void): void {
     if (this.alive) action();
     else this.waiting.set(--this.untimed, action);
+  }
+
+  /** The timers that were set until now never fire. */
+  abandonTimers(): void {
+    this.generation++;
   }
 
   kill(): void {

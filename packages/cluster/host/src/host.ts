@@ -27,7 +27,7 @@ import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
 import { gatewayOf } from './fabric.js';
 import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
-import { isFrom } from './fault/match.js';
+import { isFrom, neighbourLimit } from './fault/match.js';
 import { FoundTargets } from './fault/targets.js';
 import type { Guests } from './guests.js';
 import { kernelPort } from './kernel-port.js';
@@ -184,6 +184,11 @@ export class HostNode implements Behaviour {
     this.swarm.membership.agent.reportEngine();
   }
 
+  /** Keeps the daemon from going on by itself, as a manager would by electing itself; see `RestoredNode`. */
+  abandonTimers(): void {
+    this.life.abandonTimers();
+  }
+
   /** Goes on from the tables in place of a boot; see `RestoredNode`. Returns the sockets of programs. */
   restore(): ListeningSocket[] {
     const { kernel, tables, machine } = this;
@@ -193,7 +198,9 @@ export class HostNode implements Behaviour {
     const encrypted = [...tables.engine.networks.values()].filter(({ options }) => 'encrypted' in options);
     const rows = restoreKernel(kernel, { bitsPerSecond: machine.lab.underlay.bitsPerSecond,
       isEncrypted: ({ netns }) => encrypted.some((network) => sandboxOf(network) === netns) });
+    kernel.neighboursMost = neighbourLimit(tables.faults, machine.name);
     this.nics.restore();
+    this.dockerd.plugins.restore(tables.engine.networks.values());
     this.dockerd.publisher.reopen(rows);
     const listeners = rows.flatMap((row) => (row.address === EMBEDDED_DNS ? [] : reopen(kernel, row) ?? []));
     const isKilled = [...tables.faults.values()]

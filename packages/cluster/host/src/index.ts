@@ -19,7 +19,7 @@ export { describeTarget, STACK_SERVICE_LABEL, serviceNamesOf, targetsOf } from '
 export { CLUSTER_PORT, GOSSIP_PORT, MESSAGE_KINDS, channelOf } from './fault/traffic.js';
 export type { Activity, ActivityObserver } from './fault/activity.js';
 export { STRUCK_SUFFIX, isAboutTraffic } from './fault/rule.js';
-export { isFrom, subnetOf } from './fault/match.js';
+export { isFrom, isOnPath, subnetOf } from './fault/match.js';
 export type { Distribution, FaultEffect, FaultRule, InsideMatch, MachineEffect, NameEffect, TrafficEffect,
   TrafficMatch } from './fault/rule.js';
 export { hostInputs, hostEvents, interfaceInputs, outsideInputs, programInputs, underlayMessages } from './records.js';

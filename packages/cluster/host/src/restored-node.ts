@@ -26,6 +26,7 @@ export class RestoredNode implements Behaviour {
       'engine' in tables
         ? new HostNode(machine, pool, {}, nobody, undefined, tables)
         : new RouterNode(machine, pool, nobody, [], tables);
+    if (this.node instanceof HostNode) this.node.abandonTimers();
   }
 
   boot(): void {

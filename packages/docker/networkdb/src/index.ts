@@ -2,7 +2,7 @@ export { PeriodicTimer } from './periodic-timer.js';
 export { gossipEvents } from './events.js';
 export type { GossipEvent } from './events.js';
 export { evolveGossip } from './evolve.js';
-export { liveDigest } from './entry.js';
+export { liveDigest, sizeOf } from './entry.js';
 export { Gossip } from './gossip.js';
 export { LoadBalancers, serviceRecordOf, weightOf } from './load-balancers.js';
 export type { LoadBalancer, AnnouncedRecord, ServiceRecord } from './load-balancers.js';

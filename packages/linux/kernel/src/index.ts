@@ -42,6 +42,7 @@ export type { BalancedConnectionRow, BalancerRow, RealServerRow, VirtualServiceR
 export { SnmpCounters } from './network/snmp.js';
 export type { AssociationRow } from './xfrm/tables.js';
 export { LINK_KINDS, hasArp } from './link-kinds.js';
+export type { FormerConnections } from './control/restore.js';
 export { isListening, reopen, restoreKernel } from './control/restore.js';
 export { formatCause } from './filter/format.js';
 export { numberLink } from './control/links.js';

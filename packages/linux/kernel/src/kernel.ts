@@ -5,6 +5,7 @@ import { assert } from '@netreel/sim';
 import { type Address, type Frame, FramePool, type Ipv4, type Ipv6, type Mac } from '@netreel/wire';
 import { PacketSocket, TapFan, showDrop } from './capture.js';
 import type { Crossing, DeviceCounters, KernelCore, KernelHabits, KernelPort, Tap } from './contract.js';
+import type { FormerConnections } from './control/restore.js';
 import { addAddress, deleteAddress } from './control/address.js';
 import { type BridgeSpec, type NicSpec, type VethEnd, type VxlanSpec, addBridge, addNic, addVeth,
   addVxlan, startDevice } from './control/create.js';
@@ -64,6 +65,8 @@ export class Kernel implements KernelCore {
   limitsIcmp = true;
   socketFaults: KernelCore['socketFaults'] = undefined;
   neighboursMost = Infinity;
+  /** Only a kernel that was restored from tables has them. */
+  formerConnections: FormerConnections | undefined = undefined;
   keepsAnnouncements = false;
   filtersDecrypted = false;
   onAwake: ((netns: string) => void) | undefined = undefined;

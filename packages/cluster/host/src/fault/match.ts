@@ -73,3 +73,9 @@ export function isFrom({ from }: FaultRule, node: string): boolean {
 export function isOnPath(rule: FaultRule, sender: string, receiver: string): boolean {
   return isFrom(rule, sender) && (rule.to.length === 0 || rule.to.includes(receiver));
 }
+
+/** How many neighbours the rules let a node have. Of several limits the lowest holds. */
+export function neighbourLimit(rules: ReadonlyMap<string, FaultRule>, node: string): number {
+  return Math.min(...[...rules.values()].map((rule) =>
+    (rule.effect.kind === 'neighbour-limit' && isFrom(rule, node) ? rule.effect.rows : Infinity)));
+}

@@ -5,7 +5,7 @@ import { LINK_KINDS, type LinkRow } from '@netreel/kernel';
 import { type Machine, type Ticket, startOperation } from '@netreel/sim';
 import { HOST_NETNS } from '../drivers/bridge.js';
 import type { HostNode } from '../host.js';
-import { isFrom } from './match.js';
+import { isFrom, neighbourLimit } from './match.js';
 import type { Restorer } from './restore.js';
 import type { EffectOf, FaultRule, MachineEffect } from './rule.js';
 import { containersNamed, isNamed } from './targets.js';
@@ -63,14 +63,9 @@ export class Troubles {
     }
   }
 
-  /** Of several limits the lowest holds. */
   private limit(): void {
     const { kernel, tables } = this.host();
-    kernel.neighboursMost = Infinity;
-    for (const rule of tables.faults.values()) {
-      if (rule.effect.kind !== 'neighbour-limit' || !isFrom(rule, this.machine.name)) continue;
-      kernel.neighboursMost = Math.min(kernel.neighboursMost, rule.effect.rows);
-    }
+    kernel.neighboursMost = neighbourLimit(tables.faults, this.machine.name);
   }
 
   private hit(rule: string, effect: EffectOf<'container'>): void {

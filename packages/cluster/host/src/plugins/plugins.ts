@@ -56,6 +56,14 @@ export class Plugins {
     this.call(agent, 'CreateNetwork', () => agent.createNetwork(network));
   }
 
+  /** Lets agents answer for the names in tables that other agents have written. They do not run. */
+  restore(networks: Iterable<NetworkRow>): void {
+    for (const { id, driver } of networks) {
+      const agent = this.agents.get(driver);
+      if (agent !== undefined) this.networks.set(id, agent);
+    }
+  }
+
   networkRemoved(id: string): void {
     const agent = this.networks.get(id);
     if (agent !== undefined) this.call(agent, 'DeleteNetwork', () => agent.deleteNetwork());

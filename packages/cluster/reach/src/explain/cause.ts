@@ -48,6 +48,15 @@ export interface Explanation {
   readonly fixes: readonly Fix[];
   /** The lab does not simulate what decides, so the real thing may work. */
   readonly isUnknown?: boolean;
+  /** The daemons whose messages would have prevented it. */
+  readonly channel?: Channel;
+}
+
+/** Two nodes, and the port on which their daemons talk. */
+export interface Channel {
+  readonly from: number;
+  readonly to: number;
+  readonly port: number;
 }
 
 export interface Fix {

@@ -3,6 +3,7 @@
 import type { Explanation, FailedLookup, LookupCause, Loss, LossCause } from './cause.js';
 import { boundAddress } from './causes/bound-address.js';
 import { dockerRules } from './causes/docker-rules.js';
+import { expiredState } from './causes/expired-state.js';
 import { fault } from './causes/fault.js';
 import { firewall } from './causes/firewall.js';
 import { forwarding } from './causes/forwarding.js';
@@ -14,16 +15,20 @@ import { localhost } from './causes/localhost.js';
 import { macvlan } from './causes/macvlan.js';
 import { masquerade } from './causes/masquerade.js';
 import { mtu } from './causes/mtu.js';
+import { neighbourTable } from './causes/neighbour-table.js';
 import { noHolder } from './causes/no-holder.js';
 import { overlap } from './causes/overlap.js';
+import { ownAddress } from './causes/own-address.js';
 import { separateNetworks } from './causes/separate-networks.js';
 import { staleGossip } from './causes/stale-gossip.js';
 import { staleNeighbour } from './causes/stale-neighbour.js';
+import { tunnelId, tunnelKey, tunnelMac, unmappedAddress } from './causes/tunnel-ends.js';
 import { unanswered } from './causes/unanswered.js';
 import { wrongPort } from './causes/wrong-port.js';
 import { containerName } from './lookups/container-name.js';
 import { hostAlias } from './lookups/host-alias.js';
 import { nameFault } from './lookups/name-fault.js';
+import { missedAlias, serviceWithoutTasks } from './lookups/service-name.js';
 import { LOOKUP_SENTENCES, LOSS_SENTENCES } from './reasons.js';
 import type { Scene } from './scene.js';
 
@@ -32,11 +37,17 @@ const LOSS_CAUSES: readonly LossCause[] = [
   mtu,
   fault,
   unanswered,
+  neighbourTable,
+  expiredState,
   ipv6,
   dockerRules,
   masquerade,
   overlap,
   macvlan,
+  tunnelId,
+  tunnelKey,
+  tunnelMac,
+  unmappedAddress,
   staleGossip,
   staleNeighbour,
   separateNetworks,
@@ -47,11 +58,12 @@ const LOSS_CAUSES: readonly LossCause[] = [
   boundAddress,
   localhost,
   hostPort,
+  ownAddress,
   wrongPort,
   noHolder,
 ];
 
-const LOOKUP_CAUSES: readonly LookupCause[] = [nameFault, containerName, hostAlias];
+const LOOKUP_CAUSES: readonly LookupCause[] = [nameFault, missedAlias, containerName, serviceWithoutTasks, hostAlias];
 
 export function explainLoss(loss: Loss, scene: Scene): Explanation {
   const found = firstOf(LOSS_CAUSES, loss, scene);

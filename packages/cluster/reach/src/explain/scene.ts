@@ -121,6 +121,24 @@ export class Scene {
     return [...(this.host(node)?.engine.networks.values() ?? [])];
   }
 
+  /** The VXLAN device of an overlay on a host. */
+  tunnelOf(node: number, network: NetworkRow): LinkRow | undefined {
+    return this.links({ node, netns: sandboxOf(network) }).find(({ kind }) => kind === 'vxlan');
+  }
+
+  /** The store of the swarm's leader, or else of any manager. */
+  swarmStore(): HostTables['swarm']['store'] | undefined {
+    const managers = this.fold.hosts().filter(({ tables }) => tables.swarm.member.role === 'manager');
+    return (managers.find(({ node, tables }) => tables.swarm.raft.leader === node) ?? managers[0])?.tables.swarm.store;
+  }
+
+  /** The names of the services that have a virtual address on a network. */
+  servicesAt({ id }: NetworkRow, vip: Address | undefined): string[] {
+    return [...(this.swarmStore()?.services.values() ?? [])]
+      .filter(({ endpoint }) => endpoint?.addresses.some(({ network, address }) => network === id && address === vip))
+      .map(({ name }) => name);
+  }
+
   /** Without the networks that a swarm adds by itself, unless `all`. */
   attachments(resident: Resident | undefined, all = false): Attachment[] {
     if (resident?.container === undefined) return [];

@@ -4,13 +4,17 @@ import { HostNode, describeFault, isAboutTraffic } from '@netreel/host';
 import { STAND_IN_FILE } from '@netreel/sim';
 import { type Address, formatAddress } from '@netreel/wire';
 import type { Explanation, Place } from '../explain/cause.js';
+import { idleLimitSeconds } from '../explain/causes/expired-state.js';
 import { explainLoss } from '../explain/explain.js';
 import { formatEndpoint } from '../explain/header.js';
 import { Scene, networkName } from '../explain/scene.js';
+import { wrongAnswer } from '../explain/wrong-answer.js';
 import { Neighbour } from '../neighbour.js';
 import type { Resident } from '../parties.js';
 import { type Attempt, attempt } from './attempt.js';
+import { withObstacle } from './control-channel.js';
 import { EchoServer } from './echo-server.js';
+import { type NewConnection, brokenConnection } from './kept-connections.js';
 import { lookUp } from './lookup.js';
 import type { Hop } from './packet-log.js';
 import type { RestoredLab } from './restored-lab.js';
@@ -65,8 +69,10 @@ export function follow(lab: RestoredLab, sender: Resident, target: Target): Foll
   const scene = new Scene(lab.fold);
   const caveats = faultCaveats(scene, sender);
   const { addresses, by: resolvedBy, cause } = lookUp(lab, scene, sender, target);
-  if (cause !== undefined)
-    return { state: cause.isUnknown ? 'unknown' : 'closed', cause, resolvedBy, branches: [], caveats };
+  if (cause !== undefined) {
+    const state = cause.isUnknown ? 'unknown' : 'closed';
+    return { state, cause: withObstacle(lab, scene, cause), resolvedBy, branches: [], caveats };
+  }
   const follower = new Follower(lab, scene, sender, target, caveats);
   const all = follower.limited(addresses, 'addresses').flatMap((address) => follower.outcomesAt(address));
   const counted = withoutRefusedFamily(all, caveats);
@@ -76,7 +82,14 @@ export function follow(lab: RestoredLab, sender: Resident, target: Target): Foll
   // IPv4 says more where both families fail, since most labs have no IPv6.
   const failed = counted.filter((each) => each.cause !== undefined).sort((a, b) => Number(b.isIpv4) - Number(a.isIpv4));
   const branches = all.map(({ cause: _cause, isRefused: _isRefused, isIpv4: _isIpv4, ...branch }) => branch);
-  return { state, cause: failed[0]?.cause, resolvedBy, branches, caveats: [...new Set(caveats)] };
+  const first = failed[0]?.cause;
+  return {
+    state,
+    cause: first && withObstacle(lab, scene, first),
+    resolvedBy,
+    branches,
+    caveats: [...new Set(caveats)],
+  };
 }
 
 class Follower {
@@ -105,6 +118,7 @@ class Follower {
     const known = new Set(this.balanced().map(({ row }) => row));
     const tries: [Address, Attempt][] = [];
     let tasks = 1;
+    let balancer: NewConnection['balancer'];
     const tryOnce = (): void => {
       const result = attempt(this.lab, this.scene, this.server, this.sender, {
         protocol: this.target.protocol,
@@ -114,6 +128,7 @@ class Follower {
       const chosen = this.balanced().find(({ row }) => !known.has(row));
       for (const { row } of this.balanced()) known.add(row);
       if (tries.length === 0 && chosen !== undefined) tasks = this.limited(chosen.servers, 'tasks').length;
+      balancer ??= chosen && { ...chosen.place, clientAddress: chosen.row.client };
       tries.push([chosen?.row.server ?? address, result]);
     };
     while (tries.length < tasks) tryOnce();
@@ -123,11 +138,17 @@ class Follower {
         address,
         holder,
         tries.filter(([each]) => each === holder).map(([, result]) => result),
+        balancer,
       ),
     );
   }
 
-  private outcomeOf(address: Address, holderAddress: Address, attempts: readonly Attempt[]): Outcome {
+  private outcomeOf(
+    address: Address,
+    holderAddress: Address,
+    attempts: readonly Attempt[],
+    balancer: NewConnection['balancer'],
+  ): Outcome {
     const { scene, sender } = this;
     const best = attempts.find(({ works }) => works) ?? attempts[0]!;
     const loss = best.loss ?? attempts.find((each) => each.loss !== undefined)?.loss;
@@ -137,13 +158,18 @@ class Follower {
     const reached = best.request?.server ?? (loss?.reason === 'port-unreachable' ? loss : undefined);
     const owner = reached ?? holder;
     const network = holder && scene.networkOf(holder.node, holder.link);
-    const cause = this.forStandIn(reached, loss && explainLoss(loss, scene));
+    const server = owner && scene.containerAt(owner);
+    const { host, port } = this.target;
+    const wrong = wrongAnswer({ client: sender, name: host.toLowerCase(), address, port, server, balancer }, scene);
+    const lost = this.forStandIn(reached, loss && explainLoss(loss, scene));
+    const cause = wrong ?? lost ?? this.keptConnectionCause(address, balancer);
+    const works = best.works && wrong?.isOtherServer !== true;
     const link = loss && scene.link(loss, loss.device);
     return {
       address: formatEndpoint(address, this.target.port),
       ...(owner && { server: scene.nameOf(owner) }),
       ...(network && { network: networkName(network) }),
-      state: cause === undefined ? 'open' : best.works ? 'partial' : cause.isUnknown ? 'unknown' : 'closed',
+      state: cause === undefined ? 'open' : works ? 'partial' : cause.isUnknown ? 'unknown' : 'closed',
       there: best.there,
       back: best.back,
       ...(loss
@@ -164,6 +190,17 @@ class Follower {
     };
   }
 
+  private keptConnectionCause(target: Address, balancer: NewConnection['balancer']): Explanation | undefined {
+    const { protocol, port: targetPort } = this.target;
+    const fresh = { client: this.sender, asked: { protocol, target, targetPort }, balancer };
+    const cause = brokenConnection(this.lab, this.scene, fresh);
+    if (cause === undefined && balancer !== undefined && protocol === 'tcp')
+      this.caveats.push(
+        `the balancer forgets a connection that is idle for ${idleLimitSeconds(this.scene, balancer)} s`,
+      );
+    return cause;
+  }
+
   /** A stand-in only guesses the ports of its image. */
   private forStandIn(reached: Place | undefined, cause: Explanation | undefined): Explanation | undefined {
     const server = reached && this.scene.containerAt(reached);
@@ -180,10 +217,11 @@ class Follower {
   }
 
   private balanced() {
-    return [...this.lab.nodes.values()].flatMap(({ tables }) =>
-      [...tables.kernel.balancers.values()].flatMap(({ connections, services }) =>
+    return [...this.lab.nodes].flatMap(([node, { tables }]) =>
+      [...tables.kernel.balancers].flatMap(([netns, { connections, services }]) =>
         [...connections.values()].map((row) => ({
           row,
+          place: { node, netns },
           servers: services.get(row.service)?.servers.filter(({ weight }) => weight > 0) ?? [],
         })),
       ),
@@ -213,7 +251,17 @@ function withoutRefusedFamily(outcomes: readonly Outcome[], caveats: string[]): 
 }
 
 /** The effects that tables and packets show, or that have nothing to do with the network. */
-const EFFECTS_IN_COPY = ['power-loss', 'pause', 'link-down', 'engine-killed', 'container', 'clock', 'date', 'disk'];
+const EFFECTS_IN_COPY = [
+  'power-loss',
+  'pause',
+  'link-down',
+  'engine-killed',
+  'container',
+  'clock',
+  'date',
+  'disk',
+  'neighbour-limit',
+];
 
 function faultCaveats(scene: Scene, { node }: Resident): string[] {
   return scene.faults(node).flatMap((rule) => {

@@ -1,7 +1,7 @@
 // The hops and losses of one connection. No program runs in a restored lab, so every packet belongs to it.
 
 import { FLOOD_ENDS, type LinkRow } from '@netreel/kernel';
-import { ETHERNET, type Frame, isGroupMac, read48 } from '@netreel/wire';
+import { ETHERNET, type Frame, VXLAN, isGroupMac, read48 } from '@netreel/wire';
 import type { Loss } from '../explain/cause.js';
 import { type Header, formatEndpoint, headerOf } from '../explain/header.js';
 import type { Scene } from '../explain/scene.js';
@@ -101,7 +101,7 @@ export class PacketLog {
   }
 
   private lose(node: number, where: string, reason: Loss['reason'], frame: Frame | undefined, by: string): void {
-    const packet = frame && headerOf(frame);
+    const packet = frame && this.headerOfLost(frame, reason);
     if (packet === undefined || packet.protocol === 'other') return;
     if (reason === 'no-tunnel-row' && this.isForThisHost(node, frame!)) return;
     const [netns = '', device = ''] = where.split('/');
@@ -119,6 +119,15 @@ export class PacketLog {
     };
     (isLookup ? this.lookupLosses : this.losses).push(loss);
     if (!isLookup && !FLOOD_ENDS.has(reason)) this.largestBytes = 0;
+  }
+
+  /** A tunnel's socket drops a datagram when its IP and UDP headers are gone. */
+  private headerOfLost(frame: Frame, reason: Loss['reason']): Header | undefined {
+    if (reason === 'bad-vxlan')
+      return { ...this.connection.asked, source: 0, sourcePort: 0, sizeBytes: 0, isOpening: true };
+    const { buffer, start, end } = frame;
+    const isInTunnel = reason === 'unknown-vni' || reason === 'not-encrypted';
+    return headerOf(isInTunnel ? { buffer, start: start + VXLAN.LENGTH, end } : frame);
   }
 
   /** A bridge floods a frame for a MAC that it has not learnt into the tunnel too. */

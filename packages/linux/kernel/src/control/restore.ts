@@ -1,5 +1,5 @@
 // Makes a kernel work on tables that another kernel has written, for a copy of a lab that is probed.
-// Connections and timers are in no table, so the rows that depend on them are removed.
+// The state of connections and timers is in no table, so the rows that depend on it are removed.
 
 import type { Stack } from '../contract.js';
 import { BridgeDevice } from '../device/bridge.js';
@@ -11,6 +11,8 @@ import { NicDevice } from '../device/nic.js';
 import { VlanDevice } from '../device/vlan.js';
 import { VxlanPort } from '../device/vxlan-port.js';
 import { VxlanDevice } from '../device/vxlan.js';
+import type { FlowRow } from '../filter/tables.js';
+import type { BalancedConnectionRow } from '../ipvs/tables.js';
 import type { Kernel } from '../kernel.js';
 import { DeviceQueue } from '../qdisc/queue.js';
 import type { ListeningSocket } from '../sockets.js';
@@ -22,12 +24,24 @@ export interface DeviceSettings {
   isEncrypted(tunnel: LinkRow): boolean;
 }
 
+/** The rows of connections that {@link restoreKernel} has removed. The maps are by namespace. */
+export interface FormerConnections {
+  readonly sockets: readonly SocketRow[];
+  readonly flows: ReadonlyMap<string, readonly FlowRow[]>;
+  readonly balanced: ReadonlyMap<string, readonly BalancedConnectionRow[]>;
+}
+
 const BACKLOG = 128;
 
 /** Returns the rows of the sockets that were listening, for {@link reopen}. */
 export function restoreKernel(kernel: Kernel, settings: DeviceSettings): SocketRow[] {
   const { tables } = kernel;
   const listening = [...tables.sockets.values()].filter(isListening);
+  kernel.formerConnections = {
+    sockets: [...tables.sockets.values()],
+    flows: new Map([...tables.filters].map(([netns, { flows }]) => [netns, [...flows.values()]])),
+    balanced: new Map([...tables.balancers].map(([netns, { connections }]) => [netns, [...connections.values()]])),
+  };
   forgetConnections(kernel);
   const links = [...tables.links.values()];
   for (const link of links) forgetTimers(kernel, link);

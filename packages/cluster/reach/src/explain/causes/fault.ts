@@ -3,8 +3,9 @@
 import { describeFault, isFrom } from '@netreel/host';
 import type { LossCause } from '../cause.js';
 import { faultFix } from '../fixes.js';
+import { swarmTraffic } from '../swarm-ports.js';
 
-export const fault: LossCause = ({ reason, by, node, isReply }, scene) => {
+export const fault: LossCause = ({ reason, by, node, packet, isReply }, scene) => {
   const rules = scene.faults(node);
   const isLinkDown = reason === 'link-down' || reason === 'no-carrier';
   const rule = isLinkDown
@@ -12,9 +13,13 @@ export const fault: LossCause = ({ reason, by, node, isReply }, scene) => {
     : rules.find(({ id }) => reason === 'fault' && id === by.split(',')[0]);
   if (rule === undefined) return undefined;
   const { kind } = rule.effect;
+  const { ports, plane } = rule.traffic;
+  // A fault that picks packets by what is inside of a tunnel does not close the tunnel's port.
+  const isAboutPort = packet.tunnel === undefined || (ports?.includes(packet.tunnel.targetPort) ?? plane === 'data');
+  const what = (isAboutPort ? swarmTraffic(packet, scene) : undefined) ?? (isReply ? 'the answers' : 'the packets');
   const effect =
     kind === 'power-loss' || kind === 'pause'
       ? `${scene.nodeName(node)} ${kind === 'pause' ? 'is paused' : 'has no power'} because of a fault`
-      : `a fault drops ${isReply ? 'the answers' : 'the packets'} (${describeFault(rule)})`;
+      : `a fault drops ${what} (${describeFault(rule)})`;
   return { id: 'fault', text: effect, fixes: [faultFix(rule)] };
 };

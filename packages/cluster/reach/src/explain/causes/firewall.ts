@@ -7,6 +7,7 @@ import type { Loss, LossCause } from '../cause.js';
 import { commandFix } from '../fixes.js';
 import { type Header, hasPorts } from '../header.js';
 import type { Scene } from '../scene.js';
+import { swarmTraffic } from '../swarm-ports.js';
 
 const COMMAND = /^(ip6?tables(?: -t \w+)?) -([AP]) (\S+)/;
 
@@ -17,8 +18,8 @@ export const firewall: LossCause = (loss, scene) => {
     return undefined;
   const packet = loss.packet.tunnel ?? loss.packet;
   const isTunnel = packet !== loss.packet || packet.protocol === 'esp';
-  const port = packet.protocol === 'esp' ? 'ESP' : `VXLAN on port ${packet.targetPort}/udp`;
-  const what = isTunnel ? `the overlay's tunnel (${port})` : isReply ? 'the answers' : 'the packets';
+  const ofSwarm = swarmTraffic(loss.packet, scene);
+  const what = ofSwarm ?? (isReply ? 'the answers' : 'the packets');
   const some = reason === 'filtered' ? '' : 'some of ';
   const place = scene.nameOf(loss);
   // Docker keeps its own jumps first in FORWARD, and DOCKER-USER is the first of them.
@@ -32,7 +33,7 @@ export const firewall: LossCause = (loss, scene) => {
   const into = chain === 'FORWARD' && isUserChainUsed && !command!.includes(' -t ') ? 'DOCKER-USER' : chain;
   const line = `${command!} -I ${into} ${matchOf(packet, isReply && !isTunnel)} -j ACCEPT`;
   return {
-    id: isTunnel ? 'swarm-port' : 'firewall',
+    id: ofSwarm === undefined ? 'firewall' : 'swarm-port',
     text: `the firewall of ${place} drops ${some}${what}: ${scene.withNames(node, by)}`,
     fixes: [
       netns === HOST_NETNS

@@ -1,37 +1,66 @@
-// A host's view of an overlay is out of date: it sends to the wrong host, or to none.
+// A host's view of an overlay is out of date: it sends to the wrong host, to none, or to a container that is gone.
 
-import { formatAddress } from '@netreel/wire';
-import type { LossCause } from '../cause.js';
+import type { NetworkRow } from '@netreel/engine';
+import { livePeers } from '@netreel/networkdb';
+import { type Address, formatAddress } from '@netreel/wire';
+import type { Explanation, LossCause } from '../cause.js';
+import { announceFix, outlivedRecord, restartDockerFix, unheard } from '../gossip.js';
+import { knownBug } from '../known-bug.js';
+import type { Holder, Scene } from '../scene.js';
 
 const REASONS = ['no-tunnel-row', 'unknown-vni', 'neighbour-failed', 'not-for-us', 'flood-empty'];
 
 export const staleGossip: LossCause = ({ reason, packet, client, isReply }, scene) => {
   if (!REASONS.includes(reason)) return undefined;
   const from = isReply ? scene.holders(packet.source, client.node)[0] : client;
-  const holder =
-    from
-    && scene
-      .holders(packet.target, from.node)
-      .find((each) => scene.networkOf(each.node, each.link)?.driver === 'overlay');
-  if (holder === undefined || holder.node === from!.node) return undefined;
+  if (from === undefined || scene.host(from.node) === undefined) return undefined;
+  const { node } = from;
+  const holder = scene
+    .holders(packet.target, node)
+    .find((each) => scene.networkOf(each.node, each.link)?.driver === 'overlay');
+  if (holder === undefined) {
+    return scene.networks(node).flatMap((network) => outlivedRecord(scene, node, network, packet.target) ?? [])[0];
+  }
   const network = scene.networkOf(holder.node, holder.link)!;
-  const tunnel = [...scene.kernel(from!.node)!.links.values()].find(
-    (link) => link.kind === 'vxlan' && scene.networkOf(from!.node, link)?.id === network.id,
-  );
-  const known = tunnel?.base.remotes.get(holder.link.mac)?.[0];
-  const isRight = known !== undefined && scene.holders(known, holder.node)[0]?.node === holder.node;
-  if (tunnel === undefined || isRight) return undefined;
-  const belief =
-    known === undefined ? 'has not heard of it by gossip' : `still sends its packets to ${formatAddress(known)}`;
+  const tunnel = scene.tunnelOf(node, network);
+  if (holder.node === node || tunnel === undefined) return undefined;
+  const known = tunnel.base.remotes.get(holder.link.mac)?.[0];
+  if (known !== undefined && scene.holders(known, holder.node)[0]?.node === holder.node) return undefined;
+  const peers = livePeers(scene.host(node)!.gossip, network.id).filter(({ address }) => address === packet.target);
+  const isHeard = peers.length > 0 && peers.every((peer) => peer.node === holder.node);
+  // A host that has lost its address is still known by it.
+  const isKnownAddress = known === scene.fold.lab.nodes[holder.node]!.address;
+  if (isHeard && !isKnownAddress) return staleRow(scene, node, holder, network, known);
+  const cause = unheard(scene, node, { owner: holder, network, table: 'overlay_peer_table' });
+  if (known === undefined || isKnownAddress) return cause;
+  return { ...cause, text: `${cause.text}, and still sends its packets to ${hostAt(scene, known)}` };
+};
+
+/** Gossip has told the host where the address is, and the tunnel's forwarding table says something else. */
+function staleRow(
+  scene: Scene,
+  node: number,
+  holder: Holder,
+  network: NetworkRow,
+  known: Address | undefined,
+): Explanation {
+  const bug =
+    knownBug(scene, node, 'learned-rows-refuse-static')
+    || (known === undefined ? '' : knownBug(scene, node, 'reused-addresses-stay-behind'));
+  const server = scene.containerAt(holder);
+  const row = known === undefined ? 'has no forwarding entry for it' : `still sends to ${hostAt(scene, known)}`;
+  const place = `${scene.nameOf(holder)} is on ${scene.nodeName(holder.node)}`;
   return {
-    id: 'stale-gossip',
-    text: `${scene.nameOf(holder)} is on ${scene.nodeName(holder.node)}, but ${scene.nodeName(from!.node)} ${belief}`,
+    id: 'stale-tunnel',
+    text: `${place}, and ${scene.nodeName(node)} has heard so, but its tunnel of ${network.name} ${row}${bug}`,
     fixes: [
-      {
-        text:
-          'check that the hosts reach each other on port 7946, by '
-          + 'TCP and UDP; `netreel why-lost` lists dropped gossip',
-      },
+      known === undefined && server !== undefined
+        ? announceFix(scene, server)
+        : restartDockerFix(scene, node, 'builds the tunnel anew'),
     ],
   };
-};
+}
+
+function hostAt(scene: Scene, address: Address): string {
+  return scene.fold.lab.nodes.find((each) => each.address === address)?.name ?? formatAddress(address);
+}

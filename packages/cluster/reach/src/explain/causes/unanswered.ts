@@ -7,7 +7,16 @@ import { targetFix } from '../fixes.js';
 import { isLoopback } from '../scene.js';
 
 export const unanswered: LossCause = (loss, scene) => {
-  const { reason, node, netns, asked } = loss;
+  const { reason, node, netns, packet, asked } = loss;
+  if (reason === 'bad-vxlan' && packet.protocol === 'udp' && packet.tunnel === undefined) {
+    const text = `the packets reach the tunnels' port ${asked.targetPort}/udp of ${scene.nodeName(node)}, which never answers`;
+    return {
+      id: 'not-simulated',
+      text,
+      fixes: [{ text: 'trace a container on the overlay instead' }],
+      isUnknown: true,
+    };
+  }
   if (reason !== 'unanswered') return undefined;
   const server = scene.containerAt(loss);
   if (server?.container!.status === 'paused') {

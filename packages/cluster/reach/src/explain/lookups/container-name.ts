@@ -3,6 +3,8 @@
 import type { Resident } from '../../parties.js';
 import type { Explanation, FailedLookup, LookupCause } from '../cause.js';
 import { publishedFix, reachFixes, targetFix } from '../fixes.js';
+import { announceFix, unheard } from '../gossip.js';
+import { knownBug } from '../known-bug.js';
 import { type Scene, listOf, networkName } from '../scene.js';
 
 export const containerName: LookupCause = (lookup, scene) => {
@@ -12,7 +14,9 @@ export const containerName: LookupCause = (lookup, scene) => {
   const distance = (each: Resident): number =>
     scene.shared(own, each).length > 0 ? 0 : each.node === client.node ? 1 : 2;
   const nearest = (all: readonly Resident[]): Resident | undefined =>
-    all.filter((each) => namesOf(each).includes(name)).sort((a, b) => distance(a) - distance(b))[0];
+    all
+      .filter((each) => namesOf(each).includes(name))
+      .sort((a, b) => distance(a) - distance(b) || Number(isStopping(a)) - Number(isStopping(b)))[0];
   const server = nearest(scene.containers);
   if (server === undefined) {
     const stopped = nearest(scene.stoppedContainers());
@@ -36,6 +40,8 @@ export const containerName: LookupCause = (lookup, scene) => {
   }
   return withoutSharedNetwork(lookup, scene, own, server) ?? onSharedNetwork(lookup, scene, own, server);
 };
+
+const isStopping = ({ container }: Resident): boolean => container!.binding === 'disabled';
 
 function namesOf({ name, aliases, container }: Resident): string[] {
   const attached = [...container!.attachments.values()].flatMap((each) => each.aliases);
@@ -89,6 +95,14 @@ function onSharedNetwork(
 ): Explanation | undefined {
   const shared = scene.shared(own, server);
   const container = server.container!;
+  if (container.binding === 'waiting' && container.health?.status === 'healthy') {
+    const bug = knownBug(scene, server.node, 'early-health-unheard');
+    const text = `${server.name} is healthy, but its host has not published its names${bug}`;
+    return { id: 'unpublished-name', text, fixes: [announceFix(scene, server)] };
+  }
+  if (isStopping(server)) {
+    return { id: 'stopping-task', text: `${server.name} is stopping, and has lost its names`, fixes: [] };
+  }
   if (container.binding === 'waiting') {
     return {
       id: 'not-healthy',
@@ -106,17 +120,6 @@ function onSharedNetwork(
   }
   if (server.node === own.node || (failure === 'try-again' && !shared.some(({ scope }) => scope === 'swarm')))
     return undefined;
-  return {
-    id: 'stale-gossip',
-    text:
-      `${server.name} is on ${scene.nodeName(server.node)}, but `
-      + `${scene.nodeName(own.node)} has not heard of it by gossip`,
-    fixes: [
-      {
-        text:
-          'check that the hosts reach each other on port 7946, by '
-          + 'TCP and UDP; `netreel why-lost` lists dropped gossip',
-      },
-    ],
-  };
+  const network = shared.find(({ driver }) => driver === 'overlay');
+  return network && unheard(scene, own.node, { owner: server, network, table: 'endpoint_table' });
 }

@@ -1,0 +1,142 @@
+// Compares what a host has heard of an overlay's endpoints with what their own hosts have.
+
+import type { NetworkRow } from '@netreel/engine';
+import { GOSSIP_PORT, HOST_NETNS } from '@netreel/host';
+import {
+  type GossipNetworkRow,
+  SYNC_MAX_BYTES,
+  TABLE_NAMES,
+  type TableName,
+  isOn,
+  liveRecords,
+  sizeOf,
+} from '@netreel/networkdb';
+import { posixWord } from '@netreel/text';
+import { type Address, formatAddress } from '@netreel/wire';
+import { type Resident, serviceOf } from '../parties.js';
+import type { Explanation, Fix, Place } from './cause.js';
+import { knownBug } from './known-bug.js';
+import type { Scene } from './scene.js';
+
+/** An endpoint of an overlay, as one of the gossip tables should list it. */
+export interface Announced {
+  readonly owner: Place;
+  readonly network: NetworkRow;
+  readonly table: TableName;
+}
+
+const CHECK_GOSSIP: Fix = {
+  text:
+    `wait for the hosts' next sync, and check that they reach each other on port ${GOSSIP_PORT}, `
+    + 'by TCP and UDP; `netreel why-lost` lists dropped gossip',
+};
+
+/** Says why the host `node` does not know an endpoint of another host. */
+export function unheard(scene: Scene, node: number, announced: Announced): Explanation {
+  const { owner } = announced;
+  const moved = movedHost(scene, owner.node) ?? movedHost(scene, node);
+  if (moved !== undefined) return moved;
+  const [fact, fix] = membershipGap(scene, node, announced) ?? entryGap(scene, node, announced);
+  return {
+    id: 'stale-gossip',
+    text: `${scene.nameOf(owner)} is on ${scene.nodeName(owner.node)}, but ${scene.nodeName(node)} ${fact}`,
+    fixes: [fix],
+    channel: { from: node, to: owner.node, port: GOSSIP_PORT },
+  };
+}
+
+/** The host `node` still has the record of an endpoint with that address, which the endpoint's own host has deleted. */
+export function outlivedRecord(scene: Scene, node: number, network: NetworkRow, address: Address, name?: string) {
+  const record = liveRecords(scene.host(node)!.gossip, network.id).find(
+    (each) =>
+      each.address === address
+      && each.node !== node
+      && (name === undefined || each.names.some((one) => one.toLowerCase() === name))
+      && scene.host(each.node)?.engine.endpoints.has(each.endpoint) === false,
+  );
+  if (record === undefined) return undefined;
+  const [host, ownHost] = [scene.nodeName(node), scene.nodeName(record.node)];
+  const fact = `${record.name} has left ${network.name} on ${ownHost}`;
+  return {
+    id: 'stale-gossip',
+    text: `${fact}, but ${host} has not heard of that by gossip, and still knows it as ${formatAddress(address)}`,
+    fixes: [CHECK_GOSSIP],
+    channel: { from: node, to: record.node, port: GOSSIP_PORT },
+  } satisfies Explanation;
+}
+
+export function restartDockerFix(scene: Scene, node: number, purpose: string): Fix {
+  const host = scene.nodeName(node);
+  return {
+    text: `restart Docker on ${host}, so that it ${purpose}; this stops its containers`,
+    command: { host, line: 'systemctl restart docker' },
+  };
+}
+
+/** Gives a container or a service new endpoints, which its hosts announce. */
+export function announceFix(scene: Scene, server: Resident): Fix {
+  const service = serviceOf(server);
+  if (service === undefined) {
+    const command = { host: scene.nodeName(server.node), line: `docker restart ${posixWord(server.container!.name)}` };
+    return { text: `restart ${server.name}, so that its host announces it again`, command };
+  }
+  return { text: `replace the tasks of ${service}: docker service update --force ${posixWord(service)}` };
+}
+
+type Gap = readonly [fact: string, fix: Fix];
+
+/** Gossip and tunnels keep the address with which a host has joined the swarm. */
+function movedHost(scene: Scene, node: number): Explanation | undefined {
+  const { name, address } = scene.fold.lab.nodes[node]!;
+  const nics = scene.links({ node, netns: HOST_NETNS }).filter(({ kind }) => kind === 'nic');
+  if (nics.length === 0 || scene.holders(address, node)[0]?.node === node) return undefined;
+  const old = formatAddress(address);
+  return {
+    id: 'host-address',
+    text: `${name} no longer has the address ${old}, to which the other hosts still send gossip and tunnels`,
+    fixes: [{ text: `give ${name} the address ${old} again, or let it leave the swarm and join with its new one` }],
+  };
+}
+
+function membershipGap(scene: Scene, node: number, { owner, network }: Announced): Gap | undefined {
+  const { gossip, swarm } = scene.host(node)!;
+  const other = scene.nodeName(owner.node);
+  const state = gossip.members.get(owner.node)?.state ?? 'left';
+  if (state === 'dead') return [`takes ${other} for failed`, CHECK_GOSSIP];
+  if (state === 'left') {
+    // An engine that starts turns to the managers, so a manager's restart finds nobody new.
+    const restarted = swarm.member.role === 'manager' ? owner.node : node;
+    const views = [gossip.members.get(owner.node), scene.host(owner.node)!.gossip.members.get(node)];
+    const isForgotten = views.some((view) => view?.state === 'left') || gossip.members.size === 1;
+    const bug = isForgotten ? knownBug(scene, node, 'islands') : '';
+    const fix = bug === '' ? CHECK_GOSSIP : restartDockerFix(scene, restarted, 'joins the gossip again');
+    return [`does not gossip with ${other}${bug}`, fix];
+  }
+  if (isOn(gossip, network.id, owner.node)) return undefined;
+  const bug = knownBug(scene, node, 'attachments-told-once');
+  return [`has not heard by gossip that ${other} is on ${network.name}${bug}`, CHECK_GOSSIP];
+}
+
+function entryGap(scene: Scene, node: number, { owner, network, table }: Announced): Gap {
+  const server = scene.containerAt(owner);
+  const key = scene.attachments(server, true).find((each) => each.network.id === network.id)?.endpoint.id ?? '';
+  const [heard, written] = [node, owner.node].map((each) => scene.host(each)!.gossip.networks.get(network.id));
+  const [entry, original] = [heard, written].map((row) => row?.entries[table].get(key));
+  if (server !== undefined && entry?.value === null && entry.lamport === original?.lamport) {
+    const bug = knownBug(scene, node, 'forged-tombstones');
+    return [`has marked it as deleted, which no sync repairs${bug}`, announceFix(scene, server)];
+  }
+  if (server !== undefined && heard?.unnoticed.has(`${table}/${key}`) === true) {
+    const bug = knownBug(scene, node, 'failed-hosts-lose-names');
+    return [`has not restored its names since that host was taken for failed${bug}`, announceFix(scene, server)];
+  }
+  const bug = isTooLargeToSync(scene, written) ? knownBug(scene, owner.node, 'large-syncs-refused') : '';
+  if (bug === '') return ['has not heard of it by gossip', CHECK_GOSSIP];
+  const fix = { text: 'wait until deleted entries expire, after 30 minutes, and replace fewer tasks in that time' };
+  return [`has not heard of it by gossip, and the tables of ${network.name} are too large for a sync${bug}`, fix];
+}
+
+function isTooLargeToSync(scene: Scene, row: GossipNetworkRow | undefined): boolean {
+  const entries = TABLE_NAMES.flatMap((table) => [...(row?.entries[table].values() ?? [])]);
+  return entries.reduce((sum, entry) => sum + sizeOf(entry), 0) > (scene.fold.lab.largestSyncBytes ?? SYNC_MAX_BYTES);
+}

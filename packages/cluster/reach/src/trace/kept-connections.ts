@@ -1,0 +1,72 @@
+// The connections to the target that the sender's programs had open, which may be broken although a new one works.
+
+import { HOST_NETNS } from '@netreel/host';
+import type { FormerConnections, SocketRow } from '@netreel/kernel';
+import { type Address, PROTOCOL, mappedIpv4 } from '@netreel/wire';
+import type { Explanation, Loss, Place } from '../explain/cause.js';
+import { forgottenConnection, staleFlow } from '../explain/causes/expired-state.js';
+import type { Scene } from '../explain/scene.js';
+import type { RestoredLab } from './restored-lab.js';
+
+/** A connection that has worked in the copy. */
+export interface NewConnection extends Pick<Loss, 'client' | 'asked'> {
+  /** Where it was balanced, and the client's address there. */
+  readonly balancer: (Place & { readonly clientAddress: Address }) | undefined;
+}
+
+export function brokenConnection(lab: RestoredLab, scene: Scene, fresh: NewConnection): Explanation | undefined {
+  const { client, asked } = fresh;
+  const sockets = formerOf(lab, client.node).sockets.filter(
+    ({ netns, protocol }) => netns === client.netns && protocol === asked.protocol,
+  );
+  const cause =
+    asked.protocol === 'tcp' ? atBalancer(lab, scene, fresh, sockets) : inConntrack(lab, scene, fresh, sockets);
+  return cause && { ...cause, text: `new connections work, but ${cause.text}` };
+}
+
+function atBalancer(lab: RestoredLab, scene: Scene, { asked, balancer }: NewConnection, sockets: readonly SocketRow[]) {
+  if (balancer === undefined) return undefined;
+  const rows = formerOf(lab, balancer.node).balanced.get(balancer.netns) ?? [];
+  for (const { state, address, port, remoteAddress = 0, remotePort } of sockets) {
+    const isToTarget = unmapped(remoteAddress) === asked.target && remotePort === asked.targetPort;
+    // Behind a NAT, the balancer's entry cannot be told from those of other clients.
+    if (state !== 'ESTABLISHED' || !isToTarget || unmapped(address) !== balancer.clientAddress) continue;
+    const row = rows.find((each) => each.client === balancer.clientAddress && each.clientPort === port);
+    if (row === undefined) return forgottenConnection(scene, balancer);
+    if (scene.holders(row.server, balancer.node).length > 0) continue;
+    const text = `${scene.nameOf(balancer)} leads an open connection to a task that is gone`;
+    const fixes = [{ text: 'let the program notice that by a timeout or by TCP keepalives, and connect again' }];
+    return { id: 'dead-connection', text, fixes };
+  }
+  return undefined;
+}
+
+function inConntrack(lab: RestoredLab, scene: Scene, { client, asked }: NewConnection, sockets: readonly SocketRow[]) {
+  const flowsOn = (node: number) =>
+    (formerOf(lab, node).flows.get(HOST_NETNS) ?? []).filter(
+      ({ original }) =>
+        original.protocol === PROTOCOL.udp
+        && original.target === asked.target
+        && original.targetPort === asked.targetPort,
+    );
+  const [holder] = scene.holders(asked.target, client.node);
+  if (holder === undefined) return undefined;
+  const addresses = new Set<Address>(scene.links(client).flatMap((link) => link.addresses.map((row) => row.address)));
+  const isOwn = (address: Address, port: number): boolean =>
+    addresses.has(address) && sockets.some((socket) => socket.port === port);
+  const masqueraded = flowsOn(client.node).filter(({ original }) => isOwn(original.source, original.sourcePort));
+  return flowsOn(holder.node)
+    .filter(
+      ({ original: { source, sourcePort } }) =>
+        isOwn(source, sourcePort)
+        || masqueraded.some(({ reply }) => reply.target === source && reply.targetPort === sourcePort),
+    )
+    .flatMap((flow) => staleFlow(scene, holder.node, flow) ?? [])[0];
+}
+
+const NONE: FormerConnections = { sockets: [], flows: new Map(), balanced: new Map() };
+
+const formerOf = (lab: RestoredLab, node: number): FormerConnections => lab.live(node).kernel.formerConnections ?? NONE;
+
+const unmapped = (address: Address): Address =>
+  typeof address === 'string' ? (mappedIpv4(address) ?? address) : address;
