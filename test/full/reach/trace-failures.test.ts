@@ -59,7 +59,11 @@ it.each(sample(FAILURES, ['F03', 'F06', 'F10', 'F15', 'F16', 'F23', 'A4']))(
   },
 );
 
-const WITH_COMMAND = ['F01', 'F03', 'F06', 'F07', 'F08', 'F11', 'F18', 'F22', 'F24', 'F25', 'A4'];
+const withSteps = (scenario: string, steps: readonly string[]): string =>
+  scenario + steps.map((each) => `  - ${each}\n`).join('');
+
+const START_ALL = 'for each in $(docker ps -aq --filter status=exited); do docker start $each; done; true';
+const WITH_COMMAND = ['F01', 'F03', 'F06', 'F07', 'F08', 'F18', 'F24', 'F25', 'A4'];
 
 it.each(
   sample(
@@ -69,9 +73,23 @@ it.each(
 )('offers a command that mends %s', (id, step, connection) => {
   const scenario = scenarioUntil(id, step);
   const { host, line } = traced(scenario, connection).fixes[0]!.command!;
-  const start = 'for each in $(docker ps -aq --filter status=exited); do docker start $each; done; true';
-  const steps = [`${host}: ${line}`, 'wait: 20s', `${host}: ${start}`, 'wait: 40s'];
-  expect(traced(scenario + steps.map((each) => `  - ${each}\n`).join(''), connection).cause).toBeNull();
+  const steps = [`${host}: ${line}`, 'wait: 20s', `${host}: ${START_ALL}`, 'wait: 40s'];
+  expect(traced(withSteps(scenario, steps), connection).cause).toBeNull();
+});
+
+it.each(
+  sample(
+    [
+      ['F11', 'does not answer', 'client web:80'],
+      ['F22', 'encrypted one does not', 'here there.sealed'],
+    ],
+    ['F11'],
+  ),
+)('advises a reboot that mends %s', (id, step, connection) => {
+  const scenario = scenarioUntil(id, step);
+  expect(traced(scenario, connection).fixes.at(-1)!.text).toMatch(/^reboot host2/);
+  const steps = ['fault: { power-loss: host2, for: 2s }', 'wait: 30s', `host2: ${START_ALL}`, 'wait: 40s'];
+  expect(traced(withSteps(scenario, steps), connection).cause).toBeNull();
 });
 
 describe('a connection that a program keeps', () => {

@@ -6,7 +6,7 @@ import { type Address, formatAddress } from '@netreel/wire';
 import { type Resident, serviceOf } from '../parties.js';
 import type { Explanation, Place } from './cause.js';
 import { targetFix } from './fixes.js';
-import { outlivedRecord, restartDockerFix } from './gossip.js';
+import { outlivedRecord } from './gossip.js';
 import { knownBug } from './known-bug.js';
 import { type Scene, dnsNameOf } from './scene.js';
 
@@ -49,11 +49,13 @@ const oldName: Check = ({ client: { node }, name, address, port, server }, netwo
   const bug = isOfContainer ? ofContainer || ofService : ofService || ofContainer;
   const newName = server && dnsNameOf(server.container!);
   const owner = newName === undefined ? 'which it no longer stands for' : `which belongs to ${newName}`;
-  const forget = restartDockerFix(scene, node, 'forgets the old name');
+  const isService = [...(scene.swarmStore()?.services.values() ?? [])].some((each) => each.name === name);
+  const otherName = isService ? `tasks.${name}` : newName;
+  const forget = { text: `reboot ${scene.nodeName(node)}, so that it forgets the old name` };
   return {
     id: 'stale-name',
     text: `${scene.nodeName(node)} still answers ${name} with ${formatAddress(address)}, ${owner}${bug}`,
-    fixes: newName === undefined || newName === name ? [forget] : [targetFix(newName, port), forget],
+    fixes: otherName === undefined || otherName === name ? [forget] : [targetFix(otherName, port), forget],
   };
 };
 

@@ -6,6 +6,7 @@ import { type Cause, type FrameBytes, SECOND, type SimTime } from '@netreel/sim'
 import { type LabFold, Names, type Trace, Traces } from '@netreel/views';
 import type { Address } from '@netreel/wire';
 import type { Loss } from '../explain/cause.js';
+import { EXPIRED_CONNECTION } from '../explain/causes/expired-state.js';
 import { explainLoss } from '../explain/explain.js';
 import { type Header, formatEndpoint, hasPorts, headerOf } from '../explain/header.js';
 import { Scene } from '../explain/scene.js';
@@ -129,10 +130,12 @@ export class FlowWatcher {
       };
       this.flows.set(key, flow);
     }
+    // The program gets a reset for the first segment that it sends.
+    const isReset = flow.cause.id === EXPIRED_CONNECTION;
     flow.packets.push({
       at,
       trace,
-      isNoticed: isHarmless || control !== undefined ? () => false : noteLoss(direction),
+      isNoticed: isHarmless || control !== undefined || isReset ? () => isReset : noteLoss(direction),
     });
     if (!isHarmless) this.lookups.lost(trace, loss);
   }

@@ -4,18 +4,19 @@ import { HOST_NETNS } from '@netreel/host';
 import { DEFAULT_BALANCER_TIMEOUTS, type FlowRow } from '@netreel/kernel';
 import { SECOND } from '@netreel/sim';
 import { PROTOCOL, formatAddress } from '@netreel/wire';
-import type { Explanation, LossCause, Place } from '../cause.js';
+import type { Explanation, Loss, LossCause, Place } from '../cause.js';
 import { publishedPortsOf } from '../fixes.js';
 import { knownBug } from '../known-bug.js';
 import type { Scene } from '../scene.js';
 
+export const EXPIRED_CONNECTION = 'expired-connection';
+
 export const expiredState: LossCause = (loss, scene) => {
-  const { reason, node, netns, packet, isReply } = loss;
+  const { reason, node, packet, isReply } = loss;
   if (isReply) return undefined;
   if (packet.protocol === 'tcp') {
-    const isAtBalancer = scene.kernel(node)?.balancers.has(netns) === true && netns !== HOST_NETNS;
-    const isRefused = reason === 'port-unreachable' || reason === 'bad-tcp';
-    return isAtBalancer && isRefused && !packet.isOpening ? forgottenConnection(scene, loss) : undefined;
+    const isRefused = reason === 'port-unreachable' && !packet.isOpening;
+    return isRefused && isBalanced(scene, loss) ? forgottenConnection(scene, loss) : undefined;
   }
   if (packet.protocol !== 'udp') return undefined;
   const flows = scene.kernel(node)?.filters.get(HOST_NETNS)?.flows.values() ?? [];
@@ -28,6 +29,15 @@ export const expiredState: LossCause = (loss, scene) => {
   return flow && staleFlow(scene, node, flow);
 };
 
+/** Docker marks what its balancers take, by virtual address or by published port. */
+function isBalanced(scene: Scene, { node, netns, packet }: Loss): boolean {
+  const kernel = scene.kernel(node);
+  if (kernel?.balancers.has(netns) !== true) return false;
+  const marked = [`${formatAddress(packet.target)}/32`, String(packet.targetPort)];
+  const chains = [...(kernel.filters.get(netns)?.tables.get('mangle')?.values() ?? [])];
+  return chains.some(({ rules }) => rules.some(({ matches }) => matches.some(({ value }) => marked.includes(value))));
+}
+
 /** For how many seconds a balancer remembers an idle TCP connection. */
 export function idleLimitSeconds(scene: Scene, { node, netns }: Place): number {
   return (scene.kernel(node)!.balancers.get(netns)!.timeouts ?? DEFAULT_BALANCER_TIMEOUTS).tcpNs / SECOND;
@@ -35,9 +45,10 @@ export function idleLimitSeconds(scene: Scene, { node, netns }: Place): number {
 
 export function forgottenConnection(scene: Scene, balancer: Place): Explanation {
   const limit = `${idleLimitSeconds(scene, balancer)} s`;
+  const when = `after ${limit} without a packet, or when its task is gone`;
   return {
-    id: 'expired-connection',
-    text: `${scene.nameOf(balancer)} has forgotten an open connection, as it does after ${limit} without a packet`,
+    id: EXPIRED_CONNECTION,
+    text: `${scene.nameOf(balancer)} has forgotten an open connection, as it does ${when}`,
     fixes: [
       { text: `let the program connect again, and send TCP keepalives or close idle connections before ${limit}` },
       { text: 'avoid the balancer: give the service --endpoint-mode dnsrr, which rules out ports in the routing mesh' },

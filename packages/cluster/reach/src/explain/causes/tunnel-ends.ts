@@ -3,7 +3,6 @@
 import { CLUSTER_PORT, HOST_NETNS } from '@netreel/host';
 import { formatAddress, formatMac } from '@netreel/wire';
 import type { LossCause } from '../cause.js';
-import { restartDockerFix } from '../gossip.js';
 import { knownBug } from '../known-bug.js';
 
 export const tunnelId: LossCause = ({ reason, node, packet }, scene) => {
@@ -40,7 +39,7 @@ export const tunnelKey: LossCause = ({ reason, node, packet }, scene) => {
   return {
     id: 'stale-key',
     text: `${fact}, so ${scene.nodeName(node)} cannot decrypt the overlay's packets`,
-    fixes: [restartDockerFix(scene, behind, 'gets the keys from a manager')],
+    fixes: [{ text: `reboot ${scene.nodeName(behind)}, so that it gets the keys with a new session at a manager` }],
     ...(manager !== undefined && manager !== behind && { channel: { from: behind, to: manager, port: CLUSTER_PORT } }),
   };
 };
