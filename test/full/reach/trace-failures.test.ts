@@ -107,6 +107,12 @@ describe('a connection that a program keeps', () => {
     expect([state, cause?.id]).toEqual(['partial', 'expired-connection']);
   });
 
+  it('is forgotten after its task has gone with the power', () => {
+    const scenario = withSteps(idleFor('5s'), ['fault: { power-loss: host2, for: 2s }', 'wait: 60s']);
+    const { state, cause } = traced(scenario, 'app db:5432');
+    expect([state, cause?.id]).toEqual(['partial', 'expired-connection']);
+  });
+
   it("is not taken for another sender's", () => {
     const scenario = `${scenarioUntil('A4', 'received nothing')}  - host2: docker run -dit --name fresh busybox\n`;
     expect(traced(scenario, 'fresh 192.168.65.11:5000/udp').state).toBe('open');

@@ -79,8 +79,12 @@ export function follow(lab: RestoredLab, sender: Resident, target: Target): Foll
   const states = new Set(counted.map(({ state }) => state));
   const state =
     states.size === 1 ? counted[0]!.state : states.has('open') || states.has('partial') ? 'partial' : 'unknown';
-  // IPv4 says more where both families fail, since most labs have no IPv6.
-  const failed = counted.filter((each) => each.cause !== undefined).sort((a, b) => Number(b.isIpv4) - Number(a.isIpv4));
+  // IPv4 says more where both families fail, since most labs have no IPv6. A failure says more than a flaw.
+  const failed = counted
+    .filter((each) => each.cause !== undefined)
+    .sort(
+      (a, b) => Number(b.isIpv4) - Number(a.isIpv4) || Number(a.state === 'partial') - Number(b.state === 'partial'),
+    );
   const branches = all.map(({ cause: _cause, isRefused: _isRefused, isIpv4: _isIpv4, ...branch }) => branch);
   const first = failed[0]?.cause;
   return {

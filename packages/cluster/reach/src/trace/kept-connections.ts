@@ -31,12 +31,8 @@ function atBalancer(lab: RestoredLab, scene: Scene, { asked, balancer }: NewConn
     const isToTarget = unmapped(remoteAddress) === asked.target && remotePort === asked.targetPort;
     // Behind a NAT, the balancer's entry cannot be told from those of other clients.
     if (state !== 'ESTABLISHED' || !isToTarget || unmapped(address) !== balancer.clientAddress) continue;
-    const row = rows.find((each) => each.client === balancer.clientAddress && each.clientPort === port);
-    if (row === undefined) return forgottenConnection(scene, balancer);
-    if (scene.holders(row.server, balancer.node).length > 0) continue;
-    const text = `${scene.nameOf(balancer)} leads an open connection to a task that is gone`;
-    const fixes = [{ text: 'let the program notice that by a timeout or by TCP keepalives, and connect again' }];
-    return { id: 'dead-connection', text, fixes };
+    const isKnown = rows.some((each) => each.client === balancer.clientAddress && each.clientPort === port);
+    if (!isKnown) return forgottenConnection(scene, balancer);
   }
   return undefined;
 }

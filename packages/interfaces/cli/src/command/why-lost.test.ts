@@ -55,3 +55,17 @@ it('lists harmless losses only with --all', async () => {
   expect(text).not.toContain('ipv6-off');
   expect(await whyLost([], { all: true })).toContain('ipv6-off');
 });
+
+it('says that a balancer has forgotten an idle connection', async () => {
+  const idle = await home.record(`name: idle
+hosts: 1
+swarm: true
+step-limit: 1000s
+steps:
+  - host1: docker network create -d overlay --attachable ov
+  - host1: docker service create -q --no-resolve-image --name db --network ov busybox nc -ll -p 5432 -e cat
+  - host1: docker run --network ov busybox sh -c '(echo one; sleep 910; echo two; sleep 5) | nc db 5432; true'
+`);
+  const answer = await home.run((context) => whyLostCommand(context, idle, [], {}));
+  expect(answer.text).toMatch(/^✗ .*:5432\/tcp.*\n.*has forgotten an open connection/m);
+});

@@ -9,7 +9,8 @@ import { isLoopback } from '../scene.js';
 export const unanswered: LossCause = (loss, scene) => {
   const { reason, node, netns, packet, asked } = loss;
   if (reason === 'bad-vxlan' && packet.protocol === 'udp' && packet.tunnel === undefined) {
-    const text = `the packets reach the tunnels' port ${asked.targetPort}/udp of ${scene.nodeName(node)}, which never answers`;
+    const port = `${asked.targetPort}/udp of ${scene.nodeName(node)}`;
+    const text = `the packets reach the tunnels' port ${port}, which never answers`;
     return {
       id: 'not-simulated',
       text,
