@@ -1,5 +1,6 @@
 // What why-lost says of flows, name lookups and control messages.
 
+import { EXIT } from '@netreel/errors';
 import { TestHome } from '../testing.js';
 import { type WhyLostOptions, whyLostCommand } from './why-lost.js';
 
@@ -49,6 +50,24 @@ it('matches a filter against a packet that waited for ARP', async () => {
 it('blames an answer without a route, and not the ARP reply before it', () => {
   expect(text).toMatch(/^✗ app → 203\.0\.113\.10:80\/tcp.*\n.*10\.9\.0\.3/m);
   expect(text).not.toContain('ethertype ARP');
+});
+
+it('keeps harmless losses in its exit status and its JSON', async () => {
+  const ended = await home.run((context) => whyLostCommand(context, run, ['ip6'], {}));
+  expect(ended).toEqual({ status: 0, text: expect.stringMatching(/^no matching packet was lost, apart from \d+/) });
+  expect(JSON.parse(await whyLost(['ip6'], { json: true, most: 1 }))).toMatchObject([
+    { packet: expect.any(String), hops: expect.any(Array), flow: { isHarmless: true } },
+  ]);
+  expect(await home.run((context) => whyLostCommand(context, run, ['port', '9'], { json: true }))).toEqual({
+    status: EXIT.missing,
+    text: '[]\n',
+  });
+});
+
+it('leaves harmless losses out of a limited JSON first', async () => {
+  const isFirstHarmless = async (all: boolean): Promise<boolean> =>
+    JSON.parse(await whyLost([], { json: true, most: 1, all }))[0].flow.isHarmless;
+  expect([await isFirstHarmless(false), await isFirstHarmless(true)]).toEqual([false, true]);
 });
 
 it('lists harmless losses only with --all', async () => {

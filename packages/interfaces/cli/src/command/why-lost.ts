@@ -36,7 +36,7 @@ export async function whyLostCommand(context: CommandContext, reference: string,
     const flows = found.filter(({ isHarmless }) => options.all === true || !isHarmless);
     const most = options.most ?? SHOWN;
     if (options.json === true) {
-      context.out(`${JSON.stringify(packetsOf(flows, names, most))}\n`);
+      context.out(`${JSON.stringify(packetsOf(found, flows, names, most))}\n`);
     } else {
       for (const flow of flows.slice(0, most)) {
         context.out(headingOf(flow));
@@ -45,7 +45,7 @@ export async function whyLostCommand(context: CommandContext, reference: string,
       }
       context.out(summaryOf(flows, most, countOf(found) - countOf(flows)));
     }
-    context.exit(flows.length === 0 ? EXIT.missing : EXIT.held);
+    context.exit(found.length === 0 ? EXIT.missing : EXIT.held);
   });
 }
 
@@ -53,10 +53,15 @@ type Flow = ReturnType<typeof findLostFlows>[number];
 
 const countOf = (flows: readonly LostFlow[]): number => flows.reduce((sum, { packets }) => sum + packets.length, 0);
 
-/** The first `most` packets, in the order of their loss. */
-function packetsOf(flows: readonly Flow[], names: readonly string[], most: number): object[] {
+/** Each lost packet once, in the order of time. Beyond `most`, those of the `preferred` flows are the last to go. */
+function packetsOf(flows: readonly Flow[], preferred: readonly Flow[], names: readonly string[],
+  most: number): object[] {
+  const isPreferred = new Set(preferred);
+  const seen = new Set<Trace>();
   return flows.flatMap((flow) => flow.packets.map((packet) => ({ ...packet, flow })))
-    .sort((a, b) => a.at - b.at).slice(0, most)
+    .sort((a, b) => Number(isPreferred.has(b.flow)) - Number(isPreferred.has(a.flow)) || a.at - b.at)
+    .filter(({ trace }) => !seen.has(trace) && seen.add(trace)).slice(0, most)
+    .sort((a, b) => a.at - b.at)
     .map(({ trace: { text, hops }, flow: { title, kind, packets, isNoticed, isHarmless, cause } }) => ({
       packet: text,
       hops: hops.map((hop) => ({ ...hop, node: names[hop.node]! })),
