@@ -27,6 +27,10 @@ interface Stop {
   readonly point: Point;
 }
 
+/** The kind of a stop on the wire below a host. */
+const UNDERLAY = 'underlay';
+const TUNNEL = /^tunnel of (\S+) on /;
+
 /** The map shows these in place of the traffic; undefined while nothing is traced. */
 export const tracedWays = signal<readonly Way[] | undefined>(undefined);
 
@@ -35,9 +39,22 @@ export function waysOf(sender: Device, { there, back, end }: Branch): Way[] {
   const request = there.length === 0 ? [sender] : there;
   if (end === undefined) return [{ devices: request }];
   const passed = end.isReply ? [request.at(-1)!, ...back] : request;
-  const devices = passed.at(-1)!.host === end.host ? passed : [...passed, { host: end.host, kind: 'nic' }];
-  const lost = { devices, ending: `${end.place}: ${end.reason}` };
+  const lost = { devices: [...passed, ...devicesUpTo(end, passed.at(-1)!)], ending: `${end.place}: ${end.reason}` };
   return end.isReply ? [{ devices: request }, lost] : [lost];
+}
+
+/** The devices from the last one that saw the packet to the place of its loss; none if it was lost right there. */
+function devicesUpTo({ host, place, reason }: NonNullable<Branch['end']>, last: Device): Device[] {
+  const nic = { host, kind: 'nic' };
+  if (place === host && reason === 'fault') return [nic, { host, kind: UNDERLAY }];
+  const network = TUNNEL.exec(place)?.[1];
+  if (network !== undefined) {
+    // A packet that waits for ARP has not yet crossed the bridge, which lies before the tunnel.
+    const kinds = last.kind === 'veth' ? ['bridge', 'vxlan'] : ['vxlan'];
+    return kinds.map((kind) => ({ host, kind, network }));
+  }
+  // The host's firewall sees a tunnel's datagrams, and a bridge's frames while they are on the bridge.
+  return last.host !== host || (place === host && last.kind === 'vxlan') ? [nic] : [];
 }
 
 /** Ways that break come last, so that they are drawn above the others. */
@@ -46,7 +63,7 @@ export function placeWays(ways: readonly Way[], layout: Layout): DrawnWay[] {
   const drawn = ways.flatMap(({ devices, ending }) => {
     const stops = devices.flatMap((device): Stop[] => {
       const card = cards.get(device.host);
-      return card === undefined ? [] : [{ card, point: pointOf(device, card) }];
+      return card === undefined ? [] : [{ card, point: pointOf(device, card, layout) }];
     });
     const dots = stops.map(({ point }) => point);
     if (dots.length === 0) return [];
@@ -59,7 +76,8 @@ export function placeWays(ways: readonly Way[], layout: Layout): DrawnWay[] {
 }
 
 /** A network's bridge is at its head and its tunnel at its foot. The host's own devices are at the card's foot. */
-function pointOf({ kind, container = '', network }: Device, card: Card): Point {
+function pointOf({ kind, container = '', network }: Device, card: Card, layout: Layout): Point {
+  if (kind === UNDERLAY) return [card.x + card.width, underlayOf(card, layout)];
   const name = placeName(container.replace(/^.*\//, ''));
   const section = card.sections.find((each) => each.network.name === network);
   const place = section?.places.get(name) ?? card.sections.find(({ places }) => places.has(name))?.places.get(name);

@@ -68,16 +68,19 @@ export class Traffic {
     for (const line of this.lines) drawLine(context, line, colours, thick, isMoving ? nowMs : undefined);
     const losses = this.lines.filter(({ lost }) => lost !== '');
     for (const { path } of losses) cross(context, ...path.at(path.middle), 5.5 * thick, colours);
+    const left = -view.x / view.scale;
     const right = (context.canvas.width / devicePixelRatio - view.x) / view.scale;
     for (const { x, y, totals } of labelsOf(losses, thick)) {
       const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
-      drawLabel(context, label, [x, y], right, colours, thick);
+      drawLabel(context, label, [x, y], (reach) => x + reach > right, colours, thick);
     }
     for (const way of this.ways) drawWay(context, way, colours, thick);
     for (const { dots, ending } of this.ways) {
       if (ending === undefined) continue;
-      drawLabel(context, ending, dots.at(-1)!, right, colours, thick);
-      cross(context, ...dots.at(-1)!, 7 * thick, colours);
+      // A path runs along the right edges of its hosts, so a label on its right would cover the next host.
+      const [x, y] = dots.at(-1)!;
+      drawLabel(context, ending, [x, y], (reach) => x - reach >= left, colours, thick);
+      cross(context, x, y, 7 * thick, colours);
     }
   }
 }
@@ -214,18 +217,18 @@ function drawLine(
   }
 }
 
-/** `right`: where the map ends. */
+/** `standsLeft` chooses the label's side of the point, by how far the label would reach from it. */
 function drawLabel(
   context: CanvasRenderingContext2D,
   label: string,
   [at, y]: Point,
-  right: number,
+  standsLeft: (reach: number) => boolean,
   colours: Colours,
   thick: number,
 ): void {
   context.font = `600 ${11.5 * thick}px ${FONT}`;
   const width = context.measureText(label).width + 10 * thick;
-  const x = at + 10 * thick + width > right ? at - 10 * thick - width : at + 10 * thick;
+  const x = standsLeft(10 * thick + width) ? at - 10 * thick - width : at + 10 * thick;
   context.fillStyle = colours.panel;
   outline(context, { x, y: y - 8.5 * thick, width, height: 17 * thick }, 4 * thick);
   context.fill();
