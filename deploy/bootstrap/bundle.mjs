@@ -34,6 +34,7 @@ const STARTED = {
   'search-thread': 'packages/chaos/explore/src/pool/search-thread.ts',
   'search-process': 'packages/chaos/explore/src/pool/search-process.ts',
   'packet-thread': 'packages/interfaces/console/src/packet-thread.ts',
+  'trace-thread': 'packages/interfaces/console/src/trace-thread.ts',
   'image-fetcher': 'packages/guests/images/src/image-fetcher.ts',
   'in-docker-agent': 'packages/interfaces/cli/src/in-docker/inside/agent.ts',
   'in-docker-main': 'packages/interfaces/cli/src/in-docker/inside/main.ts',

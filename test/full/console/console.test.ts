@@ -124,6 +124,15 @@ describe('the API', () => {
     expect(await statusOf({}, `/api/runs/${run}/trace?from=nobody&target=web`)).toBe(404);
   });
 
+  it('traces again after a client has given up its trace', async () => {
+    const path = `/api/runs/${run}/trace?from=client&target=web:80&at=3500000000`;
+    const abandoned = request(address.origin + path, { headers: { 'x-netreel-token': address.hash.slice(1) } });
+    await once(abandoned.on('error', () => undefined).end(), 'finish');
+    expect(await statusOf({})).toBe(200);
+    abandoned.destroy();
+    expect(await Promise.all([statusOf({}, path), statusOf({}, path)])).toEqual([200, 200]);
+  });
+
   it('names the fault behind a suspect', async () => {
     const { node, sequence } = (await get<EventLines>('events?kinds=gossip&text=suspect')).lines[0]!;
     expect((await get<EventLine[]>(`causes?node=${node}&sequence=${sequence}`)).at(-1)).toMatchObject({

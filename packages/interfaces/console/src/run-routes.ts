@@ -1,6 +1,6 @@
 // Routes that read a run, recorded or live.
 
-import { partingsOf, traceAt } from '@netreel/lab';
+import { partingsOf } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
 import { QUIET_KINDS, RECORD_KINDS, earliest } from '@netreel/views';
 import type { WebSocket } from 'ws';
@@ -209,11 +209,11 @@ export const RUN_ROUTES: readonly Route[] = [
   },
 ];
 
-function trace({ opened, feed }: ServedRun, { parameters }: ApiRequest): Promise<Trace> {
+function trace({ tracer, feed }: ServedRun, { parameters, signal }: ApiRequest): Promise<Trace> {
   const [from, target] = [parameters.text('from'), readTarget(parameters.text('target'))];
   if (from === '') throw new HttpError(400, 'from: expected the name of a container, a service or a host');
   if (typeof target === 'string') throw new HttpError(400, `target: ${target}`);
-  return traceAt(opened.seeker, parameters.number('at', feed.end, feed.end), from, target);
+  return tracer.trace({ at: parameters.number('at', feed.end, feed.end), from, target }, signal);
 }
 
 async function difference({ opened }: ServedRun, { runs, parameters }: ApiRequest): Promise<Difference> {

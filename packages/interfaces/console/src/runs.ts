@@ -23,6 +23,7 @@ import type { RunPlace } from './packet-thread.js';
 import { ExecutedPackets, type PacketList, type PacketSource, packetThread } from './packets.js';
 import { HttpError } from './route.js';
 import { Standbys } from './standbys.js';
+import { Tracer } from './tracer.js';
 
 /** Beyond so many, the least recently used runs that no client follows are closed. */
 const OPEN_MOST = 4;
@@ -39,6 +40,7 @@ export interface RunSource {
 
 export class ServedRun {
   readonly lines: LineSearch;
+  readonly tracer: Tracer;
   readonly crossings = new Crossings();
   private source: PacketSource | undefined;
   private isOfLive = false;
@@ -50,6 +52,7 @@ export class ServedRun {
     private readonly from: RunSource,
   ) {
     this.lines = new LineSearch(feed.index);
+    this.tracer = new Tracer(this.place);
     feed.index.onRecord = (placed, kind) => this.crossings.take(placed, kind);
   }
 
@@ -105,6 +108,7 @@ export class ServedRun {
 
   close(): void {
     this.source?.close();
+    this.tracer.close();
     this.feed.close();
   }
 }

@@ -15,8 +15,8 @@ export interface Follower {
 export interface Backend {
   /** A report runs no commands and has no journal to read. */
   readonly isReport: boolean;
-  /** `path` is that of an API route, without `/api/`. */
-  ask(path: string, query: Query, body?: object): Promise<unknown>;
+  /** `path` is that of an API route, without `/api/`. The server stops its work when `abort` fires. */
+  ask(path: string, query: Query, body?: object, abort?: AbortSignal): Promise<unknown>;
   /** Returns the function that stops following. */
   follow(run: string, follower: Follower): () => void;
 }
@@ -30,9 +30,14 @@ export function setBackend(chosen: Backend): void {
   backend = chosen;
 }
 
-export const ask = <T>(path: string, query: Query = {}, body?: object): Promise<T> =>
-  backend.ask(path, query, body) as Promise<T>;
+export const ask = <T>(path: string, query: Query = {}, body?: object, abort?: AbortSignal): Promise<T> =>
+  backend.ask(path, query, body, abort) as Promise<T>;
 
 /** About one run. */
-export const askOf = <T>(run: string, question: string, query: Query = {}, body?: object): Promise<T> =>
-  ask<T>(`runs/${encodeURIComponent(run)}/${question}`, query, body);
+export const askOf = <T>(
+  run: string,
+  question: string,
+  query: Query = {},
+  body?: object,
+  abort?: AbortSignal,
+): Promise<T> => ask<T>(`runs/${encodeURIComponent(run)}/${question}`, query, body, abort);

@@ -20,9 +20,10 @@ export const connect = (path: string, query: Query = {}): WebSocket =>
 export const server: Backend = {
   isReport: false,
 
-  async ask(path, query, body) {
+  async ask(path, query, body, abort) {
     const response = await fetch(`/api/${path}?${searchOf(query)}`, {
       headers: { 'x-netreel-token': token },
+      signal: abort ?? null,
       ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
     }).catch(() => {
       throw new Error(t('gone'));

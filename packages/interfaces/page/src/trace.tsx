@@ -1,6 +1,6 @@
 // Traces a connection at the shown moment: the form, and the answer that it keeps current.
 
-import { computed, signal, useComputed, useSignalEffect } from '@preact/signals';
+import { computed, effect, signal, useComputed, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Printed, Trace } from '@netreel/console';
 import { askOf } from './backend.js';
@@ -47,23 +47,41 @@ const parties = computed((): readonly Party[] => {
 const question = () => ({ from: from.value, target: target.value, at: Math.round(at.value) });
 const isAsked = computed(() => from.value !== '' && target.value !== '');
 
+/** A dragged timeline must rest this long before its moment is traced. */
+const REST_MS = 150;
+
+type Question = ReturnType<typeof question>;
+
+/** While the moment moves by itself every answer is late, so the last one stays and names its own moment. */
+function isWanted(asked: Question, run: string): boolean {
+  const now = question();
+  const isTimely = asked.at === now.at || playing.value || following.value;
+  return isTimely && run === runName.value && asked.from === now.from && asked.target === now.target;
+}
+
+/** Gives undefined, and ends the server's work, as soon as the answer is no longer wanted. */
+async function askWhileWanted(asked: Question, run: string): Promise<Trace | Error | undefined> {
+  const request = new AbortController();
+  const stopWatching = effect(() => {
+    if (!isWanted(asked, run)) request.abort();
+  });
+  await new Promise((resolve) => {
+    setTimeout(resolve, REST_MS);
+  });
+  const result = await askOf<Trace>(run, 'trace', asked, undefined, request.signal).catch((error: Error) => error);
+  stopWatching();
+  return request.signal.aborted ? undefined : result;
+}
+
 export function TracePanel() {
   const answer = useAnswer(
     () => (isAsked.value ? question() : undefined),
-    async (asked, run) => ({
-      asked,
-      run,
-      result: await askOf<Trace>(run, 'trace', asked).catch((error: Error) => error),
-    }),
+    async (asked, run) => ({ asked, run, result: await askWhileWanted(asked, run) }),
   );
   const current = useComputed(() => {
     if (answer.value === undefined || answer.value instanceof Error) return undefined;
-    const [{ asked, run, result }, now] = [answer.value, question()];
-    // While the moment moves every answer is late, so the last one stays and names its own moment.
-    const isTimely = asked.at === now.at || playing.value || following.value;
-    return isTimely && run === runName.value && asked.from === now.from && asked.target === now.target
-      ? result
-      : undefined;
+    const { asked, run, result } = answer.value;
+    return isWanted(asked, run) ? result : undefined;
   });
   useSignalEffect(() => {
     tracedWays.value = isAsked.value ? waysIn(current.value) : undefined;
