@@ -171,6 +171,9 @@ importers:
       '@netreel/programs':
         specifier: workspace:*
         version: link:../../linux/programs
+      '@netreel/reach':
+        specifier: workspace:*
+        version: link:../../cluster/reach
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario

@@ -11,7 +11,8 @@ import { drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
-const SPARSE_FIELD = /\.timing\.sparse|\.load\.(sentAt|thinnedAt)/;
+/** Shortcuts thin the requests, and so the flows that fail. The evidence that quotes such a flow is compared. */
+const SPARSE_FIELD = /\.timing\.sparse|\.load\.(sentAt|thinnedAt)|\.failedFlows/;
 
 function requestOf(command: string, { path }: ProjectFolder) {
   const option = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)![1]!;
@@ -98,6 +99,7 @@ test.each(sample(EXAMPLE_IDS, RULES_IN_CI))('%s is found as in its saved facts',
   const folder = new ProjectFolder(top, example.failing);
   const failing = await drillIn(folder, example.command);
   expect(failing.findings).toMatchObject([{ rule, service: example.service }]);
+  expect(failing.findings[0]!.evidence.join('\n')).toContain(example.evidence);
 
   const { severity, override, trial } = failing.findings[0]!;
   expect(failing.verdict).toBe(severity === 'failure' ? 'failed' : 'held');

@@ -67,6 +67,28 @@ it('a connection to another port of an old address is not meant for the server t
   expect(rulesOf(withRun(facts, { flows }))).not.toContain('stale-address');
 });
 
+describe('the sentences of trace', () => {
+  const evidenceOf = (facts: CellFacts) => judgeVariant(facts).causes.flatMap(({ evidence }) => evidence);
+  const lookup = { title: 'shop-web-1 looks up db', client: 'web', cause: 'db is not running' };
+  const request = { title: 'the router → 192.168.65.11:80/tcp', target: '192.168.65.11', cause: 'nothing listens' };
+
+  it.each([
+    ['stale-address', /^shop-web-1 → 172\.18\.0\.2:\d+\/tcp: \w/m],
+    ['lost-namespace', /: nothing in shop-vpn-1 listens on port 80\/tcp/],
+    ['docker-bug', /^shop_web\.1 looks up api: .* has not heard of it by gossip$/m],
+  ])('are evidence of %s', (rule, sentence) => {
+    expect(evidenceOf(failedFacts(rule)).join('\n')).toMatch(sentence);
+  });
+
+  it('are evidence of an unexplained outage, unless the flow fails without the fault too', () => {
+    const facts = withRun(withFailingRequests(failedFacts('duplicate-write')), { failedFlows: [request, lookup] });
+    const quoted = (each: CellFacts) => evidenceOf(each).filter((line) => /looks up|→/.test(line));
+    expect(quoted(facts)).toEqual([`${lookup.title}: ${lookup.cause}`]);
+    const control = { ...facts.control, failedFlows: [lookup] };
+    expect(quoted({ ...facts, control })).toEqual([`${request.title}: ${request.cause}`]);
+  });
+});
+
 it('a rule warns in a cell that passes, and its finding is a failure if another cell fails', () => {
   const facts = failedFacts('lost-namespace');
   const passing = judgeVariant(withRun(facts, { workloads: facts.control.workloads }));

@@ -12,7 +12,7 @@ import { acceptanceOf } from './acceptance.js';
 import type { JudgedRun } from './cell.js';
 import { servicesBehind } from './confounding.js';
 import { dependentsOf } from './dependents.js';
-import { errorLines } from './evidence.js';
+import { errorLines, failedFlowLines } from './evidence.js';
 import { NO_FAILURE, NO_VERDICT, type Ranking, rankingOf } from './impact.js';
 import type { Match, Rule } from './rule.js';
 import { PROPERTY_OF_KIND, type Symptom, type SymptomKind, failuresAmong, propertyOf, workloadOf } from './symptom.js';
@@ -178,7 +178,9 @@ function unexplainedCauses(facts: JudgedRun, symptoms: readonly Symptom[], known
       ({ rule, service }) =>
         `if this follows from the accepted ${rule} of ${service}, accept that also with \`property: ${own}\``,
     );
-  const cause = unexplained(facts.cell, [...taken.map(({ text }) => text), ...(acceptance ? [] : hints)], properties);
+  const flows = own === 'recovery' ? failedFlowLines(facts) : [];
+  const evidence = [...taken.map(({ text }) => text), ...(acceptance ? [] : hints), ...flows];
+  const cause = unexplained(facts.cell, evidence, properties);
   const judged = { ...cause, ...(acceptance && { accepted: acceptance.reason }) };
   const rest = symptoms.filter((each) => !taken.includes(each));
   return [judged, ...unexplainedCauses(facts, rest, [...known, judged])];

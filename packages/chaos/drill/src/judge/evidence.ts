@@ -4,6 +4,7 @@ import { failedCountOf, totalOf } from '../facts/requests.js';
 import { containersOf, isRunning, staysDown } from '../facts/services.js';
 import { swarmServiceOf } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
+import type { FailedFlow } from '../observe/failed-flows.js';
 import { gravestLine } from '../observe/logs.js';
 import type { Stop } from '../observe/stops.js';
 import type { SwarmService } from '../observe/swarm.js';
@@ -16,6 +17,7 @@ import { ofKind } from './symptom.js';
 
 /** What clients log during any outage. */
 const OUTAGE_ERROR = /connect|ECONN|EPIPE|broken pipe|timed? ?out|unreach|no route|ENOTFOUND|EAI_AGAIN|resol[vu]/i;
+const FLOW_LINES_MAX = 2;
 
 /**
  * For each of these containers, the gravest of the lines that are new since the fault. The errors
@@ -34,6 +36,18 @@ export const errorLinesOf = ({ cell, run }: JudgedRun, service: string): string[
     cell,
     containersOf(run, service).map(({ name }) => name),
   ).slice(0, 1);
+
+/**
+ * Why connections or lookups still fail, in the sentences of `trace`. Those that fail without the fault too are left
+ * out. A machine's requests often fail only because a container's do, so they count where no container's fail.
+ */
+export function failedFlowLines({ run, control }: JudgedRun, isMeant = (_flow: FailedFlow) => true): string[] {
+  const usual = new Set(control.failedFlows?.map(({ title }) => title));
+  const flows = (run.failedFlows ?? []).filter((flow) => !usual.has(flow.title) && isMeant(flow));
+  const ofContainers = flows.filter(({ client }) => client !== undefined);
+  const lines = (ofContainers.length > 0 ? ofContainers : flows).map(({ title, cause }) => `${title}: ${cause}`);
+  return [...new Set(lines)].slice(0, FLOW_LINES_MAX);
+}
 
 /** The containers of the services that are down or unhealthy. */
 export const troubledOf = ({ symptoms, run }: JudgedRun): ContainerState[] =>

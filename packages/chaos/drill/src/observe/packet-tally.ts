@@ -46,11 +46,12 @@ export class PacketTally implements PacketObserver {
   /** By node, place and reason. Only the first packet of each group is traced. */
   private readonly groups = new Map<string, { readonly tracer: TracingObserver; count: number }>();
 
-  /** Activity is counted before `activeUntil`. */
+  /** Activity is counted before `activeUntil`. `failures` gets the frames and the losses too. */
   constructor(
     private readonly fold: () => LabFold,
     private readonly activeUntil: SimTime,
     listener?: DataListener,
+    private readonly failures?: PacketObserver,
   ) {
     this.flows = new FlowTally(fold, listener);
   }
@@ -60,8 +61,10 @@ export class PacketTally implements PacketObserver {
     direction: 'in' | 'out',
     link: Parameters<PacketObserver['frame']>[2],
     frame: FrameBytes,
-    { at }: Moment,
+    moment: Moment,
   ): void {
+    const { at } = moment;
+    this.failures?.frame(node, direction, link, frame, moment);
     if (SANDBOXES.test(link.netns)) return;
     const isLoopback = link.name === 'lo';
     if (!isLoopback && link.netns !== 'host') this.flows.see(node, link.netns, direction === 'out', frame, at);
@@ -76,12 +79,14 @@ export class PacketTally implements PacketObserver {
   lost(node: number, where: string, reason: string, frame: FrameBytes | undefined, moment: Moment, by?: string): void {
     // Each start of a container sends neighbour solicitations to peers without IPv6, whatever the fault.
     if (reason === 'ipv6-off') return;
+    this.failures?.lost(node, where, reason, frame, moment, by);
     if (reason === 'fault') this.faultedPackets++;
     this.tracerFor(`${node} ${where} ${reason}`)?.lost(node, where, reason, frame && asFrame(frame), moment, by);
   }
 
   faulted(node: number, rule: string, target: number, frame: FrameBytes, moment: Moment): void {
     this.faultedPackets++;
+    this.failures?.faulted(node, rule, target, frame, moment);
     this.tracerFor(`${node} ${target} ${rule}`)?.faulted(node, rule, target, frame, moment);
   }
 

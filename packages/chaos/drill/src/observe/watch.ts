@@ -8,6 +8,7 @@ import type { StepResult, Workload, World } from '@netreel/world';
 import type { Round } from '../plan/soak.js';
 import { type ContainerState, containersOf } from './containers.js';
 import { type HostEngine, engineOf } from './engines.js';
+import { type FailedFlow, FailedFlowWatch } from './failed-flows.js';
 import { type DataCall, FileCallLog } from './file-calls.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
 import { type HarmObservation, type HarmOrder, HarmWatch } from './harm.js';
@@ -70,6 +71,8 @@ export interface Observation {
   readonly activity: readonly Activity[];
   readonly logs: readonly LogLine[];
   readonly losses: readonly PacketLoss[];
+  /** In the second half of the time after the fault; absent if there are none. */
+  readonly failedFlows?: readonly FailedFlow[];
   /** The number of packets that faults dropped. */
   readonly faultedPackets: number;
   readonly flows: readonly Flow[];
@@ -119,6 +122,7 @@ export class DrillWatch {
         readonly wait: Span;
         readonly faultAt: SimTime;
         readonly tally: PacketTally;
+        readonly failures: FailedFlowWatch;
         readonly unwatch: readonly (() => void)[];
       }
     | undefined;
@@ -220,7 +224,9 @@ export class DrillWatch {
   private begin(wait: Span): void {
     this.endEarlyReach?.();
     const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
-    const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs, this.reach);
+    const faultEndsAt = faultAt + this.order.lastingNs;
+    const failures = new FailedFlowWatch(() => this.fold(), (faultEndsAt + wait.endedAt) / 2);
+    const tally = new PacketTally(() => this.fold(), faultEndsAt, this.reach, failures);
     const { maker, world } = this.lab;
     const from = this.order.from ?? faultAt;
     const { rounds } = this.order;
@@ -233,7 +239,7 @@ export class DrillWatch {
         () => this.hosts(),
       );
     const { harm } = this;
-    harm?.schedule(wait.startedAt, faultAt + this.order.lastingNs);
+    harm?.schedule(wait.startedAt, faultEndsAt);
     maker.onActivity = (activity) => {
       const { at, container, file } = activity;
       harm?.activity(activity);
@@ -246,6 +252,7 @@ export class DrillWatch {
       wait,
       faultAt,
       tally,
+      failures,
       unwatch: [
         watchPackets(maker, world, tally, from),
         () => {
@@ -258,13 +265,14 @@ export class DrillWatch {
 
   private look(): void {
     if (this.seen !== undefined) return;
-    const { wait, faultAt, tally, unwatch } = this.begun!;
+    const { wait, faultAt, tally, failures, unwatch } = this.begun!;
     const fold = this.fold();
     for (const each of unwatch) each();
     const { from = faultAt } = this.order;
     const commands = this.lab.results.filter(
       ({ step }) => step.kind === 'command' && (step.at === from || (isDeployment(step.title) && step.at! > from)),
     );
+    const failedFlows = failures.finish(wait.endedAt);
     this.seen = {
       waitAt: wait.startedAt,
       faultAt,
@@ -272,6 +280,7 @@ export class DrillWatch {
       containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
       activity: tally.activity(),
       losses: tally.losses(),
+      ...(failedFlows.length > 0 && { failedFlows }),
       faultedPackets: tally.faultedPackets,
       flows: tally.flows.all(),
       connections: openConnections(fold),

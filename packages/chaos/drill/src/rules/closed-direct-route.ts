@@ -1,6 +1,7 @@
 import { parseIpv4 } from '@netreel/wire';
 import type { RunFacts } from '../facts/facts.js';
 import { isRunning } from '../facts/services.js';
+import { failedFlowLines } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 import type { PacketLoss } from '../observe/packet-tally.js';
@@ -32,7 +33,8 @@ export const rule: Rule = {
       + 'needs Docker 28 and opens every port of its containers.',
     caution: CAUTION,
   },
-  match: ({ run, control, plan }) => {
+  match: (facts) => {
+    const { run, control, plan } = facts;
     if (plan.engineUpgrade === undefined) return [];
     const known = guardedIn(control).map(({ host }) => host);
     return guardedIn(run)
@@ -47,8 +49,8 @@ export const rule: Rule = {
           service: server?.service ?? host,
           title: `Docker ${plan.engineUpgrade} closes the direct route to port ${port} of ${name}`,
           evidence: [
-            `${client} connects to the container's own address, ${address}`,
-            `${host} drops ${count} packets by Docker's rule: ${GUARD.exec(reason)![1]}`,
+            ...failedFlowLines(facts, ({ target }) => target === address),
+            `${host} drops ${count} packets from ${client} by Docker's rule: ${GUARD.exec(reason)![1]}`,
           ],
           key: 'ports',
           remedy: `before you upgrade Docker, publish port ${port} of ${name}, and let the client connect to ${host}`,

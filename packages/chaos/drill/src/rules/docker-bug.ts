@@ -1,4 +1,5 @@
 import { type Quirk, quirks } from '@netreel/sim';
+import { failedFlowLines } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 
@@ -19,7 +20,8 @@ export const rule: Rule = {
       'An upgrade of Docker stops the containers of its host. Upgrade one node at a time, so that the '
       + 'managers keep their quorum.',
   },
-  match: ({ bug, cell }) => {
+  match: (facts) => {
+    const { bug, cell } = facts;
     if (bug === undefined) return [];
     const { source, faithful, fixedIn }: Quirk = quirks[bug];
     return [
@@ -27,7 +29,12 @@ export const rule: Rule = {
         service: 'swarm',
         peer: bug,
         title: `a known bug of Docker: ${bug} (${source})`,
-        evidence: [...cell.problems.slice(0, 1), faithful, 'the same run passes on engines without this bug'],
+        evidence: [
+          ...cell.problems.slice(0, 1),
+          ...failedFlowLines(facts),
+          faithful,
+          'the same run passes on engines without this bug',
+        ],
         remedy:
           fixedIn === undefined ? 'no release is known to fix it' : `upgrade to Docker ${fixedIn}, which fixes it`,
       },

@@ -1,4 +1,5 @@
 import { containersOf, isRunning } from '../facts/services.js';
+import { failedFlowLines } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 
@@ -14,14 +15,14 @@ export const rule: Rule = {
       + 'on in the old one, which has only loopback.',
     remedy: 'Let the program exit when its interface is gone. Its restart policy then starts it in the new namespace.',
   },
-  match: ({ run, control }) =>
-    run.containers
+  match: (facts) =>
+    facts.run.containers
       .filter((each) => isRunning(each) && !each.hasOwnNetwork)
       .flatMap(({ name, service, netns }) => {
-        const before = control.containers;
+        const before = facts.control.containers;
         const shared = before.find((each) => each.name === name)?.netns;
         const owner = before.find((each) => each.hasOwnNetwork && each.netns === shared)?.service;
-        const owners = owner === undefined ? [] : containersOf(run, owner).filter(isRunning);
+        const owners = owner === undefined ? [] : containersOf(facts.run, owner).filter(isRunning);
         const hasMoved = owners.length > 0 && owners.every((each) => each.netns !== netns);
         return !hasMoved
           ? []
@@ -30,7 +31,10 @@ export const rule: Rule = {
                 service,
                 key: 'network_mode',
                 title: `${service} has no network after a restart of ${owner}`,
-                evidence: [`${service} still runs in the network namespace that ${owner} had before`],
+                evidence: [
+                  `${service} still runs in the network namespace that ${owner} had before`,
+                  ...failedFlowLines(facts),
+                ],
                 remedy: `let ${service} exit when its interface is gone, so that its restart policy joins the new one`,
               },
             ];

@@ -3,7 +3,7 @@ import { type Pair, arePeers, bothRun, connectionsOf, isPair, pairsOf } from '..
 import { type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { containersOf } from '../facts/services.js';
 import type { JudgedRun } from '../judge/cell.js';
-import { errorLinesOf } from '../judge/evidence.js';
+import { errorLinesOf, failedFlowLines } from '../judge/evidence.js';
 import { fixedAddresses } from '../judge/fixed-addresses.js';
 import { CAUTIONS } from '../judge/migration.js';
 import type { Match, Rule } from '../judge/rule.js';
@@ -44,8 +44,10 @@ export const rule: Rule = {
         if (seen === undefined) return [];
         const { client, server } = pair;
         const now = addressesOf(run, server).map(formatIpv4).join(', ');
+        const old = oldAddressesOf(facts, server).map(formatIpv4);
         const evidence = [
           `${client} ${seen}, which ${server} had before; ${server} now has ${now}`,
+          ...failedFlowLines(facts, (flow) => flow.client === client && old.includes(flow.target ?? '')),
           ...errorLinesOf(facts, client),
         ];
         const describe = arePeers(control, client, server) ? ofCluster : ofClient;
@@ -57,12 +59,16 @@ export const rule: Rule = {
 const addressesOf = (run: RunFacts, service: string): number[] =>
   containersOf(run, service).flatMap(({ addresses }) => addresses);
 
+const oldAddressesOf = ({ run, control }: JudgedRun, service: string): number[] =>
+  addressesOf(control, service).filter((each) => !addressesOf(run, service).includes(each));
+
 /** What the client does with the server's old address; undefined if it does not use it. */
-function staleUseOf({ run, control, symptoms }: JudgedRun, pair: Pair): string | undefined {
+function staleUseOf(facts: JudgedRun, pair: Pair): string | undefined {
+  const { run, control, symptoms } = facts;
   const { client, server } = pair;
   const lateAt = requestsEndOf(run) - run.timing.afterNs / 2;
   const before = addressesOf(control, server);
-  const old = before.filter((each) => !addressesOf(run, server).includes(each));
+  const old = oldAddressesOf(facts, server);
   const ports = control.flows.filter((each) => isPair(each, pair)).map(({ port }) => port);
   const hasFollowed = run.flows.some(
     (flow) => isPair(flow, pair) && !before.includes(flow.address) && ports.includes(flow.port),

@@ -1,0 +1,78 @@
+// The connections and name lookups that still fail long after a fault, as `why-lost` explains them.
+
+import type { PacketObserver } from '@netreel/lab';
+import { FlowWatcher, type LostFlow, hasPorts, headerOf, senderNamed } from '@netreel/reach';
+import { type FrameBytes, NEVER, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { formatAddress } from '@netreel/wire';
+import { serviceOf } from './containers.js';
+
+export interface FailedFlow {
+  /** `shop-web-1 → 10.0.1.2:80/tcp`, or `shop-web-1 looks up db`. */
+  readonly title: string;
+  /** The sender's service; absent for a machine. */
+  readonly client?: string;
+  /** The address that the client connects to; absent for a lookup. */
+  readonly target?: string;
+  readonly cause: string;
+}
+
+const FLOWS_MAX = 12;
+
+/** Tracing all frames is slow, so it begins once TCP or UDP has lost a packet. Lookups are always traced. */
+export class FailedFlowWatch implements PacketObserver {
+  private readonly watcher: FlowWatcher;
+  private firstLossAt = NEVER;
+
+  constructor(
+    private readonly fold: () => LabFold,
+    private readonly from: SimTime,
+  ) {
+    this.watcher = new FlowWatcher(fold);
+  }
+
+  readonly frame: PacketObserver['frame'] = (node, direction, link, frame, moment) => {
+    const mayBeLookup = moment.at >= this.from && link.kind === 'loopback' && headerOf(frame)?.protocol === 'udp';
+    if (mayBeLookup || moment.at > this.firstLossAt) this.watcher.frame(node, direction, link, frame, moment);
+  };
+
+  readonly lost: PacketObserver['lost'] = (node, where, reason, frame, moment, by) => {
+    if (moment.at > this.firstLossAt) this.watcher.lost(node, where, reason, frame, moment, by);
+    else this.noteLoss(frame, moment.at);
+  };
+
+  readonly faulted: PacketObserver['faulted'] = (node, rule, target, frame, moment) => {
+    if (moment.at > this.firstLossAt) this.watcher.faulted(node, rule, target, frame, moment);
+    else this.noteLoss(frame, moment.at);
+  };
+
+  /** The flows that a program noticed, those with the most losses first. */
+  finish(now: SimTime): FailedFlow[] {
+    return this.watcher
+      .finish(now)
+      .filter((flow) => isSeenFromSender(flow) && flow.packets.some(({ isNoticed }) => isNoticed()))
+      .sort((a, b) => b.packets.length - a.packets.length)
+      .slice(0, FLOWS_MAX)
+      .map((flow) => this.factOf(flow));
+  }
+
+  private noteLoss(frame: FrameBytes | undefined, at: SimTime): void {
+    const header = at < this.from ? undefined : frame && headerOf(frame);
+    if (header !== undefined && hasPorts(header)) this.firstLossAt = at;
+  }
+
+  private factOf({ title, kind, cause, packets }: LostFlow): FailedFlow {
+    const { bytes } = packets[0]!.trace;
+    const header = kind === 'lookups' ? undefined : headerOf({ buffer: bytes, start: 0, end: bytes.length });
+    const sender = senderNamed(this.fold(), title.split(' ')[0]!)?.container;
+    return {
+      title,
+      ...(sender && { client: serviceOf(sender) }),
+      ...(header && { target: formatAddress(header.target) }),
+      cause: cause.text,
+    };
+  }
+}
+
+/** A packet that was under way when the tracing began seems to come from the place where it arrived. */
+const isSeenFromSender = ({ packets }: LostFlow): boolean => packets[0]!.trace.hops[0]!.direction !== 'in';
