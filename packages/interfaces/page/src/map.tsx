@@ -21,8 +21,8 @@ import {
   search,
   selected,
   showsInner,
+  tracedWays,
 } from './state.js';
-import { tracedWays } from './traced-path.js';
 import { Traffic } from './traffic.js';
 import { language, t } from './words.js';
 

@@ -6,6 +6,7 @@ import { ask, askOf, backend } from './backend.js';
 import type { HostView } from './host-history.js';
 import { latest } from './latest.js';
 import { RunHistory } from './run-history.js';
+import type { Way } from './traced-path.js';
 
 export interface ShownRun extends RunHead, Omit<Growth, 'changes' | 'faults'> {
   readonly history: RunHistory;
@@ -33,6 +34,8 @@ export const at = signal(0);
 export const compared = signal<number | undefined>(undefined);
 export const otherRun = signal<ShownRun | undefined>(undefined);
 export const selected = signal<Selection | undefined>(undefined);
+/** The map shows these in place of the traffic; undefined while nothing is traced. */
+export const tracedWays = signal<readonly Way[] | undefined>(undefined);
 /** The moment follows the end of a live run. */
 export const following = signal(false);
 export const playing = signal(false);

@@ -6,9 +6,9 @@ import type { Printed, Trace } from '@netreel/console';
 import { askOf } from './backend.js';
 import { byName } from './layout.js';
 import { placeName } from './run-history.js';
-import { at, following, hosts, playing, runName } from './state.js';
+import { at, following, hosts, playing, runName, tracedWays } from './state.js';
 import { TraceAnswer } from './trace-answer.js';
-import { type Way, tracedWays, waysOf } from './traced-path.js';
+import { type Way, waysOf } from './traced-path.js';
 import { useAnswer } from './use-answer.js';
 import { t } from './words.js';
 

@@ -1,6 +1,5 @@
 // The path of a traced connection on the map: a dot for each device, and a cross where the packet ended.
 
-import { signal } from '@preact/signals';
 import type { Branch, Hop } from '@netreel/console';
 import type { Colours } from './drawing.js';
 import { type Card, type Layout, UNDERLAY_HEIGHT } from './layout.js';
@@ -30,9 +29,6 @@ interface Stop {
 /** The kind of a stop on the wire below a host. */
 const UNDERLAY = 'underlay';
 const TUNNEL = /^tunnel of (\S+) on /;
-
-/** The map shows these in place of the traffic; undefined while nothing is traced. */
-export const tracedWays = signal<readonly Way[] | undefined>(undefined);
 
 /** The way back is drawn only if the packet was lost on it. */
 export function waysOf(sender: Device, { there, back, end }: Branch): Way[] {
