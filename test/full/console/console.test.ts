@@ -1,5 +1,6 @@
 // The console as people use it, in a real browser: recorded runs, findings, reports and a live lab.
 
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
