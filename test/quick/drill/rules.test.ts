@@ -75,7 +75,7 @@ describe('the sentences of trace', () => {
   it.each([
     ['stale-address', /^shop-web-1 → 172\.18\.0\.2:\d+\/tcp: \w/m],
     ['lost-namespace', /: nothing in shop-vpn-1 listens on port 80\/tcp/],
-    ['docker-bug', /^shop_web\.1 looks up api: .* has not heard of it by gossip$/m],
+    ['docker-bug', /^shop_web\.1 looks up api: shop_api\.1 is on host2, but host1 has not /m],
   ])('are evidence of %s', (rule, sentence) => {
     expect(evidenceOf(failedFacts(rule)).join('\n')).toMatch(sentence);
   });
