@@ -8,7 +8,7 @@ export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js'
 export { explainLookup, explainLoss } from './explain/explain.js';
 export { type Header, formatEndpoint, hasPorts, headerOf } from './explain/header.js';
 export { Scene, listOf } from './explain/scene.js';
-export { residentsOf, stoppedNames } from './parties.js';
+export { type Resident, residentsOf, stoppedNames } from './parties.js';
 export type { Branch, TraceState } from './trace/follow.js';
 export type { Hop } from './trace/packet-log.js';
 export { type Target, readTarget } from './trace/target.js';

@@ -64,16 +64,21 @@ export function translatedPorts(
 ): (Destination & Pick<ListeningPort, 'protocol'>)[] {
   const listening = [...new Set(ports.map(({ port }) => port))];
   return [...nodes].flatMap(([node, { kernel }]) =>
-    [...kernel.tables.filters].flatMap(([netns, { tables }]) => {
-      const rules = [...tables.values()]
-        .flatMap((chains) => [...chains.values()])
-        .flatMap((chain) => chain.rules)
-        .filter(({ typed, jump }) => typed && (jump === 'DNAT' || jump === 'REDIRECT'));
+    [...kernel.tables.filters.keys()].flatMap((netns) => {
+      const rules = translatingRules(kernel, netns);
       return [...new Set(rules.flatMap((rule) => portsToTry(rule, listening)))]
         .flatMap((port) => addressesOf(kernel, node, netns, port))
         .flatMap((destination) => (['tcp', 'udp'] as const).map((protocol) => ({ ...destination, protocol })));
     }),
   );
+}
+
+/** The user's DNAT and REDIRECT rules in a namespace. */
+export function translatingRules(kernel: Kernel, netns: string): RuleRow[] {
+  return [...(kernel.tables.filters.get(netns)?.tables.values() ?? [])]
+    .flatMap((chains) => [...chains.values()])
+    .flatMap((chain) => chain.rules)
+    .filter(({ typed, jump }) => typed && (jump === 'DNAT' || jump === 'REDIRECT'));
 }
 
 /** A rule for several ports either keeps the packet's port, or takes them all to the same one. */

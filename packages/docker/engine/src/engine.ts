@@ -42,6 +42,8 @@ import { madeUpName } from './container/names.js';
 import type { Notice } from './notice/derive.js';
 import { tellNotices, postNotice, watchNotices, type NoticeSpan } from './notice/post.js';
 import type { EnginePort, OverlayNetwork, ProcessTarget } from './port.js';
+import { addBinding } from './publish/add-binding.js';
+import type { PublishedPort } from './publish/proxy.js';
 import { fromStore, isRefusal, type Refusal } from './refusal.js';
 import type { ContainerRow, EngineTables, ExecRow, NetworkRow, NoticeRow, OutputRow } from './tables.js';
 import { type StandInPlan, standInPlan } from './container/stand-in.js';
@@ -200,6 +202,11 @@ export class Engine {
   *updateContainer(reference: string, changes: Sent,
     restartPolicy: RestartPolicy): Operation<{ readonly warnings: readonly string[] } | Refusal> {
     return updateContainer(this.core, reference, changes, restartPolicy);
+  }
+
+  /** Only for a copy of a lab; see {@link addBinding}. */
+  addBinding(container: string, wanted: PublishedPort): boolean {
+    return addBinding(this.core, this.tables.containers.get(container)!, wanted);
   }
 
   *pauseContainer(reference: string): Operation<undefined | Refusal> {

@@ -1,7 +1,8 @@
 // Published ports: a proxy process on the host listens at each of them, and rules lead past it whoever does not come
 // from the container's own bridge or from the host's loopback.
 
-import { type EngineEvent, type EngineTables, type ProxyRefusal, type PublishedPort, targetOf } from '@netreel/engine';
+import { type EndpointRow, type EngineEvent, type EngineTables, type NetworkRow, type ProxyRefusal, type PublishedPort,
+  targetOf } from '@netreel/engine';
 import type { Kernel, SocketRow, TcpListener, UdpSocket } from '@netreel/kernel';
 import type { FileTree, ProcessTable, Program } from '@netreel/process';
 import { tcpProxy, udpProxy } from '@netreel/programs';
@@ -10,7 +11,7 @@ import { type Address, IPV6_UNSPECIFIED, PROTOCOL, formatAddress, parseAddress }
 import { type PublishedPorts, openPorts } from '../outside/published-ports.js';
 import { HOST_NETNS } from './bridge.js';
 import { portRules } from './firewall/endpoint-rules.js';
-import type { Firewall } from './firewall/firewall.js';
+import type { Firewall, RuleSource } from './firewall/firewall.js';
 
 type Of<T extends EngineEvent['type']> = Extract<EngineEvent, { type: T }>;
 
@@ -68,11 +69,14 @@ export class Publisher {
     }
   }
 
-  /** Starts the proxies that had one of these sockets, in tables that another engine has written. */
+  /** Takes over the ports in tables that another engine has written. A proxy starts if it had one of these sockets. */
   reopen(sockets: readonly SocketRow[]): void {
     const held = new Set(sockets.filter(({ netns }) => netns === HOST_NETNS)
       .map(({ port, protocol }) => `${port}/${protocol}`));
     for (const row of this.tables.endpoints.values()) {
+      if (row.published.length === 0) continue;
+      this.published.set(row.id, row.published);
+      this.firewall.adopt(row.id, rulesOf(this.tables.networks.get(row.network)!, row, row.published));
       for (const port of row.published) {
         if (held.has(`${port.hostPort}/${port.protocol}`)) this.openProxy(port, targetOf(row, port.hostAddress));
       }
@@ -96,8 +100,7 @@ export class Publisher {
     const list = ports as unknown as readonly PublishedPort[];
     // Exposed ports alone are only told of.
     if (list.length === 0) return;
-    this.firewall.add(endpoint, (profile) =>
-      list.flatMap((port) => portRules(network, port, targetOf(row, port.hostAddress), profile)));
+    this.firewall.add(endpoint, rulesOf(network, row, list));
     this.forgetUdpFlows(list);
     this.published.set(endpoint, list);
     this.open.published(openPorts(list));
@@ -154,6 +157,10 @@ export class Publisher {
     assert(pid !== undefined, 'a proxy has a program of its own');
     return pid;
   }
+}
+
+function rulesOf(network: NetworkRow, endpoint: EndpointRow, ports: readonly PublishedPort[]): RuleSource {
+  return (profile) => ports.flatMap((port) => portRules(network, port, targetOf(endpoint, port.hostAddress), profile));
 }
 
 function placeOf({ hostAddress, hostPort, protocol }: PublishedPort): string {

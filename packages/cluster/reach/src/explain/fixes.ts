@@ -1,12 +1,14 @@
 // The fixes that several causes offer.
 
 import type { NetworkRow, PublishedPort } from '@netreel/engine';
-import { type FaultRule, isAboutTraffic } from '@netreel/host';
+import { type FaultRule, HOST_NETNS, isAboutTraffic } from '@netreel/host';
 import { posixWord } from '@netreel/text';
 import { formatIpv4, isUnspecified, parseAddress } from '@netreel/wire';
 import { type Resident, serviceOf } from '../parties.js';
 import type { Fix, Place } from './cause.js';
 import { type Scene, isLoopback } from './scene.js';
+
+const SPARE_PORTS_FROM = 8000;
 
 export function commandFix(scene: Scene, node: number, text: string, line: string): Fix {
   return { text, command: { host: scene.nodeName(node), line }, change: { kind: 'command', node, line } };
@@ -77,22 +79,49 @@ export function reachFixes(scene: Scene, from: Place, server: Resident, port: nu
   return port === 0 ? [] : [publishedFix(scene, from, server, port)];
 }
 
-/** Leads through a published port of the server's host. */
-export function publishedFix(scene: Scene, from: Place, server: Resident, port: number): Fix {
+/** Leads through a published port of the server's host. `asked` is the client's protocol, where that is known. */
+export function publishedFix(scene: Scene, from: Place, server: Resident, port: number, asked?: string): Fix {
   const isLocal = from.node === server.node && scene.containerAt(from) === undefined;
   const hostAddress = isLocal ? '127.0.0.1' : formatIpv4(scene.fold.lab.nodes[server.node]!.address);
   const published = publishedPortsOf(scene, server).find(
-    (each) => each.port === port && (isLocal || !isLoopback(parseAddress(each.hostAddress) ?? 0)),
+    (each) => each.port === port && each.protocol === (asked ?? each.protocol) && (isLocal || !isLoopback(parseAddress(each.hostAddress) ?? 0)),
   );
   if (published !== undefined) {
     const isEverywhere = isUnspecified(parseAddress(published.hostAddress) ?? 0);
     return targetFix(isEverywhere ? hostAddress : published.hostAddress, published.hostPort);
   }
-  const mapping = `${hostAddress}:${port}:${port}`;
-  const service = server.container!.spec.labels['com.docker.compose.service'];
+  const protocols = scene.listeners(server).flatMap((row) => (row.port === port ? row.protocol : []));
+  const protocol = asked ?? (protocols.includes('udp') && !protocols.includes('tcp') ? 'udp' : 'tcp');
+  const hostPort = freeHostPort(scene, server.node, protocol, port);
   const exposure = isLocal ? '' : `, which opens it to everybody who reaches ${scene.nodeName(server.node)}`;
+  const binding = { hostAddress, hostPort, port, protocol };
+  return bindingFix(scene.containerAt(server) ?? server, binding, `${exposure}, and use ${hostAddress}:${hostPort}`);
+}
+
+/** Gives a container a further published port. `consequence` ends the sentence. */
+export function bindingFix(server: Resident, binding: PublishedPort, consequence: string): Fix {
+  const { hostAddress, hostPort, port, protocol } = binding;
+  const { id, spec } = server.container!;
+  const ports = `${hostPort}:${port}${protocol === 'udp' ? '/udp' : ''}`;
+  const service = serviceOf(server);
+  if (service !== undefined) {
+    return { text: `publish ${ports} of the service ${service}, which opens it to everybody who reaches a node of the swarm` };
+  }
+  const mapping = `${hostAddress.includes(':') ? `[${hostAddress}]` : hostAddress}:${ports}`;
+  const key = spec.labels['com.docker.compose.service'];
   return {
-    text: `create ${server.name} anew with -p ${mapping}${exposure}`,
-    compose: service && `add "${mapping}" to the ports of ${service}`,
+    text: `create ${server.name} anew with -p ${mapping}${consequence}`,
+    compose: key && `add "${mapping}" to the ports of ${key}`,
+    change: { kind: 'publish', place: { node: server.node, netns: server.netns }, container: id, binding },
   };
+}
+
+/** The wanted port, or else the first from 8000 on at which nothing listens. */
+function freeHostPort(scene: Scene, node: number, protocol: string, wanted: number): number {
+  const rows = scene.listeners({ node, netns: HOST_NETNS }).filter((row) => row.protocol === protocol);
+  const taken = new Set(rows.map(({ port }) => port));
+  if (!taken.has(wanted)) return wanted;
+  let port = SPARE_PORTS_FROM;
+  while (taken.has(port)) port++;
+  return port;
 }

@@ -68,6 +68,8 @@ export class RestoredLab extends LabCopy {
         return this.type(change.node, change.line) === 0;
       case 'listen':
         return this.rebind(change, protocol);
+      case 'publish':
+        return this.publish(change);
       case 'mtu':
         return this.setMtu(change.place, change.mtu);
       case 'lift':
@@ -102,6 +104,12 @@ export class RestoredLab extends LabCopy {
       isBound = open();
     });
     return isBound;
+  }
+
+  private publish({ place: { node }, container, binding }: Extract<Change, { kind: 'publish' }>): boolean {
+    let isPublished = false;
+    this.act(node, () => void (isPublished = (this.live(node) as HostNode).engine.addBinding(container, binding)));
+    return isPublished;
   }
 
   private setMtu({ node, netns }: Place, mtu: number): boolean {

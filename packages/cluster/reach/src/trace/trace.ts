@@ -3,9 +3,10 @@
 import type { SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import type { Explanation, Fix } from '../explain/cause.js';
-import { type ReachMatrix, isSelected, portLabel, reachChanges } from '../matrix.js';
+import { type ReachCell, type ReachMatrix, isSelected, portLabel, reachChanges } from '../matrix.js';
 import { type Resident, residentsOf } from '../parties.js';
 import { surveyCopy } from '../survey.js';
+import { affectedOwners } from './affected.js';
 import { type Branch, type Followed, type TraceState, follow } from './follow.js';
 import { RestoredLab } from './restored-lab.js';
 import { type Target, formatTarget } from './target.js';
@@ -60,8 +61,8 @@ export interface TraceAnswer {
 
 /** How many obstacles are looked for, each behind the other. */
 const OBSTACLES_MAX = 3;
-/** A survey of all ports takes quadratic time. */
-const SURVEYED_PARTIES_MAX = 60;
+/** Of a sender and an owner of ports. */
+const SURVEYED_PAIRS_MAX = 3600;
 
 /** The sender of that name, or the first of the service of that name. */
 export function senderNamed(tables: LabFold, name: string): Resident | undefined {
@@ -103,8 +104,15 @@ export function traceConnection(question: TraceQuestion): TraceAnswer {
 const causeOf = (cause: Explanation | undefined): TraceCause | null =>
   cause === undefined ? null : { id: cause.id, text: cause.text };
 
+/** A copy with fixes, and the target that the client uses there. */
+interface Trial {
+  readonly lab: RestoredLab;
+  readonly target: Target;
+}
+
 class FixTrials {
-  private before: ReachMatrix | undefined;
+  /** Surveys without a fix, by the owners that they cover. */
+  private readonly surveys = new Map<string, ReachMatrix>();
 
   constructor(
     private readonly question: TraceQuestion,
@@ -121,11 +129,13 @@ class FixTrials {
       const after = earlier.length;
       const applied = [...earlier, fix];
       const trial = change && this.copyWith(applied);
+      // The engine that refuses a port in the copy would refuse it to the user.
+      if (trial === undefined && change?.kind === 'publish') return [];
       if (trial === undefined) return [{ ...shown, tried: null, after }];
       const { state, cause: next, branches } = follow(trial.lab, this.sender, trial.target);
       if (next?.text === cause.text) return [];
       const isHidden = next !== undefined && applied.length < OBSTACLES_MAX;
-      const changes = state === 'open' ? this.sideEffects(applied, trial.target, branches) : { opens: [], closes: [] };
+      const changes = state === 'open' ? this.sideEffects(applied, trial, branches) : { opens: [], closes: [] };
       return [
         { ...shown, tried: { state, next: causeOf(next), ...changes }, after },
         ...(isHidden ? this.of(next, applied) : []),
@@ -133,12 +143,13 @@ class FixTrials {
     });
   }
 
-  private copyWith(fixes: readonly Fix[]): { readonly lab: RestoredLab; readonly target: Target } | undefined {
+  private copyWith(fixes: readonly Fix[]): Trial | undefined {
     const lab = RestoredLab.of(this.question.tables(), this.question.at);
     let { target } = this.question;
     for (const { change } of fixes) {
       if (change!.kind !== 'target' && !lab.apply(change!, target.protocol)) return undefined;
       if (change!.kind === 'target') target = { ...target, host: change!.host || target.host, port: change!.port };
+      if (change!.kind === 'publish') target = { ...target, host: change!.binding.hostAddress, port: change!.binding.hostPort };
       if (change!.kind === 'command' && change!.host !== undefined) target = { ...target, host: change!.host };
     }
     return { lab, target };
@@ -146,24 +157,31 @@ class FixTrials {
 
   private sideEffects(
     fixes: readonly Fix[],
-    target: Target,
+    { lab, target }: Trial,
     branches: readonly Branch[],
   ): Pick<NonNullable<TracedFix['tried']>, 'opens' | 'closes'> {
-    if (fixes.every(({ change }) => change!.kind === 'target' || change!.kind === 'mtu'))
-      return { opens: [], closes: [] };
-    const { lab } = this.copyWith(fixes)!;
-    if (residentsOf(lab.fold).length > SURVEYED_PARTIES_MAX) return { opens: null, closes: null };
-    const { at } = this.question;
-    this.before ??= { at, ...surveyCopy(this.copyWith([])!.lab) };
-    const changes = reachChanges(this.before, { at, ...surveyCopy(lab) });
+    const residents = residentsOf(lab.fold);
+    const to = affectedOwners(lab, residents, fixes.map(({ change }) => change!)).map(({ name }) => name);
+    if (to.length === 0) return { opens: [], closes: [] };
+    if (residents.length * to.length > SURVEYED_PAIRS_MAX) return { opens: null, closes: null };
+    const before = this.surveys.get(to.join()) ?? this.survey([], to);
+    this.surveys.set(to.join(), before);
+    const changes = reachChanges(before, this.survey(fixes, to));
     const reached = branches.flatMap(({ server }) => server ?? []);
     // A service is selected by the names of its tasks.
-    const servers = new Set(this.before.parties.filter((party) => isSelected(party, reached)).map(({ name }) => name));
+    const servers = new Set(before.parties.filter((party) => isSelected(party, reached)).map(({ name }) => name));
+    const published = fixes.flatMap(({ change }) => (change!.kind === 'publish' ? change!.binding.port : []));
+    const isAsked = ({ from, to: owner, port }: ReachCell): boolean =>
+      from === this.sender.name && servers.has(owner) && [target.port, ...published].includes(port);
     const listed = (state: 'before' | 'after'): Connection[] =>
       changes
         .filter((each) => each[state] === 'open')
-        .filter(({ cell }) => !(cell.from === this.sender.name && servers.has(cell.to) && cell.port === target.port))
+        .filter(({ cell }) => !isAsked(cell))
         .map(({ cell }) => ({ from: cell.from, to: cell.to, port: portLabel(cell) }));
     return { opens: listed('after'), closes: listed('before') };
+  }
+
+  private survey(fixes: readonly Fix[], to: readonly string[]): ReachMatrix {
+    return { at: this.question.at, ...surveyCopy(this.copyWith(fixes)!.lab, { to }) };
   }
 }

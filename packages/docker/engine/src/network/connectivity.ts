@@ -82,6 +82,18 @@ export function leaveLive(core: EngineCore, row: ContainerRow, endpoint: Endpoin
   return undefined;
 }
 
+/** Publishes the ports of a running container anew, as its start would. */
+export function republish(core: EngineCore, row: ContainerRow): Refusal | undefined {
+  const gateways = gatewaysOf(core, row);
+  const endpoints = endpointsOf(core.tables, row.id).filter((each) => !networkOf(core, each).internal);
+  for (const each of endpoints) withdrawPorts(core, each);
+  for (const each of endpoints) {
+    const refusal = publishAt(core, row, each, gateways);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}
+
 /** Takes all endpoints of a container away that has ended. */
 export function leaveAll(core: EngineCore, row: ContainerRow, portsStay: boolean): void {
   for (const endpoint of endpointsOf(core.tables, row.id)) {

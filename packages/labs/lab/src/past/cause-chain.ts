@@ -1,10 +1,15 @@
 // The chain of causes of one record, back to the typed line, the fault or the boot that began it.
 
 import { type HistoryRecord, type LabSpec } from '@netreel/sim';
-import { Names, tellRecord } from '@netreel/views';
+import { Names, type Placed, tellRecord } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
 import type { Seeker } from './seek.js';
+
+interface RecordPlace {
+  readonly node: number;
+  readonly sequence: number;
+}
 
 /** One record of the chain, in words. */
 export interface Link {
@@ -17,7 +22,7 @@ export interface Link {
 export async function causesOf(
   lab: LabSpec,
   seeker: Seeker,
-  place: { readonly node: number; readonly sequence: number },
+  place: RecordPlace,
 ): Promise<readonly Link[]> {
   const chain: Link[] = [];
   for await (const link of causeChain(lab, seeker, place)) chain.push(link);
@@ -28,19 +33,32 @@ export async function causesOf(
 export async function* causeChain(
   lab: LabSpec,
   seeker: Seeker,
-  place: { readonly node: number; readonly sequence: number },
+  place: RecordPlace,
 ): AsyncGenerator<Link> {
+  for await (const { node, record } of causeRecords(seeker, place)) {
+    const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
+    const { fold } = await seeker.tablesAt(record.at, wanted);
+    yield { node, record, text: tellRecord(record, new Names(fold, node)) };
+  }
+}
+
+/** The last record of the chain. */
+export async function rootOf(seeker: Seeker, place: RecordPlace): Promise<Placed | undefined> {
+  let root: Placed | undefined;
+  for await (const placed of causeRecords(seeker, place)) root = placed;
+  return root;
+}
+
+async function* causeRecords(seeker: Seeker, place: RecordPlace): AsyncGenerator<Placed> {
   let { node, sequence } = place;
   while (sequence > 0) {
     const record = await seeker.record(node, sequence);
     if (record === undefined) {
-      const { name } = lab.nodes[node]!;
+      const { name } = seeker.lab.nodes[node]!;
       const events = netreelLine('events', ...runWords(seeker.run), '--node', name);
       throw new UserError(EXIT.missing, `${name} has no record ${sequence}; \`${events}\` lists those that exist`);
     }
-    const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
-    const { fold } = await seeker.tablesAt(record.at, wanted);
-    yield { node, record, text: tellRecord(record, new Names(fold, node)) };
+    yield { node, record };
     if (record.kind === 'input') break;
     node = record.causeNode;
     sequence = record.causeSequence;

@@ -1,16 +1,19 @@
 // Tables at any moment of a run, folded from the last waymark before that moment. The first seek into a stretch
 // without waymarks leaves some for the next.
 
-import { type Journal, JournalFault, type Waymark, type Waymarks, startingMark } from '@netreel/runtime';
+import { type Journal, JournalFault, type NodeMark, type StoredCommit, type Waymark, type Waymarks,
+  startingMark } from '@netreel/runtime';
 import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import { commitsFrom, decodeStored } from './stored-order.js';
-import { type MarkedRun, Walk } from './walk.js';
+import { type MarkedRun, type Snapshot, Walk } from './walk.js';
 
 /** So many records are folded in well under a tenth of a second. */
 export const RECORDS_BETWEEN_MARKS = 100_000;
 /** A mark stores tables for each node, so large labs get fewer marks. */
 const RECORDS_A_NODE = 250;
+/** The search for a record decodes only one in so many of the commits that it passes. */
+const COMMITS_A_BATCH = 32;
 
 export interface Moment {
   readonly fold: LabFold;
@@ -20,6 +23,8 @@ export interface Moment {
   readonly records: number;
   /** By node: the last of its commits that had wholly happened by then. */
   readonly numbers: readonly number[];
+  /** The same commits, with their hashes. */
+  readonly ends: readonly NodeMark[];
 }
 
 export class Seeker implements MarkedRun {
@@ -34,10 +39,13 @@ export class Seeker implements MarkedRun {
     this.verified.add(this.beginning);
   }
 
-  /** The tables of the wanted nodes (by index) as they stood at `at`, that moment included; others have none. */
-  async tablesAt(at: SimTime, wanted: readonly number[]): Promise<Moment> {
+  /**
+   * The tables of the wanted nodes (by index) as they stood at `at`, that moment included; others have none.
+   * The fold begins at `snapshot` if that is nearer than a waymark.
+   */
+  async tablesAt(at: SimTime, wanted: readonly number[], snapshot?: Snapshot): Promise<Moment> {
     try {
-      return await this.nearMarks(at, wanted);
+      return await this.nearMarks(at, wanted, snapshot);
     } catch (error) {
       if (!isDamage(error) || this.marks.list().length === 0) throw error;
       // The marks may be another history's; if the journal is what is damaged, it says so once more.
@@ -49,12 +57,19 @@ export class Seeker implements MarkedRun {
   /** One record of a node by its sequence; undefined when there is none. */
   async record(node: number, sequence: number): Promise<HistoryRecord | undefined> {
     const start = this.marks.list().filter((mark) => mark.nodes[node]!.sequence < sequence).pop() ?? this.beginning;
+    const recordsOf = (stored: StoredCommit) => decodeStored(this.run, this.names[node]!, stored).records;
+    const reaches = (stored: StoredCommit): boolean => recordsOf(stored).at(-1)!.sequence >= sequence;
+    let batch: StoredCommit[] = [];
     for await (const stored of commitsFrom(this.journal, this.run, this.names, [node],
       { offset: start.offset, numbers: start.nodes.map((each) => each.number) }, NEVER)) {
-      const { records } = decodeStored(this.run, this.names[node]!, stored);
-      if (records[records.length - 1]!.sequence >= sequence) return records[sequence - records[0]!.sequence];
+      batch.push({ ...stored, bytes: Buffer.from(stored.bytes) });
+      if (batch.length < COMMITS_A_BATCH) continue;
+      if (reaches(stored)) break;
+      batch = [];
     }
-    return undefined;
+    const holder = batch.find(reaches);
+    const records = holder === undefined ? [] : recordsOf(holder);
+    return records.find((record) => record.sequence === sequence);
   }
 
   /** Whether the journal has the commits that `mark` added to `previous`, with the same hashes. */
@@ -75,21 +90,25 @@ export class Seeker implements MarkedRun {
     return open.size === 0;
   }
 
-  private async nearMarks(at: SimTime, wanted: readonly number[]): Promise<Moment> {
-    const near = await this.walkTo(at, wanted, 2 * this.spacing);
+  private async nearMarks(at: SimTime, wanted: readonly number[], snapshot?: Snapshot): Promise<Moment> {
+    const near = await this.walkTo(at, wanted, 2 * this.spacing, snapshot);
     if (near !== undefined) return near;
     await this.putUpMarks(at);
     return (await this.walkTo(at, wanted, Number.MAX_SAFE_INTEGER))!;
   }
 
   /** Folds from the last mark before `at`; undefined when that takes more than `limit` records. */
-  private async walkTo(at: SimTime, wanted: readonly number[], limit: number): Promise<Moment | undefined> {
+  private async walkTo(at: SimTime, wanted: readonly number[], limit: number,
+    snapshot?: Snapshot): Promise<Moment | undefined> {
     const marks = [this.beginning, ...this.marks.list()];
     // From this mark to the last one, every commit starts after `at`.
     const end = marks.filter(({ earliest }) => earliest <= at).pop() ?? this.beginning;
     for (let place = marks.length - 1; place >= 0; place--) {
       const mark = marks[place]!;
-      const walk = wanted.every((node) => mark.nodes[node]!.at <= at) ? Walk.from(this, mark, wanted) : undefined;
+      if (wanted.some((node) => mark.nodes[node]!.at > at)) continue;
+      const isNearer = snapshot !== undefined && snapshot.at <= at
+        && snapshot.ends.every(({ number }, node) => number >= mark.nodes[node]!.number);
+      const walk = isNearer ? Walk.resume(this, mark, snapshot) : Walk.from(this, mark, wanted);
       if (walk === undefined) continue;
       const passed = new Set<string>();
       for await (const stored of walk.commits([end, marks.at(-1)!])) {
@@ -98,10 +117,10 @@ export class Seeker implements MarkedRun {
         // Windows of one node start in order: nothing of this one is wanted any more.
         else if (passed.add(stored.node).size === wanted.length) break;
       }
-      const { fold, lastAt, records, numbers } = walk;
+      const { fold, lastAt, records, numbers, ends } = walk;
       // A later commit of a node vouches for the mark by its hash; without one the mark has to be looked up.
       const isVouched = wanted.every((node) => numbers[node]! > mark.nodes[node]!.number);
-      if (isVouched || await this.isOwn(mark, marks[place - 1]!)) return { fold, lastAt, records, numbers };
+      if (isVouched || await this.isOwn(mark, marks[place - 1]!)) return { fold, lastAt, records, numbers, ends };
       throw new JournalFault('damaged', `run ${this.run}: the checkpoint belongs to another history`);
     }
     return undefined;

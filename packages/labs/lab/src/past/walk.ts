@@ -20,15 +20,25 @@ export interface MarkedRun {
   readonly marks: Waymarks;
 }
 
+/** The tables of all nodes at a moment, in memory. */
+export interface Snapshot {
+  readonly at: SimTime;
+  /** By node: its last commit that had wholly happened by then. */
+  readonly ends: readonly NodeMark[];
+  copy(): LabFold;
+}
+
 export class Walk {
   records = 0;
   lastAt: SimTime;
   private offset: number;
   private earliest = NEVER;
+  /** Records up to this moment are in the tables already. */
+  private appliedUpTo = -1;
   private readonly names: readonly string[];
   private readonly indexes: ReadonlyMap<string, number>;
   private readonly links: ChainReader[];
-  private readonly ends: { -readonly [K in keyof NodeMark]: NodeMark[K] }[];
+  readonly ends: { -readonly [K in keyof NodeMark]: NodeMark[K] }[];
   private readonly changed = new Set<number>();
 
   private constructor(
@@ -64,6 +74,14 @@ export class Walk {
       tables.push(kept);
     }
     return new Walk(source, mark, wanted, new LabFold(source.lab, tables), files);
+  }
+
+  /** Goes on from a snapshot, whose later commits are all stored after `mark`. Such a walk must leave no mark. */
+  static resume(source: MarkedRun, mark: Waymark, snapshot: Snapshot): Walk {
+    const start = { ...mark, nodes: snapshot.ends };
+    const walk = new Walk(source, start, [...source.lab.nodes.keys()], snapshot.copy(), new TableFiles(source.marks));
+    walk.appliedUpTo = snapshot.at;
+    return walk;
   }
 
   /** By node: its last commit that was wholly applied. */
@@ -102,7 +120,7 @@ export class Walk {
     const end = this.ends[node]!;
     for (const record of records) {
       if (record.at > upTo) break;
-      apply({ node, record });
+      if (record.at > this.appliedUpTo) apply({ node, record });
       end.at = record.at;
     }
     const last = records[records.length - 1]!;

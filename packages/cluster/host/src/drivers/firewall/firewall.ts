@@ -74,6 +74,12 @@ export class Firewall {
     this.sets.set(owner, { source, written: this.write(source(this.profile())) });
   }
 
+  /** Takes over the rules of an owner that another daemon has written. */
+  adopt(owner: string | number, source: RuleSource): void {
+    const written = source(this.profile()).filter(({ table }) => this.versions.includes(tableOf(table).version));
+    this.sets.set(owner, { source, written });
+  }
+
   remove(owner: string | number): void {
     this.erase(this.sets.get(owner)?.written ?? []);
     this.sets.delete(owner);

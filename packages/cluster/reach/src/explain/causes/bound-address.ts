@@ -3,7 +3,7 @@
 import { HOST_NETNS } from '@netreel/host';
 import { IPV6_UNSPECIFIED, formatAddress, isUnspecified, mappedIpv4, parseAddress } from '@netreel/wire';
 import type { Explanation, Loss, LossCause } from '../cause.js';
-import { publishedPortsOf, targetFix } from '../fixes.js';
+import { bindingFix, publishedPortsOf, targetFix } from '../fixes.js';
 import { formatEndpoint } from '../header.js';
 import { type Scene, isLoopback, isSamePlace, listOf } from '../scene.js';
 
@@ -67,13 +67,11 @@ function publishedElsewhere(loss: Loss, scene: Scene, shown: string): Explanatio
     const inner = publishedPortsOf(scene, publisher).find(({ hostPort }) => hostPort === port);
     if (inner === undefined) continue;
     const family = typeof parseAddress(inner.hostAddress) === typeof target ? '' : ', in the other version of IP';
-    const option = `-p ${formatEndpoint(target, port)}:${inner.port}`;
+    const binding = { ...inner, hostAddress: formatAddress(target) };
     return {
       id: 'published-elsewhere',
       text: `${publisher.name} publishes port ${port} only on ${shown} of ${scene.nameOf(loss)}${family}`,
-      fixes: [
-        { text: `create ${publisher.name} anew with ${option}, which opens it to everybody who reaches that address` },
-      ],
+      fixes: [bindingFix(publisher, binding, ' too, which opens it to everybody who reaches that address')],
     };
   }
   return undefined;

@@ -36,7 +36,7 @@ export const hostPort: LossCause = ({ reason, node, netns, isReply, client, pack
   }
   const isNeighbour = scene.shared(scene.containerAt(client), server).some(({ name }) => name !== 'bridge');
   const fixes = [
-    isNeighbour ? targetFix(dnsNameOf(server.container!), port) : publishedFix(scene, client, server, port),
+    isNeighbour ? targetFix(dnsNameOf(server.container!), port) : publishedFix(scene, client, server, port, protocol),
   ];
   const published = publishedPortsOf(scene, server).filter((each) => each.port === port && each.protocol === protocol);
   return published.length === 0

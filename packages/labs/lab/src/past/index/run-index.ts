@@ -4,7 +4,7 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { PlacedCommit, Waymark } from '@netreel/runtime';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { type Placed, kindOf } from '@netreel/views';
+import { type LabFold, type Placed, kindOf } from '@netreel/views';
 import type { Seeker } from '../seek.js';
 import { Walk } from '../walk.js';
 import { type EventLine, LineWriter } from './line-writer.js';
@@ -90,6 +90,11 @@ export class RunIndex {
       seeker.marks.forget();
     }
     return new RunIndex(seeker, Walk.from(seeker, seeker.beginning)!);
+  }
+
+  /** The tables after all that was read. A complete index may have been loaded without them. */
+  get latestTables(): LabFold | undefined {
+    return this.state.isComplete === true ? undefined : this.walk.fold;
   }
 
   /** Reads the journal to its present end. `goOn` is asked after each chunk. */

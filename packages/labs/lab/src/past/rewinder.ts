@@ -1,0 +1,40 @@
+// Copies of a lab's tables at many moments, which are folded from one that is kept in memory.
+
+import { deserialize, serialize } from 'node:v8';
+import type { SimTime } from '@netreel/sim';
+import { LabFold, type NodeTables, revivedTables } from '@netreel/views';
+import type { Seeker } from './seek.js';
+import type { Snapshot } from './walk.js';
+
+export class Rewinder {
+  private kept: Snapshot | undefined;
+
+  constructor(private readonly seeker: Seeker) {}
+
+  /** The caller may change the result. */
+  async tablesAt(at: SimTime): Promise<LabFold> {
+    return (await this.momentAt(at)).fold;
+  }
+
+  /** Makes the moments from `at` on cheap. */
+  async keep(at: SimTime): Promise<void> {
+    if (this.kept?.at === at) return;
+    const { fold, ends } = await this.momentAt(at);
+    this.kept = { at, ends, copy: copierOf(fold) };
+  }
+
+  private momentAt(at: SimTime) {
+    return this.seeker.tablesAt(at, [...this.seeker.lab.nodes.keys()], this.kept);
+  }
+}
+
+/** Gives a function that makes copies of the tables. They lose their logs, which no trace reads. */
+export function copierOf({ lab, nodes }: LabFold): () => LabFold {
+  for (const { kind, tables } of nodes) {
+    if (kind !== 'host') continue;
+    for (const row of [...tables.engine.containers.values(), ...tables.engine.execs.values()]) row.output = [];
+  }
+  const bytes = serialize(nodes);
+  // The typed arrays of a result are views of the buffer that it was read from.
+  return () => new LabFold(lab, (deserialize(Buffer.from(bytes)) as NodeTables[]).map(revivedTables));
+}

@@ -1,0 +1,139 @@
+// Finds the event after which a trace has had its present answer, by tracing at earlier moments.
+
+import { describeFault } from '@netreel/host';
+import { type Resident, type Target, type TraceAnswer, traceState } from '@netreel/reach';
+import type { SimTime } from '@netreel/sim';
+import { type LabFold, Names, tellRecord } from '@netreel/views';
+import { rootOf } from './cause-chain.js';
+import { SAME_FAULT_NS } from './index/fault-spans.js';
+import { LineSearch } from './index/line-search.js';
+import type { EventLine } from './index/line-writer.js';
+import type { RunIndex } from './index/run-index.js';
+import { Rewinder } from './rewinder.js';
+import type { Seeker } from './seek.js';
+
+export interface Since {
+  readonly at: SimTime;
+  /** The event after which the answer is what it is now, or the sender's start. */
+  readonly event: string;
+  /** The command or fault that led to the event, if that is another. */
+  readonly because: string | null;
+}
+
+/** A trace, with the tables and the parties of its moment. */
+export interface Present {
+  readonly answer: TraceAnswer;
+  readonly target: Target;
+  readonly fold: LabFold;
+  readonly sender: Resident;
+  readonly residents: readonly Resident[];
+}
+
+const KINDS: ReadonlySet<string> = new Set(['command', 'fault', 'container', 'service', 'network', 'swarm']);
+const EVENTS_MAX = 10_000;
+/** The latest commands and faults are each tried, until the copies have had so many senders in all. */
+const SENDERS_TRIED_IN_TURN = 200;
+
+/** Null for a connection that has worked since the sender's start. */
+export async function findSince(seeker: Seeker, index: RunIndex, present: Present): Promise<Since | null> {
+  const { answer, sender, fold } = present;
+  const startedAt = sender.container?.startedAt ?? 0;
+  const query = { at: answer.at, before: EVENTS_MAX, after: 0, kinds: KINDS, text: '' };
+  const lines = (await new LineSearch(index).around(query)).lines.filter(({ at }) => at > startedAt);
+  const search = new ChangeSearch(new Rewinder(seeker), present, lines);
+  const at = await search.latest();
+  if (at !== undefined) {
+    const fault = faultNamedBy(answer.cause?.text, fold) ?? search.earlierFault;
+    return sinceOf(seeker, fold, lineAt(lines, at, fault));
+  }
+  const event = `${sender.container === undefined ? 'the lab' : sender.name} started`;
+  return answer.state === 'open' ? null : { at: startedAt, event, because: null };
+}
+
+class ChangeSearch {
+  /** The rule that was the cause before the change. */
+  earlierFault: string | undefined;
+  /** Of all events, the earliest first. */
+  private readonly moments: readonly SimTime[];
+
+  constructor(
+    private readonly rewinder: Rewinder,
+    private readonly present: Present,
+    private readonly lines: readonly EventLine[],
+  ) {
+    this.moments = momentsOf(lines);
+  }
+
+  /** Goes back over the likely moments to one before which the answer differed, and then searches what follows it. */
+  async latest(): Promise<SimTime | undefined> {
+    const { moments, rewinder, present } = this;
+    const inTurn = momentsOf(this.lines.filter(isOrder)).slice(-Math.ceil(SENDERS_TRIED_IN_TURN / present.residents.length));
+    const likely = new Set([moments[0], ...this.serverStarts(), ...inTurn]);
+    if (inTurn.length > 1) await rewinder.keep(inTurn[0]! - 1);
+    let same = moments.length;
+    for (let place = moments.length - 1; place >= 0; place--) {
+      if (!likely.has(moments[place])) continue;
+      if (!(await this.isSameBefore(place))) return moments[await this.bisect(place, same)];
+      same = place;
+    }
+    return undefined;
+  }
+
+  /** The latest start among the containers at which the paths end. */
+  private serverStarts(): SimTime[] {
+    const { answer, residents } = this.present;
+    const servers = new Set(answer.path.map(({ server }) => server));
+    const starts = residents.filter(({ name }) => servers.has(name)).flatMap(({ container }) => container?.startedAt ?? []);
+    return starts.sort((a, b) => a - b).slice(-1);
+  }
+
+  /** The answer differed before the moment at `other`, and was the present one before that at `same`. */
+  private async bisect(other: number, same: number): Promise<number> {
+    // A likely moment is mostly that of the change itself.
+    for (let next = other + 1; next < same; next = Math.ceil((other + same) / 2)) {
+      if (await this.isSameBefore(next)) same = next;
+      else {
+        other = next;
+        if (same - other > 2) await this.rewinder.keep(this.moments[other]!);
+      }
+    }
+    return other;
+  }
+
+  private async isSameBefore(place: number): Promise<boolean> {
+    const { answer, target } = this.present;
+    const at = this.moments[place]! - 1;
+    const fold = await this.rewinder.tablesAt(at);
+    const earlier = traceState(fold, at, answer.from, target);
+    const isSame = earlier?.state === answer.state && earlier.cause?.id === answer.cause?.id;
+    if (!isSame) this.earlierFault = faultNamedBy(earlier?.cause?.text, fold);
+    return isSame;
+  }
+}
+
+const momentsOf = (lines: readonly EventLine[]): SimTime[] => [...new Set(lines.map(({ at }) => at))];
+
+/** Of the lines about commands, only those that begin one have a prompt. */
+const isOrder = ({ kind, text }: EventLine): boolean => kind === 'fault' || (kind === 'command' && text.startsWith('$'));
+
+/** The id of the rule that a cause quotes. */
+function faultNamedBy(cause: string | undefined, fold: LabFold): string | undefined {
+  const rules = fold.hosts().flatMap(({ tables }) => [...tables.faults.values()]);
+  return rules.find((rule) => cause?.includes(`(${describeFault(rule)})`))?.id;
+}
+
+/** The first line of a moment. Of the rules that begin or end together, as a partition's do, it is that of `fault`. */
+function lineAt(lines: readonly EventLine[], at: SimTime, fault: string | undefined): EventLine {
+  const first = lines.find((line) => line.at === at)!;
+  if (first.kind !== 'fault' || fault === undefined) return first;
+  const own = lines.filter(({ kind, text }) => kind === 'fault' && text.split(/[\s,:()]+/).includes(fault));
+  return own.find((line) => line.at === at) ?? own.find((line) => Math.abs(line.at - at) < SAME_FAULT_NS) ?? first;
+}
+
+async function sinceOf(seeker: Seeker, fold: LabFold, line: EventLine): Promise<Since> {
+  const { at, kind, text } = line;
+  const root = isOrder(line) ? undefined : await rootOf(seeker, line);
+  if (root?.record.kind !== 'input') return { at, event: text, because: null };
+  const order = tellRecord(root.record, new Names(fold, root.node));
+  return kind === 'container' ? { at, event: text, because: order } : { at, event: order, because: null };
+}
