@@ -77,8 +77,10 @@ for (const engine of ['20.10', '28']) {
       ['app', 'worker:80', 'closed no-listener'],
       ['host2', '192.168.65.11:8081', 'closed wrong-port untried', /leads to port 81/],
       ['host2', '192.168.65.11:80', 'closed wrong-port open', /as 8080 and 8082/],
-      ['host2', '192.168.65.11:90', 'closed not-published untried'],
-      ['host2', '192.168.65.11:8082', 'closed published-elsewhere untried', /only on 127\.0\.0\.1/],
+      ['host2', '192.168.65.11:90', 'closed not-published open'],
+      ['host2', '192.168.65.11:8082', 'closed published-elsewhere open', /only on 127\.0\.0\.1/],
+      ['host1', 'old:90', 'closed name-outside-docker open'],
+      ['far', 'old:90', 'closed other-host open'],
       ['proxy', 'web:80', 'closed separate-networks open', /web is on back.*only on front/],
       ['proxy', '10.7.0.8:80', 'closed separate-networks open'],
       ['proxy', 'db:5432', 'closed separate-networks loopback-listener open'],
@@ -111,6 +113,14 @@ for (const engine of ['20.10', '28']) {
         ]);
         expect(branch).toMatchObject({ server: 'web', clientAddress: '192.168.65.12', mtu: 1500 });
         expect(branch!.back.at(-1)!.place).toBe('far eth0');
+      });
+
+      it('says who else gets in by a published port, and keeps the ports that were published', () => {
+        const trialOf = (target: string) => lab().trace('host2', target).fixes[0]!.tried!;
+        const { opens, closes } = trialOf('192.168.65.11:90');
+        expect(opens).toContainEqual({ from: 'outside', to: 'old', port: '90/tcp' });
+        expect(opens!.filter(({ from, to }) => from === 'host2' || to !== 'old')).toEqual([]);
+        expect([closes, trialOf('192.168.65.11:8082').closes]).toEqual([[], []]);
       });
 
       it('says what else a fix opens', () => {

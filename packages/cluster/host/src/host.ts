@@ -189,8 +189,11 @@ export class HostNode implements Behaviour {
     this.life.abandonTimers();
   }
 
-  /** Goes on from the tables in place of a boot; see `RestoredNode`. Returns the sockets of programs. */
-  restore(): ListeningSocket[] {
+  /**
+   * Goes on from the tables in place of a boot; see `RestoredNode`. Only the namespace `asking` gets its DNS server.
+   * Returns the sockets of programs.
+   */
+  restore(asking?: string): ListeningSocket[] {
     const { kernel, tables, machine } = this;
     this.isRestored = true;
     this.faults.onChanged = () => undefined;
@@ -205,7 +208,7 @@ export class HostNode implements Behaviour {
     const listeners = rows.flatMap((row) => (row.address === EMBEDDED_DNS ? [] : reopen(kernel, row) ?? []));
     const isKilled = [...tables.faults.values()]
       .some((rule) => rule.effect.kind === 'engine-killed' && isFrom(rule, machine.name));
-    if (!isKilled) this.dockerd.names.openAll();
+    if (!isKilled && asking !== undefined) this.dockerd.names.reopen(asking);
     return listeners;
   }
 

@@ -14,12 +14,13 @@ export class RestoredNode implements Behaviour {
   /** The sockets that stand for those of programs. Nobody reads them. */
   listeners: readonly ListeningSocket[] = [];
 
-  /** The node owns and changes `tables`, which are those of the moment `at`. */
+  /** The node owns and changes `tables`, which are those of the moment `at`. `asking`: see `HostNode.restore`. */
   constructor(
     private readonly machine: Machine,
     private readonly pool: FramePool,
     tables: HostTables | RouterTables,
     private readonly at: SimTime,
+    private readonly asking?: string,
   ) {
     const nobody = (): void => undefined;
     this.node =
@@ -31,7 +32,9 @@ export class RestoredNode implements Behaviour {
 
   boot(): void {
     if (this.node.tables.kernel.netns.size === 0) return;
-    this.machine.schedule(this.at, { fire: () => void (this.listeners = this.node.restore()) }, undefined);
+    const { node } = this;
+    const fire = (): void => void (this.listeners = node instanceof HostNode ? node.restore(this.asking) : node.restore());
+    this.machine.schedule(this.at, { fire }, undefined);
   }
 
   onInput: Behaviour['onInput'] = (body) => this.node.onInput(body);

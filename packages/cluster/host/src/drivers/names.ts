@@ -47,10 +47,11 @@ export class NameServers {
     else this.awaited.set(netns, container);
   }
 
-  /** Serves the containers of tables that another engine has written. */
-  openAll(): void {
+  /** Serves a namespace in tables that another engine has written. */
+  reopen(wanted: string): void {
     const { networks, containers } = this.engine.tables;
     for (const { id, netns, endpoints } of containers.values()) {
+      if (netns !== wanted) continue;
       const hasNames = endpoints.some(({ network, names }) => names.length > 0
         && networks.get(network)?.name !== 'bridge');
       if (hasNames) this.opened(id, netns);

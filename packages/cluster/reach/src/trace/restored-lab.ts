@@ -25,8 +25,8 @@ export class RestoredLab extends LabCopy {
     super(world, new Map([...restored].map(([index, { node }]) => [index, node])), fold);
   }
 
-  /** The copy owns and changes the tables of `fold`, which are those of the moment `at`. */
-  static of(fold: LabFold, at: SimTime): RestoredLab {
+  /** The copy owns and changes the tables of `fold`, which are those of the moment `at`. Only `asker` has a DNS server. */
+  static of(fold: LabFold, at: SimTime, asker?: Place): RestoredLab {
     const pool = new FramePool();
     const restored = new Map<number, RestoredNode>();
     const exits: number[] = [];
@@ -37,7 +37,8 @@ export class RestoredLab extends LabCopy {
       become: (machine) => {
         const { kind, tables } = fold.nodes[machine.index]!;
         machine.seed ^= SEED_MASK;
-        if (kind !== 'overlay') restored.set(machine.index, new RestoredNode(machine, pool, tables, at));
+        const asking = asker?.node === machine.index ? asker.netns : undefined;
+        if (kind !== 'overlay') restored.set(machine.index, new RestoredNode(machine, pool, tables, at, asking));
         machine.become(restored.get(machine.index) ?? INERT);
       },
     });

@@ -63,6 +63,8 @@ export interface TraceAnswer {
 const OBSTACLES_MAX = 3;
 /** Of a sender and an owner of ports. */
 const SURVEYED_PAIRS_MAX = 3600;
+/** Before a survey each container announces itself to all others. */
+const SURVEYED_PARTIES_MAX = 150;
 
 /** The sender of that name, or the first of the service of that name. */
 export function senderNamed(tables: LabFold, name: string): Resident | undefined {
@@ -78,14 +80,15 @@ export function traceState(
   target: Target,
 ): Pick<Followed, 'state' | 'cause'> | undefined {
   const sender = senderNamed(tables, from);
-  return sender && follow(RestoredLab.of(tables, at), sender, target);
+  return sender && follow(RestoredLab.of(tables, at, sender), sender, target);
 }
 
 /** The sender must be running. */
 export function traceConnection(question: TraceQuestion): TraceAnswer {
   const { from, target, at } = question;
-  const lab = RestoredLab.of(question.tables(), at);
-  const sender = senderNamed(lab.fold, from)!;
+  const tables = question.tables();
+  const sender = senderNamed(tables, from)!;
+  const lab = RestoredLab.of(tables, at, sender);
   const { state, cause, resolvedBy, branches, caveats } = follow(lab, sender, target);
   return {
     from: sender.name,
@@ -144,7 +147,7 @@ class FixTrials {
   }
 
   private copyWith(fixes: readonly Fix[]): Trial | undefined {
-    const lab = RestoredLab.of(this.question.tables(), this.question.at);
+    const lab = RestoredLab.of(this.question.tables(), this.question.at, this.sender);
     let { target } = this.question;
     for (const { change } of fixes) {
       if (change!.kind !== 'target' && !lab.apply(change!, target.protocol)) return undefined;
@@ -163,7 +166,8 @@ class FixTrials {
     const residents = residentsOf(lab.fold);
     const to = affectedOwners(lab, residents, fixes.map(({ change }) => change!)).map(({ name }) => name);
     if (to.length === 0) return { opens: [], closes: [] };
-    if (residents.length * to.length > SURVEYED_PAIRS_MAX) return { opens: null, closes: null };
+    const isTooLarge = residents.length > SURVEYED_PARTIES_MAX || residents.length * to.length > SURVEYED_PAIRS_MAX;
+    if (isTooLarge) return { opens: null, closes: null };
     const before = this.surveys.get(to.join()) ?? this.survey([], to);
     this.surveys.set(to.join(), before);
     const changes = reachChanges(before, this.survey(fixes, to));

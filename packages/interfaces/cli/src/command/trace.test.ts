@@ -56,9 +56,39 @@ it('answers for an earlier moment', async () => {
   });
 });
 
+const answerOf = async (from: string, target: string, options: TraceOptions) =>
+  JSON.parse((await trace(from, target, { ...options, json: true })).text) as { since: { event: string } | null };
+
+it('says since when a connection works, if it has failed before', async () => {
+  expect((await answerOf('app', 'db:5432', { at: '25s' })).since?.event).toContain('iptables -D DOCKER-USER');
+  expect(await answerOf('app', 'db:5432', { at: '5s' })).toMatchObject({ state: 'open', since: null });
+});
+
 it('says why it cannot ask', async () => {
   await expect(trace('ap', 'db')).rejects.toThrow('did you mean app?');
   await expect(trace('late', 'db')).rejects.toThrow('late is not running');
   await expect(trace('app', 'db:http')).rejects.toThrow('expected NAME:PORT');
   await expect(trace('app', 'db', { at: '1h' })).rejects.toThrow('ended after');
+});
+
+describe('in a partition', () => {
+  beforeAll(() =>
+    home.record(`name: partition
+hosts: 2
+steps:
+  - host1: docker run -d --name one -p 80:80 nginx
+  - host2: docker run -d --name two -p 80:80 nginx
+  - wait: 5s
+  - fault: { partition: [[host1], [host2]], for: 10s }
+  - wait: 20s
+`),
+  );
+
+  it.each([
+    ['host1', '192.168.65.12:80', 'host1 to host2'],
+    ['host2', '192.168.65.11:80', 'host2 to host1'],
+  ])('names the rule that stops %s, and its end', async (from, target, direction) => {
+    expect((await answerOf(from, target, { at: '10s' })).since?.event).toContain(direction);
+    expect((await answerOf(from, target, {})).since?.event).toMatch(/^fault .* lifted/);
+  });
 });

@@ -9,7 +9,8 @@ import type { Snapshot } from './walk.js';
 export class Rewinder {
   private kept: Snapshot | undefined;
 
-  constructor(private readonly seeker: Seeker) {}
+  /** `lastNumbers`: by node, its last commit so far. */
+  constructor(private readonly seeker: Seeker, private readonly lastNumbers: readonly number[]) {}
 
   /** The caller may change the result. */
   async tablesAt(at: SimTime): Promise<LabFold> {
@@ -24,7 +25,8 @@ export class Rewinder {
   }
 
   private momentAt(at: SimTime) {
-    return this.seeker.tablesAt(at, [...this.seeker.lab.nodes.keys()], this.kept);
+    const { seeker, kept: snapshot, lastNumbers } = this;
+    return seeker.tablesAt(at, [...seeker.lab.nodes.keys()], { snapshot, lastNumbers });
   }
 }
 

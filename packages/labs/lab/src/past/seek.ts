@@ -27,6 +27,14 @@ export interface Moment {
   readonly ends: readonly NodeMark[];
 }
 
+/** What a caller knows from earlier seeks for all nodes. */
+export interface SeekHints {
+  /** The fold begins there if that is nearer than a waymark. */
+  readonly snapshot?: Snapshot | undefined;
+  /** By node: its last commit that matters. Otherwise an idle node has the rest of the journal searched. */
+  readonly lastNumbers?: readonly number[];
+}
+
 export class Seeker implements MarkedRun {
   readonly beginning: Waymark;
   private readonly names: readonly string[];
@@ -39,13 +47,10 @@ export class Seeker implements MarkedRun {
     this.verified.add(this.beginning);
   }
 
-  /**
-   * The tables of the wanted nodes (by index) as they stood at `at`, that moment included; others have none.
-   * The fold begins at `snapshot` if that is nearer than a waymark.
-   */
-  async tablesAt(at: SimTime, wanted: readonly number[], snapshot?: Snapshot): Promise<Moment> {
+  /** The tables of the wanted nodes (by index) as they stood at `at`, that moment included; others have none. */
+  async tablesAt(at: SimTime, wanted: readonly number[], hints: SeekHints = {}): Promise<Moment> {
     try {
-      return await this.nearMarks(at, wanted, snapshot);
+      return await this.nearMarks(at, wanted, hints);
     } catch (error) {
       if (!isDamage(error) || this.marks.list().length === 0) throw error;
       // The marks may be another history's; if the journal is what is damaged, it says so once more.
@@ -90,8 +95,8 @@ export class Seeker implements MarkedRun {
     return open.size === 0;
   }
 
-  private async nearMarks(at: SimTime, wanted: readonly number[], snapshot?: Snapshot): Promise<Moment> {
-    const near = await this.walkTo(at, wanted, 2 * this.spacing, snapshot);
+  private async nearMarks(at: SimTime, wanted: readonly number[], hints: SeekHints = {}): Promise<Moment> {
+    const near = await this.walkTo(at, wanted, 2 * this.spacing, hints);
     if (near !== undefined) return near;
     await this.putUpMarks(at);
     return (await this.walkTo(at, wanted, Number.MAX_SAFE_INTEGER))!;
@@ -99,7 +104,7 @@ export class Seeker implements MarkedRun {
 
   /** Folds from the last mark before `at`; undefined when that takes more than `limit` records. */
   private async walkTo(at: SimTime, wanted: readonly number[], limit: number,
-    snapshot?: Snapshot): Promise<Moment | undefined> {
+    { snapshot, lastNumbers }: SeekHints = {}): Promise<Moment | undefined> {
     const marks = [this.beginning, ...this.marks.list()];
     // From this mark to the last one, every commit starts after `at`.
     const end = marks.filter(({ earliest }) => earliest <= at).pop() ?? this.beginning;
@@ -110,12 +115,14 @@ export class Seeker implements MarkedRun {
         && snapshot.ends.every(({ number }, node) => number >= mark.nodes[node]!.number);
       const walk = isNearer ? Walk.resume(this, mark, snapshot) : Walk.from(this, mark, wanted);
       if (walk === undefined) continue;
-      const passed = new Set<string>();
+      const open = new Set(wanted.filter((node) => walk.ends[node]!.number < (lastNumbers?.[node] ?? Infinity)));
       for await (const stored of walk.commits([end, marks.at(-1)!])) {
         if (walk.records > limit) return undefined;
         if (stored.from <= at) walk.take(stored, at);
         // Windows of one node start in order: nothing of this one is wanted any more.
-        else if (passed.add(stored.node).size === wanted.length) break;
+        const node = walk.nodeOf(stored);
+        if (stored.from > at || stored.number === lastNumbers?.[node]) open.delete(node);
+        if (open.size === 0) break;
       }
       const { fold, lastAt, records, numbers, ends } = walk;
       // A later commit of a node vouches for the mark by its hash; without one the mark has to be looked up.

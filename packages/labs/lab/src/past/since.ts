@@ -40,7 +40,8 @@ export async function findSince(seeker: Seeker, index: RunIndex, present: Presen
   const startedAt = sender.container?.startedAt ?? 0;
   const query = { at: answer.at, before: EVENTS_MAX, after: 0, kinds: KINDS, text: '' };
   const lines = (await new LineSearch(index).around(query)).lines.filter(({ at }) => at > startedAt);
-  const search = new ChangeSearch(new Rewinder(seeker), present, lines);
+  const rewinder = new Rewinder(seeker, index.state.segments.at(-1)!.numbers);
+  const search = new ChangeSearch(rewinder, present, lines);
   const at = await search.latest();
   if (at !== undefined) {
     const fault = faultNamedBy(answer.cause?.text, fold) ?? search.earlierFault;
