@@ -33,7 +33,8 @@ export class RestoredNode implements Behaviour {
   boot(): void {
     if (this.node.tables.kernel.netns.size === 0) return;
     const { node } = this;
-    const fire = (): void => void (this.listeners = node instanceof HostNode ? node.restore(this.asking) : node.restore());
+    const fire = (): void =>
+      void (this.listeners = node instanceof HostNode ? node.restore(this.asking) : node.restore());
     this.machine.schedule(this.at, { fire }, undefined);
   }
 

@@ -84,7 +84,10 @@ export function publishedFix(scene: Scene, from: Place, server: Resident, port: 
   const isLocal = from.node === server.node && scene.containerAt(from) === undefined;
   const hostAddress = isLocal ? '127.0.0.1' : formatIpv4(scene.fold.lab.nodes[server.node]!.address);
   const published = publishedPortsOf(scene, server).find(
-    (each) => each.port === port && each.protocol === (asked ?? each.protocol) && (isLocal || !isLoopback(parseAddress(each.hostAddress) ?? 0)),
+    (each) =>
+      each.port === port
+      && each.protocol === (asked ?? each.protocol)
+      && (isLocal || !isLoopback(parseAddress(each.hostAddress) ?? 0)),
   );
   if (published !== undefined) {
     const isEverywhere = isUnspecified(parseAddress(published.hostAddress) ?? 0);
@@ -93,9 +96,9 @@ export function publishedFix(scene: Scene, from: Place, server: Resident, port: 
   const protocols = scene.listeners(server).flatMap((row) => (row.port === port ? row.protocol : []));
   const protocol = asked ?? (protocols.includes('udp') && !protocols.includes('tcp') ? 'udp' : 'tcp');
   const hostPort = freeHostPort(scene, server.node, protocol, port);
-  const exposure = isLocal ? '' : `, which opens it to everybody who reaches ${scene.nodeName(server.node)}`;
+  const exposure = isLocal ? '' : `; that opens it to everybody who reaches ${scene.nodeName(server.node)}`;
   const binding = { hostAddress, hostPort, port, protocol };
-  return bindingFix(scene.containerAt(server) ?? server, binding, `${exposure}, and use ${hostAddress}:${hostPort}`);
+  return bindingFix(scene.containerAt(server) ?? server, binding, ` and use ${hostAddress}:${hostPort}${exposure}`);
 }
 
 /** Gives a container a further published port. `consequence` ends the sentence. */
@@ -105,7 +108,9 @@ export function bindingFix(server: Resident, binding: PublishedPort, consequence
   const ports = `${hostPort}:${port}${protocol === 'udp' ? '/udp' : ''}`;
   const service = serviceOf(server);
   if (service !== undefined) {
-    return { text: `publish ${ports} of the service ${service}, which opens it to everybody who reaches a node of the swarm` };
+    return {
+      text: `publish ${ports} of the service ${service}, which opens it to everybody who reaches a node of the swarm`,
+    };
   }
   const mapping = `${hostAddress.includes(':') ? `[${hostAddress}]` : hostAddress}:${ports}`;
   const key = spec.labels['com.docker.compose.service'];

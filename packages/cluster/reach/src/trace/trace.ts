@@ -152,7 +152,8 @@ class FixTrials {
     for (const { change } of fixes) {
       if (change!.kind !== 'target' && !lab.apply(change!, target.protocol)) return undefined;
       if (change!.kind === 'target') target = { ...target, host: change!.host || target.host, port: change!.port };
-      if (change!.kind === 'publish') target = { ...target, host: change!.binding.hostAddress, port: change!.binding.hostPort };
+      if (change!.kind === 'publish')
+        target = { ...target, host: change!.binding.hostAddress, port: change!.binding.hostPort };
       if (change!.kind === 'command' && change!.host !== undefined) target = { ...target, host: change!.host };
     }
     return { lab, target };
@@ -164,7 +165,11 @@ class FixTrials {
     branches: readonly Branch[],
   ): Pick<NonNullable<TracedFix['tried']>, 'opens' | 'closes'> {
     const residents = residentsOf(lab.fold);
-    const to = affectedOwners(lab, residents, fixes.map(({ change }) => change!)).map(({ name }) => name);
+    const to = affectedOwners(
+      lab,
+      residents,
+      fixes.map(({ change }) => change!),
+    ).map(({ name }) => name);
     if (to.length === 0) return { opens: [], closes: [] };
     const isTooLarge = residents.length > SURVEYED_PARTIES_MAX || residents.length * to.length > SURVEYED_PAIRS_MAX;
     if (isTooLarge) return { opens: null, closes: null };

@@ -12,7 +12,11 @@ export function addBinding(core: EngineCore, row: ContainerRow, wanted: Publishe
   const binding = { hostIp: wanted.hostAddress, hostPort: String(wanted.hostPort) };
   const portBindings = { ...spec.host.portBindings, [key]: [...(spec.host.portBindings[key] ?? []), binding] };
   const exposedPorts = [...new Set([...spec.exposedPorts, key])];
-  core.emit({ type: 'ContainerUpdated', id: row.id, spec: { ...spec, exposedPorts, host: { ...spec.host, portBindings } } });
+  core.emit({
+    type: 'ContainerUpdated',
+    id: row.id,
+    spec: { ...spec, exposedPorts, host: { ...spec.host, portBindings } },
+  });
   if (republish(core, row) !== undefined) return false;
   return endpointsOf(core.tables, row.id)
     .flatMap(({ published }) => published)

@@ -72,8 +72,9 @@ it('says why it cannot ask', async () => {
 });
 
 describe('in a partition', () => {
-  beforeAll(() =>
-    home.record(`name: partition
+  let run: string;
+  beforeAll(async () => {
+    run = await home.record(`name: partition
 hosts: 2
 steps:
   - host1: docker run -d --name one -p 80:80 nginx
@@ -81,14 +82,14 @@ steps:
   - wait: 5s
   - fault: { partition: [[host1], [host2]], for: 10s }
   - wait: 20s
-`),
-  );
+`);
+  });
 
   it.each([
     ['host1', '192.168.65.12:80', 'host1 to host2'],
     ['host2', '192.168.65.11:80', 'host2 to host1'],
   ])('names the rule that stops %s, and its end', async (from, target, direction) => {
-    expect((await answerOf(from, target, { at: '10s' })).since?.event).toContain(direction);
-    expect((await answerOf(from, target, {})).since?.event).toMatch(/^fault .* lifted/);
+    expect((await answerOf(from, target, { run, at: '10s' })).since?.event).toContain(direction);
+    expect((await answerOf(from, target, { run })).since?.event).toMatch(/^fault .* lifted/);
   });
 });

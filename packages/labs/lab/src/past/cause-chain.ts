@@ -19,22 +19,14 @@ export interface Link {
 }
 
 /** The record, what it follows from, what that follows from … */
-export async function causesOf(
-  lab: LabSpec,
-  seeker: Seeker,
-  place: RecordPlace,
-): Promise<readonly Link[]> {
+export async function causesOf(lab: LabSpec, seeker: Seeker, place: RecordPlace): Promise<readonly Link[]> {
   const chain: Link[] = [];
   for await (const link of causeChain(lab, seeker, place)) chain.push(link);
   return chain;
 }
 
 /** The same, a link at a time. */
-export async function* causeChain(
-  lab: LabSpec,
-  seeker: Seeker,
-  place: RecordPlace,
-): AsyncGenerator<Link> {
+export async function* causeChain(lab: LabSpec, seeker: Seeker, place: RecordPlace): AsyncGenerator<Link> {
   for await (const { node, record } of causeRecords(seeker, place)) {
     const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
     const { fold } = await seeker.tablesAt(record.at, wanted);

@@ -10,7 +10,10 @@ export class Rewinder {
   private kept: Snapshot | undefined;
 
   /** `lastNumbers`: by node, its last commit so far. */
-  constructor(private readonly seeker: Seeker, private readonly lastNumbers: readonly number[]) {}
+  constructor(
+    private readonly seeker: Seeker,
+    private readonly lastNumbers: readonly number[],
+  ) {}
 
   /** The caller may change the result. */
   async tablesAt(at: SimTime): Promise<LabFold> {

@@ -68,7 +68,9 @@ class ChangeSearch {
   /** Goes back over the likely moments to one before which the answer differed, and then searches what follows it. */
   async latest(): Promise<SimTime | undefined> {
     const { moments, rewinder, present } = this;
-    const inTurn = momentsOf(this.lines.filter(isOrder)).slice(-Math.ceil(SENDERS_TRIED_IN_TURN / present.residents.length));
+    const inTurn = momentsOf(this.lines.filter(isOrder)).slice(
+      -Math.ceil(SENDERS_TRIED_IN_TURN / present.residents.length),
+    );
     const likely = new Set([moments[0], ...this.serverStarts(), ...inTurn]);
     if (inTurn.length > 1) await rewinder.keep(inTurn[0]! - 1);
     let same = moments.length;
@@ -84,7 +86,9 @@ class ChangeSearch {
   private serverStarts(): SimTime[] {
     const { answer, residents } = this.present;
     const servers = new Set(answer.path.map(({ server }) => server));
-    const starts = residents.filter(({ name }) => servers.has(name)).flatMap(({ container }) => container?.startedAt ?? []);
+    const starts = residents
+      .filter(({ name }) => servers.has(name))
+      .flatMap(({ container }) => container?.startedAt ?? []);
     return starts.sort((a, b) => a - b).slice(-1);
   }
 
@@ -115,7 +119,8 @@ class ChangeSearch {
 const momentsOf = (lines: readonly EventLine[]): SimTime[] => [...new Set(lines.map(({ at }) => at))];
 
 /** Of the lines about commands, only those that begin one have a prompt. */
-const isOrder = ({ kind, text }: EventLine): boolean => kind === 'fault' || (kind === 'command' && text.startsWith('$'));
+const isOrder = ({ kind, text }: EventLine): boolean =>
+  kind === 'fault' || (kind === 'command' && text.startsWith('$'));
 
 /** The id of the rule that a cause quotes. */
 function faultNamedBy(cause: string | undefined, fold: LabFold): string | undefined {
