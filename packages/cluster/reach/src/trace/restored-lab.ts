@@ -25,7 +25,7 @@ export class RestoredLab extends LabCopy {
     super(world, new Map([...restored].map(([index, { node }]) => [index, node])), fold);
   }
 
-  /** The copy owns and changes the tables of `fold`, which are those of the moment `at`. Only `asker` has a DNS server. */
+  /** The copy owns and changes `fold`, the tables of the moment `at`. Only `asker` has a DNS server. */
   static of(fold: LabFold, at: SimTime, asker?: Place): RestoredLab {
     const pool = new FramePool();
     const restored = new Map<number, RestoredNode>();
