@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { describeWithServers } from '../../support/cluster.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
+const folder = temporaryFolder();
+
 function itTracesLiveLab(mode: string): void {
-  const home = join(temporaryFolder(), 'home');
+  const home = join(folder, mode);
   const call = (line: string) => netreel(line.split(' '), { home });
   afterAll(() => call('down'));
 
