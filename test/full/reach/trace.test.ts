@@ -182,6 +182,24 @@ const swarm = (options: string, ...lines: string[]) =>
     ...lines,
   ]);
 
+const service = (name: string, options: string) =>
+  `docker service create -d --no-resolve-image --name ${name} ${options} nginx`;
+
+describeLab(
+  "the ports of a swarm's services",
+  scenarioOf('engine: 28\nhosts: 2\nswarm: true', [
+    service('none', '--replicas 0 -p 8080:80'),
+    service('stuck', '--constraint node.role==nobody -p 8081:80'),
+    service('local', '--constraint node.role==manager -p mode=host,published=8082,target=80'),
+    'wait: 5s',
+  ]),
+  [
+    ['outside', '192.168.65.12:8080', 'closed no-task untried', /none has no running task/],
+    ['outside', '192.168.65.12:8081', 'closed no-task untried', /its task is pending: no suitable node/],
+    ['outside', '192.168.65.12:8082', 'closed host-mode-port open', /only where its tasks run: host1/],
+  ],
+);
+
 describeLab(
   'a swarm',
   swarm('-o encrypted'),

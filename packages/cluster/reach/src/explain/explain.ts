@@ -20,6 +20,7 @@ import { noHolder } from './causes/no-holder.js';
 import { overlap } from './causes/overlap.js';
 import { ownAddress } from './causes/own-address.js';
 import { separateNetworks } from './causes/separate-networks.js';
+import { servicePort } from './causes/service-port.js';
 import { staleGossip } from './causes/stale-gossip.js';
 import { staleNeighbour } from './causes/stale-neighbour.js';
 import { tunnelId, tunnelKey, tunnelMac, unmappedAddress } from './causes/tunnel-ends.js';
@@ -56,6 +57,7 @@ const LOSS_CAUSES: readonly LossCause[] = [
   internal,
   forwarding,
   boundAddress,
+  servicePort,
   localhost,
   hostPort,
   ownAddress,

@@ -1,6 +1,7 @@
 // The packet reaches its server, which listens on other ports or on none.
 
 import { HOST_NETNS } from '@netreel/host';
+import { serviceOf } from '../../parties.js';
 import type { Fix, LossCause } from '../cause.js';
 import { publishedPortsOf } from '../fixes.js';
 import { listOf } from '../scene.js';
@@ -29,8 +30,8 @@ export const wrongPort: LossCause = (loss, scene) => {
   const throughHost = scene.holders(asked.target, loss.node)[0]?.netns === HOST_NETNS && loss.netns !== HOST_NETNS;
   const outer = published.find(({ hostPort }) => hostPort === port);
   if (outer !== undefined && !throughHost && ports.includes(outer.port)) {
-    const text =
-      `${port} is the port that ${name} publishes on its ` + `host; on its own address it listens on ${outer.port}`;
+    const own = `on its own address it listens on ${outer.port}`;
+    const text = `${port} is the port that ${name} publishes on its host; ${own}`;
     return { id: 'wrong-port', text, fixes: [portFix(outer.port)] };
   }
   const other = listeners.find((row) => row.port === port);
@@ -54,9 +55,9 @@ export const wrongPort: LossCause = (loss, scene) => {
     };
   }
   const text = `the published port ${asked.targetPort} leads to port ${port}, but ${listens}`;
+  const service = serviceOf(server);
+  const change = service === undefined ? `create ${name} anew` : `update the service ${service}`;
   const fixes =
-    ports.length === 1
-      ? [{ text: `create ${name} anew, with port ${asked.targetPort} published to its port ${ports[0]!}` }]
-      : [];
+    ports.length === 1 ? [{ text: `${change}, with port ${asked.targetPort} published to its port ${ports[0]!}` }] : [];
   return { id: 'wrong-port', text, fixes };
 };

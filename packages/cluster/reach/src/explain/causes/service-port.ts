@@ -1,0 +1,30 @@
+// A node of a swarm refuses a port that a service publishes.
+
+import { HOST_NETNS } from '@netreel/host';
+import { formatIpv4 } from '@netreel/wire';
+import { serviceOf } from '../../parties.js';
+import type { LossCause } from '../cause.js';
+import { targetFix } from '../fixes.js';
+import { withoutTasks } from '../no-task.js';
+import { listOf } from '../scene.js';
+
+export const servicePort: LossCause = ({ reason, node, netns, isReply, packet }, scene) => {
+  const isMember = (scene.host(node)?.swarm.member.node ?? '') !== '';
+  if (reason !== 'port-unreachable' || isReply || netns !== HOST_NETNS || !isMember) return undefined;
+  const { protocol, targetPort: port } = packet;
+  for (const service of scene.swarmStore()?.services.values() ?? []) {
+    const entry = service.endpoint?.ports.find((each) => each.published === port && each.protocol === protocol);
+    if (entry === undefined) continue;
+    const idle = withoutTasks(scene, service, `nothing takes its port ${port}`);
+    if (idle !== undefined) return idle;
+    const nodes = scene.containers.filter((each) => serviceOf(each) === service.name).map((each) => each.node);
+    if (entry.mode !== 'host' || nodes.length === 0 || nodes.includes(node)) continue;
+    const hosts = listOf(nodes.map((each) => scene.nodeName(each)));
+    return {
+      id: 'host-mode-port',
+      text: `the service ${service.name} publishes port ${port} with mode=host, so only where its tasks run: ${hosts}`,
+      fixes: [targetFix(formatIpv4(scene.fold.lab.nodes[nodes[0]!]!.address), port)],
+    };
+  }
+  return undefined;
+};

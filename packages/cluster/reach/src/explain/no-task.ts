@@ -1,0 +1,29 @@
+// A service of a swarm has no running task.
+
+import { CLUSTER_PORT } from '@netreel/host';
+import { posixWord } from '@netreel/text';
+import type { Explanation } from './cause.js';
+import type { Scene } from './scene.js';
+
+/** Undefined if a task runs. `consequence` is what the client has met. */
+export function withoutTasks(
+  scene: Scene,
+  { id, name }: { readonly id: string; readonly name: string },
+  consequence: string,
+): Explanation | undefined {
+  const store = scene.swarmStore()!;
+  const tasks = [...store.tasks.values()].filter((each) => each.service === id && each.desired === 'running');
+  if (tasks.some(({ status }) => status.state === 'running')) return undefined;
+  const [task] = tasks;
+  const error = task === undefined || task.status.error === '' ? '' : `: ${task.status.error}`;
+  const state = task === undefined ? '' : `; its task is ${task.status.state}${error}`;
+  const nodes = [...store.nodes.values()];
+  const absent = task && nodes.find((each) => (task.node === '' ? each.state === 'down' : each.id === task.node));
+  const manager = absent && scene.host(absent.index)?.swarm.member.managers.find((each) => each !== absent.index);
+  return {
+    id: 'no-task',
+    text: `the service ${name} has no running task, and so ${consequence}${state}`,
+    fixes: [{ text: `see what keeps its tasks from running: docker service ps --no-trunc ${posixWord(name)}` }],
+    ...(manager !== undefined && { channel: { from: absent!.index, to: manager, port: CLUSTER_PORT } }),
+  };
+}
