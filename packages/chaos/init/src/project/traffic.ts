@@ -2,6 +2,9 @@
 
 import type { Endpoint } from './requests.js';
 
+/** For how long a new scenario sends its requests. */
+export const LASTING = '30s';
+
 /** The keys of a workload, without `for`. */
 export interface WrittenWorkload {
   readonly name: string;

@@ -8,7 +8,7 @@ import { exchangesOf } from '../http/draft.js';
 import { isWrite } from '../http/exchange.js';
 import { describeRequest, shapeOf } from '../http/trace.js';
 import type { Requests } from '../project/requests.js';
-import type { Traffic } from '../project/traffic.js';
+import { NO_TRAFFIC, type Traffic } from '../project/traffic.js';
 import type { ReducedTrace } from '../reduce/goals.js';
 import type { Reduced } from '../reduce/reduce.js';
 import type { LabScript } from '../script/trial-lab.js';
@@ -18,6 +18,7 @@ import type { TrialPlan, TrialView } from '../start/trial.js';
 import type { Candidate, Candidates } from './candidates.js';
 import { Chooser } from './choice.js';
 import { tryTests, unlessVacuous } from './own-tests.js';
+import { tryPace } from './pace.js';
 
 export interface Proof {
   readonly requests: readonly Requests[];
@@ -71,15 +72,16 @@ export function* prove(
       : !servers.endpoints.includes(endpoint),
   );
   const tried = yield* tryTests(view, project);
+  const paced = yield* tryPace(view, requests);
   yield* lab.run(...meter.steps());
   const startTimesNs = meter.times(lab.results);
   const tests = yield* unlessVacuous(view, project, tried);
   return {
     ...result,
     success: result.success + servers.workloads.length + Number(tests.reach !== undefined),
-    requests,
-    traffic: [...own, servers, tests],
-    reaches: [...reaches, ...choice.reaches, servers.reach].concat(tests.reach ?? []),
+    requests: paced.requests,
+    traffic: [...own, servers, tests, { ...NO_TRAFFIC, notes: paced.notes }],
+    reaches: [...reaches, ...choice.reaches, ...paced.reaches, servers.reach].concat(tests.reach ?? []),
     startTimesNs,
   };
 }

@@ -16,7 +16,8 @@ import {
 import { sharing, unusedEntries } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
 import { type Answers, type Endpoint, requestsOf, targetKeys, urlOf } from '../project/requests.js';
-import { ASSUMED_START, CLUSTER_IDLE, LASTING } from './scenario-text.js';
+import { LASTING } from '../project/traffic.js';
+import { ASSUMED_START, CLUSTER_IDLE } from './scenario-text.js';
 
 export function isScenarioFile(file: string): boolean {
   const text = statSync(file, { throwIfNoEntry: false })?.isFile() ? readTextFile(file) : '';

@@ -3,8 +3,8 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { SCENARIO_FILE } from '@netreel/project';
 import { type ParsedNode, isMap, isSeq, parseDocument } from 'yaml';
-import type { Traffic } from '../project/traffic.js';
-import { LASTING, SET_UP_COMMENT, stepLines, workloadSteps } from './scenario-text.js';
+import { LASTING, type Traffic } from '../project/traffic.js';
+import { SET_UP_COMMENT, stepLines, workloadSteps } from './scenario-text.js';
 
 /** The set-up goes before the first workload, and the new workloads behind the last. */
 export function withSteps(original: string, traffic: Traffic): string {

@@ -6,14 +6,13 @@ import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from '../project/cluster-plan.js';
 import type { LabKeys } from '../project/lab-keys.js';
 import { Clients, type Requests, answerCommand, publishKey, targetKeys } from '../project/requests.js';
-import type { Traffic } from '../project/traffic.js';
+import { LASTING, type Traffic } from '../project/traffic.js';
 import { stubLines } from '../start/outside-stubs.js';
 import type { Inspection } from './inspection.js';
 
 export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
 export const SET_UP_COMMENT = 'Sets the application up, once for all faults.';
 export const DATA_COMMENT = 'these begin empty in a lab';
-export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
 export const CLUSTER_IDLE = '16m';
