@@ -1,4 +1,5 @@
 import { MILLISECOND } from '@netreel/sim';
+import { requests } from '../judge/testing.js';
 import { ReachLog } from './reach.js';
 
 /** Each message is `MILLISECONDS CLIENT>SERVER [TEXT]`, or has `<` if the server sends it. */
@@ -14,6 +15,32 @@ function reachOf(messages: string) {
   const { reached, written } = log.ofRequest({ sentAt: 0, endedAt: 5 * MILLISECOND, isWrite: true });
   return [reached.join(), written.join()];
 }
+
+describe('a service that few requests reach', () => {
+  /** Each request takes 2 ms, and the server at its place in `callees` is asked meanwhile. */
+  function reachOfWorkload(callees: string, pollsMs: readonly number[] = []) {
+    const log = new ReachLog(() => undefined as never, '');
+    const ask = (ms: number, server: string) => log.data(ms * MILLISECOND, 'web', server, Buffer.from('GET'));
+    for (const [place, callee] of [...callees].entries()) {
+      log.data(200 * place * MILLISECOND, undefined, 'web', Buffer.from('GET'));
+      ask(200 * place + 1, callee);
+    }
+    for (const ms of pollsMs) ask(ms, 'polled');
+    const { load } = requests('', { intervalNs: 200 * MILLISECOND, requests: [...callees].map(() => 2000) });
+    return log.ofWorkload(load!, false, 0);
+  }
+
+  it('is reached if requests wait for it', () => {
+    expect(reachOfWorkload('aaaaaaabaa')).toMatchObject({ reached: ['web', 'a'], occasional: ['b'] });
+  });
+
+  it.each([
+    ['just after requests', [10, 1010]],
+    ['all the time', Array.from({ length: 90 }, (_, place) => 201 + 19 * place)],
+  ])('is not if it is polled %s', (_, pollsMs) => {
+    expect(reachOfWorkload('aaaaaaaaaa', pollsMs).occasional).toBeUndefined();
+  });
+});
 
 test.each([
   ['a POST that only asks', '1 web>db, 2 web<db', 'web,db', ''],

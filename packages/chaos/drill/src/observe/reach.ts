@@ -14,6 +14,8 @@ import { NO_DATA } from './writes.js';
 
 export interface Reach {
   readonly reached: readonly string[];
+  /** The services that only few of a workload's requests reach, as those behind a balancer do. */
+  readonly occasional?: readonly string[];
   /**
    * The services that got a write's unique text, changed a file for it, or queued or took its job.
    */
@@ -57,6 +59,8 @@ export const READ_LINGER_NS = 20 * MILLISECOND;
 const TOGETHER_NS = 200 * MICROSECOND;
 /** Fewer of a workload's requests than this share meet a health check or a poll by chance. */
 const SHARE_MIN = 1 / 4;
+/** A poll is as frequent during requests as between them, and a service that they need so many times more. */
+const CHANCE_FACTOR = 10;
 const FILE_PART = /form-data; name="([^"]*)"; filename="[^"]/;
 const CONTACTS_MAX = 1_000_000;
 
@@ -137,15 +141,14 @@ export class ReachLog implements DataListener {
   /** What the requests that were answered from `from` on usually reach. */
   ofWorkload(load: NonNullable<ObservedWorkload['load']>, isWrite: boolean, from: SimTime): Reach {
     const once = load.readBack?.writes.find(({ number }) => number === 0);
-    const all = once
-      ? [this.ofRequest({ sentAt: once.sentAt, endedAt: once.answer!.at, isWrite })]
+    const requests = once
+      ? [{ sentAt: once.sentAt, endedAt: once.answer!.at, isWrite }]
       : requestsOf(load, load.isSerial ? from - load.timeoutNs : from)
           .filter(({ failure }) => failure === undefined)
-          .map(({ dueAt, latencyNs }) =>
-            load.isSerial
-              ? this.ofTests(load.target, dueAt, dueAt + latencyNs)
-              : this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
-          );
+          .map(({ dueAt, latencyNs }) => ({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }));
+    const all = requests.map((each) =>
+      load.isSerial ? this.ofTests(load.target, each.sentAt, each.endedAt) : this.ofRequest(each),
+    );
     const usual = (key: 'reached' | 'written' | 'stored'): string[] =>
       [...new Set(all.flatMap((each) => each[key]))].filter(
         (service) => all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,
@@ -153,13 +156,29 @@ export class ReachLog implements DataListener {
     const { readBack } = load;
     const written = usual('written');
     const isProven = readBack !== undefined && showsOldWrites(readBack, from);
+    const reached = usual('reached');
+    const occasional = [...new Set(all.flatMap((each) => each.reached))].filter(
+      (service) => !reached.includes(service) && this.isAwaited(service, requests),
+    );
     return {
-      reached: usual('reached'),
+      reached,
+      ...(occasional.length > 0 && { occasional }),
       written,
       stored: usual('stored'),
       unchecked: isProven ? written.filter((service) => this.isUnreadStore(service, readBack)) : written,
       cost: all.at(-1)?.cost ?? 0,
     };
+  }
+
+  /** Whether a service is asked far more often while these requests wait for their responses than between them. */
+  private isAwaited(service: string, requests: readonly SentRequest[]): boolean {
+    const countIn = (from: SimTime, until: SimTime): number =>
+      this.between(from, until).filter((each) => each.service === service && each.from && !each.isToClient).length;
+    const [from, until] = [requests[0]!.sentAt, requests.at(-1)!.endedAt];
+    const during = requests.reduce((sum, { sentAt, endedAt }) => sum + countIn(sentAt, endedAt), 0);
+    const waitingNs = requests.reduce((sum, { sentAt, endedAt }) => sum + endedAt - sentAt, 0);
+    const [between, betweenNs] = [countIn(from, until) - during, until - from - waitingNs];
+    return during > 0 && betweenNs > 0 && during / waitingNs >= (CHANCE_FACTOR * between) / betweenNs;
   }
 
   /** A server that gets markers and passes none on, and that the read-back does not ask, such as a search index. */

@@ -30,7 +30,7 @@ const HOW_TO_READ =
 
 export function coverageOf(
   services: readonly CoveredService[],
-  reaches: readonly Pick<Reach, 'reached' | 'written' | 'unchecked'>[],
+  reaches: readonly Pick<Reach, 'reached' | 'occasional' | 'written' | 'unchecked'>[],
   groups: readonly (readonly string[])[] = [],
   readsBack = true,
 ): ServiceCoverage[] {
@@ -38,7 +38,7 @@ export function coverageOf(
     const isAmong = (names: readonly string[]): boolean => names.some((each) => each === name || each === networkOwner);
     const writing = reaches.filter(({ written }) => isAmong(written));
     if (writing.length > 0) return writing.every(({ unchecked = [] }) => isAmong(unchecked)) ? 'unchecked' : 'written';
-    if (reaches.some(({ reached }) => isAmong(reached))) return 'read';
+    if (reaches.some(({ reached, occasional = [] }) => isAmong([...reached, ...occasional]))) return 'read';
     return networkOwner === undefined ? 'unknown' : 'not-reached';
   };
   const reached = services.filter((each) => isReached(stateOf(each)));
