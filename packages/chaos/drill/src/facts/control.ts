@@ -6,7 +6,7 @@ import { SECOND, writeDuration } from '@netreel/sim';
 import type { ContainerState } from '../observe/containers.js';
 import { type RunFacts, type Timing, describeCheck } from './facts.js';
 import { SHOWN_WARMUP_NS, endOf, lastFailure, readyAtOf } from './requests.js';
-import { byService, isRunning, serviceTrouble } from './services.js';
+import { byService, isRepeating, isRunning, serviceTrouble } from './services.js';
 import { settlingNs } from './trails.js';
 
 /**
@@ -20,8 +20,8 @@ export interface Control extends RunFacts {
    * What is wrong even without a fault. Cells are compared only with a run that has no problems.
    */
   readonly problems: readonly string[];
-  /** For each service that is up, the number of its running containers. */
-  readonly wanted: readonly { readonly service: string; readonly count: number }[];
+  /** For each service that is up, the number of its running containers. A job exits with 0 again and again. */
+  readonly wanted: readonly { readonly service: string; readonly count: number; readonly isJob?: true }[];
   /** What is wrong with the services that the drill can do without. */
   readonly ignored: readonly string[];
 }
@@ -46,8 +46,9 @@ export function controlOf(run: RunFacts, isNeeded: IsNeeded): Control {
     const containers = all.filter((each) => !hasFinished(each));
     if (containers.length === 0) continue;
     const count = Math.max(1, containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length);
-    const trouble = serviceTrouble(service, containers, count, { runningSince: run.faultAt, checkedSince: 0 });
-    if (trouble === undefined) wanted.push({ service, count });
+    const isJob = containers.some(isRepeating);
+    const trouble = serviceTrouble(service, containers, count, { runningSince: run.faultAt, checkedSince: 0, isJob });
+    if (trouble === undefined) wanted.push({ service, count, ...(isJob && { isJob }) });
     else if (isNeeded(containers) && !isPeriodic(all)) problems.push(trouble, ...lastWordsOf(containers));
     else ignored.push(trouble);
   }
@@ -119,7 +120,9 @@ export function fittedTo(timing: Timing, run: RunFacts): Timing {
  * end of the run.
  */
 export function warmupFor({ workloads, containers, waitAt }: RunFacts): number | undefined {
-  let readyAt = containers.filter(isRunning).reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
+  let readyAt = containers
+    .filter((each) => isRunning(each) && !isRepeating(each))
+    .reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
   for (const { load } of workloads) {
     if (load === undefined) continue;
     const overAt = lastFailure(load)?.overAt ?? 0;

@@ -1,6 +1,6 @@
 // Whether the services of a run are up.
 
-import type { SimTime } from '@netreel/sim';
+import { SECOND, type SimTime } from '@netreel/sim';
 import type { ContainerState } from '../observe/containers.js';
 import type { RunFacts } from './facts.js';
 
@@ -19,12 +19,20 @@ export const isRunning = ({ status }: ContainerState): boolean => status === 'ru
 /** Whether Docker will never start it again by itself. */
 export const staysDown = ({ status, owner }: ContainerState): boolean => status === 'exited' && owner !== 'swarm';
 
+/** Docker counts a start as successful once the container has run for this long. */
+const STARTED_NS = 10 * SECOND;
+
+/** Whether its process exits with 0 and is started again, as that of a periodic job is. */
+export const isRepeating = ({ completedNs }: ContainerState): boolean => completedNs !== undefined;
+
 /** What a container that is up has to show. */
 export interface Demand {
   /** It has run without a restart since this moment. */
   readonly runningSince: SimTime;
   /** A health check that began after this moment has passed. */
   readonly checkedSince: SimTime;
+  /** It may exit with 0 at once. Any container may do so after a successful start. */
+  readonly isJob: boolean;
 }
 
 /** Why fewer than `wanted` containers of a service are up; undefined if enough are. */
@@ -45,8 +53,9 @@ export function serviceTrouble(
   }${count}`;
 }
 
-function containerTrouble(container: ContainerState, { runningSince, checkedSince }: Demand): string | undefined {
-  const { status, exitCode, restartPolicy, startedAt, health } = container;
+function containerTrouble(container: ContainerState, demand: Demand): string | undefined {
+  const { status, exitCode, restartPolicy, startedAt, completedNs, health } = container;
+  const { runningSince, checkedSince, isJob } = demand;
   if (staysDown(container) && container.startError !== '') {
     return `cannot be started: ${container.startError}`;
   }
@@ -56,17 +65,18 @@ function containerTrouble(container: ContainerState, { runningSince, checkedSinc
     }`;
   }
   if (status === 'exited') return `is down: its last task exited with status ${exitCode}`;
+  const hasCompleted = completedNs !== undefined && (isJob || completedNs >= STARTED_NS);
+  if (status === 'restarting' && hasCompleted) return undefined;
   if (status === 'restarting') return `keeps restarting: it last exited with status ${exitCode}`;
   if (status !== 'running') return status === 'created' ? 'was never started' : `is ${status}`;
-  if (startedAt > runningSince) return 'has only just started again';
+  if (startedAt > runningSince && !hasCompleted) return 'has only just started again';
   if (health === undefined) return undefined;
   const { last } = health;
   if (last?.hasPassed === false) {
     return `fails its health check${last.output === '' ? '' : `: ${last.output}`}`;
   }
-  return last === undefined || last.startedAt < Math.max(checkedSince, startedAt)
-    ? 'has not passed its health check yet'
-    : undefined;
+  const isUnchecked = last === undefined || last.startedAt < Math.max(checkedSince, startedAt);
+  return isUnchecked && !hasCompleted ? 'has not passed its health check yet' : undefined;
 }
 
 export const containersOf = ({ containers }: RunFacts, service: string): ContainerState[] =>

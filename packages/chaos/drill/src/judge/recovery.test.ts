@@ -21,6 +21,19 @@ it.each<[string, Partial<ContainerState>, object]>([
   expect(verdictOf(judgeServices, { run: { containers } })).toEqual(verdict);
 });
 
+const JOB = { status: 'restarting', completedNs: SECOND };
+
+it.each<[string, Partial<ContainerState>, Partial<ContainerState>, object]>([
+  ['is a job that waits for its next run', JOB, JOB, { recovery: 'held' }],
+  ['is a job that has just begun a run', JOB, { startedAt: 19 * SECOND, completedNs: SECOND }, { recovery: 'held' }],
+  ['is a job that now fails', JOB, { status: 'restarting', exitCode: 1 }, DOWN],
+  ['exits with 0 after a long run', {}, { ...JOB, completedNs: 15 * SECOND }, { recovery: 'held' }],
+  ['is a server that now exits with 0 at once', {}, JOB, DOWN],
+])('judges a service that %s', (_, usual, now, verdict) => {
+  const [before, after] = [usual, now].map((db) => ({ containers: [container('web'), container('db', db)] }));
+  expect(verdictOf(judgeServices, { usual: before, run: after })).toEqual(verdict);
+});
+
 it.each([
   ['.....eeeee..........', {}],
   ['.....eeeeeeeeee.....', {}],

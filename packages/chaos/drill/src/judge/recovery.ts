@@ -9,7 +9,7 @@ import { STEADY_NS, isWanted, wantedCountOf } from '../facts/control.js';
 import { type CellFacts, requestsEndOf } from '../facts/facts.js';
 import { lastingFailuresOf } from '../facts/growth.js';
 import { type RequestCounts, countRequests, endOf, lastFailure } from '../facts/requests.js';
-import { containersOf, isRunning, serviceTrouble, staysDown } from '../facts/services.js';
+import { containersOf, isRepeating, isRunning, serviceTrouble, staysDown } from '../facts/services.js';
 import { serviceIn } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
 import { servicesOf } from '../plan/subject.js';
@@ -54,7 +54,7 @@ export function recoveryOf(facts: CellFacts): Pick<Cell, 'recoveryNs' | 'clientR
   const untilLast = (moments: readonly SimTime[]): number =>
     Math.round((Math.max(overAt, ...moments) - overAt) / RECOVERY_GRAIN_NS) * RECOVERY_GRAIN_NS;
   const starts = run.containers
-    .filter((each) => isRunning(each) && isWanted(control, each.service))
+    .filter((each) => isRunning(each) && !isRepeating(each) && isWanted(control, each.service))
     .map(({ startedAt }) => startedAt);
   const failures = loadsOf(facts).flatMap(({ load }) => (load && lastFailure(load)?.overAt) ?? []);
   const [recoveryNs, clientRecoveryNs] = [untilLast([...starts, ...failures]), untilLast(failures)];
@@ -84,7 +84,7 @@ function troubleOf(facts: CellFacts, service: string): { text: string; staysDown
   const { run, control, variant } = facts;
   const usual = containersOf(control, service);
   const hadExited = ({ host, name }: ContainerState): boolean =>
-    usual.some((each) => each.host === host && each.name === name && !isRunning(each));
+    usual.some((each) => each.host === host && each.name === name && !isRunning(each) && !isRepeating(each));
   const containers = containersOf(run, service).filter((each) => !hadExited(each));
   const swarm = serviceIn(run, service);
   const lacksNode =
@@ -92,7 +92,7 @@ function troubleOf(facts: CellFacts, service: string): { text: string; staysDown
     && swarm !== undefined
     && (swarm.replicas === undefined || swarm.pendingReason !== '');
   const count = lacksNode ? 1 : wantedCountOf(control, service);
-  const demand = { runningSince: deadlineOf(facts), checkedSince: faultEndOf(facts) };
+  const demand = { runningSince: deadlineOf(facts), checkedSince: faultEndOf(facts), isJob: usual.some(isRepeating) };
   const text = serviceTrouble(service, containers, count, demand);
   if (text === undefined) return undefined;
   if (lacksNode && !containers.some(isRunning) && (swarm.pendingReason !== '' || swarm.wantedTasks === 0)) {

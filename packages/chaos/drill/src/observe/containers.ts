@@ -1,6 +1,6 @@
 // The containers of a lab at one moment, as far as a drill needs them.
 
-import { type ContainerRow, type ImageKind, imageKindOf } from '@netreel/engine';
+import { type ContainerRow, type ImageKind, type NoticeRow, imageKindOf } from '@netreel/engine';
 import { type HostNode, serviceNamesOf } from '@netreel/host';
 import { MINUTE, SECOND, type SimTime, TESTS_LABEL } from '@netreel/sim';
 import { fatalLineOf } from './logs.js';
@@ -21,6 +21,8 @@ export interface ContainerState {
   readonly status: string;
   readonly exitCode: number;
   readonly startedAt: SimTime;
+  /** Set if its last process has exited with 0, and its restart policy has followed: how long that one ran. */
+  readonly completedNs?: number;
   readonly restartPolicy: string;
   /** The limit of `on-failure`; 0 for none. */
   readonly restartLimit: number;
@@ -98,6 +100,7 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
     image: { name: spec.image, id: spec.imageId, kind: image === undefined ? 'imitation' : imageKindOf(image) },
     hostname: spec.hostname,
     labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
+    ...completionOf(row, tables.engine.notices),
     restartPolicy: spec.host.restartPolicy.name || 'no',
     hasOwnNetwork: !row.sharesNetns,
     restartLimit: spec.host.restartPolicy.maximumRetryCount,
@@ -132,6 +135,16 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
           },
         }),
   };
+}
+
+/** A start resets a container's exit status, so that of the process before is taken from the engine's events. */
+function completionOf(row: ContainerRow, notices: readonly NoticeRow[]): Pick<ContainerState, 'completedNs'> {
+  if (row.restartCount === 0 || row.status === 'exited') return {};
+  const own = notices.filter(({ actor }) => actor === row.id).reverse();
+  const end = own.find(({ action }) => action === 'die');
+  if (end?.attributes['exitCode'] !== '0') return {};
+  const start = own.find(({ action, at }) => action === 'start' && at < end.at);
+  return { completedNs: end.at - (start?.at ?? row.createdAt) };
 }
 
 /**

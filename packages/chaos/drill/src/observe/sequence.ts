@@ -50,9 +50,9 @@ export class SequenceWatch {
   }
 
   private lacksService(containers: Observation['containers']): boolean {
-    return this.order.wanted.some(({ service, count }) => {
+    return this.order.wanted.some(({ service, count, isJob = false }) => {
       const own = containers.filter((each) => each.service === service);
-      return serviceTrouble(service, own, count, { runningSince: NEVER, checkedSince: 0 }) !== undefined;
+      return serviceTrouble(service, own, count, { runningSince: NEVER, checkedSince: 0, isJob }) !== undefined;
     });
   }
 
