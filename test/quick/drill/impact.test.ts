@@ -55,7 +55,7 @@ describe('an impact', () => {
   });
 
   it.each([
-    ['data-outside-volume', 'critical'],
+    ['data-outside-volume', 'major'],
     ['duplicate-write', 'major'],
     ['slow-stop', 'minor'],
   ])('in the example of %s is %s', (rule, impact) => {

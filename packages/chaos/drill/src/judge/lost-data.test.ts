@@ -1,5 +1,5 @@
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
-import { container, factsOf, swarm, verdictOf } from './testing.js';
+import { container, factsOf, listed, swarm, verdictOf } from './testing.js';
 
 const LOST = { writes: 'failed', failures: ['lost-data'] };
 
@@ -18,6 +18,29 @@ describe('a service that syncs files', () => {
     const writes = [{ container: 'db', folder, syncs: 20, lastAt: 0 }];
     const usual = { containers: [container('db', { mounts })], writes };
     expect(verdictOf(judgeRemovedData, { variant: { effect }, usual })).toEqual(verdict);
+  });
+});
+
+describe('a service that syncs files outside its volumes', () => {
+  const extentsOf = (reach: object | undefined, counts: number[]) => {
+    const writing = (shown: number[]) => {
+      const { workloads, harm } = listed(shown);
+      const usual = reach && { reached: ['db'], written: ['db'], stored: [], unchecked: [], cost: 1, ...reach };
+      return { harm, workloads: workloads!.map((each) => ({ ...each, reach: usual })) };
+    };
+    const writes = [{ container: 'db', folder: '/var/lib/db', syncs: 20, lastAt: 0 }];
+    const usual = { containers: [container('db')], writes, ...writing([1, 1, 1, 1]) };
+    const { symptoms } = judgeRemovedData(factsOf({ variant: { effect: 'replacement' }, usual, run: writing(counts) }));
+    return symptoms.map(({ extent }) => extent ?? 'lasting');
+  };
+
+  it.each([
+    ['loses them for good if writes change its files', { stored: ['db'] }, [1, 1, 1, 1], ['lasting']],
+    ['loses them for good if a write is missing', {}, [0, 0, 1, 1], ['lasting']],
+    ['loses nothing if its writes change no file and are read back', {}, [1, 1, 1, 1], []],
+    ['loses files of unknown worth if no write reaches it', undefined, [1, 1, 1, 1], ['limited']],
+  ])('%s', (_, reach, counts, extents) => {
+    expect(extentsOf(reach, counts)).toEqual(extents);
   });
 });
 

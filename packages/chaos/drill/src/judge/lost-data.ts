@@ -1,18 +1,19 @@
 // Notices data that was removed with a container, or left behind on a node.
 //
 // The evidence is where a service keeps its files, so no workload has to read them back. Files that may be a cache are
-// only a note, and a volume that real nodes may share is only a reservation. These judges never say that writes hold,
-// since a file in the right place may still lack them.
+// only a note, and so are those that the service's writes do without. A volume that real nodes may share is only a
+// reservation. These judges never say that writes hold, since a file in the right place may still lack them.
 
 import { isBelow } from '@netreel/text';
 import { type Pair, connectionsOf } from '../facts/conversations.js';
 import type { CellFacts } from '../facts/facts.js';
-import { anonymousDataOf, layerDataOf } from '../facts/removed-data.js';
+import { type RemovedData, anonymousDataOf, layerDataOf } from '../facts/removed-data.js';
 import { containersOf, isRunning } from '../facts/services.js';
 import { dataOf, isShared } from '../facts/storage.js';
 import { hostsOfTasks, serviceIn } from '../facts/tasks.js';
 import { judgeRequests } from './recovery.js';
 import type { Judge, Symptom } from './symptom.js';
+import { judgeWrites } from './writes.js';
 
 export interface Move {
   readonly service: string;
@@ -31,13 +32,32 @@ export const judgeRemovedData: Judge = (facts) => {
       ? 'whose anonymous volume was replaced by an empty one'
       : 'which is in no volume and was removed';
     const text = `${service} saves files in ${folder}, ${fate}`;
-    return { ...data, symptom: { kind: 'lost-data', service, folder, text } as const };
+    const tie = data.isCertain ? tieOf(facts, data) : 'none';
+    const symptom: Symptom = {
+      kind: 'lost-data',
+      service,
+      folder,
+      text,
+      ...(tie === 'unknown' && { extent: 'limited' }),
+    };
+    return { symptom, isCertain: tie !== 'none' };
   });
   return {
     symptoms: losses.filter(({ isCertain }) => isCertain).map(({ symptom }) => symptom),
     notes: losses.filter(({ isCertain }) => !isCertain).map(({ symptom }) => symptom.text),
   };
 };
+
+/** Whether writes depend on the removed files. A program may also sync the files of its working folder. */
+function tieOf(facts: CellFacts, { container: { service }, files }: RemovedData): 'seen' | 'none' | 'unknown' {
+  const writers = facts.control.workloads.filter(({ reach }) => reach?.written.includes(service));
+  const isStored = writers.some(({ reach, history }) => history !== undefined || reach!.stored.includes(service));
+  if (isStored || files.some(({ proof }) => proof !== 'unknown')) return 'seen';
+  const { symptoms, verdicts = [] } = judgeWrites(facts);
+  if (symptoms.length > 0) return 'seen';
+  const isChecked = writers.some(({ reach }) => reach!.unchecked?.includes(service) === false);
+  return isChecked && verdicts.every(({ state }) => state === 'held') ? 'none' : 'unknown';
+}
 
 /**
  * Where the user's nodes may share a volume and the lab's do not, the lab cannot tell how a task

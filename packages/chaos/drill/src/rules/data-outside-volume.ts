@@ -5,6 +5,9 @@ import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { ofKind } from '../judge/symptom.js';
 
+const UNUSED_BY_WRITES =
+  'the writes of the drill change no such file, and all were read back; if it is a working folder, accept the finding';
+
 export const rule: Rule = {
   id: 'data-outside-volume',
   explains: ['lost-data', 'harmed-write'],
@@ -28,8 +31,7 @@ export const rule: Rule = {
     const emptied = facts.variant.effect === 'down-up';
     return layerDataOf(facts)
       .filter(
-        (data) =>
-          warnsOfFiles(facts, data) || (losers.includes(data.container.service) && (data.isCertain || !emptied)),
+        (data) => data.isCertain || warnsOfFiles(facts, data) || (losers.includes(data.container.service) && !emptied),
       )
       .map((data) => {
         const {
@@ -37,13 +39,16 @@ export const rule: Rule = {
           folders,
         } = data;
         const volumes = mounts.filter(({ type }) => type === 'volume').map((each) => each.target);
+        const isLost = losers.includes(service) || data.files.length > 0;
         return withFileEvidence(facts, data, 'which is removed with its container', {
           service,
           key: 'volumes',
-          title: `${service} loses its data at every redeploy`,
+          title: `${service} ${isLost ? 'loses its data' : 'may lose data'} at every redeploy`,
+          ...(!isLost && { isRisk: true }),
           evidence: [
             ...folders.map((each) => `it syncs files in ${each}, which is removed with its container`),
             volumes.length === 0 ? 'it has no volume' : `its volume is at ${volumes.join(', ')}`,
+            ...(isLost ? [] : [UNUSED_BY_WRITES]),
           ],
           ...(folders.includes('/')
             ? { remedy: 'let it write into a volume', caution: CAUTIONS.volume }
