@@ -5,7 +5,7 @@ import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { groupsOf } from '../facts/groups.js';
 import { isFelt } from '../facts/requests.js';
-import { byService, isRunning } from '../facts/services.js';
+import { byService, containersOf, isRepeating, isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
 import { type Cell, hasFailed } from '../report/table.js';
 
@@ -16,13 +16,14 @@ export function notesOf(
   const own = new Set(target.containers.map(({ service }) => service));
   const others = (containers: readonly ContainerState[]): string[] =>
     [...byService(containers).keys()].filter((service) => isWanted(control, service) && !own.has(service));
+  const isJob = ({ service }: ContainerState): boolean => containersOf(control, service).some(isRepeating);
   const hosts = variant.poweredOff ?? [];
   const alsoHit = others(control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)));
   const isPlanned = (service: string): boolean =>
     variant.effect === 'down-up'
     || variant.coldStart?.without === service
     || variant.coldStart?.services.includes(service) === true;
-  const restarted = others(run.containers.filter(({ startedAt }) => startedAt > run.faultAt)).filter(
+  const restarted = others(run.containers.filter((each) => each.startedAt > run.faultAt && !isJob(each))).filter(
     (service) => !alsoHit.includes(service) && !isPlanned(service),
   );
   const moved = run.containers.filter(
