@@ -93,11 +93,26 @@ itInRelease('nor do they where a write has no upload', async () => {
 });
 
 describe('the visitor', () => {
-  async function scenarioFor(words: string): Promise<string> {
+  async function visit(words: string): Promise<{ said: string; scenario: string }> {
     const folder = new ProjectFolder(top, filesOf(words, [RIGHT]));
-    await folder.netreel('init --images simulated');
-    return folder.read('netreel.yaml');
+    const { stdout, stderr } = await folder.netreel('init --images simulated');
+    return { said: stderr + stdout, scenario: folder.read('netreel.yaml') };
   }
+
+  const scenarioFor = async (words: string): Promise<string> => (await visit(words)).scenario;
+
+  test('keeps an upload for each folder, and reads the bytes of each back', async () => {
+    const { said, scenario } = await visit('drafts links');
+    expect(scenario.match(/Sample scan of/g)).toHaveLength(2);
+    expect(scenario).toContain('POST /drafts');
+    expect(said).toMatch(/uploaded a file by POST \/drafts, and read it back by GET \/files\//);
+  });
+
+  test('does not believe an upload that the server only puts aside', async () => {
+    const { said, scenario } = await visit('later puts-aside');
+    expect(said).toContain('wrote by POST /notes');
+    expect(said + scenario).not.toContain('POST /attach');
+  });
 
   test('fills an optional file field with a format that the server takes', async () => {
     expect(await scenarioFor('images')).toMatch(/POST \/notes[^]*name: "?\$\{id\}\.png[^]*base64: iVBOR/);

@@ -15,6 +15,7 @@ export { countText, decoyOf, idOf, writingRequestOf } from './content/markers.js
 export { addressesOfItem, itemWith } from './content/pages.js';
 export { contentOf } from './content/traits.js';
 export type { ExchangePlan, ExchangeRecord } from './exchange.js';
+export { decodedText } from './http/body-decoder.js';
 export { CookieJar } from './http/cookies.js';
 export { formEncoded, filledRequest } from './http/fill.js';
 export { type FormPart, multipartBody } from './http/multipart.js';

@@ -16,11 +16,11 @@ function put(path, content) {
 const read = (path) => (fs.existsSync(path) ? fs.readFileSync(path, 'latin1') : undefined);
 const hashOf = (text) => createHash('sha1').update(text).digest('hex');
 const reencoded = (content) => [...content].reverse().join('');
-const pathOf = (name) => `/srv/album/uploads/${name.slice(0, 2)}/${name}`;
+const pathOf = (name) => `/srv/album/${name.endsWith('draft') ? 'temp' : 'uploads'}/${name.slice(0, 2)}/${name}`;
 const thumbnail = (name) => put(`/srv/album/small/${name}`, hashOf(read(pathOf(name)) ?? ''));
 
-function attach(note, content) {
-  note.file = randomUUID();
+function attach(note, content, isDraft) {
+  note.file = randomUUID() + (isDraft ? 'draft' : '');
   put('/srv/album/incoming/part', content);
   fs.rmSync('/srv/album/incoming/part');
   put(pathOf(note.file), has('reencodes') ? reencoded(content) : content);
@@ -66,10 +66,14 @@ function write(kind, id, body) {
   const [, head, content] = partOf('scan');
   if (content && (has('refuses') || (has('images') && !content.startsWith('\x89PNG'))))
     return [has('api') ? 415 : 200, 'Not this file'];
+  if (content && has('puts-aside')) {
+    put(`/srv/album/aside/${randomUUID()}`, content);
+    return [200, `Category is missing${formOf(`/attach/${id}`, FILE_FIELD)}`];
+  }
   if (head === undefined && has('later') === (kind === 'attach')) return [400];
   const note =
     kind === 'attach' ? notes[id - 1] : (notes[notes.length] = { id: notes.length + 1, title: partOf('title')[2] });
-  if (content) attach(note, content);
+  if (content) attach(note, content, kind === 'drafts');
   save(note);
   return [has('api') ? 201 : 303, '', { location: has('to-list') ? '/' : `/notes/${note.id}` }];
 }
@@ -83,7 +87,9 @@ function answer({ method, url }, body) {
   if (kind === 'small') return file(read(`/srv/album/small/${id}`) ?? thumbnail(id));
   if (kind === 'notes') return notes[id - 1] ? [200, pageOf(notes[id - 1])] : [404];
   const list = notes.map((note) => `<li><a href="/notes/${note.id}">${note.title}</a>`).join('');
-  return url === '/' ? [200, formOf('/notes', `<input name=title>${has('later') ? '' : FILE_FIELD}`) + list] : [404];
+  const fields = `<input name=title>${has('later') ? '' : FILE_FIELD}`;
+  const forms = formOf('/notes', fields) + (has('drafts') ? formOf('/drafts', fields) : '');
+  return url === '/' ? [200, forms + list] : [404];
 }
 
 require('node:http')

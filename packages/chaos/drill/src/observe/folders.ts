@@ -13,7 +13,7 @@ export interface EmptyMount {
 }
 
 /** Such a folder is named after a date, an item or a part of a hash. */
-const GENERATED_FOLDER = /\/(\d+|(?!db$)[\da-f]{1,2}|[\da-f-]{8,}|[^/]*-\d+)$/;
+export const GENERATED_FOLDER = /\/(\d+|(?!db$)[\da-f]{1,2}|[\da-f-]{8,}|[^/]*-\d+)$/;
 
 /** Of the innermost mount that holds a path. */
 export const mountTargetOf = ({ spec }: ContainerRow, path: string): string | undefined =>

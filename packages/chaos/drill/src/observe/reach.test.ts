@@ -52,3 +52,27 @@ test.each([
 ])('%s', (_, messages, reached, written) => {
   expect(reachOf(messages)).toEqual([reached, written]);
 });
+
+/** What a form with a file in the field `scan` stores, if web then writes to this path. */
+function storedBy(path: string, body = 'form-data; name="scan"; filename="unique.txt"'): readonly string[] {
+  const containersByName = new Map([['web', { name: 'web', spec: { labels: {} } }]]);
+  const log = new ReachLog(() => ({ host: () => ({ engine: { containersByName } }) }) as never, 'unique');
+  log.data(0, undefined, 'web', Buffer.from(body));
+  log.activity({ at: 1, host: 'host1', container: 'web', kind: 'file', label: '', file: { call: 'write', path } });
+  const { stored } = log.ofRequest({ sentAt: 0, endedAt: MILLISECOND, isWrite: true });
+  return stored.filter((each) => each.startsWith('upload/'));
+}
+
+test.each([
+  ['/www/documents/a.txt', '/www/documents'],
+  ['/www/temp/a.txt', '/www/temp'],
+  ['/www/notes/2031/07/photos/a.txt', '/www/notes/*/*/photos'],
+  ['/storage/x7/qk/x7qk93', '/storage/*/*'],
+  ['/www/unique/a.txt', '/www/*'],
+])('an upload to %s counts for its field and for %s', (path, folder) => {
+  expect(storedBy(path)).toEqual(['upload/scan', `upload/web:${folder}`]);
+});
+
+test('a write without a file is no upload', () => {
+  expect(storedBy('/www/documents/a.txt', 'title=unique')).toEqual([]);
+});

@@ -9,6 +9,7 @@ import { requestsOf } from '../facts/requests.js';
 import { isScratch } from '../facts/storage.js';
 import { serviceOf } from './containers.js';
 import type { DataListener } from './flows.js';
+import { UploadFolders } from './upload-folders.js';
 import type { ObservedWorkload } from './watch.js';
 import { NO_DATA } from './writes.js';
 
@@ -22,7 +23,8 @@ export interface Reach {
   readonly written: readonly string[];
   /**
    * The services that changed a file, and as `SERVICE/own` those with a file that is named by the
-   * text. `upload/FIELD` stands for a file that the request brought in that field of a form.
+   * text. `upload/FIELD` stands for a file that the request brought in that field of a form, and
+   * `upload/SERVICE:FOLDER` for each folder in which such a request wrote a file.
    */
   readonly stored: readonly string[];
   /** The written services from which no marker was read back. Absent where a checked workload has written. */
@@ -67,6 +69,8 @@ const CONTACTS_MAX = 1_000_000;
 export class ReachLog implements DataListener {
   private readonly contacts: Contact[] = [];
   private readonly uniqueText: RegExp | undefined;
+  /** From the first upload on. */
+  private folders: UploadFolders | undefined;
 
   /** `uniqueText`: the source of an expression that finds the texts of writes. */
   constructor(
@@ -80,6 +84,7 @@ export class ReachLog implements DataListener {
     const text = this.uniqueText && payload.toString('latin1');
     const hasText = text !== undefined && this.uniqueText!.test(text);
     const upload = hasText ? FILE_PART.exec(text)?.[1] : undefined;
+    if (upload !== undefined) this.folders ??= new UploadFolders(this.uniqueText!);
     this.add(
       from === undefined
         ? { kind: 'arrival', at, service, hasText, upload }
@@ -88,10 +93,12 @@ export class ReachLog implements DataListener {
   }
 
   readonly activity: NonNullable<NodeMaker['onActivity']> = ({ at, host, container, file }) => {
-    if (file?.call !== 'write' || isScratch(file.path) || NO_DATA.test(file.path)) return;
+    if ((file?.call !== 'write' && file?.call !== 'rename') || NO_DATA.test(file.path)) return;
     const row = this.fold().host(host)?.engine.containersByName.get(container);
-    const hasText = this.uniqueText?.test(file.path) === true;
-    if (row !== undefined) this.add({ kind: 'file', at, service: serviceOf(row), hasText });
+    if (row === undefined) return;
+    this.folders?.see(at, serviceOf(row), file.path);
+    if (file.call !== 'write' || isScratch(file.path)) return;
+    this.add({ kind: 'file', at, service: serviceOf(row), hasText: this.uniqueText?.test(file.path) === true });
   };
 
   ofRequest({ sentAt, endedAt, isWrite }: SentRequest): Reach {
@@ -118,6 +125,10 @@ export class ReachLog implements DataListener {
     }
     const reached = [...busyUntil.keys()].filter((each) => each !== undefined);
     if (!isWrite || entry === undefined) return { reached, written: [], stored: [], cost };
+    if ([...stored].some((each) => each.startsWith('upload/'))) {
+      for (const each of this.folders!.between(sentAt, endedAt + WRITE_LINGER_NS, reached))
+        stored.add(`upload/${each}`);
+    }
     return { reached, written: [...written], stored: [...stored], cost };
   }
 

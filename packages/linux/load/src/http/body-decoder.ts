@@ -45,3 +45,6 @@ export class BodyDecoder {
     if (!this.isFull) this.text += this.reader.read(bytes);
   }
 }
+
+/** The text that a body with these bytes would have, also if they are no UTF-8. */
+export const decodedText = (bytes: Uint8Array): string => new TextReader().read(bytes);

@@ -8,6 +8,7 @@ import type { LabScript } from '../../script/trial-lab.js';
 import { signatureOf } from './entrance.js';
 import { type Filler, contentFiller, requiredFiller } from './field-values.js';
 import { FILE_FORMATS, fileFiller } from './file-values.js';
+import { findFile } from './find-file.js';
 import { findText } from './find-text.js';
 import { fileControls, passwordCount, submission, typedControls } from './form.js';
 import { HARMFUL } from './frontier.js';
@@ -26,6 +27,8 @@ export interface FormWrite {
   readonly text: string;
   readonly answer: Visited;
   readonly readBack: Visited | undefined;
+  /** The response that had the bytes of its file. */
+  readonly download?: Visited;
 }
 
 /** The second also fills the fields that look optional, and the third only required ones. */
@@ -53,28 +56,46 @@ export function* tryForm(visit: Visit, form: Form, referrer: URL | undefined): L
   const needsFile =
     files.some(({ attributes }) => 'required' in attributes) || (files.length > 0 && typedControls(form).length === 0);
   const sender = new FormSender(visit, form);
-  function* writeBy(attempts: readonly Attempt[], triesAll: boolean): LabScript<FormWrite | undefined> {
-    let unread: FormWrite | undefined;
-    for (const attempt of distinctAttempts(form, attempts)) {
-      const text = visit.browser.fittingText((each) => requestOf(form, attempt, each));
-      const write = yield* writeOf(visit, yield* sender.send(attempt, text), referrer);
-      if (write?.readBack !== undefined || (write && !triesAll)) return write;
-      unread ??= write;
-    }
-    return unread;
+  function* writeBy(attempt: Attempt): LabScript<FormWrite | undefined> {
+    const text = visit.browser.fittingText((each) => requestOf(form, attempt, each));
+    return yield* writeOf(visit, yield* sender.send(attempt, text), referrer);
   }
-  const plain = needsFile
-    ? undefined
-    : yield* writeBy(
-        FILLERS.map((fill) => ({ fill })),
-        false,
-      );
+  let plain: FormWrite | undefined;
+  const plainAttempts = needsFile ? [] : FILLERS.map((fill) => ({ fill }));
+  for (const attempt of distinctAttempts(form, plainAttempts)) plain ??= yield* writeBy(attempt);
   if (plain !== undefined) keep(visit, plain, false);
   if (files.length === 0) return plain;
-  // A server may refuse a format with a page that has the status 200.
-  const upload = yield* writeBy(uploadAttempts(plain?.attempt.fill), true);
+  const upload = yield* bestUpload(visit, form, plain, writeBy);
   if (upload !== undefined && (upload.readBack ?? !plain?.readBack)) keep(visit, upload, plain !== undefined);
   return plain?.readBack ? plain : (upload ?? plain);
+}
+
+/**
+ * The first upload whose bytes come back, or else whose text does. A server may refuse a format with a page that has the
+ * status 200, or save the item without its file.
+ */
+function* bestUpload(
+  { browser }: Visit,
+  form: Form,
+  plain: FormWrite | undefined,
+  writeBy: (attempt: Attempt) => LabScript<FormWrite | undefined>,
+): LabScript<FormWrite | undefined> {
+  const earlier = [form.page, ...(plain?.readBack ? [plain.readBack] : [])];
+  let best: FormWrite | undefined;
+  for (const attempt of distinctAttempts(form, uploadAttempts(plain?.attempt.fill))) {
+    if (best?.readBack && best.attempt.fill !== attempt.fill) break;
+    const write = yield* writeBy(attempt);
+    if (write?.readBack === undefined) {
+      best ??= write;
+      continue;
+    }
+    const { answer, text, readBack } = write;
+    const download = yield* findFile(browser, { upload: answer, text, page: readBack, earlier });
+    if (download !== undefined) return { ...write, download };
+    earlier.push(readBack);
+    if (best?.readBack === undefined) best = write;
+  }
+  return best;
 }
 
 /** `known`: the filler with which the form was taken. */
@@ -139,14 +160,16 @@ function* writeOf(
   return readBack !== undefined || reachesMore ? { ...sent, readBack } : undefined;
 }
 
-function keep(visit: Visit, { form, answer, readBack }: FormWrite, addsUpload: boolean): void {
+function keep(visit: Visit, { form, answer, readBack, download }: FormWrite, addsUpload: boolean): void {
   const target = targetOf(visit, answer);
   const isOwnPage =
     target !== undefined
     && readBack?.request.url.href === target.href
     && /\d/.test(target.pathname)
     && target.pathname !== form.page.request.url.pathname;
-  visit.wrote([...tokenPageOf(form), answer], readBack, isOwnPage, addsUpload);
+  const exchanges = [...tokenPageOf(form), answer];
+  if (addsUpload) visit.uploaded(exchanges, readBack, isOwnPage, download);
+  else visit.wrote(exchanges, readBack, isOwnPage);
 }
 
 /** The form's page, if a workload has to take hidden fields from it. */

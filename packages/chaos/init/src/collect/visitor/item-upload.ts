@@ -7,6 +7,7 @@ import { isSuccess } from '../../http/status.js';
 import { slotsOf } from '../../http/template.js';
 import type { LabScript } from '../../script/trial-lab.js';
 import { signatureOf } from './entrance.js';
+import { findFile } from './find-file.js';
 import {
   FormSender,
   type FormWrite,
@@ -100,24 +101,35 @@ function* findUploadForm(visit: Visit, { id }: Item, own: Page, tried: Set<strin
   return form;
 }
 
-/** An upload has worked if the item's page has gained a link, an image or the file's name. */
+/**
+ * An upload has worked if its bytes come back. A server may also convert a file, or show it on no page. The drill can
+ * still follow such a file on the disk, so the likeliest of those uploads is kept.
+ */
 function* upload(visit: Visit, item: Item, own: Page, first: Form, text: string): LabScript<void> {
   const sender = new FormSender(visit, first);
   const mentionsOn = (page: Exchange): number => textOf(page).split(new RegExp(`href=|src=|${text}`)).length;
-  let kept: { exchanges: Visited[]; readBack: Visited } | undefined;
+  const earlier = [own.exchange, first.page];
+  let kept: { exchanges: Visited[]; page: Visited; isShown: boolean } | undefined;
   for (const attempt of distinctAttempts(first, uploadAttempts())) {
     const sent = yield* sender.send(attempt, text);
     if (sent === undefined) continue;
-    const { exchange: readBack } = yield* openPage(visit.browser, item.url);
-    if (!isSuccess(readBack) || !textOf(readBack).includes(text)) break;
-    const isShown = mentionsOn(readBack) > mentionsOn(own.exchange);
-    // Where no page shows files, the first upload is kept that was answered by a redirect, or that changed a file.
-    const isTaken =
-      targetOf(visit, sent.answer) !== undefined || sent.answer.reach.stored.some((each) => !each.includes('/'));
-    if (isShown || (isTaken && kept === undefined)) {
-      kept = { exchanges: [...item.exchanges, ...tokenPageOf(sent.form), sent.answer], readBack };
-    }
-    if (isShown) break;
+    const { answer, form } = sent;
+    const { exchange: page } = yield* openPage(visit.browser, item.url);
+    if (!isSuccess(page) || !textOf(page).includes(text)) break;
+    const exchanges = [...item.exchanges, ...tokenPageOf(form), answer];
+    const download = yield* findFile(visit.browser, { upload: answer, text, page, earlier });
+    if (download !== undefined) return visit.uploaded(exchanges, page, true, download);
+    earlier.push(page);
+    const isShown = mentionsOn(page) > mentionsOn(own.exchange);
+    const isBetter = isShown ? !kept?.isShown : kept === undefined && mayBeTaken(visit, form, answer);
+    if (isBetter) kept = { exchanges, page, isShown };
   }
-  if (kept !== undefined) visit.wrote(kept.exchanges, kept.readBack, true, true);
+  if (kept !== undefined) visit.uploaded(kept.exchanges, kept.page, true);
+}
+
+/** A server that refuses a form shows it again, and may have put its file aside for the next try. */
+function mayBeTaken(visit: Visit, form: Form, answer: Visited): boolean {
+  if (targetOf(visit, answer) !== undefined) return true;
+  const isFormBack = pageOf(visit.browser, answer).forms.some((each) => signatureOf(each) === signatureOf(form));
+  return !isFormBack && answer.reach.stored.some((each) => !each.includes('/'));
 }

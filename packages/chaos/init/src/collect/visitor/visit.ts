@@ -101,13 +101,33 @@ export class Visit {
    * `readBack`: the page on which its text came back. Only the record's own page always has it: a
    * list has several pages.
    */
-  wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean, addsUpload = false): void {
+  wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean): void {
+    this.addWrite(exchanges, readBack, isOwnPage, false);
+    const read = readBack ? `, and read it back by ${describeRequest(readBack)}` : '';
+    this.tell(`wrote by ${describeRequest(exchanges.at(-1)!)}${read}`);
+  }
+
+  /** An earlier write with a file added. `download`: the response that had the file's bytes. */
+  uploaded(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean, download?: Visited): void {
+    this.addWrite(exchanges, readBack, isOwnPage, true);
+    const request = describeRequest(exchanges.at(-1)!);
+    this.tell(
+      download
+        ? `uploaded a file by ${request}, and read it back by ${describeRequest(download)}`
+        : `sent a file by ${request}, but found no page that delivers it`,
+    );
+  }
+
+  private addWrite(
+    sent: readonly Visited[],
+    readBack: Visited | undefined,
+    isOwnPage: boolean,
+    addsUpload: boolean,
+  ): void {
     const last = readBack ? [{ ...readBack, showsUniqueText: isOwnPage }] : [];
     const isReadBack = readBack !== undefined;
     const rank = this.writes.filter((each) => !each.addsUpload).length - Number(addsUpload);
-    this.actions.push({ ...actionOf([...exchanges, ...last], this.login), isReadBack, addsUpload, rank });
-    const read = readBack ? `, and read it back by ${describeRequest(readBack)}` : '';
-    this.tell(`${addsUpload ? 'uploaded a file' : 'wrote'} by ${describeRequest(exchanges.at(-1)!)}${read}`);
+    this.actions.push({ ...actionOf([...sent, ...last], this.login), isReadBack, addsUpload, rank });
   }
 
   registered(exchanges: readonly Exchange[], account: Account): void {
