@@ -121,6 +121,25 @@ test('a slow start is no failure, and later events get more time', async () => {
   expect(runs).toBeLessThan(9);
 });
 
+test('an outage between the requests of an event is repeated with a request in it', async () => {
+  // It serves for 5 s after its stop signal, and its successor listens 2 s after its start.
+  const stop = "trap 'sleep 5; exit' TERM; httpd -f -p 80 -h /etc & wait";
+  const { cells, runs } = await quick(server(`[ ${STARTS} = 1 ] || sleep 2; ${stop}`), { faults: ['restarts'] });
+  expect(cells).toMatchObject([{ state: 'recovered', notes: [] }]);
+  expect(cells[0]!.requests[0]!.errors).toBeGreaterThan(0);
+  expect(runs).toBe(3);
+});
+
+test('a pass says which service the drill has restarted beside a new container', async () => {
+  const nginx = { image: 'nginx', restart: 'always' };
+  const proxy = { ...nginx, ports: ['8080:80'], links: ['api'], volumes: ['./conf:/etc/nginx/conf.d/default.conf'] };
+  const conf = 'server { location / { proxy_pass http://api; } }';
+  const folder = project({ proxy, api: nginx }, [{ workload: READS }], { conf });
+  const { verdict, cells } = await quick(folder, { faults: ['redeploy'], services: ['api'] });
+  expect(verdict).toBe('held');
+  expect(cells[0]!.notes).toEqual([expect.stringMatching(/restarted proxy too, .* `links`\. The pass may rest on/)]);
+});
+
 test('an event that fails only after others is reported with them', async () => {
   const { findings } = await quick(server(`[ ${STARTS} -lt 4 ] || exit 1`), {
     faults: ['restarts', 'power-loss', 'kill'],

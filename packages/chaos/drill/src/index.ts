@@ -42,7 +42,7 @@ export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe
 export { DrillWatch, type Observation, type WatchOrder, observedWorkloadsOf } from './observe/watch.js';
 export { type SequenceObservation, type SequenceOrder, SequenceWatch } from './observe/sequence.js';
 export { type DrillEvent, everydayEventsOf, isEverydayCell, needsOwnRun } from './plan/everyday.js';
-export { type Leg, type Slack, legsOf, timingOf, withCheckpoints } from './plan/sequence.js';
+export { type Leg, type Probe, type Slack, legsOf, probesFor, timingOf, withCheckpoints } from './plan/sequence.js';
 export { isCertainFailure, isInPlace, isPlainPass, judgeLeg } from './judge/sequence.js';
 export type { BackupPlan } from './plan/backup-script.js';
 export { elsewhereOf, isWorkerOfStack, restoreVariant } from './plan/columns/restore.js';

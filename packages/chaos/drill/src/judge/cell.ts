@@ -2,6 +2,7 @@
 
 import { standInsOf } from '@netreel/views';
 import { wantedCountOf } from '../facts/control.js';
+import { missedDowntimesOf } from '../facts/downtimes.js';
 import type { CellFacts } from '../facts/facts.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
@@ -35,7 +36,7 @@ export function judgeRun(given: CellFacts): JudgedRun {
   const { symptoms, failures, verdicts, reservations, notes, lateNs, hasUnreadWrites } = assessRun(facts);
   const outcome = { ...fieldsOf(failures), requests: requestCountsOf(facts) };
   const isInconclusive = reservations.length > 0 && mayBeSimulationArtifact(symptoms, outcome, variant);
-  const state = isInconclusive ? 'skipped' : stateOf(outcome);
+  const state = isInconclusive ? 'skipped' : stateOf(outcome, missedDowntimesOf(facts).length > 0);
   const doubts = doubtsOf(facts, outcome.requests);
   const cell: Cell = {
     ...emptyCell(facts, variant, state, reservations),
@@ -129,10 +130,10 @@ function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
   };
 }
 
-function stateOf({ problems, failedChecks, requests }: Outcome): CellState {
+function stateOf({ problems, failedChecks, requests }: Outcome, hasMissedDowntime = false): CellState {
   if (problems.length > 0) return 'not-recovered';
   if (failedChecks.length > 0) return 'check-failed';
-  return failedCountOf(requests) > 0 ? 'recovered' : 'unaffected';
+  return failedCountOf(requests) > 0 || hasMissedDowntime ? 'recovered' : 'unaffected';
 }
 
 /**

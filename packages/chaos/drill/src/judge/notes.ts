@@ -1,13 +1,15 @@
 // What else happened in the run of a cell.
 
+import type { Follower } from '@netreel/scenario';
 import { isWanted } from '../facts/control.js';
 import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
+import { missedDowntimesOf } from '../facts/downtimes.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { groupsOf } from '../facts/groups.js';
 import { isFelt } from '../facts/requests.js';
 import { byService, containersOf, isRepeating, isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
-import { type Cell, hasFailed } from '../report/table.js';
+import { type Cell, hasFailed, roughly } from '../report/table.js';
 
 export function notesOf(
   { target, variant, control, plan, run }: CellFacts,
@@ -19,8 +21,10 @@ export function notesOf(
   const isJob = ({ service }: ContainerState): boolean => containersOf(control, service).some(isRepeating);
   const hosts = variant.poweredOff ?? [];
   const alsoHit = others(control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)));
+  const followers = variant.followers?.filter(({ name }) => isWanted(control, name)) ?? [];
   const isPlanned = (service: string): boolean =>
     variant.effect === 'down-up'
+    || followers.some(({ name }) => name === service)
     || variant.coldStart?.without === service
     || variant.coldStart?.services.includes(service) === true;
   const restarted = others(run.containers.filter((each) => each.startedAt > run.faultAt && !isJob(each))).filter(
@@ -43,6 +47,11 @@ export function notesOf(
     ...(alsoHit.length === 0
       ? []
       : [`the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`]),
+    ...missedDowntimesOf({ control, run }).map(
+      ({ service, port, from, until }) =>
+        `${service} did not listen at port ${port} for ${roughly(until - from)}, which fell between two requests`,
+    ),
+    ...(hasFailed(cell) ? [] : followers).map((each) => followerNote(each, target.name)),
     ...restarted.map((service) => `${service} ended too, and was started again`),
     ...(!plan.preset.judgesConversations || hasFailed(cell) ? [] : untestedReconnects(control, run)),
     ...(variant.effect === 'replacement' ? run.stops : [])
@@ -52,6 +61,12 @@ export function notesOf(
       .filter(({ timeline }) => /^s+$/.test(timeline.slice(-4)))
       .map(({ workload }) => `requests of ${workload} are still slow at the end`),
   ];
+}
+
+function followerNote({ name, key, isRecreated }: Follower, leader: string): string {
+  const deed = `the drill has ${isRecreated ? 'recreated' : 'restarted'} ${name} too`;
+  const reason = `as an \`up\` of the whole project does for its \`${key}\``;
+  return `${deed}, ${reason}. The pass may rest on that, and \`docker compose up -d ${leader}\` does not do it`;
 }
 
 /** Without traffic, a dead consumer looks like a pool that connects when it is next used. */

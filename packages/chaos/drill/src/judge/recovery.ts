@@ -6,6 +6,7 @@
 
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import { STEADY_NS, isWanted, wantedCountOf } from '../facts/control.js';
+import { missedDowntimesOf } from '../facts/downtimes.js';
 import { type CellFacts, requestsEndOf } from '../facts/facts.js';
 import { lastingFailuresOf } from '../facts/growth.js';
 import { type RequestCounts, countRequests, endOf, lastFailure } from '../facts/requests.js';
@@ -47,7 +48,7 @@ export const judgeRequests: Judge = (facts) => ({
   }),
 });
 
-/** From the end of the fault until the last start of a container and the last failed request. */
+/** From the end of the fault until the last start of a container, and the last request that failed or might have. */
 export function recoveryOf(facts: CellFacts): Pick<Cell, 'recoveryNs' | 'clientRecoveryNs'> {
   const { run, control } = facts;
   const overAt = faultEndOf(facts);
@@ -56,7 +57,10 @@ export function recoveryOf(facts: CellFacts): Pick<Cell, 'recoveryNs' | 'clientR
   const starts = run.containers
     .filter((each) => isRunning(each) && !isRepeating(each) && isWanted(control, each.service))
     .map(({ startedAt }) => startedAt);
-  const failures = loadsOf(facts).flatMap(({ load }) => (load && lastFailure(load)?.overAt) ?? []);
+  const failures = [
+    ...loadsOf(facts).flatMap(({ load }) => (load && lastFailure(load)?.overAt) ?? []),
+    ...missedDowntimesOf(facts).map(({ until }) => until),
+  ];
   const [recoveryNs, clientRecoveryNs] = [untilLast([...starts, ...failures]), untilLast(failures)];
   const areClientsFirst = failures.length > 0 && clientRecoveryNs < recoveryNs;
   return { recoveryNs, ...(areClientsFirst && { clientRecoveryNs }) };

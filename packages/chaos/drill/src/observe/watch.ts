@@ -7,6 +7,7 @@ import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, Workload, World } from '@netreel/world';
 import type { Round } from '../plan/soak.js';
 import { type ContainerState, containersOf } from './containers.js';
+import { type Downtime, DowntimeWatch, type Listener, listenersOf } from './downtimes.js';
 import { type HostEngine, engineOf } from './engines.js';
 import { type FailedFlow, FailedFlowWatch } from './failed-flows.js';
 import { type DataCall, FileCallLog } from './file-calls.js';
@@ -78,6 +79,8 @@ export interface Observation {
   readonly flows: readonly Flow[];
   readonly connections: readonly Connection[];
   readonly refusals: readonly Refusal[];
+  /** Of a run with a fault; absent if there are none. */
+  readonly downtimes?: readonly Downtime[];
   readonly swarm: SwarmState | undefined;
   readonly writes: readonly FolderWrites[];
   readonly stops: readonly Stop[];
@@ -133,6 +136,7 @@ export class DrillWatch {
   private readonly outside: OutsideWatch;
   private harm: HarmWatch | undefined;
   private growth: GrowthWatch | undefined;
+  private ports: DowntimeWatch | undefined;
   private readonly reach: ReachLog | undefined;
   private endHarm: (() => void) | undefined;
   private endEarlyReach: (() => void) | undefined;
@@ -162,6 +166,7 @@ export class DrillWatch {
       if (result.index === this.order.waitIndex) this.begin(result);
     }
     if (this.begun && !this.seen) this.outside.before(next);
+    if (!this.seen) this.ports?.before(next);
     this.harm?.before(next);
     this.growth?.before(next);
     if (this.begun !== undefined && next >= this.begun.wait.endedAt) this.look();
@@ -238,6 +243,7 @@ export class DrillWatch {
         () => this.fold(),
         () => this.hosts(),
       );
+    if (this.order.from !== undefined) this.ports = new DowntimeWatch(() => this.listeners());
     const { harm } = this;
     harm?.schedule(wait.startedAt, faultEndsAt);
     maker.onActivity = (activity) => {
@@ -273,6 +279,7 @@ export class DrillWatch {
       ({ step }) => step.kind === 'command' && (step.at === from || (isDeployment(step.title) && step.at! > from)),
     );
     const failedFlows = failures.finish(wait.endedAt);
+    const downtimes = this.ports?.downtimes ?? [];
     this.seen = {
       waitAt: wait.startedAt,
       faultAt,
@@ -288,12 +295,18 @@ export class DrillWatch {
       ...(this.order.logsFileCalls && { fileCalls: this.fileCalls.all() }),
       ...(this.order.watchesEngines && { engines: this.hosts().map(({ name, live }) => engineOf(name, live, from)) }),
       refusals: tally.flows.refusals,
+      ...(downtimes.length > 0 && { downtimes }),
       swarm: swarmOf(fold),
       outside: this.outside.between(wait.startedAt, wait.endedAt),
       logs: newLogLines(fold, wait.startedAt, faultAt),
       stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
       commands: commands.map(({ exit, stderr }) => ({ exit, stderr })),
     };
+  }
+
+  private listeners(): Listener[] {
+    const { nodes } = this.lab.maker;
+    return this.hosts().flatMap(({ node, name }) => listenersOf(name, () => nodes.get(node) as HostNode));
   }
 
   private hosts(): { node: number; name: string; live: HostNode }[] {

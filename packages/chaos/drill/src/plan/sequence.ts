@@ -3,7 +3,8 @@
 
 import { MILLISECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { type Control, STEADY_NS, runningOf } from '../facts/control.js';
-import { type Timing, requestsEndOf } from '../facts/facts.js';
+import { missedDowntimesOf } from '../facts/downtimes.js';
+import { type CellFacts, type Timing, requestsEndOf } from '../facts/facts.js';
 import { SHOWN_WARMUP_NS } from '../facts/requests.js';
 import { longestReplacementNs } from '../facts/tasks.js';
 import type { DrillEvent } from './everyday.js';
@@ -20,9 +21,16 @@ export interface Leg {
   readonly variant: Variant & { readonly at: SimTime };
   /** By workload: the time between its requests, if they are steady from the event on. */
   readonly intervalsNs?: ReadonlyMap<string, number>;
+  readonly probes: readonly Probe[];
 }
 
-/** The time that legs get beside what their events usually need. */
+/** A further request of a workload, this long after the event. */
+export interface Probe {
+  readonly workload: string;
+  readonly afterNs: number;
+}
+
+/** The time and the requests that legs get beside what their events usually need. */
 export interface Slack {
   readonly eachNs: number;
   /**
@@ -30,6 +38,7 @@ export interface Slack {
    * stale connections may have to fail once.
    */
   readonly lastAfterNs?: number;
+  readonly probes?: ReadonlyMap<DrillEvent, readonly Probe[]>;
 }
 
 const AFTER_NS = 2 * STEADY_NS;
@@ -37,6 +46,7 @@ const AFTER_NS = 2 * STEADY_NS;
 const FLUSH_NS = AFTER_NS - SECOND;
 /** From the event on, and back from the end of the requests. */
 const READ_OFFSETS_NS = [0, 300, 1000, 3000, 9000, 27_000].map((ms) => ms * MILLISECOND);
+const AFTER_KILL_NS = 100 * MILLISECOND;
 const LAST_READS_NS = [3 * SECOND, 2 * SECOND, SECOND];
 const STEADY_REQUESTS_MAX = 2_000;
 
@@ -57,10 +67,18 @@ export function legsOf(events: readonly DrillEvent[], slack: Slack): Leg[] {
     };
     const endedAt = faultAt + timing.lastingNs + timing.afterNs + timing.tailNs;
     const variant = { ...event.variant, at: faultAt - MILLISECOND };
-    legs.push({ startedAt, faultAt, endedAt, timing, variant, ...(steadyNs && { intervalsNs: intervalsOf(control) }) });
+    const requests = { probes: slack.probes?.get(event) ?? [], ...(steadyNs && { intervalsNs: intervalsOf(control) }) };
+    legs.push({ startedAt, faultAt, endedAt, timing, variant, ...requests });
   }
   return legs;
 }
+
+/** The requests that would have met the downtimes which this leg has missed, a quarter of the way into each. */
+export const probesFor = (facts: CellFacts): Probe[] =>
+  missedDowntimesOf(facts).flatMap(({ from, until, workloads }) => {
+    const afterNs = Math.ceil((from + (until - from) / 4 - facts.run.faultAt) / MILLISECOND) * MILLISECOND;
+    return workloads.map((workload) => ({ workload, afterNs }));
+  });
 
 const intervalsOf = ({ workloads }: Control): Map<string, number> =>
   new Map(workloads.flatMap(({ name, load }) => (load ? [[name, load.intervalNs]] : [])));
@@ -93,15 +111,23 @@ export function timingOf(legs: readonly Leg[]): Timing {
 
 /** The workload with only the requests that these legs need. */
 export function withCheckpoints(workload: Written, legs: readonly Leg[], isWriter: boolean): Written {
+  const name = String(workload['name']);
   const checkpoints = legs.map((leg) => {
-    const steady = steadyRequestsIn(leg, String(workload['name']));
-    const few = [leg.faultAt - SECOND, ...(isWriter ? writesIn(leg) : readsIn(leg))];
+    const steady = steadyRequestsIn(leg, name);
+    const given = [leg.faultAt - SECOND, ...(isWriter ? writesIn(leg) : readsIn(leg)), ...probesIn(leg, name)];
+    const few = [...new Set(given)].sort((a, b) => a - b);
     const requests = [...few.filter((at) => at < (steady[0] ?? Infinity)), ...steady];
     return { requests: requests.map(writeDuration), at: writeDuration(requestsEndOf(leg)) };
   });
   const kept = Object.entries(workload).filter(([key]) => key !== 'pause' && key !== 'sparse');
   return { ...Object.fromEntries(kept), rate: '1/s', checkpoints };
 }
+
+const probesIn = (leg: Leg, workload: string): SimTime[] =>
+  leg.probes
+    .filter((each) => each.workload === workload)
+    .map(({ afterNs }) => leg.faultAt + afterNs)
+    .filter((at) => at >= leg.faultAt && at < requestsEndOf(leg));
 
 /** These count back from the last second, so that even a slow workload has a request there. */
 function steadyRequestsIn(leg: Leg, workload: string): SimTime[] {
@@ -120,9 +146,13 @@ function writesIn(leg: Leg): SimTime[] {
   return [leg.variant.graceNs === undefined ? leg.faultAt : endAt - FLUSH_NS, endAt - STEADY_NS + SECOND];
 }
 
-/** Reads are cheap, so they time the outage, and reach several replicas at the end. */
+/**
+ * Reads are cheap, so they time the outage, and reach several replicas at the end. A server that ignores its stop signal
+ * is away only after its grace period.
+ */
 function readsIn(leg: Leg): SimTime[] {
   const endAt = requestsEndOf(leg);
-  const during = READ_OFFSETS_NS.map((ns) => leg.faultAt + ns).filter((at) => at < endAt - FLUSH_NS);
+  const offsetsNs = [...READ_OFFSETS_NS, ...(leg.variant.graceNs ? [leg.variant.graceNs + AFTER_KILL_NS] : [])];
+  const during = offsetsNs.map((ns) => leg.faultAt + ns).filter((at) => at < endAt - FLUSH_NS);
   return [...during, endAt - FLUSH_NS, ...LAST_READS_NS.map((ns) => endAt - ns)];
 }

@@ -72,12 +72,13 @@ function withAllRequests(timing: Timing): Timing {
 /**
  * Whether anything happened after a workload slowed down, which its other requests might have felt.
  */
-export function thinnedTooEarly({ workloads, containers, stops, failedChecks }: RunFacts): boolean {
+export function thinnedTooEarly({ workloads, containers, stops, failedChecks, downtimes = [] }: RunFacts): boolean {
   const changedAt = Math.max(
     // A checked workload has all its requests, so its history is as it would be.
     failedChecks.some(({ anomaly }) => anomaly === undefined) ? Infinity : 0,
     ...containers.map(({ startedAt }) => startedAt),
     ...stops.map(({ endedAt }) => endedAt),
+    ...downtimes.map(({ until }) => until),
   );
   return workloads.some(
     ({ load }) => load?.thinnedAt !== undefined && Math.max(changedAt, lastFailure(load)?.overAt ?? 0) > load.thinnedAt,

@@ -1,6 +1,7 @@
 // The ways in which a fault happens. Judges and rules go by what a variant declares, and never by
 // its column.
 
+import type { Follower } from '@netreel/scenario';
 import { MILLISECOND, MINUTE, type SimTime, writeDuration } from '@netreel/sim';
 import { nextRequestAt } from '../facts/requests.js';
 import { serversOf } from '../facts/servers.js';
@@ -63,6 +64,8 @@ export interface Variant {
   readonly leaves?: { readonly kind: 'emptied' | 'locked'; readonly path: string };
   /** These services start while that service or outside service is away. */
   readonly coldStart?: { readonly services: readonly string[]; readonly without: string };
+  /** The other services that its steps restart, as an `up` of the whole project would. */
+  readonly followers?: readonly Follower[];
   /** The workloads that are served during the same fault if the upstream DNS server answers. */
   readonly servedWithDns?: readonly string[];
   /** The time that Docker needs to act on it: in a short run, and at the most. */

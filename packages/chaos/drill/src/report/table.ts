@@ -20,7 +20,7 @@ export type CellState =
   | 'unaffected'
   /** No request failed, and nothing shows that any depends on the service. */
   | 'unnoticed'
-  /** Requests failed, and then succeeded again. */
+  /** Requests failed, or a port that they need was closed between two of them. Then they succeeded again. */
   | 'recovered'
   /** Requests still fail at the end, or a service is down or unhealthy. */
   | 'not-recovered'

@@ -1,5 +1,6 @@
 import { SECOND } from '@netreel/sim';
 import { contactsOf, longestGapNs, pairsOf } from '../facts/conversations.js';
+import { failedCountOf } from '../facts/requests.js';
 import { containersOf } from '../facts/services.js';
 import { replacementNs, serviceIn } from '../facts/tasks.js';
 import { errorLinesOf } from '../judge/evidence.js';
@@ -23,6 +24,7 @@ export const rule: Rule = {
   match: (facts) => {
     const { cell, variant, plan, control, target, run } = facts;
     if (!plan.preset.judgesConversations || variant.effect !== 'crash' || cell.state !== 'recovered') return [];
+    if (failedCountOf(cell.requests) === 0) return [];
     const backAt = cell.faultAt + cell.recoveryNs!;
     return pairsOf(control.flows)
       .filter(({ server }) => server === target.name)

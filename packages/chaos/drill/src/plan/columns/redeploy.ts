@@ -1,6 +1,7 @@
 // The column in which a service gets new containers: by `docker compose up`, or by a rolling
 // update.
 
+import { type Follower, followersOf } from '@netreel/scenario';
 import { shellWord } from '@netreel/text';
 import { SIMULATED_PREFIX, writeDuration } from '@netreel/sim';
 import { swarmServiceOf } from '../../facts/tasks.js';
@@ -37,25 +38,25 @@ export const redeploy: Column = {
 
 /** `moves`: the service's address is taken while it is down. */
 function recreation(subject: Subject, moves: boolean): Variant {
-  const { target } = subject;
+  const { target, plan } = subject;
+  const followers = followersOf(plan.services, servicesOf(target)[0]!);
   return {
     name: moves ? 'moved' : '',
     effect: 'replacement',
     lastingNs: 0,
     action: `${target.name} is stopped, removed and created anew${moves ? ', at another address' : ''}`,
     graceNs: longestGraceNs(target),
-    steps: hostsOf(target).map((host) => ({ afterNs: 0, step: { [host]: commandOf(subject, moves) } })),
+    steps: hostsOf(target).map((host) => ({ afterNs: 0, step: { [host]: commandOf(subject, followers, moves) } })),
+    ...(followers.length > 0 && { followers }),
   };
 }
 
-function commandOf({ target, plan }: Subject, moves: boolean): string {
+function commandOf({ target }: Subject, followers: readonly Follower[], moves: boolean): string {
   const [service] = servicesOf(target) as [string];
-  const others = plan.services;
-  const sidecars = others.filter(({ settings }) => settings.network_mode === `service:${service}`);
-  const followers = others.filter((each) => each.settings.depends_on?.[service]?.restart && !sidecars.includes(each));
+  const restarted = followers.filter(({ isRecreated }) => !isRecreated);
   const compose = (verb: string, services: readonly { readonly name: string }[]): string[] =>
     services.length === 0 ? [] : [`docker compose ${verb} ${services.map(({ name }) => shellWord(name)).join(' ')}`];
-  const replaced = [{ name: service }, ...sidecars];
+  const replaced = [{ name: service }, ...followers.filter(({ isRecreated }) => isRecreated)];
   const recreate = compose('up -d --no-deps --force-recreate', replaced);
   const [first, ...more] = target.containers[0]!.networks.filter(({ fixedAddress }) => fixedAddress === '').map(
     ({ name }) => shellWord(name),
@@ -70,7 +71,7 @@ function commandOf({ target, plan }: Subject, moves: boolean): string {
         ...recreate,
         `docker rm -f ${PLACEHOLDER}`,
       ];
-  return [...compose('stop', followers), ...lines, ...compose('start', followers)].join(' && ');
+  return [...compose('stop', restarted), ...lines, ...compose('start', restarted)].join(' && ');
 }
 
 function obstacleToRedeploy(subject: Subject): string | undefined {

@@ -4,6 +4,7 @@
 import {
   type CellFacts,
   type DrillEvent,
+  type Probe,
   STEADY_NS,
   type Slack,
   type Subject,
@@ -17,6 +18,7 @@ import {
   judgeLeg,
   judgeVariant,
   needsOwnRun,
+  probesFor,
   withOwnBlame,
   withReplacementTime,
 } from '@netreel/drill';
@@ -69,6 +71,8 @@ class EverydayEvents {
   private readonly results = new Map<DrillEvent, readonly VariantRun[]>();
   /** The longest recovery of an event that has passed alone. Later legs get that much more time. */
   private slackNs = 0;
+  /** The events that are repeated because their requests have missed a downtime. */
+  private readonly probes = new Map<DrillEvent, readonly Probe[]>();
 
   /** `onJudged` hears of each variant at once. */
   constructor(
@@ -101,7 +105,7 @@ class EverydayEvents {
   /** The events after a failure start again from the set-up, so that it hides none of theirs. */
   private async runSequence(events: readonly DrillEvent[]): Promise<void> {
     if (events.length === 0) return;
-    const run = await this.runs.runSequence(events, { eachNs: this.slackNs });
+    const run = await this.runs.runSequence(events, { eachNs: this.slackNs, probes: this.probes });
     const stop = firstStopOf(events, run);
     // The scenario's own steps and checks come at the end of the run, and do not tell which event has failed them.
     const isChecked = run.endedIn === undefined && run.failedChecks.length === 0;
@@ -113,17 +117,28 @@ class EverydayEvents {
     await this.runSequence(later);
   }
 
-  /** These are the first events of the run, and none has failed. One with a suspicion gets a run of its own. */
+  /**
+   * These are the first events of the run, and none has failed. One with a suspicion gets a run of its own. Those whose
+   * requests have missed a downtime share one more run, which has requests in it.
+   */
   private async settle(events: readonly DrillEvent[], run: SequenceRun): Promise<void> {
     const legs = factsOf(events, run);
-    const settleLeg = async (leg: readonly CellFacts[], index: number): Promise<void> => {
-      if (!leg.every(isPlainPass)) return this.runAlone(events[index]!);
-      this.keep(
-        events[index]!,
-        leg.map((facts) => ({ ...judgeLeg(facts, legs[index - 1]?.[0]), facts, scenario: run.content, isLeg: true })),
-      );
-    };
-    await Promise.all(legs.map(settleLeg));
+    const [doubtful, repeated]: [DrillEvent[], DrillEvent[]] = [[], []];
+    for (const [index, leg] of legs.entries()) {
+      const event = events[index]!;
+      const probes = this.probes.has(event) ? [] : probesFor(leg[0]!);
+      if (!leg.every(isPlainPass)) doubtful.push(event);
+      else if (probes.length > 0) {
+        this.probes.set(event, probes);
+        repeated.push(event);
+      } else {
+        this.keep(
+          event,
+          leg.map((facts) => ({ ...judgeLeg(facts, legs[index - 1]?.[0]), facts, scenario: run.content, isLeg: true })),
+        );
+      }
+    }
+    await Promise.all([...doubtful.map((event) => this.runAlone(event)), this.runSequence(repeated)]);
   }
 
   private async bisect(events: readonly DrillEvent[]): Promise<void> {
