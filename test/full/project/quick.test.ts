@@ -53,10 +53,12 @@ const STARTS = '$$(wc -l < /data/starts)';
 const quick = (folder: ProjectFolder, request = {}) => drillFolder(folder, { isQuick: true, ...request });
 const namesOf = (cells) => cells.map(({ service, fault }) => `${service} ${fault}`);
 
-test('a sound project takes one run with events, and has its writes checked in each cell', async () => {
+test('a sound project shares its runs among the events, and has its writes checked in each cell', async () => {
   const folder = shop('own-pages');
   const { verdict, cells, findings, runs } = await quick(folder);
-  expect([verdict, findings, runs]).toEqual(['held', [], 2]);
+  // Its only workload writes, and so sends nothing during a stop until the third run.
+  expect([verdict, findings, runs]).toEqual(['held', [], 3]);
+  expect(cells.filter(({ requests }) => requests[0]!.errors + requests[0]!.hangs === 0)).toEqual([]);
   expect(namesOf(cells)).toEqual([
     'store kill',
     'store redeploy',
