@@ -29,7 +29,7 @@ it.each([
 
 it('a cell says that no request has met a downtime', () => {
   expect(cellOf(down('web', 80, 11.2, 11.8)).notes).toEqual([
-    'web did not listen at port 80 for 0.6s, which fell between two requests',
+    'web did not listen at port 80 for 0.6s; a request early in that time might have failed',
   ]);
   const workloads = [requests('...........e........')];
   expect(cellOf({ ...down('web', 80, 11.2, 11.8), workloads }).notes).toEqual([]);

@@ -9,6 +9,7 @@ import { groupsOf } from '../facts/groups.js';
 import { isFelt } from '../facts/requests.js';
 import { byService, containersOf, isRepeating, isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
+import type { Downtime } from '../observe/downtimes.js';
 import { type Cell, hasFailed, roughly } from '../report/table.js';
 
 export function notesOf(
@@ -47,10 +48,7 @@ export function notesOf(
     ...(alsoHit.length === 0
       ? []
       : [`the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`]),
-    ...missedDowntimesOf({ control, run }).map(
-      ({ service, port, from, until }) =>
-        `${service} did not listen at port ${port} for ${roughly(until - from)}, which fell between two requests`,
-    ),
+    ...missedDowntimesOf({ control, run }).map(downtimeNote),
     ...(hasFailed(cell) ? [] : followers).map((each) => followerNote(each, target.name)),
     ...restarted.map((service) => `${service} ended too, and was started again`),
     ...(!plan.preset.judgesConversations || hasFailed(cell) ? [] : untestedReconnects(control, run)),
@@ -61,6 +59,11 @@ export function notesOf(
       .filter(({ timeline }) => /^s+$/.test(timeline.slice(-4)))
       .map(({ workload }) => `requests of ${workload} are still slow at the end`),
   ];
+}
+
+function downtimeNote({ service, port, from, until }: Downtime): string {
+  const length = roughly(until - from);
+  return `${service} did not listen at port ${port} for ${length}; a request early in that time might have failed`;
 }
 
 function followerNote({ name, key, isRecreated }: Follower, leader: string): string {
