@@ -90,6 +90,19 @@ itInRelease('a cache service comes back empty while an outside service hangs', a
   expect(cells[0]!.doubts).toEqual([]);
 });
 
+test.each([
+  ['undefined', 'not-recovered'],
+  ['AbortSignal.timeout(5000)', 'unaffected'],
+])('a job whose slow call is lost, with the signal %s, is %s', async (signal, state) => {
+  const command = ['node', '-e', 'http.createServer((_, out) => setTimeout(() => out.end(), 2000)).listen(80)'];
+  const job = `(async () => { for (;;) {
+    await fetch('http://api/', { headers: { connection: 'close' }, signal: ${signal} }).catch(() => {});
+    await new Promise((resolve) => setTimeout(resolve, 2000)); } })()`;
+  const services = { api: { image: 'node:22', restart: 'always', command }, web: web(job, '') };
+  const { states } = await drill({ services }, ['api'], 'partition');
+  expect(states).toMatchObject({ '': 'unaffected', 'lost-call': state });
+});
+
 test('a long stop outlasts a limit on retries', async () => {
   const poll = `let left = 60;
     setInterval(() => left && get('http://api/').then(() => (left = 60), () => left--), 2000)`;

@@ -51,6 +51,8 @@ export interface Variant {
   readonly graceNs?: number;
   /** The run goes on for at least this long after the last request. */
   readonly tailNs?: number;
+  /** Its harm is a silence, which a short run cannot tell from a usual pause. */
+  readonly needsLongRun?: true;
   /** No request is sent while it lasts. */
   readonly isIdle?: true;
   /** No request is sent in this part of it. */

@@ -2,6 +2,7 @@
 
 import { MILLISECOND, writeDuration } from '@netreel/sim';
 import { type Column, forServiceAndReplica } from '../column.js';
+import { lostCalls } from '../lost-call.js';
 import { nodesOf, shortAndLong } from '../nodes.js';
 import { awaitedOf, droppedNothing, withOneNode, withoutOwnNetwork, withoutTraffic } from '../preconditions.js';
 import type { Subject } from '../subject.js';
@@ -22,7 +23,7 @@ export const partition: Column = {
     variants(subject, plain) {
       if (awaitedOf(subject).length === 0) return [];
       const action = `${plain.action}, ${writeDuration(OTHER_PHASE_NS)} later`;
-      return [{ ...plain, name: 'later', action, offsetNs: OTHER_PHASE_NS }];
+      return [{ ...plain, name: 'later', action, offsetNs: OTHER_PHASE_NS }, ...lostCalls(subject)];
     },
     obstacle: withoutOwnNetwork,
     doubt: (facts) => withoutTraffic(facts) ?? droppedNothing(facts),

@@ -61,7 +61,7 @@ export async function runVariant(
   runs: VariantRunner,
   subject: Subject,
   variant: Variant,
-  mayBeShort = !(runs.takesShortcuts && skipsShortRun(subject, variant)),
+  mayBeShort = !variant.needsLongRun && !(runs.takesShortcuts && skipsShortRun(subject, variant)),
 ): Promise<VariantRun> {
   const result = await runUntilRecovery(runs, subject, variant, mayBeShort);
   if (result.facts === undefined) return result;
