@@ -1,5 +1,5 @@
-// The variant in which a server is cut off and crashes while a slow call waits for it. No packet tells the caller, which
-// has nothing left to send, so only a timeout or a keep-alive ends its wait.
+// The variant in which a server is cut off and crashes while a slow call waits for it. No packet tells the caller,
+// which has nothing left to send, so only a timeout or a keep-alive ends its wait.
 
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { Flow } from '../observe/flows.js';

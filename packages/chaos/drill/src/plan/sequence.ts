@@ -147,8 +147,8 @@ function writesIn(leg: Leg): SimTime[] {
 }
 
 /**
- * Reads are cheap, so they time the outage, and reach several replicas at the end. A server that ignores its stop signal
- * is away only after its grace period.
+ * Reads are cheap, so they time the outage, and reach several replicas at the end. A server that ignores its stop
+ * signal is away only after its grace period.
  */
 function readsIn(leg: Leg): SimTime[] {
   const endAt = requestsEndOf(leg);

@@ -71,8 +71,8 @@ export function* tryForm(visit: Visit, form: Form, referrer: URL | undefined): L
 }
 
 /**
- * The first upload whose bytes come back, or else whose text does. A server may refuse a format with a page that has the
- * status 200, or save the item without its file.
+ * The first upload whose bytes come back, or else whose text does. A server may refuse a format with a page that has
+ * the status 200, or save the item without its file.
  */
 function* bestUpload(
   { browser }: Visit,
