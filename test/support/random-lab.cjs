@@ -48,22 +48,7 @@ exports.randomLab = (seed) => {
       };
     });
   });
-  for (let count = pick([0, 1, 2, 3]); count > 0; count--) {
-    const { host, address } = pick(servers);
-    const match = pick([
-      `-s ${address}`,
-      `-d ${address}`,
-      '-p tcp --dport 80',
-      '-p tcp --sport 80',
-      '-p tcp --dport 8081:8082',
-    ]);
-    const rule =
-      `iptables -I ${pick(['DOCKER-USER', 'DOCKER-USER', 'INPUT', 'OUTPUT'])} `
-      + `${match} -j ${pick(['DROP', 'REJECT'])}`;
-    lines.push(
-      `${host}: ${pick([rule, rule, rule, 'sysctl -w net.ipv4.ip_forward=0', 'iptables -t nat -F POSTROUTING'])}`,
-    );
-  }
+  for (let count = pick([0, 1, 2, 3]); count > 0; count--) lines.push(randomRule(pick, pick(servers)));
   lines.push('host1: sleep 1');
   const questions = Array.from({ length: QUESTIONS }, (_, place) => {
     const client = pick(servers);
@@ -84,3 +69,12 @@ exports.randomLab = (seed) => {
   });
   return { engine: pick(['20.10', '26', '28']), lines, questions };
 };
+
+/** A change of the firewall on a server's host. */
+function randomRule(pick, { host, address }) {
+  const ports = ['--dport 80', '--sport 80', '--dport 8081:8082'];
+  const match = pick([`-s ${address}`, `-d ${address}`, ...ports.map((each) => `-p tcp ${each}`)]);
+  const chain = pick(['DOCKER-USER', 'DOCKER-USER', 'INPUT', 'OUTPUT']);
+  const rule = `iptables -I ${chain} ${match} -j ${pick(['DROP', 'REJECT'])}`;
+  return `${host}: ${pick([rule, rule, rule, 'sysctl -w net.ipv4.ip_forward=0', 'iptables -t nat -F POSTROUTING'])}`;
+}
