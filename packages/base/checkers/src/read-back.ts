@@ -26,6 +26,8 @@ export interface Reading {
   readonly failure?: string;
   /** How often the page has the write's marker. A file counts once. */
   readonly count: number;
+  /** How often it has the text of each written field. Fields with the same text stand together, between commas. */
+  readonly fields?: Readonly<Record<string, number>>;
   readonly content: number;
   /** A later round has not found the text any more. */
   readonly hasLeft?: true;

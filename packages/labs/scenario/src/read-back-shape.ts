@@ -13,6 +13,7 @@ const longForm = z.strictObject({
     .refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
     .default(30 * SECOND)
     .describe('How long it reads after the last request (default: 30s)'),
+  fields: flag.optional().describe('Adds to the result how often a page shows each written field; a drill sets it'),
   check: flag.default(true).describe('Whether a missing or doubled write fails the run (default: true)'),
 });
 
@@ -22,6 +23,10 @@ export const contentKeys = {
     .or(longForm)
     .optional()
     .describe('Looks for the $uuid or $id of each write after the last request; false keeps a drill from it'),
+  'new-login': duration
+    .refine((ns) => ns <= 24 * HOUR, 'expected at most 24h')
+    .optional()
+    .describe('How long a new client tries to log in and read after the last request; a drill sets and judges it'),
   'describe-answers': flag
     .optional()
     .describe('Adds the words and fields of responses to the result; false keeps a drill from comparing them'),

@@ -166,7 +166,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
-    'describe-answers', 'sparse', 'checkpoints', 'once', 'id-format'] as const) {
+    'describe-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -200,9 +200,12 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
       'read-back': contentKeys['read-back'] });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
-  const contentKey = (['read-back', 'describe-answers'] as const).find((key) => workload[key]);
+  const contentKey = (['read-back', 'describe-answers', 'new-login'] as const).find((key) => workload[key]);
   if (contentKey && (hasStream || to.startsWith('tcp:'))) {
     throw mistake([contentKey], `${contentKey} belongs to HTTP without a stream`);
+  }
+  if (workload['new-login'] !== undefined && workload.login === undefined) {
+    throw mistake(['new-login'], 'new-login needs a login');
   }
   if (to.startsWith('tcp:')) {
     if (httpKey !== undefined) throw mistake([httpKey], `${httpKey} belongs to HTTP`);
@@ -229,7 +232,8 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
 function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPlan {
   const { redirects = false, requests = [{ http: to, redirects }] } = workload;
   const sessions = new SessionReader(workload, 'steady', mistake);
-  const plan = { ...beforeVisits(workload, sessions), requests: sessions.sequence(['requests'], requests) };
+  const plan = { ...beforeVisits(workload, sessions), requests: sessions.sequence(['requests'], requests),
+    ...(workload['new-login'] !== undefined && { newLoginNs: workload['new-login'] }) };
   const readBack = workload['read-back'];
   if (readBack === undefined) return plan;
   if (writingRequestOf([...plan.once ?? [], ...plan.requests]) === undefined) {
@@ -240,7 +244,7 @@ function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPla
     || ok.length + Object.keys(save).length > 0 || (multipart ?? upload))) {
     throw mistake(['read-back', 'requests'], 'expected requests that read, without ok, save or files');
   }
-  return { ...plan, readBack: { forNs: readBack.for, requests: reads } };
+  return { ...plan, readBack: { forNs: readBack.for, requests: reads, ...(readBack.fields && { fields: true }) } };
 }
 
 function streamVisitOf(workload: Workload, to: string, mistake: Mistake): StreamVisit {

@@ -2,6 +2,7 @@
 
 import type { ReadBackRecord } from '@netreel/checkers';
 import { MILLISECOND, MICROSECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import type { LoginRecord } from './content/new-login.js';
 import type { AnswerSummary } from './content/samples.js';
 
 /** What `load --json` prints, beside a summary for whoever wants no more. */
@@ -28,12 +29,13 @@ export interface LoadRecord {
   readonly thinnedAt?: SimTime;
   readonly answers?: readonly AnswerSummary[];
   readonly readBack?: ReadBackRecord;
+  readonly newLogin?: LoginRecord;
   /** In their place, what each checkpoint has found. */
   readonly checkpoints?: readonly Contents[];
 }
 
-/** What the answers said, and what became of the writes. */
-export type Contents = Pick<LoadRecord, 'answers' | 'readBack'>;
+/** What the answers said, what became of the writes, and whether a new client got in. */
+export type Contents = Pick<LoadRecord, 'answers' | 'readBack' | 'newLogin'>;
 
 export interface LoadSummary {
   readonly sent: number;

@@ -4,6 +4,7 @@ import { type Sys, bytesOf } from '@netreel/process';
 import { receiveSome } from '@netreel/programs';
 import type { Operation } from '@netreel/sim';
 import { idOf } from './content/markers.js';
+import { NewLogin } from './content/new-login.js';
 import { PageReader } from './content/page-reader.js';
 import { ReadBack } from './content/read-back.js';
 import { AnswerSamples } from './content/samples.js';
@@ -91,9 +92,14 @@ export class Requester {
 
   *contents(sys: Sys): Operation<Contents> {
     const { sessions, writes, samples, plan: { visit } } = this;
-    const reader = visit?.readBack && new PageReader(sys, sessions, visit.name, visit.login.length > 0);
-    const readBack = reader && (yield* new ReadBack(sys, reader, writes?.take() ?? []).run(visit.readBack!.forNs));
-    return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }) };
+    if (visit === undefined) return { ...(samples && { answers: samples.summaries() }) };
+    const reader = new PageReader(sys, sessions, visit.name, visit.login.length > 0);
+    const search = visit.readBack && new ReadBack(sys, reader, writes?.take() ?? [], visit.readBack.fields);
+    const readBack = search && (yield* search.run(visit.readBack.forNs));
+    const newLogin = visit.newLoginNs === undefined ? undefined
+      : yield* new NewLogin(sys, sessions, reader, visit).run(visit.newLoginNs, search?.samples() ?? []);
+    return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }),
+      ...(newLogin && { newLogin }) };
   }
 
   private *visit(sys: Sys, session: Session, requests: readonly RequestPlan[], number: number, deadline: Deadline):

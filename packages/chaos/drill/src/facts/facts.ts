@@ -70,6 +70,10 @@ export interface CellFacts extends Subject {
   readonly prolonged?: RunFacts | undefined;
   /** The services that `prolonged` restarts after the last request, to end their outage. */
   readonly restarted?: readonly string[] | undefined;
+  /** Where caches have answered for older writes: this run with those caches emptied before the read-back. */
+  readonly uncached?: RunFacts | undefined;
+  /** Where that run lacks writes: one in which the caches are emptied without a fault. */
+  readonly usualUncached?: RunFacts | undefined;
   /** Where writes from before the fault are lost: what the same fault takes from a system that has older data. */
   readonly withOlderData?: readonly Loss[];
   /** Of a restore: the checked workloads whose anomalies may come from the writes after the backup. */

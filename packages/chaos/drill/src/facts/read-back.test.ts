@@ -64,3 +64,26 @@ it.each<[string, ReadBackRecord, ReadBackRecord, string | undefined, string?]>([
 ])('judges %s', (...[, usual, now, harm, unread]) => {
   expect([misreadingsOf(usual, now, 5)[0]?.words, unreadReasonOf(usual, now)]).toEqual([harm, unread]);
 });
+
+type Fields = Record<string, number>;
+
+function withFields(fields: Fields): ReadBackRecord {
+  const { pages, ...rest } = record([1, 1]);
+  return {
+    ...rest,
+    pages: pages.map((page) => ({ ...page, readings: page.readings.map((each) => ({ ...each, fields })) })),
+  };
+}
+
+it.each<[string, Fields, Fields, Fields, string | undefined]>([
+  ['a wiped field', { title: 1, body: 1 }, { title: 2, body: 1 }, { title: 2, body: 0 }, 'lacks its field body'],
+  ['a title in fewer places', { title: 3, body: 1 }, { title: 3, body: 1 }, { title: 2, body: 1 }, undefined],
+  ['a field that is no longer shown', { title: 1, body: 1 }, { title: 1, body: 0 }, { title: 1, body: 0 }, undefined],
+  ['a field that was not stored', { title: 1, body: 0 }, { title: 1, body: 1 }, { title: 1, body: 0 }, undefined],
+  ['a wiped field of two with one text', { 'a,b': 3 }, { 'a,b': 2 }, { 'a,b': 1 }, 'lacks one of its fields a, b'],
+  ['a new design for such fields', { 'a,b': 3 }, { 'a,b': 2 }, { 'a,b': 2 }, undefined],
+  ['a copy that only new writes have', { 'a,b': 2 }, { 'a,b': 3 }, { 'a,b': 2 }, undefined],
+])('after an upgrade, judges %s', (...[, old, usual, now, harm]) => {
+  const [first] = misreadingsOf(withFields(usual), withFields(now), 5, withFields(old));
+  expect(first?.words).toBe(harm && `GET /notes ${harm}`);
+});

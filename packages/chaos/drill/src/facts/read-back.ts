@@ -81,7 +81,8 @@ export function misreadingsOf(
       ...(twin?.shown ?? []).map(({ content }) => other!.contents[content]!),
     ];
     const [always, ever] = [sharedTraits(contents), [...new Set(contents)].flat()];
-    return readings.flatMap(({ write, status, count, content }): Misreading[] => {
+    const fieldCounts = usualFieldCountsOf(page, other && (twin ? [twin] : usualPagesOf(other)));
+    return readings.flatMap(({ write, status, count, content, fields }): Misreading[] => {
       const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
         { write, source, kind, words: `${requestOf(page, usual)} ${words}` },
       ];
@@ -95,11 +96,40 @@ export function misreadingsOf(
       }
       // A list that only one write has led to counts as its own page, whose traits are not those of an entry.
       if (read!.isList !== page.isList) return [];
+      const lostField = fields && lostFieldWords(fieldCounts, fields);
+      if (lostField) return wrong('damaged', lostField);
       const change = contentChange(always, ever, now.contents[content]!);
       if (!change?.isLoss || page.extent !== 'all') return [];
       return wrong('damaged', page.isFile ? 'differs from the uploaded file' : change.words);
     });
   });
+}
+
+/** How often the page has each field at least. Where another version shows a field less often, so may this one. */
+function usualFieldCountsOf(page: UsualPage, twins: readonly UsualPage[] | undefined): Map<string, number> {
+  const readingsOf = ({ shown }: UsualPage) => shown.flatMap(({ fields }) => fields ?? []);
+  const leastOn = (each: UsualPage, names: string): number => {
+    const counts = readingsOf(each).map((fields) => fields[names] ?? 0);
+    return counts.length === 0 ? 0 : Math.min(...counts);
+  };
+  return new Map(
+    Object.keys(readingsOf(page)[0] ?? {}).map((names) => {
+      const before = twins ? Math.max(0, ...twins.map((twin) => leastOn(twin, names))) : Infinity;
+      return [names, Math.min(leastOn(page, names), before)];
+    }),
+  );
+}
+
+/** A field with a text of its own may show any number of times. Only that number tells others apart. */
+function lostFieldWords(
+  usual: ReadonlyMap<string, number>,
+  fields: NonNullable<Reading['fields']>,
+): string | undefined {
+  const fewer = [...usual].filter(([names, least]) => (fields[names] ?? least) < least);
+  const gone = fewer.flatMap(([names]) => (fields[names] === 0 ? names.split(',') : []));
+  if (gone.length > 0) return `lacks its ${gone.length === 1 ? 'field' : 'fields'} ${gone.join(', ')}`;
+  const [shared] = fewer.find(([names]) => names.includes(',')) ?? [];
+  return shared && `lacks one of its fields ${shared.replaceAll(',', ', ')}`;
 }
 
 /** Why some acknowledged writes could not be looked at on any page that usually shows them. */

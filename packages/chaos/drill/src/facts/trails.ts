@@ -16,8 +16,9 @@ export interface TracedWrite extends SentWrite {
   readonly allSteps: readonly TrailStep[];
 }
 
+export const REDIS_PORT = 6379;
 /** The ports of Redis and memcached. */
-const CACHE_PORTS = [6379, 11211];
+export const CACHE_PORTS = [REDIS_PORT, 11211];
 
 export const writersOf = ({ harm }: RunFacts): string[] => Object.keys(harm?.trails ?? {});
 

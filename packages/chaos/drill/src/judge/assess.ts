@@ -8,6 +8,7 @@ import { confounderOf } from './confounding.js';
 import { judgeDocker } from './docker.js';
 import { judgeGroups } from './groups.js';
 import { judgeGrowth } from './growth.js';
+import { judgeLogins } from './logins.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
 import { judgeRequests, judgeServices } from './recovery.js';
 import { judgeRestore } from './restore.js';
@@ -32,6 +33,7 @@ const JUDGES: readonly Judge[] = [
   judgeCalls,
   judgeMoves,
   judgeWrites,
+  judgeLogins,
   judgeChanges,
   judgeGrowth,
 ];

@@ -18,7 +18,7 @@ import { type Judge, type Symptom, ofKind } from './symptom.js';
 import { blocked, held } from './verdicts.js';
 
 export interface Change {
-  readonly aspect: Holding['kind'] | 'answer' | 'reach' | 'errors';
+  readonly aspect: Holding['kind'] | 'answer' | 'login' | 'reach' | 'errors';
   readonly service: string;
   readonly peer?: string | undefined;
 }

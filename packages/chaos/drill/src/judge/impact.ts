@@ -60,7 +60,7 @@ const isLoss = (symptom: Symptom): boolean =>
   || (symptom.kind === 'check' && symptom.check.lost !== undefined);
 
 function harmOfLoss({ variant, upgrade }: CellFacts, service: string, symptom: Symptom, loss: Loss): Harm {
-  const { lostNs, keptNs, ends } = loss;
+  const { lostNs, keptNs, ends, isTotal } = loss;
   const verb = symptom.kind === 'harmed-write' && symptom.harm === 'damaged' ? 'damages' : 'loses';
   const harm = (extent: Extent, words: string): Harm => ({
     extent,
@@ -71,10 +71,11 @@ function harmOfLoss({ variant, upgrade }: CellFacts, service: string, symptom: S
   if (lostNs >= SETTLING_NS) return harm('lasting', `older writes too, even those that are ${roughly(lostNs)} old`);
   if (ends === 'never') return harm('lasting', 'new writes from then on');
   if (lostNs < 0) return harm('limited', 'writes that come during the fault or soon after it');
+  // A crash or a power loss may spare writes that are older than any in the run.
+  const ignoresAge = upgrade !== undefined || variant.effect === 'replacement' || variant.effect === 'down-up';
+  if (keptNs === undefined && isTotal && ignoresAge) return harm('lasting', 'all writes before the event');
   if (keptNs === undefined && upgrade) return harm('lasting', 'earlier writes, even the oldest that was checked');
-  if (keptNs === undefined) {
-    return harm('lasting', `the writes of the last ${roughly(lostNs)}, and no older one could be checked`);
-  }
+  if (keptNs === undefined) return harm('lasting', `the writes of at least the last ${roughly(lostNs)}`);
   const extent = variant.poweredOff !== undefined && ends === 'at-fault' ? 'passing' : 'limited';
   const latest = `the writes of the last ${roughly(lostNs)}${ends === 'later' ? ' and some later ones' : ''}`;
   return harm(extent, `${latest}, but keeps those that are ${roughly(keptNs)} old`);

@@ -1,7 +1,7 @@
 // How far back a loss of acknowledged writes reaches.
 
 import { type LostSpan, lostSpanOf, provenWritesOf } from '@netreel/checkers';
-import { SECOND } from '@netreel/sim';
+import { NEVER, SECOND } from '@netreel/sim';
 import { STEADY_NS } from '../facts/control.js';
 import { type CellFacts, requestsEndOf } from '../facts/facts.js';
 import { lostWritesOf } from '../facts/groups.js';
@@ -21,6 +21,8 @@ export interface Loss extends LossReach {
   readonly workload: string;
   /** Whether the last lost write was sent before the fault, after it, or among the last of the run. */
   readonly ends: 'at-fault' | 'later' | 'never';
+  /** Every write that was acknowledged before the fault is among the lost ones. */
+  readonly isTotal?: true;
 }
 
 /** Linux writes data back within 35 s, and a snapshot that is made once a minute needs longer. */
@@ -39,8 +41,18 @@ export function lossesOf(facts: CellFacts, symptoms: readonly Symptom[]): Loss[]
     const reach = { lostNs: faultAt - from, ...(keptAt !== undefined && { keptNs: faultAt - keptAt }) };
     const older = facts.withOlderData?.find((each) => each.workload === workload);
     const ends = until <= faultAt ? 'at-fault' : until < lateAt ? 'later' : 'never';
-    return [{ workload, ends, ...(older && older.lostNs >= 0 ? widest(reach, older) : reach) }];
+    const total = isTotal(facts, workload, own) && { isTotal: true as const };
+    return [{ workload, ends, ...total, ...(older && older.lostNs >= 0 ? widest(reach, older) : reach) }];
   });
+}
+
+function isTotal(facts: CellFacts, workload: string, symptoms: readonly Symptom[]): boolean {
+  const faultAt = faultMoment(facts, facts.variant);
+  const lost = ofKind(symptoms, 'harmed-write').flatMap(({ harm, writes }) => (harm === 'doubled' ? [] : writes));
+  const older = readBackOf(facts.run, workload)?.writes.filter(
+    ({ acknowledgedAt = NEVER }) => acknowledgedAt <= faultAt,
+  );
+  return !!older?.length && older.every(({ number }) => lost.some((each) => each.number === number));
 }
 
 /** The two runs need not meet a periodic sync in the same phase. */

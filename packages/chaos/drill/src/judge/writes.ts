@@ -28,6 +28,7 @@ import type { TrailStep } from '../observe/trails.js';
 import { servicesOf } from '../plan/subject.js';
 import { faultMoment } from '../plan/variant.js';
 import { isForgotten } from './breaks.js';
+import { uncachedReadsOf } from './cached-reads.js';
 import { type Assessment, type Judge, type Symptom, combined } from './symptom.js';
 import { type PartialVerdict, blocked, held, unknown } from './verdicts.js';
 
@@ -95,9 +96,10 @@ class WriteAudit {
     const wasUnread = this.unreadReasonIn(this.facts.run) !== undefined;
     const lasting = last.filter((each) => wasUnread || each.kind === 'doubled' || isAmong(first, each));
     const destinations = destinationsOf(this.facts.control, this.workload);
+    const uncached = uncachedReadsOf(this.facts, this.workload);
     const symptoms = [
       ...this.misread(
-        lasting.filter((each) => !this.hasLeftQueue(each, destinations)),
+        [...lasting, ...uncached.misreadings].filter((each) => !this.hasLeftQueue(each, destinations)),
         destinations,
       ),
       ...destinations
@@ -107,7 +109,7 @@ class WriteAudit {
     ];
     return {
       symptoms,
-      verdicts: [this.verdict()],
+      verdicts: [this.verdict(), ...(uncached.doubt ? [unknown('writes', uncached.doubt)] : [])],
       lateNs: this.lateNs(
         first.filter((each) => !isAmong(last, each)),
         destinations,

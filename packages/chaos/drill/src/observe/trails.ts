@@ -19,6 +19,8 @@ export interface MessageStep {
   /** The server's. */
   readonly port: number;
   readonly isToClient: boolean;
+  /** It asks for the write by its marker, and does not carry it. */
+  readonly isLookup?: true;
 }
 
 export interface FileStep {
@@ -67,6 +69,8 @@ const JOURNAL_SUFFIX = '-journal';
 const OVERLAP_BYTES = 64;
 /** The head of a TLS record with application data, or of gzip's stream, or HTTP's word for it. */
 const HIDING = { TLS: /^170303/, compression: /content-encoding: *(gzip|br|deflate|zstd)/i } as const;
+/** The start of a read in HTTP, and in the protocols of Redis and memcached. */
+const LOOKUP = /^(\*\d+\r\n\$\d+\r\n)?([hm]?get(all|ex|s)?|mg|exists|p?ttl|p?expire)\s/i;
 
 export class TrailLog implements DataListener {
   /** Says between which services a text could not be seen. */
@@ -110,7 +114,7 @@ export class TrailLog implements DataListener {
     for (const text of new Set([...this.texts.find(own), ...across])) {
       this.add(
         text,
-        { kind: 'message', at, from, to, port, isToClient },
+        { kind: 'message', at, from, to, port, isToClient, ...(!isToClient && LOOKUP.test(own) && { isLookup: true }) },
         way,
         isToClient || at <= this.faultAt ? 1 : 2,
       );

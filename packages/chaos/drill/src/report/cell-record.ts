@@ -41,7 +41,7 @@ export function cellFailureOf(symptom: Symptom): CellFailure {
         ? { kind: 'silence', service: symptom.service, peer: symptom.silence.server }
         : { kind: 'other' };
     case 'change':
-      return { kind: symptom.aspect === 'answer' ? 'answer' : 'other' };
+      return { kind: symptom.aspect === 'answer' || symptom.aspect === 'login' ? 'answer' : 'other' };
     case 'check':
       return { kind: isLostWrite(symptom.check) ? 'lost' : 'check' };
     case 'group-loss':

@@ -19,21 +19,31 @@ export const rule: Rule = {
   },
   match: (facts) => {
     const changes = ofKind(facts.harms, 'change');
-    const answers = changes.filter(({ aspect }) => aspect === 'answer');
+    const answers = changes.filter(({ aspect }) => aspect === 'answer' || aspect === 'login');
     const worst = answers.find(({ isAdvisory }) => !isAdvisory) ?? answers[0];
     if (worst === undefined) return [];
     const { service, text, isAdvisory } = worst;
-    const others = changes.filter(({ aspect }) => aspect !== 'answer').map((each) => each.text);
+    const others = changes.filter((each) => !answers.includes(each)).map((each) => each.text);
+    const [title, remedy] =
+      worst.aspect === 'login'
+        ? [
+            `${service} serves old sessions, but no new one`,
+            `let the accounts and keys that the login of ${service} needs outlast the fault, and let it reconnect`,
+          ]
+        : [
+            `${service} answers again, but not as it does without the fault`,
+            `let ${service} try again what failed, and not keep the result of the failure`,
+          ];
     return [
       {
         service,
-        title: `${service} answers again, but not as it does without the fault`,
+        title,
         evidence: [
           `${text}, still ${roughly(facts.run.timing.afterNs)} after the fault`,
           ...others,
           ...errorLinesOf(facts, service),
         ],
-        remedy: `let ${service} try again what failed, and not keep the result of the failure`,
+        remedy,
         ...(isAdvisory && { isRisk: true }),
       },
     ];

@@ -5,6 +5,7 @@ import { byService, containersOf, isRunning } from '../facts/services.js';
 import { isScratch, mountOf } from '../facts/storage.js';
 import { type UnusedMount, oldRunOf } from '../facts/upgrade.js';
 import type { ContainerState } from '../observe/containers.js';
+import { lacksUncachedWrites } from '../judge/cached-reads.js';
 import type { JudgedRun } from '../judge/cell.js';
 import type { Match, Rule } from '../judge/rule.js';
 import { ANY_HARM, failsAt, upgradeMatch } from '../judge/upgrade-evidence.js';
@@ -45,11 +46,12 @@ const mayBeAtFault = (facts: JudgedRun, service: string): boolean =>
   && (facts.upgrade!.culprit ?? service) === service
   && !facts.cell.troubled.some((each) => each.service === service);
 
-/** Writes to this very service were read back after the upgrade. */
+/** Writes to this very service were read back after the upgrade, also with empty caches. */
 function hasKeptWrites(facts: JudgedRun, service: string): boolean {
   const lossy = facts.run.workloads.filter(({ history }) => history?.allowedLoss !== undefined).map(({ name }) => name);
   return (
     facts.cell.verdicts.writes.state === 'held'
+    && !lacksUncachedWrites(facts)
     && oldRunOf(facts).workloads.some(
       ({ name, reach }) =>
         !lossy.includes(name) && reach?.written.includes(service) && !reach.unchecked?.includes(service),

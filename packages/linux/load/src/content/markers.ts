@@ -48,6 +48,11 @@ export function countText(body: string, text: string): number {
     .filter((rest) => !/^\d/.test(rest)).length;
 }
 
+/** The body without what `countText` counts. */
+export function withoutText(body: string, text: string): string {
+  return body.split(text).reduce((before, rest) => before + (/^\d/.test(rest) ? text : ' ') + rest);
+}
+
 /** A marker of the same form that no visit writes: a UUID of another variant, or a number that no visit has. */
 export function decoyOf(marker: string): string {
   const uuid = marker.replace(/^([\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-)8/, '$19');

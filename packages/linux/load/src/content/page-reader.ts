@@ -20,7 +20,14 @@ export interface Part {
 /** A list has several parts. A string says why the page could not be looked at. */
 export type Parts = readonly [Part, ...Part[]] | string;
 
-const READ_NS = 10 * SECOND;
+/** A write, and a page that shows it. */
+export interface Sample {
+  readonly write: Write;
+  readonly page: Page;
+  readonly isList: boolean;
+}
+
+export const READ_NS = 10 * SECOND;
 const PARTS_MAX = 20;
 
 export class PageReader {
@@ -70,7 +77,8 @@ export class PageReader {
     );
   }
 
-  private *readParts(write: Write, page: Page, isList: boolean, client?: Session): Operation<Parts> {
+  /** Reads anew, as `client` or else as the user who wrote. */
+  *readParts(write: Write, page: Page, isList: boolean, client?: Session): Operation<Parts> {
     const read = ({ address }: Pick<Page, 'address'>): Operation<Part | string> => {
       const send = (session: Session) => this.send(session, write.requestFor({ ...page, address }, session));
       return client ? send(client) : this.asUser(write, send);

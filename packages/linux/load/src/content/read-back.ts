@@ -3,8 +3,9 @@
 import type { ReadBackRecord, ReadPage, Reading } from '@netreel/checkers';
 import type { Sys } from '@netreel/process';
 import { MILLISECOND, MINUTE, type Operation } from '@netreel/sim';
+import { countFields } from './fields.js';
 import { isFile, linksOfWrite } from './files.js';
-import { type PageReader, type Part, countIn, refusalOf } from './page-reader.js';
+import { type PageReader, type Part, type Sample, countIn, refusalOf } from './page-reader.js';
 import { addressesOn, itemWith } from './pages.js';
 import { fieldTraitsOf, traitsOf } from './traits.js';
 import type { Write } from './writes.js';
@@ -29,6 +30,7 @@ export class ReadBack {
     private readonly sys: Sys,
     private readonly reader: PageReader,
     private readonly writes: readonly Write[],
+    private readonly countsFields = false,
   ) {}
 
   /** Reads in rounds with growing pauses, since a write may show late, or a second time. */
@@ -56,6 +58,16 @@ export class ReadBack {
       })),
       contents: [...this.contents.keys()].map((json) => JSON.parse(json) as string[]),
     };
+  }
+
+  /** Each page that has shown a write to the end, with the oldest such write. */
+  samples(): Sample[] {
+    return this.sources(false).flatMap((source) => {
+      const stays = (write: Write): boolean =>
+        this.isShown(write, source) && !this.readings.get(source)!.get(write)!.hasLeft;
+      const write = this.writesOf(source).find(stays);
+      return write ? [{ write, page: write.pages.get(source)!, isList: this.isList(source) }] : [];
+    });
   }
 
   /** Lists lead to the writes' own pages, and both lead to files. */
@@ -132,8 +144,10 @@ export class ReadBack {
       return { status, count, content: this.indexOf(write.uploads.includes(answer.text) ? ['uploaded'] : []) };
     }
     if (count > 0) this.addLinks(source, write, part, isList);
-    if (!isList) return { status, count, content: this.indexOf(traitsOf(answer, content)) };
-    return { status, count, content: this.indexOf(fieldTraitsOf(itemWith(content.json, write.text))) };
+    const traits = isList ? fieldTraitsOf(itemWith(content.json, write.text)) : traitsOf(answer, content);
+    const hasFields = this.countsFields && count > 0 && write.fields.length > 0;
+    const fields = hasFields && { fields: countFields(answer.text, write.fields) };
+    return { status, count, content: this.indexOf(traits), ...fields };
   }
 
   private addLinks(source: string, write: Write, { answer, content }: Part, isList: boolean): void {

@@ -7,6 +7,7 @@ import type { Fetched } from '../http/fetch.js';
 import { filledRequest, filledText, placeholdersIn } from '../http/fill.js';
 import type { RequestPlan, RequestTemplate } from '../http/plan.js';
 import type { Session } from '../http/session.js';
+import { type FieldText, fieldTextsOf } from './fields.js';
 import { uploadsOf } from './files.js';
 import type { WritingRequest } from './markers.js';
 import { addressesOfItem, below, itemWith, within } from './pages.js';
@@ -38,6 +39,7 @@ export class Write {
   private allValues: ReadonlyMap<string, string>;
   private readonly get: Page['request'];
   private files: readonly string[] | undefined;
+  private texts: readonly FieldText[] | undefined;
 
   /** `requests` are those of its visit. */
   constructor(
@@ -54,6 +56,10 @@ export class Write {
     this.cookiesBefore = session.cookies?.copy();
     const fields = Object.entries(requests[writing.place]!.headers).filter(([name]) => !/^content-/i.test(name));
     this.get = { method: 'GET', headers: Object.fromEntries(fields) };
+  }
+
+  get fields(): readonly FieldText[] {
+    return (this.texts ??= fieldTextsOf(this.requests[this.writing.place]!, this.writing.placeholder, this.allValues));
   }
 
   get uploads(): readonly string[] {

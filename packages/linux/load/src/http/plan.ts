@@ -67,7 +67,9 @@ export interface VisitPlan extends SessionPlan {
   /** Sent in the first session, before all visits. */
   readonly once?: readonly RequestPlan[];
   readonly requests: readonly RequestPlan[];
-  readonly readBack?: { readonly forNs: number; readonly requests: readonly RequestPlan[] };
+  readonly readBack?: { readonly forNs: number; readonly requests: readonly RequestPlan[]; readonly fields?: true };
+  /** How long a new client tries to log in after the last request. */
+  readonly newLoginNs?: number;
 }
 
 /** `$name`, `${name}`, or `$$` for a dollar sign. */

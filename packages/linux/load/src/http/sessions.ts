@@ -97,6 +97,20 @@ export class Sessions {
     this.idle.delete(user);
   }
 
+  /** A session that no other work gets. A string says why its login failed. */
+  *logIn(sys: Sys, values: Values, deadline: Deadline): Operation<Session | string> {
+    const session = this.newSession();
+    this.assign(session, values);
+    const failure = yield* session.sendAll(sys, this.plan.login, deadline);
+    session.isLoggedIn = session.isNew = true;
+    return failure ?? session;
+  }
+
+  /** The next work of `user` gets this session, and none of the earlier ones. */
+  replace(user: string, session: Session): void {
+    this.idle.set(user, [session]);
+  }
+
   /** The same user, by default with the same cookies, for a visit that saves its own values. */
   beside({ cookies: own, values: saved, isLoggedIn }: Session, values: Values, cookies = own): Session {
     const session = new Session(this.transport, this.base, cookies, new Map(saved), this.watch);

@@ -40,6 +40,9 @@ const NUMERIC = /^(number|range|u?int(32|64)|decimal|float|double)$/;
 /** The length of `a-write-1`. No `$id` of the default format is shorter. */
 const ID_LENGTH_MIN = 9;
 const CONTENT = /name|title|subject|text|content|body|message|description|comment|note|label|summary|slug|identifier/;
+/** The address of an item may be guessed from such a field, or it has to equal another. */
+const KEY = /^(name|key|id)( \1)?$|slug|identifier|confirm|repeat/;
+const SUFFIXES = ['', ...'bcdefghijklmnopqrstuvwxyz'];
 const DATABASE = /\b(db|database|mysql|pgsql|postgres)|\bdb\b/;
 const OTHER_SERVER = /smtp|ldap|proxy|imap|oauth|captcha/;
 
@@ -51,15 +54,21 @@ const isUrlField = ({ words, type }: Field): boolean =>
 
 /**
  * Puts a unique text into the empty fields that need a value or hold content; with `isThorough`
- * into all.
+ * into all. From the second text field on, a letter follows it, so that a drill can tell the fields apart.
  */
 export function contentFiller(text: string, isThorough = false): Filler {
+  const marked: string[] = [];
+  const ownTextOf = ({ words }: Field): string => {
+    if (!marked.includes(words)) marked.push(words);
+    return text + (KEY.test(words) ? '' : (SUFFIXES[marked.indexOf(words)] ?? ''));
+  };
   return (field, preset) => {
     const { words, type, isRequired, constraints = {} } = field;
     const isContent = CONTENT.test(words) || type === 'textarea';
     if (preset !== '' || !(isRequired || isContent || isThorough)) return undefined;
     if (isPasswordField(field)) return MADE_UP.password;
     const candidates = candidatesFor(field, text);
+    if (candidates[0] === text) candidates.unshift(ownTextOf(field));
     const valid = candidates.find((each) => fits(each, constraints));
     return valid ?? (isRequired ? (textWithin(constraints) ?? candidates[0]) : undefined);
   };
@@ -81,10 +90,10 @@ function candidatesFor(field: Field, text: string): string[] {
 }
 
 /** An optional field may have rules of its own, such as letters only. */
-export const requiredFiller =
-  (text: string): Filler =>
-  (field, preset) =>
-    field.isRequired ? contentFiller(text)(field, preset) : undefined;
+export function requiredFiller(text: string): Filler {
+  const fill = contentFiller(text);
+  return (field, preset) => (field.isRequired ? fill(field, preset) : undefined);
+}
 
 export function loginFiller({ user, email, password }: Account): Filler {
   return (field, preset) => {

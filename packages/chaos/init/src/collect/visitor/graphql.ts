@@ -118,8 +118,9 @@ class GraphqlExplorer {
   }
 
   private argumentsWith(mutation: RootField, text: string, isThorough: boolean): ApiObject {
+    const fillContent = contentFiller(text, isThorough);
     const fill: Filler = (field, preset) => {
-      if (field.type !== 'id') return contentFiller(text, isThorough)(field, preset);
+      if (field.type !== 'id') return fillContent(field, preset);
       // A bare `id` is that of the new item.
       const subject = subjectOf(field.words);
       return field.isRequired ? (subject ? (this.items.get(subject)?.id ?? '1') : text) : undefined;

@@ -53,7 +53,7 @@ function isOpenQuestion(facts: CellFacts, earlier: readonly VariantRun[]): boole
 
 /** Undefined if the system is not healthy after such a pause even without a fault. */
 async function runWithOlderData(runs: VariantRunner, facts: CellFacts): Promise<CellFacts | undefined> {
-  const { target, fault, plan, variant, run, restarted } = facts;
+  const { target, fault, plan, variant, run, restarted, uncached } = facts;
   const { facts: usual } = await runs.run(timingWithPause(facts));
   const control = usual && runs.controlOf(usual);
   if (control?.problems.length !== 0) return undefined;
@@ -61,8 +61,8 @@ async function runWithOlderData(runs: VariantRunner, facts: CellFacts): Promise<
   const steps = variant.at === undefined ? [variant] : (faultOf(subject).inWrite?.(subject) ?? []);
   const same = steps.find(({ name }) => name === variant.name);
   if (same === undefined) return undefined;
-  // Only a second look gets past an outage to the writes.
-  const execute = restarted === undefined ? runUntilRecovery : runVariant;
+  // Only a second look gets past an outage or a cache to the writes.
+  const execute = (restarted ?? uncached) === undefined ? runUntilRecovery : runVariant;
   return (await execute(runs, subject, same, run.timing.afterNs <= plan.withinNs)).facts;
 }
 

@@ -4,20 +4,26 @@ import {
   type CellFacts,
   type JudgedRun,
   type RunFacts,
+  STEADY_NS,
   type Subject,
   type Timing,
   type Variant,
+  type Written,
+  emptyingSteps,
+  hasFailed,
   hasJobs,
   isLostWrite,
   judgeRun,
   judgeVariant,
+  lacksUncachedWrites,
   manualRestartOf,
   ofKind,
+  oldRunOf,
   requestsEndOf,
   usualTimingOf,
   workersOf,
 } from '@netreel/drill';
-import { MINUTE } from '@netreel/sim';
+import { MINUTE, SECOND } from '@netreel/sim';
 import type { Run, VariantRunner } from '../runs/runs.js';
 import type { Injection } from '../runs/script.js';
 
@@ -25,6 +31,8 @@ import type { Injection } from '../runs/script.js';
 type Repeat = (timing: Timing, more: readonly Injection[]) => Promise<Run>;
 
 const OTHER_SEEDS = [1, 2];
+/** A cache that is emptied by a restart answers again within this time. */
+const CACHE_START_NS = 20 * SECOND;
 /** Most queues deliver a job again within this time. */
 export const SOON_NS = 2 * MINUTE;
 
@@ -44,12 +52,33 @@ export async function withSecondLook(
     return { ...facts, sameTiming };
   };
   let facts = await withLongerWait(await withSameTiming(given), repeat);
+  facts = await withEmptyCaches(runs, facts, repeat);
   for (const offset of facts.run.timing.afterNs > plan.withinNs ? OTHER_SEEDS : []) {
     if (ofKind(judgeRun(facts).harms, 'change').length === 0) break;
     const other = await runs.run(control.timing, undefined, undefined, runs.script.written.seed + offset);
     facts = { ...facts, otherSeeds: [...(facts.otherSeeds ?? []), ...healthy(other)] };
   }
   return facts;
+}
+
+/** Reads older writes from their stores, if caches have answered for them. */
+async function withEmptyCaches(runs: VariantRunner, given: CellFacts, repeat: Repeat): Promise<CellFacts> {
+  const { run, variant } = given;
+  const steps = emptyingSteps(given, run);
+  if (steps.length === 0 || hasFailed(judgeRun(given).cell)) return given;
+  const timing = { ...run.timing, readBackNs: Math.max(run.timing.readBackNs!, CACHE_START_NS) };
+  // The system has recovered by then, and the slowest workload has not begun to read back.
+  const timed = (all: readonly Written[]): Injection[] =>
+    all.map((step) => ({ at: requestsEndOf(run) - STEADY_NS, step }));
+  const facts = { ...given, uncached: (await repeat(timing, timed(steps))).facts };
+  if (!lacksUncachedWrites(facts)) return facts;
+  const usualSteps = emptyingSteps(given, given.upgrade ? oldRunOf(given) : given.control);
+  const [usual, sameTiming] = await Promise.all([
+    runs.run(timing, timed(usualSteps), variant.conditions),
+    runs.run(usualTimingOf(given, run), undefined, variant.conditions),
+  ]);
+  const isHealthy = sameTiming.facts && runs.controlOf(sameTiming.facts).problems.length === 0;
+  return { ...facts, usualUncached: usual.facts, ...(isHealthy && { sameTiming: sameTiming.facts }) };
 }
 
 /** Waits for writes that are missing or unread. An outage that is in the way is ended by a restart. */

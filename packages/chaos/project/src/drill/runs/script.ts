@@ -1,11 +1,11 @@
 // Turns the user's scenario into the runs of a drill: it sets the length of the workloads and of one wait, and adds
 // a fault. Each run is an ordinary scenario.
 
-import { type Leg, type Timing, WAIT_TITLE, type Written, timingOf, withCheckpoints } from '@netreel/drill';
+import { type Leg, STEADY_NS, type Timing, WAIT_TITLE, type Written, timingOf, withCheckpoints } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, scenarioOf, withFinalReads } from '@netreel/scenario';
-import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { MINUTE, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
 import { asksForPages, canReadBack, isOff, isWriting } from '../../writes.js';
 import { inRounds } from './rounds.js';
@@ -16,6 +16,8 @@ export interface Injection {
   readonly step: Written;
 }
 
+/** How long a new client tries to log in. A long run outlasts stale connections, and a lockout of a minute. */
+const LOGIN_NS = { short: SECOND, long: 2 * MINUTE } as const;
 const FINAL_CHECKS = ['eventually', 'never', 'availability'];
 
 export class DrillScript {
@@ -79,10 +81,14 @@ export class DrillScript {
   content(timing: Timing, injections: readonly Injection[] = [], seed = this.written.seed): Written {
     const { trial } = this.written;
     const requestsNs = timing.warmupNs + timing.lastingNs + timing.afterNs;
+    const newLogin = { 'new-login': writeDuration(timing.afterNs > 2 * STEADY_NS ? LOGIN_NS.long : LOGIN_NS.short) };
     const before = this.before.map((step) => {
       const given = workloadOf(step);
       if (given === undefined) return step;
-      const workload = withFinalReads(withContentKeys(given, timing), timing.finalReadNs);
+      const workload = withFinalReads(
+        { ...withContentKeys(given, timing), ...(timing.readBackNs && this.logsInAnew(given) && newLogin) },
+        timing.finalReadNs,
+      );
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       if (timing.rounds)
         return { ...step, workload: inRounds(workload, timing.rounds, leadNs + timing.warmupNs, timing.afterNs) };
@@ -121,9 +127,18 @@ export class DrillScript {
     const steps = (content['steps'] as readonly WrittenStep[]).map((step, place) => {
       const workload = place < this.before.length ? workloadOf(step) : undefined;
       if (workload === undefined || hasOperations(workload) || 'test' in workload) return step;
-      return { ...step, workload: withCheckpoints(workload, legs, isWriting(workload)) };
+      // The next leg does not wait for a login.
+      const newLogin = 'new-login' in workload && { 'new-login': writeDuration(LOGIN_NS.short) };
+      return { ...step, workload: withCheckpoints({ ...workload, ...newLogin }, legs, isWriting(workload)) };
     });
     return { ...content, steps };
+  }
+
+  /** Of the workloads with the same login, one tries it: an application may limit the number of logins. */
+  private logsInAnew(workload: Written): boolean {
+    const loginOf = ({ to, login }: Written): string => JSON.stringify([to, login]);
+    const alike = this.workloads.filter((each) => asksForPages(each) && loginOf(each) === loginOf(workload));
+    return workload['login'] !== undefined && workload === (alike.find(canReadBack) ?? alike[0]);
   }
 }
 
@@ -131,7 +146,7 @@ export class DrillScript {
 function withContentKeys(workload: Written, { readBackNs }: Timing): Written {
   if (readBackNs === undefined || !asksForPages(workload)) return workload;
   const own = typeof workload['read-back'] === 'object' ? (workload['read-back'] as Written) : {};
-  const readBack = { ...own, for: writeDuration(readBackNs), check: false };
+  const readBack = { ...own, for: writeDuration(readBackNs), fields: true, check: false };
   return {
     ...workload,
     'describe-answers': !isOff(workload['describe-answers']),

@@ -16,7 +16,7 @@ import {
 import { versionFolder } from '@netreel/scenario';
 import { CellRun } from '../../cells/cell.js';
 import { Forecast } from '../../cells/forecast.js';
-import { type VariantRun, runUntilRecovery } from '../../cells/variant.js';
+import { type VariantRun, runUntilRecovery, runVariant } from '../../cells/variant.js';
 import type { PreparedDrill } from '../../request.js';
 import { hasCell } from '../../results/failed-cells.js';
 import { Interrupted } from '../../runs/run-queue.js';
@@ -147,7 +147,7 @@ class UpgradeCells {
   }
 
   /** The first changed service without which the upgrade passes. Those that are down are the likeliest. */
-  private async culpritOf(subject: Subject, { cell, causes }: VariantRun): Promise<string | undefined> {
+  private async culpritOf(subject: Subject, { cell, causes, facts }: VariantRun): Promise<string | undefined> {
     const { changes, names } = this.plan;
     if (changes.length < 2 || names.old !== names.new || subject.upgrade!.misfit !== undefined) return undefined;
     const named = [...causes, ...cell.troubled].map(({ service }) => service);
@@ -155,10 +155,12 @@ class UpgradeCells {
       .map(({ service }) => service)
       .sort((a, b) => Number(named.includes(b)) - Number(named.includes(a)));
     const runner = runsEndingIn(this.versions.new, this.versions.old).runnerFor({ priority: 0, part: 'repeats' });
+    // Only a second look gets past a cache.
+    const execute = facts?.uncached ? runVariant : runUntilRecovery;
     try {
       for (const service of suspects.slice(0, SUSPECTS_MAX)) {
         const variant = upgradeVariant(subject, { service, stackText: this.stackWithout(service) });
-        if (!hasFailed((await runUntilRecovery(runner, subject, variant, true)).cell)) return service;
+        if (!hasFailed((await execute(runner, subject, variant, true)).cell)) return service;
       }
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
