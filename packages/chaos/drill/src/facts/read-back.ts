@@ -107,7 +107,7 @@ export function misreadingsOf(
 
 /** How often the page has each field at least. Where another version shows a field less often, so may this one. */
 function usualFieldCountsOf(page: UsualPage, twins: readonly UsualPage[] | undefined): Map<string, number> {
-  const readingsOf = ({ shown }: UsualPage) => shown.flatMap(({ fields }) => fields ?? []);
+  const readingsOf = ({ shown }: UsualPage) => shown.flatMap(({ fields }) => (fields ? [fields] : []));
   const leastOn = (each: UsualPage, names: string): number => {
     const counts = readingsOf(each).map((fields) => fields[names] ?? 0);
     return counts.length === 0 ? 0 : Math.min(...counts);

@@ -85,7 +85,7 @@ export class DrillScript {
     const before = this.before.map((step) => {
       const given = workloadOf(step);
       if (given === undefined) return step;
-      const workload = withFinalReads(
+      const workload: Written = withFinalReads(
         { ...withContentKeys(given, timing), ...(timing.readBackNs && this.logsInAnew(given) && newLogin) },
         timing.finalReadNs,
       );
