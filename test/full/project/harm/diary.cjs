@@ -12,8 +12,9 @@ const state = isRestart ? JSON.parse(fs.readFileSync(FILE)) : { logins: 0, count
 const memory = new Map();
 
 function save() {
-  fs.writeFileSync(FILE, JSON.stringify(state));
-  fs.fsyncSync(fs.openSync(FILE));
+  fs.writeFileSync(`${FILE}.new`, JSON.stringify(state));
+  fs.fsyncSync(fs.openSync(`${FILE}.new`));
+  fs.renameSync(`${FILE}.new`, FILE);
 }
 
 function redis(...words) {
@@ -37,8 +38,8 @@ async function write(form) {
   const path = `/entries/${++state.count}`;
   if (has('only-redis')) await redis('SET', path, form.get('title'));
   else state.entries[path] = Object.fromEntries(form);
-  if (!has('only-redis')) save();
-  return [303, '', { Location: path }];
+  save();
+  return [201, '', { Location: path }];
 }
 
 function render(path) {
@@ -65,9 +66,9 @@ async function proxy({ method, url }, text) {
   const result = [
     answer.status,
     await answer.text(),
-    answer.status === 303 && { Location: answer.headers.get('location') },
+    answer.status === 201 && { Location: answer.headers.get('location') },
   ];
-  if (answer.ok) memory.set(url, result);
+  if (answer.status === 200) memory.set(url, result);
   return result;
 }
 

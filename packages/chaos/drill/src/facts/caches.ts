@@ -5,10 +5,11 @@ import { provenWritesOf } from '@netreel/checkers';
 import type { SimTime } from '@netreel/sim';
 import type { MessageStep, TrailStep } from '../observe/trails.js';
 import { faultMoment } from '../plan/variant.js';
+import { connectionsOf } from './conversations.js';
 import type { CellFacts, RunFacts } from './facts.js';
 import { containersOf } from './services.js';
 import { isScratch } from './storage.js';
-import { CACHE_PORTS, type TracedWrite, readBackOf, writesOf } from './trails.js';
+import { CACHE_PORTS, type TracedWrite, readBackOf, writersOf, writesOf } from './trails.js';
 
 export interface Cache {
   readonly service: string;
@@ -18,6 +19,21 @@ export interface Cache {
   readonly files: readonly string[];
 }
 
+export const allHidingCachesOf = (facts: CellFacts): Cache[] =>
+  merged(writersOf(facts.run).flatMap((workload) => hidingCachesOf(facts, workload)));
+
+/** Whether a service has given out a write after the fault, in the run that empties the caches. */
+export const answersUncached = (facts: CellFacts, service: string): boolean =>
+  Object.values(facts.uncached?.harm?.trails ?? {})
+    .flat(2)
+    .some(
+      (step) =>
+        step.kind === 'message'
+        && step.isToClient
+        && step.from === service
+        && step.at > faultMoment(facts, facts.variant),
+    );
+
 /** The caches that may hide what the fault has done to this workload's older writes. */
 export function hidingCachesOf(facts: CellFacts, workload: string): Cache[] {
   const { run, upgrade } = facts;
@@ -26,7 +42,11 @@ export function hidingCachesOf(facts: CellFacts, workload: string): Cache[] {
   return merged(
     olderTrailsOf(run, workload, faultAt).flatMap((trail) => {
       // A migration may harm one page of a write, which the store's answer for another does not rule out.
-      if (upgrade) return [...trail.keyValueCaches(), ...trail.proxyCaches()];
+      if (upgrade) {
+        // A cache may hold the marker compressed, and an unused volume is reason enough to ask without it.
+        const isSuspect = upgrade.stage === 'upgrade' && upgrade.unusedMounts.length > 0 && !trail.isFromStore();
+        return [...trail.keyValueCaches(), ...trail.proxyCaches(), ...(isSuspect ? trail.calledCaches() : [])];
+      }
       if (trail.isFromStore() && !hasFields) return [];
       return trail.unfilledCaches().filter(({ service }) => trail.hasRestartBeside(service));
     }),
@@ -50,7 +70,7 @@ function olderTrailsOf(run: RunFacts, workload: string, faultAt: SimTime): ReadT
     .map(({ allSteps }) => new ReadTrail(run, allSteps, faultAt));
 }
 
-export const merged = (caches: readonly Cache[]): Cache[] =>
+const merged = (caches: readonly Cache[]): Cache[] =>
   [...new Map(caches.map((each) => [each.service, each])).values()].map((cache) => ({
     ...cache,
     files: [...new Set(caches.flatMap(({ service, files }) => (service === cache.service ? files : [])))],
@@ -80,8 +100,17 @@ class ReadTrail {
   keyValueCaches(): Cache[] {
     return this.after
       .filter(({ from, port, isToClient }) => isToClient && CACHE_PORTS.includes(port) && this.hasGot(from))
-      .filter(({ from }) => this.steps.some((step) => step.from !== from && isStoring(step)))
+      .filter(({ from }) => this.isStoredBeside(from))
       .map(({ from, port }) => ({ service: from, port, files: [] }));
+  }
+
+  /** Each Redis or memcached that a service on the trail calls, with or without the marker. */
+  calledCaches(): Cache[] {
+    return connectionsOf(this.run)
+      .filter(
+        ({ client, server, port }) => CACHE_PORTS.includes(port) && this.hasGot(client) && this.isStoredBeside(server),
+      )
+      .map(({ server, port }) => ({ service: server, port, files: [] }));
   }
 
   /** A service that stores nothing has given out a write, and no longer fetches it from the one behind it. */
@@ -112,6 +141,10 @@ class ReadTrail {
 
   private hasRestarted(service: string): boolean {
     return containersOf(this.run, service).some(({ startedAt }) => startedAt > this.faultAt);
+  }
+
+  private isStoredBeside(cache: string): boolean {
+    return this.steps.some((step) => step.from !== cache && isStoring(step));
   }
 
   private hasGot(service: string): boolean {

@@ -48,8 +48,15 @@ export const lacksUncachedWrites = (facts: CellFacts): boolean =>
     return record !== undefined && suspectedIn(facts, workload, record).length > 0;
   });
 
-const suspectedIn = (facts: CellFacts, workload: string, record: ReadBackRecord): Misreading[] =>
-  olderMisreadingsOf(facts, usualRecordOf(facts, workload), record, recordIn(facts.otherVersion, workload));
+/** A write that the first run lacks too may only be late, which a longer wait decides. */
+function suspectedIn(facts: CellFacts, workload: string, record: ReadBackRecord): Misreading[] {
+  const misread = (now: ReadBackRecord): Misreading[] =>
+    olderMisreadingsOf(facts, usualRecordOf(facts, workload), now, recordIn(facts.otherVersion, workload));
+  const first = misread(readBackOf(facts.run, workload)!);
+  return misread(record).filter(
+    ({ write, source }) => !first.some((each) => each.write === write && each.source === source),
+  );
+}
 
 /** The pages that need the caches for older writes. The run has the version that an upgrade begins with. */
 function pagesNeedingCaches(facts: CellFacts, workload: string, emptied: ReadBackRecord): string[] {

@@ -1,5 +1,6 @@
 // What the leg of a sequence can settle. It has few requests, and earlier events may have changed the system.
 
+import { allHidingCachesOf } from '../facts/caches.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { isRunning } from '../facts/services.js';
 import { hasJobs } from '../facts/trails.js';
@@ -23,6 +24,7 @@ export function isPlainPass(facts: CellFacts): boolean {
   if (hasFailed(cell) || cell.state === 'skipped' || !facts.run.isSettled) return false;
   if (harms.length > 0 || hasUnreadWrites || hasUnaskedServer(facts)) return false;
   if (cell.verdicts.writes.state === 'held') return true;
+  if (allHidingCachesOf(facts).length > 0) return false;
   const variant = { ...facts.variant, at: facts.control.faultAt };
   return judgeRun({ ...facts, variant, run: facts.control }).cell.verdicts.writes.state !== 'held';
 }

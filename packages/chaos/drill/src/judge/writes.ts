@@ -8,6 +8,7 @@
 
 import { type SentWrite, provenWritesOf } from '@netreel/checkers';
 import { SECOND } from '@netreel/sim';
+import { answersUncached } from '../facts/caches.js';
 import { callWords } from '../facts/calls.js';
 import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { type Misreading, acknowledgedOf, misreadingsOf, unreadReasonOf, usualPagesOf } from '../facts/read-back.js';
@@ -53,8 +54,10 @@ export const judgeWrites: Judge = (facts) =>
   ]);
 
 /** The struck services that get writes which no workload reads back from them. */
-function uncheckedServicesOf({ control, target }: CellFacts): PartialVerdict[] {
+function uncheckedServicesOf(facts: CellFacts): PartialVerdict[] {
+  const { control, target } = facts;
   return servicesOf(target)
+    .filter((service) => !answersUncached(facts, service))
     .filter((service) => {
       const reaches = control.workloads.flatMap(({ reach }) => (reach?.written.includes(service) ? reach : []));
       return reaches.length > 0 && reaches.every(({ unchecked }) => unchecked?.includes(service));

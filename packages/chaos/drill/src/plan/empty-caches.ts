@@ -1,20 +1,26 @@
 // The commands that empty caches, so that the read-back has to ask the stores behind them.
 
+import { SECOND, type SimTime } from '@netreel/sim';
 import { shellWord } from '@netreel/text';
-import { type Cache, hidingCachesOf, merged } from '../facts/caches.js';
+import { type Cache, allHidingCachesOf } from '../facts/caches.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { containersOf, isRunning } from '../facts/services.js';
-import { REDIS_PORT, writersOf } from '../facts/trails.js';
+import { REDIS_PORT, readBackOf, writersOf } from '../facts/trails.js';
 import type { ContainerState } from '../observe/containers.js';
 import type { Written } from './subject.js';
 
+/** The commands begin this long before the read-back. */
+const LEAD_NS = 2 * SECOND;
+
 /** One step for each container that a hiding cache of this cell has in `run`. */
-export function emptyingSteps(facts: CellFacts, run: RunFacts): Written[] {
-  const caches = merged(writersOf(facts.run).flatMap((workload) => hidingCachesOf(facts, workload)));
-  return caches.flatMap((cache) =>
+export function emptyingSteps(facts: CellFacts, run: RunFacts): { at: SimTime; step: Written }[] {
+  const writers = writersOf(facts.run);
+  const readAt = Math.min(...writers.map((workload) => readBackOf(facts.run, workload)!.rounds[0]![0]));
+  const at = Math.floor(readAt / SECOND) * SECOND - LEAD_NS;
+  return allHidingCachesOf(facts).flatMap((cache) =>
     containersOf(run, cache.service)
       .filter(isRunning)
-      .map((container) => ({ [container.host]: `${commandsFor(cache, container).join('; ')}; true` })),
+      .map((container) => ({ at, step: { [container.host]: [...commandsFor(cache, container), 'true'].join('; ') } })),
   );
 }
 
@@ -31,7 +37,7 @@ function commandsFor({ port, files }: Cache, { name, owner }: ContainerState): s
 /** The commands take the password from the container, so that no scenario holds it. */
 function flushCommands(container: string): string[] {
   const settings = `docker inspect -f '{{join .Config.Cmd " "}} {{join .Config.Env " "}}' ${container}`;
-  const password = String.raw`sed -n -E 's/.*(requirepass |REDIS_PASSWORD=)"?([^ "$]+).*/\2/p'`;
+  const password = String.raw`sed -n -E 's/.*(requirepass|REDIS_PASSWORD)[ =]"?([^ "$]+).*/\2/p'`;
   return [
     `password=$(${settings} | ${password})`,
     `docker exec ${container} redis-cli flushall`,

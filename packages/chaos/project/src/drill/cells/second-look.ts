@@ -4,11 +4,9 @@ import {
   type CellFacts,
   type JudgedRun,
   type RunFacts,
-  STEADY_NS,
   type Subject,
   type Timing,
   type Variant,
-  type Written,
   emptyingSteps,
   hasFailed,
   hasJobs,
@@ -67,14 +65,11 @@ async function withEmptyCaches(runs: VariantRunner, given: CellFacts, repeat: Re
   const steps = emptyingSteps(given, run);
   if (steps.length === 0 || hasFailed(judgeRun(given).cell)) return given;
   const timing = { ...run.timing, readBackNs: Math.max(run.timing.readBackNs!, CACHE_START_NS) };
-  // The system has recovered by then, and the slowest workload has not begun to read back.
-  const timed = (all: readonly Written[]): Injection[] =>
-    all.map((step) => ({ at: requestsEndOf(run) - STEADY_NS, step }));
-  const facts = { ...given, uncached: (await repeat(timing, timed(steps))).facts };
+  const facts = { ...given, uncached: (await repeat(timing, steps)).facts };
   if (!lacksUncachedWrites(facts)) return facts;
   const usualSteps = emptyingSteps(given, given.upgrade ? oldRunOf(given) : given.control);
   const [usual, sameTiming] = await Promise.all([
-    runs.run(timing, timed(usualSteps), variant.conditions),
+    runs.run(timing, usualSteps, variant.conditions),
     runs.run(usualTimingOf(given, run), undefined, variant.conditions),
   ]);
   const isHealthy = sameTiming.facts && runs.controlOf(sameTiming.facts).problems.length === 0;

@@ -65,15 +65,20 @@ export async function runVariant(
 ): Promise<VariantRun> {
   const result = await runUntilRecovery(runs, subject, variant, mayBeShort);
   if (result.facts === undefined) return result;
-  const facts = await withSecondLook(runs, subject, result.facts, (timing, more) =>
-    runs.run(timing, [...injectionsOf(subject, variant), ...more], variant.conditions),
-  );
+  const repeats: Run[] = [];
+  const facts = await withSecondLook(runs, subject, result.facts, async (timing, more) => {
+    repeats.push(await runs.run(timing, [...injectionsOf(subject, variant), ...more], variant.conditions));
+    return repeats.at(-1)!;
+  });
   // Only a long run shows whether a change lasts.
   if (mayBeShort && hasChanged(facts)) return runVariant(runs, subject, variant, false);
   const misread = ofKind(judgeRun(facts).harms, 'harmed-write')
     .filter(({ harm }) => harm === 'missing' || harm === 'doubled')
     .map(({ writes }) => writes[0]!.workload);
-  return { ...judgeVariant(facts), facts, scenario: withCheckedReadBack(result.scenario!, misread) };
+  const verdict = judgeVariant(facts);
+  // A loss behind a cache shows only in the run that empties it.
+  const emptying = hasFailed(verdict.cell) && facts.uncached && repeats.find((each) => each.facts === facts.uncached);
+  return { ...verdict, facts, scenario: withCheckedReadBack(emptying ? emptying.content : result.scenario!, misread) };
 }
 
 /** Takes no second look at the writes. */
