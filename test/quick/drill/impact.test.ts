@@ -62,6 +62,11 @@ describe('an impact', () => {
     expect(findingsOf(savedFacts(rule).failing.map(judgeVariant))).toMatchObject([{ impact }]);
   });
 
+  it('says how far a loss is known to reach', () => {
+    expect(causeOf(lossWith()).consequence).toMatch(/^redis loses the writes of at least the last [\d.]+s$/);
+    expect(causeOf(factsOf('data-left-behind')).consequence).toMatch(/ loses all writes before the event$/);
+  });
+
   it('orders the findings, and chooses the variant that a finding tells of', () => {
     const minor = judgeVariant(varied(lossWith(LATEST), { ...POWER_LOSS, action: 'the power fails' }));
     const outage = judgeVariant(factsOf('no-restart-policy'));

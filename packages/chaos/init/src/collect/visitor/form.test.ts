@@ -16,6 +16,11 @@ const sent = (controls: string, fill = contentFiller('T')) =>
 const credentials = (environment: object) =>
   credentialsOf([{ name: 'one', settings: { environment } }] as never, [], undefined);
 
+test('each text field gets a marker of its own, unless it may be a key', () => {
+  const controls = '<input name=title><textarea name=body></textarea><input name=slug><input name=note>';
+  expect(sent(controls)).toBe('title=T&body=Tb&slug=T&note=Td');
+});
+
 test('links count from the base, and none is taken from a comment or a script', () => {
   const { links, forms } = page(`<base href=/x/y/><A HREF=" ../z?a=1&amp;b=2 "></A><!-- <a href=no> -->
     <script>'<a href=no>'</script><form method=POST></form><form action=search></form>`);
