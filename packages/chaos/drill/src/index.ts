@@ -12,7 +12,7 @@ export {
 } from './facts/facts.js';
 export { WAIT_TITLE, cellFailureOf, cellRecordOf } from './report/cell-record.js';
 export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js';
-export { SHOWN_WARMUP_NS, SLOT_NS } from './facts/requests.js';
+export { SHOWN_WARMUP_NS, SLOT_NS, endsInServerError } from './facts/requests.js';
 export { isRunning } from './facts/services.js';
 export { votersOf, withReplacementTime } from './facts/tasks.js';
 export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes } from './judge/causes.js';

@@ -38,7 +38,7 @@ export { defaultEngine } from './engine-shape.js';
 export { type ExploreShape, exploreShape } from './explore-shape.js';
 export { composeFiles } from './compose/carry.js';
 export { type Follower, followersOf } from './compose/followers.js';
-export { composeElsewhere, projectKeyOf, withUpgradeFrom } from './compose/shape.js';
+export { composeElsewhere, hasUpgradeFrom, projectKeyOf, withUpgradeFrom } from './compose/shape.js';
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { OUTSIDE_HOST } from './outside/containers.js';

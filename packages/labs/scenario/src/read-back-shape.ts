@@ -30,4 +30,7 @@ export const contentKeys = {
   'describe-answers': flag
     .optional()
     .describe('Adds the words and fields of responses to the result; false keeps a drill from comparing them'),
+  'quote-answers': flag
+    .optional()
+    .describe('Adds the beginning of the last responses to the result; false keeps an upgrade drill from quoting them'),
 };

@@ -166,7 +166,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
-    'describe-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format'] as const) {
+    'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -200,7 +200,8 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
       'read-back': contentKeys['read-back'] });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
-  const contentKey = (['read-back', 'describe-answers', 'new-login'] as const).find((key) => workload[key]);
+  const contentKey = (['read-back', 'describe-answers', 'quote-answers', 'new-login'] as const)
+    .find((key) => workload[key]);
   if (contentKey && (hasStream || to.startsWith('tcp:'))) {
     throw mistake([contentKey], `${contentKey} belongs to HTTP without a stream`);
   }
@@ -221,6 +222,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     via && `--via ${via.join(',')}`,
     keepsAlive && '--keep-alive',
     workload['describe-answers'] && '--describe',
+    workload['quote-answers'] && '--quote',
     slow && `--slow ${writeDuration(slow)}`,
     /[&;()<>|$`*?\\#~]/.test(to) ? singleQuoted(httpUrlOf(to)) : httpUrlOf(to),
     (hasStream || httpKey)

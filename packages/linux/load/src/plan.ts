@@ -26,6 +26,7 @@ export interface LoadPlan extends ConnectionPlan {
   readonly isOnce: boolean;
   readonly json: boolean;
   readonly describesAnswers: boolean;
+  readonly quotesAnswers: boolean;
 }
 
 export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH]
@@ -52,11 +53,11 @@ const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
   'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a', 'describe': 'd',
-  'sparse': 'S', 'checkpoints': 'C' };
+  'sparse': 'S', 'checkpoints': 'C', 'quote': 'q' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1d', 'rftspvwVaSC', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1dq', 'rftspvwVaSC', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   const words = rest[0]?.startsWith('tcp:') ? rest.slice(1) : [];
@@ -88,7 +89,8 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   if (typeof question === 'string') return question;
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
-    sparse, checkpoints, visit, question, json: flags.has('j'), describesAnswers: flags.has('d') };
+    sparse, checkpoints, visit, question, json: flags.has('j'), describesAnswers: flags.has('d'),
+    quotesAnswers: flags.has('q') };
 }
 
 function readPauses(text: string): Pause[] | undefined {

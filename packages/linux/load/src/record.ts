@@ -3,6 +3,7 @@
 import type { ReadBackRecord } from '@netreel/checkers';
 import { MILLISECOND, MICROSECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { LoginRecord } from './content/new-login.js';
+import type { AnswerQuote } from './content/quotes.js';
 import type { AnswerSummary } from './content/samples.js';
 
 /** What `load --json` prints, beside a summary for whoever wants no more. */
@@ -28,6 +29,7 @@ export interface LoadRecord {
   /** When the first request was due that `--sparse` left out. */
   readonly thinnedAt?: SimTime;
   readonly answers?: readonly AnswerSummary[];
+  readonly quotes?: readonly AnswerQuote[];
   readonly readBack?: ReadBackRecord;
   readonly newLogin?: LoginRecord;
   /** In their place, what each checkpoint has found. */
@@ -35,7 +37,7 @@ export interface LoadRecord {
 }
 
 /** What the answers said, what became of the writes, and whether a new client got in. */
-export type Contents = Pick<LoadRecord, 'answers' | 'readBack' | 'newLogin'>;
+export type Contents = Pick<LoadRecord, 'answers' | 'quotes' | 'readBack' | 'newLogin'>;
 
 export interface LoadSummary {
   readonly sent: number;

@@ -6,6 +6,7 @@ import type { Operation } from '@netreel/sim';
 import { idOf } from './content/markers.js';
 import { NewLogin } from './content/new-login.js';
 import { PageReader } from './content/page-reader.js';
+import { AnswerQuotes } from './content/quotes.js';
 import { ReadBack } from './content/read-back.js';
 import { AnswerSamples } from './content/samples.js';
 import { WriteLog } from './content/write-log.js';
@@ -32,6 +33,7 @@ export class Requester {
   private readonly command: CommandClient | undefined;
   private readonly stream: StreamClient | undefined;
   private readonly samples: AnswerSamples | undefined;
+  private readonly quotes: AnswerQuotes | undefined;
   private readonly writes: WriteLog | undefined;
 
   constructor(private readonly owner: Sys, private readonly plan: LoadPlan) {
@@ -39,6 +41,7 @@ export class Requester {
     this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
     const { question, visit } = plan;
     if (plan.describesAnswers) this.samples = new AnswerSamples();
+    if (plan.quotesAnswers) this.quotes = new AnswerQuotes();
     this.writes = visit && WriteLog.of(visit, plan.target);
     if (question && 'run' in question) this.command = new CommandClient(owner, this.transport.dialer, plan, question);
     if (hasStream(plan.visit)) this.stream = new StreamClient(owner, this.sessions, plan.visit, plan.timeoutNs);
@@ -79,40 +82,43 @@ export class Requester {
       return yield* this.sessions.use(sys, visit.name, this.valuesOf(number), deadline,
         (session) => this.visit(sys, session, visit.requests, number, deadline));
     }
-    const textLengthMax = this.samples ? PAGE_LENGTH_MAX : 0;
+    const textLengthMax = this.samples || this.quotes ? PAGE_LENGTH_MAX : 0;
     const reply = yield* fetchAnswer(sys,
       { method: 'GET', address: target, headers: {}, body: undefined, isIdempotent: true, textLengthMax },
       { transport, deadline, cookies: undefined, follows: () => false });
     if ('reason' in reply) return reply.reason;
     this.redirect = reply.redirect?.text;
-    if (reply.head.status >= 400) return `HTTP ${reply.head.status}`;
-    this.samples?.see(0, `GET ${target.path.split('?')[0]!}`, reply, sys.now());
-    return undefined;
+    const request = `GET ${target.path.split('?')[0]!}`;
+    const failure = reply.head.status >= 400 ? `HTTP ${reply.head.status}` : undefined;
+    this.quotes?.see(request, reply, failure);
+    if (failure === undefined) this.samples?.see(0, request, reply, sys.now());
+    return failure;
   }
 
   *contents(sys: Sys): Operation<Contents> {
-    const { sessions, writes, samples, plan: { visit } } = this;
-    if (visit === undefined) return { ...(samples && { answers: samples.summaries() }) };
+    const { sessions, writes, samples, quotes, plan: { visit } } = this;
+    const answered = { ...(samples && { answers: samples.summaries() }), ...(quotes && { quotes: quotes.all() }) };
+    if (visit === undefined) return answered;
     const reader = new PageReader(sys, sessions, visit.name, visit.login.length > 0);
     const search = visit.readBack && new ReadBack(sys, reader, writes?.take() ?? [], visit.readBack.fields);
     const readBack = search && (yield* search.run(visit.readBack.forNs));
     const newLogin = visit.newLoginNs === undefined ? undefined
       : yield* new NewLogin(sys, sessions, reader, visit).run(visit.newLoginNs, search?.samples() ?? []);
-    return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }),
-      ...(newLogin && { newLogin }) };
+    return { ...answered, ...(readBack && { readBack }), ...(newLogin && { newLogin }) };
   }
 
   private *visit(sys: Sys, session: Session, requests: readonly RequestPlan[], number: number, deadline: Deadline):
     Operation<string | undefined> {
     const samples = number > 0 ? this.samples : undefined;
     const writes = this.writes?.requests === requests ? this.writes : undefined;
-    if (!samples && !writes) return yield* session.sendAll(sys, requests, deadline);
+    const { quotes } = this;
+    if (!samples && !writes && !quotes) return yield* session.sendAll(sys, requests, deadline);
     const write = writes?.begin(number, sys.trueNow(), session);
     const failure = yield* session.sendAll(sys, requests, deadline, (place: number, answer: Fetched) => {
-      const request = requests[place]!;
-      samples?.see(place, `${request.method} ${request.url.replace(/^\w+:\/\/[^/]*|\?.*/g, '')}`, answer, sys.now());
+      samples?.see(place, labelOf(requests[place]!), answer, sys.now());
+      quotes?.see(labelOf(requests[place]!), answer);
       if (write) writes!.see(write, place, answer, sys.trueNow());
-    });
+    }, (place, answer, reason) => quotes?.see(labelOf(requests[place]!), answer, reason));
     write?.end(failure === undefined ? sys.trueNow() : undefined);
     return failure;
   }
@@ -121,6 +127,8 @@ export class Requester {
     return { id: idOf(this.plan.visit ?? { name: '' }, number) };
   }
 }
+
+const labelOf = ({ method, url }: RequestPlan): string => `${method} ${url.replace(/^\w+:\/\/[^/]*|\?.*/g, '')}`;
 
 function* overTcp(sys: Sys, dialer: Dialer, { target, line, question }: LoadPlan, deadline: Deadline):
   Operation<string | undefined> {

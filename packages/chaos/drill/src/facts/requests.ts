@@ -90,6 +90,9 @@ export function lastFailure(load: Load): { readonly reason: string; readonly ove
   return last && { reason: last.failure!, overAt: last.dueAt + load.intervalNs };
 }
 
+export const endsInServerError = (load: Load): boolean =>
+  /^HTTP 5\d\d\b/.test(requestsOf(load, 0).at(-1)?.failure ?? '');
+
 /**
  * Counts the requests of a run with a fault. `usual` is the same workload in the run without it.
  * A soak has no `pause`, and gets no timeline.

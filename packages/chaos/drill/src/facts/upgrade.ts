@@ -45,7 +45,7 @@ export interface UnusedMount {
 
 export interface Upgrade extends UpgradePlan {
   readonly stage: 'upgrade' | 'rollback' | 'interruption' | 'engine';
-  /** Why the new version fails on empty volumes. Only its services are then judged. */
+  /** Why the new version fails on empty volumes. Only its services and its server errors are then judged. */
   readonly misfit?: string | undefined;
   /** The service without whose change the upgrade passes. */
   readonly culprit?: string | undefined;

@@ -4,6 +4,7 @@ import { standInsOf } from '@netreel/views';
 import { wantedCountOf } from '../facts/control.js';
 import { missedDowntimesOf } from '../facts/downtimes.js';
 import type { CellFacts } from '../facts/facts.js';
+import { logsWithoutGuesses } from '../facts/guessed-reads.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
 import { faultOf } from '../plan/columns/all.js';
@@ -48,7 +49,7 @@ export function judgeRun(given: CellFacts): JudgedRun {
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
     doubts: [...doubts.map(({ text }) => text), ...reservations],
     notes: [...new Set([...notesOf(facts, { ...outcome, state }), ...notes])],
-    logs: run.logs,
+    logs: logsWithoutGuesses(facts),
     losses: run.losses,
   };
   const harms = isInconclusive ? [] : symptoms.filter(({ kind }) => kind === 'harmed-write' || kind === 'change');

@@ -76,9 +76,13 @@ export function requestCountsOf(facts: CellFacts): RequestCounts[] {
   });
 }
 
-/** The results of each workload in both runs. */
-function loadsOf({ run, control }: CellFacts) {
-  return control.workloads.flatMap(({ name: workload, load: usual, isBare }) => {
+/** The results of each workload in both runs. A version that fails on empty volumes is compared with the other one. */
+function loadsOf({ run, control, upgrade, otherVersion }: CellFacts) {
+  const workloads =
+    upgrade?.misfit === undefined
+      ? control.workloads
+      : (otherVersion?.workloads ?? []).filter(({ name }) => run.workloads.some((each) => each.name === name));
+  return workloads.flatMap(({ name: workload, load: usual, isBare }) => {
     const load = run.workloads.find(({ name }) => name === workload)?.load;
     return usual === undefined ? [] : [{ workload, load, usual, isBare }];
   });

@@ -1,6 +1,7 @@
 // What the rules of upgrades share: the service at fault, its change, and what the servers say.
 
 import { MILLISECOND } from '@netreel/sim';
+import { lastFailure } from '../facts/requests.js';
 import { isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
 import { gravestLine, shapeOf } from '../observe/logs.js';
@@ -10,7 +11,7 @@ import { rule as staleAddress } from '../rules/stale-address.js';
 import type { JudgedRun } from './cell.js';
 import { errorLines, exitLines, exitedOf } from './evidence.js';
 import type { Match } from './rule.js';
-import { OUTAGE, type SymptomKind, failuresAmong } from './symptom.js';
+import { OUTAGE, type SymptomKind, failuresAmong, ofKind } from './symptom.js';
 
 export const ANY_HARM: readonly SymptomKind[] = [...OUTAGE, 'harmed-write', 'repeated-write', 'group-loss'];
 
@@ -49,27 +50,44 @@ export function suspectOf(facts: JudgedRun): string {
 }
 
 export function upgradeMatch(facts: JudgedRun, service: string, title: string): Match {
+  const evidence = [...failureLines(facts, service), ...changeLines(facts, service)];
+  return { service, title, evidence, ...keyAtFault(facts, service) };
+}
+
+/** What has failed, in the words of the judges, the error page and the logs. */
+export function failureLines(facts: JudgedRun, service: string): string[] {
   const refusers = refusersOf(facts).sort((a, b) => Number(b.service === service) - Number(a.service === service));
   const [first] = failuresAmong(facts.symptoms).filter(({ kind }) => kind !== 'down' || refusers.length === 0);
   const { run, cell } = facts;
   const others = run.containers
     .filter((each) => !refusers.some((refuser) => refuser.service === each.service))
     .sort((a, b) => Number(b.service === service) - Number(a.service === service));
+  // The version logs these lines on empty volumes too, where it works.
+  const harmless = new Set(facts.control.logs.map(({ text }) => shapeOf(text)));
   const logs = errorLines(
-    { ...cell, logs: cell.logs.filter(({ at }) => at >= cell.faultAt) },
+    { ...cell, logs: cell.logs.filter(({ at, text }) => at >= cell.faultAt && !harmless.has(shapeOf(text))) },
     others.map(({ name }) => name),
   );
-  return {
-    service,
-    title,
-    evidence: [
-      ...refusers.slice(0, LOG_LINES_MAX).flatMap((each) => lastWordsOf(facts, each)),
-      ...(first ? [first.text] : []),
-      ...(refusers.length > 0 ? [] : logs.slice(0, LOG_LINES_MAX)),
-      ...changeLines(facts, service),
-    ],
-    ...keyAtFault(facts, service),
-  };
+  return [
+    ...refusers.slice(0, LOG_LINES_MAX).flatMap((each) => lastWordsOf(facts, each)),
+    ...(first ? [first.text] : []),
+    ...(refusers.length > 0 ? [] : [...errorPageLines(facts).slice(0, 1), ...logs.slice(0, LOG_LINES_MAX)]),
+  ];
+}
+
+/** The last responses to the requests that still fail, or that have lost their usual content. */
+function errorPageLines({ run, symptoms }: JudgedRun): string[] {
+  const failures = failuresAmong(symptoms);
+  const failing = ofKind(failures, 'requests').map(({ workload }) => workload);
+  const changes = ofKind(failures, 'change').map(({ text }) => text);
+  return run.workloads.flatMap(({ name, load }) => {
+    const reason = load && failing.includes(name) ? lastFailure(load)?.reason : undefined;
+    const isWrong = (request: string, failure: string | undefined): boolean =>
+      failure === undefined ? changes.some((text) => text.includes(` ${request} `)) : failure === reason;
+    return (load?.quotes ?? [])
+      .filter(({ request, text, failure }) => text !== '' && isWrong(request, failure))
+      .map(({ request, text }) => `the response to ${request} says: ${text}`);
+  });
 }
 
 /** A server often gives the reason in the line before or after its fatal one, or in the first of several errors. */

@@ -16,6 +16,7 @@ import { type HarmObservation, type HarmOrder, HarmWatch } from './harm.js';
 import { type ObservedGroup, observedGroupOf } from './groups.js';
 import { type GrowthObservation, GrowthWatch } from './growth.js';
 import { type ObservedHistory, observedHistoryOf } from './history.js';
+import { type Layout, layoutsOf } from './layouts.js';
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
 import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
@@ -44,6 +45,7 @@ export interface WatchOrder {
   readonly harm?: HarmOrder;
   readonly rounds?: readonly Round[] | undefined;
   readonly logsFileCalls?: true;
+  readonly listsFiles?: true;
   readonly watchesEngines?: true;
 }
 
@@ -89,6 +91,8 @@ export interface Observation {
   readonly fileCalls?: readonly DataCall[];
   /** If they were asked for. */
   readonly engines?: readonly HostEngine[];
+  /** If they were asked for. */
+  readonly layouts?: readonly Layout[];
   /** The commands that began with the fault or deploy a version after that, and have ended. */
   readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
   /** The last lines of what the first step that failed has printed. */
@@ -294,6 +298,7 @@ export class DrillWatch {
       writes: this.writes.all(),
       ...(this.order.logsFileCalls && { fileCalls: this.fileCalls.all() }),
       ...(this.order.watchesEngines && { engines: this.hosts().map(({ name, live }) => engineOf(name, live, from)) }),
+      ...(this.order.listsFiles && { layouts: layoutsOf(this.hosts()) }),
       refusals: tally.flows.refusals,
       ...(downtimes.length > 0 && { downtimes }),
       swarm: swarmOf(fold),

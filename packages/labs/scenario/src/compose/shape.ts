@@ -120,3 +120,8 @@ export function withUpgradeFrom<Scenario extends object>(scenario: Scenario, fro
   delete settings['upgrade-from'];
   return { ...scenario, [key]: { ...settings, ...(from && { 'upgrade-from': from }) } };
 }
+
+export function hasUpgradeFrom(scenario: object): boolean {
+  const key = projectKeyOf(scenario);
+  return key !== undefined && 'upgrade-from' in projectSettingsOf(scenario[key as keyof object]);
+}

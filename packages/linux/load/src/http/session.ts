@@ -48,6 +48,7 @@ export class Session {
     requests: readonly RequestPlan[],
     deadline: Deadline,
     onSuccess?: (place: number, answer: Fetched) => void,
+    onFailure?: (place: number, answer: Fetched, failure: string) => void,
   ): Operation<string | undefined> {
     for (const [place, request] of requests.entries()) {
       const { method, url, ok, save } = request;
@@ -69,7 +70,10 @@ export class Session {
         continue;
       }
       if (reply.head.status < 500) this.isLoggedIn = false;
-      return shortened(`${reply.textProblem ?? problem} for ${method} ${url.replace(/^\w+:\/\/[^/]*/, '') || '/'}`);
+      const path = url.replace(/^\w+:\/\/[^/]*/, '') || '/';
+      const failure = shortened(`${reply.textProblem ?? problem} for ${method} ${path}`);
+      onFailure?.(place, reply, failure);
+      return failure;
     }
     return undefined;
   }

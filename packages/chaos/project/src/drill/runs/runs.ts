@@ -85,7 +85,8 @@ export interface RunsOptions extends RunOptions, Pick<Subject, 'plan'> {
   readonly takesShortcuts: boolean;
   /** The drill tries the remedies of another. */
   readonly isRemedied?: true;
-  readonly logsFileCalls?: true;
+  /** The drill compares two versions of a project. */
+  readonly isUpgrade?: true;
 }
 
 export class DrillRuns {
@@ -236,9 +237,22 @@ export class DrillRuns {
     const reach = from === undefined && !rounds && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
     const harm = readBackNs > 0 && { harm: { writers: readers, allWriters: writers, afterNs, comparesFiles } };
-    const calls = from !== undefined && this.options.logsFileCalls && { logsFileCalls: true as const };
+    const upgrade = this.options.isUpgrade && {
+      listsFiles: true as const,
+      ...(from !== undefined && { logsFileCalls: true as const }),
+    };
     const engines = this.options.plan.engineUpgrade && { watchesEngines: true as const };
-    return { waitIndex: script.waitIndex, warmupNs, lastingNs, from, rounds, ...reach, ...harm, ...calls, ...engines };
+    return {
+      waitIndex: script.waitIndex,
+      warmupNs,
+      lastingNs,
+      from,
+      rounds,
+      ...reach,
+      ...harm,
+      ...upgrade,
+      ...engines,
+    };
   }
 
   controlOf(facts: RunFacts): Control {

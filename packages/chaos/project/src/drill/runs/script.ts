@@ -4,7 +4,7 @@
 import { type Leg, STEADY_NS, type Timing, WAIT_TITLE, type Written, timingOf, withCheckpoints } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario, waitOf } from '@netreel/explore';
-import { ScenarioData, hasOperations, scenarioOf, withFinalReads } from '@netreel/scenario';
+import { ScenarioData, hasOperations, hasUpgradeFrom, scenarioOf, withFinalReads } from '@netreel/scenario';
 import { MINUTE, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
 import { asksForPages, canReadBack, isOff, isWriting } from '../../writes.js';
@@ -36,6 +36,8 @@ export class DrillScript {
   readonly readers: readonly string[];
   /** The scenario has faults of its own, or checks a share of its answers. */
   readonly needsAllRequests: boolean;
+  /** The scenario begins with an old version of its project. */
+  private readonly isUpgrade: boolean;
   private readonly before: readonly WrittenStep[];
   private readonly after: readonly WrittenStep[];
   /** Later steps and final checks come no sooner than the scenario's own wait says. */
@@ -59,6 +61,7 @@ export class DrillScript {
     this.before = steps.slice(0, cut);
     this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
     const content = written.with(written.trial, written.seed);
+    this.isUpgrade = hasUpgradeFrom(content);
     const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
     this.workloads = this.before.map(workloadOf).filter((each) => each !== undefined);
@@ -86,7 +89,7 @@ export class DrillScript {
       const given = workloadOf(step);
       if (given === undefined) return step;
       const workload: Written = withFinalReads(
-        { ...withContentKeys(given, timing), ...(timing.readBackNs && this.logsInAnew(given) && newLogin) },
+        { ...withContentKeys(given, timing, this.isUpgrade), ...(timing.readBackNs && this.logsInAnew(given) && newLogin) },
         timing.finalReadNs,
       );
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
@@ -143,13 +146,14 @@ export class DrillScript {
 }
 
 /** The workload's own check knows nothing of paging, so the drill judges the read-back. */
-function withContentKeys(workload: Written, { readBackNs }: Timing): Written {
+function withContentKeys(workload: Written, { readBackNs }: Timing, isUpgrade: boolean): Written {
   if (readBackNs === undefined || !asksForPages(workload)) return workload;
   const own = typeof workload['read-back'] === 'object' ? (workload['read-back'] as Written) : {};
   const readBack = { ...own, for: writeDuration(readBackNs), fields: true, check: false };
   return {
     ...workload,
     'describe-answers': !isOff(workload['describe-answers']),
+    ...(isUpgrade && { 'quote-answers': !isOff(workload['quote-answers']) }),
     ...(canReadBack(workload) && { 'read-back': readBack }),
   };
 }

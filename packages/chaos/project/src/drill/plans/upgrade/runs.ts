@@ -1,7 +1,7 @@
 // The runs of an upgrade drill. Each run with a deployment begins with the old version. It is compared with runs on
 // empty volumes of the version in which it ends.
 
-import type { Control, RunFacts, Timing } from '@netreel/drill';
+import { type Control, type RunFacts, type Timing, endsInServerError } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario } from '@netreel/explore';
 import { withUpgradeFrom } from '@netreel/scenario';
@@ -24,7 +24,7 @@ export async function startVersions(
   queue: RunQueue,
 ): Promise<Record<'old' | 'new', VersionRuns>> {
   const start = async (script: DrillScript): Promise<VersionRuns | string[]> => {
-    const runs = new DrillRuns(script, { ...options, logsFileCalls: true }, queue);
+    const runs = new DrillRuns(script, { ...options, isUpgrade: true }, queue);
     try {
       return { runs, control: await runs.findControl(1) };
     } catch (error) {
@@ -70,6 +70,12 @@ const withoutRequests = <Facts extends RunFacts>(facts: Facts): Facts => ({
   harm: undefined,
 });
 
+/** A 404 may mean that the scenario is outdated. A server error is the version's own, whatever it was asked. */
+const withOnlyServerErrors = (facts: RunFacts): RunFacts => ({
+  ...withoutRequests(facts),
+  workloads: facts.workloads.filter(({ load, history }) => load && !history && endsInServerError(load)),
+});
+
 /** The runs of the cells that end in the version `last`. */
 export function runsEndingIn(last: VersionRuns, old: VersionRuns): Pick<DrillRuns, 'runnerFor'> {
   // A page of limited length is compared with one that has had at least as many writes.
@@ -88,7 +94,7 @@ export function runsEndingIn(last: VersionRuns, old: VersionRuns): Pick<DrillRun
           const run = await (injections === undefined
             ? usual.run(timingOf(last, timing), undefined, ...rest)
             : struck.run(timingOf(old, timing), injections, ...rest));
-          return last.misfit === undefined ? run : { ...run, facts: run.facts && withoutRequests(run.facts) };
+          return last.misfit === undefined ? run : { ...run, facts: run.facts && withOnlyServerErrors(run.facts) };
         },
       };
     },
