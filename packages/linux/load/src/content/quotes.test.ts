@@ -2,10 +2,7 @@ import { SERVER, WebLab, answer } from '../testing.js';
 import { quoteOf } from './quotes.js';
 
 it.each([
-  [
-    '<title>Error</title><style>p {}</style><p>No <b>folder</b>\n/app/wiki &amp; more',
-    'Error No folder /app/wiki & more',
-  ],
+  ['<title>Error</title>No <style>p {}</style><b>folder</b>\n/app/wiki &amp; more', 'Error No folder /app/wiki & more'],
   ['{\n  "error": "no such table"\n}', '{"error":"no such table"}'],
   ['cannot reach postgres://app:sesame@db/shop', 'cannot reach postgres://app:***@db/shop'],
   ['DB_PASSWORD=sesame host=db', 'DB_PASSWORD=*** host=db'],

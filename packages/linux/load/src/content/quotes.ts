@@ -41,7 +41,8 @@ export class AnswerQuotes {
 
 export function quoteOf(body: string): string {
   if (body.includes('\0')) return '';
-  const { json, visible } = contentOf(body);
+  // The parser puts no space behind an end tag.
+  const { json, visible } = contentOf(body.replaceAll('</', ' </'));
   const line = (json === undefined ? visible : JSON.stringify(json)).replace(/[\s\p{Cc}]+/gu, ' ').trim();
   // A secret that begins within the quote may end behind it.
   const head = line.slice(0, 10 * QUOTE_LENGTH_MAX);
