@@ -169,6 +169,17 @@ export const RECIPES = {
     },
     config: { Cmd: ['apache2', '-f', '/etc/httpd.conf', '-DFOREGROUND'], ExposedPorts: names('80/tcp') },
   },
+  'dokuwiki': {
+    from: 'base',
+    debian: ['dokuwiki', 'php8.2-cli', 'php8.2-opcache', 'php8.2-xml'],
+    without: ['php', 'php-common', 'libmagic1', 'procps'],
+    appended: {
+      '/etc/php/8.2/cli/php.ini':
+        'zend_extension=opcache\nopcache.enable_cli=1\nmax_execution_time=0\n'
+        + ['ctype', 'iconv', 'xml'].map((name) => `extension=${name}\n`).join(''),
+    },
+    config: { Cmd: ['php8.2', '-S', '0.0.0.0:80', '-t', '/usr/share/dokuwiki'], ExposedPorts: names('80/tcp') },
+  },
   'python': {
     from: 'base',
     debian: ['python3', 'gunicorn'],

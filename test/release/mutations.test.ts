@@ -1,0 +1,42 @@
+// Tests the drill's judges by mutation. A sound project is damaged or changed during an upgrade, and a user with curl
+// says what is missing afterwards. The drill must never hold where that user misses something, nor fail where not.
+//
+// MUTATED_NETREEL names the launcher of another build, to get its score. Each verdict is printed with its reasons.
+
+import { temporaryFolder } from '../support/command.js';
+import { MutatedProject } from './mutations/mutated-project.js';
+import { PROJECTS } from './mutations/projects.js';
+
+const TIMEOUT_MS = 900_000;
+
+const top = temporaryFolder();
+
+describe.each(PROJECTS)('$name', (project) => {
+  const mutated = new MutatedProject(project, top);
+
+  describe.each(project.mutations)('$name', (mutation) => {
+    const isHarmful = mutation.missed.length > 0;
+
+    it(
+      `a user misses ${mutation.missed.join(', ') || 'nothing'}`,
+      async () => {
+        expect(await mutated.missedAfter(mutation)).toEqual(mutation.missed);
+      },
+      TIMEOUT_MS,
+    );
+
+    // A cache may keep the drill from proving a harmless change.
+    it.each([
+      ['without a cache', false, isHarmful ? ['failed', 'unknown'] : ['held']],
+      ['behind a cache', true, isHarmful ? ['failed', 'unknown'] : ['held', 'unknown']],
+    ])(
+      'the drill judges it %s',
+      async (setting, hasCache, allowed) => {
+        const { verdict, reasons } = await mutated.drill(mutation, hasCache);
+        process.stdout.write(`${project.name}, ${mutation.name}, ${setting}: ${verdict} (${reasons.join('; ')})\n`);
+        expect(allowed).toContain(verdict);
+      },
+      TIMEOUT_MS,
+    );
+  });
+});

@@ -1,0 +1,157 @@
+// The projects of the mutation test. Each has a folder of its name, and a service `web` at port 8080 that gets the
+// variable RELEASE.
+
+export interface Project {
+  readonly name: string;
+  /** The test images that it needs, also for its cache. */
+  readonly images: readonly string[];
+  /** The folder whose files put a cache in front of its data. */
+  readonly cache: string;
+  /** Shell lines with curl. Each of `reads` succeeds if the user finds what its key names. */
+  readonly user: { readonly writes: readonly string[]; readonly reads: Readonly<Record<string, string>> };
+  readonly mutations: readonly Mutation[];
+}
+
+export interface Mutation {
+  readonly name: string;
+  /** A shell line that runs just before the new version is deployed. */
+  readonly step?: string;
+  /** The new version's RELEASE, if it behaves differently. */
+  readonly release?: string;
+  /** The keys of the user's reads that fail afterwards. */
+  readonly missed: readonly string[];
+}
+
+const SITE = 'http://host1:8080';
+const CURL = 'curl -fsS -b /tmp/jar -c /tmp/jar';
+
+const inService = (service: string, line: string): string => `docker compose exec -T ${service} ${line}`;
+const sql = (statement: string): string => inService('db', `mariadb wordpress -e "${statement}"`);
+
+const NOTES_LOGIN = `${CURL} ${SITE}/login -d 'username=reader&password=sesame-4711'`;
+
+const notes: Project = {
+  name: 'notes',
+  images: [],
+  cache: 'redis',
+  user: {
+    writes: [
+      `${CURL} ${SITE}/register -d 'username=reader&password=sesame-4711'`,
+      NOTES_LOGIN,
+      'echo Quinces > /tmp/list.txt',
+      `${CURL} ${SITE}/notes -F title=Apples -F text=Pears -F file=@/tmp/list.txt`,
+    ],
+    reads: {
+      login: NOTES_LOGIN,
+      title: `${CURL} ${SITE}/notes/1 | grep Apples`,
+      text: `${CURL} ${SITE}/notes/1 | grep Pears`,
+      file: `${CURL} ${SITE}/files/1 | grep Quinces`,
+    },
+  },
+  mutations: [
+    { name: 'no change', missed: [] },
+    { name: 'a redesigned page', release: 'redesign', missed: [] },
+    { name: 'an added column', release: 'added-column', missed: [] },
+    { name: 'a renamed column', release: 'renamed-column', missed: [] },
+    { name: 'a dropped table', step: inService('db', 'rm /data/notes'), missed: ['title', 'text'] },
+    {
+      name: 'a dropped table of users',
+      step: inService('db', 'rm /data/users'),
+      missed: ['login', 'title', 'text', 'file'],
+    },
+    {
+      name: 'a nulled column',
+      step: inService('db', `sed -i 's/"text":"[^"]*"/"text":null/' /data/notes`),
+      missed: ['text'],
+    },
+    { name: 'deleted files', step: inService('web', `sh -c 'rm /data/files/*'`), missed: ['file'] },
+    {
+      name: 'changed password hashes',
+      step: inService('db', `sed -i 's/"hash":"/"hash":"0/' /data/users`),
+      missed: ['login', 'title', 'text', 'file'],
+    },
+    { name: 'a changed key of the files', step: inService('web', 'rm /data/key'), missed: ['file'] },
+  ],
+};
+
+const WORDPRESS_LOGIN = `${CURL} -i ${SITE}/wp-login.php -d 'log=ann&pwd=sesame-4711' | grep 'HTTP/1.1 302'`;
+const NONCE = `$(${CURL} '${SITE}/wp-admin/admin-ajax.php?action=rest-nonce')`;
+const restCall = (route: string, options: string): string =>
+  `${CURL} -H "X-WP-Nonce: ${NONCE}" '${SITE}/?rest_route=/wp/v2/${route}' ${options}`;
+
+const wordpress: Project = {
+  name: 'wordpress',
+  images: ['wordpress', 'mariadb', 'nginx'],
+  cache: 'proxy',
+  user: {
+    writes: [
+      WORDPRESS_LOGIN,
+      restCall('posts', `-d 'title=Apples&content=Pears&status=publish&slug=fruit'`),
+      restCall(
+        'media',
+        `-H 'Content-Disposition: attachment; filename=list.txt' -H 'Content-Type: text/plain' -d Quinces`,
+      ),
+    ],
+    reads: {
+      login: WORDPRESS_LOGIN,
+      title: `${CURL} -L '${SITE}/?name=fruit' | grep Apples`,
+      text: `${CURL} -L '${SITE}/?name=fruit' | grep Pears`,
+      file: `${CURL} ${SITE}/wp-content/uploads/list.txt | grep Quinces`,
+    },
+  },
+  mutations: [
+    { name: 'a redesigned page', release: 'redesign', missed: [] },
+    { name: 'an added column', step: sql('alter table wp_users add mood text'), missed: [] },
+    { name: 'an emptied table', step: sql('delete from wp_posts where ID > 3'), missed: ['title', 'text'] },
+    { name: 'an emptied column', step: sql(`update wp_posts set post_content = '' where ID > 3`), missed: ['text'] },
+    {
+      name: 'deleted files',
+      step: inService('web', `sh -c 'rm /usr/share/wordpress/wp-content/uploads/*'`),
+      missed: ['file'],
+    },
+    // A session's cookie depends on the beginning of the hash.
+    {
+      name: 'changed password hashes',
+      step: sql(`update wp_users set user_pass = concat(left(user_pass, 20), repeat('x', 14))`),
+      missed: ['login'],
+    },
+  ],
+};
+
+const DOKUWIKI_LOGIN = `${CURL} -i ${SITE}/doku.php -d 'do=login&u=ann&p=sesame-4711' | grep 'HTTP/1.1 302'`;
+const EDITOR = `${CURL} '${SITE}/doku.php?id=fruit&do=edit'`;
+const TOKEN = `$(${EDITOR} | grep -o 'name="sectok" value="[0-9a-f]*' | head -n 1 | cut -d '"' -f 4)`;
+const WIKI_DATA = '/var/lib/dokuwiki/data';
+
+const dokuwiki: Project = {
+  name: 'dokuwiki',
+  images: ['dokuwiki', 'nginx'],
+  cache: 'proxy',
+  user: {
+    writes: [
+      DOKUWIKI_LOGIN,
+      `${CURL} ${SITE}/doku.php -d "id=fruit&do=save&sectok=${TOKEN}&wikitext=Apples%0AText:Pears"`,
+    ],
+    reads: {
+      login: DOKUWIKI_LOGIN,
+      title: `${CURL} '${SITE}/doku.php?id=fruit' | grep Apples`,
+      text: `${CURL} '${SITE}/doku.php?id=fruit' | grep Pears`,
+    },
+  },
+  mutations: [
+    { name: 'a redesigned page', release: 'redesign', missed: [] },
+    { name: 'deleted files', step: inService('web', `sh -c 'rm ${WIKI_DATA}/pages/*.txt'`), missed: ['title', 'text'] },
+    {
+      name: 'a removed part of each page',
+      step: inService('web', `sh -c 'sed -i /^Text:/d ${WIKI_DATA}/pages/*.txt'`),
+      missed: ['text'],
+    },
+    {
+      name: 'changed password hashes',
+      step: inService('web', `sed -i -E 's/^ann:[0-9a-f]{4}/ann:0000/' /var/lib/dokuwiki/acl/users.auth.php`),
+      missed: ['login'],
+    },
+  ],
+};
+
+export const PROJECTS: readonly Project[] = [notes, wordpress, dokuwiki];
