@@ -1,6 +1,6 @@
 // Runs one project of the mutation test: under the drill, and in a lab of its own for the user who checks the drill.
 
-import { appendFileSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { DrillReport } from '@netreel/drill';
 import { ScenarioText } from '@netreel/scenario';
@@ -65,7 +65,8 @@ export class MutatedProject {
     const folder = join(old, '../shop');
     rmSync(folder, { recursive: true, force: true });
     cpSync(old, folder, { recursive: true });
-    appendFileSync(join(folder, '.env'), `RELEASE=${release}\n`);
+    const compose = join(folder, 'compose.yaml');
+    writeFileSync(compose, readFileSync(compose, 'utf8').replace('${RELEASE:-first}', release));
     const scenario = scenarioIn(folder);
     const drill = { ...scenario.drill, ...(step && { upgrade: step }) };
     writeFileSync(join(folder, 'netreel.yaml'), JSON.stringify({ ...scenario, drill }));
@@ -74,14 +75,14 @@ export class MutatedProject {
     return judgementOf(lastObject<DrillReport>(ended));
   }
 
-  /** A project without a scenario gets one from the `init` of the build under test. */
+  /** A project without a scenario runs on imitations, and gets one from the `init` of the build under test. */
   private async oldVersion(hasCache: boolean): Promise<string> {
     const name = hasCache ? 'cached' : 'plain';
     const old = join(this.top, this.project.name, name, 'old');
     if (existsSync(old)) return old;
     const folder = this.copy(name, hasCache);
     if (!existsSync(join(folder, 'netreel.yaml'))) {
-      const { status, stderr } = await this.netreel(DRILLING_ROOT, folder, 'init');
+      const { status, stderr } = await this.netreel(DRILLING_ROOT, folder, 'init --images simulated');
       if (status !== 0) throw new Error(`init fails: ${stderr}`);
     }
     renameSync(folder, old);

@@ -1,5 +1,5 @@
-// The projects of the mutation test. Each has a folder of its name, and a service `web` at port 8080 that gets the
-// variable RELEASE.
+// The projects of the mutation test. Each has a folder of its name, and a service `web` at port 8080 that gets
+// `${RELEASE:-first}` as a variable.
 
 export interface Project {
   readonly name: string;

@@ -10,10 +10,11 @@ steps:
       name: pages
       from: router
       to: http://host1:8080/doku.php
-      rate: 1/s
+      rate: 30/m
       for: 9s
       timeout: 3s
-      login: { http: POST /doku.php, form: { do: login, u: ann, p: sesame-4711 }, ok: 302 }
+      # At the address of all pages, a cached page would pass for the login page.
+      login: { http: POST /doku.php/start, form: { do: login, u: ann, p: sesame-4711 }, ok: 302 }
       requests:
         - { http: "GET /doku.php?id=$id&do=edit", save: { token: field sectok } }
         - http: POST /doku.php
