@@ -151,6 +151,24 @@ it('requests that do not fit the new version are no loss, and no pass', async ()
   expect(JSON.stringify(result.coverage)).not.toContain('not-reached');
 });
 
+it('a new version that always answers 500 fails, with its page and its log', async () => {
+  const compose = (handler: string) => `services:
+  web:
+    image: node:22
+    init: true
+    ports: ["8080:80"]
+    command: [node, -e, "http.createServer((_, response) => { ${handler} }).listen(80)"]
+`;
+  const folder = committed({ ...FILES, 'compose.yaml': compose('response.end()') });
+  const failure = "console.log('error in query'); response.writeHead(500).end('<h1>Try later</h1>')";
+  folder.write({ 'compose.yaml': compose(failure) });
+  const { findings } = await upgrade(folder);
+  expect(findings).toMatchObject([{ rule: 'failed-upgrade', service: 'web', severity: 'failure' }]);
+  expect(findings[0]!.evidence).toEqual(
+    expect.arrayContaining(['the response to GET / says: Try later', 'shop-web-1 logs: error in query']),
+  );
+});
+
 itInRelease('hosts take turns, so that a replica always runs', async () => {
   const folder = committed({
     ...FILES,
