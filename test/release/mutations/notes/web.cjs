@@ -84,10 +84,11 @@ function accountPage(path, button) {
 }
 
 function notePage({ id, title, tag, [TEXT_COLUMN]: body }) {
+  const link = (label) => `<a href="/files/${id}">${label}</a>`;
   const content =
     RELEASE === 'redesign'
-      ? `<nav>You are at ${title}</nav><article><h2>${title}</h2>${body ?? ''}</article><a href="/files/${id}">Download</a>`
-      : `<h1>${title}</h1><p>${body ?? ''}</p><a href="/files/${id}">Attachment</a>`;
+      ? `<nav>You are at ${title}</nav><article><h2>${title}</h2>${body ?? ''}</article>${link('Download')}`
+      : `<h1>${title}</h1><p>${body ?? ''}</p>${link('Attachment')}`;
   return page(content + (tag ? `<p>Filed under ${tag}</p>` : ''));
 }
 
@@ -111,7 +112,8 @@ const PUBLIC_ROUTES = {
 const ROUTES = {
   'GET /': async () => {
     const fields = `${input('title')}<textarea name="text" required></textarea>${input('file', 'file')}`;
-    const form = `<form method="post" action="/notes" enctype="multipart/form-data">${fields}<button>Save</button></form>`;
+    const attributes = 'method="post" action="/notes" enctype="multipart/form-data"';
+    const form = `<form ${attributes}>${fields}<button>Save</button></form>`;
     const items = (await rowsOf('notes')).map(({ id, title }) => `<li><a href="/notes/${id}">${title}</a>`);
     return page(`${form}<ul>${items.join('')}</ul>`);
   },
