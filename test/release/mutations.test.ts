@@ -7,7 +7,8 @@ import { temporaryFolder } from '../support/command.js';
 import { MutatedProject } from './mutations/mutated-project.js';
 import { PROJECTS } from './mutations/projects.js';
 
-const TIMEOUT_MS = 900_000;
+/** The first drill of WordPress takes several minutes of CPU time. */
+const TIMEOUT_MS = 3_600_000;
 
 const top = temporaryFolder();
 
