@@ -89,7 +89,10 @@ export class DrillScript {
       const given = workloadOf(step);
       if (given === undefined) return step;
       const workload: Written = withFinalReads(
-        { ...withContentKeys(given, timing, this.isUpgrade), ...(timing.readBackNs && this.logsInAnew(given) && newLogin) },
+        {
+          ...withContentKeys(given, timing, this.isUpgrade),
+          ...(timing.readBackNs && this.logsInAnew(given) && newLogin),
+        },
         timing.finalReadNs,
       );
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
