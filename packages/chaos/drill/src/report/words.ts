@@ -40,7 +40,7 @@ export const MARKS: Readonly<Record<Tone, string>> = {
 /** What each tone means. */
 export const LEGEND: Readonly<Record<Tone, string>> = {
   good: 'no request failed',
-  hurt: 'requests failed, then the system recovered',
+  hurt: 'an outage, after which the system recovered',
   bad: 'the system did not recover, lost data or failed a check',
   accepted: 'failed, but you have accepted it',
   unknown: 'inconclusive',
