@@ -132,6 +132,7 @@ export { type JudgedRun, emptyCell, judgeRun } from './judge/cell.js';
 export { oldRunOf } from './facts/upgrade.js';
 export { emptyingSteps } from './plan/empty-caches.js';
 export { lacksUncachedWrites } from './judge/cached-reads.js';
+export { failsUncachedLogin } from './judge/logins.js';
 export { manualRestartOf } from './judge/manual-restart.js';
 export type { Verdicts } from './judge/verdicts.js';
 export { type Symptom, failuresAmong, ofKind } from './judge/symptom.js';

@@ -72,7 +72,7 @@ export interface CellFacts extends Subject {
   readonly restarted?: readonly string[] | undefined;
   /** Where caches have answered for older writes: this run with those caches emptied before the read-back. */
   readonly uncached?: RunFacts | undefined;
-  /** Where that run lacks writes: one in which the caches are emptied without a fault. */
+  /** Where that run lacks writes or a login: one in which the caches are emptied without a fault. */
   readonly usualUncached?: RunFacts | undefined;
   /** Where writes from before the fault are lost: what the same fault takes from a system that has older data. */
   readonly withOlderData?: readonly Loss[];

@@ -1,6 +1,6 @@
 import type { LoginRecord } from '@netreel/load';
 import { judgeLogins } from './logins.js';
-import { requests, verdictOf } from './testing.js';
+import { requests, runOf, verdictOf } from './testing.js';
 
 const REFUSED = { failure: 'HTTP 401 for POST /login' };
 const LACKING = { lack: 'HTTP 404 for GET /notes/*' };
@@ -18,4 +18,12 @@ it.each<[string, LoginRecord, LoginRecord, object]>([
   ['never shows them, and is now refused', LACKING, REFUSED, FAILED],
 ])('judges a new login that %s', (...[, usual, run, verdict]) => {
   expect(verdictOf(judgeLogins, { usual: runWith(usual), run: runWith(run) })).toEqual(verdict);
+});
+
+it.each<[string, LoginRecord, object]>([
+  ['only after the fault', {}, FAILED],
+  ['without a fault too', REFUSED, {}],
+])('judges a login that needs a cache %s', (_, usualLogin, verdict) => {
+  const [uncached, usualUncached] = [REFUSED, usualLogin].map((login) => runOf(runWith(login)));
+  expect(verdictOf(judgeLogins, { usual: runWith({}), run: runWith({}), uncached, usualUncached })).toEqual(verdict);
 });

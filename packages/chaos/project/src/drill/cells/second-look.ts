@@ -8,6 +8,7 @@ import {
   type Timing,
   type Variant,
   emptyingSteps,
+  failsUncachedLogin,
   hasFailed,
   hasJobs,
   isLostWrite,
@@ -66,7 +67,7 @@ async function withEmptyCaches(runs: VariantRunner, given: CellFacts, repeat: Re
   if (steps.length === 0 || hasFailed(judgeRun(given).cell)) return given;
   const timing = { ...run.timing, readBackNs: Math.max(run.timing.readBackNs!, CACHE_START_NS) };
   const facts = { ...given, uncached: (await repeat(timing, steps)).facts };
-  if (!lacksUncachedWrites(facts)) return facts;
+  if (!lacksUncachedWrites(facts) && !failsUncachedLogin(facts)) return facts;
   const usualSteps = emptyingSteps(given, given.upgrade ? oldRunOf(given) : given.control);
   const [usual, sameTiming] = await Promise.all([
     runs.run(timing, usualSteps, variant.conditions),
