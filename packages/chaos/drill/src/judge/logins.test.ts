@@ -24,6 +24,6 @@ it.each<[string, LoginRecord, object]>([
   ['only after the fault', {}, FAILED],
   ['without a fault too', REFUSED, {}],
 ])('judges a login that needs a cache %s', (_, usualLogin, verdict) => {
-  const [uncached, usualUncached] = [REFUSED, usualLogin].map((login) => runOf(runWith(login)));
+  const [uncached, usualUncached] = [runOf(runWith(REFUSED)), runOf(runWith(usualLogin))];
   expect(verdictOf(judgeLogins, { usual: runWith({}), run: runWith({}), uncached, usualUncached })).toEqual(verdict);
 });

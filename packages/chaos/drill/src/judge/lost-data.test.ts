@@ -24,9 +24,9 @@ describe('a service that syncs files', () => {
 describe('a service that syncs files outside its volumes', () => {
   const extentsOf = (reach: object | undefined, counts: number[]) => {
     const writing = (shown: number[]) => {
-      const { workloads, harm } = listed(shown);
+      const run = listed(shown);
       const usual = reach && { reached: ['db'], written: ['db'], stored: [], unchecked: [], cost: 1, ...reach };
-      return { harm, workloads: workloads!.map((each) => ({ ...each, reach: usual })) };
+      return { ...run, workloads: run.workloads!.map((each) => ({ ...each, ...(usual && { reach: usual }) })) };
     };
     const writes = [{ container: 'db', folder: '/var/lib/db', syncs: 20, lastAt: 0 }];
     const usual = { containers: [container('db')], writes, ...writing([1, 1, 1, 1]) };

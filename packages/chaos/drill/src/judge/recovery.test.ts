@@ -30,8 +30,8 @@ it.each<[string, Partial<ContainerState>, Partial<ContainerState>, object]>([
   ['exits with 0 after a long run', {}, { ...JOB, completedNs: 15 * SECOND }, { recovery: 'held' }],
   ['is a server that now exits with 0 at once', {}, JOB, DOWN],
 ])('judges a service that %s', (_, usual, now, verdict) => {
-  const [before, after] = [usual, now].map((db) => ({ containers: [container('web'), container('db', db)] }));
-  expect(verdictOf(judgeServices, { usual: before, run: after })).toEqual(verdict);
+  const runWith = (db: Partial<ContainerState>) => ({ containers: [container('web'), container('db', db)] });
+  expect(verdictOf(judgeServices, { usual: runWith(usual), run: runWith(now) })).toEqual(verdict);
 });
 
 it.each([
