@@ -3,18 +3,11 @@
 
 import { HOST_NETNS, type LiveNode, OUTSIDE_ADDRESS } from '@netreel/host';
 import type { ListeningSocket } from '@netreel/kernel';
-import {
-  type Address,
-  IPV6_LOOPBACK,
-  formatAddress,
-  inSubnet,
-  isLinkLocalIpv6,
-  isLoopbackIpv4,
-  withoutZone,
-} from '@netreel/wire';
+import { IPV6_LOOPBACK, inSubnet, isLinkLocalIpv6, isLoopbackIpv4 } from '@netreel/wire';
 import type { World } from '@netreel/world';
 import type { Loss } from './explain/cause.js';
 import { explainLoss } from './explain/explain.js';
+import { formatEndpoint } from './explain/header.js';
 import { Scene } from './explain/scene.js';
 import { LabCopy } from './lab-copy.js';
 import {
@@ -229,7 +222,3 @@ function withoutAddress({ destinations: [first], port }: ListeningPort): ProbeRe
 const isNotOpen = ({ state }: ProbeResult): boolean => state !== 'open';
 
 const familyOf = ({ address }: Destination): Family => (typeof address === 'number' ? 'ipv4' : 'ipv6');
-
-function formatEndpoint(address: Address, port: number): string {
-  return typeof address === 'number' ? `${formatAddress(address)}:${port}` : `[${withoutZone(address)}]:${port}`;
-}

@@ -20,6 +20,7 @@ import {
   checkIpv6,
   formatAddress,
   ipv4HeaderBytes,
+  mappedIpv4,
   read16,
   read32,
   readIpv6,
@@ -101,6 +102,10 @@ function icmpKind(type: number, isIpv4: boolean): Partial<Header> {
 }
 
 export const hasPorts = ({ protocol }: Pick<Header, 'protocol'>): boolean => protocol === 'tcp' || protocol === 'udp';
+
+/** A socket of IPv6 has an IPv4 address in its mapped form. */
+export const unmapped = (address: Address): Address =>
+  typeof address === 'string' ? (mappedIpv4(address) ?? address) : address;
 
 /** `10.0.1.2:80`, `[fd00::2]:80`, or the address alone for port 0. */
 export function formatEndpoint(address: Address, port: number): string {

@@ -2,8 +2,9 @@
 
 import { HOST_NETNS, isProxy } from '@netreel/host';
 import type { ListeningSocket, TcpSocket } from '@netreel/kernel';
-import { type Address, mappedIpv4 } from '@netreel/wire';
+import type { Address } from '@netreel/wire';
 import type { Place } from '../explain/cause.js';
+import { unmapped } from '../explain/header.js';
 import type { Scene } from '../explain/scene.js';
 import type { RestoredLab } from './restored-lab.js';
 
@@ -40,12 +41,7 @@ export class EchoServer {
   }
 
   private serve(socket: ListeningSocket, server: Place, isServed: boolean): void {
-    const hear = (address: Address): void =>
-      this.onRequest({
-        server,
-        isServed,
-        clientAddress: typeof address === 'string' ? (mappedIpv4(address) ?? address) : address,
-      });
+    const hear = (address: Address): void => this.onRequest({ server, isServed, clientAddress: unmapped(address) });
     if ('accept' in socket) {
       for (let peer = socket.accept(); peer !== undefined; peer = socket.accept()) {
         hear(peer.remoteAddress);

@@ -2,9 +2,10 @@
 
 import { HOST_NETNS } from '@netreel/host';
 import type { FormerConnections, SocketRow } from '@netreel/kernel';
-import { type Address, PROTOCOL, mappedIpv4 } from '@netreel/wire';
+import { type Address, PROTOCOL } from '@netreel/wire';
 import type { Explanation, Loss, Place } from '../explain/cause.js';
 import { forgottenConnection, staleFlow } from '../explain/causes/expired-state.js';
+import { unmapped } from '../explain/header.js';
 import type { Scene } from '../explain/scene.js';
 import type { RestoredLab } from './restored-lab.js';
 
@@ -63,6 +64,3 @@ function inConntrack(lab: RestoredLab, scene: Scene, { client, asked }: NewConne
 const NONE: FormerConnections = { sockets: [], flows: new Map(), balanced: new Map() };
 
 const formerOf = (lab: RestoredLab, node: number): FormerConnections => lab.live(node).kernel.formerConnections ?? NONE;
-
-const unmapped = (address: Address): Address =>
-  typeof address === 'string' ? (mappedIpv4(address) ?? address) : address;

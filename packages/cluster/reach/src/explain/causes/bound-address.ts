@@ -1,10 +1,10 @@
 // The server listens on the port, but on another address or the other family.
 
 import { HOST_NETNS } from '@netreel/host';
-import { IPV6_UNSPECIFIED, formatAddress, isUnspecified, mappedIpv4, parseAddress } from '@netreel/wire';
+import { IPV6_UNSPECIFIED, formatAddress, isUnspecified, parseAddress } from '@netreel/wire';
 import type { Explanation, Loss, LossCause } from '../cause.js';
 import { bindingFix, publishedPortsOf, targetFix } from '../fixes.js';
-import { formatEndpoint } from '../header.js';
+import { formatEndpoint, unmapped } from '../header.js';
 import { type Scene, isLoopback, isSamePlace, listOf } from '../scene.js';
 
 export const boundAddress: LossCause = (loss, scene) => {
@@ -20,7 +20,7 @@ export const boundAddress: LossCause = (loss, scene) => {
   const addresses = scene
     .listeners(loss)
     .filter((row) => row.protocol === protocol && row.port === port)
-    .map(({ address }) => (typeof address === 'string' ? (mappedIpv4(address) ?? address) : address));
+    .map(({ address }) => unmapped(address));
   if (addresses.length === 0) return undefined;
   const server = scene.nameOf(loss);
   const shown = listOf(addresses.map(formatAddress));
