@@ -24,7 +24,7 @@ export interface Trace {
   readonly resolvedBy: string | null;
   /** One branch for each address of the name, and for each task behind a virtual address. */
   readonly path: readonly TraceBranch[];
-  /** The event after which the answer holds, and the command or fault behind it; null if the connection works. */
+  /** The event after which the answer holds, and its command or fault; null if the connection has always worked. */
   readonly since: { readonly at: number; readonly event: string; readonly because: string | null } | null;
   /** The changes that remove the obstacle. */
   readonly fixes: readonly TraceFix[];
