@@ -68,6 +68,12 @@ describe('sysctls', () => {
     expect([cause?.id, fixes[0]?.tried?.state]).toEqual([id, 'open']);
   });
 
+  it('the fix for route_localnet drops packets that are sent to loopback addresses directly', () => {
+    const dnat = 'iptables -t nat -I PREROUTING -p tcp --dport 80 -j DNAT --to-destination 127.0.0.1';
+    const { fixes } = labOf('docker run -d --network host nginx', dnat).trace('host2', '192.168.65.11:80');
+    expect(outputOf(fixes[0]!.command!.line, 'iptables -t raw -S')).toContain('-d 127.0.0.0/8 -i eth0 -j DROP');
+  });
+
   it('a strict rp_filter drops what comes by the other interface', () => {
     const head = 'hosts: { host1: { interfaces: { eth1: 10.5.0.2/24 } } }';
     const { trace } = tracedLab(scenarioOf(head, [WEB, 'sysctl -w net.ipv4.conf.all.rp_filter=1']));

@@ -124,9 +124,9 @@ function firewalldFix(table: string, chain: string, traffic: Traffic): FirewallF
   }
   if (!/FWD|FORWARD/.test(chain)) return { line: `firewall-cmd ${rule}`, lasts, equivalent: null };
   const changes = ['--add-ingress-zone=ANY', '--add-egress-zone=ANY', rule].map(
-    (change) => `firewall-cmd --permanent --policy=forwarded ${change}`,
+    (change) => `firewall-cmd --permanent --policy=netreel ${change}`,
   );
-  const line = `firewall-cmd --permanent --new-policy=forwarded; ${changes.join(' && ')}`;
+  const line = `firewall-cmd --permanent --new-policy=netreel; ${changes.join(' && ')}`;
   return {
     line: `${line} && firewall-cmd --reload`,
     lasts: 'across reboots (the reload discards all settings that are not permanent)',

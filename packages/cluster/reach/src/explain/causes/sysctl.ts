@@ -11,15 +11,19 @@ export const sysctl: LossCause = (loss, scene) => {
   const [, key, name] = /^(net\.\S+\.(\w+))=\d+$/.exec(by) ?? [];
   if (key === undefined) return undefined;
   const place = scene.nameOf(loss);
-  const fixes = (text: string, value: number): Fix[] =>
-    netns === HOST_NETNS
-      ? [commandFix(scene, node, `${text}; it lasts until a reboot`, `sysctl -w ${posixWord(`${key}=${value}`)}`)]
-      : [{ text: `${text}: create ${place} anew with the sysctl ${key}=${value}` }];
+  const fixes = (text: string, value: number, ...guards: string[]): Fix[] => {
+    const line = [...guards, `sysctl -w ${posixWord(`${key}=${value}`)}`].join(' && ');
+    if (netns === HOST_NETNS) return [commandFix(scene, node, `${text}; it lasts until a reboot`, line)];
+    const inside = guards.map((guard) => `, and run in it: ${guard}`).join('');
+    return [{ text: `${text}: create ${place} anew with the sysctl ${key}=${value}${inside}` }];
+  };
   if (name === 'route_localnet') {
+    // The sysctl alone exposes every loopback port to neighbours. The raw table sees a packet before its DNAT.
+    const guard = `iptables -t raw -I PREROUTING -i ${posixWord(device)} -d 127.0.0.0/8 -j DROP`;
     return {
       id: 'route-localnet',
       text: `${place} drops packets for ${formatAddress(packet.target)} that come by ${device}, because ${key} is 0`,
-      fixes: fixes(`allow them, which exposes every loopback port of ${place} to crafted packets on ${device}`, 1),
+      fixes: fixes('allow only those that a NAT rule has sent there', 1, guard),
     };
   }
   if (name === 'rp_filter') {
