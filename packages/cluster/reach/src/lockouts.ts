@@ -37,7 +37,7 @@ export function sshWarnings(before: ReachMatrix, after: ReachMatrix, ports: read
 export function swarmWarnings(before: LabFold, after: LabFold, at: SimTime): string[] {
   const members = before.hosts().filter(({ tables }) => tables.swarm.member.role !== '');
   const asked = members.flatMap(({ node, name, tables }) => {
-    const { advertised, manager } = swarmAddressesOf(before, node);
+    const { advertised, manager, dataPath: tunnelEnd } = swarmAddressesOf(before, node);
     const { role, dataPath } = tables.swarm.member;
     const host = formatAddress(advertised);
     const targets: Asked['target'][] = [
@@ -46,21 +46,24 @@ export function swarmWarnings(before: LabFold, after: LabFold, at: SimTime): str
         : []),
       { protocol: 'tcp', host, port: GOSSIP_PORT },
       { protocol: 'udp', host, port: GOSSIP_PORT },
-      { protocol: 'udp', host, port: dataPath?.port ?? VXLAN_PORT },
+      { protocol: 'udp', host: formatAddress(tunnelEnd), port: dataPath?.port ?? VXLAN_PORT },
     ];
     const peers = members.filter((peer) => peer.node !== node).slice(0, PEERS_MAX);
     return peers.flatMap((peer) => targets.map((target) => ({ from: peer.name, to: name, target })));
   });
   // A tunnel's port has no socket while no overlay is in use, and a refusal shows that the packet has arrived.
   const [was, is] = [before, after].map((tables) =>
-    traceStates(tables, at, asked).map(
-      (each) => each?.state === 'closed' && each.branches[0]?.end?.reason !== 'port-unreachable',
+    traceStates(tables, at, asked).map((each) =>
+      each?.state === 'closed' && each.branches[0]?.end?.reason === 'port-unreachable' ? 'open' : each?.state,
     ),
   );
-  const lost = asked.filter((_, place) => is![place] && !was![place]);
+  const lost = asked
+    .map((each, place) => ({ ...each, old: was![place], state: is![place] }))
+    .filter(({ old, state }) => old !== 'closed' && state !== old && state !== 'open' && state !== undefined);
   return [...new Set(lost.map(({ to }) => to))].map((host) => {
     const own = lost.filter(({ to }) => to === host);
     const ports = listOf(own.map(({ target }) => `${target.port}/${target.protocol}`));
-    return `the swarm's ${ports} of ${host} would close for ${listOf(own.map(({ from }) => from))}`;
+    const verb = own.every(({ state }) => state === 'closed') ? 'would' : 'may';
+    return `the swarm's ${ports} of ${host} ${verb} close for ${listOf(own.map(({ from }) => from))}`;
   });
 }
