@@ -12,8 +12,8 @@ const link = (ifname, kind, ...addresses) => ({
 /** A line of `ss -Hlntu`. */
 const socket = (endpoint) => `tcp LISTEN 0 128 ${endpoint} *:*`;
 
-/** `parts` by their names; null for one that failed. Each container listens on port 80. */
-async function hostState(engine, { links, ...parts }) {
+/** `parts` by their names; null for one that failed. Each container has the sockets of `inside`. */
+async function hostState(engine, { links, inside = socket('*:80'), ...parts }) {
   const bridges = (await engine.get('/networks'))
     .filter(({ Driver }) => Driver === 'bridge')
     .map(({ Id, Options }) => link(Options['com.docker.network.bridge.name'] ?? `br-${Id.slice(0, 12)}`, 'bridge'));
@@ -30,7 +30,7 @@ async function hostState(engine, { links, ...parts }) {
     ip6tables: '',
     nft: { nftables: [] },
     sockets: socket('*:22'),
-    ...Object.fromEntries(containers.map(({ Id }) => [`sockets/${Id}`, socket('*:80')])),
+    ...Object.fromEntries(containers.map(({ Id }) => [`sockets/${Id}`, inside])),
     ...parts,
   };
   const texts = Object.entries(all).map(([name, part]) => {

@@ -9,7 +9,7 @@ import { NEVER } from '@netreel/sim';
 import { HostState } from '../../../packages/labs/clone/src/host/state.js';
 import { tryScenario } from '../../../packages/labs/clone/src/trial.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
-import { hostState, link } from '../../support/host-state.cjs';
+import { hostState, link, socket } from '../../support/host-state.cjs';
 import { scenarioOf, tracedLab } from '../reach/traced-lab.js';
 
 const folder = temporaryFolder();
@@ -203,6 +203,43 @@ describe('a swarm over WireGuard', () => {
       cause: { text: expect.stringContaining('7946') },
     });
   });
+});
+
+it.each([
+  ['the first', '127.0.0.1:81', '*:81'],
+  ['the last', '*:81', '127.0.0.1:81'],
+])('a port is unknown if %s task of a service does not listen on it', async (_, ...own) => {
+  const { trace } = await cloneOf(
+    'hosts: 2\nswarm: { managers: 1 }',
+    [
+      'docker network create -d overlay --attachable wide; docker run -d --name box --network wide nginx',
+      'docker service create -q --name site --network wide --mode global nginx',
+    ],
+    own.map((each, place) => ({
+      links: [link('eth0', '', `192.168.65.${11 + place}/24`)],
+      inside: ['*:80', each].map(socket).join('\n'),
+    })),
+  );
+  expect([80, 81, 82].map((port) => trace('box', `site:${port}`).state)).toEqual(['open', 'unknown', 'closed']);
+  expect(trace('box', 'site:81').cause?.text).toContain('the tasks do not all listen alike');
+});
+
+it.each([
+  ['-i eth1 -p udp --dport 4789 -j DROP', ["the swarm's 4789/udp of host1 would close for host2"]],
+  ['-i eth0 -p udp --dport 4789 -j DROP', []],
+  ['-p tcp --dport 2377 -j NFQUEUE', ["the swarm's 2377/tcp of host1 may close for host2"]],
+])('a swarm with its data path on eth1, after the rule %s, gets the warnings %j', (rule, warnings) => {
+  const addresses = '--advertise-addr eth0 --data-path-addr eth1';
+  const scenario = `defaults: 3
+hosts: { host1: { interfaces: { eth1: 10.5.0.2/24 } }, host2: { interfaces: { eth1: 10.5.0.3/24 } } }
+steps:
+  - host1: docker swarm init ${addresses}
+  - { host1: docker swarm join-token -q worker, save: token }
+  - host2: docker swarm join ${addresses} --token $token 192.168.65.11:2377
+`;
+  const before = tracedLab(scenario);
+  const after = tracedLab(`${scenario}  - host1: iptables -I INPUT ${rule}`);
+  expect(swarmWarnings(before.tables(), after.tables(), after.at)).toEqual(warnings);
 });
 
 it('a clone without its hosts says so in each answer', async () => {

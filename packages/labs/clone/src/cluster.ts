@@ -62,6 +62,8 @@ export interface Runnable extends Item {
   readonly endpoints: readonly Endpoint[];
   /** Its sockets as `stand-in --listen` takes them, if they were read. */
   readonly listeners?: readonly string[] | undefined;
+  /** Ports such as `80/tcp` on which a service's tasks do not all listen alike. */
+  readonly unevenPorts?: readonly string[];
 }
 
 export interface Container extends Runnable {

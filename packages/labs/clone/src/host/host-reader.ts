@@ -1,7 +1,7 @@
 // Joins a host's state with what its engine reports.
 
 import { isIP } from 'node:net';
-import { type Cluster, type Container, type Host, simulatedEngine, valuesOf } from '../cluster.js';
+import { type Cluster, type Container, type Host, type Runnable, simulatedEngine, valuesOf } from '../cluster.js';
 import { type ApiListedContainer, type ApiNetwork, type EngineApi, list } from '../read/api.js';
 import type { EngineReader } from '../read/engine-reader.js';
 import { bridgesOf, withRealInterfaces } from './bridges.js';
@@ -12,11 +12,12 @@ import { readDaemon, readFiles, readSysctls } from './read-settings.js';
 import { type Socket, listenerWords, portOf, readSockets } from './read-sockets.js';
 import { type HostOptions, hostStates } from './sources.js';
 import type { HostState } from './state.js';
+import { mergeListeners } from './task-listeners.js';
 
 export interface HostFacts {
   readonly machine: Machine;
-  /** By the id of a container or service; absent where they are not known. */
-  readonly listeners: ReadonlyMap<string, readonly string[]>;
+  /** By the id of a container or service: an entry for each running container, undefined if it was not read. */
+  readonly listeners: ReadonlyMap<string, readonly (readonly string[] | undefined)[]>;
 }
 
 const SERVICE_LABEL = 'com.docker.swarm.service.name';
@@ -40,7 +41,10 @@ export async function readHosts(
 
 /** Every host gets a machine, so that a path through one that was not read is unknown. */
 export function withHosts(cluster: Cluster, facts: ReadonlyMap<string, HostFacts>): Cluster {
-  const listeners = new Map([...facts.values()].flatMap((each) => [...each.listeners]));
+  const withListeners = <Item extends Runnable>(item: Item): Item => ({
+    ...item,
+    ...mergeListeners([...facts.values()].flatMap(({ listeners }) => listeners.get(item.id) ?? [])),
+  });
   const hosts = cluster.hosts.map((host) => ({
     ...host,
     machine: facts.get(host.name)?.machine ?? unreadMachine('the firewall and routes, which were not read'),
@@ -48,8 +52,8 @@ export function withHosts(cluster: Cluster, facts: ReadonlyMap<string, HostFacts
   return {
     ...withRealInterfaces(cluster, hosts),
     hosts,
-    containers: cluster.containers.map((each) => ({ ...each, listeners: listeners.get(each.id) })),
-    services: cluster.services.map((each) => ({ ...each, listeners: listeners.get(each.id) })),
+    containers: cluster.containers.map(withListeners),
+    services: cluster.services.map(withListeners),
   };
 }
 
@@ -118,7 +122,7 @@ class HostReader {
     const { cluster, host, state } = this;
     const readMs = (Number(state.text('time')) + 1) * 1000;
     const containers = new Map(this.containers.map((each) => [each.id, each]));
-    const listeners = new Map<string, readonly string[]>();
+    const listeners = new Map<string, (readonly string[] | undefined)[]>();
     for (const { Id: id, Labels: labels, HostConfig: settings, Ports: ports } of running) {
       const container = containers.get(`${host.name}/${id}`);
       const item = container ?? cluster.services.find(({ name }) => name === labels?.[SERVICE_LABEL]);
@@ -129,10 +133,11 @@ class HostReader {
         if (mode === 'host') this.blind.push({ reason });
         this.blind.push(...publishedPorts(ports).map((port) => ({ reason, port })));
         for (const { address } of container?.endpoints ?? []) if (address) this.blind.push({ reason, subnet: address });
-      } else if (item !== undefined) {
-        const own = mode === 'host' ? this.sockets.filter(({ pid }) => this.owners.get(pid) === id) : sockets;
-        listeners.set(item.id, mode.startsWith('container:') ? [] : listenerWords(own));
       }
+      if (item === undefined) continue;
+      const own = sockets && mode === 'host' ? this.sockets.filter(({ pid }) => this.owners.get(pid) === id) : sockets;
+      const words = own && (mode.startsWith('container:') ? [] : listenerWords(own));
+      listeners.set(item.id, [...(listeners.get(item.id) ?? []), words]);
     }
     return listeners;
   }

@@ -53,19 +53,23 @@ export function blindSpotLines({ reason, family, subnet, link, port, onlyDrops }
 }
 
 /** What is unknown inside the namespace of a container, or of a service's tasks. */
-export function unseenInside(item: Runnable): string | undefined {
-  if (item.listeners === undefined) return 'the listening sockets';
+export function unseenInside(item: Runnable): BlindSpot[] {
+  if (item.listeners === undefined) return [{ reason: 'the listening sockets' }];
   const isAdmin =
     hasOption(item, 'privileged') || valuesOf(item, 'cap-add').some((each) => /NET_ADMIN|^ALL$/i.test(each));
-  return isAdmin ? 'the rules and routes that NET_ADMIN allows' : undefined;
+  if (isAdmin) return [{ reason: 'the rules and routes that NET_ADMIN allows' }];
+  return (item.unevenPorts ?? []).map((port) => ({
+    reason: `port ${port}, on which the tasks do not all listen alike`,
+    port,
+  }));
 }
 
-export function insideLine({ name, host }: Runnable, reason: string): string {
+export function insideLine({ name, host }: Runnable, spots: readonly BlindSpot[]): string {
   const containers =
     host === ''
       ? `$(${dockerLine(['ps', '-q', '--filter', `label=com.docker.swarm.service.name=${name}`])})`
       : commandLine([name]);
-  const rules = commandLine(['sh', '-ec', [...new Set(blindSpotLines({ reason }))].join('; ')]);
+  const rules = commandLine(['sh', '-ec', [...new Set(spots.flatMap(blindSpotLines))].join('; ')]);
   return `for each in ${containers}; do nsenter -n -t "$(docker inspect -f '{{.State.Pid}}' "$each")" ${rules}; done`;
 }
 

@@ -57,8 +57,8 @@ export class HostSetup {
 
   /** The steps that mark the containers whose inside is unknown. */
   insides(): Step[] {
-    return this.unseenInsides().flatMap(([item, reason, hosts]) =>
-      hosts.flatMap((host) => this.step(host, `inside of ${item.name}`, [insideLine(item, reason)])),
+    return this.unseenInsides().flatMap(([item, spots, hosts]) =>
+      hosts.flatMap((host) => this.step(host, `inside of ${item.name}`, [insideLine(item, spots)])),
     );
   }
 
@@ -68,7 +68,7 @@ export class HostSetup {
       this.blindSpots(host).map(({ reason }) => `on ${host.name} ${reason}`),
     );
     const inside = hasInsides
-      ? this.unseenInsides().map(([{ name }, reason]) => `in ${name} ${reason}`)
+      ? this.unseenInsides().flatMap(([{ name }, spots]) => spots.map(({ reason }) => `in ${name} ${reason}`))
       : ["the containers' listening sockets"];
     return [...new Set([...NEVER_SEEN, ...ofHosts, ...inside, ...this.adjustments.unseen()])];
   }
@@ -157,14 +157,14 @@ export class HostSetup {
     return [...blindSpotsOf(this.cluster, host, this.underlay), ...this.adjustments.blindSpots(host.name)];
   }
 
-  private unseenInsides(): (readonly [item: Runnable, reason: string, hosts: readonly string[]])[] {
+  private unseenInsides(): (readonly [item: Runnable, spots: readonly BlindSpot[], hosts: readonly string[]])[] {
     const { containers, services } = this.cluster;
     return [
       ...containers.filter((each) => isUp(each) && each.mode !== 'host').map((each) => [each, [each.host]] as const),
       ...services.map((each) => [each, [...new Set(each.tasks.map(({ host }) => host))]] as const),
     ].flatMap(([item, hosts]) => {
-      const reason = unseenInside(item);
-      return reason === undefined || hosts.length === 0 ? [] : [[item, reason, hosts] as const];
+      const spots = unseenInside(item);
+      return spots.length === 0 || hosts.length === 0 ? [] : [[item, spots, hosts] as const];
     });
   }
 
