@@ -79,10 +79,11 @@ itInRelease('passes a script that needs a running project, and the files that it
       docker compose -f compose.yaml exec -T web tar -C / -c \${FOLDERS} | gzip > "copies/$(date +%F).gz"`,
     'tools/restore.sh': 'zcat copies/* | docker compose exec -T web tar -xC /; docker-compose restart',
   });
+  const notes = [expect.stringContaining('web did not listen'), expect.stringContaining('has started the project')];
   expect(await drill(folder)).toMatchObject({
     verdict: 'held',
     findings: [],
-    cells: [{ verdicts: { writes: { state: 'held' } }, notes: [expect.stringContaining('has started the project')] }],
+    cells: [{ verdicts: { writes: { state: 'held' } }, notes }],
   });
 });
 
