@@ -3,17 +3,26 @@
 
 import { join } from 'node:path';
 import { memoryBus, memoryJournal } from '@netreel/runtime';
+import { readScenarioFile } from '@netreel/scenario';
 import { SCENARIOS, TOUR, temporaryFolder } from '../../support/command.js';
 import { Cluster, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
 import { sample } from '../../support/extent.js';
 import { runInProcess } from './in-process.js';
 
+/** From the names of a lab's hosts and of its other nodes. */
 const SPREADS = {
-  'one process': [['host1', 'host2', 'host3', 'overlay', 'router']],
-  'two processes': [['host1', 'host3'], ['overlay', 'host2', 'router']],
-  'a process for each host': [['host1'], ['host2'], ['host3'], ['overlay', 'router']],
-  'a process for each node': [['host1'], ['host2'], ['host3'], ['overlay'], ['router']],
-} as const;
+  'one process': (hosts, others) => [[...hosts, ...others]],
+  'two processes': ([first, second, ...rest], others) => [[first!, ...rest], [...others, second!]],
+  'a process for each host': (hosts, others) => [...hosts.map((name) => [name]), others],
+  'a process for each node': (hosts, others) => [...hosts, ...others].map((name) => [name]),
+} satisfies Record<string, (hosts: string[], others: string[]) => string[][]>;
+
+function groupsOf(file: string, spread: keyof typeof SPREADS): string[][] {
+  const { nodes } = readScenarioFile(file).scenario.lab;
+  const named = (...kinds: string[]) =>
+    kinds.flatMap((kind) => nodes.filter((node) => node.kind === kind).map(({ name }) => name));
+  return SPREADS[spread](named('host'), named('overlay', 'router'));
+}
 
 const CASES = sample([
   ['tour', TOUR, 'two processes'],
@@ -26,8 +35,9 @@ const CASES = sample([
 ] as const, ['tour', 'rough overlay', 'swarm']);
 
 describe.each(CASES)('%s', (_name, file, real) => {
-  const others = Object.entries(SPREADS).filter(([name]) => name !== real);
-  it.each(others)('as in %s: one history', async (_where, groups) => {
+  const others = (Object.keys(SPREADS) as (keyof typeof SPREADS)[]).filter((name) => name !== real);
+  it.each(others)('as in %s: one history', async (spread) => {
+    const groups = groupsOf(file, spread);
     const bus = memoryBus();
     const { history, commits } = await golden(file);
     expect(await runInProcess(file, 'spread', { journal: memoryJournal(), busOf: () => bus, groups }))
@@ -42,8 +52,8 @@ describeWithServers('real processes', () => {
   afterAll(() => cluster.stop());
 
   it.each(CASES.map(([name, file, real]) => [name, real, file] as const))('%s in %s', async (_name, real, file) => {
-    const groups = SPREADS[real].map((nodes) =>
-      ({ name: nodes[0], service: nodes[0] === 'overlay' ? 'overlay' : 'host-agent', nodes }));
+    const groups = groupsOf(file, real).map((nodes) =>
+      ({ name: nodes[0]!, service: nodes[0] === 'overlay' ? 'overlay' : 'host-agent', nodes }));
     const { run, ending, results, commits } = await runProcesses(file, folder, cluster, { groups });
     const expected = await golden(file);
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
