@@ -100,7 +100,8 @@ export class HostNode implements Behaviour {
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index), shortcuts);
     this.uplink.tunnelPort = () => dataPathOf(this.tables.swarm.member).port;
     this.network = new DaemonNetwork(machine, life, this.kernel, this.tables, this.uplink,
-      { leader: () => this.swarm.membership.agent.leader, deliver: (source, body) => this.onMessage(source, body) });
+      { leader: () => this.swarm.membership.agent.leader, deliver: (source, body) => this.onMessage(source, body),
+        sessionTimedOut: (manager) => this.swarm.membership.agent.callTimedOut(manager) });
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
     const runnable = catalogueOf(programs, runtimes);
     this.processes = new Processes({ ...processPort(machine, this.kernel, new Services(() => this.dockerd,

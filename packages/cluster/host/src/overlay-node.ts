@@ -32,8 +32,9 @@ export class OverlayNode implements Behaviour {
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || shortcuts.hasObstacles,
       () => this.control.faultsChanged());
     this.faults.onChanged = shortcuts.onObstaclesChanged = () => this.calm.trouble();
-    this.messenger = new Messenger(machine, this.uplink, { sockets: () => this.stack!.sockets, leader: () => -1,
-      isIdle: () => true, deliver: (source, body) => this.receive(source, body as SwarmMessage) });
+    this.messenger = new Messenger(machine, this.uplink, { kernel: () => this.stack!.kernel, leader: () => -1,
+      sessionTimedOut: () => undefined, isIdle: () => true,
+      deliver: (source, body) => this.receive(source, body as SwarmMessage) });
     shortcuts.onPacketsBegan = () => {
       this.stack = bootServiceStack(machine, pool, this.uplink);
       this.messenger.transport.listen(CLUSTER_PORT, { address: 0, port: CLUSTER_PORT });

@@ -40,6 +40,15 @@ function cluster(spec: Partial<LabSpec> = {}, managers = 3) {
   return { lab, say, wait, fault, view, sent };
 }
 
+const badMessages = (lab: TestLab) =>
+  HOSTS.map(
+    (host) =>
+      lab
+        .host(host)
+        .kernel.drops()
+        .find(({ reason }) => reason === 'bad-control-message')?.count ?? 0,
+  );
+
 it.each<[string, object, number]>([
   ['a worker that is cut off', { from: ['host4'] }, 3],
   ['a leader without power', { from: ['host1'], effect: { kind: 'power-loss' } }, 3],
@@ -50,7 +59,7 @@ it.each<[string, object, number]>([
   ['a host that is cut off from the overlay service', { from: ['host4'] }, 0],
 ])('%s looks the same with and without the shortcut', (_, rule, managers) => {
   const [direct, packets] = [true, false].map((shortcuts) => {
-    const { say, wait, fault, view, sent } = cluster({ shortcuts }, managers);
+    const { lab, say, wait, fault, view, sent } = cluster({ shortcuts }, managers);
     const before = { ...view(), logs: say('host2', 'docker service logs --raw web') };
     const heal = fault(rule);
     wait(90);
@@ -58,6 +67,7 @@ it.each<[string, object, number]>([
     heal();
     wait(90);
     expect(sent('AssignmentsSent')).toBe(shortcuts);
+    expect(badMessages(lab)).toEqual([0, 0, 0, 0]);
     return { before, during, after: view() };
   });
   expect(packets).toEqual(direct);
@@ -95,6 +105,24 @@ it("the swarm's ports are open, and strangers' bytes do no harm", () => {
   }
   wait(15);
   expect(view()).toEqual(before);
+  expect(badMessages(lab)).toEqual([6, 0, 0, 0]);
+});
+
+// Docker 28.5 gives the same states.
+it.each([
+  [60, 4500, 'ready'],
+  [60, 5500, 'down'],
+  [5, 4500, 'ready'],
+  [5, 5500, 'down'],
+])('with a heartbeat of %d s, a node behind a delay of %d ms is %s', (period, delayMs, state) => {
+  for (const shortcuts of [true, false]) {
+    const { say, wait, fault } = cluster({ shortcuts }, 1);
+    say('host1', `docker swarm update --dispatcher-heartbeat ${period}s`);
+    const delay = { kind: 'delay', delayNs: delayMs * 1e6, jitterNs: 0, distribution: 'uniform', correlationPpm: 0 };
+    fault({ from: ['host4'], effect: delay });
+    wait(3 * period + 30);
+    expect(say('host1', 'docker node inspect -f {{.Status.State}} host4')).toBe(state);
+  }
 });
 
 it('hosts without overlays send no packets for the overlay service, whatever their rules', () => {

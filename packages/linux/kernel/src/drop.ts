@@ -13,7 +13,7 @@ export type DropReason =
   | 'no-private-key' | 'wrong-public-key' | 'wrong-preshared-key' | 'unknown-peer'
   | 'filtered' | 'flow-table-full' | 'no-real-server' | 'no-association' | 'bad-esp'
   | 'filtered-by-chance' | 'qdisc-loss' | 'qdisc-deleted'
-  | 'not-encrypted' | 'ipvlan-private'
+  | 'not-encrypted' | 'ipvlan-private' | 'bad-control-message'
   | 'device-gone' | 'fault';
 
 /** Copies of a flooded frame end like this on every port but one, which is no loss. */

@@ -1,6 +1,7 @@
 // The protocol, port and connection by which each type of control message travels on Docker.
 
 import { gossipMessages } from '@netreel/networkdb';
+import { SECOND } from '@netreel/sim';
 import { CLUSTER_PORT } from '@netreel/swarm';
 
 /** Of memberlist, over UDP and TCP. */
@@ -8,6 +9,9 @@ export const GOSSIP_PORT = 7946;
 /** Of etcd, by which agents of flannel and Cilium tell each other. */
 const STORE_PORT = 2379;
 const WEAVE_PORT = 6783;
+
+/** swarmkit's dispatcherRPCTimeout. It does not depend on the heartbeat's period. */
+export const CALL_TIMEOUT_NS = 5 * SECOND;
 
 export interface Channel {
   readonly protocol: 'tcp' | 'udp';
@@ -49,6 +53,9 @@ function portOf(type: string): number {
   if (type === 'AgentRowsSent') return STORE_PORT;
   return type.startsWith('Weave') ? WEAVE_PORT : CLUSTER_PORT;
 }
+
+/** An agent gives up its session if such a call is not answered in time. */
+export const isSessionCall = (type: string): boolean => type === 'AgentSessionAsked' || type === 'AgentHeartbeatSent';
 
 /** Workers do not listen, so a swarm's logs go through the sessions that both nodes have with the leader. */
 export const isRelayed = (type: string): boolean => type.startsWith('TaskLogs');

@@ -1,28 +1,39 @@
-// Control messages as bytes: a length, a checksum, and JSON. Docker encrypts its own, so these are scrambled and show
-// no text in a capture. That is no cipher.
+// Control messages as bytes: a length, a checksum, and JSON. Docker encrypts and authenticates its own, so these are
+// scrambled and summed with a key that no container is given. That is no cipher.
 
 import { bytesOf, textOf } from '@netreel/process';
-import type { AnyRecord } from '@netreel/sim';
+import { type LabSpec, hexId } from '@netreel/sim';
 import { read32, write32 } from '@netreel/wire';
-
-/** `from` and `to` are nodes of the lab. They stand for the names in Docker's certificates and gossip. */
-export interface AddressedMessage {
-  readonly from: number;
-  readonly to: number;
-  readonly body: AnyRecord;
-}
+import { type AddressedMessage, checkedMessage } from './message.js';
 
 const HEADER_BYTES = 8;
 /** swarmkit's limit for a gRPC message. Any text that a stranger sends begins with a greater length. */
 const MESSAGE_BYTES_MAX = 128 * 1_048_576;
 const FNV_PRIME = 0x0100_0193;
-const FNV_BASIS = 0x811c_9dc5;
 
-export function encodeMessage({ from, to, body }: AddressedMessage): Uint8Array {
-  const bytes = bytesOf(' '.repeat(HEADER_BYTES) + JSON.stringify([from, to, body]));
-  write32(bytes, 0, bytes.length - HEADER_BYTES);
-  write32(bytes, 4, scramble(bytes, bytes.length, true));
-  return bytes;
+export class MessageCodec {
+  private readonly key: number;
+
+  constructor(private readonly lab: Pick<LabSpec, 'seed' | 'nodes'>) {
+    this.key = Number.parseInt(hexId(lab.seed, 'control messages', 8), 16);
+  }
+
+  encode({ from, to, body }: AddressedMessage): Uint8Array {
+    return this.seal(JSON.stringify([from, to, body]));
+  }
+
+  seal(text: string): Uint8Array {
+    const bytes = bytesOf(' '.repeat(HEADER_BYTES) + text);
+    write32(bytes, 0, bytes.length - HEADER_BYTES);
+    write32(bytes, 4, scramble(bytes, this.key, true));
+    return bytes;
+  }
+
+  /** Undefined unless the bytes are one valid message of the channel with this port. Changes the bytes. */
+  decode(bytes: Uint8Array, port: number): AddressedMessage | undefined {
+    if (scramble(bytes, this.key, false) !== read32(bytes, 4)) return undefined;
+    return checkedMessage(parsed(textOf(bytes.subarray(HEADER_BYTES))), this.lab.nodes, port);
+  }
 }
 
 /** Finds the messages in a stream of bytes. */
@@ -30,6 +41,12 @@ export class MessageDecoder {
   private pieces: Uint8Array[] = [];
   private heldBytes = 0;
   private neededBytes = HEADER_BYTES;
+
+  /** `port` is that of the stream's channel. */
+  constructor(
+    private readonly codec: MessageCodec,
+    private readonly port: number,
+  ) {}
 
   /** The messages that `piece` completes; undefined if the bytes are none. The decoder owns and changes the piece. */
   push(piece: Uint8Array): AddressedMessage[] | undefined {
@@ -41,7 +58,7 @@ export class MessageDecoder {
       const end = (this.neededBytes = HEADER_BYTES + read32(bytes, 0));
       if (end > MESSAGE_BYTES_MAX) return undefined;
       if (end > bytes.length) break;
-      const message = decode(bytes, end);
+      const message = this.codec.decode(bytes.subarray(0, end), this.port);
       if (message === undefined) return undefined;
       messages.push(message);
       this.pieces = end < bytes.length ? [bytes.subarray(end)] : [];
@@ -65,16 +82,19 @@ export class MessageDecoder {
   }
 }
 
-function decode(bytes: Uint8Array, end: number): AddressedMessage | undefined {
-  if (scramble(bytes, end, false) !== read32(bytes, 4)) return undefined;
-  const [from, to, body] = JSON.parse(textOf(bytes.subarray(HEADER_BYTES, end))) as [number, number, AnyRecord];
-  return { from, to, body };
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Scrambles a plain message, or restores a scrambled one. Returns the checksum of the plain one. */
-function scramble(bytes: Uint8Array, end: number, isPlain: boolean): number {
+function scramble(bytes: Uint8Array, key: number, isPlain: boolean): number {
+  const end = bytes.length;
   const view = new DataView(bytes.buffer, bytes.byteOffset, end);
-  let hash = FNV_BASIS | 0;
+  let hash = key | 0;
   let at = HEADER_BYTES;
   for (; at + 4 <= end; at += 4) {
     const word = view.getInt32(at, true);

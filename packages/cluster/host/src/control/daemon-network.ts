@@ -33,10 +33,10 @@ export class DaemonNetwork implements MemberNetwork {
     private readonly kernel: Kernel,
     private readonly tables: HostTables,
     uplink: Uplink,
-    receiver: Pick<MessengerHost, 'leader' | 'deliver'>,
+    receiver: Pick<MessengerHost, 'leader' | 'deliver' | 'sessionTimedOut'>,
   ) {
-    const sockets = () => kernel.sockets(HOST_NETNS);
-    this.messenger = new Messenger(machine, uplink, { ...receiver, sockets, isIdle: (body) => this.isIdle(body) });
+    const isIdle = (body: AnyRecord): boolean => this.isIdle(body);
+    this.messenger = new Messenger(machine, uplink, { ...receiver, kernel: () => kernel, isIdle });
     this.shortcuts = uplink.shortcuts;
     this.shortcuts.onPacketsBegan = () => {
       this.revise();

@@ -3,7 +3,10 @@
 
 import type { UdpSocket } from '@netreel/kernel';
 import type { SocketAddress } from '@netreel/swarm';
-import { type AddressedMessage, MessageDecoder, encodeMessage } from './codec.js';
+import { GOSSIP_PORT } from './channel.js';
+import { MessageDecoder } from './codec.js';
+import type { AddressedMessage } from './message.js';
+import type { StreamHost } from './stream.js';
 
 /** memberlist's UDPBufferSize. */
 const DATAGRAM_BYTES_MAX = 1400;
@@ -18,6 +21,7 @@ export class MessageDatagrams {
 
   constructor(
     readonly socket: UdpSocket,
+    private readonly host: Pick<StreamHost, 'codec' | 'countDrop'>,
     private readonly deliver: (message: AddressedMessage) => void,
   ) {
     socket.onReadable = () => this.read();
@@ -25,7 +29,7 @@ export class MessageDatagrams {
 
   /** The first byte of a datagram says whether it continues a message. */
   send({ address, port }: SocketAddress, message: AddressedMessage): void {
-    const bytes = encodeMessage(message);
+    const bytes = this.host.codec.encode(message);
     const payload = (this.payload ??= new Uint8Array(DATAGRAM_BYTES_MAX));
     for (let at = 0; at < bytes.length; at += DATAGRAM_BYTES_MAX - 1) {
       const piece = bytes.subarray(at, at + DATAGRAM_BYTES_MAX - 1);
@@ -40,8 +44,9 @@ export class MessageDatagrams {
     for (let datagram = socket.receive(); datagram !== undefined; datagram = socket.receive()) {
       const { source: address, sourcePort: port, payload } = datagram;
       const key = `${address} ${port}`;
-      const decoder = payload[0] === 0 ? new MessageDecoder() : incomplete.get(key);
+      const decoder = payload[0] === 0 ? new MessageDecoder(this.host.codec, GOSSIP_PORT) : incomplete.get(key);
       const messages = decoder?.push(payload.subarray(1));
+      if (messages === undefined) this.host.countDrop();
       if (incomplete.size >= INCOMPLETE_MESSAGES_MAX) incomplete.clear();
       if (messages?.length === 0) incomplete.set(key, decoder!);
       else incomplete.delete(key);

@@ -1,13 +1,17 @@
 // Sends a node's control messages: as packets, or straight to their receiver while that gives the same result.
 
+import type { Kernel } from '@netreel/kernel';
 import type { AnyRecord, Machine } from '@netreel/sim';
 import { CLUSTER_PORT, type SocketAddress } from '@netreel/swarm';
+import { HOST_NETNS } from '../drivers/bridge.js';
 import { type Shortcuts, hasSites } from '../shortcuts.js';
 import type { Uplink } from '../uplink.js';
 import { GOSSIP_PORT, channelOf, isRelayed } from './channel.js';
+import { MessageCodec } from './codec.js';
 import { Transport, type TransportHost, connectionKey } from './transport.js';
 
-export interface MessengerHost extends Pick<TransportHost, 'sockets' | 'leader' | 'deliver'> {
+export interface MessengerHost extends Pick<TransportHost, 'leader' | 'deliver' | 'sessionTimedOut'> {
+  kernel(): Kernel;
   /** Whether this message only keeps the overlay service ready, so that no real engine would send it. */
   isIdle(body: AnyRecord): boolean;
 }
@@ -33,8 +37,15 @@ export class Messenger {
     private readonly host: MessengerHost,
   ) {
     this.shortcuts = uplink.shortcuts;
-    const destinationOf = (peer: number, body: AnyRecord): SocketAddress => this.destinationOf(peer, body);
-    this.transport = new Transport({ ...host, node: machine.index, clock: machine, destinationOf });
+    this.transport = new Transport({
+      ...host,
+      node: machine.index,
+      clock: machine,
+      codec: new MessageCodec(machine.lab),
+      sockets: () => host.kernel().sockets(HOST_NETNS),
+      countDrop: () => host.kernel().drop(HOST_NETNS, 'bad-control-message', undefined),
+      destinationOf: (peer, body) => this.destinationOf(peer, body),
+    });
   }
 
   send(target: number, body: AnyRecord): void {

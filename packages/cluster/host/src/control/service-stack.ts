@@ -1,7 +1,7 @@
 // The network stack of a node of the overlay service, for labs whose daemons send packets. Nobody can configure or
 // inspect it, so its state is the machine's own and leaves no events.
 
-import { Kernel, type SocketFactory, emptyKernelTables, evolveKernel } from '@netreel/kernel';
+import { Kernel, emptyKernelTables, evolveKernel } from '@netreel/kernel';
 import type { Machine } from '@netreel/sim';
 import type { FramePool } from '@netreel/wire';
 import { HOST_NETNS } from '../drivers/bridge.js';
@@ -12,7 +12,7 @@ import type { Uplink } from '../uplink.js';
 
 export interface ServiceStack {
   readonly nics: Nics;
-  readonly sockets: SocketFactory;
+  readonly kernel: Kernel;
 }
 
 export function bootServiceStack(machine: Machine, pool: FramePool, uplink: Uplink): ServiceStack {
@@ -24,5 +24,5 @@ export function bootServiceStack(machine: Machine, pool: FramePool, uplink: Upli
   nics.boot({ ipv6: false });
   const gateway = gatewayOf(machine.lab, machine.index);
   kernel.addRoute({ netns: HOST_NETNS, destination: 0, prefix: 0, gateway, link: nics.first });
-  return { nics, sockets: kernel.sockets(HOST_NETNS) };
+  return { nics, kernel };
 }

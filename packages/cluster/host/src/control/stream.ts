@@ -2,51 +2,60 @@
 
 import type { Errno, TcpSocket } from '@netreel/kernel';
 import { type Machine, SECOND, type Ticket } from '@netreel/sim';
-import { type AddressedMessage, MessageDecoder, encodeMessage } from './codec.js';
+import { type MessageCodec, MessageDecoder } from './codec.js';
+import type { AddressedMessage } from './message.js';
 
-/** A Docker node gives up a connection whose heartbeat is not answered, and sends the next one on a new connection. */
-const STALL_TIMEOUT_NS = 4 * SECOND;
 /** memberlist's TCPTimeout. It also ends the connection of a stranger who sends nothing. */
 const EXCHANGE_TIMEOUT_NS = 10 * SECOND;
 
-export type Clock = Pick<Machine, 'now' | 'schedule' | 'cancel'>;
+export interface StreamHost {
+  readonly clock: Pick<Machine, 'now' | 'schedule' | 'cancel'>;
+  readonly codec: MessageCodec;
+  /** Bytes have come that are no valid message. */
+  countDrop(): void;
+}
 
 export class MessageStream {
   onMessage: ((message: AddressedMessage) => void) | undefined = undefined;
   isOpen = true;
   private deadline: Ticket | undefined = undefined;
-  private readonly decoder = new MessageDecoder();
+  private readonly decoder: MessageDecoder;
   private readonly unsent: Uint8Array[] = [];
 
   /** `port` is that of its channel. */
   constructor(
-    private readonly clock: Clock,
+    private readonly host: StreamHost,
     readonly socket: TcpSocket,
     readonly port: number,
     private readonly onClosed: (error: Errno) => void,
   ) {
+    this.decoder = new MessageDecoder(host.codec, port);
     socket.noDelay = true;
     this.setDeadline(EXCHANGE_TIMEOUT_NS);
     socket.onReadable = () => this.read();
     socket.onWritable = () => this.flush();
   }
 
-  /** Without a deadline the connection lasts until it stalls. */
-  setDeadline(afterNs: number | undefined): void {
-    const { clock } = this;
-    if (this.deadline !== undefined) clock.cancel(this.deadline);
-    this.deadline = undefined;
-    this.socket.userTimeoutNs = afterNs === undefined ? STALL_TIMEOUT_NS : 0;
-    if (afterNs !== undefined && this.isOpen) this.deadline = clock.schedule(clock.now() + afterNs, this, undefined);
+  get hasDeadline(): boolean {
+    return this.deadline !== undefined;
   }
 
-  fire(): void {
+  /** After this time the connection is closed, and `expired` is called. */
+  setDeadline(afterNs: number | undefined, expired?: () => void): void {
+    const { clock } = this.host;
+    if (this.deadline !== undefined) clock.cancel(this.deadline);
+    this.deadline = undefined;
+    if (afterNs !== undefined && this.isOpen) this.deadline = clock.schedule(clock.now() + afterNs, this, expired);
+  }
+
+  fire(expired: (() => void) | undefined): void {
     this.deadline = undefined;
     this.close('ETIMEDOUT');
+    expired?.();
   }
 
   send(message: AddressedMessage): void {
-    this.unsent.push(encodeMessage(message));
+    this.unsent.push(this.host.codec.encode(message));
     this.flush();
   }
 
@@ -62,8 +71,12 @@ export class MessageStream {
     while (this.isOpen) {
       const piece = this.socket.receive();
       if (piece === undefined && !this.socket.hasError) return;
-      const messages = piece?.length ? this.decoder.push(piece) : undefined;
-      if (messages === undefined) return this.close(this.socket.takeError());
+      if (!piece?.length) return this.close(this.socket.takeError());
+      const messages = this.decoder.push(piece);
+      if (messages === undefined) {
+        this.host.countDrop();
+        return this.close();
+      }
       for (const message of messages) this.onMessage?.(message);
     }
   }

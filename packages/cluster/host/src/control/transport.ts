@@ -2,29 +2,27 @@
 // other ports a node keeps one connection to each peer that it calls.
 
 import type { Errno, SocketFactory, TcpListener, TcpSocket } from '@netreel/kernel';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, SECOND } from '@netreel/sim';
 import { CLUSTER_PORT, type JoinContact, type SocketAddress } from '@netreel/swarm';
-import type { Address } from '@netreel/wire';
-import { GOSSIP_PORT, channelOf, isRelayed } from './channel.js';
-import type { AddressedMessage } from './codec.js';
+import { CALL_TIMEOUT_NS, GOSSIP_PORT, channelOf, isRelayed, isSessionCall } from './channel.js';
 import { MessageDatagrams } from './datagrams.js';
-import { type Clock, MessageStream } from './stream.js';
+import { ANY_NODE, type AddressedMessage, type Greeting } from './message.js';
+import { MessageStream, type StreamHost } from './stream.js';
 
-export interface TransportHost {
+export interface TransportHost extends StreamHost {
   readonly node: number;
-  readonly clock: Clock;
   sockets(): SocketFactory;
   /** Where a peer takes this message. */
   destinationOf(peer: number, body: AnyRecord): SocketAddress;
   /** The manager with which this node has its session, or -1. */
   leader(): number;
   deliver(source: number, body: AnyRecord): void;
+  /** That manager has not answered a call of this node's agent in time. */
+  sessionTimedOut(manager: number): void;
 }
 
-/** Stands for the TLS handshake, in which a caller learns who has an address. */
-type Greeting = { readonly type: 'Hello' } | { readonly type: 'Welcome'; readonly seen: Address };
-
-const ANY_NODE = -1;
+/** Raft and network plugins dial anew if their bytes are not acknowledged for this long. A session has heartbeats. */
+const STALL_TIMEOUT_NS = 4 * SECOND;
 const BACKLOG = 4096;
 
 /** Names a lasting connection. Two managers call each other, and so have two. */
@@ -75,6 +73,7 @@ export class Transport {
       const destination = (isReply && this.datagrams?.senders.get(to)) || host.destinationOf(to, body);
       return () => this.datagrams?.send(destination, message);
     }
+    if (isSessionCall(body.type)) return () => this.callDispatcher(message);
     if (port !== GOSSIP_PORT) return () => this.connectionFor(to, body)?.send(message);
     if (!isReply) return () => this.dial(host.destinationOf(to, body), port).send(message);
     this.exchange = undefined;
@@ -106,6 +105,14 @@ export class Transport {
     this.keep(peer, isCaller, this.open(socket, callee.port, isCaller));
   }
 
+  private callDispatcher(message: AddressedMessage): void {
+    const stream = this.connectionFor(message.to, message.body);
+    if (stream === undefined) return;
+    stream.socket.userTimeoutNs = 0;
+    if (!stream.hasDeadline) stream.setDeadline(CALL_TIMEOUT_NS, () => this.host.sessionTimedOut(message.to));
+    stream.send(message);
+  }
+
   private connectionFor(to: number, body: AnyRecord): MessageStream | undefined {
     const { port, isReply } = channelOf(body.type);
     const accepted = this.connection(to, port, false);
@@ -127,6 +134,8 @@ export class Transport {
     if (old === stream) return stream;
     old?.close();
     stream.setDeadline(undefined);
+    // On the cluster's port the caller finds out whether the connection works, and replaces it.
+    if (isCaller || stream.port !== CLUSTER_PORT) stream.socket.userTimeoutNs = STALL_TIMEOUT_NS;
     this.connections.set(connectionKey(peer, stream.port, isCaller), stream);
     return stream;
   }
@@ -139,7 +148,7 @@ export class Transport {
   }
 
   private open(socket: TcpSocket, port: number, isCaller: boolean, closed?: (error: Errno) => void): MessageStream {
-    const stream = new MessageStream(this.host.clock, socket, port, (error) => {
+    const stream = new MessageStream(this.host, socket, port, (error) => {
       this.streams.delete(stream);
       closed?.(error);
     });
@@ -159,13 +168,14 @@ export class Transport {
   private receiveCall(stream: MessageStream, isCaller: boolean, message: AddressedMessage): void {
     const { node } = this.host;
     const { from, to, body } = message;
-    if (!isCaller) this.keep(from, false, stream);
+    if (isCaller) stream.setDeadline(undefined);
+    else this.keep(from, false, stream);
     if (to === ANY_NODE) {
       const welcome: Greeting = { type: 'Welcome', seen: stream.socket.remoteAddress };
       stream.send({ from: node, to: from, body: welcome });
     } else if (to !== node && isRelayed(body.type)) {
       this.connection(to, stream.port, false)?.send(message);
-    } else {
+    } else if (body.type !== 'Welcome') {
       this.deliver(message);
     }
   }
@@ -181,6 +191,6 @@ export class Transport {
     if (local === undefined) return;
     const socket = this.host.sockets().udp();
     if (socket.bind(local.address, local.port) !== undefined) return;
-    this.datagrams = new MessageDatagrams(socket, (message) => this.deliver(message));
+    this.datagrams = new MessageDatagrams(socket, this.host, (message) => this.deliver(message));
   }
 }

@@ -2,6 +2,7 @@
 
 import { type Cidr, formatIpv4, formatMac, inSubnet, parseCidr } from '@netreel/wire';
 import { type AnyRecord, assert } from '@netreel/sim';
+import { CALL_TIMEOUT_NS } from '../control/channel.js';
 import type { FaultRule, TrafficMatch } from './rule.js';
 import type { Packet, Traffic } from './traffic.js';
 
@@ -46,10 +47,14 @@ export function matcherOf(match: TrafficMatch, networks: () => Iterable<KnownNet
   };
 }
 
-/** Whether a rule could treat a control message's packets otherwise than the message: by size, address or flags. */
+/**
+ * Whether a rule could treat a control message's packets otherwise than the message: by size, address or flags, or by
+ * a delay that lets a call time out.
+ */
 export function needsPackets({ inside, effect, traffic }: FaultRule): boolean {
   const { plane, kinds, networks, bytesLeast, bytesMost, subnets, opening, interfaces } = traffic;
   if ((inside ?? plane ?? kinds ?? networks) !== undefined) return false;
+  if (effect.kind === 'delay' && 2 * (effect.delayNs + effect.jitterNs) >= CALL_TIMEOUT_NS) return true;
   return effect.kind === 'mtu' || (bytesLeast ?? bytesMost ?? subnets ?? opening ?? interfaces) !== undefined;
 }
 

@@ -64,6 +64,7 @@ export const LOSS_SENTENCES: Readonly<Record<Loss['reason'], string>> = {
   'qdisc-deleted': 'drops the packets that waited in a deleted qdisc',
   'not-encrypted': 'drops unencrypted packets of an encrypted overlay',
   'ipvlan-private': 'is a private ipvlan device, which does not talk to its siblings',
+  'bad-control-message': "drops bytes that reach a swarm's port and are no message of its nodes",
   'device-gone': 'was deleted while the packet was on its way',
   'fault': 'drops packets because of a fault',
   'unanswered': 'accepts the connection, and never answers',

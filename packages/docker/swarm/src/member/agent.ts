@@ -85,6 +85,11 @@ export class SwarmAgent {
     this.startTimer(this.heartbeatAt + (periods + 1) * this.periodNs - now);
   }
 
+  /** A manager has not answered a call in time, which ends a session with it. */
+  callTimedOut(manager: number): void {
+    if (this.inSession && manager === this.target) this.lose();
+  }
+
   /** Has no session until {@link open}. */
   close(): void {
     this.node = '';
