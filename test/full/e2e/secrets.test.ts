@@ -92,6 +92,27 @@ it('masks what a Compose project took from the environment, however it is quoted
   expect((await call('at', reel, 'end', '--', 'docker', 'inspect', 'project-a-1')).stdout).toMatch(/"B=\*{27}"/);
 });
 
+it('masks what clients of a live lab have sent', async () => {
+  const [reel, shop] = [join(folder, 'live.reel'), join(folder, 'shop')];
+  const docker = (line: string, input = '') =>
+    netreel(['docker', 'host1', ...line.split(' ')], { home, cwd: shop, input });
+  await call('up', '--hosts', '1', '--engine', '28', '--detach', '--no-console');
+  const ended = [
+    await docker('build -q -t shop .'),
+    await docker('run -i --name app -e DB_PASSWORD=made-up shop cat', 'API_TOKEN=made-up-4typed\n'),
+    await docker('swarm init'),
+    await docker('secret create key -', 'made-up swarm secret'),
+  ];
+  await call('down');
+  expect(ended.map(({ status }) => status)).toEqual([0, 0, 0, 0]);
+  await call('export', 'last', '--reel', reel, '--without-secrets');
+  await call('export', reel, '--json', `${reel}.json`);
+  const records = readFileSync(`${reel}.json`, 'utf8');
+  const decoded = records.match(/[A-Za-z0-9+/]{16,}/g)!.map((text) => Buffer.from(text, 'base64').toString());
+  expect((records + decoded.join()).match(/.{0,80}made-?up/gi)).toBeNull();
+  expect(decoded.join()).toContain('COPY . /app');
+});
+
 describeWithServers('a lab over processes', () => {
   it('has a Redis that asks for a password, which only its owner can read', async () => {
     await call('up', '--mode', 'processes', '--detach', '--no-console');

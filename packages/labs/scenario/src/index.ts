@@ -10,7 +10,7 @@ export { EFFECTS, type EffectName } from './fault-kinds.js';
 export { faultShape } from './fault-shape.js';
 export type { FaultShape, WrittenFault } from './fault-shape.js';
 export { HOSTS_MAX } from './hosts-max.js';
-export { maskedScenario } from './masked.js';
+export { maskedScenario, scenarioValues } from './masked.js';
 export { isCheckFile, ownCheck, ownModel } from './own-check.js';
 export { ScenarioData, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 export {

@@ -18,3 +18,11 @@ export function maskedScenario(text: string, mask: (value: string) => string): s
   }
   return isChanged ? documents.join('') : text;
 }
+
+/** The values of a scenario's text, without a check of its keys. None if it is no YAML. */
+export function scenarioValues(text: string): unknown[] {
+  const documents = parseAllDocuments(text, { uniqueKeys: false }).filter(({ errors }) => errors.length === 0);
+  // An alias adds no value.
+  for (const document of documents) visit(document, { Alias: () => visit.REMOVE });
+  return documents.map((document): unknown => document.toJS());
+}

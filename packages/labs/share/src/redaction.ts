@@ -1,77 +1,129 @@
-// A copy of a run without the shared files that look secret. Each such file keeps its name and size and holds
-// asterisks. Its values are masked in the records too, where `--env-file`, `COPY` or a log has put them. So are
-// the variables that a Compose project took from the user's environment.
+// A copy of a run without its secrets. A file that looks secret keeps its name and size and holds asterisks. Secret
+// values are masked in all records and in the other shared files, by as many asterisks as they have bytes.
 
+import { base64Of, bytesOf, fromBase64, textOf } from '@netreel/docker-api';
 import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
-import type { LabSpec } from '@netreel/sim';
-import { labSecrets } from './secret-values.js';
+import { maskedScenario, scenarioValues } from '@netreel/scenario';
+import type { AnyRecord, HistoryRecord, LabSpec } from '@netreel/sim';
+import { isGiven } from './given.js';
+import { KnownSecrets } from './known-secrets.js';
+import { VALUE_LENGTH_MIN, labSecrets, valuesIn } from './secret-values.js';
 import { secretFiles } from './secrets.js';
-import { spellingsOf } from './spellings.js';
 
-const BASE64 = /^[A-Za-z0-9+/]{12,}={0,2}$/;
+const BASE64 = /^[A-Za-z0-9+/]{8,}={0,2}$/;
+const DIGEST = /[\da-f]{64}/g;
+/** These fields hold the keywords by which tables are read, even if somebody's password is such a word. */
+const KEYWORD_FIELD = /^(?:type|kind|state|status|driver|scope|mode)$/i;
+/** What a client sends in these inputs can be cut anywhere, so no search would find a secret in it. */
+const SENT = /^(?:ApiInputGiven|ShellInputGiven|OutsideSent|InterfaceSent)$/;
 
 export class Redaction {
-  /** The bundles that take the place of those with secret files, by their new digests. */
+  /** The bundles that take the place of those with secrets, by their new digests. */
   readonly bundles = new Map<string, Uint8Array>();
-  /** Secret values and digests, with what is written for each. */
-  private readonly replacements = new Map<string, string>();
+  private readonly secrets: KnownSecrets;
+  /** Of the files that look secret. */
+  private readonly contents = new Set<string>();
+  /** The new digest for that of a changed file or bundle. */
+  private readonly digests = new Map<string, string>();
 
-  /** The folders' bundles must be in memory. */
-  constructor(lab: LabSpec) {
-    const folders = lab.sharedFolders ?? [];
-    const masks = new Map<string, Buffer>();
-    for (const { digest } of secretFiles(folders)) {
-      masks.set(digest, Buffer.alloc(keptBytes(digest).length, '*'));
-      this.replacements.set(digest, contentHash(masks.get(digest)!));
-    }
-    for (const { digest } of folders) this.rebundle(digest, masks);
-    for (const value of labSecrets(lab)
-      .flatMap(spellingsOf)
-      .sort((a, b) => b.length - a.length)) {
-      this.replacements.set(value, '*'.repeat(Buffer.byteLength(value)));
-    }
+  /** The folders' bundles must be in memory. `scenario` is the text in the run's manifest. */
+  constructor(
+    private readonly lab: LabSpec,
+    scenario: string,
+  ) {
+    this.secrets = new KnownSecrets({ lab });
+    for (const value of labSecrets(lab)) this.secrets.search.add(value);
+    this.add([lab.outside, scenarioValues(scenario)]);
   }
 
-  /** A record's body, a manifest or a summary, with every secret replaced in its texts and bytes. */
+  /** Takes in the secrets that this record has brought into its run. */
+  learn(record: HistoryRecord): void {
+    if (isGiven(record)) this.add(record.body);
+  }
+
+  /** Fills {@link bundles}. To be called after the last {@link learn}, and before anything is masked. */
+  maskFolders(): void {
+    const folders = this.lab.sharedFolders ?? [];
+    const secret = new Set(secretFiles(folders, [...this.secrets.secretPaths]).map(({ digest }) => digest));
+    for (const digest of secret) {
+      if (keptBytes(digest).length >= VALUE_LENGTH_MIN) this.contents.add(textOf(keptBytes(digest)));
+    }
+    for (const { digest } of folders) this.rebundle(digest, secret);
+  }
+
+  maskRecord(body: AnyRecord): AnyRecord {
+    const { text, payload } = body as { text?: string; payload?: Uint8Array };
+    // A terminal echoes each key by itself.
+    const isSent = SENT.test(body.type) || (body.type === 'ApiStreamed' && /^\S$/u.test(text!));
+    if (!isSent) return this.mask(body);
+    const blank = text === undefined ? { payload: Buffer.alloc(payload!.length, '*') } : { text: asterisksFor(text) };
+    return { ...body, ...blank };
+  }
+
+  maskScenario(text: string): string {
+    return maskedScenario(text, (value) => this.maskText(value));
+  }
+
+  /** A copy with every secret replaced in its texts and bytes. */
   mask<T>(value: T): T {
-    if (typeof value === 'string') return this.maskText(value) as T;
-    if (value instanceof Uint8Array) return this.maskBytes(Buffer.from(value)) as T;
+    if (typeof value === 'string') return this.maskText(this.maskDecoded(value)) as T;
+    if (value instanceof Uint8Array) return this.maskBytes(value) as T;
     if (Array.isArray(value)) return value.map((each: unknown) => this.mask(each)) as T;
     if (typeof value !== 'object' || value === null) return value;
-    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, this.mask(each)])) as T;
+    const isKeyword = (key: string, each: unknown): boolean =>
+      KEYWORD_FIELD.test(key) && /^[a-z-]+$/i.test(String(each));
+    return Object.fromEntries(
+      Object.entries(value).map(([key, each]) => [key, isKeyword(key, each) ? each : this.mask(each)]),
+    ) as T;
   }
 
-  private maskText(text: string): string {
-    let masked = text;
-    for (const [secret, mask] of this.replacements) masked = masked.replaceAll(secret, mask);
-    if (masked !== text || !BASE64.test(text)) return masked;
-    // Uploaded archives are recorded in base64.
-    const bytes = Buffer.from(text, 'base64');
-    const changed = this.maskBytes(Buffer.from(bytes));
-    return changed.equals(bytes) ? text : changed.toString('base64');
-  }
-
-  /** Changes `bytes` in place: every replacement is as long as what it replaces. */
-  private maskBytes(bytes: Buffer): Buffer {
-    for (const [secret, mask] of this.replacements) {
-      for (let at = bytes.indexOf(secret); at >= 0; at = bytes.indexOf(secret, at + 1)) bytes.write(mask, at);
+  private add(given: unknown): void {
+    for (const content of this.secrets.learn(given).contents) {
+      if (content.length >= VALUE_LENGTH_MIN) this.contents.add(content);
+      for (const each of valuesIn(content)) this.secrets.search.add(each);
     }
-    return bytes;
   }
 
-  private rebundle(digest: string, masks: ReadonlyMap<string, Buffer>): void {
+  /** Uploaded archives and a swarm's secrets are recorded in base64. */
+  private maskDecoded(text: string): string {
+    if (!BASE64.test(text)) return text;
+    const bytes = fromBase64(text);
+    const masked = this.maskBytes(bytes);
+    return masked === bytes ? text : base64Of(masked);
+  }
+
+  /** Returns `bytes` itself if they hold no secret. */
+  private maskBytes(bytes: Uint8Array): Uint8Array {
+    const text = textOf(bytes);
+    const masked = this.maskText(text);
+    return masked === text ? bytes : bytesOf(masked);
+  }
+
+  private maskText(given: string): string {
+    let text = given;
+    for (const content of this.contents) text = text.replaceAll(content, asterisksFor);
+    text = this.secrets.search.replace(text, asterisksFor);
+    return this.digests.size === 0 ? text : text.replace(DIGEST, (digest) => this.digests.get(digest) ?? digest);
+  }
+
+  private rebundle(digest: string, secret: ReadonlySet<string>): void {
     const contents = new Map<string, Uint8Array>();
     const relisted = (listed: Listed): Listed => {
       if (typeof listed === 'string' || 'bundle' in listed) return listed;
       if (listed.length === 2) return [listed[0], listed[1].map(([name, inner]) => [name, relisted(inner)])];
       const [mode, sizeBytes, content] = listed;
-      const masked = this.replacements.get(content) ?? content;
-      contents.set(masked, masks.get(content) ?? keptBytes(content));
-      return [mode, sizeBytes, masked];
+      const bytes = keptBytes(content);
+      const masked = secret.has(content) ? Buffer.alloc(sizeBytes, '*') : this.maskBytes(bytes);
+      if (masked !== bytes) this.digests.set(content, contentHash(masked));
+      const newContent = masked === bytes ? content : this.digests.get(content)!;
+      contents.set(newContent, masked);
+      return [mode, sizeBytes, newContent];
     };
     const head = bundleHead(relisted(listingOf(keptBundle(digest)!)));
     if (head.digest === digest) return;
-    this.replacements.set(digest, head.digest);
+    this.digests.set(digest, head.digest);
     this.bundles.set(head.digest, Buffer.concat([head.bytes, ...contents.values()]));
   }
 }
+
+const asterisksFor = (text: string): string => '*'.repeat(bytesOf(text).length);

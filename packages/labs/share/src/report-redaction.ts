@@ -1,12 +1,13 @@
 // Masks a scenario's secrets in the data of a report. A recording's masks have to keep the lengths
 // of values; a report's mask has one length, which tells nothing and outlasts a change of password.
 
-import { maskNamedSecretKeys } from '@netreel/sim';
-import { ORDINARY_WORDS } from './harmless.js';
-import { SecretSearch, type Span } from './secret-search.js';
-import { type SecretSource, commandsOf, scenarioSecrets } from './secret-values.js';
+import { type HistoryRecord, maskNamedSecretKeys } from '@netreel/sim';
+import { isGiven } from './given.js';
+import { KnownSecrets } from './known-secrets.js';
+import { replaceFlagged } from './secret-search.js';
+import type { SecretSource } from './secret-values.js';
 
-const MASK = '***';
+const mask = (): string => '***';
 
 /** In every report, these fields hold the keywords, names and paths by which its parts are found. */
 const STRUCTURAL_FIELDS = [
@@ -29,14 +30,19 @@ const STRUCTURAL_FIELDS = [
 ];
 
 export class ReportRedaction {
-  readonly hasSecrets: boolean;
-  private readonly search: SecretSearch;
+  private readonly secrets: KnownSecrets;
 
   constructor(source: SecretSource) {
-    const words = new Set([...ORDINARY_WORDS, ...namesOf(source)]);
-    const values = scenarioSecrets(source, new Set([...words, ...(source.compose?.settings.names ?? [])]));
-    this.hasSecrets = values.length > 0;
-    this.search = new SecretSearch(values, (value) => words.has(value) || /^\d{1,5}$/.test(value));
+    this.secrets = new KnownSecrets(source);
+  }
+
+  get hasSecrets(): boolean {
+    return !this.secrets.search.isEmpty;
+  }
+
+  /** From now on masks the secrets that this record has brought into its run. */
+  learn(record: HistoryRecord): void {
+    if (isGiven(record)) this.secrets.learn(record.body);
   }
 
   /** A copy with every text masked, except single words in structural fields and in `exempt` ones. */
@@ -46,12 +52,11 @@ export class ReportRedaction {
 
   /** Masks the pieces of one stream, over which a secret can be split. */
   maskPieces(pieces: readonly string[]): string[] {
-    const text = pieces.join('');
-    const isSecret = flagsOf(this.search.spansIn(text), text.length);
+    const isSecret = this.secrets.search.flagsIn(pieces.join(''));
     let end = 0;
     return pieces.map((piece) => {
       end += piece.length;
-      return masked(piece, isSecret.subarray(end - piece.length, end));
+      return replaceFlagged(piece, isSecret?.subarray(end - piece.length, end), mask);
     });
   }
 
@@ -86,39 +91,7 @@ export class ReportRedaction {
   }
 
   private maskText(text: string): string {
-    const spans = this.search.spansIn(text);
     // A key that `wg genkey` has made in the lab stands in no scenario.
-    return maskNamedSecretKeys(spans.length === 0 ? text : masked(text, flagsOf(spans, text.length)));
+    return maskNamedSecretKeys(this.secrets.search.replace(text, mask));
   }
-}
-
-/** The names that a report shows anyway, and the words in them. */
-function namesOf(source: SecretSource): string[] {
-  const { name = '', lab, compose } = source;
-  const services = (compose?.services ?? []).flatMap((service) => [
-    service.name,
-    service.image.replace(/^.*\/|[:@].*$/g, ''),
-    ...service.containers.map((each) => each.name),
-  ]);
-  const containers = commandsOf(source).flatMap((line) => line.match(/(?<=--name[ =])\S+/g) ?? []);
-  return [name, compose?.project ?? '', ...lab.nodes.map((node) => node.name), ...services, ...containers].flatMap(
-    (each) => [each, ...each.split(/[\s_.-]/)],
-  );
-}
-
-function flagsOf(spans: readonly Span[], length: number): Uint8Array {
-  const flags = new Uint8Array(length);
-  for (const [start, end] of spans) flags.fill(1, start, end);
-  return flags;
-}
-
-function masked(text: string, isSecret: Uint8Array): string {
-  let shown = '';
-  let end = 0;
-  for (let start = isSecret.indexOf(1); start >= 0; start = isSecret.indexOf(1, end)) {
-    shown += text.slice(end, start) + MASK;
-    end = isSecret.indexOf(0, start);
-    if (end < 0) return shown;
-  }
-  return shown + text.slice(end);
 }

@@ -5,7 +5,7 @@ import { DSN_PASSWORD, URL_PASSWORD, leadsToPassword, passwordsIn } from './pass
 import { VALUE_LENGTH_MIN } from './secret-values.js';
 import { encodingsOf, spellingsOf } from './spellings.js';
 
-export type Span = readonly [start: number, end: number];
+type Span = readonly [start: number, end: number];
 
 /** A spelling is indexed by so many characters at each of its ends. Fewer tell nothing. */
 const ANCHOR = 4;
@@ -26,27 +26,42 @@ export class SecretSearch {
   private readonly anchors = new Map<string, Anchor[]>();
   /** These are secret only in a password's place. A mask elsewhere would give them away. */
   private readonly ordinary: string[] = [];
+  private readonly values = new Set<string>();
 
   /** `isOrdinary`: whether a value also occurs with another meaning, as `postgres` does. */
-  constructor(values: readonly string[], isOrdinary: (value: string) => boolean) {
-    for (const value of values) {
-      const isDistinct = value.length >= ANCHOR && !isOrdinary(value);
-      for (const spelling of spellingsOf(value)) {
-        if (isDistinct) this.add(spelling);
-        else this.ordinary.push(spelling);
-      }
-      // A workload counts its reasons of failure with an N for each number.
-      const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
-      for (const each of derived) if (each.length >= VALUE_LENGTH_MIN) this.add(each);
+  constructor(private readonly isOrdinary: (value: string) => boolean) {}
+
+  get isEmpty(): boolean {
+    return this.values.size === 0;
+  }
+
+  add(value: string): void {
+    if (this.values.has(value)) return;
+    this.values.add(value);
+    const isDistinct = value.length >= ANCHOR && !this.isOrdinary(value);
+    for (const spelling of spellingsOf(value)) {
+      if (isDistinct) this.addSpelling(spelling);
+      else this.ordinary.push(spelling);
     }
+    // A workload counts its reasons of failure with an N for each number.
+    const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
+    for (const each of derived) if (each.length >= VALUE_LENGTH_MIN) this.addSpelling(each);
   }
 
-  /** In no order; spans can overlap. */
-  spansIn(text: string): Span[] {
-    return [...this.distinctIn(text), ...this.ordinaryIn(text), ...credentialsIn(text)];
+  /** A 1 for each character that belongs to a secret; undefined if none does. */
+  flagsIn(text: string): Uint8Array | undefined {
+    const spans = [...this.distinctIn(text), ...this.ordinaryIn(text), ...credentialsIn(text)];
+    if (spans.length === 0) return undefined;
+    const flags = new Uint8Array(text.length);
+    for (const [start, end] of spans) flags.fill(1, start, end);
+    return flags;
   }
 
-  private add(spelling: string): void {
+  replace(text: string, maskOf: (secret: string) => string): string {
+    return replaceFlagged(text, this.flagsIn(text), maskOf);
+  }
+
+  private addSpelling(spelling: string): void {
     for (const offset of [0, spelling.length - ANCHOR]) {
       const key = spelling.slice(offset, offset + ANCHOR);
       if (!this.anchors.has(key)) this.anchors.set(key, []);
@@ -74,6 +89,23 @@ export class SecretSearch {
       }
     }
   }
+}
+
+export function replaceFlagged(
+  text: string,
+  flags: Uint8Array | undefined,
+  maskOf: (secret: string) => string,
+): string {
+  if (flags === undefined) return text;
+  let shown = '';
+  let end = 0;
+  for (let start = flags.indexOf(1); start >= 0; start = flags.indexOf(1, end)) {
+    shown += text.slice(end, start);
+    end = flags.indexOf(0, start);
+    if (end < 0) end = text.length;
+    shown += maskOf(text.slice(start, end));
+  }
+  return shown + text.slice(end);
 }
 
 /** The longest part of a spelling that the text has around its anchor. */

@@ -6,6 +6,7 @@ import { keptBytes } from '@netreel/protocol';
 import { mayNameSecret } from '@netreel/scenario';
 import { type LabSpec, possibleSecretKeys } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
+import type { Given, Variable } from './given.js';
 import { randomPartsOf } from './harmless.js';
 import { URL_PASSWORD, credentialHeadersIn, passwordsIn } from './password-places.js';
 import { secretFiles } from './secrets.js';
@@ -16,9 +17,9 @@ export type SecretSource = Pick<Scenario, 'lab'>
   & Partial<Scenario> & {
     /** The command lines of a recording, which has no steps. */
     readonly commands?: readonly string[];
+    /** What one input of a recording has brought. */
+    readonly given?: Given;
   };
-
-type Variable = readonly [name: string, value: string];
 
 /** A shorter value would also be found where it means something else. */
 export const VALUE_LENGTH_MIN = 8;
@@ -36,21 +37,24 @@ const ENV_FILE = /(?:^|\/)(?:\.env(?:\.[^/]*)?|[^/]+\.env)$/;
 export function labSecrets({ sharedFolders = [], privateVariables = {} }: LabSpec): string[] {
   const variables = Object.values(privateVariables);
   const texts = [...variables, ...secretFiles(sharedFolders).map(textOf)];
-  return [...variables, ...texts.flatMap(valuesIn)].filter(isLong);
+  return [...variables.filter(isLong), ...texts.flatMap(valuesIn)];
 }
 
 /** What a report masks. `names`: those that it shows anyway. */
 export function scenarioSecrets(source: SecretSource, names: ReadonlySet<string>): string[] {
-  const { lab, compose, files = {} } = source;
+  const { lab, compose, files = {}, given } = source;
   const { variables = [], privateValues = [], texts = [], secrets = [], secretFiles: paths } = compose?.settings ?? {};
+  const shared = secretFiles(lab.sharedFolders ?? [], paths ?? given?.secretPaths);
   const ownEnvFiles = Object.entries(files).flatMap(([path, text]) => (ENV_FILE.test(path) ? text : []));
-  const contents = [...secrets, ...secretFiles(lab.sharedFolders ?? [], paths).map(textOf), ...ownEnvFiles];
+  const contents = [...secrets, ...shared.map(textOf), ...ownEnvFiles, ...(given?.contents ?? [])];
   // A private variable that the project does not use is one of a workload's `secrets`.
-  const ofWorkloads = Object.entries(lab.privateVariables ?? {})
-    .filter(([name]) => !privateValues.some(([used]) => used === name))
-    .map(([, value]) => value);
+  const unused = Object.entries(lab.privateVariables ?? {}).filter(
+    ([name]) => !privateValues.some(([used]) => used === name),
+  );
+  // A recording does not say which were used, so its short values are judged as the project's are.
+  const ofWorkloads = unused.map(([, value]) => value).filter((value) => source.steps !== undefined || isLong(value));
   const declared = [...ofWorkloads, ...secrets, ...contents.filter(isOneValue)];
-  const lines = [...texts, ...commandsOf(source), ...Object.values(files)];
+  const lines = [...texts, ...commandsOf(source), ...Object.values(files), ...(given?.lines ?? [])];
   const headers = lines.flatMap(credentialHeadersIn).flatMap(partsOfHeader);
 
   const secretsOf = (list: readonly Variable[], isPrivate: boolean): string[] =>
@@ -68,9 +72,9 @@ export function scenarioSecrets(source: SecretSource, names: ReadonlySet<string>
   const found = [
     ...written,
     ...[...lines, ...contents].flatMap(possibleSecretKeys),
-    ...secretsOf(variables, false),
+    ...secretsOf([...variables, ...(given?.variables.filter(([, value]) => isLiteral(value)) ?? [])], false),
     ...secretsOf(
-      [...privateValues, ...contents.flatMap(settingsIn), ...declared.map((each) => ['', each] as const)],
+      [...privateValues, ...unused, ...contents.flatMap(settingsIn), ...declared.map((each) => ['', each] as const)],
       true,
     ),
     ...secrets.flatMap(randomPartsOf),
@@ -101,7 +105,8 @@ const isOneValue = (text: string): boolean =>
 const partsOfHeader = ([name, value]: Variable): Variable[] =>
   /^cookie$/i.test(name) ? value.split(';').flatMap(settingsIn) : [[name, value]];
 
-function valuesIn(text: string): string[] {
+/** What an export masks of a secret file, wherever else it stands. */
+export function valuesIn(text: string): string[] {
   return [
     ...settingsIn(text)
       .filter(([name]) => mayNameSecret(name))
@@ -109,7 +114,7 @@ function valuesIn(text: string): string[] {
     ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
     ...(text.match(BARE_VALUE) ?? []),
     ...possibleSecretKeys(text),
-  ];
+  ].filter(isLong);
 }
 
 function settingsIn(text: string): Variable[] {

@@ -40,7 +40,10 @@ export function secretFiles(folders: readonly SharedFolder[], declared: readonly
   );
   return distinct.flatMap(({ path, source = path, digest }) =>
     [...filesOf(listingOf(keptBundle(digest)!), '')]
-      .filter(([name, content]) => declared.includes(posix.join(path, name)) || looksSecret(source + name, content))
+      .filter(
+        ([name, content]) =>
+          declared.includes(posix.join(path, name)) || looksSecret(source + name, keptBytes(content)),
+      )
       .map(([name, content]) => ({ path: posix.join(path, name), digest: content })),
   );
 }
@@ -68,8 +71,8 @@ export function* filesOf(listed: Listed, name: string): Generator<readonly [name
   else for (const [base, inner] of listed[1]) yield* filesOf(inner, `${name}/${base}`);
 }
 
-function looksSecret(path: string, digest: string): boolean {
-  const { buffer, byteOffset, length } = keptBytes(digest);
+/** `path` begins with a slash. */
+export function looksSecret(path: string, { buffer, byteOffset, length }: Uint8Array): boolean {
   if (length === 0) return false;
   if (!TEMPLATE.test(path) && SECRET_PATHS.some((pattern) => pattern.test(path))) return true;
   const bytes = Buffer.from(buffer, byteOffset, length);

@@ -52,6 +52,7 @@ async function filmOf(journal: Journal, run: string, lab: LabSpec, upTo: SimTime
   };
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
     for (const placed of batch) {
+      redaction.learn(placed.record);
       const { line, change } = watch.take(placed);
       add(change);
       // A fault tells itself when it begins.

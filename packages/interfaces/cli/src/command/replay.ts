@@ -2,6 +2,7 @@
 
 import { historyCodec, recordToJson } from '@netreel/protocol';
 import { wallClock } from '@netreel/runtime';
+import { ReportRedaction } from '@netreel/share';
 import { type SimTime, formatTime } from '@netreel/sim';
 import { QUIET_KINDS, RECORD_KINDS, Timeline, type TimelineLine } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/errors';
@@ -38,6 +39,12 @@ export async function replayCommand(context: CommandContext, reference: string,
     const start = from > 0 ? await seeker.tablesAt(from - 1, names.map((_, node) => node)) : undefined;
     const timeline = new Timeline(lab, start?.fold);
     const roots = new Roots(names.length);
+    const redaction = new ReportRedaction({ lab });
+    if (from > 0) {
+      for await (const batch of recordsInOrder(journal, run, lab, { upTo: from - 1 })) {
+        for (const { record } of batch) redaction.learn(record);
+      }
+    }
     const numbers = start?.numbers ?? names.map(() => 0);
     const batches = options.follow === true
       ? followed(context, followRecords(journal, run, lab, { offset: 0, numbers }))
@@ -48,11 +55,12 @@ export async function replayCommand(context: CommandContext, reference: string,
       for (const placed of batch) {
         if (placed.record.at < from) continue;
         if (placed.record.at > upTo) return;
+        redaction.learn(placed.record);
         const line = timeline.tell(placed);
         roots.note(placed, line.text);
         if (!kinds.has(line.kind) || options.host?.includes(names[line.node]!) === false) continue;
         await pace.until(line.at);
-        context.raw.out(printed(line, said, names, roots, context.colour));
+        context.raw.out(printed(line, said, names, roots, redaction, context.colour));
         said = line;
       }
       await context.taken();
@@ -61,7 +69,7 @@ export async function replayCommand(context: CommandContext, reference: string,
 }
 
 function printed(line: TimelineLine, before: TimelineLine | undefined, names: readonly string[], roots: Roots,
-  colour: boolean): string {
+  redaction: ReportRedaction, colour: boolean): string {
   const nameOf = (node: number): string => visible(names[node]!);
   const to = line.target === undefined ? '' : ` to ${nameOf(line.target)}`;
   const { cause } = line;
@@ -69,11 +77,13 @@ function printed(line: TimelineLine, before: TimelineLine | undefined, names: re
   // What the line above says already is not said again.
   if (cause !== undefined && !isSame(cause, before?.cause) && !isSame(cause, before)) {
     const root = roots.of(cause.node, cause.sequence);
-    from = `  <- ${nameOf(cause.node)}/${cause.sequence}${root === undefined ? '' : ` ${visible(shortened(root))}`}`;
+    const told = root === undefined ? '' : ` ${visible(shortened(redaction.mask(root)))}`;
+    from = `  <- ${nameOf(cause.node)}/${cause.sequence}${told}`;
     if (colour) from = `${GREY}${from}${PLAIN}`;
   }
   const place = `${nameOf(line.node)}/${line.sequence}`;
-  return `${formatTime(line.at).padStart(14)}  ${place.padEnd(12)}  ${visible(line.text)}${to}${from}\n`;
+  const text = visible(redaction.mask(line.text));
+  return `${formatTime(line.at).padStart(14)}  ${place.padEnd(12)}  ${text}${to}${from}\n`;
 }
 
 function isSame(cause: { readonly node: number; readonly sequence: number },

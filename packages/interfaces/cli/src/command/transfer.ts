@@ -5,7 +5,6 @@ import { resolve } from 'node:path';
 import { historyCodec, recordToJson, schemaVersion } from '@netreel/protocol';
 import { type CopyChanges, type Journal, type RunManifest, bringFiles, copyRun, recordedWindows, fileJournal,
   reelFile } from '@netreel/runtime';
-import { maskedScenario } from '@netreel/scenario';
 import { Redaction, describeSecrets } from '@netreel/share';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFrame,
@@ -117,7 +116,7 @@ async function labOf(journal: Journal, run: string): Promise<LabSpec> {
 /** Commits are encoded again, so the copy has today's format. */
 function bareCopy(manifest: RunManifest, redaction?: Redaction): CopyChanges {
   const mask = <T>(value: T): T => redaction?.mask(value) ?? value;
-  const scenario = redaction === undefined ? manifest.scenario : maskedScenario(manifest.scenario, mask);
+  const scenario = redaction?.maskScenario(manifest.scenario) ?? manifest.scenario;
   return {
     manifest: { ...mask({ ...manifest, scenario }), withoutPayload: true, schemaVersion: schemaVersion() },
     bundles: redaction?.bundles ?? new Map(), summary: mask,
@@ -125,7 +124,7 @@ function bareCopy(manifest: RunManifest, redaction?: Redaction): CopyChanges {
       const decoded = historyCodec.decodeCommit(bytes);
       if (!decoded.ok) throw new UserError(EXIT.damaged, decoded.flaw);
       const records = decoded.commit.records.map(withoutPayload)
-        .map((record) => ({ ...record, body: { ...mask(record.body), type: record.body.type } }));
+        .map((record) => ({ ...record, body: redaction?.maskRecord(record.body) ?? record.body }));
       return historyCodec.encodeCommit({ ...decoded.commit, records });
     },
   };
@@ -140,7 +139,7 @@ async function exportReel({ notice }: CommandContext, journal: Journal, run: str
   if (secrets !== undefined) {
     notice(withoutSecrets ? `masked ${secrets}` : `${file} holds ${secrets}; --without-secrets masks them`);
   }
-  const redaction = withoutSecrets ? new Redaction(lab) : undefined;
+  const redaction = withoutSecrets ? await redactionOf(journal, manifest, lab) : undefined;
   const reel = reelFile(resolve(file), { packed: true });
   try {
     await copyRun(journal, reel, run, run, true, isBare ? bareCopy(manifest, redaction) : undefined);
@@ -148,6 +147,14 @@ async function exportReel({ notice }: CommandContext, journal: Journal, run: str
   } catch (error) {
     throw unfinished(file, error);
   }
+}
+
+/** A secret can show before the input that tells it to be one, so all inputs are read first. */
+async function redactionOf(journal: Journal, { run, scenario }: RunManifest, lab: LabSpec): Promise<Redaction> {
+  const redaction = new Redaction(lab, scenario);
+  for await (const batch of recordsInOrder(journal, run, lab)) for (const { record } of batch) redaction.learn(record);
+  redaction.maskFolders();
+  return redaction;
 }
 
 async function exportCapture(journal: Journal, run: string, file: string, span: ExportSpan, isBare: boolean,

@@ -21,7 +21,7 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--elle <file>', 'the history of a workload with operations, as JSON for elle-cli')
     .option('--workload <name>', 'with --elle: which workload, if the run has several')
     .option('--without-payload', 'omit the payload of packets and keep their headers')
-    .option('--without-secrets', 'with --reel: mask secret files, their values and Compose variables; omits payloads')
+    .option('--without-secrets', 'with --reel: mask secret files, passwords and tokens; omits payloads')
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')
     .option('--from <moment>', 'start at this virtual time')
     .option('--to <moment>', 'stop at this virtual time')

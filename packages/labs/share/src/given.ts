@@ -1,0 +1,106 @@
+// Sorts what was given to a run, in its manifest or an input, by the way in which a secret is looked for there.
+// It goes by the shape of the data and not by record types, so it also covers inputs that are added later.
+
+import { posix } from 'node:path';
+import { fromBase64, readArchive, textOf } from '@netreel/docker-api';
+import { namesSecret } from '@netreel/scenario';
+import type { HistoryRecord } from '@netreel/sim';
+import { namesIdentifier } from './harmless.js';
+import { looksSecret } from './secrets.js';
+
+export type Variable = readonly [name: string, value: string];
+
+export interface Given {
+  /** Commands, and all other texts. */
+  readonly lines: string[];
+  readonly variables: Variable[];
+  /** Of files that look secret, and of a swarm's secrets. */
+  readonly contents: string[];
+  /** The files of a host that containers mount as secrets. */
+  readonly secretPaths: string[];
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Docker's API has lists of `NAME=value` or JSON of variables under these names. */
+const VARIABLES = /^(?:env|environment|buildargs)$/i;
+const SECRET_BIND = /^(\/[^:]*):\/run\/secrets\//;
+/** An image's archive holds the archives of its layers. */
+const ARCHIVE_DEPTH_MAX = 2;
+const TAR_BLOCK_BYTES = 512;
+
+/** A line at a shell's prompt is an event, since its inputs are single keys. */
+export const isGiven = ({ kind, body }: HistoryRecord): boolean => kind === 'input' || body.type === 'ShellLineBegan';
+
+export function givenIn(value: unknown): Given {
+  const given: Given = { lines: [], variables: [], contents: [], secretPaths: [] };
+  addValue(given, '', value);
+  return given;
+}
+
+function addValue(given: Given, name: string, value: unknown): void {
+  if (typeof value === 'string') addText(given, name, value);
+  else if (value instanceof Uint8Array) given.lines.push(textOf(value));
+  else if (Array.isArray(value)) addList(given, name, value);
+  else if (typeof value === 'object' && value !== null) addFields(given, name, value as Fields);
+}
+
+function addText(given: Given, name: string, text: string): void {
+  if (text === '') return;
+  given.lines.push(text);
+  given.secretPaths.push(...(SECRET_BIND.exec(text)?.slice(1) ?? []));
+  if (VARIABLES.test(name)) given.variables.push(variableOf(text));
+  else if (namesCredentialField(name)) given.variables.push([name, text]);
+}
+
+function addList(given: Given, name: string, list: readonly unknown[]): void {
+  if (VARIABLES.test(name) || !list.every((each) => typeof each === 'string')) {
+    for (const each of list) addValue(given, VARIABLES.test(name) ? name : '', each);
+    return;
+  }
+  // The words of a command, or a header's name and value.
+  addText(given, '', list.join(' '));
+  for (const word of list) given.secretPaths.push(...(SECRET_BIND.exec(word)?.slice(1) ?? []));
+  if (list.length === 2 && /^[\w-]+$/.test(list[0]!)) given.lines.push(list.join(': '));
+}
+
+function addFields(given: Given, name: string, fields: Fields): void {
+  const { path, text, content, query, body, Source, Target, ...rest } = fields;
+  if (typeof path === 'string' && typeof text === 'string') addFile(given, path, text);
+  if (typeof content === 'string' && typeof query === 'object') {
+    addArchive(given, String((query as Fields | null)?.['path'] ?? ''), fromBase64(content), ARCHIVE_DEPTH_MAX);
+  } else addValue(given, '', content);
+  const data = path === '/secrets/create' ? (body as Fields | null)?.['Data'] : undefined;
+  if (typeof data === 'string') given.contents.push(textOf(fromBase64(data)));
+  if (typeof Source === 'string') addText(given, '', `${Source}:${String(Target)}`);
+  for (const each of [text, query, body]) addValue(given, '', each);
+  for (const [key, each] of Object.entries(rest)) {
+    if (typeof each === 'string' && name === 'files') addFile(given, key, each);
+    if (typeof each === 'string' && VARIABLES.test(name)) given.variables.push([key, each]);
+    if (typeof each === 'string' && name === 'headers') given.lines.push(`${key}: ${each}`);
+    else addValue(given, name === 'files' ? '' : key, each);
+  }
+}
+
+function addFile(given: Given, path: string, text: string): void {
+  if (looksSecret(posix.join('/', path), Buffer.from(text))) given.contents.push(text);
+}
+
+function addArchive(given: Given, folder: string, archive: Uint8Array, depth: number): void {
+  const entries = readArchive(archive);
+  if (typeof entries === 'string') return;
+  for (const { name, bytes } of entries) {
+    if (looksSecret(posix.join('/', folder, name), bytes)) given.contents.push(textOf(bytes));
+    else if (depth > 1 && bytes.length > 0 && bytes.length % TAR_BLOCK_BYTES === 0)
+      addArchive(given, '', bytes, depth - 1);
+  }
+}
+
+function variableOf(text: string): Variable {
+  const [, name = '', value = text] = /^([^=\s{]+)=(.*)$/s.exec(text) ?? [];
+  return [name, value];
+}
+
+/** Such as `Password` and `JoinToken`, but not `SecretID`. */
+const namesCredentialField = (name: string): boolean =>
+  namesSecret(name) && !namesIdentifier(name) && !/ID$/.test(name);

@@ -1,0 +1,48 @@
+// The secrets of a scenario or a recording. Those of a recording become known input by input.
+
+import { type Given, givenIn } from './given.js';
+import { ORDINARY_WORDS } from './harmless.js';
+import { SecretSearch } from './secret-search.js';
+import { type SecretSource, commandsOf, scenarioSecrets } from './secret-values.js';
+
+export class KnownSecrets {
+  /** The names that a report shows anyway, and the words in them. */
+  private readonly words = new Set(ORDINARY_WORDS);
+  readonly search = new SecretSearch((value) => this.words.has(value) || /^\d{1,5}$/.test(value));
+  /** The files of the hosts that are mounted as secrets. */
+  readonly secretPaths = new Set<string>();
+
+  constructor(private readonly source: SecretSource) {
+    const { name = '', lab, compose } = source;
+    const services = (compose?.services ?? []).flatMap((service) => [
+      service.name,
+      service.image.replace(/^.*\/|[:@].*$/g, ''),
+      ...service.containers.map((each) => each.name),
+    ]);
+    this.addNames([name, compose?.project ?? '', ...lab.nodes.map((node) => node.name), ...services]);
+    this.addSource(source, commandsOf(source));
+  }
+
+  /** Takes in the body of an input, or a part of a manifest. */
+  learn(value: unknown): Given {
+    const given = givenIn(value);
+    const { lab } = this.source;
+    const known = this.secretPaths.size;
+    for (const path of given.secretPaths) this.secretPaths.add(path);
+    // Only a new path is worth another look at the shared folders.
+    const sharedFolders = this.secretPaths.size > known ? (lab.sharedFolders ?? []) : [];
+    this.addSource({ lab: { ...lab, sharedFolders, privateVariables: {} }, given }, given.lines);
+    return given;
+  }
+
+  private addSource(source: SecretSource, commands: readonly string[]): void {
+    this.addNames(commands.flatMap((line) => line.match(/(?<=--name[ =])\S+/g) ?? []));
+    const listed = source.compose?.settings.names;
+    const names = listed === undefined ? this.words : new Set([...this.words, ...listed]);
+    for (const value of scenarioSecrets(source, names)) this.search.add(value);
+  }
+
+  private addNames(names: readonly string[]): void {
+    for (const word of names.flatMap((each) => [each, ...each.split(/[\s_.-]/)])) this.words.add(word);
+  }
+}
