@@ -120,7 +120,7 @@ it.each([
     say('host1', `docker swarm update --dispatcher-heartbeat ${period}s`);
     const delay = { kind: 'delay', delayNs: delayMs * 1e6, jitterNs: 0, distribution: 'uniform', correlationPpm: 0 };
     fault({ from: ['host4'], effect: delay });
-    wait(3 * period + 30);
+    wait(4 * period + 15);
     expect(say('host1', 'docker node inspect -f {{.Status.State}} host4')).toBe(state);
   }
 });
