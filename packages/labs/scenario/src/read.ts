@@ -17,6 +17,7 @@ import { projectKeyOf } from './compose/shape.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
+import { withFormerMeaning } from './former-steps.js';
 import { labImagesOf, projectImages } from './lab-images.js';
 import { knownUnderlay } from './fault-sites.js';
 import { labOf } from './lab.js';
@@ -200,7 +201,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     underlay: knownUnderlay(lab!, Object.keys(shape.outside ?? {}).length) };
   const reader = new StepReader(source, known, deployed?.deployment);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
-    given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
+    given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? [])
+      .map((step) => withFormerMeaning(shape, step));
   const steps = withWorkloadsFrom(lab!.startTimesFrom,
     [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')]);
   const meanwhile = shape.meanwhile === undefined ? undefined
