@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { EXIT, UserError } from '@netreel/errors';
-import { type Cluster, type Item, KINDS, byId, clusterOf, merged } from '../cluster.js';
+import { engineProfile } from '@netreel/sim';
+import { type Cluster, type Host, type Item, KINDS, byId, clusterOf, merged } from '../cluster.js';
 import { FORMAT, type Frame, HEARTBEAT_MS, segmentsIn } from './segments.js';
 
 export interface State {
@@ -78,7 +79,8 @@ function applied(
   { format, put = {}, drop = {} }: Frame,
   rename: (items: Cluster) => Cluster,
 ): Cluster {
-  const changed = rename(clusterOf((kind) => put[kind] ?? []));
+  const items = clusterOf((kind) => put[kind] ?? []);
+  const changed = rename({ ...items, hosts: items.hosts.map(withRelease) });
   return format !== undefined
     ? changed
     : clusterOf((kind) =>
@@ -89,6 +91,10 @@ function applied(
             ),
       );
 }
+
+/** Netreel 0.1.0 recorded the API version of an engine in place of its release. */
+const withRelease = ({ api, ...host }: Host & { readonly api?: string }): Host =>
+  api === undefined ? host : { ...host, release: engineProfile(undefined, api).release };
 
 function* framesIn(segments: readonly { readonly file: string }[], gaps: string[]): Generator<Frame> {
   for (const { file } of segments) yield* framesOf(file, gaps);
