@@ -1,0 +1,60 @@
+// The files that each release's clone, record, init and export --scenario wrote run unchanged.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { flawsOf, replayRecording } from '@netreel/clone';
+import { runTrial } from '@netreel/explore';
+import { pathsOf } from '@netreel/lab';
+import { readScenario, readScenarioFile } from '@netreel/scenario';
+import { temporaryFolder } from '../../support/command.js';
+
+const here = join(__dirname, '../../recordings');
+const context = { paths: pathsOf(here, { NETREEL_HOME: temporaryFolder() }), notice: () => undefined };
+const releases = [
+  ...new Set(readdirSync(join(__dirname, 'releases')).map((name) => /^\d+\.\d+\.\d+/.exec(name)![0])),
+].sort();
+const pathOf = (release: string, name: string): string => join(here, release, 'written', name);
+
+const prints = (host: string, command: string, stdout: string): string =>
+  JSON.stringify({ [host]: command, expect: { stdout }, within: '20s' });
+
+/** What the lab of `sources/lab.yaml` did: containers, both kinds of published port, and the overlay between hosts. */
+const OFFICE = [
+  prints('manager', 'docker node ls --format {{.Status}}', 'Ready\nReady'),
+  prints('manager', 'docker info --format {{.Swarm.NodeAddr}}', '10.50.0.12'),
+  prints('manager', 'docker service ls --format {{.Replicas}}', '2/2'),
+  prints('router', 'curl -s -m 2 172.30.0.12:9000', 'Welcome to nginx'),
+  prints('router', 'curl -s -m 2 10.50.0.13:8080', 'Welcome to nginx'),
+  prints('manager', "docker exec app sh -c 'echo PING | nc -w 1 cache 6379'", 'PONG'),
+];
+const LATE = prints('manager', 'docker exec app wget -q -T 2 -O - late', 'Welcome to nginx');
+const PAGE = prints('router', 'curl -s -m 2 host1:8080', 'Welcome to nginx');
+const CACHE = prints('host1', 'docker run --rm --network init_default redis redis-cli -h cache ping', 'PONG');
+
+/** By file: the first release that writes it, and the steps that follow the file's own. */
+const FILES: Readonly<Record<string, readonly [since: string, steps: readonly string[]]>> = {
+  'clone.yaml': ['0.1.0', OFFICE],
+  'record.yaml': ['0.1.0', [...OFFICE, LATE]],
+  'export.yaml': ['0.1.0', [...OFFICE, LATE]],
+  'init/netreel.yaml': ['0.2.0', [PAGE, CACHE]],
+  'init-swarm/netreel.yaml': ['0.3.0', [PAGE, prints('host1', 'docker service ls --format {{.Replicas}}', '1/1\n1/1')]],
+};
+
+describe.each(releases)('what %s wrote', (release) => {
+  const files = Object.entries(FILES).filter(
+    ([, [since]]) => release.localeCompare(since, 'en', { numeric: true }) >= 0,
+  );
+
+  it.each(files)('%s runs', (name, [, steps]) => {
+    const file = pathOf(release, name);
+    const { text } = readScenarioFile(file, undefined, undefined, { environment: {} });
+    expect(runTrial(readScenario(file, text, undefined, undefined, steps))).toMatchObject({ failures: [], missed: [] });
+  });
+
+  it("the recorder's folder is replayed", async () => {
+    const folder = pathOf(release, 'recording');
+    const { scenario, report } = await replayRecording(context, { folder, fromMs: 0, toMs: Infinity });
+    expect(flawsOf(report)).toEqual([]);
+    expect(scenario).toContain('docker start late');
+  });
+});

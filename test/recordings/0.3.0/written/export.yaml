@@ -1,0 +1,38 @@
+# Exported from the run office-20261231-163332.
+
+name: office
+seed: 5
+coordinator: false
+hosts:
+  manager:
+    address: 10.50.0.12/24
+    interfaces:
+      eth1: 172.30.0.12/24
+  worker:
+    address: 10.50.0.13/24
+think-time: 1us
+steps:
+  - at: 1.848s
+    manager: docker swarm init
+  - at: 2.024s
+    manager: docker swarm join-token -q worker
+    save: token1
+    within: 10s
+  - at: 4.323s
+    worker: docker swarm join --token ${token1} 10.50.0.12:2377
+  - at: 5.7s
+    manager: docker network create -d overlay --attachable shop
+  - at: 7.261s
+    manager: docker service create -d --name web --replicas 2 --network shop -p 8080:80 nginx:latest
+  - at: 15.179s
+    manager: docker run -d --name admin -p 172.30.0.12:9000:80 nginx
+  - at: 16.487s
+    worker: docker run -d --name cache --network shop redis
+  - at: 18.06s
+    manager: docker run -d --name app --network shop -e CACHE_URL=redis://cache:6379 busybox sleep 1d
+  - at: 28.237s
+    worker: docker run -d --name late --network shop nginx
+  - at: 41.091s
+    fault: { delay: 5ms, for: 2s, id: delay }
+  - at: 42.523s
+    wait: 1s

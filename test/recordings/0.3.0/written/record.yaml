@@ -1,0 +1,42 @@
+# read        2 hosts, 2 nodes, 6 networks, 3 images, 4 containers, 1 service
+# equal       155 of 155 facts; 9 of 9 overlay addresses, which the swarm assigns
+# not visible files, firewall rules, routes and programs outside Docker
+
+name: incident
+began: 2026-12-31T16:31:58.000Z
+engine: "20.10"
+coordinator: false
+think-time: 10ms
+hosts:
+  manager:
+    address: 10.50.0.12/24
+    interfaces: { eth1: 172.30.0.12/24 }
+  worker:
+    address: 10.50.0.13/24
+images: any
+steps:
+  - worker: docker pull -q nginx
+  - manager: docker network create --subnet 172.18.0.0/16 --gateway 172.18.0.1 --opt com.docker.network.bridge.enable_icc=false --opt com.docker.network.bridge.enable_ip_masquerade=true --opt com.docker.network.bridge.name=docker_gwbridge docker_gwbridge
+  - worker: docker network create --subnet 172.18.0.0/16 --gateway 172.18.0.1 --opt com.docker.network.bridge.enable_icc=false --opt com.docker.network.bridge.enable_ip_masquerade=true --opt com.docker.network.bridge.name=docker_gwbridge docker_gwbridge
+  - manager: docker swarm init
+  - manager: docker info --format '{{.Swarm.NodeAddr}}'
+    save: manager
+  - manager: docker swarm join-token -q worker
+    save: token
+  - worker: docker swarm join --token ${token} ${manager}:2377
+  - manager: docker network create --driver overlay --attachable --subnet 10.0.1.0/24 --gateway 10.0.1.1 shop
+  - manager: docker service create -d --no-resolve-image --name web --network shop --replicas 2 --publish published=8080,target=80,protocol=tcp,mode=ingress nginx
+  - wait: 1s
+  - manager: docker run -d --name admin --publish 172.30.0.12:9000:80 nginx
+  - worker: docker run -d --name cache --network shop redis
+  - manager: docker run -d --name app --network shop --env CACHE_URL=redis://cache:6379 busybox sleep 1d
+  - wait: 30s
+  - at: 120.191s
+    phase: recording
+  - at: 122.237s
+    worker: docker create --name late --network shop nginx
+  - at: 122.498s
+    worker: docker start late
+  - at: 130.314s
+    title: End of the recording
+    wait: 5s

@@ -1,0 +1,36 @@
+# read        2 hosts, 2 nodes, 6 networks, 3 images, 3 containers, 1 service
+# equal       74 of 74 facts; 4 of 4 overlay addresses, which the swarm assigns
+# not visible files, firewall rules, routes and programs outside Docker
+# traffic     manager/app to tcp://cache:6379 at 1/s: 100% answered
+
+name: clone
+engine: "20.10"
+coordinator: false
+think-time: 10ms
+hosts:
+  manager:
+    address: 10.50.0.12/24
+    interfaces: { eth1: 172.30.0.12/24 }
+  worker:
+    address: 10.50.0.13/24
+images: any
+steps:
+  - manager: docker network create --subnet 172.18.0.0/16 --gateway 172.18.0.1 --opt com.docker.network.bridge.enable_icc=false --opt com.docker.network.bridge.enable_ip_masquerade=true --opt com.docker.network.bridge.name=docker_gwbridge docker_gwbridge
+  - worker: docker network create --subnet 172.18.0.0/16 --gateway 172.18.0.1 --opt com.docker.network.bridge.enable_icc=false --opt com.docker.network.bridge.enable_ip_masquerade=true --opt com.docker.network.bridge.name=docker_gwbridge docker_gwbridge
+  - manager: docker swarm init
+  - manager: docker info --format '{{.Swarm.NodeAddr}}'
+    save: manager
+  - manager: docker swarm join-token -q worker
+    save: token
+  - worker: docker swarm join --token ${token} ${manager}:2377
+  - manager: docker network create --driver overlay --attachable --subnet 10.0.1.0/24 --gateway 10.0.1.1 shop
+  - manager: docker service create -d --no-resolve-image --name web --network shop --replicas 2 --publish published=8080,target=80,protocol=tcp,mode=ingress nginx
+  - wait: 1s
+  - manager: docker run -d --name admin --publish 172.30.0.12:9000:80 nginx
+  - worker: docker run -d --name cache --network shop redis
+  - manager: docker run -d --name app --network shop --env CACHE_URL=redis://cache:6379 busybox sleep 1d
+  - wait: 30s
+  - workload: { name: app-to-cache, from: manager/app, to: tcp://cache:6379, rate: 1/s, for: 1m }
+always:
+  - unique-addresses
+  - tables-agree: { within: 60s }
