@@ -3,19 +3,11 @@
 import type { FaultRule } from '@netreel/host';
 import { manifestOf, recordsInOrder } from '@netreel/lab';
 import type { Journal, RunManifest } from '@netreel/runtime';
-import { ScenarioText, hostNames } from '@netreel/scenario';
-import {
-  type HistoryRecord,
-  type LabSpec,
-  MILLISECOND,
-  NEVER,
-  type SimTime,
-  settingsOf,
-  writeDuration,
-} from '@netreel/sim';
+import { type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, writeDuration } from '@netreel/sim';
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import type { ExportedScenario } from '../api.js';
-import { CommandLog } from './command-log.js';
+import { CommandLog, type LoggedCommand } from './command-log.js';
+import { type LabKeys, labKeys } from './lab-keys.js';
 import { writtenFaults } from './written-fault.js';
 
 interface TimedStep {
@@ -24,18 +16,11 @@ interface TimedStep {
   readonly endedAt?: SimTime;
 }
 
-/** Keys of a scenario that say what is done and checked; all others describe the lab. */
-const SCRIPT_KEYS = new Set([
-  'steps',
-  'meanwhile',
-  'explore',
-  'always',
-  'eventually',
-  'availability',
-  'never',
-  'sometimes',
-  'shared',
-]);
+interface HostCommand extends Omit<LoggedCommand, 'line'> {
+  readonly host: string;
+  line: string;
+}
+
 const EXPORTED_INPUTS = /^(Api|Fault|HostCommanded|Shell|SeedChanged|FolderShared)/;
 
 const moment = (ns: SimTime): string => writeDuration(Math.max(1, Math.round(ns / MILLISECOND)) * MILLISECOND);
@@ -47,6 +32,8 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   const warn = (at: SimTime, what: string): void => {
     if (!warnings.has(what)) warnings.set(what, `not exported: ${what}, at ${moment(at)}`);
   };
+  const { keys, setUp, missing } = labKeys(lab, await scenarioText(journal, manifest));
+  for (const what of missing) warnings.set(what, `not exported: ${what}`);
   const logs = lab.nodes.map(() => new CommandLog(lab, warn));
   const orders: HistoryRecord[] = [];
   let end =
@@ -54,8 +41,7 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
     for (const { node, record } of batch) {
       end = Math.max(end, record.at);
-      // The key outside starts its containers again.
-      if (lab.nodes[node]!.isOutside !== true) logs[node]!.take(record);
+      logs[node]!.take(record);
       if (record.kind !== 'input') continue;
       // Every node is sent every fault.
       if (node === 0 && /^(Fault|Seed)/.test(record.body.type)) orders.push(record);
@@ -65,19 +51,23 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   // A scenario's moments are kept exactly: a millisecond can change an election. People's moments are chance anyway.
   const isExact = lab.isLive !== true;
   const written = isExact ? writeDuration : moment;
-  const timed = [...faultSteps(orders, written), ...commandSteps(lab, logs)].sort((one, other) => one.at - other.at);
+  const all = logs.flatMap((log, node) =>
+    log.commands().map((command) => ({ ...command, host: lab.nodes[node]!.name })),
+  );
+  const commands = withoutSetUp(all, setUp);
+  if (setUp.length > 0 && commands.length === all.length) warn(0, 'that the run left out the set-up of its file');
+  const timed = [...faultSteps(orders, written), ...commandSteps(lab, logs, commands)].sort(
+    (one, other) => one.at - other.at,
+  );
   const steps = timed.map(({ at, step, endedAt = 0 }, place) => ({
     at: written(at),
     ...step,
     ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}),
   }));
-  const head = await labKeys(journal, manifest);
-  if (lab.sharedFolders !== undefined && !('share' in head)) warn(0, 'shared folders; list them under share');
   const document = new Document(
     {
-      ...head,
+      ...keys,
       'name': manifest.name,
-      'seed': manifest.seed,
       'think-time': isExact ? '1ns' : '1us',
       'steps': [...steps, { at: written(end), wait: '1s' }],
     },
@@ -92,27 +82,27 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   return { text: document.toString({ lineWidth: 0 }), warnings: [...warnings.values()] };
 }
 
-/** The lab as the run's scenario describes it, or the scenario of a run that it was forked from. */
-async function labKeys(journal: Journal, { run, name, seed, scenario, forks, lab }: RunManifest): Promise<object> {
-  const text = scenario || (forks?.[0] && (await journal.manifest(forks[0].from))?.scenario);
-  if (text) {
-    const { value } = new ScenarioText(run, text, { seed });
-    return Object.fromEntries(Object.entries(value as object).filter(([key]) => !SCRIPT_KEYS.has(key)));
+/** The run's scenario, or that of the run that it was forked from. Empty for a lab without a file. */
+async function scenarioText(journal: Journal, { scenario, forks }: RunManifest): Promise<string> {
+  return scenario || ((forks?.[0] && (await journal.manifest(forks[0].from))?.scenario) ?? '');
+}
+
+/** Leaves out the commands that keys such as `swarm` and `compose` run again. */
+function withoutSetUp(commands: readonly HostCommand[], setUp: LabKeys['setUp']): HostCommand[] {
+  const kept = new Set(commands);
+  for (const step of setUp) {
+    // A recorded line has the value of a saved output, such as a join token, in place of its name.
+    const parts = step.command.split(/\$\{\w+\}/);
+    const isSame = (line: string): boolean =>
+      parts.length === 1 ? line === step.command : parts.every((part) => line.includes(part));
+    const recorded = commands.find((each) => kept.has(each) && each.host === step.host && isSame(each.line));
+    if (recorded !== undefined) kept.delete(recorded);
   }
-  const spec = lab as unknown as LabSpec;
-  const { nodes } = spec;
-  const hosts = nodes.filter(({ kind }) => kind === 'host').map((node) => node.name);
-  return {
-    name,
-    hosts: hostNames(hosts.length).every((host) => hosts.includes(host)) ? hosts.length : hosts,
-    coordinator: nodes.some(({ kind }) => kind === 'overlay'),
-    ...Object.fromEntries(settingsOf(spec).map((setting) => [setting, true])),
-  };
+  return [...kept];
 }
 
 /** Join tokens depend on the seed, so the scenario asks for them. */
-function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[]): TimedStep[] {
-  const commands = logs.flatMap((log, node) => log.commands().map((command) => ({ ...command, node })));
+function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[], commands: HostCommand[]): TimedStep[] {
   const tokens = logs.flatMap((log, node) => [...log.tokens].map(([token, read]) => ({ ...read, token, node })));
   const reads: TimedStep[] = [];
   for (const { token, role, at, node } of tokens.sort((one, other) => one.at - other.at)) {
@@ -124,9 +114,9 @@ function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[]): TimedSte
   }
   return [
     ...reads,
-    ...commands.map(({ line, node, exit, ...times }) => ({
+    ...commands.map(({ line, host, exit, ...times }) => ({
       ...times,
-      step: { [nodes[node]!.name]: line, ...(exit === 0 ? {} : { expect: { exit } }) },
+      step: { [host]: line, ...(exit === 0 ? {} : { expect: { exit } }) },
     })),
   ];
 }

@@ -1,0 +1,138 @@
+// How each field of a lab is written as keys of a scenario. The compiler demands a row for a new field.
+
+import { hostNames } from '@netreel/scenario';
+import {
+  type ImageDescription,
+  LAB_SETTINGS,
+  type LabImages,
+  type LabSpec,
+  type NodeSpec,
+  hasSetting,
+  isClusterHost,
+  settingsOf,
+  writeDuration,
+} from '@netreel/sim';
+import { formatCidr, formatIpv4 } from '@netreel/wire';
+
+export type Keys = Readonly<Record<string, unknown>>;
+
+interface Field<T> {
+  /** The subject of the warning if an export lacks the field. */
+  readonly what: string;
+  /** Absent if only the text of the run's scenario can give the field. */
+  readonly keys?: (value: T, lab: LabSpec) => Keys;
+  /** What two labs must agree on, if not the field itself. */
+  readonly meaning?: (lab: LabSpec) => unknown;
+}
+
+/** Null for a field that does not change what a scenario does. */
+type Fields = { readonly [Name in keyof LabSpec]-?: Field<NonNullable<LabSpec[Name]>> | null };
+
+const keyed = <T>(key: string, written: (value: T) => unknown = (value) => value): Field<T> => ({
+  what: `the setting ${key}`,
+  keys: (value) => ({ [key]: written(value) }),
+});
+
+export const LAB_FIELDS: Fields = {
+  name: keyed('name'),
+  seed: keyed('seed'),
+  epochSeconds: keyed('began', (seconds) => new Date(seconds * 1000).toISOString()),
+  nodes: { what: 'some settings of the hosts' },
+  underlay: { what: 'some settings of the underlay' },
+  engine: keyed('engine'),
+  apiVersion: keyed('api'),
+  fixed: keyed('behaviour', (fixed) => ({ fixed })),
+  largestSyncBytes: keyed('gossip', (bytes) => ({ 'largest-sync': `${bytes}B` })),
+  unsynced: keyed('disk', (unsynced) => ({ unsynced })),
+  settings: {
+    what: 'the default settings',
+    meaning: settingsOf,
+    keys: (_, lab) => Object.fromEntries(LAB_SETTINGS.map((name) => [name, hasSetting(lab, name)])),
+  },
+  startTimes: keyed('start-times', (times) => mapped(times, writeDuration)),
+  startTimesFrom: keyed('start-times-from', writeDuration),
+  images: { what: 'some settings of images', keys: imageKeys },
+  outside: { what: 'the outside services' },
+  clone: keyed('clone', ({ unseen, sshClient, sshPorts }) => ({
+    unseen,
+    'ssh-client': sshClient,
+    'ssh-ports': sshPorts,
+  })),
+  // Reading a scenario does not read its folders, so `labKeys` compares them itself.
+  sharedFolders: null,
+  shareOwner: keyed('share-owner', ({ uid, gid }) => `${uid}:${gid}`),
+  bindOwners: { what: "the owners of a project's folders" },
+  sharedStorage: keyed('shared-storage'),
+  assertions: { ...keyed('assertions'), meaning: ({ assertions = false }) => assertions },
+  processor: keyed('processor'),
+  interleaving: keyed('interleaving'),
+  userPorts: { what: 'the ports of up --open', meaning: ({ userPorts = [] }) => userPorts },
+  realPrograms: { what: 'the programs of up --real', meaning: ({ realPrograms = [] }) => realPrograms },
+  ownPrograms: { what: "the programs of a test's own images" },
+  shortcuts: { what: 'the setting underlay.shortcuts' },
+  flowCache: { ...keyed('flow-cache', (mode) => mode !== 'off'), meaning: ({ flowCache }) => flowCache === 'off' },
+  isLive: null,
+  restless: null,
+  windowNs: null,
+  privateVariables: null,
+};
+
+/** 192.168.65.11, from which a scenario's hosts get their addresses by default. */
+const FIRST_HOST_ADDRESS = 0xc0a8_410b;
+
+/** The hosts and the underlay of a lab that has no scenario. */
+export function topologyKeys({ nodes, underlay, shortcuts }: LabSpec): Keys {
+  const hosts = nodes.filter(isClusterHost).sort((one, other) => one.address - other.address);
+  const isUsual = hosts.every(
+    ({ address, interfaces }, place) => address === FIRST_HOST_ADDRESS + place && !interfaces,
+  );
+  const addressKeys = ({ address, prefix = underlay.prefix, interfaces }: NodeSpec): Keys => ({
+    address: formatCidr(address, prefix),
+    interfaces:
+      interfaces && Object.fromEntries(interfaces.map((nic) => [nic.name, formatCidr(nic.address, nic.prefix)])),
+  });
+  const names = hosts.map(({ name }) => name);
+  const plain = hostNames(names.length).every((name, place) => name === names[place]) ? names.length : names;
+  const links = underlay.pairs.map(({ between, latencyNs }) => ({ between, latency: writeDuration(latencyNs) }));
+  return {
+    'hosts':
+      isUsual && hosts.every(({ engine }) => engine === undefined)
+        ? plain
+        : Object.fromEntries(
+            hosts.map((host) => [host.name, { ...(!isUsual && addressKeys(host)), engine: host.engine }]),
+          ),
+    'coordinator': nodes.some(({ kind }) => kind === 'overlay'),
+    'outside-host': nodes.find(({ isOutside }) => isOutside)?.isOutside,
+    'underlay': {
+      latency: writeDuration(underlay.latencyNs),
+      bandwidth: `${underlay.bitsPerSecond}bit`,
+      mtu: underlay.mtu,
+      ...(!isUsual && { subnet: formatCidr(underlay.subnet, underlay.prefix), gateway: formatIpv4(underlay.gateway) }),
+      ...(links.length > 0 && { links }),
+      shortcuts,
+    },
+  };
+}
+
+function imageKeys({ any, real, described, chosen = {}, lookup }: LabImages): Keys {
+  const named = [mapped(described, descriptionKeys), chosen].filter((each) => Object.keys(each).length > 0);
+  return { 'images': [...(any ? ['any'] : []), ...(real ? ['real'] : []), ...named], 'image-lookup': lookup };
+}
+
+function descriptionKeys({ stopSignal, healthcheck, ...same }: ImageDescription): Keys {
+  const duration = (ns: number | undefined) => (ns === undefined ? undefined : writeDuration(ns));
+  return {
+    ...same,
+    'stop-signal': stopSignal,
+    'healthcheck': healthcheck && {
+      'test': healthcheck.test,
+      'interval': duration(healthcheck.intervalNs),
+      'timeout': duration(healthcheck.timeoutNs),
+      'start-period': duration(healthcheck.startPeriodNs),
+      'retries': healthcheck.retries,
+    },
+  };
+}
+
+const mapped = <T>(values: Readonly<Record<string, T>>, change: (value: T) => unknown): Keys =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, change(value)]));

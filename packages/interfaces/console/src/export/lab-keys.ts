@@ -1,0 +1,88 @@
+// The keys of a scenario that build a run's lab again. They are read back, and each field that differs is reported.
+
+import { isDeepStrictEqual } from 'node:util';
+import { UserError } from '@netreel/errors';
+import { ScenarioText, readScenario } from '@netreel/scenario';
+import { DEFAULT_ENGINE, type LabSpec, type SharedFolder } from '@netreel/sim';
+import { stringify } from 'yaml';
+import { type Keys, LAB_FIELDS, topologyKeys } from './lab-fields.js';
+
+export interface LabKeys {
+  readonly keys: Keys;
+  /** The commands that keys such as `swarm` and `compose` run before a scenario's steps. */
+  readonly setUp: readonly { readonly host: string; readonly command: string }[];
+  /** What the lab has and the keys lack. */
+  readonly missing: readonly string[];
+}
+
+/** Keys of a scenario that say what is done and checked; all others describe the lab. */
+const SCRIPT_KEYS = new Set([
+  'steps',
+  'meanwhile',
+  'explore',
+  'always',
+  'eventually',
+  'availability',
+  'never',
+  'sometimes',
+  'shared',
+]);
+
+/** `text` is the run's scenario, or empty. Options of `up`, and the library, add settings that no text has. */
+export function labKeys(recorded: LabSpec, text: string): LabKeys {
+  // An export names its engine, as NETREEL_ENGINE would otherwise choose one.
+  const lab: LabSpec = (recorded.engine ?? recorded.apiVersion) ? recorded : { ...recorded, engine: DEFAULT_ENGINE };
+  const source = text === '' ? undefined : new ScenarioText(lab.name, text, { seed: lab.seed });
+  const written = (source?.value ?? topologyKeys(lab)) as Keys;
+  const { share, unshared } = sharing(lab, written);
+  let keys: Keys = {
+    name: lab.name,
+    ...Object.fromEntries(Object.entries(written).filter(([key]) => !SCRIPT_KEYS.has(key))),
+    seed: lab.seed,
+    ...(share && { share }),
+  };
+  const read = () =>
+    readScenario(lab.name, stringify(keys, { aliasDuplicateObjects: false }), undefined, (name) => {
+      const included = source?.textOf(name);
+      return included === undefined ? undefined : { name, text: included };
+    });
+  try {
+    // One key can imply another, as `images` implies `assertions`, so the second round corrects the first.
+    for (let round = 0; round < 2; round++) {
+      for (const field of differences(lab, read().lab)) keys = { ...keys, ...field.keys };
+    }
+    const again = read();
+    const setUp = again.steps.filter((step) => step.kind === 'command');
+    return { keys, setUp, missing: [...differences(lab, again.lab).map(({ what }) => what), ...unshared] };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { keys, setUp: [], missing: [`valid settings (${error.message.split('\n')[0]})`] };
+  }
+}
+
+function differences(lab: LabSpec, other: LabSpec): { what: string; keys: Keys | undefined }[] {
+  return (Object.keys(LAB_FIELDS) as (keyof LabSpec)[]).flatMap((name) => {
+    const field = LAB_FIELDS[name];
+    if (field === null) return [];
+    const { what, keys, meaning = (each: LabSpec) => each[name] } = field;
+    if (isDeepStrictEqual(stored(meaning(lab)), stored(meaning(other)))) return [];
+    const value = lab[name] ?? meaning(lab);
+    return [{ what, keys: value === undefined ? undefined : keys?.(value as never, lab) }];
+  });
+}
+
+/** A value as a manifest keeps it. */
+const stored = (value: unknown): unknown => JSON.parse(JSON.stringify(value ?? null));
+
+/** Shares the folders that the scenario's text does not account for. The key gives each folder one place. */
+function sharing({ sharedFolders = [] }: LabSpec, written: Keys): { share: Keys | undefined; unshared: string[] } {
+  const known = (written['shared'] ?? []) as readonly SharedFolder[];
+  const added = sharedFolders.filter(({ path }) => !known.some((each) => each.path === path));
+  const places = new Map<string | undefined, string>(
+    'share' in written ? [] : added.flatMap(({ source, path }) => (source === undefined ? [] : [[source, path]])),
+  );
+  return {
+    share: places.size === 0 ? undefined : Object.fromEntries(places),
+    unshared: added.filter(({ source, path }) => places.get(source) !== path).map(({ path }) => `the folder ${path}`),
+  };
+}
