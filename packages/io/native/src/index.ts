@@ -1,5 +1,6 @@
 export { type Koffi, loadKoffi } from './koffi.js';
 export { forkProcess } from './fork/duplicate.js';
+export { keepInCopies, threadsOf } from './fork/threads.js';
 export { StandbyCopies } from './fork/standby-copies.js';
 export { type ForkCalls, forkCalls } from './fork/fork-calls.js';
 export { StandbySupervisor, type ResumedCopy } from './fork/standby-supervisor.js';

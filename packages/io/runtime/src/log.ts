@@ -10,5 +10,7 @@ export type LogLevel = 'silent' | 'error' | 'warn' | 'info' | 'debug';
  * one before a crash is there.
  */
 export function createLog(name: string, level: LogLevel = 'warn', fields: Readonly<Record<string, string>> = {}): Log {
-  return pino({ name, level, base: { pid: process.pid, ...fields } }, destination({ fd: 2, sync: true }));
+  // A standby copy keeps the logger, and has another pid.
+  const mixin = (): object => ({ pid: process.pid });
+  return pino({ name, level, base: fields, mixin }, destination({ fd: 2, sync: true }));
 }

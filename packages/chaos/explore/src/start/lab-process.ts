@@ -40,7 +40,7 @@ export class LabProcess<T extends Methods<T>> {
   private readonly copies = new Set<LabProcess<T>>();
   private ending: Promise<void> | undefined;
 
-  /** `parent` is absent for a process that is no copy, and so has its own watchdog thread. */
+  /** `parent` is absent for a process that is no copy. */
   private constructor(
     private readonly socket: Socket,
     private readonly child: Child,
@@ -189,10 +189,6 @@ function forkServer(serve: () => void): number | undefined {
   const system = forkCalls.require();
   prepareFork();
   const pid = canFork() ? forkProcess(system) : -1;
-  if (pid === 0) {
-    // libuv would otherwise report the copy's signals to its parent's event loop.
-    system.reinitLoop();
-    serve();
-  }
+  if (pid === 0) serve();
   return pid > 0 ? pid : undefined;
 }

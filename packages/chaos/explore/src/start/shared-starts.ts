@@ -28,7 +28,7 @@ interface Start {
 
 const debug = debuglog('netreel');
 
-/** A copy has no watchdog for hosted programs, so the kernel ends it after this much CPU time beyond a run's limit. */
+/** The kernel ends a copy after this much CPU time beyond a run's limit. */
 const SPARE_CPU_SECONDS = 600;
 /** What V8 compiles in a copy is lost. After a start with less CPU time, that costs a run more than another start. */
 const CHEAP_START_MS = 5000;

@@ -19,7 +19,9 @@ export class CpuBudget {
     const name = `${container}'s program ${program}`;
     const before = this.ownMs;
     this.ownMs = ownCpuMs();
-    const usedMs = (this.usedMs.get(name) ?? 0) + cpuMs + Math.min(OWN_MS_MAX, this.ownMs - before);
+    // The CPU clock of a forked copy starts at 0.
+    const answeringMs = Math.min(OWN_MS_MAX, Math.max(0, this.ownMs - before));
+    const usedMs = (this.usedMs.get(name) ?? 0) + cpuMs + answeringMs;
     this.usedMs.set(name, usedMs);
     if (usedMs > this.seconds * 1000) this.culprit ??= name;
   };

@@ -29,7 +29,7 @@ export interface News {
   readonly standIns: string[];
 }
 
-/** A copy has no watchdog for hosted programs. A proof that it does not finish is repeated from cold. */
+/** A proof that a copy does not finish in this time is repeated from cold. */
 const CPU_SECONDS_MAX = { hosted: 120, real: 3600 } as const;
 
 export class KeptStart {

@@ -4,6 +4,7 @@
 import { readlinkSync } from 'node:fs';
 import { debuglog } from 'node:util';
 import { Worker, isMainThread } from 'node:worker_threads';
+import { keepInCopies } from '@netreel/native';
 import { slotExpression, slots } from './inspector.js';
 
 /** CPU time that one step may take. */
@@ -20,19 +21,21 @@ const HANDLER = Symbol.for('netreel.watched');
 /** The file of the stack frame between the handler and the interrupted code. */
 export const INTERRUPT_FILE = 'node:internal/interrupt';
 
-/** Shared words: the step's number, odd while it lasts; the state of an interrupt; whether CPU time is exempt. */
+/** Shared words: the step's number, odd while it lasts; the state of an interrupt; whether CPU time is exempt; the
+ * state of a pause for a fork. */
 const STEP = 0;
 const STATE = 1;
 const EXEMPT = 2;
+const PAUSE = 3;
 const [IDLE, TERMINATE] = [0, 1];
+const [RUNNING, PAUSING, PAUSED] = [0, 1, 2];
 
 /** Source text, as it has to run from the bundled command too. No session stays open: `process.exit` would wait
- * for it. It sleeps by a timer, because `Atomics.wait` takes a mutex of the whole process: a copy of the process that
- * is forked at that moment would wait for it for ever. */
+ * for it. */
 const WATCHER = `
 const { readFileSync } = require('node:fs');
 const { Session } = require('node:inspector');
-const { workerData: { seen, task } } = require('node:worker_threads');
+const { parentPort, workerData: { seen, task } } = require('node:worker_threads');
 const spent = () => {
   try {
     return Number(readFileSync(task + '/schedstat', 'latin1').split(' ')[0]) / 1e6;
@@ -46,6 +49,11 @@ function post(method, parameters) {
   session.post(method, parameters);
   session.disconnect();
 }
+parentPort.on('message', () => {
+  if (Atomics.compareExchange(seen, ${PAUSE}, ${PAUSING}, ${PAUSED}) !== ${PAUSING}) return;
+  Atomics.notify(seen, ${PAUSE});
+  Atomics.wait(seen, ${PAUSE}, ${PAUSED});
+});
 let step = 0, before = 0, computed = 0, computedThen = 0, resident = 0;
 setInterval(() => {
   if (Atomics.load(seen, ${STATE}) === ${TERMINATE}) {
@@ -72,7 +80,8 @@ setInterval(() => {
 type Handler = (isOverdue: boolean) => boolean;
 
 export class Watch {
-  private readonly seen = new Int32Array(new SharedArrayBuffer(12));
+  private seen!: Int32Array;
+  private thread!: Worker;
   private readonly onInterrupt: (step: number, isOverdue: boolean) => void;
   private depth = 0;
 
@@ -82,8 +91,8 @@ export class Watch {
   }
 
   private constructor(handler: Handler) {
-    const { seen } = this;
     this.onInterrupt = (step, isOverdue) => {
+      const { seen } = this;
       if (step !== seen[STEP] || seen[EXEMPT] !== 0 || !handler(isOverdue)) return;
       // Interrupts that are queued already must not ask again.
       Atomics.add(seen, STEP, 2);
@@ -91,13 +100,32 @@ export class Watch {
       Atomics.store(seen, STATE, TERMINATE);
       Atomics.wait(seen, STATE, TERMINATE);
     };
-    new Worker(WATCHER, {
+    this.restart();
+    keepInCopies(this);
+  }
+
+  /** The words are new too, because V8 still lists a lost thread as waiting on the old ones. */
+  restart(): void {
+    this.seen = new Int32Array(new SharedArrayBuffer(16));
+    this.thread = new Worker(WATCHER, {
       eval: true,
       env: {},
       execArgv: [],
       trackUnmanagedFds: false,
-      workerData: { seen, task: taskOfThread() },
-    }).unref();
+      workerData: { seen: this.seen, task: taskOfThread() },
+    });
+    this.thread.unref();
+  }
+
+  pause(withinMs: number): boolean {
+    Atomics.store(this.seen, PAUSE, PAUSING);
+    this.thread.postMessage('pause');
+    return Atomics.wait(this.seen, PAUSE, PAUSING, withinMs) !== 'timed-out';
+  }
+
+  resume(): void {
+    Atomics.store(this.seen, PAUSE, RUNNING);
+    Atomics.notify(this.seen, PAUSE);
   }
 
   begin(): void {

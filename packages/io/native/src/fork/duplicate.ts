@@ -1,46 +1,55 @@
 // Copies this process with all its memory, including suspended programs. Pages are shared until written, so a copy
-// takes milliseconds.
-//
-// A copy has only the calling thread, so the process must run with `--single-threaded`. Its sockets look as if their
-// peers had closed them, and their users reconnect as after any lost connection.
+// takes milliseconds. The package's README lists what fork(2) loses, and what restores it.
 
-import { closeSync, readFileSync, readdirSync, readlinkSync } from 'node:fs';
-import { type ForkCalls, memorySpans } from './fork-calls.js';
+import { randomUUID } from 'node:crypto';
+import { closeSync, readdirSync, readlinkSync } from 'node:fs';
+import type { ForkCalls } from './fork-calls.js';
+import { type ThreadState, loseThreads, pauseThreads, restartThreads, resumeThreads } from './threads.js';
+import { forkWholeMemory } from './whole-memory.js';
 
-/** Returns true in the copy. Must be called from `setImmediate`, never while the event loop dispatches I/O. */
+/** Node.js draws the random bytes of so many UUIDs at once. */
+const CACHED_UUIDS = 128;
+
+/**
+ * Returns true in the copy, which then has to call `restartThreads`. Its sockets look as if their peers had closed
+ * them, and their users reconnect as after any lost connection. Must be called from `setImmediate`, never while the
+ * event loop dispatches I/O.
+ */
 export function duplicate(system: ForkCalls): boolean {
-  if (forkProcess(system) !== 0) return false;
-  system.reinitLoop();
+  if (forkProcess(system, { restartsThreads: false }) !== 0) return false;
   endConnections(system);
   return true;
 }
 
-/** fork(2) with V8's heap, and without waiters that the copy lacks. Returns the copy's process id, or 0 in the copy. */
-export function forkProcess(system: ForkCalls): number {
-  const conditions = conditionsOfThreads(system);
-  const spans = memorySpans();
-  // V8 marks its heap MADV_DONTFORK. Nothing may allocate from here to the fork, or the copy could lack a new page.
-  for (let index = 0; index < spans.length; index++) system.inheritPages(spans[index]![0], spans[index]![1]);
-  const copy = system.fork();
-  if (copy === 0) for (const address of conditions) system.reinitCondition(address);
-  return copy;
+/**
+ * Returns the copy's process id, 0 in the copy, or -1 if no copy can be made now. The process must run with
+ * `--single-threaded`.
+ */
+export function forkProcess(system: ForkCalls, { restartsThreads = true } = {}): number {
+  const others = pauseThreads();
+  const copy = others === undefined ? -1 : forkWholeMemory(system);
+  if (copy !== 0) {
+    resumeThreads();
+    return copy;
+  }
+  for (const address of conditionsOf(others!, system)) system.reinitCondition(address);
+  system.reinitLoop();
+  Object.defineProperty(process, 'pid', { value: system.processId() });
+  // Copies that work side by side would give their temporary files the same names.
+  for (let count = 0; count < CACHED_UUIDS; count++) randomUUID();
+  loseThreads();
+  if (restartsThreads) restartThreads();
+  return 0;
 }
 
-/** The system call numbers of futex on x64 and arm64. */
-const FUTEX_CALLS = ['202', '98'];
-
-/** The addresses of the condition variables on which several other threads wait, which are those of thread pools. */
-function conditionsOfThreads({ conditionOffset, processId }: ForkCalls): readonly number[] {
+/** The addresses of the condition variables on which several threads wait, which are those of thread pools. */
+function conditionsOf(threads: readonly ThreadState[], { conditionOffset }: ForkCalls): readonly number[] {
   if (conditionOffset === undefined) return [];
   const waiters = new Map<number, number>();
-  const own = String(processId());
-  for (const thread of readdirSync('/proc/self/task')) {
-    if (thread === own) continue;
-    const [call, word] = readFileSync(`/proc/self/task/${thread}/syscall`, 'latin1').split(' ');
-    if (!FUTEX_CALLS.includes(call!)) continue;
+  for (const { futex } of threads) {
+    if (typeof futex !== 'object') continue;
     // glibc alternates between two groups of waiters, each with its own futex word.
-    const address = parseInt(word!, 16);
-    const condition = address - (address % 8) - conditionOffset;
+    const condition = futex.address - (futex.address % 8) - conditionOffset;
     waiters.set(condition, (waiters.get(condition) ?? 0) + 1);
   }
   return [...waiters].filter(([, count]) => count > 1).map(([condition]) => condition);

@@ -5,6 +5,7 @@ import { readSync, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { type ForkCalls, forkCalls } from './fork-calls.js';
 import { duplicate } from './duplicate.js';
+import { restartThreads } from './threads.js';
 
 /** A copy's messages to its supervisor, one line of JSON each. A copy that exits by itself reports its status. */
 export type StandbyMessage = { readonly sleeps: number } | { readonly awake: true } | { readonly ended: number };
@@ -70,7 +71,7 @@ export class StandbyCopies {
   private wakeUp(socket: number): void {
     const { system } = this;
     this.cpuMsAtLastCopy = cpuMs();
-    Object.defineProperty(process, 'pid', { value: system.processId() });
+    restartThreads();
     send(socket, { awake: true });
     // Node's own exit would wait for threads that the copy lacks.
     (process as unknown as { reallyExit: (status: number) => void }).reallyExit = (status) => {
