@@ -48,9 +48,7 @@ describe('init --drill', () => {
     expect(ended.stderr).toMatch(/Going back to before the visit.*the drill continues init's start.*Found: ✗/s);
     // A fix changes how the project starts.
     const [before, after] = ended.stderr.split('Trying the fixes');
-    expect(before).not.toMatch(/anew|cold start for a set-up/);
-    // On rare occasions a copy ends without a result, and its run is repeated from cold.
-    expect((before!.match(/cold start/g) ?? []).length).toBeLessThanOrEqual(1);
+    expect(before).not.toMatch(/anew|cold start/);
     expect(before!.match(/in a copy took \d/g)!.length).toBeGreaterThan(5);
     expect(before).toContain('Critical: ');
     expect(after).not.toContain('cold start for a recording');

@@ -1,6 +1,11 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { join } from 'node:path';
-import { forkCalls } from '@netreel/native';
+import { setTimeout } from 'node:timers/promises';
+import { forkCalls, threadsOf } from '@netreel/native';
+import { CopyWatchdog } from './process-copy.js';
+
+const WAIT = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0';
 
 const PROGRAM = `
 const { ProcessCopy } = require('./process-copy.js');
@@ -11,25 +16,34 @@ const ask = (answer) => {
   copy.end();
   return given ?? 'died';
 };
-const compute = () => {
-  for (const until = Date.now() + 3000; Date.now() < until;);
-  return 'computed';
-};
-const sleep = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
-[ask(sleep), ask(() => ask(compute))].join();`;
+ask(() => 'its copy ' + ask(() => ${WAIT})));`;
 
-const whereCopied = forkCalls.get() === undefined ? it.skip : it;
-
-whereCopied(
-  'a copy that sleeps for ever is killed, and one that computes or waits for its own copy is not',
-  () => {
+(forkCalls.get() === undefined ? describe.skip : describe)('the watchdog of a copy', () => {
+  it('kills one that is deadlocked, and not the one that waits for it', () => {
     const { stdout, stderr } = spawnSync(process.execPath, ['--single-threaded', '-p', PROGRAM], {
       cwd: join(__dirname, '../../dist/pool'),
       encoding: 'utf8',
       timeout: 25_000,
       killSignal: 'SIGKILL',
     });
-    expect(stdout + stderr).toBe('died,computed\n');
-  },
-  30_000,
-);
+    expect(stdout + stderr).toBe('its copy died\n');
+  }, 30_000);
+
+  it.each([
+    ['another process', 'child_process.spawnSync("cat", { stdio: "inherit" })'],
+    ['a time', `${WAIT}, 1e6)`],
+    ['a thread that is at work', `new worker_threads.Worker('for (;;);', { eval: true }), ${WAIT})`],
+  ])('spares one that waits for %s', async (_, code) => {
+    const child = spawn(process.execPath, ['-e', `fs.writeSync(1, 'ready'), ${code}`]);
+    const ended = once(child, 'exit');
+    await once(child.stdout, 'data');
+    const watchdog = new CopyWatchdog(child.pid!, 'self');
+    for (let polls = 0; polls < 50 && child.signalCode === null; await setTimeout(1)) {
+      polls = threadsOf(child.pid!)[0]!.isAsleep ? polls + 1 : 0;
+      watchdog.poll();
+    }
+    child.kill('SIGTERM');
+    child.stdin.end();
+    expect(await ended).toEqual([null, 'SIGTERM']);
+  });
+});

@@ -4,21 +4,18 @@
 import { closeSync, readFileSync } from 'node:fs';
 import { debuglog } from 'node:util';
 import { prepareFork } from '@netreel/guests';
-import { type ForkCalls, forkProcess } from '@netreel/native';
+import { type ForkCalls, forkProcess, threadsOf } from '@netreel/native';
 import { readFrame, writeFrame } from './frames.js';
 
 /**
  * The CPU limit of a copy. A trial that exceeds it is repeated in the parent, whose watchdog ends an endless program.
  */
 const CPU_SECONDS_MAX = 120;
-/** A copy has no watchdog for users' programs. One that grows by this much is killed, and its run is repeated. */
+/** A copy that grows by this much is killed, and its run is repeated. */
 const GROWTH_KIB_MAX = 1_048_576;
 export const POLL_MS = 100;
-/**
- * A healthy copy wakes every `POLL_MS`. One that sleeps through this many polls waits for a lock that another thread
- * held during the fork, and is killed.
- */
-const ASLEEP_POLLS_MAX = 20;
+/** A copy is deadlocked if, at so many polls, it waits for one lock and has no thread at work that could release it. */
+const LOCKED_POLLS_MAX = 20;
 
 export class ProcessCopy {
   private constructor(
@@ -31,7 +28,8 @@ export class ProcessCopy {
   static of(system: ForkCalls, answer: (request: string) => string): ProcessCopy {
     prepareFork();
     const [here, there] = system.socketPair();
-    const copy = forkProcess(system);
+    // Starting the watchdog thread would add a quarter to a short trial. The limits above stand in for it.
+    const copy = forkProcess(system, { restartsThreads: false });
     if (copy !== 0) {
       closeSync(there);
       return new ProcessCopy(system, copy, here);
@@ -66,7 +64,7 @@ export class ProcessCopy {
 
   end(): void {
     closeSync(this.socket);
-    this.system.waitFor(this.process);
+    if (this.process > 0) this.system.waitFor(this.process);
   }
 
   private awaitAnswer(): void {
@@ -75,9 +73,9 @@ export class ProcessCopy {
   }
 }
 
-/** Kills a working copy that hangs, or grows without end. */
+/** Kills a copy that is deadlocked, or grows without end. It may wait for a process, a file or a core at any length. */
 export class CopyWatchdog {
-  private asleep = 0;
+  private lockedPolls = 0;
   private sleeps = NaN;
 
   constructor(
@@ -87,12 +85,15 @@ export class CopyWatchdog {
 
   poll(): void {
     try {
-      const { residentKib, isAsleep, sleeps } = statusOf(this.copy);
-      this.asleep = isAsleep && sleeps === this.sleeps ? this.asleep + 1 : 0;
+      const threads = threadsOf(this.copy);
+      const { futex, sleeps } = threads.find(({ id }) => id === this.copy)!;
+      const awaitsLock = futex === 'hidden' || futex?.hasTimeout === false;
+      if (!awaitsLock || sleeps !== this.sleeps) this.lockedPolls = 0;
+      else if (threads.every(({ isAsleep }) => isAsleep)) this.lockedPolls++;
       this.sleeps = sleeps;
-      const grownKib = residentKib - statusOf(this.parent).residentKib;
-      if (this.asleep <= ASLEEP_POLLS_MAX && !(grownKib > GROWTH_KIB_MAX)) return;
-      debuglog('netreel')('a copy is killed: asleep for %d polls, grown by %d KiB', this.asleep, grownKib);
+      const grownKib = residentKibOf(this.copy) - residentKibOf(this.parent);
+      if (this.lockedPolls <= LOCKED_POLLS_MAX && !(grownKib > GROWTH_KIB_MAX)) return;
+      debuglog('netreel')('a copy is killed: locked for %d polls, grown by %d KiB', this.lockedPolls, grownKib);
       process.kill(this.copy, 'SIGKILL');
     } catch {
       // The copy has ended with its parent.
@@ -100,11 +101,6 @@ export class CopyWatchdog {
   }
 }
 
-function statusOf(pid: number | 'self'): { residentKib: number; isAsleep: boolean; sleeps: number } {
-  const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-  return {
-    residentKib: Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]),
-    isAsleep: /^State:\s*S/m.test(status),
-    sleeps: Number(/^voluntary_ctxt_switches:\s*(\d+)/m.exec(status)?.[1]),
-  };
+function residentKibOf(pid: number | 'self'): number {
+  return Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
 }
