@@ -32,6 +32,7 @@ export { DraftReel } from './journal/file/draft.js';
 export { fileJournal, reelFile } from './journal/file/file.js';
 export { recordedWindows } from './journal/windows.js';
 export type { RecordedCommit, RecordedWindow } from './journal/windows.js';
+export { consistentCut, cutAt } from './journal/cut.js';
 export { copyRun } from './journal/copy.js';
 export type { CopyChanges } from './journal/copy.js';
 export { bringFiles, bundlesOf, copyBundles, keepFiles } from './journal/bundles/bundles.js';

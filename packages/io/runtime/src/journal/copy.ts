@@ -2,6 +2,7 @@
 
 import type { Json } from '@netreel/sim';
 import { copyBundles } from './bundles/bundles.js';
+import { consistentCut } from './cut.js';
 import type { CommitBytes, Journal, NodeWriter, RunManifest, StoredCommit } from './journal.js';
 import { JournalFault } from './journal.js';
 
@@ -32,9 +33,13 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
   await copyBundles(source, target, changed);
   const nodes: NodeCopy[] = [];
+  // Read first: a run that ends during the copy is copied without its end.
+  const summary = await source.summary(run);
+  const upTo = await consistentCut(source, run, await source.nodes(run));
+  // A node may have stored its first commit in between.
   for (const node of await source.nodes(run)) {
     const copy = new NodeCopy(`${run}/${node}`, await target.writer(as, node),
-      source.read(run, node)[Symbol.asyncIterator](), changes?.commit);
+      source.read(run, node, { upTo })[Symbol.asyncIterator](), changes?.commit);
     await copy.read();
     nodes.push(copy);
   }
@@ -49,7 +54,6 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
     if (next.isFull) for (const node of nodes) await node.store();
   }
   for (const node of nodes) await node.close();
-  const summary = await source.summary(run);
   if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
 }
 

@@ -81,7 +81,10 @@ export function sharedPast(plan: ReplayPlan, fork: RunFork): (commit: Commit, no
   return (commit, node) => {
     if (commit.until > fork.at) return;
     links[node] = chainHash(links[node]!, historyCodec.encodeCommit(commit, false));
-    if (plan.links[node]![commit.number - 1] !== links[node]) throw divergence(plan.manifest.run, commit);
+    const recorded = plan.links[node]![commit.number - 1];
+    // The agents of a scenario store commits that nobody waits for later.
+    if (recorded === undefined && !plan.isFinished) return;
+    if (recorded !== links[node]) throw divergence(plan.manifest.run, commit);
   };
 }
 

@@ -2,7 +2,8 @@
 // sequence, else by the time at which their windows start.
 
 import { genesisHash, historyCodec } from '@netreel/protocol';
-import { ChainReader, type Journal, JournalFault, type PlacedCommit, type StoredCommit } from '@netreel/runtime';
+import { ChainReader, type Journal, JournalFault, type PlacedCommit, type StoredCommit,
+  consistentCut } from '@netreel/runtime';
 import { type Commit, type LabSpec, NEVER } from '@netreel/sim';
 
 /** Where a walk starts: a place in the sequence, and how many commits of each node were seen. */
@@ -20,8 +21,9 @@ export async function* commitsFrom(journal: Journal, run: string, names: readonl
     return;
   }
   const cursors: { readonly node: string; readonly rest: AsyncIterator<StoredCommit>; next: StoredCommit }[] = [];
+  const upTo = await consistentCut(journal, run, wanted.map((node) => names[node]!));
   for (const node of wanted) {
-    const rest = journal.read(run, names[node]!, { afterNumber: start.numbers[node]! })[Symbol.asyncIterator]();
+    const rest = journal.read(run, names[node]!, { afterNumber: start.numbers[node]!, upTo })[Symbol.asyncIterator]();
     const first = await rest.next();
     if (first.done !== true) cursors.push({ node: names[node]!, rest, next: first.value });
   }
@@ -48,8 +50,9 @@ export const isReadInOnePass = (journal: Journal, lab: LabSpec): boolean =>
 export async function* checkedCommits(journal: Journal, run: string,
   lab: LabSpec): AsyncGenerator<readonly [node: number, stored: StoredCommit]> {
   if (!isReadInOnePass(journal, lab)) {
+    const upTo = await consistentCut(journal, run, lab.nodes.map(({ name }) => name));
     for (const [node, { name }] of lab.nodes.entries()) {
-      for await (const stored of journal.read(run, name)) yield [node, stored];
+      for await (const stored of journal.read(run, name, { upTo })) yield [node, stored];
     }
     return;
   }

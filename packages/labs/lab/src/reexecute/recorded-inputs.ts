@@ -21,6 +21,8 @@ export interface ReplayPlan {
   readonly links: readonly (readonly string[])[];
   /** Where the last recorded window begins. */
   readonly lastFrom: SimTime;
+  /** Whether the run had its summary before it was read. Otherwise its last window may lack nodes. */
+  readonly isFinished: boolean;
   readonly records: number;
   /** Programs that a limit of the machine ended. */
   readonly cutOffs: CutOffs;
@@ -70,7 +72,9 @@ async function planOf(journal: Journal, manifest: RunManifest): Promise<OpenPlan
   const lab = manifest.lab as unknown as LabSpec;
   mustBeSameArchitecture(manifest);
   machineFor(lab);
-  return { manifest, lab, inputs: [], links: lab.nodes.map(() => []), lastFrom: 0, records: 0, cutOffs: new CutOffs() };
+  const isFinished = await journal.summary(manifest.run) !== undefined;
+  return { manifest, lab, inputs: [], links: lab.nodes.map(() => []), lastFrom: 0, isFinished, records: 0,
+    cutOffs: new CutOffs() };
 }
 
 /** Adds a node's next commit, and returns it decoded. */

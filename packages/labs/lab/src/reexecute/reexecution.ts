@@ -70,7 +70,9 @@ export class Reexecution {
     const link = chainHash(this.links[node]!, historyCodec.encodeCommit(commit, false));
     this.links[node] = link;
     const recorded = this.plan.links[node]![this.numbers[node]!++];
-    if (recorded !== undefined && recorded !== link && this.isSame) {
+    // Without the input that began it on another node, the last window has other bounds.
+    const mayLackInput = !this.plan.isFinished && commit.from > this.plan.lastFrom;
+    if (recorded !== undefined && recorded !== link && this.isSame && !mayLackInput) {
       this.isSame = false;
       if (this.options.onDifference !== undefined) this.options.onDifference(commit.from);
       else throw divergence(this.plan.manifest.run, commit);

@@ -6,7 +6,7 @@ import { CutOffs, labGuests } from '@netreel/guests';
 import { type FieldDifference, describeRecord, genesisHash, historyCodec, historyHash, recordDifferences,
   withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
-  mayStayUnstored, recordedWindows } from '@netreel/runtime';
+  cutAt, mayStayUnstored, recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
 import { LiveOperator, type Order, World } from '@netreel/world';
 import { machineFor } from '../machine.js';
@@ -66,8 +66,9 @@ export async function verifyRun(journal: Journal, run: string,
   await bringFiles(journal, manifest);
   const checkImages = await bringImages(manifest, true);
   const finished = await journal.summary(run) !== undefined;
-  const ends: number[] = [];
-  for (const { name } of lab.nodes) ends.push((await journal.last(run, name)).number);
+  const lasts = await Promise.all(lab.nodes.map(({ name }) => journal.last(run, name)));
+  const ends = lasts.map(({ number }) => number);
+  const upTo = cutAt(lasts);
   const all = ends.reduce((sum, end) => sum + end, 0);
   const truncated = new Set<string>();
   // A crash may cut the last window short. Before that one, only agents have commits that they have not stored.
@@ -78,7 +79,7 @@ export async function verifyRun(journal: Journal, run: string,
     truncated.add(commit.node);
     return false;
   });
-  const windows = recordedWindows(journal, run, lab)[Symbol.asyncIterator]();
+  const windows = recordedWindows(journal, run, lab, upTo)[Symbol.asyncIterator]();
   let next: IteratorResult<RecordedWindow> = await windows.next();
   while (next.done !== true && verifier.differences.length === 0) {
     const window: RecordedWindow = next.value;
@@ -90,12 +91,14 @@ export async function verifyRun(journal: Journal, run: string,
   const history = historyHash(verifier.chains);
   const { until } = verifier;
   const missing = [...verifier.missing.values()];
-  // Of a run that is being recorded, the nodes' ends were read at different moments.
+  // A run that is being recorded may have stored the rest of the last window since, with the input that began it.
   const grown = new Set<string>();
-  for (const [node, { name }] of lab.nodes.entries()) {
-    if (truncated.has(name) && (await journal.last(run, name)).number > ends[node]!) grown.add(name);
+  for (const [node, { name }] of finished || differences.length === 0 ? [] : lab.nodes.entries()) {
+    if ((await journal.last(run, name)).number > ends[node]!) grown.add(name);
   }
-  const [first] = differences.filter(({ node }) => !grown.has(node))
+  const isOfTail = ({ node, at }: Difference): boolean =>
+    (grown.size > 0 && at >= upTo) || (grown.has(node) && truncated.has(node));
+  const [first] = differences.filter((difference) => !isOfTail(difference))
     .sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
   const isTruncated = first !== undefined && truncated.has(first.node);
   let program = first && !isTruncated ? verifier.differingProgram() : undefined;
