@@ -5,12 +5,10 @@ import { CallDesk, DockerSocket } from '@netreel/docker-socket';
 import { imageUploads } from '@netreel/images';
 import type { HostNode, NodeMaker } from '@netreel/host';
 import { AgentPorts, type ConnectionNews } from '@netreel/outside';
-import { type ConductorLink, type NodeClients, type ServiceContext, WrongSetting } from '@netreel/runtime';
+import { CALLS_OF_A_LIFE, type ConductorLink, type NodeClients, type ServiceContext,
+  WrongSetting } from '@netreel/runtime';
 import { type AnyRecord, type EngineProfile, type HistoryRecord, type LabSpec, hostProfile } from '@netreel/sim';
 import { type Listening, listeningOf, publishAddress } from './listening.js';
-
-/** Each life of the process numbers its calls from another one of these: none is taken for one of a life before. */
-const CALLS_OF_A_LIFE = 1_000_000_000;
 
 /** Undefined for a run that is not live. */
 export function clientsOf(context: ServiceContext, maker: NodeMaker):

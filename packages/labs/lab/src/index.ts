@@ -1,3 +1,4 @@
+export { type Continuation, playContinuation, storeContinuation } from './live/continue/continuation.js';
 export { forkMoment, forkedOperator, sharedPast } from './fork/fork.js';
 export { STANDBY_FOLDER, Standby } from './live/standby.js';
 export { fileWord, hidePasswords, netreelLine, noteCall, runWords } from './invocation.js';
@@ -46,6 +47,7 @@ export type { EventLine } from './past/index/line-writer.js';
 export type { PictureChange, PictureItem } from './past/index/overview.js';
 export { RunIndex, STORED_KINDS } from './past/index/run-index.js';
 export { partingsOf } from './past/parting.js';
+export { storedFiles } from './past/stored-files.js';
 export { manifestOf, mustBeNode } from './past/manifest.js';
 export { openRun, pastHost } from './past/open.js';
 export type { OpenedRun } from './past/open.js';

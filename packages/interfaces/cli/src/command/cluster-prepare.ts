@@ -3,7 +3,7 @@
 import { liveSettings, liveSpec, newManifest, withJournal } from '@netreel/lab';
 import { imagesFor, readParcel } from '@netreel/queue';
 import { missedFolders, sharing, unusedEntries } from '@netreel/share';
-import { type Journal, type RunManifest, checkName, keepFiles } from '@netreel/runtime';
+import { type Journal, type RunManifest, checkName, continueAdvice, keepFiles } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
@@ -13,6 +13,7 @@ import { type LabOptions, type UpOptions, liveScenario } from './up.js';
 export interface PrepareOptions extends LabOptions, Partial<Pick<UpOptions, 'pace' | 'swarm' | 'maxHistory'>> {
   readonly redis: string;
   readonly live?: boolean;
+  readonly continue?: string;
 }
 
 /** Idempotent, because supervisors repeat it: a run that exists is left alone. */
@@ -27,16 +28,25 @@ export async function prepareCommand(
   await withJournal(context.paths, options, context.notice, async (journal) => {
     const stored = await journal.manifest(run);
     if (stored !== undefined && !isSameRun(stored, planned)) {
-      throw new UserError(EXIT.wrong, `run ${run} exists with another scenario or seed; choose another name`);
+      const advice = continueAdvice(stored) ?? 'choose another name';
+      throw new UserError(EXIT.wrong, `run ${run} exists with another scenario or seed; ${advice}`);
     }
-    if (stored?.live !== undefined && (await journal.summary(run)) !== undefined) {
-      throw new UserError(EXIT.wrong, `the lab ${run} is down, and its history is kept; choose another name`);
-    }
+    if (stored?.live !== undefined) await mustBeResumable(context, journal, stored);
     // Files first: agents that are already waiting start as soon as they see the manifest.
     await keepFiles(journal, planned);
     if (stored === undefined) await journal.create({ ...planned, ...(await sendImages(context, journal, planned)) });
     context.out(`${run}: ${stored === undefined ? 'prepared' : 'there already'}\n`);
   });
+}
+
+/** Refuses a live lab that is down. One of another build gets a notice: its own processes may still resume it. */
+export async function mustBeResumable({ notice }: CommandContext, journal: Journal, lab: RunManifest): Promise<void> {
+  if ((await journal.summary(lab.run)) !== undefined) {
+    throw new UserError(EXIT.wrong, `the lab ${lab.run} is down, and its history is kept; choose another name`);
+  }
+  const advice = continueAdvice(lab);
+  if (advice !== undefined)
+    notice(`another build prepared the lab ${lab.run}, and only that one resumes it; ${advice}`);
 }
 
 function scenarioManifest(

@@ -40,7 +40,12 @@ export function addCluster(program: Command, context: CommandContext): void {
 }
 
 function addPrepare(cluster: Command, context: CommandContext): void {
-  const liveOptions = [...Object.values(LAB_OPTIONS).map((make) => make()), imagesOption()];
+  const continueOption = new Option(
+    '--continue <old>',
+    'go on from the end of this stopped lab, as after an upgrade; the file and all options of the lab but '
+      + '--max-history are taken from it',
+  );
+  const liveOptions = [...Object.values(LAB_OPTIONS).map((make) => make()), imagesOption(), continueOption];
   const prepare = cluster
     .command('prepare')
     .argument('<run>', 'a name for the run')
@@ -52,6 +57,14 @@ function addPrepare(cluster: Command, context: CommandContext): void {
     .action(async (run: string, file: string | undefined, options: PrepareOptions) => {
       const given = liveOptions.find((option) => prepare.getOptionValueSource(option.attributeName()) === 'cli');
       if (given !== undefined && options.live !== true) throw new UserError(EXIT.wrong, `${given.long} needs --live`);
+      if (options.continue !== undefined) {
+        return (await import('../command/cluster-continue.js')).continueCommand(
+          context,
+          run,
+          options.continue,
+          options,
+        );
+      }
       await (await import('../command/cluster-prepare.js')).prepareCommand(context, run, file, options);
     });
   for (const option of liveOptions) prepare.addOption(option);

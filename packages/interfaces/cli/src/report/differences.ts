@@ -1,6 +1,6 @@
 // What came out differently in two runs, in users' terms: checks, commands, and the containers and networks at the end.
 
-import { type OpenedRun, isOutcome, recordsInOrder } from '@netreel/lab';
+import { type OpenedRun, isOutcome, recordsInOrder, storedFiles } from '@netreel/lab';
 import { type FieldDifference, excerpts, fieldDifferences } from '@netreel/protocol';
 import type { Journal } from '@netreel/runtime';
 import { NEVER, formatTime } from '@netreel/sim';
@@ -12,6 +12,7 @@ export interface ComparedRun extends OpenedRun {
 }
 
 const SHOWN_MAX = 10;
+const COMMANDS_SHOWN_MAX = 3;
 const COMMANDS_MAX = 20_000;
 const LINE_LENGTH_MAX = 100;
 
@@ -45,6 +46,20 @@ export async function differenceLines(first: ComparedRun, second: ComparedRun): 
   ];
 }
 
+/** Lines for a lab that continues another one, with its files; none if users would notice no difference. */
+export async function continuationLines(old: ComparedRun, next: ComparedRun): Promise<string[]> {
+  const commands = [await commandsOf(old), await commandsOf(next)] as const;
+  const ends = [await endOf(old, true), await endOf(next, true)] as const;
+  return [
+    ...section(
+      'at the end',
+      changed(...ends, (name, was, is) => [`${name}: ${arrow(was, is)}`]),
+    ),
+    ...section('commands', changed(...commands, commandLines), COMMANDS_SHOWN_MAX),
+    ...section('answers of the Docker API', changed(...commands, answerLines), COMMANDS_SHOWN_MAX),
+  ];
+}
+
 /** The entries that differ, each as its lines. */
 function changed<T>(
   first: ReadonlyMap<string, T>,
@@ -57,10 +72,10 @@ function changed<T>(
     .filter((lines) => lines.length > 0);
 }
 
-function section(title: string, entries: readonly (readonly string[])[]): string[] {
+function section(title: string, entries: readonly (readonly string[])[], most = SHOWN_MAX): string[] {
   if (entries.length === 0) return [];
-  const more = entries.length > SHOWN_MAX ? [`and ${entries.length - SHOWN_MAX} more`] : [];
-  return [`  ${title}`, ...[...entries.slice(0, SHOWN_MAX).flat(), ...more].map((line) => `    ${line}`)];
+  const more = entries.length > most ? [`and ${entries.length - most} more`] : [];
+  return [`  ${title}`, ...[...entries.slice(0, most).flat(), ...more].map((line) => `    ${line}`)];
 }
 
 const arrow = (was = '(none)', is = '(none)'): string => `${was} → ${is}`;
@@ -128,12 +143,19 @@ function outputLine(name: string, was: string, is: string): string[] {
 export const fieldLine = ({ field, first, second }: FieldDifference): string =>
   `${field || 'all'}: ${arrow(first, second)}`;
 
-async function endOf({ lab, seeker }: ComparedRun): Promise<Map<string, string>> {
+async function endOf({ lab, seeker }: ComparedRun, withFiles = false): Promise<Map<string, string>> {
   const { fold } = await seeker.tablesAt(
     NEVER,
     lab.nodes.map((_, node) => node),
   );
-  return new Map(fold.hosts().flatMap(({ node, tables }) => factsOf(hostMap(lab, node, tables))));
+  return new Map(
+    fold
+      .hosts()
+      .flatMap(({ node, name: host, tables }) => [
+        ...factsOf(hostMap(lab, node, tables)),
+        ...(withFiles ? storedFiles(tables.engine) : []).map(([name, files]) => [`${host}: ${name}`, files] as const),
+      ]),
+  );
 }
 
 function factsOf({ name: host, networks, apart }: HostMap): (readonly [string, string])[] {

@@ -28,18 +28,26 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   const manifest = await source.manifest(run);
   if (manifest === undefined) throw new JournalFault('missing', `there is no run ${run}`);
   // A copy is a recording: no conductor resumes it, and no agent fetches its images.
-  const { live: _live, images: _images, ...changed } = { ...manifest, ...changes?.manifest };
+  const { live: _live, images: _images, continues: _continues, ...changed }
+    = { ...manifest, ...changes?.manifest };
   await target.create({ ...changed, run: as });
   for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
   await copyBundles(source, target, changed);
-  const nodes: NodeCopy[] = [];
   // Read first: a run that ends during the copy is copied without its end.
   const summary = await source.summary(run);
+  await copyCommits(source, target, run, as, changes?.commit);
+  if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
+}
+
+/** Into a run that exists. Commits that it has already must be equal. */
+export async function copyCommits(source: Journal, target: Journal, run: string, as = run,
+  change?: CopyChanges['commit']): Promise<void> {
+  const nodes: NodeCopy[] = [];
   const upTo = await consistentCut(source, run, await source.nodes(run));
   // A node may have stored its first commit in between.
   for (const node of await source.nodes(run)) {
     const copy = new NodeCopy(`${run}/${node}`, await target.writer(as, node),
-      source.read(run, node, { upTo })[Symbol.asyncIterator](), changes?.commit);
+      source.read(run, node, { upTo })[Symbol.asyncIterator](), change);
     await copy.read();
     nodes.push(copy);
   }
@@ -54,7 +62,6 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
     if (next.isFull) for (const node of nodes) await node.store();
   }
   for (const node of nodes) await node.close();
-  if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
 }
 
 class NodeCopy {

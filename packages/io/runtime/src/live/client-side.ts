@@ -39,6 +39,9 @@ export interface GrantedInput {
   readonly body: AnyRecord;
 }
 
+/** Each life of a process numbers its calls from another multiple of this: none is taken for one of a life before. */
+export const CALLS_OF_A_LIFE = 1_000_000_000;
+
 /** The conductor is told again after this long, while something is held. Milliseconds. */
 const REPEAT_MS = 100;
 

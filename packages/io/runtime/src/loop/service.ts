@@ -8,6 +8,7 @@ import { natsBus } from '../bus/nats.js';
 import { TimeTried, wallClock } from '../clock.js';
 import { type Journal, JournalFault, type RunManifest } from '../journal/journal.js';
 import { redisJournal } from '../journal/redis/redis.js';
+import { continueAdvice, isPrepared } from '../live/continued.js';
 import { type Log, createLog } from '../log.js';
 import { sourceTrace } from '../source-trace.js';
 import { startMonitoring } from '../monitoring.js';
@@ -118,9 +119,10 @@ async function connectAndWork(
   }
   const { build = buildHash() } = manifest;
   if (build !== buildHash()) {
+    const advice = continueAdvice(manifest);
     throw new HistoryDiffers(
       `run ${run} was prepared by netreel ${manifest.codeVersion}, build ${build}; this `
-        + `process is of build ${buildHash()}`,
+        + `process is of build ${buildHash()}${advice === undefined ? '' : `; ${advice}`}`,
     );
   }
   const cut = { cause: 'nats', reason: `no connection to NATS at ${natsAddress(config.natsUrl).shown}` } as const;
@@ -167,11 +169,17 @@ async function observe(
 /** Processes may start before the run is prepared. */
 async function waitForRun(journal: Journal, run: string, patienceMs: number, waits: Waits): Promise<RunManifest> {
   const tried = new TimeTried(wallClock, 2 * RUN_POLL_MS);
-  const reason = `the journal has no run ${run}; \`netreel cluster prepare\` creates it`;
   for (;;) {
     const manifest = await journal.manifest(run);
-    waits.set('run', manifest === undefined ? { cause: 'redis', reason } : undefined);
-    if (manifest !== undefined) return manifest;
+    if (manifest !== undefined && (await isPrepared(journal, manifest))) {
+      waits.set('run', undefined);
+      return manifest;
+    }
+    const reason =
+      manifest === undefined
+        ? `the journal has no run ${run}; \`netreel cluster prepare\` creates it`
+        : `the past of ${run} is not stored yet; if \`netreel cluster prepare\` was interrupted, repeat it`;
+    waits.set('run', { cause: 'redis', reason });
     if (tried.ms() > patienceMs) throw new JournalFault('unavailable', reason);
     await wallClock.sleep(RUN_POLL_MS);
   }

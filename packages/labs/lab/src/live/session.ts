@@ -44,6 +44,8 @@ export function liveSpec(planned: LabSpec, { mode, pace, outside }: SessionOptio
 export class LiveSession {
   steps: PlayedSteps | undefined;
   outside: Outside | undefined;
+  /** What `start` is doing. */
+  activity = 'gathers its nodes and reads its history';
   private readonly faults: FaultRegistry;
   private readonly packets: LivePackets | undefined;
   private loop!: LiveLoop;
@@ -70,7 +72,10 @@ export class LiveSession {
     // Published ports open once there is a clock for their traffic.
     const early: Parameters<LiveLab['onOutside']>[] = [];
     lab.onOutside = (...news) => void early.push(news);
-    this.steps = await playSteps(lab, scenario, faults, options.swarm);
+    this.steps = await playSteps(lab, scenario, faults, options.swarm ?? false, (activity) => {
+      this.activity = activity;
+    });
+    this.activity = 'opens its Docker APIs';
     await lab.store?.();
     this.watchHistory();
     const loop = (this.loop = new LiveLoop(lab, options.pace, () => wallClock.nowMs()));

@@ -45,7 +45,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   return { ...lived, history: recorder.history() };
 }
 
-async function simulateInto(recorder: Recorder, source: Scenario | { readonly lab: LabSpec }, operator: Operator,
+export async function simulateInto(recorder: Recorder, source: Scenario | { readonly lab: LabSpec }, operator: Operator,
   { committed: watch, computed, began }: LabObserver,
   cutOffs = new CutOffs()): Promise<Omit<Simulated, 'results' | 'history'>> {
   const { lab } = source;

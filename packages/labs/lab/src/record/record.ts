@@ -35,10 +35,11 @@ export class Recorder {
     readonly caveats: CaveatCollector) {}
 
   /** Without a journal only the hashes are kept. */
-  static async open(lab: LabSpec, run: string, journal: Journal | undefined): Promise<Recorder> {
+  static async open(lab: LabSpec, run: string, journal: Journal | undefined,
+    payloadBytes = payloadBudget(lab)): Promise<Recorder> {
     return new Recorder(await Promise.all(lab.nodes.map(async ({ name }) => ({ name,
       writer: await journal?.writer(run, name), chain: genesisHash(name), pack: historyCodec.commitPack() }))),
-    payloadBudget(lab), new CaveatCollector(lab));
+    payloadBytes, new CaveatCollector(lab));
   }
 
   get isFull(): boolean {

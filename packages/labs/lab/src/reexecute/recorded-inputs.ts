@@ -45,10 +45,11 @@ export async function readReplayPlan(journal: Journal, run: string,
 }
 
 /** The same of a run of any build, whose inputs are played again without comparing. */
-export async function readInputs(journal: Journal, run: string): Promise<ReplayPlan> {
+export async function readInputs(journal: Journal, run: string,
+  heard?: (commit: Commit) => void): Promise<ReplayPlan> {
   const manifest = await manifestOf(journal, run);
   mustHavePayloads(manifest);
-  return filled(await planOf(journal, manifest), journal);
+  return filled(await planOf(journal, manifest), journal, heard);
 }
 
 async function filled(plan: OpenPlan, journal: Journal, heard?: (commit: Commit) => void): Promise<ReplayPlan> {

@@ -1,8 +1,11 @@
 // The entry of a manifest that makes a run over processes a live lab.
 
-import type { LiveSettings } from '@netreel/runtime';
+import type { LiveSettings, RunManifest } from '@netreel/runtime';
+import { readScenario } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import type { SessionOptions } from '../session.js';
+import { testBed } from '../test-bed.js';
 
 /** Redis holds a history in memory. */
 const HISTORY_BYTES_MAX = 2_000_000_000;
@@ -11,3 +14,8 @@ export const liveSettings = (
   { steps, meanwhile = [] }: Scenario,
   { pace, swarm = false, historyBytesMax = HISTORY_BYTES_MAX }: SessionOptions,
 ): LiveSettings => ({ pace, playsSteps: steps.length + meanwhile.length > 0, formsSwarm: swarm, historyBytesMax });
+
+/** The steps that the conductor of such a lab plays. */
+export function scenarioOf({ name, scenario, seed, live, lab }: RunManifest): Scenario {
+  return { ...(live!.playsSteps ? readScenario(name, scenario, seed) : testBed(1)), lab: lab as unknown as LabSpec };
+}

@@ -1,0 +1,123 @@
+// Gives a live lab's recorded inputs to a build that may answer later, or with other ids. Where it answers alike, each
+// input comes unchanged at its recorded moment.
+
+import type { ApiRequest } from '@netreel/docker-api';
+import type { FaultRule } from '@netreel/host';
+import { type AnyRecord, type Commit, type HistoryRecord, type Json, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import type { Operator, Order } from '@netreel/world';
+import { type Identities, Renaming, identitiesIn } from './renaming.js';
+
+/** The last answer to a call. */
+export interface RecordedAnswer {
+  readonly key: string;
+  /** The end of its window: a client could react from then on. */
+  readonly knownAt: SimTime;
+  readonly identities: Identities;
+}
+
+/** The fields of the records that are read here. */
+interface Body extends AnyRecord {
+  readonly call: number;
+  readonly body?: Json;
+  readonly line?: string;
+  readonly request?: ApiRequest;
+  readonly rule?: FaultRule;
+}
+
+/** An answer that is later than this is taken for one that never comes. */
+const PATIENCE_NS = 10 * SECOND;
+
+const keyOf = (node: number, { type, call }: Body): string | undefined =>
+  type === 'ApiAnswered' || type === 'HostCommandEnded' ? `${node} ${call}` : undefined;
+
+export function answersIn({ records, until }: Commit, node: number): RecordedAnswer[] {
+  return records.flatMap(({ body }) => {
+    const key = keyOf(node, body as Body);
+    return key === undefined ? [] : [{ key, knownAt: until, identities: identitiesIn((body as Body).body ?? null) }];
+  });
+}
+
+export class AdaptingOperator implements Operator {
+  /** How much later than recorded the inputs come by now. */
+  delayNs = 0;
+  readonly renaming = new Renaming();
+  private readonly inputs: readonly Order[];
+  private readonly answers: readonly RecordedAnswer[];
+  private readonly unanswered: Map<string, RecordedAnswer>;
+  private given = 0;
+  /** So many of `answers` have come, or were given up. */
+  private settled = 0;
+  private lived: SimTime = 0;
+  private isOver = false;
+
+  /** `endsAt`: where the last recorded window began. */
+  constructor(
+    inputs: readonly Order[],
+    answers: readonly RecordedAnswer[],
+    private readonly endsAt: SimTime,
+  ) {
+    this.inputs = [...inputs].sort((a, b) => a.at - b.at || a.node - b.node);
+    this.answers = [...answers].sort((a, b) => a.knownAt - b.knownAt);
+    this.unanswered = new Map(answers.map((answer) => [answer.key, answer]));
+  }
+
+  nextAt(): SimTime {
+    const input = this.inputs[this.given];
+    return input === undefined || this.awaited() !== undefined ? NEVER : Math.max(input.at + this.delayNs, this.lived);
+  }
+
+  wakeAt(): SimTime {
+    const awaited = this.awaited();
+    if (awaited !== undefined) return awaited.knownAt + this.delayNs + PATIENCE_NS;
+    return this.given < this.inputs.length ? NEVER : this.endsAt + this.delayNs;
+  }
+
+  wake(now: SimTime): void {
+    this.windowEnded(now);
+    if (this.awaited() === undefined) this.isOver = true;
+    else this.settled++;
+  }
+
+  take(until: SimTime): readonly Order[] {
+    const orders: Order[] = [];
+    for (let at = this.nextAt(); at < until; at = this.nextAt()) {
+      const input = this.inputs[this.given++]!;
+      this.delayNs = at - input.at;
+      orders.push({ node: input.node, at, body: this.adapted(input.body as Body) });
+    }
+    return orders;
+  }
+
+  observe(node: number, { body }: HistoryRecord): void {
+    const recorded = this.unanswered.get(keyOf(node, body as Body) ?? '');
+    if (recorded === undefined) return;
+    this.unanswered.delete(recorded.key);
+    this.renaming.learn(recorded.identities, identitiesIn((body as Body).body ?? null));
+  }
+
+  windowEnded(until: SimTime): void {
+    this.lived = Math.max(this.lived, until);
+  }
+
+  done(): boolean {
+    return this.isOver;
+  }
+
+  /** The first answer that had come before the next input, or before the end, and has not come this time. */
+  private awaited(): RecordedAnswer | undefined {
+    const { answers, unanswered } = this;
+    while (this.settled < answers.length && !unanswered.has(answers[this.settled]!.key)) this.settled++;
+    const answer = answers[this.settled];
+    return answer !== undefined && answer.knownAt <= (this.inputs[this.given]?.at ?? NEVER) ? answer : undefined;
+  }
+
+  private adapted(body: Body): Body {
+    const { line, request, rule } = body;
+    return {
+      ...body,
+      ...(line !== undefined && { line: this.renaming.text(line) }),
+      ...(request !== undefined && { request: this.renaming.request(request) }),
+      ...(rule !== undefined && rule.until < NEVER && { rule: { ...rule, until: rule.until + this.delayNs } }),
+    };
+  }
+}
