@@ -112,6 +112,7 @@ type Strings = Readonly<Record<string, string>>;
     writeFileSync(file, JSON.stringify({ hosts: 2, steps }));
     await prepare('shop', file);
     await start('host1', 'host2', 'overlay', 'conductor');
+    await output('env');
     expect(await output('status')).toContain(`localhost:${ports.web}  host1:${ports.web}/tcp`);
     expect(await isServed()).toBe(true);
     expect(await output('fault add --delay 1ms --from host1')).toMatch(/^delay /m);
@@ -220,7 +221,7 @@ type Strings = Readonly<Record<string, string>>;
     writeFileSync(file, JSON.stringify({ hosts: 2, coordinator: false, underlay: { latency: '1s' } }));
     await prepare('partial', file);
     await start('host1', 'host2', 'overlay', 'conductor');
-    await output('status');
+    await output('env');
     await kill('host1');
     await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '10s' }).exits(5);
     const nodesWithFault = async (): Promise<unknown> =>
@@ -236,11 +237,24 @@ type Strings = Readonly<Record<string, string>>;
     expect(await output('verify partial')).toContain('every one equal');
   });
 
+  it('says what it is doing while it waits for an agent, and while it runs its steps', async () => {
+    const file = join(shell.folder, 'long.yaml');
+    const steps = [{ host1: 'docker run -d busybox ping 192.168.65.12' }, { wait: '1000h' }];
+    writeFileSync(file, JSON.stringify({ hosts: 2, steps }));
+    await prepare('long', file);
+    const status = user(['status']);
+    await status.says('the lab does not answer; still waiting');
+    await start('host1', 'overlay', 'conductor');
+    expect((await status.exits(0)).stdout).toMatch(/^lab +starting.*\nnow +it gathers its nodes/);
+    await start('host2');
+    await until(async () => /^now +it runs its steps, [12] of 2 done$/m.test(await output('status')));
+    await kill('host1', 'host2', 'overlay', 'conductor');
+  });
+
   itInRelease('brings real images to its agents, and ends in good order at the limit of its history', async () => {
     await user(['image', 'load', testImageFolders('busybox')[0]!]).exits(0);
     await prepare('real', '--hosts', '2', '--images', 'test/busybox=real', '--max-history', '2MB');
     await start('host1', 'host2', 'overlay', 'conductor');
-    await output('status');
     expect(await output('docker host2 run --rm test/busybox sha256sum /bin/busybox')).toMatch(/^[\da-f]{64} /);
     const label = 'x'.repeat(200_000);
     while ((await post('host1', '/volumes/create', { Name: '', Driver: label })) !== 0);

@@ -24,9 +24,11 @@ interface DiskUse {
   readonly bytes: number;
 }
 
+const LATE_MS = 4_000;
+
 export async function statusCommand(context: CommandContext, options: { readonly json?: boolean }): Promise<void> {
-  const state = await findLab(context.paths, context.notice);
-  const status = state && (await statusOf(state));
+  const late = setTimeout(() => context.notice('the lab does not answer; still waiting for it'), LATE_MS);
+  const { state, status } = await askLab(context).finally(() => clearTimeout(late));
   const disk = await diskUse(context);
   const others = labsUp(context.paths)
     .filter(({ pid }) => pid !== state?.pid)
@@ -44,9 +46,17 @@ export async function statusCommand(context: CommandContext, options: { readonly
   context.out(columns([...rows, ...beside, ['disk', `${sizeText(disk.bytes)} for ${runs} in ${disk.home}`]]));
 }
 
-/** Undefined when an older netreel runs the lab, which is not asked that much. */
-function statusOf(state: LabState): Promise<LabStatus | undefined> {
-  return queryControl(state.control, { do: 'status' });
+/** `status` is undefined when an older netreel runs the lab, which is not asked that much. */
+async function askLab({
+  paths,
+  notice,
+}: CommandContext): Promise<{ state?: LabState; status?: LabStatus | undefined }> {
+  const state = await findLab(paths, notice, true);
+  if (state === undefined) return {};
+  const status = await queryControl(state.control, { do: 'status', isPrompt: true });
+  // A deployed lab may have come up between both answers, and know its hosts' addresses only now.
+  const isStale = state.pid === 0 && status?.starting === undefined && Object.values(state.hosts).includes('');
+  return { state: (isStale && (await findLab(paths, notice, true))) || state, status };
 }
 
 function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, status: LabStatus | undefined): object {
@@ -64,6 +74,7 @@ function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, statu
     console: status?.console ?? null,
     history: status?.history ?? null,
     ...(status?.waits && { waits: status.waits }),
+    ...(status?.starting !== undefined && { starting: status.starting }),
   };
 }
 
@@ -76,6 +87,7 @@ function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undef
     ({ host, port, protocol, localPort, machine = 'localhost' }) =>
       `${machine}:${localPort}  ${host}:${port}/${protocol}`,
   );
+  const starting = status?.starting;
   const real = status?.outside ?? undefined;
   const met =
     real === undefined || real.sentBytes === 0
@@ -89,14 +101,15 @@ function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undef
           ],
         ];
   return [
-    ['lab', `up${lived}, recorded as ${run}`],
+    ['lab', `${starting === undefined ? 'up' : 'starting'}${lived}, recorded as ${run}`],
+    ...(starting === undefined ? [] : [['now', `it ${starting}`]]),
     ...(status?.waits ?? []).map((wait) => ['waiting', wait]),
     ['mode', mode],
     ['pace', pace],
     ...historyRows(status?.history),
     ...Object.entries(hosts).map(([name, address], index) => [
       index === 0 ? 'hosts' : '',
-      `${name}  ${address || 'no Docker API'}`,
+      `${name}  ${address || (starting === undefined ? 'no Docker API' : 'not ready')}`,
     ]),
     ...ports.map((port, index) => [index === 0 ? 'ports' : '', port]),
     ...met,

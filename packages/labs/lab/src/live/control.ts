@@ -18,14 +18,19 @@ interface ContainerPlace {
   readonly container: string;
 }
 
+interface Promptness {
+  /** A deployed lab that is still starting answers with what it knows so far. Otherwise it answers once it is up. */
+  readonly isPrompt?: boolean;
+}
+
 /** Each kind of request, with its arguments and the value of its answer. */
 interface ControlCalls {
   /** Answers with the name of the run, as `down` and `reset` do. */
   state: { args: object; value: string };
   down: { args: object; value: string };
   reset: { args: object; value: string };
-  describe: { args: object; value: LabDescription };
-  status: { args: object; value: LabStatus };
+  describe: { args: Promptness; value: LabDescription };
+  status: { args: Promptness; value: LabStatus };
   packets: { args: object; value: LivePacketNews };
   progress: { args: object; value: LabProgress };
   step: { args: { readonly windows: number }; value: null };
@@ -64,6 +69,8 @@ export interface LabStatus {
   readonly history?: HistoryUse;
   /** What a lab over processes is waiting for, such as an agent. */
   readonly waits?: readonly string[];
+  /** What a deployed lab is doing that is not up yet. */
+  readonly starting?: string;
 }
 
 /** The path of a control socket, or a deployed lab. */

@@ -10,9 +10,13 @@ import { type LabState, deployedLabs, labWords, labsUp, logOf, readState, remove
 /** Ends what a lab says that cannot go on. */
 export const LAB_ENDS = 'the lab ends here';
 
-/** The lab that is up: of the home folder, else of the checkout itself, else the deployed one of the settings. */
-export async function findLab(paths: Paths, notice: (text: string) => void): Promise<LabState | undefined> {
-  return await findLocalLab(paths, notice) ?? findDeployed(paths, notice);
+/**
+ * The lab that is up: of the home folder, else of the checkout itself, else the deployed one of the settings.
+ * `isPrompt`: a deployed lab that is starting is not waited for, and lacks the addresses of its hosts.
+ */
+export async function findLab(paths: Paths, notice: (text: string) => void, isPrompt = false):
+  Promise<LabState | undefined> {
+  return await findLocalLab(paths, notice) ?? findDeployed(paths, notice, undefined, isPrompt);
 }
 
 export async function findLocalLab(paths: Paths, notice: (text: string) => void): Promise<LabState | undefined> {
@@ -21,11 +25,11 @@ export async function findLocalLab(paths: Paths, notice: (text: string) => void)
 }
 
 /** `patience` is the default of NETREEL_PATIENCE. */
-export async function findDeployed(paths: Paths, notice: (text: string) => void, patience = '30s'):
+export async function findDeployed(paths: Paths, notice: (text: string) => void, patience = '30s', isPrompt = false):
   Promise<LabState | undefined> {
   if (paths.lab !== undefined || !process.env['NETREEL_RUN'] || !process.env['NETREEL_NATS']) return undefined;
   const environment = { ...process.env, NETREEL_PATIENCE: process.env['NETREEL_PATIENCE'] || patience };
-  const state = await (await import('./cluster/deployed-lab.js')).findDeployedLab(environment, notice);
+  const state = await (await import('./cluster/deployed-lab.js')).findDeployedLab(environment, notice, isPrompt);
   if (state !== undefined) deployedLabs.set(paths, state);
   return state;
 }

@@ -28,7 +28,7 @@ const NO_INPUT = { type: 'FaultLifted', id: '' };
 const ENTRY_BYTES = 64;
 
 export class ConductedLab implements LiveLab {
-  clock: () => SimTime = () => 0;
+  clock: () => SimTime = () => this.until();
   onInput: () => void = () => undefined;
   onOutside: LiveLab['onOutside'] = () => undefined;
   onRelayed: (node: string, message: Relayed) => void = () => undefined;

@@ -2,8 +2,7 @@
 
 import { UserError } from '@netreel/errors';
 import { HistoryDiffers, type ServiceContext, TailLost, WrongSetting } from '@netreel/runtime';
-import { readScenario } from '@netreel/scenario';
-import type { Json, LabSpec } from '@netreel/sim';
+import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import type { Outcome } from '../../outcome.js';
 import { type ControlHandlers, answerTo } from '../control-server.js';
@@ -12,10 +11,14 @@ import { HistoryGauge } from '../history-gauge.js';
 import type { LabEvents } from '../lab.js';
 import type { OutsideOptions } from '../meet-outside.js';
 import { LiveSession } from '../session.js';
-import { testBed } from '../test-bed.js';
+import { wait } from '../wait.js';
 import { AgentLinks } from './agent-links.js';
 import { serveOverBus } from './bus-control.js';
 import { ConductedLab } from './conducted-lab.js';
+import { scenarioOf } from './live-settings.js';
+
+/** A prompt request waits so long for a start that is nearly over. */
+const START_GRACE_MS = 1_000;
 
 /** `notice`: for the lab's users. `ends`: why the lab ends although nobody has ordered that. */
 export type ConductorLine = { readonly notice: string } | { readonly ends: string };
@@ -40,6 +43,7 @@ class LiveConductor {
   private readonly scenario: Scenario;
   private readonly session: LiveSession;
   private links: AgentLinks | undefined;
+  private isUp = false;
   private stop!: () => void;
   private fail!: (error: Error) => void;
   private readonly stopped = new Promise<void>((resolve, reject) => {
@@ -53,9 +57,8 @@ class LiveConductor {
     print: (line: ConductorLine) => void,
   ) {
     const { manifest, config } = context;
-    const { pace, playsSteps, formsSwarm, historyBytesMax } = manifest.live!;
-    const script = playsSteps ? readScenario(manifest.name, manifest.scenario, manifest.seed) : testBed(1);
-    this.scenario = { ...script, lab: manifest.lab as unknown as LabSpec };
+    const { pace, formsSwarm, historyBytesMax } = manifest.live!;
+    this.scenario = scenarioOf(manifest);
     const lab = (this.lab = new ConductedLab(context, epoch));
     // The manifest comes from another machine, and has no say in what the lab may use of this one.
     const allowed = JSON.parse(config.outside || '{ "open": [], "ports": true }') as OutsideOptions;
@@ -88,9 +91,14 @@ class LiveConductor {
           + 'its history is kept, and starting its parts again resumes it',
       );
     };
-    const answer = async (request: object): Promise<object> =>
-      // A lab that waits for an agent can be ended, too. After a failed start, the next conductor answers.
-      answerTo(request, (request as { do?: string }).do === 'down' ? { down } : await handlers.catch(never));
+    // After a failed start, the next conductor answers.
+    const started = handlers.catch(never);
+    const answer = async (request: { readonly do?: string; readonly isPrompt?: boolean }): Promise<object> => {
+      // A lab that waits for an agent can be ended, too.
+      if (request.do === 'down') return answerTo(request, { down });
+      if (request.isPrompt !== true) return answerTo(request, await started);
+      return answerTo(request, (await Promise.race([started, wait(START_GRACE_MS)])) ?? this.reports());
+    };
     serveOverBus(bus, manifest.run, answer, () => this.waits().join('; '));
     const outcome = await finished;
     // The answer to `down` leaves in the next turn.
@@ -102,19 +110,33 @@ class LiveConductor {
   private async start(): Promise<ControlHandlers> {
     const { session, scenario, context } = this;
     await session.start();
-    const hosts = hostNames(scenario.lab);
-    const links = (this.links = new AgentLinks(this.lab, hosts, this.epoch, session.outside?.connections));
-    await links.heard;
+    this.links = new AgentLinks(this.lab, hostNames(scenario.lab), this.epoch, session.outside?.connections);
+    await this.links.heard;
+    this.isUp = true;
     context.log.info('the lab is up');
     return {
       ...session.labHandlers(),
       // Only `netreel up` lets callers start programs on this machine: it has NATS to itself.
       ...(context.config.outside === '' ? {} : session.machineHandlers()),
-      status: async () => ({ ...(await session.status()), ports: links.ports(), waits: this.waits() }),
+      ...this.reports(),
+    };
+  }
+
+  /** The requests that can be answered during the start, too. */
+  private reports(): ControlHandlers {
+    const { session, scenario, context, links } = this;
+    const hosts = hostNames(scenario.lab);
+    return {
+      status: async () => ({
+        ...(await session.status()),
+        ports: links?.ports() ?? [],
+        waits: this.waits(),
+        ...(!this.isUp && { starting: session.activity }),
+      }),
       describe: () => ({
         ...describeLab(context.manifest.run, scenario.lab, 'processes', context.manifest.live!.pace, session.steps),
-        hosts: Object.fromEntries(hosts.map((host) => [host, links.apis.get(host)!.address])),
-        secured: hosts.filter((host) => links.apis.get(host)!.isSecured),
+        hosts: Object.fromEntries(hosts.map((host) => [host, links?.apis.get(host)?.address ?? ''])),
+        secured: hosts.filter((host) => links?.apis.get(host)?.isSecured),
       }),
     };
   }
