@@ -123,6 +123,8 @@ function bareCopy(manifest: RunManifest, redaction?: Redaction): CopyChanges {
     commit: (bytes) => {
       const decoded = historyCodec.decodeCommit(bytes);
       if (!decoded.ok) throw new UserError(EXIT.damaged, decoded.flaw);
+      // A lab that is running may have had further inputs since they were read.
+      for (const record of decoded.commit.records) redaction?.learn(record);
       const records = decoded.commit.records.map(withoutPayload)
         .map((record) => ({ ...record, body: redaction?.maskRecord(record.body) ?? record.body }));
       return historyCodec.encodeCommit({ ...decoded.commit, records });
