@@ -1,6 +1,6 @@
 // The same as `netreel cluster prepare RUN FILE`, for deployments that start this script from a compiled checkout.
 
 import { fileURLToPath } from 'node:url';
-import { main } from '../packages/interfaces/cli/dist/main.js';
+import netreel from '../dist/main.js';
 
-await main(['cluster', 'prepare', ...process.argv.slice(2)], fileURLToPath(new URL('..', import.meta.url)));
+await netreel.main(['cluster', 'prepare', ...process.argv.slice(2)], fileURLToPath(new URL('..', import.meta.url)));

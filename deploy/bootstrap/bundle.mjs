@@ -19,7 +19,8 @@ import { withoutIndexes } from './origins.mjs';
 import { packageFolders, root } from './places.mjs';
 import { Rewrite, checkRewrites } from './rewrites.mjs';
 import { bundlePage } from './page.mjs';
-import { bundlePostgres } from './postgres.mjs';
+import { bundlePostgres, prepareImage } from './postgres.mjs';
+import { loadProductParts } from './product.mjs';
 import { listSources } from './sources.mjs';
 
 const outdir = join(root, 'dist');
@@ -49,13 +50,20 @@ const CONFIRM_AGENT = 'packages/chaos/confirm/src/agent/main.ts';
 const TARGET = 'node20.19';
 
 /** Sources instead of compiled files: only in modules of the standard kind can be seen what nothing uses. */
-const sources = {
-  name: 'sources',
+const packageSources = {
+  name: 'package-sources',
   setup(build) {
     build.onResolve({ filter: /^@netreel\// }, ({ path }) => {
       const [, name, ...part] = path.split('/');
       return { path: join(packageFolders.get(name), 'src', `${part.join('/') || 'index'}.ts`), sideEffects: false };
     });
+  },
+};
+
+const sources = {
+  name: 'sources',
+  setup(build) {
+    packageSources.setup(build);
     build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
       resolveDir.includes('node_modules')
         ? undefined
@@ -139,16 +147,43 @@ const domApart = {
   },
 };
 
-/** Writes `dist` anew. To be called once all packages are compiled. */
+const FROM_SOURCES = {
+  absWorkingDir: root,
+  bundle: true,
+  platform: 'node',
+  target: TARGET,
+  plugins: [sources],
+  logLevel: 'error',
+  tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
+};
+
+/** esbuild's process would spend a third of its time on collecting garbage. It reads these settings at its start. */
+async function startEsbuild() {
+  const esbuild = createRequire(join(root, 'package.json'))('esbuild');
+  const { env } = process;
+  process.env = { GOGC: 'off', GOMEMLIMIT: '1GiB', ...env };
+  const started = esbuild.initialize({});
+  process.env = env;
+  await started;
+  return esbuild;
+}
+
+/** Writes `dist` anew, unless it is made of today's sources already. */
 export async function bundle() {
-  const load = createRequire(join(packageFolders.get('lab'), 'dist', 'index.js'));
-  const { buildHash, buildSources } = load('@netreel/runtime');
-  const { archiveName, packBuild } = load('@netreel/kept-builds');
-  const { checkedOut } = load('./commit.js');
-  const { layerDigests } = createRequire(join(packageFolders.get('engine'), 'dist', 'index.js'))('./image/layers.js');
-  const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');
+  const { build, transform, stop } = await startEsbuild();
+  const { archiveName, buildSources, checkedOut, hashSources, layerDigests, packBuild } = await loadProductParts(
+    build,
+    FROM_SOURCES,
+  );
+  const buildHash = hashSources(root);
+  const commit = checkedOut(root) ?? '';
+  const stamp = [buildHash, commit, readFileSync(join(root, 'netreel'))].join('\n');
+  if (isBundled(stamp)) return stop();
+  const image = prepareImage(build);
+  // A failure is thrown below, where the image is needed.
+  image.catch(() => undefined);
   const { metafile, outputFiles } = await build({
-    absWorkingDir: root,
+    ...FROM_SOURCES,
     outdir,
     write: false,
     metafile: true,
@@ -156,25 +191,20 @@ export async function bundle() {
       ['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)]),
     ]),
-    bundle: true,
     splitting: true,
     format: 'esm',
     chunkNames: 'chunk-[hash]',
-    platform: 'node',
-    target: TARGET,
     plugins: [sources, named, withoutPrograms, asCommonJs, domApart],
     minifySyntax: true,
     legalComments: 'eof',
     // All but koffi and playwright-core are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'playwright-core', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
-    logLevel: 'error',
     sourcemap: 'external',
     sourcesContent: false,
-    tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
     // Strings only: an object becomes a variable that is set late, and chunks would take it by value before that.
     define: {
-      NETREEL_BUNDLE: JSON.stringify(buildHash()),
-      NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
+      NETREEL_BUNDLE: JSON.stringify(buildHash),
+      NETREEL_COMMIT: JSON.stringify(commit),
       NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())),
     },
   });
@@ -194,30 +224,23 @@ export async function bundle() {
   );
   const metafiles = [
     metafile,
-    await bundlePostgres(build, join(made, 'postgres')),
-    ...(await bundlePage(build, join(made, 'console'))),
+    await bundlePostgres(build, join(made, 'postgres'), await image),
+    ...(await bundlePage(build, join(made, 'console'), [packageSources])),
   ];
-  await bundleConfirmAgent(build, made);
+  // This program runs alone in a container, so it shares no chunks.
+  await build({ ...FROM_SOURCES, entryPoints: [join(root, CONFIRM_AGENT)], outfile: join(made, 'confirm-agent.js') });
+  await stop();
   writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
-  writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
+  writeFileSync(join(made, archiveName(buildHash)), packBuild(join(root, 'netreel'), made));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
   listSources(metafile, buildSources(root), join(made, 'sources'));
+  writeFileSync(join(made, 'stamp'), stamp);
   replaceWith(made);
 }
 
-/** This program runs alone in a container, so it shares no chunks. */
-async function bundleConfirmAgent(build, made) {
-  await build({
-    absWorkingDir: root,
-    entryPoints: [join(root, CONFIRM_AGENT)],
-    outfile: join(made, 'confirm-agent.js'),
-    bundle: true,
-    platform: 'node',
-    target: TARGET,
-    plugins: [sources],
-    logLevel: 'error',
-  });
-}
+const isBundled = (stamp) =>
+  ['stamp', 'main.js', 'sources/all'].every((name) => existsSync(join(outdir, name)))
+  && readFileSync(join(outdir, 'stamp'), 'utf8') === stamp;
 
 /** A build that was killed leaves its folder, which is named after its process. */
 function removeAbandonedDrafts() {

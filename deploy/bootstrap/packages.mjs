@@ -1,12 +1,10 @@
-// The project's own packages: pnpm (through npm, into the project's folder), what the lock file names, the compiled
-// sources.
+// The project's own packages: pnpm (through npm, into the project's folder), what the lock file names, the bundle.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundle } from './bundle.mjs';
 import { run } from './command.mjs';
-import { prepareImage } from './postgres.mjs';
 import { step } from './progress.mjs';
 import { root, state, tools } from './places.mjs';
 
@@ -19,8 +17,11 @@ export function checkNode() {
   throw new Error(`Node.js ${NODE_LEAST.join('.')} or newer is needed; this is ${process.versions.node}`);
 }
 
-/** Installs and compiles whatever is not there yet or has changed. A second call does next to nothing. */
-export async function preparePackages() {
+/**
+ * Installs what is missing, and bundles the sources. With `compiles`, tsc also checks their types and writes each
+ * package's own `dist`, which the command does not need.
+ */
+export async function preparePackages({ compiles = false } = {}) {
   mkdirSync(state, { recursive: true });
   const pnpm = join(tools, 'node_modules', 'pnpm', 'bin', 'pnpm.cjs');
   const wanted = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).packageManager;
@@ -39,10 +40,11 @@ export async function preparePackages() {
       .then(() => ''));
     writeFileSync(stampFile, stamp);
   }
-  await step('compile', () => compile().then(() => ''));
-  await step('database', () => prepareImage().then(() => ''));
   await step('bundle', () => bundle().then(() => ''));
   writeFileSync(join(state, 'compiled.stamp'), `${process.version}\n`);
+  if (!compiles) return;
+  await step('compile', () => compile().then(() => ''));
+  writeFileSync(join(state, 'unbundled.stamp'), `${process.version}\n`);
 }
 
 /** Projects are built side by side already, and each further checker of one would resolve the same types again. */

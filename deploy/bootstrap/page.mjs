@@ -7,7 +7,7 @@ import { root } from './places.mjs';
 const source = join(root, 'packages', 'interfaces', 'page', 'src');
 
 /** `build` is esbuild's. Returns its metafiles. */
-export async function bundlePage(build, folder) {
+export async function bundlePage(build, folder, plugins) {
   const options = {
     outdir: folder,
     bundle: true,
@@ -19,6 +19,7 @@ export async function bundlePage(build, folder) {
     logLevel: 'error',
     absWorkingDir: root,
     metafile: true,
+    plugins,
   };
   const page = await build({
     ...options,

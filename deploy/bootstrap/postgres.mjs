@@ -6,45 +6,44 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { run } from './command.mjs';
-import { root } from './places.mjs';
+import { root, state } from './places.mjs';
 
 const room = join(root, 'packages', 'guests', 'postgres');
-const image = join(room, 'dist', 'cluster.image');
 const PROGRAMS = ['postgres', 'psql', 'createdb', 'dropdb'].map((name) => join(room, 'src', `${name}.ts`));
 
-/** Makes the data directory, once for each version of what it is made of. */
-export async function prepareImage() {
-  const { resolve } = createRequire(join(room, 'package.json'));
-  const made = ['make-image.js', 'database-functions.js'].map((name) => join(room, 'dist', 'image', name));
-  const hash = createHash('sha256');
-  const engine = join(resolve('@electric-sql/pglite'), '..', 'pglite.wasm');
-  for (const file of [...made, engine]) hash.update(readFileSync(file));
-  const stamp = hash.digest('hex');
-  const stampFile = `${image}.stamp`;
-  if (existsSync(image) && existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return;
+/** PGlite itself stays a package. */
+const OPTIONS = {
+  absWorkingDir: root,
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  external: ['@electric-sql/pglite'],
+  minifySyntax: true,
+  minifyWhitespace: true,
+  target: 'node20.19',
+  logLevel: 'error',
+  tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } },
+};
+
+/** Makes the data directory, once for each version of what it is made of, and returns its file. `build` is esbuild's. */
+export async function prepareImage(build) {
+  const [maker, image, stampFile] = ['make-image.cjs', 'cluster.image', 'stamp'].map((name) =>
+    join(state, 'postgres', name),
+  );
+  await build({ ...OPTIONS, entryPoints: [join(room, 'src', 'image', 'make-image.ts')], outfile: maker });
+  const engine = join(createRequire(maker).resolve('@electric-sql/pglite'), '..', 'pglite.wasm');
+  const stamp = createHash('sha256').update(readFileSync(maker)).update(readFileSync(engine)).digest('hex');
+  if (existsSync(image) && existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return image;
   // initdb is over before optimised code would pay.
-  await run(process.execPath, ['--liftoff-only', made[0], image], { cwd: room });
+  await run(process.execPath, ['--liftoff-only', maker, image]);
   writeFileSync(stampFile, stamp);
+  return image;
 }
 
-/** Puts the programs and the image into `outdir`, and returns esbuild's metafile. PGlite itself stays a package. */
-export async function bundlePostgres(build, outdir) {
+/** Puts the programs and the image into `outdir`, and returns esbuild's metafile. */
+export async function bundlePostgres(build, outdir, image) {
   mkdirSync(outdir, { recursive: true });
-  const { metafile } = await build({
-    absWorkingDir: root,
-    outdir,
-    bundle: true,
-    platform: 'node',
-    format: 'cjs',
-    entryPoints: PROGRAMS,
-    external: ['@electric-sql/pglite'],
-    minifySyntax: true,
-    minifyWhitespace: true,
-    target: 'node20.19',
-    logLevel: 'error',
-    metafile: true,
-    tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } },
-  });
+  const { metafile } = await build({ ...OPTIONS, outdir, entryPoints: PROGRAMS, metafile: true });
   writeFileSync(join(outdir, 'package.json'), '{ "type": "commonjs" }\n');
   copyFileSync(image, join(outdir, 'cluster.image'));
   return metafile;

@@ -13,6 +13,6 @@ const isRunAgain = gitDependencies !== undefined && calledIn !== '' && relative(
 if (process.env.NETREEL_PREPARING === undefined && !isRunAgain) {
   // Standard output belongs to the packer: `npm pack --json` prints there.
   process.stdout.write = process.stderr.write.bind(process.stderr);
-  await preparePackages();
+  await preparePackages({ compiles: true });
   await rollUpDeclarations();
 }

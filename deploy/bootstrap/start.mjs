@@ -9,8 +9,7 @@ import { prepareServers } from './servers.mjs';
 try {
   checkNode();
   console.log('Netreel: setting up');
-  await preparePackages();
-  const without = await prepareServers();
+  const [, without] = await Promise.all([preparePackages(), prepareServers()]);
   if (without !== undefined) console.log(`  ! ${without}; the tour runs embedded, in one process`);
   const mode = without === undefined ? 'processes' : 'embedded';
   process.exitCode = await passThrough(process.execPath,

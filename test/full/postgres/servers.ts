@@ -13,7 +13,7 @@ export interface Server {
 }
 
 const NOBODY = { uid: 65_534, gid: 65_534 };
-const program = join(__dirname, '../../../packages/guests/postgres/dist/postgres.js');
+const program = join(__dirname, '../../../dist/postgres/postgres.js');
 
 /** Where `initdb` and `postgres` lie; undefined when PostgreSQL's server is not installed. */
 export function realPrograms(): string | undefined {

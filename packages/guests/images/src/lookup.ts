@@ -98,7 +98,7 @@ function missing(name: string, kind: 'not-asked' | 'invalid', message: string): 
 /** The fetcher's answer, or why it has none. */
 function runFetcher<T>(store: ImageStore, words: readonly string[], input?: Uint8Array): T | string {
   // Tests run this file from `src`.
-  const program = [__dirname, join(__dirname, '../dist')]
+  const program = [__dirname, join(__dirname, '../../../../dist')]
     .map((folder) => join(folder, 'image-fetcher.js'))
     .find((file) => existsSync(file))!;
   // Under jest, `process.env` is a copy that children do not inherit by default.

@@ -27,7 +27,8 @@ export const POSTGRES_PROGRAMS: readonly string[] = ['postgres', 'psql', 'create
 
 /** Undefined where PGlite is not installed. */
 export function postgresFiles(): PostgresFiles | undefined {
-  const own = [join(__dirname, 'postgres'), join(__dirname, '..', 'dist')].find((folder) =>
+  // Code that is not bundled takes the programs from the checkout's bundle.
+  const own = [join(__dirname, 'postgres'), join(__dirname, '../../../../dist/postgres')].find((folder) =>
     existsSync(join(folder, 'cluster.image')),
   );
   const engine = engineFolder();
