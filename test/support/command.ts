@@ -1,4 +1,4 @@
-// The netreel command as people start it: a process of its own, with a folder of its own for what it records.
+// The netreel command as people call it, with a folder of its own for what it records.
 
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -6,6 +6,10 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { IS_EXHAUSTIVE } from './extent.js';
+import { type Ended, callWarm } from './warm/pool.js';
+
+export type { Ended };
 
 export const ROOT = join(__dirname, '..', '..');
 export const TOUR = join(ROOT, 'tour.yaml');
@@ -16,12 +20,6 @@ export const JEST = ['--max-semi-space-size=64', join(ROOT, 'node_modules/jest/b
 /** The scenario files of tests. */
 export function scenarioNames(): string[] {
   return readdirSync(SCENARIOS).filter((name) => name.endsWith('.yaml')).sort();
-}
-
-export interface Ended {
-  readonly status: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
 }
 
 export interface CommandOptions {
@@ -35,6 +33,8 @@ export interface CommandOptions {
   readonly root?: string;
   /** What is typed on its standard input. */
   readonly input?: string;
+  /** The process is the subject, or must know nothing of earlier commands, such as the files that they read. */
+  readonly isCold?: boolean;
 }
 
 const SIMULATING = ['run', 'verify', 'up', 'fork', 'explore', 'likely', 'clone', 'why-lost', 'export', 'at', 'map',
@@ -49,7 +49,7 @@ function invocation(words: readonly string[], options: CommandOptions) {
   const env = { ...process.env, ...environment, NETREEL_HOME: home };
   // As the launcher does.
   const ownFlags = words[0] === 'init' ? ['--single-threaded'] : [];
-  return { args: [...ownFlags, ...nodeFlags, join(root, 'netreel'), ...words], cwd, env };
+  return { args: [...ownFlags, ...nodeFlags, '--', join(root, 'netreel'), ...words], cwd, env };
 }
 
 /** Starts `netreel WORDS`. The caller reads its output and ends it. */
@@ -86,8 +86,24 @@ export async function startConsole(words: readonly string[], options: CommandOpt
   return { address: new URL(String(printed).trim()), pid: child.pid!, stop };
 }
 
-/** Runs `netreel WORDS` to its end. */
+/** These serve until a signal comes, start themselves again, or copy their process. */
+const NEEDS_PROCESS = /^(?:up|serve|console|worker|attach|shell|record|init|confirm|tour|--in-docker|--with|--pace)$/;
+/** Node.js reads these variables at its start, and Netreel when a module is loaded. */
+const READ_ONCE = /^(?:NODE_|UV_|TZ$|LC_|LANG|NETREEL_(?:UNBUNDLED|FAIL_AT|IN_DOCKER)$)/;
+
+function mayBeWarm(words: readonly string[], { isCold, nodeFlags, root, input, environment = {} }: CommandOptions) {
+  return !IS_EXHAUSTIVE && isCold !== true && (nodeFlags ?? root ?? (input || undefined)) === undefined
+    && !words.some((word, place) => NEEDS_PROCESS.test(word) && (place === 0 || word.startsWith('--')))
+    && Object.entries(environment).every(([name, value]) => !READ_ONCE.test(name) || value === process.env[name]);
+}
+
+/**
+ * Runs `netreel WORDS` to its end. Where it can, it uses a warm process, which costs a fifth of a new one.
+ * `test:release` starts a process for every command.
+ */
 export function netreel(words: readonly string[], options: CommandOptions): Promise<Ended> {
+  const { cwd = process.cwd(), env } = invocation(words, options);
+  if (mayBeWarm(words, options)) return callWarm({ words, cwd, env });
   return new Promise((resolve, reject) => {
     const child = startNetreel(words, options);
     let stdout = '';

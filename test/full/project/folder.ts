@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { ROOT } from '../../support/command.js';
+import { type Ended, netreel } from '../../support/command.js';
 
 export class ProjectFolder {
   readonly path: string;
@@ -35,9 +35,7 @@ export class ProjectFolder {
     });
   }
 
-  netreel(line: string): ReturnType<ProjectFolder['run']> {
-    // As the launcher does.
-    const flags = line.startsWith('init') ? ['--single-threaded'] : [];
-    return this.run(process.execPath, [...flags, '--', join(ROOT, 'netreel'), ...line.split(' ')]);
+  netreel(line: string): Promise<Ended> {
+    return netreel(line.split(' '), { home: this.env['NETREEL_HOME']!, cwd: this.path, environment: this.env });
   }
 }

@@ -16,18 +16,32 @@ function cpuSeconds() {
   const { user, system } = process.cpuUsage();
   const ownSeconds = (user + system) / 1e6;
   if (process.platform !== 'linux') return ownSeconds;
-  const fields = readFileSync('/proc/self/stat', 'latin1')
+  const [, , cutime, cstime] = timesOf('self');
+  return ownSeconds + cutime + cstime;
+}
+
+/** The same for the children that this process has not yet waited for, such as warm processes. */
+function childSeconds() {
+  const list = `/proc/self/task/${process.pid}/children`;
+  const children = existsSync(list) ? (readFileSync(list, 'latin1').match(/\d+/g) ?? []) : [];
+  return children.flatMap(timesOf).reduce((sum, seconds) => sum + seconds, 0);
+}
+
+/** utime, stime, cutime and cstime, in seconds. */
+function timesOf(pid) {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'latin1')
     .replace(/^.*\) /s, '')
     .split(' ');
-  const [cutime, cstime] = fields.slice(13, 15).map(Number);
-  return ownSeconds + (cutime + cstime) / TICKS_PER_SECOND;
+  return fields.slice(11, 15).map((ticks) => ticks / TICKS_PER_SECOND);
 }
 
 /** Returns the function that ends the measurement and appends it to the file TEST_CPU_LOG. */
 function startMeasurement(testPath) {
-  const start = cpuSeconds();
+  const [start, childrenStart] = [cpuSeconds(), childSeconds()];
   return () => {
-    if (LOG) appendFileSync(LOG, `${JSON.stringify({ testPath, seconds: cpuSeconds() - start })}\n`);
+    const ofChildren = childSeconds() - childrenStart;
+    const seconds = cpuSeconds() - start + ofChildren;
+    if (LOG) appendFileSync(LOG, `${JSON.stringify({ testPath, seconds, ofChildren })}\n`);
   };
 }
 
