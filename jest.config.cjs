@@ -2,20 +2,13 @@
 // `npm test` runs `unit` and `quick`; `test:all` adds `full`, and `test:release` adds `release` and all cases.
 
 const { availableParallelism } = require('node:os');
+const { PROJECTS, asRegExp } = require('./test/support/jest/projects.cjs');
 
 // No test may ask a registry or an engine, except one that it has started and names here itself.
 process.env.NETREEL_REGISTRIES = 'none';
 process.env.NETREEL_FROM_ENGINE = 'none';
 process.env.NETREEL_IN_DOCKER = 'off';
 delete process.env.NETREEL_IMAGE_STORE;
-
-/** A test file belongs to the first project with a pattern that matches it. */
-const PROJECTS = {
-  ...(process.env.TEST_EXHAUSTIVE === '1' && { release: ['test/release/**/*.test.ts'] }),
-  full: ['test/full/**/*.test.ts', 'packages/**/*.full.test.ts', 'packages/io/runtime/test/**/*.test.ts'],
-  quick: ['test/quick/**/*.test.ts'],
-  unit: ['packages/**/*.test.ts', 'services/**/*.test.ts'],
-};
 
 // Sharing modules between test files halves the CPU time, but relies on private parts of jest.
 const sharedModules = process.env.NETREEL_STOCK_JEST ? {}
@@ -32,14 +25,13 @@ const common = {
 };
 
 const inRoot = (pattern) => `<rootDir>/${pattern}`;
-const asRegExp = (pattern) => pattern.replaceAll('.', '\\.').replace('**/*', '.*');
 
 module.exports = {
   projects: Object.entries(PROJECTS).map(([displayName, patterns], place) => {
     const taken = Object.values(PROJECTS).slice(0, place).flat().map(inRoot).map(asRegExp);
     return { ...common, displayName, testMatch: patterns.map(inRoot),
       testPathIgnorePatterns: ['/node_modules/', '/dist/', ...taken] };
-  }),
+  }).filter(({ displayName }) => displayName !== 'release' || process.env.TEST_EXHAUSTIVE === '1'),
   testSequencer: '<rootDir>/test/support/jest/longest-first.cjs',
   // Some tests wait for servers and processes: one worker more than there are cores has something to do meanwhile.
   maxWorkers: Math.min(availableParallelism() + 1, 8),

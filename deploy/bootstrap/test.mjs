@@ -4,16 +4,18 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
+import { changedFiles } from './changes.mjs';
 import { passThrough } from './command.mjs';
 import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
-import { overBudget, saveAsUsual } from '../../test/support/jest/cpu-budget.cjs';
+import { testsFor } from '../../test/support/jest/areas.cjs';
+import { listedCostOf, overBudget, saveAsListed } from '../../test/support/jest/cpu-budget.cjs';
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
-import { skipLines, skipsOf } from '../../test/support/jest/skips.mjs';
+import { QUICK_PROJECTS } from '../../test/support/jest/projects.cjs';
+import { countReleaseOnly, skipLines, skipsOf } from '../../test/support/jest/skips.mjs';
 import { prepareServers } from './servers.mjs';
 
-const QUICK_PROJECTS = ['unit', 'quick'];
 const FILES_SHOWN = 20;
 const WORKERS_MAX = 8;
 /** As in the launcher: simulations allocate many short-lived objects. Jest's workers inherit the flag. */
@@ -45,10 +47,28 @@ function printCpuTimes(measurements, setUpSeconds) {
   if (!process.env.TEST_EXHAUSTIVE) for (const line of overBudget(measurements)) console.log(`! ${line}`);
   if (process.platform !== 'linux') return;
   const minutes = (seconds) => (seconds / 60).toFixed(1);
-  console.log(`CPU time: ${minutes(cpuSeconds())} minutes, of which set-up took ${minutes(setUpSeconds)}`);
+  // Warm processes end after their workers, so nobody has waited for them.
+  const seconds = measurements.reduce((sum, { ofChildren }) => sum + ofChildren, cpuSeconds());
+  console.log(`CPU time: ${minutes(seconds)} minutes, of which set-up took ${minutes(setUpSeconds)}`);
 }
 
-const words = process.argv.slice(2);
+function printWhatIsLeft() {
+  const { files, seconds } = listedCostOf(['full']);
+  console.log(`npm run test:all adds ${files} files, which take about ${Math.round(seconds / 60)} CPU minutes: types, lint, the`);
+  console.log('manual, older engines, drills, real clients, servers and images, the browser, and the packed package.');
+}
+
+/** Jest's words for `--changed [REVISION] [OPTION…]`. */
+function changedTests(given) {
+  const [revision, ...options] = given[0]?.startsWith('-') === false ? given : ['HEAD', ...given];
+  const paths = testsFor(changedFiles(revision));
+  console.log(paths.length === 0 ? `Nothing has changed since ${revision}` : `Changes since ${revision}: ${paths.join(' ')}`);
+  if (paths.length === 0) process.exit(0);
+  return [...options, '--testPathPatterns', ...paths.map((path) => join(root, path).replace(/[^\w/-]/g, '\\$&'))];
+}
+
+const typed = process.argv.slice(2);
+const words = typed[0] === '--changed' ? changedTests(typed.slice(1)) : typed;
 const isQuick = !choosesFiles(words);
 const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
 // The quick tests seldom wait, and each further worker would load and optimise the product again.
@@ -62,7 +82,7 @@ let failed = 1;
 try {
   checkNode();
   console.log('Netreel: setting up');
-  const [, without] = await Promise.all([preparePackages(), prepareServers()]);
+  const [, without] = await Promise.all([preparePackages({ compiles: !isQuick }), prepareServers()]);
   if (without !== undefined) console.log(`  ! ${without}; tests that need the servers are skipped`);
   const lacking = isQuick ? undefined : missingPackages();
   if (lacking !== undefined) console.log(`  ! ${lacking}; the test that needs them is skipped`);
@@ -72,9 +92,9 @@ try {
     [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
   const measurements = readMeasurements(cpuLog)
-    .map(({ testPath, seconds }) => ({ file: relative(root, testPath), seconds }));
+    .map((each) => ({ ...each, file: relative(root, each.testPath) }));
   printCpuTimes(measurements, setUpSeconds);
-  if (process.env.WRITE_CPU_TIMES) saveAsUsual(measurements);
+  if (process.env.WRITE_CPU_TIMES) saveAsListed(measurements);
   const result = JSON.parse(readFileSync(report, 'utf8'));
   passed = result.numPassedTests;
   // A file that could not even be loaded counts as one failure.
@@ -84,6 +104,9 @@ try {
   const refused = skips.filter(({ reason }) => process.env.CI === 'true' && reason === undefined);
   for (const line of skipLines(skips.filter((each) => !refused.includes(each)))) console.log(line);
   for (const { file, name } of refused) console.log(`✗ skipped, which CI=true does not allow: ${file}: ${name}`);
+  const leftOut = countReleaseOnly(result);
+  if (leftOut > 0) console.log(`${leftOut} further tests or groups of these files run only in npm run test:release`);
+  if (isQuick) printWhatIsLeft();
   failed += refused.length;
   if (status !== 0 && failed === 0) failed = 1;
   if (passed === 0 && failed === 0) failed = 1;

@@ -1,16 +1,17 @@
-// CI runs one case of each mechanism, and `npm run test:release` runs all. The further cases are
-// not registered in CI, because a skipped test fails there.
+// CI runs one case of each mechanism, and `npm run test:release` runs all. Elsewhere the further
+// tests are registered as `todo`, so that each run names how many it has left out.
 
 /** True under `npm run test:release`. */
 export const IS_EXHAUSTIVE = process.env['TEST_EXHAUSTIVE'] === '1';
 
-const ignore = (): void => {};
-const unregistered = Object.assign(() => {}, { each: () => ignore });
+/** `test/support/jest/skips.mjs` knows this prefix. */
+const announce = (name: unknown): void => it.todo(`test:release: ${String(name)}`);
+const announced = Object.assign((name: unknown) => announce(name), { each: () => announce });
 
 type Registrar<Jest extends jest.It | jest.Describe> = Pick<Jest, 'each'> & ((...args: Parameters<Jest>) => void);
 
-export const itInRelease: Registrar<jest.It> = IS_EXHAUSTIVE ? it : unregistered;
-export const describeInRelease: Registrar<jest.Describe> = IS_EXHAUSTIVE ? describe : unregistered;
+export const itInRelease: Registrar<jest.It> = IS_EXHAUSTIVE ? it : announced;
+export const describeInRelease: Registrar<jest.Describe> = IS_EXHAUSTIVE ? describe : announced;
 
 type Name = string | number;
 /** The second member makes TypeScript infer rows as tuples. */

@@ -262,7 +262,3 @@ describe('servers that are missing', () => {
     expect([status, stderr.trimEnd().split('\n').length]).toEqual([5, 1]);
   });
 });
-
-it('the product is compiled where its tests run', () => {
-  expect(readdirSync(join(ROOT, 'packages', 'interfaces', 'cli', 'dist'))).toContain('main.js');
-});

@@ -1,5 +1,6 @@
 // All house rules in one test file: each source is read and parsed once for all of them.
 
+import './costs.rules.js';
 import './deploy.rules.js';
 import './exports.rules.js';
 import './layers.rules.js';

@@ -3,9 +3,9 @@
 
 const { relative } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
-const { expectedSecondsOf } = require('./cpu-budget.cjs');
+const { LISTED_SECONDS } = require('./cpu-budget.cjs');
 
-const secondsOf = ({ path, context }) => expectedSecondsOf(relative(context.config.rootDir, path));
+const secondsOf = ({ path, context }) => LISTED_SECONDS[relative(context.config.rootDir, path)] ?? 0;
 
 module.exports = class extends Sequencer {
   sort(tests) {

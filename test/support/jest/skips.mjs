@@ -11,12 +11,18 @@ const ALLOWED = [
   },
 ];
 
+const isOfRelease = ({ title }) => title.startsWith('test:release: ');
+
+/** How many tests and groups of jest's JSON report run only before a release. */
+export const countReleaseOnly = ({ testResults }) =>
+  testResults.flatMap(({ assertionResults }) => assertionResults).filter(isOfRelease).length;
+
 /** The skipped tests of jest's JSON report. Those that are listed above have a `reason`. */
 export function skipsOf({ testResults }, root) {
   return testResults.flatMap(({ name: path, assertionResults }) => {
     const file = relative(root, path);
     return assertionResults
-      .filter(({ status }) => status === 'pending' || status === 'todo')
+      .filter((test) => (test.status === 'pending' || test.status === 'todo') && !isOfRelease(test))
       .map(({ fullName: name }) => {
         const reason = ALLOWED.find((allowed) => allowed.file === file && allowed.name.test(name))?.reason;
         return { file, name, reason };

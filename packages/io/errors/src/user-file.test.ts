@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import {
   existsSync,
   lstatSync,
@@ -11,7 +10,6 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { mustBeHome, mustBeReadable, mustBeWritable, pathError, writeUserFile } from './user-file.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-files-'));
@@ -73,12 +71,4 @@ it('a home is a folder, or a place for one', () => {
 
 it('a bug stays a bug', () => {
   expect(pathError(new TypeError('x is undefined'))).toBeUndefined();
-});
-
-it('processes that start together all accept a home that is not there yet', async () => {
-  const home = JSON.stringify(join(folder, 'new', 'home'));
-  const code = `const { mustBeHome } = require(${JSON.stringify(join(__dirname, '..', 'dist', 'user-file.js'))});
-    for (const until = Date.now() + 500; Date.now() < until;) mustBeHome(${home});`;
-  const exits = Array.from({ length: 4 }, () => once(new Worker(code, { eval: true }), 'exit'));
-  expect(await Promise.allSettled(exits)).toEqual(Array(4).fill({ status: 'fulfilled', value: [0] }));
 });

@@ -1,0 +1,19 @@
+// The files that differ from a revision, committed or not.
+
+import { spawnSync } from 'node:child_process';
+import { root } from './places.mjs';
+
+/** Ends the process if git does not know the revision. */
+export function changedFiles(revision) {
+  return [
+    ...pathsFromGit('diff', '--name-only', '--no-renames', '-z', revision, '--'),
+    ...pathsFromGit('ls-files', '--others', '--exclude-standard', '-z'),
+  ];
+}
+
+function pathsFromGit(...words) {
+  const { status, stdout, stderr, error } = spawnSync('git', words, { cwd: root, encoding: 'utf8' });
+  if (status === 0) return stdout.split('\0').filter(Boolean);
+  console.error(`netreel: git cannot list the changes: ${error?.message ?? stderr.trim()}`);
+  process.exit(2);
+}
