@@ -25,7 +25,7 @@ const OPTIONS = {
   tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } },
 };
 
-/** Makes the data directory, once for each version of what it is made of, and returns its file. `build` is esbuild's. */
+/** Returns the file of the data directory, which is made once for each version of its sources. */
 export async function prepareImage(build) {
   const [maker, image, stampFile] = ['make-image.cjs', 'cluster.image', 'stamp'].map((name) =>
     join(state, 'postgres', name),

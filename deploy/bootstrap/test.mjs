@@ -54,15 +54,15 @@ function printCpuTimes(measurements, setUpSeconds) {
 
 function printWhatIsLeft() {
   const { files, seconds } = listedCostOf(['full']);
-  console.log(`npm run test:all adds ${files} files, which take about ${Math.round(seconds / 60)} CPU minutes: types, lint, the`);
-  console.log('manual, older engines, drills, real clients, servers and images, the browser, and the packed package.');
+  console.log(`npm run test:all adds ${files} files and about ${Math.round(seconds / 60)} CPU minutes: types, lint,`);
+  console.log('the manual, older engines, drills, real clients, servers and images, the browser and the package.');
 }
 
 /** Jest's words for `--changed [REVISION] [OPTION…]`. */
 function changedTests(given) {
   const [revision, ...options] = given[0]?.startsWith('-') === false ? given : ['HEAD', ...given];
   const paths = testsFor(changedFiles(revision));
-  console.log(paths.length === 0 ? `Nothing has changed since ${revision}` : `Changes since ${revision}: ${paths.join(' ')}`);
+  console.log(`The tests for the changes since ${revision}: ${paths.join(' ') || 'none'}`);
   if (paths.length === 0) process.exit(0);
   return [...options, '--testPathPatterns', ...paths.map((path) => join(root, path).replace(/[^\w/-]/g, '\\$&'))];
 }

@@ -8,9 +8,15 @@ import { RealFiles } from './real-files.js';
 const folder = mkdtempSync(join(tmpdir(), 'netreel-real-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const CODE = Buffer.from('console.log("as it ran");\n');
+const CODE = Buffer.from('serve("as it ran");\n');
 const file = [0o644, CODE.length, contentHash(CODE)] as const;
-const head = bundleHead([0o755, [['other.js', file], ['server.js', file]]]);
+const head = bundleHead([
+  0o755,
+  [
+    ['other.js', file],
+    ['server.js', file],
+  ],
+]);
 keepBundle(head.digest, Buffer.concat([head.bytes, CODE]));
 
 function lookUp(path: string) {
@@ -26,6 +32,6 @@ it('of two files with the content that a program runs, takes the one with its na
 });
 
 it('names a file that was edited since the run, and gives no breakpoints in it', () => {
-  for (const name of ['other.js', 'server.js']) writeFileSync(join(folder, name), 'console.log("edited");\n');
+  for (const name of ['other.js', 'server.js']) writeFileSync(join(folder, name), 'serve("edited");\n');
   expect(lookUp('/app/server.js')).toEqual({ url: undefined, changed: [join(folder, 'server.js')] });
 });

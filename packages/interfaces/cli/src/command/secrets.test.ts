@@ -24,7 +24,7 @@ steps:
   - host1: docker run -d --name cache redis redis-server --requirepass madeup-option
   - at: 5s
     host1: docker exec app sh -c 'echo "$DB_PASSWORD $PAYMENT_KEY"'
-  - workload: { name: web, from: router, to: "http://host1/", rate: 1/s, for: 2s, headers: { X-Api-Key: madeup-header } }
+  - workload: { name: web, from: router, to: "http://host1/", rate: 1/s, for: 2s, headers: { X-Api-Key: madeup-hdr } }
   - wait: 3s
 `;
 
