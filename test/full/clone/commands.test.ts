@@ -7,12 +7,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@netreel/outside';
 import { blocksOf } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { lastObject, netreel } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 
-const cluster = terminal();
-const { folder, type } = terminal();
+const cluster = warmTerminal();
+const { folder, type } = warmTerminal();
 const home = join(folder, '.netreel');
 const HOSTS = 'ssh://host1 ssh://host2';
 let sockets: string[];
@@ -47,7 +48,7 @@ steps:
 
 it('clones, explores and checks as docs/clone.md says', async () => {
   const [clone, capture, agree] = blocksOf('docs/clone.md', 'sh');
-  expect(await type(clone!, { ...engines(), '--runs 100': '--runs 1 || [ $? = 1 ]' })).toMatch(
+  expect(await type(clone!, { ...engines(), '--runs 100': '--runs 1 --parallel 0 || [ $? = 1 ]' })).toMatch(
     /equal +(\d+) of \1 [^]* web\n/,
   );
   expect(await type(capture!, engines())).toMatch(/to http:\/\/n\d+:80\/ at [45]\/s: 100% answered/);

@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { blocksOf } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { ENGINE_GROUP, canStartEngine, testEngine } from '../in-docker/engine.js';
 
 const canRun = canStartEngine && ['ufw', 'nft', 'sshd', 'sudo', 'busybox'].every(isInstalled);
@@ -23,7 +24,7 @@ const SET_UP = `hostname server; mkdir /run/etc /run/work /run/sshd /run/lock
 
 (canRun || process.env['CI'] ? describe : describe.skip)('a real server', () => {
   const engine = testEngine(SET_UP);
-  const { folder, type } = terminal();
+  const { folder, type } = warmTerminal();
   const onServer = (script: string): string => {
     const [program, ...words] = engine.enter();
     const env = { ...process.env, DOCKER_HOST: engine.address };

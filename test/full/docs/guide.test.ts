@@ -1,11 +1,12 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { blocksOf, patched, transcriptOf } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { expectShown } from './shown.js';
 
 const PAGE = 'docs/guide.md';
-const { folder, type } = terminal();
+const { folder, type } = warmTerminal();
 const [run, explain, rerun, map, serve, ...untyped] = blocksOf(PAGE, 'sh');
 
 function save(language: string, name: string, edit = (text: string): string => text): void {

@@ -1,11 +1,11 @@
 // Types docs/networks.md. Each command continues in the lab of the one before it.
 
 import { blocksOf, transcriptOf } from '../../support/markdown.js';
-import { terminal } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { expectShown } from './shown.js';
 
 const PAGE = 'docs/networks.md';
-const { type } = terminal();
+const { type } = warmTerminal();
 const [up, down, ...untyped] = blocksOf(PAGE, 'sh');
 
 beforeAll(() => type(up!));

@@ -7,10 +7,11 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../../../packages/io/runtime/src/servers.js';
 import { blocksOf, transcriptOf } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { expectShown } from './shown.js';
 
-const { folder, type } = terminal();
+const { folder, type } = warmTerminal();
 const itWith = (...programs: string[]) => (programs.every(isInstalled) ? it : it.skip);
 const blockWith = (page: string, text: string): string => blocksOf(page, 'sh').find((block) => block.includes(text))!;
 

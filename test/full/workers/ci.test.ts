@@ -3,13 +3,14 @@
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { blocksOf } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { PATIENCE_MS } from './processes.js';
 
 jest.setTimeout(PATIENCE_MS);
 
 const PAGE = 'docs/ci.md';
-const { folder, type } = terminal();
+const { folder, type } = warmTerminal();
 const [batch, examine] = blocksOf(PAGE, 'sh');
 const [github] = blocksOf(PAGE, 'yaml .github/workflows/netreel.yml');
 const [gitlab] = blocksOf(PAGE, 'yaml .gitlab-ci.yml');

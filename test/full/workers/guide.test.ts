@@ -6,7 +6,8 @@ import { freePort } from '@netreel/outside';
 import { connectRedis, findServer } from '@netreel/runtime';
 import { describeWith } from '../../../packages/io/runtime/test/servers-here.js';
 import { blocksOf, pageText } from '../../support/markdown.js';
-import { isInstalled, terminal } from '../../support/terminal.js';
+import { isInstalled } from '../../support/terminal.js';
+import { warmTerminal } from '../../support/warm-terminal.js';
 import { PATIENCE_MS, isGone, until, urlOf } from './processes.js';
 
 jest.setTimeout(PATIENCE_MS);
@@ -23,7 +24,7 @@ describeWith('redis', PAGE, () => {
       await until(() => isGone(pid));
     }
   });
-  const { folder, type } = terminal();
+  const { folder, type } = warmTerminal();
   const [batch, queue, worker, submit, explore, stored, lab, browser, monitor, ...more] = blocksOf(PAGE, 'sh');
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const serve = async (block: string, replaced: Record<string, string | number>, log: string, ready: string) => {
