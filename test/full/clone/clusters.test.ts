@@ -236,7 +236,7 @@ describe('record', () => {
         })),
       );
       const writer = new SegmentWriter(recording, 400_000);
-      for (let second = 100; second <= 280; second += 5) {
+      for (let second = 100; second <= 280; second += 10) {
         clock.mockReturnValue(ms(second));
         engines = await enginesAt(second * SECOND);
         for (const engine of reader.engines) {

@@ -15,14 +15,21 @@ import { scenarioOf, tracedLab } from '../reach/traced-lab.js';
 const folder = temporaryFolder();
 const context = { paths: pathsOf(ROOT, { NETREEL_HOME: folder }), notice: () => undefined };
 
+const originals = new Map<string, ReturnType<typeof simulate>>();
+
+async function simulate(text: string) {
+  return (await tryScenario(context, text, async (trial) => {
+    expect(trial.failures).toEqual([]);
+    return { ...trial, engines: await trial.enginesAt(NEVER) };
+  }))!;
+}
+
 /** Each host has the rules that the lines have left, unless its parts say otherwise. */
 async function cloneOf(head: string, lines: string[], hosts: object[], options: CloneOptions = {}) {
   const saves = hosts.map((_, place) => `host${place + 1}: iptables-save`);
   const text = scenarioOf(`engine: 28\n${head}`, [...lines, ...saves]);
-  const { engines, results } = (await tryScenario(context, text, async (trial) => {
-    expect(trial.failures).toEqual([]);
-    return { ...trial, engines: await trial.enginesAt(NEVER) };
-  }))!;
+  if (!originals.has(text)) originals.set(text, simulate(text));
+  const { engines, results } = await originals.get(text)!;
   const files = hosts.map((_, place) => join(folder, `${place}.txt`));
   for (const [place, parts] of hosts.entries()) {
     const iptables = results.at(place - hosts.length - 1)!.stdout;

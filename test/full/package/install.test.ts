@@ -8,9 +8,11 @@ import { itInRelease } from '../../support/extent.js';
 import { describeOrdinaryUser } from './ordinary-user.js';
 import { ROOT, emptyProject, folder, lastLine, packageOf, project, run, tarball } from './projects.js';
 
+const COMMAND = join('node_modules', '.bin', 'netreel');
+const TOUR = join('node_modules', 'netreel', 'tour.yaml');
+
 function historyOf(place: string, args: readonly string[], more?: Readonly<Record<string, string>>): string {
-  const tour = join('node_modules', 'netreel', 'tour.yaml');
-  const outcome = JSON.parse(lastLine(run(place, 'npx', ['netreel', 'run', tour, '--json', ...args], more))) as {
+  const outcome = JSON.parse(lastLine(run(place, 'npx', ['netreel', 'run', ...args, '--json'], more))) as {
     verdict: string;
     history: string;
   };
@@ -35,20 +37,25 @@ describe('from a tarball', () => {
     place = project('tarball', tarball());
   });
 
-  let history: string;
-
   it('plays the tour', () => {
-    history = historyOf(place, []);
-    expect(run(place, 'npx', ['netreel', 'verify', 'last'])).toContain('every one equal');
+    expect(historyOf(place, [TOUR])).toMatch(/^sha256:/);
     // Nothing is written beside the code: the next installation would take it away.
     expect(existsSync(join(place, 'node_modules', 'netreel', '.netreel'))).toBe(false);
     expect(readdirSync(place)).toContain('.netreel');
   });
 
+  let history: string;
+
+  it('verifies a run', () => {
+    writeFileSync(join(place, 'ping.yaml'), 'hosts: 1\nsteps: [host1: docker run busybox ping -c 1 192.168.65.11]\n');
+    history = historyOf(place, ['ping.yaml']);
+    expect(run(place, COMMAND, ['verify', 'last'])).toContain('every one equal');
+  });
+
   const [redis, nats] = [findServer('redis'), findServer('nats')];
-  (redis === undefined || nats === undefined ? it.skip : it)('plays it alike over several processes', () => {
+  (redis === undefined || nats === undefined ? it.skip : it)('repeats that run over several processes', () => {
     expect(
-      historyOf(place, ['--mode', 'processes'], {
+      historyOf(place, ['ping.yaml', '--mode', 'processes'], {
         ...redis!.environment,
         NETREEL_REDIS_SERVER: redis!.file,
         NETREEL_NATS_SERVER: nats!.file,
@@ -75,7 +82,7 @@ describe('from a tarball', () => {
         + "lab instanceof LabFold ? undefined : 'another';\n",
     );
     writeFileSync(join(place, 'own.yaml'), 'hosts: 1\nalways: [checks.ts#known]\nsteps: [{ host1: date }]\n');
-    expect(run(place, 'npx', ['netreel', 'run', 'own.yaml'])).toContain('2 checks held, 0 failed');
+    expect(run(place, COMMAND, ['run', 'own.yaml'])).toContain('2 checks held, 0 failed');
   });
 
   /** A copy of an example in the project: its runner finds netreel as an installed package. */
@@ -108,7 +115,7 @@ function expectAdded(name: string, command: string, args: readonly string[]): vo
   const place = emptyProject(name);
   run(place, command, [...args, tarball()]);
   expectLibrary(place);
-  expect(run(place, join(place, 'node_modules/.bin/netreel'), ['ls'])).toContain('lab');
+  expect(run(place, COMMAND, ['ls'])).toContain('lab');
 }
 
 itInRelease('is added by pnpm', () => {
@@ -123,7 +130,7 @@ itInRelease('installs from git, without pnpm, and has types for both kinds of mo
   const source = join(folder, 'source');
   run(folder, 'git', ['clone', '--quiet', '--depth', '1', `file://${ROOT}`, source]);
   const place = project('git', `git+file://${source}`);
-  expect(historyOf(place, [])).toMatch(/^sha256:/);
+  expect(historyOf(place, [TOUR])).toMatch(/^sha256:/);
   expect(readFileSync(join(place, 'node_modules/netreel/dist/index.d.ts'), 'utf8')).not.toContain('@netreel/');
   const test =
     "import { type Lab, startLab } from 'netreel';\n"

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { freePort } from '@netreel/outside';
 import { connectRedis } from '@netreel/runtime';
 import { type TestServer, describeWith, testServer } from '../../../packages/io/runtime/test/servers-here.js';
-import { lastObject, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { PATIENCE_MS, Started, gatedScenario, isGone, stopAll, until, urlOf } from './processes.js';
 
 jest.setTimeout(PATIENCE_MS);
@@ -17,7 +17,7 @@ describeWith('redis', 'workers', () => {
   const folder = temporaryFolder();
   beforeAll(async () => {
     const port = await freePort('tcp');
-    await local('cluster', 'accounts', '--redis', `redis://127.0.0.1:${port}`, '--out', folder).ended;
+    await local('cluster', 'accounts', '--redis', `redis://127.0.0.1:${port}`, '--out', folder);
     const configFile = join(folder, 'redis-users.conf');
     // `testServer` probes without an account.
     writeFileSync(
@@ -26,8 +26,11 @@ describeWith('redis', 'workers', () => {
     );
     redis = await testServer('redis', { port, configFile, extraArguments: ['--appendonly', 'no', '--save', ''] });
   });
-  const local = (...words: string[]): Started => new Started(words, join(folder, 'laptop'));
-  const submit = (...words: string[]): Started => local(...words, '--on', urlOf(folder, 'submitter'));
+  const home = join(folder, 'laptop');
+  const local = (...words: string[]) => netreel(words, { home });
+  const remote = (...words: string[]) => local(...words, '--on', urlOf(folder, 'submitter'));
+  /** For a test that watches or signals the submitter. */
+  const submit = (...words: string[]): Started => new Started([...words, '--on', urlOf(folder, 'submitter')], home);
   const startWorker = (name: string, ...words: string[]): Promise<Started> =>
     new Started(
       [
@@ -63,7 +66,7 @@ describeWith('redis', 'workers', () => {
     }))
       writeFileSync(join(project, name), text);
     const words = ['run', join(project, 'main.yaml'), '--seed', '9', '--json'];
-    const { history, checks } = JSON.parse((await local(...words).ended).stdout.replace(/^[^{]*/, ''));
+    const { history, checks } = JSON.parse((await local(...words)).stdout.replace(/^[^{]*/, ''));
     expect(checks).toMatchObject([{ held: true }, { detail: expect.stringContaining('leak: false') }]);
     const submitter = await submit(...words).prints('no worker is connected');
     rmSync(project, { recursive: true });
@@ -81,7 +84,7 @@ describeWith('redis', 'workers', () => {
 
   it('a mistyped line does not repeat its password', async () => {
     const url = urlOf(folder, 'submitter');
-    const { status, stdout, stderr } = await local('run', 'a.yaml', url).ended;
+    const { status, stdout, stderr } = await local('run', 'a.yaml', url);
     expect({ status, stdout, stderr }).toEqual({
       status: 2,
       stdout: '',
@@ -124,14 +127,14 @@ describeWith('redis', 'workers', () => {
 
   it('a job whose process always dies ends after three attempts', async () => {
     const gate = gatedScenario(folder, 'crash');
-    const submitter = submit('run', gate.file);
+    const submitter = remote('run', gate.file);
     for (const attempt of [1, 2, 3]) process.kill(await gate.reached(attempt), 'SIGKILL');
-    expect(await submitter.ended).toMatchObject({ status: 5, stderr: expect.stringMatching(/on first, .* SIGKILL/) });
+    expect(await submitter).toMatchObject({ status: 5, stderr: expect.stringMatching(/on first, .* SIGKILL/) });
   });
 
   it('a job survives a killed worker, a stopped worker, and a Redis that lost its data', async () => {
     const gate = gatedScenario(folder, 'tough');
-    const submitter = submit('run', gate.file, '--no-fetch', '--html', join(folder, 'tough.html'));
+    const submitter = remote('run', gate.file, '--no-fetch', '--html', join(folder, 'tough.html'));
     await gate.reached();
     await worker.signal('SIGKILL');
     worker = await startWorker('second');
@@ -142,7 +145,7 @@ describeWith('redis', 'workers', () => {
     await redis.again();
     gate.open();
     worker = await startWorker('third');
-    const { status, stdout } = await submitter.ended;
+    const { status, stdout } = await submitter;
     expect(status).toBe(0);
     expect(stdout).toMatch(/interrupted on first; retrying on second[^]*worker +third/);
     expect(readdirSync(join(folder, 'laptop', 'runs')).join()).not.toContain('tough');
@@ -153,7 +156,7 @@ describeWith('redis', 'workers', () => {
 
   it('a run that ends while Redis and the store are away is delivered', async () => {
     const gate = gatedScenario(folder, 'away');
-    const submitter = submit('run', gate.file, '--json');
+    const submitter = remote('run', gate.file, '--json');
     await gate.reached();
     await redis.server.kill();
     rmSync(join(folder, 'third', 'store'), { recursive: true });
@@ -161,7 +164,7 @@ describeWith('redis', 'workers', () => {
     gate.open();
     await worker.prints('not stored');
     await redis.again();
-    const ended = await submitter.ended;
+    const ended = await submitter;
     expect(ended).toMatchObject({ status: 0, stderr: expect.stringContaining('the run was not stored') });
     expect(readdirSync(join(folder, 'laptop', 'runs'))).toContain(`${lastObject(ended)['run']}.reel`);
   });
@@ -170,7 +173,7 @@ describeWith('redis', 'workers', () => {
     await worker.signal('SIGTERM');
     const store = join(folder, 'first', 'store');
     worker = await startWorker('fourth', '--job-timeout', '1s', '--store', store, '--max-size', '1B');
-    expect(await submit('run', gatedScenario(folder, 'endless').file).ended).toMatchObject({
+    expect(await remote('run', gatedScenario(folder, 'endless').file)).toMatchObject({
       status: 5,
       stderr: expect.stringContaining('--job-timeout'),
     });

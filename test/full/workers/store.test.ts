@@ -22,10 +22,13 @@ function storeSuite(folder: string, location: () => string, sharedBytes: number)
     expect(ran).toMatchObject({ status: 0, stderr: expect.stringContaining(`store    ${location()}`) });
     const { run, history } = lastObject(ran);
     expect(lastObject(await on('reader', 'ls', '--json'))).toMatchObject([{ run, history, verdict: 'held' }]);
-    expect(await on('reader', 'verify', 'a-')).toMatchObject({ status: 0, stderr: '' });
+    // A warm process would still have the shared files in memory.
+    const cold = { environment: S3_ENVIRONMENT, isCold: true };
+    const reader = { ...cold, home: join(folder, 'reader') };
+    expect(await netreel(['verify', 'a-', '--store', location()], reader)).toMatchObject({ status: 0, stderr: '' });
     const reel = join(folder, 'exported.reel');
     expect(await on('exporter', 'export', 'a-', '--reel', reel)).toMatchObject({ status: 0 });
-    expect(await netreel(['verify', reel], { home: join(folder, 'recipient') })).toMatchObject({ status: 0 });
+    expect(await netreel(['verify', reel], { ...cold, home: join(folder, 'recipient') })).toMatchObject({ status: 0 });
     expect((await on('reader', 'rm', 'last')).stdout).toContain(`${run} deleted`);
     expect((await on('reader', 'verify', 'last')).status).toBe(3);
   });
