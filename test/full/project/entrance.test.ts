@@ -10,7 +10,7 @@ import { ProjectFolder } from './folder.js';
 import { type Session, sessionWith } from './notebook.js';
 
 const top = temporaryFolder();
-const INIT = 'init --images simulated';
+const SIMULATED = '--images simulated';
 const WIKI_TOKEN = 'token-of-the-wiki';
 jest.setTimeout(600_000);
 
@@ -32,7 +32,7 @@ function wiki(environment: object, store = 'data'): ProjectFolder {
 }
 
 function atTerminal({ path, env }: ProjectFolder, act: (session: Session) => Promise<void>): Promise<string> {
-  const line = `${shellWord(process.execPath)} ${shellWord(join(ROOT, 'netreel'))} ${INIT}`;
+  const line = `${shellWord(process.execPath)} ${shellWord(join(ROOT, 'netreel'))} init ${SIMULATED}`;
   const options = { cwd: path, env: { ...env, CI: '', NETREEL_BROWSER: 'none' } };
   const child = spawn('script', ['-qec', line, '/dev/null'], options);
   // An Enter that comes before the offer must not end it.
@@ -63,7 +63,7 @@ itInRelease('Enter skips the offer', async () => {
 
 test('a token serves as the password, and a description is found below the version of an API', async () => {
   const folder = wiki({ WIKI_TOKEN, DESCRIBES: 'yes' });
-  const { stdout, stderr } = await folder.netreel(INIT);
+  const { stdout, stderr } = await folder.init(SIMULATED);
   expect(stderr + stdout).toMatch(/web .* written /);
   expect(stderr + stdout + folder.read('netreel.yaml')).not.toContain(WIKI_TOKEN);
 });

@@ -24,7 +24,7 @@ it('unreachable needs a name that has existed, and a sender that runs', async ()
   const project = new ProjectFolder(top, { 'a.yaml': scenario({ steps }) });
   const [ran, searched] = [
     await project.netreel('run a.yaml --json'),
-    await project.netreel('explore a.yaml --runs 1'),
+    await project.netreel('explore a.yaml --runs 1 --parallel 0'),
   ];
   expect(
     failuresOf(ran.stdout)

@@ -15,7 +15,7 @@ withRealImages('a project whose images cannot be had', () => {
       'Dockerfile': 'ARG V=1.23\nFROM golang:$V\nRUN go build\nCMD ["/api"]',
       'compose.yaml': `services: { ${WEB}, api: { build: . }, tool: { image: alpine, command: sleep 999 } }`,
     });
-    printed = (await folder.netreel('init')).stdout;
+    printed = (await folder.init()).stdout;
   });
 
   it('gets a scenario that still asks for them', () => {
@@ -25,14 +25,14 @@ withRealImages('a project whose images cannot be had', () => {
   });
 
   it('fails its drill with the command that gets them', async () => {
-    const { status, stderr } = await folder.netreel('drill');
+    const { status, stderr } = await folder.netreel('drill --parallel 0');
     expect(status).toBe(1);
     expect(stderr).toContain('docker compose build api && docker compose pull web tool');
   });
 
   it('is drilled on imitations by the command that init offers', async () => {
     const [offer] = /drill --images.*/.exec(printed)!;
-    const { stdout } = await folder.netreel(`${offer} --service web --fault freeze --json`);
+    const { stdout } = await folder.netreel(`${offer} --service web --fault freeze --lasting 1s --parallel 0 --json`);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'held',
       images: [
@@ -75,9 +75,9 @@ test('init keeps a project on one host, and publishes there what the router cann
     'compose.yaml': 'services: { web: { image: nginx, ports: ["127.0.0.1:80:80"] }, db: { image: redis } }',
   };
   const [one, spread] = [new ProjectFolder(top, files), new ProjectFolder(top, files)];
-  expect((await one.netreel('init --images simulated')).stdout).toContain('http://host1:18001/');
+  expect((await one.init('--images simulated')).stdout).toContain('http://host1:18001/');
   expect(one.read('netreel.yaml')).toMatch(/hosts: 1\n[^]*publish: \{ web: \[ "?18001:80/);
-  await spread.netreel('init --images simulated --no-trial --hosts 2');
+  await spread.init('--images simulated --no-trial --hosts 2');
   expect(spread.read('netreel.yaml')).toMatch(/web: host1\n +db: host2/);
 });
 
@@ -87,8 +87,8 @@ test('the library has init and the drill', async () => {
     'test.mjs': `
     import { DrillFailed, drill, init } from ${JSON.stringify(join(ROOT, 'dist/library.mjs'))};
     const { services } = await init({ images: 'simulated' });
-    const { verdict } = await drill('netreel.yaml', { faults: ['freeze'] });
-    const error = await drill(undefined, { faults: ['kill'], parallel: 0 }).catch((thrown) => thrown);
+    const { verdict } = await drill('netreel.yaml', { faults: ['freeze'], lasting: '1s', parallel: 1 });
+    const error = await drill(undefined, { quick: true, faults: ['kill'], within: '5s', parallel: 0 }).catch((thrown) => thrown);
     const refusal = await drill(undefined, { fault: 'kill' }).catch(({ message }) => message);
     console.log(JSON.stringify([services, verdict, error instanceof DrillFailed, error.message, refusal]));`,
   });

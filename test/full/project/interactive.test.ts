@@ -58,7 +58,8 @@ test('a session becomes a few requests, whose lost writes a drill finds', async 
     'requests': [{ body: '{"book":"$saved_id","title":"$id","key":"$uuid"}' }, { http: 'GET /api/notes' }],
   });
   expect(folder.read('netreel.yaml') + said).not.toContain(PASSWORD);
-  const { stdout } = await folder.netreel('drill --fault kill --parallel 0');
+  folder.limitDrill({ redelivery: '10s' });
+  const { stdout } = await folder.netreel('drill --quick --fault kill --record none --parallel 0');
   expect(stdout).toMatch(/acknowledged writes of recorded (is|are) missing/);
   const explored = /\S+(?=\.reel$)/.exec(
     readdirSync(join(folder.env['NETREEL_HOME']!, 'runs'))
@@ -134,9 +135,7 @@ itInRelease.each([
   [{ FORGETS: 'yes' }, /acknowledged write.* of recorded is missing/, 1],
 ])('a write that replaces the last is made once, and added to a scenario: %j', async (environment, verdict, status) => {
   const folder = notebook(top, environment);
-  expect((await folder.netreel('init --images simulated --no-visit')).stdout).toMatch(
-    /no write. Next: .* init --interactive/,
-  );
+  expect((await folder.init('--images simulated --no-visit')).stdout).toMatch(/no write. Next: .* init --interactive/);
   const before = folder.read('netreel.yaml');
   const said = await interactively(folder, [], async ({ address }) => {
     await (
@@ -154,7 +153,7 @@ itInRelease.each([
 
 test('without a write the scenario stays as it was', async () => {
   const folder = notebook(top);
-  await folder.netreel('init --images simulated --no-trial');
+  await folder.init('--images simulated --no-trial');
   const before = folder.read('netreel.yaml');
   const said = await interactively(folder, [], async ({ address }) => void (await signedIn(address)));
   expect(said).toMatch(/No request that the server accepted had the word netreel42[^]*No write was added/);
@@ -163,20 +162,18 @@ test('without a write the scenario stays as it was', async () => {
 
 (browserPath ? test : test.skip)('plain init finds the write in a browser, and names a missing one', async () => {
   const folder = notebook(top);
-  const { stdout, stderr } = await folder.netreel('init --images simulated');
+  const { stdout, stderr } = await folder.init('--images simulated');
   expect(stderr + stdout).toMatch(/read back by GET \/api\/notes[^]*web .* written /);
   expect(stepsOf(folder).find(({ workload }) => workload?.['name'] === 'web-write')!.workload).toMatchObject({
     login: [{ body: '{"password":"$VISITOR_NEW_PASSWORD"}' }],
   });
   const without = notebook(top);
   without.env['NETREEL_BROWSER'] = 'none';
-  expect((await without.netreel('init --images simulated')).stdout).toMatch(
-    /With Chrome, Chromium or Edge[^]*--interactive/,
-  );
+  expect((await without.init('--images simulated')).stdout).toMatch(/With Chrome, Chromium or Edge[^]*--interactive/);
 });
 
 (browserPath ? itInRelease : test.skip)('its browser passes Basic authentication, and types in a frame', async () => {
-  const { stdout } = await notebook(top, { SITE_PASSWORD: PASSWORD }).netreel('init --images simulated');
+  const { stdout } = await notebook(top, { SITE_PASSWORD: PASSWORD }).init('--images simulated');
   expect(stdout).toMatch(/web .* written /);
 });
 

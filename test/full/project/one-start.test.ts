@@ -82,7 +82,7 @@ it('shows an exit without its secrets, ends at a crash loop, and runs no drill',
     web: service('echo refused: $$DB_PASSWORD; exit 3', { environment }),
     db: service('httpd -f'),
   });
-  const { status, stdout, stderr } = await folder.netreel('init --drill');
+  const { status, stdout, stderr } = await folder.init('--drill');
   expect(stderr.match(/web exited with 3, and Docker restarts it:\n {2}refused: /g)).toHaveLength(1);
   expect(stdout).toContain('shop-web-1 is in a crash loop: it exited with 3, 6 times in a row');
   expect(stdout + stderr).not.toContain('hunter2');
@@ -94,7 +94,7 @@ it('waits for a service that exits until its database answers', async () => {
     web: service('wget -q -O /dev/null db/hosts && exec httpd -f', { ports: WEB.ports }),
     db: service('sleep 70; exec httpd -f -h /etc'),
   });
-  const { stdout, stderr } = await folder.netreel('init --no-visit');
+  const { stdout, stderr } = await folder.init('--no-visit');
   expect(stderr).toContain('web exited with 1');
   expect(stdout).toContain('Next: ');
 }, 120_000);

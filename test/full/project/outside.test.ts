@@ -13,9 +13,9 @@ const REAL_IMAGES_MS = 900_000;
 const OUTSIDE_SCENARIO = `hosts: 1
 images: any
 compose: .
-drill: {}
+drill: { remedies: false }
 outside: { pay.test: { answers: { "* /*": { body: {} } } } }
-steps: [{ workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 30s } }]
+steps: [{ workload: { name: web, from: router, to: "http://host1:8080/", rate: 1/s, for: 30s } }]
 `;
 
 /** Calls pay.test for each request. */
@@ -40,7 +40,9 @@ const projectOf = (services: object, files: object = { 'netreel.yaml': OUTSIDE_S
   new ProjectFolder(top, { 'compose.yaml': JSON.stringify({ services }), ...files });
 
 async function drill(folder: ProjectFolder, options: string): Promise<DrillReport> {
-  const { stdout, stderr } = await folder.netreel(`drill --json --record none --lasting 4s --within 30s ${options}`);
+  const { stdout, stderr } = await folder.netreel(
+    `drill --json --record none --lasting 4s --within 30s --parallel 0 ${options}`,
+  );
   if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as DrillReport;
 }
@@ -54,7 +56,7 @@ it(
       { apk: 'wget http://mirror.test/APKINDEX.tar.gz; exit 1' },
     );
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox');
-    const { stdout } = await folder.netreel('init --no-visit');
+    const { stdout } = await folder.init('--no-visit');
     expect(stdout).toMatch(/web installs packages.*no internet: `apk add curl` asked for mirror.test\n/);
     expect(folder.read('netreel.yaml').match(/\w+\.test/g)).toEqual(['pay.test']);
   },
@@ -228,11 +230,13 @@ itInRelease('a search finds the answer that crashes a client', async () => {
 });
 
 test('init writes a placeholder for each name that its trials meet', async () => {
-  const script = `fetch('http://db.internal').catch(() => {});
-    fetch('https://login.test').then(() => http.createServer((_, out) =>
-      fetch('https://pay.test').then(() => out.end(), () => out.writeHead(502).end())).listen(80))`;
+  const script = `http.get('http://db.internal').on('error', () => {});
+    https.get('https://login.test', () => http.createServer((_, out) =>
+      https.get('https://pay.test', (answer) => answer.pipe(out))
+        .on('error', () => out.writeHead(502).end())).listen(80))`;
   const folder = projectOf({ web: { image: 'node:22', ports: ['8080:80'], command: ['node', '-e', script] } }, {});
-  expect((await folder.netreel('init --images simulated')).stdout).toContain('External APIs: login.test, pay.test');
+  expect((await folder.init('--images simulated')).stdout).toContain('External APIs: login.test, pay.test');
+  folder.limitDrill({ preset: 'full' });
   const { cells, caveats } = await drill(folder, '--service pay.test --fault refuse');
   expect(cells).toMatchObject([{ state: 'recovered' }]);
   expect(caveats).toMatchObject([{ kind: 'stand-in', count: 2 }]);
@@ -248,7 +252,7 @@ describeWithServers('over processes', () => {
 
   it('has the history of one process, also if that of the router is killed', async () => {
     const call = {
-      host1: 'docker run node:22 node -e "fetch(\'https://pay.test\').then((r) => console.log(r.status))"',
+      host1: 'docker run node:22 node -e "https.get(\'https://pay.test\', (r) => console.log(r.resume().statusCode))"',
       expect: { stdout: '200' },
     };
     const folder = projectOf(

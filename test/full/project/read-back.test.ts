@@ -38,10 +38,11 @@ function drillDiary(habits: string) {
     requests: [{ http: 'POST /entries', form, save: { entry: 'header location' } }, 'GET $entry'],
   };
   const steps = [{ wait: '1s' }, { workload }];
+  const drill = { remedies: false, redelivery: '10s' };
   const folder = new ProjectFolder(top, {
     'app/diary.cjs': readFileSync(join(__dirname, 'harm/diary.cjs'), 'utf8'),
     'compose.yaml': JSON.stringify({ services, volumes: { data: {} } }),
-    'netreel.yaml': JSON.stringify({ defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', steps }),
+    'netreel.yaml': JSON.stringify({ defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', drill, steps }),
   });
   return drillFolder(folder, { isQuick: true, services: ['web'], faults: ['kill'] });
 }

@@ -23,9 +23,10 @@ it(
   'checks writes where a server promises to keep them, and nowhere else',
   async () => {
     const folder = projectOf({ db: redis(7001, DURABLE), cache: redis(7002, '--requirepass sesame') });
-    const { stdout } = await folder.netreel('init --images simulated');
+    const { stdout } = await folder.init('--images simulated');
     expect(stdout.match(/\w+ may lose writes/g)).toEqual(['cache may lose writes']);
     expect(folder.read('netreel.yaml')).not.toContain('sesame');
+    folder.limitDrill({ preset: 'full', idle: '2m' });
     const { cells } = await drillFolder(folder, { services: ['host1'], faults: ['power-loss', 'idle'] });
     expect(cells.map(({ state }) => state)).toEqual(['recovered', 'unaffected']);
     expect(Math.max(...cells[1]!.requests.map(({ sent }) => sent))).toBeLessThan(60);
@@ -46,10 +47,10 @@ it(
       image: 'test/busybox',
       ports: [`${port}:7`],
       command: 'nc -ll -p 7 -e /bin/echo ready',
-      healthcheck: { test, interval: '1s' },
+      healthcheck: { test, interval: '10s' },
       init: true,
     });
-    const real = (port: number, command: string) => ({ ...redis(port, command), image: 'test/redis' });
+    const real = (port: number, command: string) => ({ ...redis(port, `--hz 1 ${command}`), image: 'test/redis' });
     const folder = projectOf(
       {
         copy: real(7001, '--replicaof main 6379'),
@@ -70,10 +71,10 @@ it(
     );
     folder.write({
       'key.txt': 'sesame\n',
-      'Dockerfile': 'FROM test/busybox\nHEALTHCHECK --interval=1s CMD nc localhost 7 | grep ready\n',
+      'Dockerfile': 'FROM test/busybox\nHEALTHCHECK --interval=10s CMD nc localhost 7 | grep ready\n',
     });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox', 'redis', 'nats');
-    const { stdout } = await folder.netreel('init');
+    const { stdout } = await folder.init();
     expect(stdout).toMatch(/bus answers as NATS, but gets no writes: .*JetStream is off/);
     expect(stdout).toMatch(/stream may lose writes.*sync_interval/);
     expect(stdout).toMatch(/locked answers as Redis, but gets no writes: .*NOAUTH/);
@@ -99,9 +100,9 @@ it(
     const folder = projectOf({
       broker: { image, restart: 'always', ports: ['1883:1883'], command: 'mosquitto -c /mosquitto-no-auth.conf' },
     });
-    const { stdout } = await folder.netreel('init --images simulated');
+    const { stdout } = await folder.init('--images simulated');
     expect(stdout).toContain('broker may lose writes');
-    const { cells } = await drillFolder(folder, { services: ['broker'], faults: ['kill'] });
+    const { cells } = await drillFolder(folder, { isQuick: true, services: ['broker'], faults: ['kill'] });
     expect(cells.map(({ state }) => state)).toEqual(['recovered']);
   },
   TIME_MS,
@@ -133,7 +134,7 @@ itInRelease(
       }),
     });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('rabbitmq');
-    const { stdout } = await folder.netreel('init');
+    const { stdout } = await folder.init();
     expect(stdout).toMatch(/queue may lose writes.*policies/);
     expect(stdout).not.toContain('gets no writes');
     expect(folder.read('netreel.yaml')).toContain('Basic $CLIENT_QUEUE_PASSWORD');

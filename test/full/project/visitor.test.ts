@@ -1,8 +1,8 @@
 // The visitor of `init` in a real Node.js application, and what a drill then covers.
 
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { netreelSync, temporaryFolder } from '../../support/command.js';
+import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { ProjectFolder } from './folder.js';
 
@@ -10,41 +10,39 @@ const KEY = 'key-of-the-board';
 const top = temporaryFolder();
 jest.setTimeout(600_000);
 
-function project(services: object, options: string[] = []) {
-  const cwd = mkdtempSync(join(top, 'project-'));
-  const netreel = (line: string, more: string[] = []) =>
-    netreelSync([...line.split(' '), ...more], { home: join(cwd, 'home'), cwd });
-  cpSync(join(__dirname, 'board'), join(cwd, 'app'), { recursive: true });
-  writeFileSync(join(cwd, 'compose.yaml'), JSON.stringify({ name: 'board', services, volumes: { data: {} } }));
-  const { stdout, stderr } = netreel('init --images simulated', options);
-  const file = join(cwd, 'netreel.yaml');
-  return { netreel, file, said: stderr + stdout, scenario: () => readFileSync(file, 'utf8') };
+async function project(services: object, options: string[] = [], { isCold = false } = {}) {
+  const folder = new ProjectFolder(top, {
+    'compose.yaml': JSON.stringify({ name: 'board', services, volumes: { data: {} } }),
+  });
+  cpSync(join(__dirname, 'board'), join(folder.path, 'app'), { recursive: true });
+  const { stdout, stderr } = await (isCold
+    ? folder.netreel(['init --images simulated', ...options].join(' '))
+    : folder.init('--images simulated', ...options));
+  const drill = (words: string) => folder.netreel(`drill ${words} --lasting 3s --record none --parallel 0`);
+  return { folder, drill, said: stderr + stdout, scenario: folder.read('netreel.yaml') };
 }
 
-const board = (environment: object, ...options: string[]) =>
-  project(
-    {
-      web: {
-        image: 'node:22',
-        command: 'node /app/server.mjs',
-        restart: 'always',
-        ports: ['8080:80'],
-        volumes: ['./app:/app', 'data:/data'],
-        environment,
-      },
-      worker: { image: 'busybox', command: 'sh -c "while :; do wget -qO- web:81 || sleep 1; done"' },
-      cache: { image: 'redis' },
-    },
-    options,
-  );
+const boardServices = (environment: object) => ({
+  web: {
+    image: 'node:22',
+    command: 'node /app/server.mjs',
+    restart: 'always',
+    ports: ['8080:80'],
+    volumes: ['./app:/app', 'data:/data'],
+    environment,
+  },
+  worker: { image: 'busybox', command: 'sh -c "while :; do wget -qO- web:81 || sleep 1; done"' },
+  cache: { image: 'redis' },
+});
+const board = (environment: object, ...options: string[]) => project(boardServices(environment), options);
 
-test('it passes an installer and a login, and its write works again after a crash', () => {
-  const { said, scenario, netreel } = board({ ALLOWED_HOSTS: 'board.test' });
+test('it passes an installer and a login, and its write works again after a crash', async () => {
+  const { said, scenario, folder, drill } = await board({ ALLOWED_HOSTS: 'board.test' });
   expect(said).toMatch(/web .* written +http:..board.test.*\nworker .* written\ncache .* not reached/);
-  expect(scenario()).toMatch(/- visit:[^]*POST \/install[^]*login:[^]*q: \$id[^]*ok: .*\$id/);
-  expect(scenario()).not.toMatch(/Made-up|reset/);
-  expect(netreel('verify last').status).toBe(0);
-  const { stdout } = netreel('drill --service web --fault kill --json --parallel 0');
+  expect(scenario).toMatch(/- visit:[^]*POST \/install[^]*login:[^]*q: \$id[^]*ok: .*\$id/);
+  expect(scenario).not.toMatch(/Made-up|reset/);
+  expect((await folder.netreel('verify last')).status).toBe(0);
+  const { stdout } = await drill('--quick --service web --fault kill --json');
   expect(JSON.parse(stdout)).toMatchObject({
     cells: [{ state: 'recovered' }],
     coverage: expect.arrayContaining([
@@ -55,55 +53,59 @@ test('it passes an installer and a login, and its write works again after a cras
   });
 });
 
-test('it writes to an API with the key of the environment, and chooses the same each time', () => {
-  const [first, second] = [1, 2].map(() =>
-    board({ FRONT: 'api', API_KEY: KEY })
-      .scenario()
-      .replace(/^began.*/m, ''),
-  );
+test('it writes to an API with the key of the environment, and chooses the same each time', async () => {
+  const scenarioOf = async (isCold: boolean) =>
+    (await project(boardServices({ FRONT: 'api', API_KEY: KEY }), [], { isCold })).scenario.replace(/^began.*/m, '');
+  const [first, second] = [await scenarioOf(false), await scenarioOf(true)];
   expect(first).toMatch(/x-key: \$VISITOR[^]*"title":"\$id","kind":"offer"[^]*GET \/v1\/notices\/\$/);
   expect(first).not.toContain(KEY);
   expect(second).toBe(first);
 });
 
-test('it names the option that lets it in', () => {
-  expect(board({ FRONT: 'api' }).said).toMatch(
+test('it names the option that lets it in', async () => {
+  expect((await board({ FRONT: 'api' })).said).toMatch(
     /GET \/v1\/notices \(status 401\) needs credentials.*--header[^]*It tests no write/,
   );
-  const { said, scenario } = board({ FRONT: 'api' }, '--header', `X-Key: ${KEY}`, '--openapi', 'app/openapi.yaml');
+  const { said, scenario } = await board(
+    { FRONT: 'api' },
+    '--header',
+    `X-Key: ${KEY}`,
+    '--openapi',
+    'app/openapi.yaml',
+  );
   expect(said).toMatch(/worker .* written/);
-  expect(said + scenario()).not.toContain(KEY);
+  expect(said + scenario).not.toContain(KEY);
 });
 
-test('it takes the lines of curl that work, and follows a job without a unique text', () => {
+test('it takes the lines of curl that work, and follows a job without a unique text', async () => {
   const lines = ['offer', 'other'].flatMap((kind) => [
     '--request',
     `curl https://board.test/v1/notices -H 'X-Key: ${KEY}' --json '{"title":"a","kind":"${kind}"}'`,
   ]);
-  const { said, scenario } = board({ FRONT: 'api' }, ...lines);
+  const { said, scenario } = await board({ FRONT: 'api' }, ...lines);
   expect(said).toMatch(/worker .* data not checked[^]*is left out, as it got the status 422[^]*It reads no write back/);
   expect(said).not.toContain('needs credentials');
-  expect(scenario()).toContain('"offer"');
-  expect(said + scenario()).not.toContain(KEY);
+  expect(scenario).toContain('"offer"');
+  expect(said + scenario).not.toContain(KEY);
 });
 
-test('a line of curl that is sent to the login is no write, unless it signs up', () => {
+test('a line of curl that is sent to the login is no write, unless it signs up', async () => {
   const server = `require('http').createServer(({ url }, response) => url === '/login'
     ? response.setHeader('content-type', 'text/html')
       .end('<form method=post><input name=user><input type=password name=word></form>')
     : response.writeHead(302, { location: '/login' }).end()).listen(80)`;
   const web = { image: 'node:22', command: ['node', '-e', server], ports: ['8080:80'] };
-  const saidFor = (field: string) =>
-    project({ web }, ['--request', `curl localhost:8080/notes -b s=old -d '${field}=$id'`]).said;
-  expect(saidFor('note')).toMatch(
+  const saidFor = async (field: string) =>
+    (await project({ web }, ['--request', `curl localhost:8080/notes -b s=old -d '${field}=$id'`])).said;
+  expect(await saidFor('note')).toMatch(
     /--login USER[^]*POST \/notes is left out, as it got a redirect to \/login[^]*tests no write/,
   );
-  expect(saidFor('password')).not.toContain('a redirect to /login');
+  expect(await saidFor('password')).not.toContain('a redirect to /login');
 });
 
 itInRelease(
   'it gives Basic authentication to a login page that starts a session, and repeats that after a crash',
-  () => {
+  async () => {
     const server = `const fs = require('fs'), session = 's=' + require('crypto').randomUUID();
   require('http').createServer(async (request, response) => {
     const { url, method, headers } = request;
@@ -118,35 +120,34 @@ itInRelease(
   }).listen(80)`;
     const environment = { ADMIN_USER: 'admin', ADMIN_PASSWORD: KEY };
     const service = { image: 'node:22', restart: 'always', ports: ['8080:80'], volumes: ['data:/data'], environment };
-    const { said, scenario, netreel } = project({ web: { ...service, command: ['node', '-e', server] } });
+    const { said, scenario, drill } = await project({ web: { ...service, command: ['node', '-e', server] } });
     expect(said).toMatch(/logged in by GET \/login\n *wrote by POST \//);
-    expect(scenario()).not.toContain(btoa(`admin:${KEY}`));
-    const { stdout } = netreel('drill --service web --fault kill --json --parallel 0');
+    expect(scenario).not.toContain(btoa(`admin:${KEY}`));
+    const { stdout } = await drill('--quick --service web --fault kill --json');
     expect(JSON.parse(stdout)).toMatchObject({ cells: [{ state: 'recovered' }], coverage: [{ state: 'written' }] });
   },
 );
 
-test('a drill that tests nothing says so, and fails only a new scenario', () => {
-  const { netreel, scenario, file } = board({}, '--no-visit');
-  const drill = () => netreel('drill --service cache --fault freeze --parallel 0');
+test('a drill that tests nothing says so, and fails only a new scenario', async () => {
+  const { folder, scenario, drill } = await board({}, '--no-visit');
   const stdout = expect.stringMatching(/^[?✗] Nothing was tested.*no write was tested/m);
-  expect(drill()).toMatchObject({ status: 1, stdout });
-  writeFileSync(file, scenario().replace(/^defaults.*/m, ''));
-  expect(drill()).toMatchObject({ status: 0, stdout });
+  expect(await drill('--service cache --fault freeze')).toMatchObject({ status: 1, stdout });
+  folder.write({ 'netreel.yaml': scenario.replace(/^defaults.*/m, '') });
+  expect(await drill('--service cache --fault freeze')).toMatchObject({ status: 0, stdout });
 });
 
-test('a service that accepts no connection shows its log', () => {
+test('a service that accepts no connection shows its log', async () => {
   const web = { image: 'busybox', command: 'sh -c "echo no licence; sleep 1d"', ports: ['80:80'] };
-  expect(project({ web }, ['--login', 'ann:word']).said).toMatch(
+  expect((await project({ web }, ['--login', 'ann:word'])).said).toMatch(
     /web accepted no connection.*\n +no licence[^]*--login.* no effect/,
   );
 });
 
-test("a service that serves others beside its image's port is not said to be closed", () => {
+test("a service that serves others beside its image's port is not said to be closed", async () => {
   const store = { image: 'redis', command: '--port 7000' };
   const line = 'while :; do redis-cli -h store -p 7000 ping; sleep 1; done';
   const asker = { image: 'redis', command: ['sh', '-c', line] };
-  const { said } = project({ store, asker });
+  const { said } = await project({ store, asker });
   expect(said).toContain('asker accepted no connection');
   expect(said).toContain('store gets no requests of its own, as it listens on 7000, not on 6379');
 });

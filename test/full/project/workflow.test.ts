@@ -17,6 +17,8 @@ async function repository(files: Record<string, string>) {
   return folder;
 }
 
+/** With this file, init need not pack Netreel. */
+const copyFor = (service: string) => ({ [`.${service}/netreel.tgz`]: '' });
 const dependingOn = (specifier: string) => JSON.stringify({ devDependencies: { netreel: specifier } });
 
 test.each([
@@ -26,7 +28,7 @@ test.each([
   ['yarn.lock', '__metadata:\n"netreel@file:n.tgz":\n', /yarn install --immutable/],
 ])('installs the Netreel of %s', async (name, text, steps) => {
   const folder = await repository({ [name]: text, 'package.json': dependingOn('file:n.tgz') });
-  await folder.netreel('init --no-trial --ci github');
+  await folder.init('--no-trial --ci github');
   expect(folder.read(WORKFLOW)).toMatch(steps);
   expect(existsSync(join(folder.path, '.github/netreel.tgz'))).toBe(false);
 });
@@ -37,7 +39,7 @@ test.each(['file:../netreel.tgz', 'file:ignored.tgz'])('takes a copy where a run
     'package.json': dependingOn(specifier),
     '.gitignore': '*.tgz',
   });
-  expect((await folder.netreel('init --no-trial --ci github')).stdout).toContain('git add --force .github/netreel.tgz');
+  expect((await folder.init('--no-trial --ci github')).stdout).toContain('git add --force .github/netreel.tgz');
   expect(folder.read(WORKFLOW)).not.toMatch(/npx|npm ci/);
 });
 
@@ -52,8 +54,8 @@ describe('a project without package.json, whose scenario is there already', () =
       'more.yaml': 'services: { job: { build: ., profiles: [app], environment: [TAG, SECRET] } }',
     });
     folder.env['SECRET'] = 'sesame';
-    await folder.netreel('init compose.yaml more.yaml --profile app --images simulated --no-trial');
-    printed = (await folder.netreel('init --ci github')).stdout;
+    await folder.init('compose.yaml more.yaml --profile app --images simulated --no-trial');
+    printed = (await folder.init('--ci github')).stdout;
   });
 
   it('builds that project, and drills its real images', () => {
@@ -69,7 +71,10 @@ describe('a project without package.json, whose scenario is there already', () =
 
   it('gets a copy of Netreel that drills', async () => {
     await folder.run('tar', ['-xzf', '.github/netreel.tgz', '-C', '..']);
-    const { stdout, status } = await folder.run('../package/netreel', ['drill', '--fault', 'freeze']);
+    const { stdout, status } = await folder.run(
+      '../package/netreel',
+      'drill --fault freeze --lasting 1s --parallel 0'.split(' '),
+    );
     expect([stdout, status]).toEqual([expect.stringContaining(' passed, 0 failed'), 0]);
   });
 
@@ -80,7 +85,8 @@ describe('a project without package.json, whose scenario is there already', () =
 
 it('logs in to registries, and then caches no images', async () => {
   const folder = await repository({ 'compose.yaml': COMPOSE.replace('nginx', 'ghcr.io/shop/web') });
-  await folder.netreel('init --no-trial --ci github');
+  folder.write(copyFor('github'));
+  await folder.init('--no-trial --ci github');
   expect(folder.read(WORKFLOW)).toMatch(/packages: read.*GITHUB_TOKEN.*REGISTRY_PASSWORD.*compose pull/s);
   expect(folder.read(WORKFLOW)).not.toContain('actions/cache');
 });
@@ -101,8 +107,8 @@ docker() {
       'Dockerfile': 'FROM nginx:1',
       'compose.yaml': COMPOSE.replace('image: nginx', 'build: .'),
     });
-    folder.write({ [`.${service}/netreel.tgz`]: '' });
-    await folder.netreel(`init --no-trial --ci ${service}`);
+    folder.write(copyFor(service));
+    await folder.init(`--no-trial --ci ${service}`);
     const commit = 'git add -A && git -c user.name=a -c user.email=a@example.com commit -qm change';
     const history = `git checkout -qb main && ${commit} && git remote add origin . && git rev-parse HEAD
       git checkout -qb next && echo FROM nginx:2 >Dockerfile && ${commit}`;
@@ -169,7 +175,7 @@ docker() {
 describe('for GitLab', () => {
   it('writes a job without Docker, whose script logs in and drills', async () => {
     const folder = await repository({});
-    await folder.netreel('init --no-trial --ci gitlab');
+    await folder.init('--no-trial --ci gitlab');
     const text = folder.read('.gitlab-ci.yml');
     expect(text).not.toContain('dind');
     const script = parse(text)['netreel-drill'].script.join('\n');
@@ -196,10 +202,11 @@ describe('for GitLab', () => {
       'Dockerfile': 'FROM nginx',
       'compose.yaml': COMPOSE.replace('image: nginx', 'build: .'),
     });
-    expect((await folder.netreel('init --no-trial --ci gitlab')).stdout).toContain('local: .gitlab/netreel.yml');
+    folder.write(copyFor('gitlab'));
+    expect((await folder.init('--no-trial --ci gitlab')).stdout).toContain('local: .gitlab/netreel.yml');
     expect(folder.read('.gitlab-ci.yml')).toBe('mine');
     expect(folder.read('.gitlab/netreel.yml')).not.toContain('rules:');
     expect(folder.read('.gitlab/netreel.yml')).toMatch(/dind.*docker:29-cli.*docker compose build.*netreel drill/s);
-    expect((await folder.netreel('init --ci gitlab')).stderr).toContain('overwrites nothing');
+    expect((await folder.init('--ci gitlab')).stderr).toContain('overwrites nothing');
   });
 });

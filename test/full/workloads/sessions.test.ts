@@ -1,9 +1,10 @@
 // Requests with HTTPS and a login against a real Node.js server: typed, and from a HAR file.
 
-import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { netreelSync, temporaryFolder } from '../../support/command.js';
-import { itInRelease } from '../../support/extent.js';
+import { temporaryFolder } from '../../support/command.js';
+import { itInRelease, sample } from '../../support/extent.js';
+import { ProjectFolder } from '../project/folder.js';
 
 const PASSWORD = 'hunter "2" & $id+ä';
 const TITLE = 'It\'s $id ${HOME} $$ `id` $(id) \\ <script>"\n  # no: ä😀\u2028\u0085\r\n';
@@ -24,15 +25,13 @@ const SLOW_MS = 600_000;
 
 const top = temporaryFolder();
 
-function project(name: string, files: Readonly<Record<string, object>>) {
-  const folder = join(top, name);
-  const netreel = (line: string) =>
-    netreelSync(line.split(' '), { home: join(folder, 'home'), cwd: folder, environment: { PASSWORD } });
-  cpSync(join(__dirname, 'notes'), join(folder, 'app'), { recursive: true });
-  const all = { 'compose.yaml': COMPOSE, 'app/expected.json': { PASSWORD, TITLE }, ...files };
-  for (const [file, content] of Object.entries(all)) writeFileSync(join(folder, file), JSON.stringify(content));
-  netreel('ca issue notes.test --out app');
-  return { folder, netreel, read: (file: string) => readFileSync(join(folder, file), 'utf8') };
+async function project(files: Readonly<Record<string, object>>): Promise<ProjectFolder> {
+  const all = Object.entries({ 'compose.yaml': COMPOSE, 'app/expected.json': { PASSWORD, TITLE }, ...files });
+  const folder = new ProjectFolder(top, Object.fromEntries(all.map(([name, each]) => [name, JSON.stringify(each)])));
+  folder.env['PASSWORD'] = PASSWORD;
+  cpSync(join(__dirname, 'notes'), join(folder.path, 'app'), { recursive: true });
+  await folder.netreel('ca issue notes.test --out app');
+  return folder;
 }
 
 const entry = (path: string, status: number, form?: Record<string, string>): object => ({
@@ -65,42 +64,50 @@ const lab = (...workloads: object[]): object => ({
 
 test(
   'init takes a HAR file, whose user logs in again after a restart, and no report has the password',
-  () => {
-    const { folder, netreel, read } = project('recorded', { 'a.har': harWith(PASSWORD) });
-    const { stdout } = netreel('init --images simulated --har a.har');
+  async () => {
+    const folder = await project({ 'a.har': harWith(PASSWORD) });
+    const { stdout } = await folder.init('--images simulated --har a.har');
     expect(stdout).toMatch(/web .* https:\/\/notes.test:443\/\n/);
     expect(stdout).toMatch(/index .* (read|written)\ncache .* not reached\n[^]*Next: /);
-    expect(statSync(join(folder, '.netreel/secrets.yaml')).mode & 0o777).toBe(0o600);
-    expect(read('.netreel/.gitignore')).toBe('*\n');
+    expect(statSync(join(folder.path, '.netreel/secrets.yaml')).mode & 0o777).toBe(0o600);
+    expect(folder.read('.netreel/.gitignore')).toBe('*\n');
 
-    const drill = netreel('drill --service web --fault kill --within 10s --parallel 0 --json --html drill.html');
+    folder.limitDrill({ preset: 'basic' });
+    const drill = await folder.netreel(
+      'drill --service web --fault kill --lasting 3s --within 10s --parallel 0 --json --html drill.html',
+    );
     const {
       cells: [cell],
     } = JSON.parse(drill.stdout) as { cells: [{ file: string; state: string }] };
     expect(cell.state).toBe('recovered');
     expect(drill.stdout).toContain('Redirected to the login page');
-    const again = netreel(`run ${cell.file} --html run.html`);
-    expect([again.status, netreel('verify last').status]).toEqual([0, 0]);
-    const written = ['netreel.yaml', 'drill.html', 'run.html', cell.file].map(read);
+    const again = await folder.netreel(`run ${cell.file} --html run.html`);
+    expect([again.status, (await folder.netreel('verify last')).status]).toEqual([0, 0]);
+    const written = ['netreel.yaml', 'drill.html', 'run.html', cell.file].map((file) => folder.read(file));
     expect([stdout, drill.stdout, again.stdout, ...written].findIndex((text) => text.includes('hunter'))).toBe(-1);
-    netreel('export last --reel whole.reel');
-    netreel('export last --reel bare.reel --without-secrets');
-    expect(['whole.reel', 'bare.reel'].map((file) => read(file).includes('hunter'))).toEqual([true, false]);
+    await folder.netreel('export last --reel whole.reel');
+    await folder.netreel('export last --reel bare.reel --without-secrets');
+    expect(['whole.reel', 'bare.reel'].map((file) => folder.read(file).includes('hunter'))).toEqual([true, false]);
   },
   SLOW_MS,
 );
 
-test.each([
-  ['login', harWith('wrong'), 'POST /login got the status 200, not 303'],
-  [
-    'sign-up',
-    { log: { entries: [entry('/signup', 201, { password: 'new' }), entry('/', 200)] } },
-    'POST /signup got the status 302, not 201',
-  ],
-])(
+test.each(
+  sample(
+    [
+      ['login', harWith('wrong'), 'POST /login got the status 200, not 303'],
+      [
+        'sign-up',
+        { log: { entries: [entry('/signup', 201, { password: 'new' }), entry('/', 200)] } },
+        'POST /signup got the status 302, not 201',
+      ],
+    ],
+    ['login'],
+  ),
+)(
   'init says that a recorded %s fails',
-  (name, har, cause) => {
-    const { stdout } = project(name, { 'a.har': har }).netreel('init --images simulated --har a.har');
+  async (_, har, cause) => {
+    const { stdout } = await (await project({ 'a.har': har })).init('--images simulated --har a.har');
     expect(stdout).toMatch(new RegExp(`https://notes.test:443/[^]*The recorded requests fail in the lab: .*${cause}`));
     expect(stdout).not.toContain('Next: ');
   },
@@ -109,8 +116,8 @@ test.each([
 
 itInRelease(
   'a drill reports the lost writes of clients that log in',
-  () => {
-    const { netreel } = project('lost', {
+  async () => {
+    const folder = await project({
       'netreel.yaml': lab({
         'name': 'notes',
         'keep-alive': true,
@@ -125,7 +132,7 @@ itInRelease(
         },
       }),
     });
-    expect(netreel('drill --service web --fault kill --parallel 0')).toMatchObject({
+    expect(await folder.netreel('drill --service web --fault kill --parallel 0')).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('lost write'),
     });
@@ -135,9 +142,9 @@ itInRelease(
 
 test(
   'TLS 1.2 and 1.3 carry large and slow requests, repeatably, and a plain port fails',
-  () => {
+  async () => {
     const requests = { http: 'POST /', body: `${'x'.repeat(100_000)} $id`, ok: 'x $id' };
-    const { netreel } = project('tls', {
+    const folder = await project({
       'lab.yaml': {
         ...lab(
           { 'name': 'new', 'to': 'https://notes.test/', requests, 'keep-alive': true, 'slow': '1s' },
@@ -147,11 +154,13 @@ test(
         availability: ['new', 'old', 'plain'].map((of) => ({ of })),
       },
     });
-    const { checks } = JSON.parse(netreel('run lab.yaml --json').stdout) as { checks: { held: boolean }[] };
+    const { checks } = JSON.parse((await folder.netreel('run lab.yaml --json')).stdout) as {
+      checks: { held: boolean }[];
+    };
     expect(checks.filter(({ held }) => !held)).toMatchObject([
       { name: expect.stringContaining('plain'), detail: expect.stringContaining('TLS: ') },
     ]);
-    expect(netreel('verify last').status).toBe(0);
+    expect((await folder.netreel('verify last')).status).toBe(0);
   },
   SLOW_MS,
 );

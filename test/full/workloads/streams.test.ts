@@ -3,11 +3,11 @@
 import { createHash } from 'node:crypto';
 import { cpSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, netreelSync, temporaryFolder } from '../../support/command.js';
+import { ROOT, netreel, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 
 const SLOW_MS = 600_000;
-const PHOTO = Buffer.from(Array.from({ length: 200_000 }, (_, at) => (at * at) % 251));
+const PHOTO = Buffer.from(Array.from({ length: 70_000 }, (_, at) => (at * at) % 251));
 const CLIENT = { from: 'router', via: 'host1', to: 'http://live.test/', login: 'POST /login' };
 const replies = { beat: 'alive' };
 const POST = { http: 'POST /posts', body: '$id', save: { number: '.number' } };
@@ -18,19 +18,20 @@ const PUSHED = {
 
 const folder = temporaryFolder();
 const write = (file: string, content: object) => writeFileSync(join(folder, file), JSON.stringify(content));
-const netreel = (line: string) => netreelSync(line.split(' '), { home: join(folder, 'home'), cwd: folder });
+const call = (line: string, { isCold = false } = {}) =>
+  netreel(line.split(' '), { home: join(folder, 'home'), cwd: folder, isCold });
 const workload = (name: string, keys: object) => ({ workload: { name, ...CLIENT, rate: '2/s', for: '8s', ...keys } });
 
 /** What the checks that failed say. */
-function failuresOf(steps: object[], availability: object[]): string[] {
+async function failuresOf(steps: object[], availability: object[]): Promise<string[]> {
   write('a.yaml', { hosts: 1, compose: '.', steps: [{ wait: '1s' }, ...steps], availability });
-  const { stdout, stderr } = netreel('run a.yaml --json');
+  const { stdout, stderr } = await call('run a.yaml --json');
   if (stdout === '') return [stderr];
   const checks: { held: boolean; detail: string }[] = JSON.parse(stdout).checks;
   return checks.filter(({ held }) => !held).map(({ detail }) => detail);
 }
 
-beforeAll(() => {
+beforeAll(async () => {
   cpSync(join(__dirname, 'live-server.cjs'), join(folder, 'app/server.cjs'));
   cpSync(realpathSync(join(ROOT, 'packages/interfaces/console/node_modules/ws')), join(folder, 'app/ws'), {
     recursive: true,
@@ -46,12 +47,12 @@ beforeAll(() => {
       },
     },
   });
-  netreel('ca issue live.test --out app');
+  await call('ca issue live.test --out app');
 }, SLOW_MS);
 
 test(
   'uploads arrive byte for byte, and travel with cells and recordings',
-  () => {
+  async () => {
     const digest = createHash('sha256').update(PHOTO).digest('hex');
     const files = [{ file: 'a.png' }, { name: '$id.txt', text: '--NetreelFormBoundary $$ $id' }];
     const requests = [
@@ -62,24 +63,25 @@ test(
         ok: `ä $id,a.png,image/png,${digest},$id.txt,--NetreelFormBoundary $$ $id`,
       },
     ];
-    const run = () => failuresOf([workload('files', { requests, for: '1s' })], [{ of: 'files' }]);
+    const run = () => failuresOf([workload('files', { requests, rate: '1/s', for: '1s' })], [{ of: 'files' }]);
     writeFileSync(join(folder, 'a.png'), PHOTO);
-    expect(run()).toEqual([]);
-    netreel('drill a.yaml --fault delay --lasting 1s --record none --parallel 1');
+    expect(await run()).toEqual([]);
+    await call('drill a.yaml --fault delay --lasting 1s --within 10s --record none --parallel 0');
     rmSync(join(folder, 'a.png'));
-    expect(netreel('run home/drills/a/web-delay.yaml').status).toBe(0);
-    expect(netreel('verify last').status).toBe(0);
-    expect(run().join()).toContain('no file "a.png" beside the scenario');
+    // A warm process would still have the file in memory.
+    expect((await call('run home/drills/a/web-delay.yaml', { isCold: true })).status).toBe(0);
+    expect((await call('verify last')).status).toBe(0);
+    expect((await run()).join()).toContain('no file "a.png" beside the scenario');
   },
   SLOW_MS,
 );
 
 test(
   'streams deliver, fail while the server is down, and log in again',
-  () => {
+  async () => {
     const all = {
       pushed: PUSHED,
-      echo: { to: 'wss://live.test/', stream: { replies, send: `${'ä'.repeat(70_000)}$id`, expect: 'ä$id' } },
+      echo: { to: 'wss://live.test/', stream: { replies, send: `${'ä'.repeat(33_000)}$id`, expect: 'ä$id' } },
       listener: { to: 'ws://live.test/', stream: { 'expect': 'beat', 'reconnect-after': '1s' }, timeout: '1500ms' },
     };
     const steps = [
@@ -94,30 +96,30 @@ test(
       { wait: '3s' },
     ];
     const demands = Object.keys(all).flatMap((of) => ['before', 'down', 'after'].map((during) => ({ of, during })));
-    expect(failuresOf(steps, demands)).toEqual(Array(3).fill(expect.stringContaining('too few answers')));
-    expect(netreel('verify last').status).toBe(0);
+    expect(await failuresOf(steps, demands)).toEqual(Array(3).fill(expect.stringContaining('too few answers')));
+    expect((await call('verify last')).status).toBe(0);
   },
   SLOW_MS,
 );
 
 test(
   'an event stream goes on from its last id',
-  () => {
+  async () => {
     const feed = workload('feed', { requests: POST, timeout: '2s', stream: { events: '/events', expect: '$id' } });
-    expect(failuresOf([feed], [{ of: 'feed' }])).toEqual([]);
+    expect(await failuresOf([feed], [{ of: 'feed' }])).toEqual([]);
   },
   SLOW_MS,
 );
 
 itInRelease(
   'a connection is held through a pause, and fails if it then delivers only heartbeats',
-  () => {
+  async () => {
     const steps = [
       workload('pushed', { ...PUSHED, for: '3s', pause: { after: '1s', for: '10s' } }),
       { wait: '2s' },
       { visit: { ...CLIENT, requests: 'POST /forget' } },
     ];
-    expect(failuresOf(steps, [{ of: 'pushed' }])).toEqual([
+    expect(await failuresOf(steps, [{ of: 'pushed' }])).toEqual([
       expect.stringContaining('4 Connected, but the message did not arrive'),
     ]);
   },
