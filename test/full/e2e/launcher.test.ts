@@ -31,7 +31,8 @@ beforeEach(() => {
   put(
     'deploy/bootstrap/packages.mjs',
     'export const checkNode = () => undefined;\n'
-      + "export const preparePackages = async () => { process.stdout.write('compiled\\n'); };",
+      + 'export const preparePackages = async ({ compiles }) => '
+      + "{ process.stdout.write(compiles ? 'compiled by tsc\\n' : 'compiled\\n'); };",
   );
   cpSync(join(ROOT, 'netreel'), join(root, 'netreel'));
   for (const path of ['packages/one.ts', 'packages/two.ts']) changed(path, -10);
@@ -60,6 +61,20 @@ it('starts a short command at once when only sources of others are newer', async
   expect(await start('ls')).toEqual(['started ls\n', '']);
   expect(await start()).toEqual(['started \n', '']);
   expect(await start('../all')).toEqual(['started ../all\n', 'compiled\n']);
+});
+
+it('has tsc compile for NETREEL_UNBUNDLED, and goes by a stamp of its own', async () => {
+  put('packages/interfaces/cli/dist/main.js', 'exports.main = () => process.stdout.write("unbundled");');
+  const unbundled = () => netreel(['ls'], { home: folder, root, environment: { NETREEL_UNBUNDLED: '1' } });
+  const compiled = { stdout: 'unbundled', stderr: 'compiled by tsc\n' };
+  expect(await unbundled()).toMatchObject(compiled);
+  put('.netreel/unbundled.stamp');
+  changed('.netreel/unbundled.stamp', -20);
+  expect(await unbundled()).toMatchObject(compiled);
+  expect(await start('ls')).toEqual(['started ls\n', '']);
+  changed('.netreel/unbundled.stamp', 0);
+  changed('.netreel/compiled.stamp', -20);
+  expect(await unbundled()).toMatchObject({ stdout: 'unbundled', stderr: '' });
 });
 
 it.each(['packages/one.ts', '.netreel/compiled.stamp', 'dist/main.js', 'dist/sources', 'node_modules'])(
