@@ -1,8 +1,9 @@
 // A live lab that does the same again and again: how many objects are alive before and after.
 //
-//   node test/soak/rounds.mjs [--rounds 12]
+//   node test/soak/rounds.mjs [--rounds 12] [--kinds Object,Array,Map,Set,Function]
 //
 // The last line is one JSON object: by kind, how many there were after the first rounds and after as many more.
+// `Object` includes the other kinds, which help to find a leak. Each kind costs two walks of the heap.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,7 +18,8 @@ const load = createRequire(join(root, 'packages', 'labs', 'lab', 'dist', 'index.
 const lab = load('./index.js');
 const { DockerClient } = load('@netreel/docker-socket');
 
-const { values } = parseArgs({ options: { rounds: { type: 'string', default: '12' } } });
+const { values } = parseArgs({ options: { rounds: { type: 'string', default: '12' },
+  kinds: { type: 'string', default: 'Object,Array,Map,Set,Function' } } });
 const home = mkdtempSync(join(tmpdir(), 'netreel-rounds-'));
 const service = await lab.LiveService.start(lab.pathsOf(root, { NETREEL_HOME: home }), lab.testBed(1), '',
   { mode: 'embedded', pace: 'max' }, (text) => console.log(text));
@@ -79,9 +81,10 @@ async function rounds(count) {
   await ask(204, 'DELETE', `/containers/${Id}`);
   // Those of this process are given back a moment after their last byte.
   await new Promise((resolve) => { setTimeout(resolve, 200); });
-  return Object.fromEntries([Object, Array, Map, Set, Function].map((kind) =>
-    [kind.name, queryObjects(kind, { format: 'count' })]));
 }
+
+const counted = () => Object.fromEntries(values.kinds.split(',').map((kind) =>
+  [kind, queryObjects(globalThis[kind], { format: 'count' })]));
 
 const count = Number(values.rounds);
 // An engine remembers its last 256 events: memory grows until there are so many.
@@ -90,8 +93,10 @@ for (let each = 0; each < 128; each++) {
   await ask(204, 'DELETE', '/volumes/data');
 }
 await rounds(count);
-const before = await rounds(1);
-const after = await rounds(count);
+await rounds(1);
+const before = counted();
+await rounds(count);
+const after = counted();
 await service.down();
 rmSync(home, { recursive: true });
 console.log(JSON.stringify({ rounds: count, before, after }));

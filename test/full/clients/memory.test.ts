@@ -4,9 +4,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT, netreel, temporaryFolder } from '../../support/command.js';
-
-const home = temporaryFolder();
+import { ROOT } from '../../support/command.js';
 
 /** Caches that are still being filled; far less than one for each round. */
 const FEW = 12;
@@ -17,11 +15,9 @@ interface Counted {
 }
 
 it('holds as many objects after further rounds of the same deeds as after the first', async () => {
-  // The command compiles what is older than its sources.
-  await netreel(['ls'], { home });
   // The first forty networks go once through all of Docker's default pools: what hosts have alike is kept for each.
   const { stdout } = await promisify(execFile)(process.execPath,
-    [join(ROOT, 'test', 'soak', 'rounds.mjs'), '--rounds', '40']);
+    [join(ROOT, 'test', 'soak', 'rounds.mjs'), '--rounds', '40', '--kinds', 'Object']);
   const { before, after } = JSON.parse(stdout.trim().split('\n').pop()!) as Counted;
   expect(before['Object']).toBeGreaterThan(10_000);
   for (const [kind, count] of Object.entries(after)) {
