@@ -1,6 +1,7 @@
 // Nothing comes before its cause, and nothing that is sent within a window arrives in it.
 
 import { type Commit, type HistoryRecord, Underlay } from '@netreel/sim';
+import { sample } from '../../support/extent.js';
 import { busyLab } from './busy-lab.js';
 import { recordsOf } from './recorded.js';
 
@@ -9,7 +10,7 @@ function causeOf(histories: readonly (readonly HistoryRecord[])[], record: Histo
   return record.causeSequence === 0 ? undefined : histories[record.causeNode]![record.causeSequence - 1];
 }
 
-describe.each([21, 22, 23, 24])('a busy lab, seed %d', (seed) => {
+describe.each(sample([21, 22, 23, 24], [21]))('a busy lab, seed %d', (seed) => {
   const { lab } = busyLab(seed, 120);
   const commits: readonly (readonly Commit[])[] = lab.commits;
   const histories = commits.map(recordsOf);

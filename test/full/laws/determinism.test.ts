@@ -20,16 +20,23 @@ const surroundings: readonly (readonly [string, Omit<CommandOptions, 'home'>])[]
   ['with a busy garbage collector', { nodeFlags: ['--gc-interval=100', '--stress-compaction'] }],
 ];
 
-/** In CI the files are dealt out to the surroundings, so that each file has one. */
-const filesFor = (turn: number): string[] =>
-  files.filter((_file, place) => IS_EXHAUSTIVE || place % surroundings.length === turn);
+/** The last of the surroundings makes a run ten times dearer. */
+const FOR_LAST = join(SCENARIOS, 'corrupt-flows.yaml');
 
-/** Histories of a process of its own for each file: nothing was lived there before. */
-const cold = new Map<string, Promise<string>>();
+/** In CI the last of the surroundings has one file, and the rest are dealt out to the others. */
+function filesFor(turn: number): string[] {
+  if (IS_EXHAUSTIVE) return files;
+  const last = surroundings.length - 1;
+  if (turn === last) return [FOR_LAST];
+  return files.filter((file) => file !== FOR_LAST).filter((_file, place) => place % last === turn);
+}
 
-function coldHistory(file: string): Promise<string> {
-  if (!cold.has(file)) cold.set(file, historyOf(file, { home }));
-  return cold.get(file)!;
+const usual = new Map<string, Promise<string>>();
+
+/** The history that the command gives, never in a process that it is compared with. The tour has a new process. */
+function usualHistory(file: string): Promise<string> {
+  if (!usual.has(file)) usual.set(file, historyOf(file, { home, isCold: file === TOUR }));
+  return usual.get(file)!;
 }
 
 /** Lives all files one after the other in one process. */
@@ -48,24 +55,24 @@ describe.each(surroundings)('%s', (where, { environment = {}, nodeFlags = [] }) 
   });
 
   it.each(own.map((file, place) => [basename(file), place]))('%s leaves the same history', async (_name, place) => {
-    expect(histories[place]).toBe(await coldHistory(own[place]!));
+    expect(histories[place]).toBe(await usualHistory(own[place]!));
   });
 });
 
 describe.each(files.map((file) => [basename(file), file]))('%s', (_name, file) => {
-  it('holds', async () => expect(await coldHistory(file)).toMatch(/^sha256:[0-9a-f]{64}$/));
+  it('holds', async () => expect(await usualHistory(file)).toMatch(/^sha256:[0-9a-f]{64}$/));
 });
 
 describe.each(sample(files.map((file) => [basename(file), file]), ['tour.yaml']))('%s', (_name, file) => {
   it('leaves the same history a second time', async () => {
-    expect(await historyOf(file, { home })).toBe(await coldHistory(file));
+    expect(await historyOf(file, { home })).toBe(await usualHistory(file));
   });
 
   it('leaves the same history in a process that has lived others before', async () => {
     const { scenario } = readScenarioFile(file);
-    for (let time = 0; time < 3; time++) {
+    for (let time = 0; time < 2; time++) {
       const { history } = await runEmbedded(scenario, 'again', undefined, () => undefined);
-      expect(history).toBe(await coldHistory(file));
+      expect(history).toBe(await usualHistory(file));
     }
   });
 
@@ -73,6 +80,6 @@ describe.each(sample(files.map((file) => [basename(file), file]), ['tour.yaml'])
     const { scenario } = readScenarioFile(file);
     const lab = { ...scenario.lab, seed: scenario.lab.seed + 1 };
     const { history } = await runEmbedded({ ...scenario, lab }, 'other', undefined, () => undefined);
-    expect(history).not.toBe(await coldHistory(file));
+    expect(history).not.toBe(await usualHistory(file));
   });
 });

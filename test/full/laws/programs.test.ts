@@ -29,7 +29,8 @@ it('a program whose file is another one', async () => {
   const bundle = readFileSync(join(files, kept!), 'latin1');
   expect(bundle).toContain('% 2 === 0');
   writeFileSync(join(files, kept!), bundle.replace('% 2 === 0', '% 3 === 0'), 'latin1');
-  const { status, stdout } = await netreel(['verify', run], { home });
+  // A warm process still has the bundle as it was.
+  const { status, stdout } = await netreel(['verify', run], { home, isCold: true });
   expect(status).toBe(1);
   expect(stdout).toMatch(/^web's program \/app\/server\.js did not do the same between \d+\.\d+s and \d+\.\d+s$/m);
 });

@@ -14,9 +14,9 @@ it('a cell that upgrades a project and then Docker re-executes to the same hash'
   const folder = new ProjectFolder(top, { ...mended, 'old/compose.yaml': failing['compose.yaml']! });
   const request = { upgradeFrom: join(folder.path, 'old'), upgradeEngine: '29', faults: ['engine-upgrade'] } as const;
   const { cells } = await drillFolder(folder, request);
-  const run = async (): Promise<{ run: string; verdict: string; history: string }> =>
-    lastObject(await netreel(['run', resolve(cells[0]!.file!), '--json'], { home }));
-  const [first, second] = [await run(), await run()];
+  const run = async (isCold: boolean): Promise<{ run: string; verdict: string; history: string }> =>
+    lastObject(await netreel(['run', resolve(cells[0]!.file!), '--json'], { home, isCold }));
+  const [first, second] = [await run(true), await run(false)];
   expect(second).toMatchObject({ verdict: 'held', history: first.history });
   expect((await netreel(['verify', first.run], { home })).stdout).toContain(`every one equal; ${first.history}`);
 });

@@ -1,38 +1,25 @@
 // What was recorded is lived again and compared. Proved from both sides: what is the same passes, and a build with one
 // leak, or a history with one changed event, is found out and named.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRun, runEmbedded, verifyRun } from '@netreel/lab';
+import { programOf } from '@netreel/cli';
+import { createRun, pathsOf, runEmbedded, verifyRun } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
 import { historyCodec, historyHash } from '@netreel/protocol';
 import { copyRun, fileJournal, memoryJournal, reelFile } from '@netreel/runtime';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, Machine, RandomStream } from '@netreel/sim';
 import { ROOT, SCENARIOS, TOUR, lastObject, netreel, scenarioNames, temporaryFolder } from '../../support/command.js';
 import { sample } from '../../support/extent.js';
 
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 
-/** What Node is told to start the compiled packages with one place of one file that reads otherwise. */
-function patched(name: string, file: string, was: string, is: string): readonly string[] {
-  const path = join(ROOT, 'packages', file);
-  expect(readFileSync(path, 'utf8').split(was).length).toBe(2);
-  const hook = join(folder, `${name}.cjs`);
-  writeFileSync(hook, `const { _extensions } = require('node:module');
-    const { readFileSync } = require('node:fs');
-    const load = _extensions['.js'];
-    _extensions['.js'] = (module, path) => (path === ${JSON.stringify(path)}
-      ? module._compile(readFileSync(path, 'utf8').replace(${JSON.stringify(was)}, () => ${JSON.stringify(is)}), path)
-      : load(module, path));\n`);
-  return ['--require', hook];
-}
-
 let run = '';
 /** A run that lives on long enough for what its hosts learned to go stale. */
 let longRun = '';
 beforeAll(async () => {
-  run = lastObject<{ run: string }>(await netreel(['run', TOUR, '--json'], { home })).run;
+  run = lastObject<{ run: string }>(await netreel(['run', TOUR, '--json'], { home, isCold: true })).run;
   const file = join(folder, 'long.yaml');
   writeFileSync(file,
     'name: long\nhosts: { host1: {}, host2: {} }\nsteps:\n  - host1: ping -c 1 192.168.65.12\n  - wait: 2m\n');
@@ -65,30 +52,53 @@ describe('a recorded run', () => {
 });
 
 describe('a build with one leak', () => {
+  const { newId, accept, takeEnvelopes } = Machine.prototype;
+  const { below } = RandomStream.prototype;
+  /** The bound of the draw for how long a neighbour stays reachable. */
+  const REACHABLE_BASE_MS = 30_000;
+  afterEach(() => jest.restoreAllMocks());
+
+  /** `verify --anyway` by the sources in this process, which has the leak and did not record the run. */
+  async function verifyHere(recorded: string): Promise<{ status: number; printed: string }> {
+    const ended = { status: 0, printed: '' };
+    const print = (text: string): void => { ended.printed += text; };
+    const raw = { out: print, err: print };
+    await programOf({ paths: pathsOf(ROOT, { NETREEL_HOME: home }), ...raw, raw, notice: print, colour: false,
+      taken: () => Promise.resolve(), exit: (status) => { ended.status = status; } })
+      .parseAsync(['verify', recorded, '--anyway'], { from: 'user' });
+    return ended;
+  }
+
   it.each([
-    ['a draw of its own in the names of veths', 'cluster/host/dist/drivers/bridge.js', "this.machine.newId('veth', 7)",
-      'Math.random().toString(16).slice(2, 9)',
+    ['a draw of its own in the names of veths',
+      () => jest.spyOn(Machine.prototype, 'newId').mockImplementation(function (this: Machine, kind, digits) {
+        return kind === 'veth' ? Math.random().toString(16).slice(2, 9) : newId.call(this, kind, digits);
+      }),
       () => run, /difference is on host1 at \d.*\n.*LinkAdded .*name=veth.*\n.*LinkAdded .*name=veth/],
-    ['the wall clock in the life of neighbours', 'linux/kernel/dist/network/neighbour.js',
-      'this.random.below(REACHABLE_BASE_MS)',
-      'Math.floor(performance.now() * 1e6) % REACHABLE_BASE_MS',
+    ['the wall clock in the life of neighbours',
+      () => jest.spyOn(RandomStream.prototype, 'below').mockImplementation(function (this: RandomStream, bound) {
+        return bound === REACHABLE_BASE_MS ? Math.floor(performance.now() * 1e6) % bound : below.call(this, bound);
+      }),
       () => longRun, /difference is on [^]*NeighbourChanged/],
-    ['a message that is lost now and then', 'base/sim/dist/machine.js',
-      'const { source, sequence, target, arrivesAt } = envelope;',
-      'if (Math.random() < 0.1) return; const { source, sequence, target, arrivesAt } = envelope;',
+    ['a message that is lost now and then',
+      () => jest.spyOn(Machine.prototype, 'accept').mockImplementation(function (this: Machine, envelope) {
+        if (Math.random() >= 0.1) accept.call(this, envelope);
+      }),
       () => run, /difference is on \w+ at \d/],
-  ])('%s is found out', async (name, file, from, to, recorded, names) => {
-    const ended = await netreel(['verify', recorded(), '--anyway'], { home, environment: { NETREEL_UNBUNDLED: '1' },
-      nodeFlags: patched(name.replace(/ /g, '-'), file, from, to) });
-    expect(ended.status).toBe(1);
-    expect(ended.stdout + ended.stderr).toMatch(names);
-    expect(ended.stdout + ended.stderr).not.toMatch(/\n\s+at /);
+  ])('%s is found out', async (_name, leak, recorded, names) => {
+    leak();
+    const { status, printed } = await verifyHere(recorded());
+    expect(status).toBe(1);
+    expect(printed).toMatch(names);
+    expect(printed).not.toMatch(/\n\s+at /);
   });
 
   it('would not be found out if it were none', async () => {
-    const leave = 'if (this.sent.length === 0)';
-    expect((await netreel(['verify', run, '--anyway'], { home, environment: { NETREEL_UNBUNDLED: '1' },
-      nodeFlags: patched('no-leak', 'base/sim/dist/machine.js', leave, `Math.random(); ${leave}`) })).status).toBe(0);
+    jest.spyOn(Machine.prototype, 'takeEnvelopes').mockImplementation(function (this: Machine) {
+      Math.random();
+      return takeEnvelopes.call(this);
+    });
+    expect(await verifyHere(run)).toEqual({ status: 0, printed: expect.stringContaining('every one equal') });
   });
 });
 
