@@ -7,6 +7,7 @@ import { PassThrough } from 'node:stream';
 import { LiveService, pathsOf, testBed, verifyRun } from '@netreel/lab';
 import { fileJournal } from '@netreel/runtime';
 import Docker from 'dockerode';
+import { itInRelease } from '../../support/extent.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-clients-'));
 let service: LiveService;
@@ -111,7 +112,7 @@ describe.each([undefined, '1.44', '1.47'])('dockerode, API version %s', (version
     (events as unknown as PassThrough).destroy();
   });
 
-  it('comes two hundred times at once, and each gets its own answer', async () => {
+  (version === undefined ? it : itInRelease)('comes two hundred times at once, and each gets its own answer', async () => {
     const made = await Promise.all(Array.from({ length: 200 }, async (_, index) => {
       const name = `many${index}-${version ?? ''}x`;
       const { id } = await docker.createContainer({ Image: 'busybox', name });

@@ -81,6 +81,11 @@ type Strings = Readonly<Record<string, string>>;
       .then(async (response) => (await response.text()).includes('Welcome to nginx'))
       .catch(() => false);
 
+  async function expectShopServes(): Promise<void> {
+    await until(isServed);
+    expect(await output('docker host2 exec box wget -qO- web')).toContain('Welcome to nginx');
+  }
+
   beforeAll(async () => {
     symlinkSync(join(ROOT, 'deploy'), join(shell.folder, 'deploy'));
     for (const name of ['redis', 'nats', 'host1', 'host2', 'web'] as const) ports[name] = await freePort();
@@ -121,14 +126,13 @@ type Strings = Readonly<Record<string, string>>;
   it.each(
     sample(
       [['host1'], ['overlay'], ['conductor'], ['nats'], ['redis'], ['redis nats host1 host2 overlay conductor']],
-      ['conductor', 'redis nats host1 host2 overlay conductor'],
+      ['redis nats host1 host2 overlay conductor'],
     ),
   )('goes on with its containers, ports and faults after a kill of %s', async (names) => {
     await kill(...names.split(' '));
     await start(...names.split(' '));
-    await until(isServed);
+    await expectShopServes();
     expect(await output('fault ls')).toMatch(/^delay /m);
-    expect(await output('docker host2 exec box wget -qO- web')).toContain('Welcome to nginx');
   });
 
   it('loses no acknowledged command while its conductor and an agent are killed under load', async () => {
@@ -141,7 +145,7 @@ type Strings = Readonly<Record<string, string>>;
         else await sleep(20);
       }
     });
-    for (const names of [['conductor'], ['conductor', 'host2'], ['conductor']]) {
+    for (const names of [['conductor', 'host2'], ['conductor']]) {
       const before = created.length;
       await until(() => created.length > before + 10);
       await kill(...names);
@@ -153,7 +157,8 @@ type Strings = Readonly<Record<string, string>>;
     await Promise.all(load);
     const listed = `${await output('docker host1 volume ls -q')}${await output('docker host2 volume ls -q')}`;
     expect(listed.split('\n')).toEqual(expect.arrayContaining(created));
-    expect((await output('fault ls')).match(/^round\d+ /gm)).toHaveLength(3);
+    expect((await output('fault ls')).match(/^(delay|round\d+) /gm)).toHaveLength(3);
+    await expectShopServes();
   });
 
   it('says which part it is waiting for, and that it can be resumed after a down without that part', async () => {

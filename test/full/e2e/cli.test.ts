@@ -1,9 +1,9 @@
-// The command line as people use it, each call a process of its own: what it prints, how it ends, and that no mistake
-// of a user's ever shows a stack trace.
+// The command line as people use it: what it prints, how it ends, and that no mistake of a user's ever shows a stack
+// trace.
 
-import { copyFileSync, mkdirSync, readFileSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Ended, ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { type Ended, TOUR, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();
 const home = join(folder, 'home');

@@ -47,6 +47,12 @@ steps:
     expect: { stdout: fine }
 `;
 
+/** Each process loads all packages file by file, so there are as few as the kills need. */
+const GROUPS = [
+  { name: 'host1', service: 'host-agent', nodes: ['host1'] },
+  { name: 'host2', service: 'host-agent', nodes: ['host2', 'overlay', 'router'] },
+];
+
 let embedded: Ended;
 const result = (): { readonly run: string; readonly verdict: string; readonly history: string } => lastObject(embedded);
 
@@ -96,6 +102,7 @@ describeWithServers('the same lab over processes', () => {
     ),
   )('has the same history, %s', async (_how, kills: readonly number[]) => {
     const { run, ending } = await runProcesses(file, folder, cluster, {
+      groups: GROUPS,
       onStep: (index, lab) => {
         const { pid } = lab.byName.get(index === 4 ? 'host1' : 'host2')!;
         if (kills.includes(index) && pid !== undefined) process.kill(pid, 'SIGKILL');

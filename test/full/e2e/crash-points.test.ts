@@ -5,6 +5,7 @@ import { lossyBus, memoryBus, memoryJournal } from '@netreel/runtime';
 import { join } from 'node:path';
 import { SCENARIOS, TOUR } from '../../support/command.js';
 import { golden } from '../../support/cluster.js';
+import { sample } from '../../support/extent.js';
 import { Crash, type CrashPoint, crashingJournal } from './crash-points.js';
 import { type InProcess, runInProcess } from './in-process.js';
 
@@ -24,8 +25,8 @@ async function liveWith(file: string, node: string, points: readonly CrashPoint[
   });
 }
 
-describe.each(['host1', 'overlay', 'router'])('%s', (node) => {
-  it.each(['before', 'after'] as const)('crashes %s appends all through a run', async (where) => {
+describe.each([['host1', ['before', 'after']], ['overlay', ['after']], ['router', ['before']]])('%s', (node, inCi) => {
+  it.each(sample(['before', 'after'] as const, inCi))('crashes %s appends all through a run', async (where) => {
     const { history, commits } = await golden(ROUGH);
     const count = commits[['host1', 'host2', 'host3', 'overlay', 'router'].indexOf(node)]!;
     // Every append of the router, which has few; a spread over those of the others.

@@ -39,26 +39,12 @@ it('a search finds the same in copies of a process as in whole runs', async () =
     join(folder, 'programs', 'answers.js'),
     'let count = 0;\nrequire("http").createServer((_, answer) => answer.end(`answer ${++count}`)).listen(8080);\n',
   );
-  const found = await Promise.all(
-    ['0', '1'].map(async (parallel) =>
-      lastObject<Found>(
-        await netreel(
-          [
-            'explore',
-            join(folder, 'vanish.yaml'),
-            '--runs',
-            '10',
-            '--parallel',
-            parallel,
-            '--json',
-            '--out',
-            join(folder, parallel),
-          ],
-          { home: join(folder, `home${parallel}`) },
-        ),
-      ),
-    ),
-  );
+  const found: Found[] = [];
+  for (const parallel of ['0', '1']) {
+    const options = ['--runs', '10', '--parallel', parallel, '--json', '--out', join(folder, parallel)];
+    const home = join(folder, `home${parallel}`);
+    found.push(lastObject(await netreel(['explore', join(folder, 'vanish.yaml'), ...options], { home })));
+  }
   const [whole, copied] = found.map(({ runs, failures }) => ({
     runs,
     failures: failures.map((each) => ({ ...each, file: '', recordedRun: '' })),

@@ -23,7 +23,7 @@ const TEXT = `name: joint
 hosts: 4
 steps:
   - together: [host1: "${ticks(0.0007)}", host2: "${pings(1)}", host3: "${ticks(0.0031)}"]
-  - wait: 150ms
+  - wait: 80ms
   - host1: ping -c 3 -i 0.02 192.168.65.14
   - wait: 40ms
 `;
@@ -31,10 +31,12 @@ steps:
 const file = join(temporaryFolder(), 'joint.yaml');
 let expected: Golden;
 let windows: number;
+let undisturbed: InProcess;
 beforeAll(async () => {
   writeFileSync(file, TEXT);
   expected = await golden(file);
   ({ windows } = await runEmbedded(readScenarioFile(file).scenario, 'joint', undefined, () => undefined));
+  undisturbed = await run();
 });
 
 async function run(more: (bus: Bus, journal: Journal) => Partial<Surroundings> = () => ({})): Promise<InProcess> {
@@ -71,10 +73,9 @@ const lossy = (bus: Bus): Partial<Surroundings> => {
   return { busOf: () => lossyBus(bus, { seed: ++seed, dropPercent: 3, duplicatePercent: 5, delayPercent: 3 }) };
 };
 
-it('need one round trip to the conductor for many windows', async () => {
-  const result = await run();
-  expect(result).toMatchObject({ windows, records: expected.records, repairs: 0 });
-  expect(windows).toBeGreaterThan(10 * result.grants);
+it('need one round trip to the conductor for many windows', () => {
+  expect(undisturbed).toMatchObject({ windows, records: expected.records, repairs: 0 });
+  expect(windows).toBeGreaterThan(10 * undisturbed.grants);
 });
 
 it('serve nodes that share a process', async () => {
@@ -89,12 +90,12 @@ it('serve nodes that share a process', async () => {
 });
 
 it('are the same on a bus that loses, repeats and delays', async () => {
-  const { grants } = await run();
+  const { grants } = undisturbed;
   expect(await run(lossy)).toMatchObject({ windows, grants, records: expected.records, restarts: 0 });
 });
 
 it.each(['before', 'after'] as const)('are replayed by members that crash %s appends', async (where) => {
-  const { grants } = await run();
+  const { grants } = undisturbed;
   const result = await run((_, journal) => crashing(journal, 7, where));
   expect(result).toMatchObject({ windows, grants, records: expected.records, restarts: 0 });
   expect(result.crashes).toBeGreaterThan(7);

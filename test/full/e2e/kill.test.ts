@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
 import { SCENARIOS, TOUR, temporaryFolder } from '../../support/command.js';
 import { Cluster, type Golden, describeWithServers, golden, runProcesses, until } from '../../support/cluster.js';
+import { IS_EXHAUSTIVE } from '../../support/extent.js';
 
 describeWithServers('kill -9', () => {
   const folder = temporaryFolder();
@@ -23,11 +24,12 @@ describeWithServers('kill -9', () => {
     await until(() => service.pid !== pid);
   };
 
-  it('of each process several times, one after the other, and of all at once: the same history', async () => {
+  it('of processes again and again, one after the other, and of all at once: the same history', async () => {
     const everybody = ['host1', 'host2', 'host3', 'overlay', 'conductor'];
+    const further = { 10: ['host2'], 20: ['host1'], 30: ['overlay'], 31: ['host1'], 35: ['conductor'], 38: ['overlay'],
+      40: ['host3'] };
     const kills: Readonly<Record<number, readonly string[]>> = { 2: ['overlay'], 3: ['conductor'], 4: ['host1'],
-      10: ['host2'], 20: ['host1'], 30: ['overlay'], 31: ['host1'], 33: everybody, 35: ['conductor'], 36: ['host2'],
-      38: ['overlay'], 40: ['host3'] };
+      33: everybody, 36: ['host2'], ...(IS_EXHAUSTIVE ? further : {}) };
     const killed: string[] = [];
     const { run, ending, results, notices, commits } = await runProcesses(TOUR, folder, cluster, {
       onStep: (index, lab) => Promise.all((kills[index] ?? []).map((name) => {

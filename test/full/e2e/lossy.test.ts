@@ -4,6 +4,7 @@ import { type Losses, type LossyBus, lossyBus, memoryBus, memoryJournal, natsBus
 import { join } from 'node:path';
 import { SCENARIOS, TOUR, temporaryFolder } from '../../support/command.js';
 import { Cluster, describeWithServers, golden } from '../../support/cluster.js';
+import { sample } from '../../support/extent.js';
 import { type InProcess, runInProcess } from './in-process.js';
 
 const LOSSES: Omit<Losses, 'seed'> = { dropPercent: 10, duplicatePercent: 10, delayPercent: 10 };
@@ -31,8 +32,8 @@ describe('a bus in memory', () => {
     expect(lived).toMatchObject({ ending: 'done', history, commits, repairs: 0, crashes: 0 });
   });
 
-  it.each([['tour', TOUR], ['partition', join(SCENARIOS, 'partition.yaml')],
-    ['rough overlay', join(SCENARIOS, 'rough-overlay.yaml')]])(
+  it.each(sample([['tour', TOUR], ['partition', join(SCENARIOS, 'partition.yaml')],
+    ['rough overlay', join(SCENARIOS, 'rough-overlay.yaml')]], ['rough overlay']))(
     'that loses, repeats and delays: %s is the same, and repairs were needed', async (_name, file) => {
       const { history, commits } = await golden(file);
       const { lived, buses } = await live(file, LOSSES);

@@ -4,6 +4,7 @@ import { type ChildProcess, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describeWithServers } from '../../support/cluster.js';
 import { type Ended, ROOT, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
+import { itInRelease } from '../../support/extent.js';
 
 const home = join(temporaryFolder(), 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
@@ -72,6 +73,7 @@ const ask = (network: string, url: string, ...options: string[]): Promise<Ended>
   call('attach', network, '--rm', ...options, '--', process.execPath, '-e', GET(url));
 
 const modes = (mode: string) => (): void => {
+  const itInOneMode = mode === 'embedded' ? it : itInRelease;
   let server: ChildProcess;
 
   beforeAll(async () => {
@@ -93,7 +95,7 @@ const modes = (mode: string) => (): void => {
     expect((await ask('net', 'http://outside.lab')).stdout).toMatch(/^[\d.]+\n$/);
   });
 
-  it('feels the faults of the lab', async () => {
+  itInOneMode('feels the faults of the lab', async () => {
     expect(await call('fault', 'add', '--delay', '300ms', '--from', 'host1')).toMatchObject({ status: 0 });
     const { stdout } = await call(
       'attach',

@@ -5,8 +5,9 @@ import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { type AddressInfo, type Server, connect, createServer } from 'node:net';
 import { join } from 'node:path';
-import { describeWithServers } from '../../support/cluster.js';
+import { describeWithServers, until } from '../../support/cluster.js';
 import { type Ended, netreel, temporaryFolder } from '../../support/command.js';
+import { itInRelease } from '../../support/extent.js';
 
 const home = join(temporaryFolder(), 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
@@ -159,12 +160,14 @@ const modes = (mode: string) => (): void => {
   it('loses its port with the container, and needs nobody when the run is verified', async () => {
     const port = await localPort('host1', `${closed}/tcp`);
     await docker('host1', 'rm', '-f', 'web');
+    // The port closes a moment after Docker's answer.
+    await until(async () => !(await call('status', '--json')).stdout.includes(`"localPort":${port}`));
     await expect(page(port)).rejects.toThrow('ECONNREFUSED');
     await call('down');
     expect((await call('verify', 'last')).stdout).toMatch(/every one equal/);
   });
 
-  it('is told of by export, which can leave out what it said', async () => {
+  (mode === 'embedded' ? it : itInRelease)('is told of by export, which can leave out what it said', async () => {
     const [whole, bare] = ['whole', 'bare'].map((name) => join(home, `${mode}-${name}.json`)) as [string, string];
     expect((await call('export', 'last', '--json', whole)).stderr).toContain('holds real traffic');
     expect((await call('export', 'last', '--json', bare, '--without-payload')).stderr).toBe('');

@@ -22,7 +22,11 @@ steps:
 `;
 
 const file = join(temporaryFolder(), 'alone.yaml');
-beforeAll(() => writeFileSync(file, TEXT));
+let undisturbed: InProcess;
+beforeAll(async () => {
+  writeFileSync(file, TEXT);
+  undisturbed = await run([]);
+});
 
 async function run(points: readonly CrashPoint[]): Promise<InProcess> {
   const [bus, journal] = [memoryBus(), memoryJournal()];
@@ -38,13 +42,13 @@ async function run(points: readonly CrashPoint[]): Promise<InProcess> {
   return result;
 }
 
-it('needs one round trip for several windows', async () => {
-  const { windows, grants } = await run([]);
+it('needs one round trip for several windows', () => {
+  const { windows, grants } = undisturbed;
   expect(windows).toBeGreaterThan(5 * grants);
 });
 
 it.each(['before', 'after'] as const)('gives the same answers if it crashes %s appends', async (where) => {
-  const { windows, grants } = await run([]);
+  const { windows, grants } = undisturbed;
   const crashed = await run(Array.from({ length: 8 }, (_, index) => ({ commit: 50 * index + 5, where })));
   expect(crashed).toMatchObject({ windows, grants });
   expect(crashed.crashes).toBeGreaterThan(1);

@@ -1,5 +1,5 @@
 // Law 5: one total order. However the nodes are spread over processes, the history is the same. Each scenario runs in
-// one spread as real processes, and in the other spreads with the same loop inside the test's process.
+// one spread as real processes, and in other spreads with the same loop inside the test's process.
 
 import { join } from 'node:path';
 import { memoryBus, memoryJournal } from '@netreel/runtime';
@@ -24,19 +24,20 @@ function groupsOf(file: string, spread: keyof typeof SPREADS): string[][] {
   return SPREADS[spread](named('host'), named('overlay', 'router'));
 }
 
+/** A scenario, its spread as real processes, and the one of the other spreads that CI runs. */
 const CASES = sample([
-  ['tour', TOUR, 'two processes'],
-  ['rough overlay', join(SCENARIOS, 'rough-overlay.yaml'), 'a process for each node'],
-  ['swarm', join(SCENARIOS, 'swarm-leader-cut-off.yaml'), 'a process for each host'],
+  ['tour', TOUR, 'two processes', 'one process'],
+  ['rough overlay', join(SCENARIOS, 'rough-overlay.yaml'), 'a process for each node', 'a process for each host'],
+  ['swarm', join(SCENARIOS, 'swarm-leader-cut-off.yaml'), 'a process for each host', 'two processes'],
   ['swarm on two sites', join(SCENARIOS, '../../../scenarios/gallery/swarm-over-wireguard.yaml'),
-    'a process for each node'],
-  ['IPv6', join(SCENARIOS, 'ipv6.yaml'), 'a process for each host'],
-  ['shell lines', join(SCENARIOS, 'shell-lines.yaml'), 'one process'],
+    'a process for each node', 'two processes'],
+  ['IPv6', join(SCENARIOS, 'ipv6.yaml'), 'a process for each host', 'two processes'],
+  ['shell lines', join(SCENARIOS, 'shell-lines.yaml'), 'one process', 'two processes'],
 ] as const, ['tour', 'rough overlay', 'swarm']);
 
-describe.each(CASES)('%s', (_name, file, real) => {
+describe.each(CASES)('%s', (_name, file, real, keptInCi) => {
   const others = (Object.keys(SPREADS) as (keyof typeof SPREADS)[]).filter((name) => name !== real);
-  it.each(others)('as in %s: one history', async (spread) => {
+  it.each(sample(others, [keptInCi]))('as in %s: one history', async (spread) => {
     const groups = groupsOf(file, spread);
     const bus = memoryBus();
     const { history, commits } = await golden(file);

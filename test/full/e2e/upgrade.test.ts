@@ -31,7 +31,6 @@ hosts: 2
 steps:
   - host1: docker run -d -p 80:80 nginx
   - host2: wget -qO- http://192.168.65.11
-  - host2: docker run --rm node:20 sh -c 'echo "process.exitCode = 0" > /a.js; node /a.js'
   - fault: { partition: [[host1], [host2]] }
   - host2: ping -c 1 -W 1 192.168.65.11
 `;
@@ -39,6 +38,7 @@ const GUESTS = `name: guests
 hosts: 1
 share: ./web.yaml
 steps:
+  - host1: docker run --name app node:20 sh -c 'echo "process.exitCode = 0" > /a.js; node /a.js'
   - host1: docker run --rm python:3 python -c 'print(6 * 7)'
   - host1: docker run --rm node:20 node -p "crypto.generateKeyPairSync('ed25519').publicKey.export({format:'jwk'})"
   - host1: docker run -d --name db -e POSTGRES_PASSWORD=x postgres:16
@@ -162,7 +162,9 @@ describe('the kept build', () => {
   });
 
   it('serves a debugger', async () => {
-    const attached = await Debugger.connect((await urlOf(['debug', web.run, '--port', '0'], 'stderr')).href);
+    const attached = await Debugger.connect(
+      (await urlOf(['debug', 'guests', '--program', 'app', '--port', '0'], 'stderr')).href,
+    );
     await attached.post('Debugger.enable');
     expect(await attached.until('Runtime.runIfWaitingForDebugger')).not.toEqual(['closed']);
   });

@@ -59,7 +59,11 @@ test('a project has one history, whether its image is copied or the engine has s
   );
   const file = await scenarioFor('any', { compose: 'compose.yaml', steps: [{ host1: 'docker pull shop-api' }] });
   const copied = await command('run', file, '--json');
-  const stopped = await command('run', file, '--json', '--from-engine', `unix://${folder}/stopped.sock`);
+  const stopped = await netreel(['run', file, '--json', '--from-engine', `unix://${folder}/stopped.sock`], {
+    home,
+    environment,
+    isCold: true,
+  });
   expect([copied, stopped]).toMatchObject([HELD, { ...HELD, stderr: expect.stringContaining('may be stale') }]);
   expect(lastObject(stopped)['history']).toBe(lastObject(copied)['history']);
 });

@@ -7,6 +7,7 @@ import { testImageStore } from '../../support/images/store.js';
 
 const SCHEDULER = 'docker run test/go-scheduler scheduler';
 const folder = temporaryFolder();
+const home = join(folder, 'home');
 const environment = { NETREEL_IMAGE_STORE: '' };
 
 beforeAll(async () => {
@@ -14,7 +15,7 @@ beforeAll(async () => {
 }, 600_000);
 afterEach(() => jest.restoreAllMocks());
 
-const typed = (...words: string[]) => netreel(words, { home: join(folder, 'home'), environment });
+const typed = (...words: string[]) => netreel(words, { home, environment });
 
 function scenario(name: string, keys: object): string {
   const file = join(folder, `${name}.yaml`);
@@ -44,7 +45,7 @@ it('a timer fires within 100 ms while another goroutine holds the only processor
   const run = await typed('run', scenario('holders', { steps }));
   expect(run.stdout).not.toContain('✗');
   expect(run.status).toBe(0);
-  expect(await typed('verify', 'last')).toMatchObject({ status: 0 });
+  expect(await netreel(['verify', 'last'], { home, environment, isCold: true })).toMatchObject({ status: 0 });
 });
 
 it('the monitor of an idle Go program hardly runs', async () => {
@@ -67,7 +68,7 @@ describe('a search', () => {
     ],
   };
   const searched = (file: string, ...words: string[]) =>
-    typed('explore', file, '--runs', '21', '--parallel', '1', '--no-record', '--out', join(folder, 'found'), ...words);
+    typed('explore', file, '--runs', '21', '--parallel', '0', '--no-record', '--out', join(folder, 'found'), ...words);
 
   it('finds what needs two cores, and writes a scenario that fails', async () => {
     const { status, stdout } = await searched(scenario('varied', keys));
@@ -100,7 +101,7 @@ describe('a search', () => {
   });
 
   itInRelease('of a function finds what needs two cores, and says so in the schedule to repeat', async () => {
-    jest.replaceProperty(process, 'env', { ...process.env, ...environment, NETREEL_HOME: join(folder, 'home') });
+    jest.replaceProperty(process, 'env', { ...process.env, ...environment, NETREEL_HOME: home });
     const failed = await explore(
       async (lab) => {
         await lab.hosts[0]!.run('docker run -d --name box test/go-scheduler sleep 1000');

@@ -27,7 +27,7 @@ beforeAll(async () => {
 test('a real container obeys the docker client, without caveats, and its run verifies', async () => {
   const ran = await command('run', join(__dirname, 'containers.yaml'), '--strict');
   expect(ran).toMatchObject(HELD);
-  expect(await command('verify', 'last')).toMatchObject(HELD);
+  expect(await netreel(['verify', 'last'], { home: join(folder, 'home'), isCold: true })).toMatchObject(HELD);
 });
 
 test('a real service has one history in one process and in many', async () => {
@@ -84,7 +84,8 @@ test('verify takes the recorded image after its name has moved, and refuses anot
 test('docker load at a live lab records the id of the image, and not its files', async () => {
   const environment = { NETREEL_IMAGE_STORE: join(folder, 'empty') };
   const live = (...words: readonly string[]): Promise<Ended> =>
-    netreel(words, { home: join(folder, 'live'), environment });
+    // A warm process would find the image's layers in the store of the other tests.
+    netreel(words, { home: join(folder, 'live'), environment, isCold: words[0] === 'verify' });
   await live('up', '--images', 'real', '--pace', 'max', '--no-console', '--detach');
   try {
     const socketPath = /unix:\/\/([^\s'"]+)/.exec((await live('env', 'host1')).stdout)![1]!;

@@ -26,7 +26,7 @@ it('kills the programs that pass a limit, and no others', async () => {
 });
 
 it('kills them at the same points in a re-execution', async () => {
-  expect((await netreel(['verify', first.run], { home })).stdout).toContain('every one equal');
+  expect((await netreel(['verify', first.run], { home, isCold: true })).stdout).toContain('every one equal');
 });
 
 it('measures again from the moment of a fork', async () => {

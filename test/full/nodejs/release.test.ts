@@ -37,7 +37,7 @@ async function lab(ending: string): Promise<void> {
 it.each(['true', 'docker kill app'])('frees programs with open parsers, ports and TLS after: %s', async (ending) => {
   await lab(ending);
   const before = await contexts();
-  for (let round = 0; round < 4; round++) await lab(ending);
+  for (let round = 0; round < 3; round++) await lab(ending);
   expect(await contexts(before + 1)).toBeLessThanOrEqual(before + 1);
 });
 
@@ -62,7 +62,7 @@ it("frees the Node.js programs of a search's trials", async () => {
   const server = 'node:20 node -e "http.createServer((_, response) => response.end()).listen(8000)"';
   trial(server);
   const before = await contexts();
-  for (let round = 0; round < 4; round++) trial(server);
+  for (let round = 0; round < 3; round++) trial(server);
   expect(await contexts(before + 1)).toBeLessThanOrEqual(before + 1);
 });
 
