@@ -89,7 +89,7 @@ it('a drill of an unhealthy system', async () => {
 it('a run, what repeats it, and a batch', async () => {
   await reported(['run', at('broken.yaml'), '--json'], 'html', 'junit');
   await reported(['rerun', 'last', '--json']);
-  await reported(['likely', 'last', '--moments', '1', '--futures', '1', '--parallel', '1', '--json'], 'svg');
+  await reported(['likely', 'last', '--moments', '1', '--futures', '1', '--parallel', '0', '--json'], 'svg');
   await reported(['run', at('broken*.yaml'), '--json'], 'junit');
 });
 

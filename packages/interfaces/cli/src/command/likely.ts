@@ -4,7 +4,7 @@ import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome,
   untrustedChecks, withoutStepNumber } from '@netreel/lab';
-import { threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
+import { localPool, threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
@@ -50,7 +50,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const moments = [...new Set(Array.from({ length: options.moments }, (_, place) =>
       Math.max(grain, Math.round((until * place) / options.moments / grain) * grain)))];
     const progress = ProgressLine.withBusyPrograms(context);
-    const pool = threadPool(options.parallel);
+    const pool = options.parallel === 0 ? localPool() : threadPool(options.parallel);
     let lived = 0;
     const all = moments.length * options.futures;
     try {
