@@ -97,7 +97,7 @@ test('a shell that keeps the stop signal from its server gets an exec', async ()
 
 test('cells that continue a copy of the set-up equal those that run from the start', async () => {
   const folder = projectOf(example('stale-address'));
-  const line = 'drill --service api --fault kill,redeploy,idle --within 10s --record none --json --parallel';
+  const line = 'drill --service api --fault kill,redeploy,idle --within 10s --record none --no-cache --json --parallel';
   const cellsWith = async (parallel: number) => JSON.parse((await folder.netreel(`${line} ${parallel}`)).stdout).cells;
   expect(await cellsWith(1)).toEqual(await cellsWith(0));
 });
