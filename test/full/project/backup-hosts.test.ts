@@ -3,7 +3,7 @@
 import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease, sample } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -32,13 +32,14 @@ async function restore(head: object, backup: object, dbHost = 'host2', services 
   const volumes = ['./proxy.conf:/etc/nginx/conf.d/default.conf:ro'];
   const web = { image: 'nginx', ports: ['8080:80'], depends_on: ['db'], volumes, ...placed };
   const requests = 'POST /items?text=$uuid';
+  const drill = { backup, ...SHORT_WAIT };
   const steps = [
     { workload: { name: 'web', from: 'router', to: 'http://host1:8080/', rate: '1/s', for: '9s', requests } },
   ];
   const folder = new ProjectFolder(top, {
     'proxy.conf': 'server { location / { proxy_pass http://db; } }',
     'compose.yaml': JSON.stringify({ services: { web, db }, volumes: { data: null } }),
-    'netreel.yaml': JSON.stringify({ defaults: 3, engine: 28, images: 'any', ...head, drill: { backup }, steps }),
+    'netreel.yaml': JSON.stringify({ defaults: 3, engine: 28, images: 'any', ...head, drill, steps }),
   });
   const report = await drillFolder(folder, { faults: ['restore'], withinNs: 10 * SECOND, services });
   return { ...report, states: report.cells.map(({ service, state }) => `${service} ${state}`) };

@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import type { DrillReport } from '@netreel/drill';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
+import { SHORT_WAIT } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -29,7 +30,8 @@ function projectOf(backup: object | undefined, files = {}, requests: unknown = '
   const volumes = ['./data:/data', './config:/config', 'uploads:/uploads'];
   const web = { image: 'node:22', restart: 'always', ports: ['8080:80'], volumes, command: ['node', '-e', PROGRAM] };
   const workload = { name: 'web', from: 'router', to: 'http://host1:8080/', rate: '1/s', for: '9s', requests };
-  const scenario = { defaults: 3, hosts: 1, engine: 28, compose: '.', drill: { backup }, steps: [{ workload }] };
+  const keys = { backup, ...SHORT_WAIT };
+  const scenario = { defaults: 3, hosts: 1, engine: 28, compose: '.', drill: keys, steps: [{ workload }] };
   return new ProjectFolder(top, {
     'compose.yaml': JSON.stringify({ services: { web }, volumes: { uploads: null } }),
     'netreel.yaml': JSON.stringify(scenario),

@@ -19,17 +19,19 @@ function drill({ cell: [row, fault], services, files }: { cell: [string, string]
   };
   const folder = new ProjectFolder(
     top,
-    files ?? {
-      'stack.yml': JSON.stringify({ version: '3.8', services, volumes: { data: {} } }, null, 1),
-      'netreel.yaml': JSON.stringify({
-        hosts: 2,
-        engine: 28,
-        images: 'any',
-        stack: '.',
-        drill: {},
-        steps: [{ workload }],
-      }),
-    },
+    files
+      ? { ...files, 'netreel.yaml': `${files['netreel.yaml']}drill: { remedies: false }\n` }
+      : {
+          'stack.yml': JSON.stringify({ version: '3.8', services, volumes: { data: {} } }, null, 1),
+          'netreel.yaml': JSON.stringify({
+            hosts: 2,
+            engine: 28,
+            images: 'any',
+            stack: '.',
+            drill: { remedies: false },
+            steps: [{ workload }],
+          }),
+        },
   );
   return drillFolder(folder, { services: [row], faults: [fault], withinNs: 30 * SECOND });
 }

@@ -1,14 +1,28 @@
-// Drills a project's folder in this process.
+// Drills a project's folder in this process, and writes its scenario in a warm one.
 
 import { join } from 'node:path';
 import { localPool } from '@netreel/explore';
 import { pathsOf } from '@netreel/lab';
 import { type DrillRequest, drillProject } from '@netreel/project';
 import { MILLISECOND, SECOND } from '@netreel/sim';
-import { ROOT } from '../../support/command.js';
+import { type Ended, ROOT } from '../../support/command.js';
+import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { callWarm } from '../../support/warm/pool.js';
 import type { ProjectFolder } from './folder.js';
 
 const SETTINGS = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * MILLISECOND };
+
+/**
+ * Keys below `drill`, for a project that delivers no job again. A missing write is then awaited no longer than the
+ * first run has done, which spares a run of minutes. `test:release` keeps the usual wait.
+ */
+export const SHORT_WAIT = IS_EXHAUSTIVE ? {} : { redelivery: '10s' };
+
+/** A warm process cannot copy itself, so a proof starts the project anew. `test:release` starts a process. */
+export function initFolder(folder: ProjectFolder, options: string): Promise<Ended> {
+  const line = `init ${options}`;
+  return IS_EXHAUSTIVE ? folder.netreel(line) : callWarm({ words: line.split(' '), cwd: folder.path, env: folder.env });
+}
 
 export async function drillFolder(
   { path, env }: ProjectFolder,

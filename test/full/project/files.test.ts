@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease, sample } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder, initFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -36,10 +36,11 @@ async function drill(words: string, mounts: readonly string[], more: { scan?: ob
   const requests = { http: 'POST /notes', multipart: { title: '$id', scan } };
   const steps = [
     { wait: '1s' },
-    { workload: { ...target, name: 'front', rate: '2/s' } },
+    { workload: { ...target, name: 'front', rate: '1/s' } },
     { workload: { ...target, name: 'notes', rate: '1/s', requests } },
   ];
-  const scenario = { defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', drill: { remedies }, steps };
+  const keys = { remedies, ...SHORT_WAIT };
+  const scenario = { defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', drill: keys, steps };
   const folder = new ProjectFolder(top, { ...filesOf(words, mounts), 'netreel.yaml': JSON.stringify(scenario) });
   const request = { services: ['web'], faults: ['redeploy'], lastingNs: SECOND, withinNs: 10 * SECOND };
   return (await drillFolder(folder, request)).findings;
@@ -95,7 +96,7 @@ itInRelease('nor do they where a write has no upload', async () => {
 describe('the visitor', () => {
   async function visit(words: string): Promise<{ said: string; scenario: string }> {
     const folder = new ProjectFolder(top, filesOf(words, [RIGHT]));
-    const { stdout, stderr } = await folder.netreel('init --images simulated');
+    const { stdout, stderr } = await initFolder(folder, '--images simulated');
     return { said: stderr + stdout, scenario: folder.read('netreel.yaml') };
   }
 

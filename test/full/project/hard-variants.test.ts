@@ -14,7 +14,7 @@ const SCENARIO = {
   engine: 28,
   images: 'any',
   compose: '.',
-  steps: [{ workload: { name: 'web', from: 'router', to: 'http://host1:8080/', rate: '2/s', for: '9s' } }],
+  steps: [{ workload: { name: 'web', from: 'router', to: 'http://host1:8080/', rate: '1/s', for: '9s' } }],
 };
 const OUTSIDE = { outside: { 'api.test': { answers: { '* /*': { body: {} } } } } };
 const api = { image: 'nginx', restart: 'always' };

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../support/command.js';
 import { HARMED_SHOPS } from '../../support/drill/harmed-shops.js';
 import { expectAsSaved, summaryOf } from '../../support/drill/saved-drills.js';
 import { itInRelease, sample } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -46,7 +46,7 @@ function shop(habits: string, keys = {}) {
       'compose': '.',
       // A drill has ext4 all the same.
       'ext4-journal': false,
-      'drill': { redelivery: '4m' },
+      'drill': { redelivery: '4m', ...(!habits.includes('redeliver') && SHORT_WAIT) },
       ...(habits.includes('mail') && { outside: { 'mail.test': { answers: { 'POST /send': {} } } } }),
       'steps': [{ wait: '1s' }, { workload }],
     }),
@@ -82,7 +82,7 @@ test.each(
       ['random', 'web kill', /right after a write is acknowledged/],
       ['jobs mail redeliver key', 'worker kill', /"unaffected".*"lateNs":2\d{11}\b/],
     ],
-    ['paging gzip', 'retry unique', 'error-as-200', 'jobs mail key redeliver queue-list'],
+    ['paging gzip'],
   ),
 )('a shop with %s survives %s', async (habits, cell, words) => {
   const { findings, notes, cells } = await drill(shop(habits), cell, habits);
@@ -93,7 +93,7 @@ test.each(
 test('the page draws the trail, and the file of the cell fails in the same way', async () => {
   const folder = shop('memory');
   const { stdout } = await folder.netreel(
-    'drill --service store --fault kill --record none --parallel 1 --json --html page.html',
+    'drill --service store --fault kill --record none --parallel 0 --json --html page.html',
   );
   const [finding] = JSON.parse(stdout.trim().split('\n').at(-1)!).findings;
   expect(folder.read('page.html')).toMatch(/Without the fault.*port 5000.*With it.*store crashes/s);
@@ -104,7 +104,7 @@ test('the page draws the trail, and the file of the cell fails in the same way',
   );
 });
 
-test('the draft of a failed upload beside its name is no second write', async () => {
+itInRelease('the draft of a failed upload beside its name is no second write', async () => {
   const program = `http.createServer(({ method, url }, out) => {
     if (method === 'GET') return out.end(fs.readdirSync('.').join(' '));
     fs.writeFileSync('.' + url, '');
@@ -150,7 +150,7 @@ test('read-back: false keeps the drill from judging writes', async () => {
   expect(findings).toEqual([]);
 });
 
-test('the loss of a checked workload gets its cause and a remedy', async () => {
+itInRelease('the loss of a checked workload gets its cause and a remedy', async () => {
   const folder = new ProjectFolder(top, {
     'compose.yaml':
       'services: { redis: { image: "redis:7", restart: always, volumes: [data:/data] } }\nvolumes: { data: }',

@@ -5,12 +5,12 @@ import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { exampleOf } from '../../support/drill/examples.js';
 import { itInRelease } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
-const GATE = 'drill: { fail-on: major, remedies: false }\n';
-const scenario = exampleOf('lost-write').failing['netreel.yaml'] + GATE;
+const GATE = `drill: ${JSON.stringify({ 'fail-on': 'major', 'remedies': false, ...SHORT_WAIT })}\n`;
+const scenario = exampleOf('lost-write').failing['netreel.yaml']!.replace('rate: 2/s', 'rate: 1/s') + GATE;
 
 /** A list in memory, whose program has `save` for each write. */
 function projectOf(save: string) {

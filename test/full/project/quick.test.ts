@@ -6,11 +6,18 @@ import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { exampleOf } from '../../support/drill/examples.js';
 import { describeInRelease, itInRelease, sample } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
-const SCENARIO = { defaults: 3, hosts: 1, engine: 28, images: 'any', compose: '.', drill: { remedies: false } };
+const SCENARIO = {
+  defaults: 3,
+  hosts: 1,
+  engine: 28,
+  images: 'any',
+  compose: '.',
+  drill: { remedies: false, ...SHORT_WAIT },
+};
 const READS = { name: 'pages', from: 'router', to: 'http://host1:8080/', rate: '2/s', for: '9s' };
 
 function project(services, steps, files = {}, keys = {}) {
@@ -188,7 +195,7 @@ test.each(
 });
 
 test('the command says what only the whole drill tries', async () => {
-  const { status, stdout } = await server('true').netreel('drill --quick --record none --parallel 1');
+  const { status, stdout } = await server('true').netreel('drill --quick --record none --parallel 0');
   expect(status).toBe(0);
   expect(stdout).toMatch(/Only the whole drill tries freeze, partition,.*idle/);
   expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(15);
@@ -201,8 +208,8 @@ test('a column without an everyday event is refused', async () => {
 it('tries the fix of a warning only if it fails the drill', async () => {
   const web = { image: 'busybox', restart: 'always', command: 'httpd -f -p 80 -h /etc', ports: ['8080:80'] };
   const folder = project({ web }, [{ workload: { ...READS, to: `${READS.to}hosts` } }], {}, { drill: {} });
-  const findingsOf = async (more: string) =>
-    JSON.parse((await folder.netreel(`drill --quick --fault redeploy --record none --json${more}`)).stdout).findings;
+  const line = 'drill --quick --fault redeploy --record none --parallel 0 --json';
+  const findingsOf = async (more: string) => JSON.parse((await folder.netreel(line + more)).stdout).findings;
   const [lenient] = await findingsOf('');
   expect([lenient.rule, lenient.trial]).toEqual(['ignored-stop', undefined]);
   expect(await findingsOf(' --strict')).toMatchObject([{ rule: 'ignored-stop', trial: { helps: true } }]);

@@ -36,10 +36,11 @@ defaults: 3
 hosts: 1
 compose: { files: "." }
 steps:
-  - workload: { name: web, from: router, to: "http://host1/", rate: 2/s, for: 9s, secrets: [TOKEN],
+  - workload: { name: web, from: router, to: "http://host1/", rate: 1/s, for: 9s, secrets: [TOKEN],
       headers: { authorization: $TOKEN } }
 `,
 };
+const WITHOUT_REMEDIES = { ...FILES, 'netreel.yaml': `${FILES['netreel.yaml']}drill: { remedies: false }` };
 
 beforeEach(() => {
   Object.assign(process.env, { TOKEN: 'first-secret', SHELL_MODE: 'a' });
@@ -66,6 +67,22 @@ function stoppingAfter(count: number, instead: () => void) {
 function interruptedAfter(count: number) {
   const control = new AbortController();
   return { signal: control.signal, ...stoppingAfter(count, () => control.abort()) };
+}
+
+const cacheFileOf = ({ env }: ProjectFolder): string => join(env['NETREEL_HOME']!, 'cache/drills/netreel.jsonl');
+
+let frozen: { folder: ProjectFolder; runs: number; cache: string } | undefined;
+
+/** The project and its cache as a drill of FREEZE leaves them. The tests share that drill. */
+async function afterFreeze() {
+  if (frozen === undefined) {
+    const folder = new ProjectFolder(top, FILES);
+    const { runs } = await drillFolder(folder, FREEZE);
+    frozen = { folder, runs, cache: readFileSync(cacheFileOf(folder), 'utf8') };
+  }
+  frozen.folder.write(FILES);
+  writeFileSync(cacheFileOf(frozen.folder), frozen.cache);
+  return frozen;
 }
 
 describe('the cache', () => {
@@ -96,8 +113,8 @@ describe('the cache', () => {
       ['a mounted file', 'the file .env', 'a variable of the shell', 'a secret', '--within', '--no-cache'],
     ),
   )('is not used after a change of %s', async (_, files, variables = {}, request = {}) => {
-    const folder = new ProjectFolder(top, FILES);
-    const { runs } = await drillFolder(folder, FREEZE);
+    const { folder, runs } = await afterFreeze();
+    expect((await drillFolder(folder, FREEZE)).runs).toBe(0);
     folder.write({ ...files });
     Object.assign(process.env, variables);
     expect((await drillFolder(folder, { ...FREEZE, ...request })).runs).toBe(runs);
@@ -121,20 +138,14 @@ describe('the cache', () => {
   });
 
   it('makes the run of a torn line again', async () => {
-    const folder = new ProjectFolder(top, FILES);
-    await drillFolder(folder, FREEZE);
-    const file = join(folder.env['NETREEL_HOME']!, 'cache/drills/netreel.jsonl');
-    const text = readFileSync(file, 'utf8');
-    writeFileSync(file, text.slice(0, text.lastIndexOf('[]') + 2));
+    const { folder, cache } = await afterFreeze();
+    writeFileSync(cacheFileOf(folder), cache.slice(0, cache.lastIndexOf('[]') + 2));
     expect((await drillFolder(folder, FREEZE)).runs).toBe(1);
     expect((await drillFolder(folder, FREEZE)).runs).toBe(0);
   });
 
   it('records a failed cell once, and again if its run is gone', async () => {
-    const folder = new ProjectFolder(top, {
-      ...FILES,
-      'netreel.yaml': `${FILES['netreel.yaml']}drill: { remedies: false }`,
-    });
+    const folder = new ProjectFolder(top, WITHOUT_REMEDIES);
     const drill = async () => {
       const { stdout } = await folder.netreel('drill --service api --fault kill --profile --json --parallel 0');
       const { cells, profile } = JSON.parse(stdout);
@@ -171,8 +182,7 @@ describe('a drill that ends early', () => {
   });
 
   it('does not wait for a run when its time is up', async () => {
-    const folder = new ProjectFolder(top, FILES);
-    await drillFolder(folder, FREEZE);
+    const { folder } = await afterFreeze();
     const report = await drillFolder(
       folder,
       { ...request, timeMs: 500 },
@@ -193,7 +203,7 @@ describe('a drill that ends early', () => {
 });
 
 test('--failed tries the failed cells until they have passed', async () => {
-  const folder = new ProjectFolder(top, FILES);
+  const folder = new ProjectFolder(top, WITHOUT_REMEDIES);
   const again = (runner = {}) => drillFolder(folder, { onlyFailed: true }, runner);
   await expect(again()).rejects.toThrow('there is no earlier drill');
   await drillFolder(folder, { services: ['api'], faults: ['kill', 'freeze'] });

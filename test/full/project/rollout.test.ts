@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { findingParts } from '@netreel/drill';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -25,6 +25,7 @@ async function drill(services: object, fault: string, { options = '', files = {}
     },
   }));
   const steps = [{ host1: 'docker run -dit --name box --network shop_default redis:7 sh' }, ...workloads];
+  const scenario = { defaults: 3, hosts: 1, images: 'any', compose: '.', drill: SHORT_WAIT, steps, ...keys };
   const folder = new ProjectFolder(top, {
     'compose.yaml': JSON.stringify({
       version: '3.8',
@@ -32,7 +33,7 @@ async function drill(services: object, fault: string, { options = '', files = {}
       volumes: { data: {} },
       networks: { default: { attachable: true } },
     }),
-    'netreel.yaml': JSON.stringify({ defaults: 3, hosts: 1, images: 'any', compose: '.', steps, ...keys }),
+    'netreel.yaml': JSON.stringify(scenario),
     ...files,
   });
   const { findings, overrideFile } = await drillFolder(folder, { services: Object.keys(services), faults: [fault] });
@@ -100,7 +101,7 @@ test('a remedy that discards data is called unsafe, and the others are not', asy
 });
 
 test('a remedy that is not tried has its commands, and says so', async () => {
-  const keys = { drill: { remedies: false } };
+  const keys = { drill: { remedies: false, ...SHORT_WAIT } };
   const { findings } = await drill({ db: redis({ command: SYNCED }) }, 'redeploy', { keys });
   expect(Object.fromEntries(findingParts(findings[0]!))).toMatchObject({
     run: expect.arrayContaining(['docker compose stop db &&']),

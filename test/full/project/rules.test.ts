@@ -61,33 +61,26 @@ async function drillIn(folder: ProjectFolder, command: string) {
   return { ...drill, facts: JSON.parse(text) as CellFacts[] };
 }
 
-/** These span the columns and the kinds of observation. CI drills only their failing projects. */
+/**
+ * With the other files of this folder, these span the columns and the kinds of observation. CI drills only their
+ * failing projects.
+ */
 const RULES_IN_CI = [
   'address-taken',
   'blocking-lookup',
   'changed-answer',
   'closed-direct-route',
   'cut-requests',
-  'data-left-behind',
-  'data-outside-volume',
   'dead-consumer',
   'docker-bug',
   'duplicate-write',
-  'incomplete-backup',
   'interrupted-migration',
   'interrupted-write',
   'lasting-change',
   'leftover-file',
   'lost-namespace',
-  'lost-write',
-  'no-failover',
-  'no-rollback',
   'no-timeout',
-  'nowhere-to-go',
-  'one-way-upgrade',
-  'resource-leak',
   'restart-limit',
-  'stale-address',
   'stale-connections',
   'too-few-managers',
   'traffic-before-ready',
@@ -103,9 +96,7 @@ test.each(sample(EXAMPLE_IDS, RULES_IN_CI))('%s is found as in its saved facts',
 
   const { severity, override, trial } = failing.findings[0]!;
   expect(failing.verdict).toBe(severity === 'failure' ? 'failed' : 'held');
-  // The client of that example hangs on its old connection until it is restarted.
-  const state = rule === 'forgotten-connections' ? 'failed' : expect.not.stringMatching('failed');
-  const rollout = expect.objectContaining({ state, file: expect.any(String) });
+  const rollout = expect.objectContaining({ state: expect.not.stringMatching('failed'), file: expect.any(String) });
   expect(trial).toEqual(override && { helps: true, passed: 1, uncovered: [], rollout });
 
   if (IS_EXHAUSTIVE) {

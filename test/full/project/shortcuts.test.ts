@@ -11,7 +11,7 @@ const top = temporaryFolder();
 const FREEZE = { services: ['web'], faults: ['freeze'] };
 
 /** `fails` is an expression of `since`, the seconds since web was thawed, and of `count`. */
-function project(fails: string, { other = 'sleep infinity', keys = '' } = {}): ProjectFolder {
+function project(fails: string, { other = 'sleep infinity', keys = '', rate = '5/s' } = {}): ProjectFolder {
   return new ProjectFolder(top, {
     'compose.yaml': `
 services:
@@ -38,7 +38,7 @@ hosts: 1
 compose: { files: "." }
 steps:
   - wait: 10s
-  - workload: { name: web, from: router, to: "http://host1/", rate: 5/s, for: 10s }
+  - workload: { name: web, from: router, to: "http://host1/", rate: ${rate}, for: 10s }
 ${keys}`,
   });
 }
@@ -87,15 +87,15 @@ test.each(
 
 test('a share of answers is taken of all requests', async () => {
   const keys = 'availability: [{ of: web, atLeast: 50% }]';
-  expect((await drillBothWays(project('false', { keys }))).savedRequests).toBe(0);
+  expect((await drillBothWays(project('false', { keys, rate: '2/s' }))).savedRequests).toBe(0);
 });
 
 test('faults that would meet no packet take the run without a fault', async () => {
-  const folder = project('false');
+  const folder = project('false', { rate: '1/s' });
   const choice = { services: ['other'], faults: ['partition', 'delay'] };
   const { cell, savedRuns } = await drillBothWays(folder, choice);
   expect(savedRuns).toBe(2);
   expect(folder.read(resolve(cell.file!))).toContain('isolate: other');
-  const pinging = project('false', { other: 'ping 10.9.0.1' });
+  const pinging = project('false', { other: 'ping 10.9.0.1', rate: '1/s' });
   expect((await drillBothWays(pinging, choice)).savedRuns).toBe(0);
 });

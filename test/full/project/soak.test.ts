@@ -40,7 +40,7 @@ services:
 it('blames the client whose leak meets the limit of its server, and its file repeats the failure', async () => {
   const scenario = `${SCENARIO}  - wait: 9s\n  - router: curl -f http://host1:8080/\ndaemon: { log-driver: local }\n`;
   const folder = new ProjectFolder(top, { 'compose.yaml': LEAKING, 'netreel.yaml': scenario });
-  const { status, stdout, stderr } = await folder.netreel('drill --soak 1h --json --parallel 1');
+  const { status, stdout, stderr } = await folder.netreel('drill --soak 1h --json --parallel 0');
   const { cells, findings } = JSON.parse(stdout) as DrillReport;
   expect(status).toBe(1);
   expect(cells).toMatchObject([

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { DrillRequest } from '@netreel/project';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -285,7 +285,8 @@ describe('a Redis with only snapshots', () => {
       .replace(/data:\n$/, `{ ${redisVolume}: , ${webVolume}: }`);
   const WRITES = `  - workload:
       { name: items, from: router, rate: 1/s, for: 9s, clients: 1, check: liveness,
-        add: { client: "redis://host1:6379" }, read: { client: "redis://host1:6379" } }`;
+        add: { client: "redis://host1:6379" }, read: { client: "redis://host1:6379" } }
+drill: ${JSON.stringify(SHORT_WAIT)}`;
   const LOSS = expect.stringMatching(/^items has lost writes, as its .* allows: .* lacks \d+ of \d+/);
 
   it.each([

@@ -7,7 +7,7 @@ import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { expectAsSaved, openFailuresOf } from '../../support/drill/saved-drills.js';
 import { itInRelease, sample } from '../../support/extent.js';
-import { drillFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -38,7 +38,13 @@ function filesOf(given: Record<string, string>, steps: object[], accept: object[
       volumes: ['./app:/app:ro', ...(words.startsWith('store') ? [`${name}:/data`] : [])],
     },
   ]);
-  const drill = { redelivery: '4m', remedies: false, accept: accept.map((each) => ({ ...each, reason: 'known' })) };
+  const hasQueue = Object.values(given).some((words) => words.includes('queue'));
+  const drill = {
+    redelivery: '4m',
+    ...(!hasQueue && SHORT_WAIT),
+    remedies: false,
+    accept: accept.map((each) => ({ ...each, reason: 'known' })),
+  };
   return {
     'app/notes.cjs': readFileSync(join(__dirname, 'verdicts/notes.cjs'), 'utf8'),
     'compose.yaml': JSON.stringify({ services: Object.fromEntries(services), volumes: { store: {}, archive: {} } }),
