@@ -14,14 +14,14 @@ services:
         const server = http.createServer((_, out) => {
           cache ??= net
             .connect(6379, 'cache')
-            .on('error', () => {
-              cache = undefined;
-            })
+            .on('error', () => {})
+            .on('close', () => (cache = undefined))
             .resume();
           cache.write('PING\r\n');
-          link ??= net.connect(6379, 'db').on('error', () => {
-            link = undefined;
-          });
+          link ??= net
+            .connect(6379, 'db')
+            .on('error', () => {})
+            .on('close', () => (link = undefined));
           link.once('data', () => out.end()).write('PING\r\n');
         });
         server.listen(80);
