@@ -1,5 +1,6 @@
 // Tests the drill's judges by mutation. A sound project is damaged or changed during an upgrade, and a user with curl
-// says what is missing afterwards. The drill must never hold where that user misses something, nor fail where not.
+// says what is missing afterwards. Each row states the drill's verdicts. Its type admits `held` only, and always, where
+// that user misses nothing.
 //
 // MUTATED_NETREEL names the launcher of another build, to get its score. Each verdict is printed with its reasons.
 
@@ -16,8 +17,6 @@ describe.each(PROJECTS)('$name', (project) => {
   const mutated = new MutatedProject(project, top);
 
   describe.each(project.mutations)('$name', (mutation) => {
-    const isHarmful = mutation.missed.length > 0;
-
     it(
       `a user misses ${mutation.missed.join(', ') || 'nothing'}`,
       async () => {
@@ -27,14 +26,14 @@ describe.each(PROJECTS)('$name', (project) => {
     );
 
     it.each([
-      ['without a cache', false],
-      ['behind a cache', true],
+      ['without a cache', mutation.withoutCache, false],
+      ['behind a cache', mutation.behindCache, true],
     ])(
-      'the drill judges it %s',
-      async (setting, hasCache) => {
+      "the drill's verdict %s is %s",
+      async (setting, expected, hasCache) => {
         const { verdict, reasons } = await mutated.drill(mutation, hasCache);
         process.stdout.write(`${project.name}, ${mutation.name}, ${setting}: ${verdict} (${reasons.join('; ')})\n`);
-        expect(isHarmful ? ['failed', 'unknown'] : ['held']).toContain(verdict);
+        expect(verdict).toBe(expected);
       },
       TIMEOUT_MS,
     );

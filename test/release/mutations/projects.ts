@@ -12,14 +12,29 @@ export interface Project {
   readonly mutations: readonly Mutation[];
 }
 
-export interface Mutation {
+export type Mutation = Change & (Harmless | Harmful);
+
+interface Change {
   readonly name: string;
   /** A shell line that runs just before the new version is deployed. */
   readonly step?: string;
   /** The new version's RELEASE, if it behaves differently. */
   readonly release?: string;
+}
+
+/** The drill's verdicts. */
+interface Verdicts<Verdict> {
+  readonly withoutCache: Verdict;
+  readonly behindCache: Verdict;
+}
+
+interface Harmless extends Verdicts<'held'> {
+  readonly missed: readonly [];
+}
+
+interface Harmful extends Verdicts<'failed' | 'unknown'> {
   /** The keys of the user's reads that fail afterwards. */
-  readonly missed: readonly string[];
+  readonly missed: readonly [string, ...string[]];
 }
 
 const SITE = 'http://host1:8080';
@@ -48,28 +63,52 @@ const notes: Project = {
     },
   },
   mutations: [
-    { name: 'no change', missed: [] },
-    { name: 'a redesigned page', release: 'redesign', missed: [] },
-    { name: 'an added column', release: 'added-column', missed: [] },
-    { name: 'a renamed column', release: 'renamed-column', missed: [] },
-    { name: 'a dropped table', step: inService('db', 'rm /data/notes'), missed: ['title', 'text'] },
+    { name: 'no change', missed: [], withoutCache: 'held', behindCache: 'held' },
+    { name: 'a redesigned page', release: 'redesign', missed: [], withoutCache: 'held', behindCache: 'held' },
+    { name: 'an added column', release: 'added-column', missed: [], withoutCache: 'held', behindCache: 'held' },
+    { name: 'a renamed column', release: 'renamed-column', missed: [], withoutCache: 'held', behindCache: 'held' },
+    {
+      name: 'a dropped table',
+      step: inService('db', 'rm /data/notes'),
+      missed: ['title', 'text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
     {
       name: 'a dropped table of users',
       step: inService('db', 'rm /data/users'),
       missed: ['login', 'title', 'text', 'file'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
     {
       name: 'a nulled column',
       step: inService('db', `sed -i 's/"text":"[^"]*"/"text":null/' /data/notes`),
       missed: ['text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
-    { name: 'deleted files', step: inService('web', `sh -c 'rm /data/files/*'`), missed: ['file'] },
+    {
+      name: 'deleted files',
+      step: inService('web', `sh -c 'rm /data/files/*'`),
+      missed: ['file'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
     {
       name: 'changed password hashes',
       step: inService('db', `sed -i 's/"hash":"/"hash":"0/' /data/users`),
       missed: ['login', 'title', 'text', 'file'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
-    { name: 'a changed key of the files', step: inService('web', 'rm /data/key'), missed: ['file'] },
+    {
+      name: 'a changed key of the files',
+      step: inService('web', 'rm /data/key'),
+      missed: ['file'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
   ],
 };
 
@@ -93,17 +132,43 @@ const fossil: Project = {
     reads: { login: FOSSIL_LOGIN, title: `${TICKET} | grep Apples`, text: `${TICKET} | grep Pears` },
   },
   mutations: [
-    { name: 'a redesigned page', release: 'redesign', missed: [] },
-    { name: 'a dropped table', step: sql('drop table ticketchng'), missed: ['text'] },
-    { name: 'a nulled column', step: sql('update ticket set title = null'), missed: ['title'] },
-    { name: 'a deleted database file', step: inService('web', `rm ${REPOSITORY}`), missed: ['title', 'text'] },
+    { name: 'a redesigned page', release: 'redesign', missed: [], withoutCache: 'held', behindCache: 'held' },
+    {
+      name: 'a dropped table',
+      step: sql('drop table ticketchng'),
+      missed: ['text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
+    {
+      name: 'a nulled column',
+      step: sql('update ticket set title = null'),
+      missed: ['title'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
+    {
+      name: 'a deleted database file',
+      step: inService('web', `rm ${REPOSITORY}`),
+      missed: ['title', 'text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
     // The project code salts the password hashes. Its first 16 digits name the cookie, so old sessions stay valid.
     {
       name: 'a changed key of the passwords',
       step: sql(`update config set value = substr(value, 1, 32) || '00000000' where name = 'project-code'`),
       missed: ['login'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
-    { name: 'an added column', step: sql('alter table ticket add mood text'), missed: [] },
+    {
+      name: 'an added column',
+      step: sql('alter table ticket add mood text'),
+      missed: [],
+      withoutCache: 'held',
+      behindCache: 'held',
+    },
   ],
 };
 
@@ -128,17 +193,27 @@ const dokuwiki: Project = {
     },
   },
   mutations: [
-    { name: 'a redesigned page', release: 'redesign', missed: [] },
-    { name: 'deleted files', step: inService('web', `sh -c 'rm ${WIKI_DATA}/pages/*.txt'`), missed: ['title', 'text'] },
+    { name: 'a redesigned page', release: 'redesign', missed: [], withoutCache: 'held', behindCache: 'held' },
+    {
+      name: 'deleted files',
+      step: inService('web', `sh -c 'rm ${WIKI_DATA}/pages/*.txt'`),
+      missed: ['title', 'text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
+    },
     {
       name: 'a removed part of each page',
       step: inService('web', `sh -c 'sed -i /^Text:/d ${WIKI_DATA}/pages/*.txt'`),
       missed: ['text'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
     {
       name: 'changed password hashes',
       step: inService('web', `sed -i -E 's/^ann:[0-9a-f]{4}/ann:0000/' /var/lib/dokuwiki/acl/users.auth.php`),
       missed: ['login'],
+      withoutCache: 'failed',
+      behindCache: 'failed',
     },
   ],
 };
