@@ -1,7 +1,6 @@
 // `init` tells a project's data from its code and settings.
 
 import { temporaryFolder } from '../../support/command.js';
-import { initFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -22,7 +21,7 @@ async function projectOf(volumes: readonly string[], files: Readonly<Record<stri
 }
 
 async function init(folder: ProjectFolder): Promise<{ data: string | undefined; stdout: string }> {
-  const { stdout } = await initFolder(folder, '--images simulated --no-visit');
+  const { stdout } = await folder.init('--images simulated --no-visit');
   expect(stdout).toContain('Next');
   expect(await folder.run('grep', ['-rl', LIVE, folder.env['NETREEL_HOME']!])).toMatchObject({ status: 1 });
   expect(await folder.netreel('verify last')).toMatchObject({ status: 0 });
@@ -62,6 +61,6 @@ test.each([
 ])('init --update turns %j into %j', async (before, after) => {
   const scenario = (key: string): string => `defaults: 3\nhosts: 1\nimages: any\n${key}\nsteps: []\n`;
   const folder = await projectOf(['./a.db:/a.db'], { 'a.db': SQLITE, 'netreel.yaml': scenario(before) });
-  await initFolder(folder, '--update');
+  await folder.init('--update');
   expect(folder.read('netreel.yaml')).toBe(scenario(after));
 });

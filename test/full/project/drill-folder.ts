@@ -1,13 +1,12 @@
-// Drills a project's folder in this process, and writes its scenario in a warm one.
+// Drills a project's folder in this process.
 
 import { join } from 'node:path';
 import { localPool } from '@netreel/explore';
 import { pathsOf } from '@netreel/lab';
 import { type DrillRequest, drillProject } from '@netreel/project';
 import { MILLISECOND, SECOND } from '@netreel/sim';
-import { type Ended, ROOT } from '../../support/command.js';
+import { ROOT } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
-import { callWarm } from '../../support/warm/pool.js';
 import type { ProjectFolder } from './folder.js';
 
 const SETTINGS = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * MILLISECOND };
@@ -17,12 +16,6 @@ const SETTINGS = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * 
  * first run has done, which spares a run of minutes. `test:release` keeps the usual wait.
  */
 export const SHORT_WAIT = IS_EXHAUSTIVE ? {} : { redelivery: '10s' };
-
-/** A warm process cannot copy itself, so a proof starts the project anew. `test:release` starts a process. */
-export function initFolder(folder: ProjectFolder, options: string): Promise<Ended> {
-  const line = `init ${options}`;
-  return IS_EXHAUSTIVE ? folder.netreel(line) : callWarm({ words: line.split(' '), cwd: folder.path, env: folder.env });
-}
 
 export async function drillFolder(
   { path, env }: ProjectFolder,

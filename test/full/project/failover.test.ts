@@ -5,7 +5,7 @@ import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';
-import { drillFolder, initFolder } from './drill-folder.js';
+import { drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -35,7 +35,7 @@ it(
       db3: redis(FOLLOW),
       db4: redis(FOLLOW, { restart: 'no' }),
     });
-    const { stdout } = await initFolder(folder, '--images simulated --hosts 4');
+    const { stdout } = await folder.init('--images simulated --hosts 4');
     expect(stdout).toContain('db1, db2, db3, db4 are the group db');
     expect(new Set(folder.read('netreel.yaml').match(/(?<=db\d: )host\d/g)).size).toBe(4);
     expect(folder.read('netreel.yaml')).not.toContain('sesame');
@@ -62,7 +62,7 @@ itInRelease(
   'takes the replicas of one service for members, and no pause for an outage',
   async () => {
     const folder = projectOf({ db2: redis(), copy: redis(FOLLOW, { deploy: { replicas: 2 } }) });
-    expect((await initFolder(folder, '--images simulated')).stdout).toContain('db2, copy.1, copy.2 are the group');
+    expect((await folder.init('--images simulated')).stdout).toContain('db2, copy.1, copy.2 are the group');
     const { cells } = await drillFolder(folder, { services: ['redis'], faults: ['lost', 'idle'] });
     expect(cells.slice(1, 3)).toMatchObject([
       { fault: 'idle', state: 'unaffected', groups: [{ noWritesNs: 0 }] },
@@ -79,7 +79,7 @@ it(
       db1: redis('--replicaof host.docker.internal 7002', { extra_hosts: ['host.docker.internal:host-gateway'] }),
       db2: redis('', { ports: ['7002:6379'] }),
     });
-    expect((await initFolder(folder, '--images simulated --hosts 2')).stdout).toContain('db1, db2 are the group db');
+    expect((await folder.init('--images simulated --hosts 2')).stdout).toContain('db1, db2 are the group db');
     expect(new Set(folder.read('netreel.yaml').match(/(?<=db\d: )host\d/g)).size).toBe(1);
   },
   TIME_MS,
@@ -89,7 +89,7 @@ it(
   'says why a group gets no writes',
   async () => {
     const folder = projectOf({ db1: redis(FOLLOW), db2: redis('--min-replicas-to-write 2') });
-    expect((await initFolder(folder, '--images simulated')).stdout).toMatch(/failover is not tested: .*NOREPLICAS/);
+    expect((await folder.init('--images simulated')).stdout).toMatch(/failover is not tested: .*NOREPLICAS/);
     expect(folder.read('netreel.yaml')).not.toContain('group:');
   },
   TIME_MS,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { SECOND } from '@netreel/sim';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease, sample } from '../../support/extent.js';
-import { SHORT_WAIT, drillFolder, initFolder } from './drill-folder.js';
+import { SHORT_WAIT, drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -96,7 +96,7 @@ itInRelease('nor do they where a write has no upload', async () => {
 describe('the visitor', () => {
   async function visit(words: string): Promise<{ said: string; scenario: string }> {
     const folder = new ProjectFolder(top, filesOf(words, [RIGHT]));
-    const { stdout, stderr } = await initFolder(folder, '--images simulated');
+    const { stdout, stderr } = await folder.init('--images simulated');
     return { said: stderr + stdout, scenario: folder.read('netreel.yaml') };
   }
 

@@ -2,7 +2,6 @@
 
 import { temporaryFolder } from '../../support/command.js';
 import { sample } from '../../support/extent.js';
-import { initFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -25,7 +24,7 @@ it('a server that limits its requests, beside a job that its restart policy repe
     job: { image: 'busybox', command: 'sleep 3', restart: 'always' },
   };
   const folder = new ProjectFolder(top, { 'compose.yaml': JSON.stringify({ services }), 'server.js': LIMITED_SERVER });
-  const { stdout, stderr } = await initFolder(folder, '--images simulated --no-visit');
+  const { stdout, stderr } = await folder.init('--images simulated --no-visit');
   expect(stdout + stderr).toMatch(/web limits the rate of requests[^]*found\s+no\s+rate/);
   const drill = await folder.netreel('drill --quick --parallel 0 --record none');
   expect(drill).toMatchObject({ status: 0, stdout: expect.not.stringContaining('job ended too') });
@@ -58,7 +57,7 @@ it.each(
     'compose.yaml': JSON.stringify({ services: { web } }),
     'app/server.js': slidingWindow(quota, seconds),
   });
-  const { stdout, stderr } = await initFolder(folder, '--images simulated');
+  const { stdout, stderr } = await folder.init('--images simulated');
   expect(stdout + stderr).not.toMatch(/found\s+no\s+rate/);
   expect(folder.read('netreel.yaml')).toMatch(new RegExp(`name: web,.*rate: ${rate}[^]*POST /`));
 });

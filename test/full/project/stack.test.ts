@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { startLab } from '@netreel/library';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
-import { initFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
@@ -63,7 +62,7 @@ test.each([
   ['docker-stack.yml', '{}', ' --no-swarm', 'compose'],
 ])('init of %s with deploy: %s%s writes %s', async (file, deploy, option, key) => {
   const folder = new ProjectFolder(top, { [file]: `services: { web: { image: nginx, deploy: ${deploy} } }` });
-  await initFolder(folder, `--images simulated --no-trial${option}`);
+  await folder.init(`--images simulated --no-trial${option}`);
   expect(folder.read('netreel.yaml')).toContain(`\n${key}:\n`);
 });
 
@@ -72,7 +71,7 @@ itInRelease('the example has its findings, and a cell has one history over NATS 
     top,
     Object.fromEntries(['docker-stack.yml', 'server.mjs'].map((name) => [name, textOf(`examples/stack/${name}`)])),
   );
-  await initFolder(folder, '--images simulated');
+  await folder.init('--images simulated');
   const { cells, findings } = jsonOf(
     await folder.netreel('drill --fault kill,redeploy,lost --record none --json --html drill.html'),
   );
