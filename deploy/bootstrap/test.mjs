@@ -14,12 +14,11 @@ import { listedCostOf, overBudget, saveAsListed } from '../../test/support/jest/
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
 import { QUICK_PROJECTS } from '../../test/support/jest/projects.cjs';
 import { countReleaseOnly, skipLines, skipsOf } from '../../test/support/jest/skips.mjs';
+import { V8_FLAGS } from '../../test/support/jest/v8-flags.cjs';
 import { prepareServers } from './servers.mjs';
 
 const FILES_SHOWN = 20;
 const WORKERS_MAX = 8;
-/** As in the launcher: simulations allocate many short-lived objects. Jest's workers inherit the flag. */
-const HEAP_FLAG = '--max-semi-space-size=64';
 
 /** Packages of users, from the registry: undefined when they are there. */
 function missingPackages() {
@@ -89,7 +88,7 @@ try {
   const jest = join(root, 'node_modules', 'jest', 'bin', 'jest.js');
   const setUpSeconds = cpuSeconds();
   const status = await passThrough(process.execPath,
-    [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
+    [...V8_FLAGS, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
   const measurements = readMeasurements(cpuLog)
     .map((each) => ({ ...each, file: relative(root, each.testPath) }));

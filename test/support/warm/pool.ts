@@ -5,6 +5,7 @@ import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync } from 'n
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { V8_FLAGS } from '../jest/v8-flags.cjs';
 
 export interface Ended {
   readonly status: number | null;
@@ -39,9 +40,7 @@ class WarmProcess {
 
   constructor() {
     const stdio = ['ignore', ...this.outputs.map(({ descriptor }) => descriptor), 'pipe'] as const;
-    this.child = spawn(process.execPath, ['--max-semi-space-size=64', join(__dirname, 'server.cjs')], {
-      stdio: [...stdio],
-    });
+    this.child = spawn(process.execPath, [...V8_FLAGS, join(__dirname, 'server.cjs')], { stdio: [...stdio] });
     this.channel = (this.child.stdio[3] as Socket).on('error', () => undefined);
   }
 
