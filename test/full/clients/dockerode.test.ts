@@ -112,7 +112,8 @@ describe.each([undefined, '1.44', '1.47'])('dockerode, API version %s', (version
     (events as unknown as PassThrough).destroy();
   });
 
-  (version === undefined ? it : itInRelease)('comes two hundred times at once, and each gets its own answer', async () => {
+  const itOnce = version === undefined ? it : itInRelease;
+  itOnce('comes two hundred times at once, and each gets its own answer', async () => {
     const made = await Promise.all(Array.from({ length: 200 }, async (_, index) => {
       const name = `many${index}-${version ?? ''}x`;
       const { id } = await docker.createContainer({ Image: 'busybox', name });

@@ -50,8 +50,8 @@ export class ProjectFolder {
   }
 
   /**
-   * `netreel init OPTIONS MORE…` in a warm process. That process cannot copy itself, so a proof starts the project anew,
-   * as in the library. `test:release` starts a process.
+   * `netreel init OPTIONS MORE…` in a warm process. That process cannot copy itself, so a proof starts the project
+   * anew, as in the library. `test:release` starts a process.
    */
   init(options = '', ...more: readonly string[]): Promise<Ended> {
     const { path: cwd, env } = this;

@@ -88,7 +88,8 @@ test('the library has init and the drill', async () => {
     import { DrillFailed, drill, init } from ${JSON.stringify(join(ROOT, 'dist/library.mjs'))};
     const { services } = await init({ images: 'simulated' });
     const { verdict } = await drill('netreel.yaml', { faults: ['freeze'], lasting: '1s', parallel: 1 });
-    const error = await drill(undefined, { quick: true, faults: ['kill'], within: '5s', parallel: 0 }).catch((thrown) => thrown);
+    const error = await drill(undefined, { quick: true, faults: ['kill'], within: '5s', parallel: 0 })
+      .catch((thrown) => thrown);
     const refusal = await drill(undefined, { fault: 'kill' }).catch(({ message }) => message);
     console.log(JSON.stringify([services, verdict, error instanceof DrillFailed, error.message, refusal]));`,
   });

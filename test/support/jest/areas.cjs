@@ -23,6 +23,7 @@ const AREAS = {
   'full/clients': ['packages/io/docker-socket', 'packages/docker/docker-api'],
   'full/clone': ['packages/labs/clone'],
   'full/cluster': ['packages/labs/lab/src/live', 'services', 'deploy', 'docker-compose.yml'],
+  'full/compatibility': ['packages/labs/scenario', 'packages/labs/clone', 'packages/docker/swarm', 'test/recordings'],
   'full/confirm': ['packages/chaos/confirm'],
   'full/conformance': ['packages/docker', 'packages/base/sim/src/engines'],
   'full/console': ['packages/interfaces/console', 'packages/interfaces/page'],
