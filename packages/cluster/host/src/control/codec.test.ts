@@ -66,7 +66,7 @@ it('a message with a damaged byte is never accepted, and no damaged text throws'
     for (const message of decoded(codec.seal(tokens.join('')), port) ?? []) {
       accepted++;
       assert([message.from, message.to].every((node) => [0, 1, 2].includes(node)));
-      for (const [name, value] of Object.entries(body)) {
+      for (const [name, value] of Object.entries<unknown>(body)) {
         if (value !== SAMPLES.json) assert.equal(typeof Reflect.get(message.body, name), typeof value);
       }
     }
