@@ -124,7 +124,7 @@ describe('an image of a test', () => {
     const { exit, stderr } = await lab.host('host1').try('docker run --rm mycompany/broken');
     expect([exit, stderr]).toEqual([1, '/usr/local/bin/broken: Error: no such luck\n']);
     expect(written.mock.calls.join()).toMatch(
-      /^program broken of mycompany\/broken: Error: no such luck\n +at .*images\.test/,
+      /^program broken of mycompany\/broken: Error: no such luck\n +at .*images\.full\.test/,
     );
     written.mockRestore();
   });

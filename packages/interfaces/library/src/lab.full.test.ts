@@ -148,7 +148,7 @@ describe('what fails', () => {
         + "'what fails is told with what it said, and with the way back'",
     );
     expect(error.message).toContain(`npx --no netreel why-lost ${failed.run} --from `);
-    expect(error.stack).toContain('lab.test.ts');
+    expect(error.stack).toContain('lab.full.test.ts');
   });
 
   it('did not end in time', async () => {

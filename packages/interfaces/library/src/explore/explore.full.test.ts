@@ -46,7 +46,7 @@ it('a function that fails gives the shrunk schedule, its recording, and the line
   expect(error).toBeInstanceOf(ExploreFailed);
   const [finding] = error.findings;
   expect(finding).toMatchObject({ schedule: [expect.stringMatching(/kill|power-loss/)] });
-  expect(error.message).toMatch(/Error at explore\.test\.ts:\d+: expect[^]*- 42[^]*again {4}NETREEL_SCHEDULE=/);
+  expect(error.message).toMatch(/Error at explore\.full\.test\.ts:\d+: expect[^]*- 42[^]*again {4}NETREEL_SCHEDULE=/);
   expect(await openRun(finding!.run!).at('0.2s').host('host1').run('docker network ls')).toContain('bridge');
   process.env['NETREEL_SCHEDULE'] = /NETREEL_SCHEDULE='(.*?)' /.exec(finding!.again)![1];
   const again = await failed(explore(keepsAValue, options));
