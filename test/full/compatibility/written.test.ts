@@ -11,7 +11,9 @@ import { temporaryFolder } from '../../support/command.js';
 const here = join(__dirname, '../../recordings');
 const context = { paths: pathsOf(here, { NETREEL_HOME: temporaryFolder() }), notice: () => undefined };
 const releases = [
-  ...new Set(readdirSync(join(__dirname, '../../quick/compatibility/releases')).map((name) => /^\d+\.\d+\.\d+/.exec(name)![0])),
+  ...new Set(
+    readdirSync(join(__dirname, '../../quick/compatibility/releases')).map((name) => /^\d+\.\d+\.\d+/.exec(name)![0]),
+  ),
 ].sort();
 const pathOf = (release: string, name: string): string => join(here, release, 'written', name);
 

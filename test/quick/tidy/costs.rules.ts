@@ -55,7 +55,13 @@ describe('tests', () => {
   });
 
   it("test:changed runs a source's package and areas, and a test by itself", () => {
-    const [source, test] = ['packages/labs/clone/src/index.ts', 'test/full/sites/sites.test.ts'];
-    expect(testsFor([source, test])).toEqual(['packages/labs/clone/', 'test/full/clone/', test, 'test/quick/tidy/']);
+    const [source, test] = ['packages/guests/python/src/index.ts', 'test/full/sites/sites.test.ts'];
+    expect(testsFor([source, test])).toEqual([
+      'packages/guests/python/',
+      'test/full/guests/',
+      'test/full/python/',
+      test,
+      'test/quick/tidy/',
+    ]);
   });
 });
