@@ -17,8 +17,8 @@ const { AREAS, testsFor } = jest.requireActual<{
 
 /** In listed CPU seconds. They are never raised: a new test pays by making old ones cheaper. */
 const CEILINGS = [
-  ['npm test', 9999, QUICK_PROJECTS],
-  ['CI', 9999, [...QUICK_PROJECTS, 'full']],
+  ['npm test', 311, QUICK_PROJECTS],
+  ['CI', 4378, [...QUICK_PROJECTS, 'full']],
 ] as const;
 
 /** Sample projects bring tests for their own runners. */
