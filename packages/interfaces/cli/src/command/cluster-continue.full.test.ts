@@ -74,6 +74,14 @@ it('sends recorded requests with the new ids and tokens, and names the file that
   expect(text.match(/host2: container web\.\d\S* on bridge: \(none\) → running/g)).toHaveLength(2);
 });
 
+it('masks a password in a command that came out differently', async () => {
+  const file = 'hosts: 1\nsteps:\n  - host1: docker run -e DB_PASSWORD=madeup-horse7 busybox hostname\n  - wait: 2s\n';
+  await recordLab('secret', file, (lab) => ({ ...lab, seed: 2 }));
+  const text = await continued('masked', 'secret');
+  expect(text).toContain('DB_PASSWORD=***');
+  expect(text).not.toContain('madeup');
+});
+
 it('holds inputs back for answers that come later', async () => {
   await recordLab('quick', FILE, (lab) => ({ ...lab, underlay: { ...lab.underlay, latencyNs: 20_000 } }));
   const text = await continued('slow', 'quick');

@@ -1,11 +1,20 @@
 // netreel cluster prepare RUN --live --continue OLD: a deployed lab goes on as a new run of this build.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type Continuation, manifestOf, openRun, playContinuation, storeContinuation, withJournal } from '@netreel/lab';
+import {
+  type Continuation,
+  manifestOf,
+  openRun,
+  playContinuation,
+  recordsInOrder,
+  storeContinuation,
+  withJournal,
+} from '@netreel/lab';
 import { type Journal, type RunManifest, checkName, isPrepared } from '@netreel/runtime';
 import { type LabSpec, formatTime } from '@netreel/sim';
 import { ReportRedaction } from '@netreel/share';
 import { type ComparedRun, continuationLines } from '../report/differences.js';
+import { learnSecrets } from '../report/learn-secrets.js';
 import { type PrepareOptions, mustBeResumable } from './cluster-prepare.js';
 import type { CommandContext } from './context.js';
 
@@ -63,7 +72,10 @@ async function reportOf(
     : lines.length === 0
       ? 'the history differs, but commands, containers, networks, volumes and their files came out equal'
       : `this came out differently (${old.run} → ${manifest.run}):`;
-  return new ReportRedaction({ lab: old.lab as unknown as LabSpec }).mask([
+  const lab = old.lab as unknown as LabSpec;
+  const redaction = new ReportRedaction({ lab });
+  if (lines.length > 0) await learnSecrets(redaction, recordsInOrder(journal, old.run, lab));
+  return redaction.mask([
     `played ${inputCount} inputs of ${old.run}, recorded by netreel ${old.codeVersion}; ${verdict}`,
     ...lines,
     ...(renamedIds > 0 ? [`  ${renamedIds} ids are others now; recorded requests were sent with the new ones`] : []),

@@ -9,6 +9,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { isLive, followRecords, mustBeNode, openRun, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
   storeLiveRuns, withRun } from '@netreel/lab';
 import { Roots } from '../story/roots.js';
+import { learnSecrets } from '../report/learn-secrets.js';
 import { visible } from '../report/visible.js';
 import type { CommandContext } from './context.js';
 
@@ -40,11 +41,7 @@ export async function replayCommand(context: CommandContext, reference: string,
     const timeline = new Timeline(lab, start?.fold);
     const roots = new Roots(names.length);
     const redaction = new ReportRedaction({ lab });
-    if (from > 0) {
-      for await (const batch of recordsInOrder(journal, run, lab, { upTo: from - 1 })) {
-        for (const { record } of batch) redaction.learn(record);
-      }
-    }
+    if (from > 0) await learnSecrets(redaction, recordsInOrder(journal, run, lab, { upTo: from - 1 }));
     const numbers = start?.numbers ?? names.map(() => 0);
     const batches = options.follow === true
       ? followed(context, followRecords(journal, run, lab, { offset: 0, numbers }))

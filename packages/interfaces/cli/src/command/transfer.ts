@@ -12,6 +12,7 @@ import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFr
 import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/errors';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
   type Outcome, isOfThisBuild, keepBuild, keptBuildOf, withPayloads, withRun } from '@netreel/lab';
+import { learnSecrets } from '../report/learn-secrets.js';
 import type { CommandContext } from './context.js';
 import { exportElle } from './export-elle.js';
 
@@ -154,7 +155,7 @@ async function exportReel({ notice }: CommandContext, journal: Journal, run: str
 /** A secret can show before the input that tells it to be one, so all inputs are read first. */
 async function redactionOf(journal: Journal, { run, scenario }: RunManifest, lab: LabSpec): Promise<Redaction> {
   const redaction = new Redaction(lab, scenario);
-  for await (const batch of recordsInOrder(journal, run, lab)) for (const { record } of batch) redaction.learn(record);
+  await learnSecrets(redaction, recordsInOrder(journal, run, lab));
   redaction.maskFolders();
   return redaction;
 }
