@@ -1,11 +1,11 @@
 // A web service with a generated key, and its store. HABITS says where the key is kept, and what it is used for.
+// Both roles have one image and one port, as replicas do.
 
 const { createHmac, randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const http = require('node:http');
 const { text } = require('node:stream/consumers');
 
-const PORTS = { web: 80, store: 9000 };
 const has = (habit) => process.env.HABITS.split(' ').includes(habit);
 const random = () => randomBytes(16).toString('hex');
 
@@ -33,7 +33,7 @@ function web() {
   const sign = (value) => createHmac('sha256', key).update(value).digest('hex');
   const ask = (method, path) =>
     new Promise((resolve, reject) => {
-      const options = { host: 'store', port: PORTS.store, method, path, agent: false, headers: { token: sign('web') } };
+      const options = { host: 'store', method, path, agent: false, headers: { token: sign('web') } };
       http.request(options, resolve).on('error', reject).end();
     }).then(text);
   const open = ([title, seal]) => {
@@ -67,4 +67,4 @@ http
       response.writeHead(500).end();
     }
   })
-  .listen(PORTS[process.argv[2]]);
+  .listen(80);

@@ -102,8 +102,11 @@ export function forwardSteps(control: RunFacts, steps: readonly TrailStep[]): Tr
   });
 }
 
-/** Both ends run the same server. */
-export function isReplication({ harm, containers }: RunFacts, { from, to, port }: MessageStep): boolean {
+/** Both ends run the same server. A client that leaves the storing to its server has another role, even in one image. */
+export function isReplication({ harm, containers, workloads }: RunFacts, step: MessageStep): boolean {
+  const { from, to, port, isToClient } = step;
+  const stores = workloads.flatMap(({ reach }) => reach?.stored ?? []);
+  if (!isToClient && stores.includes(to) && !stores.includes(from)) return false;
   const [one, other] = [from, to].map((name) => containers.find(({ service }) => service === name)?.image.id);
   const listens = (service: string): boolean =>
     harm!.holdings.some((each) => each.service === service && each.kind === 'listener' && each.port === port);
