@@ -152,7 +152,6 @@ export {
   imitationWords,
   propertyRows,
   listed,
-  quickWords,
   scopeLines,
   sectionsOf,
   storyOf,

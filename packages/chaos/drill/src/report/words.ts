@@ -281,7 +281,7 @@ export function scopeLines(report: DrillReport): string[] {
 }
 
 /** What a pass of a quick drill does not cover; undefined for any other. */
-export function quickWords({ quick }: DrillTable): string | undefined {
+function quickWords({ quick }: DrillTable): string | undefined {
   if (quick === undefined) return undefined;
   const faults = [...quick.leftOut, 'slow starts', 'mid-write faults', 'steady load'];
   return `Only the whole drill tries ${listed(faults)}.`;

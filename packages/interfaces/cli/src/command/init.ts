@@ -1,7 +1,7 @@
 // netreel init: writes the scenario of a Compose project, and says what it has found.
 
 import { existsSync } from 'node:fs';
-import { describeCoverage, testsWrites, uncheckedOf } from '@netreel/drill';
+import { describeCoverage, listed, testsWrites, uncheckedOf } from '@netreel/drill';
 import {
   type InitResult,
   type Interaction,
@@ -134,7 +134,7 @@ function paragraphsOf({ written, inspection, notes }: InitResult, hasRecorded: b
   const coverage = inspection === undefined ? [] : initCoverageOf(inspection);
   const lack = uncheckedOf(coverage).length > 0 ? ' It reads no write back.' : ' It tests no write.';
   const gap = coverage.length === 0 || testsWrites(coverage) ? '' : lack;
-  const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.${gap}`;
+  const wrote = `Wrote ${listed(written)}.${gap}`;
   // Whoever has just recorded a write has no better one to show.
   const canShow = gap !== '' && hasWebSite(inspection!) && !(hasRecorded && uncheckedOf(coverage).length > 0);
   const next =

@@ -21,7 +21,6 @@ import {
   imitationWords,
   joinedFindings,
   markOf,
-  quickWords,
   roughly,
   sectionsOf,
   propertyRows,
@@ -58,7 +57,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const key = stripKey(cells.flatMap(({ requests }) => requests));
   const method = report.faults.every((fault) => fault === 'soak')
     ? 'The system ran in virtual time without a fault, under sparse requests and four bursts.'
-    : `${report.quick ? `This quick drill tried the everyday events. ${quickWords(report)!}` : METHOD} A fault lasted `
+    : `${report.quick ? 'This quick drill tried only the everyday events.' : METHOD} A fault lasted `
       + `${writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself.`;
   const imitations = imitationWords(report);
   const worstFirst = (['bad', 'accepted', 'hurt', 'good', 'unknown'] as const).flatMap((tone) =>
