@@ -1,18 +1,17 @@
-// Debian's ns-3 and this simulation on the same traffic, in turn on the same machine: the ratio is what counts.
+// ns-3 and Netreel carry the same traffic in turn, on the same machine.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { spread } from '../measure.mjs';
 
+/** The folder `build` of ns-3's source tree. Debian's package is no fair peer, as its logging is compiled in. */
+const { NETREEL_BENCH_NS3: BUILD } = process.env;
 const SOURCES = fileURLToPath(new URL('../yardstick', import.meta.url));
 const CHILD = fileURLToPath(new URL('../child.mjs', import.meta.url));
-const LIBRARIES =
-  /^lib(ns3[\w.]*-(?:applications|core|csma|bridge|internet|network|point-to-point|virtual-net-device))\.so$/;
-const LIBRARY_FOLDERS = ['/usr/lib/x86_64-linux-gnu', '/usr/lib/aarch64-linux-gnu', '/usr/lib'];
-const OPTIMISED_IS_FASTER = 1.6;
+const PAIRS_IN_TURN = 3;
 
 const udp = (mode) => ({ source: 'ns3-udp.cc', words: (quick) => [mode, quick ? '100000' : '400000'] });
 const PAIRS = {
@@ -22,44 +21,41 @@ const PAIRS = {
 };
 
 export const variants = Object.keys(PAIRS);
-export const notes = Object.fromEntries(variants.map((variant) => [variant,
-  'CPU us a delivered packet, recording on, pairs run in turn. Debian builds ns-3 with its logs compiled in:'
-    + ` an optimised build of the same source is about ${OPTIMISED_IS_FASTER} times faster`
-    + ' (measured elsewhere), which timesOptimised allows for']));
+export const notes = Object.fromEntries(variants.map((variant) => [variant, 'for each delivered packet, recorded']));
 
 function output(command, words) {
   const child = spawnSync(command, words, { encoding: 'utf8' });
   if (child.status !== 0) throw new Error(`${command}: ${child.stderr ?? child.error}`);
-  return JSON.parse(child.stdout.trim().split('\n').at(-1));
+  return child.stdout;
 }
 
-function compile(source, folder) {
-  const libraries = LIBRARY_FOLDERS.filter((path) => existsSync(path)).flatMap((path) => readdirSync(path))
-    .map((name) => LIBRARIES.exec(name)?.[1]).filter((name) => name !== undefined);
-  if (libraries.length < 8) return 'there is no libns3-dev on this machine';
-  const program = join(folder, 'ns3');
-  const built = spawnSync('g++', ['-O3', '-std=c++17', join(SOURCES, source), '-o', program,
-    ...libraries.map((name) => `-l${name}`)], { encoding: 'utf8' });
-  return built.status === 0 ? undefined : `${source} does not compile: ${built.stderr ?? built.error}`;
+const resultOf = (command, words) => JSON.parse(output(command, words).trim().split('\n').at(-1));
+
+function compile(source, program) {
+  const lib = resolve(BUILD, 'lib');
+  const libraries = readdirSync(lib).filter((name) => name.endsWith('-optimized.so'));
+  if (libraries.length === 0) throw new Error(`${lib} has no libraries of ns-3's profile "optimized"`);
+  output('g++', ['-O3', '-march=native', '-std=c++17', `-I${resolve(BUILD, 'include')}`, join(SOURCES, source),
+    '-o', program, `-Wl,-rpath,${lib}`, ...libraries.map((name) => join(lib, name))]);
 }
 
 export function run(variant, { quick }) {
+  if (BUILD === undefined) return { skipped: 'NETREEL_BENCH_NS3 is not set' };
   const { source, words, ours } = PAIRS[variant];
   const folder = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   try {
-    const skipped = compile(source, folder);
-    if (skipped !== undefined) return { skipped };
+    const program = join(folder, 'ns3');
+    compile(source, program);
     const theirs = [];
     const own = [];
-    for (let pair = 0; pair < (quick ? 1 : 2); pair++) {
-      theirs.push(output(join(folder, 'ns3'), words(quick)).cpuUsPerPacket);
-      const { measured } = output(process.execPath, [...process.execArgv, CHILD, ...ours,
+    for (let pair = 0; pair < (quick ? 1 : PAIRS_IN_TURN); pair++) {
+      theirs.push(resultOf(program, words(quick)).cpuUsPerPacket);
+      const { measured } = resultOf(process.execPath, [...process.execArgv, CHILD, ...ours,
         ...(quick ? ['--quick'] : [])]);
       own.push(measured.cpuUsPerPacket);
     }
-    const timesDebian = spread(theirs.map((us, pair) => us / own[pair])).median;
-    return { ns3CpuUs: spread(theirs).median, ourCpuUs: spread(own).median, timesDebian,
-      timesOptimised: timesDebian / OPTIMISED_IS_FASTER };
+    const timesOptimised = spread(theirs.map((us, pair) => us / own[pair])).median;
+    return { ns3CpuUs: spread(theirs).median, ourCpuUs: spread(own).median, timesOptimised };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
