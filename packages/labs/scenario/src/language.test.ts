@@ -95,4 +95,6 @@ describe('a mistake in what was written out is told where it was written', () =>
 it('docs/scenario.schema.json is the schema of what is read (`netreel schema` writes it)', () => {
   const published = readFileSync(join(__dirname, '../../../../docs/scenario.schema.json'), 'utf8');
   expect(JSON.parse(published)).toEqual(JSON.parse(JSON.stringify(scenarioSchema())));
+  // Node.js's `exec` fails for longer output.
+  expect(Buffer.byteLength(published)).toBeLessThan(1024 * 1024);
 });

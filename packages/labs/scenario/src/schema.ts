@@ -43,7 +43,7 @@ const isSchema = (value: unknown): value is JsonSchema => typeof value === 'obje
 function orVariable(schema: JsonSchema): JsonSchema {
   const { description, default: usual, ...type } = schema;
   return { ...(description === undefined ? {} : { description }), ...(usual === undefined ? {} : { default: usual }),
-    anyOf: [type, VARIABLE, DRAWN] };
+    anyOf: [type, { $ref: '#/definitions/placeholder' }] };
 }
 
 const REQUEST_KEYS = ['requests', 'setup', 'login', 'once'];
@@ -119,6 +119,6 @@ export function scenarioSchema(): JsonSchema {
     required: ['hosts'],
     additionalProperties: false,
     definitions: { step: stepSchema(), fault: written(faultShape), operation: written(operationShape),
-      requests: written(requestsShape) },
+      requests: written(requestsShape), placeholder: { anyOf: [VARIABLE, DRAWN] } },
   };
 }
