@@ -58,7 +58,7 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
 
   it.each(versions)("%s passes the tests of users' programs", async (version) => {
     for (const files of JEST_RUNS) {
-      const { stderr } = await promisify(execFile)(nodeOf(version), [...JEST, '--runInBand', ...files], { cwd: ROOT });
+      const { stderr } = await promisify(execFile)(nodeOf(version), [JEST, '--runInBand', ...files], { cwd: ROOT });
       expect(stderr).toContain(`Test Suites: ${files.length} passed`);
     }
   });

@@ -2,6 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { JEST, ROOT } from '../support/command.js';
+import { V8_FLAGS } from '../support/jest/v8-flags.cjs';
 
 const TESTS = '^(packages|services)/(?!io/runtime/test/)';
 
@@ -9,7 +10,7 @@ it('the unit tests pass under stock jest', async () => {
   const { status, report } = await new Promise<{ status: unknown; report: string }>((resolve) => {
     execFile(
       process.execPath,
-      [...JEST, TESTS, '--maxWorkers=2', '--workerIdleMemoryLimit=2GB', '--reporters=summary'],
+      [...V8_FLAGS, JEST, TESTS, '--maxWorkers=2', '--workerIdleMemoryLimit=2GB', '--reporters=summary'],
       { cwd: ROOT, env: { ...process.env, NETREEL_STOCK_JEST: '1' }, maxBuffer: 2 ** 26 },
       (error, _stdout, stderr) => resolve({ status: error?.code ?? 0, report: stderr }),
     );

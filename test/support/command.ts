@@ -7,7 +7,6 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { IS_EXHAUSTIVE } from './extent.js';
-import { V8_FLAGS } from './jest/v8-flags.cjs';
 import { type Ended, callWarm } from './warm/pool.js';
 
 export type { Ended };
@@ -15,8 +14,7 @@ export type { Ended };
 export const ROOT = join(__dirname, '..', '..');
 export const TOUR = join(ROOT, 'tour.yaml');
 export const SCENARIOS = join(ROOT, 'test/full/scenarios');
-/** Node's arguments for a further jest, with the flags that `npm test` gives this one. */
-export const JEST = [...V8_FLAGS, join(ROOT, 'node_modules/jest/bin/jest.js')];
+export const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
 
 /** The scenario files of tests. */
 export function scenarioNames(): string[] {
