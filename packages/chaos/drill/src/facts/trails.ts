@@ -102,7 +102,7 @@ export function forwardSteps(control: RunFacts, steps: readonly TrailStep[]): Tr
   });
 }
 
-/** Both ends run the same server. A client that leaves the storing to its server has another role, even in one image. */
+/** Both ends run the same server. A client that leaves the storing to its server has another role. */
 export function isReplication({ harm, containers, workloads }: RunFacts, step: MessageStep): boolean {
   const { from, to, port, isToClient } = step;
   const stores = workloads.flatMap(({ reach }) => reach?.stored ?? []);
