@@ -1,6 +1,6 @@
 // ns-3 and Netreel carry the same traffic in turn, on the same machine.
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -23,19 +23,13 @@ const PAIRS = {
 export const variants = Object.keys(PAIRS);
 export const notes = Object.fromEntries(variants.map((variant) => [variant, 'for each delivered packet, recorded']));
 
-function output(command, words) {
-  const child = spawnSync(command, words, { encoding: 'utf8' });
-  if (child.status !== 0) throw new Error(`${command}: ${child.stderr ?? child.error}`);
-  return child.stdout;
-}
-
-const resultOf = (command, words) => JSON.parse(output(command, words).trim().split('\n').at(-1));
+const resultOf = (command, words) => JSON.parse(String(execFileSync(command, words)).trim().split('\n').at(-1));
 
 function compile(source, program) {
   const lib = resolve(BUILD, 'lib');
   const libraries = readdirSync(lib).filter((name) => name.endsWith('-optimized.so'));
   if (libraries.length === 0) throw new Error(`${lib} has no libraries of ns-3's profile "optimized"`);
-  output('g++', ['-O3', '-march=native', '-std=c++17', `-I${resolve(BUILD, 'include')}`, join(SOURCES, source),
+  execFileSync('g++', ['-O3', '-march=native', '-std=c++17', `-I${resolve(BUILD, 'include')}`, join(SOURCES, source),
     '-o', program, `-Wl,-rpath,${lib}`, ...libraries.map((name) => join(lib, name))]);
 }
 
