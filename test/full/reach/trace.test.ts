@@ -188,6 +188,28 @@ describeLab(
   },
 );
 
+describeLab(
+  'ports that Docker does not pass on, behind a firewall',
+  scenarioOf('engine: 28\nhosts: 1', [
+    server('web', '-p 8080:80 -p 127.0.0.1:8082:80'),
+    server('private', '', '90'),
+    server('twin', '', '9100'),
+    server('agent', '--network host', '9100'),
+    server('local', '--network host', '127.0.0.1:9200'),
+    `${server('gone', '-p 8083:83', '83')}; docker kill gone`,
+    'ufw enable',
+  ]),
+  [
+    ['outside', '192.168.65.11:90', 'closed not-published open'],
+    ['outside', '192.168.65.11:80', 'closed wrong-port open', /as 8080 and 8082/],
+    ['outside', '192.168.65.11:8082', 'closed published-elsewhere open'],
+    ['outside', '192.168.65.11:8083', 'closed stopped untried', /^gone, which publishes/],
+    ['outside', '192.168.65.11:9100', 'closed firewall open'],
+    ['outside', '192.168.65.11:9200', 'closed firewall loopback-listener open'],
+    ['private', '172.17.0.1:8080', 'closed firewall open'],
+  ],
+);
+
 const swarm = (options: string, ...lines: string[]) =>
   scenarioOf('engine: 28\nhosts: 2\nswarm: true', [
     `docker network create -d overlay --attachable ${options} ov`,

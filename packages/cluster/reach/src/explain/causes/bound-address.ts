@@ -7,7 +7,7 @@ import { bindingFix, fixOf, publishedPortsOf, targetFix } from '../fixes.js';
 import { unmapped } from '../header.js';
 import { type Scene, isLoopback, isSamePlace, listOf } from '../scene.js';
 
-const boundAddress: LossCause = (loss, scene) => {
+export const boundAddress: LossCause = (loss, scene) => {
   const {
     reason,
     isReply,

@@ -11,6 +11,7 @@ import { fixOf, publishedPortsOf } from '../fixes.js';
 import { hasPorts } from '../header.js';
 import { type Scene, isSamePlace } from '../scene.js';
 import { swarmTraffic } from '../swarm-ports.js';
+import { unpublishedPort } from '../unpublished-port.js';
 import { ownTunnelTraffic } from './own-vxlan.js';
 
 const firewall: LossCause = (loss, scene) => {
@@ -18,6 +19,8 @@ const firewall: LossCause = (loss, scene) => {
   if (by?.kind !== 'firewall' || !isUsers(by)) return undefined;
   const ofTunnel = ownTunnelTraffic(loss.packet, scene);
   const ofSwarm = ofTunnel === undefined ? swarmTraffic(loss.packet, scene) : undefined;
+  const unpublished = (ofTunnel ?? ofSwarm) === undefined ? unpublishedPort(loss, scene) : undefined;
+  if (unpublished !== undefined) return unpublished;
   const what = ofTunnel ?? ofSwarm ?? (isReply ? 'the answers' : 'the packets');
   const some = reason === 'filtered' ? '' : 'some of ';
   const place = scene.nameOf(loss);

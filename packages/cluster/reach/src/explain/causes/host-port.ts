@@ -5,7 +5,7 @@ import type { Cause, LossCause } from '../cause.js';
 import { publishedFix, publishedPortsOf, targetFix } from '../fixes.js';
 import { dnsNameOf, listOf } from '../scene.js';
 
-const hostPort: LossCause = ({ reason, node, netns, isReply, client, packet }, scene) => {
+export const hostPort: LossCause = ({ reason, node, netns, isReply, client, packet }, scene) => {
   const tables = scene.host(node);
   if (reason !== 'port-unreachable' || isReply || netns !== HOST_NETNS || tables === undefined) return undefined;
   const { protocol, targetPort: port } = packet;
