@@ -118,6 +118,13 @@ const SET_UP = `hostname prod; mkdir /run/etc /run/work /run/sshd /run/lock
     expect(await type('netreel trace app cache:6379')).toMatch(/clone that was read \d+ \w+ ago, at 2/);
   });
 
+  it("warns in an earlier clone too, and does not tell its set-up as the server's past", async () => {
+    expect(await type('netreel reach')).toMatch(/^! cache 6379\/tcp is open to outside[^]*\napp +cache +6379/);
+    expect(await failing('netreel trace outside 198.51.100.7:9100')).toMatch(/^✗ .* firewall(?![^]*since)/);
+    const tried = await failing("netreel trace app cache:6379 --try 'docker kill cache'");
+    expect(tried).toMatch(/since .*docker kill cache/);
+  });
+
   it('takes the output of the script, which has no command line', async () => {
     expect(await atTerminal(byHand!.replace(/prod(?= )/g, 'careful@prod'), PASSWORD)).toMatch(/equal +(\d+) of \1 /);
     expect(readFileSync(join(folder, 'prod.txt'), 'utf8')).not.toContain('PLANTED');

@@ -1,6 +1,6 @@
 // Clones a cluster: reads it, hides its secrets, writes a scenario, runs that and compares the result.
 
-import { type OpenedRun, storedEvidence } from '@netreel/lab';
+import { type OpenedRun, markAsClone, storedEvidence } from '@netreel/lab';
 import { UNSEEN_BY_API } from '@netreel/reach';
 import { type Evidence, NEVER, type SimTime } from '@netreel/sim';
 import { type Cidr, parseCidr } from '@netreel/wire';
@@ -85,7 +85,7 @@ export async function cloneCluster(
       steps: [...(hostSetup?.around(steps) ?? steps), ...workloads.steps],
       always: ['unique-addresses', ...(cluster.nodes.length > 1 ? [{ 'tables-agree': { within: '60s' } }] : [])],
     });
-    const report = await tryScenario(context, scenario, async ({ run, failures, results, hostsAt }) => {
+    const report = await tryScenario(context, scenario, async ({ run, opened, failures, results, hostsAt }) => {
       const twins = await hostsAt(NEVER);
       const comparison = compare(cluster, await readTwins(cluster, twins.map(engineOf)));
       const tables = hostSetup ? twins.flatMap((twin) => readBack(hostSetup, twin)) : [];
@@ -103,6 +103,7 @@ export async function cloneCluster(
       if ([adjustments.hosts.learnFailures(results), adjustments.hosts.learnDifferences(unequal)].includes(true)) {
         return undefined;
       }
+      await markAsClone(opened.seeker);
       return {
         run,
         failures,

@@ -114,4 +114,5 @@ export { endOfFault } from './fault-span.js';
 export { type FailureKind, withoutStepNumber } from './outcome.js';
 export { nameOf as stepNameOf } from './outcome.js';
 export { measureLater } from './record/measure-later.js';
+export { markAsClone } from './past/clone-start.js';
 export { CHANGE_KIND, type Replayed, keepStory, replayBeganMs, replayedOf } from './past/replayed.js';

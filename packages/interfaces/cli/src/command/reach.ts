@@ -2,6 +2,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import {
+  type ReplayPlan,
   copiedTables,
   momentOf,
   mustHaveReached,
@@ -13,7 +14,9 @@ import {
   withRun,
 } from '@netreel/lab';
 import { didYouMean, readDuration, readPort } from '@netreel/scenario';
-import { NEVER, formatTime } from '@netreel/sim';
+import type { Journal } from '@netreel/runtime';
+import { NEVER, type SimTime, formatTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
 import {
   type ReachCell,
   type ReachFilter,
@@ -65,22 +68,24 @@ export async function reachCommand(
   const cloned = await cloneAsked(context, options);
   if (options.try !== undefined)
     return printTried(context, cloned?.run ?? reference, { ...options, at: moment }, cloned);
-  if (cloned !== undefined) return printExposure(context, cloned, options);
+  if (second === undefined || isMoment) return printRun(context, cloned?.run ?? reference, moment, options, cloned);
   const survey = (name: string): Promise<Surveyed> =>
     withRun(context.paths, options, name, context.notice, async (journal, run) => {
-      const plan = await readReplayPlan(journal, run);
-      const at = momentOf(moment, plan.lab);
-      if (at < NEVER) await mustHaveReached(journal, run, plan.lab, at);
+      const { plan, at } = await planAt(journal, run, moment);
       const matrix = reachAt(plan, at, filter);
-      const caveats = [...(matrix.caveats ?? []), ...ageCaveats(plan.lab, false)];
-      return { run, ...matrix, ...(caveats.length > 0 && { caveats }) };
+      return { run, ...matrix, caveats: [...(matrix.caveats ?? []), ...ageCaveats(plan.lab, false)] };
     });
-  const matrices = [await survey(reference)];
-  if (second !== undefined && !isMoment) matrices.push(await survey(second).catch(refuseOtherBuild));
+  const matrices = [await survey(reference), await survey(second).catch(refuseOtherBuild)] as const;
   mustKnowNames(matrices, filter);
-  if (matrices.length === 1) printMatrix(context, matrices[0]!, options);
-  else printChanges(context, matrices[0]!, matrices[1]!, options);
+  printChanges(context, ...matrices, options);
   if (options.json !== true) context.out(noteLines([...new Set(matrices.flatMap(({ caveats = [] }) => caveats))]));
+}
+
+async function planAt(journal: Journal, run: string, moment: string): Promise<{ plan: ReplayPlan; at: SimTime }> {
+  const plan = await readReplayPlan(journal, run);
+  const at = momentOf(moment, plan.lab);
+  if (at < NEVER) await mustHaveReached(journal, run, plan.lab, at);
+  return { plan, at };
 }
 
 async function printTried(context: CommandContext, run: string, options: ReachOptions, cloned?: Cloned): Promise<void> {
@@ -90,27 +95,40 @@ async function printTried(context: CommandContext, run: string, options: ReachOp
   if (tried.warnings.length > 0) context.exit(EXIT.failed);
 }
 
-/** Only machines send, unless the options ask for the whole table. */
-function printExposure(context: CommandContext, cloned: Cloned, options: ReachOptions): Promise<void> {
-  return withRun(context.paths, {}, cloned.run, context.notice, async (journal, run) => {
-    const { seeker, lab } = await openRun(context.paths, journal, run);
-    const { tables } = await copiedTables(seeker, NEVER);
-    const strangers = residentsOf(tables()).filter(({ kind }) => kind === 'outside' || kind === 'neighbour');
-    const filter = { ...filterOf(options), from: options.from?.map(cloned.nameOf), to: options.to?.map(cloned.nameOf) };
-    const isTable = (options.all ?? options.from ?? options.to) !== undefined;
-    const from = isTable ? filter.from : strangers.map(({ name }) => name);
-    const matrix = reachAt(await readReplayPlan(journal, run), NEVER, { ...filter, from });
+/** In a new clone only machines send, unless the options ask for the whole table. Every clone gets the warnings. */
+function printRun(
+  context: CommandContext,
+  reference: string,
+  moment: string,
+  options: ReachOptions,
+  cloned: Cloned | undefined,
+): Promise<void> {
+  return withRun(context.paths, cloned ? {} : options, reference, context.notice, async (journal, run) => {
+    const { plan, at } = await planAt(journal, run, moment);
+    const { lab } = plan;
+    const copied = lab.clone && (await copiedTables((await openRun(context.paths, journal, run)).seeker, at));
+    const [from, to] = [options.from, options.to].map((names) => names?.map((name) => cloned?.nameOf(name) ?? name));
+    const filter = { ...filterOf(options), from, to };
+    const isTable = cloned === undefined || (options.all ?? from ?? to) !== undefined;
+    const matrix = reachAt(plan, at, isTable ? filter : { ...filter, from: strangersIn(copied!.tables()) });
     mustKnowNames([matrix], filter);
-    const caveats = [...(matrix.caveats ?? []), ...cloned.caveats, ...ageCaveats(lab, true)];
-    const surprises = surprisesIn(matrix, tables);
-    if (options.json === true) return context.out(`${JSON.stringify({ run, ...matrix, surprises, caveats })}\n`);
-    context.out(surprises.map(surpriseText).join(''));
-    if (isTable) printMatrix(context, { run, ...matrix }, options);
+    const caveats = [...(matrix.caveats ?? []), ...(cloned?.caveats ?? []), ...ageCaveats(lab, cloned !== undefined)];
+    const surprises = copied && surprisesIn(matrix, copied.tables);
+    if (options.json === true) {
+      return context.out(`${JSON.stringify({ run, ...matrix, ...(surprises && { surprises, caveats }) })}\n`);
+    }
+    context.out((surprises ?? []).map(surpriseText).join(''));
+    if (isTable) printMatrix(context, matrix, options);
     else context.out(exposureText(matrix));
     if (matrix.cells.some(({ state }) => state === 'unknown')) context.out(learnMoreLine(lab));
     context.out(noteLines(caveats));
   });
 }
+
+const strangersIn = (tables: LabFold): string[] =>
+  residentsOf(tables)
+    .filter(({ kind }) => kind === 'outside' || kind === 'neighbour')
+    .map(({ name }) => name);
 
 /** The command is handed to the build of the first run, which must be that of the second too. */
 function refuseOtherBuild(error: unknown): never {
@@ -146,9 +164,7 @@ function mustKnowNames(matrices: readonly ReachMatrix[], { from = [], to = [] }:
   );
 }
 
-function printMatrix(context: CommandContext, matrix: Surveyed, { all, from, to, json }: ReachOptions): void {
-  if (json === true) return context.out(`${JSON.stringify(matrix)}\n`);
-  const { cells, at } = matrix;
+function printMatrix(context: CommandContext, { cells, at }: ReachMatrix, { all, from, to }: ReachOptions): void {
   if (cells.length === 0) return context.out(`no listening port to probe at ${formatTime(at)}\n`);
   const listsClosed = all === true || from !== undefined || to !== undefined;
   const rows = cells

@@ -58,7 +58,7 @@ export async function traceCommand(
     const [sender, host] = [from!, target.host].map((name) => cloned?.nameOf(name) ?? name);
     // A clone has stored its evidence. That of a lab takes a reading of all its containers, which only a URL needs.
     const evidence = target.scheme && (await (await import('@netreel/clone')).evidenceOfRun(opened, at));
-    const trace = await traceAt(opened.seeker, at, sender!, { ...target, host: host! }, cloned === undefined, evidence);
+    const trace = await traceAt(opened.seeker, at, sender!, { ...target, host: host! }, evidence);
     const more = trace.state === 'unknown' ? learnMoreLine(opened.lab) : '';
     print({ run, ...trace }, `${traceText(trace, replayBeganMs(opened.manifest))}${more}`, trace.state === 'open');
   });

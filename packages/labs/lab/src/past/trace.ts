@@ -14,6 +14,7 @@ import {
 import { didYouMean } from '@netreel/scenario';
 import { type Evidence, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
+import { cloneBuiltAt } from './clone-start.js';
 import { RunIndex } from './index/run-index.js';
 import { manifestOf } from './manifest.js';
 import { copierOf } from './rewinder.js';
@@ -21,17 +22,16 @@ import type { Seeker } from './seek.js';
 import { type Since, findSince } from './since.js';
 
 export interface Trace extends TraceAnswer {
-  /** Null for a connection that has worked since the sender's start, and where a proxy or evidence decides. */
+  /** Null for a connection that has worked since the sender's start, where a proxy or evidence decides, and for a clone. */
   readonly since: Since | null;
 }
 
-/** NEVER stands for the moment of the last record. A new clone has no past to search. */
+/** NEVER stands for the moment of the last record. */
 export async function traceAt(
   seeker: Seeker,
   moment: SimTime,
   from: string,
   target: Target,
-  hasPast = true,
   given?: Evidence,
 ): Promise<Trace> {
   const evidence = given ?? (await storedEvidence(seeker));
@@ -45,7 +45,9 @@ export async function traceAt(
   }
   const { answer, isDirect } = traceRequest({ from: sender.name, target, at, tables: copierOf(fold), evidence });
   const present = { answer, target, fold, sender, residents: residentsOf(fold) };
-  return { ...answer, since: hasPast && isDirect ? await findSince(seeker, index, present) : null };
+  const builtAt = await cloneBuiltAt(seeker);
+  const since = isDirect && at >= builtAt ? await findSince(seeker, index, present) : null;
+  return { ...answer, since: since !== null && since.at >= builtAt ? since : null };
 }
 
 /** What a clone has kept of its server. A fork has changed the copy, so there only the connections' ends still hold. */
