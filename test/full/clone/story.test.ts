@@ -20,12 +20,13 @@ const server = (more = {}, db = {}, web = {}) => ({
 });
 const NEW_DB = { number: 2, startedS: 700, port: 6379 };
 const later = (more: object, both: object) => server(more, { ...NEW_DB, ...both }, both);
+const ISOLATING = '-A DOCKER-USER -s 10.1.0.0/24 -d 10.1.0.0/24 -j DROP';
 
 const STATES = [
   [0, server()],
   [50, server({ rules: ['-A INPUT -s 45.1.2.3/32 -j DROP'] })],
   [60, server()],
-  [100, server({ rules: ['-A DOCKER-USER -s 10.1.0.0/24 -d 10.1.0.0/24 -j DROP'] })],
+  [100, server({ rules: [ISOLATING] })],
   [102, server()],
   [200, server({ links: [link('tun0', 'tun', '10.8.0.2/32')], routes: [route('10.1.0.0/25', 'tun0')] })],
   [225, server()],
@@ -44,7 +45,8 @@ const STATES = [
   [820, later({}, { startedS: 820 })],
   [900, later({ host: { contact: 'lost', blindness: 'the host did not answer' } }, { startedS: 820 })],
   [960, later({ bootId: 'second' }, { startedS: 960 })],
-  [990, later({ bootId: 'second' }, { startedS: 960 })],
+  [970, later({ bootId: 'second', rules: [ISOLATING] }, { startedS: 960 })],
+  [980, server({ bootId: 'second' }, { ...NEW_DB, startedS: 960, listeners: ['*:81/tcp'] }, { startedS: 960 })],
 ] as const;
 
 let report: Awaited<ReturnType<typeof replayRecording>>['report'];
@@ -66,6 +68,8 @@ const TOLD = [
   [700, /^db was created anew$/, 'exposed', 'db 6379/tcp', null, /^$/],
   [800, /^host1: the engine stopped/, 'broken', 'outside → web:8080', 20, /web is not running/],
   [900, /^host1: the host did not answer$/, 'broken', 'outside → host1:22', 60, /host1 is down/],
+  [970, /^host1: a firewall rule was added/, 'broken', 'web → db:80', null, /firewall of host1/],
+  [980, /db stopped listening on 80/, 'broken', 'outside → db:6379', null, /db listens on 81/],
 ] as const;
 
 it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, cause) => {
@@ -81,6 +85,13 @@ it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, c
       }),
     ]),
   });
+});
+
+it('names the present cause of an outage that has outlasted its first', () => {
+  const effects = report.story!.entries.flatMap((entry) => entry.effects);
+  expect(effects.filter(({ lastCause }) => lastCause)).toMatchObject([
+    { connections: ['web → db:80'], lastCause: { atMs: BEGAN_MS + 980_000, text: expect.stringMatching(/on 81/) } },
+  ]);
 });
 
 it('invents no outage', () => {

@@ -19,6 +19,8 @@ export interface StoryEffect {
   readonly untilMs: number | null;
   /** The change that ended it. */
   readonly endedBy: string | null;
+  /** Of an outage that lasts to the end: the cause that has taken the place of the first. */
+  readonly lastCause?: { readonly atMs: number; readonly text: string } | undefined;
 }
 
 export interface Story {

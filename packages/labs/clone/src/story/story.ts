@@ -23,6 +23,7 @@ interface Period {
   readonly first: number;
   readonly ends: readonly string[];
   end?: { readonly atMs: number; readonly by: string | null };
+  lastCause?: StoryEffect['lastCause'];
 }
 
 interface Track {
@@ -31,6 +32,8 @@ interface Track {
   reached: readonly string[];
   hasWorked: boolean;
   trouble?: Period | undefined;
+  /** The id of the cause that the last trace found. */
+  causeId?: string | undefined;
 }
 
 /** A program may need this long to listen, and its clients wait for it. */
@@ -142,13 +145,15 @@ class Teller {
       track.reached = found.branches.flatMap(({ server = [], there }) =>
         [server, ...there.map(({ container = [] }) => container)].flat(),
       );
+    const atMs = this.states[place]!.atMs + lateNs / MILLISECOND;
     if (trouble !== undefined && trouble.kind !== kind) {
-      trouble.end = {
-        atMs: this.states[place]!.atMs + lateNs / MILLISECOND,
-        by: lateNs > 0 ? null : this.changeFor(place, ends),
-      };
+      trouble.end = { atMs, by: lateNs > 0 ? null : this.changeFor(place, ends) };
       track.trouble = undefined;
+    } else if (trouble?.kind === 'broken' && found!.cause!.id !== track.causeId) {
+      const text = this.causeOf(watched, found!, place);
+      trouble.lastCause = text === trouble.cause ? undefined : { atMs, text };
     }
+    track.causeId = found?.cause?.id;
     if (kind !== undefined && track.trouble === undefined && (hasWorked || watched.isDeclared)) {
       this.periods.push(
         (track.trouble = {
@@ -207,11 +212,12 @@ class Teller {
 /** Joins the periods of one change that have the same cause and the same end. */
 function effectsOf(periods: readonly Period[]): StoryEffect[] {
   const effects = new Map<string, StoryEffect & { readonly connections: string[] }>();
-  for (const { kind, label, cause, end } of periods) {
+  for (const { kind, label, cause, end, ...period } of periods) {
+    const lastCause = end === undefined ? period.lastCause : undefined;
     // What a clone has not seen is named for the place at which each connection meets it.
-    const key = `${kind} ${end?.atMs} ${kind === 'unknown' && label !== '' ? '' : cause}`;
-    if (!effects.has(key))
-      effects.set(key, { kind, connections: [], cause, untilMs: end?.atMs ?? null, endedBy: end?.by ?? null });
+    const key = `${kind} ${end?.atMs} ${kind === 'unknown' && label !== '' ? '' : cause} ${lastCause?.text}`;
+    const [untilMs, endedBy] = [end?.atMs ?? null, end?.by ?? null];
+    if (!effects.has(key)) effects.set(key, { kind, connections: [], cause, untilMs, endedBy, lastCause });
     if (label !== '' && !effects.get(key)!.connections.includes(label)) effects.get(key)!.connections.push(label);
   }
   return [...effects.values()];

@@ -48,6 +48,14 @@ it('tells the changes with effects, and the others on request', () => {
   expect(storyLines(STORY, true, 0)).toContain('14:07:05  job ended');
 });
 
+it('tells when the cause of a lasting outage has become another', () => {
+  const lastCause = { atMs: at(30), text: 'db is stopped' };
+  const effects = [{ ...STORY.entries[2]!.effects[0]!, untilMs: null, endedBy: null, lastCause }];
+  expect(storyLines({ ...QUIET, entries: [{ ...STORY.entries[2]!, effects }] }, false, 0)[2]).toBe(
+    '            from 14:07:30 on, the cause is another: db is stopped',
+  );
+});
+
 it('gives dates where the days differ', () => {
   expect(storyLines({ ...STORY, toMs: at(86_400) }, false, 0)[0]).toMatch(/^2026-03-01 14:07:18 /);
 });

@@ -64,8 +64,10 @@ export function effectText(effect: StoryEffect, atMs: number): string {
   return `${head} ${connections.length > 1 ? several : one} open to outside ${lasting}`;
 }
 
-export const endLines = (story: Story, { untilMs, endedBy }: StoryEffect): string[] =>
-  untilMs !== null && endedBy ? [`until ${timeIn(story, untilMs)}: ${endedBy}`] : [];
+export function endLines(story: Story, { untilMs, endedBy, lastCause }: StoryEffect): string[] {
+  if (lastCause) return [`from ${timeIn(story, lastCause.atMs)} on, the cause is another: ${lastCause.text}`];
+  return untilMs !== null && endedBy ? [`until ${timeIn(story, untilMs)}: ${endedBy}`] : [];
+}
 
 function lengthText(ms: number): string {
   const [seconds, minutes] = [Math.round(ms / 1000), Math.round(ms / 60_000)];
