@@ -249,6 +249,7 @@ describe('Compose', () => {
 it.each([
   ['past-the-firewall', HEAD, ['ufw enable', web('-p 8080:80')]],
   ['past-the-firewall', `${HEAD}\ndaemon: { userland-proxy: false }`, ['ufw enable', web('-p 80:80')]],
+  ['past-the-firewall', `${HEAD}\nswarm: true`, ['ufw enable', 'docker service create -q --name web -p 80:80 nginx']],
   ['not-published', 'engine: 26\nhosts: 1', [web(), 'iptables -P FORWARD ACCEPT']],
   ['only-ipv6', HEAD, [web('--network host'), 'ip address add fd00::1/64 dev eth0; iptables -P INPUT DROP']],
 ])('the fix of the surprise %s closes the port', (id, head, lines) => {

@@ -197,9 +197,11 @@ describeLab(
     server('agent', '--network host', '9100'),
     server('local', '--network host', '127.0.0.1:9200'),
     `${server('gone', '-p 8083:83', '83')}; docker kill gone`,
+    `docker network create --internal vault; ${server('locked', '--network vault -p 84:84', '84')}`,
     'ufw enable',
   ]),
   [
+    ['outside', '192.168.65.11:84', 'closed internal-port open'],
     ['outside', '192.168.65.11:90', 'closed not-published open'],
     ['outside', '192.168.65.11:80', 'closed wrong-port open', /as 8080 and 8082/],
     ['outside', '192.168.65.11:8082', 'closed published-elsewhere open'],

@@ -5,6 +5,8 @@ import { type Address, isUnspecified, parseAddress } from '@netreel/wire';
 import type { Loss, LossCause } from './cause.js';
 import { boundAddress } from './causes/bound-address.js';
 import { hostPort } from './causes/host-port.js';
+import { internalPort } from './causes/internal-port.js';
+import { servicePort } from './causes/service-port.js';
 import { publishedPortsOf } from './fixes.js';
 import { hasPorts, unmapped } from './header.js';
 import { type Scene, isSamePlace } from './scene.js';
@@ -17,11 +19,11 @@ export const unpublishedPort: LossCause = (loss, scene) => {
   if (!isForHost || isServed(loss, scene)) return undefined;
   const refusal: Loss = { ...loss, reason: 'port-unreachable', by: undefined };
   const bound = boundAddress(refusal, scene);
-  if (bound === undefined) return hostPort(refusal, scene);
-  return bound.id === 'published-elsewhere' ? bound : undefined;
+  if (bound !== undefined) return bound.id === 'published-elsewhere' ? bound : undefined;
+  return servicePort(refusal, scene) ?? internalPort(refusal, scene) ?? hostPort(refusal, scene);
 };
 
-/** Whether a socket of the host or a published port takes the packet. Without docker-proxy, such a port has no socket. */
+/** Whether a socket of the host or a published port takes the packet. Not every published port has a socket. */
 function isServed(loss: Loss, scene: Scene): boolean {
   const { protocol, target, targetPort } = loss.packet;
   const published = scene.containers

@@ -32,7 +32,7 @@ export function withheldPortsOf(scene: Scene, owner: Resident): PublishedPort[] 
   });
 }
 
-const internalPort: LossCause = ({ reason, node, netns, isReply, packet }, scene) => {
+export const internalPort: LossCause = ({ reason, node, netns, isReply, packet }, scene) => {
   if (reason !== 'port-unreachable' || isReply || netns !== HOST_NETNS) return undefined;
   const isAsked = (each: PublishedPort): boolean =>
     each.hostPort === packet.targetPort && each.protocol === packet.protocol;

@@ -8,7 +8,7 @@ import { targetFix } from '../fixes.js';
 import { listOf } from '../scene.js';
 import { withoutTasks } from './no-task.js';
 
-const servicePort: LossCause = ({ reason, node, netns, isReply, packet }, scene) => {
+export const servicePort: LossCause = ({ reason, node, netns, isReply, packet }, scene) => {
   const isMember = (scene.host(node)?.swarm.member.node ?? '') !== '';
   if (reason !== 'port-unreachable' || isReply || netns !== HOST_NETNS || !isMember) return undefined;
   const { protocol, targetPort: port } = packet;
