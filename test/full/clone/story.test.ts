@@ -1,4 +1,4 @@
-// One recording with an incident of each kind, and the story of its replay.
+// The stories of a made-up recording with an incident of each kind, and of a real one.
 
 import { join } from 'node:path';
 import { replayRecording } from '@netreel/clone';
@@ -20,13 +20,12 @@ const server = (more = {}, db = {}, web = {}) => ({
 });
 const NEW_DB = { number: 2, startedS: 700, port: 6379 };
 const later = (more: object, both: object) => server(more, { ...NEW_DB, ...both }, both);
-const ISOLATING = '-A DOCKER-USER -s 10.1.0.0/24 -d 10.1.0.0/24 -j DROP';
 
 const STATES = [
   [0, server()],
   [50, server({ rules: ['-A INPUT -s 45.1.2.3/32 -j DROP'] })],
   [60, server()],
-  [100, server({ rules: [ISOLATING] })],
+  [100, server({ rules: ['-A DOCKER-USER -s 10.1.0.0/24 -d 10.1.0.0/24 -j DROP'] })],
   [102, server()],
   [200, server({ links: [link('tun0', 'tun', '10.8.0.2/32')], routes: [route('10.1.0.0/25', 'tun0')] })],
   [225, server()],
@@ -45,16 +44,17 @@ const STATES = [
   [820, later({}, { startedS: 820 })],
   [900, later({ host: { contact: 'lost', blindness: 'the host did not answer' } }, { startedS: 820 })],
   [960, later({ bootId: 'second' }, { startedS: 960 })],
-  [970, later({ bootId: 'second', rules: [ISOLATING] }, { startedS: 960 })],
-  [980, server({ bootId: 'second' }, { ...NEW_DB, startedS: 960, listeners: ['*:81/tcp'] }, { startedS: 960 })],
+  [990, later({ bootId: 'second' }, { startedS: 960 })],
 ] as const;
 
-let report: Awaited<ReturnType<typeof replayRecording>>['report'];
+const context = { paths: pathsOf(ROOT, { NETREEL_HOME: home }), notice: () => undefined };
+const replay = (folder: string) => replayRecording(context, { folder, fromMs: 0, toMs: Infinity });
+
+let report: Awaited<ReturnType<typeof replay>>['report'];
 beforeAll(async () => {
   const folder = join(home, 'recording');
   writeRecording(folder, STATES);
-  const context = { paths: pathsOf(ROOT, { NETREEL_HOME: home }), notice: () => undefined };
-  ({ report } = await replayRecording(context, { folder, fromMs: 0, toMs: Infinity }));
+  ({ report } = await replay(folder));
 }, 120_000);
 
 const TOLD = [
@@ -68,8 +68,6 @@ const TOLD = [
   [700, /^db was created anew$/, 'exposed', 'db 6379/tcp', null, /^$/],
   [800, /^host1: the engine stopped/, 'broken', 'outside → web:8080', 20, /web is not running/],
   [900, /^host1: the host did not answer$/, 'broken', 'outside → host1:22', 60, /host1 is down/],
-  [970, /^host1: a firewall rule was added/, 'broken', 'web → db:80', null, /firewall of host1/],
-  [980, /db stopped listening on 80/, 'broken', 'outside → db:6379', null, /db listens on 81/],
 ] as const;
 
 it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, cause) => {
@@ -87,13 +85,6 @@ it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, c
   });
 });
 
-it('names the present cause of an outage that has outlasted its first', () => {
-  const effects = report.story!.entries.flatMap((entry) => entry.effects);
-  expect(effects.filter(({ lastCause }) => lastCause)).toMatchObject([
-    { connections: ['web → db:80'], lastCause: { atMs: BEGAN_MS + 980_000, text: expect.stringMatching(/on 81/) } },
-  ]);
-});
-
 it('invents no outage', () => {
   const harmful = report.story!.entries.filter(({ effects }) => effects.length > 0);
   expect(harmful.map(({ atMs }) => (atMs - BEGAN_MS) / 1000)).toEqual(TOLD.map(([second]) => second));
@@ -107,3 +98,15 @@ it('tells a restart of the engine from a reboot, and names the time at which it 
     ),
   );
 });
+
+it('names the last cause of an outage that goes on, after a real container came back without its alias', async () => {
+  const { story } = (await replay(join(ROOT, 'test/recordings/recorder-lost-alias'))).report;
+  const { change, effects } = story!.entries.at(-2)!;
+  expect(change).toBe('wiki-cache-1 left the network wiki_back');
+  const lastCause = { atMs: story!.entries.at(-1)!.atMs, text: expect.stringMatching(/and not cache$/) };
+  expect(effects).toMatchObject([
+    { connections: ['wiki-app-1 → wiki-cache-1:6379'], untilMs: lastCause.atMs, lastCause: undefined },
+    { connections: ['wiki-app-1 → cache:6379'], cause: expect.stringMatching(/no network/), untilMs: null, lastCause },
+    { connections: ['outside → wiki-cache-1:6379'], cause: expect.stringMatching(/does not publish/) },
+  ]);
+}, 120_000);

@@ -124,9 +124,9 @@ class Teller {
     }
     for (const [key, track] of this.tracks) {
       const watched = present.get(key) ?? track.watched;
-      const isConcerned = [...track.watched.ends, ...watched.ends, ...track.reached].some(
-        (each) => ends?.has(each) ?? true,
-      );
+      // A broken connection may no longer lead to its server, whose changes still concern it.
+      const known = [...track.watched.ends, ...watched.ends, ...track.reached, ...(track.trouble?.ends ?? [])];
+      const isConcerned = known.some((each) => ends?.has(each) ?? true);
       track.watched = watched;
       if (!present.has(key) && !watched.isKept) this.note(track, undefined, { place, lateNs: 0 });
       else if (isConcerned || track.trouble?.kind === 'unknown') due.add(track);
