@@ -22,7 +22,7 @@ import type { Seeker } from './seek.js';
 import { type Since, findSince } from './since.js';
 
 export interface Trace extends TraceAnswer {
-  /** Null for a connection that has worked since the sender's start, where a proxy or evidence decides, and for a clone. */
+  /** Null if the connection has always worked, a proxy or evidence decides, or a clone has found it so. */
   readonly since: Since | null;
 }
 
