@@ -7,7 +7,7 @@ const { dirname, join } = require('node:path');
 const { createInterface } = require('node:readline');
 
 const ROOT = join(__dirname, '../../..');
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];
 /** A process that has grown beyond this is replaced. */
 const RESIDENT_BYTES_MAX = 1024 ** 3;
 
