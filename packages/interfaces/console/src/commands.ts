@@ -2,6 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { inheritedNodeFlags } from '@netreel/runtime';
 import type { Paths } from '@netreel/lab';
 import type { CommandResult } from './api.js';
 import type { RunSource } from './runs.js';
@@ -63,7 +64,7 @@ export function netreelCall(
   words: readonly string[],
 ): { readonly words: readonly string[]; readonly env: NodeJS.ProcessEnv } {
   return {
-    words: [...process.execArgv, join(root, 'netreel'), ...words],
+    words: [...inheritedNodeFlags(), join(root, 'netreel'), ...words],
     env: { ...process.env, NETREEL_HOME: home, NETREEL_LAB: lab, NETREEL_URL: '' },
   };
 }

@@ -38,6 +38,8 @@ export type { CopyChanges } from './journal/copy.js';
 export { bringFiles, bundlesOf, copyBundles, keepFiles } from './journal/bundles/bundles.js';
 export { DiskBundles } from './journal/bundles/disk.js';
 export { endsWithParent, findServer, newPassword, startServer } from './servers.js';
+export { inheritedNodeFlags } from './node-flags.js';
+export { withinSeconds } from './time-limit.js';
 export { keepServer } from './kept-server.js';
 export type { RunningServer, ServerKind, ServerOptions } from './servers.js';
 export { WrongSetting, readServiceConfig } from './loop/service-config.js';

@@ -2,18 +2,12 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
-import { endsWithParent } from '@netreel/runtime';
+import { endsWithParent, inheritedNodeFlags } from '@netreel/runtime';
 import { UserError } from '@netreel/errors';
 import type { Progress, Task } from '../task.js';
 import type { LabReady, ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 
 const STDERR_CHARACTERS = 20_000;
-
-const SCRIPT_FLAG = /^(?:-e|-p|-pe|--eval|--print)$/;
-
-/** With the script of `node -e`, a job process would repeat its parent's command and start further ones without end. */
-const withoutScript = (flags: readonly string[]): string[] =>
-  flags.filter((flag, place) => !SCRIPT_FLAG.test(flag.split('=')[0]!) && !SCRIPT_FLAG.test(flags[place - 1] ?? ''));
 
 export class JobProcess {
   private readonly child: ChildProcess;
@@ -22,7 +16,7 @@ export class JobProcess {
 
   constructor(environment: NodeJS.ProcessEnv) {
     // A task in an endless loop would not notice that its parent was killed.
-    const [execPath, ...execArgv] = [...endsWithParent(), process.execPath, ...withoutScript(process.execArgv)];
+    const [execPath, ...execArgv] = [...endsWithParent(), process.execPath, ...inheritedNodeFlags()];
     // In a group of its own, Ctrl-C reaches only the parent, which decides what happens to the task.
     this.child = fork(join(__dirname, 'job-main.js'), {
       execPath: execPath!,

@@ -3,6 +3,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
+import { inheritedNodeFlags } from '@netreel/runtime';
 import { netreelLine } from '@netreel/lab';
 import { projectOwner } from '@netreel/init';
 import type { Bind } from './mounts.js';
@@ -16,7 +17,7 @@ export function jobOf(words: readonly string[], home: string, binds: readonly Bi
   process.umask(umask);
   return {
     words,
-    nodeFlags: process.execArgv,
+    nodeFlags: inheritedNodeFlags(),
     folder: process.cwd(),
     // It travels in the session, so `docker inspect` shows none of it.
     environment: {

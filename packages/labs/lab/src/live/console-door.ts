@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, createServer } from 'node:net';
 import { join } from 'node:path';
+import { inheritedNodeFlags } from '@netreel/runtime';
 import type { Paths } from '../paths.js';
 import { type ListenAddress, originOf } from './listen-address.js';
 
@@ -74,7 +75,7 @@ export class ConsoleDoor {
       ...(lab === undefined ? [] : ['--name', lab]),
       ...(tlsFolder === undefined ? [] : ['--tls', tlsFolder]),
     ];
-    const started = spawn(process.execPath, [...process.execArgv, ...words], {
+    const started = spawn(process.execPath, [...inheritedNodeFlags(), ...words], {
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
       env: { ...process.env, NETREEL_HOME: home, [CONSOLE_TOKEN]: this.token },
     });

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { wallClock } from '@netreel/runtime';
+import { inheritedNodeFlags, wallClock } from '@netreel/runtime';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import type { Paths } from '../paths.js';
 import { logOf } from '../state-files.js';
@@ -19,7 +19,7 @@ export async function startDetached<T>(paths: Paths, name: string,
   const logFile = logOf(paths, name);
   const log = openSync(logFile, 'w', 0o640);
   const words = typed.filter((word) => word !== '--detach' && word !== '-d');
-  const child = spawn(process.execPath, [...process.execArgv, join(paths.root, 'netreel'), ...words],
+  const child = spawn(process.execPath, [...inheritedNodeFlags(), join(paths.root, 'netreel'), ...words],
     { detached: true, stdio: ['ignore', log, log], cwd: process.cwd() });
   closeSync(log);
   let ended = false;
