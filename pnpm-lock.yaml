@@ -63,7 +63,11 @@ importers:
 
   packages/base/checkers: {}
 
-  packages/base/patterns: {}
+  packages/base/patterns:
+    dependencies:
+      '@eslint-community/regexpp':
+        specifier: 4.12.4
+        version: 4.12.4
 
   packages/base/sim: {}
 
@@ -267,12 +271,18 @@ importers:
       '@netreel/load':
         specifier: workspace:*
         version: link:../../linux/load
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../../base/patterns
       '@netreel/programs':
         specifier: workspace:*
         version: link:../../linux/programs
       '@netreel/project':
         specifier: workspace:*
         version: link:../project
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../../io/runtime
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
@@ -523,6 +533,9 @@ importers:
       '@netreel/networkdb':
         specifier: workspace:*
         version: link:../../docker/networkdb
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../../base/patterns
       '@netreel/process':
         specifier: workspace:*
         version: link:../../linux/process
@@ -556,6 +569,9 @@ importers:
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../../base/patterns
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
@@ -1489,6 +1505,9 @@ importers:
       '@netreel/kernel':
         specifier: workspace:*
         version: link:../kernel
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../../base/patterns
       '@netreel/process':
         specifier: workspace:*
         version: link:../process
@@ -2080,6 +2099,10 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@eslint-community/regexpp@4.12.4':
+    resolution: {integrity: sha512-1qH3WeISXHFS8P3QI0lntHlMrlfTh1OarxlRbPNDEkSCqoyXC3apBE7MDyRKOL8HpuW48aQtff30wvEFww/4ww==}
+    engines: {node: ^12.0.0 || ^14.0.0 || >=16.0.0}
 
   '@grpc/grpc-js@1.14.7':
     resolution: {integrity: sha512-W4W/fcBMGRVtG6dW2c7cw2mnpS3hvbBd+oQXjh2iYFTZDk1JJmcNqkM5KSaPubQpamlUUurrlb7G1s9NJeERmQ==}
@@ -5315,6 +5338,8 @@ snapshots:
 
   '@esbuild/win32-x64@0.28.2':
     optional: true
+
+  '@eslint-community/regexpp@4.12.4': {}
 
   '@grpc/grpc-js@1.14.7':
     dependencies:

@@ -20,6 +20,7 @@ steps:
   - { host2: ping -c 2 192.168.65.11, title: ping }
   - { host1: docker exec web env, save: settings }
   - { host1: "echo 1 2 1,5", title: numbers }
+  - { host1: "echo the request was handled in the usual way by one of the many workers, and took 12", title: sentence }
   - { host1: sleep 100, background: true, title: endless }
   - phase: calm
   - workload: { name: visitors, from: host2, to: "http://192.168.65.11/", for: 6s, timeout: 500ms }
@@ -55,6 +56,10 @@ const CASES: [string, object][] = [
   ["step: numbers, match: '/(\\d) /'", missing('has 2 matches')],
   ["step: numbers, match: '/\\S+$/'", missing('"1,5" in the output of numbers is no number')],
   ["step: settings, match: '/PASSWORD=(.{12})/'", missing('a match in the output')],
+  [String.raw`step: sentence, match: '/(?:\w+\s?)+ took (\d+)/'`, { value: 12 }],
+  [String.raw`step: sentence, match: '/(\w+\s?)+\1[!?]/', take: count`, missing('too many steps')],
+  [String.raw`log: web, match: '/(.+)+\1[!?]/', take: count`, missing('too many steps')],
+  [String.raw`from: { started: web }, until: { log: '/(.+)+\1[!?]/' }`, missing('too many steps')],
   ['step: endless, match: /x/, take: count', missing('did not end')],
 ];
 const MEASURES = CASES.map(([keys], place) => `  m${place}: { ${keys} }`).join('\n');

@@ -41,6 +41,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@aws-sdk/lib-storage': { room: 'run-store', file: 'packages/labs/run-store/src/s3.ts' },
   'echarts': { room: 'cli' },
   'tinyglobby': { room: 'cli' },
+  '@eslint-community/regexpp': { room: 'patterns' },
   'nats': { room: 'runtime' },
   'pino': { room: 'runtime' },
   'prom-client': { room: 'runtime' },

@@ -10,6 +10,7 @@ import {
   type ValueSource,
   formEncoded,
 } from '@netreel/load';
+import { javascriptExpression } from '@netreel/patterns';
 import { type ReadFile, uploadKeys, uploadsOf } from './upload-shape.js';
 import { flag, text, word } from './values.js';
 
@@ -30,6 +31,7 @@ function expressionOf(given: string, context: z.RefinementCtx): { expression: st
   const [, expression, flags = ''] = EXPRESSION.exec(given) ?? [];
   if (expression === undefined) return undefined;
   try {
+    javascriptExpression(expression, flags);
     return { expression: new RegExp(expression, flags).source, flags };
   } catch (error) {
     return refused(context, `${given} is not a regular expression: ${(error as Error).message}`);

@@ -1,7 +1,7 @@
 // Values of scenarios, and of options that take the same: durations, shares, bandwidths, patterns, names. They accept
 // what `spelling.ts` reads. A text may be written as a number: `title: 3.10`.
 
-import { Steps, goExpression } from '@netreel/patterns';
+import { javascriptExpression } from '@netreel/patterns';
 import { z } from 'zod';
 import { type Spelled, plainSpelling, readBandwidth, readDuration, readShare, readSize,
   readWhole } from './spelling.js';
@@ -98,9 +98,6 @@ export const oneOf = <const W extends string>(words: readonly W[], problem?: str
     return z.NEVER;
   }));
 
-/** Steps of one search: a pattern of usual length gets through 100 MB with them. */
-const SEARCH_STEPS_MAX = 1_000_000_000;
-
 /** A text that has to occur, or a regular expression between slashes. */
 export const textMatch = text.transform((source, context) => {
   const match = /^\/([^]*)\/([imsu]*)$/.exec(source);
@@ -110,13 +107,8 @@ export const textMatch = text.transform((source, context) => {
     return { source, matches: (given: string) => given.includes(source) || given.normalize('NFC').includes(composed) };
   }
   try {
-    const pattern = new RegExp(match[1]!, match[2]);
-    // A repeated group can keep JavaScript's own search busy for years.
-    const flags = match[2]!.replaceAll('u', '');
-    const counted = /\)[*+{]/.test(match[1]!)
-      ? goExpression(`${flags === '' ? '' : `(?${flags})`}${match[1]}`) : undefined;
-    return { source, matches: (given: string) => (counted === undefined ? pattern.test(given)
-      : counted.matches(given, new Steps(SEARCH_STEPS_MAX))) };
+    const expression = javascriptExpression(match[1]!, match[2]);
+    return { source, matches: (given: string) => expression.matches(given) };
   } catch (error) {
     context.addIssue({ code: 'custom', message: `${source} is not a regular expression: ${(error as Error).message}` });
     return z.NEVER;

@@ -53,7 +53,7 @@ export class Expression {
   }
 }
 
-class Found implements Match {
+export class Found implements Match {
   constructor(
     private readonly source: string,
     private readonly marks: Marks,

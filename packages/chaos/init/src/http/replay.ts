@@ -1,6 +1,7 @@
 // One session that sends a workload's requests one by one, and sees each whole response.
 
 import { CookieJar, type RequestPlan, filledRequest, savedValue } from '@netreel/load';
+import { unlessGivenUp } from '@netreel/patterns';
 import { parseAddress } from '@netreel/programs';
 import { headerOf, readRequests } from '@netreel/scenario';
 import type { LabScript } from '../script/trial-lab.js';
@@ -62,7 +63,10 @@ export class Replay {
     };
     let hasAll = true;
     for (const [name, source] of Object.entries(save)) {
-      const value = savedValue(source, answer, this.values);
+      const value = unlessGivenUp(
+        () => savedValue(source, answer, this.values),
+        () => undefined,
+      );
       if (value === undefined) hasAll = false;
       else this.values.set(name, value);
     }

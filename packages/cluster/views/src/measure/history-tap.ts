@@ -2,7 +2,9 @@
 
 import type { EngineEvent } from '@netreel/engine';
 import { serviceNamesOf } from '@netreel/host';
+import { unlessGivenUp } from '@netreel/patterns';
 import type { Commit, HistoryRecord, LabSpec, SimTime } from '@netreel/sim';
+import type { Missing } from './meter.js';
 
 type Listener = (record: HistoryRecord, node: number) => void;
 type Event<T> = Extract<EngineEvent, { type: T }>;
@@ -53,8 +55,18 @@ export class HistoryTap {
     return [...this.names!.values()].some((names) => names.has(name));
   }
 
-  /** The log of the containers with this name, or of all. A line has the time of its last piece. */
-  onLine(name: string | undefined, listener: LineListener): void {
+  /**
+   * The log of the containers with this name, or of all. A line has the time of its last piece. The returned function
+   * tells whether a search of the listener was given up, after which it gets no more lines.
+   */
+  onLine(name: string | undefined, search: LineListener): () => Missing | undefined {
+    let givenUp: Missing | undefined;
+    const listener: LineListener = (line, at, stream) => {
+      givenUp ??= unlessGivenUp(
+        () => void search(line, at, stream),
+        (missing) => ({ missing }),
+      );
+    };
     const isWanted = name === undefined ? () => true : this.containerNamed(name);
     const unfinished = new Map<string, { readonly text: string; readonly at: SimTime }>();
     const flush = (container = ''): void => {
@@ -75,6 +87,7 @@ export class HistoryTap {
       else unfinished.set(stream, { text, at });
       for (const line of lines) listener(plainText(line), at, stream);
     });
+    return () => givenUp;
   }
 
   private followNames(): Map<string, Set<string>> {

@@ -66,9 +66,10 @@ function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occu
       });
       return ofContainer(marker.name);
     }
-    case 'log':
-      tap.onLine(marker.container, (line, at) => marker.text.matches(line) && found.push({ at }));
-      return ofContainer(marker.container);
+    case 'log': {
+      const givenUp = tap.onLine(marker.container, (line, at) => marker.text.matches(line) && found.push({ at }));
+      return (run) => givenUp() ?? ofContainer(marker.container)(run);
+    }
     case 'success':
     case 'failure':
       return (run) => {

@@ -1,6 +1,7 @@
 // Measures of the numbers in a step's output or a container's log.
 
 import { extracted } from '@netreel/load';
+import { javascriptExpression, unlessGivenUp } from '@netreel/patterns';
 import { NEVER, SECOND } from '@netreel/sim';
 import type { OutputSource, Quantity, StepChoice, TextMatch } from '@netreel/world';
 import { type HistoryTap, plainText } from './history-tap.js';
@@ -34,7 +35,10 @@ export function outputMeter(source: OutputSource, isSeries: boolean, tap: Histor
   const newFinder = (): Finder => ('path' in place ? jsonFinder(place.path) : patternFinder(place));
   if ('indexes' in of) {
     return (run) => {
-      const matches = matchesOfSteps(of, run, newFinder, isSeries || source.take === 'series');
+      const matches = unlessGivenUp(
+        () => matchesOfSteps(of, run, newFinder, isSeries || source.take === 'series'),
+        (missing) => ({ missing }),
+      );
       const spans = run.results
         .filter(({ index }) => of.indexes.includes(index))
         .map(({ startedAt, endedAt }) => ({ from: startedAt, until: endedAt + 1 }));
@@ -48,7 +52,7 @@ export function outputMeter(source: OutputSource, isSeries: boolean, tap: Histor
   tap.on('ContainerStarted', ({ body, at }) => {
     if (isNamed(Reflect.get(body, 'id') as string)) life.from = Math.min(life.from, at);
   });
-  tap.onLine(of.container, (line, at, stream) => {
+  const givenUp = tap.onLine(of.container, (line, at, stream) => {
     if (!finders.has(stream)) finders.set(stream, newFinder());
     for (const text of finders.get(stream)!(line)) {
       matches.push({ at, text });
@@ -57,7 +61,7 @@ export function outputMeter(source: OutputSource, isSeries: boolean, tap: Histor
   });
   return () =>
     tap.hasContainer(of.container)
-      ? readoutOf(matches, source, `the log of ${of.container}`, [life])
+      ? (givenUp() ?? readoutOf(matches, source, `the log of ${of.container}`, [life]))
       : noContainer(of.container);
 }
 
@@ -78,11 +82,10 @@ function matchesOfSteps(
   return { missing: "the lines of a step have no times; run the command in a container, and measure that one's log" };
 }
 
-function patternFinder({ source, matches }: TextMatch): Finder {
+function patternFinder({ source }: TextMatch): Finder {
   const [, pattern, flags] = /^\/([^]*)\/(\w*)$/.exec(source)!;
-  const expression = new RegExp(pattern!, `g${flags!}`);
-  // `matches` takes bounded time where JavaScript's search would backtrack without end.
-  return (text) => (matches(text) ? [...text.matchAll(expression)].map((match) => match[1] ?? match[0]) : []);
+  const expression = javascriptExpression(pattern!, flags);
+  return (text) => expression.all(text).map((match) => match.group(1) ?? match.text);
 }
 
 /** A document is the whole text, one line, or the lines from an opening bracket to a closing one at the margin. */

@@ -1,3 +1,4 @@
+import { javascriptExpression } from '@netreel/patterns';
 import { complaintsAbout } from './expect.js';
 import type { CommandResult } from './session.js';
 
@@ -22,4 +23,14 @@ test.each([
 ])('a wrong exit status quotes %s', (_name, lines, quote) => {
   const result = { exit: 1, stdout: '', stderr: `${lines.join('\n')}\n` } as CommandResult;
   expect(complaintsAbout(undefined, result)).toEqual([`exit 0 expected, was 1${quote}`]);
+});
+
+test('a search that is given up meets neither stdout nor not', () => {
+  const expression = javascriptExpression(String.raw`(a+)+\1[bc]`);
+  const match = { source: '/…/', matches: (text: string) => expression.matches(text) };
+  const result = { exit: 0, stdout: 'a'.repeat(60), stderr: '' } as CommandResult;
+  expect(complaintsAbout({ stdout: match, not: match }, result)).toEqual([
+    expect.stringMatching(/^stdout should match .* too many steps/),
+    expect.stringMatching(/^stdout must not match .* too many steps/),
+  ]);
 });

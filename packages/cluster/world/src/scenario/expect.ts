@@ -1,7 +1,8 @@
 // Comparing how a command ended with what the scenario expects of it.
 
+import { unlessGivenUp } from '@netreel/patterns';
 import type { CommandResult } from './session.js';
-import type { Expectation } from './spec.js';
+import type { Expectation, TextMatch } from './spec.js';
 
 /** An expectation that did not hold. */
 export interface Mismatch {
@@ -23,15 +24,17 @@ export function mismatchesOf(expect: Expectation | undefined, result: CommandRes
     const actual = `was ${result.exit}${causeIn(result.stderr)}`;
     found.push({ of: 'exit', expected: `exit ${exit} expected`, actual });
   }
-  for (const stream of ['stdout', 'stderr'] as const) {
-    const [match, text] = [expect?.[stream], result[stream]];
-    if (match === undefined || match.matches(text)) continue;
-    found.push({ of: stream, expected: `${stream} should match ${quoted(match.source)}`,
-      actual: `was ${text === '' ? 'empty' : JSON.stringify(shortened(text))}` });
-  }
-  if (expect?.not?.matches(result.stdout) === true) {
-    found.push({ of: 'stdout', expected: `stdout must not match ${quoted(expect.not.source)}`, actual: 'but does' });
-  }
+  const compare = (of: 'stdout' | 'stderr', match: TextMatch | undefined, isWanted: boolean): void => {
+    if (match === undefined) return;
+    const text = result[of];
+    const shown = isWanted ? `was ${text === '' ? 'empty' : JSON.stringify(shortened(text))}` : 'but does';
+    const actual = unlessGivenUp(() => (match.matches(text) === isWanted ? undefined : shown), (why) => `but ${why}`);
+    if (actual === undefined) return;
+    found.push({ of, expected: `${of} ${isWanted ? 'should' : 'must not'} match ${quoted(match.source)}`, actual });
+  };
+  compare('stdout', expect?.stdout, true);
+  compare('stderr', expect?.stderr, true);
+  compare('stdout', expect?.not, false);
   return found;
 }
 

@@ -19,6 +19,7 @@ export interface Expectation {
 
 export interface TextMatch {
   readonly source: string;
+  /** Call it through `unlessGivenUp`: the search of a regular expression has a limit. */
   readonly matches: (text: string) => boolean;
 }
 

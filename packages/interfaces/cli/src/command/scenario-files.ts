@@ -3,9 +3,12 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
+import { withinSeconds } from '@netreel/runtime';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 
 const FILES_MAX = 10_000;
+/** The library turns a pattern into a regular expression, which can backtrack for years on a long file name. */
+const PATTERN_SECONDS_MAX = 30;
 
 /** In the order given, each file once. A name that matches nothing is an error, so that a typo cannot pass. */
 export function scenarioFiles(names: readonly string[], exclude: readonly string[] = []): string[] {
@@ -34,7 +37,14 @@ function expand(name: string): string[] {
   if (entry !== undefined || !isDynamicPattern(name)) return [name];
   // The search starts in the pattern's fixed folder, because `ignore` applies only below the start.
   const [base] = /^(?:[^*?[{(!\\]*\/)?/.exec(name)!;
-  return globSync(name.slice(base.length), { ...options, cwd: resolve(base) })
-    .sort()
-    .map((file) => join(base, file));
+  try {
+    return withinSeconds(PATTERN_SECONDS_MAX, () =>
+      globSync(name.slice(base.length), { ...options, cwd: resolve(base) }),
+    )
+      .sort()
+      .map((file) => join(base, file));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    throw new UserError(EXIT.wrong, `${name}: the search took over ${PATTERN_SECONDS_MAX} s; simplify the pattern`);
+  }
 }

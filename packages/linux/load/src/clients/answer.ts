@@ -1,5 +1,6 @@
 // What an answer means: whether the operation took effect, and which value it returned.
 
+import { type Match, javascriptExpression, unlessGivenUp } from '@netreel/patterns';
 import { textOf } from '@netreel/process';
 import { fromBase64 } from '@netreel/programs';
 import type { Json } from '@netreel/sim';
@@ -43,6 +44,13 @@ const ERROR_REPLY = new RegExp(
 /** An operation is `failed` only on evidence that it had no effect. Whatever else is no success is `unknown`. */
 export function completionOf(reply: Reply, operation: OperationPlan, plan: ClientsPlan): Completion {
   if ('reason' in reply) return { outcome: reply.wasSent ? 'unknown' : 'failed', reason: reply.reason };
+  return unlessGivenUp(
+    () => completionOfAnswer(reply, operation, plan),
+    (reason) => ({ outcome: 'unknown', reason }),
+  );
+}
+
+function completionOfAnswer(reply: Answer, operation: OperationPlan, plan: ClientsPlan): Completion {
   const matches = (pattern: AnswerPattern): boolean => isMatch(pattern, reply);
   if (operation.declined.some(matches)) return { outcome: 'failed', reason: DECLINED };
   if (operation.failed.some(matches)) return { outcome: 'failed', reason: reasonOf(reply, operation) };
@@ -57,8 +65,8 @@ export function completionOf(reply: Reply, operation: OperationPlan, plan: Clien
 export function isMatch(pattern: AnswerPattern, { status, text, errorText }: Answer): boolean {
   if ('status' in pattern) return status === pattern.status;
   if ('text' in pattern) return text.includes(pattern.text) || errorText.includes(pattern.text);
-  const expression = new RegExp(pattern.expression, pattern.flags);
-  return expression.test(text.trim()) || (errorText !== '' && expression.test(errorText.trim()));
+  const expression = javascriptExpression(pattern.expression, pattern.flags);
+  return expression.matches(text.trim()) || (errorText !== '' && expression.matches(errorText.trim()));
 }
 
 function isSuccess(answer: Answer, { ok, transport }: OperationPlan): boolean {
@@ -102,10 +110,9 @@ export function extracted(text: string, value: ValuePlace | undefined): Json | u
     const whole = parsed(text);
     return whole === undefined ? undefined : valueAt(whole, value.path);
   }
-  const all = [...text.matchAll(new RegExp(value.expression, `${value.flags.replace('g', '')}g`))].map(
-    (match) => match[1] ?? match[0],
-  );
-  return value.flags.includes('g') ? all : (all[0] ?? null);
+  const expression = javascriptExpression(value.expression, value.flags);
+  const valueOf = (match: Match | undefined): Json => match?.group(1) ?? match?.text ?? null;
+  return value.flags.includes('g') ? expression.all(text).map(valueOf) : valueOf(expression.find(text));
 }
 
 function parsed(text: string): Json | undefined {

@@ -1,5 +1,6 @@
 // One user of an application: its cookies, the values that it has saved, and the requests that it sends.
 
+import { unlessGivenUp } from '@netreel/patterns';
 import type { Sys } from '@netreel/process';
 import { type HttpAddress, originOf, parseAddress, resolveAddress } from '@netreel/programs';
 import type { Operation, SimTime } from '@netreel/sim';
@@ -58,12 +59,9 @@ export class Session {
         textLengthMax: readsText || onSuccess || this.isLoggedIn ? PAGE_LENGTH_MAX : 0,
       });
       if ('reason' in reply) return reply.reason;
+      const patterns = ok.map((pattern) => this.filled(pattern));
       const problem =
-        mismatchOf(
-          ok.map((pattern) => this.filled(pattern)),
-          reply,
-        )
-        ?? this.save(request, reply)
+        unlessGivenUp(() => mismatchOf(patterns, reply) ?? this.save(request, reply), String)
         ?? (yield* this.checkSession(sys, request, reply, deadline));
       if (problem === undefined) {
         onSuccess?.(place, reply);

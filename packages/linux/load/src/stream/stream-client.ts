@@ -1,11 +1,13 @@
 // Holds the stream of a workload, and tells for each of its requests whether a message arrives.
 
+import { unlessGivenUp } from '@netreel/patterns';
 import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { isMatch } from '../clients/answer.js';
 import { Awaited } from '../clients/awaited.js';
 import { Deadline } from '../deadline.js';
 import { filledMessage, filledText } from '../http/fill.js';
+import type { AnswerPattern } from '../http/plan.js';
 import type { Session } from '../http/session.js';
 import type { Sessions } from '../http/sessions.js';
 import { LATE } from '../reasons.js';
@@ -93,8 +95,10 @@ export class StreamClient {
   private *listen(sys: Sys, inbox: Inbox, deadline: Deadline, own?: Session): Operation<string | undefined> {
     this.needed.resolve(true);
     do {
-      const isFound = inbox.messages.splice(0).some((text) => isExpected(this.plan, own ?? inbox.session!, text));
-      if (isFound) return undefined;
+      for (const text of inbox.messages.splice(0)) {
+        const isFound = isExpected(this.plan, own ?? inbox.session!, text);
+        if (isFound !== false) return isFound === true ? undefined : isFound;
+      }
       // The workload ends at its last deadline, and must have the reason by then.
     } while (yield* inbox.wait(sys, deadline.at - 1));
     return inbox.failure ?? (this.session === undefined ? LATE : SILENT);
@@ -147,7 +151,9 @@ export class StreamClient {
       while (turn.expect !== undefined) {
         const message = yield* this.connection!.receive(deadline.at);
         if (typeof message === 'string') return `Not subscribed: ${message}`;
-        if (isExpected(turn, session, message.text)) break;
+        const isFound = isExpected(turn, session, message.text);
+        if (typeof isFound === 'string') return `Not subscribed: ${isFound}`;
+        if (isFound) break;
       }
     }
     return undefined;
@@ -162,14 +168,14 @@ export class StreamClient {
   }
 }
 
-function isExpected({ expect }: MessageTurn, { values }: Session, text: string): boolean {
-  return (
-    expect?.some((pattern) => {
-      if (!('text' in pattern)) return isMatch(pattern, { status: 0, text, errorText: '' });
-      const [, ...rests] = text.split(filledText(pattern.text, values));
-      // The message with chat-12 is not the one with chat-1.
-      const endsWithValue = /\$\{?\w+\}?$/.test(pattern.text);
-      return rests.some((rest) => !endsWithValue || !/^\d/.test(rest));
-    }) ?? true
-  );
+/** A string says why the search was given up. */
+function isExpected({ expect }: MessageTurn, { values }: Session, text: string): boolean | string {
+  const matches = (pattern: AnswerPattern): boolean => {
+    if (!('text' in pattern)) return isMatch(pattern, { status: 0, text, errorText: '' });
+    const [, ...rests] = text.split(filledText(pattern.text, values));
+    // The message with chat-12 is not the one with chat-1.
+    const endsWithValue = /\$\{?\w+\}?$/.test(pattern.text);
+    return rests.some((rest) => !endsWithValue || !/^\d/.test(rest));
+  };
+  return unlessGivenUp<boolean | string>(() => expect?.some(matches) ?? true, String);
 }

@@ -1,6 +1,7 @@
 // Sends bytes on a connection, and awaits the expected answers.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Match, unlessGivenUp } from '@netreel/patterns';
 import type { Sys } from '@netreel/process';
 import { type ReadFailure, receiveSome } from '@netreel/programs';
 import type { Operation } from '@netreel/sim';
@@ -29,9 +30,10 @@ export function* exchange(
     // A server may close the connection before the client's farewell.
     if (expect === undefined) continue;
     if (unsent !== undefined) return inWords(unsent);
-    const expression = expressionOf(expect);
-    let match = expression.exec(unread);
-    for (; match === null; match = expression.exec(unread)) {
+    const search = (text: string) =>
+      unlessGivenUp<Match | string | undefined>(() => expressionOf(expect).find(text), String);
+    let match = search(unread);
+    for (; match === undefined; match = search(unread)) {
       if (unread.length >= ANSWER_BYTES_MAX) return unexpected(unread);
       const piece = yield* receiveSome(sys, socket, deadline.at);
       if (typeof piece === 'string' || piece.length === 0) {
@@ -39,7 +41,8 @@ export function* exchange(
       }
       for (const byte of piece) unread += String.fromCharCode(byte);
     }
-    unread = unread.slice(match.index + match[0].length);
+    if (typeof match === 'string') return match;
+    unread = unread.slice(match.to);
   }
   return undefined;
 }

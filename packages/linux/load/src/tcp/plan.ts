@@ -1,5 +1,6 @@
 // What a workload asks a server that speaks no HTTP.
 
+import { type JavaScriptExpression, javascriptExpression } from '@netreel/patterns';
 import { bytesOf } from '@netreel/process';
 
 export interface Turn {
@@ -57,7 +58,7 @@ export function flawOfTurns(turns: readonly Turn[]): string | undefined {
       return String.raw`send has the escapes \xHH, \0, \t, \n, \r and \\, and no others`;
     }
     try {
-      if (expect !== undefined && expressionOf(expect).test('')) {
+      if (expect !== undefined && expressionOf(expect).matches('')) {
         return `${expect} matches silence too`;
       }
     } catch (error) {
@@ -67,7 +68,7 @@ export function flawOfTurns(turns: readonly Turn[]): string | undefined {
   return turns.some(({ expect }) => expect !== undefined) ? undefined : 'an exchange needs expect';
 }
 
-export const expressionOf = (expect: string): RegExp => new RegExp(expect, 's');
+export const expressionOf = (expect: string): JavaScriptExpression => javascriptExpression(expect, 's');
 
 export function unescapedBytes(text: string): Uint8Array {
   return Uint8Array.from(

@@ -14,6 +14,7 @@ it('reads escapes as bytes, and other text as UTF-8', () => {
 it.each([
   [[...get('/a'), 'expect', String.raw`200.*\xc3\xa9/a`, ...get('/b'), 'expect', '/b'], undefined],
   [[...get('/a'), 'expect', '200', ...get('/b'), 'expect', '/a'], 'Unexpected answer: HTTP/1.1'],
+  [[...get('/a'), 'expect', String.raw`(.+)+\1[!?]`], 'too many steps'],
   [['expect', '.'], 'No answer in time'],
   [running('wget -qO- http://localhost:81/'), undefined],
   [running('wget -qO- http://localhost:81/ | grep other'), 'exit 1'],

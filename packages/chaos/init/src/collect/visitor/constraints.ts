@@ -1,7 +1,7 @@
 // Values within the constraints that an input of HTML or a JSON Schema states.
 
 import RandExp from 'randexp';
-import { withinSeconds } from './time-limit.js';
+import { withinSeconds } from '@netreel/runtime';
 
 export interface Constraints {
   readonly minLength?: number | undefined;

@@ -2,7 +2,7 @@
 // tags that are never closed nest as deep as the page is long.
 
 import { type DefaultTreeAdapterMap, defaultTreeAdapter, parse } from 'parse5';
-import { withinSeconds } from './time-limit.js';
+import { withinSeconds } from '@netreel/runtime';
 
 type Node = DefaultTreeAdapterMap['node'];
 
