@@ -1,6 +1,7 @@
 // The open ports that an administrator is least likely to expect.
 
 import { HOST_NETNS } from '@netreel/host';
+import { joinShell, sh } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import { parseAddress } from '@netreel/wire';
 import type { Fix } from './explain/cause.js';
@@ -32,10 +33,10 @@ type Found = Omit<Surprise, 'fix'> & { readonly cell: ReachCell };
 
 const STRANGERS = ['outside', 'neighbour'];
 /** After these commands a packet for a published port meets the rules that one for any program of the host meets. */
-const WITHOUT_DNAT = [
-  ...['iptables', 'ip6tables'].map((tool) => `${tool} -t nat -I PREROUTING -j ACCEPT`),
-  ...['ip', 'ip6'].map((family) => `nft delete table ${family} docker-bridges`),
-].join('; ');
+const WITHOUT_DNAT = joinShell('; ', [
+  ...['iptables', 'ip6tables'].map((tool) => sh`${tool} -t nat -I PREROUTING -j ACCEPT`),
+  ...['ip', 'ip6'].map((family) => sh`nft delete table ${family} docker-bridges`),
+]);
 
 /** At most one for each port, the internet's first. `tables` gives copies of those at the matrix's moment. */
 export function surprisesIn(matrix: ReachMatrix, tables: () => LabFold): Surprise[] {

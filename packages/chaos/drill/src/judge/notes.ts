@@ -1,6 +1,7 @@
 // What else happened in the run of a cell.
 
 import type { Follower } from '@netreel/scenario';
+import { operands, sh } from '@netreel/text';
 import { isWanted } from '../facts/control.js';
 import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
 import { missedDowntimesOf } from '../facts/downtimes.js';
@@ -74,7 +75,8 @@ function downtimeNote({ service, port, from, until }: Downtime): string {
 function followerNote({ name, key, isRecreated }: Follower, leader: string): string {
   const deed = `the drill has ${isRecreated ? 'recreated' : 'restarted'} ${name} too`;
   const reason = `as an \`up\` of the whole project does for its \`${key}\``;
-  return `${deed}, ${reason}. The pass may rest on that, and \`docker compose up -d ${leader}\` does not do it`;
+  const command = sh`docker compose up -d ${operands(leader)}`;
+  return `${deed}, ${reason}. The pass may rest on that, and \`${command}\` does not do it`;
 }
 
 /** Without traffic, a dead consumer looks like a pool that connects when it is next used. */

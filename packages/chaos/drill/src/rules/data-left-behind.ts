@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { isBelow } from '@netreel/text';
+import { composeValue, isBelow } from '@netreel/text';
 import type { RunFacts } from '../facts/facts.js';
 import { byService, containersOf } from '../facts/services.js';
 import { mountOf } from '../facts/storage.js';
@@ -76,7 +76,7 @@ function unusedMount(facts: JudgedRun, { service, target, source, isVolume, succ
   const mounted = `the old version mounts ${source} at ${target}, and the new one ${successor ?? 'does not'}`;
   const match = isCause ? upgradeMatch(facts, service, title) : { service, title, evidence: [], isRisk: true as const };
   const reuse = isVolume
-    ? `mount the old volume again, with \`name: ${source}\` under \`volumes\``
+    ? `mount the old volume again, with \`name: ${composeValue(source)}\` under \`volumes\``
     : `mount ${source} again`;
   return [
     {

@@ -1,3 +1,4 @@
+import { composeValue } from '@netreel/text';
 import { wantedCountOf } from '../facts/control.js';
 import { serviceIn } from '../facts/tasks.js';
 import type { JudgedRun } from '../judge/cell.js';
@@ -41,12 +42,13 @@ export const rule: Rule = {
 function fixedHostname({ control, run }: JudgedRun, service: string): Remedy | undefined {
   const name = service.replaceAll(/[_.]/g, '-');
   const isSingle = wantedCountOf(control, service) === 1;
-  const remedyWith = (hostname: string): Remedy => ({
-    remedy: `give it \`hostname: ${hostname}\``,
+  const remedyWith = (hostname: string, written = hostname): Remedy => ({
+    remedy: `give it \`hostname: ${written}\``,
     override: { service: { hostname } },
     caution: CAUTIONS.hostname,
   });
-  if (serviceIn(run, service)) return remedyWith(isSingle ? name : `${name}-{{.Task.Slot}}`);
+  if (serviceIn(run, service))
+    return isSingle ? remedyWith(name, composeValue(name)) : remedyWith(`${name}-{{.Task.Slot}}`);
   if (!isSingle) return undefined;
   const variable = `FIRST_HOSTNAME_OF_${service.toUpperCase().replaceAll(/\W/g, '_')}`;
   return { ...remedyWith(`\${${variable}:-${name}}`), migration: { kind: 'hostname', service, variable } };

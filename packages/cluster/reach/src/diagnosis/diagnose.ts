@@ -1,6 +1,7 @@
 // What is broken in a lab or the clone of a server: each cause once, with its fixes and what it affects.
 
 import type { Trouble } from '@netreel/sim';
+import { operands, sh } from '@netreel/text';
 import type { Explanation } from '../explain/cause.js';
 import { Scene, listOf } from '../explain/scene.js';
 import { applyChange } from '../fix/apply.js';
@@ -151,7 +152,9 @@ function addTrouble(groups: Group[], { name, kind, text }: Trouble, containers: 
   if (root !== undefined && absence !== undefined) absorb(groups, root, absence);
   (root ?? doubt)?.symptoms.push(symptom);
   if ((root ?? doubt ?? absence) !== undefined) return;
-  const log = name.includes('/') ? `docker logs ${name.split('/')[1]}` : `docker service ps --no-trunc ${name}`;
+  const log = name.includes('/')
+    ? sh`docker logs ${name.split('/')[1]!}`
+    : sh`docker service ps --no-trunc ${operands(name)}`;
   const cause = isDown
     ? {
         id: kind === 'crashed' ? 'stopped' : kind,

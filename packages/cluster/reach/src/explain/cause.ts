@@ -1,6 +1,7 @@
 // What a cause is given, and what it says.
 
 import type { Decider, DropReason } from '@netreel/kernel';
+import type { ShellLine } from '@netreel/text';
 import type { Address } from '@netreel/wire';
 import type { Change } from '../fix/change.js';
 import type { Resident } from '../parties.js';
@@ -88,7 +89,7 @@ export interface Channel {
 export interface Fix {
   readonly text: string;
   /** A line to type on that host. */
-  readonly command?: { readonly host: string; readonly line: string };
+  readonly command?: { readonly host: string; readonly line: ShellLine };
   /** The same change as lines of a Compose override file. */
   readonly compose?: string | undefined;
   /** What undoes the command, and how to prevent that. */

@@ -1,8 +1,9 @@
 // The narrowest command that lets a dropped packet pass, for the tool that manages the rule which dropped it.
 
 import { type ChainRow, type FilterRow, type FirewallDecider, type RuleRow, tableOf } from '@netreel/kernel';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, joinShell, sh } from '@netreel/text';
 import type { Commands } from '../fix/change.js';
+import { type NftChain, type NftMatch, nftAcceptLine } from '../fix/nft-lines.js';
 import { KEEP_RULE } from './fixes.js';
 
 export interface FirewallFix extends Pick<Commands, 'lines' | 'equivalent' | 'keep'> {
@@ -26,8 +27,6 @@ export interface Traffic {
   readonly published: { readonly port: number; readonly address: string | undefined } | undefined;
 }
 
-type NftChain = NonNullable<FirewallDecider['nft']>;
-
 export function firewallFix(by: FirewallDecider, filter: FilterRow, traffic: Traffic): FirewallFix {
   if (by.nft?.table === 'firewalld') return firewalldFix(by.nft, traffic);
   if (by.nft !== undefined) {
@@ -41,7 +40,10 @@ export function firewallFix(by: FirewallDecider, filter: FilterRow, traffic: Tra
 /** A rule for everybody goes as late as it can, so that the bans before it still hold. */
 function iptablesFix(by: FirewallDecider, dockerUser: ChainRow | undefined, traffic: Traffic): FirewallFix {
   const table = tableOf(by.table);
-  const command = words(table.version === 4 ? 'iptables' : 'ip6tables', table.name !== 'filter' && `-t ${table.name}`);
+  const command = words(
+    table.version === 4 ? sh`iptables` : sh`ip6tables`,
+    table.name !== 'filter' && sh`-t ${table.name}`,
+  );
   // Docker keeps its own jumps first in FORWARD, and DOCKER-USER is the first of them.
   const { name, rules } =
     by.chain.name === 'FORWARD' && calls(by.chain, 'DOCKER-USER') ? (dockerUser ?? by.chain) : by.chain;
@@ -49,8 +51,8 @@ function iptablesFix(by: FirewallDecider, dockerUser: ChainRow | undefined, traf
   const end = isFirst
     ? 0
     : rules.findIndex((rule) => rule === by.rule || (name !== by.chain.name && rule.jump === 'RETURN'));
-  const line = (before: number): string =>
-    words(command, end < 0 ? '-A' : '-I', name, end > 0 && String(before + 1), matchOf(traffic), '-j ACCEPT');
+  const line = (before: number): ShellLine =>
+    words(command, sh`${end < 0 ? '-A' : '-I'} ${name}`, end > 0 && sh`${before + 1}`, matchOf(traffic), sh`-j ACCEPT`);
   // The real host lacks the rules that stand for what its clone has not seen.
   const real = rules.slice(0, end).filter(({ matches }) => !matches.some(({ module }) => module === 'unseen'));
   const isByPublishedPort = traffic.published !== undefined;
@@ -59,35 +61,33 @@ function iptablesFix(by: FirewallDecider, dockerUser: ChainRow | undefined, traf
 
 const calls = (chain: ChainRow | undefined, name: string): boolean =>
   chain?.rules.some(({ jump }) => jump === name) === true;
-const words = (...parts: (string | false | 0 | undefined)[]): string => parts.filter(Boolean).join(' ');
+const words = (...parts: Parameters<typeof joinShell>[1]): ShellLine => joinShell(' ', parts);
 
-function matchOf({ source, target, protocol, port, isReply, published }: Traffic): string {
+function matchOf({ source, target, protocol, port, isReply, published }: Traffic): ShellLine {
   if (published !== undefined) {
     const original = words(
-      published.address && `--ctorigdst ${published.address}`,
-      `--ctorigdstport ${published.port}`,
+      published.address && sh`--ctorigdst ${published.address}`,
+      sh`--ctorigdstport ${published.port}`,
     );
-    return words(source && `-s ${source}`, `-p ${protocol!} -m conntrack --ctstate DNAT`, original);
+    return words(source && sh`-s ${source}`, sh`-p ${protocol!} -m conntrack --ctstate DNAT`, original);
   }
-  const ports = port && (isReply ? `--sport ${port} -m conntrack --ctstate ESTABLISHED` : `--dport ${port}`);
-  return words(source && `-s ${source}`, target && `-d ${target}`, protocol && `-p ${protocol}`, ports);
+  const ports = port && (isReply ? sh`--sport ${port} -m conntrack --ctstate ESTABLISHED` : sh`--dport ${port}`);
+  return words(source && sh`-s ${source}`, target && sh`-d ${target}`, protocol && sh`-p ${protocol}`, ports);
 }
 
 function nftLine(
-  { family, table, chain }: NftChain,
+  place: NftChain,
   { version, source, target, protocol, port, isReply }: Traffic,
-  verb = 'insert',
-): string {
+  verb: 'add' | 'insert' = 'insert',
+): ShellLine {
   const ip = version === 4 ? 'ip' : 'ip6';
-  const ports = port && `${protocol!} ${isReply ? `sport ${port} ct state established` : `dport ${port}`}`;
-  const place = [family, table, chain].map(posixWord).join(' ');
-  return words(
-    `nft ${verb} rule ${place}`,
-    source && `${ip} saddr ${source}`,
-    target && `${ip} daddr ${target}`,
-    ports ?? (protocol && `meta l4proto ${protocol}`),
-    'accept',
-  );
+  const matches: NftMatch[] = [];
+  if (source) matches.push([ip, 'saddr', source]);
+  if (target) matches.push([ip, 'daddr', target]);
+  if (port) matches.push([protocol!, isReply ? 'sport' : 'dport', port]);
+  else if (protocol) matches.push(['meta', 'l4proto', protocol]);
+  if (port && isReply) matches.push(['ct', 'state', 'established']);
+  return nftAcceptLine(verb, place, matches);
 }
 
 /** Undefined where ufw's commands cannot name the traffic, or their rules come after the drop. */
@@ -110,9 +110,11 @@ function ufwFix(
   // ufw replaces a rule for the same traffic, and refuses to insert one.
   const isSame = rule !== undefined && matchesJust(rule, traffic);
   const isFirst = chain.includes('-user-') && !isSame;
-  const verb = words(way === 'forward' && 'route', isFirst && 'prepend', 'allow', way === 'output' && 'out');
+  const verb = words(way === 'forward' && sh`route`, isFirst && sh`prepend`, sh`allow`, way === 'output' && sh`out`);
   return {
-    lines: [words(`ufw ${verb} from ${source ?? 'any'} to ${target!}`, port && `port ${port}`, `proto ${protocol!}`)],
+    lines: [
+      words(sh`ufw`, verb, sh`from ${source ?? 'any'} to ${target!}`, port && sh`port ${port}`, sh`proto ${protocol!}`),
+    ],
     keep: null,
     isFirst,
   };
@@ -135,26 +137,28 @@ function firewalldFix(nft: NftChain, traffic: Traffic): FirewallFix {
   const { chain } = nft;
   const { version, source, target, protocol, port } = traffic;
   const what = port ? `port port=${port} protocol=${protocol!}` : protocol && `protocol value=${protocol}`;
-  const rule = words(
-    `--add-rich-rule='rule priority=-32768 family=ipv${version}`,
+  const clauses = [
+    `rule priority=-32768 family=ipv${version}`,
     source && `source address=${source}`,
     target && `destination address=${target}`,
     what,
-    "accept'",
-  );
-  const both = (options: string): string[] => [`firewall-cmd ${options}`, `firewall-cmd --permanent ${options}`];
+    'accept',
+  ];
+  const rule = sh`--add-rich-rule=${clauses.filter(Boolean).join(' ')}`;
+  const both = (...options: ShellLine[]): ShellLine[] =>
+    [sh`firewall-cmd`, sh`firewall-cmd --permanent`].map((command) => words(command, ...options));
   const lasting = { keep: null, isFirst: true, equivalent: null };
   const [, base, way, policy, name] =
     /^(filter_(IN|OUT|FWD)_(pol(?:icy)?_)?(.+?))(?:_(?:pre|deny|allow|post))?$/.exec(chain) ?? [];
   if (way === 'IN' || policy !== undefined) {
-    const lines = both(`--${policy ? 'policy' : 'zone'}=${posixWord(name!)} ${rule}`);
+    const lines = both(sh`--${policy ? 'policy' : 'zone'}=${name!}`, rule);
     return { ...lasting, lines, equivalent: [nftLine({ ...nft, chain: `${base!}_pre` }, traffic)] };
   }
   if (!/FWD|FORWARD/.test(chain)) return { ...lasting, lines: both(rule) };
-  const changes = ['--add-ingress-zone=ANY', '--add-egress-zone=ANY', rule].map(
-    (change) => `firewall-cmd --permanent --policy=netreel ${change}`,
+  const changes = [sh`--add-ingress-zone=ANY`, sh`--add-egress-zone=ANY`, rule].map((change) =>
+    words(sh`firewall-cmd --permanent --policy=netreel`, change),
   );
-  const line = `firewall-cmd --permanent --new-policy=netreel; ${changes.join(' && ')}`;
+  const line = joinShell('; ', [sh`firewall-cmd --permanent --new-policy=netreel`, joinShell(' && ', changes)]);
   const warning = 'the reload discards all settings that are not permanent';
-  return { ...lasting, lines: [line, 'firewall-cmd --reload'], warning };
+  return { ...lasting, lines: [line, sh`firewall-cmd --reload`], warning };
 }

@@ -2,7 +2,7 @@
 
 import type { NetworkRow, PublishedPort } from '@netreel/engine';
 import { type FaultRule, HOST_NETNS, isAboutTraffic } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, networkValue, operands, sh } from '@netreel/text';
 import { formatIpv4, isUnspecified, parseAddress } from '@netreel/wire';
 import { type Commands, type NewTarget, placeOf } from '../fix/change.js';
 import { composeText, isForeign } from '../fix/compose.js';
@@ -16,7 +16,7 @@ export { fixOf, targetFix };
 const SPARE_PORTS_FROM = 8000;
 
 /** A command on a host. For `keep`, see {@link Commands}. */
-export function commandFix(scene: Scene, node: number, purpose: string, line: string, keep?: Commands['keep']): Fix {
+export function commandFix(scene: Scene, node: number, purpose: string, line: ShellLine, keep?: Commands['keep']): Fix {
   return fixOf(scene, { kind: 'command', place: { node, netns: HOST_NETNS }, purpose, lines: [line], keep });
 }
 
@@ -39,7 +39,7 @@ function joinFix(scene: Scene, member: Resident, { name, driver }: NetworkRow, t
   const line =
     service === undefined
       ? connectLine(member, name)
-      : `docker service update --network-add ${posixWord(name)} ${posixWord(service)}`;
+      : sh`docker service update --network-add ${networkValue(name)} ${operands(service)}`;
   return {
     text: `put ${member.name} on the network ${name}`,
     command: { host: scene.nodeName(member.node), line },

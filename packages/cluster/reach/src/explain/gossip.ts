@@ -11,7 +11,7 @@ import {
   liveRecords,
   sizeOf,
 } from '@netreel/networkdb';
-import { posixWord } from '@netreel/text';
+import { operands, sh } from '@netreel/text';
 import { type Address, formatAddress } from '@netreel/wire';
 import { type Resident, serviceOf } from '../parties.js';
 import type { Explanation, Fix, Place } from './cause.js';
@@ -75,7 +75,7 @@ export function restartDockerFix(scene: Scene, node: number, purpose: string): F
   const host = scene.nodeName(node);
   return {
     text: `restart Docker on ${host}, so that it ${purpose}; this stops its containers`,
-    command: { host, line: 'systemctl restart docker' },
+    command: { host, line: sh`systemctl restart docker` },
   };
 }
 
@@ -83,10 +83,10 @@ export function restartDockerFix(scene: Scene, node: number, purpose: string): F
 export function announceFix(scene: Scene, server: Resident): Fix {
   const service = serviceOf(server);
   if (service === undefined) {
-    const command = { host: scene.nodeName(server.node), line: `docker restart ${posixWord(server.container!.name)}` };
+    const command = { host: scene.nodeName(server.node), line: sh`docker restart ${server.container!.name}` };
     return { text: `restart ${server.name}, so that its host announces it again`, command };
   }
-  return { text: `replace the tasks of ${service}: docker service update --force ${posixWord(service)}` };
+  return { text: `replace the tasks of ${service}: ${sh`docker service update --force ${operands(service)}`}` };
 }
 
 type Gap = readonly [fact: string, fix: Fix];

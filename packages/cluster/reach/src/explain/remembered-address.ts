@@ -1,6 +1,6 @@
 // A program keeps connecting to the address that a name had at the program's start, as nginx and HAProxy do.
 
-import { posixWord } from '@netreel/text';
+import { sh } from '@netreel/text';
 import { inSubnet, parseIpv4 } from '@netreel/wire';
 import type { Resident } from '../parties.js';
 import type { Target } from '../trace/target.js';
@@ -33,7 +33,7 @@ export function rememberedAddress(
     text:
       `restart ${client.name}, so that it looks the name up again; if its settings have the `
       + `address, use the name there`,
-    command: { host: scene.nodeName(client.node), line: `docker restart ${posixWord(client.container!.name)}` },
+    command: { host: scene.nodeName(client.node), line: sh`docker restart ${client.container!.name}` },
     keep:
       'it recurs unless the program renews its lookups, as nginx does with `resolver '
       + '127.0.0.11` and a variable in proxy_pass',

@@ -1,7 +1,7 @@
 // The WireGuard devices of a lab, and commands that change them.
 
 import type { WireguardPeerRow, WireguardRow } from '@netreel/kernel';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, sh } from '@netreel/text';
 import { keyDigest } from '@netreel/wire';
 import { placeOf } from '../fix/change.js';
 import { fixOf } from '../fix/words.js';
@@ -12,8 +12,6 @@ import type { Holder, Scene } from './scene.js';
 export interface WireguardEnd extends Holder, WireguardRow {
   /** `wg0 of vps`. */
   readonly name: string;
-  /** The link's name as a word of a command. */
-  readonly word: string;
 }
 
 export function wireguardEnds(scene: Scene): WireguardEnd[] {
@@ -25,14 +23,7 @@ export function wireguardEnds(scene: Scene): WireguardEnd[] {
         base: { wireguard },
       } = link;
       if (wireguard === undefined) return [];
-      return {
-        ...wireguard,
-        node,
-        netns,
-        link,
-        name: `${name} of ${scene.nameOf({ node, netns })}`,
-        word: posixWord(name),
-      };
+      return { ...wireguard, node, netns, link, name: `${name} of ${scene.nameOf({ node, netns })}` };
     }),
   );
 }
@@ -49,8 +40,8 @@ export const peerOf = (end: WireguardEnd, other: WireguardEnd): WireguardPeerRow
   end.peers.find(({ publicKey }) => publicKey === other.publicKey);
 
 /** `text` names the lasting change of the file; `lines` make the same change until the tunnel is restarted. */
-export function tunnelFix(scene: Scene, end: WireguardEnd, text: string, ...lines: string[]): Fix {
+export function tunnelFix(scene: Scene, end: WireguardEnd, text: string, ...lines: ShellLine[]): Fix {
   // The pause lets a handshake end.
-  const equivalent = [...lines, 'sleep 1'];
+  const equivalent = [...lines, sh`sleep 1`];
   return fixOf(scene, { kind: 'command', place: placeOf(end), purpose: text, lines, equivalent, keep: null });
 }

@@ -9,7 +9,7 @@ import { publishedPortsOf } from '../explain/fixes.js';
 import { Scene } from '../explain/scene.js';
 import type { RestoredLab } from '../trace/restored-lab.js';
 import type { Change, ChangeOf, Commands } from './change.js';
-import { joinLine, nsenterLine } from './words.js';
+import { chainOf, joinLine, nsenterLine } from './words.js';
 
 /** Returns whether the change could be made. `protocol` is that of the connection. */
 export function applyChange(lab: RestoredLab, change: Change, protocol: string): boolean {
@@ -58,8 +58,8 @@ export function amend(lab: RestoredLab, scene: Scene, place: Place, amendment: A
 function runCommands(lab: RestoredLab, scene: Scene, { place, lines, equivalent = lines }: Commands): boolean {
   const owner = scene.containerAt(place);
   if (equivalent === null || (place.netns !== HOST_NETNS && owner === undefined)) return false;
-  const prefix = place.netns === HOST_NETNS ? '' : `${nsenterLine(owner!)} `;
-  return lab.type(place.node, equivalent.map((line) => prefix + line).join(' && ')) === 0;
+  const prefix = place.netns === HOST_NETNS ? undefined : nsenterLine(owner!);
+  return lab.type(place.node, chainOf(equivalent, prefix)) === 0;
 }
 
 function rebind(

@@ -2,6 +2,7 @@
 
 import type { HostSettings } from '@netreel/engine';
 import type { SiteAddition } from '@netreel/host';
+import type { ShellLine } from '@netreel/text';
 import type { Address } from '@netreel/wire';
 import type { Place } from '../explain/cause.js';
 
@@ -39,9 +40,9 @@ export interface Commands {
   readonly kind: 'command';
   readonly place: Place;
   readonly purpose: string;
-  readonly lines: readonly string[];
+  readonly lines: readonly ShellLine[];
   /** What a copy runs instead, as where it lacks the tool; null if nothing there has the same effect. */
-  readonly equivalent?: readonly string[] | null | undefined;
+  readonly equivalent?: readonly ShellLine[] | null | undefined;
   /** What keeps the effect across a host's reboot; null if the commands or their purpose do so. */
   readonly keep?: string | null | undefined;
   /** The networks whose subnets the commands name. */

@@ -1,7 +1,7 @@
 // The fixes that close a port to other machines.
 
 import { HOST_NETNS } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { joinShell, sh } from '@netreel/text';
 import { formatAddress, parseAddress } from '@netreel/wire';
 import type { Fix } from '../explain/cause.js';
 import { KEEP_RULE } from '../explain/fixes.js';
@@ -38,15 +38,17 @@ export function dropFix(scene: Scene, { to, port: ownPort, protocol, probes }: R
   const isOwn = holder === undefined || holder.netns === HOST_NETNS;
   const links = isOwn && holder?.link.kind === 'nic' ? [holder.link] : nics;
   const end = containerEnd(scene, place.node, address);
-  const target = isOwn ? '-m addrtype --dst-type LOCAL' : `-d ${end?.match ?? formatAddress(address)}`;
-  const chain = owner?.netns === HOST_NETNS && port === ownPort ? '-I INPUT' : `-t raw -I PREROUTING ${target}`;
+  const target = isOwn ? sh`-m addrtype --dst-type LOCAL` : sh`-d ${end?.match ?? formatAddress(address)}`;
+  const chain = owner?.netns === HOST_NETNS && port === ownPort ? [sh`-I INPUT`] : [sh`-t raw -I PREROUTING`, target];
   const [tool, version] = typeof address === 'number' ? ['iptables', ''] : ['ip6tables', ' over IPv6'];
   const whose = isOwn ? scene.nameOf(place) : (end?.who ?? to);
   return fixOf(scene, {
     kind: 'command',
     place,
     purpose: `drop what other machines send to port ${port}/${protocol} of ${whose}${version}`,
-    lines: links.map(({ name }) => `${tool} ${chain} -i ${posixWord(name)} -p ${protocol} --dport ${port} -j DROP`),
+    lines: links.map(({ name }) =>
+      joinShell(' ', [sh`${tool}`, ...chain, sh`-i ${name} -p ${protocol} --dport ${port} -j DROP`]),
+    ),
     keep: KEEP_RULE,
     subnetsOf: end?.network === undefined ? [] : [end.network],
   });

@@ -2,6 +2,7 @@
 
 import type { SiteAddition } from '@netreel/host';
 import { type AllowedTraffic, type NodeSpec, publicAddressOf } from '@netreel/sim';
+import { type FlowValue, yamlFlow } from '@netreel/text';
 import { formatIpv4 } from '@netreel/wire';
 import type { Scene } from '../explain/scene.js';
 
@@ -14,7 +15,7 @@ export function siteText(scene: Scene, { site, allow, forward }: SiteAddition): 
     const host = nameAt(forward.target);
     return (
       `forward the port to ${host}, which opens it to the internet `
-      + `(${key}.nat.forward: { ${entryOf(forward)}: ${host} })`
+      + `(${key}.nat.forward: ${yamlFlow({ [entryOf(forward)]: host })})`
     );
   }
   if (allow === undefined) return `turn on NAT loopback, also called hairpinning (${key}.nat.loopback: true)`;
@@ -24,8 +25,8 @@ export function siteText(scene: Scene, { site, allow, forward }: SiteAddition): 
   const names = sources
     ?.filter((address, at) => !implied!.some((each, of) => each === address && of !== at))
     .map(nameAt);
-  const from = names === undefined ? '' : `, from: ${yamlList([...new Set(names)])}`;
-  const text = `add { port: ${yamlList(allow.map(entryOf))}${from} } to the security group (${key}.allow)`;
+  const entry = { port: oneOrAll(allow.map(entryOf)), ...(names && { from: oneOrAll([...new Set(names)]) }) };
+  const text = `add ${yamlFlow(entry)} to the security group (${key}.allow)`;
   return names === undefined ? `${text}, which opens it to everybody` : text;
 }
 
@@ -34,4 +35,4 @@ export const entryOf = ({ protocol, ports }: AllowedTraffic): string => (ports ?
 export const addressesOf = (host: NodeSpec): number[] =>
   [host, ...(host.interfaces ?? [])].map(({ address }) => address);
 
-const yamlList = (items: readonly string[]): string => (items.length === 1 ? items[0]! : `[${items.join(', ')}]`);
+const oneOrAll = (items: readonly string[]): FlowValue => (items.length === 1 ? items[0]! : items);

@@ -2,7 +2,7 @@
 
 import { GATEWAY_BRIDGE, type HostSettings, MTU_OPTION } from '@netreel/engine';
 import { HOST_NETNS } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, csvRecord, joinShell, operands, sh } from '@netreel/text';
 import { formatCidr } from '@netreel/wire';
 import type { Fix } from '../explain/cause.js';
 import { formatEndpoint } from '../explain/header.js';
@@ -14,6 +14,8 @@ import {
   type ComposeEntry,
   composeServiceOf,
   composeText,
+  externalEntries,
+  externalKeyOf,
   networkEntry,
   networkKeyOf,
   projectOf,
@@ -66,21 +68,20 @@ function wordsOf(scene: Scene, change: Exclude<Change, { kind: 'target' }>): Wor
     case 'site':
       return { text: siteText(scene, change) };
     case 'lift':
-      return { text: `end the fault: netreel fault rm ${posixWord(change.fault)}` };
+      return { text: `end the fault: ${sh`netreel fault rm ${operands(change.fault)}`}` };
   }
 }
 
 function commandWords(scene: Scene, { place, purpose, lines, keep, subnetsOf = [] }: Commands): Words {
   const owner = place.netns === HOST_NETNS ? undefined : scene.containerAt(place);
   if (place.netns !== HOST_NETNS && owner === undefined) {
-    return { text: `${purpose}, in ${scene.nameOf(place)}: ${lines.join(' && ')}` };
+    return { text: `${purpose}, in ${scene.nameOf(place)}: ${chainOf(lines)}` };
   }
-  const prefix = owner === undefined ? '' : `${enterLine(owner)} `;
   // After `compose down`, a network without a subnet of its own may get another one.
   const pins = subnetsOf.flatMap((name) => {
     const network = scene.networkNamed(place.node, name)!;
-    const subnets = network.ipam.pools.map((pool) => `{ subnet: ${formatCidr(pool.network, pool.prefix)} }`);
-    return network.ipv6 ? [] : networkEntry(network, `ipam: { config: [${subnets.join(', ')}] }`);
+    const config = network.ipam.pools.map((pool) => ({ subnet: formatCidr(pool.network, pool.prefix) }));
+    return network.ipv6 ? [] : networkEntry(network, { key: 'ipam', value: { config } });
   });
   const lasting =
     owner === undefined
@@ -88,18 +89,25 @@ function commandWords(scene: Scene, { place, purpose, lines, keep, subnetsOf = [
       : `a restart of ${owner.name} undoes it, so make the same change in its settings or its start script`;
   return {
     text: purpose,
-    command: { host: scene.nodeName(place.node), line: lines.map((line) => prefix + line).join(' && ') },
+    command: { host: scene.nodeName(place.node), line: chainOf(lines, owner && enterLine(owner)) },
     compose: composeText(pins),
     keep: keep === null ? undefined : lasting,
   };
 }
 
-const enterLine = (owner: Resident): string =>
-  managesNetwork(owner) ? `docker exec ${posixWord(owner.container!.name)}` : nsenterLine(owner);
+/** `prefix` comes before each command. */
+export const chainOf = (lines: readonly ShellLine[], prefix?: ShellLine): ShellLine =>
+  joinShell(
+    ' && ',
+    lines.map((line) => joinShell(' ', [prefix, line])),
+  );
+
+const enterLine = (owner: Resident): ShellLine =>
+  managesNetwork(owner) ? sh`docker exec ${owner.container!.name}` : nsenterLine(owner);
 
 /** In a copy, a container's pid may also be that of a new process on the host. */
-export const nsenterLine = ({ container }: Resident): string =>
-  `nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' ${posixWord(container!.name)})`;
+export const nsenterLine = ({ container }: Resident): ShellLine =>
+  sh`nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' ${container!.name})`;
 
 function joinWords(scene: Scene, change: ChangeOf<'join'>): Words {
   const { network } = change;
@@ -122,18 +130,19 @@ function joinWords(scene: Scene, change: ChangeOf<'join'>): Words {
 }
 
 /** The commands that have the effect of the lines of Compose. */
-export function joinLine(scene: Scene, { network, members }: ChangeOf<'join'>): string {
+export function joinLine(scene: Scene, { network, members }: ChangeOf<'join'>): ShellLine {
   const isNew = scene.networkNamed(members[0]!.node, network) === undefined;
   const lines = members.map((place) => connectLine(scene.containerAt(place)!, network));
-  return [...(isNew ? [`docker network create ${posixWord(network)}`] : []), ...lines].join(' && ');
+  return joinShell(' && ', [isNew && sh`docker network create ${operands(network)}`, ...lines]);
 }
 
-export function connectLine(member: Resident, network: string): string {
-  const [name, alias] = [posixWord(member.container!.name), composeServiceOf(member)];
-  return [
-    ...modesToLeave(member).map((mode) => `docker network disconnect ${mode} ${name}`),
-    `docker network connect ${alias === undefined ? '' : `--alias ${posixWord(alias)} `}${posixWord(network)} ${name}`,
-  ].join(' && ');
+export function connectLine(member: Resident, network: string): ShellLine {
+  const [name, alias] = [member.container!.name, composeServiceOf(member)];
+  const options = alias === undefined ? [] : ['--alias', csvRecord([alias])];
+  return chainOf([
+    ...modesToLeave(member).map((mode) => sh`docker network disconnect ${mode} ${name}`),
+    sh`docker network connect ${[...options, ...operands(network, name)]}`,
+  ]);
 }
 
 /** Docker allows no network beside `none`, and Compose none beside any `network_mode`. */
@@ -152,9 +161,12 @@ export function joinEntries(scene: Scene, member: Resident, name: string): Compo
     .attachments(member)
     .flatMap((each) => (projectOf(each.network) === project ? networkKeyOf(each.network) : []));
   return [
-    ...modesToLeave(member).flatMap(() => serviceEntry(member, 'network_mode: !reset null')),
-    ...serviceEntry(member, `networks: [${[...present, isOwn ? networkKeyOf(network!) : name].join(', ')}]`),
-    ...(isOwn ? [] : [{ project, section: 'networks', name, line: 'external: true' } as const]),
+    ...modesToLeave(member).flatMap(() => serviceEntry(member, { key: 'network_mode', tag: '!reset', value: null })),
+    ...serviceEntry(member, {
+      key: 'networks',
+      value: [...present, isOwn ? networkKeyOf(network!) : externalKeyOf(name)],
+    }),
+    ...(isOwn ? [] : externalEntries(project, name)),
   ];
 }
 
@@ -178,13 +190,12 @@ function optionWords(
 ): Words {
   const added = after.filter((each) => !before.includes(each));
   const removed = before.filter((each) => !after.includes(each));
-  const [plus, minus] = [added, removed].map((values) => values.map((each) => `${flag} ${posixWord(each)}`).join(' '));
+  const [plus, minus] = [added, removed].map((values) => sh`${values.flatMap((each) => [flag, each])}`);
   const options = plus ? `with ${plus}${minus && ` in place of ${minus}`}` : `without ${minus!}`;
-  const list = (values: readonly string[]): string => `[${values.map((each) => JSON.stringify(each)).join(', ')}]`;
   const service = serviceOf(owner);
   return {
     text: `${service === undefined ? `create ${owner.name} anew` : `deploy the service ${service}`} ${options}`,
-    compose: composeText(serviceEntry(owner, `${key}: ${minus ? `!override ${list(after)}` : list(added)}`)),
+    compose: composeText(serviceEntry(owner, minus ? { key, tag: '!override', value: after } : { key, value: added })),
   };
 }
 
@@ -198,6 +209,9 @@ function mtuWords(scene: Scene, { node, network, mtu }: ChangeOf<'mtu'>): Words 
       text: `${text} beside its other options, on ${host}; it leads out of all overlays, whose containers must stop`,
     };
   }
-  const entries = networkEntry(scene.networkNamed(node, network)!, `driver_opts: { ${MTU_OPTION}: ${mtu} }`);
+  const entries = networkEntry(scene.networkNamed(node, network)!, {
+    key: 'driver_opts',
+    value: { [MTU_OPTION]: mtu },
+  });
   return { text, compose: composeText(entries) };
 }

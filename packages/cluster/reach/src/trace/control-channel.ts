@@ -1,6 +1,7 @@
 // Looks for what keeps two daemons from talking, where a cause has found that one has not heard from the other.
 
 import { GOSSIP_PORT, HOST_NETNS, describeFault, isAboutTraffic, isOnPath } from '@netreel/host';
+import { joinShell } from '@netreel/text';
 import type { Channel, Explanation, Fix } from '../explain/cause.js';
 import { explainLoss } from '../explain/explain.js';
 import { faultFix } from '../explain/fixes.js';
@@ -59,7 +60,10 @@ function controlFault(scene: Scene, { from, to, port }: Channel): Explanation | 
 function openingFix(obstacles: readonly Explanation[], { port }: Channel): Fix {
   const commands = obstacles.flatMap(({ id, fixes }) => (id === 'swarm-port' ? (fixes[0]?.command ?? []) : []));
   const { host } = commands[0]!;
-  const line = commands.flatMap((each) => (each.host === host ? each.line : [])).join(' && ');
+  const line = joinShell(
+    ' && ',
+    commands.map((each) => each.host === host && each.line),
+  );
   const hosts = listOf(commands.map((each) => each.host));
   return {
     text: `accept port ${port} from the other host on ${hosts}`,

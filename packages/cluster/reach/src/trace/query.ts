@@ -4,7 +4,7 @@ import { hasWayOut } from '@netreel/engine';
 import { EMBEDDED_DNS, HOST_NETNS, HostNode } from '@netreel/host';
 import type { FileTree } from '@netreel/process';
 import { readResolvConf } from '@netreel/programs';
-import { didYouMean, posixWord } from '@netreel/text';
+import { didYouMean, sh } from '@netreel/text';
 import { type Address, DNS_PORT, formatAddress, isLinkLocalIpv6 } from '@netreel/wire';
 import type { Explanation, FailedLookup, Fix } from '../explain/cause.js';
 import { namesOf } from '../explain/causes/container-name.js';
@@ -127,7 +127,7 @@ export class Query {
     const closed =
       container?.gateway === 0 && container.spec.host.dns.length === 0 ? withoutWayOut(scene, sender) : undefined;
     if (closed !== undefined || container === undefined || !resolvConf.includes('# NO EXTERNAL')) return closed;
-    const command = { host: host.name, line: `docker restart ${posixWord(container.name)}` };
+    const command = { host: host.name, line: sh`docker restart ${container.name}` };
     return {
       id,
       text: `${name} started while ${host.name} had no name server, so Docker's DNS server has none to ask for it`,

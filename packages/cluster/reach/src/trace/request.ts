@@ -2,6 +2,7 @@
 
 import { HOST_NETNS } from '@netreel/host';
 import type { KnownConnection } from '@netreel/sim';
+import { sh } from '@netreel/text';
 import { withEvidence } from '../diagnosis/witness.js';
 import type { Explanation } from '../explain/cause.js';
 import { Scene, isSamePlace } from '../explain/scene.js';
@@ -117,7 +118,7 @@ export class Request {
     this.legs.pop();
     const first = this.connect(direct.from, proxy);
     const fact = `${name} of ${direct.from} sends the request to ${formatTarget(proxy)}`;
-    this.caveats.push(`${fact}; for a program that ignores it, trace ${formatTarget(direct.target)}`);
+    this.caveats.push(`${fact}; for a program that ignores it, ${sh`trace ${formatTarget(direct.target)}`}`);
     const blame = (rest: string): Verdict => ({
       state: 'closed',
       cause: { id: 'proxy-variable', text: `${fact}, ${rest}`, fixes: [exemption] },

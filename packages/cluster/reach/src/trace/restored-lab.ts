@@ -3,6 +3,7 @@
 import { type HostNode, RestoredNode, type RouterNode } from '@netreel/host';
 import { type ListeningSocket, restoreFlows } from '@netreel/kernel';
 import { type AnyRecord, type Behaviour, SECOND, type SimTime } from '@netreel/sim';
+import type { ShellLine } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import { FramePool, PROTOCOL } from '@netreel/wire';
 import { World } from '@netreel/world';
@@ -83,7 +84,7 @@ export class RestoredLab extends LabCopy {
   }
 
   /** Runs a line in the shell of a node, and returns its exit status. */
-  type(node: number, line: string): number | undefined {
+  type(node: number, line: ShellLine): number | undefined {
     const call = this.exits.length;
     const live = this.live(node);
     this.act(node, () => live.onInput({ type: 'HostCommanded', call, line, piped: true, files: null } as AnyRecord));

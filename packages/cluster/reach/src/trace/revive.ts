@@ -1,7 +1,7 @@
 // Starts stopped containers in a copy of a clone, so that the connections of one that has crashed can be traced.
 
 import type { SimTime } from '@netreel/sim';
-import { posixWord } from '@netreel/text';
+import { sh } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import { Scene } from '../explain/scene.js';
 import { isSelected } from '../matrix.js';
@@ -13,7 +13,5 @@ export function revive(tables: LabFold, at: SimTime, name: string): boolean {
   const stopped = new Scene(tables).stoppedContainers().find((each) => isSelected(each, [name]));
   if (stopped === undefined || clonedSockets(stopped) === undefined) return false;
   const lab = RestoredLab.original(tables, at);
-  return (
-    lab.nodes.has(stopped.node) && lab.type(stopped.node, `docker start ${posixWord(stopped.container!.name)}`) === 0
-  );
+  return lab.nodes.has(stopped.node) && lab.type(stopped.node, sh`docker start ${stopped.container!.name}`) === 0;
 }

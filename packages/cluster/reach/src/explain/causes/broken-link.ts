@@ -2,7 +2,7 @@
 
 import { HOST_NETNS } from '@netreel/host';
 import { type LinkRow, lookUpRoute } from '@netreel/kernel';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, joinShell, sh } from '@netreel/text';
 import { type Address, formatCidr, formatIpv4, inSubnet } from '@netreel/wire';
 import type { Resident } from '../../parties.js';
 import type { Cause, Explanation, Fix, Loss, LossCause, Place } from '../cause.js';
@@ -81,22 +81,22 @@ function bridgeFlaw(
 ): Explanation | undefined {
   const { network, endpoint } = way;
   const subject = `the bridge of ${networkName(network)}, ${bridge.name},`;
-  const flaw = (id: string, text: string, purpose: string, words: string): Explanation => ({
+  const flaw = (id: string, text: string, purpose: string, change: ShellLine): Explanation => ({
     id,
     text: `${subject} ${text}`,
-    fixes: [commandFix(scene, node, purpose, `ip ${words} dev ${posixWord(bridge.name)}`, null)],
+    fixes: [commandFix(scene, node, purpose, joinShell(' ', [change, sh`dev ${bridge.name}`]), null)],
   });
-  if (!bridge.up) return flaw('interface-down', 'is down', 'set it up', 'link set up');
+  if (!bridge.up) return flaw('interface-down', 'is down', 'set it up', sh`ip link set up`);
   const pool = network.ipam.pools.find(({ gateway }) => gateway !== 0 && gateway === endpoint.gateway);
   if (!isRouted || pool === undefined || 'com.docker.network.bridge.inhibit_ipv4' in network.options) return undefined;
   const [gateway, subnet] = [pool.gateway, pool.network].map((address) => formatCidr(address, pool.prefix));
   if (!bridge.addresses.some(({ address }) => address === pool.gateway)) {
-    return flaw('lost-address', `has lost its address ${gateway}`, 'give it back', `address add ${gateway}`);
+    return flaw('lost-address', `has lost its address ${gateway}`, 'give it back', sh`ip address add ${gateway!}`);
   }
   const { routes } = scene.kernel(node)!.netns.get(HOST_NETNS)!;
   return routes.some(({ destination, prefix }) => destination === pool.network && prefix === pool.prefix)
     ? takenRoute(scene, node, bridge, way)
-    : flaw('lost-route', `has lost its route to ${subnet}`, 'add the route', `route add ${subnet}`);
+    : flaw('lost-route', `has lost its route to ${subnet}`, 'add the route', sh`ip route add ${subnet!}`);
 }
 
 /** A narrower route, as a VPN adds them, leads the container's address to another device. */
@@ -123,7 +123,7 @@ function takenRoute(
 
 const restartFix = (scene: Scene, { name, node, container }: Resident): Fix => ({
   text: `restart ${name}, so that Docker sets up its interfaces anew`,
-  command: { host: scene.nodeName(node), line: `docker restart ${posixWord(container!.name)}` },
+  command: { host: scene.nodeName(node), line: sh`docker restart ${container!.name}` },
 });
 
 /** A host's own interface: the one that has the address, or the one by which it would send. */
@@ -148,7 +148,7 @@ function interfaceFlaw(loss: Loss, scene: Scene): Explanation | undefined {
   return {
     id: 'interface-down',
     text: `the interface ${link.name} of ${scene.nameOf(place)} is down`,
-    fixes: [commandFix(scene, place.node, purpose, `ip link set up dev ${posixWord(link.name)}`, null)],
+    fixes: [commandFix(scene, place.node, purpose, sh`ip link set up dev ${link.name}`, null)],
   };
 }
 

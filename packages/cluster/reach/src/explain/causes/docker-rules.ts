@@ -1,6 +1,7 @@
 // Docker has closed FORWARD, and its rules that open it again are gone.
 
 import { HOST_NETNS } from '@netreel/host';
+import { sh } from '@netreel/text';
 import type { Cause, LossCause } from '../cause.js';
 
 const dockerRules: LossCause = ({ reason, by, node, netns }, scene) => {
@@ -17,7 +18,7 @@ const dockerRules: LossCause = ({ reason, by, node, netns }, scene) => {
         text:
           'let Docker write its rules again, which stops the containers unless live-restore is on; '
           + 'first take any "iptables": false out of its settings',
-        command: { host, line: 'systemctl restart docker' },
+        command: { host, line: sh`systemctl restart docker` },
       },
     ],
   };

@@ -3,6 +3,7 @@
 import { HOST_NETNS } from '@netreel/host';
 import { DEFAULT_BALANCER_TIMEOUTS, type FlowRow } from '@netreel/kernel';
 import { SECOND } from '@netreel/sim';
+import { sh } from '@netreel/text';
 import { PROTOCOL, formatAddress } from '@netreel/wire';
 import type { Cause, Explanation, Loss, LossCause, Place } from '../cause.js';
 import { publishedPortsOf } from '../fixes.js';
@@ -81,7 +82,7 @@ export function staleFlow(scene: Scene, node: number, { original, reply }: FlowR
         text: "delete the flow's entry, which each datagram renews",
         command: {
           host,
-          line: `conntrack -D -p udp --orig-port-dst ${port} --reply-src ${formatAddress(reply.source)}`,
+          line: sh`conntrack -D -p udp --orig-port-dst ${port} --reply-src ${formatAddress(reply.source)}`,
         },
       },
     ],

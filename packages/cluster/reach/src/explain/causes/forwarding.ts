@@ -1,6 +1,7 @@
 // A host does not forward packets between its interfaces.
 
 import { HOST_NETNS } from '@netreel/host';
+import { sh } from '@netreel/text';
 import type { Cause, LossCause } from '../cause.js';
 import { commandFix, keepSysctl } from '../fixes.js';
 
@@ -11,7 +12,7 @@ const forwarding: LossCause = (loss, scene) => {
   return {
     id: 'not-forwarding',
     text: `${scene.nameOf(loss)} does not forward packets, because ${key} is 0`,
-    fixes: [commandFix(scene, node, 'switch forwarding on', `sysctl -w ${key}=1`, keepSysctl(`${key}=1`))],
+    fixes: [commandFix(scene, node, 'switch forwarding on', sh`sysctl -w ${key}=1`, keepSysctl(`${key}=1`))],
   };
 };
 

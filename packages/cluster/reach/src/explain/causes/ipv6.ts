@@ -29,7 +29,9 @@ const ipv6: LossCause = ({ reason, client, asked: { target, targetPort } }, scen
         : [
             {
               text: `put ${name} on a network that was created with --ipv6`,
-              compose: composeText(attached.flatMap(({ network }) => networkEntry(network, 'enable_ipv6: true'))),
+              compose: composeText(
+                attached.flatMap(({ network }) => networkEntry(network, { key: 'enable_ipv6', value: true })),
+              ),
             },
           ],
   };

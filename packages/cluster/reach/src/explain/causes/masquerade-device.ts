@@ -1,7 +1,8 @@
 // A NAT rule names a device that its namespace lacks, as when a VPN container has the rule of a host.
 
 import { OUTSIDE_ADDRESS } from '@netreel/host';
-import { formatRule } from '@netreel/kernel';
+import { type RuleRow, formatRule } from '@netreel/kernel';
+import { joinShell, sh } from '@netreel/text';
 import { formatAddress, inSubnet, parseIpv4 } from '@netreel/wire';
 import { placeOf } from '../../fix/change.js';
 import type { Resident } from '../../parties.js';
@@ -29,10 +30,9 @@ function idleRules(scene: Scene, owner: Resident): IdleRule[] {
     // A missing tunnel is down, and its traffic must not leave by another way.
     if (device === undefined || !ETHERNET_NAME.test(device) || scene.link(owner, device) !== undefined) return [];
     const [subnet = '', prefix] = (valueOf('-s') ?? '0.0.0.0/0').split('/');
-    const matches = rule.matches
-      .filter(({ module }) => module !== 'comment')
-      .map((each) => (each.option === '-o' ? { ...each, value: way.name } : each));
-    const lines = [`iptables -t nat -A POSTROUTING ${formatRule({ ...rule, matches })}`];
+    const saved = wordsOf({ ...rule, matches: rule.matches.filter(({ module }) => module !== 'comment') });
+    const words = saved.map((word, at) => (word === '!' ? sh`!` : sh`${saved[at - 1] === '-o' ? way.name : word}`));
+    const lines = [joinShell(' ', [sh`iptables -t nat -A POSTROUTING`, ...words])];
     return [
       {
         text: `${owner.name} masquerades on ${device}, a device that it does not have`,
@@ -43,6 +43,12 @@ function idleRules(scene: Scene, owner: Resident): IdleRule[] {
   });
   return idle.length === rules.length ? idle : [];
 }
+
+/** A shell expands what is within the double quotes of iptables-save, so the words lose them. */
+const wordsOf = (rule: RuleRow): string[] =>
+  [...formatRule(rule).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
+    ([word, text]) => text?.replace(/\\(.)/g, '$1') ?? word,
+  );
 
 /** The container's own connections need no NAT, so they work while those that it forwards fail. */
 export const masqueradeCaveats = (scene: Scene, owner: Resident): string[] =>

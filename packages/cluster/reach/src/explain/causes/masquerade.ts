@@ -1,5 +1,6 @@
 // Packets leave a host with a container's private address, to which nobody else has a route.
 
+import { sh } from '@netreel/text';
 import { formatAddress } from '@netreel/wire';
 import type { Cause, LossCause } from '../cause.js';
 import { commandFix } from '../fixes.js';
@@ -21,7 +22,7 @@ const masquerade: LossCause = (loss, scene) => {
   const host = scene.nodeName(client.node);
   const isOff = network.options['com.docker.network.bridge.enable_ip_masquerade'] === 'false';
   const why = isOff ? `${networkName(network)} has enable_ip_masquerade=false` : "Docker's NAT rule is missing";
-  const rule = `-s ${formatAddress(pool.network)}/${pool.prefix} ! -o ${network.bridge} -j MASQUERADE`;
+  const subnet = `${formatAddress(pool.network)}/${pool.prefix}`;
   const keep = isOff
     ? 'create the network anew without that option'
     : 'let Docker write its rules, and let nothing flush them';
@@ -35,7 +36,7 @@ const masquerade: LossCause = (loss, scene) => {
         scene,
         client.node,
         `masquerade ${networkName(network)}`,
-        `iptables -t nat -A POSTROUTING ${rule}`,
+        sh`iptables -t nat -A POSTROUTING -s ${subnet} ! -o ${network.bridge} -j MASQUERADE`,
         keep,
       ),
     ],

@@ -3,7 +3,7 @@
 import { MTU_OPTION } from '@netreel/engine';
 import type { LinkRow } from '@netreel/kernel';
 import { type SiteSpec, siteAt } from '@netreel/sim';
-import { posixWord } from '@netreel/text';
+import { sh } from '@netreel/text';
 import { type Address, isLinkLocalIpv6 } from '@netreel/wire';
 import { placeOf } from '../../fix/change.js';
 import type { Cause, Fix, Loss, LossCause, Place } from '../cause.js';
@@ -65,7 +65,7 @@ const mtu: LossCause = (loss, scene) => {
         ? 'a fault on the path'
         : scene.linkName(node, link);
   const fix = end
-    ? tunnelFix(scene, end, `set MTU = ${fitting} in ${end.name}`, `ip link set ${end.word} mtu ${fitting}`)
+    ? tunnelFix(scene, end, `set MTU = ${fitting} in ${end.name}`, sh`ip link set ${end.link.name} mtu ${fitting}`)
     : endFix(loss, scene, limit, fitting);
   const overhead = fitting < limit ? `, and the tunnel adds ${limit - fitting}` : '';
   return {
@@ -95,7 +95,7 @@ function endFix({ client, asked, packet, isReply, node }: Loss, scene: Scene, li
     kind: 'command',
     place: placeOf(end),
     purpose: `give ${scene.linkName(end.node, link)} the MTU ${fitting}`,
-    lines: [`ip link set ${posixWord(link.name)} mtu ${fitting}`],
+    lines: [sh`ip link set ${link.name} mtu ${fitting}`],
   });
 }
 

@@ -1,7 +1,7 @@
 // A service of a swarm has no running task.
 
 import { CLUSTER_PORT } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { operands, sh } from '@netreel/text';
 import type { Cause, Explanation, LookupCause } from '../cause.js';
 import type { Scene } from '../scene.js';
 
@@ -23,7 +23,7 @@ export function withoutTasks(
   return {
     id: 'no-task',
     text: `the service ${name} has no running task, and so ${consequence}${state}`,
-    fixes: [{ text: `see what keeps its tasks from running: docker service ps --no-trunc ${posixWord(name)}` }],
+    fixes: [{ text: `see what keeps its tasks from running: ${sh`docker service ps --no-trunc ${operands(name)}`}` }],
     ...(manager !== undefined && { channel: { from: absent!.index, to: manager, port: CLUSTER_PORT } }),
   };
 }

@@ -1,7 +1,7 @@
 // A container has joined another one's namespace, which that one has left by a restart, a stop or its removal.
 
 import { HOST_NETNS } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { joinShell, operands, sh } from '@netreel/text';
 import { composeServiceOf, projectOf } from '../../fix/compose.js';
 import { type Resident, STRANDED_LABEL } from '../../parties.js';
 import type { Cause, Explanation, LossCause, Place } from '../cause.js';
@@ -49,15 +49,19 @@ function explanationOf(guest: Resident, scene: Scene): Explanation {
   const fact = `${guest.name} is still in the old network namespace of`;
   if (owner === undefined) {
     const service = composeServiceOf(guest);
-    const how = service === undefined ? '' : `: docker compose up -d --force-recreate --no-deps ${posixWord(service)}`;
+    const how =
+      service === undefined ? '' : `: ${sh`docker compose up -d --force-recreate --no-deps ${operands(service)}`}`;
     const fixes = [{ text: `create ${guest.name} anew, since a restart looks for the removed container${how}` }];
     return { id, text: `${fact} a container that has been removed or recreated`, fixes };
   }
   const isRunning = scene.containers.includes(owner);
-  const start = isRunning ? '' : `docker start ${posixWord(owner.container!.name)} && `;
+  const start = !isRunning && sh`docker start ${owner.container!.name}`;
   const fix = {
     text: `${isRunning ? '' : `start ${owner.name}, and `}restart ${guest.name}`,
-    command: { host: scene.nodeName(guest.node), line: `${start}docker restart ${posixWord(guest.container!.name)}` },
+    command: {
+      host: scene.nodeName(guest.node),
+      line: joinShell(' && ', [start, sh`docker restart ${guest.container!.name}`]),
+    },
     keep: `each restart of ${owner.name} undoes it, so restart ${guest.name} after it`,
   };
   return { id, text: `${fact} ${owner.name}, which has ${isRunning ? 'restarted' : 'stopped'} since`, fixes: [fix] };

@@ -1,5 +1,6 @@
 // A container keeps restarting. In a clone it runs without sockets, so that its own connections can be traced.
 
+import { sh } from '@netreel/text';
 import { RESTARTING_LABEL } from '../../parties.js';
 import type { Cause, LossCause } from '../cause.js';
 
@@ -12,7 +13,7 @@ const restarting: LossCause = ({ node, packet, isReply }, scene) => {
     id: 'restarting',
     absent: server!.name,
     text: `${server!.name} keeps restarting with status ${exitCode}`,
-    fixes: [{ text: `find out why it ends: docker logs ${server!.container!.name}` }],
+    fixes: [{ text: `find out why it ends: ${sh`docker logs ${server!.container!.name}`}` }],
   };
 };
 

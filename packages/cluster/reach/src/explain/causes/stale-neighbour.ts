@@ -1,6 +1,7 @@
 // A neighbour table has the MAC of an earlier holder of the address.
 
 import { HOST_NETNS, type LinkRow } from '@netreel/kernel';
+import { sh } from '@netreel/text';
 import { formatAddress } from '@netreel/wire';
 import type { Cause, LossCause } from '../cause.js';
 
@@ -19,7 +20,7 @@ const staleNeighbour: LossCause = ({ reason, node, client, packet: { source, tar
     const fixes = [{ text: `try again in a minute, or give ${scene.nameOf(holder)} a fixed MAC address` }];
     return { id: 'stale-neighbour', text: `an old ${fact}, so connections hang until it expires`, fixes };
   }
-  const fixes = [{ text: `delete it in ${scene.nameOf(sender)}: ip neigh del ${address} dev ${pinned.name}` }];
+  const fixes = [{ text: `delete it in ${scene.nameOf(sender)}: ${sh`ip neigh del ${address} dev ${pinned.name}`}` }];
   return { id: 'stale-neighbour', text: `a permanent ${fact}`, fixes };
 };
 

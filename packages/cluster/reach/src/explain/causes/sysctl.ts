@@ -1,7 +1,7 @@
 // A sysctl makes the kernel drop the packet.
 
 import { HOST_NETNS } from '@netreel/host';
-import { posixWord } from '@netreel/text';
+import { type ShellLine, joinShell, sh } from '@netreel/text';
 import { formatAddress } from '@netreel/wire';
 import { composeText, serviceEntry } from '../../fix/compose.js';
 import type { Cause, Fix, LossCause } from '../cause.js';
@@ -12,18 +12,19 @@ const sysctl: LossCause = (loss, scene) => {
   if (by?.kind !== 'sysctl') return undefined;
   const { key, name } = by;
   const place = scene.nameOf(loss);
-  const fixes = (text: string, value: number, ...guards: string[]): Fix[] => {
-    const line = [...guards, `sysctl -w ${posixWord(`${key}=${value}`)}`].join(' && ');
-    const keep = [...guards.map(() => KEEP_RULE), keepSysctl(`${key}=${value}`)].join('; then ');
+  const fixes = (text: string, value: number, ...guards: ShellLine[]): Fix[] => {
+    const setting = `${key}=${value}`;
+    const line = joinShell(' && ', [...guards, sh`sysctl -w ${setting}`]);
+    const keep = [...guards.map(() => KEEP_RULE), keepSysctl(setting)].join('; then ');
     if (netns === HOST_NETNS) return [commandFix(scene, node, text, line, keep)];
     const inside = guards.map((guard) => `, and run in it: ${guard}`).join('');
     const owner = scene.containerAt(loss);
-    const compose = owner && composeText(serviceEntry(owner, `sysctls: { ${key}: ${value} }`));
-    return [{ compose, text: `${text}: create ${place} anew with the sysctl ${key}=${value}${inside}` }];
+    const compose = owner && composeText(serviceEntry(owner, { key: 'sysctls', value: { [key]: value } }));
+    return [{ compose, text: `${text}: create ${place} anew with the sysctl ${sh`${setting}`}${inside}` }];
   };
   if (name === 'route_localnet') {
     // The sysctl alone exposes every loopback port to neighbours. The raw table sees a packet before its DNAT.
-    const guard = `iptables -t raw -I PREROUTING -i ${posixWord(device)} -d 127.0.0.0/8 -j DROP`;
+    const guard = sh`iptables -t raw -I PREROUTING -i ${device} -d 127.0.0.0/8 -j DROP`;
     return {
       id: 'route-localnet',
       text: `${place} drops packets for ${formatAddress(packet.target)} that come by ${device}, because ${key} is 0`,

@@ -1,6 +1,7 @@
 // The two ends of a tunnel disagree about its VXLAN id, its key or a MAC.
 
 import { CLUSTER_PORT, HOST_NETNS } from '@netreel/host';
+import { sh } from '@netreel/text';
 import { formatAddress, formatMac } from '@netreel/wire';
 import type { Cause, LossCause } from '../cause.js';
 import { knownBug } from '../known-bug.js';
@@ -55,7 +56,7 @@ const tunnelMac: LossCause = (loss, scene) => {
   return {
     id: 'stale-tunnel',
     text: `${link.name} of ${host} has the MAC ${formatMac(link.mac)}, but ${others} to an earlier one${bug}`,
-    fixes: [{ text: 'let flannel publish the MAC again', command: { host, line: 'systemctl restart flanneld' } }],
+    fixes: [{ text: 'let flannel publish the MAC again', command: { host, line: sh`systemctl restart flanneld` } }],
   };
 };
 
@@ -74,7 +75,7 @@ const unmappedAddress: LossCause = ({ reason, node, packet: { target } }, scene)
     id: 'stale-tunnel',
     text: `${place}, but the address is missing from Cilium's map on ${host}${bug}`,
     fixes: isTold
-      ? [{ text: 'let Cilium fill its map again', command: { host, line: 'systemctl restart cilium' } }]
+      ? [{ text: 'let Cilium fill its map again', command: { host, line: sh`systemctl restart cilium` } }]
       : [],
   };
 };

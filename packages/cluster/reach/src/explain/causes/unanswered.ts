@@ -1,6 +1,7 @@
 // The kernel accepts the connection for a socket that nobody serves.
 
 import { HOST_NETNS } from '@netreel/host';
+import { sh } from '@netreel/text';
 import { formatIpv4 } from '@netreel/wire';
 import type { Cause, LossCause } from '../cause.js';
 import { targetFix } from '../fixes.js';
@@ -21,7 +22,7 @@ const unanswered: LossCause = (loss, scene) => {
   if (reason !== 'unanswered') return undefined;
   const server = scene.containerAt(loss);
   if (server?.container!.status === 'paused') {
-    const command = { host: scene.nodeName(node), line: `docker unpause ${server.container.name}` };
+    const command = { host: scene.nodeName(node), line: sh`docker unpause ${server.container.name}` };
     return { id: 'paused', text: `${server.name} is paused`, fixes: [{ text: `let ${server.name} go on`, command }] };
   }
   if (netns !== HOST_NETNS || typeof asked.target === 'number') return undefined;

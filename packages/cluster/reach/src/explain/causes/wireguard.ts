@@ -1,6 +1,7 @@
 // WireGuard's peers disagree about keys or allowed addresses, or do not find each other.
 
 import { type WireguardPeerRow, formatAllowedIp, peerFor } from '@netreel/kernel';
+import { type ShellLine, sh } from '@netreel/text';
 import { type Address, formatAddress } from '@netreel/wire';
 import type { Cause, Explanation, Fix, Loss, LossCause } from '../cause.js';
 import { formatEndpoint, outerTargetOf } from '../header.js';
@@ -85,7 +86,7 @@ const wireguardBypassed: LossCause = (loss, scene) => {
   for (const end of wireguardEnds(scene).filter((each) => isSamePlace(each, client))) {
     const peer = peerFor(end, target) === undefined ? peerHolding(scene, end, target) : undefined;
     if (peer !== undefined)
-      return targetNotAllowed(scene, end, target, peer, `ip route add ${formatAddress(target)} dev ${end.word}`);
+      return targetNotAllowed(scene, end, target, peer, sh`ip route add ${formatAddress(target)} dev ${end.link.name}`);
   }
   return undefined;
 };
@@ -133,7 +134,7 @@ const wireguardEndpoint: LossCause = (loss, scene) => {
         scene,
         sender,
         `set Endpoint = ${right} in ${sender.name}, and keep that ListenPort in ${receiver.name}`,
-        `wg set ${sender.word} peer ${receiver.publicKey} endpoint '${right}'`,
+        sh`wg set ${sender.link.name} peer ${receiver.publicKey} endpoint ${right}`,
       ),
     ],
   };
@@ -144,7 +145,7 @@ function targetNotAllowed(
   end: WireguardEnd,
   target: Address,
   peer?: WireguardPeerRow,
-  ...more: string[]
+  ...more: ShellLine[]
 ): Explanation {
   return {
     id: 'wireguard-allowed-ips',
@@ -175,9 +176,9 @@ function peerHolding(scene: Scene, end: WireguardEnd, address: Address): Wiregua
   return peers.length === 1 ? peers[0] : undefined;
 }
 
-function allowFix(scene: Scene, end: WireguardEnd, peer: WireguardPeerRow, address: Address, more: string[]): Fix {
+function allowFix(scene: Scene, end: WireguardEnd, peer: WireguardPeerRow, address: Address, more: ShellLine[]): Fix {
   const all = [...peer.allowedIps, { address, prefix: typeof address === 'number' ? 32 : 128 }].map(formatAllowedIp);
-  const line = `wg set ${end.word} peer ${peer.publicKey} allowed-ips ${all.join()}`;
+  const line = sh`wg set ${end.link.name} peer ${peer.publicKey} allowed-ips ${all.join()}`;
   return tunnelFix(scene, end, `add ${all.at(-1)!} to the peer's AllowedIPs in ${end.name}`, line, ...more);
 }
 
@@ -192,7 +193,7 @@ function callFixes(scene: Scene, caller: WireguardEnd, called: WireguardEnd): Fi
   }
   // Linux sends a keepalive at once only if there was none before.
   const lines = [...(seconds === 0 ? [] : [0]), KEEPALIVE_SECONDS].map(
-    (each) => `wg set ${caller.word} peer ${called.publicKey} persistent-keepalive ${each}`,
+    (each) => sh`wg set ${caller.link.name} peer ${called.publicKey} persistent-keepalive ${each}`,
   );
   return [
     tunnelFix(scene, caller, `set PersistentKeepalive = ${KEEPALIVE_SECONDS} for the peer in ${caller.name}`, ...lines),
