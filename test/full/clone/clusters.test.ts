@@ -13,6 +13,7 @@ import {
 import { pathsOf } from '@netreel/lab';
 import { DEFAULT_EPOCH_SECONDS, NEVER, SECOND } from '@netreel/sim';
 import { compare } from '../../../packages/labs/clone/src/compare.js';
+import { commandLine } from '../../../packages/labs/clone/src/plan/commands.js';
 import { redact } from '../../../packages/labs/clone/src/privacy/redact.js';
 import type { EngineApi } from '../../../packages/labs/clone/src/read/api.js';
 import { ClusterReader, readCluster } from '../../../packages/labs/clone/src/read/cluster-reader.js';
@@ -20,6 +21,7 @@ import { SegmentWriter, segmentsIn } from '../../../packages/labs/clone/src/reco
 import { readStretch } from '../../../packages/labs/clone/src/record/stretch.js';
 import { type Trial, tryScenario } from '../../../packages/labs/clone/src/trial.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
+import { oddNames } from '../../support/odd-names.js';
 
 const folder = temporaryFolder();
 const context = { paths: pathsOf(ROOT, { NETREEL_HOME: folder }), notice: () => undefined };
@@ -71,6 +73,23 @@ describe('clone', () => {
         'api to http://tool:80/',
       ].map((flow) => `${flow} at 1/s: 100% answered`),
     );
+  });
+
+  it('keeps odd names of networks, aliases and files', async () => {
+    const names = ['a=b', 'q"r=s, t', '${token}', ...oddNames(1).filter((name) => /\S/.test(name))];
+    const steps = [...new Set(names)].flatMap((name, at) => [
+      `id=$(${commandLine(['docker', 'network', 'create', '--subnet', `10.9.${at}.0/24`, '--', name])})`,
+      `docker run -d --name first${at} --network $id busybox sleep 1d`,
+      `docker network connect --alias '"a,b"' $id second`,
+    ]);
+    const script = [
+      'set -e; docker swarm init; docker network create -d overlay net; echo x | docker secret create key -',
+      `docker service create -d --name api --network 'name=net,"alias=a,b"' --secret 'source=key,"target=c,d"' nginx`,
+      'docker run -d --name second busybox sleep 1d',
+      ...steps,
+    ];
+    const lab = { hosts: 1, engine: 28, coordinator: false, steps: [{ host1: script.join('\n') }, { wait: '10s' }] };
+    await faithfulClone(await enginesOf(JSON.stringify(lab)));
   });
 
   it('clones or lists the settings of newer engines', async () => {

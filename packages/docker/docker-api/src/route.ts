@@ -4,7 +4,7 @@ import type { ApiRequest } from './http.js';
 
 /**
  * One line of a table of routes. `{id}` takes one segment, `{name}` may take several, and so does the `{id}` of a
- * container: `web/db` is the one that `web` links to as `db`.
+ * network or a container: `web/db` is the one that `web` links to as `db`.
  */
 export interface Route<Answer> {
   readonly method: ApiRequest['method'];
@@ -21,7 +21,7 @@ export interface Route<Answer> {
 
 /** Matches what stands for a path with a place to fill in, which is its first group. */
 export function patternOf(path: string): RegExp {
-  return new RegExp(`^${path.replace('/containers/{id}', '/containers/(.+)').replace('{id}', '([^/]+)')
+  return new RegExp(`^${path.replace(/\/(containers|networks)\/\{id\}/, '/$1/(.+)').replace('{id}', '([^/]+)')
     .replace('{name}', '(.+)')}$`);
 }
 

@@ -2,6 +2,7 @@
 
 import type { Json } from '@netreel/sim';
 import { command } from '../daemon.js';
+import { readValue } from '../flags/value.js';
 import { dig, textOf } from '../json.js';
 import { refuse } from '../refusal.js';
 import type { Conversation } from '../step.js';
@@ -21,11 +22,11 @@ export function byTarget(one: Json, other: Json): number {
 
 function readWish(text: string): { readonly name: string; readonly aliases: readonly string[];
   readonly options: { readonly [key: string]: string } } {
-  if (!text.includes('=')) return { name: text, aliases: [], options: {} };
+  if (!/\w=\w/.test(text)) return { name: text, aliases: [], options: {} };
   let name = '';
   const aliases: string[] = [];
   const options: { [key: string]: string } = {};
-  for (const field of text.split(',')) {
+  for (const field of readValue('strings', text)) {
     const at = field.indexOf('=');
     const [key, value] = [field.slice(0, at).trim().toLowerCase(), field.slice(at + 1).trim()];
     if (at < 0) refuse(`invalid field: ${field}`);

@@ -4,6 +4,7 @@ import type { Json } from '@netreel/sim';
 import { command } from '../daemon.js';
 import type { FlagCheck } from '../flags/declare.js';
 import type { Flags } from '../flags/flags.js';
+import { readValue } from '../flags/value.js';
 import { dig, listOf, textOf, type JsonRecord } from '../json.js';
 import { refuse } from '../refusal.js';
 import type { SecretNoun } from '../secret/commands.js';
@@ -66,7 +67,7 @@ export const secretWish: FlagCheck = (value) => {
 };
 
 function readWish(text: string): Wish {
-  const fields = text.split(',');
+  const fields = readValue('strings', text);
   const file = (target: string, uid = '0', gid = '0', mode = MODE): JsonRecord =>
     ({ Name: target, UID: uid, GID: gid, Mode: mode });
   if (fields.length === 1 && !text.includes('=')) return { name: text, file: file(text) };

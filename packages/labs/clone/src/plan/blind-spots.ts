@@ -83,6 +83,6 @@ export function gossipLines({ hosts, nodes }: Cluster, host: Host): string[] {
     .map(({ name, address: subnet }) => {
       const reason = `what gossip has told, as port 7946/tcp of ${name} is closed for it`;
       const rules = blindSpotLines({ reason, subnet, port: '4789/udp', onlyDrops: true }).slice(0, 2);
-      return `nc -z -w 2 ${subnet} 7946 || { ${rules.join('; ')}; }`;
+      return `${commandLine(['nc', '-z', '-w', '2', subnet, '7946'])} || { ${rules.join('; ')}; }`;
     });
 }

@@ -1,6 +1,6 @@
 // The docker command lines that create the items of a cluster.
 
-import { shellWord } from '@netreel/text';
+import { csvRecord, networkValue, operands, shellWord } from '@netreel/text';
 import {
   type Container,
   type Endpoint,
@@ -16,7 +16,10 @@ export type Step = Readonly<Record<string, unknown>>;
 
 export const docker = (host: string, ...words: readonly string[]): Step => ({ [host]: dockerLine(words) });
 
-export const commandLine = (words: readonly string[]): string => words.map(shellWord).join(' ');
+export const commandLine = (words: readonly string[]): string => withoutVariables(words.map(shellWord).join(' '));
+
+/** A scenario fills in `${NAME}` even within single quotes, which is where a quoted word has its dollars. */
+const withoutVariables = (line: string): string => line.replace(/(?<=\$)(?=\{)/g, "''");
 
 export const dockerLine = (words: readonly string[]): string => commandLine(['docker', ...words]);
 
@@ -36,8 +39,7 @@ export const createNetwork = (host: string, { name, driver, options }: Network):
     'create',
     ...(driver === 'bridge' ? [] : ['--driver', driver]),
     ...wordsOf(options),
-    ...(name.startsWith('-') ? ['--'] : []),
-    name,
+    ...operands(name),
   );
 
 export const createVolume = ({ host, name, options }: Item): Step =>
@@ -56,7 +58,7 @@ export function createContainer(container: Container, verb: 'create' | 'run'): S
   const first = container.endpoints.find(({ network }) => network === mode)?.options ?? [];
   // `docker run` takes a priority only in the long form of `--network`.
   const priority = first.find(([flag]) => flag === 'gw-priority');
-  const network = priority === undefined ? mode : `name=${mode},${priority.join('=')}`;
+  const network = networkValue(mode, priority && [priority.join('=')]);
   return docker(
     host,
     verb,
@@ -81,14 +83,23 @@ export const furtherEndpoints = ({ endpoints, mode }: Container): Endpoint[] =>
   endpoints.filter(({ network }) => network !== mode);
 
 export const connect = ({ host, name }: Container, { network, options }: Endpoint): Step =>
-  docker(host, 'network', 'connect', ...wordsOf(options), network, name);
+  docker(
+    host,
+    'network',
+    'connect',
+    ...wordsOf(options.map(([flag, value = '']) => [flag, flag === 'alias' ? csvRecord([value]) : value])),
+    ...operands(network, name),
+  );
 
 /** Its options, its networks and its entrypoint. */
 export function serviceOptions({ options, endpoints, entrypoint }: Service): Option[] {
   return [
     ...endpoints.map(({ network, options: aliases }): Option => [
       'network',
-      aliases.length === 0 ? network : [`name=${network}`, ...aliases.map((alias) => alias.join('='))].join(','),
+      networkValue(
+        network,
+        aliases.map((alias) => alias.join('=')),
+      ),
     ]),
     ...options,
     ...(entrypoint.length === 0 ? [] : [['entrypoint', entrypoint.map(shellWord).join(' ')] as const]),

@@ -1,8 +1,9 @@
 // The commands that replace the firewall of a simulated namespace.
 
 import { createHash } from 'node:crypto';
+import { nftDeleteLine } from '@netreel/reach';
 import type { Firewall } from '../host/machine.js';
-import { commandLine, withInput } from './commands.js';
+import { withInput } from './commands.js';
 
 const LOADERS: Readonly<Record<keyof Firewall, string>> = {
   ipset: 'ipset -exist restore',
@@ -32,9 +33,7 @@ export function clearingLines(before: Firewall, now: Firewall): string[] {
     nftables: { table?: { family: string; name: string } }[];
   };
   return [
-    ...nftables.flatMap(({ table }) =>
-      table ? commandLine(['nft', 'delete', 'table', table.family, table.name]) : [],
-    ),
+    ...nftables.flatMap(({ table }) => (table ? nftDeleteLine(table.family, table.name) : [])),
     ...(before.ipset === now.ipset ? [] : ['ipset flush']),
     ...(['iptables', 'ip6tables'] as const).flatMap((tool) =>
       ['raw', 'mangle'].filter((table) => !now[tool]?.includes(`*${table}\n`)).map((table) => `${tool} -t ${table} -F`),

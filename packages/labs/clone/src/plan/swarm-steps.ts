@@ -1,6 +1,7 @@
 // The steps that form a swarm and place its tasks.
 
-import { type Cluster, type Service, type SwarmNode, byName, hasOption, valuesOf } from '../cluster.js';
+import { csvFields } from '@netreel/text';
+import { type Cluster, type Service, type SwarmNode, byName, hasOption, splitPair, valuesOf } from '../cluster.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
 import { type Step, createNetwork, docker, dockerLine, wordsOf } from './commands.js';
 import { boundAddresses } from './scenario-file.js';
@@ -47,7 +48,10 @@ export function joinSwarm(cluster: Cluster, manager: string, nodes: readonly Swa
         ...nodes
           .filter((node) => node.role === role)
           .map(({ name }) => ({
-            [name]: ['docker swarm join', ...advertising(cluster, name), '--token ${token} ${manager}:2377'].join(' '),
+            [name]: [
+              dockerLine(['swarm', 'join', ...advertising(cluster, name)]),
+              '--token ${token} ${manager}:2377',
+            ].join(' '),
           })),
       ]),
   ];
@@ -85,7 +89,7 @@ function ownIngress({ networks }: Cluster, manager: string): Step[] {
 export function createFiles(manager: string, service: Service, created: Set<string>): Step[] {
   return ['secret', 'config'].flatMap((kind) =>
     valuesOf(service, kind).flatMap((value) => {
-      const line = `echo ${HIDDEN} | ${dockerLine([kind, 'create', /^source=([^,]*)/.exec(value)![1]!, '-'])}`;
+      const line = `echo ${HIDDEN} | ${dockerLine([kind, 'create', splitPair(csvFields(value)[0]!)[1], '-'])}`;
       if (created.has(line)) return [];
       created.add(line);
       return [{ [manager]: line }];

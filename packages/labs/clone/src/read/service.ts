@@ -1,5 +1,6 @@
 // A swarm service as the options that create it again.
 
+import { csvRecord } from '@netreel/text';
 import type { Option, Service } from '../cluster.js';
 import { type ApiNetwork, type ApiService, type ApiSwarm, isServing, timeMs, withoutPrefix } from './api.js';
 import { type Flags, healthOptions, imageName, isSet, mountOption, option, optionsOf, those } from './options.js';
@@ -65,7 +66,7 @@ export function serviceOf(raw: ApiService, revision: number, around: SwarmSurrou
     mountOption(each.Type, each.Source ?? '', each.Target, each.ReadOnly === true),
   );
   const tasks = around.tasks.filter(({ ServiceID }) => ServiceID === raw.ID).sort((a, b) => (a.ID < b.ID ? -1 : 1));
-  const file = (source: string, target = source): string => `source=${source},target=${target}`;
+  const file = (source: string, target = source): string => csvRecord([`source=${source}`, `target=${target}`]);
   return {
     id: raw.ID,
     name: spec.Name,

@@ -1,6 +1,7 @@
 // The steps that take containers from one recorded state to the next. What the simulation does by itself, such as a
 // restart by policy, gets no step.
 
+import { operands } from '@netreel/text';
 import { type Container, type Endpoint, hasOption, isUp, labelOf, valuesOf } from '../cluster.js';
 import { type Step, connect, createContainer, docker, furtherEndpoints, setHealth } from '../plan/commands.js';
 import { checkTimeMs, checksNeeded } from '../plan/setup.js';
@@ -16,7 +17,9 @@ export function releaseSteps(before: Container, after: Container): Step[] {
   const { host, name } = after;
   return [
     ...(before.name === name ? [] : [docker(host, 'rename', before.name, name)]),
-    ...missingFrom(after, before).map(({ network }) => docker(host, 'network', 'disconnect', network, name)),
+    ...missingFrom(after, before).map(({ network }) =>
+      docker(host, 'network', 'disconnect', ...operands(network, name)),
+    ),
   ];
 }
 

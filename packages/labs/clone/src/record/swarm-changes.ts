@@ -1,7 +1,7 @@
 // The steps that take a swarm from one recorded state to the next. Tasks follow from services and get no steps, unless
 // one ends on its own.
 
-import { shellWord } from '@netreel/text';
+import { csvFields, shellWord } from '@netreel/text';
 import { type Cluster, type Option, type Service, splitPair } from '../cluster.js';
 import { type Step, createService, docker, serviceOptions, wordsOf } from '../plan/commands.js';
 import { referenceTo } from '../plan/inside-steps.js';
@@ -14,8 +14,7 @@ const key = (value: string): string => splitPair(value)[0];
 const field =
   (name: string) =>
   (value: string): string =>
-    value
-      .split(',')
+    csvFields(value)
       .map(splitPair)
       .find(([each]) => each === name)?.[1] ?? value;
 

@@ -1,5 +1,6 @@
 // All steps of a recorded stretch, in the order and at the times at which they happened.
 
+import { operands } from '@netreel/text';
 import type { Container, Network } from '../cluster.js';
 import { type Step, createNetwork, createVolume, docker, isPredefined } from '../plan/commands.js';
 import type { HostSetup } from '../plan/host-setup.js';
@@ -110,7 +111,7 @@ function transition(
     ),
     ...networks.removed
       .filter(isUsers)
-      .map(({ host, name }) => ({ ...docker(host || manager, 'network', 'rm', name), within: '15s' })),
+      .map(({ host, name }) => ({ ...docker(host || manager, 'network', 'rm', ...operands(name)), within: '15s' })),
     ...volumes.removed.map(({ host, name }) => docker(host, 'volume', 'rm', '-f', name)),
     ...nodeSteps(before, after),
     ...volumes.added.map(createVolume),
