@@ -1162,6 +1162,9 @@ importers:
 
   packages/io/runtime:
     dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/native':
         specifier: workspace:*
         version: link:../native

@@ -1,7 +1,8 @@
 // Turns findings into scenario files that reproduce them, and into the records that describe them.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { writeUserFile } from '@netreel/errors';
 import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netreel/scenario';
 import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
@@ -31,7 +32,7 @@ export class FindingWriter {
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
     ]);
     mkdirSync(this.folder, { recursive: true });
-    writeFileSync(file, scenario);
+    writeUserFile(file, scenario);
     return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
       foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };
   }

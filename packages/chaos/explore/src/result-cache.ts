@@ -2,8 +2,9 @@
 // starts with an empty cache.
 
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { appendWhole, writeWhole } from '@netreel/errors';
 import type { Report } from './job.js';
 
 /** The file is read as a whole. A full one takes no more, and the next search empties it. */
@@ -20,7 +21,7 @@ export class ResultCache<Entry = Report> {
     const sizeBytes = lines.reduce((sum, { length }) => sum + length + 1, 0);
     if (first !== build || sizeBytes >= this.bytesMax) {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-      writeFileSync(file, `${build}\n`, { mode: 0o600 });
+      writeWhole(file, `${build}\n`, { mode: 0o600 });
       return;
     }
     this.sizeBytes = sizeBytes;
@@ -52,7 +53,7 @@ export class ResultCache<Entry = Report> {
   }
 
   flush(): void {
-    appendFileSync(this.file, this.pending);
+    appendWhole(this.file, this.pending, 0o600);
     this.sizeBytes += this.pending.length;
     this.pending = '';
   }

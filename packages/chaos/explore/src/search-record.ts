@@ -1,7 +1,8 @@
 // A search and its findings as data in the home folder: one JSON file, replaced atomically while the search runs.
 
-import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { isProcess } from '@netreel/lab';
 import type { CaveatGroup } from '@netreel/views';
 import type { WrittenStep } from '@netreel/world';
@@ -67,8 +68,7 @@ const folderOf = (home: string): string => join(home, 'explore', 'searches');
 export function writeSearch(home: string, record: SearchRecord): void {
   const file = join(folderOf(home), `${record.id}.json`);
   mkdirSync(folderOf(home), { recursive: true, mode: 0o700 });
-  writeFileSync(`${file}.new`, `${JSON.stringify(record)}\n`);
-  renameSync(`${file}.new`, file);
+  writeWhole(file, `${JSON.stringify(record)}\n`);
 }
 
 /** The readable searches of a home folder, newest first. */

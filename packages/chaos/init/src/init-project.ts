@@ -1,8 +1,8 @@
 // From a Compose project or a stack in the working folder to a scenario that `run`, `drill` and `explore` take.
 
-import { lstatSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { EXIT, UserError, pathError } from '@netreel/errors';
+import { EXIT, UserError, pathError, writeWhole } from '@netreel/errors';
 import type { LabProcess, StartedLab } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
 import { realImagesObstacle } from '@netreel/lab';
@@ -251,8 +251,7 @@ const exists = (file: string): boolean => lstatSync(file, { throwIfNoEntry: fals
 function create(file: string, content: string | Uint8Array): void {
   try {
     mkdirSync(dirname(file), { recursive: true });
-    if (isProvisional(file)) rmSync(file);
-    writeFileSync(file, content, { flag: 'wx' });
+    writeWhole(file, content, { isExclusive: !isProvisional(file) });
   } catch (error) {
     throw pathError(error, 'written') ?? error;
   }

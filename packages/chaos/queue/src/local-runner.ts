@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
 import { bundlesOf } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull } from '@netreel/errors';
 import type { RunStore } from '@netreel/run-store';
 import { ProcessPool } from './process/process-pool.js';
 import type { ScenarioRunner } from './task.js';
@@ -18,8 +18,11 @@ export function localRunner(
   const pool = new ProcessPool(parallel, process.env);
   const waiting: (() => void)[] = [];
   let submitted = 0;
+  /** No run starts once the disk has been full. */
+  let diskFull: UserError | undefined;
   const run: ScenarioRunner['run'] = async (task, progress) => {
     signal.throwIfAborted();
+    if (diskFull !== undefined) throw diskFull;
     const { outcome, copied, packed } = await pool.use(
       'local',
       (child) =>
@@ -57,7 +60,9 @@ export function localRunner(
       try {
         return await run(task, progress);
       } catch (error) {
-        throw error instanceof UserError ? error : new UserError(EXIT.unreachable, (error as Error).message);
+        const fault = error instanceof UserError ? error : new UserError(EXIT.unreachable, (error as Error).message);
+        if (isDiskFull(fault)) diskFull = fault;
+        throw fault;
       } finally {
         submitted--;
         waiting.shift()?.();

@@ -1,10 +1,11 @@
 // How the netreel command begins and ends: a line of words in, an exit status out.
 
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
-import { mustBeHome, mustBeOwn, mustTakeRuns, pathError, EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError,
+  writeUserFile } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
 import type { CommandTraits } from './program/traits.js';
@@ -67,8 +68,16 @@ export async function main(typed: readonly string[], root: string): Promise<void
   } catch (error) {
     process.exitCode = await statusOf(error, err);
   }
-  // Recorded runs in the middle of somebody's project are no part of its sources.
-  if (isNew && existsSync(paths.home)) writeFileSync(join(paths.home, '.gitignore'), '*\n');
+  if (isNew && existsSync(paths.home)) ignoreInGit(paths.home, process.exitCode ? undefined : first.notice);
+}
+
+/** Recorded runs in the middle of somebody's project are no part of its sources. */
+function ignoreInGit(home: string, notice: CommandContext['notice'] | undefined): void {
+  try {
+    writeUserFile(join(home, '.gitignore'), '*\n');
+  } catch (error) {
+    notice?.((error as Error).message);
+  }
 }
 
 /** --in-docker may also stand before its command. */
@@ -83,7 +92,12 @@ function checkHome({ home, isFound }: Paths, { runs }: CommandTraits): void {
   if (isFound === true) mustBeOwn(home, process.env);
   const isRecorded = runs === 'writes';
   // Who only looks does so where nothing can be written, too.
-  if (isRecorded || isFound !== true || existsSync(home)) mustBeHome(home);
+  try {
+    if (isRecorded || isFound !== true || existsSync(home)) mustBeHome(home);
+  } catch (error) {
+    // A reader needs no space, and the recorder waits for it.
+    if (isRecorded || !isDiskFull(error)) throw error;
+  }
   if (isRecorded) mustTakeRuns(home);
 }
 

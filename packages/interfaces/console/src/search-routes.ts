@@ -1,7 +1,8 @@
 // Routes for the searches of `netreel explore` and their findings.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { writeUserFile } from '@netreel/errors';
 import { listSearches, readSearch } from '@netreel/explore';
 import type { CommandResult } from './api.js';
 import { runCommand } from './commands.js';
@@ -38,7 +39,7 @@ function runFinding({ source: { paths }, parameters, body, signal }: ApiRequest)
   if (!existsSync(file) || readFileSync(file, 'utf8') !== finding.scenario) {
     file = join(dirname(file), `${id}-${finding.name}.yaml`);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, finding.scenario);
+    writeUserFile(file, finding.scenario);
   }
   return runCommand(paths, '', ['run', file, '--json'], signal);
 }

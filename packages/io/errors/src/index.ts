@@ -1,5 +1,6 @@
 export { EXIT, UserError } from './user-error.js';
 export {
+  isDiskFull,
   mustBeHome,
   mustBeOwn,
   mustBeReadable,
@@ -8,3 +9,4 @@ export {
   pathError,
   writeUserFile,
 } from './user-file.js';
+export { appendWhole, writeWhole } from './whole-file.js';

@@ -12,10 +12,10 @@ import {
   rmSync,
   rmdirSync,
   statSync,
-  writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from './user-error.js';
+import { type WriteOptions, writeWhole } from './whole-file.js';
 
 /** Our wording for error codes. Other codes keep the system's message. */
 const REASONS: Readonly<Record<string, string>> = {
@@ -38,6 +38,8 @@ const REASONS: Readonly<Record<string, string>> = {
   EINVAL: 'the system does not allow it',
 };
 
+const NO_SPACE = ['ENOSPC', 'EDQUOT'];
+
 const READS = new Set(['read', 'scandir', 'opendir', 'stat', 'lstat', 'readlink', 'readdir']);
 
 /** Turns a system error about a path or a disk into a `UserError`. Returns undefined for any other error. */
@@ -45,10 +47,17 @@ export function pathError(error: unknown, action?: 'read' | 'written'): UserErro
   const { code, syscall, path, dest, message } = error as NodeJS.ErrnoException & { readonly dest?: string };
   if (code === undefined || syscall === undefined) return undefined;
   const file = dest ?? path;
-  const done = action ?? (READS.has(syscall) ? 'read' : syscall === 'open' ? 'opened' : 'written');
+  const done =
+    action ?? (READS.has(syscall) ? 'read' : syscall === 'open' && !NO_SPACE.includes(code) ? 'opened' : 'written');
   const reason = reasonOf(code, file, done) ?? (file === undefined ? undefined : message.replace(/^\w+: |, .*$/g, ''));
   if (reason === undefined) return undefined;
   return new UserError(EXIT.wrong, `${file === undefined ? 'a file' : file} cannot be ${done}: ${reason}`);
+}
+
+/** Also knows the sentences of this file, since only its text remains of an error from another thread or process. */
+export function isDiskFull(error: unknown): boolean {
+  const { code, message = '' } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+  return NO_SPACE.some((each) => code === each || message.endsWith(`: ${REASONS[each]!}`));
 }
 
 function reasonOf(code: string, file: string | undefined, done: string): string | undefined {
@@ -154,13 +163,11 @@ export function mustBeReadable(path: string): void {
   }
 }
 
-/** Writes a file. If the file is new and the write fails, it is removed again. */
-export function writeUserFile(path: string, text: string): void {
-  const isNew = !isThere(path, lstatSync);
+/** Writes a file, whole or not at all. */
+export function writeUserFile(path: string, data: string | Uint8Array, options?: WriteOptions): void {
   try {
-    writeFileSync(path, text);
+    writeWhole(path, data, options);
   } catch (error) {
-    if (isNew && isThere(path, lstatSync)) rmSync(path);
-    throw pathError(Object.assign(error as Error, { path }), 'written') ?? error;
+    throw pathError(error, 'written') ?? error;
   }
 }

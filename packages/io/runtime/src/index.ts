@@ -33,7 +33,7 @@ export { fileJournal, reelFile } from './journal/file/file.js';
 export { recordedWindows } from './journal/windows.js';
 export type { RecordedCommit, RecordedWindow } from './journal/windows.js';
 export { consistentCut, cutAt } from './journal/cut.js';
-export { copyCommits, copyRun } from './journal/copy.js';
+export { copyCommits, copyRun, discardIfDiskFull } from './journal/copy.js';
 export type { CopyChanges } from './journal/copy.js';
 export { bringFiles, bundlesOf, copyBundles, keepFiles } from './journal/bundles/bundles.js';
 export { DiskBundles } from './journal/bundles/disk.js';

@@ -3,9 +3,10 @@
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { bundle } from './bundle.js';
 import { wallClock } from './clock.js';
 
@@ -116,7 +117,7 @@ async function withPassword<T>(kind: ServerKind, options: ServerOptions, port: n
   const { password, dataDir } = options;
   if (password === undefined) return start(options);
   const configFile = join(dataDir, `access-${port}.conf`);
-  writeFileSync(configFile, kind === 'redis' ? `requirepass ${password}\n` : `authorization { token: "${password}" }\n`,
+  writeWhole(configFile, kind === 'redis' ? `requirepass ${password}\n` : `authorization { token: "${password}" }\n`,
     { mode: 0o600 });
   return start({ ...options, configFile }).finally(() => rmSync(configFile, { force: true }));
 }

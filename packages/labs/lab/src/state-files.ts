@@ -1,8 +1,9 @@
 // Where a live lab keeps what others find it by: a folder that is there as long as the lab is.
 
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import type { KnownUnderlay } from '@netreel/scenario';
 import type { Paths } from './paths.js';
 
@@ -90,9 +91,8 @@ export function socketFolder(paths: Paths, name = 'live'): string {
 
 export function writeState(paths: Paths, state: LabState): void {
   // Whole or not at all: others may read at any moment.
-  writeFileSync(`${stateFile(paths)}.new`, `${JSON.stringify(state, null, 2)}\n`,
+  writeWhole(stateFile(paths), `${JSON.stringify(state, null, 2)}\n`,
     { mode: state.redisUrl === undefined ? 0o640 : 0o600 });
-  renameSync(`${stateFile(paths)}.new`, stateFile(paths));
 }
 
 export function readState(paths: Paths): LabState | undefined {

@@ -156,6 +156,13 @@ type Keys = Readonly<Record<string, unknown>>;
 const isMapping = (value: unknown): value is Keys =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** The values of `--var` and of a sweep that the text of a run carries. */
+export function carriedVariables(file: string, text: string): Variables {
+  const carried = text.includes(VARS_OVERRIDE) ? new SourceFile(file, text).takeCarried(INCLUDED) : undefined;
+  const entries = carried === undefined ? [] : givenVariables(carried, undefined);
+  return Object.fromEntries(entries.map(({ key, value }) => [key, textOf(value)]));
+}
+
 /** Reads the values as those of a file are read, so that they mean the same where a text has carried them. */
 function givenVariables(written: Written, vars: Variables | undefined): readonly WrittenEntry[] {
   const given = vars === undefined ? entryOf(written, VARS_OVERRIDE)?.value

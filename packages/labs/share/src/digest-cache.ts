@@ -1,8 +1,8 @@
 // A cache of files' digests, keyed by device, inode, size and times. Sharing a folder again reads only changed files.
 
-import { randomUUID } from 'node:crypto';
-import { type Stats, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { type Stats, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { isSettled } from './signature.js';
 
 /** The length of a digest in hexadecimal. */
@@ -35,9 +35,7 @@ export class DigestCache {
   save(): void {
     if (!this.isChanged && this.now.size === this.before.size) return;
     mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
-    const draft = `${this.file}.${randomUUID()}`;
-    writeFileSync(draft, [...this.now].map(([key, digest]) => `${digest} ${key}\n`).join(''));
-    renameSync(draft, this.file);
+    writeWhole(this.file, [...this.now].map(([key, digest]) => `${digest} ${key}\n`).join(''));
   }
 }
 

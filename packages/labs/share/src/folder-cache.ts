@@ -1,9 +1,9 @@
 // The cache of one shared folder, stored beside the bundles. An unchanged folder is not read again, and of a changed
 // folder only the changed files are.
 
-import { randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { contentHash } from '@netreel/protocol';
 import { DigestCache } from './digest-cache.js';
 import { type Path } from './names.js';
@@ -44,8 +44,6 @@ export class FolderCache {
     this.digests.save();
     if (!isSettled) return;
     mkdirSync(this.directory, { recursive: true, mode: 0o700 });
-    const draft = `${this.file}.${randomUUID()}`;
-    writeFileSync(draft, JSON.stringify({ signature: hash, digest } satisfies Found));
-    renameSync(draft, `${this.file}.json`);
+    writeWhole(`${this.file}.json`, JSON.stringify({ signature: hash, digest } satisfies Found));
   }
 }

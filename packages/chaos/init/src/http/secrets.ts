@@ -1,8 +1,8 @@
 // Keeps the passwords, tokens and cookies of a recording out of the scenario.
 
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pathError } from '@netreel/errors';
+import { pathError, writeWhole } from '@netreel/errors';
 import { SECRETS_FILE, headerOf, readSecrets } from '@netreel/scenario';
 import { stringify } from 'yaml';
 import type { Exchange } from './exchange.js';
@@ -116,8 +116,8 @@ export function storeSecrets(secrets: ReadonlyMap<string, string>): void {
   });
   try {
     mkdirSync(dirname(SECRETS_FILE), { recursive: true, mode: 0o700 });
-    if (!existsSync(ignoreFile)) writeFileSync(ignoreFile, '*\n');
-    writeFileSync(SECRETS_FILE, text, { mode: 0o600 });
+    if (!existsSync(ignoreFile)) writeWhole(ignoreFile, '*\n');
+    writeWhole(SECRETS_FILE, text, { mode: 0o600 });
   } catch (error) {
     throw pathError(error, 'written') ?? error;
   }

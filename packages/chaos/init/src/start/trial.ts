@@ -1,8 +1,9 @@
 // Deploys a project once, and lets scripts ask it: the first in the lab itself, later ones in copies of its start.
 
 import assert from 'node:assert';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import type { Census, ReachLog } from '@netreel/drill';
 import {
   type FailureKind,
@@ -260,7 +261,7 @@ function readTrial(context: ProjectContext, plan: TrialPlan): { scenario: Scenar
       steps,
       ...place,
     };
-    writeFileSync(file, JSON.stringify(content));
+    writeWhole(file, JSON.stringify(content));
     const images = imageOptions.length > 0 ? imageOptions : undefined;
     return readScenarioFile(file, undefined, sharing(context), {}, images);
   } finally {

@@ -1,7 +1,7 @@
 // Replaces the text of a user's file, whole or not at all.
 
-import * as fs from 'node:fs';
-import { pathError } from '@netreel/errors';
+import { readFileSync } from 'node:fs';
+import { writeUserFile } from '@netreel/errors';
 
 const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -11,21 +11,9 @@ const ENCODERS: readonly ((text: string) => Buffer)[] = [
   (text) => Buffer.from(text, 'utf16le').swap16(),
 ];
 
-/** The file keeps its encoding, its mode and the symbolic links to it; under root also its owner. */
+/** The file keeps its encoding, its mode, its owner and the links to it. */
 export function rewriteFile(file: string, text: string): void {
-  const target = fs.realpathSync(file);
-  const draft = `${target}.${process.pid}.new`;
-  try {
-    fs.accessSync(target, fs.constants.W_OK);
-    const { mode, uid, gid } = fs.statSync(target);
-    fs.writeFileSync(draft, encodedLike(fs.readFileSync(target), text), { mode, flush: true });
-    fs.chmodSync(draft, mode);
-    if (process.getuid?.() === 0) fs.chownSync(draft, uid, gid);
-    fs.renameSync(draft, target);
-  } catch (error) {
-    fs.rmSync(draft, { force: true });
-    throw pathError(Object.assign(error as Error, { path: file }), 'written') ?? error;
-  }
+  writeUserFile(file, encodedLike(readFileSync(file), text), { flush: true });
 }
 
 function encodedLike(old: Buffer, text: string): Buffer {

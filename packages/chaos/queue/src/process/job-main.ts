@@ -1,7 +1,7 @@
 // The entry point of a job process: executes its parent's requests, one at a time.
 
 import { sourceTrace } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, pathError } from '@netreel/errors';
 import { execute } from './execute.js';
 import type { ProcessMessage, ProcessRequest } from './request.js';
 
@@ -35,6 +35,10 @@ process.on('message', (request: ProcessRequest) => {
     (value) => send({ type: 'done', value }),
     (error: Error) => {
       if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
+      // Outside a worker, no other machine could take the job.
+      if (request.paths.isScratch !== true && isDiskFull(error)) {
+        return send({ type: 'error', exit: EXIT.unreachable, message: (pathError(error) ?? error).message });
+      }
       // An error with a code, such as a full disk, is this machine's. The process ends, and a worker retries the job.
       if ('code' in error) throw error;
       send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${sourceTrace(error.stack ?? '')}` });

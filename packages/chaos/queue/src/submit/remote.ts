@@ -1,7 +1,8 @@
 // Runs, searches and labs on workers.
 
-import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeUserFile } from '@netreel/errors';
 import type { TrialExecutor } from '@netreel/explore';
 import { type Paths, keepBuild, trustChecks } from '@netreel/lab';
 import { bundlesOf, checkName } from '@netreel/runtime';
@@ -40,8 +41,7 @@ export async function remoteRunner(options: SubmitOptions, paths: Paths | undefi
       else {
         const file = join(paths.runs, `${run}.reel`);
         await mkdir(paths.runs, { recursive: true, mode: 0o700 });
-        await writeFile(`${file}.part`, history, { mode: 0o600 });
-        await rename(`${file}.part`, file);
+        writeUserFile(file, history, { mode: 0o600 });
         // Workers are of the submitter's build.
         keepBuild(paths);
         trustChecks(paths, readScenario(task.name, task.text, task.lab.seed));

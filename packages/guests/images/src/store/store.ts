@@ -8,10 +8,10 @@
 //   submitted/HASH  only in the store of a worker's job: what its submitter found for a name
 
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ImageAnswer, LayerEntry } from '@netreel/engine';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, writeWhole, isDiskFull } from '@netreel/errors';
 
 export const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
@@ -118,9 +118,7 @@ export class ImageStore {
 
   write(path: string, data: string | Uint8Array, mode = 0o666): void {
     mkdirSync(dirname(path), { recursive: true });
-    const draft = `${path}.${randomUUID()}`;
-    writeFileSync(draft, data, { mode });
-    renameSync(draft, path);
+    writeWhole(path, data, { mode });
   }
 
   /** Runs `work` with an empty folder on the store's file system, and removes that afterwards. */
@@ -129,6 +127,10 @@ export class ImageStore {
     mkdirSync(folder, { recursive: true });
     try {
       return await work(folder);
+    } catch (error) {
+      // An error of write(2) names no file.
+      if (isDiskFull(error)) (error as NodeJS.ErrnoException).path ??= this.folder;
+      throw error;
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

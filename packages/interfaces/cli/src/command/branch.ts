@@ -15,7 +15,7 @@ import {
   withCauses,
   withoutChecks,
 } from '@netreel/lab';
-import { type RunFork, threadedJournal } from '@netreel/runtime';
+import { type RunFork, discardIfDiskFull, threadedJournal } from '@netreel/runtime';
 import { ReportRedaction } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
@@ -53,15 +53,13 @@ export async function recordBranch(
   const printer = stepPrinter(context, steps, options.json);
   const startedMs = Date.now();
   const files = threadedJournal({ kind: 'files', directory: paths.runs }, { report: context.notice });
+  let run: string | undefined;
   try {
-    const made = await createRun(
-      files,
-      { name: manifest.name, lab },
-      manifest.scenario,
-      'embedded',
-      new Date(),
-      forks.length === 0 ? {} : { forks },
-    );
+    const made = await createRun(files, { name: manifest.name, lab }, manifest.scenario, 'embedded', new Date(), {
+      ...(forks.length > 0 && { forks }),
+      ...(manifest.variables && { variables: manifest.variables }),
+    });
+    run = made.run;
     keepBuild(paths);
     const index = new BackgroundIndex({ paths, run: made.run });
     const lived = await simulate(
@@ -92,6 +90,8 @@ export async function recordBranch(
     const masked = redaction.mask(outcome);
     write(`${outcomeLines(masked).join('\n')}\n`);
     return masked;
+  } catch (error) {
+    throw run === undefined ? error : await discardIfDiskFull(files, run, error);
   } finally {
     await files.close();
   }

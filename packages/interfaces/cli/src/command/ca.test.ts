@@ -79,7 +79,7 @@ describe('the authority of labs', () => {
     expect(() => issueCommand(context, ['mine'], { out: folder })).toThrow('holds something else');
     expect(read('mine.key')).toBe('precious');
     expect(existsSync(join(folder, 'mine.crt'))).toBe(false);
-    expect(() => caCommand(context, { out: join(folder, 'mine.key', 'ca.crt') })).toThrow('cannot be written: E');
+    expect(() => caCommand(context, { out: join(folder, 'mine.key', 'ca.crt') })).toThrow('is not a folder');
     caCommand(context, { out: join(folder, 'new', 'ca.crt') });
     expect(read('new/ca.crt')).toBe(authorityCertificate());
     expect(() => issueCommand(context, ['x'], { out: folder, from: 2, until: 1 })).toThrow('must come after');

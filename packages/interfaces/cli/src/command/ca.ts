@@ -1,9 +1,9 @@
 // netreel ca: certificates for servers and clients in labs.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join } from 'node:path';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, pathError, writeWhole } from '@netreel/errors';
 import { authorityCertificate, issue } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
@@ -61,9 +61,9 @@ function spare(path: string, text: string): void {
 
 function write(path: string, text: string, mode: number): void {
   try {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text, { mode });
+    if (!existsSync(dirname(path))) mkdirSync(dirname(path), { recursive: true });
+    writeWhole(path, text, { mode });
   } catch (error) {
-    throw new UserError(EXIT.wrong, `${path} cannot be written: ${(error as NodeJS.ErrnoException).code}`);
+    throw pathError(error, 'written') ?? error;
   }
 }

@@ -1,10 +1,10 @@
 // netreel cluster accounts: the users of a Redis and a NATS that several machines share.
 
 import { createHmac, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { WrongAddress, WrongSetting, accountFiles } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export interface AccountsOptions {
@@ -31,7 +31,7 @@ export function accountsCommand(context: CommandContext, agents: readonly string
     });
     mkdirSync(options.out, { recursive: true });
     for (const [name, text] of new Map([[KEY_FILE, `${key}\n`], ...files])) {
-      writeFileSync(join(options.out, name), text, { mode: 0o600 });
+      writeUserFile(join(options.out, name), text, { mode: 0o600 });
       context.out(`${join(options.out, name)}\n`);
     }
   } catch (error) {

@@ -2,12 +2,13 @@
 
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull } from '@netreel/errors';
 import { Deadline, type SharedStarts, writeScenario } from '@netreel/explore';
 import { type Cell, type WorkShare, type Written, failsDrill } from '@netreel/drill';
 import type { FinishedDrill } from '@netreel/project';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
+import { tellOfFullDisk } from './full-disk.js';
 import type { DrillCommandOptions } from './drill.js';
 import { interruption } from './submit.js';
 
@@ -136,7 +137,9 @@ async function record(
       } catch (error) {
         if (!(error instanceof UserError)) throw error;
         const reason = redaction.mask(error.message);
-        if (!signal.aborted) progress.tell(`netreel: ${service}, ${fault} was not recorded: ${reason}`);
+        const tell = (): void => progress.tell(`netreel: ${service}, ${fault} was not recorded: ${reason}`);
+        if (isDiskFull(error)) tellOfFullDisk(context, tell);
+        else if (!signal.aborted) tell();
       }
     }),
   ).finally(() => runner.close());

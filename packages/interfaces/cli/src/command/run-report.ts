@@ -1,6 +1,6 @@
 // What a single run and a batch report in the same way.
 
-import { writeUserFile, EXIT, UserError } from '@netreel/errors';
+import { writeUserFile, EXIT, UserError, isDiskFull } from '@netreel/errors';
 import { type Outcome, fileWord, netreelLine } from '@netreel/lab';
 import type { RunResult } from '@netreel/queue';
 import type { ReportRedaction } from '@netreel/share';
@@ -8,6 +8,7 @@ import { STRICT, judgedStrictly } from '../report/caveats.js';
 import type { ReportedRun } from '../report/html.js';
 import type { CsvRow } from '../report/sweep/csv.js';
 import type { CommandContext } from './context.js';
+import { tellOfFullDisk } from './full-disk.js';
 
 /** The options of `run` that change its lab. */
 interface LabChoices {
@@ -71,7 +72,7 @@ export function writeCsv(
 
 /** A report that cannot be written decides the exit status only if `status` is success. */
 export async function writeReport(
-  { notice }: CommandContext,
+  context: CommandContext,
   status: number,
   file: string | undefined,
   text: () => string | Promise<string>,
@@ -80,6 +81,8 @@ export async function writeReport(
     if (file !== undefined) writeUserFile(file, await text());
   } catch (error) {
     if (status === EXIT.held || !(error instanceof UserError)) throw error;
-    notice(error.message);
+    const tell = (): void => context.notice(error.message);
+    if (isDiskFull(error)) tellOfFullDisk(context, tell);
+    else tell();
   }
 }

@@ -1,7 +1,8 @@
 // netreel up --on: places a live lab on a worker, and prints the environment that reaches it.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeUserFile } from '@netreel/errors';
 import { shellWord } from '@netreel/text';
 import { placeLab } from '@netreel/queue';
 import { checkName } from '@netreel/runtime';
@@ -58,7 +59,7 @@ export async function upOnWorker(
     'key.pem': client.key,
     'env': exports,
   };
-  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content, { mode: 0o600 });
+  for (const [name, content] of Object.entries(files)) writeUserFile(join(folder, name), content, { mode: 0o600 });
   context.err(
     `${lab.run} is up on ${lab.worker} until ${lab.endsAt}\n${columns(
       [

@@ -2,12 +2,12 @@
 
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { type AddressInfo, type Server, createServer } from 'node:net';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import { type ListenAddress, listenAddress } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
 import type { CommandContext } from '../command/context.js';
@@ -63,7 +63,7 @@ async function runInside(context: CommandContext, command: Command, words: reado
       binds,
     );
     const gitFacts = gitFactsFor(context, command);
-    writeFileSync(join(home, marker), gitFacts ? JSON.stringify(gitFacts) : '');
+    writeUserFile(join(home, marker), gitFacts ? JSON.stringify(gitFacts) : '');
     const environment = { ...job.environment, NETREEL_OUTER_GIT: gitFacts && join(home, marker) };
     const session = new Session(context, { ...job, environment, samples: { ...job.samples, [home]: [marker] } });
     server?.on('connection', (socket) => session.forward(socket));

@@ -1,8 +1,8 @@
 // The question of `init` on a machine where real images cannot run.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UserError } from '@netreel/errors';
+import { UserError, writeUserFile } from '@netreel/errors';
 import { loadStoreCode } from '@netreel/images';
 import { netreelLine, realImagesObstacle } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
@@ -24,7 +24,7 @@ export async function offerContainer({ notice }: CommandContext): Promise<boolea
   const file = answerFile();
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, agrees ? 'on\n' : 'off\n');
+    writeUserFile(file, agrees ? 'on\n' : 'off\n');
     notice(`${file} keeps your answer; ${agrees ? '--no-in-docker' : '--in-docker'} overrides it`);
   } catch (error) {
     notice(`your answer cannot be kept, so set NETREEL_IN_DOCKER: ${(error as Error).message}`);

@@ -1,5 +1,6 @@
 // A run from one journal into another: export to a file, import from one.
 
+import { isDiskFull } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 import { copyBundles } from './bundles/bundles.js';
 import { consistentCut } from './cut.js';
@@ -31,12 +32,23 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   const { live: _live, images: _images, continues: _continues, ...changed }
     = { ...manifest, ...changes?.manifest };
   await target.create({ ...changed, run: as });
-  for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
-  await copyBundles(source, target, changed);
-  // Read first: a run that ends during the copy is copied without its end.
-  const summary = await source.summary(run);
-  await copyCommits(source, target, run, as, changes?.commit);
-  if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
+  try {
+    for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
+    await copyBundles(source, target, changed);
+    // Read first: a run that ends during the copy is copied without its end.
+    const summary = await source.summary(run);
+    await copyCommits(source, target, run, as, changes?.commit);
+    if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
+  } catch (error) {
+    throw await discardIfDiskFull(target, as, error);
+  }
+}
+
+/** Removes a run that a full disk has cut short, which frees its space and its name. Returns `error`. */
+export async function discardIfDiskFull(journal: Partial<Pick<Journal, 'remove'>>, run: string,
+  error: unknown): Promise<unknown> {
+  if (isDiskFull(error)) await journal.remove?.(run).catch(() => undefined);
+  return error;
 }
 
 /** Into a run that exists. Commits that it has already must be equal. */

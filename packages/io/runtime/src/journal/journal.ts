@@ -1,6 +1,7 @@
 // The journal: the truth about every run. Per node a gapless, fenced, hash-chained list of commits; beside it what the
 // run was made of. Memory, file and Redis keep it in the same way and pass one suite of tests.
 
+import { pathError } from '@netreel/errors';
 import type { Json, SimTime } from '@netreel/sim';
 import type { PackedCommits } from '@netreel/protocol';
 import type { ChainHash } from '@netreel/protocol/chain';
@@ -33,6 +34,8 @@ export interface RunManifest {
   readonly scenario: string;
   readonly seed: number;
   readonly mode: string;
+  /** The values of `--var` and of a sweep, with secrets masked. Absent for none, and in runs up to 0.7.0. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** How it goes on differently from the run that it was forked off, oldest fork first; absent if it was not. */
   readonly forks?: readonly RunFork[];
   /** It is a copy that lacks what was said over the network: it can be read, and not executed again. */
@@ -189,6 +192,12 @@ export class JournalFault extends Error {
   constructor(readonly code: JournalFaultCode, message: string) {
     super(message);
   }
+}
+
+/** A file of a journal has refused a write. */
+export function writeFault(path: string, error: unknown): JournalFault {
+  const named = Object.assign(error as Error, { path, dest: undefined });
+  return new JournalFault('unavailable', pathError(named, 'written')?.message ?? `${path}: ${named.message}`);
 }
 
 /** Names of runs and nodes become parts of keys, file names and bus subjects. */

@@ -1,8 +1,21 @@
 // Files of this machine, for the built-in docker command: contexts of builds, copies, archives, files of variables.
 
-import { chmodSync, linkSync, lstatSync, mkdirSync, readFileSync, readSync, readdirSync, readlinkSync, rmSync,
-  statSync, symlinkSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  chmodSync,
+  linkSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  readSync,
+  readdirSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import type { ArchiveEntry } from '@netreel/docker-api';
 import type { ClientFiles } from '@netreel/docker-cli';
 import { isBelow } from '@netreel/text';
@@ -110,8 +123,12 @@ function put(path: string, root: string, { kind, mode, bytes, target }: ArchiveE
     return;
   }
   mkdirSync(dirname(path), { recursive: true });
-  rmSync(path, { force: true });
+  // A plain file of the user stays until its successor is whole.
+  const old = kind === 'file' ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
+  if (!old?.isFile() || old.nlink > 1 || (old.mode & 0o200) === 0 || old.uid !== process.getuid?.()) {
+    rmSync(path, { force: true });
+  }
   if (kind === 'link') symlinkSync(target, path);
   else if (kind === 'hardlink') linkSync(join(root, target), path);
-  else writeFileSync(path, bytes, { mode });
+  else writeWhole(path, bytes, { mode });
 }

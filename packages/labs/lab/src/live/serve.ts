@@ -75,6 +75,8 @@ export class LiveService {
       await service.listen(folder, listening);
       service.started();
     } catch (error) {
+      // The log stays for the command that has detached this process.
+      service.failed = true;
       // From here on the process runs, and would not end by itself.
       if (service.control !== undefined) await service.down();
       else await service.labs?.close();

@@ -1,8 +1,9 @@
 // Docker sockets of hosts as they stood at a moment of a recorded run. The moment stands still until it is moved.
 
-import { rmSync, writeFileSync, readFileSync, renameSync } from 'node:fs';
+import { rmSync, readFileSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { DockerSocket, type CallListener, type EngineDoor, type OpenedCall } from '@netreel/docker-socket';
 import type { Journal } from '@netreel/runtime';
 import { type EngineProfile, type SimTime, formatTime, hostProfile } from '@netreel/sim';
@@ -113,9 +114,7 @@ export class ServedMoment {
     this.state = { pid: process.pid, run, moment: first.at === at ? formatTime(at) : 'the end', folder: this.folder,
       hosts: Object.fromEntries(names.map((name) => [name, `unix://${this.pathOf(name)}`])),
       control: join(this.folder, 'control.sock') };
-    const file = stateFile(this.paths);
-    writeFileSync(`${file}.new`, `${JSON.stringify(this.state, null, 2)}\n`);
-    renameSync(`${file}.new`, file);
+    writeWhole(stateFile(this.paths), `${JSON.stringify(this.state, null, 2)}\n`);
   }
 
   private pathOf(host: string): string {

@@ -2,8 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Journal, JournalFault, type RunManifest, buildHash, keepFiles } from '@netreel/runtime';
+import { type Journal, JournalFault, type RunManifest, buildHash, discardIfDiskFull,
+  keepFiles } from '@netreel/runtime';
 import { schemaVersion } from '@netreel/protocol';
+import { carriedVariables } from '@netreel/scenario';
+import { ReportRedaction } from '@netreel/share';
 import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import { KeptBuilds, ownEnvironment } from '@netreel/kept-builds';
@@ -14,9 +17,9 @@ import { machineFor } from '../machine.js';
 import type { Paths } from '../paths.js';
 
 /** Makes the run in the journal, named after the scenario and the moment. */
-export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, scenario: Pick<Scenario, 'name' | 'lab'>,
-  text: string, mode: string, now: Date, more: Pick<RunManifest, 'forks' | 'live'> = {},
-  suffix = ''): Promise<RunManifest> {
+export async function createRun(journal: Pick<Journal, 'create' | 'bundles'> & Partial<Pick<Journal, 'remove'>>,
+  scenario: Pick<Scenario, 'name' | 'lab'>, text: string, mode: string, now: Date,
+  more: Pick<RunManifest, 'forks' | 'live' | 'variables'> = {}, suffix = ''): Promise<RunManifest> {
   // A wrong setting is reported before the run exists.
   payloadBudget(scenario.lab);
   const machine = machineFor(scenario.lab);
@@ -27,12 +30,22 @@ export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, sc
     const manifest = { ...newManifest(run, scenario, text, mode, now), ...machine, ...more };
     try {
       await journal.create(manifest);
-      await keepFiles(journal, manifest);
+      await keepFiles(journal, manifest).catch(async (error: unknown) => {
+        throw await discardIfDiskFull(journal, run, error);
+      });
       return manifest;
     } catch (error) {
       if (!(error instanceof JournalFault) || error.code !== 'exists' || attempt === 10_000) throw error;
     }
   }
+}
+
+/** What a manifest says of the variables in `text`. Listings show it, so it is masked as a report is. */
+export function listedVariables(scenario: Scenario, text: string): Pick<RunManifest, 'variables'> {
+  const given = Object.entries(carriedVariables(scenario.name, text));
+  if (given.length === 0) return {};
+  const redaction = new ReportRedaction(scenario);
+  return { variables: Object.fromEntries(given.map(([name, value]) => [name, redaction.mask(value)])) };
 }
 
 /** Keeps this build in the home for a run that was just created. Before that, `prune` could take it for unneeded. */

@@ -1,6 +1,6 @@
 // A scenario from its first step to its verdict, recorded: in this process, or over one process for each node.
 
-import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
+import { discardIfDiskFull, fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import { type FreeWork, FreeWorkLog, Measuring } from '@netreel/views';
 import type { CommitSink, Scenario, StepResult } from '@netreel/world';
 import { BackgroundIndex } from '../past/index/background.js';
@@ -10,7 +10,7 @@ import { type LabObserver, type Simulated, runInto } from './embedded.js';
 import { caveatsIn, historyIn } from './histories.js';
 import { type Evaluation, evaluate } from './evaluate.js';
 import { measureRecorded } from './evaluate-measures.js';
-import { createRun, keepBuild, namedAsIn } from './manifest.js';
+import { createRun, keepBuild, listedVariables, namedAsIn } from './manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from './payload-budget.js';
 import { type Conducted, type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
@@ -70,8 +70,11 @@ export async function recordRun(
   live: (recorder: Recorder) => Promise<Watched>,
 ): Promise<Outcome> {
   const journal = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
+  let run: string | undefined;
   try {
-    const manifest = await createRun(journal, scenario, text, 'embedded', new Date(), undefined, context.suffix);
+    const variables = listedVariables(scenario, text);
+    const manifest = await createRun(journal, scenario, text, 'embedded', new Date(), variables, context.suffix);
+    run = manifest.run;
     keepBuild(context.paths);
     trustChecks(context.paths, scenario);
     const recorder = await Recorder.open(scenario.lab, manifest.run, journal);
@@ -95,6 +98,8 @@ export async function recordRun(
     await journal.finish(manifest.run, outcome as never);
     await index.finish();
     return outcome;
+  } catch (error) {
+    throw run === undefined ? error : await discardIfDiskFull(journal, run, error);
   } finally {
     await journal.close();
   }
@@ -118,7 +123,7 @@ export async function conductAndRecord(
       text,
       'processes',
       new Date(),
-      undefined,
+      listedVariables(scenario, text),
       context.suffix,
     );
     const results: StepResult[] = [];

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { JournalFault, type RunManifest } from '../journal.js';
+import { type RunManifest, writeFault } from '../journal.js';
 import { type Bundles, unneeded } from './bundles.js';
 
 /** A file that somebody writes is no bundle yet. It is left alone for so long: its writer may have died. */
@@ -44,7 +44,7 @@ export class DiskBundles implements Bundles {
       renameSync(draft, path);
     } catch (error) {
       rmSync(draft, { force: true });
-      throw new JournalFault('unavailable', `${path}: ${(error as Error).message}`);
+      throw writeFault(path, error);
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { linkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import { type Journal, JournalFault, type RunManifest } from '../journal.js';
 import { reelFile } from './file.js';
 import { ENTRY, encodeEntry, fileHead } from './format.js';
@@ -20,7 +21,7 @@ export class DraftReel {
   ) {
     this.journal = reelFile(path, { dense: true });
     this.manifestBytes = Buffer.byteLength(JSON.stringify(manifest)) + SPARE_BYTES;
-    writeFileSync(path, this.head(manifest), { mode: 0o600 });
+    writeWhole(path, this.head(manifest), { mode: 0o600 });
   }
 
   /** Makes it a run of the file journal in `directory`, which must be on the same file system. */

@@ -1,13 +1,13 @@
 // The journal in files: one portable `NAME.reel` per run, that can be copied and sent to somebody. One process writes a
 // run at a time; others may read it meanwhile.
 
-import { existsSync, mkdirSync, openSync, closeSync, readdirSync, realpathSync, rmSync, statSync,
-  writeSync, fdatasyncSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { writeWhole } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 import {
   checkName, JournalFault, oldestFirst, type Journal, type LastCommit, type NodeWriter, type ReadOptions,
-  type PlacedCommit, type RunManifest, type StoredCommit,
+  type PlacedCommit, type RunManifest, type StoredCommit, writeFault,
 } from '../journal.js';
 import type { Bundles } from '../bundles/bundles.js';
 import { DiskBundles } from '../bundles/disk.js';
@@ -105,19 +105,13 @@ class FileJournal implements Journal {
   async create(manifest: RunManifest): Promise<void> {
     checkName('run', manifest.run);
     const path = this.shelf.path(manifest.run);
-    let file: number;
+    const head = Buffer.concat([fileHead(), encodeJson(ENTRY.manifest, manifest)]);
     try {
-      file = openSync(path, 'wx', 0o600);
+      writeWhole(path, head, { mode: 0o600, isExclusive: true, flush: true });
     } catch (error) {
-      const { code, message } = error as NodeJS.ErrnoException;
+      const { code } = error as NodeJS.ErrnoException;
       if (code === 'EEXIST') throw new JournalFault('exists', `${path} exists already`);
-      throw new JournalFault('unavailable', `${path}: ${message}`);
-    }
-    try {
-      writeSync(file, Buffer.concat([fileHead(), encodeJson(ENTRY.manifest, manifest)]));
-      fdatasyncSync(file);
-    } finally {
-      closeSync(file);
+      throw writeFault(path, error);
     }
   }
 

@@ -4,7 +4,7 @@
 import { closeSync, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 import type { Json } from '@netreel/sim';
 import { crc32 } from 'node:zlib';
-import { JournalFault, type RunManifest, type StoredLink } from '../journal.js';
+import { JournalFault, type RunManifest, type StoredLink, writeFault } from '../journal.js';
 import {
   decodeCommit, decodeHead, decodePiece, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, MAGIC, unpack, VERSION,
   holdsEntries, type EntryHead,
@@ -128,7 +128,7 @@ export class Reel {
       }
     } catch (error) {
       ftruncateSync(this.file, this.readBytes);
-      throw new JournalFault('unavailable', `${this.path}: ${(error as Error).message}`);
+      throw writeFault(this.path, error);
     }
     if (durable) this.sync();
     this.written = { offset: this.readBytes, bytes, ...unpacked && { unpacked: Buffer.concat(unpacked) } };
