@@ -53,7 +53,8 @@ function follow(
   options: RecordOptions,
 ): Promise<Date> {
   return withEngines(targets, options, async (engines) => {
-    const recorder = await ClusterRecorder.start(engines, { ...options, folder, ringMs: options.ring, notice });
+    const { ring: ringMs, for: forMs } = options;
+    const recorder = await ClusterRecorder.start(engines, { ...options, folder, ringMs, forMs, notice });
     const began = new Date();
     let endMs = began.getTime() + (options.for ?? Infinity);
     const stop = (): void => {

@@ -1,9 +1,9 @@
 // Keeps a second recorder out of a folder by flock(2), which the kernel releases however the holder ends.
 
 import { spawnSync } from 'node:child_process';
-import { closeSync, constants, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, constants, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, writeWhole } from '@netreel/errors';
 
 /** Of open(2) on macOS. */
 const O_EXLOCK = 0x20;
@@ -22,7 +22,16 @@ export function lockFolder(folder: string): () => void {
     const holder = Number(other) > 0 ? `process ${Number(other)}` : 'another process';
     throw new UserError(EXIT.wrong, `${holder} is already recording into ${folder}; choose another --dir`);
   }
-  writeFileSync(file, `${process.pid}${lock.isHeld ? LOCKED : ''}`);
+  try {
+    writeWhole(file, `${process.pid}${lock.isHeld ? LOCKED : ''}`);
+  } catch (error) {
+    // The lock needs no space, and the recorder that holds it may free some by deleting expired segments.
+    if (!lock.isHeld || !isDiskFull(error)) {
+      closeSync(lock.descriptor);
+      throw error;
+    }
+    rmSync(file, { force: true });
+  }
   return () => {
     rmSync(file, { force: true });
     closeSync(lock.descriptor);

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, pathError } from '@netreel/errors';
 import type { Cluster } from '../cluster.js';
 import type { HostOptions } from '../host/sources.js';
 import { namesIn, redact } from '../privacy/redact.js';
@@ -19,6 +19,8 @@ import { HEARTBEAT_MS, SegmentWriter } from './segments.js';
 export interface RecorderOptions extends Omit<HostOptions, 'hostState'> {
   readonly folder: string;
   readonly ringMs?: number | undefined;
+  /** How long it is going to record, and so how long it waits for space. */
+  readonly forMs?: number | undefined;
   readonly notice: (text: string) => void;
 }
 
@@ -53,9 +55,9 @@ export class ClusterRecorder {
     this.writer = new SegmentWriter(options.folder, options.ringMs);
   }
 
-  /** Stores the first state. Without a ring, one of the engines has to answer now. */
+  /** Stores the first state. Without a ring, one of the engines has to answer now, and the disk needs space. */
   static async start(remotes: readonly RemoteEngine[], options: RecorderOptions): Promise<ClusterRecorder> {
-    const unlock = lockFolder(options.folder);
+    const unlock = await lockOnceThereIsSpace(options);
     let recorder: ClusterRecorder | undefined;
     try {
       recorder = new ClusterRecorder(remotes, options, unlock);
@@ -103,7 +105,13 @@ export class ClusterRecorder {
     this.isStarting = false;
     if (this.followers.size === 0) return;
     this.names = namesIn(reader.cluster());
-    this.writer.write(Date.now(), (this.stored = redact(this.cluster(), this.names)));
+    this.stored = redact(this.cluster(), this.names);
+    try {
+      this.writer.write(Date.now(), this.stored);
+    } catch (error) {
+      if (options.ringMs === undefined || !isDiskFull(error)) throw error;
+      this.noteFailure(error);
+    }
   }
 
   private async watchHosts(): Promise<void> {
@@ -166,9 +174,13 @@ export class ClusterRecorder {
       this.writer.write(atMs, this.stored, { missed: this.missed, isLast });
       [this.missed, this.cannotWrite] = [0, false];
     } catch (error) {
-      if (!this.cannotWrite) this.options.notice(`cannot write the recording, retrying: ${(error as Error).message}`);
-      this.cannotWrite = true;
+      this.noteFailure(error);
     }
+  }
+
+  private noteFailure(error: unknown): void {
+    if (!this.cannotWrite) this.options.notice(retryNotice(error));
+    this.cannotWrite = true;
   }
 
   private async close(): Promise<void> {
@@ -177,6 +189,24 @@ export class ClusterRecorder {
     this.unlock();
   }
 }
+
+/** On a full disk, even the folder may be impossible to create. */
+async function lockOnceThereIsSpace({ folder, ringMs, forMs = Infinity, notice }: RecorderOptions) {
+  const endMs = Date.now() + forMs;
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return lockFolder(folder);
+    } catch (error) {
+      if (ringMs === undefined || !isDiskFull(error)) throw error;
+      if (Date.now() >= endMs) throw new UserError(EXIT.unreachable, `nothing was recorded into ${folder}`);
+      if (attempt === 0) notice(retryNotice(error));
+    }
+    await sleep(RETRY_MS);
+  }
+}
+
+const retryNotice = (error: unknown): string =>
+  `cannot write the recording, retrying: ${(pathError(error, 'written') ?? (error as Error)).message}`;
 
 /** A URL may name a user. */
 const keyOf = ({ url }: RemoteEngine): string => createHash('sha256').update(url).digest('hex').slice(0, 16);

@@ -1,8 +1,9 @@
 // A recording is a folder of segments: files of JSON lines, named by their start time. The first frame of a segment
 // holds the whole cluster and later ones hold changes, so old segments can simply be deleted.
 
-import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { appendWhole } from '@netreel/errors';
 import { type Cluster, type Item, KINDS, type Kind } from '../cluster.js';
 import { type Delta, deltaOf } from './delta.js';
 
@@ -74,7 +75,7 @@ export class SegmentWriter {
     const startMs = isNew ? atMs : this.startMs!;
     this.startMs = undefined;
     if (isNew) this.deleteBefore(atMs - this.ringMs);
-    appendFileSync(join(this.folder, `${startMs}.jsonl`), `${JSON.stringify(frame)}\n`, { mode: 0o600 });
+    appendWhole(join(this.folder, `${startMs}.jsonl`), `${JSON.stringify(frame)}\n`, 0o600);
     [this.startMs, this.lastMs] = [startMs, atMs];
   }
 

@@ -1,0 +1,58 @@
+// Commands on a small tmpfs, in a mount namespace of their own.
+
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, netreel, temporaryFolder } from '../../support/command.js';
+
+const folder = temporaryFolder();
+const home = join(folder, 'home');
+const SCENARIO = `hosts: 2
+steps:
+  - host1: docker run -d -p 80:80 nginx
+  - workload: { name: visitors, from: host2, to: "http://192.168.65.11/", for: 5s }
+`;
+const ON_DISK = `mount -t tmpfs -o size=256k,nr_inodes=$INODES tmpfs disk && cd disk || exit 99
+echo good > old; cat /dev/zero > fill 2>/dev/null; truncate -s -"$FREE" fill
+"$@" >/dev/null; status=$?; rm fill; find . -type f; cat old; exit $status`;
+const UNCHANGED = './old\ngood\n';
+
+/** Its `stdout` lists the files on the disk, and then has the text of the one that was there before. */
+function onDisk(line: string, { free = '0', inodes = '99', runs = 'home' } = {}) {
+  const command = [process.execPath, join(ROOT, 'netreel'), ...line.split(' ')];
+  const env = { ...process.env, NETREEL_HOME: runs, FREE: free, INODES: inodes };
+  return spawnSync('unshare', ['-rm', 'sh', '-c', ON_DISK, 'sh', ...command], { cwd: folder, env, encoding: 'utf8' });
+}
+
+(spawnSync('unshare', ['-rm', 'true']).status === 0 ? describe : describe.skip)('on a full disk', () => {
+  beforeAll(async () => {
+    mkdirSync(join(folder, 'disk'));
+    writeFileSync(join(folder, 'lab.yaml'), SCENARIO);
+    await netreel(['run', 'lab.yaml'], { home, cwd: folder });
+    await netreel(['export', 'last', '--reel', 'sent.reel'], { home, cwd: folder });
+  });
+
+  it.each([
+    ['run ../lab.yaml', {}],
+    ['run ../lab.yaml --sweep seed=1..3 --parallel 1 --csv old', { free: '8K' }],
+    ['run ../lab.yaml --html old', { free: '8K', runs: home }],
+    ['import ../sent.reel', { free: '8K' }],
+  ])('%s says so once, and changes nothing', (line, disk) => {
+    const { status, stdout, stderr } = onDisk(line, disk);
+    expect(stderr).toMatch(/^netreel: \S+ cannot be written: the disk is full\n$/);
+    expect(stdout).toBe(UNCHANGED);
+    expect([2, 5]).toContain(status);
+  });
+
+  it('up --detach says so', () => {
+    expect(onDisk('up --detach --no-console', { free: '8K' }).stderr).toMatch(/^netreel: .*: the disk is full\n$/);
+  });
+
+  it.each([
+    ['its engine', '99', 'waiting for'],
+    ['its folder', '3', 'home/recording cannot be written: the disk is full'],
+  ])('a recorder with a ring waits for %s', (_, inodes, notice) => {
+    const ended = onDisk(`record unix://${folder}/away.sock --ring 1h --for 1s`, { inodes });
+    expect(ended).toMatchObject({ status: 5, stdout: UNCHANGED, stderr: expect.stringContaining(notice) });
+  });
+});
