@@ -1,8 +1,8 @@
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
-import { lastObject, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
+import { type Ended, lastObject, netreel, startNetreel, temporaryFolder } from '../../support/command.js';
 import { gatedScenario } from '../workers/processes.js';
 
 const folder = temporaryFolder();
@@ -79,4 +79,55 @@ it('Ctrl-C keeps the finished runs', async () => {
   child.kill('SIGINT');
   expect(await once(child, 'exit')).toEqual([130, null]);
   expect(rowsOf('part.csv').map((row) => row.split(',', 2).join(' '))).toEqual(['seed verdict', '1 held', '2 held']);
+});
+
+describe('a sweep that did not end', () => {
+  const own = { ...options, home: join(folder, 'continued') };
+  const sweep = (csv: string, ...more: string[]) =>
+    netreel(['run', 'long.yaml', '--json', '--parallel', '1', '--csv', csv, ...more], own);
+  const runsIn = (ended: Ended) => lastObject<{ runs: Outcome[] }>(ended).runs.map(({ run }) => run);
+  const TEXT = `vars: { word: a }
+sweep: { n: [1, 2, 3] }
+hosts: 1
+share: data.txt
+steps: [{ host1: "DB_PASSWORD=\${word} echo \${n}", title: echo }]
+measure: { said: { step: echo, match: '/\\d/' } }
+`;
+  let first: string[];
+
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'long.yaml'), TEXT);
+    writeFileSync(join(folder, 'data.txt'), 'old');
+    // All runs finish, but the table is not written.
+    first = runsIn(await sweep('/dev/full'));
+  });
+
+  it('gives no run to one with other variables or files', async () => {
+    const other = runsIn(await sweep('other.csv', '--var', 'word=Xk29fjq0Zp', '--sweep', 'n=1'));
+    writeFileSync(join(folder, 'data.txt'), 'new');
+    other.push(...runsIn(await sweep('other.csv', '--sweep', 'n=1')));
+    writeFileSync(join(folder, 'data.txt'), 'old');
+    expect(other.filter((run) => first.includes(run))).toEqual([]);
+  });
+
+  it('is continued from its whole runs, once', async () => {
+    truncateSync(join(own.home, 'runs', `${first[1]!}.reel`), 3_000);
+    const ended = await sweep('whole.csv');
+    expect(ended.stderr).toContain('2 of 3 runs are taken');
+    expect(runsIn(ended).map((run) => first.includes(run))).toEqual([true, false, true]);
+    expect(rowsOf('whole.csv').map((row) => row.split(',', 3).join(' '))).toEqual([
+      'n seed said',
+      '1 1 1',
+      '2 1 2',
+      '3 1 3',
+    ]);
+    expect(first).not.toContain(runsIn(await sweep('again.csv', '--sweep', 'n=1'))[0]);
+  });
+
+  it('has its variables in ls, without secrets', async () => {
+    expect((await netreel(['ls'], own)).stdout).toMatch(/ VARIABLES\n.* word=\*\*\* n=1\n/s);
+    expect(lastObject(await netreel(['ls', '--json'], own))).toContainEqual(
+      expect.objectContaining({ run: first[2], variables: { n: '3' } }),
+    );
+  });
 });

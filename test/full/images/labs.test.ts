@@ -81,6 +81,20 @@ test('verify takes the recorded image after its name has moved, and refuses anot
   );
 });
 
+test('a continued sweep takes its runs only while their images are the same', async () => {
+  const load = async (content: string): Promise<unknown> => {
+    const layers = [await tarOf([{ name: 'version', text: content }])];
+    return command('image', 'load', written('swept.tar', await savedArchive('swept', configurationOf(layers), layers)));
+  };
+  const scenario = { hosts: 1, images: 'real', sweep: { seed: [1] }, steps: [{ host1: 'docker create swept x' }] };
+  const sweep = async () => (await command('run', written('swept.yaml', scenario), '--csv', '/dev/full')).stderr;
+  await load('first');
+  await sweep();
+  expect(await sweep()).toContain('1 of 1 runs are taken');
+  await load('second');
+  expect(await sweep()).not.toContain('are taken');
+});
+
 test('docker load at a live lab records the id of the image, and not its files', async () => {
   const environment = { NETREEL_IMAGE_STORE: join(folder, 'empty') };
   const live = (...words: readonly string[]): Promise<Ended> =>

@@ -13,10 +13,12 @@ export interface RunListing {
   readonly events: number;
   /** Empty for a run that has not ended. */
   readonly history: string;
+  readonly variables?: RunManifest['variables'];
 }
 
 /** `summary`: as the journal keeps it. */
-export function listingOf({ run, name, createdAt, seed, mode }: RunManifest, summary: unknown): RunListing {
+export function listingOf(manifest: RunManifest, summary: unknown): RunListing {
+  const { run, name, createdAt, seed, mode, variables } = manifest;
   const { verdict = 'unfinished', virtualNs = 0, events = 0, history = '' } = (summary ?? {}) as Partial<RunListing>;
-  return { run, name, createdAt, seed, mode, verdict, virtualNs, events, history };
+  return { run, name, createdAt, seed, mode, verdict, virtualNs, events, history, ...(variables && { variables }) };
 }

@@ -34,6 +34,7 @@ const listingShape = z.object({
   virtualNs: z.number(),
   events: z.number(),
   history: z.string(),
+  variables: z.record(z.string(), z.string()).optional(),
 });
 
 /** Every method rejects with a `UserError` that names the store and the cause. */

@@ -1,9 +1,9 @@
 // Reads and executes the runs of a batch: those of several files, of a sweep, or of both.
 
 import { join } from 'node:path';
-import { UserError } from '@netreel/errors';
+import { UserError, EXIT, isDiskFull } from '@netreel/errors';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
-import { type Variables, combinationsOf } from '@netreel/scenario';
+import { type Variables, combinationsOf, uncachedCheckOf } from '@netreel/scenario';
 import { ReportRedaction, missedFolders, unusedEntries } from '@netreel/share';
 import type { StepResult } from '@netreel/world';
 import { ProgressLine, bar } from '../report/progress.js';
@@ -11,14 +11,18 @@ import { plottedResult } from '../report/steps.js';
 import { assignments } from '../report/sweep/results.js';
 import type { CommandContext } from './context.js';
 import type { FileRuns } from './file-runs.js';
+import { hasToldOfFullDisk } from './full-disk.js';
 import { tellOfLeavingSecrets } from './leaving.js';
 import type { RunOptions } from './run.js';
 import { reported, reproduceLine, runPage, writeReport } from './run-report.js';
 import { openRunner, openSweepRunner } from './runner.js';
+import { SweepCheckpoint } from './sweep-checkpoint.js';
 
 interface ReadScenario {
   readonly task: Omit<RunTask, 'steps'>;
   readonly redaction: ReportRedaction;
+  /** Whether its result is kept for the continuation of its sweep. */
+  readonly isResumable: boolean;
 }
 
 interface RunHead {
@@ -51,7 +55,8 @@ export function runsOf(context: CommandContext, opened: FileRuns, options: RunOp
     [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(notice);
     tellOfLeavingSecrets({ notice }, scenario.lab, options);
     const task = { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode: options.mode } as const;
-    return { task, redaction: new ReportRedaction(scenario) };
+    const isResumable = sweep.size > 0 && uncachedCheckOf(scenario) === undefined;
+    return { task, redaction: new ReportRedaction(scenario), isResumable };
   };
   if (sweep.size === 0) return [{ file, seed: first.scenario.lab.seed, read: prepared(first) }];
   const ofFirst = new ReportRedaction(first.scenario);
@@ -82,33 +87,47 @@ export interface BatchOutput {
   /** Whether each run gets a page, which needs its steps. */
   readonly hasPages: boolean;
   readonly print?: (entry: Entry) => void;
+  /** Writes the reports. The entries are in the order of the runs; after Ctrl-C, unfinished ones have that error. */
+  readonly report: (entries: readonly Entry[]) => Promise<void>;
 }
 
-/** The entries are in the order of `runs`. After Ctrl-C those of unfinished runs have that error. */
+/** A sweep takes the finished runs of an earlier attempt that did not get to its end. */
 export async function executeRuns(
   context: CommandContext,
   runs: readonly BatchRun[],
   options: RunOptions,
-  { noun, hasPages, print }: BatchOutput,
-): Promise<Entry[]> {
+  { noun, hasPages, print, report }: BatchOutput,
+): Promise<void> {
+  const scenarios = runs.flatMap(({ read }) => (read instanceof UserError ? [] : [read]));
+  const tasks = new Map(scenarios.map((read) => [read, { ...read.task, steps: hasPages }]));
+  const checkpoint = new SweepCheckpoint(context.paths, options);
+  const taken = await checkpoint.open(scenarios.flatMap((read) => (read.isResumable ? [tasks.get(read)!] : [])));
+  if (taken > 0) context.notice(`continuing an unfinished sweep: ${taken} of ${runs.length} runs are taken from it`);
   const line = new ProgressLine(context);
   const beside = { ...context, notice: (text: string) => line.tell(`netreel: ${text}`) };
-  const runner = await (runs.some(({ variables }) => variables) ? openSweepRunner : openRunner)(beside, options);
+  const open = runs.some(({ variables }) => variables) ? openSweepRunner : openRunner;
+  const runner = checkpoint.around(await open(beside, options));
   let done = 0;
   const show = (): void => line.show(() => `${bar(done / runs.length)} ${done}/${runs.length} ${noun}`);
   show();
   const entries = await Promise.all(
     runs.map(async (run) => {
-      const entry = await execute(beside, runner, run, options, hasPages);
+      const entry = await execute(beside, runner, run, options, tasks);
       if (print !== undefined) line.end();
-      print?.(entry);
+      if (!isDiskFull(entry.ended)) print?.(entry);
       done++;
       show();
       return entry;
     }),
   ).finally(() => runner.close());
   line.end();
-  return entries;
+  const errors = entries.flatMap(({ ended }) => (ended instanceof UserError ? [ended] : []));
+  // Reports with an error in the place of each further run would replace good ones.
+  const full = errors.find(isDiskFull);
+  if (full !== undefined) throw full;
+  await report(entries);
+  const isCutShort = errors.some(({ exit }) => exit === EXIT.interrupted || exit === EXIT.unreachable);
+  if (!isCutShort && !hasToldOfFullDisk(context)) checkpoint.clear();
 }
 
 async function execute(
@@ -116,13 +135,14 @@ async function execute(
   runner: ScenarioRunner,
   { read, ...head }: BatchRun,
   options: RunOptions,
-  steps: boolean,
+  tasks: ReadonlyMap<ReadScenario, RunTask>,
 ): Promise<Entry> {
   if (read instanceof UserError) return { ...head, ended: read };
-  const { task, redaction } = read;
+  const { redaction } = read;
+  const task = tasks.get(read)!;
   const results: StepResult[] = [];
   const ended = await runner
-    .run({ ...task, steps }, (progress) => {
+    .run(task, (progress) => {
       if (progress.type === 'step') results.push(plottedResult(progress.result, redaction));
       else if (progress.type === 'notice') context.notice(`${labelOf(head)}: ${redaction.mask(progress.text)}`);
     })
@@ -140,7 +160,7 @@ async function execute(
     writeReport(context, status, join(folder, `${outcome.run}.html`), () =>
       runPage(context, { ...task, outcome, results, reproduce }, redaction),
     );
-  return { ...head, ended, reproduce, ...(steps && { writePage }) };
+  return { ...head, ended, reproduce, ...(task.steps && { writePage }) };
 }
 
 /** The file, and in a sweep the point and the seed. */

@@ -11,10 +11,18 @@ export async function listCommand(context: CommandContext,
   const store = options.store === undefined ? undefined : await (await import('./stored.js')).openStore(options.store);
   const listings = await (store?.listings(context.notice) ?? journalListings(context, options));
   if (options.json === true) return context.out(`${JSON.stringify(listings)}\n`);
-  context.out(columns([['RUN', 'MODE', 'SEED', 'VERDICT', 'DURATION', 'EVENTS', 'HISTORY'],
-    ...listings.map(({ run, mode, seed, verdict, virtualNs, events, history }) => [run, mode, String(seed), verdict,
-      ...(history === '' ? ['-', '-', '-'] : [formatTime(virtualNs), String(events), history.slice(0, 19)])])]));
+  const hasVariables = listings.some(({ variables }) => variables !== undefined);
+  context.out(columns([
+    ['RUN', 'MODE', 'SEED', 'VERDICT', 'DURATION', 'EVENTS', 'HISTORY', ...(hasVariables ? ['VARIABLES'] : [])],
+    ...listings.map(({ run, mode, seed, verdict, virtualNs, events, history, variables }) => [
+      run, mode, String(seed), verdict,
+      ...(history === '' ? ['-', '-', '-'] : [formatTime(virtualNs), String(events), history.slice(0, 19)]),
+      ...(hasVariables ? [variablesCell(variables)] : [])])]));
 }
+
+const variablesCell = (variables: RunListing['variables'] = {}): string =>
+  Object.entries(variables).map(([name, value]) => `${name}=${/^\S+$/.test(value) ? value : JSON.stringify(value)}`)
+    .join(' ') || '-';
 
 function journalListings({ paths, notice }: CommandContext, choice: JournalChoice): Promise<RunListing[]> {
   return withJournal(paths, choice, notice, async (journal) => {

@@ -24,7 +24,7 @@ export async function runBatch(context: CommandContext, names: readonly string[]
   });
   const write = options.json === true ? context.err : context.out;
   const printed = new Set<Entry['ended']>();
-  const entries = await executeRuns(context, runs, options, {
+  await executeRuns(context, runs, options, {
     noun: 'scenarios',
     hasPages: options.html !== undefined,
     print: (entry) => {
@@ -32,9 +32,11 @@ export async function runBatch(context: CommandContext, names: readonly string[]
       if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
       printed.add(entry.ended);
     },
+    report: async (entries) => {
+      const status = await summarize(context, entries, options, Date.now() - startedMs);
+      if (options.html !== undefined) for (const { writePage } of entries) await writePage?.(options.html, status);
+    },
   });
-  const status = await summarize(context, entries, options, Date.now() - startedMs);
-  if (options.html !== undefined) for (const { writePage } of entries) await writePage?.(options.html, status);
 }
 
 function entryLines({ ended, reproduce = '', ...run }: Entry): string[] {

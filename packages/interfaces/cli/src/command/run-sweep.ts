@@ -5,7 +5,7 @@ import { caveatLines } from '../report/caveats.js';
 import { computingLines } from '../report/outcome.js';
 import { type SweepResults, measuresOf, pointsOf } from '../report/sweep/results.js';
 import { sweepLines } from '../report/sweep/terminal.js';
-import { executeRuns, runsOf } from './batch.js';
+import { type Entry, executeRuns, runsOf } from './batch.js';
 import { isFinished, rowOf, summarize } from './batch-summary.js';
 import type { CommandContext } from './context.js';
 import type { FileRuns } from './file-runs.js';
@@ -16,7 +16,20 @@ export async function runSweep(context: CommandContext, opened: FileRuns, option
   const startedMs = Date.now();
   const runs = runsOf(context, opened, options);
   if (runs.every(({ read }) => read instanceof UserError)) throw runs[0]!.read as UserError;
-  const entries = await executeRuns(context, runs, options, { noun: 'runs', hasPages: false });
+  await executeRuns(context, runs, options, {
+    noun: 'runs',
+    hasPages: false,
+    report: (entries) => reportSweep(context, opened, options, entries, startedMs),
+  });
+}
+
+async function reportSweep(
+  context: CommandContext,
+  opened: FileRuns,
+  options: RunOptions,
+  entries: readonly Entry[],
+  startedMs: number,
+): Promise<void> {
   const rows = entries.filter(isFinished).map(rowOf);
   const results: SweepResults = {
     name: opened.first.scenario.name,
