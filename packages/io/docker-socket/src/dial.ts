@@ -9,6 +9,7 @@ import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import { EXIT, UserError } from '@netreel/errors';
 import { shellWord } from '@netreel/text';
 import { readTlsFolder } from './address.js';
+import { sshTargetOf } from './ssh-url.js';
 
 export interface Dialer {
   /** Empty for a unix socket. */
@@ -28,16 +29,21 @@ export function dialerOf(text: string, tls: TlsChoice): Dialer {
   const path = /^unix:\/\/(.+)$/.exec(text)?.[1] ?? (text.startsWith('/') ? text : undefined);
   if (path !== undefined) return { hostname: '', open: () => connect({ path }) };
   if (/\/\/[^/]*:[^/]*@/.test(text)) throw new UserError(EXIT.wrong, "an engine's URL cannot contain a password");
+  const ssh = sshTargetOf(text);
+  if (ssh !== undefined) {
+    const socket = ssh.socket === undefined ? [] : ['--host', shellWord(`unix://${ssh.socket}`)];
+    return { hostname: ssh.host, open: () => overSsh([...ssh.words, 'docker', ...socket, 'system', 'dial-stdio']) };
+  }
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const hostname = url?.hostname.replace(/^\[|\]$/g, '') ?? '';
-  if (url === undefined || !/^[\w:][\w.:-]*$/.test(hostname) || !['tcp:', 'ssh:'].includes(url.protocol)) {
+  if (url?.protocol !== 'tcp:' || !/^[\w:][\w.:-]*$/.test(hostname)) {
     throw new UserError(
       EXIT.wrong,
       `${JSON.stringify(text)} is not the URL of an engine; expected unix:///PATH, `
         + 'ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]',
     );
   }
-  return { hostname, open: url.protocol === 'ssh:' ? () => overSsh(url) : overTcp(url, hostname, tls) };
+  return { hostname, open: overTcp(url, hostname, tls) };
 }
 
 function overTcp(url: URL, host: string, choice: TlsChoice): () => Duplex {
@@ -59,26 +65,8 @@ function tlsOptions(url: URL, choice: TlsChoice): ConnectionOptions | false {
   }
 }
 
-/** Like the docker client, so that the user's ssh configuration, agent and jump hosts apply. */
-export function sshArguments({ username, hostname, port }: URL): string[] {
-  return [
-    ...'-T -o BatchMode=yes -o ServerAliveInterval=30'.split(' '),
-    ...(username === '' ? [] : ['-l', username.replaceAll('%40', '@')]),
-    ...(port === '' ? [] : ['-p', port]),
-    '--',
-    hostname.replace(/^\[|\]$/g, ''),
-  ];
-}
-
-function overSsh(url: URL): Duplex {
-  const { pathname } = url;
-  const child = spawn('ssh', [
-    ...sshArguments(url),
-    'docker',
-    ...(pathname.length > 1 ? ['--host', shellWord(`unix://${pathname}`)] : []),
-    'system',
-    'dial-stdio',
-  ]);
+function overSsh(words: readonly string[]): Duplex {
+  const child = spawn('ssh', words);
   const stream = new Duplex({
     read: () => child.stdout.resume(),
     write: (bytes, _encoding, done) => child.stdin.write(bytes, () => done()),

@@ -6,6 +6,7 @@ export { FrameReader } from './frame.js';
 export { DockerSocket } from './server.js';
 export type { Place } from './server.js';
 export { checkedTlsFiles, isLoopback, placeOf, readTlsFolder, tcpAddress } from './address.js';
-export { type Dialer, dialerOf, sshArguments } from './dial.js';
+export { type Dialer, dialerOf } from './dial.js';
+export { sshTargetOf } from './ssh-url.js';
 export { DockerClient } from './client.js';
 export type { HeardStreams, SentCall } from './client.js';

@@ -1,7 +1,7 @@
 // Runs the host script on an engine's host, locally or over SSH, with a password for sudo if it needs one.
 
 import { execFile } from 'node:child_process';
-import { sshArguments } from '@netreel/docker-socket';
+import { sshTargetOf } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { shellWord } from '@netreel/text';
 import { printable } from '../printable.js';
@@ -31,7 +31,8 @@ export class HostShell {
 
   /** Starts a shell on the host. */
   command(): string[] {
-    return this.url.startsWith('ssh:') ? ['ssh', ...sshArguments(new URL(this.url)), 'sh'] : ['sh'];
+    const ssh = sshTargetOf(this.url);
+    return ssh === undefined ? ['sh'] : ['ssh', ...ssh.words, 'sh'];
   }
 
   /** Makes that shell run a script, as root if sudo allows it. The script gets the rest of the input. */
