@@ -6,6 +6,7 @@ import { readLinkRows } from './read-links.js';
 import { RESOLV_CONF } from './read-settings.js';
 import { SocketPrints } from './socket-prints.js';
 import { HostState } from './state.js';
+import { LOST_NOTIFICATIONS } from './watch-script.js';
 
 /** A network namespace, and the process by which it is entered. Linux reuses the inodes. */
 export interface Space {
@@ -129,6 +130,11 @@ export class HostMirror {
       if (!this.monitors.has(tag)) return;
       if (Date.now() - this.monitors.get(tag)! < MONITOR_LIFE_MS) this.unavailable.add(tag);
       this.monitors.delete(tag);
+    }
+    // The one `ip monitor` also reports for the namespaces of all containers.
+    if (tag === 'ip' && (text?.includes(LOST_NOTIFICATIONS) ?? !this.unavailable.has(tag))) {
+      for (const part of [TABLES, ...this.spaces.map(({ pid }) => pid)]) this.mark(part);
+      return;
     }
     const nsid = /\[nsid (\d+)]/.exec(text ?? '')?.[1];
     const part = nsid ? this.nsids.get(nsid) : /^\d/.test(tag) ? tag : TABLES;

@@ -3,13 +3,16 @@
 
 import { HOST_FUNCTIONS, STATE_FORMAT, STATE_HEADING } from './script.js';
 
+/** `ip monitor` writes this to its standard error when its socket has overflowed, and goes on. */
+export const LOST_NOTIFICATIONS = 'netlink receive error';
+
 export const WATCH_SCRIPT = String.raw`# netreel record
 ${HOST_FUNCTIONS}
 watching=1 monitors=
 relay() {
   while read -r line; do
     case $line in
-      *"[NEIGH]"*PERMANENT* | *"[NEIGH]Deleted"*) echo "changed $1 $line" ;;
+      *"${LOST_NOTIFICATIONS}"* | *"[NEIGH]"*PERMANENT* | *"[NEIGH]Deleted"*) echo "changed $1 $line" ;;
       *"[NEIGH]"*) ;;
       "["* | "#"*) echo "changed $1 $line" ;;
     esac
@@ -20,7 +23,7 @@ monitor() {
   tag=$1; shift
   monitors="$monitors $tag:$(
     exec 3>&1 >&2 </dev/null
-    { "$@" 2>/dev/null 3>&- & echo $! >&3; } | { exec 3>&-; relay "$tag"; } &
+    { "$@" 2>&1 3>&- & echo $! >&3; } | { exec 3>&-; relay "$tag"; } &
   )"
 }
 # Ends the monitors whose tags match. Another process may have got the id of one that has ended.
