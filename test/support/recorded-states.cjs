@@ -130,7 +130,8 @@ function machineOf(
   );
 }
 
-function clusterOf({ containers, host, ...own }) {
+/** `reads` is `engine` or `host` for a recorder that does not look into containers. */
+function clusterOf({ containers, host, reads, ...own }) {
   const numbers = [...new Set(containers.map(({ network }) => network))];
   const running = containers.filter(({ isStopped }) => !isStopped);
   const machine = machineOf(own, running, numbers);
@@ -155,7 +156,7 @@ function clusterOf({ containers, host, ...own }) {
         release: '28.5.2',
         clockOffsetMs: 0,
         daemon: {},
-        machine,
+        machine: reads === 'engine' ? undefined : machine,
         ...host,
       },
     ],
@@ -168,19 +169,24 @@ function clusterOf({ containers, host, ...own }) {
         ]),
       ),
     ],
-    containers: containers.map(containerOf),
-    namespaces: running.map(namespaceOf),
+    containers: containers.map(containerOf).map((each) => (reads ? { ...each, listeners: undefined } : each)),
+    namespaces: reads ? [] : running.map(namespaceOf),
   };
 }
 
-/** `states` are pairs of a second and a description. Format 1 stores each changed item whole. */
+/** `states` are pairs of a second and a description. Each call stands for one start of a recorder. */
 function writeRecording(folder, states) {
   const frames = [];
-  let [before, lastS] = [{}, 0];
+  let [before, lastS] = [{}, states[0][0]];
   for (const [second, description] of states) {
     for (; lastS + 10 < second; lastS += 10) frames.push({ atMs: BEGAN_MS + 1000 * (lastS + 10) });
     const now = clusterOf(description);
-    const frame = { atMs: BEGAN_MS + 1000 * second, ...(frames.length === 0 && { format: 1 }), put: {}, drop: {} };
+    const frame = {
+      atMs: BEGAN_MS + 1000 * second,
+      ...(frames.length === 0 && { format: 1, isResumed: true }),
+      put: {},
+      drop: {},
+    };
     for (const [kind, items] of Object.entries(now)) {
       const known = new Set(before[kind]?.map((item) => JSON.stringify(item)));
       frame.put[kind] = items.filter((item) => !known.has(JSON.stringify(item)));
@@ -190,7 +196,7 @@ function writeRecording(folder, states) {
     [before, lastS] = [now, second];
   }
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${BEGAN_MS}.jsonl`), frames.map((frame) => `${JSON.stringify(frame)}\n`).join(''));
+  writeFileSync(join(folder, `${frames[0].atMs}.jsonl`), frames.map((frame) => `${JSON.stringify(frame)}\n`).join(''));
 }
 
 module.exports = { BEGAN_MS, link, route, writeRecording };

@@ -99,6 +99,44 @@ it('tells a restart of the engine from a reboot, and names the time at which it 
   );
 });
 
+it('keeps the outages of recorders that read less, and opens no port when one reads more', async () => {
+  const folder = join(home, 'upgraded');
+  const drop = { rules: ['-A DOCKER-USER -j DROP'] };
+  const on = (reads?: string, more = {}, db = {}) => server({ reads, ...more }, { port: 5432, ...db });
+  writeRecording(folder, [
+    [0, on('engine')],
+    [10, on('engine', {}, { isStopped: true, finishedS: 10 })],
+    [20, on('engine', {}, { startedS: 20 })],
+  ]);
+  const since = (reads?: string, more = {}, db = {}) => on(reads, more, { startedS: 20, ...db });
+  writeRecording(folder, [
+    [100, since('host')],
+    [110, since('host', drop)],
+    [120, since('host')],
+  ]);
+  writeRecording(folder, [
+    [200, since(undefined, {}, { listeners: [] })],
+    [210, since()],
+    [220, since(undefined, { listeners: ['*:22/tcp', '*:25/tcp'] })],
+  ]);
+  writeRecording(folder, [[300, since('engine')]]);
+  const { story, failures, differences } = (await replay(folder)).report;
+  const told = story!.entries.flatMap(({ atMs, effects }) =>
+    effects.map(({ kind }) => `${Math.floor((atMs - BEGAN_MS) / 1000)} ${kind}`),
+  );
+  expect([...new Set(told)]).toEqual([
+    '10 broken',
+    '20 unknown',
+    '110 broken',
+    '120 unknown',
+    '200 broken',
+    '220 exposed',
+    '220 unknown',
+  ]);
+  expect(story!.entries.at(-1)!.change).toMatch(/^host1: only its engine was recorded/);
+  expect([...failures, ...differences]).toEqual([]);
+}, 120_000);
+
 it('names the last cause of an outage that goes on, after a real container came back without its alias', async () => {
   const { story } = (await replay(join(ROOT, 'test/recordings/recorder-lost-alias'))).report;
   const { change, effects } = story!.entries.at(-2)!;

@@ -14,8 +14,10 @@ import {
   valuesOf,
 } from '../cluster.js';
 import type { Difference } from '../compare.js';
+import { isActive } from '../evidence/directory.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
 import { option, those } from '../read/options.js';
+import { listeningPorts } from '../traffic/flow.js';
 import { SCRIPTED_CHECK } from './commands.js';
 import { HostAdjustments } from './host-adjustments.js';
 import { endpointKey, fixedOverlayAddresses } from './overlay-addresses.js';
@@ -26,6 +28,16 @@ const START_INTERVAL = 'health-start-interval';
 /** Traefik and HAProxy do nothing without their configuration, which a clone never has. */
 const isProxy = (image: string): boolean =>
   STAND_INS.some(({ names, programs }) => programs !== undefined && names.includes(parseReference(image).repository));
+
+/**
+ * `unread` is the same item earlier, when its sockets were not read. Later sockets stand for those only if the same
+ * process has any; otherwise its exposed and published ports do.
+ */
+function firstListenersOf(cluster: Cluster, item: Runnable, unread: Runnable | undefined): readonly string[] {
+  const [was, is] = [unread, item].map((each) => (each as Partial<Container> | undefined)?.startedMs);
+  if (unread === undefined || (was === is && item.listeners!.length > 0)) return item.listeners!;
+  return [...new Set(listeningPorts(cluster, unread))].map((port) => `*:${port}/tcp`);
+}
 
 export class Adjustments {
   readonly hosts = new HostAdjustments();
@@ -43,10 +55,17 @@ export class Adjustments {
   constructor(states: readonly Cluster[]) {
     this.fixedAddresses = fixedOverlayAddresses(states[0]!);
     this.hasOlderEngine = states.some(({ hosts }) => hosts.some((host) => !speaks(simulatedEngine(host).api, '1.44')));
-    for (const { containers, services } of states) {
+    const unread = new Map<string, Runnable>();
+    for (const cluster of states) {
+      const { containers, services } = cluster;
       // Only a stand-in listens exactly where the real programs do.
-      for (const { id, image, listeners } of [...containers, ...services].filter((item) => item.listeners)) {
-        if (!this.firstListeners.has(id)) this.firstListeners.set(id, listeners!);
+      for (const item of [...containers, ...services]) {
+        const { id, image, listeners } = item;
+        if (listeners === undefined) {
+          if (isActive(item)) unread.set(id, item);
+          continue;
+        }
+        if (!this.firstListeners.has(id)) this.firstListeners.set(id, firstListenersOf(cluster, item, unread.get(id)));
         this.replacedImages.add(image);
         this.replacedCommands.add(id);
         this.scriptedChecks.add(id);

@@ -14,7 +14,7 @@ const COMMENT_LENGTH_MAX = 200;
 
 export function blindSpotsOf({ hosts }: Cluster, host: Host, underlay: Underlay): BlindSpot[] {
   const { blindSpots, tunnels } = host.machine!;
-  const cloned = new Set(hosts.flatMap(({ machine }) => machine!.tunnels.map(({ id }) => id)));
+  const cloned = new Set(hosts.flatMap(({ machine }) => machine?.tunnels.map(({ id }) => id) ?? []));
   const ofLinks = underlay
     .ownLinks(host)
     .filter(({ isDown }) => !isDown)

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path/posix';
 import { isDeepStrictEqual } from 'node:util';
+import { UNSEEN_BY_API } from '@netreel/reach';
 import type { Cidr } from '@netreel/wire';
 import type { Cluster, Container, Host } from '../cluster.js';
 import { bridgesOf } from '../host/bridges.js';
@@ -20,14 +21,9 @@ const NEVER_SEEN = ["a provider's firewall or a router's NAT", 'filters of tc an
 
 export class HostSetup {
   /** Undefined for a cluster of which only the engines were read. */
-  static of(
-    cluster: Cluster,
-    subnets: readonly Cidr[],
-    adjustments: HostAdjustments,
-    hasInsides = true,
-  ): HostSetup | undefined {
+  static of(cluster: Cluster, subnets: readonly Cidr[], adjustments: HostAdjustments): HostSetup | undefined {
     const isRead = cluster.hosts.every(({ machine }) => machine);
-    return isRead ? new HostSetup(cluster, new Underlay(cluster, subnets), adjustments, hasInsides) : undefined;
+    return isRead ? new HostSetup(cluster, new Underlay(cluster, subnets), adjustments, true) : undefined;
   }
 
   /** Without `hasInsides`, no container's sockets are known, as in the recordings of 0.6.0. */
@@ -38,9 +34,9 @@ export class HostSetup {
     private readonly hasInsides: boolean,
   ) {}
 
-  /** For another state, on the same underlay. */
-  at(cluster: Cluster, adjustments: HostAdjustments): HostSetup {
-    return new HostSetup(cluster, this.underlay, adjustments, this.hasInsides);
+  /** For another state, on the same underlay. A host that had not been read by then keeps its simulated tables. */
+  at(cluster: Cluster, adjustments: HostAdjustments, hasInsides: boolean): HostSetup {
+    return new HostSetup(cluster, this.underlay, adjustments, hasInsides);
   }
 
   /** `docker` are the steps that build the cluster. The firewalls come last, and replace Docker's own rules. */
@@ -79,6 +75,7 @@ export class HostSetup {
     return [
       ...new Set([
         ...NEVER_SEEN,
+        ...(this.cluster.hosts.every(({ machine }) => machine) ? [] : UNSEEN_BY_API),
         ...ofHosts,
         ...insides.flatMap(({ item, spots }) => spots.map(({ reason }) => `in ${item.name} ${reason}`)),
         ...(this.hasInsides ? [] : ["the containers' listening sockets"]),
@@ -102,6 +99,7 @@ export class HostSetup {
 
   /** A swarm forms over these links, so they are up for now. */
   beforeDocker(host: Host): Step[] {
+    if (host.machine === undefined) return [];
     const tables = this.tablesOf(host, []);
     const links = tables.links.map((link) => ({ ...link, isDown: false, master: undefined }));
     return [
@@ -113,8 +111,9 @@ export class HostSetup {
   }
 
   afterDocker(host: Host): Step[] {
+    if (host.machine === undefined) return [];
     const { name } = host;
-    const { listeners, firewall, links } = host.machine!;
+    const { listeners, firewall, links } = host.machine;
     const lacking = host.isPodman && !links.some((link) => link.name === 'docker0') ? ['docker0'] : [];
     const spare = this.underlay.nics.filter((nic) => nic.host.name === name && nic.link === undefined);
     const marks = this.marks(host);
@@ -166,7 +165,7 @@ export class HostSetup {
 
   private blindSpots(host: Host): BlindSpot[] {
     return [
-      ...blindSpotsOf(this.cluster, host, this.underlay),
+      ...(host.machine ? blindSpotsOf(this.cluster, host, this.underlay) : []),
       ...this.adjustments.blindSpots(host.name),
       ...blindnessOf(host),
     ];

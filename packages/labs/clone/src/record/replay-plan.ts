@@ -26,28 +26,28 @@ export interface PlanParts {
 
 export function planReplay({ stretch, differences, adjustments, subnets, beganMs }: PlanParts) {
   const startMs = stretch.states[0]!.atMs;
-  const states = stretch.states.map(({ atMs, cluster }) => ({ atMs, cluster: adjustments.apply(cluster) }));
+  const states = stretch.states.map((state) => ({ ...state, cluster: adjustments.apply(state.cluster) }));
   const cluster = everyItem(states);
   const outages = outagesOf(
     { ...stretch, states },
     cluster.hosts.map(({ name }) => name),
   );
   const setup = new Setup(states[0]!.cluster);
-  const hasInsides = [...cluster.containers, ...cluster.services].some(({ listeners }) => listeners);
   const whole = HostSetup.of(
     { ...cluster, hosts: cluster.hosts.map((host) => withAllLinks(host, states)) },
     subnets,
     adjustments.hosts,
-    hasInsides,
   );
   const setups = states.flatMap(
     (state, place) =>
       whole?.at(
         place === 0 ? merged([{ hosts: cluster.hosts }, state.cluster]) : state.cluster,
         adjustments.hosts.inState(place),
+        state.hasInsides,
       ) ?? [],
   );
-  const unseen = setups[0]?.unseen() ?? UNSEEN_BY_API;
+  const firsts = setups.filter((_, place) => states[place]!.hasInsides !== states[place - 1]?.hasInsides);
+  const unseen = setups.length === 0 ? UNSEEN_BY_API : [...new Set(firsts.flatMap((each) => each.unseen()))];
   const { timeline, beginningsMs } = timelineOf(states, outages, setup.files, setups);
   const timed = [
     { atMs: startMs, step: { phase: 'recording' } },

@@ -23,6 +23,8 @@ export interface ReplayOptions extends PlanOptions {
   readonly toMs: number;
 }
 
+type Checkpoint = Pick<State, 'atMs' | 'cluster'>;
+
 /** A state is compared if it lasted this long. */
 const QUIET_MS = 3_000;
 const CHECKPOINTS_MAX = 30;
@@ -38,9 +40,7 @@ export async function replayRecording(context: RunContext, options: ReplayOption
     options.toMs,
     (items) => anonymizer?.cluster(items) ?? items,
   );
-  const differences = recorded.states.map(({ cluster }, place, all) =>
-    differenceOf(all[Math.max(0, place - 1)]!.cluster, cluster),
-  );
+  const differences = recorded.states.map((state, place, all) => differenceOf(all[Math.max(0, place - 1)]!, state));
   const stretch = { ...recorded, states: withoutRestarts(recorded.states) };
   const adjustments = new Adjustments(stretch.states.map(({ cluster }) => cluster));
   const subnets = subnetsOf(options, anonymizer);
@@ -108,8 +108,8 @@ function withoutRestarts(states: readonly State[]): State[] {
       .set(each, { ...each, restarts: 0, status: each.status === 'restarting' ? 'exited' : each.status })
       .get(each)!;
   const isRead = states.some(({ cluster }) => cluster.namespaces.length > 0);
-  return states.map(({ atMs, cluster }) => ({
-    atMs,
+  return states.map(({ cluster, ...state }) => ({
+    ...state,
     cluster: isRead ? { ...cluster, containers: cluster.containers.map(plain) } : cluster,
   }));
 }
@@ -132,7 +132,12 @@ function compareNear(states: readonly State[], atMs: number, real: Cluster, clon
 }
 
 /** The start, the end, and the middle of quiet periods in between, evenly thinned out. */
-function checkpoints(states: readonly State[], timeline: readonly TimedStep[], endMs: number, most: number): State[] {
+function checkpoints(
+  states: readonly State[],
+  timeline: readonly TimedStep[],
+  endMs: number,
+  most: number,
+): Checkpoint[] {
   let next = 0;
   const quiet = states.slice(1, -1).flatMap(({ atMs, cluster }, place) => {
     while (next < timeline.length && timeline[next]!.atMs <= atMs) next++;

@@ -78,6 +78,7 @@ export class Restoration {
     if (setup === undefined || host === undefined) return [];
     const earlier = this.restored.get(name) ?? this.setups[0]!;
     this.restored.set(name, setup);
+    const isFirstRead = earlier.cluster.hosts.find((each) => each.name === name)?.machine === undefined;
     if (hasBooted || !this.pieces.has(name)) this.pieces.set(name, new RulePieces());
     const changed = setup
       .insides()
@@ -89,7 +90,7 @@ export class Restoration {
       this.insides.set(ownerKey(each), each);
       return insideSteps(each, before?.life === each.life ? before : undefined, true);
     });
-    return hasBooted
+    return hasBooted || isFirstRead
       ? [...setup.beforeDocker(host), ...inside, ...setup.afterDocker(host)]
       : [...inside, ...setup.changesSince(earlier, host, isTouched, this.pieces.get(name)!)];
   }

@@ -2,12 +2,15 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import type { Cluster, Host } from '../cluster.js';
+import type { Machine } from '../host/machine.js';
 import { Fold, framesOf, lastRecorded } from './frames.js';
 import { type Frame, HEARTBEAT_MS, segmentsIn } from './segments.js';
 
 export interface State {
   readonly atMs: number;
   readonly cluster: Cluster;
+  /** Its recorder read the sockets and tables of containers, which those before 0.7.0 did not. */
+  readonly hasInsides: boolean;
 }
 
 export interface Stretch {
@@ -19,6 +22,8 @@ export interface Stretch {
 
 /** A host's `blindness` after the recorder's last frame, which can precede its end by some seconds. */
 export const NOT_RECORDED = 'nothing was recorded';
+
+const ENGINE_ONLY = 'only its engine was recorded';
 
 const STATES_MAX = 10_000;
 const DAYS_MAX = 90;
@@ -49,11 +54,14 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
     );
   }
   const gaps = fromMs > 0 && fromMs < firstMs ? [`nothing is recorded before ${clockTime(firstMs)}`] : [];
-  const states: State[] = [];
+  const states: (Omit<State, 'hasInsides'> & { readonly recorder: number })[] = [];
+  // Counts the starts of recorders, each of which may be another release with other options.
+  let recorder = 0;
   const add = (atMs: number, cluster: Cluster): void => {
     if (cluster === states.at(-1)?.cluster) return;
     if (atMs <= fromMs) states.length = 0;
-    if (states.push({ atMs: Math.max(atMs, fromMs), cluster }) > STATES_MAX) throw tooLong(`${STATES_MAX} changes`);
+    if (states.push({ atMs: Math.max(atMs, fromMs), cluster, recorder }) > STATES_MAX)
+      throw tooLong(`${STATES_MAX} changes`);
   };
   const fold = new Fold(rename);
   let [lastMs, missed] = [Infinity, 0];
@@ -67,13 +75,37 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
     }
     if (atMs > endMs) break;
     lastMs = atMs;
+    if (frame.isResumed === true) recorder++;
     if (atMs > fromMs) missed += frame.missed ?? 0;
     add(atMs, cluster);
   }
   if (states.length === 0) throw new UserError(EXIT.damaged, `that stretch cannot be read: ${gaps.join('; ')}`);
   if (endMs - states[0]!.atMs > DAYS_MAX * 86_400_000) throw tooLong(`${DAYS_MAX} days`);
   if (missed > 0) gaps.push(`${missed} short-lived containers were removed before they could be inspected`);
-  return { states, endMs, gaps };
+  const withInsides = new Set(states.filter(({ cluster }) => hasSockets(cluster)).map((each) => each.recorder));
+  const marked = states.map(({ atMs, cluster, ...each }) => ({
+    atMs,
+    cluster,
+    hasInsides: withInsides.has(each.recorder),
+  }));
+  return { states: withLastMachines(marked), endMs, gaps };
+}
+
+const hasSockets = ({ containers, services }: Cluster): boolean =>
+  [containers, services].some((items) => items.some(({ listeners }) => listeners));
+
+/** A replay cannot give a firewall back to the simulated engine, so a host that is no longer read keeps its last. */
+function withLastMachines(states: readonly State[]): State[] {
+  const machines = new Map<string, Machine>();
+  return states.map((state) => {
+    const hosts = state.cluster.hosts.map((host): Host => {
+      if (host.machine) machines.set(host.id, host.machine);
+      const machine = machines.get(host.id);
+      return host.machine || !machine ? host : { ...host, machine, blindness: host.blindness ?? ENGINE_ONLY };
+    });
+    const isSame = hosts.every((host, place) => host === state.cluster.hosts[place]);
+    return isSame ? state : { ...state, cluster: { ...state.cluster, hosts } };
+  });
 }
 
 const tooLong = (limit: string): UserError =>

@@ -16,6 +16,7 @@ import { addressesOf } from '../evidence/directory.js';
 import { bridgeOf, bridgesOf } from '../host/bridges.js';
 import { namesOf } from '../privacy/redact.js';
 import { changesOf } from '../record/changes.js';
+import type { State } from '../record/stretch.js';
 import { type Sentence, socketChanges, tableChanges } from './table-differences.js';
 
 export interface Difference {
@@ -31,7 +32,10 @@ const SENTENCES_SHOWN = 3;
 
 const endsOf = (item: Runnable): string[] => [labelOf(item), ...namesOf(item), ...addressesOf(item)];
 
-export function differenceOf(before: Cluster, after: Cluster): Difference {
+export function differenceOf(earlier: State, later: State): Difference {
+  const isSameSight = earlier.hasInsides === later.hasInsides;
+  const comparable = ({ cluster }: State): Cluster => (isSameSight ? cluster : withoutInsides(cluster));
+  const [before, after] = [comparable(earlier), comparable(later)];
   const ofDocker = [...containerChanges(before, after), ...serviceChanges(before, after)];
   const networks = changesOf(before.networks, after.networks);
   const dockers = new Set([
@@ -53,6 +57,9 @@ export function differenceOf(before: Cluster, after: Cluster): Difference {
     ...insideChanges(before, after),
     ...networks.added.map(({ name }) => ({ text: `the network ${name} was created` })),
     ...networks.removed.map(({ name }) => ({ text: `the network ${name} was removed` })),
+    ...(isSameSight
+      ? []
+      : [{ text: `the sockets of containers are ${later.hasInsides ? 'now' : 'no longer'} recorded` }]),
   ] as Sentence[];
   const isLocal = sentences.every(({ ends }) => ends !== undefined);
   return {
@@ -61,6 +68,13 @@ export function differenceOf(before: Cluster, after: Cluster): Difference {
     ends: isLocal ? new Set(sentences.flatMap(({ ends }) => ends!)) : undefined,
   };
 }
+
+const withoutInsides = (cluster: Cluster): Cluster => ({
+  ...cluster,
+  containers: cluster.containers.map((each) => ({ ...each, listeners: undefined })),
+  services: cluster.services.map((each) => ({ ...each, listeners: undefined })),
+  namespaces: [],
+});
 
 export function textOf(sentences: readonly Sentence[]): string {
   const texts = [...new Set(sentences.map(({ text }) => text).filter(Boolean))];
@@ -83,7 +97,10 @@ function hostChanges(old: Host, now: Host, dockers: ReadonlySet<string>, bridges
   return [
     ...events.flatMap((text) => (text ? { text } : [])),
     ...(before && after ? tableChanges(before, after, dockers, bridges) : []),
-    ...socketChanges(before?.listeners, after?.listeners).map((text) => ({ text: `a program ${text}` })),
+    ...(before && after ? socketChanges(before.listeners, after.listeners) : []).map((text) => ({
+      text: `a program ${text}`,
+    })),
+    ...(after && !before ? [{ text: 'its firewall, routes and sockets are now recorded' }] : []),
   ];
 }
 

@@ -4,7 +4,7 @@ import { type OpenedRun, copierOf } from '@netreel/lab';
 import { traceStates } from '@netreel/reach';
 import { MILLISECOND, type Story, type StoryEffect } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { labelOf } from '../cluster.js';
+import { type Host, isUp, labelOf } from '../cluster.js';
 import { isActive } from '../evidence/directory.js';
 import { outageOf } from '../plan/setup.js';
 import { type Moment, visitMoments } from '../record/moments.js';
@@ -31,6 +31,8 @@ interface Track {
   /** The containers and addresses that its packets have reached. */
   reached: readonly string[];
   hasWorked: boolean;
+  /** It was seen to be closed or absent, so that it opens when it first works. */
+  wasClosed: boolean;
   trouble?: Period | undefined;
   /** The id of the cause that the last trace found. */
   causeId?: string | undefined;
@@ -119,7 +121,11 @@ class Teller {
     const present = new Map(watchedIn(this.states[place]!, fold, this.peers).map((each) => [each.key, each]));
     const due = new Set<Track>();
     for (const [key, watched] of present) {
-      if (!this.tracks.has(key)) due.add(this.tracks.set(key, { watched, reached: [], hasWorked: false }).get(key)!);
+      if (!this.tracks.has(key)) {
+        const track = { watched, reached: [], hasWorked: false, wasClosed: this.wasAbsent(watched, place) };
+        this.tracks.set(key, track);
+        due.add(track);
+      }
       this.keys.add(key);
     }
     for (const [key, track] of this.tracks) {
@@ -132,6 +138,17 @@ class Teller {
       else if (isConcerned || track.trouble?.kind === 'unknown') due.add(track);
     }
     return [...due];
+  }
+
+  /** A port may have been open for long when a recorder first reads the sockets of its owner. */
+  private wasAbsent({ listener }: Watched, place: number): boolean {
+    const before = this.states[place - 1];
+    if (before === undefined || listener === undefined) return before !== undefined;
+    const { hosts, containers } = before.cluster;
+    const isUnread = ({ id, machine }: Host): boolean => id === listener && machine === undefined;
+    return (
+      !hosts.some(isUnread) && (before.hasInsides || !containers.some((each) => each.id === listener && isUp(each)))
+    );
   }
 
   /** `found` is undefined if the connection's sender is gone, or no longer wants it. */
@@ -154,6 +171,7 @@ class Teller {
       trouble.lastCause = text === trouble.cause ? undefined : { atMs, text };
     }
     track.causeId = found?.cause?.id;
+    if (kind === 'broken') track.wasClosed = true;
     if (kind !== undefined && track.trouble === undefined && (hasWorked || watched.isDeclared)) {
       this.periods.push(
         (track.trouble = {
@@ -168,7 +186,7 @@ class Teller {
     }
     if (found?.state !== 'open') return;
     track.hasWorked = true;
-    if (!hasWorked && place > 0 && watched.exposure)
+    if (!hasWorked && track.wasClosed && place > 0 && watched.exposure)
       this.periods.push({ kind: 'exposed', label: watched.exposure, cause: '', first: place, ends });
   }
 

@@ -26,6 +26,8 @@ export interface Watched {
   readonly exposure?: string | undefined;
   /** The container behind a published port. */
   readonly publisher?: string;
+  /** The id of the host or container from whose sockets alone the port is known. */
+  readonly listener?: string;
 }
 
 const INTERNET = formatIpv4(OUTSIDE_ADDRESS);
@@ -104,13 +106,13 @@ export function watchedIn(
 
 /** The TCP ports of the programs outside Docker, and of the containers on a host's network. */
 function hostPorts({ hosts, containers }: Cluster, { lab }: LabFold): Watched[] {
-  return hosts.flatMap(({ name, machine }) => {
+  return hosts.flatMap(({ id, name, machine }) => {
     const host = formatIpv4(lab.nodes.find((node) => node.name === name)!.address);
     const owners = [
-      { name, listeners: machine?.listeners },
+      { id, name, listeners: machine?.listeners },
       ...containers.filter((each) => each.host === name && each.mode === 'host' && isUp(each)),
     ];
-    return owners.flatMap(({ name: owner, listeners = [] }) =>
+    return owners.flatMap(({ id: listener, name: owner, listeners = [] }) =>
       listeners.flatMap((word) => {
         const port = Number(/^(?!127\.|\[).*:(\d+)\/tcp$/.exec(word)?.[1]);
         const ends = { from: 'outside', target: { protocol: 'tcp', host, port } as const, ends: [owner, INTERNET] };
@@ -120,6 +122,7 @@ function hostPorts({ hosts, containers }: Cluster, { lab }: LabFold): Watched[] 
               label: `outside → ${owner}:${port}`,
               ...ends,
               isKept: true,
+              listener,
               exposure: `${owner} ${port}/tcp`,
             }
           : [];
