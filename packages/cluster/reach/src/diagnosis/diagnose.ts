@@ -62,6 +62,8 @@ export function diagnose(exam: Examination): Diagnosis {
   const groups = groupsOf(checked);
   for (const trouble of evidence.troubles) addTrouble(groups, trouble, containers);
   const traces = new Map<Checked, TraceAnswer>();
+  const traceOf = ({ from, target, tables }: Checked): TraceAnswer =>
+    traceConnection({ from, target, at, tables, evidence });
   const findings: Finding[] = [];
   const rank = ({ level }: Group): number => LEVELS.indexOf(level);
   groups.sort((a, b) => rank(a) - rank(b) || b.members.length - a.members.length);
@@ -69,10 +71,7 @@ export function diagnose(exam: Examination): Diagnosis {
     const { level, cause, members, symptoms } = group;
     const first = level === 'broken' && traces.size < TRACES_MAX ? members[0] : undefined;
     if (first !== undefined) {
-      traces.set(
-        first,
-        traceConnection({ from: first.from, target: first.target, at, tables: first.tables, evidence }),
-      );
+      traces.set(first, traceOf(first));
       for (const other of mendedAlike(group, groups, exam)) absorb(groups, group, other);
     }
     const untried = cause.fixes.map(({ change: _change, ...words }) => ({ ...words, tried: null, after: 0 }));
@@ -85,6 +84,9 @@ export function diagnose(exam: Examination): Diagnosis {
       fixes: first ? traces.get(first)!.fixes : untried,
     });
   }
+  // Readers of the JSON rely on a trace for each of the first connections that fail, whatever their findings are.
+  for (const each of checked.filter(({ state }) => state === 'closed' || state === 'partial').slice(0, TRACES_MAX))
+    if (!traces.has(each)) traces.set(each, traceOf(each));
   const absent = listOf(skipped.map(({ from }) => from));
   return {
     findings,
