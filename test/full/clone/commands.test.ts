@@ -9,7 +9,7 @@ import { freePort } from '@netreel/outside';
 import { blocksOf } from '../../support/markdown.js';
 import { isInstalled } from '../../support/terminal.js';
 import { warmTerminal } from '../../support/warm-terminal.js';
-import { lastObject, netreel } from '../../support/command.js';
+import { ROOT, lastObject, netreel } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 
 const cluster = warmTerminal();
@@ -108,6 +108,11 @@ if (!hasSsh) console.warn('ssh, sshd or docker is missing: ssh:// is not tested'
   expect(
     await type(`netreel agree ssh://localhost ssh://localhost${sockets[1]!.slice('unix://'.length)} --json`),
   ).toContain('"agree":true,"hosts":["host1","host2"]');
+});
+
+it("the recorder's unit lets ssh create its control socket in ~/.ssh", () => {
+  const unit = readFileSync(join(ROOT, 'deploy/systemd/netreel-record.service'), 'utf8');
+  expect(unit).toMatch(/^ReadWritePaths=-\/root\/\.ssh$/m);
 });
 
 /** What the recorder may need beyond a Node.js that has loaded its HTTP client. */
