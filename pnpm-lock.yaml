@@ -560,6 +560,9 @@ importers:
 
   packages/cluster/world:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../../base/checkers
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../../docker/docker-api

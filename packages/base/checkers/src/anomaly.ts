@@ -132,3 +132,7 @@ export const isAnsweredRead = ({ type, outcome }: ClientOperation): boolean => t
 /** The read that found the state before any change, if the history has one. */
 export const firstReadOf = (history: readonly ClientOperation[]): ClientOperation | undefined =>
   history.find((operation) => operation.phase === 'first' && isAnsweredRead(operation));
+
+/** The final reads that were answered. */
+export const finalReadsOf = (history: readonly ClientOperation[]): ClientOperation[] =>
+  history.filter((each) => each.phase === 'final' && isAnsweredRead(each));

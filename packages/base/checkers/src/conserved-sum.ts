@@ -5,8 +5,10 @@ import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameOperation }
 
 /** Without `total`, the earliest read sets it. Undefined if nothing is wrong. */
 export function findChangedSum(history: readonly ClientOperation[], total?: number): Anomaly | undefined {
+  // Where the clients do not read, the balances need to add up only in the end.
+  const hasClientReads = history.some(({ type, phase }) => type === 'read' && phase === undefined);
   const reads = history
-    .filter((each) => isAnsweredRead(each) && each.phase !== 'repeated')
+    .filter((each) => isAnsweredRead(each) && (hasClientReads || each.phase !== 'repeated'))
     .sort((a, b) => a.end - b.end);
   const wanted = total ?? sumOf(reads[0]?.result);
   const wrong = reads.find(({ result }) => sumOf(result) !== wanted || wanted === undefined);

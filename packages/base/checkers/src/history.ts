@@ -1,9 +1,8 @@
 // What the clients of a workload did and saw: the output of `load --clients`, and the input of the checkers.
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
+import type { DataTypeName } from './data-types/all.js';
 
-/** What a key holds. `custom` is the user's model, of which the clients know nothing. */
-export type DataType = 'register' | 'set' | 'list' | 'counter' | 'accounts' | 'custom';
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
 /** The arguments of an operation. */
 export interface Invocation {
@@ -59,7 +58,7 @@ export interface GroupHistory extends Group {
 export const DECLINED = 'declined';
 
 export interface ClientHistory {
-  readonly data: DataType;
+  readonly data: DataTypeName;
   /** The workload's name. */
   readonly name: string;
   readonly keys: readonly string[];
@@ -70,6 +69,13 @@ export interface ClientHistory {
   /** Why the workload did not come to its end, as `KIND: DETAIL`. */
   readonly unfinished?: string;
   readonly group?: GroupHistory;
+  /** Set if every key was answered after the scenario's end. Absent in runs of releases up to 0.7.0. */
+  readonly settling?: Settling;
+}
+
+export interface Settling {
+  /** The start of the final read that showed the last change of a copy, or its first answer. */
+  readonly unchangedSince: number;
 }
 
 /** The sum of the balances that a read of accounts returned, rounded to millionths; undefined for other results. */

@@ -1,12 +1,15 @@
 // Histories of clients' operations, and the checkers that judge them.
 
-export { type Anomaly, type LostSpan, type ShownOperation, lostSpanOf } from './anomaly.js';
+export { type Anomaly, type LostSpan, type ShownOperation, finalReadsOf, lostSpanOf } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
+export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS } from './data-types/all.js';
+export type { ChangeName, CheckName, DataTypeName } from './data-types/all.js';
+export { type Evidence, type Span, evidenceOf, overlaps, silentTargetsOf } from './evidence.js';
 export { elleHistoryOf } from './elle.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
 export { DECLINED, sumOf } from './history.js';
-export type { ClientHistory, ClientOperation, DataType, Group, GroupHistory, Invocation } from './history.js';
-export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
+export type { ClientHistory, ClientOperation, Group, GroupHistory, Invocation, Settling } from './history.js';
+export { judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { LOST_WRITE, findLostWrites } from './lost-writes.js';
 export type { Model } from './models.js';

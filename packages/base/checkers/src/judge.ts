@@ -1,19 +1,12 @@
-// Chooses the checker for a history.
+// Gives a history to the checker of its data type.
 
 import type { Anomaly } from './anomaly.js';
-import { findChangedSum } from './conserved-sum.js';
+import { type CheckName, DATA_TYPES } from './data-types/all.js';
+import type { CheckSettings } from './data-types/data-type.js';
 import type { ClientHistory, ClientOperation } from './history.js';
-import { findNonLinearizable } from './linearizable.js';
-import { findLostWrites } from './lost-writes.js';
-import type { KnownType, Model } from './models.js';
 
-/** The checks of a history, by the names that scenarios use. */
-export const WORKLOAD_CHECKS = ['linearizable', 'no-lost-writes', 'conserved-sum', 'liveness'] as const;
-
-export interface HistoryQuestion {
-  readonly check: (typeof WORKLOAD_CHECKS)[number];
-  readonly model?: Model | undefined;
-  readonly total?: number | undefined;
+export interface HistoryQuestion extends CheckSettings {
+  readonly check: CheckName;
 }
 
 /** Undefined only if the workload came to its end and its history passes the check. */
@@ -23,14 +16,7 @@ export function judgeClientHistory(
 ): Anomaly | undefined {
   // Messages need not name the only key, which the operations may not even use.
   const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(withoutKey);
-  const found =
-    check === 'linearizable'
-      ? findNonLinearizable(operations, model ?? (data as KnownType))
-      : check === 'no-lost-writes'
-        ? findLostWrites(operations)
-        : check === 'conserved-sum'
-          ? findChangedSum(operations, total)
-          : undefined;
+  const found = DATA_TYPES[model === undefined ? data : 'custom'].checks[check]!(operations, { model, total });
   if (unfinished === undefined) return found;
   const cut = unfinished.indexOf(': ');
   const kind = unfinished.slice(0, cut);

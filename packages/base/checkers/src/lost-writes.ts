@@ -1,5 +1,5 @@
-// The check `no-lost-writes`: every acknowledged write is in the final reads, no read has one twice, and no read has
-// what nobody wrote. Reads before the final ones may lag behind.
+// The check `no-lost-writes`: the final reads have every write that was acknowledged or read, no read has one twice,
+// and no read has what nobody wrote. Reads before the final ones may lag behind.
 
 import type { ClientOperation, Json } from './history.js';
 import {
@@ -8,6 +8,7 @@ import {
   anomalyOf,
   byKey,
   describeValue,
+  finalReadsOf,
   firstReadOf,
   isAnsweredRead,
   lostSpanOf,
@@ -26,8 +27,11 @@ const INCREMENTS_MAX = 6;
 export function findLostWrites(history: readonly ClientOperation[]): Anomaly | undefined {
   const isCounter = history.some(({ type }) => type === 'increment');
   const keys = byKey(history);
+  const finders = isCounter
+    ? [lostIncrements, excessIncrements, fallenCount]
+    : [lostItems, strangeItems, vanishedItems];
   // One kind for all keys before the next, so that the kind does not depend on which key was hit.
-  for (const find of isCounter ? [lostIncrements, excessIncrements] : [lostItems, strangeItems]) {
+  for (const find of finders) {
     for (const operations of keys) {
       const found = find(operations);
       if (found !== undefined) return find === lostItems ? { ...found, lost: spanOfLostItems(keys) } : found;
@@ -35,9 +39,6 @@ export function findLostWrites(history: readonly ClientOperation[]): Anomaly | u
   }
   return undefined;
 }
-
-const finalReadsOf = (operations: readonly ClientOperation[]): ClientOperation[] =>
-  operations.filter((each) => each.phase === 'final' && isAnsweredRead(each));
 
 function acknowledgedBefore(operations: readonly ClientOperation[], read: ClientOperation): ClientOperation[] {
   return operations.filter(({ type, outcome, end }) => type !== 'read' && outcome === 'ok' && end <= read.start);
@@ -65,6 +66,43 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     if (gone !== undefined) {
       return anomalyOf(LOST_WRITE, `${nameOperation(read)} lacks ${gone}, which the first read had`, read, [first!]);
     }
+  }
+  return undefined;
+}
+
+/** The reads before the final ones. What only another final read has is a divergence, not a loss. */
+const earlierReadsOf = (operations: readonly ClientOperation[]): ClientOperation[] =>
+  operations.filter((each) => each.phase !== 'final' && isAnsweredRead(each));
+
+/** Items whose writes were not acknowledged, but which a read has returned. */
+function vanishedItems(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const lastReadOf = new Map<string, ClientOperation>();
+  for (const read of earlierReadsOf(operations)) for (const item of itemsOf(read.result)) lastReadOf.set(item, read);
+  for (const read of finalReadsOf(operations)) {
+    const found = new Set(itemsOf(read.result));
+    const gone = [...lastReadOf].filter(([item, { end }]) => !found.has(item) && end <= read.start);
+    if (gone.length === 0) continue;
+    const examples = new Map(gone.slice(-EXAMPLES_MAX));
+    const values = [...examples.keys()].map((item) => describeValue(JSON.parse(item) as Json)).join(', ');
+    const writes = operations.filter(({ type, value }) => type !== 'read' && examples.has(canonical(value)));
+    return anomalyOf(
+      LOST_WRITE,
+      `${nameOperation(read)} lacks ${gone.length} of the values that earlier reads returned: `
+        + `${gone.length > EXAMPLES_MAX ? '…, ' : ''}${values}`,
+      read,
+      [...writes, ...new Set(examples.values())],
+    );
+  }
+  return undefined;
+}
+
+function fallenCount(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const earlier = earlierReadsOf(operations).sort((a, b) => countOf(b) - countOf(a) || b.end - a.end);
+  for (const read of finalReadsOf(operations)) {
+    const highest = earlier.find(({ end }) => end <= read.start);
+    if (highest === undefined || countOf(highest) <= countOf(read)) continue;
+    const detail = `${nameOperation(read)} returned ${countOf(read)}, but an earlier read returned ${countOf(highest)}`;
+    return anomalyOf(LOST_WRITE, detail, read, [highest]);
   }
   return undefined;
 }

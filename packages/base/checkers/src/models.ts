@@ -1,6 +1,6 @@
 // What a register, a set, a list and a counter do when operations come one at a time, and the models of users.
 
-import type { ClientOperation, DataType, Json } from './history.js';
+import type { ClientOperation, Json } from './history.js';
 import type { Specification } from './linearization.js';
 
 /** A system as it would behave with one client. States and results are JSON values. */
@@ -20,8 +20,8 @@ export interface Transition<State> {
   readonly result?: unknown;
 }
 
-/** The data types that need no model of the user's. */
-export type KnownType = Exclude<DataType, 'accounts' | 'custom'>;
+/** The specifications that are built in. */
+export type KnownType = 'register' | 'set' | 'list' | 'counter';
 
 /** `initial`: what a read returns before the first change. */
 export function specificationOf(type: KnownType, initial: Json): Specification {

@@ -9,7 +9,7 @@ import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, judgePings,
-  questionsOf } from '@netreel/lab';
+  questionsOf, workloadCaveats } from '@netreel/lab';
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
@@ -177,7 +177,8 @@ export class TrialRun {
     const watch = drill && ('legs' in drill ? new SequenceWatch(drill, lab) : new DrillWatch(drill, lab));
     const verdict = this.judgeToEnd(options, startedMs, watch);
     const observed = watch instanceof SequenceWatch ? { sequence: watch.observation() } : observationOf(watch);
-    const caveats = this.caveats.groups();
+    // A drill judges silent members itself, and the faults that a search draws need not meet an operation.
+    const caveats = [...this.caveats.groups(), ...watch ? [] : workloadCaveats(scenario, results, false)];
     const hidesInterleavings = this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
     const imageIds = [...this.ownGuests?.images.answers ?? []].map(([name, { id }]) => [name, id] as const);
     return { ...verdict, ...probes.end(), ...observed, ...(caveats.length > 0 && { caveats }),

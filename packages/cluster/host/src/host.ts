@@ -28,6 +28,7 @@ import { setKernelDefaults } from './drivers/sandbox.js';
 import { isProxy } from './drivers/publisher.js';
 import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
 import { gatewayOf } from './fabric.js';
+import { NodeWorkloads } from './workload-link.js';
 import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
 import { isFrom, neighbourLimit } from './fault/match.js';
@@ -61,6 +62,7 @@ export class HostNode implements Behaviour {
   readonly processes: ProcessTable;
   readonly uplink: Uplink;
   readonly faults: Faults;
+  private readonly workloads: NodeWorkloads;
   readonly targets: FoundTargets;
   readonly swarm: SwarmSide;
   readonly dockerd: Dockerd;
@@ -95,6 +97,7 @@ export class HostNode implements Behaviour {
     this.kernel.flowCache.mode = lab.flowCache ?? 'on';
     this.tables = tables ?? emptyHostTables(this.kernel.tables);
     this.faults = faults ?? new Faults(machine, this.tables.faults, () => this.tables.engine.networks.values());
+    this.workloads = new NodeWorkloads(machine, this.tables.faults);
     this.targets = new FoundTargets(machine, this.tables.engine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index), shortcuts);
@@ -106,7 +109,7 @@ export class HostNode implements Behaviour {
     const runnable = catalogueOf(programs, runtimes);
     this.processes = new Processes({ ...processPort(machine, this.kernel, new Services(() => this.dockerd,
       (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms, netnsDirectory(this.tables),
-    this.tables.faults),
+    this.workloads),
     clockStepNs: () => this.tables.wallClock.stepNs }, runnable,
     new Map([...hostPrograms(() => this.dockerd.socket, () => this.dockerd.profile().api),
       ['netreel-fill', fill], ['netreel-forget-files', forgetFiles(() => this.engine.files)]]));
@@ -270,7 +273,7 @@ export class HostNode implements Behaviour {
   /** Who answers a call that the machine will not answer any more is the machine's power. */
   onInput(body: AnyRecord): void {
     const input = body as HostInput;
-    if (this.lines.takes(input)) return;
+    if (this.lines.takes(input) || this.workloads.takes(body)) return;
     switch (input.type) {
       case 'ApiCalled':
         return this.dockerd.api.called(input.call, input.request as unknown as ApiRequest);

@@ -21,7 +21,7 @@ export { CLUSTER_PORT, type SwarmAddresses, addressesOf } from '@netreel/swarm';
 export { GOSSIP_PORT, channelOf } from './control/channel.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
 export type { Activity, ActivityObserver } from './fault/activity.js';
-export { STRUCK_SUFFIX, holdsInCopy, isAboutTraffic, strikesAlways } from './fault/rule.js';
+export { STRUCK_SUFFIX, holdsInCopy, isAboutTraffic, isMomentary, strikesAlways } from './fault/rule.js';
 export { isFrom, isOnPath, subnetOf } from './fault/match.js';
 export type { Distribution, FaultEffect, FaultRule, InsideMatch, MachineEffect, NameEffect, TrafficEffect,
   TrafficMatch } from './fault/rule.js';

@@ -4,18 +4,17 @@ import { type DeviceCounters, type FilterRow, type Gauges, type Kernel, type Lin
   type KernelEvent, type RawSocket, type SnmpCounters, type SocketRow, type UnixListeners,
   gaugesOf } from '@netreel/kernel';
 import type { NetControl, NetView, NetnsDirectory, ProcessPort, RealProgram, ServiceControl,
-  WantedProgram } from '@netreel/process';
+  WantedProgram, WorkloadLink } from '@netreel/process';
 import { linkNumber } from '@netreel/process';
-import { type LabSpec, type Machine, type SimTime, measuredCores } from '@netreel/sim';
+import { type LabSpec, type Machine, measuredCores } from '@netreel/sim';
 import { type Ipv6, compareIpv6, formatIpv4 } from '@netreel/wire';
 import { gatewayOf } from './fabric.js';
 import { HOST_NETNS } from './drivers/bridge.js';
-import type { FaultRules } from './fault/tables.js';
 import type { OutsidePrograms } from './outside/programs.js';
 
 export function processPort(machine: Machine, kernel: Kernel, services?: ServiceControl,
   unix?: UnixListeners, realPrograms?: OutsidePrograms, others?: NetnsDirectory,
-  faults?: FaultRules): ProcessPort {
+  workloads?: WorkloadLink): ProcessPort {
   const cores = measuredCores(machine.lab, machine.name);
   return {
     ...(cores !== undefined && { computing: { host: machine.name, cores, trueNow: () => machine.trueNow(),
@@ -33,7 +32,7 @@ export function processPort(machine: Machine, kernel: Kernel, services?: Service
     privateVariable: (name) => machine.lab.privateVariables?.[name],
     sockets: (netns) => kernel.sockets(netns),
     packetSocket: (netns, link) => kernel.packetSocket(netns, link),
-    netView: (netns, privileged) => new NamespaceView(kernel, netns, privileged, realPrograms, others, faults),
+    netView: (netns, privileged) => new NamespaceView(kernel, netns, privileged, realPrograms, others, workloads),
   };
 }
 
@@ -48,17 +47,13 @@ class NamespaceView implements NetView {
 
   constructor(private readonly kernel: Kernel, readonly netns: string, private readonly privileged: boolean,
     private readonly realPrograms?: OutsidePrograms, readonly others?: NetnsDirectory,
-    private readonly faults?: FaultRules) {
+    readonly workloads?: WorkloadLink) {
     this.filter = privileged ? () => kernel.tables.filters.get(netns) : undefined;
     this.control = privileged ? kernel : undefined;
   }
 
   startReal(wanted: WantedProgram): RealProgram | undefined {
     return this.realPrograms?.start(this.netns, wanted);
-  }
-
-  faultEnds(): readonly SimTime[] {
-    return [...this.faults?.values() ?? []].map(({ until }) => until);
   }
 
   get balancer(): NetView['balancer'] {

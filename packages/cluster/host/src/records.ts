@@ -24,6 +24,8 @@ export const hostInputs = defineRecords({
   /** `rule`: FaultRule. Takes effect on what this node sends from now on. */
   FaultOrdered: { number: 19, fields: { rule: 'json' } },
   FaultLifted: { number: 20, fields: { id: 'text' } },
+  /** The scenario has taken its last step, for which the final reads of this workload wait. */
+  FinalReadsOrdered: { number: 3141, fields: { workload: 'text' } },
   /** What a client sends in a call that is under way: standard input of attach and exec. */
   ApiInputGiven: { number: 21, fields: { call: 'int', text: 'text' } },
   /** It sends nothing more, but still reads. */
@@ -41,6 +43,8 @@ export const hostEvents = defineRecords({
   /** A line at the prompt of a ShellOpened. `setUp`: the commands that give another shell the state of this one. */
   ShellLineBegan: { number: 3045, fields: { call: 'int', line: 'text', setUp: 'text' } },
   ShellLineEnded: { number: 3046, fields: { call: 'int', exitCode: 'int' } },
+  /** The history of a workload that waits for FinalReadsOrdered, as it would print it now. */
+  InterimHistoryKept: { number: 3142, fields: { workload: 'text', history: 'text' } },
   FaultAdded: { number: 26, fields: { rule: 'json' } },
   FaultRemoved: { number: 27, fields: { id: 'text' } },
   /** The host has what the rule with this id names. `target`: such as `container web`. Changes no table. */

@@ -25,6 +25,7 @@ import type { TellOutside } from './outside/news.js';
 import { OutsideServices } from './outside/services.js';
 import { openUserMachine, userMachineNames } from './outside/user-machine.js';
 import { hostFiles, processPort } from './process-port.js';
+import { NodeWorkloads } from './workload-link.js';
 import type { HostInput } from './records.js';
 import { SiteGateways } from './sites/gateways.js';
 import { TypedLines } from './typed-lines.js';
@@ -56,6 +57,7 @@ export class RouterNode implements Behaviour {
   readonly processes: ProcessTable;
   readonly uplink: Uplink;
   readonly faults: Faults;
+  private readonly workloads: NodeWorkloads;
   /** Connections between the lab and real programs. */
   readonly outside: OutsideConnections;
   readonly services: OutsideServices;
@@ -80,7 +82,9 @@ export class RouterNode implements Behaviour {
     this.faults.own = this.gateways = new SiteGateways(machine.lab, this.kernel, this.tables.faults, OUTSIDE_ADDRESS);
     // The router runs no guests of users, but its workloads speak TLS.
     const libraries = runtimes.flatMap(({ tls }) => (tls === undefined ? [] : [{ tls, programFor: () => undefined }]));
-    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf(catalogue, libraries));
+    this.workloads = new NodeWorkloads(machine, this.faults.rules);
+    const port = processPort(machine, this.kernel, undefined, undefined, undefined, undefined, this.workloads);
+    this.processes = new Processes(port, catalogueOf(catalogue, libraries));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.services = new OutsideServices(machine, this.faults);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
@@ -164,7 +168,7 @@ export class RouterNode implements Behaviour {
 
   onInput(body: AnyRecord): void {
     if (this.lines.takes(body as HostInput)) return;
-    if (!this.outside.takes(body)) this.faults.onInput(body);
+    if (!this.outside.takes(body) && !this.workloads.takes(body)) this.faults.onInput(body);
   }
 
   onEnvelope({ body, source }: Envelope): void {

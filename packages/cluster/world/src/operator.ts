@@ -32,7 +32,8 @@ export interface Operator {
 /** Changes of files; of the host's own tree they are of interest to whoever types there. */
 const FILES: ReadonlySet<string> = new Set(['FileStored', 'FileGrown', 'FilePatched', 'FileMoved', 'FileLinked',
   'FileRemoved']);
-const ANSWERS: ReadonlySet<string> = new Set(['ApiBegun', 'ApiStreamed', 'ApiAnswered', 'HostCommandEnded']);
+const ANSWERS: ReadonlySet<string> = new Set(['ApiBegun', 'ApiStreamed', 'ApiAnswered', 'HostCommandEnded',
+  'InterimHistoryKept']);
 const LAST: ReadonlySet<string> = new Set(['ApiAnswered', 'HostCommandEnded']);
 
 /** Whether an operator has to see the record. */

@@ -1,10 +1,10 @@
 // A workload as a test writes it. It runs in the lab, or in the test's own process if its operations are functions.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type ClientRuntime, type Reply, runClients, type ClientsPlan } from '@netreel/load';
+import { type ClientRuntime, type Reply, finalReadsNsOf, runClients, type ClientsPlan } from '@netreel/load';
 import { readCheckedWorkload } from '@netreel/scenario';
 import { type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
-import { type Anomaly, type ClientHistory, judgeClientHistory } from '@netreel/checkers';
+import { type Anomaly, type ClientHistory, judgeClientHistory, silentTargetsOf } from '@netreel/checkers';
 import { readClientHistory } from '@netreel/views';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import type { Result } from './failures.js';
@@ -72,6 +72,8 @@ export interface WorkloadOptions {
   readonly timeout?: Duration;
   /** How long the first and the final reads are retried: 30 seconds by default. */
   readonly recover?: Duration;
+  /** How long all copies must stay the same in the end: 30 seconds by default. */
+  readonly settle?: Duration;
   /** HTTP statuses, texts or `'/expressions/'` in answers and exceptions, which mean that nothing was done. */
   readonly failed?: string | number | readonly (string | number)[];
   /** Header fields of all HTTP requests. */
@@ -124,6 +126,7 @@ export async function runWorkload(lab: WorkloadLab, options: WorkloadOptions): P
   if (typeof history === 'string') {
     return { check: title, anomaly: { kind: 'no history', detail: history, operations: [] }, history: [] };
   }
+  for (const silence of silentTargetsOf(history)) process.emitWarning(`workload ${name}: ${silence}`);
   return {
     check: title,
     anomaly: judgeClientHistory(history, { check: check.name, model, total: check.total }),
@@ -142,7 +145,7 @@ function asWritten(options: object, functions: Functions): object {
     entries.flatMap(([key, value]): [string, unknown][] => {
       if (value === undefined) return [];
       if (key === 'operations') return [[key, asWritten(value as object, functions)]];
-      if (typeof value === 'number' && ['for', 'timeout', 'recover'].includes(key)) {
+      if (typeof value === 'number' && ['for', 'timeout', 'recover', 'settle'].includes(key)) {
         return [[key, `${nanosecondsOf(`workload.${key}`, value)}ns`]];
       }
       const call = typeof value === 'function' ? value : (value as { call?: unknown } | null)?.call;
@@ -156,7 +159,7 @@ function asWritten(options: object, functions: Functions): object {
 /** A string says why there is no history. */
 async function runInLab(
   lab: WorkloadLab,
-  { forNs }: ClientsPlan,
+  plan: ClientsPlan,
   command: string,
   from: string | undefined,
 ): Promise<ClientHistory | string> {
@@ -165,7 +168,7 @@ async function runInLab(
   const { exit, stdout, stderr } = await lab.type(
     host,
     container === undefined ? command : `docker exec ${container} ${command}`,
-    forNs,
+    plan.forNs + finalReadsNsOf(plan),
   );
   return readClientHistory(stdout) ?? `the workload's clients ended with exit status ${exit} ${stderr}`.trim();
 }

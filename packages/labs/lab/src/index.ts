@@ -74,6 +74,7 @@ export type { JournalChoice } from './record/journals.js';
 export { folderBytes, pruneFiles, removeRun, storedRuns, unneededBuilds } from './record/stored-runs.js';
 export type { StoredRun } from './record/stored-runs.js';
 export { NameCollector, expectsNoAnswer, judgePings } from './record/evaluate-pings.js';
+export { workloadCaveats } from './record/evaluate-workloads.js';
 export { evaluate, evaluateSteps, questionsOf } from './record/evaluate.js';
 export { createRun, keepBuild, newManifest } from './record/manifest.js';
 export { isOutcome } from './outcome.js';

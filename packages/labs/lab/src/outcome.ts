@@ -1,7 +1,7 @@
 // How a run ended: what `--json` prints and what the journal keeps beside the history.
 
 import { writeDuration } from '@netreel/sim';
-import type { Anomaly } from '@netreel/checkers';
+import type { Anomaly, Evidence } from '@netreel/checkers';
 import type { CaveatGroup, Figures } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
@@ -28,6 +28,8 @@ export interface CheckOutcome {
   readonly because?: readonly string[];
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
+  /** For the check of a workload that held: what it rests on, which `detail` says in words. */
+  readonly evidence?: Evidence;
 }
 
 /** The object on the last line of `--json`. */

@@ -3,7 +3,14 @@
 import { flawOfLine } from '@netreel/host';
 import { CONCURRENCY_MAX, type ClientsPlan, type OperationPlan, usesPlaceholder } from '@netreel/load';
 import { SECOND } from '@netreel/sim';
-import { type DataType, WORKLOAD_CHECKS } from '@netreel/checkers';
+import {
+  CHANGES,
+  type ChangeName,
+  type CheckName,
+  DATA_TYPES,
+  type DataTypeName,
+  WORKLOAD_CHECKS,
+} from '@netreel/checkers';
 import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { groupShape } from './group-shape.js';
@@ -16,6 +23,8 @@ import { boundsProblem, duration, oneOf, text, whole, word } from './values.js';
 const CLIENTS_MAX = 100;
 const KEYS_MAX = 1000;
 export const RECOVER_NS = 30 * SECOND;
+/** Longer than the failovers of common servers take with their default settings. */
+const SETTLE_NS = 30 * SECOND;
 const SESSION_KEYS = ['setup', 'login', 'cookies', 'secrets'] as const;
 
 const operation = (description: string) => operationShape.optional().describe(description);
@@ -24,12 +33,9 @@ const keyName = text.refine((name) => /^[\w.:/-]+$/.test(name), 'a key consists 
 /** The keys that only a workload with operations has. */
 export const clientsKeys = {
   read: operation('Returns the value of $key, all its values, or the balances of all accounts'),
-  write: operation('Sets $key to $value'),
-  cas: operation('Sets $key to $value if it holds $old'),
-  add: operation('Adds $value to the set $key'),
-  append: operation('Appends $value to the list $key'),
-  increment: operation('Adds 1 to the counter $key'),
-  transfer: operation('Moves $amount from the account $from to the account $to'),
+  ...(Object.fromEntries(
+    Object.entries(CHANGES).map(([name, { description }]) => [name, operation(description)]),
+  ) as Record<ChangeName, ReturnType<typeof operation>>),
   group: groupShape
     .optional()
     .describe('The targets are the members of one replicated server, between which clients fail over'),
@@ -51,6 +57,9 @@ export const clientsKeys = {
   failed: patterns.optional().describe('For all operations: responses which mean that it certainly had no effect'),
   encoding: oneOf(['plain', 'base64']).optional().describe('How keys and values are sent and read (default: plain)'),
   recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
+  settle: duration
+    .optional()
+    .describe('How long all copies must stay the same after the last step and the last fault (default: 30s)'),
 };
 
 type Written = z.output<z.ZodObject<typeof clientsKeys>>
@@ -64,29 +73,8 @@ type Written = z.output<z.ZodObject<typeof clientsKeys>>
     readonly 'keep-alive'?: boolean | undefined;
   };
 
-/** What each built-in operation works on, and the placeholders without which it cannot do its job. */
-const CHANGES = {
-  write: { data: 'register', needs: ['value'] },
-  cas: { data: 'register', needs: ['old', 'value'] },
-  add: { data: 'set', needs: ['value'] },
-  append: { data: 'list', needs: ['value'] },
-  increment: { data: 'counter', needs: [] },
-  transfer: { data: 'accounts', needs: ['from', 'to', 'amount'] },
-} as const;
-type Change = keyof typeof CHANGES;
-
 /** The keys of a workload that hold one operation each. */
 export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES), 'leader'];
-
-/** The checks that fit each data type, the default first. */
-const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
-  register: ['linearizable'],
-  custom: ['linearizable'],
-  accounts: ['conserved-sum'],
-  set: ['no-lost-writes', 'linearizable', 'liveness'],
-  list: ['no-lost-writes', 'linearizable', 'liveness'],
-  counter: ['no-lost-writes', 'linearizable', 'liveness'],
-};
 
 /** `intervalNs`: from one operation of any client to the next, on average. */
 export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
@@ -95,8 +83,10 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   if (clients > CLIENTS_MAX) throw mistake(['clients'], boundsProblem(clients, 1, CLIENTS_MAX));
   const keys =
     typeof given === 'number' ? Array.from({ length: given }, (_, index) => String(index + 1)) : [...new Set(given)];
-  if (data === 'accounts' && keys.length < 2) {
-    throw mistake(['transfer'], 'transfer needs two or more accounts: keys: 4, or keys: [alice, bob]');
+  const { changes, spansKeys } = DATA_TYPES[data];
+  if (spansKeys && keys.length < 2) {
+    const [change] = Object.keys(changes) as [string];
+    throw mistake([change], `${change} needs two or more ${data}: keys: 4, or keys: [alice, bob]`);
   }
   const plan = {
     name,
@@ -108,6 +98,8 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     forNs: written.for,
     timeoutNs: written.timeout,
     recoverNs: written.recover ?? RECOVER_NS,
+    // A cache may change by itself, and need not agree with its replicas.
+    settleNs: written.settle ?? (written.check === 'liveness' && !group ? 0 : SETTLE_NS),
     isBase64: written.encoding === 'base64',
   };
   const hasSessions =
@@ -155,11 +147,11 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
 /** The check of a workload. `modelSource` is the text of its model's file. */
 export function workloadCheckOf(
   { check, total, model }: Written,
-  data: DataType,
+  data: DataTypeName,
   modelSource: string | undefined,
   mistake: Mistake,
 ): WorkloadCheck {
-  const fitting = CHECKS_OF[data];
+  const fitting = Object.keys(DATA_TYPES[data].checks) as CheckName[];
   const name = check ?? fitting[0]!;
   if (!fitting.includes(name)) throw mistake(['check'], `these operations can be checked by ${fitting.join(' or ')}`);
   if (total !== undefined && name !== 'conserved-sum') throw mistake(['total'], 'total belongs to transfer');
@@ -174,7 +166,7 @@ export function workloadCheckOf(
 }
 
 function operationsOf(written: Written): { path: readonly string[]; type: string; given: WrittenOperation }[] {
-  const builtIn = (OPERATION_KEYS as readonly ('read' | Change)[]).flatMap((type) =>
+  const builtIn = (OPERATION_KEYS as readonly ('read' | ChangeName)[]).flatMap((type) =>
     written[type] === undefined ? [] : [{ path: [type], type, given: written[type] }],
   );
   return [
@@ -183,14 +175,14 @@ function operationsOf(written: Written): { path: readonly string[]; type: string
   ];
 }
 
-function dataTypeOf(written: Written, mistake: Mistake): DataType {
+function dataTypeOf(written: Written, mistake: Mistake): DataTypeName {
   const twice = operationsOf(written).find(
     ({ type }, index, all) => all.findIndex((each) => each.type === type) < index,
   );
   if (twice !== undefined) throw mistake(twice.path, `${twice.type} is given twice`);
   if (written.model !== undefined && operationsOf(written).some(({ type }) => type !== 'read')) return 'custom';
   if (written.operations !== undefined) throw mistake(['operations'], 'operations of your own need a model');
-  const changes = (Object.keys(CHANGES) as Change[]).filter((type) => written[type] !== undefined);
+  const changes = (Object.keys(CHANGES) as ChangeName[]).filter((type) => written[type] !== undefined);
   const [first] = changes;
   if (first === undefined) throw mistake([], `a checked workload needs one of ${Object.keys(CHANGES).join(', ')}`);
   const other = changes.find((type) => CHANGES[type].data !== CHANGES[first].data);
@@ -203,17 +195,17 @@ function operationPlanOf(
   type: string,
   given: WrittenOperation,
   written: Written,
-  data: DataType,
+  data: DataTypeName,
 ): OperationPlan | string {
   const transport = transportOf(type, given, written);
   if (typeof transport === 'string') return transport;
   const isRead = type === 'read';
-  if (!isRead && data !== 'custom' && (given.value ?? given.absent) !== undefined) {
+  const { changes, isOpaque, spansKeys } = DATA_TYPES[data];
+  if (!isRead && !isOpaque && (given.value ?? given.absent) !== undefined) {
     return 'value and absent belong to read; ok says what a success looks like';
   }
-  const returnsFalse = transport.kind === 'function' && data !== 'custom' && (type === 'cas' || type === 'transfer');
-  // A read of a collection grows with the history, and says little before the end.
-  const weight = given.weight ?? (!isRead && (data === 'set' || data === 'list') ? 4 : 1);
+  const returnsFalse = transport.kind === 'function' && changes[type]?.mayDecline === true;
+  const weight = given.weight ?? changes[type]?.weight ?? 1;
   return {
     type,
     transport,
@@ -222,7 +214,7 @@ function operationPlanOf(
     ok: given.ok ?? [],
     failed: [...(given.failed ?? []), ...(written.failed ?? [])],
     declined: given.declined ?? (returnsFalse ? [{ expression: '^false$', flags: '' }] : []),
-    absent: given.absent ?? (isRead && transport.kind === 'http' && data !== 'accounts' ? [{ status: 404 }] : []),
+    absent: given.absent ?? (isRead && transport.kind === 'http' && !spansKeys ? [{ status: 404 }] : []),
   };
 }
 
@@ -234,9 +226,11 @@ function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPla
   if (flaw !== undefined) return flaw.problem;
   const uses = (name: string): boolean => usesPlaceholder(plan, name);
   if (targets.length === 0 && uses('target')) return '$target needs the key to, such as to: [n1, n2, n3]';
-  if (keys.length > 1 && data !== 'accounts' && !uses('key')) return `with ${keys.length} keys it must use $key`;
-  if (data === 'custom' || type === 'read' || type === 'leader') return undefined;
-  const missing = CHANGES[type as Change].needs.find((name) => !uses(name));
+  if (keys.length > 1 && !DATA_TYPES[data].spansKeys && !uses('key'))
+    return `with ${keys.length} keys it must use $key`;
+  const change = DATA_TYPES[data].changes[type];
+  if (change === undefined || DATA_TYPES[data].isOpaque) return undefined;
+  const missing = change.needs.find((name) => !uses(name));
   if (missing !== undefined) return `${type} must use $${missing}`;
   return type === 'cas' && ok.length + declined.length === 0
     ? 'cas needs ok or declined, to tell whether it has set the value'

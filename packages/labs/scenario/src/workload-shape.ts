@@ -1,7 +1,8 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { type ClientsPlan, type RequestPlan, type StreamVisit, type VisitPlan, areInOrder, retriesNs,
-  writeCheckpoints, writeRetry, writingRequestOf } from '@netreel/load';
+  writeCheckpoints, writeRetry, writingRequestOf,
+  finalReadsNsOf } from '@netreel/load';
 import { HOUR, MINUTE, SECOND, pausedNs, writeDuration } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { PERCENTILES, type Percentile } from '@netreel/views';
@@ -110,9 +111,9 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
       ...testWorkloadOf(source, written, intervalNs, mistake) };
   }
   const file = model.replace(/#\w+$/, '');
-  const { command, check: read } = hasOperations(workload)
-    ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
-    : { command: steadyLoad(workload, mistake), check: undefined };
+  const { command, check: read, plan } = hasOperations(workload)
+    ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake, true)
+    : { command: steadyLoad(workload, mistake), check: undefined, plan: undefined };
   const check = read?.model ? { ...read, model: { ...read.model, ...importsOf(file, workload.readFile) } } : read;
   const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
@@ -120,7 +121,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
     background: true, expect: {},
     workload: { name, lastsNs, container, ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
-      ...(workload.recover && { recoverNs: workload.recover }),
+      ...(plan && { finalReadsNs: finalReadsNsOf(plan) }),
       ...(check && targets.length > 0 && { targets }) } };
 }
 
@@ -168,12 +169,12 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 }
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
-  mistake: Mistake): CheckedWorkload {
+  mistake: Mistake, followsScenario?: true): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
     'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format', 'retry'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
-  const plan = clientsPlanOf(workload, intervalNs, mistake);
+  const plan = { ...clientsPlanOf(workload, intervalNs, mistake), ...(followsScenario && { followsScenario }) };
   checkGroup(plan, workload.clients, mistake);
   return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
     command: `load --clients ${singleQuoted(JSON.stringify(plan))}` };

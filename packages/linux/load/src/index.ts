@@ -2,6 +2,7 @@ export { loadPrograms } from './catalogue.js';
 export { areInOrder, writeCheckpoints } from './checkpoints.js';
 export { type Reply, extracted } from './clients/answer.js';
 export { Awaited } from './clients/awaited.js';
+export { finalReadsNsOf } from './clients/ending.js';
 export { runClients } from './clients/clients.js';
 export {
   type ClientsPlan,

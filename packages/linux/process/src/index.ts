@@ -109,3 +109,4 @@ export { TextReader, bytesOf, missingBytes, percentDecoded, textOf } from './tex
 export { UnixListener } from './unix.js';
 export type { CpuLimits } from './computing/cores.js';
 export { type CpuMeter, type CpuSink, KERNEL_NS } from './computing/cpu-meter.js';
+export type { WorkloadLink } from './net-view.js';

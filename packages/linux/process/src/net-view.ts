@@ -94,8 +94,7 @@ export interface NetView {
   readonly gauges: Gauges;
   /** The namespaces of its host. */
   readonly others?: NetnsDirectory | undefined;
-  /** When each fault that is in force in the lab will end, by the lab's clock. A workload waits for that. */
-  faultEnds?(): readonly SimTime[];
+  readonly workloads?: WorkloadLink | undefined;
   /** Calls `ending` before the namespace is deleted, unless the watch has been closed. */
   watch?(ending: () => void): { close(): void };
   /** Calls `changed` after each event of the host's kernel, until the watch is closed. Absent in the past. */
@@ -108,4 +107,14 @@ export interface NetView {
   startReal?(wanted: WantedProgram): RealProgram | undefined;
   /** `sysctl -w`. Returns undefined on success, and the text of strerror(3) otherwise. */
   setSysctl(key: string, value: string): string | undefined;
+}
+
+/** What a checked workload learns of the lab and tells it. */
+export interface WorkloadLink {
+  /** When each fault that is in force in the lab will end, by the lab's clock. */
+  faultEnds(): readonly SimTime[];
+  /** True once, after the scenario has ordered the final reads of this workload. */
+  takeOrder(workload: string): boolean;
+  /** Records a history that counts if the workload cannot come to its end. */
+  keepInterim(workload: string, history: string): void;
 }

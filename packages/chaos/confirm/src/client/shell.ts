@@ -54,7 +54,7 @@ export class Shell {
     const limitNs =
       this.copy.cell.scenario.stepLimitNs
       + (workload?.lastsNs ?? 0)
-      + (workload?.readBackNs ?? workload?.recoverNs ?? 0);
+      + (workload?.readBackNs ?? workload?.finalReadsNs ?? 0);
     const line = lineWith(withCheckoutProgram(command), (name) => this.saved.get(name));
     return Promise.race([
       machine.run(this.programs, ['sh', '-c', line]),

@@ -75,7 +75,7 @@ function formingSteps(clients: Clients, { members, endpoints, formingSeconds }: 
 
 /** An arbiter or a delayed replica shows no write, and stays an ordinary service. */
 function* membersWithCopy(trial: ServerTrial, keys: object): LabScript<string[] | string> {
-  const { stdout, stderr } = yield* trial.run({ ...keys, recover: TRIAL_RECOVERY });
+  const { stdout, stderr } = yield* trial.run({ ...keys, recover: TRIAL_RECOVERY, settle: '0s' });
   const record = readGroupRecord(stdout);
   const failure = readClientHistory(stdout)?.unfinished;
   if (record === undefined || failure !== undefined) return failure ?? stderr.trim();

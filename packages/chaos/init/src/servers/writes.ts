@@ -138,6 +138,7 @@ function* tryWrite(
     ...keys,
     to: candidates.flatMap((each) => targetsOf(each, keys.from)),
     recover: REPLICATION_TIME,
+    settle: '0s',
   });
   const { operations = [] } = readClientHistory(stdout) ?? {};
   const write = operations.find(({ type, outcome }) => type === 'add' && outcome === 'ok');

@@ -40,6 +40,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   ShellLineBegan: ({ line }) => `$ ${String(line)}`,
   ShellLineEnded: ({ exitCode }) => `the command exited with ${Number(exitCode)}`,
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
+  FinalReadsOrdered: ({ workload }) => `the final reads of workload ${String(workload)} are due`,
+  InterimHistoryKept: ({ workload }) => `workload ${String(workload)} waits for the last step`,
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
   // A conductor that resumes a live lab gives an input without an id, which has no effect.
   FaultLifted: ({ id }) => (id === '' ? 'the conductor has restarted' : `fault ${String(id)} removal requested`),

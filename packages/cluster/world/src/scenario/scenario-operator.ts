@@ -18,6 +18,16 @@ interface Running {
   readonly startedAt: SimTime;
   readonly firstAt: SimTime;
   readonly session: Session;
+  /** Of a checked workload: its latest interim history, and when its final reads were ordered. */
+  interim?: string;
+  orderedAt?: SimTime;
+}
+
+/** The operator of the run from which a fork branches off at `at`. With `alone` it gives no orders from then on. */
+interface Parent {
+  readonly operator: ScenarioOperator;
+  readonly at: SimTime;
+  readonly alone: boolean;
 }
 
 /** How long `within` waits before it asks again. */
@@ -29,6 +39,7 @@ const QUIET: ReadonlySet<Step['kind']> = new Set(['wait', 'phase', 'gather', 'ch
 
 /** A background command nobody expects anything of may run for ever. */
 const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
+const hasFinalReads = ({ step }: Running): boolean => step.workload?.finalReadsNs !== undefined;
 /** Whether the step `next` waits for a command that runs in the background. */
 const awaits = (next: Step | undefined, step: CommandStep): boolean =>
   (next?.kind === 'gather' ? mustEnd(step) && step.workload === undefined : awaitsTests(next, step));
@@ -55,6 +66,13 @@ export class ScenarioOperator implements Operator {
   private restUntil: SimTime = 0;
   private livedUntil: SimTime = 0;
   private retry: { readonly running: Running; readonly at: SimTime } | undefined;
+  /** When the last command ended, or the last step under `meanwhile` began. */
+  private busyUntil: SimTime = 0;
+  /** The checked workloads that run. */
+  private readonly checked = new Set<Running>();
+  private parent: Parent | undefined;
+  /** From then on the operator of a fork orders the final reads. */
+  private forkedAt: SimTime = NEVER;
   private readonly engines: HostEngines;
   private readonly nodeIndexes: ReadonlyMap<string, number>;
 
@@ -75,12 +93,19 @@ export class ScenarioOperator implements Operator {
     this.freeAt = scenario.thinkTimeNs;
   }
 
+  /** Makes this the operator of a fork's added steps, for which the parent's final reads then wait too. */
+  continues(parent: Parent): void {
+    this.parent = parent;
+    parent.operator.forkedAt = parent.at;
+  }
+
   nextAt(): SimTime {
     let at = this.orders.length > 0 ? this.orders[0]!.at : NEVER;
     // What gives no order is no reason for a window.
     const stepAt = this.nextIsQuiet() ? NEVER : this.nextStepAt();
     if (stepAt < at) at = stepAt;
     if (this.meanwhileAt() < at) at = this.meanwhileAt();
+    at = Math.min(at, this.finalReadsAt());
     return this.retry !== undefined && this.retry.at < at ? this.retry.at : at;
   }
 
@@ -108,6 +133,7 @@ export class ScenarioOperator implements Operator {
     // Instant steps (faults) free the way for the next one within the same window.
     while (this.nextStepAt() < until) this.startStep(this.scenario.steps[this.next]!, this.nextStepAt());
     while (this.meanwhileAt() < until) this.startMeanwhile();
+    if (this.finalReadsAt() < until) this.orderFinalReads();
     let due = 0;
     while (due < this.orders.length && this.orders[due]!.at < until) due++;
     return due === 0 ? NO_ORDERS : this.orders.splice(0, due);
@@ -117,6 +143,11 @@ export class ScenarioOperator implements Operator {
     this.engines.observe(node, record.body);
     if (isOfHostFiles(record.body)) {
       this.files.changed(node, hostFileChange(record.body)!);
+      return;
+    }
+    if (record.body.type === 'InterimHistoryKept') {
+      const { workload, history } = record.body as unknown as { workload: string; history: string };
+      for (const each of this.checked) if (each.step.workload!.name === workload) each.interim = history;
       return;
     }
     const { call } = record.body as unknown as { call: number };
@@ -135,7 +166,7 @@ export class ScenarioOperator implements Operator {
   done(): boolean {
     return this.next === this.scenario.steps.length && this.retry === undefined && this.orders.length === 0
       && this.freeAt !== NEVER && this.livedUntil >= this.restUntil
-        && ![...this.running.values()].some((running) => mustEnd(running.step));
+        && ![...this.running.values()].some((running) => mustEnd(running.step)) && this.allChecked().length === 0;
   }
 
   /** Background commands without an expectation that were still running when the scenario was over. */
@@ -144,6 +175,7 @@ export class ScenarioOperator implements Operator {
       this.report({ step, index, startedAt, endedAt: now, exit: -1, stdout: '', stderr: '', complaints: [] });
     }
     this.running.clear();
+    this.checked.clear();
   }
 
   /** A time before which this step does not start. NEVER while a step that outlasts its window has to start first. */
@@ -170,10 +202,43 @@ export class ScenarioOperator implements Operator {
     return this.scenario.meanwhile?.[this.nextMeanwhile]?.at ?? NEVER;
   }
 
+  /** Those of this operator and of its parents. */
+  private allChecked(): Running[] {
+    return [...this.parent?.operator.allChecked() ?? [], ...this.checked];
+  }
+
+  /** When the last step is over, and the work of the checked workloads too. NEVER until that is known. */
+  private stepsEndAt(): SimTime {
+    const isOpen = this.next < this.scenario.steps.length || this.retry !== undefined || this.meanwhileAt() < NEVER
+      || [...this.running.values()].some(({ step }) => mustEnd(step) && step.workload === undefined);
+    if (isOpen) return NEVER;
+    const { parent } = this;
+    return Math.max(this.freeAt, this.busyUntil, parent?.at ?? 0,
+      parent === undefined || parent.alone ? 0 : parent.operator.stepsEndAt(),
+      ...this.allChecked().map(({ startedAt, step }) => startedAt + step.workload!.lastsNs));
+  }
+
+  /** When this operator orders the final reads that are still waiting. */
+  private finalReadsAt(): SimTime {
+    if (this.checked.size === 0 && this.parent === undefined) return NEVER;
+    const at = this.allChecked().some(({ orderedAt }) => orderedAt === undefined) ? this.stepsEndAt() : NEVER;
+    return at < this.forkedAt ? at : NEVER;
+  }
+
+  private orderFinalReads(): void {
+    const at = this.finalReadsAt();
+    for (const running of this.allChecked().filter(({ orderedAt }) => orderedAt === undefined)) {
+      running.orderedAt = at;
+      const body = { type: 'FinalReadsOrdered', workload: running.step.workload!.name };
+      this.order({ node: running.node, at, body });
+    }
+  }
+
   /** What happens beside the steps neither waits for them nor holds them up. */
   private startMeanwhile(): void {
     const index = this.scenario.steps.length + this.nextMeanwhile;
     const step = this.scenario.meanwhile![this.nextMeanwhile++]!;
+    this.busyUntil = Math.max(this.busyUntil, step.at!);
     if (step.kind === 'command') return this.begin(step, index, step.at!, step.at!);
     this.orderEverywhere(step, step.at!);
     this.report({ step, index, startedAt: step.at!, endedAt: step.at!, exit: 0, stdout: '', stderr: '',
@@ -190,10 +255,12 @@ export class ScenarioOperator implements Operator {
     return at;
   }
 
-  private limitOf({ startedAt, step }: Running): SimTime {
-    const { workload } = step;
-    return startedAt + this.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
-      + (workload?.recoverNs ?? 0)
+  private limitOf({ startedAt, orderedAt, step: { workload } }: Running): SimTime {
+    const { stepLimitNs } = this.scenario;
+    if (workload?.finalReadsNs !== undefined) {
+      return orderedAt === undefined ? NEVER : orderedAt + stepLimitNs + workload.finalReadsNs;
+    }
+    return startedAt + stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
       + 2 * (workload?.test?.timeoutNs ?? 0);
   }
 
@@ -253,6 +320,7 @@ export class ScenarioOperator implements Operator {
     const session = workload?.test ? new RepeatedTests(workload.test, workload.lastsNs, open) : open();
     const running: Running = { step, index, node, startedAt: at, firstAt, session };
     this.running.set(index, running);
+    if (hasFinalReads(running)) this.checked.add(running);
     this.goOn(running, session.start(at), at);
     if (session.result !== undefined) this.ended(running, session.result, at);
   }
@@ -265,9 +333,13 @@ export class ScenarioOperator implements Operator {
     });
   }
 
-  private ended(running: Running, result: CommandResult, at: SimTime): void {
-    const { step, index } = running;
+  private ended(running: Running, given: CommandResult, at: SimTime): void {
+    const { step, index, interim } = running;
     this.running.delete(index);
+    this.checked.delete(running);
+    this.busyUntil = Math.max(this.busyUntil, at + this.distanceNs);
+    // A later step may end the clients of a workload, as by the removal of their container.
+    const result = interim !== undefined && given.exit > 0 ? { exit: 0, stdout: interim, stderr: '' } : given;
     const isBeside = index >= this.scenario.steps.length;
     const complaints = isBeside && step.expect === undefined ? [] : complaintsAbout(step.expect, result);
     const next = at + this.distanceNs + RETRY_NS;
@@ -280,7 +352,8 @@ export class ScenarioOperator implements Operator {
     // Whoever gathers goes on behind the last one.
     const gathers = awaits(this.scenario.steps[this.next], step) && this.freeAt < freeAt;
     if (!step.background || gathers) this.freeAt = freeAt;
-    this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints });
+    this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
+      ...(interim !== undefined && { interim }) });
   }
 
   private report(result: StepResult): void {

@@ -1,5 +1,6 @@
 // A scenario as data: what a scenario file says once it has been read and found right.
 
+import type { CheckName } from '@netreel/checkers';
 import type { FaultRule } from '@netreel/host';
 import type { LabSpec, Pauses, SimTime } from '@netreel/sim';
 import type { Deployment } from './deployment.js';
@@ -62,8 +63,8 @@ export interface Workload {
   /** How long it then reads its writes back, and whether a missing one fails the run. */
   readonly readBackNs?: number;
   readonly checksReadBack?: true;
-  /** How long its final reads may take, if the scenario says so. */
-  readonly recoverNs?: number;
+  /** Set if its final reads wait for the scenario's last step: how long they may then take. */
+  readonly finalReadsNs?: number;
   /** Set if the command is one run of tests, which the operator repeats. */
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */
@@ -94,7 +95,7 @@ export interface OwnCode {
 
 /** What the history of a workload's clients must be. */
 export interface WorkloadCheck {
-  readonly name: 'linearizable' | 'no-lost-writes' | 'conserved-sum' | 'liveness';
+  readonly name: CheckName;
   readonly model?: OwnCode;
   /** The sum of all balances. */
   readonly total?: number;
@@ -237,4 +238,6 @@ export interface StepResult {
   readonly stderr: string;
   /** Empty when every expectation held; else what was expected and what came, a line each. */
   readonly complaints: readonly string[];
+  /** Of a checked workload: its history before the last step. That is also its output if its clients were ended. */
+  readonly interim?: string;
 }

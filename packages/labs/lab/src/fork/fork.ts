@@ -44,12 +44,15 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
   const scenario = scenarioOf(manifest);
   const past = scenario === undefined ? undefined : listen(new ScenarioOperator(scenario));
   let operator: Operator = past ?? new RecordedOperator(plan.inputs, plan.lastFrom);
+  let parent = past;
   forks.forEach((fork, place) => {
     const steps = addedSteps(manifest, scenario, fork);
     const added = listen(new ScenarioOperator(steps, (place + 1) * CALLS_APART, past));
     const orders = fork.seed === undefined ? []
       : lab.nodes.map((_, node) => ({ node, at: fork.at, body: { type: 'SeedChanged', seed: fork.seed! } }));
     const alone = fork.alone || scenario === undefined;
+    if (parent !== undefined) added.continues({ operator: parent, at: fork.at, alone });
+    parent = added;
     operator = new ForkedOperator(operator, { at: fork.at, orders, alone }, added);
   });
   return { operator, results, scenario, abandon: (now) => operators.forEach((each) => each.abandon(now)) };

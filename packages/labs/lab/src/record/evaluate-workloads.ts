@@ -1,14 +1,15 @@
 // Whether the histories of workloads with operations pass their checks.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { describeFault } from '@netreel/host';
 import { ownModel } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { type Anomaly, judgeClientHistory, judgeReadBack } from '@netreel/checkers';
-import { readClientHistory, readLoad } from '@netreel/views';
+import { type Anomaly, type ClientHistory, evidenceOf, judgeClientHistory, judgeReadBack } from '@netreel/checkers';
+import { type CaveatGroup, readLoad } from '@netreel/views';
 import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
+import { caveatOf, describeEvidence, faultSpansOf, faultText, gapsOf, idleFaultsOf } from './workload-evidence.js';
+import { judgedHistoryOf } from './workload-history.js';
 
 /** An anomaly is shown with so many faults at most, of those that ended no longer than this before it. */
 const FAULTS_MAX = 6;
@@ -18,29 +19,62 @@ const DISTURBANCE = /\b(kill|stop|restart|pause|rm|disconnect|update|scale|reboo
 
 /** One check for each such workload. It fails if the workload left no history. */
 export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): CheckOutcome[] {
-  return [...scenario.steps, ...(scenario.meanwhile ?? [])].flatMap((step): CheckOutcome[] => {
-    const workload = step.kind === 'command' ? step.workload : undefined;
-    const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
-    if (workload === undefined || check === undefined) return [];
+  return checkedWorkloadsOf(scenario, results).map(({ workload, check, result, judged }): CheckOutcome => {
     const name = `${check.name} of ${workload.name}`;
-    const result = results.find(({ step: each }) => each.kind === 'command' && each.workload?.name === workload.name);
-    const anomaly = anomalyIn(result, check);
-    if (anomaly === undefined) return [{ name, held: true, detail: '' }];
-    const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? result?.endedAt;
-    return [
-      {
+    const anomaly = anomalyIn(result, judged?.history, check);
+    if (anomaly === undefined) {
+      if (judged === undefined) return { name, held: true, detail: '' };
+      const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
+      return {
         name,
-        held: false,
-        detail: `${anomaly.kind}: ${anomaly.detail}`,
-        ...(at === undefined ? {} : { at }),
-        ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }),
-      },
-    ];
+        held: true,
+        detail: describeEvidence(evidence, judged.history, check.name !== 'liveness'),
+        evidence,
+      };
+    }
+    const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? result?.endedAt;
+    return {
+      name,
+      held: false,
+      detail: `${anomaly.kind}: ${anomaly.detail}`,
+      ...(at === undefined ? {} : { at }),
+      ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }),
+    };
   });
 }
 
-function anomalyIn(result: StepResult | undefined, { name, model, total }: WorkloadCheck): Anomaly | undefined {
-  const history = readClientHistory(result?.stdout ?? '');
+/** What the checks of workloads leave open. With `namesIdleFaults`, also the faults that met no operation. */
+export function workloadCaveats(
+  scenario: Scenario,
+  results: readonly StepResult[],
+  namesIdleFaults: boolean,
+): CaveatGroup[] {
+  const all = checkedWorkloadsOf(scenario, results).flatMap(({ judged }) => judged ?? []);
+  const histories = all.map(({ history }) => history);
+  const names = histories.map(({ name }) => name);
+  return [
+    ...all.flatMap((judged) =>
+      gapsOf(judged, faultSpansOf(judged.history, results)).map((gap) => caveatOf(gap, [judged.history.name])),
+    ),
+    ...(namesIdleFaults ? idleFaultsOf(histories, results).map((gap) => caveatOf(gap, names)) : []),
+  ];
+}
+
+function checkedWorkloadsOf({ steps, meanwhile = [] }: Scenario, results: readonly StepResult[]) {
+  return [...steps, ...meanwhile].flatMap((step) => {
+    const workload = step.kind === 'command' ? step.workload : undefined;
+    const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
+    if (workload === undefined || check === undefined) return [];
+    const result = results.find(({ step: each }) => each.kind === 'command' && each.workload?.name === workload.name);
+    return [{ workload, check, result, judged: result && judgedHistoryOf(result, results, steps.length) }];
+  });
+}
+
+function anomalyIn(
+  result: StepResult | undefined,
+  history: ClientHistory | undefined,
+  { name, model, total }: WorkloadCheck,
+): Anomaly | undefined {
   if (history === undefined) {
     const load = readLoad(result?.stdout ?? '');
     const readBacks = (load?.checkpoints ?? [load]).flatMap((each) => each?.readBack ?? []);
@@ -64,10 +98,7 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
   const faults = results
     .flatMap((result) => {
       const { step, index, startedAt: from, endedAt } = result;
-      if (step.kind === 'fault') {
-        const text = step.rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
-        return [{ text, from, until: endOfFault(result, results) }];
-      }
+      if (step.kind === 'fault') return [{ text: faultText(step), from, until: endOfFault(result, results) }];
       const disturbs =
         step.kind === 'command'
         && step.workload === undefined

@@ -15,7 +15,7 @@ import { watchNodes } from '../reexecute/watch-nodes.js';
 import { evaluateAvailability } from './evaluate-availability.js';
 import { checkBounds, measureRecorded } from './evaluate-measures.js';
 import { NameCollector, expectsNoAnswer, judgePings } from './evaluate-pings.js';
-import { evaluateWorkloads } from './evaluate-workloads.js';
+import { evaluateWorkloads, workloadCaveats } from './evaluate-workloads.js';
 import { startFailureOf } from './start-failure.js';
 import { type CheckOutcome, type FailureKind, nameOf } from '../outcome.js';
 import { ownCheck, ownChecksOf } from '@netreel/scenario';
@@ -46,7 +46,8 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
   await watchNodes(watched, journal, run, endsAt);
   const { figures, caveats } = watched.end(results, endsAt);
   checks.push(...checkBounds(scenario.measures ?? [], figures));
-  return { checks, figures, caveats, failures: judgements.filter(({ held }) => !held) };
+  return { checks, figures, caveats: [...workloadCaveats(scenario, results, true), ...caveats],
+    failures: judgements.filter(({ held }) => !held) };
 }
 
 async function evaluatePings(scenario: Scenario, results: readonly StepResult[], journal: Journal, run: string):

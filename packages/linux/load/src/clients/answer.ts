@@ -4,7 +4,7 @@ import { type Match, javascriptExpression, unlessGivenUp } from '@netreel/patter
 import { textOf } from '@netreel/process';
 import { fromBase64 } from '@netreel/programs';
 import type { Json } from '@netreel/sim';
-import { type ClientOperation, DECLINED } from '@netreel/checkers';
+import { type ClientOperation, DATA_TYPES, DECLINED } from '@netreel/checkers';
 import type { AnswerPattern, ValuePlace } from '../http/plan.js';
 import type { ClientsPlan, OperationPlan } from './plan.js';
 
@@ -56,7 +56,7 @@ function completionOfAnswer(reply: Answer, operation: OperationPlan, plan: Clien
   if (operation.failed.some(matches)) return { outcome: 'failed', reason: reasonOf(reply, operation) };
   const isAbsent = operation.absent.some(matches);
   if (!isAbsent && !isSuccess(reply, operation)) return { outcome: 'unknown', reason: reasonOf(reply, operation) };
-  if (operation.type !== 'read' && plan.data !== 'custom') return { outcome: 'ok' };
+  if (operation.type !== 'read' && !DATA_TYPES[plan.data].isOpaque) return { outcome: 'ok' };
   const found = isAbsent ? null : extracted(reply.text.trim(), operation.value);
   if (found === undefined) return { outcome: 'unknown', reason: shortened(`The answer is not JSON: ${reply.text}`) };
   return { outcome: 'ok', result: shaped(found, plan) };
@@ -135,13 +135,7 @@ function valueAt(value: Json | undefined, path: readonly string[]): Json {
 /** A result in the one form that the checkers compare. */
 function shaped(found: Json, { data, isBase64 }: ClientsPlan): Json {
   const value = normalised(found, isBase64, 0);
-  if (data === 'register' || data === 'custom') return value;
-  if (data === 'counter') return value ?? 0;
-  if (typeof value === 'object') return value ?? [];
-  return String(value)
-    .split(/[\s,{}[\]"]+/)
-    .filter((word) => word !== '')
-    .map((word) => normalised(word, false, 0));
+  return DATA_TYPES[data].resultOf?.(value, (word) => normalised(word, false, 0)) ?? value;
 }
 
 /** Servers return numbers as texts, and an empty text for no value. */

@@ -1,10 +1,12 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
 import { MICROSECOND, type Operation, RandomStream, type SimTime, formatTime, pausedNs } from '@netreel/sim';
-import { Audit, RETRY_NS, awaitHealing } from './audit.js';
+import { Audit, RETRY_NS } from './audit.js';
+import { type Workers, runToEnd } from './ending.js';
+import { FinalReads } from './final-reads.js';
 import { OperationGenerator } from './generator.js';
 import { GroupClients } from './group.js';
-import { type ClientHistory, type ClientOperation, DECLINED, type Invocation } from '@netreel/checkers';
+import { type ClientHistory, type ClientOperation, DATA_TYPES, DECLINED, type Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
@@ -13,28 +15,17 @@ import type { ClientRuntime } from './runtime.js';
 const BURST_NS = 200 * MICROSECOND;
 
 /** Runs the workload and returns its history. Its draws follow from `seed`. */
-export function* runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: number): Operation<ClientHistory> {
+export function runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: number): Operation<ClientHistory> {
   const recorder = new Recorder(plan);
-  const ofGroup = plan.group && new GroupClients(runtime, plan, recorder);
-  const unfinished = yield* (ofGroup ?? new Clients(runtime, plan, recorder, seed)).run();
-  const history = historyOf(
-    plan,
-    recorder.operations.sort((a, b) => a.end - b.end),
-    unfinished,
+  return runToEnd(
+    runtime,
+    plan.group ? new GroupClients(runtime, plan, recorder) : new Clients(runtime, plan, recorder, seed),
   );
-  return ofGroup ? { ...history, group: ofGroup.history() } : history;
 }
 
-/** The history of a workload that did these operations. */
-export function historyOf(
-  { data, name, keys, roundNs, timeoutNs }: ClientsPlan,
-  operations: readonly ClientOperation[],
-  unfinished: string | undefined,
-): ClientHistory {
-  return { data, name, keys, roundNs, timeoutNs, operations, ...(unfinished === undefined ? {} : { unfinished }) };
-}
-
-class Clients {
+class Clients implements Workers {
+  readonly finalReads: FinalReads | undefined;
+  private readonly audit: Audit | undefined;
   private readonly generator: OperationGenerator;
   private readonly drawn: readonly OperationPlan[];
   /** Draws by a round's number, which are the same for all clients. */
@@ -49,30 +40,35 @@ class Clients {
     this.generator = new OperationGenerator(plan);
     this.drawn = plan.operations.filter(({ weight }) => weight > 0);
     this.rounds = new RandomStream(this.seed, 'rounds');
+    const read = plan.operations.find(({ type }) => type === 'read');
+    this.audit = read && new Audit(runtime, plan, read, recorder);
+    this.finalReads = this.audit && new FinalReads(runtime, plan, this.audit, recorder);
   }
 
-  /** Returns why the workload did not come to its end. */
-  *run(): Operation<string | undefined> {
-    const { runtime, plan, recorder } = this;
-    const read = plan.operations.find(({ type }) => type === 'read');
-    const audit = read === undefined ? undefined : new Audit(runtime, plan, read, recorder);
+  history(unfinished: string | undefined): ClientHistory {
+    return this.recorder.history(unfinished, this.finalReads);
+  }
+
+  *work(): Operation<string | undefined> {
+    const { runtime, plan, recorder, audit } = this;
     const unread = audit === undefined ? undefined : yield* audit.readFirst();
     if (unread !== undefined) return unread;
     for (const operation of recorder.operations) this.generator.observe(operation);
 
     const beganAt = runtime.now();
     const ended = yield* runtime.together(
-      Array.from({ length: plan.clients }, (_, index) => (own: ClientRuntime) => this.work(own, index + 1, beganAt)),
+      Array.from(
+        { length: plan.clients },
+        (_, index) => (own: ClientRuntime) => this.runClient(own, index + 1, beganAt),
+      ),
     );
     if (ended !== undefined) return `a client was ended: ${ended}`;
-    yield* awaitHealing(runtime);
-    const idle = yield* this.insistOnChange();
     this.reportGaps();
-    return idle ?? (audit === undefined ? undefined : yield* audit.readFinal());
+    return undefined;
   }
 
   /** One operation in each round, unless the previous one still waits. Every other round on average is a burst. */
-  private *work(runtime: ClientRuntime, client: number, beganAt: SimTime): Operation<void> {
+  private *runClient(runtime: ClientRuntime, client: number, beganAt: SimTime): Operation<void> {
     const {
       plan: { roundNs, forNs, keys, targets, pause },
       rounds,
@@ -96,11 +92,10 @@ class Clients {
     }
   }
 
-  /** One of three or more clients of a register only reads. No timed-out write moves it away from a stale server. */
   private choicesOf(client: number): readonly OperationPlan[] {
     const reads = this.drawn.filter(({ type }) => type === 'read');
     const { data, clients } = this.plan;
-    return data === 'register' && clients >= 3 && client === clients && reads.length > 0 ? reads : this.drawn;
+    return DATA_TYPES[data].hasReader && clients >= 3 && client === clients && reads.length > 0 ? reads : this.drawn;
   }
 
   private *operate(
@@ -123,7 +118,7 @@ class Clients {
   }
 
   /** A history without an acknowledged change proves nothing. Faults may have been the reason, so this tries on. */
-  private *insistOnChange(): Operation<string | undefined> {
+  *insistOnChange(isOver: () => boolean): Operation<string | undefined> {
     const { runtime, plan, recorder } = this;
     if (recorder.operations.some(({ type, outcome }) => type !== 'read' && outcome === 'ok')) return undefined;
     const draws = new RandomStream(this.seed, 'client/0');
@@ -133,7 +128,8 @@ class Clients {
       const invocation = this.generator.draw(draws, changes, draws.below(plan.keys.length));
       const { outcome, type, reason } = yield* this.operate(runtime, 1, invocation, attempt % count);
       if (outcome === 'ok') return undefined;
-      if (runtime.now() >= until) return `nothing succeeded: no change was acknowledged; the last ${type}: ${reason!}`;
+      if (runtime.now() >= until || isOver())
+        return `nothing succeeded: no change was acknowledged; the last ${type}: ${reason!}`;
       yield* runtime.sleep((attempt + 1) % count === 0 ? RETRY_NS : MICROSECOND);
     }
   }

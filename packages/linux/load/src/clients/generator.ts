@@ -1,10 +1,8 @@
-// Draws the operations of a workload. Every value that is written is new, so a read tells which write it saw.
+// Draws the operations of a workload. Its data type chooses their arguments.
 
 import type { Json, RandomStream } from '@netreel/sim';
-import type { ClientOperation, Invocation } from '@netreel/checkers';
+import { type ClientOperation, DATA_TYPES, type Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
-
-const AMOUNT_MAX = 5;
 
 export class OperationGenerator {
   private lastValue = 0;
@@ -18,20 +16,15 @@ export class OperationGenerator {
     const { keys, data } = this.plan;
     let rest = draws.below(choices.reduce((sum, { weight }) => sum + weight, 0));
     const operation = choices.find(({ weight }) => (rest -= weight) < 0)!;
-    const { type } = operation;
     const key = keys[keyIndex]!;
-    if (data === 'accounts') {
-      if (type === 'read') return { type };
-      const to = keys[(keyIndex + 1 + draws.below(keys.length - 1)) % keys.length]!;
-      return { type, from: key, to, amount: 1 + draws.below(AMOUNT_MAX) };
-    }
-    if (type === 'read' || data === 'counter' || !usesPlaceholder(operation, 'value')) return { type, key };
-    const value = ++this.lastValue;
-    if (type !== 'cas') return { type, key, value };
-    const old = this.seen.get(key) ?? null;
-    // Few stores can compare with a value that is absent.
-    const writes = old === null && choices.some((each) => each.type === 'write');
-    return writes ? { type: 'write', key, value } : { type, key, old, value };
+    return DATA_TYPES[data].draw(operation.type, {
+      keys,
+      key,
+      seen: this.seen.get(key) ?? null,
+      types: choices.map(({ type }) => type),
+      below: (bound) => draws.below(bound),
+      newValue: () => (usesPlaceholder(operation, 'value') ? { value: ++this.lastValue } : {}),
+    });
   }
 
   observe({ type, key, value, result, outcome, phase }: ClientOperation): void {
@@ -39,7 +32,7 @@ export class OperationGenerator {
     const seen = (type === 'read' ? result : value) ?? null;
     // `$old` becomes part of a shell line or a URL.
     this.seen.set(key, typeof seen === 'number' || (typeof seen === 'string' && /^[\w.-]+$/.test(seen)) ? seen : null);
-    if (phase !== 'first' || this.plan.data === 'accounts') return;
+    if (phase !== 'first') return;
     for (const each of [result].flat()) {
       if (typeof each === 'number' && each > this.lastValue) this.lastValue = Math.ceil(each);
     }

@@ -1,9 +1,11 @@
 // The two clients of a group of replicated servers. Each stays with a member until a write fails
 // there. The second never asks the first leader, and so finds a new one while the old one answers.
 
-import { type ClientOperation, DECLINED, type GroupHistory } from '@netreel/checkers';
+import { type ClientHistory, type ClientOperation, type GroupHistory } from '@netreel/checkers';
 import { type Operation, SECOND, type SimTime, pausedNs } from '@netreel/sim';
-import { Audit, RETRY_NS, awaitHealing } from './audit.js';
+import { Audit, RETRY_NS } from './audit.js';
+import type { Workers } from './ending.js';
+import { FinalReads } from './final-reads.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
@@ -19,12 +21,17 @@ const LEADER_INTERVAL_NS = 2 * SECOND;
 const LAG_MAX_NS = 4 * SECOND;
 const IN_FLIGHT_MAX = 50;
 
-export class GroupClients {
+export class GroupClients implements Workers {
+  readonly finalReads: FinalReads;
+  private readonly audit: Audit;
   private readonly first: Client;
   private readonly leaders: GroupHistory['leaders'][number][] = [];
   private leader: string | undefined;
   private lastValue = 0;
   private acknowledgedAt: SimTime = 0;
+  /** Whether a write after the work has been acknowledged. */
+  private hasLastWrite = false;
+  private lagNs = RETRY_NS;
 
   constructor(
     private readonly runtime: ClientRuntime,
@@ -32,14 +39,24 @@ export class GroupClients {
     private readonly recorder: Recorder,
   ) {
     this.first = { number: 1, targets: [...plan.targets] };
+    this.audit = new Audit(
+      runtime,
+      plan,
+      plan.operations.find(({ type }) => type === 'read')!,
+      recorder,
+    );
+    this.finalReads = new FinalReads(runtime, plan, this.audit, recorder);
   }
 
-  history(): GroupHistory {
-    return { ...this.plan.group!, targets: this.plan.targets, leaders: this.leaders };
+  history(unfinished: string | undefined): ClientHistory {
+    const { group, targets } = this.plan;
+    return {
+      ...this.recorder.history(unfinished, this.finalReads),
+      group: { ...group!, targets, leaders: this.leaders },
+    };
   }
 
-  /** Returns why the workload did not come to its end. */
-  *run(): Operation<string | undefined> {
+  *work(): Operation<string | undefined> {
     const { runtime, plan, first } = this;
     const unready = yield* this.begin();
     if (unready !== undefined) return unready;
@@ -52,16 +69,23 @@ export class GroupClients {
       ...this.tasksOf({ number: 2, targets: others }, beganAt),
       (own) => this.followLeader(own, beganAt + plan.forNs + pausedNs(plan.pause)),
     ]);
-    if (ended !== undefined) return `a client was ended: ${ended}`;
-    yield* awaitHealing(runtime);
-    return yield* this.readCopies();
+    return ended && `a client was ended: ${ended}`;
+  }
+
+  /** A new write shows which members follow the leader, and makes those catch up that wait for one. */
+  readonly prepare = (): Operation<void> => this.writeAgain();
+
+  private *writeAgain(): Operation<void> {
+    if (this.hasLastWrite && !this.finalReads.differ) return;
+    this.hasLastWrite = (yield* this.writeAnywhere()).outcome === 'ok';
+    yield* this.runtime.sleep(this.lagNs);
+    this.lagNs = Math.min(2 * this.lagNs, LAG_MAX_NS);
   }
 
   /** Waits for a first read and a first write. */
   private *begin(): Operation<string | undefined> {
     const { runtime, plan, recorder } = this;
-    const read = plan.operations.find(({ type }) => type === 'read')!;
-    const unread = yield* new Audit(runtime, plan, read, recorder).readFirst();
+    const unread = yield* this.audit.readFirst();
     if (unread !== undefined) return unread;
     for (const value of [recorder.operations.at(-1)!.result].flat()) {
       if (typeof value === 'number') this.lastValue = Math.max(this.lastValue, Math.ceil(value));
@@ -81,11 +105,11 @@ export class GroupClients {
     const count = Math.min(Math.ceil(timeoutNs / roundNs) + 1, IN_FLIGHT_MAX);
     return Array.from(
       { length: count },
-      (_, index) => (own) => this.work(own, client, beganAt, index * roundNs, count * roundNs),
+      (_, index) => (own) => this.writeRounds(own, client, beganAt, index * roundNs, count * roundNs),
     );
   }
 
-  private *work(
+  private *writeRounds(
     runtime: ClientRuntime,
     client: Client,
     beganAt: SimTime,
@@ -143,26 +167,6 @@ export class GroupClients {
       this.leader = target;
       this.leaders.push({ at: end, member: group!.members[targets.indexOf(target)]! });
       return;
-    }
-  }
-
-  /** Writes once more and reads from every member, until all show that write and agree. */
-  private *readCopies(): Operation<string | undefined> {
-    const { runtime, plan, recorder } = this;
-    const until = runtime.now() + plan.recoverNs;
-    for (let lagNs = RETRY_NS; ; lagNs = Math.min(2 * lagNs, LAG_MAX_NS)) {
-      const { value } = yield* this.writeAnywhere();
-      yield* runtime.sleep(lagNs);
-      const reads: ClientOperation[] = [];
-      for (const target of plan.targets) {
-        reads.push(yield* recorder.perform(runtime, 0, { type: 'read', target, key: plan.keys[0]! }));
-      }
-      const copies = reads.flatMap(({ reason, result }) => (reason === DECLINED ? [] : [[result].flat()]));
-      const agree = copies.every((copy) => copy.includes(value) && copy.length === copies[0]!.length);
-      if (!(agree && copies.length > 0) && runtime.now() < until) continue;
-      for (const read of reads) recorder.record({ ...read, phase: 'final' });
-      if (reads.some(({ outcome }) => outcome === 'ok')) return undefined;
-      return `no final read: no member answered; the last: ${reads.at(-1)!.reason!}`;
     }
   }
 }

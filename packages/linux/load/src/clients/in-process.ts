@@ -8,21 +8,32 @@ import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
 import { byProtocol } from './by-protocol.js';
-import { historyOf, runClients } from './clients.js';
+import { runClients } from './clients.js';
 import type { ClientHistory } from '@netreel/checkers';
 import { type ClientsPlan, fillPlaceholders } from './plan.js';
-import { type ClientRuntime, placeholdersOf } from './runtime.js';
+import { Recorder } from './recorder.js';
+import { type ClientRuntime, type ScenarioEnd, placeholdersOf } from './runtime.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
 export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<ClientHistory> {
   const names = plan.operations.flatMap(({ transport }) => (transport.kind === 'function' ? [transport] : []));
   const functions = new FunctionHost(names);
   const problem = names.length === 0 ? undefined : yield* functions.start(sys, sys.now() + plan.recoverNs);
-  if (problem !== undefined) return historyOf(plan, [], `the functions cannot be loaded: ${problem}`);
+  if (problem !== undefined) return new Recorder(plan).history(`the functions cannot be loaded: ${problem}`);
   const sessions = new Sessions(sys, new HttpTransport(sys, plan), plan.session);
   const failure = yield* sessions.setUp({ target: plan.targets[0] ?? '', client: '0', id: `${plan.name}-0` });
-  if (failure !== undefined) return historyOf(plan, [], failure);
-  return yield* runClients(runtimeOf(sys, plan, functions, sessions), plan, sys.draws.word());
+  if (failure !== undefined) return new Recorder(plan).history(failure);
+  const runtime = { ...runtimeOf(sys, plan, functions, sessions), scenario: scenarioEndOf(sys, plan) };
+  return yield* runClients(runtime, plan, sys.draws.word());
+}
+
+function scenarioEndOf({ net: { workloads } }: Sys, { name, followsScenario }: ClientsPlan): ScenarioEnd | undefined {
+  if (workloads === undefined || !followsScenario) return undefined;
+  let isOver = false;
+  return {
+    isOver: () => (isOver ||= workloads.takeOrder(name)),
+    keepInterim: (history) => workloads.keepInterim(name, `${JSON.stringify(history)}\n`),
+  };
 }
 
 function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, sessions: Sessions): ClientRuntime {
@@ -30,7 +41,7 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, session
     now: () => sys.now(),
     trueNow: () => sys.trueNow(),
     sleep: (ns) => sys.sleep(ns),
-    faultEnds: () => sys.net.faultEnds?.() ?? [],
+    faultEnds: () => sys.net.workloads?.faultEnds() ?? [],
     caveat: (kind, detail) => sys.caveat(kind, detail),
     send({ transport }, call, until) {
       if (transport.kind === 'function') return functions.call(sys, transport, call, until);

@@ -1,6 +1,6 @@
 // What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
 
-import type { DataType, Group } from '@netreel/checkers';
+import type { DataTypeName, Group } from '@netreel/checkers';
 import type { Pauses } from '@netreel/sim';
 import type { AnswerPattern, RequestPlan, RequestTemplate, SessionPlan, ValuePlace } from '../http/plan.js';
 import type { ConnectionPlan } from '../http/transport.js';
@@ -47,7 +47,7 @@ export interface OperationPlan {
 
 export interface ClientsPlan extends ConnectionPlan {
   readonly name: string;
-  readonly data: DataType;
+  readonly data: DataTypeName;
   readonly operations: readonly OperationPlan[];
   /** Empty if the operations name their servers themselves. */
   readonly targets: readonly string[];
@@ -64,6 +64,10 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly timeoutNs: number;
   /** How long the first and the final reads are retried. */
   readonly recoverNs: number;
+  /** How long the final reads must stay the same; 0 if absent. */
+  readonly settleNs?: number;
+  /** The final reads wait until the scenario orders them. */
+  readonly followsScenario?: true;
   /** Keys and values are sent and received in base64. */
   readonly isBase64: boolean;
   readonly session?: SessionPlan;

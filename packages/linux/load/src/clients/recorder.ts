@@ -2,7 +2,8 @@
 
 import type { Operation } from '@netreel/sim';
 import { completionOf } from './answer.js';
-import type { ClientOperation, Invocation } from '@netreel/checkers';
+import type { ClientHistory, ClientOperation, Invocation } from '@netreel/checkers';
+import type { FinalReads } from './final-reads.js';
 import type { ClientsPlan } from './plan.js';
 import type { ClientRuntime } from './runtime.js';
 
@@ -33,5 +34,21 @@ export class Recorder {
   record(operation: ClientOperation): void {
     this.operations.push(operation);
     this.length += JSON.stringify(operation).length;
+  }
+
+  /** All that is recorded so far, and the latest final reads. */
+  history(unfinished: string | undefined, finalReads?: FinalReads): ClientHistory {
+    const { data, name, keys, roundNs, timeoutNs } = this.plan;
+    const operations = [...this.operations, ...(finalReads?.operations ?? [])].sort((a, b) => a.end - b.end);
+    return {
+      data,
+      name,
+      keys,
+      roundNs,
+      timeoutNs,
+      operations,
+      ...(unfinished !== undefined && { unfinished }),
+      ...(finalReads?.settling && { settling: finalReads.settling }),
+    };
   }
 }

@@ -4,7 +4,7 @@ import { bytesOf } from '@netreel/process';
 import { toBase64 } from '@netreel/programs';
 import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Reply } from './answer.js';
-import type { Invocation } from '@netreel/checkers';
+import type { ClientHistory, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan } from './plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */
@@ -38,4 +38,13 @@ export interface ClientRuntime {
   /** When each fault that is in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   caveat(kind: CaveatKind, detail: string): void;
+  /** Set if the final reads wait for the end of a scenario. */
+  readonly scenario?: ScenarioEnd | undefined;
+}
+
+export interface ScenarioEnd {
+  /** Whether its last step has been taken. */
+  readonly isOver: () => boolean;
+  /** Hands over a history that counts if the workload cannot come to its end. */
+  keepInterim(history: ClientHistory): void;
 }

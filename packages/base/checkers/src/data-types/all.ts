@@ -1,0 +1,28 @@
+// The data types, by the names that histories have for them.
+
+import { accounts } from './accounts.js';
+import { list, set } from './collections.js';
+import { counter } from './counter.js';
+import { custom } from './custom.js';
+import type { ChangeType, DataType } from './data-type.js';
+import { register } from './register.js';
+
+const ALL = { register, set, list, counter, accounts, custom };
+
+export type DataTypeName = keyof typeof ALL;
+export type ChangeName = { [Name in DataTypeName]: keyof (typeof ALL)[Name]['changes'] }[DataTypeName];
+export type CheckName = { [Name in DataTypeName]: keyof (typeof ALL)[Name]['checks'] }[DataTypeName];
+
+export const DATA_TYPES: Readonly<Record<DataTypeName, DataType>> = ALL;
+
+/** The changes of all types. */
+export const CHANGES = Object.fromEntries(
+  Object.entries(DATA_TYPES).flatMap(([data, { changes }]) =>
+    Object.entries(changes).map(([name, change]) => [name, { ...change, data }]),
+  ),
+) as Readonly<Record<ChangeName, ChangeType & { readonly data: DataTypeName }>>;
+
+/** The checks of all types. */
+export const WORKLOAD_CHECKS = [
+  ...new Set(Object.values(DATA_TYPES).flatMap(({ checks }) => Object.keys(checks))),
+] as readonly CheckName[];

@@ -1,0 +1,75 @@
+// Sets and lists, which only grow. They differ in whether the order of their values counts.
+
+import { findDivergence } from '../divergence.js';
+import type { ClientOperation, Json } from '../history.js';
+import { findNonLinearizable } from '../linearizable.js';
+import { findLostWrites } from '../lost-writes.js';
+import { canonical, itemsOf } from '../models.js';
+import { type DataType, drawWithValue, liveness, splitWords } from './data-type.js';
+
+type Check = 'no-lost-writes' | 'linearizable' | 'liveness';
+
+/** A read grows with the history, and says little before the end. */
+const WEIGHT = 4;
+
+export const set: DataType<'add', Check> = {
+  ...collection('set', (result) => itemsOf(result).sort().join()),
+  changes: { add: { description: 'Adds $value to the set $key', needs: ['value'], weight: WEIGHT } },
+  elle: (keyCount) =>
+    keyCount > 1
+      ? `Elle checks one set, not ${keyCount}`
+      : {
+          options: '--model set-full',
+          entryOf: (operation, first, ifDone) =>
+            operation.type === 'read'
+              ? { f: 'read', value: ifDone(newItemsOf(operation, first)) }
+              : { f: 'add', value: operation.value ?? null },
+        },
+};
+
+export const list: DataType<'append', Check> = {
+  ...collection('list', canonical),
+  changes: { append: { description: 'Appends $value to the list $key', needs: ['value'], weight: WEIGHT } },
+  elle: () => ({
+    options: '--model list-append',
+    entryOf(operation, first, ifDone) {
+      const { type, key, value = null } = operation;
+      return {
+        f: 'txn',
+        value: [type === 'read' ? ['r', key!, ifDone(newItemsOf(operation, first))] : ['append', key!, value]],
+      };
+    },
+  }),
+};
+
+function collection(
+  name: 'set' | 'list',
+  contentOf: DataType['contentOf'],
+): Omit<DataType<never, Check>, 'changes' | 'elle'> {
+  return {
+    checks: {
+      'no-lost-writes': (operations) => findLostWrites(operations) ?? findDivergence(operations, contentOf),
+      'linearizable': (operations) => findNonLinearizable(operations, name),
+      liveness,
+    },
+    noun: 'write',
+    answer: {
+      description: 'a list of values',
+      fits: (result) => Array.isArray(result) && result.every((each) => typeof each !== 'object'),
+    },
+    draw: drawWithValue,
+    resultOf: splitWords,
+    contentOf,
+    lags(result, { first, acknowledged }) {
+      const found = new Set(itemsOf(result));
+      return [...itemsOf(first), ...acknowledged.map(({ value }) => canonical(value))].some((item) => !found.has(item));
+    },
+  };
+}
+
+function newItemsOf({ result }: ClientOperation, first: Json): Json {
+  const old = new Set(itemsOf(first));
+  return itemsOf(result)
+    .filter((item) => !old.has(item))
+    .map((item) => JSON.parse(item) as Json);
+}

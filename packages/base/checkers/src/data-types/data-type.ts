@@ -1,0 +1,101 @@
+// All that Netreel knows of one kind of data: its operations, how clients draw them, and how a history is judged.
+
+import type { Anomaly } from '../anomaly.js';
+import type { ClientOperation, Invocation, Json } from '../history.js';
+import type { Model } from '../models.js';
+
+export interface DataType<Change extends string = string, Check extends string = string> {
+  /** The operations beside `read`, by the keys that a scenario has for them. */
+  readonly changes: { readonly [type in Change]: ChangeType };
+  /** By the names that scenarios use, the default first. */
+  readonly checks: { readonly [name in Check]: Checker };
+  /** What a report calls one change, such as `write`. */
+  readonly noun: string;
+  /** One read returns all keys, and every change needs two of them. */
+  readonly spansKeys?: true;
+  /** Every operation has a result, and only the user's model knows its meaning. */
+  readonly isOpaque?: true;
+  /** One of three or more clients only reads, so that no failed write moves it away from a stale server. */
+  readonly hasReader?: true;
+  /** What a read must return; absent if anything will do. */
+  readonly answer?: { readonly description: string; fits(result: Json, keys: readonly string[]): boolean };
+  /** The arguments of the next operation, which has this type. */
+  draw(type: string, choices: Choices): Invocation;
+  /** The result of a read in the form that the checkers take. `parse` reads one word as a value. */
+  resultOf?(value: Json, parse: (word: string) => Json): Json;
+  /** A text that is equal for copies which agree. */
+  contentOf(result: Json): string;
+  /** Whether a copy that returned `result` may still be catching up with what the clients know of its key. */
+  lags?(result: Json, known: KnownState): boolean;
+  /** A text says why Elle has no model for so many keys of this type. */
+  elle(keyCount: number): ElleModel | string;
+}
+
+export interface ChangeType {
+  readonly description: string;
+  /** The placeholders without which it cannot do its job. */
+  readonly needs: readonly string[];
+  /** How often it is drawn for each read; 1 if absent. */
+  readonly weight?: number;
+  /** A working system may refuse it, which a function says by returning false. */
+  readonly mayDecline?: true;
+}
+
+/** Undefined if nothing is wrong. */
+export type Checker = (operations: readonly ClientOperation[], settings: CheckSettings) => Anomaly | undefined;
+
+export interface CheckSettings {
+  readonly model?: Model | undefined;
+  readonly total?: number | undefined;
+}
+
+/** What a generator can choose from. */
+export interface Choices {
+  readonly keys: readonly string[];
+  /** The key that was drawn for this operation. */
+  readonly key: string;
+  /** The value of that key that a client last wrote or read. */
+  readonly seen: Json;
+  /** The types of operation that this client draws. */
+  readonly types: readonly string[];
+  /** A random whole number below `bound`. */
+  below(bound: number): number;
+  /** A value that nothing has used yet, so a read tells which write it saw. Empty if the operation has no `$value`. */
+  newValue(): Pick<Invocation, 'value'>;
+}
+
+export interface KnownState {
+  /** The result of the first read. */
+  readonly first: Json;
+  readonly acknowledged: readonly ClientOperation[];
+  /** Whether the clients read during their work. */
+  readonly hasClientReads: boolean;
+}
+
+export interface ElleModel {
+  /** The options with which elle-cli checks the history. */
+  readonly options: string;
+  /**
+   * The function and the value of an entry. Elle's objects begin empty, so `first`, the result of the key's first read,
+   * is taken out of all reads. `ifDone` gives its value in a completion, and null in an invocation.
+   */
+  entryOf(operation: ClientOperation, first: Json, ifDone: (value: Json) => Json): { f: string; value: Json };
+}
+
+/** The check `liveness` asks nothing of the results. */
+export const liveness: Checker = () => undefined;
+
+export const drawWithValue = (type: string, { key, newValue }: Choices): Invocation => ({
+  type,
+  key,
+  ...(type !== 'read' && newValue()),
+});
+
+/** A text that lists values becomes that list. */
+export const splitWords: NonNullable<DataType['resultOf']> = (value, parse) =>
+  typeof value === 'object'
+    ? (value ?? [])
+    : String(value)
+        .split(/[\s,{}[\]"]+/)
+        .filter((word) => word !== '')
+        .map(parse);

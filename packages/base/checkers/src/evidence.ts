@@ -1,0 +1,49 @@
+// What the pass of a history rests on, and what its final reads leave open.
+
+import { finalReadsOf } from './anomaly.js';
+import { type ClientHistory, type ClientOperation, DECLINED } from './history.js';
+
+export interface Evidence {
+  /** The number of acknowledged changes. */
+  readonly acknowledged: number;
+  /** Of those, how many ran while a fault was in force. */
+  readonly duringFaults: number;
+  /** The number of answered reads while the clients worked. */
+  readonly reads: number;
+  /** The targets that answered the final reads; empty if the read names its own server. */
+  readonly targets: readonly string[];
+  /** How long the final reads stayed the same. */
+  readonly unchangedNs: number;
+}
+
+export interface Span {
+  readonly from: number;
+  readonly until: number;
+}
+
+export const overlaps = ({ start, end }: ClientOperation, { from, until }: Span): boolean =>
+  start <= until && end >= from;
+
+export function evidenceOf({ operations, settling }: ClientHistory, faults: readonly Span[]): Evidence {
+  const answered = operations.filter(({ outcome, phase }) => outcome === 'ok' && phase === undefined);
+  const changes = answered.filter(({ type }) => type !== 'read');
+  const finalReads = finalReadsOf(operations);
+  const lastAt = finalReads.reduce((latest, { start }) => Math.max(latest, start), 0);
+  return {
+    acknowledged: changes.length,
+    duringFaults: changes.filter((change) => faults.some((fault) => overlaps(change, fault))).length,
+    reads: answered.length - changes.length,
+    targets: [...new Set(finalReads.flatMap(({ target }) => target ?? []))],
+    unchangedNs: settling === undefined ? 0 : Math.max(0, lastAt - settling.unchangedSince),
+  };
+}
+
+/** One clause for each target that did not answer its last final read. A shard that declines the read is no copy. */
+export function silentTargetsOf({ operations }: ClientHistory): string[] {
+  const silent = operations.filter(
+    ({ phase, outcome, reason }) => phase === 'final' && outcome !== 'ok' && reason !== DECLINED,
+  );
+  return [...new Map(silent.map(({ target = 'the server', reason }) => [target, reason!]))].map(
+    ([target, reason]) => `${target} did not answer the final reads, so its copy is unknown: ${reason}`,
+  );
+}

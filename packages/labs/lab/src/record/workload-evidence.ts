@@ -1,0 +1,75 @@
+// What the check of a workload rests on, and what it leaves open.
+
+import { type ClientHistory, DATA_TYPES, type Evidence, type Span, overlaps, silentTargetsOf } from '@netreel/checkers';
+import { describeFault, isMomentary } from '@netreel/host';
+import { SECOND, formatTime, writeDuration } from '@netreel/sim';
+import type { CaveatGroup } from '@netreel/views';
+import type { FaultStep, StepResult } from '@netreel/world';
+import { endOfFault } from '../fault-span.js';
+import { type JudgedHistory, lastReadOf } from './workload-history.js';
+
+export interface FaultSpan extends Span {
+  readonly text: string;
+  /** It strikes at once and has no `for`, so it is taken to last one round of the clients. */
+  readonly isBrief: boolean;
+}
+
+export const faultText = ({ rules }: FaultStep): string =>
+  rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
+
+export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
+  return results.flatMap((result) => {
+    const { step, startedAt: from } = result;
+    if (step.kind !== 'fault') return [];
+    const isBrief = step.forNs === undefined && step.rules.every(isMomentary);
+    return [{ text: faultText(step), isBrief, from, until: isBrief ? from + roundNs : endOfFault(result, results) }];
+  });
+}
+
+/** Such as `18 acknowledged writes, 13 during a fault, and 4 reads; the final reads of a, b agreed for 30s`. */
+export function describeEvidence(evidence: Evidence, { data }: ClientHistory, demandsAgreement: boolean): string {
+  const { acknowledged, duringFaults, reads, targets, unchangedNs } = evidence;
+  const work = `${counted(acknowledged, `acknowledged ${DATA_TYPES[data].noun}`)}, ${duringFaults} during a fault`;
+  const seconds = Math.floor(unchangedNs / SECOND);
+  const copies = targets.length === 0 ? 'the final reads' : `the final reads of ${targets.join(', ')}`;
+  const ending = demandsAgreement && seconds > 0 ? `agreed for ${writeDuration(seconds * SECOND)}` : 'were answered';
+  return `${work}, and ${counted(reads, 'read')}; ${copies} ${ending}`;
+}
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Clauses about the faults and the targets that kept the final reads from seeing a whole cluster. */
+export function gapsOf({ history, whyInterim }: JudgedHistory, faults: readonly FaultSpan[]): string[] {
+  const readAt = lastReadOf(history);
+  const lasting = faults.filter(({ from, until, isBrief }) => from <= readAt && until > readAt && !isBrief);
+  return [
+    ...(whyInterim === undefined
+      ? []
+      : [`the final reads came at ${formatTime(readAt)}, before the last steps, since ${whyInterim}`]),
+    ...lasting.map(({ text }) => `a fault had not ended by the final reads: ${text}`),
+    ...silentTargetsOf(history),
+  ];
+}
+
+/** The faults that met none of these workloads' operations, apart from those that ended before any workload began. */
+export function idleFaultsOf(histories: readonly ClientHistory[], results: readonly StepResult[]): string[] {
+  const views = histories.map((history) => ({
+    beganAt: history.operations[0]?.start ?? Infinity,
+    work: history.operations.filter(({ phase }) => phase === undefined),
+    faults: faultSpansOf(history, results),
+  }));
+  return (views[0]?.faults ?? [])
+    .filter(
+      (_, place) =>
+        views.some(({ faults, beganAt }) => faults[place]!.until >= beganAt)
+        && !views.some(({ faults, work }) => work.some((operation) => overlaps(operation, faults[place]!))),
+    )
+    .map(({ text, from }) => `a fault met no operation: ${text}, at ${formatTime(from)}`);
+}
+
+export const caveatOf = (detail: string, workloads: readonly string[]): CaveatGroup => ({
+  kind: 'approximation',
+  detail,
+  subjects: workloads.map((name) => `workload ${name}`),
+  count: workloads.length,
+});

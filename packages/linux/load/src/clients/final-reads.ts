@@ -1,0 +1,154 @@
+// Reads every copy until the cluster has settled: all copies agree, have what was acknowledged, and stay the same.
+
+import { type Operation, SECOND, type SimTime, formatTime, writeDuration } from '@netreel/sim';
+import { type ClientOperation, DATA_TYPES, DECLINED, type Settling } from '@netreel/checkers';
+import { type Audit, type Key, RETRY_NS } from './audit.js';
+import type { ClientsPlan } from './plan.js';
+import type { Recorder } from './recorder.js';
+import type { ClientRuntime } from './runtime.js';
+
+/** Copies that agree are read again after half of the time that they have been the same, and no sooner than this. */
+const RECHECK_MIN_NS = 5 * SECOND;
+
+const isAnswered = ({ outcome }: ClientOperation): boolean => outcome === 'ok';
+
+export class FinalReads {
+  /** Set once every key has been answered in `settle`. */
+  settling: Settling | undefined;
+  /** By key: the reads of the latest pass in which a target answered. They are not recorded yet. */
+  private readonly latest = new Map<Key, readonly ClientOperation[]>();
+  /** By key: a read of its latest pass, if no target answered in that. */
+  private readonly unanswered = new Map<Key, ClientOperation>();
+  /** By key and target: what it last returned. */
+  private readonly contents = new Map<string, string>();
+  /** The first read that showed the latest change of a copy. */
+  private lastChange: ClientOperation | undefined;
+
+  constructor(
+    private readonly runtime: ClientRuntime,
+    private readonly plan: ClientsPlan,
+    private readonly audit: Audit,
+    private readonly recorder: Recorder,
+  ) {}
+
+  get operations(): ClientOperation[] {
+    return [...this.latest.values()].flat().map((read) => ({ ...read, phase: 'final' }));
+  }
+
+  /** Whether the targets that have answered return different contents. */
+  get differ(): boolean {
+    const { contentOf } = DATA_TYPES[this.plan.data];
+    return [...this.latest.values()].some(
+      (reads) => new Set(reads.filter(isAnswered).map(({ result = null }) => contentOf(result))).size > 1,
+    );
+  }
+
+  /**
+   * Reads until a target answers for each key and none lags, or until `isOver`. These reads count if no later ones can
+   * be made. Returns what `settle` does.
+   */
+  *readInterim(isOver: () => boolean): Operation<string | undefined> {
+    const beganAt = this.runtime.now();
+    const until = beganAt + this.plan.recoverNs;
+    for (let open = this.audit.keys; ;) {
+      yield* this.pass(open);
+      open = open.filter((key) => this.isBehind(key));
+      if (open.length === 0 || this.runtime.now() >= until || isOver()) return this.silence();
+      yield* this.pause(beganAt, until);
+    }
+  }
+
+  /**
+   * Waits `recover` at most for silent and lagging copies, and until all have been the same for `settle`. `prepare` runs
+   * before each pass within `recover`. Returns why the reads are no evidence, as `KIND: DETAIL`.
+   */
+  *settle(prepare?: () => Operation<void>): Operation<string | undefined> {
+    const { runtime, plan } = this;
+    const beganAt = runtime.now();
+    const recoverUntil = beganAt + plan.recoverNs;
+    const settleNs = plan.settleNs ?? 0;
+    // A copy may change a last time at the end of `recover`, and a failover that has begun then may take `settle`.
+    const limit = recoverUntil + 2 * settleNs;
+    this.contents.clear();
+    for (let changedAt = beganAt; ;) {
+      if (prepare !== undefined && runtime.now() <= recoverUntil) yield* prepare();
+      const passAt = runtime.now();
+      if (yield* this.pass(this.audit.keys)) changedAt = runtime.now();
+      const isWhole = this.isWhole();
+      const isStable = settleNs === 0 || passAt >= changedAt + settleNs;
+      const hasRecovered = isWhole || runtime.now() >= recoverUntil;
+      if (hasRecovered && (isStable || this.unanswered.size > 0 || passAt >= limit)) {
+        if (this.unanswered.size > 0) return this.silence();
+        this.settling = { unchangedSince: this.lastChange!.start };
+        return isStable ? undefined : this.unsettled(runtime.now() - beganAt);
+      }
+      if (!hasRecovered) yield* this.pause(beganAt, recoverUntil);
+      else {
+        const leftNs = Math.min(changedAt + settleNs, limit) - runtime.now();
+        yield* runtime.sleep(Math.max(0, Math.min(leftNs, Math.max(RECHECK_MIN_NS, 2 * (passAt - changedAt)))));
+      }
+    }
+  }
+
+  /** Returns whether a copy has changed, or has answered for the first time. */
+  private *pass(keys: readonly Key[]): Operation<boolean> {
+    const { recorder, contents } = this;
+    const before = this.lastChange;
+    for (const [key, reads] of yield* this.audit.readAll(keys)) {
+      const answered = reads.filter(isAnswered);
+      const replaced = answered.length > 0 ? (this.latest.get(key) ?? []) : reads;
+      if (!recorder.isFull) for (const read of replaced) recorder.record({ ...read, phase: 'repeated' });
+      if (answered.length > 0) {
+        this.latest.set(key, reads);
+        this.unanswered.delete(key);
+      } else this.unanswered.set(key, reads.at(-1) ?? [...this.unanswered.values()].at(-1)!);
+      for (const read of answered) {
+        const [copy, content] = [`${key} ${read.target}`, DATA_TYPES[this.plan.data].contentOf(read.result ?? null)];
+        if (contents.get(copy) !== content) this.lastChange = read;
+        contents.set(copy, content);
+      }
+    }
+    return this.lastChange !== before;
+  }
+
+  private isWhole(): boolean {
+    const { keys } = this.audit;
+    if (keys.some((key) => this.isBehind(key))) return false;
+    const isSilent = (read: ClientOperation): boolean => !isAnswered(read) && read.reason !== DECLINED;
+    return this.plan.mayForget === true || !(this.differ || [...this.latest.values()].flat().some(isSilent));
+  }
+
+  /** Whether no target has answered, or waiting may still bring one up to date. */
+  private isBehind(key: Key): boolean {
+    if (this.unanswered.has(key)) return true;
+    const { lags } = DATA_TYPES[this.plan.data];
+    if (this.plan.mayForget || lags === undefined) return false;
+    const done = this.recorder.operations.filter((each) => each.key === key && isAnswered(each));
+    const known = {
+      first: done.find(({ phase }) => phase === 'first')!.result ?? null,
+      acknowledged: done.filter(({ type }) => type !== 'read'),
+      hasClientReads: this.audit.read.weight > 0,
+    };
+    return this.latest.get(key)!.some((read) => isAnswered(read) && lags(read.result ?? null, known));
+  }
+
+  /** The passes become rarer while they wait, as for a job that is delivered again after minutes. */
+  private pause(beganAt: SimTime, until: SimTime): Operation<void> {
+    const now = this.runtime.now();
+    return this.runtime.sleep(Math.max(RETRY_NS, Math.min(Math.floor((now - beganAt) / 4), until - now)));
+  }
+
+  private silence(): string | undefined {
+    const read = [...this.unanswered.values()].at(-1);
+    return read && this.audit.unanswered('final', read);
+  }
+
+  private unsettled(waitedNs: number): string {
+    const { target, key, start } = this.lastChange!;
+    const copy = `${this.plan.keys.length > 1 && key ? `key ${key}` : 'the copy'}${target ? ` on ${target}` : ''}`;
+    return (
+      `not settled: the copies still changed after ${writeDuration(waitedNs - (waitedNs % SECOND))} of final reads; `
+      + `${copy} was different at ${formatTime(start)}`
+    );
+  }
+}
