@@ -28,8 +28,8 @@ export interface CheckOutcome {
   readonly because?: readonly string[];
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
-  /** For the check of a workload that held: what it rests on, which `detail` says in words. */
-  readonly evidence?: Evidence;
+  /** For the check of a workload that held: what it rests on, also as a sentence. */
+  readonly evidence?: Evidence & { readonly text: string };
 }
 
 /** The object on the last line of `--json`. */

@@ -48,8 +48,8 @@ ${KEY}
 </section>
 <section><h2>Steps</h2><ol class="steps">${results.map((each) => step(judged(each, failed))).join('')}</ol></section>
 <section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${held} held</summary>
-<ul class="checks">${outcome.checks.filter((check) => check.held).map(({ name, detail, evidence }) =>
-    `<li>${escaped(evidence ? `${name}: ${detail}` : name)}</li>`).join('')}</ul>
+<ul class="checks">${outcome.checks.filter((check) => check.held).map(({ name, evidence }) =>
+    `<li>${escaped(evidence ? `${name}: ${evidence.text}` : name)}</li>`).join('')}</ul>
 </details></section>
 <section><h2>The same run again</h2><pre class="command">${escaped(reproduce)}</pre>
 <p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);

@@ -15,7 +15,7 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
     '',
     ...measureLines(outcome.measures),
     ...caveatLines(outcome.caveats),
-    ...outcome.checks.flatMap(({ name, detail, evidence }) => (evidence ? `✓ ${name}: ${visible(detail)}` : [])),
+    ...outcome.checks.flatMap(({ name, evidence }) => (evidence ? `✓ ${name}: ${visible(evidence.text)}` : [])),
     ...failureLines(outcome),
     `${outcome.verdict === 'held' ? '✓' : '✗'} ${held} checks held, ${failed.length} failed`,
     ...(failed.length === 0 || reproduce === undefined ? [] : [`again    ${reproduce}`]),

@@ -25,12 +25,8 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
     if (anomaly === undefined) {
       if (judged === undefined) return { name, held: true, detail: '' };
       const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
-      return {
-        name,
-        held: true,
-        detail: describeEvidence(evidence, judged.history, check.name !== 'liveness'),
-        evidence,
-      };
+      const text = describeEvidence(evidence, judged.history, check.name !== 'liveness');
+      return { name, held: true, detail: '', evidence: { ...evidence, text } };
     }
     const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? result?.endedAt;
     return {

@@ -1,6 +1,14 @@
 // What the check of a workload rests on, and what it leaves open.
 
-import { type ClientHistory, DATA_TYPES, type Evidence, type Span, overlaps, silentTargetsOf } from '@netreel/checkers';
+import {
+  type ClientHistory,
+  DATA_TYPES,
+  type Evidence,
+  type Span,
+  finalReadsOf,
+  overlaps,
+  silentTargetsOf,
+} from '@netreel/checkers';
 import { describeFault, isMomentary } from '@netreel/host';
 import { SECOND, formatTime, writeDuration } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
@@ -27,19 +35,23 @@ export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepR
 }
 
 /** Such as `18 acknowledged writes, 13 during a fault, and 4 reads; the final reads of a, b agreed for 30s`. */
-export function describeEvidence(evidence: Evidence, { data }: ClientHistory, demandsAgreement: boolean): string {
+export function describeEvidence(evidence: Evidence, history: ClientHistory, demandsAgreement: boolean): string {
   const { acknowledged, duringFaults, reads, targets, unchangedNs } = evidence;
-  const work = `${counted(acknowledged, `acknowledged ${DATA_TYPES[data].noun}`)}, ${duringFaults} during a fault`;
+  const { noun, isOpaque } = DATA_TYPES[history.data];
+  const changes = `${counted(acknowledged, `acknowledged ${noun}`)}, ${duringFaults} during a fault`;
+  const work = `${changes}, and ${counted(reads, 'read')}`;
+  if (finalReadsOf(history.operations).length === 0) return work;
   const seconds = Math.floor(unchangedNs / SECOND);
   const copies = targets.length === 0 ? 'the final reads' : `the final reads of ${targets.join(', ')}`;
-  const ending = demandsAgreement && seconds > 0 ? `agreed for ${writeDuration(seconds * SECOND)}` : 'were answered';
-  return `${work}, and ${counted(reads, 'read')}; ${copies} ${ending}`;
+  const hasAgreed = demandsAgreement && !isOpaque && seconds > 0;
+  return `${work}; ${copies} ${hasAgreed ? `agreed for ${writeDuration(seconds * SECOND)}` : 'were answered'}`;
 }
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Clauses about the faults and the targets that kept the final reads from seeing a whole cluster. */
 export function gapsOf({ history, whyInterim }: JudgedHistory, faults: readonly FaultSpan[]): string[] {
+  if (finalReadsOf(history.operations).length === 0) return [];
   const readAt = lastReadOf(history);
   const lasting = faults.filter(({ from, until, isBrief }) => from <= readAt && until > readAt && !isBrief);
   return [

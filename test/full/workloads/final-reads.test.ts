@@ -1,0 +1,153 @@
+// What the final reads wait for, what a pass says of them, and what happens if later steps make them impossible.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Outcome, evaluateSteps, runEmbedded, workloadCaveats } from '@netreel/lab';
+import { readScenario } from '@netreel/scenario';
+import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
+
+const SET = { add: 'redis-cli -h db sadd s $value', read: 'redis-cli -h db smembers s' };
+const CRASH = { fault: { kill: 'db', for: '1s', restore: true } };
+const workload = (keys = {}) => ({ workload: { name: 'w', from: 'box', for: '2s', ...SET, ...keys } });
+
+const scenarioOf = (...steps: object[]) =>
+  JSON.stringify({
+    hosts: 1,
+    steps: [
+      { host1: 'docker network create net' },
+      { host1: 'docker run -d --name db --network net -p 6379:6379 redis:7 redis-server --save ""' },
+      { host1: 'docker run -dit --name box --network net redis:7 sh' },
+      ...steps,
+    ],
+  });
+
+async function verdictOf(...steps: object[]) {
+  const scenario = readScenario('lab.yaml', scenarioOf(...steps));
+  const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
+  const checks = evaluateSteps(scenario, results, ending);
+  return {
+    failures: checks.filter(({ held }) => !held).map(({ name, detail }) => `${name}: ${detail.split(':')[0]}`),
+    caveats: workloadCaveats(scenario, results, true).map(({ detail }) => detail.replace(/[\d.]+s\b/, 'T')),
+    evidence: checks.at(-1)!.evidence,
+  };
+}
+
+const FROM_ROUTER = {
+  from: 'router',
+  add: { client: 'redis://192.168.65.11:6379' },
+  read: { client: 'redis://192.168.65.11:6379' },
+};
+const LOST = ['no-lost-writes of w: lost write'];
+
+it('a pass says what it rests on', async () => {
+  const { failures, caveats, evidence } = await verdictOf(
+    workload({
+      to: ['db'],
+      rate: '5/s',
+      clients: 1,
+      settle: '7s',
+      add: { run: SET.add, weight: 1 },
+      read: { run: 'redis-cli -h $target smembers s', weight: 0 },
+    }),
+    { wait: '800ms' },
+    { fault: { delay: '1ms', container: 'db', for: '1m' } },
+  );
+  expect([failures, caveats]).toEqual([[], []]);
+  expect(evidence).toMatchObject({ acknowledged: 10, duringFaults: 5, reads: 0, targets: ['db'] });
+  expect(evidence!.text).toBe(
+    '10 acknowledged writes, 5 during a fault, and 0 reads; the final reads of db agreed for 7s',
+  );
+});
+
+it.each([
+  ['a container', {}],
+  ['the router', FROM_ROUTER],
+])('clients on %s find what a crash loses long after their work', async (_, keys) => {
+  expect(await verdictOf(workload(keys), { wait: '20m' }, CRASH)).toMatchObject({
+    failures: LOST,
+    caveats: ['a fault met no operation: container db killed, restored at the end, at T'],
+  });
+});
+
+it('a copy that goes on changing has not settled', async () => {
+  const ticking = {
+    read: 'redis-cli -h db incr c',
+    increment: 'redis-cli -h db incrby c 0',
+    add: undefined,
+    check: 'liveness',
+  };
+  expect((await verdictOf(workload({ ...ticking, settle: '10s' }))).failures).toEqual(['liveness of w: not settled']);
+  expect((await verdictOf(workload(ticking))).failures).toEqual([]);
+});
+
+it('names a fault that has not ended, but not one that strikes once', async () => {
+  const { failures, caveats } = await verdictOf(
+    workload(),
+    { wait: '500ms' },
+    { fault: { delay: '1ms', container: 'db' } },
+    { fault: { loss: '100%', container: 'db', times: 1 } },
+  );
+  expect([failures, caveats]).toEqual([
+    [],
+    [expect.stringMatching(/^a fault had not ended by the final reads: .*1ms/)],
+  ]);
+});
+
+describe('after the work', () => {
+  const interim = (why: string) => `the final reads came at T, before the last steps, since ${why}`;
+
+  it.each([
+    [{ host1: 'docker rm -f box' }, 'its clients were ended'],
+    [{ host1: 'docker rm -f db' }, 'no target answered after them'],
+    [{ fault: { 'power-loss': 'host1', 'for': '1s' } }, 'its clients were ended'],
+  ])('%j leaves the earlier reads, and a caveat', async (step, why) => {
+    const { failures, caveats } = await verdictOf(workload(), { wait: '5s' }, step);
+    expect([failures, caveats[0]]).toEqual([[], interim(why)]);
+  });
+
+  it('those reads still show a loss', async () => {
+    const steps = [workload(), { wait: '1s' }, CRASH, { wait: '1m' }, { host1: 'docker rm -f box db' }];
+    expect((await verdictOf(...steps)).failures).toEqual(LOST);
+  });
+
+  it('a server that a fault has ended for good fails', async () => {
+    const { failures } = await verdictOf(workload(), { wait: '5s' }, { fault: { kill: 'db' } }, { host1: 'true' });
+    expect(failures).toEqual(['no-lost-writes of w: no final read']);
+  });
+
+  it('another workload may take over the keys', async () => {
+    const { failures, caveats } = await verdictOf(workload(), { wait: '5s' }, workload({ name: 'next' }));
+    expect([failures, caveats]).toEqual([[], [interim('the workload next took over its keys')]]);
+  });
+});
+
+describe('the command', () => {
+  const folder = temporaryFolder();
+  const call = (...words: string[]) => netreel(words, { home: join(folder, 'home'), cwd: folder });
+  const outcomeOf = async (...words: string[]) => lastObject<Outcome>(await call(...words, '--json'));
+  let first: Outcome;
+
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'lab.yaml'), scenarioOf(workload({ settle: '5s' }), { wait: '10s' }));
+    first = await outcomeOf('run', 'lab.yaml');
+  });
+
+  it('prints the evidence, verifies, and has the same history over processes', async () => {
+    const { stdout } = await call('run', 'lab.yaml', '--mode', 'processes');
+    expect(stdout).toContain(`✓ no-lost-writes of w: ${first.checks.at(-1)!.evidence!.text}\n`);
+    expect(stdout).toContain(first.history);
+    expect((await call('verify', first.run)).status).toBe(0);
+  });
+
+  it.each([[[]], [['--alone']]])('the final reads of a fork %j wait for its steps', async (words) => {
+    const added = ['--add', 'wait: 1m', '--add', `fault: ${JSON.stringify(CRASH.fault)}`];
+    const { checks } = await outcomeOf('fork', first.run, '--at', '8s', ...added, ...words);
+    expect(checks.filter(({ held }) => !held).map(({ detail }) => detail)).toEqual([
+      expect.stringMatching(/^lost write/),
+    ]);
+  });
+
+  it.each(['8s', '15s'])('a fork at %s that adds nothing has the same history', async (at) => {
+    expect((await outcomeOf('fork', first.run, '--at', at)).history).toBe(first.history);
+  });
+});
