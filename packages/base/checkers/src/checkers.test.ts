@@ -252,6 +252,14 @@ it('a workload that did not come to its end does not hold', () => {
   expect(judgeClientHistory(history, { check: 'linearizable' })).toMatchObject({ kind: 'no final read' });
 });
 
+it('copies that still change have not settled, also if their last reads differ', () => {
+  const reads = [read(4, 5, [1, 2], { ...FINAL, target: 'a' }), read(4, 5, [2, 1], { ...FINAL, target: 'b' })];
+  const history = historyOf('list', [add(0, 1, 1, { type: 'append' }), add(2, 3, 2, { type: 'append' }), ...reads]);
+  const kindOf = (more: object) => judgeClientHistory({ ...history, ...more }, { check: 'no-lost-writes' })?.kind;
+  expect(kindOf({})).toBe('copies differ');
+  expect(kindOf({ unfinished: 'not settled: the copies still changed' })).toBe('not settled');
+});
+
 it('Elle gets transactions on an empty register, and a new process after an unanswered one', () => {
   const elle = elleHistoryOf(
     historyOf('register', [

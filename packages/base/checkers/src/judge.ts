@@ -21,7 +21,10 @@ export function judgeClientHistory(
   const cut = unfinished.indexOf(': ');
   const kind = unfinished.slice(0, cut);
   // An answer that the client could not read is no evidence against the system.
-  return found !== undefined && kind !== 'unreadable answer'
+  const isUnreadable = kind === 'unreadable answer';
+  // Whether copies that still change differ in the last pass is a matter of chance.
+  const isChance = kind === 'not settled' && found?.kind === 'copies differ';
+  return found !== undefined && !isUnreadable && !isChance
     ? found
     : { kind, detail: unfinished.slice(cut + 2), operations: [] };
 }
