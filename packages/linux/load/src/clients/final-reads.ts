@@ -1,14 +1,17 @@
 // Reads every copy until the cluster has settled: all copies agree, have what was acknowledged, and stay the same.
 
-import { type Operation, SECOND, type SimTime, formatTime, writeDuration } from '@netreel/sim';
+import { MILLISECOND, type Operation, SECOND, type SimTime, formatTime, writeDuration } from '@netreel/sim';
 import { type ClientOperation, DATA_TYPES, DECLINED, type Settling } from '@netreel/checkers';
 import { type Audit, type Key, RETRY_NS } from './audit.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
 
-/** Copies that agree are read again after half of the time that they have been the same, and no sooner than this. */
-const RECHECK_MIN_NS = 5 * SECOND;
+/**
+ * Copies that agree are read again after this, plus half of the time that they have been the same. The gaps are no
+ * multiples of a round period, so a copy that flaps is not always read in the same phase.
+ */
+const RECHECK_MIN_NS = 1100 * MILLISECOND;
 
 const isAnswered = ({ outcome }: ClientOperation): boolean => outcome === 'ok';
 
@@ -85,7 +88,8 @@ export class FinalReads {
       if (!hasRecovered) yield* this.pause(beganAt, recoverUntil);
       else {
         const leftNs = Math.min(changedAt + settleNs, limit) - runtime.now();
-        yield* runtime.sleep(Math.max(0, Math.min(leftNs, Math.max(RECHECK_MIN_NS, 2 * (passAt - changedAt)))));
+        const gapNs = RECHECK_MIN_NS + Math.floor(Math.max(0, passAt - changedAt) / 2);
+        yield* runtime.sleep(Math.max(0, Math.min(leftNs, gapNs)));
       }
     }
   }
