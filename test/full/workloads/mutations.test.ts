@@ -1,0 +1,79 @@
+// The mutation test of checked workloads: each harm to a replicated store fails for its reason, and the store without
+// harm passes, however the scenario's fault ends. CI tries each harm and each ending once, and a release all pairs.
+
+import { sample } from '../../support/extent.js';
+import { ENDINGS, LATER_EVENTS, NOT_ENDED, POLLS } from './replicated/endings.js';
+import { ADDRESSES, DATA, type Data, type Trial, verdictOf } from './replicated/lab.js';
+
+interface Harm {
+  readonly data: Data;
+  readonly keys?: number;
+  /** Alternatives are separated by `|`. */
+  readonly kind: string;
+  readonly needs?: Trial['later'];
+}
+
+const { HARMS } = jest.requireActual<{ HARMS: Record<string, Harm> }>('./replicated/harms.cjs');
+const harms = Object.entries(HARMS);
+const endings = Object.entries(ENDINGS);
+
+const SENDERS = ['box', 'host2', 'router'];
+const inTurn = <T>(choices: readonly T[], turn: number): T => choices[turn % choices.length]!;
+
+/** A row of a table: its name, its trial and what is expected. The name says all that the trial has. */
+function rowOf<Expected>(subject: string, trial: Trial, expected: Expected): [string, Trial, Expected] {
+  const { from, hasGroup, later } = trial;
+  return [`${subject}; from ${from}${hasGroup ? ', as a group' : ''}; then ${later}`, trial, expected];
+}
+
+describe('a harm fails', () => {
+  const rows = harms.map(([harm, { data, keys, kind, needs }], row) =>
+    endings.map(([name, ending], column) => {
+      const turn = 3 * row + column + Math.floor(row / endings.length);
+      const later = needs ?? inTurn(['nothing', 'a wait'] as const, Math.floor(turn / 3));
+      const hasGroup = data === 'set' && keys === undefined && (row + 2 * column) % 4 < 2;
+      const trial = { harm, data, keys, ending, later, from: inTurn(SENDERS, turn), hasGroup };
+      return rowOf(`${harm}; ended by ${name}`, trial, kind);
+    }),
+  );
+
+  const keptInCi = rows.map((pairs, row) => inTurn(pairs, row)[0]);
+  it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, kind) => {
+    expect((await verdictOf(trial)).detail).toMatch(new RegExp(`^(${kind}): `));
+  });
+});
+
+describe('the store without harm passes', () => {
+  const variants = [...DATA.map((data) => ({ data, hasGroup: false })), { data: 'set' as const, hasGroup: true }];
+  const laterEvents = Object.keys(LATER_EVENTS) as Trial['later'][];
+  const rows = endings.map(([name, ending], row) =>
+    variants.map((variant, column) => {
+      const later = inTurn(laterEvents, row + 2 * column);
+      const trial = { ...variant, ending, later, from: inTurn(SENDERS, row + column + Math.floor(row / 6)) };
+      return rowOf(`${variant.data}; ended by ${name}`, trial, ending.caveats ?? []);
+    }),
+  );
+
+  const keptInCi = rows.map((pairs, row) => inTurn(pairs, row)[0]);
+  it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, caveats) => {
+    const verdict = await verdictOf(trial);
+    expect(verdict).toMatchObject({ isHeld: true, targets: ADDRESSES.slice(0, trial.ending.isEndless ? 2 : 3) });
+    expect(verdict.detail).toMatch(/^[1-9]\d* acknowledged .* agreed for 3\ds$/);
+    expect(verdict.caveats.filter((each) => !each.startsWith('a fault met no operation: '))).toEqual(
+      caveats.map((each) => expect.stringContaining(each) as string),
+    );
+  });
+});
+
+it('a copy that answers and stays behind fails, also if its fault never ends', async () => {
+  const ending = { steps: [{ fault: { drop: 'all', ...POLLS } }] };
+  const { detail, caveats } = await verdictOf({
+    data: 'set',
+    ending,
+    later: 'nothing',
+    from: 'host2',
+    hasGroup: false,
+  });
+  expect(detail).toMatch(/^lost write: the final read on 192\.168\.65\.13 lacks /);
+  expect(caveats).toEqual([expect.stringContaining(NOT_ENDED)]);
+});
