@@ -23,7 +23,7 @@ export interface Workers {
   history(unfinished: string | undefined): ClientHistory;
 }
 
-/** The longest time after the scenario's end: the first reads may have begun late, and a change may still be missing. */
+/** The longest time after the scenario's end: the first reads may have begun late, and a change may be missing. */
 export const finalReadsNsOf = ({ recoverNs, settleNs = 0 }: ClientsPlan): number =>
   2 * HEALING_MAX_NS + 3 * recoverNs + 2 * settleNs;
 

@@ -62,7 +62,7 @@ export class FinalReads {
   }
 
   /**
-   * Waits `recover` at most for silent and lagging copies, and until all have been the same for `settle`. `prepare` runs
+   * Waits `recover` at most for silent and lagging copies, and until all stay the same for `settle`. `prepare` runs
    * before each pass within `recover`. Returns why the reads are no evidence, as `KIND: DETAIL`.
    */
   *settle(prepare?: () => Operation<void>): Operation<string | undefined> {
