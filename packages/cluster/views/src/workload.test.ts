@@ -36,3 +36,21 @@ it('availability counts each round that a client waited in vain', () => {
     [0, 5, 10, 20],
   ]);
 });
+
+const times = (count: number, text: (place: number) => string): string[] =>
+  Array.from({ length: count }, (_, place) => text(place));
+
+it.each([
+  [['ERROR 1213 (40001): Deadlock found'], ['ERROR 1213 (40001): Deadlock found']],
+  [times(2, (n) => `ERROR 1062 (23000): Duplicate entry '${n}'`), ["ERROR 1062 (23000): Duplicate entry 'N'"]],
+  [times(3, (n) => `HTTP 50${n}`), ['HTTP 500', 'HTTP 501', 'HTTP 502']],
+  [
+    times(20, (n) => `write ${n} failed with code ${10107 + (n % 2)} at 10.0.0.2:${40000 + n}`),
+    ['write N failed with code 10107 at 10.0.0.2:N', 'write N failed with code 10108 at 10.0.0.2:N'],
+  ],
+])('reasons keep their codes, and lose the values that vary: %#', (given, wanted) => {
+  const operations = given.map((reason, at) => operation('write', at, at, { outcome: 'failed', reason }));
+  expect(loadOf({ data: 'register', name: '', keys: [], roundNs: 1, timeoutNs: 1, operations }).reasons).toEqual(
+    wanted,
+  );
+});

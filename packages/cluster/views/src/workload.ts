@@ -10,6 +10,7 @@ import {
 } from '@netreel/checkers';
 import { type LoadRecord, describeFailures, summarise } from '@netreel/load';
 import { MICROSECOND, NEVER, formatTime } from '@netreel/sim';
+import { generalReasonsOf } from './reasons.js';
 
 /** What `load --clients` printed; undefined for any other output. */
 export function readClientHistory(output: string): ClientHistory | undefined {
@@ -26,12 +27,12 @@ export function readGroupRecord(output: string): GroupRecord | undefined {
 export function loadOf({ operations, roundNs, timeoutNs, group }: ClientHistory): LoadRecord {
   const reasons = new Map<string, number>();
   const worked = group ? bestOfRounds(operations) : operations.filter(({ phase }) => phase === undefined);
+  const generalOf = generalReasonsOf(worked.filter((each) => !isAnswered(each)).map(({ reason = '' }) => reason));
   const requests = worked
     .flatMap((operation) => {
       const { start, end, reason = '' } = operation;
       if (isAnswered(operation)) return [{ at: start, result: Math.floor((end - start) / MICROSECOND) }];
-      // Reasons differ in their numbers, such as a value or a port.
-      const general = reason.replace(/(?<!^HTTP |^exit |\d)\d+/g, 'N');
+      const general = generalOf.get(reason)!;
       if (!reasons.has(general)) reasons.set(general, reasons.size);
       return Array.from({ length: group ? 1 : Math.max(1, Math.round((end - start) / roundNs)) }, (_, round) => ({
         at: start + round * roundNs,

@@ -43,7 +43,7 @@ export class SecretSearch {
       if (isDistinct) this.addSpelling(spelling);
       else this.ordinary.push(spelling);
     }
-    // A workload counts its reasons of failure with an N for each number.
+    // A workload counts its reasons of failure with an N for each number of a word that varies.
     const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
     for (const each of derived) if (each.length >= VALUE_LENGTH_MIN) this.addSpelling(each);
   }
