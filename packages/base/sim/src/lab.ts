@@ -167,6 +167,8 @@ export interface LabSpec {
   readonly sharedStorage?: readonly string[];
   /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */
   readonly assertions?: boolean;
+  /** So many failed connections of a container within this time, during a fault, are recorded as a reconnect storm. */
+  readonly stormLimit?: { readonly connections: number; readonly withinNs: number };
   readonly processor?: ProcessorName;
   /** Absent for `coarse`. */
   readonly interleaving?: Interleaving;

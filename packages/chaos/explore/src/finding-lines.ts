@@ -9,6 +9,12 @@ import type { Finding } from './triage.js';
 const STEPS_MAX = 12;
 const DETAIL_MAX = 2000;
 
+const AS_FOUND = {
+  repetition: 'it did not happen again, since computing is measured',
+  attribution: 'there was no time to shrink it or to try it without known bugs',
+  storm: 'the storm ended the run before its other checks, and is too costly to shrink',
+};
+
 /** What fails, why, and what it takes. */
 export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, unfinished }: Finding): string[] {
   const { check, detail, recoveredAt, anomaly } = failure;
@@ -18,13 +24,11 @@ export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, u
     `✗ ${check}: ${detail.slice(0, DETAIL_MAX).replaceAll('\n', '\n    ')}`,
     ...(anomaly === undefined ? [] : anomalyLines(anomaly)).map((line) => `    ${line}`),
     ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
-    ...(unfinished === 'repetition'
-      ? ['  as found: it did not happen again, since computing is measured']
-      : unfinished === 'attribution'
-        ? ['  as found: there was no time to shrink it or to try it without known bugs']
-        : causes.length === 0
-          ? ['  no known bug explains it: it also fails with all of them fixed']
-          : []),
+    ...(unfinished !== undefined && unfinished !== 'shrinking'
+      ? [`  as found: ${AS_FOUND[unfinished]}`]
+      : causes.length === 0
+        ? ['  no known bug explains it: it also fails with all of them fixed']
+        : []),
     ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),
     ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
     ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),

@@ -59,8 +59,8 @@ export interface FindingRecord extends Failure {
   readonly recordedRun?: string;
   readonly foundAfterRuns: number;
   readonly shrinkRuns: number;
-  /** The step that the search's time did not suffice for. Without attribution, `bugs` says nothing. */
-  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition';
+  /** The step that time did not suffice for, or why it was left out. Without attribution, `bugs` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm';
 }
 
 const folderOf = (home: string): string => join(home, 'explore', 'searches');

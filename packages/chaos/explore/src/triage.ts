@@ -2,6 +2,7 @@
 // A known bug is fixed in all runs after it was found, so that it hides no other.
 
 import type { QuirkName } from '@netreel/sim';
+import { STORM_CHECK } from '@netreel/views';
 import { type Budget, type Trial, type WrittenStep, causesOf, isSeed, roleOf } from '@netreel/world';
 import type { Deadline } from './deadline.js';
 import type { ScheduleRunner } from './schedule-runner.js';
@@ -26,8 +27,8 @@ export interface Finding {
   readonly after: number;
   readonly shrinkRuns: number;
   /** The step that the search's time did not suffice for, or the repetition that failed under measured computing.
-   * Without attribution, `causes` says nothing. */
-  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition';
+   * A storm is neither attributed nor shrunk. Without attribution, `causes` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm';
 }
 
 /** A trial and the schedules that it got through. Only the last of them can have failed. */
@@ -45,6 +46,8 @@ interface Suspect extends Pick<Finding, 'failure' | 'run' | 'trial'> {
 
 /** The most findings with one symptom. */
 const CAUSES_MAX = 4;
+
+const isStorm = ({ check }: Failure): boolean => check === STORM_CHECK;
 
 export class Triage {
   readonly findings: Finding[] = [];
@@ -108,6 +111,9 @@ export class Triage {
   private async explain({ schedules, verdict }: Outcome): Promise<void> {
     const { seed, alone, together } = schedules.at(-1)!;
     const isOpen = (failure: Failure): boolean => this.isOpen(failure);
+    // Each further run of a storm would cost as much as this one.
+    for (const storm of verdict.failures.filter(isStorm))
+      await this.reportAsFound(storm, seed, together ?? alone, 'storm');
     for (const failure of verdict.failures.filter((each) => !isOpen(each))) {
       await this.explainAgain(together ?? alone, failure, seed);
     }
@@ -144,6 +150,7 @@ export class Triage {
       if (failure === undefined) break;
       seen.push(failure);
       if (isSame(failure, TIMED_OUT)) await this.reportAsFound(failure, run, trial);
+      if (isStorm(failure)) await this.reportAsFound(failure, run, trial, 'storm');
       if (this.isOpen(failure) && (await this.lasts(trial, failure))) await this.investigate(trial, failure, run);
     }
     return seen;
@@ -280,7 +287,7 @@ export class Triage {
   private isOpen(failure: Failure): boolean {
     const mayBeKnownBug =
       this.bugs.length > 0 && failure.isStep !== true && this.budget?.application?.hasPrograms !== true;
-    return !isSame(failure, TIMED_OUT) && (!this.isReported(failure) || mayBeKnownBug);
+    return !isSame(failure, TIMED_OUT) && !isStorm(failure) && (!this.isReported(failure) || mayBeKnownBug);
   }
 
   private async failuresOf(trial: Trial): Promise<Failure[]> {

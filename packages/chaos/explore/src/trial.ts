@@ -9,7 +9,7 @@ import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, judgePings,
-  questionsOf, workloadCaveats } from '@netreel/lab';
+  judgementsOfCutRun, questionsOf, workloadCaveats } from '@netreel/lab';
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
@@ -77,6 +77,8 @@ export class TrialRun {
     this.meanwhile = [...given.meanwhile ?? []];
     const scenario = this.scenario = { ...given, meanwhile: this.meanwhile };
     this.operator = new ScenarioOperator(scenario, beside === undefined ? 0 : STEP_CALLS_FROM);
+    // A drill explains a failed start itself, by what it observes afterwards.
+    if (parts.drill !== undefined) this.operator.endsEarly = false;
     this.driver = beside !== undefined ? sideBySide(beside, this.operator)
       : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
     this.guests = guests
@@ -213,14 +215,17 @@ export class TrialRun {
     kept.world = world;
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (phases === undefined) {
-      const judgements = [...judge.end(world.until),
+      const all = judge.end(world.until);
+      const judgements = [...operator.isCutShort ? judgementsOfCutRun(all) : all,
         ...this.names === undefined ? [] : judgePings(operator.results, this.names, this.meanwhile.length > 0),
         ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter), this.meanwhile.length > 0)];
-      return verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until);
+      return verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until, operator.isCutShort);
     }
     if (ending !== undefined) phases.isOver(world.until);
     const { begun: schedules, hasRecovered } = phases;
-    return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judge.end(world.until), world.until),
+    const all = judge.end(world.until);
+    const judgements = operator.isCutShort ? judgementsOfCutRun(all) : all;
+    return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judgements, world.until),
       series: { schedules, hasRecovered } };
   }
 

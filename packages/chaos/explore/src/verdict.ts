@@ -93,9 +93,10 @@ export function verdictOf(
   ending: Ending,
   judgements: readonly Judgement[],
   until: SimTime,
+  isCutShort = false,
 ): Verdict {
   const isSometimes = ({ kind, isGoal }: Judgement): boolean => isGoal ?? kind === 'sometimes';
-  const steps = evaluateSteps(scenario, results, ending)
+  const steps = evaluateSteps(scenario, results, ending, isCutShort)
     .filter(({ held }) => !held)
     .map(({ name, kind = 'step', step, detail, at = until, anomaly }): Failure => {
       const result = results.find(({ index }) => index + 1 === step);

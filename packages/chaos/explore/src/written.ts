@@ -2,6 +2,7 @@
 
 import { type Json, type LabSpec, type QuirkName, SECOND, hostProfile, isFixed, quirkNames,
   writeDuration } from '@netreel/sim';
+import { STORM_CHECK } from '@netreel/views';
 import { type Trial, type WrittenStep, asWritten } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
 import { exploreShape, hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
@@ -56,14 +57,17 @@ export class WrittenScenario {
     return this.file['interleaving'] !== undefined;
   }
 
-  /** Adds `no-crashes`, and all built-in checks if the scenario has none and ends with a wait. Returns the latter. */
+  /**
+   * Adds the checks for crashes and storms, and all built-in checks if the scenario has none and ends with a wait.
+   * Returns the latter.
+   */
   ensureChecks(): boolean {
     const isDefaulted = this.ensureLabChecks();
     const { always = [], explore } = this.file as { always?: readonly Json[]; explore?: File };
-    const isListed = always.some((check) => check === CRASH_CHECK || Object.hasOwn(Object(check) as File, CRASH_CHECK));
-    if (!isListed && exploreShape.parse(explore ?? {}).crashes) {
-      this.file = { ...this.file, always: [...always, CRASH_CHECK] };
-    }
+    const { crashes, storms } = exploreShape.parse(explore ?? {});
+    const added = [...crashes ? [CRASH_CHECK] : [], ...storms ? [STORM_CHECK] : []]
+      .filter((name) => !always.some((check) => check === name || Object.hasOwn(Object(check) as File, name)));
+    if (added.length > 0) this.file = { ...this.file, always: [...always, ...added] };
     return isDefaulted;
   }
 

@@ -45,6 +45,10 @@ export const hostEvents = defineRecords({
   ShellLineEnded: { number: 3046, fields: { call: 'int', exitCode: 'int' } },
   /** The history of a workload that waits for FinalReadsOrdered, as it would print it now. */
   InterimHistoryKept: { number: 3142, fields: { workload: 'text', history: 'text' } },
+  /** So many connections of a container were opened and then refused or reset within `spanNs`. Most of them,
+   * `toServer`, went to `address` and `port`. `faults`: those in force, in words. */
+  ReconnectStormSeen: { number: 3150, fields: { container: 'text', connections: 'int', spanNs: 'ns', address: 'text',
+    port: 'int', toServer: 'int', faults: 'text' } },
   FaultAdded: { number: 26, fields: { rule: 'json' } },
   FaultRemoved: { number: 27, fields: { id: 'text' } },
   /** The host has what the rule with this id names. `target`: such as `container web`. Changes no table. */

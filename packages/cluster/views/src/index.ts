@@ -6,6 +6,7 @@ export type { Judgement, LabCheck, Violation } from './check-watch.js';
 export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredShare, readableLoad }
   from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
+export { STORM_CHECK } from './checks/storms.js';
 export { AssertionCheck } from './checks/assertions.js';
 export { anomalyLines, readClientHistory, readGroupRecord } from './workload.js';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';

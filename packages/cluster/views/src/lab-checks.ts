@@ -5,6 +5,7 @@ import { CrashCheck } from './checks/crashes.js';
 import { containersStart, noLeaks, uniqueNames } from './checks/engine.js';
 import { deletesStick, stableMembership } from './checks/gossip-history.js';
 import { pluginsAgree } from './checks/plugins-agree.js';
+import { noReconnectStorms } from './checks/storms.js';
 import { derivedState } from './derived-state.js';
 import { tablesAgree } from './oracles.js';
 import { uniqueAddresses } from './unique-addresses.js';
@@ -35,4 +36,6 @@ export const HISTORY_CHECKS: Readonly<Record<string, () => LabCheck>> = {
   'stable-membership': stableMembership,
   /** No program ends by an uncaught exception or a fatal signal, stays dead or keeps failing. Only under `always`. */
   'no-crashes': () => new CrashCheck(),
+  /** In a fault, no container opens 1,000 failing connections in 2 s, which ends the run. Only under `always`. */
+  'no-reconnect-storms': noReconnectStorms,
 };

@@ -47,3 +47,4 @@ export type { DeployedService, Deployment, ProjectSettings } from './scenario/de
 export type { OwnCode, TestPlan } from './scenario/spec.js';
 export type { Marker, Measure, MeasureSource, NetworkSource, OutputSource, Quantity, StepChoice,
   WorkloadSource } from './scenario/measure.js';
+export { isWorkload } from './scenario/spec.js';

@@ -75,7 +75,7 @@ export { folderBytes, pruneFiles, removeRun, storedRuns, unneededBuilds } from '
 export type { StoredRun } from './record/stored-runs.js';
 export { NameCollector, expectsNoAnswer, judgePings } from './record/evaluate-pings.js';
 export { workloadCaveats } from './record/evaluate-workloads.js';
-export { evaluate, evaluateSteps, questionsOf } from './record/evaluate.js';
+export { evaluate, evaluateSteps, judgementsOfCutRun, questionsOf } from './record/evaluate.js';
 export { createRun, keepBuild, newManifest } from './record/manifest.js';
 export { isOutcome } from './outcome.js';
 export type { CheckOutcome, Outcome } from './outcome.js';

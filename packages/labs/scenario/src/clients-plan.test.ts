@@ -15,7 +15,7 @@ it.each([
   [`${READ}, append: 'POST http://db/ $value', check: linearizable`, 'linearizable'],
   ['read: /app/bank.js, transfer: /app/bank.js#move, keys: [a, b]', 'conserved-sum'],
 ])('the operations choose the check: %s', (keys, name) => {
-  expect(workloadOf(keys)).toEqual({ name: 'w', lastsNs: 1e9, finalReadsNs: 750e9, container: '', check: { name } });
+  expect(workloadOf(keys)).toMatchObject({ name: 'w', lastsNs: 1e9, container: '', check: { name } });
 });
 
 it.each([

@@ -37,6 +37,7 @@ export const exploreShape = z.strictObject({
     .describe('Operations on containers, services, networks and daemons (default: those that suit the scenario)'),
   drivers: z.array(oneOf(DRIVERS)).optional()
     .describe('Drivers of the networks that operations create (default: bridge and those of the scenario)'),
+  storms: flag.default(true).describe('Whether a reconnect storm ends its run and is a finding (default: true)'),
   crashes: flag.default(true).describe('Whether crashes of programs are findings (default: true)'),
   steps: z.array(z.record(z.string(), z.unknown())).default([])
     .describe('Your own operations: steps such as host1: docker restart web, each with an optional undo line'),

@@ -37,6 +37,7 @@ import { SECRET_PREFIX, findSecret } from './secrets.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
+import { stormLimitOf } from './storm-limit.js';
 import { type Sweep, unpinned } from './sweep.js';
 import { isAbsent, readTextFile } from './text-file.js';
 import { UPLOAD_PREFIX, readUpload } from './upload-shape.js';
@@ -226,6 +227,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     ...(describedImages.length > 0 && { describedImages }),
     ...(shape.swarm && { formsSwarm: true }),
     lab: { ...lab!, ...images && { images }, ...deployed?.lab,
+      ...stormLimitOf(checks!.always, [...steps, ...meanwhile ?? []]),
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],

@@ -119,7 +119,8 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
     background: true, expect: {},
-    workload: { name, lastsNs, container, ...(check ? { check } : isBare && { isBare }),
+    workload: { name, lastsNs, intervalNs: !check && workload.clients ? 0 : intervalNs, container,
+      ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
       ...(plan && { finalReadsNs: finalReadsNsOf(plan) }),
       ...(check && targets.length > 0 && { targets }) } };

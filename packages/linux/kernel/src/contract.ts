@@ -88,6 +88,8 @@ export interface KernelCore {
   device(index: number): Device | undefined;
   /** Told of each namespace in which somebody sends, listens or looks for the first time. */
   readonly onAwake: ((netns: string) => void) | undefined;
+  /** Told of each connection that a program has opened at `openedAt`, and that is refused or reset. */
+  readonly onRebuffed?: ((netns: string, remote: Address, port: number, openedAt: SimTime) => void) | undefined;
   stack(netns: string): Stack | undefined;
   /** How many neighbours there may be. */
   readonly neighbourRoom: NeighbourRoom;

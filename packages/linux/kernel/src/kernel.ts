@@ -68,6 +68,7 @@ export class Kernel implements KernelCore {
   limitsIcmp = true;
   transitMacOf: KernelCore['transitMacOf'] = undefined;
   socketFaults: KernelCore['socketFaults'] = undefined;
+  onRebuffed: KernelCore['onRebuffed'] = undefined;
   neighboursMost = Infinity;
   /** Only a kernel that was restored from tables has them. */
   formerConnections: FormerConnections | undefined = undefined;

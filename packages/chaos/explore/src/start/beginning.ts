@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { debuglog } from 'node:util';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { type Scenario, type Step, type WrittenStep, momentOf } from '@netreel/world';
+import { type Scenario, type Step, type WrittenStep, isWorkload, momentOf } from '@netreel/world';
 import type { Job } from '../job.js';
 
 /** These fields describe or evaluate a run. Any other field, also a new one, is taken to affect its history. */
@@ -38,7 +38,8 @@ export function setupKeyOf({ scenario, setupSteps }: Job): string {
  * step that waits for background commands has none, as it takes effect before it starts.
  */
 export function beginningKeysOf(scenario: Scenario): (string | undefined)[] {
-  const hash = createHash('sha256').update(textOf(settingsOf(scenario)));
+  // A failed step ends only a run that has a workload.
+  const hash = createHash('sha256').update(textOf([settingsOf(scenario), scenario.steps.some(isWorkload)]));
   const tests = scenario.steps.filter((step) => step.kind === 'command' && step.workload?.test !== undefined);
   const firstTest = tests.length === 0 ? Infinity : scenario.steps.indexOf(tests[0]!);
   return scenario.steps.map((step, index) => {

@@ -11,6 +11,7 @@ import type { HostNode } from '../host.js';
 import { type ActivityObserver, type FreeWorkObserver, pathInContainer, sendLabel } from './activity.js';
 import { isFrom } from './match.js';
 import type { EffectOf, FaultRule } from './rule.js';
+import { StormWatch } from './storms.js';
 import { isNamed } from './targets.js';
 import type { FileCallTriggers } from './triggers.js';
 
@@ -24,6 +25,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
   private freeWork: FreeWorkObserver | undefined = undefined;
   private readonly disk: DiskQueue | undefined;
   private readonly workers: Workers;
+  private readonly storms: StormWatch | undefined;
   private rules: readonly RuleOf<Kind>[] = [];
   /** The containers in each network namespace that was asked for. */
   private readonly tenants = new Map<string, readonly ContainerRow[]>();
@@ -38,6 +40,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
   ) {
     this.disk = machine.lab.diskSpeed && new DiskQueue(machine, machine.lab.diskSpeed);
     this.workers = new Workers(machine);
+    this.storms = machine.lab.stormLimit && new StormWatch(machine, host, machine.lab.stormLimit);
     if (this.disk !== undefined || this.workers.areNeeded) this.changed();
   }
 
@@ -62,6 +65,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
     const needsBoth = this.observer !== undefined || this.disk !== undefined || has('disk');
     engine.files.gate = needsBoth || this.freeWork || has('after-file-calls') ? this : undefined;
     kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream') ? this : undefined;
+    kernel.onRebuffed = this.storms?.rebuffed;
     processes.slowness = has('slow') ? (id) => total(this.rulesFor('slow', this.rowsOf(id))) : undefined;
     if (this.freeWork === undefined) return;
     processes.observeFreeComputing((id, ns, isBuiltIn) => {

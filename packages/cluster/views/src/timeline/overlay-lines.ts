@@ -42,6 +42,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
   FinalReadsOrdered: ({ workload }) => `the final reads of workload ${String(workload)} are due`,
   InterimHistoryKept: ({ workload }) => `workload ${String(workload)} waits for the last step`,
+  ReconnectStormSeen: ({ container, connections }) =>
+    `reconnect storm: ${Number(connections)} connections of ${String(container)} have failed`,
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
   // A conductor that resumes a live lab gives an input without an id, which has no effect.
   FaultLifted: ({ id }) => (id === '' ? 'the conductor has restarted' : `fault ${String(id)} removal requested`),

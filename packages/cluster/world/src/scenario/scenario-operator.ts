@@ -8,7 +8,7 @@ import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../opera
 import { complaintsAbout } from './expect.js';
 import { RepeatedTests, awaitsTests } from './repeated-tests.js';
 import { type CommandResult, type Session, openSession } from './session.js';
-import type { CommandStep, Scenario, Step, StepResult } from './spec.js';
+import { type CommandStep, type Scenario, type Step, type StepResult, isWorkload } from './spec.js';
 import { TypistFiles } from './typist-files.js';
 
 interface Running {
@@ -49,6 +49,12 @@ export class ScenarioOperator implements Operator {
   readonly results: StepResult[] = [];
   /** Told of each result as soon as it is known. */
   onResult: ((result: StepResult) => void) | undefined;
+  /** Whether a failed set-up or a reconnect storm ends the run. An operator beside another one takes all its steps. */
+  endsEarly: boolean;
+  /** Set by either: no further step starts. */
+  isCutShort = false;
+  /** Until the first workload, or until something under `meanwhile` can have disturbed the steps. */
+  private isSettingUp: boolean;
   private readonly files: TypistFiles;
   private readonly distanceNs: number;
   private readonly orders: Order[] = [];
@@ -87,6 +93,8 @@ export class ScenarioOperator implements Operator {
     this.saved = beside?.saved ?? new Map();
     this.engines = beside?.engines ?? new HostEngines(lab);
     this.calls = callsBefore;
+    this.endsEarly = callsBefore === 0;
+    this.isSettingUp = scenario.steps.some(isWorkload);
     this.distanceNs = Underlay.of(lab).lookaheadNs;
     this.nodeIndexes = new Map(lab.nodes.map((node, index) => [node.name, index]));
     // Hosts boot at 0 and get a moment to do so.
@@ -145,6 +153,7 @@ export class ScenarioOperator implements Operator {
       this.files.changed(node, hostFileChange(record.body)!);
       return;
     }
+    if (record.body.type === 'ReconnectStormSeen') return this.endsEarly ? this.dropAll() : undefined;
     if (record.body.type === 'InterimHistoryKept') {
       const { workload, history } = record.body as unknown as { workload: string; history: string };
       for (const each of this.checked) if (each.step.workload!.name === workload) each.interim = history;
@@ -164,7 +173,7 @@ export class ScenarioOperator implements Operator {
   }
 
   done(): boolean {
-    return this.next === this.scenario.steps.length && this.retry === undefined && this.orders.length === 0
+    return !this.hasStepsLeft() && this.retry === undefined && this.orders.length === 0
       && this.freeAt !== NEVER && this.livedUntil >= this.restUntil
         && ![...this.running.values()].some((running) => mustEnd(running.step)) && this.allChecked().length === 0;
   }
@@ -185,6 +194,18 @@ export class ScenarioOperator implements Operator {
     return this.scenario.steps.slice(this.next, index).some(outlastsWindow) ? NEVER : this.nextStepAt();
   }
 
+  private hasStepsLeft(): boolean {
+    return this.next < this.scenario.steps.length && !this.isCutShort;
+  }
+
+  /** Ends the run at once. The commands that are under way get no result. */
+  private dropAll(): void {
+    this.isCutShort = true;
+    for (const each of [this.running, this.checked, this.sessionOfCall]) each.clear();
+    this.retry = undefined;
+    this.orders.length = this.freeAt = this.restUntil = 0;
+  }
+
   /** Whether the next step orders nothing of anybody. */
   private nextIsQuiet(): boolean {
     const kind = this.scenario.steps[this.next]?.kind;
@@ -193,13 +214,13 @@ export class ScenarioOperator implements Operator {
 
   private nextStepAt(): SimTime {
     const step = this.scenario.steps[this.next];
-    if (step === undefined || this.freeAt === NEVER) return NEVER;
+    if (step === undefined || this.freeAt === NEVER || this.isCutShort) return NEVER;
     for (const { step: each } of this.running.values()) if (awaits(step, each)) return NEVER;
     return step.at !== undefined && step.at > this.freeAt ? step.at : this.freeAt;
   }
 
   private meanwhileAt(): SimTime {
-    return this.scenario.meanwhile?.[this.nextMeanwhile]?.at ?? NEVER;
+    return this.isCutShort ? NEVER : this.scenario.meanwhile?.[this.nextMeanwhile]?.at ?? NEVER;
   }
 
   /** Those of this operator and of its parents. */
@@ -209,7 +230,7 @@ export class ScenarioOperator implements Operator {
 
   /** When the last step is over, and the work of the checked workloads too. NEVER until that is known. */
   private stepsEndAt(): SimTime {
-    const isOpen = this.next < this.scenario.steps.length || this.retry !== undefined || this.meanwhileAt() < NEVER
+    const isOpen = this.hasStepsLeft() || this.retry !== undefined || this.meanwhileAt() < NEVER
       || [...this.running.values()].some(({ step }) => mustEnd(step) && step.workload === undefined);
     if (isOpen) return NEVER;
     const { parent } = this;
@@ -219,7 +240,7 @@ export class ScenarioOperator implements Operator {
   }
 
   /** When this operator orders the final reads that are still waiting. */
-  private finalReadsAt(): SimTime {
+  finalReadsAt(): SimTime {
     if (this.checked.size === 0 && this.parent === undefined) return NEVER;
     const at = this.allChecked().some(({ orderedAt }) => orderedAt === undefined) ? this.stepsEndAt() : NEVER;
     return at < this.forkedAt ? at : NEVER;
@@ -239,6 +260,7 @@ export class ScenarioOperator implements Operator {
     const index = this.scenario.steps.length + this.nextMeanwhile;
     const step = this.scenario.meanwhile![this.nextMeanwhile++]!;
     this.busyUntil = Math.max(this.busyUntil, step.at!);
+    this.isSettingUp &&= step.kind === 'seed';
     if (step.kind === 'command') return this.begin(step, index, step.at!, step.at!);
     this.orderEverywhere(step, step.at!);
     this.report({ step, index, startedAt: step.at!, endedAt: step.at!, exit: 0, stdout: '', stderr: '',
@@ -276,6 +298,7 @@ export class ScenarioOperator implements Operator {
 
   private startStep(step: Step, at: SimTime): void {
     const index = this.next++;
+    this.isSettingUp &&= !isWorkload(step);
     if (step.kind === 'command') {
       this.freeAt = !step.background ? NEVER : step.abreast === true ? at : at + this.scenario.thinkTimeNs;
       this.begin(step, index, at, at);
@@ -352,8 +375,10 @@ export class ScenarioOperator implements Operator {
     // Whoever gathers goes on behind the last one.
     const gathers = awaits(this.scenario.steps[this.next], step) && this.freeAt < freeAt;
     if (!step.background || gathers) this.freeAt = freeAt;
+    const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
+    this.isCutShort ||= failsSetUp;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
-      ...(interim !== undefined && { interim }) });
+      ...(interim !== undefined && { interim }), ...(failsSetUp && { failsSetUp }) });
   }
 
   private report(result: StepResult): void {

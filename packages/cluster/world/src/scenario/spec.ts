@@ -60,6 +60,8 @@ export interface Workload {
   readonly name: string;
   /** How long it sends requests. The first and final reads of a checked workload come on top. */
   readonly lastsNs: number;
+  /** The time from one request to the next; 0 if each follows the last answer. Absent for tests. */
+  readonly intervalNs?: number;
   /** How long it then reads its writes back, and whether a missing one fails the run. */
   readonly readBackNs?: number;
   readonly checksReadBack?: true;
@@ -155,6 +157,8 @@ export interface ReachExpectation {
 
 export type Step = CommandStep | FaultStep | LiftStep | SeedStep | WaitStep | PhaseStep | GatherStep | CheckStep;
 
+export const isWorkload = (step: Step): boolean => step.kind === 'command' && step.workload !== undefined;
+
 /** A check of the whole lab: one that is known by its name, or one of the user's, by file and export. */
 export interface NamedCheck extends Pick<OwnCode, 'imports'> {
   readonly name: string;
@@ -240,4 +244,6 @@ export interface StepResult {
   readonly complaints: readonly string[];
   /** Of a checked workload: its history before the last step. That is also its output if its clients were ended. */
   readonly interim?: string;
+  /** It is the first that failed before the first workload, and no step has started since. */
+  readonly failsSetUp?: true;
 }

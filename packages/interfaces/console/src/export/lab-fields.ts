@@ -79,6 +79,7 @@ export const LAB_FIELDS: Fields = {
   ownPrograms: { what: "the programs of a test's own images" },
   shortcuts: { what: 'the setting underlay.shortcuts' },
   flowCache: { ...keyed('flow-cache', (mode) => mode !== 'off'), meaning: ({ flowCache }) => flowCache === 'off' },
+  stormLimit: null,
   isLive: null,
   restless: null,
   windowNs: null,

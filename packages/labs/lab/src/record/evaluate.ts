@@ -5,8 +5,9 @@ import { judgeReach, probesPorts } from '@netreel/reach';
 import { type Journal, recordedWindows } from '@netreel/runtime';
 import type { Commit, SimTime } from '@netreel/sim';
 import { AssertionCheck, type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
-  type Measured, type Measuring, type Occurrence, type Questions, inOrder } from '@netreel/views';
-import type { AlwaysCheck, Ending, Happening, NamedCheck, Scenario, StepResult } from '@netreel/world';
+  type Measured, type Measuring, type Occurrence, type Questions, STORM_CHECK, inOrder } from '@netreel/views';
+import { type AlwaysCheck, type Ending, type Happening, type NamedCheck, type Scenario, type StepResult,
+  isWorkload } from '@netreel/world';
 import { patchesLargeFile } from '../past/written-files.js';
 import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
@@ -32,13 +33,17 @@ export interface Evaluation extends Measured {
  */
 export async function evaluate(scenario: Scenario, results: readonly StepResult[], ending: Ending, endsAt: SimTime,
   journal: Journal, run: string, mayHaveAssertions = true, measuring?: Measuring): Promise<Evaluation> {
-  const checks = await withStartFailure(evaluateSteps(scenario, results, ending), scenario, journal, run);
   const questions = questionsOf(scenario, results, endsAt, mayHaveAssertions);
-  const judgements = (await evaluateRecorded(scenario, journal, run, questions, endsAt))
+  const all = (await evaluateRecorded(scenario, journal, run, questions, endsAt))
     .filter(({ held, isGoal }) => held || isGoal !== true);
+  const isCutShort = hasFailedSetUp(results) || all.some(isStorm);
+  const judgements = isCutShort ? judgementsOfCutRun(all) : all;
+  const checks = await withStartFailure(evaluateSteps(scenario, results, ending, isCutShort), scenario, journal, run);
+  const failures = judgements.filter(({ held }) => !held);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
   checks.push(...[...judgements, ...probed, ...await evaluatePings(scenario, results, journal, run)].map(outcomeOf));
+  if (isCutShort) return { checks, figures: {}, caveats: [], failures };
   if ((scenario.eventually ?? []).some(asksForPackets)) {
     checks.push(withKind(await evaluatePackets(journal, run), 'eventually'));
   }
@@ -46,8 +51,20 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
   await watchNodes(watched, journal, run, endsAt);
   const { figures, caveats } = watched.end(results, endsAt);
   checks.push(...checkBounds(scenario.measures ?? [], figures));
-  return { checks, figures, caveats: [...workloadCaveats(scenario, results, true), ...caveats],
-    failures: judgements.filter(({ held }) => !held) };
+  return { checks, figures, caveats: [...workloadCaveats(scenario, results, true), ...caveats], failures };
+}
+
+const isStorm = ({ name, held }: Judgement): boolean => name === STORM_CHECK && !held;
+
+/** A fork may have added a workload of its own. */
+const hasFailedSetUp = (results: readonly StepResult[]): boolean =>
+  results.some(({ failsSetUp }) => failsSetUp) && !results.some(({ step }) => isWorkload(step));
+
+/** What stands of a run that has ended early: its storm, or else the `check` steps that its set-up has taken. */
+export function judgementsOfCutRun(all: readonly Judgement[]): Judgement[] {
+  // A storm's chain of causes passes through all its connections, and takes longer to read than the run.
+  const storms = all.filter(isStorm).map(({ cause: _cause, ...storm }) => storm);
+  return storms.length > 0 ? storms : all.filter(({ kind }) => kind === 'step');
 }
 
 async function evaluatePings(scenario: Scenario, results: readonly StepResult[], journal: Journal, run: string):
@@ -101,8 +118,9 @@ async function evaluateRecorded(scenario: Scenario, journal: Journal, run: strin
   return asked.end(endsAt);
 }
 
-/** A check for every step that can fail, and for what is asked of workloads. */
-export function evaluateSteps(scenario: Scenario, results: readonly StepResult[], ending: Ending): CheckOutcome[] {
+/** A check for every step that can fail and, unless the run was cut short, for what is asked of workloads. */
+export function evaluateSteps(scenario: Scenario, results: readonly StepResult[], ending: Ending,
+  isCutShort = hasFailedSetUp(results)): CheckOutcome[] {
   const checks: CheckOutcome[] = [];
   const ofSteps = results.filter(({ index }) => index < scenario.steps.length);
   for (const result of results) {
@@ -111,9 +129,11 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
     if (result.index >= scenario.steps.length && result.step.expect === undefined) continue;
     const step = result.index + 1;
     const name = `step ${step}: ${nameOf(result)}`;
-    checks.push(result.complaints.length === 0 ? { name, held: true, detail: '' }
-      : { name, held: false, kind: 'step', step, detail: result.complaints.join('; '), at: result.endedAt });
+    const detail = [...result.complaints, ...result.failsSetUp && isCutShort ? [untakenSteps(scenario, results)] : []];
+    checks.push(detail.length === 0 ? { name, held: true, detail: '' }
+      : { name, held: false, kind: 'step', step, detail: detail.join('; '), at: result.endedAt });
   }
+  if (isCutShort) return checks;
   const missing = scenario.steps.length - ofSteps.length;
   if (ending !== 'done' || missing > 0) {
     checks.push({ name: 'every step ended', held: false, kind: 'unfinished', detail: ending === 'stuck'
@@ -121,6 +141,14 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
   }
   return [...checks, ...evaluateWorkloads(scenario, results).map((check) => withKind(check, 'workload')),
     ...evaluateAvailability(scenario, results).map((check) => withKind(check, 'availability'))];
+}
+
+function untakenSteps({ steps }: Scenario, results: readonly StepResult[]): string {
+  const ended = new Set(results.map(({ index }) => index));
+  const taken = steps.findIndex((step, index) => !ended.has(index) || isWorkload(step));
+  if (taken < 0) return 'the set-up has failed';
+  const which = taken + 1 === steps.length ? `step ${steps.length} was` : `steps ${taken + 1} to ${steps.length} were`;
+  return `the set-up has failed, so ${which} not taken`;
 }
 
 /** What the scenario asks of the whole lab, with the moments at which steps did. */

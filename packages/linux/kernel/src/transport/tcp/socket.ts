@@ -1,5 +1,6 @@
 // A connection as a program sees it. RFC 9293 section 3.9.1, socket(7).
 
+import type { SimTime } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import type { Errno, KeepaliveTimes, PortReuse, TcpInfo, TcpSocket } from '../../sockets.js';
 import { type CongestionControl, defaultCongestionControl } from '../../tunables.js';
@@ -14,6 +15,8 @@ import type { Tcp } from './tcp.js';
 import { optionBytes } from './options.js';
 
 const PORT_MAX = 65535;
+/** EPIPE is a reset that follows the peer's FIN. */
+const REBUFFS: ReadonlySet<Errno | undefined> = new Set<Errno>(['ECONNREFUSED', 'ECONNRESET', 'EPIPE']);
 const NOTHING = new Uint8Array(0);
 
 export class BoundTcpSocket implements TcpSocket, Owner {
@@ -27,6 +30,8 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   reuse: PortReuse | undefined = undefined;
   private connection: Connection | undefined = undefined;
   private error: Errno | undefined = undefined;
+  /** When the program called connect; -1 if it did not. */
+  private openedAt: SimTime = -1;
   private closed = false;
   private watched = false;
   private times = NO_KEEPALIVE_TIMES;
@@ -169,6 +174,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     if (!Number.isInteger(port) || port < 1 || port > PORT_MAX) return 'EINVAL';
     const connection = this.tcp.open(this, address, port);
     if (typeof connection === 'string') return connection;
+    this.openedAt = this.tcp.core.port.now();
     this.adopt(connection);
     return undefined;
   }
@@ -290,8 +296,10 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   }
 
   ended(): void {
-    const { state } = this.connection!;
+    const { state, side, remote, remotePort } = this.connection!;
     if (state.name === 'CLOSED') this.error = state.error;
+    const { openedAt } = this;
+    if (openedAt >= 0 && REBUFFS.has(this.error)) side.core.onRebuffed?.(side.netns, remote, remotePort, openedAt);
     this.onReadable?.();
     this.onWritable?.();
   }

@@ -1,0 +1,44 @@
+// The check `no-reconnect-storms`. The hosts count failed connections, and record the storm that it describes.
+
+import type { HostEvent } from '@netreel/host';
+import { MILLISECOND, writeDuration } from '@netreel/sim';
+import { formatIpv4 } from '@netreel/wire';
+import type { LabCheck } from '../check-watch.js';
+import type { LabFold } from '../lab-fold.js';
+
+export const STORM_CHECK = 'no-reconnect-storms';
+
+type Storm = Extract<HostEvent, { type: 'ReconnectStormSeen' }>;
+
+export function noReconnectStorms(): LabCheck {
+  let storm: Storm | undefined;
+  return {
+    name: STORM_CHECK,
+    withinNs: 0,
+    watches: /^ReconnectStormSeen$/,
+    see: ({ record }) => void (storm ??= record.body as Storm),
+    complaint: (fold) => storm && describeStorm(storm, fold),
+  };
+}
+
+function describeStorm(storm: Storm, fold: LabFold): string {
+  const { container, connections, spanNs, address, port, toServer, faults } = storm;
+  const span = writeDuration(Math.ceil(spanNs / MILLISECOND) * MILLISECOND);
+  return (
+    `reconnect storm of ${container}: in ${span} it opened ${connections} connections that were refused or reset, `
+    + `${toServer === connections ? 'all' : toServer} of them to port ${port} of ${ownerOf(address, fold)}, `
+    + `under the fault ${faults}`
+  );
+}
+
+/** The bridges of several hosts can have the same address, which then names nobody. */
+function ownerOf(address: string, fold: LabFold): string {
+  const names = fold
+    .hosts()
+    .flatMap(({ tables: { engine } }) =>
+      [...engine.endpoints.values()]
+        .filter((endpoint) => formatIpv4(endpoint.address) === address)
+        .flatMap((endpoint) => engine.containers.get(endpoint.container)?.name ?? []),
+    );
+  return names.length === 1 ? `${names[0]!} (${address})` : address;
+}
