@@ -4,6 +4,7 @@ import { BufferedHistory, runEmbedded } from '@netreel/lab';
 import { NEVER, SECOND } from '@netreel/sim';
 import { beginningKeysOf } from './beginning.js';
 import { bareResultOf, recordedLab } from './recorded-lab.js';
+import { startedLab } from './started-lab.js';
 
 const STEPS = [
   { host1: 'docker run -d -p 80:80 nginx' },
@@ -38,4 +39,19 @@ it.each([
     expect(lab.record(wanted)).toMatchObject({ windows: cold.windows, results: cold.results.map(bareResultOf) });
     deepStrictEqual([...batches.map(() => lab.nextBatch()), lab.nextBatch()], [...batches, 'end']);
   }
+});
+
+it('the final reads of a started lab wait for a fault that comes after the last step', () => {
+  const operations = { increment: 'redis-cli -h db incr n', read: 'redis-cli -h db incrby n 0' };
+  const steps = [
+    { host1: 'docker network create net && docker run -d --name db --network net redis:7 redis-server --save ""' },
+    { host1: 'docker run -d --name client --network net redis:7 sleep 3600' },
+    { workload: { name: 'w', from: 'client', for: '1s', settle: '1s', ...operations } },
+    { wait: '2s' },
+  ];
+  const meanwhile = [{ at: '20s', host1: 'docker restart db' }];
+  const job = { scenario: { name: 'a', hosts: 1, steps, meanwhile }, files: {} };
+  const lab = startedLab();
+  const setup = lab.setUp(job, false);
+  expect('at' in setup ? lab.runInPlace(job) : setup).toMatchObject({ failures: [{ check: 'no-lost-writes of w' }] });
 });

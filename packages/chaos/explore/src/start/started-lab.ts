@@ -52,6 +52,8 @@ export function startedLab(given?: { readonly trial: TrialRun; readonly history:
     trial?.close();
     trial = undefined;
   };
+  // The final reads have to wait for the faults, which a started lab does not know yet.
+  const readsBefore = (at: SimTime): boolean => trial!.operator.finalReadsAt() < at;
   const runRest = (job: Job, startedMs?: number): Report => {
     const { steps, meanwhile = [] } = readOf(job);
     if (history !== undefined) trial!.recordTo(undefined);
@@ -68,7 +70,8 @@ export function startedLab(given?: { readonly trial: TrialRun; readonly history:
     }
     const firstWorkload = scenario.steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
     const isLate = (): boolean => performance.now() - startedMs > (job.limitMs ?? Infinity);
-    trial.runUntil(at, { step: job.setupSteps === undefined ? undefined : firstWorkload, when: isLate });
+    const step = job.setupSteps === undefined ? undefined : firstWorkload;
+    trial.runUntil(at, { step, when: () => isLate() || readsBefore(at) });
     const hasRealProcesses = !canFork();
     prepareFork();
     if (isLate() || !canFork()) return runRest(job, startedMs);
@@ -85,7 +88,7 @@ export function startedLab(given?: { readonly trial: TrialRun; readonly history:
       return isSame;
     },
     setUp: (job, keepsHistory) => attempt(job, drop, () => setUp(job, keepsHistory)),
-    runUntil: (at) => trial!.runUntil(at),
+    runUntil: (at) => trial!.runUntil(at, { when: () => readsBefore(at) }),
     run(job, skipsOptimiser) {
       if (skipsOptimiser) setFlagsFromString('--no-turbofan');
       const report = runRest(job);
