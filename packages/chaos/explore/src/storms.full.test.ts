@@ -8,9 +8,8 @@ import { WrittenScenario } from './written.js';
 const SERVER = [{ host1: 'docker network create net' }, { host1: 'docker run -d --name web --network net nginx' }];
 const CUT = { fault: { cut: 1, container: 'web', for: '3s' } };
 /** It asks once a second, and at once after a failure. */
-const CLIENT = {
-  host1: `docker run -d --name app --network net busybox sh -c 'while :; do wget -qO- web && sleep 1; done >/dev/null 2>&1'`,
-};
+const LOOP = 'while :; do wget -qO- web && sleep 1; done >/dev/null 2>&1';
+const CLIENT = { host1: `docker run -d --name app --network net busybox sh -c '${LOOP}'` };
 
 it('a storm ends its run, is reported once, and the search goes on', async () => {
   const load = { workload: { name: 'w', from: 'host1', to: 'http://172.18.0.2/', for: '30s', rate: '1/s' } };
