@@ -16,6 +16,11 @@ const STEPS = [
   { wait: '1s' },
 ];
 
+const OTHER_STEPS = [
+  { at: '1m', host1: 'true' },
+  { workload: { name: 'other', from: 'router', to: 'http://host1/', for: '1s' } },
+];
+
 function sourceOf(content: object) {
   const text = JSON.stringify({ hosts: 2, ...content });
   const scenario = readScenario('a', text);
@@ -32,7 +37,7 @@ it.each([
   const cold = await runEmbedded(wanted.scenario, 'cold', undefined, () => undefined, { committed: history.sink });
   const batches = history.take();
   for (const step of STEPS.keys()) {
-    const other = sourceOf({ ...keys, meanwhile: [], steps: [...STEPS.slice(0, step), { at: '1m', host1: 'true' }] });
+    const other = sourceOf({ ...keys, meanwhile: [], steps: [...STEPS.slice(0, step), ...OTHER_STEPS] });
     expect(beginningKeysOf(other.scenario)[step]).toBe(beginningKeysOf(wanted.scenario)[step]);
     const lab = recordedLab();
     lab.runTo(other, step, until);
