@@ -86,7 +86,8 @@ export function findExec(core: EngineCore, id: string): ExecRow | Refusal {
 /** What follows from the end of an exec's process. */
 export function execProcessEnded(core: EngineCore, id: string, exitCode: number): void {
   const exec = core.tables.execs.get(id);
-  if (exec === undefined || exec.status !== 'running') return;
-  core.emit({ type: 'ExecEnded', id, container: exec.container, exitCode });
+  if (exec !== undefined && exec.status !== 'running') return;
+  // `docker rm -f` removes the exec before its process has ended, and its client still waits.
+  if (exec !== undefined) core.emit({ type: 'ExecEnded', id, container: exec.container, exitCode });
   core.ended('exec', id, { exitCode, error: '' });
 }
