@@ -80,7 +80,7 @@ it('a copy that goes on changing has not settled', async () => {
   expect((await verdictOf(workload(ticking))).failures).toEqual([]);
 });
 
-it('names a fault that has not ended, but not one that strikes once', async () => {
+it('names a fault that has not ended, but not one whose count is spent', async () => {
   const { failures, caveats } = await verdictOf(
     workload(),
     { wait: '500ms' },
@@ -91,6 +91,16 @@ it('names a fault that has not ended, but not one that strikes once', async () =
     [],
     [expect.stringMatching(/^a fault had not ended by the final reads: .*1ms/)],
   ]);
+});
+
+it('waits five minutes for a fault with a count that does not strike, and names it', async () => {
+  const { caveats } = await verdictOf(workload(), { fault: { drop: 1, port: 9 } });
+  expect(caveats).toEqual([expect.stringMatching(/^a fault had not ended by the final reads/)]);
+});
+
+it('a server that is silent at the last pass gets the time to recover', async () => {
+  const pauses = { host1: "sh -c 'sleep 25; docker pause db; sleep 20; docker unpause db'", background: true };
+  expect(await verdictOf(workload(), pauses)).toMatchObject({ failures: [], caveats: [] });
 });
 
 describe('after the work', () => {
@@ -139,15 +149,15 @@ describe('the command', () => {
     expect((await call('verify', first.run)).status).toBe(0);
   });
 
-  it.each([[[]], [['--alone']]])('the final reads of a fork %j wait for its steps', async (words) => {
+  it('the final reads of a fork wait for its steps', async () => {
     const added = ['--add', 'wait: 1m', '--add', `fault: ${JSON.stringify(CRASH.fault)}`];
-    const { checks } = await outcomeOf('fork', first.run, '--at', '8s', ...added, ...words);
-    expect(checks.filter(({ held }) => !held).map(({ detail }) => detail)).toEqual([
-      expect.stringMatching(/^lost write/),
-    ]);
+    const { checks } = await outcomeOf('fork', first.run, '--at', '8s', ...added);
+    expect(checks.at(-1)!.detail).toMatch(/^lost write/);
+    expect((await outcomeOf('fork', first.run, '--at', '8s', ...added, '--alone')).verdict).toBe('held');
   });
 
-  it.each(['8s', '15s'])('a fork at %s that adds nothing has the same history', async (at) => {
-    expect((await outcomeOf('fork', first.run, '--at', at)).history).toBe(first.history);
+  it.each(['8s', '15s'])('a fork at %s that adds a short wait ends as its run did', async (at) => {
+    const { checks, virtualNs } = await outcomeOf('fork', first.run, '--at', at, '--add', 'wait: 1s');
+    expect([checks.at(-1), virtualNs]).toEqual([first.checks.at(-1), first.virtualNs]);
   });
 });

@@ -87,7 +87,7 @@ function vanishedItems(operations: readonly ClientOperation[]): Anomaly | undefi
     const writes = operations.filter(({ type, value }) => type !== 'read' && examples.has(canonical(value)));
     return anomalyOf(
       LOST_WRITE,
-      `${nameOperation(read)} lacks ${gone.length} of the values that earlier reads returned: `
+      `${nameOperation(read)} lacks ${gone.length} unacknowledged ${gone.length === 1 ? 'value' : 'values'} that earlier reads returned: `
         + `${gone.length > EXAMPLES_MAX ? '…, ' : ''}${values}`,
       read,
       [...writes, ...new Set(examples.values())],

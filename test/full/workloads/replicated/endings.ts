@@ -29,7 +29,7 @@ export const ENDINGS: Readonly<Record<string, Ending>> = {
   },
   'for under meanwhile': { meanwhile: [{ at: '10s', fault: { drop: 'all', ...POLLS, for: '40s' } }] },
   'for, after the last step': { meanwhile: [{ at: '50s', fault: { partition, for: '5s' } }] },
-  'a count of messages': { steps: [{ fault: { drop: 10, ...POLLS } }] },
+  'a count of messages': { steps: [{ fault: { drop: 45, ...POLLS } }] },
   'times': { steps: [{ fault: { loss: '100%', ...POLLS, times: 20 } }] },
   'restore after a kill': { steps: [{ fault: { kill: 'n1', for: '40s', restore: true } }] },
   'restore after a power loss': { steps: [{ fault: { 'power-loss': 'host3', 'for': '10s', 'restore': true } }] },

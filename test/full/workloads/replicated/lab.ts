@@ -53,7 +53,7 @@ export async function verdictOf(trial: Trial): Promise<Verdict> {
   expect(checks.filter((each) => each !== check && !each.held)).toEqual([]);
   return {
     isHeld: check.held,
-    detail: check.detail,
+    detail: check.evidence?.text ?? check.detail,
     targets: check.evidence?.targets,
     caveats: workloadCaveats(scenario, results, true).map(({ detail }) => detail),
   };

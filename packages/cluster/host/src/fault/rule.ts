@@ -208,7 +208,7 @@ export const holdsInCopy = ({ effect }: FaultRule): boolean =>
 export const strikesAlways = (rule: FaultRule): boolean =>
   !isAboutTraffic(rule) || (rule.chancePpm >= 1_000_000 && rule.count === 0 && !EFFECTS[rule.effect.kind].sparesSome);
 
-/** Whether it strikes once or a few times, and leaves nothing in force that would have to end. */
-export const isMomentary = ({ effect, count }: FaultRule): boolean =>
-  count > 0 || effect.kind === 'nat-flush' || (effect.kind === 'after-file-calls' && effect.strike.kind === 'kill')
+/** Whether it strikes once, and leaves nothing in force that would have to end. */
+export const isMomentary = ({ effect }: FaultRule): boolean =>
+  effect.kind === 'nat-flush' || (effect.kind === 'after-file-calls' && effect.strike.kind === 'kill')
   || (effect.kind === 'container' && effect.action !== 'pause' && effect.everyNs === 0);

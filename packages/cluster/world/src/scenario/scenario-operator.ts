@@ -6,28 +6,16 @@ import { hostFileChange, lineWith } from '@netreel/host';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
 import { complaintsAbout } from './expect.js';
+import { FinalReadOrders, type RunningWorkload } from './final-read-orders.js';
 import { RepeatedTests, awaitsTests } from './repeated-tests.js';
 import { type CommandResult, type Session, openSession } from './session.js';
 import { type CommandStep, type Scenario, type Step, type StepResult, isWorkload } from './spec.js';
 import { TypistFiles } from './typist-files.js';
 
-interface Running {
-  readonly step: CommandStep;
+interface Running extends RunningWorkload {
   readonly index: number;
-  readonly node: number;
-  readonly startedAt: SimTime;
   readonly firstAt: SimTime;
   readonly session: Session;
-  /** Of a checked workload: its latest interim history, and when its final reads were ordered. */
-  interim?: string;
-  orderedAt?: SimTime;
-}
-
-/** The operator of the run from which a fork branches off at `at`. With `alone` it gives no orders from then on. */
-interface Parent {
-  readonly operator: ScenarioOperator;
-  readonly at: SimTime;
-  readonly alone: boolean;
 }
 
 /** How long `within` waits before it asks again. */
@@ -39,7 +27,6 @@ const QUIET: ReadonlySet<Step['kind']> = new Set(['wait', 'phase', 'gather', 'ch
 
 /** A background command nobody expects anything of may run for ever. */
 const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
-const hasFinalReads = ({ step }: Running): boolean => step.workload?.finalReadsNs !== undefined;
 /** Whether the step `next` waits for a command that runs in the background. */
 const awaits = (next: Step | undefined, step: CommandStep): boolean =>
   (next?.kind === 'gather' ? mustEnd(step) && step.workload === undefined : awaitsTests(next, step));
@@ -53,6 +40,7 @@ export class ScenarioOperator implements Operator {
   endsEarly: boolean;
   /** Set by either: no further step starts. */
   isCutShort = false;
+  readonly finalReads: FinalReadOrders;
   /** Until the first workload, or until something under `meanwhile` can have disturbed the steps. */
   private isSettingUp: boolean;
   private readonly files: TypistFiles;
@@ -72,13 +60,6 @@ export class ScenarioOperator implements Operator {
   private restUntil: SimTime = 0;
   private livedUntil: SimTime = 0;
   private retry: { readonly running: Running; readonly at: SimTime } | undefined;
-  /** When the last command ended, or the last step under `meanwhile` began. */
-  private busyUntil: SimTime = 0;
-  /** The checked workloads that run. */
-  private readonly checked = new Set<Running>();
-  private parent: Parent | undefined;
-  /** From then on the operator of a fork orders the final reads. */
-  private forkedAt: SimTime = NEVER;
   private readonly engines: HostEngines;
   private readonly nodeIndexes: ReadonlyMap<string, number>;
 
@@ -93,6 +74,7 @@ export class ScenarioOperator implements Operator {
     this.saved = beside?.saved ?? new Map();
     this.engines = beside?.engines ?? new HostEngines(lab);
     this.calls = callsBefore;
+    this.finalReads = new FinalReadOrders(lab, () => this.stepsEndAt());
     this.endsEarly = callsBefore === 0;
     this.isSettingUp = scenario.steps.some(isWorkload);
     this.distanceNs = Underlay.of(lab).lookaheadNs;
@@ -101,19 +83,13 @@ export class ScenarioOperator implements Operator {
     this.freeAt = scenario.thinkTimeNs;
   }
 
-  /** Makes this the operator of a fork's added steps, for which the parent's final reads then wait too. */
-  continues(parent: Parent): void {
-    this.parent = parent;
-    parent.operator.forkedAt = parent.at;
-  }
-
   nextAt(): SimTime {
     let at = this.orders.length > 0 ? this.orders[0]!.at : NEVER;
     // What gives no order is no reason for a window.
     const stepAt = this.nextIsQuiet() ? NEVER : this.nextStepAt();
     if (stepAt < at) at = stepAt;
     if (this.meanwhileAt() < at) at = this.meanwhileAt();
-    at = Math.min(at, this.finalReadsAt());
+    at = Math.min(at, this.finalReads.nextAt());
     return this.retry !== undefined && this.retry.at < at ? this.retry.at : at;
   }
 
@@ -141,7 +117,7 @@ export class ScenarioOperator implements Operator {
     // Instant steps (faults) free the way for the next one within the same window.
     while (this.nextStepAt() < until) this.startStep(this.scenario.steps[this.next]!, this.nextStepAt());
     while (this.meanwhileAt() < until) this.startMeanwhile();
-    if (this.finalReadsAt() < until) this.orderFinalReads();
+    for (const order of this.finalReads.take(until)) this.order(order);
     let due = 0;
     while (due < this.orders.length && this.orders[due]!.at < until) due++;
     return due === 0 ? NO_ORDERS : this.orders.splice(0, due);
@@ -154,18 +130,18 @@ export class ScenarioOperator implements Operator {
       return;
     }
     if (record.body.type === 'ReconnectStormSeen') return this.endsEarly ? this.dropAll() : undefined;
-    if (record.body.type === 'InterimHistoryKept') {
-      const { workload, history } = record.body as unknown as { workload: string; history: string };
-      for (const each of this.checked) if (each.step.workload!.name === workload) each.interim = history;
-      return;
-    }
+    this.finalReads.observe(node, record);
     const { call } = record.body as unknown as { call: number };
     const running = this.sessionOfCall.get(call);
     if (running === undefined) return;
     if (isLastAnswer(record)) this.sessionOfCall.delete(call);
     const at = record.at + this.distanceNs;
     this.goOn(running, running.session.answered(record.body, at), at);
-    if (running.session.result !== undefined) this.ended(running, running.session.result, record.at);
+    const { interim, session: { result } } = running;
+    if (result === undefined) return;
+    // A later step may end the clients of a workload, as by the removal of their container.
+    const isEnded = interim !== undefined && result.exit !== 0;
+    this.ended(running, isEnded ? { exit: 0, stdout: interim, stderr: '' } : result, record.at);
   }
 
   windowEnded(until: SimTime): void {
@@ -175,7 +151,7 @@ export class ScenarioOperator implements Operator {
   done(): boolean {
     return !this.hasStepsLeft() && this.retry === undefined && this.orders.length === 0
       && this.freeAt !== NEVER && this.livedUntil >= this.restUntil
-        && ![...this.running.values()].some((running) => mustEnd(running.step)) && this.allChecked().length === 0;
+        && ![...this.running.values()].some((running) => mustEnd(running.step)) && this.finalReads.all.length === 0;
   }
 
   /** Background commands without an expectation that were still running when the scenario was over. */
@@ -184,7 +160,7 @@ export class ScenarioOperator implements Operator {
       this.report({ step, index, startedAt, endedAt: now, exit: -1, stdout: '', stderr: '', complaints: [] });
     }
     this.running.clear();
-    this.checked.clear();
+    this.finalReads.workloads.clear();
   }
 
   /** A time before which this step does not start. NEVER while a step that outlasts its window has to start first. */
@@ -201,7 +177,7 @@ export class ScenarioOperator implements Operator {
   /** Ends the run at once. The commands that are under way get no result. */
   private dropAll(): void {
     this.isCutShort = true;
-    for (const each of [this.running, this.checked, this.sessionOfCall]) each.clear();
+    for (const each of [this.running, this.finalReads.workloads, this.sessionOfCall]) each.clear();
     this.retry = undefined;
     this.orders.length = this.freeAt = this.restUntil = 0;
   }
@@ -223,43 +199,18 @@ export class ScenarioOperator implements Operator {
     return this.isCutShort ? NEVER : this.scenario.meanwhile?.[this.nextMeanwhile]?.at ?? NEVER;
   }
 
-  /** Those of this operator and of its parents. */
-  private allChecked(): Running[] {
-    return [...this.parent?.operator.allChecked() ?? [], ...this.checked];
-  }
-
-  /** When the last step is over, and the work of the checked workloads too. NEVER until that is known. */
+  /** NEVER while a step is still to come, or a command has to end. */
   private stepsEndAt(): SimTime {
     const isOpen = this.hasStepsLeft() || this.retry !== undefined || this.meanwhileAt() < NEVER
       || [...this.running.values()].some(({ step }) => mustEnd(step) && step.workload === undefined);
-    if (isOpen) return NEVER;
-    const { parent } = this;
-    return Math.max(this.freeAt, this.busyUntil, parent?.at ?? 0,
-      parent === undefined || parent.alone ? 0 : parent.operator.stepsEndAt(),
-      ...this.allChecked().map(({ startedAt, step }) => startedAt + step.workload!.lastsNs));
-  }
-
-  /** When this operator orders the final reads that are still waiting. */
-  finalReadsAt(): SimTime {
-    if (this.checked.size === 0 && this.parent === undefined) return NEVER;
-    const at = this.allChecked().some(({ orderedAt }) => orderedAt === undefined) ? this.stepsEndAt() : NEVER;
-    return at < this.forkedAt ? at : NEVER;
-  }
-
-  private orderFinalReads(): void {
-    const at = this.finalReadsAt();
-    for (const running of this.allChecked().filter(({ orderedAt }) => orderedAt === undefined)) {
-      running.orderedAt = at;
-      const body = { type: 'FinalReadsOrdered', workload: running.step.workload!.name };
-      this.order({ node: running.node, at, body });
-    }
+    return isOpen ? NEVER : this.freeAt;
   }
 
   /** What happens beside the steps neither waits for them nor holds them up. */
   private startMeanwhile(): void {
     const index = this.scenario.steps.length + this.nextMeanwhile;
     const step = this.scenario.meanwhile![this.nextMeanwhile++]!;
-    this.busyUntil = Math.max(this.busyUntil, step.at!);
+    this.finalReads.holdUntil(step.at!);
     this.isSettingUp &&= step.kind === 'seed';
     if (step.kind === 'command') return this.begin(step, index, step.at!, step.at!);
     this.orderEverywhere(step, step.at!);
@@ -318,6 +269,7 @@ export class ScenarioOperator implements Operator {
   private orderEverywhere(step: Step, at: SimTime): void {
     if (step.kind === 'seed') this.orderEverybody(at, { type: 'SeedChanged', seed: step.seed } as AnyRecord);
     if (step.kind === 'fault') {
+      this.finalReads.faultBegan(step);
       const until = step.forNs === undefined ? NEVER : at + step.forNs;
       for (const rule of step.rules) {
         this.orderEverybody(at, { type: 'FaultOrdered', rule: { ...rule, until } } as unknown as AnyRecord);
@@ -343,7 +295,7 @@ export class ScenarioOperator implements Operator {
     const session = workload?.test ? new RepeatedTests(workload.test, workload.lastsNs, open) : open();
     const running: Running = { step, index, node, startedAt: at, firstAt, session };
     this.running.set(index, running);
-    if (hasFinalReads(running)) this.checked.add(running);
+    if (step.workload?.finalReadsNs !== undefined) this.finalReads.workloads.add(running);
     this.goOn(running, session.start(at), at);
     if (session.result !== undefined) this.ended(running, session.result, at);
   }
@@ -356,13 +308,11 @@ export class ScenarioOperator implements Operator {
     });
   }
 
-  private ended(running: Running, given: CommandResult, at: SimTime): void {
+  private ended(running: Running, result: CommandResult, at: SimTime): void {
     const { step, index, interim } = running;
     this.running.delete(index);
-    this.checked.delete(running);
-    this.busyUntil = Math.max(this.busyUntil, at + this.distanceNs);
-    // A later step may end the clients of a workload, as by the removal of their container.
-    const result = interim !== undefined && given.exit > 0 ? { exit: 0, stdout: interim, stderr: '' } : given;
+    const spentAt = this.finalReads.workloads.delete(running) && { ...this.finalReads.spentAt };
+    this.finalReads.holdUntil(at + this.distanceNs);
     const isBeside = index >= this.scenario.steps.length;
     const complaints = isBeside && step.expect === undefined ? [] : complaintsAbout(step.expect, result);
     const next = at + this.distanceNs + RETRY_NS;
@@ -378,7 +328,7 @@ export class ScenarioOperator implements Operator {
     const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
     this.isCutShort ||= failsSetUp;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
-      ...(interim !== undefined && { interim }), ...(failsSetUp && { failsSetUp }) });
+      ...(interim !== undefined && { interim }), ...(spentAt && { spentAt }), ...(failsSetUp && { failsSetUp }) });
   }
 
   private report(result: StepResult): void {

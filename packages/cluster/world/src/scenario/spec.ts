@@ -244,6 +244,8 @@ export interface StepResult {
   readonly complaints: readonly string[];
   /** Of a checked workload: its history before the last step. That is also its output if its clients were ended. */
   readonly interim?: string;
+  /** Of a checked workload: when each fault rule with a count had ended, by its id. */
+  readonly spentAt?: Readonly<Record<string, SimTime>>;
   /** It is the first that failed before the first workload, and no step has started since. */
   readonly failsSetUp?: true;
 }

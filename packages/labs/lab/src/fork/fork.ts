@@ -51,7 +51,7 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
     const orders = fork.seed === undefined ? []
       : lab.nodes.map((_, node) => ({ node, at: fork.at, body: { type: 'SeedChanged', seed: fork.seed! } }));
     const alone = fork.alone || scenario === undefined;
-    if (parent !== undefined) added.continues({ operator: parent, at: fork.at, alone });
+    if (parent !== undefined && !alone) added.finalReads.continues(parent.finalReads, fork.at);
     parent = added;
     operator = new ForkedOperator(operator, { at: fork.at, orders, alone }, added);
   });

@@ -10,7 +10,7 @@ import {
   silentTargetsOf,
 } from '@netreel/checkers';
 import { describeFault, isMomentary } from '@netreel/host';
-import { SECOND, formatTime, writeDuration } from '@netreel/sim';
+import { NEVER, SECOND, formatTime, writeDuration } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
 import type { FaultStep, StepResult } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
@@ -26,11 +26,16 @@ export const faultText = ({ rules }: FaultStep): string =>
   rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
 
 export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
+  const spentAt = new Map(results.flatMap((result) => Object.entries(result.spentAt ?? {})));
   return results.flatMap((result) => {
     const { step, startedAt: from } = result;
     if (step.kind !== 'fault') return [];
     const isBrief = step.forNs === undefined && step.rules.every(isMomentary);
-    return [{ text: faultText(step), isBrief, from, until: isBrief ? from + roundNs : endOfFault(result, results) }];
+    const until = Math.min(
+      endOfFault(result, results),
+      Math.max(...step.rules.map(({ id }) => spentAt.get(id) ?? NEVER)),
+    );
+    return [{ text: faultText(step), isBrief, from, until: isBrief ? from + roundNs : until }];
   });
 }
 

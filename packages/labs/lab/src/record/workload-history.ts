@@ -34,9 +34,11 @@ export function judgedHistoryOf(
   return isTornDown ? { history: interim, whyInterim: 'no target answered after them' } : { history };
 }
 
-/** When the last answered final read began, or else the last operation. */
+/** When the last answered read after the work began, or else the last operation. */
 export function lastReadOf({ operations }: ClientHistory): number {
-  const reads = finalReadsOf(operations);
+  const reads = operations.filter(
+    ({ phase, outcome }) => (phase === 'final' || phase === 'repeated') && outcome === 'ok',
+  );
   return (reads.length > 0 ? reads : operations).reduce((latest, { start }) => Math.max(latest, start), 0);
 }
 

@@ -25,7 +25,7 @@ export interface Workers {
 
 /** The longest time after the scenario's end: the first reads may have begun late, and a change may be missing. */
 export const finalReadsNsOf = ({ recoverNs, settleNs = 0 }: ClientsPlan): number =>
-  2 * HEALING_MAX_NS + 3 * recoverNs + 2 * settleNs;
+  2 * HEALING_MAX_NS + 4 * recoverNs + 2 * settleNs;
 
 export function* runToEnd(runtime: ClientRuntime, workers: Workers): Operation<ClientHistory> {
   const failure = yield* workers.work();

@@ -68,30 +68,41 @@ export class FinalReads {
   *settle(prepare?: () => Operation<void>): Operation<string | undefined> {
     const { runtime, plan } = this;
     const beganAt = runtime.now();
-    const recoverUntil = beganAt + plan.recoverNs;
     const settleNs = plan.settleNs ?? 0;
     // A copy may change a last time at the end of `recover`, and a failover that has begun then may take `settle`.
-    const limit = recoverUntil + 2 * settleNs;
+    const limit = beganAt + plan.recoverNs + 2 * settleNs;
     this.contents.clear();
-    for (let changedAt = beganAt; ;) {
-      if (prepare !== undefined && runtime.now() <= recoverUntil) yield* prepare();
+    for (let changedAt = beganAt, wholeAt = beganAt, answeredAt = beganAt; ;) {
+      if (prepare !== undefined && runtime.now() <= beganAt + plan.recoverNs) yield* prepare();
       const passAt = runtime.now();
       if (yield* this.pass(this.audit.keys)) changedAt = runtime.now();
-      const isWhole = this.isWhole();
-      const isStable = settleNs === 0 || passAt >= changedAt + settleNs;
-      const hasRecovered = isWhole || runtime.now() >= recoverUntil;
-      if (hasRecovered && (isStable || this.unanswered.size > 0 || passAt >= limit)) {
-        if (this.unanswered.size > 0) return this.silence();
-        this.settling = { unchangedSince: this.lastChange!.start };
-        return isStable ? undefined : this.unsettled(runtime.now() - beganAt);
-      }
-      if (!hasRecovered) yield* this.pause(beganAt, recoverUntil);
+      const [isWhole, isAnswering] = [this.isWhole(), this.unanswered.size === 0];
+      // A late mishap gets as long to pass as an early one.
+      const recoverUntil = isAnswering ? Math.min(wholeAt + plan.recoverNs, limit) : answeredAt + plan.recoverNs;
+      if (!isWhole && runtime.now() < recoverUntil) yield* this.pause(recoverUntil - plan.recoverNs, recoverUntil);
+      else if (!isAnswering) return this.giveUp();
       else {
+        const isStable = settleNs === 0 || passAt >= changedAt + settleNs;
+        if (isStable || passAt >= limit) {
+          this.settling = { unchangedSince: this.lastChange!.start };
+          return isStable ? undefined : this.unsettled(runtime.now() - beganAt);
+        }
         const leftNs = Math.min(changedAt + settleNs, limit) - runtime.now();
         const gapNs = RECHECK_MIN_NS + Math.floor(Math.max(0, passAt - changedAt) / 2);
         yield* runtime.sleep(Math.max(0, Math.min(leftNs, gapNs)));
       }
+      if (isWhole) wholeAt = runtime.now();
+      if (isAnswering) answeredAt = runtime.now();
     }
+  }
+
+  /** The last answers of a cluster that has fallen silent say nothing of its end. */
+  private giveUp(): string | undefined {
+    for (const key of this.unanswered.keys()) {
+      for (const read of this.latest.get(key) ?? []) this.recorder.record({ ...read, phase: 'repeated' });
+      this.latest.delete(key);
+    }
+    return this.silence();
   }
 
   /** Returns whether a copy has changed, or has answered for the first time. */
