@@ -52,6 +52,8 @@ export interface Program {
   readonly entry: number;
   /** Registers 2n and 2n + 1 are the ends of group n. */
   readonly registers: number;
+  /** The number of capturing groups. The registers behind theirs belong to the search. */
+  readonly groups: number;
   readonly hasBackreference: boolean;
   readonly isUnicode: boolean;
   /** Every match contains these texts, and begins with the first. They may be empty. */
@@ -76,6 +78,7 @@ export function compile(pattern: AST.Pattern, groups: readonly AST.CapturingGrou
     code,
     entry,
     registers,
+    groups: groups.length,
     hasBackreference: code.some(({ does }) => does === 'backreference'),
     isUnicode: flags.includes('u'),
     literals: flags.includes('i') ? [''] : literalsOf(pattern),

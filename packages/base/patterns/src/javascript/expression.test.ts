@@ -73,3 +73,11 @@ it('refuses a mistake and a pattern beyond the limits', () => {
   expect(() => javascriptExpression(`${'('.repeat(1001)}${')'.repeat(1001)}`)).toThrow('more than 1000 nested groups');
   expect(javascriptExpression(`${'('.repeat(1000)}a${')'.repeat(1000)}`).matches('a')).toBe(true);
 });
+
+it('has no group that its pattern lacks', () => {
+  expect(
+    javascriptExpression(String.raw`^\d+$`, 'm')
+      .find('1\nmarker')!
+      .group(1),
+  ).toBeUndefined();
+});

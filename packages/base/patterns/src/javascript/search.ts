@@ -37,7 +37,9 @@ export class Search {
     for (let start = from; start <= text.length; start = this.behind(start)) {
       if (prefix !== '') start = text.indexOf(prefix, start);
       if (start < 0) break;
-      if (this.run(program.entry, start, stack)) return [start, this.position, ...registers.slice(2)];
+      if (this.run(program.entry, start, stack)) {
+        return [start, this.position, ...registers.slice(2, 2 * (program.groups + 1))];
+      }
     }
     return undefined;
   }
