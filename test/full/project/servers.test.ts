@@ -25,6 +25,8 @@ it(
     const folder = projectOf({ db: redis(7001, DURABLE), cache: redis(7002, '--requirepass sesame') });
     const { stdout } = await folder.init('--images simulated');
     expect(stdout.match(/\w+ may lose writes/g)).toEqual(['cache may lose writes']);
+    expect(folder.read('netreel.yaml')).toContain('check: liveness # accepts lost writes');
+    expect(folder.read('netreel.yaml')).toContain('fail-on: minor');
     expect(folder.read('netreel.yaml')).not.toContain('sesame');
     folder.limitDrill({ preset: 'full', idle: '2m' });
     const { cells } = await drillFolder(folder, { services: ['host1'], faults: ['power-loss', 'idle'] });

@@ -124,7 +124,9 @@ function* writeToAll(
     }
     writes.push(found);
     for (const member of found.members) open.delete(member);
-    if (found.volatility) notes.push(`${service.name} may lose writes without failing a drill: ${found.volatility}`);
+    if (found.volatility) {
+      notes.push(`${service.name} may lose writes, which its \`check: liveness\` accepts: ${found.volatility}`);
+    }
   }
   return { writes, notes };
 }

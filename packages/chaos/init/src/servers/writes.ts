@@ -90,7 +90,8 @@ export function* writesOf(
     const outcome = yield* tryWrite(trial, { from, ...keys }, candidates);
     if (typeof outcome === 'string') return outcome;
     const { target, members } = outcome;
-    const volatility = yield* volatilityOf(trial, store, server, writer, target);
+    // Replicas exist to keep writes, so only their owner may accept a loss.
+    const volatility = members.length > 1 ? undefined : yield* volatilityOf(trial, store, server, writer, target);
     // Replicas are targets too, since a failover may make one the primary.
     const to = [...new Set([target, ...members.flatMap((each) => targetsOf(each, from))])];
     const workload = { name: `${server.name}-writes`, from, to, ...keys, ...(volatility && { check: 'liveness' }) };

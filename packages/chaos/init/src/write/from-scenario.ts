@@ -52,7 +52,7 @@ export async function fromScenario(context: ProjectContext, file: string): Promi
   const drilled = {
     ...content,
     'start-times': startTimes,
-    'drill': content['drill'] ?? { 'idle': CLUSTER_IDLE, 'fail-on': 'major' },
+    'drill': content['drill'] ?? { 'idle': CLUSTER_IDLE, 'fail-on': 'minor', 'tolerated-loss': '0s' },
   };
   return {
     text: writeScenario(movedTo(SCENARIO_FILE, file, drilled, written.files), [

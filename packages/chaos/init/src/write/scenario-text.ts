@@ -2,7 +2,7 @@
 
 import { NEWEST_GENERATION, OUTSIDE_HOST, type ProjectSummary } from '@netreel/scenario';
 import { SECOND, writeDuration } from '@netreel/sim';
-import { Document, stringify, visit } from 'yaml';
+import { Document, isScalar, stringify, visit } from 'yaml';
 import type { ClusterPlan } from '../project/cluster-plan.js';
 import type { LabKeys } from '../project/lab-keys.js';
 import { Clients, type Requests, answerCommand, publishKey, targetKeys } from '../project/requests.js';
@@ -54,7 +54,10 @@ export function scenarioText(inspection: Inspection, keys: LabKeys): string {
     ...startTimeLines(inspection),
     'drill:',
     `  idle: ${keys.cluster ? CLUSTER_IDLE : '11m'}   # the longest time without requests to survive`,
-    '  fail-on: major   # minor findings are shown, and fail no drill',
+    '  fail-on: minor   # every failure counts; major accepts that a power loss takes the latest writes',
+    ...(traffic.some(({ workloads }) => workloads.some((each) => 'group' in each))
+      ? ['  tolerated-loss: 0s   # replicated servers may lose the acknowledged writes of this much time']
+      : []),
     ...(asked ? ['', 'templates:', '  probes:', ...requests.flatMap(answerStep(clients))] : []),
     '',
     'steps:',
@@ -112,7 +115,11 @@ export function stepLines(comment: string, steps: readonly object[]): string[] {
     Collection(_, node, parents) {
       const json = JSON.stringify(node.toJSON());
       // The list and its steps stay blocks.
-      node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
+      node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !/"(http|check)":/.test(json);
+    },
+    Pair(_, { key, value }) {
+      const isExcuse = isScalar(key) && key.value === 'check' && isScalar(value) && value.value === 'liveness';
+      if (isExcuse) value.comment = ' accepts lost writes; without this line they fail';
     },
   });
   const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedAsJSON: true, directives: false });
