@@ -90,6 +90,9 @@ export function announcementOf(
     `On ${engine.url}, confirm will create and then remove, named ${owner.name}*:`,
     ...Object.entries(rows).flatMap(([head, text]) => (text ? `    ${head.padEnd(12)}${text}` : [])),
     `${runs} runs, the ${controls} without the fault, take ${writeDuration(runs * runNs)} and the time to start.`,
+    ...(workloadsOf(scenario).some(({ finalReadsNs }) => finalReadsNs !== undefined)
+      ? ['Each also waits until the data of its checked workloads has settled; the key settle says for how long.']
+      : []),
     ...(cell.afterNs < cell.withinNs
       ? [`If the copy is slow to recover, further and longer runs give it all ${writeDuration(cell.withinNs)}.`]
       : []),
