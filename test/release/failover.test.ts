@@ -28,5 +28,7 @@ it('finds the writes that Sentinel loses, with the same history over processes',
   expect(await resultOf(`run ${findings[0].file} --mode processes`)).toMatchObject({ history, verdict: 'failed' });
 
   folder.write({ 'redis.conf': textOf('redis.conf').replaceAll('# ', '') });
+  expect((await resultOf(drill)).findings).toMatchObject([{ rule: 'group-loses-writes', severity: 'failure' }]);
+  folder.write({ 'netreel.yaml': folder.read('netreel.yaml').replace('tolerated-loss: 0s', 'tolerated-loss: 5s') });
   expect((await resultOf(drill)).findings).toMatchObject([{ rule: 'group-loses-writes', severity: 'warning' }]);
 }, 1_200_000);

@@ -39,6 +39,7 @@ it(
     expect(stdout).toContain('db1, db2, db3, db4 are the group db');
     expect(new Set(folder.read('netreel.yaml').match(/(?<=db\d: )host\d/g)).size).toBe(4);
     expect(folder.read('netreel.yaml')).not.toContain('sesame');
+    expect(folder.read('netreel.yaml')).toContain('tolerated-loss: 0s');
 
     const { rows, cells } = await drillFolder(folder, { faults: ['delay', 'lost', 'link'] });
     expect(rows.map(({ name }) => name)).toEqual(['cache', 'db4', 'db:leader', 'db:follower']);
@@ -54,6 +55,19 @@ it(
     const all = await drillFolder(folder, { services: ['db:all'], faults: ['restarts'] });
     expect(all.cells[0]!.action).toContain('db1, db3, db4, db2 are restarted in turn');
     expect(all.findings).toEqual([]);
+  },
+  TIME_MS,
+);
+
+it(
+  'measures how much a group loses with its power, and fails the drill that init has written',
+  async () => {
+    const lazy = '--appendfsync no';
+    const folder = projectOf({ db1: redis(`${FOLLOW} ${lazy}`), db2: redis(lazy) });
+    await folder.init('--images simulated');
+    const { verdict, findings } = await drillFolder(folder, { services: ['db:all'], faults: ['power-loss'] });
+    expect([verdict, findings]).toMatchObject(['failed', [{ rule: 'group-loses-writes', impact: 'major' }]]);
+    expect(findings[0]!.lossReach!.lostNs).toBeGreaterThan(20 * SECOND);
   },
   TIME_MS,
 );

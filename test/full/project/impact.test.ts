@@ -42,7 +42,9 @@ it('a power loss that takes unsynced appends is minor, and passes the gate of th
   const { status, stdout } = await projectOf(APPEND).netreel(`${DRILL} --fault power-loss`);
   const [warning, headline] = stdout.split('\n\n');
   expect(warning).toMatch(/^! Not the real images/);
-  expect(headline).toMatch(/^Minor: when the power of host1 is off for 3s, web loses the writes of the last 3\S*s,/);
+  expect(headline).toMatch(
+    /^Minor: when the power of host1 is off for 3s, web loses the writes of at least the last 3/,
+  );
   expect(stdout).toMatch(/^~ 0 passed, 1 failed; 1 is below fail-on major/m);
   expect(status).toBe(0);
 });

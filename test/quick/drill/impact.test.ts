@@ -68,12 +68,39 @@ describe('an impact', () => {
     expect(causeOf(factsOf('data-left-behind')).consequence).toMatch(/ loses all writes before the event$/);
   });
 
+  describe("of a group's loss", () => {
+    const lossOf = (server: string, lostNs = 11 * SECOND) => {
+      const facts = varied(factsOf('group-loses-writes'), POWER_LOSS);
+      const workloads = facts.run.workloads.map(({ group, ...rest }) => {
+        const writes = group!.writes.map(({ isLost, ...write }) => ({
+          ...write,
+          ...(isLost && write.end < facts.run.faultAt && { isLost }),
+        }));
+        return { ...rest, group: { ...group!, server, writes } };
+      });
+      const older = { workload: 'writes', ends: 'at-fault', lostNs, keptNs: lostNs + SECOND } as const;
+      return causeOf({ ...facts, run: { ...facts.run, workloads }, prolonged: undefined, withOlderData: [older] });
+    };
+
+    it('is major in a power loss, and promises no bound that one run has seen', () => {
+      expect(lossOf('nats')).toMatchObject({
+        impact: 'major',
+        consequence: 'db loses the writes of at least the last 11s, but keeps those that are 65s old',
+      });
+    });
+
+    it('comes with the caution of its own server', () => {
+      expect(lossOf('nats').caution).not.toContain('Redis');
+      expect(lossOf('redis').caution).toContain('CONFIG SET appendonly yes');
+    });
+  });
+
   it('orders the findings, and chooses the variant that a finding tells of', () => {
     const minor = judgeVariant(varied(lossWith(LATEST), { ...POWER_LOSS, action: 'the power fails' }));
     const outage = judgeVariant(factsOf('no-restart-policy'));
     expect(findingsOf([minor, outage]).map(({ rule }) => rule)).toEqual(['no-restart-policy', 'lost-write']);
     expect(worstFindingWords(tableOf(minor, judgeVariant(lossWith(LATEST))))).toBe(
-      'Major: when redis crashes, redis loses the writes of the last 3.5s, but keeps those that are 68s old.',
+      'Major: when redis crashes, redis loses the writes of at least the last 3.5s, but keeps those that are 68s old.',
     );
   });
 });

@@ -4,6 +4,8 @@ import { type Anomaly, anomalyOf, byKey, describeValue, finalReadsOf, nameOperat
 import type { ClientOperation, Json } from './history.js';
 import { itemsOf } from './models.js';
 
+export const COPIES_DIFFER = 'copies differ';
+
 /** `contentOf` is equal for copies that agree. Undefined if all final reads of each key do. */
 export function findDivergence(
   history: readonly ClientOperation[],
@@ -12,7 +14,7 @@ export function findDivergence(
   for (const operations of byKey(history)) {
     const [first, ...others] = finalReadsOf(operations);
     const other = others.find(({ result = null }) => contentOf(result) !== contentOf(first!.result ?? null));
-    if (other !== undefined) return anomalyOf('copies differ', differenceOf(first!, other), other, [first!]);
+    if (other !== undefined) return anomalyOf(COPIES_DIFFER, differenceOf(first!, other), other, [first!]);
   }
   return undefined;
 }

@@ -2,7 +2,7 @@ import { groupRecordOf } from './group.js';
 import type { ClientOperation } from './history.js';
 
 /** The values 1 to 3 are acknowledged, and 4 is not. A text is the reason of a failed read. */
-function outcomeOf(copies: Record<string, number[] | string>) {
+function recordOf(copies: Record<string, number[] | string>) {
   const members = Object.keys(copies);
   const adds = [1, 2, 3, 4].map((value) => ({
     type: 'add',
@@ -17,7 +17,7 @@ function outcomeOf(copies: Record<string, number[] | string>) {
     target,
     ...(typeof copy === 'string' ? { outcome: 'unknown', reason: copy } : { outcome: 'ok', result: copy }),
   }));
-  const record = groupRecordOf({
+  return groupRecordOf({
     data: 'set',
     name: 'w',
     keys: ['1'],
@@ -26,6 +26,10 @@ function outcomeOf(copies: Record<string, number[] | string>) {
     operations: [...adds, ...reads] as unknown as ClientOperation[],
     group: { name: 'db', members, targets: members, leaders: [] },
   })!;
+}
+
+function outcomeOf(copies: Record<string, number[] | string>) {
+  const record = recordOf(copies);
   return [
     record.writes.flatMap(({ isLost, end }) => (isLost ? [end] : [])),
     record.copies.map(({ missing }) => missing),
@@ -40,3 +44,13 @@ it.each([
   ['empty members have lost all', { a: [], b: [] }, [1, 2, 3], [0, 0]],
   ['another shard has no copy', { a: [1, 2, 3], b: 'declined' }, [], [0]],
 ])('%s', (_, copies, lost, missing) => expect(outcomeOf(copies)).toEqual([lost, missing]));
+
+it('the odd one of the whole copies differs from the others', () => {
+  const { copies } = recordOf({ a: [1, 2, 3, 4], b: [1, 2, 3], c: [3, 2, 1], d: [1] });
+  expect(copies.map(({ difference }) => difference)).toEqual([
+    { from: 'b', values: 1 },
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});

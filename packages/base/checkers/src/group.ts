@@ -21,9 +21,16 @@ export interface GroupRecord extends Omit<GroupHistory, 'targets'> {
     readonly failure?: string;
     /** The number of writes that it lacks, without the lost ones. */
     readonly missing: number;
+    /** Set if it lacks none of those, and still is unlike the most common such copy, as by a write that timed out. */
+    readonly difference?: { readonly from: string; readonly values: number };
   }[];
   /** What each member said to its last write, if that failed. */
   readonly refusals: readonly { readonly member: string; readonly reason: string }[];
+}
+
+interface Copy {
+  readonly read: ClientOperation;
+  readonly values: ReadonlySet<unknown>;
 }
 
 /** Undefined for a workload without a group. */
@@ -35,7 +42,7 @@ export function groupRecordOf({ group, operations }: ClientHistory): GroupRecord
   const acknowledged = changes.filter(({ outcome }) => outcome === 'ok');
   const reads = operations
     .filter(({ phase, reason }) => phase === 'final' && reason !== DECLINED)
-    .map((read) => ({ read, values: new Set([read.result].flat()) }));
+    .map((read): Copy => ({ read, values: new Set([read.result ?? []].flat()) }));
   const answered = reads.filter(({ read }) => read.outcome === 'ok');
   const newest = acknowledged.at(-1);
   const current = answered.filter(({ values }) => values.has(newest?.value));
@@ -44,6 +51,10 @@ export function groupRecordOf({ group, operations }: ClientHistory): GroupRecord
   const isLost = ({ value }: ClientOperation): boolean =>
     witnesses.length > 0 && !witnesses.some(({ values }) => values.has(value));
   const kept = acknowledged.filter((write) => !isLost(write));
+  const missingIn = ({ values }: Copy): number => kept.filter(({ value }) => !values.has(value)).length;
+  const whole = answered.filter((copy) => missingIn(copy) === 0);
+  const twinsOf = (copy: Copy): number => whole.filter((other) => distanceOf(copy, other) === 0).length;
+  const [usual] = [...whole].sort((a, b) => twinsOf(b) - twinsOf(a));
   return {
     ...named,
     writes: acknowledged.map((write) => ({
@@ -52,13 +63,23 @@ export function groupRecordOf({ group, operations }: ClientHistory): GroupRecord
       end: write.end,
       ...(isLost(write) && { isLost: true }),
     })),
-    copies: reads.map(({ read, values }) => ({
-      member: memberOf(read),
-      ...(read.reason !== undefined && { failure: read.reason }),
-      missing: kept.filter(({ value }) => !values.has(value)).length,
-    })),
+    copies: reads.map((copy) => {
+      const values = whole.includes(copy) ? distanceOf(copy, usual!) : 0;
+      return {
+        member: memberOf(copy.read),
+        ...(copy.read.reason !== undefined && { failure: copy.read.reason }),
+        missing: missingIn(copy),
+        ...(values > 0 && { difference: { from: memberOf(usual!.read), values } }),
+      };
+    }),
     refusals: [...new Map(changes.map((each) => [memberOf(each), each.reason]))].flatMap(([member, reason]) =>
       reason === undefined ? [] : [{ member, reason }],
     ),
   };
+}
+
+/** The number of values that only one of the two has. */
+function distanceOf({ values: ours }: Copy, { values: theirs }: Copy): number {
+  const shared = [...ours].filter((value) => theirs.has(value)).length;
+  return ours.size + theirs.size - 2 * shared;
 }

@@ -6,6 +6,7 @@ export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS } from './data-types/all.js';
 export type { ChangeName, CheckName, DataTypeName } from './data-types/all.js';
 export { type Evidence, type Span, evidenceOf, overlaps, silentTargetsOf } from './evidence.js';
 export { elleHistoryOf } from './elle.js';
+export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
 export { DECLINED, sumOf } from './history.js';
 export type { ClientHistory, ClientOperation, Group, GroupHistory, Invocation, Settling } from './history.js';

@@ -8,7 +8,7 @@ export {
   type Timing,
   describeCheck,
   failedCheckOf,
-  isLostWrite,
+  mayBeLag,
   requestsEndOf,
 } from './facts/facts.js';
 export { QUARTERS } from './facts/growth.js';
@@ -50,6 +50,7 @@ export { assessRun } from './judge/assess.js';
 export { lacksUncachedWrites } from './judge/cached-reads.js';
 export { type Cell, failsUnaccepted, hasFailed, shownRecoveryNs } from './judge/cell-result.js';
 export { type JudgedRun, emptyCell, judgeRun } from './judge/cell.js';
+export { unsettledChecksOf } from './judge/checks.js';
 export type { Plot } from './judge/growth-words.js';
 export { growthsOf, mayHaveBound } from './judge/growth.js';
 export { failsUncachedLogin } from './judge/logins.js';

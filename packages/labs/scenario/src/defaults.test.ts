@@ -37,6 +37,7 @@ it.each([
   [{ drill: {} }, 'full'],
   [{ drill: { accept: [] } }, 'basic'],
   [{ drill: { 'fail-on': 'major' } }, 'basic'],
+  [{ drill: { 'tolerated-loss': '0s' } }, 'basic'],
   [{ drill: { preset: 'basic' } }, 'basic'],
   [{ defaults: 1, drill: { idle: '1m' } }, 'basic'],
   [{ defaults: 1, drill: { preset: 'full' } }, 'full'],

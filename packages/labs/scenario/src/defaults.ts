@@ -92,7 +92,8 @@ function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
   // Accepting a finding, or letting it pass, must not change the drill that found it.
   const given = Object.keys(keys.drill ?? {});
-  const drill = given.length > 0 && given.every((key) => ['accept', 'fail-on'].includes(key)) ? undefined : keys.drill;
+  const onlyExcuses = given.length > 0 && given.every((key) => ['accept', 'fail-on', 'tolerated-loss'].includes(key));
+  const drill = onlyExcuses ? undefined : keys.drill;
   return {
     lab: impliedBy(keys['start-times'] ?? keys.stack).lab,
     drill: impliedBy(drill).drill,

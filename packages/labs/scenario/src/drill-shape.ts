@@ -94,6 +94,12 @@ export const drillShape = z.strictObject({
     .enum(IMPACTS)
     .optional()
     .describe('The least impact of a finding that fails the drill (default: every failure does)'),
+  'tolerated-loss': duration
+    .optional()
+    .describe(
+      'A group of replicated servers gets only a warning if it loses the acknowledged writes of at most this time '
+        + '(default: 2s for Redis, else 0s)',
+    ),
   'backup': backupShape.optional().describe('Your backup, which the column restore tries on a new host'),
   'accept': z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
   'upgrade': upgradeShape.optional().describe('Your own steps of an upgrade: shell lines, or these keys'),

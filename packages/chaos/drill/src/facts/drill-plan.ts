@@ -44,6 +44,8 @@ export interface DrillPlan extends DrillSettings {
   readonly accepted: readonly Acceptance[];
   /** The least impact that fails the drill. Without it, every failure does. */
   readonly failOn?: Impact | undefined;
+  /** The time whose writes a group may lose with only a warning. Without it, the kind of server decides. */
+  readonly toleratedLossNs?: number | undefined;
 }
 
 export const startTimeNs = ({ startTimesNs }: DrillPlan, service: string): number =>

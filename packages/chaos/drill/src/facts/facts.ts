@@ -1,6 +1,6 @@
 // What a drill knows of its runs. All facts are JSON, so judges and rules need no lab.
 
-import { LOST_WRITE, type LostSpan } from '@netreel/checkers';
+import { COPIES_DIFFER, LOST_WRITE, type LostSpan } from '@netreel/checkers';
 import type { CheckOutcome, FailureKind } from '@netreel/lab';
 import type { QuirkName, SimTime } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
@@ -113,6 +113,9 @@ export function failedCheckOf(
 }
 
 export const isLostWrite = ({ anomaly }: FailedCheck): boolean => anomaly === LOST_WRITE;
+
+/** Whether the anomaly is of a kind that a late write also causes. */
+export const mayBeLag = (check: FailedCheck): boolean => isLostWrite(check) || check.anomaly === COPIES_DIFFER;
 
 export const describeCheck = ({ check, detail }: Pick<FailedCheck, 'check' | 'detail'>): string =>
   `${check}: ${detail}`;

@@ -82,9 +82,12 @@ function harmOfLoss(facts: CellFacts, service: string, symptom: Symptom, loss: L
   if (keptNs === undefined && isTotal && ignoresAge) return harm('lasting', 'all writes before the event');
   if (keptNs === undefined && upgrade) return harm('lasting', 'earlier writes, even the oldest that was checked');
   if (keptNs === undefined) return harm('lasting', `the writes of at least the last ${roughly(lostNs)}`);
-  const extent = variant.poweredOff !== undefined && ends === 'at-fault' ? 'passing' : 'limited';
-  const latest = `the writes of the last ${roughly(lostNs)}${ends === 'later' ? ' and some later ones' : ''}`;
-  return harm(extent, `${latest}, but keeps those that are ${roughly(keptNs)} old`);
+  // A group is meant to outlast the hosts of its members.
+  const isPassing = variant.poweredOff !== undefined && ends === 'at-fault' && symptom.kind !== 'group-loss';
+  // Of the writes between a lost one and a settled one, the runs say nothing certain.
+  const span = `${keptNs >= SETTLING_NS ? 'at least ' : ''}the last ${roughly(lostNs)}`;
+  const latest = `the writes of ${span}${ends === 'later' ? ' and some later ones' : ''}`;
+  return harm(isPassing ? 'passing' : 'limited', `${latest}, but keeps those that are ${roughly(keptNs)} old`);
 }
 
 function harmOf(symptom: Symptom): Harm {

@@ -2,12 +2,20 @@
 //
 // An anomaly in a history fails `writes`. It is taken from the run that waited longest, so a late job is no loss.
 // A server that may lose writes in a crash mostly saves them at its stop, so an upgrade says whether it has.
+// Copies that still change at the end of that run fail `recovery`.
 // A history without a final read shows nothing about writes. Any other failed check fails `steps`, unless it
 // passes once the broken services are restarted: then it is a part of their outage.
 
-import { type CellFacts, type FailedCheck, describeCheck, isLostWrite, requestsEndOf } from '../facts/facts.js';
+import {
+  type CellFacts,
+  type FailedCheck,
+  type RunFacts,
+  describeCheck,
+  mayBeLag,
+  requestsEndOf,
+} from '../facts/facts.js';
 import type { ObservedWorkload } from '../observe/watch.js';
-import { hasGroupSymptom } from './groups.js';
+import { hasGroupSymptom, hasStaleMember } from './groups.js';
 import { judgeRequests } from './recovery.js';
 import { type Assessment, type Judge, type Symptom, combined, ofKind } from './symptom.js';
 import { deploysVersion } from './upgrade.js';
@@ -15,7 +23,10 @@ import { type Property, blocked, held } from './verdicts.js';
 
 export const judgeSteps: Judge = (facts) => {
   const failing = ofKind(judgeRequests(facts).symptoms, 'requests').map(({ workload }) => workload);
-  const failed = facts.run.failedChecks.filter(({ anomaly }) => anomaly === undefined);
+  const unsettled = unsettledChecksOf(facts.run).map(({ check }) => check);
+  const failed = facts.run.failedChecks.filter(
+    ({ check, anomaly }) => anomaly === undefined && !unsettled.includes(check),
+  );
   return combined([
     { symptoms: [], verdicts: [held('steps', 'no step or check of the scenario failed')] },
     ...failed.map((check): Assessment => {
@@ -31,15 +42,26 @@ export const judgeSteps: Judge = (facts) => {
 };
 
 export const judgeHistories: Judge = (facts) => {
-  const { workloads, failedChecks } = facts.prolonged ?? facts.run;
+  const last = facts.prolonged ?? facts.run;
+  const { workloads, failedChecks } = last;
+  const unsettled = unsettledChecksOf(last).filter(({ workload }) => !hasStaleMember(facts, workload!));
   const anomalies = failedChecks.filter(
-    (check) => check.anomaly !== undefined && !(isLostWrite(check) && hasGroupSymptom(facts, check.workload!)),
+    (check) => check.anomaly !== undefined && !(mayBeLag(check) && hasGroupSymptom(facts, check.workload!)),
   );
   return combined([
     { symptoms: anomalies.map((check) => symptomOf(check, 'writes')) },
+    { symptoms: unsettled.map((check) => symptomOf(check, 'recovery')) },
     ...workloads.map((workload) => finalReadOf(facts, workload)),
   ]);
 };
+
+/** A check names only its first anomaly, so the history tells whether the copies have settled. */
+export function unsettledChecksOf({ workloads, failedChecks }: RunFacts): FailedCheck[] {
+  return failedChecks.flatMap(({ check, kind, workload }) => {
+    const detail = workloads.find(({ name }) => name === workload)?.history?.unsettled;
+    return kind === 'workload' && detail !== undefined ? { check, detail, kind, workload: workload! } : [];
+  });
+}
 
 function finalReadOf(facts: CellFacts, { name, history, group }: ObservedWorkload): Assessment {
   const { run, prolonged = run } = facts;
@@ -59,10 +81,12 @@ function finalReadOf(facts: CellFacts, { name, history, group }: ObservedWorkloa
   }
   if (mayLose) return { symptoms: [], verdicts: [held('writes', `the writes of ${name} were read back`)] };
   const reason = `the history of ${name} was checked`;
+  const wasLate =
+    first && !last && (mayBeLag(first) || unsettledChecksOf(run).some(({ workload }) => workload === name));
   return {
     symptoms: [],
     verdicts: [held('writes', reason), held('responses', reason)],
-    lateNs: first && isLostWrite(first) && !last ? history.endedAt - requestsEndOf(run) : 0,
+    lateNs: wasLate ? history.settledAt - requestsEndOf(run) : 0,
   };
 }
 

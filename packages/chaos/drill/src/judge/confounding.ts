@@ -1,7 +1,7 @@
 // Finds the symptoms that another failure of the same run could have caused. A write may only be waiting for a
 // worker that is down, and a page changes when its data is lost. Such a symptom makes its property unknown.
 
-import { type CellFacts, isLostWrite } from '../facts/facts.js';
+import { type CellFacts, mayBeLag } from '../facts/facts.js';
 import { serversOf } from '../facts/servers.js';
 import { containersOf } from '../facts/services.js';
 import { writesOf } from '../facts/trails.js';
@@ -19,7 +19,7 @@ export function confounderOf(facts: CellFacts, symptom: Symptom, failures: reado
       servicesBehind(facts, other).some((service) => dependentsOf(facts, service).services.has(symptom.service)),
     );
   }
-  if (symptom.kind === 'check' && isLostWrite(symptom.check)) {
+  if (symptom.kind === 'check' && mayBeLag(symptom.check)) {
     return lastingOutages(facts, failures).find((outage) => sharesService(facts, outage, symptom));
   }
   if (symptom.kind !== 'harmed-write' || symptom.harm === 'doubled') return undefined;

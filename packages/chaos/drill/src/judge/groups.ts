@@ -1,7 +1,7 @@
 // Whether a group of replicated servers took writes, kept them, and brought them to every member.
 //
 // A pause in the writes fails only while one member is away, since no group has to work without a majority. A lost
-// write is a warning where no setting could prevent it. Only the last read of each member counts: stale reads before it
+// write is a warning within the tolerated time. Only the last read of each member counts: stale reads before it
 // are not judged, as most servers allow them. `checks.ts` says whether the writes could be read at all.
 
 import { SECOND } from '@netreel/sim';
@@ -18,7 +18,7 @@ import {
 import type { ObservedGroup } from '../observe/groups.js';
 import { isRunning } from '../observe/service-state.js';
 import type { Doubt } from '../plan/column.js';
-import { roughly } from './amounts.js';
+import { counted, roughly } from './amounts.js';
 import type { Cell, GroupFigures } from './cell-result.js';
 import { type Judge, type Symptom, ofKind } from './symptom.js';
 
@@ -29,11 +29,13 @@ type GroupHarm =
   | { readonly kind: 'group-stall' }
   /** Acknowledged writes are lost. */
   | { readonly kind: 'group-loss' }
-  /** A member runs, and lacks writes that the others have. */
+  /** A member runs, and its copy is not that of the others. */
   | { readonly kind: 'stale-member'; readonly service: string };
 
-/** Redis replicates at once, and with `appendfsync everysec` syncs within this time. */
-const BOUNDED_LOSS_NS = 2 * SECOND;
+/** No setting makes Redis wait for a replica. It replicates at once, and `appendfsync everysec` syncs in this time. */
+const REDIS_LOSS_NS = 2 * SECOND;
+/** An old leader whose last write is this close to the fault's end may have been stopped only by that. */
+const HEALING_MARGIN_NS = 2 * SECOND;
 
 export const judgeGroups: Judge = (facts) => ({
   symptoms: groupsOf(facts.run).flatMap((group) =>
@@ -62,12 +64,13 @@ export function forGroups(facts: CellFacts): CellFacts {
   return { ...facts, control: { ...control, wanted }, run: { ...run, containers, workloads } };
 }
 
-/** Whether `judgeGroups` tells of this workload's missing writes, which it does better than their check. */
+/** Whether `judgeGroups` tells of this workload's missing writes and differing copies, which it does better than their check. */
 export const hasGroupSymptom = (facts: CellFacts, workload: string): boolean =>
-  groupsOf(facts.run).some(
-    (group) =>
-      group.workload === workload && (lostWritesOf(group).length > 0 || staleMembersOf(facts, group).length > 0),
-  );
+  groupsOf(facts.run).some((group) => group.workload === workload && lostWritesOf(group).length > 0)
+  || hasStaleMember(facts, workload);
+
+export const hasStaleMember = (facts: CellFacts, workload: string): boolean =>
+  groupsOf(facts.run).some((group) => group.workload === workload && staleMembersOf(facts, group).length > 0);
 
 function stallOf({ run, plan, variant: { absentMember } }: CellFacts, group: ObservedGroup): Symptom[] {
   const stallNs = noWritesNsOf(run, group);
@@ -79,36 +82,39 @@ function lossOf(facts: CellFacts, group: ObservedGroup): Symptom[] {
   const { length } = lostWritesOf(group);
   if (length === 0) return [];
   const text = `${group.name} has lost ${length} of ${group.writes.length} acknowledged writes`;
-  const isAdvisory = group.check === 'liveness' || isUnavoidable(facts, group);
+  const isAdvisory = group.check === 'liveness' || isTolerated(facts, group);
   return [{ kind: 'group-loss', group, text, isAdvisory }];
 }
 
-/**
- * No setting makes Redis wait for a replica. Its loss is bounded if it has kept the earlier writes,
- * and an old leader has stopped acknowledging by itself.
- */
-function isUnavoidable({ run, variant }: CellFacts, group: ObservedGroup): boolean {
-  const split = splitBrainOf(group);
+/** Whether the loss is short, spares the earlier writes, and an old leader has stopped acknowledging by itself. */
+function isTolerated({ run, variant, plan }: CellFacts, group: ObservedGroup): boolean {
+  const { toleratedLossNs = group.server === 'redis' ? REDIS_LOSS_NS : 0 } = plan;
+  const [lost, split] = [lostWritesOf(group), splitBrainOf(group)];
+  const [from, until] = [lost[0]!.end, lost.at(-1)!.end];
   return (
-    group.server === 'redis'
-    && lostWritesOf(group)[0]!.end > run.faultAt - BOUNDED_LOSS_NS
-    && (split === undefined || split.until < run.faultAt + variant.lastingNs - BOUNDED_LOSS_NS)
+    until - from < toleratedLossNs
+    && from > run.faultAt - toleratedLossNs
+    && (split === undefined || split.until < run.faultAt + variant.lastingNs - HEALING_MARGIN_NS)
   );
 }
 
 function staleMembersOf({ run, control }: CellFacts, group: ObservedGroup): Symptom[] {
   const currentOf = (copies: ObservedGroup['copies'] = []): string[] =>
-    copies.filter(({ failure, missing }) => !failure && missing === 0).map(({ member }) => member);
+    copies
+      .filter(({ failure, missing, difference }) => !failure && missing === 0 && !difference)
+      .map(({ member }) => member);
   if (group.copies.every(({ failure }) => failure)) return [];
   const usual = currentOf(groupIn(control, group.name)?.copies);
-  return group.copies.flatMap(({ member, failure, missing }): Symptom[] => {
+  return group.copies.flatMap(({ member, failure, missing, difference }): Symptom[] => {
     const container = containersOfMembers(run, [member]).find(isRunning);
     if (!container || !usual.includes(member) || currentOf(group.copies).includes(member)) {
       return [];
     }
     const text = failure
       ? `${member} answers no read at the end: ${failure}`
-      : `${member} lacks ${missing} of ${group.writes.length} acknowledged writes at the end`;
+      : difference
+        ? `${member} and ${difference.from} differ in ${counted(difference.values, 'value')} at the end`
+        : `${member} lacks ${missing} of ${group.writes.length} acknowledged writes at the end`;
     return [{ kind: 'stale-member', group, service: container.service, text }];
   });
 }

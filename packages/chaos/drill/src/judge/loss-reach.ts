@@ -44,7 +44,9 @@ function isTotal(facts: CellFacts, workload: string, symptoms: readonly Symptom[
 function widest(first: LossReach, older: LossReach): LossReach {
   const lostNs = Math.max(first.lostNs, older.lostNs);
   if (older.keptNs === undefined) return { lostNs };
-  const bounds = [first.keptNs ?? 0, older.keptNs, lostNs + SETTLING_NS];
+  // Where only one run has seen the loss end, that end may be its phase.
+  const olderNs = first.keptNs === undefined ? Math.max(older.keptNs, SETTLING_NS) : older.keptNs;
+  const bounds = [first.keptNs ?? 0, olderNs, lostNs + SETTLING_NS];
   return { lostNs, keptNs: Math.min(...bounds.filter((ns) => ns > lostNs)) };
 }
 

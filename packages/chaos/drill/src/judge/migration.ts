@@ -38,9 +38,8 @@ export const CAUTIONS = {
     'A task starts with empty local volumes on every other node. Move its data to shared storage before you let it '
     + 'run there.',
   members:
-    'A member starts empty on a new volume, under a new host name, and for Redis with a new `appendonly yes`, and may '
-    + 'then empty the others. Take a backup. Change one follower at a time, wait until it has caught up, and fail '
-    + 'over before you change the leader.',
+    'A member starts empty on a new volume or under a new host name, and may then empty the others. Take a backup. '
+    + 'Change one follower at a time, wait until it has caught up, and fail over before you change the leader.',
   queues:
     'Some servers replicate a queue only if it is declared anew, and deleting it drops its messages. Let it '
     + 'drain first.',

@@ -10,8 +10,10 @@ export interface ObservedHistory {
   readonly check: string;
   /** The container that sends; empty for a host. */
   readonly client: string;
-  /** The end of the final reads. */
-  readonly endedAt: SimTime;
+  /** When the final reads last saw a copy change, or else when they ended. */
+  readonly settledAt: SimTime;
+  /** Set if the copies still changed at the end of the final reads: the verdict that says so. */
+  readonly unsettled?: string;
   /** The writes that the final reads lack, where the check `liveness` allows that. */
   readonly allowedLoss?: string;
 }
@@ -22,7 +24,10 @@ export function observedHistoryOf(
   endedAt: SimTime,
 ): { readonly history?: ObservedHistory } {
   if (check === undefined) return {};
-  const anomaly = check.name === 'liveness' ? findLostWrites(readClientHistory(output)?.operations ?? []) : undefined;
+  const { operations = [], settling, unfinished } = readClientHistory(output) ?? {};
+  const anomaly = check.name === 'liveness' ? findLostWrites(operations) : undefined;
   const loss = anomaly?.kind === LOST_WRITE && { allowedLoss: anomaly.detail };
-  return { history: { check: check.name, client: container, endedAt, ...loss } };
+  const settledAt = settling?.unchangedSince ?? endedAt;
+  const unsettled = settling && unfinished !== undefined && { unsettled: unfinished };
+  return { history: { check: check.name, client: container, settledAt, ...unsettled, ...loss } };
 }

@@ -16,8 +16,8 @@ export const rule: Rule = {
       + 'data too.',
     remedy:
       'Use synchronous replication, and sync to a named volume. The finding names the setting that '
-      + 'ends or bounds the loss. Redis can only bound it, and then gets a warning.',
-    caution: CAUTIONS.members,
+      + 'ends or bounds the loss. Redis can only bound it, and `drill.tolerated-loss` accepts such a bound.',
+    caution: `${CAUTIONS.members} ${CAUTIONS.appendOnly}`,
   },
   match: (facts) =>
     groupsOf(facts.run).flatMap((group) => {

@@ -121,6 +121,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
     redeliveryNs: shape.redelivery,
     accepted: shape.accept,
     failOn: request.failOn === undefined ? shape['fail-on'] : impactNamed(request.failOn),
+    toleratedLossNs: shape['tolerated-loss'],
     startTimesNs: scenario.lab.startTimes ?? {},
     networks: project?.networks,
     services:

@@ -68,7 +68,9 @@ const SETTINGS: Readonly<Record<GroupServer, Partial<typeof GENERAL>>> = {
 export function adviceFor({ server }: ObservedGroup, matter: keyof typeof GENERAL): Remedy {
   const remedy = (server && SETTINGS[server as GroupServer][matter]) ?? GENERAL[matter];
   if (matter === 'replication') return { remedy };
-  return { remedy, caution: matter === 'failover' ? CAUTIONS.newMembers : CAUTIONS.members };
+  if (matter === 'failover') return { remedy, caution: CAUTIONS.newMembers };
+  const addsLog = server === 'redis' && matter === 'durability';
+  return { remedy, caution: addsLog ? `${CAUTIONS.members} ${CAUTIONS.appendOnly}` : CAUTIONS.members };
 }
 
 export const refusalLines = ({ refusals }: ObservedGroup, absent?: string): string[] =>

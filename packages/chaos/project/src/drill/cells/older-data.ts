@@ -17,8 +17,11 @@ import { SECOND } from '@netreel/sim';
 import type { VariantRunner } from '../runs/runs.js';
 import { type VariantRun, runUntilRecovery, runVariant } from './variant.js';
 
-/** The least time for which the workloads write again. */
-const AGAIN_NS = 3 * SECOND;
+/**
+ * The least time for which the workloads write again. Linux keeps a changed file unsynced for 30 s, so the longer time
+ * shows nearly all that a group can lose with its power.
+ */
+const AGAIN_NS = { usual: 3 * SECOND, group: 25 * SECOND } as const;
 
 /** `earlier` are the other variants of its cell that are done. */
 export async function withOlderData(
@@ -67,8 +70,10 @@ async function runWithOlderData(runs: VariantRunner, facts: CellFacts): Promise<
 }
 
 /** The pause begins at the usual moment of the fault, which then comes as long after a write as it did before. */
-function timingWithPause({ control: { timing, workloads } }: Subject): Timing {
+function timingWithPause(facts: CellFacts): Timing {
+  const { timing, workloads } = facts.control;
+  const againNs = ofKind(failuresOf(facts), 'group-loss').length > 0 ? AGAIN_NS.group : AGAIN_NS.usual;
   const intervalNs = Math.max(SECOND, ...workloads.map(({ load }) => load?.intervalNs ?? 0));
-  const laterNs = SETTLING_NS + Math.ceil(AGAIN_NS / intervalNs) * intervalNs;
+  const laterNs = SETTLING_NS + Math.ceil(againNs / intervalNs) * intervalNs;
   return { ...timing, warmupNs: timing.warmupNs + laterNs, pause: { afterNs: -laterNs, forNs: SETTLING_NS } };
 }

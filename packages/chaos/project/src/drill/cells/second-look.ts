@@ -12,16 +12,17 @@ import {
   filesToStamp,
   hasFailed,
   hasJobs,
-  isLostWrite,
   isOpenFailure,
   judgeRun,
   judgeVariant,
   lacksUncachedWrites,
   manualRestartOf,
+  mayBeLag,
   ofKind,
   oldRunOf,
   requestsEndOf,
   stampedRunsOf,
+  unsettledChecksOf,
   usualTimingOf,
   workersOf,
 } from '@netreel/drill';
@@ -139,6 +140,7 @@ function restartFor(judged: JudgedRun): ReturnType<typeof manualRestartOf> | und
 const mayEndBetter = (judged: JudgedRun): boolean =>
   missingWritesOf(judged).length > 0
   || lacksCheckedWrite(judged)
+  || unsettledChecksOf(judged.run).length > 0
   || ofKind(judged.symptoms, 'stale-member').length > 0
   || (judged.hasUnreadWrites && judged.cell.verdicts.recovery.state === 'held');
 
@@ -151,7 +153,7 @@ const missingWritesOf = ({ harms }: JudgedRun) =>
   ofKind(harms, 'harmed-write').filter(({ harm }) => harm !== 'doubled');
 
 const lacksCheckedWrite = ({ symptoms }: JudgedRun): boolean =>
-  ofKind(symptoms, 'check').some(({ check }) => isLostWrite(check));
+  ofKind(symptoms, 'check').some(({ check }) => mayBeLag(check));
 
 /** A job that is struck may come again, and then be done twice. */
 export function readBackTimeOf({ control, plan }: Subject, { at }: Variant): Pick<Timing, 'readBackNs'> {
