@@ -64,7 +64,7 @@ export function forGroups(facts: CellFacts): CellFacts {
   return { ...facts, control: { ...control, wanted }, run: { ...run, containers, workloads } };
 }
 
-/** Whether `judgeGroups` tells of this workload's missing writes and differing copies, which it does better than their check. */
+/** Whether `judgeGroups` tells of this workload's lost writes and odd copies, better than their check does. */
 export const hasGroupSymptom = (facts: CellFacts, workload: string): boolean =>
   groupsOf(facts.run).some((group) => group.workload === workload && lostWritesOf(group).length > 0)
   || hasStaleMember(facts, workload);

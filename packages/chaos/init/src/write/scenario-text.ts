@@ -52,12 +52,7 @@ export function scenarioText(inspection: Inspection, keys: LabKeys): string {
       : []),
     ...(beginning && mocks.length === 0 ? ['outside: {}   # mocks of external APIs'] : mocks),
     ...startTimeLines(inspection),
-    'drill:',
-    `  idle: ${keys.cluster ? CLUSTER_IDLE : '11m'}   # the longest time without requests to survive`,
-    '  fail-on: minor   # every failure counts; major accepts that a power loss takes the latest writes',
-    ...(traffic.some(({ workloads }) => workloads.some((each) => 'group' in each))
-      ? ['  tolerated-loss: 0s   # replicated servers may lose the acknowledged writes of this much time']
-      : []),
+    ...drillLines(traffic, keys),
     ...(asked ? ['', 'templates:', '  probes:', ...requests.flatMap(answerStep(clients))] : []),
     '',
     'steps:',
@@ -103,6 +98,15 @@ const labLines = (keys: LabKeys): string[] => [
   `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
   `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
   `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
+];
+
+const drillLines = (traffic: readonly Traffic[], keys: LabKeys): string[] => [
+  'drill:',
+  `  idle: ${keys.cluster ? CLUSTER_IDLE : '11m'}   # the longest time without requests to survive`,
+  '  fail-on: minor   # every failure counts; major accepts that a power loss takes the latest writes',
+  ...(traffic.some(({ workloads }) => workloads.some((each) => 'group' in each))
+    ? ['  tolerated-loss: 0s   # replicated servers may lose the acknowledged writes of this much time']
+    : []),
 ];
 
 export const workloadSteps = ({ workloads }: Traffic, lasting: unknown): object[] =>
