@@ -3,6 +3,7 @@
 import type { Anomaly } from './anomaly.js';
 import { type CheckName, DATA_TYPES } from './data-types/all.js';
 import type { CheckSettings } from './data-types/data-type.js';
+import { COPIES_DIFFER } from './divergence.js';
 import type { ClientHistory, ClientOperation } from './history.js';
 
 export interface HistoryQuestion extends CheckSettings {
@@ -23,7 +24,7 @@ export function judgeClientHistory(
   // An answer that the client could not read is no evidence against the system.
   const isUnreadable = kind === 'unreadable answer';
   // Whether copies that still change differ in the last pass is a matter of chance.
-  const isChance = kind === 'not settled' && found?.kind === 'copies differ';
+  const isChance = kind === 'not settled' && found?.kind === COPIES_DIFFER;
   return found !== undefined && !isUnreadable && !isChance
     ? found
     : { kind, detail: unfinished.slice(cut + 2), operations: [] };

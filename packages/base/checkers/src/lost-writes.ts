@@ -82,12 +82,13 @@ function vanishedItems(operations: readonly ClientOperation[]): Anomaly | undefi
     const found = new Set(itemsOf(read.result));
     const gone = [...lastReadOf].filter(([item, { end }]) => !found.has(item) && end <= read.start);
     if (gone.length === 0) continue;
+    const noun = gone.length === 1 ? 'value' : 'values';
     const examples = new Map(gone.slice(-EXAMPLES_MAX));
     const values = [...examples.keys()].map((item) => describeValue(JSON.parse(item) as Json)).join(', ');
     const writes = operations.filter(({ type, value }) => type !== 'read' && examples.has(canonical(value)));
     return anomalyOf(
       LOST_WRITE,
-      `${nameOperation(read)} lacks ${gone.length} unacknowledged ${gone.length === 1 ? 'value' : 'values'} that earlier reads returned: `
+      `${nameOperation(read)} lacks ${gone.length} unacknowledged ${noun} that earlier reads returned: `
         + `${gone.length > EXAMPLES_MAX ? '…, ' : ''}${values}`,
       read,
       [...writes, ...new Set(examples.values())],
