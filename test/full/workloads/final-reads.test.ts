@@ -149,6 +149,12 @@ describe('the command', () => {
     expect((await call('verify', first.run)).status).toBe(0);
   });
 
+  it('the workload of an exported scenario ends by itself, and the export says so', async () => {
+    const { stderr } = await call('export', first.run, '--scenario', 'exported.yaml');
+    expect(stderr).toContain('not exported: that final reads wait for the last step');
+    expect((await call('run', 'exported.yaml')).stdout).toContain('"settling":');
+  });
+
   it('the final reads of a fork wait for its steps', async () => {
     const added = ['--add', 'wait: 1m', '--add', `fault: ${JSON.stringify(CRASH.fault)}`];
     const { checks } = await outcomeOf('fork', first.run, '--at', '8s', ...added);

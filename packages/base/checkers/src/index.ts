@@ -1,6 +1,6 @@
 // Histories of clients' operations, and the checkers that judge them.
 
-export { type Anomaly, type LostSpan, type ShownOperation, finalReadsOf, lostSpanOf } from './anomaly.js';
+export { type Anomaly, type LostSpan, type ShownOperation, byKey, finalReadsOf, lostSpanOf } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
 export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS } from './data-types/all.js';
 export type { ChangeName, CheckName, DataTypeName } from './data-types/all.js';

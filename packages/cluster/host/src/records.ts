@@ -24,7 +24,9 @@ export const hostInputs = defineRecords({
   /** `rule`: FaultRule. Takes effect on what this node sends from now on. */
   FaultOrdered: { number: 19, fields: { rule: 'json' } },
   FaultLifted: { number: 20, fields: { id: 'text' } },
-  /** The scenario has taken its last step, for which the final reads of this workload wait. */
+  /** A scenario starts this workload, whose final reads wait for FinalReadsOrdered. */
+  FinalReadsDeferred: { number: 3143, fields: { workload: 'text' } },
+  /** The scenario has taken its last step. */
   FinalReadsOrdered: { number: 3141, fields: { workload: 'text' } },
   /** What a client sends in a call that is under way: standard input of attach and exec. */
   ApiInputGiven: { number: 21, fields: { call: 'int', text: 'text' } },

@@ -5,7 +5,7 @@ import type { AnyRecord, Machine, SimTime } from '@netreel/sim';
 import type { FaultRules } from './fault/tables.js';
 
 export class NodeWorkloads implements WorkloadLink {
-  private readonly due = new Set<string>();
+  private readonly deferred = new Set<string>();
 
   constructor(
     private readonly machine: Machine,
@@ -14,8 +14,10 @@ export class NodeWorkloads implements WorkloadLink {
 
   /** Acts on an input; false if it is not about workloads. */
   takes(input: AnyRecord): boolean {
-    if (input.type !== 'FinalReadsOrdered') return false;
-    this.due.add((input as unknown as { workload: string }).workload);
+    const { workload } = input as unknown as { workload: string };
+    if (input.type === 'FinalReadsDeferred') this.deferred.add(workload);
+    else if (input.type === 'FinalReadsOrdered') this.deferred.delete(workload);
+    else return false;
     return true;
   }
 
@@ -23,8 +25,8 @@ export class NodeWorkloads implements WorkloadLink {
     return [...this.faults.values()].map(({ until }) => until);
   }
 
-  takeOrder(workload: string): boolean {
-    return this.due.delete(workload);
+  isDeferred(workload: string): boolean {
+    return this.deferred.has(workload);
   }
 
   keepInterim(workload: string, history: string): void {

@@ -112,7 +112,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   }
   const file = model.replace(/#\w+$/, '');
   const { command, check: read, plan } = hasOperations(workload)
-    ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake, true)
+    ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
     : { command: steadyLoad(workload, mistake), check: undefined, plan: undefined };
   const check = read?.model ? { ...read, model: { ...read.model, ...importsOf(file, workload.readFile) } } : read;
   const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
@@ -170,12 +170,12 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 }
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
-  mistake: Mistake, followsScenario?: true): CheckedWorkload {
+  mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
     'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format', 'retry'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
-  const plan = { ...clientsPlanOf(workload, intervalNs, mistake), ...(followsScenario && { followsScenario }) };
+  const plan = clientsPlanOf(workload, intervalNs, mistake);
   checkGroup(plan, workload.clients, mistake);
   return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
     command: `load --clients ${singleQuoted(JSON.stringify(plan))}` };

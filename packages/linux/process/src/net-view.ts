@@ -113,8 +113,8 @@ export interface NetView {
 export interface WorkloadLink {
   /** When each fault that is in force in the lab will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
-  /** True once, after the scenario has ordered the final reads of this workload. */
-  takeOrder(workload: string): boolean;
+  /** Whether a scenario holds back the final reads of this workload. */
+  isDeferred(workload: string): boolean;
   /** Records a history that counts if the workload cannot come to its end. */
   keepInterim(workload: string, history: string): void;
 }

@@ -45,6 +45,12 @@ export class FinalReadOrders {
     orders.forkedAt = at;
   }
 
+  /** The order that goes before the start of a checked workload. */
+  defer(workload: RunningWorkload): Order {
+    this.workloads.add(workload);
+    return orderOf('FinalReadsDeferred', workload, workload.startedAt);
+  }
+
   /** No order is given before this time. */
   holdUntil(at: SimTime): void {
     this.busyUntil = Math.max(this.busyUntil, at);
@@ -82,11 +88,7 @@ export class FinalReadOrders {
     const at = this.nextAt();
     const waiting = at < until ? this.all.filter(({ orderedAt }) => orderedAt === undefined) : [];
     for (const each of waiting) each.orderedAt = at;
-    return waiting.map(({ node, step }) => ({
-      node,
-      at,
-      body: { type: 'FinalReadsOrdered', workload: step.workload!.name },
-    }));
+    return waiting.map((each) => orderOf('FinalReadsOrdered', each, at));
   }
 
   private dueAt(): SimTime {
@@ -99,4 +101,9 @@ export class FinalReadOrders {
       ...this.all.map(({ startedAt, step }) => startedAt + step.workload!.lastsNs),
     );
   }
+}
+
+function orderOf(type: string, { node, step }: RunningWorkload, at: SimTime): Order {
+  const body = { type, workload: step.workload!.name };
+  return { node, at, body };
 }

@@ -295,7 +295,7 @@ export class ScenarioOperator implements Operator {
     const session = workload?.test ? new RepeatedTests(workload.test, workload.lastsNs, open) : open();
     const running: Running = { step, index, node, startedAt: at, firstAt, session };
     this.running.set(index, running);
-    if (step.workload?.finalReadsNs !== undefined) this.finalReads.workloads.add(running);
+    if (step.workload?.finalReadsNs !== undefined) this.order(this.finalReads.defer(running));
     this.goOn(running, session.start(at), at);
     if (session.result !== undefined) this.ended(running, session.result, at);
   }

@@ -45,7 +45,8 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
       if (record.kind !== 'input') continue;
       // Every node is sent every fault.
       if (node === 0 && /^(Fault|Seed)/.test(record.body.type)) orders.push(record);
-      if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
+      if (record.body.type.startsWith('FinalReads')) warn(record.at, 'that final reads wait for the last step');
+      else if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
     }
   }
   // A scenario's moments are kept exactly: a millisecond can change an election. People's moments are chance anyway.

@@ -1,7 +1,7 @@
 // Reads every copy until the cluster has settled: all copies agree, have what was acknowledged, and stay the same.
 
 import { MILLISECOND, type Operation, SECOND, type SimTime, formatTime, writeDuration } from '@netreel/sim';
-import { type ClientOperation, DATA_TYPES, DECLINED, type Settling } from '@netreel/checkers';
+import { type ClientOperation, DATA_TYPES, DECLINED, type Settling, byKey } from '@netreel/checkers';
 import { type Audit, type Key, RETRY_NS } from './audit.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
@@ -55,7 +55,7 @@ export class FinalReads {
     const until = beganAt + this.plan.recoverNs;
     for (let open = this.audit.keys; ;) {
       yield* this.pass(open);
-      open = open.filter((key) => this.isBehind(key));
+      open = this.behind(open);
       if (open.length === 0 || this.runtime.now() >= until || isOver()) return this.silence();
       yield* this.pause(beganAt, until);
     }
@@ -127,24 +127,26 @@ export class FinalReads {
   }
 
   private isWhole(): boolean {
-    const { keys } = this.audit;
-    if (keys.some((key) => this.isBehind(key))) return false;
+    if (this.behind(this.audit.keys).length > 0) return false;
     const isSilent = (read: ClientOperation): boolean => !isAnswered(read) && read.reason !== DECLINED;
     return this.plan.mayForget === true || !(this.differ || [...this.latest.values()].flat().some(isSilent));
   }
 
-  /** Whether no target has answered, or waiting may still bring one up to date. */
-  private isBehind(key: Key): boolean {
-    if (this.unanswered.has(key)) return true;
+  /** The keys that no target has answered, or of which waiting may still bring a copy up to date. */
+  private behind(keys: readonly Key[]): Key[] {
     const { lags } = DATA_TYPES[this.plan.data];
-    if (this.plan.mayForget || lags === undefined) return false;
-    const done = this.recorder.operations.filter((each) => each.key === key && isAnswered(each));
-    const known = {
-      first: done.find(({ phase }) => phase === 'first')!.result ?? null,
-      acknowledged: done.filter(({ type }) => type !== 'read'),
-      hasClientReads: this.audit.read.weight > 0,
-    };
-    return this.latest.get(key)!.some((read) => isAnswered(read) && lags(read.result ?? null, known));
+    const histories = new Map(byKey(this.recorder.operations.filter(isAnswered)).map((done) => [done[0]!.key, done]));
+    return keys.filter((key) => {
+      if (this.unanswered.has(key)) return true;
+      if (this.plan.mayForget || lags === undefined) return false;
+      const done = histories.get(key)!;
+      const known = {
+        first: done.find(({ phase }) => phase === 'first')!.result ?? null,
+        acknowledged: done.filter(({ type }) => type !== 'read'),
+        hasClientReads: this.audit.read.weight > 0,
+      };
+      return this.latest.get(key)!.some((read) => isAnswered(read) && lags(read.result ?? null, known));
+    });
   }
 
   /** The passes become rarer while they wait, as for a job that is delivered again after minutes. */

@@ -27,14 +27,11 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
   return yield* runClients(runtime, plan, sys.draws.word());
 }
 
-function scenarioEndOf({ net: { workloads } }: Sys, { name, followsScenario }: ClientsPlan): ScenarioEnd | undefined {
-  if (workloads === undefined || !followsScenario) return undefined;
-  let isOver = false;
-  return {
-    isOver: () => (isOver ||= workloads.takeOrder(name)),
+const scenarioEndOf = ({ net: { workloads } }: Sys, { name }: ClientsPlan): ScenarioEnd | undefined =>
+  workloads && {
+    isOver: () => !workloads.isDeferred(name),
     keepInterim: (history) => workloads.keepInterim(name, `${JSON.stringify(history)}\n`),
   };
-}
 
 function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, sessions: Sessions): ClientRuntime {
   return {

@@ -66,8 +66,6 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly recoverNs: number;
   /** How long the final reads must stay the same; 0 if absent. */
   readonly settleNs?: number;
-  /** The final reads wait until the scenario orders them. */
-  readonly followsScenario?: true;
   /** Keys and values are sent and received in base64. */
   readonly isBase64: boolean;
   readonly session?: SessionPlan;

@@ -38,12 +38,12 @@ export interface ClientRuntime {
   /** When each fault that is in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   caveat(kind: CaveatKind, detail: string): void;
-  /** Set if the final reads wait for the end of a scenario. */
+  /** Absent outside a lab's nodes. */
   readonly scenario?: ScenarioEnd | undefined;
 }
 
 export interface ScenarioEnd {
-  /** Whether its last step has been taken. */
+  /** Whether its last step has been taken. True for a workload that no scenario has started. */
   readonly isOver: () => boolean;
   /** Hands over a history that counts if the workload cannot come to its end. */
   keepInterim(history: ClientHistory): void;
