@@ -1,6 +1,6 @@
 // What the final reads wait for, what a pass says of them, and what happens if later steps make them impossible.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Outcome, evaluateSteps, runEmbedded, workloadCaveats } from '@netreel/lab';
 import { readScenario } from '@netreel/scenario';
@@ -143,7 +143,8 @@ describe('the command', () => {
   });
 
   it('prints the evidence, verifies, and has the same history over processes', async () => {
-    const { stdout } = await call('run', 'lab.yaml', '--mode', 'processes');
+    const { stdout } = await call('run', 'lab.yaml', '--mode', 'processes', '--html', 'run.html');
+    expect(readFileSync(join(folder, 'run.html'), 'utf8')).toMatch(/rests on<\/h2>.*<li>no-lost-writes of w: \d+ ack/);
     expect(stdout).toContain(`✓ no-lost-writes of w: ${first.checks.at(-1)!.evidence!.text}\n`);
     expect(stdout).toContain(first.history);
     expect((await call('verify', first.run)).status).toBe(0);

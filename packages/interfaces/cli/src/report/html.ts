@@ -40,7 +40,7 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
-${caveatSection(outcome.caveats)}
+${evidenceSection(outcome)}${caveatSection(outcome.caveats)}
 ${await plotSections(results, outcome)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs)}</div>
@@ -48,11 +48,16 @@ ${KEY}
 </section>
 <section><h2>Steps</h2><ol class="steps">${results.map((each) => step(judged(each, failed))).join('')}</ol></section>
 <section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${held} held</summary>
-<ul class="checks">${outcome.checks.filter((check) => check.held).map(({ name, evidence }) =>
-    `<li>${escaped(evidence ? `${name}: ${evidence.text}` : name)}</li>`).join('')}</ul>
+<ul class="checks">${outcome.checks.map((check) => (check.held ? `<li>${escaped(check.name)}</li>` : '')).join('')}</ul>
 </details></section>
 <section><h2>The same run again</h2><pre class="command">${escaped(reproduce)}</pre>
 <p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);
+}
+
+function evidenceSection({ checks }: Outcome): string {
+  const lines = checks.flatMap(({ name, evidence }) => (evidence ? `${name}: ${evidence.text}` : []));
+  const items = lines.map((line) => `<li>${escaped(line)}</li>`).join('');
+  return items && `<section><h2>What the result rests on</h2><ul class="checks">${items}</ul></section>`;
 }
 
 export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
