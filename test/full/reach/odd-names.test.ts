@@ -108,7 +108,7 @@ describe('a fix', () => {
 
   const [services, projects] = [names(5, /./), names(6, /./)];
   const joins = names(4, /\S/).map((network, at) => [network, services[at]!, projects[at]!] as const);
-  it.each([['-x', 'no', 'a\nb: c'], ['$a', 'a,b', '#'], ...joins])(
+  it.each<readonly [string, string, string]>([['-x', 'no', 'a\nb: c'], ['$a', 'a,b', '#'], ...joins])(
     'joins %s, as the service %s of %j',
     (network, service, project) => {
       const labels = Object.entries({ project, service }).map(([key, value]) => `-lcom.docker.compose.${key}=${value}`);
