@@ -4,8 +4,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
-import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError,
-  writeUserFile } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
 import type { CommandTraits } from './program/traits.js';
@@ -68,16 +67,8 @@ export async function main(typed: readonly string[], root: string): Promise<void
   } catch (error) {
     process.exitCode = await statusOf(error, err);
   }
-  if (isNew && existsSync(paths.home)) ignoreInGit(paths.home, process.exitCode ? undefined : first.notice);
-}
-
-/** Recorded runs in the middle of somebody's project are no part of its sources. */
-function ignoreInGit(home: string, notice: CommandContext['notice'] | undefined): void {
-  try {
-    writeUserFile(join(home, '.gitignore'), '*\n');
-  } catch (error) {
-    notice?.((error as Error).message);
-  }
+  if (!isNew || !existsSync(paths.home)) return;
+  (await import('./ignore-in-git.js')).ignoreInGit(paths.home, process.exitCode ? undefined : first.notice);
 }
 
 /** --in-docker may also stand before its command. */

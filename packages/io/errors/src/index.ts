@@ -1,12 +1,4 @@
 export { EXIT, UserError } from './user-error.js';
-export {
-  isDiskFull,
-  mustBeHome,
-  mustBeOwn,
-  mustBeReadable,
-  mustBeWritable,
-  mustTakeRuns,
-  pathError,
-  writeUserFile,
-} from './user-file.js';
+export { isDiskFull, mustBeHome, mustBeOwn, mustBeReadable, mustTakeRuns, pathError } from './user-file.js';
+export { mustBeWritable, writeUserFile } from './user-output.js';
 export { appendWhole, writeWhole } from './whole-file.js';

@@ -10,7 +10,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { mustBeHome, mustBeReadable, mustBeWritable, pathError, writeUserFile } from './user-file.js';
+import { mustBeHome, mustBeReadable, pathError } from './user-file.js';
+import { mustBeWritable, writeUserFile } from './user-output.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-files-'));
 const at = (...names: string[]): string => join(folder, ...names);

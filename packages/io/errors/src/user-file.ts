@@ -1,21 +1,9 @@
-// Checks and writes files that a user names or that lie in the home folder. A failure becomes one sentence with its
+// Checks files that a user names or that lie in the home folder. A failure becomes one sentence with its
 // cause.
 
-import {
-  accessSync,
-  closeSync,
-  constants,
-  lstatSync,
-  mkdtempSync,
-  openSync,
-  realpathSync,
-  rmSync,
-  rmdirSync,
-  statSync,
-} from 'node:fs';
+import { accessSync, constants, lstatSync, mkdtempSync, rmdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from './user-error.js';
-import { type WriteOptions, writeWhole } from './whole-file.js';
 
 /** Our wording for error codes. Other codes keep the system's message. */
 const REASONS: Readonly<Record<string, string>> = {
@@ -131,25 +119,6 @@ export function mustBeHome(home: string): void {
   }
 }
 
-/** Refuses a path that cannot be written. Call it before the work whose result goes there. */
-export function mustBeWritable(path: string): void {
-  try {
-    const there = statSync(path, { throwIfNoEntry: false });
-    if (there === undefined) {
-      closeSync(openSync(path, 'a'));
-      // Removes the file that the test created, not a symbolic link to it.
-      rmSync(realpathSync(path));
-    } else if (there.isDirectory()) {
-      throw new UserError(EXIT.wrong, `${path} cannot be written: it is a folder`);
-    } else {
-      // A pipe is not opened, because its reader would take the close for the end of the data.
-      accessSync(path, constants.W_OK);
-    }
-  } catch (error) {
-    throw pathError(error, 'written') ?? error;
-  }
-}
-
 /** Refuses a path that cannot be read as a file. A missing file has the exit status `missing`. */
 export function mustBeReadable(path: string): void {
   try {
@@ -160,14 +129,5 @@ export function mustBeReadable(path: string): void {
     if (fault === undefined) throw error;
     const isMissing = ['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code!);
     throw isMissing ? new UserError(EXIT.missing, `${path}: no such file`) : fault;
-  }
-}
-
-/** Writes a file, whole or not at all. */
-export function writeUserFile(path: string, data: string | Uint8Array, options?: WriteOptions): void {
-  try {
-    writeWhole(path, data, options);
-  } catch (error) {
-    throw pathError(error, 'written') ?? error;
   }
 }

@@ -26,7 +26,8 @@ export { isLive, isProcess, labWords, labsUp, logOf, readState } from './state-f
 export type { LabState } from './state-files.js';
 export { inventoryOf, readInventory } from './live/inventory.js';
 export type { Inventory } from './live/inventory.js';
-export { certificatesFor, engineOf } from './live/host-access.js';
+export { certificatesFor, socketOf } from './live/host-access.js';
+export { engineOf } from './live/host-dialer.js';
 export { ShellClient, type ShellTransport, shellTransport } from './live/shell-client.js';
 export { runRemote } from './live/remote.js';
 export { LiveService } from './live/serve.js';

@@ -3,7 +3,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeWhole } from '@netreel/errors';
 import type { KnownUnderlay } from '@netreel/scenario';
 import type { Paths } from './paths.js';
 
@@ -78,7 +77,7 @@ export function logOf(paths: Paths, name: string): string {
   return join(paths.home, `${ofLab(paths, name)}.log`);
 }
 
-const stateFile = (paths: Paths): string => join(paths.home, `${ofLab(paths, 'live')}.json`);
+export const stateFile = (paths: Paths): string => join(paths.home, `${ofLab(paths, 'live')}.json`);
 
 /** A new folder for sockets: in the project's own, or among temporary files when its path is too long for a socket. */
 export function socketFolder(paths: Paths, name = 'live'): string {
@@ -87,12 +86,6 @@ export function socketFolder(paths: Paths, name = 'live'): string {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true, mode: 0o750 });
   return folder;
-}
-
-export function writeState(paths: Paths, state: LabState): void {
-  // Whole or not at all: others may read at any moment.
-  writeWhole(stateFile(paths), `${JSON.stringify(state, null, 2)}\n`,
-    { mode: state.redisUrl === undefined ? 0o640 : 0o600 });
 }
 
 export function readState(paths: Paths): LabState | undefined {

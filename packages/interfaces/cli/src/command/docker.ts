@@ -1,15 +1,16 @@
 // netreel docker and env: both ways to type docker's own words on a host of the lab. Typed again and again, so this
 // file and what it imports stay light.
 
-import { labWords, netreelLine, addressOf, certificatesFor, engineOf, mustFindLab,
-  runRemote } from '@netreel/lab';
+import { labWords, netreelLine, addressOf, certificatesFor, mustFindLab,
+  runRemote, socketOf } from '@netreel/lab';
 import { shellWord } from '@netreel/text';
 import type { CommandContext } from './context.js';
 
 /** The built-in docker command line, typed on a host of the lab. */
 export async function dockerCommand(context: CommandContext, host: string, words: readonly string[]): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  context.exit(await runRemote(engineOf(state, host), words));
+  const engine = socketOf(state, host) ?? (await import('./docker-over-tcp.js')).engineOf(state, host);
+  context.exit(await runRemote(engine, words));
 }
 
 /** Without a host docker means the first one; how to get to the others stands beside it, as a comment. */

@@ -2,8 +2,6 @@
 
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Dialer, dialerOf, readTlsFolder } from '@netreel/docker-socket';
-import { EXIT, UserError } from '@netreel/errors';
 import type { LabState } from '../state-files.js';
 import { addressOf } from './find.js';
 
@@ -13,18 +11,6 @@ export function certificatesFor(state: LabState, host: string): string | undefin
   return resolve(process.env['DOCKER_CERT_PATH'] || join(homedir(), '.docker'));
 }
 
-/** What a `DockerClient` reaches a host of the lab by. */
-export function engineOf(state: LabState, host: string): string | Dialer {
-  const address = addressOf(state, host);
-  if (address.startsWith('unix://')) return address.slice('unix://'.length);
-  const folder = certificatesFor(state, host);
-  try {
-    return dialerOf(address, folder === undefined ? false : readTlsFolder(folder));
-  } catch (error) {
-    throw new UserError(
-      EXIT.wrong,
-      `${host} needs a client certificate, and ${(error as Error).message}; `
-        + 'DOCKER_CERT_PATH names a folder with ca.pem, cert.pem and key.pem',
-    );
-  }
-}
+/** The path of a host's socket; undefined if it is reached over TCP. */
+export const socketOf = (state: LabState, host: string): string | undefined =>
+  /^unix:\/\/(.*)/s.exec(addressOf(state, host))?.[1];

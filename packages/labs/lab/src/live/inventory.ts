@@ -4,7 +4,7 @@ import { DockerClient } from '@netreel/docker-socket';
 import { serviceNamesOf } from '@netreel/host';
 import type { Json } from '@netreel/sim';
 import type { LabState } from '../state-files.js';
-import { engineOf } from './host-access.js';
+import { engineOf } from './host-dialer.js';
 
 /** Something that goes by a name and an id. */
 export interface Named {

@@ -6,7 +6,7 @@ import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { DockerSocket, type EngineDoor, placeOf, tcpAddress } from '@netreel/docker-socket';
 import { imageUploads } from '@netreel/images';
-import { EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError, writeWhole } from '@netreel/errors';
 import type { Scenario } from '@netreel/world';
 import { Inspector } from '@netreel/debug';
 import type { Paths } from '../paths.js';
@@ -19,7 +19,7 @@ import { LAB_ENDS } from './find.js';
 import type { LabEvents, LabMaker, LabRun } from './lab.js';
 import type { LabPast } from '../fork/lab-past.js';
 import type { ListenAddress } from './listen-address.js';
-import { type LabState, logOf, removeState, socketFolder, writeState } from '../state-files.js';
+import { type LabState, logOf, removeState, socketFolder, stateFile } from '../state-files.js';
 import { type SessionOptions, liveSpec } from './session.js';
 
 export interface LiveOptions extends SessionOptions {
@@ -191,4 +191,10 @@ export class LiveService {
       },
     };
   }
+}
+
+function writeState(paths: Paths, state: LabState): void {
+  // Whole or not at all: others may read at any moment.
+  writeWhole(stateFile(paths), `${JSON.stringify(state, null, 2)}\n`,
+    { mode: state.redisUrl === undefined ? 0o640 : 0o600 });
 }

@@ -1,6 +1,6 @@
 // Which journal a command reads or writes: files in the project's folder, one file, or Redis.
 
-import { type Journal, WrongAddress, newPassword, redisJournal, reelFile, startServer } from '@netreel/runtime';
+import { type Journal, WrongAddress, redisJournal, reelFile } from '@netreel/runtime';
 import { mustBeReadable, EXIT, UserError } from '@netreel/errors';
 import { fileWord, netreelLine, noteReference } from '../invocation.js';
 import { redisOfLab } from '../state-files.js';
@@ -26,7 +26,7 @@ export async function withJournal<T>(paths: Paths, choice: JournalChoice, notice
   // A lab that is up has a server on the project's data already.
   const running = choice.redis === true ? redisOfLab(paths) : choice.redis;
   const started = running !== undefined ? undefined
-    : await startServer('redis', { dataDir: paths.redis, password: newPassword() });
+    : await (await import('./own-redis.js')).startOwnRedis(paths);
   if (started?.ok === false) throw new UserError(EXIT.unreachable, started.message);
   const journal = openRedis(running ?? started!.server.url, notice);
   try {
