@@ -1,7 +1,7 @@
 // A trace follows the whole request: its lookup, its proxies, and what the server's evidence shows.
 
 import { type Target, diagnose, readTarget, traceConnection } from '@netreel/reach';
-import type { Attempt, KnownConnection, Probed, Trouble } from '@netreel/sim';
+import type { Attempt, Evidence, Hint, KnownConnection } from '@netreel/sim';
 import { traceText } from '../../../packages/interfaces/cli/src/report/trace.js';
 import { scenarioOf, tracedLab } from './traced-lab.js';
 
@@ -23,8 +23,8 @@ function serverOf(engine: number, lines: readonly string[]) {
     lab = tracedLab(scenarioOf(head, ['docker network create front', ...lines]));
   });
   return {
-    ask(from: string, typed: string, connections: KnownConnection[] = [], troubles: Trouble[] = [], probe?: Probed) {
-      const evidence = { connections, troubles, unchecked: [], probe };
+    ask(from: string, typed: string, connections: KnownConnection[] = [], more: Partial<Evidence> = {}) {
+      const evidence = { connections, troubles: [], unchecked: [], ...more };
       const answer = traceConnection({ ...lab, from, target: readTarget(typed) as Target, evidence });
       return traceText({ ...answer, since: null });
     },
@@ -64,7 +64,7 @@ describe('a server with proxies', () => {
     ],
     [HOST, sites, /^○[^]*ends at the proxy/],
     ['bad.example.com', sites, /^✗ .*proxy cannot connect to wiki:8080/],
-    ['good.example.com', sites, /^\? .*gets through if the real DNS/],
+    ['good.example.com', sites, /^\? .*nothing in the copy blocks the request, if the real DNS/],
   ])('follows http://%s with %j', (host, known, expected) => {
     expect(ask('outside', `http://${host}`, known)).toMatch(expected);
   });
@@ -87,18 +87,43 @@ describe('a server with proxies', () => {
     ['http://wiki:3000', { scheme: 'http', status: 200 }, /^✓ .*\n +proof +a real GET .* status 200/],
     ['http://wiki:3000', { scheme: 'http', status: 404, bytes: 19 }, /^○/],
     ['http://wiki:3000', { scheme: 'http', status: 301, upgraded: true }, /^○/],
+    ['http://wiki:3000', { scheme: 'http', status: 401 }, /^○/],
+    ['http://wiki:3000', { scheme: 'http', status: 302, looped: true }, /^\? .*redirects to the same URL/],
     ['http://wiki:3000', { scheme: 'http', status: 502 }, /^\? .*status 502/],
     ['http://wiki:3000', { scheme: 'http', status: 200, outcome: 'stalled' }, /^\? .*stalls after[^]*MTU/],
     ['198.51.100.9:80', { outcome: 'accepted' }, /^○/],
   ])('sets an attempt at %s with %j against the copy', (typed, result, expected) => {
     const target = typed.replace('http://', '');
     const attempts = [{ from: 'host1/proxy', target, addresses: [], outcome: 'answered' as const, ...result }];
-    expect(ask('proxy', typed, [], [], { attempts, gaps: [], untried: [] })).toMatch(expected);
+    expect(ask('proxy', typed, [], { probe: { attempts, gaps: [], untried: [] } })).toMatch(expected);
+  });
+
+  const logged: Hint = { kind: 'error', text: 'it logs TLS', from: 'host1/proxy', target: 'wiki:3000' };
+  const unlabelled: Hint = { kind: 'unrouted', text: 'no label', from: 'host1/proxy', serves: [HOST] };
+  const hidden: Hint = { kind: 'stall', text: 'a hidden client', from: 'host1/proxy' };
+
+  it.each<[Hint, Partial<Attempt> | undefined, RegExp]>([
+    [logged, undefined, /^○.*\n +hint +it logs TLS/],
+    [logged, { status: 500 }, /^\? .*status 500 and 0 bytes; it logs TLS/],
+    [logged, { status: 200 }, /^✓(?![^]*TLS)/],
+    [{ ...logged, target: 'wiki:8080' }, undefined, /^(?![^]*TLS)/],
+    [unlabelled, { status: 404, bytes: 19 }, /^\? .*status 404 and 19 bytes; no label/],
+    [{ ...unlabelled, serves: ['bad.example.com'] }, undefined, /^(?![^]*no label)/],
+    [hidden, { status: 200 }, /^✓[^]*hint +a hidden client/],
+  ])('shows the hint %j beside the attempt %j', (hint, result, expected) => {
+    const asked = { from: 'outside', target: `${HOST}:80`, scheme: 'http', addresses: [HOST] } as const;
+    const probe = result && {
+      attempts: [{ ...asked, outcome: 'answered' as const, ...result }],
+      gaps: [],
+      untried: [],
+    };
+    expect(ask('outside', `http://${HOST}`, sites.slice(0, 1), { hints: [hint], probe })).toMatch(expected);
   });
 
   it('is unknown while the proxy keeps failing', () => {
-    expect(ask('outside', `${HOST}:80`, [], [{ name: 'proxy', kind: 'failing', text: 'keeps failing' }])).toMatch(
-      /^\? .*keeps failing/,
+    const troubles = [{ name: 'proxy', kind: 'failing', text: 'keeps failing' } as const];
+    expect(ask('outside', `${HOST}:80`, [upstream('wiki:3000', {})], { troubles })).toMatch(
+      /^\? .*keeps failing[^]*docker logs --tail 20 proxy\n +likely proxy still uses the address that wiki had/,
     );
   });
 
@@ -144,6 +169,7 @@ describe('a server with lost namespaces and resolvers', () => {
     run('guest', '--network container:vpn', '8080/tcp'),
     run('dns', '--network front', '53/udp'),
     run('filtered', '--network front --dns 172.18.0.3'),
+    run('hidden', '--network front --dns 172.18.0.2'),
     run('searching', '--network front --dns 198.51.100.53 --dns-search corp.example'),
     run('gone', '--network front'),
     run('orphan', '--network container:gone'),
@@ -162,6 +188,7 @@ describe('a server with lost namespaces and resolvers', () => {
     ['orphan', 'dns', /^✗ .*removed or recreated[^]*create orphan anew/],
     ['api', 'example.org', /^✗ .*internal and leads nowhere/],
     ['filtered', 'example.org', /^\? .*reaches the DNS server 172.18.0.3 in dns/],
+    ['hidden', 'example.org', /^✗ .*outside Docker, the subnet of front hides it/],
     ['searching', 'intranet', /^\? .*leaves host1 for the DNS server 198.51.100.53/],
     ['stubbed', 'example.org', /^\? .*passes systemd-resolved and leaves host1 for the DNS server 198.51.100.1,/],
     ['early', 'example.org', /^✗ .*had no name server[^]*docker restart early/],

@@ -32,6 +32,8 @@ export interface Attempt {
   readonly bytes?: number | undefined;
   /** A redirect leads from HTTP to HTTPS. */
   readonly upgraded?: boolean | undefined;
+  /** A redirect leads to the URL itself. */
+  readonly looped?: boolean | undefined;
   /** The certificate is not valid for the name, or its authority is unknown. */
   readonly untrusted?: boolean | undefined;
   /** A socket on the server resent large packets of this connection in vain. */

@@ -31,6 +31,15 @@ export interface Sign {
   readonly causes?: readonly string[] | undefined;
 }
 
+/** Too weak for a sign, as sound servers have such too. It is shown for a question, and explains a failed attempt. */
+export interface Hint extends Sign {
+  /** As {@link KnownConnection.from}: who shows it. */
+  readonly from: string;
+  /** It is about the connection to this target, or about the requests for these sites, or else about all clients. */
+  readonly target?: string | undefined;
+  readonly serves?: readonly string[] | undefined;
+}
+
 export interface KnownConnection {
   /** A service, or `HOST/CONTAINER`. */
   readonly from: string;
@@ -69,6 +78,7 @@ export interface Trouble {
 export interface Evidence {
   readonly connections: readonly KnownConnection[];
   readonly troubles: readonly Trouble[];
+  readonly hints?: readonly Hint[] | undefined;
   /** What was not looked at, a sentence each. */
   readonly unchecked: readonly string[];
   readonly probe?: Probed | undefined;

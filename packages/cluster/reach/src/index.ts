@@ -31,7 +31,7 @@ export {
 export { RESTARTING_LABEL, STRANDED_LABEL } from './parties.js';
 export { SPARE_SUBNETS } from './explain/causes/broken-link.js';
 export { type DiagnosedConnection, type Diagnosis, type Finding, diagnose } from './diagnosis/diagnose.js';
-export type { Verdict } from './diagnosis/witness.js';
+export { FAILURES, type Verdict } from './diagnosis/witness.js';
 export { revive } from './trace/revive.js';
 export { probeCaveats } from './attempts/words.js';
 export { withServerAddress } from './trace/server-name.js';

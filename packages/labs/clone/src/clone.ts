@@ -132,7 +132,8 @@ async function readServers(engines: readonly EngineApi[], options: CloneOptions)
   const facts = readsHosts(options) ? await readHosts(docker, reader.engines, { ...options, shells }) : undefined;
   const read = facts ? withHosts(docker, facts) : docker;
   const directory = new Directory(read, nowMs);
-  const logs = options.withLogs === true ? await readLogs(reader.engines, directory, reader.cluster()) : undefined;
+  const logsNow = async () =>
+    options.withLogs === true ? readLogs(reader.engines, directory, reader.cluster()) : undefined;
   const aliases = reader.engines.flatMap(({ api, host }) =>
     (api.aliases ?? []).flatMap((name) => (name === host ? [] : [[name, host]])),
   );
@@ -141,7 +142,8 @@ async function readServers(engines: readonly EngineApi[], options: CloneOptions)
     read,
     directory,
     hosts: [...(facts?.values() ?? [])],
-    logs,
+    logs: await logsNow(),
+    logsNow,
     readMs,
     aliases,
     engines: reader.engines,
@@ -151,11 +153,12 @@ async function readServers(engines: readonly EngineApi[], options: CloneOptions)
 
 /** The attempts come after the reading, which they would otherwise show up in. */
 async function gatherEvidence(
-  { directory, hosts, logs, engines, shells }: Awaited<ReturnType<typeof readServers>>,
+  { directory, hosts, logs, logsNow, engines, shells }: Awaited<ReturnType<typeof readServers>>,
   nameOf: Clone['nameOf'],
   options: CloneOptions,
 ): Promise<{ evidence: Evidence; probePlan?: ProbePlan }> {
-  const evidence = evidenceOf(directory, { hosts, logs, nameOf, isAnonymous: options.anonymous === true });
+  const sources = { hosts, logs, nameOf, isAnonymous: options.anonymous === true };
+  const evidence = evidenceOf(directory, sources);
   if (options.probing === undefined || options.withHost !== true) return { evidence };
   const real = options.anonymous === true ? evidenceOf(directory, { hosts, logs }) : evidence;
   const { probe } = await import('./probe/probe.js');
@@ -164,7 +167,10 @@ async function gatherEvidence(
     { directory, engines, evidence: real, nameOf },
     { ...options, shells },
   );
-  return { evidence: { ...evidence, ...found }, probePlan: plan };
+  // A program that has failed a request has just logged why.
+  const hasFailed = found?.probe?.attempts.some(({ status = 0 }) => status >= 500);
+  const latest = hasFailed ? evidenceOf(directory, { ...sources, logs: await logsNow() }) : evidence;
+  return { evidence: { ...latest, ...found }, probePlan: plan };
 }
 
 /** What the server of a clone has said, or else what the lab's own engines say. */

@@ -5,18 +5,26 @@ import { z } from 'zod';
 import { probeShape } from './probe-shape.js';
 import { flag, text, word } from './values.js';
 
+const signKeys = {
+  kind: z.enum(['stall', 'stall-of-large', 'error', 'unrouted', 'attempt']).describe('What was seen'),
+  text: word.describe('The sign as a sentence'),
+  command: z
+    .strictObject({ host: word.describe('Where to type it'), line: word.describe('What to type') })
+    .optional()
+    .describe('Shows the sign'),
+  causes: z.array(text).optional().describe('Likely causes'),
+};
+
 const signShape = z
-  .strictObject({
-    kind: z.enum(['stall', 'stall-of-large', 'error', 'unrouted', 'attempt']).describe('What was seen'),
-    text: word.describe('The sign as a sentence'),
-    certain: flag.optional().describe('The connection fails for certain'),
-    command: z
-      .strictObject({ host: word.describe('Where to type it'), line: word.describe('What to type') })
-      .optional()
-      .describe('Shows the sign'),
-    causes: z.array(text).optional().describe('Likely causes'),
-  })
+  .strictObject({ ...signKeys, certain: flag.optional().describe('The connection fails for certain') })
   .transform(({ certain, ...rest }) => ({ ...rest, ...(certain !== undefined && { isCertain: certain }) }));
+
+const hintShape = z.strictObject({
+  ...signKeys,
+  from: word.describe('The service, or `HOST/CONTAINER`, that shows it'),
+  target: word.optional().describe('The connection that it is about'),
+  serves: z.array(text).optional().describe('The sites that it is about'),
+});
 
 const connectionShape = z
   .strictObject({
@@ -54,6 +62,7 @@ const troubleShape = z.strictObject({
 export const evidenceShape = z.strictObject({
   connections: z.array(connectionShape).default([]).describe('Observed and declared connections'),
   troubles: z.array(troubleShape).default([]).describe('Containers and services that were unwell'),
+  hints: z.array(hintShape).optional().describe('What is too weak for a sign of trouble'),
   unchecked: z.array(text).default([]).describe('What was not looked at'),
   probe: probeShape.optional().describe('What `trace --probe` found'),
 });

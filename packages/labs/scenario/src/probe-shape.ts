@@ -14,6 +14,7 @@ const attemptShape = z.strictObject({
   status: z.number().int().optional().describe('Of HTTP'),
   bytes: z.number().int().optional().describe('How much of the body was read'),
   upgraded: flag.optional().describe('A redirect led from HTTP to HTTPS'),
+  looped: flag.optional().describe('A redirect led to the same URL'),
   untrusted: flag.optional().describe('The certificate was not trusted'),
   resent: flag.optional().describe('Large packets were resent in vain'),
 });

@@ -43,17 +43,26 @@ export function withAttempt<Found extends Copied>(
   const gap = isBlocked ? undefined : gapOnPath(attempt, found, gaps);
   const sign: Sign = attempt.resent
     ? { kind: 'stall-of-large', text, causes: [NARROW_LINK] }
-    : { kind: 'attempt', text, causes: isBlocked || gap ? undefined : likelyCauses(attempt, found) };
+    : { kind: 'attempt', text, causes: isBlocked || gap ? undefined : likelyCauses(attempt, found, scene) };
   const judged = withEvidence(found, [{ ...own, signs: [sign] }, ...known], scene);
   return gap === undefined ? judged : { ...judged, state: 'closed', cause: lostBetweenHosts(gap) };
 }
 
 /** The way is open, and the program behind it fails. The copy may know why, from the connections of that program. */
-export function signOfProgram(attempt: Attempt | undefined, { connections }: Evidence): Sign | undefined {
+export function signOfProgram(
+  attempt: Attempt | undefined,
+  { connections }: Evidence,
+  isLabelled = false,
+): Sign | undefined {
   if (attempt === undefined || !isConnected(attempt) || attempt.resent) return undefined;
   const { outcome, status = 0, scheme } = attempt;
   const sign = (...causes: string[]): Sign => ({ kind: 'attempt', text: attemptText(attempt), causes });
   if (outcome === 'tls-failed') return sign('the port speaks plain HTTP', 'the server has no certificate for the name');
+  if (attempt.looped)
+    return sign(
+      'the program insists on HTTPS, and the proxy before it speaks HTTP to it, or does not set X-Forwarded-Proto',
+      'the program waits for a cookie, which the attempt does not send',
+    );
   if (outcome === 'closed')
     return sign(
       'docker-proxy or another proxy accepts, and its own connection fails',
@@ -64,12 +73,12 @@ export function signOfProgram(attempt: Attempt | undefined, { connections }: Evi
   if (status >= 500)
     return sign(
       status === 500
-        ? 'the program fails; see its log'
-        : 'a proxy gets no valid answer from its upstream; its log says why',
+        ? "the program fails, or a proxy does not accept its upstream's answer or certificate"
+        : 'a proxy gets no valid answer from its upstream',
     );
   const target = readTarget(attempt.target);
   const isDeclared = typeof target !== 'string' && connections.some((each) => servesName(each, target.host));
-  return isDeclared && isUnrouted(attempt)
+  return (isDeclared || isLabelled) && isUnrouted(attempt)
     ? sign("labels declare the site, and the proxy has no route for it: see the router's rule, entry point and TLS")
     : undefined;
 }
@@ -127,10 +136,22 @@ const lostBetweenHosts = ({ from, to, port }: Gap): Explanation => ({
   id: 'lost-between-hosts',
   subject: [port, ...[from, to].sort()],
   text: `packets for ${port} leave ${from} and never reach ${to}, though no known rule of either drops them`,
-  fixes: [{ text: `allow ${port} between ${from} and ${to} in the provider's firewall, security group or router` }],
+  fixes: [
+    {
+      text:
+        `allow ${port} between ${from} and ${to} in the provider's firewall, security group or router`
+        + (port === VXLAN || GOSSIP.test(port) ? `; a swarm needs 7946/tcp, 7946/udp and ${VXLAN} both ways` : ''),
+    },
+  ],
 });
 
-function likelyCauses({ from, outcome }: Attempt, found: Copied): string[] {
+function likelyCauses({ from, outcome }: Attempt, found: Copied, scene: Scene): string[] {
+  // The copy has a suspect of its own.
+  if (found.cause?.fixes.length && found.branches.length > 0) return [];
+  if (outcome === 'unknown-name' && !found.target.host.includes('.') && scene.swarmStore() !== undefined)
+    return [
+      "if it is a service of another node, gossip on port 7946 does not pass between the nodes' advertised addresses",
+    ];
   if (outcome === 'unknown-name' || outcome === 'no-name-server')
     return [
       outcome === 'unknown-name'

@@ -1,7 +1,7 @@
 // Finds the real attempts that a clone has kept.
 
 import type { Attempt, Probed } from '@netreel/sim';
-import { parseAddress } from '@netreel/wire';
+import { type Address, parseAddress } from '@netreel/wire';
 import type { Scene } from '../explain/scene.js';
 import { isSelected } from '../matrix.js';
 import type { Resident } from '../parties.js';
@@ -18,15 +18,17 @@ export const attemptOf = (probe: Probed | undefined, sender: Resident, target: T
       && isSelected(sender, [each.from]),
   );
 
-/** The address that the real attempt dialled, for a name whose answer the copy does not know. */
+/** The address that the real attempt dialled, if the copy does not know the answer, or knows none of that family. */
 export function recordedLookup(
   scene: Scene,
   sender: Resident,
   target: Target,
   isUnknown: boolean,
+  own: readonly Address[],
 ): Resolved | undefined {
   const attempt = attemptOf(scene.fold.lab.clone?.evidence?.probe, sender, target);
   const address = parseAddress(attempt?.addresses[0] ?? '');
-  if (address === undefined || !(isUnknown || attempt!.assumed)) return undefined;
+  const isOtherFamily = own.length > 0 && own.every((each) => typeof each !== typeof address);
+  if (address === undefined || !(isUnknown || isOtherFamily || attempt!.assumed)) return undefined;
   return { addresses: [address], by: attempt!.assumed ? 'assumption' : 'a real lookup on the server' };
 }

@@ -3,21 +3,29 @@
 import type { Attempt, Probed } from '@netreel/sim';
 import { listOf } from '../explain/scene.js';
 
-const UNAUTHORIZED = 401;
-
 export const isConnected = ({ outcome }: Attempt): boolean =>
   !['unknown-name', 'no-name-server', 'no-route', 'timed-out', 'refused'].includes(outcome);
 
-/** A proxy redirects from HTTP to HTTPS by itself, and any server may lack the page. */
-export const isSuccess = ({ outcome, upgraded, status = 0 }: Attempt): boolean =>
-  outcome === 'answered' && !upgraded && (status < 400 || status === UNAUTHORIZED);
+/** A proxy redirects and asks for a password by itself, and any server may lack the page. */
+export const isSuccess = ({ outcome, status = 0 }: Attempt): boolean => outcome === 'answered' && status < 300;
 
 /** Traefik's own answer is `404 page not found` and a line break. */
 export const isUnrouted = ({ status, bytes }: Attempt): boolean => status === 404 && bytes === 19;
 
 export function attemptText(attempt: Attempt): string {
-  const { from, target, scheme, status, bytes = 0, untrusted, resent } = attempt;
+  const {
+    from,
+    target,
+    scheme,
+    status,
+    bytes = 0,
+    addresses: [address],
+    looped,
+    untrusted,
+    resent,
+  } = attempt;
   const sender = isFromHere(from) ? 'this machine' : from;
+  const at = address?.includes(':') && !target.includes(address) ? ` at ${address}` : '';
   const answer = `status ${status} and ${bytes} bytes`;
   const ending: Record<Attempt['outcome'], string> = {
     'unknown-name': 'finds no address for the name',
@@ -33,7 +41,8 @@ export function attemptText(attempt: Attempt): string {
     'answered': `gets ${answer}`,
   };
   return [
-    `a real ${scheme ? 'GET' : 'attempt'} from ${sender} to ${target} ${ending[attempt.outcome]}`,
+    `a real ${scheme ? 'GET' : 'attempt'} from ${sender} to ${target}${at} ${ending[attempt.outcome]}`,
+    looped && 'which redirects to the same URL',
     untrusted && 'with a certificate that is not trusted',
     resent && 'while large packets are resent in vain',
   ]
@@ -46,7 +55,9 @@ export const isFromHere = (from: string): boolean => from === 'outside' || from 
 /** What neither a success nor a sign tells. */
 export function probeCaveats({ attempts, untried }: Probed): string[] {
   const accepted = attempts.filter(({ outcome }) => outcome === 'accepted');
-  const unsure = attempts.filter((each) => each.outcome === 'answered' && !isSuccess(each) && each.status! < 500);
+  const unsure = attempts.filter(
+    (each) => each.outcome === 'answered' && !isSuccess(each) && each.status! < 500 && !each.looped,
+  );
   const assumed = attempts.filter((each) => each.assumed).map(({ target }) => target.replace(/:\d+$/, ''));
   const handshakes = listOf(
     accepted.map(({ from, target }) => `${from} → ${target}`),
@@ -55,10 +66,16 @@ export function probeCaveats({ attempts, untried }: Probed): string[] {
   return [
     handshakes
       && `a real handshake passed for ${handshakes}; a backlog or docker-proxy answers one without the program`,
-    ...unsure.map((each) => `${attemptText(each)}${each.upgraded ? '; its redirect to HTTPS was not followed' : ''}`),
+    ...unsure.map((each) => attemptText(each) + remarkOn(each)),
     assumed.length > 0
       && `no DNS server was asked for ${listOf(assumed, 4)}; the attempts went to the server's address`,
     attempts.some(({ from }) => from === 'outside') && 'a firewall may treat others differently from this machine',
     ...untried,
   ].filter((text): text is string => Boolean(text));
+}
+
+function remarkOn({ status = 0, upgraded }: Attempt): string {
+  if (upgraded) return '; its redirect to HTTPS was not followed';
+  if (status < 400) return '; its redirect, which a proxy may give by itself, was not followed';
+  return status === 401 ? ', which a proxy may give by itself' : '';
 }

@@ -95,7 +95,8 @@ export function checkConnections(exam: Examination): { checked: Checked[]; skipp
       .filter(({ own }) => answers.get(own) !== undefined)
       .map(({ own, outer }): Checked => {
         const { state, cause } = answers.get(own)!;
-        const isSpare = cause?.id === 'ignored-port' || (serving.has(own.owner) && traitsOf(cause).isNoListener);
+        const isUnused = traitsOf(cause).isNoListener && (serving.has(own.owner) || own.isChosenByDocker);
+        const isSpare = cause?.id === 'ignored-port' || isUnused;
         return {
           ...checkedOf(state === 'open' && isDamaged(answers.get(outer)) ? outer! : own, 'published'),
           publisher: own.owner,

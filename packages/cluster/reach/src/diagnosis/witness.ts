@@ -23,7 +23,7 @@ type Copied = Asked & Followed;
 /** Undefined leaves the decision to the next rule. */
 type Change = Partial<Pick<Followed, 'state' | 'cause'>> | undefined;
 
-const FAILURES: Readonly<Record<FailureKind, string>> = {
+export const FAILURES: Readonly<Record<FailureKind, string>> = {
   'refused': 'is refused',
   'timed-out': 'gets no answer',
   'no-route': 'finds no route',
@@ -101,7 +101,8 @@ function ofSign({ state, cause, narrowing, branches }: Copied, sign: Sign | unde
     return { state: 'closed', cause: { ...narrowing, text: `${narrowing.text}: ${sign.text}` } };
   const absent = sign.kind === 'unrouted' ? branches[0]?.server : undefined;
   const text = cause === undefined || sign.isCertain ? sign.text : `${sign.text}, and ${cause.text}`;
-  const shown = { id: 'server-sign', subject: [sign.text], text, fixes: [], ...(absent && { absent }) } as const;
+  const fixes = branches.length > 0 ? (cause?.fixes ?? []) : [];
+  const shown = { id: 'server-sign', subject: [sign.text], text, fixes, ...(absent && { absent }) } as const;
   return sign.isCertain
     ? { state: 'closed', cause: shown }
     : { state: 'unknown', cause: { ...shown, isUnknown: true } };

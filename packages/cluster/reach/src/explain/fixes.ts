@@ -9,7 +9,7 @@ import { composeText, isForeign, keepInStack, serviceEntry, stackOf } from '../f
 import { connectLine, fixOf, joinEntries, targetFix } from '../fix/words.js';
 import { type Resident, serviceOf } from '../parties.js';
 import type { Fix, Place } from './cause.js';
-import { type Scene, dnsNameOf, isLoopback } from './scene.js';
+import { type Scene, dnsNameOf, isLoopback, listOf } from './scene.js';
 
 export { fixOf, targetFix };
 
@@ -101,6 +101,9 @@ export function reachFixes(scene: Scene, from: Place, asked: Resident, port: num
     if (isOfOtherStack && common !== undefined) return [joinFix(scene, owner, common.network, target)];
     if (network !== undefined) return [joinFix(scene, guest, network, target)];
     if (isNear) return [pairFix(scene, client, server)];
+    const services = [client, server].flatMap((each) => serviceOf(each) ?? []);
+    const overlay = { text: `create an overlay network, and add it to the services ${listOf(services)}` };
+    if (services.length === 2) return [overlay, ...(port === 0 ? [] : [publishedFix(scene, from, server, port)])];
   }
   return port === 0 ? [] : [publishedFix(scene, from, server, port)];
 }

@@ -1,7 +1,8 @@
-// A VPN container that sends everything into its tunnel does so with the packets for its host's LAN too.
+// A VPN that takes all traffic also takes the packets for its host's LAN, and the replies to clients outside.
 
 import { HOST_NETNS, OUTSIDE_ADDRESS } from '@netreel/host';
 import { formatAddress, inSubnet } from '@netreel/wire';
+import type { Hop } from '../probe/hops.js';
 import type { Explanation, Loss } from './cause.js';
 import type { Scene } from './scene.js';
 
@@ -23,5 +24,17 @@ export function withFullTunnel(cause: Explanation, loss: Loss, scene: Scene): Ex
     ...cause,
     text: `${owner.name} routes ${address} into ${device}, as it does the internet; ${cause.text}`,
     fixes: [{ text: `exempt the LAN from the routes and the firewall of the VPN in ${owner.name}` }],
+  };
+}
+
+/** A reply that leaves by another interface seldom reaches the client, but the copy does not know what lies there. */
+export function withOtherWayBack(cause: Explanation, there: readonly Hop[], back: readonly Hop[]): Explanation {
+  const exit = back.find(({ kind }) => kind === 'nic');
+  const entry = there.filter(({ kind, host }) => kind === 'nic' && host === exit?.host).at(-1);
+  if (!cause.isUnknown || exit === undefined || entry === undefined || entry.place === exit.place) return cause;
+  return {
+    ...cause,
+    text: `the request arrives at ${entry.place}, and the routes send the reply out of ${exit.place}; ${cause.text}`,
+    fixes: [{ text: `add a routing rule that sends such replies out of ${entry.place}` }],
   };
 }

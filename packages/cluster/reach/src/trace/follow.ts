@@ -8,7 +8,7 @@ import type { Explanation, Loss, Place } from '../explain/cause.js';
 import { narrowPath, narrowTunnelCaveat } from '../explain/causes/mtu.js';
 import { idleLimitSeconds } from '../explain/causes/expired-state.js';
 import { explainLoss, wrongAnswer } from '../explain/explain.js';
-import { withFullTunnel } from '../explain/full-tunnel.js';
+import { withFullTunnel, withOtherWayBack } from '../explain/full-tunnel.js';
 import { formatEndpoint } from '../explain/header.js';
 import { traitsOf } from '../explain/ids.js';
 import { Scene, networkName } from '../explain/scene.js';
@@ -87,7 +87,7 @@ export function follow(
   const caveats = faultCaveats(scene, sender);
   const { unexplained } = resolved;
   const failure = unexplained ? new Query(lab, scene, sender).explain(unexplained) : resolved.cause;
-  const recorded = recordedLookup(scene, sender, target, failure?.isUnknown === true);
+  const recorded = recordedLookup(scene, sender, target, failure?.isUnknown === true, resolved.addresses);
   const { addresses, by: resolvedBy, cause } = recorded ?? { ...resolved, cause: failure };
   if (cause !== undefined) {
     const state = cause.isUnknown ? 'unknown' : 'closed';
@@ -195,7 +195,7 @@ class Follower {
       scene,
     );
     const found = doubt ?? wrong ?? lost ?? this.keptConnectionCause(address, balancer);
-    const cause = found && loss ? withFullTunnel(found, loss, scene) : found;
+    const cause = found && withOtherWayBack(loss ? withFullTunnel(found, loss, scene) : found, best.there, best.back);
     const works = best.works && cause?.isUnknown !== true && wrong?.isOtherServer !== true;
     const link = loss && scene.link(loss, loss.device);
     const narrowTunnel = best.log.losses.find(

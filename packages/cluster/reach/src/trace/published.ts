@@ -13,6 +13,8 @@ export interface PublishedConnection extends Asked {
   readonly owner: string;
   /** The address for clients on the internet; absent for a port on the loopback. */
   readonly outer?: string;
+  /** Its owner has named no port of the host, as in `-p 80`, so clients are unlikely to know it. */
+  readonly isChosenByDocker?: boolean;
 }
 
 /** Each comes from the port's own host. A port for all addresses is asked over IPv4. */
@@ -37,9 +39,10 @@ export function publishedConnections(tables: LabFold): PublishedConnection[] {
           (port, _, all) =>
             port.hostAddress !== '::' || !all.some((other) => other !== port && other.hostPort === port.hostPort),
         )
-        .map(({ hostAddress, hostPort, protocol }) =>
-          connection(each.name, each.node, hostAddress === '::' ? '::1' : hostAddress, hostPort, protocol),
-        ),
+        .map(({ hostAddress, hostPort, protocol, port }) => ({
+          ...connection(each.name, each.node, hostAddress === '::' ? '::1' : hostAddress, hostPort, protocol),
+          isChosenByDocker: !each.container!.spec.host.portBindings[`${port}/${protocol}`]?.some((one) => one.hostPort),
+        })),
     );
   const services = [...(scene.swarmStore()?.services.values() ?? [])];
   const members = tables.hosts().filter(({ tables: { swarm } }) => swarm.member.role !== '');

@@ -13,7 +13,7 @@ import { isStrayAnswer } from '../explain/causes/stray-answer.js';
 import { explainLookup, explainLoss } from '../explain/explain.js';
 import { traitsOf } from '../explain/ids.js';
 import { LOOKUP_SENTENCES } from '../explain/reasons.js';
-import { type Scene, isLoopback, listOf } from '../explain/scene.js';
+import { type Scene, isLoopback, listOf, networkName } from '../explain/scene.js';
 import type { Resident } from '../parties.js';
 import { attempt } from '../probe/attempt.js';
 import { UNSEEN_BY_API, notCloned, unseenBy } from '../unseen.js';
@@ -179,11 +179,28 @@ export class Query {
     const obstacle = doubt ?? (isAnswered ? undefined : lost);
     if (obstacle?.isUnknown) return { text: `is followed until ${obstacle.text}; it is meant for ${server}` };
     if (obstacle !== undefined) {
-      return { text: `goes to ${formatAddress(address)}`, obstacle: { ...obstacle, isUnknown: isByChance } };
+      return {
+        text: `goes to ${formatAddress(address)}`,
+        obstacle: { ...this.withSubnet(obstacle, address, asker), isUnknown: isByChance },
+      };
     }
     const endsInContainer = request!.server.netns !== HOST_NETNS;
     const reached = { text: `reaches ${server} in ${scene.nameOf(request!.server)}`, endsInContainer };
     return (address === RESOLVED_STUB && !endsInContainer ? this.behindStub() : undefined) ?? reached;
+  }
+
+  /** A container that has the DNS server's address by chance is not meant to listen there. */
+  private withSubnet(obstacle: Explanation, address: Address, asker: Resident): Explanation {
+    const { scene } = this;
+    const [holder] = traitsOf(obstacle).isNoListener ? scene.holders(address, asker.node) : [];
+    const network = holder && holder.netns !== HOST_NETNS ? scene.networkOf(holder.node, holder.link) : undefined;
+    if (network === undefined) return obstacle;
+    const name = networkName(network);
+    return {
+      ...obstacle,
+      text: `${obstacle.text}; if the DNS server is a machine outside Docker, the subnet of ${name} hides it`,
+      fixes: [{ text: `if it is, create ${name} anew with a --subnet that nothing else uses` }, ...obstacle.fixes],
+    };
   }
 
   /** A cloned host's resolv.conf has the servers behind the stub. */

@@ -1,37 +1,28 @@
 // Follows a request over all its connections: through a forward proxy, and from a reverse proxy to its upstreams.
 
-import { HOST_NETNS } from '@netreel/host';
-import type { KnownConnection } from '@netreel/sim';
+import type { KnownConnection, Sign } from '@netreel/sim';
 import { sh } from '@netreel/text';
 import { parseAddress } from '@netreel/wire';
 import { signOfProgram, withAttempt, withSign } from '../attempts/judgement.js';
 import { attemptOf } from '../attempts/recorded.js';
-import { attemptText, isSuccess } from '../attempts/words.js';
+import { attemptText, isSuccess, isUnrouted } from '../attempts/words.js';
 import { WAY_OUT, isDamaged } from '../diagnosis/way-out.js';
-import { type Witnessed, knownAs, troubleText } from '../diagnosis/witness.js';
+import { knownAs, troubleText } from '../diagnosis/witness.js';
 import type { Explanation } from '../explain/cause.js';
 import { traitsOf } from '../explain/ids.js';
 import { Scene, isSamePlace } from '../explain/scene.js';
 import { isSelected } from '../matrix.js';
-import { type Resident, clonedSockets, senderNamed } from '../parties.js';
+import { type Resident, senderNamed } from '../parties.js';
 import { isClone } from '../unseen.js';
-import { type Followed, type TraceState, follow } from './follow.js';
+import { type TraceState, follow } from './follow.js';
+import { adviceForFailing, hintsFor } from './hints.js';
+import { type Leg, serversOf } from './leg.js';
 import { type ProxyVariable, proxyVariableOf } from './proxy-variable.js';
 import { publishedConnections } from './published.js';
 import { RestoredLab } from './restored-lab.js';
 import { type Target, formatTarget, isLoopback, readTarget } from './target.js';
-import type { Asked, TraceQuestion } from './trace.js';
+import type { TraceQuestion } from './trace.js';
 import { servesName, upstreamsFor } from './upstreams.js';
-
-/** One connection of a request. */
-export interface Leg extends Followed, Asked, Witnessed {
-  readonly sender: Resident;
-  readonly scene: Scene;
-  /** What the server shows of it. */
-  readonly known: readonly KnownConnection[];
-  /** The cause without that evidence. */
-  readonly ownCause: Explanation | undefined;
-}
 
 export interface Outcome {
   readonly state: TraceState;
@@ -55,6 +46,7 @@ export class Request {
   /** The sender's own connection comes first. */
   readonly legs: Leg[] = [];
   readonly caveats: string[] = [];
+  hints: readonly Sign[] = [];
   private readonly known: readonly KnownConnection[];
 
   constructor(private readonly question: TraceQuestion) {
@@ -79,10 +71,19 @@ export class Request {
   /** It comes last, since the connections behind a proxy may explain what the attempt got from it. */
   private withProgramSign(outcome: Outcome, { sender, target }: Leg): Outcome {
     const { evidence } = this.question;
-    const sign = evidence && signOfProgram(attemptOf(evidence.probe, sender, target), evidence);
-    if (sign === undefined) return outcome;
+    const attempt = attemptOf(evidence?.probe, sender, target);
+    const hints = hintsFor(this.legs, this.question.target.host, evidence);
+    const hint = attempt && hints.find(({ kind }) => (kind === 'unrouted') === isUnrouted(attempt) && kind !== 'stall');
+    const own = evidence && signOfProgram(attempt, evidence, hint?.kind === 'unrouted');
+    const isSettled = outcome.state === 'closed' || (outcome.state === 'open' && this.success() !== undefined);
+    this.hints = hints.filter((each) => (isSettled ? each.kind === 'stall' : !own || each !== hint));
+    if (own === undefined) return outcome;
     const first = this.legs[0]!;
-    this.legs[0] = { ...first, signs: [outcome.state === 'open' ? sign : { ...sign, causes: [] }, ...first.signs] };
+    const [server] = attempt!.status! >= 500 ? serversOf(first) : [];
+    const sign = hint
+      ? { ...hint, text: `${own.text}; ${hint.text}` }
+      : { ...own, ...(server && adviceForFailing(server, first.scene, this.knownOf(server), own.causes)) };
+    this.legs[0] = { ...first, signs: [outcome.state === 'open' ? sign : { ...own, causes: [] }, ...first.signs] };
     return withSign(outcome, sign);
   }
 
@@ -106,14 +107,9 @@ export class Request {
     return leg.cause && { ...outcomeOf(leg), cause: { ...leg.cause, text: `${text}: ${leg.cause.text}` } };
   }
 
-  /** A program that looked a name up once goes on dialling that address, whatever the name leads to now. */
+  /** A program goes on dialling the address that a name once had, or that a server has announced. */
   private toOtherAddress(direct: Leg): Outcome | undefined {
-    if (
-      direct.state !== 'open'
-      || direct.resolvedBy === undefined
-      || direct.known.some(({ isOpen, success }) => isOpen || success)
-    )
-      return undefined;
+    if (direct.state !== 'open' || direct.known.some(({ isOpen, success }) => isOpen || success)) return undefined;
     const target = this.failingTargets(direct.sender, ({ key }) => key === undefined).find(
       ({ host, port }) => port === direct.target.port && parseAddress(host) !== undefined && !isLoopback(host),
     );
@@ -124,7 +120,11 @@ export class Request {
     const text =
       `the way is open, but ${direct.from} fails at ${formatTarget(target)}, `
       + `which it may take for ${direct.target.host}: ${leg.cause.text}`;
-    const restart = { text: `if it does, restart ${direct.from}, so that it looks the name up again` };
+    const restart = {
+      text: direct.resolvedBy
+        ? `if it does, restart ${direct.from}, so that it looks the name up again`
+        : 'if it does, have the server announce the address at which it can be reached',
+    };
     const isRemembered = leg.cause.id === 'remembered-address';
     return {
       state: 'unknown',
@@ -217,13 +217,15 @@ export class Request {
     this.legs.pop();
     const first = this.connect(direct.from, proxy);
     const fact = `${name} of ${direct.from} sends the request to ${formatTarget(proxy)}`;
+    const attempt = attemptOf(this.question.evidence?.probe, direct.sender, direct.target);
+    if (attempt) this.caveats.push(`without the proxy, ${attemptText(attempt)}`);
     this.caveats.push(`${fact}; for a program that ignores it, ${sh`trace ${formatTarget(direct.target)}`}`);
     const blame = (rest: string): Outcome => ({
       state: 'closed',
       cause: { id: 'proxy-variable', text: `${fact}, ${rest}`, fixes: [exemption] },
       leg: direct,
     });
-    const isLocal = direct.state === 'open' && serversOf(direct).length > 0;
+    const isLocal = direct.ownCause === undefined && serversOf(direct).length > 0;
     const [server] = serversOf(first);
     if (first.state === 'open' && server !== undefined) {
       const second = this.connect(server.name, direct.target);
@@ -268,7 +270,7 @@ export class Request {
     return unknown(
       outcome.leg,
       direct.cause!.id,
-      `the request gets through if the real DNS leads ${target.host} to ${host}`,
+      `nothing in the copy blocks the request, if the real DNS leads ${target.host} to ${host}`,
     );
   }
 
@@ -307,13 +309,10 @@ export class Request {
     const mayPassOn = isProxy || asked.scheme !== undefined || WEB_PORTS.includes(leg.target.port);
     if (mayPassOn && leg.scene.fold.lab.clone !== undefined) this.caveats.push(...(evidence?.unchecked ?? []));
     if (trouble === undefined || isExplained || !mayPassOn) return outcomes;
-    return [
-      unknown(
-        leg,
-        'unexplained',
-        `${server.name} gets the request, but ${trouble.text}, and no traced connection explains it`,
-      ),
-    ];
+    const text = troubleText(server.name, trouble);
+    const sign = { kind: 'error', text, ...adviceForFailing(server, leg.scene, known) } as const;
+    this.legs[0] = { ...this.legs[0]!, signs: [...this.legs[0]!.signs, sign] };
+    return [unknown(leg, 'unexplained', `the request arrives, but ${text}, and no traced connection explains it`)];
   }
 
   private asUpstream(leg: Leg): Outcome {
@@ -323,15 +322,4 @@ export class Request {
     const text = `${leg.from} ${verb} connect to ${formatTarget(leg.target)}: ${outcome.cause!.text}`;
     return { ...outcome, cause: { ...outcome.cause!, text } };
   }
-}
-
-/** The containers whose program may have accepted the connection. */
-function serversOf({ scene, branches, target }: Leg): Resident[] {
-  const places = scene.residents.filter(({ name }) => branches.some(({ server }) => server === name));
-  const socket = new RegExp(`(^|:)${target.port}(/tcp)?$`);
-  return scene.containers.filter(
-    (each) =>
-      places.some((place) => isSamePlace(place, each))
-      && (each.netns !== HOST_NETNS || clonedSockets(each)?.some((word) => socket.test(word))),
-  );
 }

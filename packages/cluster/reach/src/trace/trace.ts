@@ -37,6 +37,8 @@ export interface TraceAnswer {
   /** What shows on a real server that it works. */
   readonly success: string | null;
   readonly signs: readonly Sign[];
+  /** Too weak for signs; they do not change the state. */
+  readonly hints: readonly Sign[];
   readonly cause: TraceCause | null;
   readonly resolvedBy: string | null;
   readonly path: readonly Branch[];
@@ -108,6 +110,7 @@ export function traceRequest(question: TraceQuestion): { answer: TraceAnswer; is
     verdict: verdictOf({ state, success }, scene.fold.lab),
     success: success ?? null,
     signs: legs.flatMap(({ signs }) => signs),
+    hints: request.hints,
     cause: causeOf(cause),
     resolvedBy: firstTarget === target ? (resolvedBy ?? null) : null,
     path: branches,

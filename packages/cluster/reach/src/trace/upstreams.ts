@@ -3,7 +3,7 @@
 import type { KnownConnection } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
 
-export const servesName = ({ serves = [] }: KnownConnection, host: string): boolean =>
+export const servesName = ({ serves = [] }: Pick<KnownConnection, 'serves'>, host: string): boolean =>
   serves.some((name) =>
     name.startsWith('*.')
       ? host.toLowerCase().endsWith(name.slice(1).toLowerCase())

@@ -24,6 +24,7 @@ export function traceText(trace: Trace, beganMs?: number): string {
   const rows: Row[] = [
     ...(trace.success === null ? [] : [['proof', trace.success] as const]),
     ...signRows(trace.signs, trace.cause),
+    ...signRows(trace.hints, null, 'hint'),
     ...nameRows(trace),
     ...shown.flatMap((branch) => branchRows(branch, path.length > 1)),
     ...(path.length > shown.length
@@ -45,11 +46,11 @@ export function traceText(trace: Trace, beganMs?: number): string {
 }
 
 /** The sentence of a sign that `cause` has told is not repeated. */
-export function signRows(signs: readonly Sign[], cause: Trace['cause']): Row[] {
+export function signRows(signs: readonly Sign[], cause: Trace['cause'], label = 'sign'): Row[] {
   const rows = signs
     .slice(0, SIGNS_SHOWN)
     .flatMap(({ text, command, causes = [] }): Row[] => [
-      ...(cause?.text.includes(text) ? [] : [['sign', text] as const]),
+      ...(cause?.text.includes(text) ? [] : [[label, text] as const]),
       ...(command === undefined ? [] : [['look', `on ${command.host}: ${command.line}`] as const]),
       ...causes.map((each, place): Row => [place === 0 ? 'likely' : 'or', each]),
     ]);

@@ -7,13 +7,13 @@ import { sh } from '@netreel/text';
 import { hasOption, valuesOf } from '../cluster.js';
 import type { Traffic } from '../host/read-traffic.js';
 import type { Transfer } from '../host/read-transfers.js';
-import type { TimedComplaint } from './complaint-line.js';
-import { FRESH_MS, LIKELY_CAUSES, SAME_EVENT_MS, stillCount } from './complaints.js';
+import { SAME_EVENT_MS, type TimedComplaint } from './complaint-line.js';
+import { FRESH_MS, LIKELY_CAUSES, stillCount } from './complaints.js';
 import { type Candidate, type Directory, type Party, inSubnets, isActive } from './directory.js';
 import { LINES, type Log } from './logs.js';
 import { PRIVATE } from './observed.js';
 import { LARGE_BYTES, isAnswered, stallOf } from './transfers.js';
-import type { Symptom } from './troubles.js';
+import { RECENT_MS, type Symptom } from './troubles.js';
 
 export interface Facts {
   readonly symptom: Symptom | undefined;
@@ -25,6 +25,7 @@ interface End {
   readonly outgoing: readonly Transfer[];
   readonly incoming: readonly Transfer[];
   readonly complaints: readonly TimedComplaint[];
+  readonly mild: readonly TimedComplaint[];
   /** 0 for one that is down, whose errors are from its last run. */
   readonly startedMs: number;
 }
@@ -54,7 +55,7 @@ export class BothEnds {
     for (const next of this.hinted(client)) {
       if (![...known, ...further].some((each) => this.isSame(client, each, next))) further.push(next);
     }
-    const isTold = ({ host, success, signs }: Candidate) => signs || (success && PRIVATE.test(host));
+    const isTold = ({ host, success, signs, hint }: Candidate) => signs || hint || (success && PRIVATE.test(host));
     return [
       ...known.map((each) => this.witnessed(client, each)),
       ...further.map((each) => this.witnessed(client, each)).filter(isTold),
@@ -83,10 +84,12 @@ export class BothEnds {
     const startedMs = isDown
       ? 0
       : (party.startedMs ?? Math.max(party.createdMs, ...logs.map((each) => each.startedMs)));
+    const all = logs.flatMap(({ complaints = [] }) => complaints).sort((a, b) => a.atMs - b.atMs);
     return {
       outgoing: sockets.filter((each) => !isIncoming(each)),
       incoming: sockets.filter(isIncoming),
-      complaints: logs.flatMap(({ complaints = [] }) => complaints).sort((a, b) => a.atMs - b.atMs),
+      complaints: all.filter(({ isMild }) => !isMild),
+      mild: all.filter(({ isMild }) => isMild),
       startedMs,
     };
   }
@@ -140,12 +143,12 @@ export class BothEnds {
       ...taken.flatMap((each) => stallOf(each, to, from, false) ?? []),
       // A new connection may have replaced one that hangs. Small answers say nothing about large ones.
     ].filter(({ kind }) => kind === 'stall-of-large' || agoMs > FRESH_MS);
-    const { sign, isDoubted } = this.ofLogs(client, candidate, server, agoMs);
+    const { sign, hint = candidate.hint, isDoubted } = this.ofLogs(client, candidate, server, agoMs);
     const signs = [...this.ofHealth(client, candidate, server), ...stalls.slice(0, 1), ...(sign ? [sign] : [])];
     if (signs.length > 0) return { ...candidate, signs, isUnconfirmed: undefined };
-    if (agoMs === Infinity || isDoubted || candidate.failure) return candidate;
+    if (agoMs === Infinity || isDoubted || candidate.failure) return { ...candidate, hint };
     const success = `data went both ways ${Math.ceil(agoMs / 1000)} s before the reading`;
-    return { ...candidate, success, isUnconfirmed: undefined };
+    return { ...candidate, success, hint: undefined, isUnconfirmed: undefined };
   }
 
   /** `isDoubted`: an error is newer than the last success, although it may be too rare for a sign. */
@@ -154,8 +157,7 @@ export class BothEnds {
     candidate: Candidate,
     server: Party | undefined,
     successAgoMs: number,
-  ): { sign?: Sign; isDoubted: boolean } {
-    const { nameOf } = this;
+  ): { sign?: Sign; hint?: Sign; isDoubted: boolean } {
     const own = this.ends.get(client)!;
     const far = server === client ? undefined : server && this.ends.get(server);
     const nowMs = this.directory.nowMs(client);
@@ -180,26 +182,38 @@ export class BothEnds {
     const ofServer = (far?.complaints ?? []).filter((each) => isNew(each) && callerIn(each));
     const isClientUnwell = own.startedMs === 0 && named.length > 0;
     const isDoubted = ofClient.length + ofServer.length > 0;
-    if (!stillCount({ ofClient, ofServer, nowMs, startedMs, isClientUnwell })) return { isDoubted };
-    const last = named.filter(({ kind }) => kind !== 'status').at(-1) ?? named.at(-1) ?? ofServer.at(-1)!;
-    const [from, to] = [nameOf(client.name), nameOf(server?.name ?? candidate.host)];
+    const isSign = stillCount({ ofClient, ofServer, nowMs, startedMs, isClientUnwell });
+    const addressIn = (each: TimedComplaint) =>
+      this.isSame(client, candidate, each)
+        ? each.host
+        : each.callers?.find((one) => server && this.isFrom(server, one));
+    const loose = isDoubted ? [] : [...own.complaints, ...own.mild].filter((each) => isNew(each) && addressIn(each));
+    const said = [...named, ...loose];
+    const last = said.filter(({ kind }) => kind !== 'status').at(-1) ?? said.at(-1) ?? ofServer.at(-1);
+    if (last === undefined || (!isSign && nowMs - last.atMs > RECENT_MS)) return { isDoubted };
+    const [from, to] = [client.name, server?.name ?? candidate.host].map(this.nameOf);
     const status = ofClient.flatMap((each) => each.status ?? []).at(-1);
-    const [writer, other, word] = named.length > 0 ? [client, to, last.host!] : [server!, from, callerIn(last)!];
+    const [writer, other, word] = said.length > 0 ? [client, to, addressIn(last)!] : [server!, from, callerIn(last)!];
     const facts = [
       last.kind !== 'status' && `logs ${WHAT_FAILED[last.kind]} that names ${other}`,
       status && `answers with the status ${status}${last.kind === 'status' ? ` for ${other}` : ''}`,
       named.length > 0 && ofServer.length > 0 && `${to} logs one that names ${from}`,
     ];
-    const verdict = last.kind === 'slow' || last.kind === 'status' ? '' : 'the network works, and a program refuses: ';
-    const text = `${verdict}${nameOf(writer.name)} ${facts.filter(Boolean).join(', and ')}`;
-    const logs = writer.tasks ? ['service', 'logs'] : ['logs'];
-    const line = sh`docker ${logs} --tail ${LINES} ${nameOf(writer.name)} 2>&1 | grep -F ${nameOf(word)}`;
-    const command = { host: writer.host === '' ? 'a manager' : nameOf(writer.host), line };
+    const isRefusal = isSign && last.kind !== 'slow' && last.kind !== 'status';
+    const verdict = isRefusal ? 'the network works, and a program refuses: ' : '';
+    const text = `${verdict}${this.nameOf(writer.name)} ${facts.filter(Boolean).join(', and ')}`;
     const causes = [
       ...(last.kind === 'other' && ofServer.length > 0 ? LIKELY_CAUSES.denied : []),
       ...LIKELY_CAUSES[last.kind],
     ];
-    return { sign: { kind: 'error', text, command, causes }, isDoubted };
+    return { [isSign ? 'sign' : 'hint']: { kind: 'error', text, command: this.grep(writer, word), causes }, isDoubted };
+  }
+
+  private grep({ name, host, tasks }: Party, word: string): Sign['command'] {
+    const { nameOf } = this;
+    const logs = tasks ? ['service', 'logs'] : ['logs'];
+    const line = sh`docker ${logs} --tail ${LINES} ${nameOf(name)} 2>&1 | grep -F ${nameOf(word)}`;
+    return { host: host === '' ? 'a manager' : nameOf(host), line };
   }
 
   private ofHealth(proxy: Party, { source }: Candidate, server: Party | undefined): Sign[] {

@@ -1,6 +1,6 @@
 // Decides which errors of programs still count. Sound servers log errors too: at a start, and now and then.
 
-import type { TimedComplaint } from './complaint-line.js';
+import { SAME_EVENT_MS, type TimedComplaint } from './complaint-line.js';
 import { MINUTE_MS } from './directory.js';
 import { START_MS, secondsWith } from './observed.js';
 
@@ -14,8 +14,6 @@ export interface Complaints {
   readonly isClientUnwell: boolean;
 }
 
-/** Lines that are this close tell of one event. */
-export const SAME_EVENT_MS = 2_000;
 export const FRESH_MS = 5 * MINUTE_MS;
 const MANY = 3;
 

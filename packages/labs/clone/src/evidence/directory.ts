@@ -2,7 +2,7 @@
 
 import { BlockList, isIP } from 'node:net';
 import { isLoopback } from '@netreel/reach';
-import type { KnownConnection } from '@netreel/sim';
+import type { KnownConnection, Sign } from '@netreel/sim';
 import {
   type Cluster,
   type Container,
@@ -24,6 +24,8 @@ export interface Candidate extends Omit<KnownConnection, 'from' | 'target'> {
   readonly host: string;
   readonly port?: number | undefined;
   readonly isUdp?: boolean;
+  /** Becomes a hint of the evidence. */
+  readonly hint?: Sign | undefined;
 }
 
 export const MINUTE_MS = 60_000;

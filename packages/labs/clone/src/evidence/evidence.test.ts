@@ -206,6 +206,20 @@ it.each<[string, Partial<Container>, boolean]>([
   expect(connections.map(({ isUnconfirmed }) => !isUnconfirmed)).toEqual([isConfirmed]);
 });
 
+it.each([
+  [OPT_IN, [], /settings of app leave db out.*lacks the label traefik.enable=true/],
+  ['--configFile=/a.yml', [], /db lacks the label traefik.enable=true/],
+  ['--providers.docker', ['10.1.0.77'], /app cannot answer the client 10.1.0.77/],
+  ['--providers.docker', ['10.1.0.2'], /^\[]$/],
+])('Traefik with %s, whose clients %j do not answer ARP, has the hints %s', (option, absent, expected) => {
+  const db = container('db', '10.1.0.2', { options: [['label', SITE]] });
+  const containers = [container('app', '10.1.0.3', { image: 'traefik', command: [option] }), db];
+  const traffic = { attempts: 0, failures: 0, answered: [], unanswered: [], absent, halfOpen: absent };
+  const directory = new Directory(redact(merged([{ containers, networks: [NETWORK] }])), NOW_MS);
+  const { hints = [] } = evidenceOf(directory, { hosts: [{ traffic: new Map([['app', [traffic]]]) }] });
+  expect(JSON.stringify(hints)).toMatch(expected);
+});
+
 it('an anonymous cluster declares the same connections under its new names', () => {
   const options: Option[] = [
     ['env', 'LEDGER_HOST=ledger'],
@@ -241,6 +255,12 @@ it.each<[string, Given, string]>([
     '10.1.0.9:5432 refused',
   ],
   ['errors during a replacement', { errors: refused('10.1.0.9', 5432, 3), db: { startedMs: ago(2) } }, ''],
+  ['an error that a later request disproves', { errors: [{ ...refused('db', 80, 5)[0]!, isMended: true }] }, ''],
+  [
+    'a flow to the address of a container that was just replaced',
+    { traffic: { unanswered: [{ host: '10.1.0.9', port: 5432 }], answered: [ANSWER] }, db: { startedMs: ago(1) } },
+    '',
+  ],
   ['one error on the internet', { errors: refused('a.example', 443, 1) }, ''],
   ['many errors on the internet', { errors: refused('a.example', 443, 2, 1) }, 'a.example:443 refused'],
   ['timeouts without a target', { errors: TIMEOUTS, traffic: { attempts: 9 } }, 'failing'],
@@ -288,6 +308,7 @@ function witnessed(app: Shown, db: Shown = {}): string {
       ...signs.map(({ kind }) => kind),
     ]),
     ...evidence.troubles.map(({ kind }) => kind),
+    evidence.hints && 'hint',
   );
 }
 
@@ -320,10 +341,10 @@ it.each<[string, string, Shown, Shown?]>([
   ['a request that nobody reads', 'stall', {}, serving('bytes_received:80 lastrcv:30000', '80 0')],
   ['an error in both logs', 'error', logging(TURNED_AWAY, 5), { ...logging(NO_ENTRY, 5), ...NEW }],
   ["errors in the server's log", 'error', {}, logging(NO_ENTRY, 25, 15, 5)],
-  ['a single error', '', logging(TURNED_AWAY, 5)],
-  ['an error after a success', '', { ...BUSY, ...logging(TURNED_AWAY, 5) }],
+  ['a single error', 'hint', logging(TURNED_AWAY, 5)],
+  ['an error after a success', 'hint', { ...BUSY, ...logging(TURNED_AWAY, 5) }],
   ['errors before a success', 'success', { ...BUSY, ...logging(TURNED_AWAY, 50, 40, 30) }],
-  ['retries that have ended', '', logging(TURNED_AWAY, 50, 49, 48), NEW],
+  ['retries that have ended', 'hint', logging(TURNED_AWAY, 50, 49, 48), NEW],
   ['errors before a restart', '', logging(TURNED_AWAY, 90, 80, 70), NEW],
   ['a secret that looks like a target', '', logging('error: login db:4711 was rejected', 25, 15, 5)],
   ['missing files', '', {}, logging(NO_FILE, 25, 15, 5)],
@@ -331,6 +352,8 @@ it.each<[string, string, Shown, Shown?]>([
   ["an upstream's error", 'error', { lines: [`5 ${NO_TLS}`, access(5, 502)] }],
   ['the same before a good answer', '', { lines: [`5 ${NO_TLS}`, access(5, 502), access(2, 200)] }],
   ['a 502 alone', 'failing', { lines: [access(5, 502)] }],
+  ["HAProxy's 503", 'failing', logging('web api/<NOSRV> 0/-1/-1/-1/0 503 217 - - SC-- "GET / HTTP/1.1"', 5)],
+  ['errors at the level of debugging', 'hint', logging('DBG error="x509: not valid for 10.1.0.2"', 25, 15, 5)],
   ['a single 500', '', { lines: [access(5, 500)] }],
 ])('takes %s for "%s"', (_, expected, app, db = {}) => {
   expect(witnessed(app, db)).toBe(expected);

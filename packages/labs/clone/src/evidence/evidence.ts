@@ -2,12 +2,13 @@
 
 import { isIP } from 'node:net';
 import { formatTarget, isLoopback, listOf } from '@netreel/reach';
-import type { Evidence, KnownConnection, Trouble } from '@netreel/sim';
+import type { Evidence, Hint, KnownConnection, Trouble } from '@netreel/sim';
 import { labelOf } from '../cluster.js';
 import type { HostFacts } from '../host/host-reader.js';
 import { BothEnds, type Facts } from './both-ends.js';
 import { declaredBy } from './declared.js';
 import { type Candidate, type Directory, type Party, isActive } from './directory.js';
+import { hintsOf } from './hints.js';
 import type { Log } from './logs.js';
 import { Observations } from './observed.js';
 import { symptomOf } from './troubles.js';
@@ -44,6 +45,7 @@ export function evidenceOf(directory: Directory, sources: Sources = {}): Evidenc
   const ends = new BothEnds(directory, facts, nameOf);
   const connections: KnownConnection[] = [];
   const troubles: Trouble[] = [];
+  const hints: Hint[] = [];
   const [skipped, unread, crowded]: [string[], string[], string[]] = [[], [], []];
   for (const client of senders) {
     const from = nameOf(labelOf(client));
@@ -60,10 +62,14 @@ export function evidenceOf(directory: Directory, sources: Sources = {}): Evidenc
       const { host, failure, signs, success, key } = each;
       // A name server of the site may know a bare name.
       const isElsewhere = !isIP(host) && !directory.serverOf(client, host) && seen.answersOf(each).length > 0;
+      const { hint, ...rest } = each;
+      const connection = connectionOf(from, rest, nameOf);
+      if (hint) hints.push({ ...hint, from, target: connection.target });
       if (failure || signs || success || isLab || !(isElsewhere || directory.isOutside(client, host))) {
-        connections.push(connectionOf(from, each, nameOf));
+        connections.push(connection);
       } else keys.push(key ?? 'health-cmd');
     }
+    hints.push(...hintsOf(directory, client, senders, traffic, nameOf));
     const symptom = symptoms.get(client) ?? seen.failingSymptom() ?? ends.failingAnswers(client);
     const error = symptom?.kind === 'crashed' && !sources.isAnonymous ? client.startError : undefined;
     if (symptom) troubles.push({ name: from, ...symptom, ...(error && { error }) });
@@ -73,13 +79,13 @@ export function evidenceOf(directory: Directory, sources: Sources = {}): Evidenc
   }
   const note = (text: string, names: string[]): string[] => (names.length > 0 ? [`${text} ${listOf(names, 4)}`] : []);
   const unchecked = [
-    ...note('not checked, for lack of a known name or port:', skipped),
+    ...note('not checked, as the target is outside the copy, or its port is not known:', skipped),
     ...note('no log could be read of', unread),
     ...note(`only ${OBSERVED_MAX} failing targets were checked of`, crowded),
     ...(hosts.some(({ traffic }) => !traffic) ? ["the kernel's counters of failed connections were not read"] : []),
     ...(logs || isLab ? [] : ['no log was read; --with-logs finds the connections that fail in them']),
   ];
-  return { connections, troubles, unchecked };
+  return { connections, troubles, unchecked, ...(hints.length > 0 && { hints }) };
 }
 
 /** One for each target. What was observed of an address also holds for a name of it that comes earlier. */
@@ -101,6 +107,7 @@ function joined(directory: Directory, client: Party, candidates: readonly Candid
         ...first,
         failure: first.failure ?? next.failure,
         isOpen: first.isOpen ?? next.isOpen,
+        hint: first.hint ?? next.hint,
         isUnconfirmed: first.isUnconfirmed && next.isUnconfirmed,
         serves: (first.serves ?? next.serves) && [...new Set([...(first.serves ?? []), ...(next.serves ?? [])])],
       };

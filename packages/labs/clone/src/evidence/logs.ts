@@ -7,14 +7,25 @@ import { UserError } from '@netreel/errors';
 import { type Cluster, splitPair, valuesOf } from '../cluster.js';
 import { type ApiContainer, type ApiListedContainer, list, timeMs } from '../read/api.js';
 import { type EngineReader, SERVICE_LABEL } from '../read/engine-reader.js';
-import { type Line, type TimedComplaint, complaintsIn } from './complaint-line.js';
+import {
+  type Line,
+  SAME_EVENT_MS,
+  type TimedComplaint,
+  complaintsIn,
+  isGoodStatus,
+  requestIn,
+} from './complaint-line.js';
 import { linksOf } from './declarations.js';
 import { type Directory, type Party, isActive } from './directory.js';
 import { type LoggedError, errorIn, mayHoldError } from './error-line.js';
 import { isSecretKey } from './settings.js';
 import { symptomOf } from './troubles.js';
 
-export type TimedError = LoggedError & { readonly atMs: number };
+export interface TimedError extends LoggedError {
+  readonly atMs: number;
+  /** It made a request fail, and the last request for that path was answered well. */
+  readonly isMended?: boolean;
+}
 
 export interface Log {
   /** The id of a container or service. */
@@ -133,6 +144,15 @@ function errorsIn(lines: readonly Line[], find: (line: string) => LoggedError | 
       const attempt = /^connecting to .*/i.exec(said[place - 1] ?? '')?.[0];
       error = find([attempt, said[place], ...rest].join(' ')) ?? error;
     }
-    return error ? { ...error, atMs } : [];
+    return error ? { ...error, atMs, isMended: isMended(requestIn(text).path, atMs, lines) } : [];
   });
+}
+
+function isMended(path: string | undefined, atMs: number, lines: readonly Line[]): boolean {
+  if (path === undefined) return false;
+  const statuses = lines
+    .filter((each) => each.atMs > atMs - SAME_EVENT_MS)
+    .map(({ text }) => requestIn(text))
+    .flatMap((each) => (each.path === path && each.status) || []);
+  return !statuses.every(isGoodStatus) && isGoodStatus(statuses.at(-1)!);
 }

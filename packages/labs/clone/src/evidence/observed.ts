@@ -1,7 +1,7 @@
 // Decides which of one sender's observed failures still count. The copy then says why they fail.
 
 import { isIP } from 'node:net';
-import { isLoopback } from '@netreel/reach';
+import { FAILURES, isLoopback } from '@netreel/reach';
 import type { Traffic } from '../host/read-traffic.js';
 import { type Candidate, type Directory, MINUTE_MS, type Party, addressesOf, isActive } from './directory.js';
 import type { Log, TimedError } from './logs.js';
@@ -131,13 +131,16 @@ export class Observations {
     const isUpstream = errors.some((each) => each.isUpstream);
     const isRepeated = isSuspect || secondsWith(errors) > 1;
     const hasCeased = atMs < this.startedMs + START_MS && ageMs > MINUTE_MS && !isSuspect && !isUpstream;
-    if (hasCeased || (ageMs > RECENT_MS && !this.keepsFailing) || this.isExcused(host, port, atMs)) return undefined;
+    if (last.isMended || hasCeased || (ageMs > RECENT_MS && !this.keepsFailing) || this.isExcused(host, port, atMs))
+      return undefined;
     if (port === undefined && failure !== 'unknown-name' && failure !== 'no-route') return undefined;
     const isAnswered = this.answersOf({ host, port }).length > 0 && failure !== 'reset';
     if (this.isOnInternet(host) ? !isRepeated && !isUpstream : isAnswered && !server) return undefined;
     const seemsWell = server !== undefined && isActive(server) && directory.listens(server, port);
     const isOver = isAnswered || this.wasWaiting({ ...last, port }) || (seemsWell && (!isRepeated || ageMs > START_MS));
-    return { host, port, source: 'log', ...(!isOver && { failure }), ...(isUpstream && { serves: [] }) };
+    const text = `the sender logged ${Math.ceil(Math.max(0, ageMs) / 1000)} s ago that the connection ${FAILURES[failure]}`;
+    const outcome = isOver ? !isAnswered && { hint: { kind: 'error', text } as const } : { failure };
+    return { host, port, source: 'log', ...outcome, ...(isUpstream && { serves: [] }) };
   }
 
   /**
@@ -176,15 +179,14 @@ export class Observations {
     const holder = directory.serverOf(client, host);
     if (holder) return (holder.startedMs ?? 0) > atMs && !directory.listens(holder, port);
     // The address was that of a container which has been replaced since.
-    return directory.parties.some(
-      (each) =>
-        each !== client
-        && isActive(each)
-        && directory.listens(each, port)
-        && directory.sharesNetwork(client, each)
-        && ((each.startedMs ?? 0) > atMs
-          || (this.nowMs - atMs > START_MS && this.answersOf({ host: each.name, port }).length > 0)),
-    );
+    return directory.parties
+      .filter((each) => each !== client && isActive(each) && directory.listens(each, port))
+      .filter((each) => directory.sharesNetwork(client, each))
+      .some(({ name, startedMs = 0 }) => {
+        // A flow has no time, and outlasts its attempt by two minutes.
+        const isPast = atMs === Infinity ? this.nowMs - startedMs < START_MS : this.nowMs - atMs > START_MS;
+        return startedMs > atMs || (isPast && this.answersOf({ host: name, port }).length > 0);
+      });
   }
 
   private isOnInternet(host: string): boolean {

@@ -2,7 +2,8 @@
 
 import type { Sign } from '@netreel/sim';
 import type { Transfer } from '../host/read-transfers.js';
-import { FRESH_MS, SAME_EVENT_MS } from './complaints.js';
+import { SAME_EVENT_MS } from './complaint-line.js';
+import { FRESH_MS } from './complaints.js';
 
 /** With the shortest timeout, four resends in a row take three seconds. */
 const BACKOFF_MIN = 4;

@@ -8,7 +8,7 @@ import { type LinkRow, type Surroundings, address, ipRows, isSubnet, linkName, r
 import type { HostState } from './state.js';
 
 const ROUTES_MAX = 5_000;
-const ROUTE_TYPES = ['unicast', 'blackhole', 'unreachable', 'prohibit'];
+const ROUTE_TYPES = ['unicast', 'blackhole', 'unreachable', 'prohibit', 'throw'];
 
 const hop = { gateway: address.optional(), dev: linkName.optional() };
 const ROUTES = z.array(

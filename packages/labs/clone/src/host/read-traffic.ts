@@ -22,6 +22,8 @@ export interface Traffic {
   callers?: Peer[];
   /** Neighbours that did not answer ARP. */
   readonly absent: string[];
+  /** Clients whose handshake was answered, and has not been completed, within the last minute. */
+  halfOpen?: string[];
   /** Of incoming connections too. */
   transfers?: Transfer[];
 }
@@ -37,6 +39,7 @@ export function readTraffic(state: HostState): Map<string, Traffic> {
     const traffic = all.get(id)!;
     if (kind === 'counters') [traffic.attempts, traffic.failures] = [Number(first) || 0, Number(second) || 0];
     else if (kind === 'absent') traffic.absent.push(first);
+    else if (kind === 'half-open') (traffic.halfOpen ??= []).push(first.slice('src='.length));
     else if (kind === 'flow') {
       const [from, host] = [first, second].map((field) => parseAddress(field.slice('src='.length)));
       const port = Number(/^dport=(\d{1,5})$/.exec(third)?.[1]);

@@ -128,10 +128,12 @@ traffic() {
       for (at = 1; at + 2 < ARGC; at += 3) {
         net = "/proc/" ARGV[at] "/net/"; id = ARGV[at + 2]
         while (row("snmp")) if (/^Tcp: [0-9]/) { say("counters", $6 " " $8); attempts[id] = $6 }
-        if (attempts[id] == 0 && !watching) continue
-        sockets("tcp"); sockets("tcp6")
+        if (attempts[id] > 0 || watching) { sockets("tcp"); sockets("tcp6") }
         while (row("arp")) if ($3 == "0x0") say("absent", $1)
-        while (!watching && row("nf_conntrack")) if ($6 == "SYN_SENT" && $5 < 119) say("flow", $7 " " $8 " " $10)
+        while (!watching && attempts[id] + count[id, "absent"] > 0 && row("nf_conntrack")) {
+          if ($6 == "SYN_SENT" && $5 < 119) say("flow", $7 " " $8 " " $10)
+          else if ($6 == "SYN_RECV") say("half-open", $7)
+        }
       }
     }'
   root awk -v watching=$watching "$program" "$@" || awk -v watching=$watching "$program" "$@"

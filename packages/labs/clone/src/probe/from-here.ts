@@ -1,7 +1,7 @@
 // An attempt from the user's own machine, which need not have the programs of a Linux server.
 
 import { execFile } from 'node:child_process';
-import { request } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import { type Socket, connect, isIP } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { promisify } from 'node:util';
@@ -33,11 +33,10 @@ export function attemptFromHere(host: string, port: number, url: URL | undefined
       clearTimeout(timer);
       timer = setTimeout(() => end(outcome()), ms);
     };
-    const get = (stream: Socket, { host: name, pathname, search }: URL): void => {
+    const get = (stream: Socket, { host: name, pathname, search, href }: URL): void => {
       const headers = { 'Host': name, 'User-Agent': USER_AGENT, 'Accept': '*/*' };
       request({ createConnection: () => stream, path: pathname + search, headers }, (response) => {
-        const upgraded = scheme === 'http' && response.headers.location?.startsWith('https:');
-        seen = { ...seen, status: response.statusCode, bytes: 0, ...(upgraded && { upgraded }) };
+        seen = { ...seen, status: response.statusCode, bytes: 0, ...redirection(href, response) };
         if (response.headers['content-type']?.startsWith('text/event-stream')) end('answered');
         response.on('error', () => end('closed')).on('end', () => end('answered'));
         response.on('data', ({ length }: Buffer) => {
@@ -75,4 +74,11 @@ export function attemptFromHere(host: string, port: number, url: URL | undefined
       });
     });
   });
+}
+
+function redirection(asked: string, { statusCode = 0, headers: { location } }: IncomingMessage): Partial<Result> {
+  if (statusCode < 300 || statusCode >= 400 || !location || !URL.canParse(location, asked)) return {};
+  const { href } = new URL(location, asked);
+  if (href === asked) return { looped: true };
+  return asked.startsWith('http:') && href.startsWith('https:') ? { upgraded: true } : {};
 }

@@ -112,20 +112,22 @@ describe('between hosts', () => {
 
 const canTry = spawnSync('unshare', ['-rnm', 'sh', '-c', 'ip link set lo up && curl -V && bash -c :']).status === 0;
 
-(canTry ? it : it.skip)("the script takes a container's files, and treats values as text", () => {
+(canTry ? it : it.skip)("the script takes a container's files, falls back to IPv4, and treats values as text", () => {
   const server = `require('http').createServer((request, response) => {
-    response.statusCode = request.url === '/$(exit);%60' ? 200 : 502;
-    response.end('x'.repeat(1e6));
+    response.statusCode = request.url === '/$(exit);%60' ? 200 : 302;
+    response.setHeader('Location', '/loop');
+    response.end('x'.repeat(response.statusCode === 200 ? 1e6 : 0));
   }).listen(80, '127.0.0.1', () => require('fs').writeSync(1, 'ready\\n'));`;
   const requests = [
     'begin',
     "echo 'attempts: read'",
     `${sh`from_container`} $$ /dev/null "$HOSTS" ${sh`0 web '' 80 ${'http://web/$(exit);%60'}`}`,
     sh`from_host 1 127.0.0.1 127.0.0.1 81 ''`,
+    sh`from_host 2 web 127.0.0.1 80 http://web/loop`,
     'end\n',
   ];
   // The namespace has only its loopback, and the empty resolv.conf names no other server.
-  const line = `ip link set lo up; export HOSTS=$(mktemp); echo 127.0.0.1 web >"$HOSTS"; exec 3<&0
+  const line = `ip link set lo up; export HOSTS=$(mktemp); printf '%s web\\n' ::1 127.0.0.1 >"$HOSTS"; exec 3<&0
     sh -c 'echo $$; exec "$0" -e "$1"' "$0" "$1" | { read -r pid; read -r _; sh -c "$2" <&3; kill "$pid"; }
     rm "$HOSTS"`;
   const { stdout } = spawnSync('unshare', ['-rnm', 'sh', '-c', line, process.execPath, server, PROBE_SCRIPT], {
@@ -135,9 +137,10 @@ const canTry = spawnSync('unshare', ['-rnm', 'sh', '-c', 'ip link set lo up && c
   const lines = new HostState('test', stdout.slice(stdout.indexOf('end\n'))).lines('attempts')!;
   const of = (id: number) => lines.filter((each) => each.startsWith(`${id} `)).map((each) => each.slice(2));
   expect(readAttempt(of(0), 'http').result).toMatchObject({
-    addresses: ['127.0.0.1'],
+    addresses: ['127.0.0.1', '::1'],
     outcome: 'answered',
     status: 200,
   });
   expect(readAttempt(of(1), undefined).result?.outcome).toBe('refused');
+  expect(readAttempt(of(2), 'http').result).toMatchObject({ status: 302, looped: true });
 });

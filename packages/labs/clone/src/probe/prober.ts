@@ -153,7 +153,7 @@ export class Prober {
       return { ...planned, from: host.engine.host, address, server: host, request: sh`from_host ${words}` };
     if (FROM_HERE.includes(from)) return this.jobFromHere(planned);
     const raw = server && container && (await inspect(server, container));
-    if (!raw?.State.Pid) return 'it does not run on a host that was read';
+    if (!raw?.State.Pid) return 'it does not run now on a host that was read';
     const files = [raw.ResolvConfPath || '/dev/null', raw.HostsPath || '/dev/null'];
     return { ...planned, address, server: server!, request: sh`from_container ${raw.State.Pid} ${files} ${words}` };
   }

@@ -25,7 +25,7 @@ export function readAttempt(lines: readonly string[], asked: Attempt['scheme']):
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1));
   const has = (...words: string[]): boolean => words.some((word) => lines.includes(word));
   const lacks = after('lacks');
-  const addresses = (after('addresses')[0]?.split(' ') ?? []).filter(isIP).slice(0, ADDRESSES_MAX);
+  const addresses = (after('addresses').at(-1)?.split(' ') ?? []).filter(isIP).slice(0, ADDRESSES_MAX);
   const scheme = lacks.includes('curl') ? undefined : asked;
   const ending = (outcome: Result['outcome'], rest: Partial<Result> = {}): Reading => ({
     result: { scheme, addresses: [...new Set(addresses)], outcome, ...rest },
@@ -53,6 +53,7 @@ export function readAttempt(lines: readonly string[], asked: Attempt['scheme']):
     bytes,
     clientPort,
     ...(scheme === 'http' && has('redirect https') && { upgraded: true }),
+    ...(has('redirect self') && { looped: true }),
     ...(scheme === 'https' && verification! > 0 && { untrusted: true }),
   });
 }

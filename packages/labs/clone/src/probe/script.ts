@@ -13,7 +13,7 @@ export const USER_AGENT = 'netreel-probe';
 export const FLOWS_MAX = 50_000;
 
 /** Runs in the sender's namespace. It prints only fixed words, numbers and addresses, each line after its id. */
-const CLIENT = String.raw`id=$1 name=$2 address=$3 port=$4 url=$5 sources=$6
+const CLIENT = String.raw`id=$1 name=$2 address=$3 port=$4 url=$5 sources=$6 other=
 say() { echo " $id $*"; }
 needs() { command -v "$1" >/dev/null || { say lacks "$1"; return 1; }; }
 needs timeout || exit
@@ -26,9 +26,9 @@ if [ -z "$address" ]; then
     124) say no-name-server; exit ;;
     *) say lacks "glibc's getent"; exit ;;
   esac
-  found=$(echo "$found" | awk '$2 == "STREAM" { if ($1 ~ /:/) last = last " " $1; else printf "%s ", $1 }
-    END { print last }')
-  set -f -- $found; address=$1; say addresses "$@"
+  set -f -- $(echo "$found" | awk '$2 == "STREAM" { print $1 }')
+  address=$1; all=$*; say addresses $all
+  other=$(printf '%s\n' "$@" | case $1 in *:*) grep -v : ;; *) grep : ;; esac | head -n 1)
 fi
 get() {
   fields='%{http_code} %{size_download} %{local_port} %{ssl_verify_result} %{content_type}'
@@ -44,10 +44,21 @@ handshake() {
   echo "exit $?"
 }
 if [ -n "$url" ] && needs curl; then try=get; elif needs bash; then try=handshake; else exit; fi
-words='^(result( [0-9-]+)+( text/event-stream)?|(exit|read) [0-9]+|redirect https)|Connected to|ALPN'
+words='^(result( [0-9-]+)+( text/event-stream)?|(exit|read) [0-9]+|redirect (https|self))|Connected to|ALPN'
 words="$words|Connection refused|No route to host|is unreachable|not permitted|Permission denied"
-{ $try 3>&1 >&4 2>&4 | head -c ${BODY_BYTES_MAX} >/dev/null; } 4>&1 | grep -v '^[<>]' | grep -oE "$words" |
-  while read -r line; do say "$line"; done`;
+attempt() {
+  { $try 3>&1 >&4 2>&4 | head -c ${BODY_BYTES_MAX} >/dev/null; } 4>&1 | grep -v '^[<>]' |
+    while read -r line; do [ "$line" != "redirect $url" ] || echo 'redirect self'; printf '%s\n' "$line"; done |
+    grep -oE "$words"
+}
+said=$(attempt)
+# Programs go on to the other family of addresses if the handshake fails.
+if [ -n "$other" ] && ! echo "$said" | grep -qE 'Connected to|ALPN|^result [1-9]'; then
+  address=$other; second=$(attempt)
+  case $address in *:*) echo "$second" | grep -qE 'Connected to|ALPN|^result [1-9]' || second= ;; esac
+  [ -z "$second" ] || { said=$second; say addresses $address $all; }
+fi
+echo "$said" | while read -r line; do say "$line"; done`;
 
 /** The host's nsswitch.conf may name systemd-resolved, which would answer from outside the namespace. */
 const IN_CONTAINER = String.raw`pid=$1 client=$4 user=

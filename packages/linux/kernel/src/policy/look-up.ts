@@ -42,7 +42,7 @@ export function lookUpRoute(netns: NetnsRow, query: RouteQuery): PolicyRouteRow 
     const route = routesOfTable(netns, rule.table).find((each) =>
       inSubnet(query.target, each.destination, each.prefix),
     );
-    if (route === undefined) continue;
+    if (route === undefined || route.kind === 'throw') continue;
     if (route.kind !== 'unicast') {
       const table = route.table === ROUTE_TABLES.main ? '' : ` table ${formatTable(route.table)}`;
       const text = `ip route ${route.kind} ${formatDestination(route)}${table}`;

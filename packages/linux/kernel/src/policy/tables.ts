@@ -12,7 +12,8 @@ export type Barrier = 'blackhole' | 'unreachable' | 'prohibit';
 /** A route of another table than main, or a barrier, whose `link` is 0. */
 export interface PolicyRouteRow extends RouteRow {
   readonly table: number;
-  readonly kind: 'unicast' | Barrier;
+  /** `throw` ends the lookup in its table, so that the next rule applies. */
+  readonly kind: 'unicast' | 'throw' | Barrier;
 }
 
 /** A line of `ip rule`. A prefix or mask of 0 selects every packet. */

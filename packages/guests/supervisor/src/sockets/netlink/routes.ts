@@ -29,8 +29,8 @@ export const HEAD = {
 } as const;
 const RTA = { DST: 1, SRC: 2, OIF: 4, GATEWAY: 5, PRIORITY: 6, PREFSRC: 7, MULTIPATH: 9, TABLE: 15, MARK: 16 } as const;
 const ORIGIN = { none: 0, kernel: 2, boot: 3, static: 4 } as const;
-const TYPES = { unicast: 1, local: 2, blackhole: 6, unreachable: 7, prohibit: 8 } as const;
-const KINDS = ['unicast', 'blackhole', 'unreachable', 'prohibit'] as const;
+const TYPES = { unicast: 1, local: 2, blackhole: 6, unreachable: 7, prohibit: 8, throw: 9 } as const;
+const KINDS = ['unicast', 'blackhole', 'unreachable', 'prohibit', 'throw'] as const;
 const RT_TABLE_COMPAT = 252;
 const RTNH_F_ONLINK = 4;
 const RTM_F_CLONED = 0x200;

@@ -70,7 +70,8 @@ function readWord(call: Call, word: string, words: Words): number | undefined {
       return /^(\d{1,9}|0x[\da-f]{1,8})$/i.test(text) ? undefined
         : call.fail(`Error: argument "${text}" is wrong: "${word}" value is invalid\n`, WRONG_CALL);
     }
-    case 'unicast': case 'blackhole': case 'unreachable': case 'prohibit': words.kind = word; return undefined;
+    case 'unicast': case 'blackhole': case 'unreachable': case 'prohibit': case 'throw':
+      words.kind = word; return undefined;
     case 'mtu': case 'advmss':
       if (call.next() === 'lock') call.next();
       call.sys.caveat('no-effect', `the ${word} of a route has no effect`);
