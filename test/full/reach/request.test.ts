@@ -105,6 +105,7 @@ describe('a server with proxies', () => {
   it.each<[Hint, Partial<Attempt> | undefined, RegExp]>([
     [logged, undefined, /^○.*\n +hint +it logs TLS/],
     [logged, { status: 500 }, /^\? .*status 500 and 0 bytes; it logs TLS/],
+    [logged, { status: 400 }, /^\? .*status 400 and 0 bytes; it logs TLS/],
     [logged, { status: 200 }, /^✓(?![^]*TLS)/],
     [{ ...logged, target: 'wiki:8080' }, undefined, /^(?![^]*TLS)/],
     [unlabelled, { status: 404, bytes: 19 }, /^\? .*status 404 and 19 bytes; no label/],

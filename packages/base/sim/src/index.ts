@@ -122,7 +122,9 @@ export const { maskNamedSecretKeys, maskPossibleSecretKeys, possibleSecretKeys }
 export type { DiskSpeed, ServiceTime } from './capacity.js';
 export const { HOST_OWNER, RESERVATIONS_FILE, reservedAddresses, serviceOwner, taskOwner } = reservations;
 export type { Reservation, Reservations } from './reservations.js';
-export type { ConnectionSource, Evidence, FailureKind, Hint, KnownConnection, Sign, SignKind, Trouble } from './evidence.js';
+export type {
+  ConnectionSource, Evidence, FailureKind, Hint, KnownConnection, Sign, SignKind, Trouble,
+} from './evidence.js';
 export type { RecordedChange, Story, StoryEffect } from './story.js';
 export const { ATTEMPT_OUTCOMES } = attempt;
 export type { Attempt, Gap, Probed } from './attempt.js';

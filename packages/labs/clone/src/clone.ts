@@ -168,7 +168,7 @@ async function gatherEvidence(
     { ...options, shells },
   );
   // A program that has failed a request has just logged why.
-  const hasFailed = found?.probe?.attempts.some(({ status = 0 }) => status >= 500);
+  const hasFailed = found?.probe?.attempts.some(({ status = 0 }) => status >= 400);
   const latest = hasFailed ? evidenceOf(directory, { ...sources, logs: await logsNow() }) : evidence;
   return { evidence: { ...latest, ...found }, probePlan: plan };
 }

@@ -95,6 +95,8 @@ export interface Declarations {
   /** Compose's `depends_on`. A condition is `started`, `healthy` or `completed`. */
   readonly needs: readonly { readonly service: string; readonly condition: string }[];
   readonly routes: readonly ProxyRoute[];
+  /** The sites that Traefik's labels name on a service's containers, and not on the service. */
+  readonly taskSites?: readonly string[];
   /** It is a reverse proxy that follows the routes of others. */
   readonly proxy?: ProxySettings | undefined;
 }

@@ -1,7 +1,7 @@
 // Sets a real attempt against the copy: it confirms, says where the packets stop, or disagrees.
 
 import { HOST_NETNS } from '@netreel/host';
-import type { Attempt, Evidence, Gap, KnownConnection, Sign } from '@netreel/sim';
+import type { Attempt, Evidence, Gap, KnownConnection, Sign, SignKind } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
 import { type Witnessed, withEvidence } from '../diagnosis/witness.js';
 import type { Explanation } from '../explain/cause.js';
@@ -52,7 +52,7 @@ export function withAttempt<Found extends Copied>(
 export function signOfProgram(
   attempt: Attempt | undefined,
   { connections }: Evidence,
-  isLabelled = false,
+  hint?: SignKind,
 ): Sign | undefined {
   if (attempt === undefined || !isConnected(attempt) || attempt.resent) return undefined;
   const { outcome, status = 0, scheme } = attempt;
@@ -76,9 +76,11 @@ export function signOfProgram(
         ? "the program fails, or a proxy does not accept its upstream's answer or certificate"
         : 'a proxy gets no valid answer from its upstream',
     );
+  // Without a complaint in its log, a program may just lack the page.
+  if (hint === 'error' && status >= 400) return sign();
   const target = readTarget(attempt.target);
   const isDeclared = typeof target !== 'string' && connections.some((each) => servesName(each, target.host));
-  return (isDeclared || isLabelled) && isUnrouted(attempt)
+  return (isDeclared || hint === 'unrouted') && isUnrouted(attempt)
     ? sign("labels declare the site, and the proxy has no route for it: see the router's rule, entry point and TLS")
     : undefined;
 }

@@ -48,10 +48,7 @@ export function checkConnections(exam: Examination): { checked: Checked[]; skipp
   const { at, tables } = exam;
   const fold = tables();
   const scene = new Scene(fold);
-  const known = mergedConnections(exam.evidence).flatMap((each) => {
-    const target = readTarget(each.target);
-    return typeof target === 'string' ? [] : { from: each.from, target, known: each };
-  });
+  const known = mergedConnections(exam.evidence);
   const stopped = known.filter(({ from }) => senderNamed(fold, from, scene.residents) === undefined);
   const ports = publishedConnections(fold).map((own) => ({
     own,
@@ -149,7 +146,7 @@ function connectionsBySender({ connections }: Evidence, scene: Scene): (from: st
 }
 
 /** One for each sender and target. One with a key names it. */
-function mergedConnections({ connections }: Evidence): KnownConnection[] {
+function mergedConnections({ connections }: Evidence): (Asked & { readonly known: KnownConnection })[] {
   const merged = new Map<string, KnownConnection>();
   for (const each of connections.filter(({ source }) => source !== 'attempt')) {
     const other = merged.get(`${each.from} ${each.target}`) ?? each;
@@ -158,7 +155,10 @@ function mergedConnections({ connections }: Evidence): KnownConnection[] {
       isUnconfirmed: other.isUnconfirmed && each.isUnconfirmed,
     });
   }
-  return [...merged.values()];
+  return [...merged.values()].flatMap((known) => {
+    const target = readTarget(known.target);
+    return typeof target === 'string' ? [] : { from: known.from, target, known };
+  });
 }
 
 /** From one container of each network that leads out, to the lab's stand-in for the internet. */

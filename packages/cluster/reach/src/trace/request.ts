@@ -74,7 +74,7 @@ export class Request {
     const attempt = attemptOf(evidence?.probe, sender, target);
     const hints = hintsFor(this.legs, this.question.target.host, evidence);
     const hint = attempt && hints.find(({ kind }) => (kind === 'unrouted') === isUnrouted(attempt) && kind !== 'stall');
-    const own = evidence && signOfProgram(attempt, evidence, hint?.kind === 'unrouted');
+    const own = evidence && signOfProgram(attempt, evidence, hint?.kind);
     const isSettled = outcome.state === 'closed' || (outcome.state === 'open' && this.success() !== undefined);
     this.hints = hints.filter((each) => (isSettled ? each.kind === 'stall' : !own || each !== hint));
     if (own === undefined) return outcome;

@@ -33,7 +33,8 @@ const PROXY_IMAGES: readonly (readonly [ProxyKind, RegExp])[] = [
 /** For the patterns in a proxy's constraints, on the labels of one container. */
 const MATCH_STEPS_MAX = 100_000;
 
-export const pairsOf = (item: Item, flag: 'label' | 'env'): Pairs => new Map(valuesOf(item, flag).map(splitPair));
+export const pairsOf = (item: Item, flag: 'label' | 'container-label' | 'env'): Pairs =>
+  new Map(valuesOf(item, flag).map(splitPair));
 
 /** The names of linked containers by their aliases. */
 export const linksOf = (item: Runnable): Pairs =>
@@ -58,7 +59,9 @@ export function declarationsOf(
       /^([\w.-]+)(?::service_(started|healthy|completed)|$)/.exec(entry) ?? [];
     return service === HIDDEN ? [] : { service, condition };
   });
+  const taskSites = traefikRoutes(pairsOf(item, 'container-label'), names).flatMap(({ serves }) => serves);
   return {
+    ...(taskSites.length > 0 && { taskSites }),
     settings: mentionsIn(settingsOf(item), known),
     checks: mentionsIn(argumentsOf(check), known),
     needs,

@@ -220,6 +220,13 @@ it.each([
   expect(JSON.stringify(hints)).toMatch(expected);
 });
 
+it("finds Traefik's labels that a stack's file has outside deploy", () => {
+  const db = container('db', '10.1.0.2', { options: [['container-label', SITE]] });
+  const containers = [container('app', '10.1.0.3', { image: 'traefik', command: ['--providers.swarm'] }), db];
+  const { hints } = evidenceOf(new Directory(redact(merged([{ containers, networks: [NETWORK] }])), NOW_MS));
+  expect(hints).toMatchObject([{ serves: ['a.example'], text: expect.stringMatching(/under deploy$/) }]);
+});
+
 it('an anonymous cluster declares the same connections under its new names', () => {
   const options: Option[] = [
     ['env', 'LEDGER_HOST=ledger'],

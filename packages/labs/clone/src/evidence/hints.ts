@@ -20,11 +20,16 @@ function leftOutSites(directory: Directory, proxy: Party, senders: readonly Part
   const { kind, ignored } = directory.declared(proxy).proxy ?? {};
   if (kind !== 'traefik') return [];
   return senders.flatMap((backend): Hint[] => {
-    const routes = directory.declared(backend).routes.filter((route) => route.kind === kind);
+    const [from, name] = [nameOf(labelOf(proxy)), nameOf(backend.name)];
+    const { routes: all, taskSites = [] } = directory.declared(backend);
+    const routes = all.filter((route) => route.kind === kind);
+    if (routes.length === 0 && taskSites.length > 0) {
+      const text = `${name} has its labels on its containers; for a service, Traefik reads those under deploy`;
+      return [{ kind: 'unrouted', text, from, serves: taskSites.map(nameOf) }];
+    }
     const isImplicit = routes.some((route) => route.isImplicit);
     const serves = routes.flatMap((route) => route.serves).map(nameOf);
     if (serves.length === 0 || !(ignored?.includes(backend.name) ?? isImplicit)) return [];
-    const [from, name] = [nameOf(labelOf(proxy)), nameOf(backend.name)];
     const lack = `${name} lacks the label traefik.enable=true, which Traefik needs with exposedByDefault=false`;
     if (ignored === undefined) return [{ kind: 'unrouted', text: lack, from, serves }];
     const causes = [...(isImplicit ? [lack] : []), "Traefik's constraints exclude it, or it reads the other provider"];

@@ -67,7 +67,7 @@ export class Observations {
     const server = isIP(host) ? undefined : directory.serverOf(client, host);
     const isMeant = (address: string): boolean => {
       if (isIP(host)) return address === host;
-      return server ? directory.serverOf(client, address) === server : !!port && directory.isOutside(client, address);
+      return server ? directory.serverOf(client, address) === server : !!port && !directory.serverOf(client, address);
     };
     return this.answered.filter((each) => each.port === (port ?? each.port) && isMeant(each.host));
   }
@@ -138,7 +138,8 @@ export class Observations {
     if (this.isOnInternet(host) ? !isRepeated && !isUpstream : isAnswered && !server) return undefined;
     const seemsWell = server !== undefined && isActive(server) && directory.listens(server, port);
     const isOver = isAnswered || this.wasWaiting({ ...last, port }) || (seemsWell && (!isRepeated || ageMs > START_MS));
-    const text = `the sender logged ${Math.ceil(Math.max(0, ageMs) / 1000)} s ago that the connection ${FAILURES[failure]}`;
+    const seconds = Math.ceil(Math.max(0, ageMs) / 1000);
+    const text = `the sender logged ${seconds} s ago that the connection ${FAILURES[failure]}`;
     const outcome = isOver ? !isAnswered && { hint: { kind: 'error', text } as const } : { failure };
     return { host, port, source: 'log', ...outcome, ...(isUpstream && { serves: [] }) };
   }

@@ -117,7 +117,7 @@ export class Anonymizer implements Renamer {
     return names.replace(/[^:]+/g, (name) => anonymousLink(name, this));
   }
 
-  private declarations({ settings, checks, needs, routes, proxy }: Declarations): Declarations {
+  private declarations({ settings, checks, needs, routes, taskSites, proxy }: Declarations): Declarations {
     const { text } = this;
     const mention = (each: Mention): Mention => ({
       ...each,
@@ -128,6 +128,7 @@ export class Anonymizer implements Renamer {
     return {
       settings: settings.map(mention),
       checks: checks.map(mention),
+      ...(taskSites && { taskSites: taskSites.map(text) }),
       needs: needs.map((need) => ({ ...need, service: text(need.service) })),
       routes: routes.map((route) => ({
         ...route,
