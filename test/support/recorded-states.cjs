@@ -36,8 +36,8 @@ const tables = (links, routes, more) => ({
 const addressOf = ({ network, number }) => `10.${network}.0.${number}`;
 
 /**
- * A container has `name`, `network` and `number`, and may have `startedS`, `isStopped`, `needs`, `port` and
- * `listeners`.
+ * A container has `name`, `network` and `number`, and may have `startedS`, `isStopped`, `needs`, `port`,
+ * `listeners`, and `facts` that are stored as they are.
  */
 function containerOf(each) {
   const { name, network, number, startedS = -3600, isStopped, needs, port, listeners = ['*:80/tcp'], failing } = each;
@@ -63,6 +63,7 @@ function containerOf(each) {
     createdMs: BEGAN_MS + 1000 * startedS,
     startedMs: BEGAN_MS + 1000 * startedS,
     finishedMs: BEGAN_MS + 1000 * (each.finishedS ?? startedS),
+    ...each.facts,
   };
 }
 
@@ -101,7 +102,7 @@ function rulesOf(running, numbers, own) {
 }
 
 function machineOf(
-  { rules = [], links = [], routes = [], listeners = ['*:22/tcp'], bootId = 'first' },
+  { rules = [], nft, links = [], routes = [], listeners = ['*:22/tcp'], bootId = 'first' },
   running,
   numbers,
 ) {
@@ -120,7 +121,7 @@ function machineOf(
     ],
     {
       sysctls: { 'ipv4/ip_forward': '1', 'bridge/bridge-nf-call-iptables': '1' },
-      firewall: { iptables: rulesOf(running, numbers, rules) },
+      firewall: { iptables: rulesOf(running, numbers, rules), nft },
       daemon: {},
       listeners,
       ssh: { ports: [] },

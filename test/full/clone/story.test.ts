@@ -3,7 +3,9 @@
 import { join } from 'node:path';
 import { replayRecording } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { rulesetText } from '../../../packages/labs/clone/src/host/read-firewall.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
+import { inventedWords } from '../../support/invented-words.js';
 import { BEGAN_MS, link, route, writeRecording } from '../../support/recorded-states.cjs';
 
 const home = temporaryFolder();
@@ -11,15 +13,40 @@ const [DB, WEB] = [
   { name: 'db', network: 1, number: 9 },
   { name: 'web', network: 1, number: 4, needs: 'db', port: 8080 },
 ];
+const OUTSIDE = { peers: ['10.7.0.70:5432'], callers: ['10.7.0.20:80'] };
 const server = (more = {}, db = {}, web = {}) => ({
   containers: [
     { ...DB, ...db },
-    { ...WEB, ...web },
+    { ...WEB, facts: OUTSIDE, ...web },
   ],
   ...more,
 });
 const NEW_DB = { number: 2, startedS: 700, port: 6379 };
 const later = (more: object, both: object) => server(more, { ...NEW_DB, ...both }, both);
+
+const chain = {
+  family: 'inet',
+  table: 'own',
+  name: 'guard',
+  type: 'filter',
+  hook: 'forward',
+  prio: 0,
+  policy: 'accept',
+};
+const match = { op: '==', left: { payload: { protocol: 'tcp', field: 'dport' } }, right: 5432 };
+const rule = { family: 'inet', table: 'own', chain: 'guard', expr: [{ match }, { drop: null }] };
+const NFT = rulesetText([{ table: { family: 'inet', name: 'own' } }, { chain }, { rule }]);
+const withOffice = (state: ReturnType<typeof server>) => ({
+  ...state,
+  containers: [...state.containers, { name: 'tool', network: 7, number: 2, startedS: 110, listeners: [] }],
+});
+const silence = {
+  peer: '10.7.0.70:5432',
+  address: '10.7.0.70',
+  firstMs: BEGAN_MS + 160_000,
+  lastMs: BEGAN_MS + 169_000,
+  answeredMs: BEGAN_MS + 170_000,
+};
 
 const STATES = [
   [0, server()],
@@ -27,6 +54,11 @@ const STATES = [
   [60, server()],
   [100, server({ rules: ['-A DOCKER-USER -s 10.1.0.0/24 -d 10.1.0.0/24 -j DROP'] })],
   [102, server()],
+  [110, withOffice(server())],
+  [125, server()],
+  [130, server({ nft: NFT })],
+  [135, server()],
+  [190, server({}, {}, { facts: { ...OUTSIDE, silences: [silence] } })],
   [200, server({ links: [link('tun0', 'tun', '10.8.0.2/32')], routes: [route('10.1.0.0/25', 'tun0')] })],
   [225, server()],
   [300, server({}, { listeners: [] })],
@@ -59,6 +91,10 @@ beforeAll(async () => {
 
 const TOLD = [
   [100, /^host1: a firewall rule was added: -A DOCKER-USER/, 'broken', 'web → db:80', 2, /firewall of host1/],
+  [110, /the network net7 was created/, 'broken', 'web → 10.7.0.70:5432', 15, /includes 10.7.0.70, so the packets/],
+  [110, /the network net7 was created/, 'broken', '10.7.0.20 → web:8080', 15, /includes 10.7.0.20, so the answers/],
+  [130, /added: nft inet own guard tcp dport 5432 drop$/, 'broken', 'web → 10.7.0.70:5432', 5, /firewall of host1/],
+  [160, /^no change was seen$/, 'broken', 'web → 10.7.0.70:5432', 10, /does not answer, and the copy shows no cause/],
   [200, /^host1: tun0 appeared, with a route to 10.1.0.0\/25$/, 'broken', 'outside → web:8080', 25, /tun0/],
   [300, /^db stopped listening on 80\/tcp$/, 'broken', 'web → db:80', 10, /nothing in db listens/],
   [350, /^host1: a program stopped listening on 22/, 'broken', 'outside → host1:22', 5, /nothing in host1 listens/],
@@ -87,7 +123,8 @@ it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, c
 
 it('invents no outage', () => {
   const harmful = report.story!.entries.filter(({ effects }) => effects.length > 0);
-  expect(harmful.map(({ atMs }) => (atMs - BEGAN_MS) / 1000)).toEqual(TOLD.map(([second]) => second));
+  expect(harmful.map(({ atMs }) => (atMs - BEGAN_MS) / 1000)).toEqual([...new Set(TOLD.map(([second]) => second))]);
+  expect(inventedWords(report.story!, join(home, 'recording'))).toEqual([]);
   expect([...report.failures, ...report.differences]).toEqual([]);
 });
 
@@ -138,12 +175,14 @@ it('keeps the outages of recorders that read less, and opens no port when one re
 }, 120_000);
 
 it('names the last cause of an outage that goes on, after a real container came back without its alias', async () => {
-  const { story } = (await replay(join(ROOT, 'test/recordings/recorder-lost-alias'))).report;
+  const folder = join(ROOT, 'test/recordings/recorder-lost-alias');
+  const { story } = (await replay(folder)).report;
+  expect(inventedWords(story!, folder)).toEqual([]);
   const { change, effects } = story!.entries.at(-2)!;
   expect(change).toBe('wiki-cache-1 left the network wiki_back');
   const lastCause = { atMs: story!.entries.at(-1)!.atMs, text: expect.stringMatching(/and not cache$/) };
   expect(effects).toMatchObject([
-    { connections: ['wiki-app-1 → wiki-cache-1:6379'], untilMs: lastCause.atMs, lastCause: undefined },
+    { connections: ['wiki-app-1 → wiki-cache-1:6379'], untilMs: lastCause.atMs },
     { connections: ['wiki-app-1 → cache:6379'], cause: expect.stringMatching(/no network/), untilMs: null, lastCause },
     { connections: ['outside → wiki-cache-1:6379'], cause: expect.stringMatching(/does not publish/) },
   ]);

@@ -8,6 +8,7 @@ import { pathsOf } from '@netreel/lab';
 import { readScenario, readScenarioFile } from '@netreel/scenario';
 import { storyLines } from '../../../packages/interfaces/cli/src/report/story/text.js';
 import { temporaryFolder } from '../../support/command.js';
+import { inventedWords } from '../../support/invented-words.js';
 import { expectAsInReadme } from '../docs/shown.js';
 
 const here = join(__dirname, '../../recordings');
@@ -53,6 +54,7 @@ it("a recorder's folder of format 2 tells the outages that real probes saw", asy
       .map(({ untilMs }) => [change, Math.round((untilMs! - atMs) / 1000)]),
   );
   expect(flawsOf(report)).toEqual([]);
+  expect(inventedWords(report.story!, folder)).toEqual([]);
   expectAsInReadme(storyLines(report.story!, false, 0).join('\n'), 'incident');
   expect(outages).toEqual([
     [expect.stringContaining('rules were removed'), 3],
@@ -67,7 +69,7 @@ it('a recorder that ran on its own host tells a reboot, its own crash and a rese
   const told = report.story!.entries.flatMap(({ change, effects }) =>
     effects.map(({ kind, cause }) => `${change} | ${kind} | ${cause}`),
   );
-  expect(flawsOf(report)).toEqual([]);
+  expect([...flawsOf(report), ...inventedWords(report.story!, folder)]).toEqual([]);
   expect(told).toEqual(
     [
       /rule was added.* broken .*DOCKER-USER/,
@@ -94,7 +96,7 @@ describe.each(releases)('what %s wrote', (release) => {
   it("the recorder's folder is replayed", async () => {
     const folder = pathOf(release, 'recording');
     const { scenario, report } = await replayRecording(context, { folder, fromMs: 0, toMs: Infinity });
-    expect(flawsOf(report)).toEqual([]);
+    expect([...flawsOf(report), ...inventedWords(report.story!, folder)]).toEqual([]);
     expect(scenario).toContain('docker start late');
   });
 });

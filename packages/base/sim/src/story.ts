@@ -19,8 +19,15 @@ export interface StoryEffect {
   readonly untilMs: number | null;
   /** The change that ended it. */
   readonly endedBy: string | null;
-  /** Of an outage that lasts to the end: the cause that has taken the place of the first. */
-  readonly lastCause?: { readonly atMs: number; readonly text: string } | undefined;
+  /** The causes that have taken the place of the first, in order. Stories up to 0.7.0 lack them. */
+  readonly laterCauses?: readonly LaterCause[] | undefined;
+  /** The last of those, if the outage lasts to the end. */
+  readonly lastCause?: LaterCause | undefined;
+}
+
+export interface LaterCause {
+  readonly atMs: number;
+  readonly text: string;
 }
 
 export interface Story {
@@ -28,6 +35,11 @@ export interface Story {
   readonly toMs: number;
   /** How many different connections were traced. */
   readonly connections: number;
+  /** Such as `3 connections seen in use`. Stories up to 0.7.0 lack these two. */
+  readonly watched?: readonly string[];
+  readonly unwatched?: readonly string[];
+  /** A host was not read, or a known connection could never be judged. */
+  readonly isPartial?: boolean;
   /** Every change in order, also those without effects. The first has what was wrong from the start. */
   readonly entries: readonly {
     readonly atMs: number;

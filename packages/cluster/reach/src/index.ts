@@ -16,6 +16,7 @@ export type { Hop } from './probe/hops.js';
 export { type Target, formatTarget, isLoopback, readTarget } from './trace/target.js';
 export { type TraceAnswer, traceConnection, traceRequest, traceState, traceStates } from './trace/trace.js';
 export type { TracedFix } from './fix/trials.js';
+export { formatNft } from '@netreel/kernel';
 export { nftDeleteLine } from './fix/nft-lines.js';
 export { publishedConnections } from './trace/published.js';
 export { sshWarnings, swarmWarnings } from './lockouts.js';

@@ -4,7 +4,7 @@ import { type ContainerRow, isRunning } from '@netreel/engine';
 import { HOST_NETNS, OUTSIDE_ADDRESS, OUTSIDE_ADDRESS6 } from '@netreel/host';
 import type { LabSpec } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { type Address, parseAddress } from '@netreel/wire';
+import { type Address, parseAddress, parseIpv4 } from '@netreel/wire';
 import { type Party, isSelected } from './matrix.js';
 
 /** A party and the network namespace in which it lives. */
@@ -44,13 +44,24 @@ export function residentsOf(fold: LabFold): Resident[] {
   return [...withUniqueNames(containers, machines, fold.lab), ...machines];
 }
 
-/** The sender of that name, or the first of the service of that name. */
+/** The sender of that name, the first of the service of that name, or a client outside a clone with that address. */
 export function senderNamed(
   tables: LabFold,
   name: string,
   residents: readonly Resident[] = residentsOf(tables),
 ): Resident | undefined {
-  return residents.find((each) => each.name === name) ?? residents.find((each) => isSelected(each, [name]));
+  return (
+    residents.find((each) => each.name === name)
+    ?? residents.find((each) => isSelected(each, [name]))
+    ?? clientAt(tables, name, residents)
+  );
+}
+
+function clientAt({ lab }: LabFold, name: string, residents: readonly Resident[]): Resident | undefined {
+  const address = lab.clone && parseIpv4(name);
+  const host = lab.nodes.find((node) => node.kind === 'host' && node.address === address);
+  const machine = residents.find((each) => each.name === (host?.name ?? 'outside'));
+  return address && machine ? (host ? machine : { ...machine, name, addresses: [address] }) : undefined;
 }
 
 /** The names that were given to --server, by host. A container of such a name keeps it, even while it is stopped. */

@@ -58,6 +58,7 @@ export interface Outage extends Pick<StoryEffect, 'kind' | 'connections' | 'caus
   readonly from: number;
   readonly until: number | null;
   readonly change: string;
+  readonly laterCauses: readonly { readonly at: number; readonly text: string }[];
 }
 
 export interface RunHead {

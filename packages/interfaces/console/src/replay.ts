@@ -10,13 +10,14 @@ export function replayHead({ beganMs, from, until, story, changes }: Replayed): 
   const outages = (story?.entries ?? []).flatMap(({ atMs, change, effects }) =>
     effects
       .filter(({ kind }) => kind !== 'exposed')
-      .map(({ kind, connections, cause, untilMs }) => ({
+      .map(({ kind, connections, cause, untilMs, lastCause, laterCauses = lastCause ? [lastCause] : [] }) => ({
         // The tables show an outage once the steps of its change have ended.
         from: Math.min(ends.get(momentAt(atMs)) ?? momentAt(atMs), momentAt(untilMs ?? Infinity)),
         until: untilMs === null ? null : momentAt(untilMs),
         kind,
         connections,
         cause,
+        laterCauses: laterCauses.map((each) => ({ at: momentAt(each.atMs), text: each.text })),
         change,
       })),
   );

@@ -74,6 +74,11 @@ function Outages() {
             </button>
             <small>{outage.change}</small>
             <small>{outage.cause}</small>
+            {outage.laterCauses.map(({ at, text }) => (
+              <small key={at}>
+                {momentText(at, 0)} {text}
+              </small>
+            ))}
           </li>
         ))}
       </ul>

@@ -26,6 +26,8 @@ export interface Host extends Item {
   readonly isEngineDown?: boolean;
   /** In a recording: why the host could not be read at that time. `machine` is then the last one that was. */
   readonly blindness?: string;
+  /** Docker's `LocalNodeState`, such as `inactive` or `locked`. Recordings up to 0.7.0 lack it. */
+  readonly swarmState?: string | undefined;
   /** It is a manager with a quorum. */
   readonly seesSwarm: boolean;
   /** Empty if unknown. */
@@ -101,6 +103,18 @@ export interface Declarations {
   readonly proxy?: ProxySettings | undefined;
 }
 
+/** A time in which no handshake with one address was answered. The times are by the recorder's clock. */
+export interface Silence {
+  /** As in {@link Runnable.peers}. */
+  readonly peer: string;
+  readonly address: string;
+  /** Of the first and the last attempt that failed. While it lasts, `lastMs` is brought up to date only now and then. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** When the peer answered again, at any of its addresses. */
+  readonly answeredMs?: number | undefined;
+}
+
 /** What containers and services have in common. */
 export interface Runnable extends Item {
   readonly image: string;
@@ -114,10 +128,14 @@ export interface Runnable extends Item {
   readonly listeners?: readonly string[] | undefined;
   /** Ports such as `80/tcp` on which a service's tasks do not all listen alike. */
   readonly unevenPorts?: readonly string[];
-  /** In a recording: the servers of the cluster to which it was seen to connect, such as `db:5432`. */
+  /** In a recording: the servers to which it was seen to connect, such as `db:5432` or `10.50.0.7:5432`. */
   readonly peers?: readonly string[];
+  /** In a recording: the private addresses outside Docker from which it was called, each with the port that it called. */
+  readonly callers?: readonly string[];
+  /** In a recording: for each address of a peer, the latest time in which it did not answer. */
+  readonly silences?: readonly Silence[];
   /** In a recording, while its connections keep failing: the kernel's counters when that began. */
-  readonly failing?: { readonly attempts: number; readonly failures: number } | undefined;
+  readonly failing?: { readonly attempts: number; readonly failures: number; readonly sinceMs?: number } | undefined;
   /** Redaction adds it. */
   readonly declared?: Declarations;
 }

@@ -3,7 +3,7 @@
 import { type ContainerRow, isRunning, reservationOwner } from '@netreel/engine';
 import type { PastHost } from '@netreel/views';
 import { formatAddress } from '@netreel/wire';
-import type { Cluster, Runnable } from './cluster.js';
+import { type Cluster, type Container, type Runnable, hasOption, valuesOf } from './cluster.js';
 import { SERVICE_LABEL } from './read/engine-reader.js';
 import type { TableFact } from './read-back.js';
 import { tenantsOf } from './tenants.js';
@@ -47,18 +47,19 @@ export function compareTenants(cluster: Cluster, twins: readonly PastHost[]): Ta
     .flatMap((item) => {
       const networks = new Set(item.endpoints.map(({ network }) => network));
       const clients = tenants.filter((each) => each.item.endpoints.some(({ network }) => networks.has(network)));
+      const ports = valuesOf(item, 'publish');
+      const addresses = tenants.flatMap((each) => (each.item === item ? each.addresses : []));
+      // Without a published port, only its own addresses lead through its host to it.
+      const isHidden =
+        ports.length === 0 && (item as Partial<Container>).mode !== 'host' && !hasOption(item, 'publish-all');
       const hosts = [...rows.keys()]
         .filter((host) => item.host === '' || item.host === host)
-        .map((host) => ({ host, owner: '' }));
+        .map((host) => ({ host, owner: '', scope: isHidden ? addresses[0] && { subnet: addresses[0] } : {} }));
       const [state, other] = real.has(item) ? ['running', 'not running'] : ['not running', 'running'];
-      return [...hosts, ...clients].map(({ host, owner }) => ({
-        host,
-        owner,
-        aspect: `state of ${item.name}`,
-        real: state,
-        clone: other,
-        scope: {},
-      }));
+      return [...hosts, ...clients.map(({ host, owner }) => ({ host, owner, scope: {} }))].flatMap(
+        ({ scope, ...place }) =>
+          scope ? { ...place, aspect: `state of ${item.name}`, real: state, clone: other, scope } : [],
+      );
     });
   return [...misplaced, ...astray];
 }

@@ -9,6 +9,7 @@ import { type Header, formatEndpoint, hasPorts, headerOf } from '../explain/head
 import { type Certainty, LOSS_REASONS } from '../explain/reasons.js';
 import type { Scene } from '../explain/scene.js';
 import type { LabCopy } from '../lab-copy.js';
+import { serviceOf } from '../parties.js';
 import { Doubts } from './doubts.js';
 import { Handshakes } from './handshakes.js';
 import { type Hops, isForHost } from './hops.js';
@@ -167,7 +168,14 @@ export class PacketLog {
     // Rules see NDP and not ARP, so for a target of IPv4 the lookup is an earlier connection's.
     const isOtherLookup = packet?.protocol === 'neighbour' && typeof this.connection.asked.target === 'number';
     if (packet !== undefined && this.mayBelong(packet) && !isOtherLookup)
-      this.doubts.note(this.lab.placeName(node, netns), doubt);
+      this.doubts.note(this.placeOf({ node, netns }), doubt);
+  }
+
+  /** The full name of a task has an id that only the lab knows. */
+  private placeOf(place: Place): string {
+    const task = this.scene.containerAt(place);
+    if (task === undefined || serviceOf(task) === undefined) return this.lab.placeName(place.node, place.netns);
+    return `${task.name} on ${this.scene.nodeName(place.node)}`;
   }
 
   private noteOpening(packet: Header | undefined): void {

@@ -187,7 +187,7 @@ class Follower {
     const server = owner && scene.containerAt(owner);
     const { host, port } = this.target;
     const lost =
-      this.forGateway(address, best.works ? owner : reached)
+      this.forGateway(address, best.works ? owner : reached, best.works)
       ?? this.forStandIn(reached, loss && causeOf(loss, best.works, scene));
     const doubt = best.log.doubts.cause(best.works);
     const wrong = wrongAnswer(
@@ -247,10 +247,11 @@ class Follower {
   }
 
   /** The router of a clone has the addresses of real machines, and none of their ports. */
-  private forGateway(address: Address, reached: Place | undefined): Explanation | undefined {
+  private forGateway(address: Address, reached: Place | undefined, isWayOpen: boolean): Explanation | undefined {
     const isGateway = reached !== undefined && this.scene.isRouter(reached.node) && address !== OUTSIDE_ADDRESS;
     if (!isGateway || unseenBy(this.lab.lab).length === 0) return undefined;
-    return notCloned([address], `the packets reach ${formatAddress(address)}, which is none of the cloned machines`);
+    const text = `the packets reach ${formatAddress(address)}, which is none of the cloned machines`;
+    return { ...notCloned([address], text), isWayOpen };
   }
 
   /** A stand-in only guesses the ports of its image, unless a clone has given it the real ones. */

@@ -32,6 +32,8 @@ interface Progress {
   readonly text: string;
   readonly obstacle?: Explanation;
   readonly endsInContainer?: boolean;
+  /** It has met something that the copy has not seen. */
+  readonly isDoubted?: boolean;
 }
 
 /** 127.0.0.53, where systemd-resolved listens. */
@@ -87,7 +89,7 @@ export class Query {
       `the query for ${name} ${text}, whose answer the ` + `${this.isClone ? 'clone' : 'trace'} does not know${hint}`;
     const fixes = [{ text: 'trace the address in place of the name' }];
     return this.isClone
-      ? notCloned([name], sentence)
+      ? { ...notCloned([name], sentence), isWayOpen: !progress.isDoubted }
       : { id: 'not-simulated', subject: [name], text: sentence, fixes, isUnknown: true };
   }
 
@@ -177,7 +179,8 @@ export class Query {
     const hasLeft = isAnswered ? scene.isRouter(request!.server.node) : traitsOf(lost).isBeyondLab;
     if (hasLeft && doubt === undefined) return { text: `leaves ${this.host.name} for ${server}` };
     const obstacle = doubt ?? (isAnswered ? undefined : lost);
-    if (obstacle?.isUnknown) return { text: `is followed until ${obstacle.text}; it is meant for ${server}` };
+    if (obstacle?.isUnknown)
+      return { text: `is followed until ${obstacle.text}; it is meant for ${server}`, isDoubted: true };
     if (obstacle !== undefined) {
       return {
         text: `goes to ${formatAddress(address)}`,

@@ -76,7 +76,8 @@ export class Request {
     const hint = attempt && hints.find(({ kind }) => (kind === 'unrouted') === isUnrouted(attempt) && kind !== 'stall');
     const own = evidence && signOfProgram(attempt, evidence, hint?.kind);
     const isSettled = outcome.state === 'closed' || (outcome.state === 'open' && this.success() !== undefined);
-    this.hints = hints.filter((each) => (isSettled ? each.kind === 'stall' : !own || each !== hint));
+    const told = own && outcome.state === 'open' ? hint : undefined;
+    this.hints = hints.filter((each) => (isSettled ? each.kind === 'stall' : each !== told));
     if (own === undefined) return outcome;
     const first = this.legs[0]!;
     const [server] = attempt!.status! >= 500 ? serversOf(first) : [];

@@ -1,18 +1,22 @@
 // A copy of a lab that is made from its tables alone, so no program of the lab runs again.
 
-import { type HostNode, RestoredNode, type RouterNode } from '@netreel/host';
+import { HOST_NETNS, type HostNode, RestoredNode, type RouterNode } from '@netreel/host';
 import { type ListeningSocket, restoreFlows } from '@netreel/kernel';
 import { type AnyRecord, type Behaviour, SECOND, type SimTime } from '@netreel/sim';
 import type { ShellLine } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
-import { FramePool, PROTOCOL } from '@netreel/wire';
+import { type Address, FramePool, PROTOCOL } from '@netreel/wire';
 import { World } from '@netreel/world';
 import type { Place } from '../explain/cause.js';
 import { LabCopy } from '../lab-copy.js';
+import type { Resident } from '../parties.js';
 
 /** Changes the seed, since ids count from 0 again and must differ from those in the tables. */
 const SEED_MASK = 0x5eed;
+const BACKLOG = 128;
 const COMMAND_TIMEOUT_NS = 30 * SECOND;
+
+type Asker = Place & Pick<Resident, 'addresses'>;
 
 const INERT: Behaviour = { boot: () => {}, onInput: () => {}, onEnvelope: () => {}, evolve: () => {} };
 
@@ -27,7 +31,7 @@ export class RestoredLab extends LabCopy {
   }
 
   /** The copy owns and changes `fold`, the tables of the moment `at`. Only `askers` have DNS servers. */
-  static of(fold: LabFold, at: SimTime, ...askers: readonly Place[]): RestoredLab {
+  static of(fold: LabFold, at: SimTime, ...askers: readonly Asker[]): RestoredLab {
     return RestoredLab.restore(fold, at, askers, SEED_MASK);
   }
 
@@ -36,7 +40,7 @@ export class RestoredLab extends LabCopy {
     return RestoredLab.restore(fold, at, [], SEED_MASK + 1);
   }
 
-  private static restore(fold: LabFold, at: SimTime, askers: readonly Place[], seedMask: number): RestoredLab {
+  private static restore(fold: LabFold, at: SimTime, askers: readonly Asker[], seedMask: number): RestoredLab {
     const pool = new FramePool();
     const restored = new Map<number, RestoredNode>();
     const exits: number[] = [];
@@ -55,6 +59,7 @@ export class RestoredLab extends LabCopy {
     const lab = new RestoredLab(world, fold, restored, exits);
     while (lab.step(at + 1));
     lab.restoreTunnelFlows();
+    lab.standFor(askers.flatMap(({ addresses = [] }) => addresses));
     return lab;
   }
 
@@ -71,6 +76,26 @@ export class RestoredLab extends LabCopy {
       this.act(node, () =>
         restoreFlows(kernel, ({ original }) => original.protocol === PROTOCOL.udp && ports.has(original.targetPort)),
       );
+    }
+  }
+
+  /** Lets the router answer for machines outside the lab, also on these TCP ports. */
+  standFor(addresses: readonly Address[], ports: readonly number[] = []): void {
+    const router = this.fold.nodes.findIndex(({ kind }) => kind === 'router');
+    if (router < 0 || addresses.length === 0) return;
+    const { kernel } = this.live(router);
+    const links = kernel.tables.netns.get(HOST_NETNS)!.links.map((index) => kernel.link(index)!);
+    const held = new Set<Address>(links.flatMap((link) => link.addresses.map(({ address }) => address)));
+    const loopback = links.find(({ kind }) => kind === 'loopback')!;
+    for (const address of new Set(addresses)) {
+      if (typeof address === 'number' && !held.has(address))
+        this.act(router, () => kernel.addAddress(loopback, address, 32));
+    }
+    for (const port of new Set(ports)) {
+      this.act(router, () => {
+        const socket = kernel.sockets(HOST_NETNS).tcpListener();
+        if (socket.bind(0, port) === undefined) socket.listen(BACKLOG);
+      });
     }
   }
 

@@ -2,6 +2,7 @@
 
 import type { Evidence, Sign, SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
+import type { Ipv4 } from '@netreel/wire';
 import { type Verdict, verdictOf } from '../diagnosis/witness.js';
 import { masqueradeCaveats } from '../explain/causes/masquerade-device.js';
 import { Scene } from '../explain/scene.js';
@@ -18,6 +19,8 @@ export interface Asked {
   /** The name of a sender. */
   readonly from: string;
   readonly target: Target;
+  /** The target's address, if that is a machine outside the lab which is known to answer. */
+  readonly stranger?: Ipv4 | undefined;
 }
 
 export interface TraceQuestion extends Asked {
@@ -70,6 +73,11 @@ export function traceStates(
   const scene = new Scene(tables);
   const senders = asked.map(({ from }) => senderNamed(tables, from, scene.residents));
   const lab = RestoredLab.of(tables, at, ...senders.filter((sender) => sender !== undefined));
+  const served = asked.filter(({ stranger }) => stranger !== undefined);
+  lab.standFor(
+    served.map(({ stranger }) => stranger!),
+    served.map(({ target }) => target.port),
+  );
   // So many connections at once could fill a table that the real ones do not.
   for (const { kernel } of lab.nodes.values()) kernel.neighbourRoom.liftLimit();
   // The servers of a trace take over every socket, also those of DNS.

@@ -15,7 +15,7 @@ export async function atCommand(context: CommandContext, reference: string, time
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const opened = await openRun(context.paths, journal, run);
     const at = momentOf(time, opened.lab);
-    if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at);
+    if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at, time);
     const host = await pastHost(opened, at, options.host);
     const result = words[0] === 'docker' ? askDocker(host, words.slice(1)) : askShell(host, shellLine(words));
     context.raw.out(result.stdout);

@@ -23,7 +23,7 @@ export async function mapCommand(context: CommandContext, reference: string, mom
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const opened = await openRun(context.paths, journal, run);
     const at = moment === undefined ? NEVER : momentOf(moment, opened.lab);
-    if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at);
+    if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at, moment);
     if (options.html === undefined) {
       const hosts = await hostsAt(opened, at);
       context.out(options.json === true ? `${JSON.stringify(hosts)}\n` : mapText(hosts));

@@ -84,7 +84,7 @@ export async function reachCommand(
 async function planAt(journal: Journal, run: string, moment: string): Promise<{ plan: ReplayPlan; at: SimTime }> {
   const plan = await readReplayPlan(journal, run);
   const at = momentOf(moment, plan.lab);
-  if (at < NEVER) await mustHaveReached(journal, run, plan.lab, at);
+  if (at < NEVER) await mustHaveReached(journal, run, plan.lab, at, moment);
   return { plan, at };
 }
 

@@ -69,7 +69,7 @@ async function answer(
   return withRun(paths, tried ? {} : choice, tried?.after ?? reference, notice, async (journal, run) => {
     const opened = await openRun(paths, journal, run);
     const at = momentOf((!tried && options.at) || 'end', opened.lab);
-    if (!isLive(paths, run)) await mustHaveReached(journal, run, opened.lab, at);
+    if (!isLive(paths, run)) await mustHaveReached(journal, run, opened.lab, at, options.at);
     const probe = options.probe ? opened.lab.clone?.evidence?.probe : undefined;
     const print = (found: { run: string; caveats: readonly string[] }, text: string): void => {
       const caveats = [

@@ -106,6 +106,10 @@ export class Directory {
     return near.find(isActive) ?? near[0] ?? all.find((each) => isSameProject(client, each)) ?? all[0];
   }
 
+  isHostAddress(address: string): boolean {
+    return this.hostAddresses.has(address);
+  }
+
   /** Whether a clone lacks what has this name or address. */
   isOutside(client: Party, host: string): boolean {
     if (this.serverOf(client, host) || hostAliasesOf(this.ownerOf(client)).includes(host)) return false;

@@ -1,5 +1,6 @@
 // What the kernel knows of the outgoing TCP connections of each container's namespace.
 
+import { isIPv4 } from 'node:net';
 import { formatAddress, parseAddress } from '@netreel/wire';
 import { procAddress } from './read-sockets.js';
 import { type Transfer, readTransfers } from './read-transfers.js';
@@ -8,6 +9,15 @@ import type { HostState } from './state.js';
 export interface Peer {
   readonly host: string;
   readonly port: number;
+}
+
+/** Flows of the last two minutes from one address to one port. */
+export interface Flows extends Peer {
+  readonly from: string;
+  /** `lost`: the SYN got no answer. `done`: it was closed in good order. */
+  readonly kind: 'lost' | 'done' | 'open';
+  /** How long ago each had its last packet, rounded up. */
+  readonly ageSeconds: readonly number[];
 }
 
 export interface Traffic {
@@ -20,6 +30,8 @@ export interface Traffic {
   readonly unanswered: (Peer & { readonly from?: string })[];
   /** For a recorder: who has called which port. If a server closes first, only its side remembers that. */
   callers?: Peer[];
+  /** For a recorder, where the namespace tracks connections. */
+  flows?: Flows[];
   /** Neighbours that did not answer ARP. */
   readonly absent: string[];
   /** Clients whose handshake was answered, and has not been completed, within the last minute. */
@@ -34,13 +46,18 @@ const [ESTABLISHED, SYN_SENT] = ['01', '02'];
 export function readTraffic(state: HostState): Map<string, Traffic> {
   const all = new Map<string, Traffic>();
   for (const line of state.lines('traffic') ?? []) {
-    const [id = '', kind, first = '', second = '', third = ''] = line.split(' ');
+    const [id = '', kind, first = '', second = '', third = '', ...rest] = line.split(' ');
     if (!all.has(id)) all.set(id, { attempts: 0, failures: 0, answered: [], unanswered: [], absent: [] });
     const traffic = all.get(id)!;
     if (kind === 'counters') [traffic.attempts, traffic.failures] = [Number(first) || 0, Number(second) || 0];
     else if (kind === 'absent') traffic.absent.push(first);
     else if (kind === 'half-open') (traffic.halfOpen ??= []).push(first.slice('src='.length));
-    else if (kind === 'flow') {
+    else if (kind === 'ages') {
+      const [port = 0, ...ageSeconds] = rest.map(Number);
+      const isSound = isIPv4(second) && isIPv4(third) && [port, ...ageSeconds].every((each) => each >= 0);
+      if (isSound)
+        (traffic.flows ??= []).push({ kind: first as Flows['kind'], from: second, host: third, port, ageSeconds });
+    } else if (kind === 'flow') {
       const [from, host] = [first, second].map((field) => parseAddress(field.slice('src='.length)));
       const port = Number(/^dport=(\d{1,5})$/.exec(third)?.[1]);
       if (from && host && port) traffic.unanswered.push({ from: formatAddress(from), host: formatAddress(host), port });

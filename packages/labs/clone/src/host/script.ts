@@ -111,7 +111,8 @@ namespaces() {
     NF == 2 { id[$1] = $2 } NF > 2 { print $2, id[$2], $1 }'
 }
 # Prints the outgoing TCP connections of each namespace: counters, peers, unanswered SYNs and silent neighbours.
-# The states are 01 established, 02 SYN sent, 06 time-wait and 0A listening. A flow's timer runs down from 120.
+# The states are 01 established, 02 SYN sent, 06 time-wait and 0A listening. A flow's timer runs down from 120,
+# or from 432000 while it is established. A recorder gets the ages of the flows, for each pair of ends.
 traffic() {
   program='
     function row(name) { if (rows++ < 20000 && (getline < (net name)) > 0) return 1; close(net name); return rows = 0 }
@@ -124,12 +125,23 @@ traffic() {
         else if (watching && $4 == "06") say("caller", "06 " substr($3, 1, length($3) - 4) port)
       }
     }
+    function flows(key, kind, age, ages, keys, seen) {
+      while (row("nf_conntrack")) {
+        if ($3 != "tcp" || $7 !~ /^src=(10|172|192|100)[.]/) continue
+        kind = $6 == "SYN_SENT" ? "lost" : !/ASSURED/ ? "" : $6 == "TIME_WAIT" ? "done" : $5 > 431880 ? "open" : ""
+        age = (kind == "open" ? 432000 : 120) - $5; key = kind " " substr($7, 5) " " substr($8, 5) " " substr($10, 7)
+        if (kind == "" || (key, age) in seen || !(key in ages) && keys++ >= 200) continue
+        seen[key, age] = 1; ages[key] = ages[key] " " age
+      }
+      for (key in ages) print id, "ages", key ages[key]
+    }
     BEGIN {
       for (at = 1; at + 2 < ARGC; at += 3) {
         net = "/proc/" ARGV[at] "/net/"; id = ARGV[at + 2]
         while (row("snmp")) if (/^Tcp: [0-9]/) { say("counters", $6 " " $8); attempts[id] = $6 }
         if (attempts[id] > 0 || watching) { sockets("tcp"); sockets("tcp6") }
         while (row("arp")) if ($3 == "0x0") say("absent", $1)
+        if (watching) flows()
         while (!watching && attempts[id] + count[id, "absent"] > 0 && row("nf_conntrack")) {
           if ($6 == "SYN_SENT" && $5 < 119) say("flow", $7 " " $8 " " $10)
           else if ($6 == "SYN_RECV") say("half-open", $7)

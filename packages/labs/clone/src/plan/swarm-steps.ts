@@ -9,7 +9,11 @@ import { boundAddresses } from './scenario-file.js';
 /** Where swarm commands run: the leader, or another manager while that is away. */
 export function managingHost({ nodes, hosts }: Cluster): string {
   const rank = ({ name, isDown, isLeader }: SwarmNode): number =>
-    isDown || hosts.some((host) => host.name === name && host.contact === 'lost') ? 2 : isLeader ? 0 : 1;
+    isDown || hosts.some((host) => host.name === name && (host.contact === 'lost' || host.swarmState === 'inactive'))
+      ? 2
+      : isLeader
+        ? 0
+        : 1;
   return nodes.filter(({ role }) => role === 'manager').sort((a, b) => rank(a) - rank(b))[0]?.name ?? '';
 }
 
@@ -29,6 +33,9 @@ export function formSwarm(cluster: Cluster): Step[] {
     ...nodes.flatMap((node) => labelNode(manager, node)),
   ];
 }
+
+export const renewSwarm = (cluster: Cluster, manager: string): Step =>
+  docker(manager, 'swarm', 'init', '--force-new-cluster', ...advertising(cluster, manager, true));
 
 /** A host that was read may have any interfaces. Of the others, only the first manager has to choose. */
 function advertising(cluster: Cluster, name: string, isFirst = false): string[] {

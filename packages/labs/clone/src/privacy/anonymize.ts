@@ -31,8 +31,17 @@ const TOKEN = /\b(?:f[de][\da-f]{2}:|[23][\da-f]{3}(?::[\da-f]{0,4}){2})[\da-f:]
 
 type AnyItem = Item & Partial<Host & SwarmNode & Network & Container & Service>;
 type TextField = keyof { [K in keyof AnyItem as NonNullable<AnyItem[K]> extends number | boolean ? never : K]: K };
-type StateField = 'contact' | 'blindness' | 'status' | 'health' | 'ending' | 'failing' | 'role' | 'availability';
-type AddressField = 'address' | 'virtualAddresses' | 'ports' | 'unevenPorts' | 'listeners' | 'daemon';
+type StateField =
+  | 'contact'
+  | 'swarmState'
+  | 'blindness'
+  | 'status'
+  | 'health'
+  | 'ending'
+  | 'failing'
+  | 'role'
+  | 'availability';
+type AddressField = 'address' | 'callers' | 'virtualAddresses' | 'ports' | 'unevenPorts' | 'listeners' | 'daemon';
 /** These hold no name that a user chose, or are never shown. */
 type KeptField = StateField | AddressField | 'id' | 'endedTasks' | 'release' | 'driver' | 'omitted';
 /** A new field with text does not compile until it is renamed or kept. */
@@ -99,6 +108,7 @@ export class Anonymizer implements Renamer {
       entrypoint: item.entrypoint?.map(text),
       command: item.command?.map(text),
       peers: item.peers?.map(text),
+      silences: item.silences?.map((each) => ({ ...each, peer: text(each.peer) })),
       tasks: item.tasks?.map((task) => ({ ...task, host: text(task.host) })),
       endpoints: item.endpoints?.map((each) => ({
         ...each,

@@ -33,6 +33,8 @@ export interface ApiInfo {
     NodeID: string;
     NodeAddr: string;
     ControlAvailable: boolean;
+    LocalNodeState?: string;
+    Error?: string;
     Cluster?: {
       ID: string;
       DefaultAddrPool: List<string>;

@@ -47,6 +47,8 @@ interface Inspected {
 export const TASK_LABEL = 'com.docker.swarm.task.id';
 export const SERVICE_LABEL = 'com.docker.swarm.service.name';
 const ALL = '*';
+/** A manager that says so would let each further request for the swarm time out. */
+const NO_LEADER = /does not have a leader|deadline exceeded/i;
 /** A smaller difference between two clocks cannot be told from the time that a request takes. */
 const CLOCK_TOLERANCE_MS = 2_000;
 const CERTIFICATE_EXPIRY_NS = 90 * 24 * 3600 * SECOND;
@@ -103,7 +105,7 @@ export class EngineReader {
     const current = isTorn ? await list<ApiListedContainer>(api, '/containers/json', { all: '1' }) : listed;
     const volumes = (await api.get<{ Volumes: List<ApiVolume> }>('/volumes'))?.Volumes ?? [];
     const swarm =
-      info.Swarm?.ControlAvailable !== true
+      info.Swarm?.ControlAvailable !== true || NO_LEADER.test(info.Swarm.Error ?? '')
         ? undefined
         : await readSwarm(api).catch((error: unknown) => {
             // Without a quorum the request fails or times out, while the engine itself is well.
@@ -189,6 +191,7 @@ export class EngineReader {
       host: '',
       contact: 'read',
       release: info.ServerVersion ?? '',
+      swarmState: info.Swarm?.LocalNodeState,
       ...(isPodman(info) && { isPodman: true }),
       ...(info.SecurityOptions?.includes('name=rootless') && { isRootless: true }),
       clockOffsetMs,

@@ -8,7 +8,7 @@ import { type Inside, isSameInside } from '../plan/inside-steps.js';
 import { readBack } from '../read-back.js';
 import { byOwner, ownerKey } from '../tenants.js';
 import { type Moment, visitMoments } from './moments.js';
-import { type State, clockTime } from './stretch.js';
+import { SAME_TIME_MS, type State, clockTime } from './stretch.js';
 
 export interface StateCheck {
   readonly facts: number;
@@ -57,7 +57,9 @@ export async function checkStates(
       });
     },
   );
-  const gaps = periods.map(({ text, first, last }) => {
+  const isLasting = ({ first, last }: (typeof periods)[number]): boolean =>
+    (states[last + 1]?.atMs ?? Infinity) - states[first]!.atMs >= SAME_TIME_MS;
+  const gaps = periods.filter(isLasting).map(({ text, first, last }) => {
     const end = states[last + 1] === undefined ? 'the end' : clockTime(states[last + 1]!.atMs);
     return `from ${clockTime(states[first]!.atMs)} to ${end} the replay differs in ${text}`;
   });

@@ -32,6 +32,7 @@ const POLL_WITH_HOST_MS = 120_000;
 /** A host that takes longer for a look was not seen in that time. */
 const STALL_MS = 10_000;
 const NO_ANSWER = 'the host did not answer';
+const NO_ENGINE = 'no dockerd runs';
 
 export class Follower {
   private readonly watch: EngineWatch;
@@ -162,9 +163,11 @@ export class Follower {
       await Promise.race([this.reading, sleep(waitMs, undefined, { ref: false })]);
       isLate = true;
     }
-    const { answer, isLost } = this;
+    // A request to an engine that ends meanwhile may hang until its time-out.
+    const isFutile = this.reading !== undefined && host?.isEngineStopped === true;
+    const { answer = isFutile ? new UserError(EXIT.unreachable, NO_ENGINE) : undefined, isLost } = this;
     if (answer === undefined) return;
-    [this.answer, this.reading] = [undefined, undefined];
+    if (answer === this.answer) [this.answer, this.reading] = [undefined, undefined];
     if (answer instanceof UserError) {
       this.engineDueMs = performance.now() + (host?.isEngineStopped ? 0 : RETRY_MS / 2);
       // Ctrl-C also ends ssh, which is no outage.
@@ -189,14 +192,17 @@ export class Follower {
 
   private async askEngine(): Promise<EngineState | UserError> {
     const isStopped = this.watch.isCutOff && this.host?.isEngineStopped === true;
-    return isStopped ? new UserError(EXIT.unreachable, 'no dockerd runs') : this.watch.read();
+    return isStopped ? new UserError(EXIT.unreachable, NO_ENGINE) : this.watch.read();
   }
 
   private async look(): Promise<boolean> {
     const askedMs = Date.now();
     const stall = setTimeout(() => this.goBlind(askedMs, NO_ANSWER), STALL_MS);
     try {
-      return (await this.host!.look(this.watch.isCutOff)) || this.host!.blindness !== undefined;
+      return (
+        (await this.host!.look(this.watch.isCutOff || this.reading !== undefined, this.recording.isOver()))
+        || this.host!.blindness !== undefined
+      );
     } finally {
       clearTimeout(stall);
     }

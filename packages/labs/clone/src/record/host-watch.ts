@@ -45,11 +45,16 @@ export class HostWatch {
   /** Adds to what the engines report. */
   static joined(cluster: Cluster, watches: readonly HostWatch[]): Cluster {
     const whole = withHosts(cluster, new Map(watches.flatMap(({ name, facts }) => (facts ? [[name, facts]] : []))));
-    const failing = new Map(watches.flatMap(({ traffic }) => [...traffic.failing()]));
     const gone = new Map(watches.flatMap((watch) => [...watch.gone]));
     const withTraffic = <T extends Runnable>(item: T): T => {
-      const peers = [...new Set(watches.flatMap(({ traffic }) => traffic.peers.get(item.id) ?? []))].sort();
-      return { ...item, ...(peers.length > 0 && { peers }), failing: failing.get(item.id) };
+      const facts = watches.map(({ traffic }) => traffic.factsOf(item.id));
+      const lists = {
+        peers: [...new Set(facts.flatMap(({ peers }) => peers))].sort(),
+        callers: [...new Set(facts.flatMap(({ callers }) => callers))].sort(),
+        silences: facts.flatMap(({ silences }) => silences),
+      };
+      const filled = Object.entries(lists).filter(([, { length }]) => length > 0);
+      return { ...item, ...Object.fromEntries(filled), failing: facts.find(({ failing }) => failing)?.failing };
     };
     return {
       ...whole,
@@ -79,7 +84,10 @@ export class HostWatch {
       namespaces: namespaces.filter(({ host }) => host === name),
     };
     this.seen = new Set(own.filter(({ listeners }) => listeners).map(idOf));
-    for (const { id, peers } of own) if (peers) this.traffic.peers.set(id, peers);
+    for (const { id, peers, callers } of own) {
+      if (peers) this.traffic.acquaintances.peers.set(id, peers);
+      if (callers) this.traffic.acquaintances.callers.set(id, callers);
+    }
   }
 
   /** Says whether the user has given a password, with which the host has to be read again. */
@@ -101,7 +109,7 @@ export class HostWatch {
   }
 
   /** Reports stale parts to `onChange`, and says whether anything else has changed. */
-  async look(isEngineLost: boolean): Promise<boolean> {
+  async look(isEngineLost: boolean, isLast: boolean): Promise<boolean> {
     const { mirror } = this;
     if (mirror === undefined) return false;
     await mirror.look();
@@ -111,7 +119,7 @@ export class HostWatch {
       this.surveyMs = Date.now();
       await mirror.survey();
     }
-    return (await this.traffic.read(mirror, isSurvey)) || hasChanged;
+    return (await this.traffic.read(mirror, isSurvey || isLast, isLast)) || hasChanged;
   }
 
   /** Reads the stale parts, and says whether any differs. Nothing shows before {@link commit}. */

@@ -12,6 +12,8 @@ export interface Moment {
   readonly at: SimTime;
   /** How long after the state's first moment. A swarm has later ones, since it mends itself without a change. */
   readonly lateNs: number;
+  /** The next step follows at once. */
+  readonly isLast?: boolean;
 }
 
 /** The title of the step that ends each state's steps. */
@@ -30,7 +32,8 @@ export function momentsOf(states: readonly State[], results: readonly StepResult
     if (states[place]!.cluster.nodes.length === 0) return { place, at: endedAt - 1, lateNs: 0 };
     const first = Math.min(endedAt + SETTLE_NS, lastAt);
     const later = LATER_SECONDS.map((seconds) => seconds * SECOND).filter((lateNs) => first + lateNs < lastAt);
-    return [0, ...later].map((lateNs) => ({ place, at: first + lateNs, lateNs }));
+    const last = lastAt - first > SETTLE_NS && lastAt < NEVER - 1 ? [lastAt - first] : [];
+    return [0, ...later, ...last].map((lateNs) => ({ place, at: first + lateNs, lateNs, isLast: lateNs === last[0] }));
   });
 }
 

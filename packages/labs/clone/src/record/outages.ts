@@ -4,6 +4,7 @@
 import { type Cluster, type Host, isUp } from '../cluster.js';
 import { outageOf, powerOff } from '../plan/setup.js';
 import type { TimedStep } from './changes.js';
+import { hasLeft } from './membership.js';
 import { type State, type Stretch, clockTime } from './stretch.js';
 
 /** A manager calls a node down after three missed heartbeats of 5 s, counted from the last one that arrived. */
@@ -40,7 +41,8 @@ interface Absence {
 
 const contactOf = ({ hosts }: Cluster, host: string): string | undefined =>
   hosts.find(({ name }) => name === host)?.contact;
-const isDown = ({ nodes }: Cluster, host: string): boolean => nodes.some((node) => node.name === host && node.isDown);
+const isDown = (cluster: Cluster, host: string): boolean =>
+  cluster.nodes.some((node) => node.name === host && node.isDown) && !hasLeft(cluster, host);
 
 export function outagesOf(stretch: Stretch, hosts: readonly string[]): Outage[] {
   return hosts.flatMap((host) => {

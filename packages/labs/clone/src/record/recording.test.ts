@@ -5,6 +5,7 @@ import { type Cluster, type Host, merged } from '../cluster.js';
 import { unreadMachine } from '../host/machine.js';
 import { lockFolder } from './lock.js';
 import { SegmentWriter, segmentsIn } from './segments.js';
+import { Silences } from './silences.js';
 import { Streak } from './streak.js';
 import { readStretch } from './stretch.js';
 
@@ -73,4 +74,42 @@ it.each([
     return streak.failing?.failures;
   });
   expect(seen).toEqual(expected);
+});
+
+type Listing = [second: number, ...flows: [kind: 'lost' | 'done' | 'open', host: string, ...seconds: number[]][]];
+
+it.each<[string, Listing[], unknown[]]>([
+  [
+    'an outage between two listings',
+    [[45, ['done', '10.0.0.2', 9, 21], ['lost', '10.0.0.2', 10, 15, 20]]],
+    [[10, 20, 21]],
+  ],
+  [
+    'an outage that goes on',
+    [
+      [45, ['lost', '10.0.0.2', 10, 40]],
+      [90, ['lost', '10.0.0.2', 10, 40, 80]],
+    ],
+    [[10, 80, undefined]],
+  ],
+  ['a single attempt', [[45, ['lost', '10.0.0.2', 10]]], []],
+  ['attempts that may still be answered', [[45, ['lost', '10.0.0.2', 43, 44]]], []],
+  ['losses among answers', [[45, ['lost', '10.0.0.2', 10, 12, 14], ['done', '10.0.0.2', 11, 13, 15]]], []],
+  ['a move to another address', [[45, ['lost', '10.0.0.2', 10, 20], ['open', '10.0.0.3', 44]]], [[10, 20, 44]]],
+  ['one of two tasks', [[45, ['lost', '10.0.0.2', 10, 41], ['done', '10.0.0.3', 11, 42]]], [[10, 41, undefined]]],
+])('dates the silences of %s', (_, listings, expected) => {
+  const silences = new Silences();
+  for (const [now, ...flows] of listings) {
+    const ends = { peer: 'db:80', from: '10.0.0.9', port: 80 };
+    const listed = flows.map(([kind, host, ...seconds]) => ({
+      ...ends,
+      kind,
+      host,
+      ageSeconds: seconds.map((each) => now - each),
+    }));
+    silences.note(listed, START_MS + 1000 * now);
+  }
+  const second = (ms?: number) => ms && Math.floor((ms - START_MS) / 1000);
+  const told = [...silences.published.values()].map((each) => [each.firstMs, each.lastMs, each.answeredMs].map(second));
+  expect(told).toEqual(expected);
 });

@@ -13,6 +13,7 @@ import { storyOf } from '../story/story.js';
 import { type RunContext, tryScenario } from '../trial.js';
 import type { TimedStep } from './changes.js';
 import { checkStates } from './check-states.js';
+import { isLeaderless, lacksMajority, withoutPhantoms } from './membership.js';
 import { momentsOf } from './moments.js';
 import { TOLERANCE_MS, planReplay } from './replay-plan.js';
 import { type State, clockTime, readStretch } from './stretch.js';
@@ -65,7 +66,7 @@ export async function replayRecording(context: RunContext, options: ReplayOption
       const comparisons = [];
       const most = cluster.namespaces.length > 0 ? CHECKPOINTS_WITH_HOSTS : CHECKPOINTS_MAX;
       for (const { atMs, cluster: real } of checkpoints(states, timeline, stretch.endMs, most)) {
-        const clone = await readTwins(real, await enginesAt((atMs - beganMs) * MILLISECOND));
+        const clone = withoutPhantoms(await readTwins(real, await enginesAt((atMs - beganMs) * MILLISECOND)));
         comparisons.push({ at: clockTime(atMs), ...compareNear(states, atMs, real, clone) });
       }
       // A service that ran well at the start differs later only because of timing.
@@ -150,5 +151,9 @@ function checkpoints(
     states[0]!,
     ...quiet.filter((_, place) => place % stride === 0),
     { atMs: endMs + TOLERANCE_MS, cluster: states.at(-1)!.cluster },
-  ].filter(({ cluster }) => cluster.hosts.some(({ contact }) => contact === 'read'));
+  ].filter(({ cluster }) => cluster.hosts.some(({ contact }) => contact === 'read') && !isStale(cluster));
 }
+
+/** Without a leader, the recording keeps the swarm's last state, and the copy's managers show none. */
+const isStale = (cluster: Cluster): boolean =>
+  isLeaderless(cluster) || (lacksMajority(cluster) && cluster.nodes.every(({ isDown }) => !isDown));

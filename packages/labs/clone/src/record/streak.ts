@@ -29,6 +29,7 @@ export class Streak {
     if (attempts > failures || atMs - this.lastMs > QUIET_MS) {
       if (this.failing) this.neededMs *= 2;
       [this.base, this.firstMs, this.failing] = [now, undefined, undefined];
-    } else if (attempts >= FAILURES_MIN && this.lastMs - this.firstMs! >= this.neededMs) this.failing ??= now;
+    } else if (attempts >= FAILURES_MIN && this.lastMs - this.firstMs! >= this.neededMs)
+      this.failing ??= { ...now, sinceMs: this.firstMs! };
   }
 }

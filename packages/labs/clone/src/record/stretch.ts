@@ -4,6 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import type { Cluster, Host } from '../cluster.js';
 import type { Machine } from '../host/machine.js';
 import { Fold, framesOf, lastRecorded } from './frames.js';
+import { withTrueMembers } from './membership.js';
 import { type Frame, HEARTBEAT_MS, segmentsIn } from './segments.js';
 
 export interface State {
@@ -22,6 +23,9 @@ export interface Stretch {
 
 /** A host's `blindness` after the recorder's last frame, which can precede its end by some seconds. */
 export const NOT_RECORDED = 'nothing was recorded';
+
+/** The recorder and the kernel date a change to within this. */
+export const SAME_TIME_MS = 2_500;
 
 const ENGINE_ONLY = 'only its engine was recorded';
 
@@ -88,7 +92,7 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
     cluster,
     hasInsides: withInsides.has(each.recorder),
   }));
-  return { states: withLastMachines(marked), endMs, gaps };
+  return { states: withLastMachines(withTrueMembers(marked)), endMs, gaps };
 }
 
 const hasSockets = ({ containers, services }: Cluster): boolean =>

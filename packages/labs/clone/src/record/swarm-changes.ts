@@ -5,9 +5,18 @@ import { csvFields, shellWord } from '@netreel/text';
 import { type Cluster, type Option, type Service, splitPair } from '../cluster.js';
 import { type Step, createService, docker, serviceOptions, wordsOf } from '../plan/commands.js';
 import { referenceTo } from '../plan/inside-steps.js';
-import { createFiles, formSwarm, joinSwarm, labelNode, managingHost, setAvailability } from '../plan/swarm-steps.js';
+import {
+  createFiles,
+  formSwarm,
+  joinSwarm,
+  labelNode,
+  managingHost,
+  renewSwarm,
+  setAvailability,
+} from '../plan/swarm-steps.js';
 import { tenantsOf } from '../tenants.js';
 import { changesOf, without } from './changes.js';
+import { hasLeft, isLeaderless, lacksMajority } from './membership.js';
 
 const whole = (value: string): string => value;
 const key = (value: string): string => splitPair(value)[0];
@@ -41,9 +50,15 @@ export function nodeSteps(before: Cluster, after: Cluster): Step[] {
   if (before.nodes.length === 0) return formSwarm(after);
   const manager = managingHost(after);
   const { added, removed, kept } = changesOf(before.nodes, after.nodes);
+  const leave = (name: string): Step[] => (hasLeft(before, name) ? [] : [docker(name, 'swarm', 'leave', '--force')]);
+  const isRenewed = isLeaderless(before) && !isLeaderless(after) && lacksMajority(after) && manager !== '';
   return [
+    ...after.nodes.flatMap(({ id, name }) =>
+      hasLeft(after, name) && before.nodes.some((old) => old.id === id) ? leave(name) : [],
+    ),
+    ...(isRenewed ? [renewSwarm(after, manager)] : []),
     ...removed.flatMap(({ name, isDown }) => [
-      ...(isDown ? [] : [docker(name, 'swarm', 'leave', '--force')]),
+      ...(isDown ? [] : leave(name)),
       ...(manager === '' ? [] : [docker(manager, 'node', 'rm', '--force', name)]),
     ]),
     ...joinSwarm(after, manager, added),

@@ -1,5 +1,6 @@
 // All steps of a recorded stretch, in the order and at the times at which they happened.
 
+import { isDeepStrictEqual } from 'node:util';
 import { operands } from '@netreel/text';
 import type { Container, Network } from '../cluster.js';
 import { type Step, createNetwork, createVolume, docker, isPredefined } from '../plan/commands.js';
@@ -15,6 +16,7 @@ import { nodeSteps, serviceSteps } from './swarm-changes.js';
 
 const byTime = (a: TimedStep, b: TimedStep): number => a.atMs - b.atMs;
 
+const SETTLING_MS = 1_500;
 /** The pause lets what the steps have begun reach the tables. */
 const REACHED: Step = { title: STATE_REACHED, wait: '20ms' };
 
@@ -69,7 +71,10 @@ export function timelineOf(
     const all = [
       ...reserving.map((step) => ({ atMs: beginningsMs[place]!, step })),
       ...commands,
-      ...[...tables, REACHED].map((step) => ({ atMs: after.atMs, step })),
+      ...[...tables, ...settlingSteps(states, place, powered, restoration), REACHED].map((step) => ({
+        atMs: after.atMs,
+        step,
+      })),
     ];
     for (const { atMs, step } of all) steps.push({ atMs: (latestMs = Math.max(latestMs, atMs)), step });
     for (const [old, now] of changesOf(before.cluster.containers, after.cluster.containers).kept) {
@@ -78,6 +83,23 @@ export function timelineOf(
   }
   const timeline = [...early, ...outages.flatMap((outage) => outage.steps), ...steps, ...backdated].sort(byTime);
   return { timeline, beginningsMs };
+}
+
+/** A simulated swarm starts a task in its own time, and then adds its rules to the recorded ones. */
+function settlingSteps(
+  states: readonly State[],
+  place: number,
+  hosts: readonly string[],
+  restoration: Restoration,
+): Step[] {
+  const { atMs, cluster } = states[place]!;
+  if (cluster.services.length === 0) return [];
+  const recent = states.slice(0, place).filter((_, index) => states[index + 1]!.atMs > atMs - 2 * SETTLING_MS);
+  const shape = ({ services }: State['cluster']) => services.map(({ tasks, options }) => [tasks, options]);
+  const isQuiet = recent.every((each) => isDeepStrictEqual(shape(each.cluster), shape(cluster)));
+  if (isQuiet || (states[place + 1]?.atMs ?? Infinity) - atMs < 2 * SETTLING_MS) return [];
+  const tables = hosts.flatMap((host) => restoration.tables(place, host, { isTouched: true, hasBooted: false }));
+  return tables.length === 0 ? [] : [{ wait: `${SETTLING_MS}ms` }, ...tables];
 }
 
 function clockOf({ atMs, cluster }: State, { host }: Container): Clock {

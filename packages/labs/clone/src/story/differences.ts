@@ -17,6 +17,7 @@ import { bridgeOf, bridgesOf } from '../host/bridges.js';
 import { namesOf } from '../privacy/redact.js';
 import { changesOf } from '../record/changes.js';
 import type { State } from '../record/stretch.js';
+import { swarmChanges } from './swarm-differences.js';
 import { type Sentence, socketChanges, tableChanges } from './table-differences.js';
 
 export interface Difference {
@@ -49,10 +50,7 @@ export function differenceOf(earlier: State, later: State): Difference {
         text: each.text && `${now.name}: ${each.text}`,
       })),
     ),
-    ...changesOf(before.nodes, after.nodes).kept.flatMap(([old, { name, isDown, availability }]) => [
-      ...(isDown === old.isDown ? [] : [{ text: `the swarm calls ${name} ${isDown ? 'down' : 'ready'}` }]),
-      ...(availability === old.availability ? [] : [{ text: `${name} was set to ${availability}` }]),
-    ]),
+    ...swarmChanges(before, after),
     ...ofDocker,
     ...insideChanges(before, after),
     ...networks.added.map(({ name }) => ({ text: `the network ${name} was created` })),
@@ -144,7 +142,7 @@ function lifeChanges(old: Container, now: Container): string[] {
     left && `left the network ${left}`,
     joined && `joined the network ${joined}`,
     is && !left && !joined && !isDeepStrictEqual(old.endpoints, now.endpoints) && 'got other addresses or aliases',
-    old.health !== now.health && [old.health, now.health].includes('unhealthy') && `became ${now.health}`,
+    old.health !== now.health && now.health.endsWith('healthy') && `became ${now.health}`,
     ...(is ? socketChanges(old.listeners, now.listeners) : []),
   ].flatMap((text) => text || []);
 }
@@ -158,17 +156,24 @@ function serviceChanges(before: Cluster, after: Cluster): Sentence[] {
   return [
     ...removed.map((each) => sentence('was removed', each)),
     ...added.map((each) => sentence('was created', each)),
-    ...kept.flatMap(([old, now]) =>
-      [
-        !isDeepStrictEqual([old.revision, old.options, old.endpoints], [now.revision, now.options, now.endpoints])
-          && 'was updated',
-        !isDeepStrictEqual(old.tasks, now.tasks)
-          && (old.tasks.length === now.tasks.length
-            ? 'got other tasks'
-            : `went from ${old.tasks.length} to ${now.tasks.length} tasks`),
-        ...(old.tasks.length > 0 && now.tasks.length > 0 ? socketChanges(old.listeners, now.listeners) : []),
-      ].flatMap((text) => (text ? sentence(text, old, now) : [])),
-    ),
+    ...kept.flatMap(([old, now]) => {
+      const own = (text: string): Sentence => sentence(text, old, now);
+      const [was, is] = [old.tasks.length, now.tasks.length];
+      const isUpdated = !isDeepStrictEqual(
+        [old.revision, old.options, old.endpoints],
+        [now.revision, now.options, now.endpoints],
+      );
+      const lost = old.tasks.filter(({ id }) => !now.tasks.some((task) => task.id === id));
+      const moved = {
+        ...own(was === is ? 'got other tasks' : `went from ${was} to ${is} tasks`),
+        follows: lost.length === 0 ? [] : [now.name, ...lost.map(({ host }) => host)],
+      };
+      return [
+        ...(isUpdated ? [{ ...own('was updated'), endsTasksOf: now.name }] : []),
+        ...(isDeepStrictEqual(old.tasks, now.tasks) ? [] : [moved]),
+        ...(was > 0 && is > 0 ? socketChanges(old.listeners, now.listeners).map(own) : []),
+      ];
+    }),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { DOCKER_VETH } from '@netreel/host';
-import { listOf } from '@netreel/reach';
+import { formatNft, listOf } from '@netreel/reach';
 import { type Firewall, type Link, type Namespace, type Route, isLinkLocal, withoutPrefix } from '../host/machine.js';
 import { RESOLV_CONF } from '../host/read-settings.js';
 import { routeWords } from '../plan/link-lines.js';
@@ -12,6 +12,10 @@ export interface Sentence {
   readonly text: string;
   /** The names and addresses whose connections it can change; absent for all. */
   readonly ends?: readonly string[] | undefined;
+  /** The node or service whose tasks the swarm ends after this change. */
+  readonly endsTasksOf?: string;
+  /** It tells of tasks that have ended, and these are their service and their nodes. */
+  readonly follows?: readonly string[];
 }
 
 const RULE_LENGTH_MAX = 120;
@@ -106,13 +110,24 @@ function linkChange(
   ].find((text): text is string => Boolean(text));
 }
 
-/** nft numbers its rules anew at each load. */
-const rulesOf = ({ iptables = '', ip6tables = '', nft = '' }: Firewall): string[] =>
-  `${iptables}\n${ip6tables}\n${nft.replace(/"handle":\d+|,$/gm, '')}`
-    .split('\n')
-    .filter((line) => /^(-A |\{"rule")/.test(line));
+function nftItems(kind: 'rule' | 'chain', nft = ''): Record<string, unknown>[] {
+  const { nftables = [] } = JSON.parse(nft || '{}') as { nftables?: Record<string, Record<string, unknown>>[] };
+  return nftables.map((item) => item[kind]).filter((each) => each !== undefined);
+}
 
-const policiesOf = ({ iptables = '' }: Firewall): string[] => iptables.match(/(?<=^:)\S+(?= DROP)/gm) ?? [];
+const rulesOf = ({ iptables = '', ip6tables = '', nft }: Firewall): string[] => [
+  ...`${iptables}\n${ip6tables}`.split('\n').filter((line) => line.startsWith('-A ')),
+  ...nftItems('rule', nft).map(({ family, table, chain, expr }) =>
+    ['nft', family, table, chain, ...[expr ?? []].flat().map(formatNft)].join(' '),
+  ),
+];
+
+const policiesOf = ({ iptables = '', nft }: Firewall): string[] => [
+  ...(iptables.match(/(?<=^:)\S+(?= DROP)/gm) ?? []),
+  ...nftItems('chain', nft).flatMap(({ family, table, name, policy }) =>
+    policy === 'drop' ? `${family} ${table} ${name}` : [],
+  ),
+];
 
 function firewallChanges(
   { firewall: old }: Namespace,
@@ -139,7 +154,7 @@ function firewallChanges(
         verb === 'removed' && users.some(isDockers) && !rulesOf({ iptables: now.iptables ?? '' }).some(isDockers);
       const text =
         users.length === 1
-          ? `a firewall rule was ${verb}${users[0]!.startsWith('-A') ? `: ${users[0]!.slice(0, RULE_LENGTH_MAX)}` : ''}`
+          ? `a firewall rule was ${verb}: ${users[0]!.slice(0, RULE_LENGTH_MAX)}`
           : `${users.length} firewall rules were ${verb}${isAll ? ", all of Docker's among them" : ''}`;
       const isLocal = addresses.every((address) => address !== '' && !own.includes(address));
       return rules.length === 0

@@ -1,15 +1,19 @@
 // The connections that a story follows in one recorded state.
 
 import { OUTSIDE_ADDRESS } from '@netreel/host';
-import { type Target, formatTarget, publishedConnections, readTarget } from '@netreel/reach';
-import type { LabFold } from '@netreel/views';
-import { formatIpv4 } from '@netreel/wire';
-import { type Cluster, isUp, labelOf } from '../cluster.js';
-import { Directory, type Party, addressesOf, isActive } from '../evidence/directory.js';
+import { type Target, formatTarget, readTarget } from '@netreel/reach';
+import { type Ipv4, formatIpv4, parseIpv4 } from '@netreel/wire';
+import { labelOf } from '../cluster.js';
+import { type Directory, type Party, addressesOf, isActive } from '../evidence/directory.js';
 import { evidenceOf } from '../evidence/evidence.js';
 import type { State } from '../record/stretch.js';
 
+/** The most telling comes first. */
+export const WATCHED_KINDS = ['seen', 'declared', 'port', 'guessed', 'way-out'] as const;
+export type WatchedKind = (typeof WATCHED_KINDS)[number];
+
 export interface Watched {
+  readonly kind: WatchedKind;
   /** Stays the same when an address changes. */
   readonly key: string;
   /** `app → db:5432`. */
@@ -24,109 +28,101 @@ export interface Watched {
   readonly isKept?: boolean;
   /** `cache 6379/tcp`, for a connection from the internet. */
   readonly exposure?: string | undefined;
-  /** The container behind a published port. */
-  readonly publisher?: string;
+  /** The label of the container or service that has to run for it. */
+  readonly server?: string | undefined;
+  /** Its sender is Traefik, which leaves out a container that is not healthy. */
+  readonly needsHealth?: boolean | undefined;
+  /** The service whose published port hides this one of a host's program. */
+  readonly takenBy?: string | undefined;
+  /** The target, if that is a machine outside the cluster. */
+  readonly stranger?: Ipv4 | undefined;
   /** The id of the host or container from whose sockets alone the port is known. */
   readonly listener?: string;
 }
 
-const INTERNET = formatIpv4(OUTSIDE_ADDRESS);
+export const INTERNET = formatIpv4(OUTSIDE_ADDRESS);
+/** RFC 2606 reserves the name. */
+const OUTSIDE_NAME = 'example.com';
 
-/** What each container or service was seen to connect to at any time, by its label. */
-export function peersIn(states: readonly State[]): Map<string, Set<string>> {
-  const peers = new Map<string, Set<string>>();
+/** With whom each container or service was seen to talk at any time, by its label. */
+export type Seen = ReadonlyMap<string, Readonly<Record<'peers' | 'callers', ReadonlySet<string>>>>;
+
+export function seenIn(states: readonly State[]): Seen {
+  const seen = new Map<string, Record<'peers' | 'callers', Set<string>>>();
   for (const item of new Set(states.flatMap(({ cluster }) => [...cluster.containers, ...cluster.services]))) {
-    if (item.peers) peers.set(labelOf(item), new Set([...(peers.get(labelOf(item)) ?? []), ...item.peers]));
+    const own = seen.get(labelOf(item)) ?? { peers: new Set(), callers: new Set() };
+    for (const key of ['peers', 'callers'] as const) for (const each of item[key] ?? []) own[key].add(each);
+    seen.set(labelOf(item), own);
   }
-  return peers;
+  return seen;
 }
 
-export function watchedIn(
-  { cluster, atMs }: State,
-  fold: LabFold,
-  peers: ReadonlyMap<string, ReadonlySet<string>>,
-): Watched[] {
-  const directory = new Directory(cluster, atMs);
+export const endsOf = (directory: Directory, party: Party | undefined): string[] =>
+  party ? [party, directory.ownerOf(party)].flatMap((each) => [each.name, ...addressesOf(each)]) : [];
+
+/** Those that containers make. Of two with one key, the later one says more. */
+export function connectionsIn(directory: Directory, seen: Seen): Watched[] {
   const active = new Map(directory.parties.filter(isActive).map((party) => [labelOf(party), party]));
-  const served = new Set<Party | undefined>();
-  const endsOf = (party: Party | undefined): string[] =>
-    party ? [party, directory.ownerOf(party)].flatMap((each) => [each.name, ...addressesOf(each)]) : [];
-  const between = (client: Party | undefined, text: string, more: Partial<Watched> = {}): Watched[] => {
+  const between = (
+    kind: WatchedKind,
+    client: Party | undefined,
+    text: string,
+    more: Partial<Watched> = {},
+  ): Watched[] => {
     const target = readTarget(text);
-    if (client === undefined || typeof target === 'string') return [];
-    const server = directory.serverOf(client, target.host);
-    served.add(server);
-    const shown =
-      server && addressesOf(server).includes(target.host) && more.isKept
-        ? formatTarget({ ...target, host: server.name })
-        : text;
-    const [from, ends] = [labelOf(client), [target.host, ...endsOf(client), ...endsOf(server)]];
-    return [{ key: `${from} ${shown}`, label: `${client.name} → ${shown}`, from, target, ends, ...more }];
+    return client && typeof target !== 'string'
+      ? [{ ...connection(directory, kind, client, target, more.isKept), ...more }]
+      : [];
   };
   const known = [
-    ...[...active].flatMap(([label, client]) => [...(peers.get(label) ?? [])].flatMap((text) => between(client, text))),
-    ...evidenceOf(directory).connections.flatMap(({ from, target, source }) =>
-      between(active.get(from), target, { isDeclared: true, isKept: source === 'label' }),
+    ...evidenceOf(directory, { isLab: true }).connections.flatMap(({ from, target, source }) => {
+      const client = active.get(from);
+      const needsHealth = source === 'label' && client && directory.declared(client).proxy?.kind === 'traefik';
+      return between('declared', client, target, { isDeclared: true, isKept: source === 'label', needsHealth });
+    }),
+    ...[...active].flatMap(([label, client]) =>
+      [...seen.get(label)!.peers].flatMap((text) => between('seen', client, text)),
     ),
   ];
   const routed = [...active.values()].filter(({ endpoints }) => endpoints.length > 0);
   const byNetwork = new Map(
     routed.map((party) => [`${party.host} ${party.endpoints.map(({ network }) => network)}`, party] as const).reverse(),
   );
-  const waysOut = [...byNetwork.values()].flatMap((party) =>
-    between(party, `${INTERNET}:80`, { label: `${party.name} → the internet` }),
-  );
+  const hasResolvers = directory.cluster.namespaces.length > 0;
+  const waysOut = [...byNetwork.values()].flatMap((party) => [
+    ...between('way-out', party, `${INTERNET}:80`, { label: `${party.name} → the internet` }),
+    ...(hasResolvers ? between('way-out', party, OUTSIDE_NAME, { label: `${party.name} → its DNS server` }) : []),
+  ]);
   // Nothing says who uses these servers, so a container beside each stands for its clients.
+  const served = new Set(known.map(({ server }) => server));
   const guessed = routed
-    .filter((server) => !served.has(server) && !server.ports?.length)
+    .filter((server) => !served.has(labelOf(server)) && !server.ports?.length)
     .flatMap((server) => {
       const client = routed.find((each) => each !== server && directory.sharesNetwork(each, server));
       const port = directory.mainPort(server);
-      return port && directory.listens(server, port) ? between(client, `${server.name}:${port}`, { isKept: true }) : [];
+      return port && directory.listens(server, port)
+        ? between('guessed', client, `${server.name}:${port}`, { isKept: true })
+        : [];
     });
-  const published = publishedConnections(fold).map(({ owner, outer, from: host, target: own }): Watched => {
-    const [from, target] = outer === undefined ? [host, own] : ['outside', { ...own, host: outer }];
-    // A task has its service's name and a suffix.
-    const party = directory.parties.find(
-      ({ name, tasks }) => name === owner || (tasks && owner.startsWith(`${name}.`)),
-    );
-    return {
-      key: `${from} ${formatTarget(target)}`,
-      label: `${from} → ${formatTarget({ ...target, host: owner })}${cluster.hosts.length > 1 ? ` at ${host}` : ''}`,
-      from,
-      target,
-      ends: [owner, INTERNET, ...endsOf(party)],
-      isKept: true,
-      publisher: owner,
-      exposure: outer && `${owner} ${target.port}/${target.protocol}`,
-    };
-  });
-  return [...known, ...hostPorts(cluster, fold), ...published, ...waysOut, ...guessed];
+  return [...waysOut, ...guessed, ...known];
 }
 
-/** The TCP ports of the programs outside Docker, and of the containers on a host's network. */
-function hostPorts({ hosts, containers }: Cluster, { lab }: LabFold): Watched[] {
-  return hosts.flatMap(({ id, name, machine }) => {
-    const host = formatIpv4(lab.nodes.find((node) => node.name === name)!.address);
-    const owners = [
-      { id, name, listeners: machine?.listeners },
-      ...containers.filter((each) => each.host === name && each.mode === 'host' && isUp(each)),
-    ];
-    return owners.flatMap(({ id: listener, name: owner, listeners = [] }) =>
-      listeners.flatMap((word) => {
-        const port = Number(/^(?!127\.|\[).*:(\d+)\/tcp$/.exec(word)?.[1]);
-        const ends = { from: 'outside', target: { protocol: 'tcp', host, port } as const, ends: [owner, INTERNET] };
-        return port
-          ? {
-              key: `outside ${host}:${port}`,
-              label: `outside → ${owner}:${port}`,
-              ...ends,
-              isKept: true,
-              listener,
-              exposure: `${owner} ${port}/tcp`,
-            }
-          : [];
-      }),
-    );
-  });
+/** With `isNamed`, a server's address is shown as its name. */
+function connection(directory: Directory, kind: WatchedKind, client: Party, target: Target, isNamed = false): Watched {
+  // The recorder notes the address only of a peer that is no container, whatever has that address later.
+  const isOutside = kind === 'seen' ? !directory.isHostAddress(target.host) : directory.isOutside(client, target.host);
+  const stranger = isOutside ? parseIpv4(target.host) : undefined;
+  const server = stranger ? undefined : directory.serverOf(client, target.host);
+  const host = isNamed && server && addressesOf(server).includes(target.host) ? server.name : target.host;
+  const [from, shown] = [labelOf(client), formatTarget({ ...target, host })];
+  return {
+    kind,
+    key: `${from} ${shown}`,
+    label: `${client.name} → ${shown}`,
+    from,
+    target,
+    ends: [target.host, ...endsOf(directory, client), ...endsOf(directory, server)],
+    server: server && labelOf(server),
+    stranger,
+  };
 }

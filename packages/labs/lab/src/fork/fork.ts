@@ -9,6 +9,7 @@ import { ForkedOperator, type Operator, RecordedOperator, type Scenario, Scenari
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenario } from '@netreel/scenario';
 import { momentOf } from '../moment.js';
+import { replayCoverage } from '../past/replayed.js';
 import type { Outcome } from '../outcome.js';
 import { type ReplayPlan, linkDigest } from '../reexecute/recorded-inputs.js';
 import { divergence } from '../reexecute/reexecution.js';
@@ -97,6 +98,6 @@ export async function forkMoment(journal: Journal, plan: ReplayPlan, typed: stri
   const end = summary?.virtualNs ?? plan.lastFrom;
   const at = typed === 'end' ? end : momentOf(typed, plan.lab);
   if (at > 0 && at <= end) return at;
-  throw new UserError(EXIT.wrong, `a fork needs a moment within the run: after 0s, and no later than ` +
-    formatTime(end));
+  throw new UserError(EXIT.wrong, replayCoverage(plan.manifest, end)
+    ?? `a fork needs a moment within the run: after 0s, and no later than ${formatTime(end)}`);
 }

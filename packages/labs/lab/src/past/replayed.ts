@@ -53,6 +53,20 @@ export function replayBeganMs({ lab, scenario }: RunManifest): number | undefine
   return isReplay ? epochSeconds * 1000 : undefined;
 }
 
+/** The moment at which a replay has built its first state. */
+export const replayFrom = ({ scenario }: RunManifest): SimTime =>
+  Math.round(Number(FIRST_STEP.exec(scenario)?.[1] ?? 0) * SECOND);
+
+/** Says in local time what a replay covers. Undefined for any other run. */
+export function replayCoverage(manifest: RunManifest, until: SimTime): string | undefined {
+  const beganMs = replayBeganMs(manifest);
+  if (beganMs === undefined) return undefined;
+  const [first, last] = [replayFrom(manifest), until].map((at) =>
+    new Date(beganMs + at / MILLISECOND).toLocaleString('sv'),
+  );
+  return `that time is outside the replay ${manifest.run}, which covers ${first} to ${last}`;
+}
+
 export async function replayedOf(seeker: Seeker): Promise<Replayed | undefined> {
   const { journal, run, lab } = seeker;
   const manifest = await manifestOf(journal, run);
@@ -60,7 +74,7 @@ export async function replayedOf(seeker: Seeker): Promise<Replayed | undefined> 
   if (beganMs === undefined) return undefined;
   const { story, reached, virtualNs = NEVER } = ((await journal.summary(run)) ?? {}) as Partial<Told & Outcome>;
   const ends = new Map(reached);
-  const from = Math.round(Number(FIRST_STEP.exec(manifest.scenario)?.[1] ?? 0) * SECOND);
+  const from = replayFrom(manifest);
   const [, lastSeconds = Infinity, waitSeconds = 0] = LAST_STEP.exec(manifest.scenario) ?? [];
   const end = Math.round((Number(lastSeconds) + Number(waitSeconds)) * SECOND);
   const goesOn = story === undefined && virtualNs > end + LAG_NS;

@@ -1,11 +1,13 @@
 // Whether a run has what is asked of it: a span that goes forward, a moment that it reached, any history at all.
 
 import type { Journal } from '@netreel/runtime';
+import { readDuration } from '@netreel/scenario';
 import { type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
 import { momentOf } from '../moment.js';
 import type { Outcome } from '../outcome.js';
+import { replayCoverage, replayFrom } from './replayed.js';
 import { commitsFrom, decodeStored } from './stored-order.js';
 
 export interface TypedSpan {
@@ -25,9 +27,15 @@ export function spanOf(
 
 /**
  * Refuses a moment that lies behind the end of a run, and a run of which nothing was recorded. One that is still being
- * recorded may come to it.
+ * recorded may come to it. With `typed`, a time of day must not precede a replay's first state either.
  */
-export async function mustHaveReached(journal: Journal, run: string, lab: LabSpec, at: SimTime): Promise<void> {
+export async function mustHaveReached(
+  journal: Journal,
+  run: string,
+  lab: LabSpec,
+  at: SimTime,
+  typed = '0',
+): Promise<void> {
   const names = lab.nodes.map(({ name }) => name);
   const start = { offset: 0, numbers: names.map(() => 0) };
   const first = await commitsFrom(
@@ -46,8 +54,12 @@ export async function mustHaveReached(journal: Journal, run: string, lab: LabSpe
     );
   if (at === NEVER || at === 0) return;
   const summary = (await journal.summary(run)) as unknown as Outcome | undefined;
-  if (summary === undefined && (await journal.manifest(run))?.live !== undefined) return;
+  const manifest = await journal.manifest(run);
+  if (summary === undefined && manifest?.live !== undefined) return;
   const until = summary?.virtualNs ?? (await lastRecordAt(journal, run, names));
+  const isEarly = manifest && typeof readDuration(typed) !== 'number' && at < replayFrom(manifest);
+  const coverage = manifest && (isEarly || at > until) ? replayCoverage(manifest, until) : undefined;
+  if (coverage !== undefined) throw new UserError(EXIT.missing, coverage);
   if (at > until)
     throw new UserError(
       EXIT.missing,

@@ -4,6 +4,7 @@ import type { NetworkRow } from '@netreel/engine';
 import { HOST_NETNS } from '@netreel/host';
 import type { LinkRow } from '@netreel/kernel';
 import { formatAddress, inSubnet } from '@netreel/wire';
+import { isClone } from '../../unseen.js';
 import type { Cause, Loss, LossCause } from '../cause.js';
 import { type Scene, networkName } from '../scene.js';
 
@@ -25,13 +26,15 @@ const overlap: LossCause = (loss, scene) => {
   if (reason === 'no-tunnel-row' && isOnNetwork) return undefined;
   if (pool === undefined || holder === undefined || !['bridge', 'overlay'].includes(network!.driver)) return undefined;
   const subnet = `${formatAddress(pool.network)}/${pool.prefix}`;
+  // The router of a clone only stands for the real machine.
+  const owner = isClone(scene.fold.lab) && scene.isRouter(holder.node) ? '' : ` of ${scene.nameOf(holder)}`;
   return {
     id: 'overlapping-subnets',
     subject: [node, network!.id],
     text:
       `${networkName(network!)} on ${scene.nodeName(node)} has the subnet `
-      + `${subnet}, which includes ${formatAddress(target)} of `
-      + `${scene.nameOf(holder)}, so ${isReply ? 'the answers' : 'the packets'} stay on that network`,
+      + `${subnet}, which includes ${formatAddress(target)}${owner}, `
+      + `so ${isReply ? 'the answers' : 'the packets'} stay on that network`,
     fixes: [{ text: otherSubnetText(scene, node, network!) }],
   };
 };

@@ -6,7 +6,7 @@ import { cell, counted, htmlTable } from '../html-table.js';
 import { escaped } from '../markup.js';
 import { reportPage } from '../report-page.js';
 import { dayOf, timeOfDay } from '../time-of-day.js';
-import { effectText, endLines, timeIn, verdictOf } from './text.js';
+import { coverageLines, effectText, endLines, timeIn, verdictOf } from './text.js';
 import { storySvg } from './timeline.js';
 
 export function storyPage(story: Story, report: Generated['report']): string {
@@ -24,6 +24,7 @@ export function storyPage(story: Story, report: Generated['report']): string {
     `<div class="story">${[
       section('Timeline', storySvg(story)),
       section('What happened', entries.map((entry, place) => entryHtml(story, entry, place)).join('')),
+      section('Coverage', list(coverageLines(story), 'caveats')),
       section('Gaps', list(report.gaps, 'caveats')),
       section('Where the replay differs from the recording', list(flawsOf(report), 'caveats')),
       section('Not seen', list(['files and programs', ...report.unseen], 'caveats')),

@@ -48,9 +48,9 @@ it('tells the changes with effects, and the others on request', () => {
   expect(storyLines(STORY, true, 0)).toContain('14:07:05  job ended');
 });
 
-it('tells when the cause of a lasting outage has become another', () => {
+it('tells when the cause of an outage has become another', () => {
   const lastCause = { atMs: at(30), text: 'db is stopped' };
-  const effects = [{ ...STORY.entries[2]!.effects[0]!, untilMs: null, endedBy: null, lastCause }];
+  const effects = [{ ...STORY.entries[2]!.effects[0]!, untilMs: null, endedBy: null, laterCauses: [lastCause] }];
   expect(storyLines({ ...QUIET, entries: [{ ...STORY.entries[2]!, effects }] }, false, 0)[2]).toBe(
     '            from 14:07:30 on, the cause is another: db is stopped',
   );
@@ -62,6 +62,11 @@ it('gives dates where the days differ', () => {
 
 it('says that nothing broke only if it has traced connections, without a gap', () => {
   expect(storyLines(QUIET, false, 0)[0]).toMatch(/^Nothing broke .* 4 connections/);
+  expect(storyLines({ ...QUIET, watched: ['4 ports'], unwatched: ['answers'], isPartial: true }, false, 0)).toEqual([
+    expect.stringMatching(/^No outage found/),
+    'Watched for 60 s: 4 ports.',
+    'Not watched: answers.',
+  ]);
   expect(storyLines(QUIET, false, 1)[0]).toMatch(/^No outage found, 1 gap/);
   expect(storyLines({ ...QUIET, connections: 0 }, false, 0)[0]).toMatch(/^No outage found/);
 });

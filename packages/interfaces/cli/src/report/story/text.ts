@@ -6,6 +6,7 @@ import { timeOfDay } from '../time-of-day.js';
 import { visible } from '../visible.js';
 
 const MARKS = { broken: '✗', unknown: '?', exposed: '!' } as const;
+const CAUSES_SHOWN = 3;
 
 /** `isWhole` adds the changes without effects, and names every connection. */
 export function storyLines(story: Story, isWhole: boolean, gaps: number): string[] {
@@ -26,20 +27,26 @@ export function storyLines(story: Story, isWhole: boolean, gaps: number): string
     `${verdictOf(story, gaps).text} between ${timeIn(story, story.fromMs)} and ${timeIn(story, story.toMs)}; `
       + `${counted(story.connections, 'connection')} traced.`
       + (hidden > 0 ? ` --all lists ${counted(hidden, 'more change')}.` : ''),
+    ...(story.entries.some(({ effects }) => effects.some(({ kind }) => kind === 'broken')) ? [] : coverageLines(story)),
   ].map((line) => visible(line.replaceAll('\n', ' ')));
 }
 
+export const coverageLines = ({ watched = [], unwatched = [], fromMs, toMs }: Story): string[] => [
+  ...(watched.length > 0 ? [`Watched for ${lengthText(toMs - fromMs)}: ${watched.join(', ')}.`] : []),
+  ...(unwatched.length > 0 ? [`Not watched: ${unwatched.join('; ')}.`] : []),
+];
+
 export const timeIn = ({ fromMs, toMs }: Story, ms: number): string => timeOfDay(ms, [fromMs, toMs]);
 
-/** Only a story without gaps and unknown parts says that nothing broke. */
+/** Only a whole story, without gaps and unknown parts, says that nothing broke. */
 export function verdictOf(
-  { entries, connections }: Story,
+  { entries, connections, isPartial }: Story,
   gaps: number,
 ): { state: 'held' | 'failed' | 'unknown'; text: string } {
   const effects = entries.flatMap((entry) => entry.effects);
   const countOf = (wanted: StoryEffect['kind']): number => effects.filter(({ kind }) => kind === wanted).length;
   const [broken, unknown, exposed] = [countOf('broken'), countOf('unknown'), countOf('exposed')];
-  const isSure = connections > 0 && unknown + gaps === 0;
+  const isSure = connections > 0 && unknown + gaps === 0 && !isPartial;
   const parts = [
     broken > 0 ? counted(broken, 'outage') : isSure ? 'Nothing broke' : 'No outage found',
     exposed > 0 && `${counted(exposed, 'opening')} to outside`,
@@ -52,21 +59,28 @@ export function verdictOf(
   };
 }
 
-const subjectOf = ({ connections: [first = 'connections', ...others] }: StoryEffect): string =>
+const subjectOf = ({ connections: [first = '', ...others] }: StoryEffect): string =>
   others.length === 0 ? first : `${first} and ${others.length} more`;
 
 export function effectText(effect: StoryEffect, atMs: number): string {
   const { kind, connections, cause, untilMs } = effect;
   const head = `${MARKS[kind]} ${subjectOf(effect)}`;
   const lasting = untilMs === null ? 'since then' : `for ${lengthText(untilMs - atMs)}`;
+  if (connections.length === 0) return `${MARKS[kind]} ${cause}, ${lasting}`;
   if (kind !== 'exposed') return `${head}, ${lasting}: ${cause}`;
   const [one, several] = untilMs === null ? ['is', 'are'] : ['was', 'were'];
   return `${head} ${connections.length > 1 ? several : one} open to outside ${lasting}`;
 }
 
-export function endLines(story: Story, { untilMs, endedBy, lastCause }: StoryEffect): string[] {
-  if (lastCause) return [`from ${timeIn(story, lastCause.atMs)} on, the cause is another: ${lastCause.text}`];
-  return untilMs !== null && endedBy ? [`until ${timeIn(story, untilMs)}: ${endedBy}`] : [];
+export function endLines(story: Story, { untilMs, endedBy, laterCauses = [] }: StoryEffect): string[] {
+  const skipped = laterCauses.length - CAUSES_SHOWN;
+  return [
+    ...(skipped > 0 ? [`after ${counted(skipped, 'further cause')}, which --json has:`] : []),
+    ...laterCauses
+      .slice(-CAUSES_SHOWN)
+      .map(({ atMs, text }) => `from ${timeIn(story, atMs)} on, the cause is another: ${text}`),
+    ...(untilMs !== null && endedBy ? [`until ${timeIn(story, untilMs)}: ${endedBy}`] : []),
+  ];
 }
 
 function lengthText(ms: number): string {

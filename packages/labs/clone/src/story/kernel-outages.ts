@@ -1,0 +1,110 @@
+// Sets the connections that the kernel saw fail against the outages that the copy has found.
+
+import { type Runnable, type Silence, labelOf } from '../cluster.js';
+import { addressesOf } from '../evidence/directory.js';
+import { SAME_TIME_MS, type State } from '../record/stretch.js';
+import { type Edge, type Period, START_MS, endMsOf } from './periods.js';
+import type { Track } from './tracks.js';
+
+/** After a longer pause between attempts, nothing shows when the peer came back. */
+const ATTEMPTS_APART_MS = 15_000;
+
+const itemsOf = ({ cluster }: State): Runnable[] => [...cluster.containers, ...cluster.services];
+
+/** Lengthens, joins and adds to the `periods` of each track. */
+export function addSilences(states: readonly State[], periods: Map<Track, Period[]>): void {
+  for (const { client, silence } of silencesIn(states)) {
+    const [host, port] = silence.peer.split(':');
+    const isMeant = ({ watched: { from, target, server } }: Track): boolean =>
+      from === client && String(target.port) === port && [target.host, server?.split('/').at(-1)].includes(host);
+    for (const [track, own] of periods)
+      if (isMeant(track)) periods.set(track, withSilence(own, track, silence, states));
+  }
+}
+
+/** The latest version of each, the earliest first. */
+function silencesIn(states: readonly State[]): { client: string; silence: Silence }[] {
+  const all = [...new Set(states.flatMap(itemsOf))].flatMap((item) =>
+    (item.silences ?? []).map(
+      (silence) => [`${item.id} ${silence.address} ${silence.firstMs}`, { client: labelOf(item), silence }] as const,
+    ),
+  );
+  return [...new Map(all).values()]
+    .filter(({ silence }) => (silence.answeredMs ?? Infinity) > states[0]!.atMs)
+    .sort((a, b) => a.silence.firstMs - b.silence.firstMs);
+}
+
+function withSilence(periods: readonly Period[], track: Track, silence: Silence, states: readonly State[]): Period[] {
+  const { address, lastMs, answeredMs } = silence;
+  const firstMs = Math.max(silence.firstMs, states[0]!.atMs);
+  const { label, ends } = track.watched;
+  const overlapping = periods.filter(
+    (each) =>
+      each.kind === 'broken' && each.start.atMs < lastMs + SAME_TIME_MS && endMsOf(each) > firstMs - SAME_TIME_MS,
+  );
+  const [first, last] = [overlapping[0], overlapping.at(-1)];
+  const departure = departureOf(track, silence, states);
+  const hasDeparted = departure !== undefined && departure.atMs < firstMs + SAME_TIME_MS;
+  const reasons = [`is no longer the address of ${silence.peer.split(':')[0]}`, 'the copy shows no cause'];
+  const [firstText, lastText] = [hasDeparted, departure].map(
+    (isStale) => `${address} does not answer, and ${reasons[isStale ? 0 : 1]}`,
+  );
+  const beginsEarlier = first === undefined || firstMs < first.start.atMs - SAME_TIME_MS;
+  const endsLater = last === undefined || lastMs > endMsOf(last) + SAME_TIME_MS;
+  const isSoon = answeredMs !== undefined && answeredMs - lastMs <= ATTEMPTS_APART_MS;
+  const untilMs = isSoon ? Math.min(answeredMs, lastMs + 1000) : answeredMs;
+  const start: Edge = hasDeparted && firstMs - departure.atMs < START_MS ? departure : { atMs: firstMs, ends };
+  const joined: Period = {
+    kind: 'broken',
+    label,
+    start: beginsEarlier ? start : first.start,
+    end: !endsLater ? last.end : untilMs === undefined ? undefined : { atMs: untilMs, ends },
+    causes: [
+      ...(beginsEarlier ? [{ atMs: start.atMs, text: firstText! }] : []),
+      ...overlapping.flatMap(({ causes }) => causes),
+      ...(endsLater && last ? [{ atMs: endMsOf(last), text: lastText! }] : []),
+    ],
+  };
+  return [...periods.filter((each) => !overlapping.includes(each)), joined].sort((a, b) => a.start.atMs - b.start.atMs);
+}
+
+/** The change by which the server gave up the address that its client goes on calling. */
+function departureOf(
+  { watched: { server, ends } }: Track,
+  { address, lastMs }: Silence,
+  states: readonly State[],
+): Edge | undefined {
+  const holds = (state: State): boolean =>
+    itemsOf(state).some((each) => labelOf(each) === server && addressesOf(each).includes(address));
+  const held = states.filter(({ atMs }) => atMs <= lastMs).map(holds);
+  const place = held.lastIndexOf(true) + 1;
+  return place > 0 && place < held.length ? { atMs: states[place]!.atMs, place, ends } : undefined;
+}
+
+/** The counters know no target. A container whose connections have never worked may not need them. */
+export function failingStreaks(states: readonly State[], explained: readonly Period[]): Period[] {
+  const [streaks, open] = [[] as Period[], new Map<string, Period>()];
+  for (const state of states) {
+    const failing = new Map(itemsOf(state).flatMap((each) => (each.failing ? [[labelOf(each), each] as const] : [])));
+    for (const [label, period] of open) {
+      if (!failing.has(label) && open.delete(label)) period.end = { ...period.start, atMs: state.atMs };
+    }
+    for (const [label, { name, failing: counters }] of failing) {
+      if (open.has(label)) continue;
+      const atMs = Math.max(states[0]!.atMs, counters!.sinceMs ?? state.atMs);
+      const text = `the kernel counts failed connections of ${name}, and no traced connection explains them`;
+      const kind = counters!.attempts > counters!.failures ? 'broken' : 'unknown';
+      open.set(label, { kind, label: '', start: { atMs, ends: [name] }, causes: [{ atMs, text }] });
+      // A connection fails only after its time-out, when the outage may be over.
+      const isExplained = explained.some(
+        (each) =>
+          each.kind !== 'exposed'
+          && each.start.ends.includes(name)
+          && each.start.atMs <= state.atMs
+          && state.atMs - endMsOf(each) < 4 * START_MS,
+      );
+      if (!isExplained) streaks.push(open.get(label)!);
+    }
+  }
+  return streaks;
+}

@@ -1,0 +1,32 @@
+import { periodsOf } from './periods.js';
+import type { Track } from './tracks.js';
+
+const STATES = { o: 'open', b: 'broken', u: 'unknown', i: 'idle', r: 'broken', s: 'unknown' } as const;
+
+/** A letter is a state of ten seconds. `r` is broken by a recorded fact, and `s` is unknown while the server runs. */
+function told(letters: string): string[] {
+  const samples = [...letters].map((letter, place) => ({
+    state: STATES[letter as keyof typeof STATES],
+    isRecorded: letter === 'r',
+    isServed: letter === 's',
+    cause: letter,
+    place,
+    atMs: 10_000 * place,
+    ends: [],
+  }));
+  const periods = periodsOf({ watched: { label: 'a → b' }, samples } as unknown as Track);
+  return periods.map(
+    ({ kind, start, end }) => `${kind} ${start.place ?? `${start.atMs / 10_000} unblamed`} to ${end?.place}`,
+  );
+}
+
+it.each([
+  ['obubo', ['broken 1 to 4']],
+  ['obuo', ['broken 1 to 3']],
+  ['obuuuo', ['broken 1 to 5', 'unknown 2 to 5']],
+  ['oubo', ['broken 2 unblamed to 3', 'unknown 1 to 2']],
+  ['ouro', ['broken 2 to 3', 'unknown 1 to 2']],
+  ['orso', ['broken 1 to 2', 'unknown 2 to 3']],
+  ['obio', ['broken 1 to 2']],
+  ['bbo', []],
+])('tells the verdicts %s as %j', (letters, expected) => expect(told(letters)).toEqual(expected));

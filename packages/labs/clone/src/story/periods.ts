@@ -1,0 +1,93 @@
+// Turns the verdicts on a connection into periods. A moment that cannot be judged neither begins nor ends an outage.
+
+import type { LaterCause, StoryEffect } from '@netreel/sim';
+import { SAME_TIME_MS } from '../record/stretch.js';
+import type { Sample, Track } from './tracks.js';
+
+/** A beginning or an end. */
+export interface Edge {
+  readonly atMs: number;
+  /** The index of the state whose change has brought it about, if that is known. */
+  readonly place?: number | undefined;
+  /** Picks the sentences of that change. */
+  readonly ends: readonly string[];
+}
+
+export interface Period {
+  readonly kind: StoryEffect['kind'];
+  /** Empty if it is about no single connection. */
+  readonly label: string;
+  start: Edge;
+  /** Absent if it lasts to the end. */
+  end?: Edge | undefined;
+  /** In order. */
+  causes: LaterCause[];
+}
+
+/** A program may need this long to listen, and its clients wait for it. */
+export const START_MS = 30_000;
+
+export const endMsOf = ({ end }: Period): number => end?.atMs ?? Infinity;
+export const lengthMs = (period: Period): number => endMsOf(period) - period.start.atMs;
+
+const edgeOf = ({ atMs, place, isLate, ends }: Sample): Edge => ({ atMs, place: isLate ? undefined : place, ends });
+
+export function periodsOf(track: Track): Period[] {
+  const { watched, samples } = track;
+  const workedMs = samples.find(({ state }) => state === 'open')?.atMs ?? Infinity;
+  // Nothing says that the way to an outside address is meant to be open, or that the copy can follow it.
+  const isWanted = watched.isDeclared === true && watched.stranger === undefined;
+  const isTold = (period: Period): boolean =>
+    period.start.atMs > workedMs || (isWanted && (period.start.place === 0 || lengthMs(period) >= START_MS));
+  const outages = outagesOf(track);
+  const unknowns = unknownsOf(track).filter((each) => {
+    const isInOutage = outages.some(
+      (outage) => outage.start.atMs <= each.start.atMs && endMsOf(each) <= endMsOf(outage),
+    );
+    return lengthMs(each) >= (isInOutage ? START_MS : SAME_TIME_MS);
+  });
+  return [...[...outages, ...unknowns].filter(isTold), ...exposureOf(track)];
+}
+
+function outagesOf({ watched: { label }, samples }: Track): Period[] {
+  const outages: Period[] = [];
+  let open: Period | undefined;
+  let lastBroken: Sample | undefined;
+  for (const [index, sample] of samples.entries()) {
+    const { state, atMs, cause: text } = sample;
+    if (state === 'broken') {
+      if (open === undefined)
+        outages.push((open = { kind: 'broken', label, start: startOf(sample, samples[index - 1]), causes: [] }));
+      if (open.causes.at(-1)?.text !== text) open.causes.push({ atMs, text });
+      lastBroken = sample;
+    } else if (open !== undefined && (state !== 'unknown' || (lastBroken!.isRecorded && sample.isServed))) {
+      open.end = edgeOf(sample);
+      open = undefined;
+    }
+  }
+  return outages;
+}
+
+/** A change is blamed if the connection worked up to it, or if the recording shows the cause. */
+function startOf(sample: Sample, before: Sample | undefined): Edge {
+  if (before?.state !== 'unknown' || sample.isRecorded) return edgeOf(sample);
+  return before.place === sample.place ? edgeOf(before) : { ...edgeOf(sample), place: undefined };
+}
+
+function unknownsOf({ watched: { label }, samples }: Track): Period[] {
+  return samples.flatMap((sample, index): Period[] => {
+    if (sample.state !== 'unknown' || samples[index - 1]?.state === 'unknown') return [];
+    const next = samples.slice(index).find(({ state }) => state !== 'unknown');
+    const causes = [{ atMs: sample.atMs, text: sample.cause }];
+    return [{ kind: 'unknown', label, start: edgeOf(sample), end: next && edgeOf(next), causes }];
+  });
+}
+
+/** A port opens if it works for the first time, and was seen to be closed or absent before. */
+function exposureOf({ watched: { exposure }, samples, isNew }: Track): Period[] {
+  const index = samples.findIndex(({ state }) => state === 'open');
+  const first = samples[index];
+  const wasClosed = isNew || samples.slice(0, index).some(({ state }) => state === 'broken');
+  if (exposure === undefined || first === undefined || first.place === 0 || !wasClosed) return [];
+  return [{ kind: 'exposed', label: exposure, start: { ...edgeOf(first), place: first.place }, causes: [] }];
+}

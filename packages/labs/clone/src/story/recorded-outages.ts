@@ -1,0 +1,72 @@
+// The outages that Docker itself reports. They need no copy.
+
+import { type Cluster, type Service, labelOf, valuesOf } from '../cluster.js';
+import { hasLeft, isLeaderless, lacksMajority } from '../record/membership.js';
+import type { State } from '../record/stretch.js';
+import { type Period, START_MS, lengthMs } from './periods.js';
+
+/** What is wrong in one state. */
+interface Fact {
+  readonly text: string;
+  /** The names that it is about. */
+  readonly ends: readonly string[];
+  /** Docker notices late what this shows at once. */
+  readonly wasComing?: (earlier: Cluster) => boolean;
+  /** A new service needs a moment for its first task. */
+  readonly isStart?: boolean;
+}
+
+export function recordedOutages(states: readonly State[]): Period[] {
+  const periods: { period: Period; fact: Fact }[] = [];
+  const open = new Map<string, Period>();
+  const hasRun = new Set<string>();
+  for (const [place, { atMs, cluster }] of states.entries()) {
+    const facts = factsOf(cluster, hasRun);
+    for (const [text, period] of open) {
+      if (!facts.some((fact) => fact.text === text) && open.delete(text)) period.end = { ...period.start, atMs, place };
+    }
+    for (const fact of facts.filter(({ text }) => !open.has(text))) {
+      let first = place;
+      while (first > 0 && fact.wasComing?.(states[first - 1]!.cluster)) first--;
+      const start = { atMs: states[first]!.atMs, place: first, ends: fact.ends };
+      const period: Period = { kind: 'broken', label: '', start, causes: [{ atMs: start.atMs, text: fact.text }] };
+      open.set(fact.text, period);
+      periods.push({ period, fact });
+    }
+    for (const { id, tasks } of cluster.services) if (tasks.length > 0) hasRun.add(id);
+  }
+  return periods
+    .filter(({ period, fact }) => !fact.isStart || lengthMs(period) >= START_MS)
+    .map(({ period }) => period);
+}
+
+function factsOf(cluster: Cluster, hasRun: ReadonlySet<string>): Fact[] {
+  const { hosts, nodes, services, containers } = cluster;
+  const isLost = (name: string) => (state: Cluster) =>
+    state.hosts.some((host) => host.name === name && host.contact === 'lost');
+  return [
+    ...(isLeaderless(cluster) ? [{ text: 'the swarm has no leader', ends: [], wasComing: lacksMajority }] : []),
+    ...nodes
+      .filter(({ name, isDown, availability }) => isDown && availability !== 'drain' && !hasLeft(cluster, name))
+      .map(({ name }) => ({ text: `the node ${name} is down`, ends: [name], wasComing: isLost(name) })),
+    ...services
+      .filter(lacksTasks)
+      .map(({ id, name }) => ({
+        text: `the service ${name} has no running task`,
+        ends: [name],
+        isStart: !hasRun.has(id),
+      })),
+    ...containers
+      .filter(({ status, health }) => status === 'running' && health === 'unhealthy')
+      .map((each) => ({
+        text: `the health check of ${hosts.length > 1 ? labelOf(each) : each.name} fails`,
+        ends: [each.name],
+      })),
+  ];
+}
+
+/** A global service may have no node that suits it. */
+function lacksTasks(service: Service): boolean {
+  const { tasks, endedTasks, completedTasks = 0 } = service;
+  return tasks.length === 0 && Number(valuesOf(service, 'replicas')[0] ?? endedTasks.length) > completedTasks;
+}
