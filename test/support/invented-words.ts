@@ -1,6 +1,7 @@
 // Finds the names in a story that its recording does not have.
 
 import type { Story } from '@netreel/sim';
+import type { Host } from '../../packages/labs/clone/src/cluster.js';
 import { framesOf } from '../../packages/labs/clone/src/record/frames.js';
 import { segmentsIn } from '../../packages/labs/clone/src/record/segments.js';
 
@@ -12,7 +13,9 @@ const EVENT = /power loss|rebooted/g;
 export function inventedWords({ entries }: Story, folder: string): string[] {
   const frames = segmentsIn(folder).flatMap(({ file }) => [...framesOf(file)]);
   const isPhantom = (name: string) =>
-    frames.some(({ put }) => put?.hosts?.some((host: any) => host.name === name && host.contact === 'unread'));
+    frames.some(({ put }) =>
+      (put?.hosts as Host[] | undefined)?.some((host) => host.name === name && host.contact === 'unread'),
+    );
   const recorded = JSON.stringify(frames);
   const boots = new Set(recorded.match(/"bootId":"[^"]*"/g));
   const told = entries

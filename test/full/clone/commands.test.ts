@@ -152,6 +152,10 @@ it('replays an incident as docs/record.md says', async () => {
   expect(recorded()).not.toContain('PLANTED');
   await type(replay!, { '--to 14:10': '--to end', '14:00': before });
   expect(await type(look!, { '14:03': 'end', '14:00': before })).toMatch(/nginx .* broken\n/);
+  const early = new Date(Date.now() - 100_000).toISOString();
+  expect(await type(`netreel map last ${early} 2>&1 || :`)).toMatch(
+    /outside the replay .* covers .*:\d\d to .*:\d\d\n/,
+  );
   expect(await type(fork!, { '14:00': before })).toMatch(/nginx .* web\n/);
 });
 

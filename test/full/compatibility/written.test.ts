@@ -9,7 +9,8 @@ import { readScenario, readScenarioFile } from '@netreel/scenario';
 import { storyLines } from '../../../packages/interfaces/cli/src/report/story/text.js';
 import { temporaryFolder } from '../../support/command.js';
 import { inventedWords } from '../../support/invented-words.js';
-import { expectAsInReadme } from '../docs/shown.js';
+import { transcriptOf } from '../../support/markdown.js';
+import { expectAsInReadme, expectShown } from '../docs/shown.js';
 
 const here = join(__dirname, '../../recordings');
 const context = { paths: pathsOf(here, { NETREEL_HOME: temporaryFolder() }), notice: () => undefined };
@@ -62,6 +63,17 @@ it("a recorder's folder of format 2 tells the outages that real probes saw", asy
     [expect.stringContaining('unreachable 10.2.0.0/25'), 2],
   ]);
 });
+
+it("a swarm's folder tells the outage that a real probe saw, and the lost leader", async () => {
+  const folder = join(here, '../../examples/incident/swarm');
+  const { report } = await replayRecording(context, { folder, fromMs: 0, toMs: Infinity });
+  expect([...flawsOf(report), ...inventedWords(report.story!, folder)]).toEqual([]);
+  const told = storyLines(report.story!, false, 0).join('\n');
+  expectShown(told, transcriptOf('docs/record.md', 'console example')[0]![1]);
+  expect(told).toContain('✗ web → api:8000, for 81 s');
+  expect(report.story!.entries.map(({ change }) => change)).toContain('host2 was promoted to a manager');
+  expect(report.gaps.join()).not.toContain('power loss');
+}, 120_000);
 
 it('a recorder that ran on its own host tells a reboot, its own crash and a reset apart', async () => {
   const folder = join(here, 'recorder-format-2');

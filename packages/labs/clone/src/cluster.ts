@@ -108,7 +108,7 @@ export interface Silence {
   /** As in {@link Runnable.peers}. */
   readonly peer: string;
   readonly address: string;
-  /** Of the first and the last attempt that failed. While it lasts, `lastMs` is brought up to date only now and then. */
+  /** Of the first and the last attempt that failed. While it lasts, `lastMs` is updated only now and then. */
   readonly firstMs: number;
   readonly lastMs: number;
   /** When the peer answered again, at any of its addresses. */
@@ -130,7 +130,7 @@ export interface Runnable extends Item {
   readonly unevenPorts?: readonly string[];
   /** In a recording: the servers to which it was seen to connect, such as `db:5432` or `10.50.0.7:5432`. */
   readonly peers?: readonly string[];
-  /** In a recording: the private addresses outside Docker from which it was called, each with the port that it called. */
+  /** In a recording: the private addresses outside Docker that have called it, each with the port that it called. */
   readonly callers?: readonly string[];
   /** In a recording: for each address of a peer, the latest time in which it did not answer. */
   readonly silences?: readonly Silence[];

@@ -55,8 +55,8 @@ export interface Explanation {
   readonly fixes: readonly Fix[];
   /** The lab does not simulate what decides, so the real thing may work. */
   readonly isUnknown?: boolean;
-  /** It is unknown only what a machine outside the copy answers: the way there and back is open. */
-  readonly isWayOpen?: boolean;
+  /** The way to this address and back is open, and it is unknown only what that machine answers. */
+  readonly reached?: Address | undefined;
   /** The container that is to blame, as it does not run or listens nowhere. */
   readonly absent?: string;
   /** The id of the fault's rule that is to blame. */

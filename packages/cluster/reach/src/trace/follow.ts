@@ -247,11 +247,11 @@ class Follower {
   }
 
   /** The router of a clone has the addresses of real machines, and none of their ports. */
-  private forGateway(address: Address, reached: Place | undefined, isWayOpen: boolean): Explanation | undefined {
+  private forGateway(address: Address, reached: Place | undefined, works: boolean): Explanation | undefined {
     const isGateway = reached !== undefined && this.scene.isRouter(reached.node) && address !== OUTSIDE_ADDRESS;
     if (!isGateway || unseenBy(this.lab.lab).length === 0) return undefined;
     const text = `the packets reach ${formatAddress(address)}, which is none of the cloned machines`;
-    return { ...notCloned([address], text), isWayOpen };
+    return { ...notCloned([address], text), reached: works ? address : undefined };
   }
 
   /** A stand-in only guesses the ports of its image, unless a clone has given it the real ones. */

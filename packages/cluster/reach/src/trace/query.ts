@@ -32,8 +32,8 @@ interface Progress {
   readonly text: string;
   readonly obstacle?: Explanation;
   readonly endsInContainer?: boolean;
-  /** It has met something that the copy has not seen. */
-  readonly isDoubted?: boolean;
+  /** The DNS server, if nothing is in the way. */
+  readonly reached?: Address;
 }
 
 /** 127.0.0.53, where systemd-resolved listens. */
@@ -89,7 +89,7 @@ export class Query {
       `the query for ${name} ${text}, whose answer the ` + `${this.isClone ? 'clone' : 'trace'} does not know${hint}`;
     const fixes = [{ text: 'trace the address in place of the name' }];
     return this.isClone
-      ? { ...notCloned([name], sentence), isWayOpen: !progress.isDoubted }
+      ? { ...notCloned([name], sentence), reached: progress.reached }
       : { id: 'not-simulated', subject: [name], text: sentence, fixes, isUnknown: true };
   }
 
@@ -164,7 +164,8 @@ export class Query {
   private probe({ address, asker }: NameServer): Progress {
     const { scene } = this;
     const server = `the DNS server ${formatAddress(address)}`;
-    if (typeof address === 'string' && isLinkLocalIpv6(address)) return { text: `is meant for ${server}` };
+    if (typeof address === 'string' && isLinkLocalIpv6(address))
+      return { text: `is meant for ${server}`, reached: address };
     const asked = { protocol: 'udp', target: address, targetPort: DNS_PORT } as const;
     const { works, loss, request, log, isByChance } = attempt(this.lab, scene, {
       sender: asker,
@@ -177,10 +178,9 @@ export class Query {
     const isAnswered = works || (isStrayAnswer(loss!) && lost!.id !== 'stray-answer');
     const doubt = log.doubts.cause(isAnswered || lost!.isUnknown === true);
     const hasLeft = isAnswered ? scene.isRouter(request!.server.node) : traitsOf(lost).isBeyondLab;
-    if (hasLeft && doubt === undefined) return { text: `leaves ${this.host.name} for ${server}` };
+    if (hasLeft && doubt === undefined) return { text: `leaves ${this.host.name} for ${server}`, reached: address };
     const obstacle = doubt ?? (isAnswered ? undefined : lost);
-    if (obstacle?.isUnknown)
-      return { text: `is followed until ${obstacle.text}; it is meant for ${server}`, isDoubted: true };
+    if (obstacle?.isUnknown) return { text: `is followed until ${obstacle.text}; it is meant for ${server}` };
     if (obstacle !== undefined) {
       return {
         text: `goes to ${formatAddress(address)}`,
@@ -188,7 +188,11 @@ export class Query {
       };
     }
     const endsInContainer = request!.server.netns !== HOST_NETNS;
-    const reached = { text: `reaches ${server} in ${scene.nameOf(request!.server)}`, endsInContainer };
+    const reached = {
+      text: `reaches ${server} in ${scene.nameOf(request!.server)}`,
+      endsInContainer,
+      reached: address,
+    };
     return (address === RESOLVED_STUB && !endsInContainer ? this.behindStub() : undefined) ?? reached;
   }
 

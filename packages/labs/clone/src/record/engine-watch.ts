@@ -43,14 +43,15 @@ export class EngineWatch {
       (event) => this.hear(event),
       () => {
         if (this.subscription !== subscription) return;
-        this.subscription = undefined;
+        // The idle connections have ended too, which SSH may not pass on.
+        this.disconnect();
         this.listener.onChange();
       },
     );
     this.reader.invalidate();
   }
 
-  private disconnect(): void {
+  disconnect(): void {
     this.subscription = undefined;
     this.remote.disconnect();
   }

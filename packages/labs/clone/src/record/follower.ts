@@ -32,13 +32,14 @@ const POLL_WITH_HOST_MS = 120_000;
 /** A host that takes longer for a look was not seen in that time. */
 const STALL_MS = 10_000;
 const NO_ANSWER = 'the host did not answer';
-const NO_ENGINE = 'no dockerd runs';
 
 export class Follower {
   private readonly watch: EngineWatch;
   /** The engine's latest answer, which the recording may not have yet. */
   private state: EngineState;
   private reading: Promise<void> | undefined;
+  /** The process of the engine when that reading began. */
+  private askedEngine: string | undefined;
   private answer: EngineState | UserError | undefined;
   private readonly touched = new Set<string>();
   /** When the first change happened that has not been read. */
@@ -109,6 +110,8 @@ export class Follower {
   private async step(): Promise<void> {
     const { host } = this;
     await this.onHost(() => this.look());
+    // Over SSH, a request to an engine that ends meanwhile hangs until its time-out.
+    if (this.reading && this.askedEngine && this.askedEngine !== host?.engineProcess) this.watch.disconnect();
     const startMs = performance.now();
     const isDue = startMs >= this.engineDueMs || (host?.blindness !== undefined && startMs >= this.hostDueMs);
     if (this.changedMs === undefined && !this.hasNews && !isDue) return;
@@ -155,6 +158,7 @@ export class Follower {
       const isPolled = host === undefined || host.blindness !== undefined || this.state.info.Swarm?.NodeID;
       this.engineDueMs = performance.now() + (isPolled ? HEARTBEAT_MS : POLL_WITH_HOST_MS);
       let isLate = false;
+      this.askedEngine = host?.engineProcess;
       this.reading = this.askEngine().then((answer) => {
         this.answer = answer;
         if (isLate) this.noteChange(Date.now());
@@ -163,11 +167,9 @@ export class Follower {
       await Promise.race([this.reading, sleep(waitMs, undefined, { ref: false })]);
       isLate = true;
     }
-    // A request to an engine that ends meanwhile may hang until its time-out.
-    const isFutile = this.reading !== undefined && host?.isEngineStopped === true;
-    const { answer = isFutile ? new UserError(EXIT.unreachable, NO_ENGINE) : undefined, isLost } = this;
+    const { answer, isLost } = this;
     if (answer === undefined) return;
-    if (answer === this.answer) [this.answer, this.reading] = [undefined, undefined];
+    [this.answer, this.reading] = [undefined, undefined];
     if (answer instanceof UserError) {
       this.engineDueMs = performance.now() + (host?.isEngineStopped ? 0 : RETRY_MS / 2);
       // Ctrl-C also ends ssh, which is no outage.
@@ -192,7 +194,7 @@ export class Follower {
 
   private async askEngine(): Promise<EngineState | UserError> {
     const isStopped = this.watch.isCutOff && this.host?.isEngineStopped === true;
-    return isStopped ? new UserError(EXIT.unreachable, NO_ENGINE) : this.watch.read();
+    return isStopped ? new UserError(EXIT.unreachable, 'no dockerd runs') : this.watch.read();
   }
 
   private async look(): Promise<boolean> {

@@ -73,6 +73,11 @@ export class HostWatch {
     return this.hasSeenEngine && this.runsEngine() === false;
   }
 
+  /** Differs for each start of the engine. */
+  get engineProcess(): string | undefined {
+    return this.mirror?.state.lines('engines')?.join();
+  }
+
   /** Starts with what an earlier recording knew of the host. */
   resume(name: string, { hosts, namespaces, containers }: Cluster): void {
     this.name = name;

@@ -1,5 +1,5 @@
-// Finds the times in which a client's peers did not answer. The kernel keeps each flow for two minutes, with a timer, so
-// a rare listing dates them to the second.
+// Finds the times in which a client's peers did not answer. The kernel keeps each flow for two minutes, with a timer,
+// so a rare listing dates them to the second.
 
 import type { Silence } from '../cluster.js';
 import type { Flows } from '../host/read-traffic.js';

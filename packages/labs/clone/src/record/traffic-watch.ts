@@ -1,4 +1,4 @@
-// Reduces the connections of a host's containers, which change all the time, to peers, silences and streaks of failures.
+// Reduces the connections of a host's containers, which change all the time, to peers, silences and failures.
 
 import type { Cluster, Runnable } from '../cluster.js';
 import { Directory, addressesOf } from '../evidence/directory.js';

@@ -54,18 +54,25 @@ function withSilence(periods: readonly Period[], track: Track, silence: Silence,
   const isSoon = answeredMs !== undefined && answeredMs - lastMs <= ATTEMPTS_APART_MS;
   const untilMs = isSoon ? Math.min(answeredMs, lastMs + 1000) : answeredMs;
   const start: Edge = hasDeparted && firstMs - departure.atMs < START_MS ? departure : { atMs: firstMs, ends };
+  // The copy of a swarm may take longer to mend itself than the real one did.
+  const isRefuted = answeredMs !== undefined && last !== undefined && endMsOf(last) > answeredMs + SAME_TIME_MS;
+  const causes = overlapping.flatMap((each) => each.causes);
+  const renewed = isRefuted ? causes.filter(({ atMs, isRecorded }) => isRecorded && atMs > answeredMs) : [];
   const joined: Period = {
     kind: 'broken',
     label,
     start: beginsEarlier ? start : first.start,
-    end: !endsLater ? last.end : untilMs === undefined ? undefined : { atMs: untilMs, ends },
+    end: !endsLater && !isRefuted ? last.end : untilMs === undefined ? undefined : { atMs: untilMs, ends },
     causes: [
       ...(beginsEarlier ? [{ atMs: start.atMs, text: firstText! }] : []),
-      ...overlapping.flatMap(({ causes }) => causes),
+      ...causes.filter(({ atMs }, index) => index === 0 || !isRefuted || atMs < answeredMs),
       ...(endsLater && last ? [{ atMs: endMsOf(last), text: lastText! }] : []),
     ],
   };
-  return [...periods.filter((each) => !overlapping.includes(each)), joined].sort((a, b) => a.start.atMs - b.start.atMs);
+  const rest = renewed.slice(0, 1).map(({ atMs }) => ({ ...last!, start: { atMs, ends }, causes: renewed }));
+  return [...periods.filter((each) => !overlapping.includes(each)), joined, ...rest].sort(
+    (a, b) => a.start.atMs - b.start.atMs,
+  );
 }
 
 /** The change by which the server gave up the address that its client goes on calling. */

@@ -27,6 +27,7 @@ it.each([
   ['oubo', ['broken 2 unblamed to 3', 'unknown 1 to 2']],
   ['ouro', ['broken 2 to 3', 'unknown 1 to 2']],
   ['orso', ['broken 1 to 2', 'unknown 2 to 3']],
-  ['obio', ['broken 1 to 2']],
+  ['obibo', ['broken 1 to 4']],
+  ['obi', ['broken 1 to 2']],
   ['bbo', []],
 ])('tells the verdicts %s as %j', (letters, expected) => expect(told(letters)).toEqual(expected));

@@ -21,7 +21,7 @@ export interface Period {
   /** Absent if it lasts to the end. */
   end?: Edge | undefined;
   /** In order. */
-  causes: LaterCause[];
+  causes: (LaterCause & Pick<Sample, 'isRecorded'>)[];
 }
 
 /** A program may need this long to listen, and its clients wait for it. */
@@ -58,14 +58,20 @@ function outagesOf({ watched: { label }, samples }: Track): Period[] {
     if (state === 'broken') {
       if (open === undefined)
         outages.push((open = { kind: 'broken', label, start: startOf(sample, samples[index - 1]), causes: [] }));
-      if (open.causes.at(-1)?.text !== text) open.causes.push({ atMs, text });
+      if (open.causes.at(-1)?.text !== text) open.causes.push({ atMs, text, isRecorded: sample.isRecorded ?? false });
       lastBroken = sample;
-    } else if (open !== undefined && (state !== 'unknown' || (lastBroken!.isRecorded && sample.isServed))) {
+    } else if (open !== undefined && isEnd(sample, lastBroken!, samples[index + 1])) {
       open.end = edgeOf(sample);
       open = undefined;
     }
   }
   return outages;
+}
+
+/** A client that restarts ends no outage. One that the recording has shown ends when its server is back. */
+function isEnd({ state, atMs, isServed }: Sample, lastBroken: Sample, next: Sample | undefined): boolean {
+  if (state === 'idle') return next === undefined || next.atMs - atMs >= START_MS;
+  return state === 'open' || (lastBroken.isRecorded === true && isServed === true);
 }
 
 /** A change is blamed if the connection worked up to it, or if the recording shows the cause. */

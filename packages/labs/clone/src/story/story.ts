@@ -50,6 +50,9 @@ const tells = (traced: Period, fact: Period): boolean =>
   && traced.start.atMs <= fact.start.atMs
   && endMsOf(traced) >= endMsOf(fact);
 
+const concerns = (sentence: Sentence, ends: readonly string[]): boolean =>
+  sentence.ends?.some((end) => ends.includes(end)) ?? true;
+
 class Teller {
   constructor(
     private readonly states: readonly State[],
@@ -78,7 +81,14 @@ class Teller {
     });
     const others = unblamed.map((own) => {
       const { atMs } = own[0]!.start;
-      return { atMs, change: this.withoutBlame(atMs), effects: this.effectsOf(own) };
+      return {
+        atMs,
+        change: this.withoutBlame(
+          atMs,
+          own.flatMap(({ start }) => start.ends),
+        ),
+        effects: this.effectsOf(own),
+      };
     });
     return [...changes, ...others].sort((a, b) => a.atMs - b.atMs);
   }
@@ -86,7 +96,7 @@ class Teller {
   /** Of several changes at once, those that concern these names and addresses. */
   private changeFor(place: number, ends: readonly string[]): string {
     const { sentences, text } = this.differences[place]!;
-    const own = sentences.filter((each) => ends.length === 0 || (each.ends?.some((end) => ends.includes(end)) ?? true));
+    const own = sentences.filter((each) => ends.length === 0 || concerns(each, ends));
     return textOf([...own.flatMap(({ follows = [] }) => this.reasonsFor(follows, place)), ...own]) || text || NO_CHANGE;
   }
 
@@ -103,8 +113,8 @@ class Teller {
     );
   }
 
-  private withoutBlame(atMs: number): string {
-    const text = textOf(this.around(atMs));
+  private withoutBlame(atMs: number, ends: readonly string[]): string {
+    const text = textOf(this.around(atMs).filter((each) => concerns(each, ends)));
     return text === '' ? NO_CHANGE : `no change is known to be the cause; at about that time: ${text}`;
   }
 
@@ -112,7 +122,7 @@ class Teller {
   private effectsOf(periods: readonly Period[]): StoryEffect[] {
     const effects = new Map<string, StoryEffect & { readonly connections: string[] }>();
     for (const { kind, label, causes, end } of periods) {
-      const [first, ...later] = lasting(causes, end?.atMs);
+      const [first, ...later] = lasting(causes, end?.atMs).map(({ atMs, text }) => ({ atMs, text }));
       const [cause, untilMs] = [first?.text ?? '', end?.atMs ?? null];
       // What a clone has not seen is named for the place at which each connection meets it.
       const key = JSON.stringify([kind, untilMs, kind === 'unknown' && label !== '' ? '' : cause, later]);

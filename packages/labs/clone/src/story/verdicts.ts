@@ -1,11 +1,11 @@
 // Judges one connection in one state. What the server has recorded comes first, and then what the copy shows.
 
-import type { traceStates } from '@netreel/reach';
+import type { Explanation, traceStates } from '@netreel/reach';
 import { type Cluster, type Host, labelOf } from '../cluster.js';
 import { type Party, isActive } from '../evidence/directory.js';
 import { outageOf } from '../plan/setup.js';
 import { NOT_RECORDED } from '../record/stretch.js';
-import type { Watched } from './watched.js';
+import { OUTSIDE_NAME, type Watched } from './watched.js';
 
 export type Found = NonNullable<ReturnType<typeof traceStates>[number]>;
 
@@ -26,8 +26,8 @@ export class Judge {
   private parties = new Map<string, Party>();
   /** Where each container is, and where each service last ran. */
   private readonly places = new Map<string, string[]>();
-  /** By a connection's key: what the copy did not know at first, although the connection really worked. */
-  private readonly harmless = new Map<string, string>();
+  /** By a connection's key: the doubt that the copy had when it first got through. Only another one is told. */
+  private readonly usual = new Map<string, string | undefined>();
 
   enter({ hosts, containers, services }: Cluster): void {
     this.hosts = hosts;
@@ -57,30 +57,34 @@ export class Judge {
       return { state: 'broken', cause, causeId: cause, isRecorded: true };
     }
     if (found === undefined) return { state: 'idle', cause: '', causeId: '' };
-    if (last === undefined && watched.kind === 'seen' && passes(found))
-      this.harmless.set(watched.key, found.cause!.text);
-    const isHarmless = passes(found) && this.harmless.get(watched.key) === found.cause!.text;
-    if (found.state === 'open' || found.cause!.isWayOpen || isHarmless)
+    const doubt = doubtOf(watched, found);
+    const isOpen = doubt !== undefined || found.state === 'open';
+    if (isOpen && !this.usual.has(watched.key)) this.usual.set(watched.key, doubt);
+    if (isOpen && (doubt ?? this.usual.get(watched.key)) === this.usual.get(watched.key))
       return { state: 'open', cause: '', causeId: '' };
-    const { id, text, fault } = found.cause!;
-    // A fault only stands for a host's absence.
-    const absent = this.hosts.find(({ name }) => fault?.split('/')[0] === outageOf(name));
+    const cause = this.causeOf(watched, found.cause ?? found.warnings[0]!);
+    if (!isOpen && found.state !== 'unknown') return { state: 'broken', cause, causeId: found.cause!.id };
     const isServed = server !== undefined && away.length === 0 && server.listeners?.length !== 0;
-    const isAstray = watched.stranger !== undefined && id === 'unrouted-network';
-    const cause = absent
-      ? absenceOf(absent)
-      : isAstray
-        ? `the routes no longer lead to the network of ${watched.target.host}`
-        : text;
-    return found.state === 'unknown'
-      ? { state: 'unknown', cause, causeId: '', isServed }
-      : { state: 'broken', cause, causeId: id };
+    return { state: 'unknown', cause, causeId: '', isServed };
+  }
+
+  /** The lab's faults and its own networks only stand for what the recording shows. */
+  private causeOf({ stranger, target }: Watched, { id, text, fault }: Explanation): string {
+    const absent = this.hosts.find(({ name }) => fault?.split('/')[0] === outageOf(name));
+    if (absent !== undefined) return absenceOf(absent);
+    if (stranger && id === 'unrouted-network') return `the routes no longer lead to the network of ${target.host}`;
+    return target.host === OUTSIDE_NAME ? text.replaceAll(OUTSIDE_NAME, 'an outside name') : text;
   }
 }
 
-/** The packets get there and back, past something that the copy has not seen. */
-const passes = ({ state, branches }: Found): boolean =>
-  state === 'unknown' && branches.length > 0 && branches.every(({ back, end }) => back.length > 0 && end === undefined);
+/** Says what remains unknown of a connection whose packets get there and back. */
+function doubtOf({ kind }: Watched, { state, cause, branches, warnings }: Found): string | undefined {
+  if (state === 'open') return warnings[0]?.id;
+  if (cause!.reached !== undefined) return `${cause!.reached}`;
+  const passes = branches.length > 0 && branches.every(({ back, end }) => back.length > 0 && end === undefined);
+  // Only a connection that was seen in use shows that such a doubt is harmless.
+  return state === 'unknown' && passes && kind === 'seen' ? cause!.text : undefined;
+}
 
 function factOf({ needsHealth, takenBy, target }: Watched, server: Party | undefined): string | undefined {
   if (takenBy !== undefined) return `the routing mesh takes port ${target.port} for the service ${takenBy}`;

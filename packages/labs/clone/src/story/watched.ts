@@ -6,6 +6,7 @@ import { type Ipv4, formatIpv4, parseIpv4 } from '@netreel/wire';
 import { labelOf } from '../cluster.js';
 import { type Directory, type Party, addressesOf, isActive } from '../evidence/directory.js';
 import { evidenceOf } from '../evidence/evidence.js';
+import { namesOf } from '../privacy/redact.js';
 import type { State } from '../record/stretch.js';
 
 /** The most telling comes first. */
@@ -42,16 +43,17 @@ export interface Watched {
 
 export const INTERNET = formatIpv4(OUTSIDE_ADDRESS);
 /** RFC 2606 reserves the name. */
-const OUTSIDE_NAME = 'example.com';
+export const OUTSIDE_NAME = 'example.com';
 
-/** With whom each container or service was seen to talk at any time, by its label. */
-export type Seen = ReadonlyMap<string, Readonly<Record<'peers' | 'callers', ReadonlySet<string>>>>;
+/** With whom each container or service was seen to talk at any time, and what it was called, by its label. */
+export type Seen = ReadonlyMap<string, Readonly<Record<'peers' | 'callers' | 'names', ReadonlySet<string>>>>;
 
 export function seenIn(states: readonly State[]): Seen {
-  const seen = new Map<string, Record<'peers' | 'callers', Set<string>>>();
+  const seen = new Map<string, Record<'peers' | 'callers' | 'names', Set<string>>>();
   for (const item of new Set(states.flatMap(({ cluster }) => [...cluster.containers, ...cluster.services]))) {
-    const own = seen.get(labelOf(item)) ?? { peers: new Set(), callers: new Set() };
+    const own = seen.get(labelOf(item)) ?? { peers: new Set(), callers: new Set(), names: new Set() };
     for (const key of ['peers', 'callers'] as const) for (const each of item[key] ?? []) own[key].add(each);
+    for (const name of namesOf(item)) own.names.add(name);
     seen.set(labelOf(item), own);
   }
   return seen;
@@ -81,7 +83,9 @@ export function connectionsIn(directory: Directory, seen: Seen): Watched[] {
       return between('declared', client, target, { isDeclared: true, isKept: source === 'label', needsHealth });
     }),
     ...[...active].flatMap(([label, client]) =>
-      [...seen.get(label)!.peers].flatMap((text) => between('seen', client, text)),
+      [...seen.get(label)!.peers]
+        .filter((text) => !isReplaced(directory, seen, client, text))
+        .flatMap((text) => between('seen', client, text)),
     ),
   ];
   const routed = [...active.values()].filter(({ endpoints }) => endpoints.length > 0);
@@ -89,10 +93,19 @@ export function connectionsIn(directory: Directory, seen: Seen): Watched[] {
     routed.map((party) => [`${party.host} ${party.endpoints.map(({ network }) => network)}`, party] as const).reverse(),
   );
   const hasResolvers = directory.cluster.namespaces.length > 0;
-  const waysOut = [...byNetwork.values()].flatMap((party) => [
-    ...between('way-out', party, `${INTERNET}:80`, { label: `${party.name} → the internet` }),
-    ...(hasResolvers ? between('way-out', party, OUTSIDE_NAME, { label: `${party.name} → its DNS server` }) : []),
+  // Each container keeps the DNS servers of its own start, which matters for those that call outside.
+  const askers = new Set([
+    ...byNetwork.values(),
+    ...known.flatMap(({ from, stranger }) => (stranger ? active.get(from)! : [])),
   ]);
+  const waysOut = [
+    ...[...byNetwork.values()].flatMap((party) =>
+      between('way-out', party, `${INTERNET}:80`, { label: `${party.name} → the internet` }),
+    ),
+    ...[...(hasResolvers ? askers : [])].flatMap((party) =>
+      between('way-out', party, OUTSIDE_NAME, { label: `${party.name} → its DNS server` }),
+    ),
+  ];
   // Nothing says who uses these servers, so a container beside each stands for its clients.
   const served = new Set(known.map(({ server }) => server));
   const guessed = routed
@@ -125,4 +138,18 @@ function connection(directory: Directory, kind: WatchedKind, client: Party, targ
     server: server && labelOf(server),
     stranger,
   };
+}
+
+/** The recorder names a peer by its container. The client may use an alias, which another container goes on serving. */
+function isReplaced(directory: Directory, seen: Seen, client: Party, peer: string): boolean {
+  const [name = '', port] = peer.split(':');
+  const serves = (server: Party | undefined): boolean =>
+    server !== undefined
+    && isActive(server)
+    && directory.sharesNetwork(client, server)
+    && directory.listens(server, Number(port));
+  const aliases = seen.get(labelOf({ host: client.host, name }))?.names ?? [];
+  return (
+    !serves(directory.serverOf(client, name)) && [...aliases].some((alias) => serves(directory.serverOf(client, alias)))
+  );
 }
