@@ -15,6 +15,8 @@ const RESERVED = (
   + 'background expect within save each repeat do use include with random all hosts'
 ).split(' ');
 
+export const WITHOUT_MANAGER = 'services, tasks and node roles (no manager with a quorum was read)';
+
 export class ClusterReader {
   readonly engines: EngineReader[] = [];
   private readonly states = new Map<EngineReader, EngineState>();
@@ -219,7 +221,7 @@ function swarmWithoutManager(states: readonly EngineState[]): Partial<Cluster> {
         isLeader: place === 0,
         isDown: false,
         options: [],
-        omitted: ['services, tasks and node roles (no manager with a quorum was read)'],
+        omitted: [WITHOUT_MANAGER],
       })),
   };
 }

@@ -2,21 +2,20 @@
 // stand still while it has no leader.
 
 import { type Cluster, type Host, type Service, type SwarmNode } from '../cluster.js';
+import { WITHOUT_MANAGER } from '../read/cluster-reader.js';
 import type { State } from './stretch.js';
 
 /** The engine answers, and is in no swarm, though the managers still list its node. */
-export function hasLeft({ hosts, nodes }: Cluster, name: string): boolean {
-  const host = hosts.find((each) => each.name === name);
-  if (host?.contact !== 'read' || !nodes.some((node) => node.name === name)) return false;
-  return host.swarmState === undefined ? host.address === '' : host.swarmState === 'inactive';
-}
+export const hasLeft = ({ hosts, nodes }: Cluster, name: string): boolean =>
+  hosts.some((host) => host.name === name && host.contact === 'read' && host.swarmState === 'inactive')
+  && nodes.some((node) => node.name === name);
 
 /** A manager answers, and none of those that answer can read the swarm. */
 export function isLeaderless(cluster: Cluster): boolean {
   const managers = managersOf(cluster).flatMap(({ name }) => cluster.hosts.filter((host) => host.name === name));
   const asked = managers.filter(({ name, contact }) => contact === 'read' && !hasLeft(cluster, name));
   // Without any manager's answer, the reader lets a worker stand for one.
-  const isKnown = cluster.nodes.every(({ omitted }) => !omitted.some((each) => each.includes('no manager')));
+  const isKnown = cluster.nodes.every(({ omitted }) => !omitted.includes(WITHOUT_MANAGER));
   return isKnown && asked.length > 0 && asked.every(({ seesSwarm }) => !seesSwarm);
 }
 
@@ -33,15 +32,24 @@ const managersOf = ({ nodes }: Cluster): SwarmNode[] => nodes.filter(({ role }) 
 /** Unchanged items stay the same objects. */
 export function withTrueMembers(states: readonly State[]): State[] {
   const names = new Map<string, string>();
-  const seenTasks = new Set<string>();
-  const [nodes, services] = [new Variants<SwarmNode>(), new Variants<Service>()];
+  const [seenTasks, abandoned] = [new Set<string>(), new Set<string>()];
+  const advertisers = new Set<string>();
+  const [hosts, nodes, services] = [new Variants<Host>(), new Variants<SwarmNode>(), new Variants<Service>()];
+  // Older recordings show a departure only by the loss of the address that the node advertised.
+  const withState = (host: Host): Host => {
+    if (host.address !== '') advertisers.add(host.id);
+    const isGone = host.swarmState === undefined && host.address === '' && advertisers.has(host.id);
+    return isGone ? hosts.of(host, { swarmState: 'inactive' }) : host;
+  };
   return states.map((state) => {
     if (state.cluster.nodes.length === 0) return state;
-    const cluster = withoutPhantoms(state.cluster, names, nodes);
+    const cluster = withoutPhantoms({ ...state.cluster, hosts: state.cluster.hosts.map(withState) }, names, nodes);
     for (const { id, name } of cluster.nodes) names.set(id, name);
     const running = new Set(cluster.namespaces.map(({ id }) => id));
+    for (const { id, host } of cluster.services.flatMap(({ tasks }) => tasks))
+      if (hasLeft(cluster, host)) abandoned.add(id);
     const hasEnded = ({ id, host }: Service['tasks'][number]): boolean =>
-      hasLeft(cluster, host) || (seenTasks.has(id) && !running.has(id) && cluster.hosts.some(isSeen(host)));
+      abandoned.has(id) || (seenTasks.has(id) && !running.has(id) && cluster.hosts.some(isSeen(host)));
     const trimmed = cluster.services.map((service) => {
       const ended = service.tasks.filter(hasEnded).map(({ id }) => id);
       const tasks = service.tasks.filter(({ id }) => !ended.includes(id));
@@ -63,22 +71,20 @@ export function withoutPhantoms(
   names = new Map<string, string>(),
   variants = new Variants<SwarmNode>(),
 ): Cluster {
-  const realOf = ({ id, name }: SwarmNode): Host | undefined => {
+  const realOf = ({ id, name, isDown }: SwarmNode): Host | undefined => {
     const own = cluster.hosts.find((host) => host.name === name && host.contact === 'unread');
     const isSame = (host: Host): boolean =>
       host.name === names.get(id)
-      || (host.name === name.replace(/-\d+$/, '') && ['', own!.address].includes(host.address));
+      || (isDown && host.name === name.replace(/-\d+$/, '') && ['', own!.address].includes(host.address));
     return own && cluster.hosts.find((host) => host.contact !== 'unread' && isSame(host));
   };
   const phantoms = cluster.nodes.filter(realOf).map(({ name }) => name);
-  if (phantoms.length === 0) return cluster;
-  const taken = new Set(cluster.nodes.map(({ name }) => name));
-  const nodes = cluster.nodes.flatMap((node) => {
-    const name = realOf(node)?.name;
-    if (name === undefined) return node;
-    // The machine may have joined again.
-    return taken.size < taken.add(name).size ? variants.of(node, { name }) : [];
-  });
+  const named = cluster.nodes.map((node) => (realOf(node) ? variants.of(node, { name: realOf(node)!.name }) : node));
+  // Of a machine that has joined again, only the newest node counts.
+  const order = [...names.keys()];
+  const rank = ({ id, isDown }: SwarmNode): number => (isDown ? -1 : names.has(id) ? order.indexOf(id) : Infinity);
+  const newest = new Map([...named].sort((a, b) => rank(a) - rank(b)).map((node) => [node.name, node]));
+  const nodes = named.filter((node) => newest.get(node.name) === node);
   return { ...cluster, nodes, hosts: cluster.hosts.filter(({ name }) => !phantoms.includes(name)) };
 }
 

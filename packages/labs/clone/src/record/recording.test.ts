@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Cluster, type Host, merged } from '../cluster.js';
 import { unreadMachine } from '../host/machine.js';
 import { lockFolder } from './lock.js';
+import { hasLeft } from './membership.js';
 import { SegmentWriter, segmentsIn } from './segments.js';
 import { Silences } from './silences.js';
 import { Streak } from './streak.js';
@@ -112,4 +113,17 @@ it.each<[string, Listing[], unknown[]]>([
   const second = (ms?: number) => ms && Math.floor((ms - START_MS) / 1000);
   const told = [...silences.published.values()].map((each) => [each.firstMs, each.lastMs, each.answeredMs].map(second));
   expect(told).toEqual(expected);
+});
+
+it.each([
+  ['that has left', '192.0.2.1', true],
+  ['that advertises its loopback', '', false],
+])('an older recording of a node %s', (_, address, isGone) => {
+  const writer = new SegmentWriter(folder);
+  const node = { ...item('prod'), role: 'manager', availability: 'active', isLeader: true, isDown: false };
+  [address, ''].forEach((each, place) => {
+    const cluster = server([`-A RULE${place}`]);
+    writer.write(START_MS + place, { ...cluster, hosts: [{ ...cluster.hosts[0]!, address: each }], nodes: [node] });
+  });
+  expect(states().map((cluster) => hasLeft(cluster, 'prod'))).toEqual([false, isGone]);
 });

@@ -50,7 +50,9 @@ export function nodeSteps(before: Cluster, after: Cluster): Step[] {
   if (before.nodes.length === 0) return formSwarm(after);
   const manager = managingHost(after);
   const { added, removed, kept } = changesOf(before.nodes, after.nodes);
-  const leave = (name: string): Step[] => (hasLeft(before, name) ? [] : [docker(name, 'swarm', 'leave', '--force')]);
+  // A machine that joins again may have left some states ago.
+  const leave = (name: string): Step[] =>
+    hasLeft(before, name) ? [] : [{ [name]: 'docker swarm leave --force || :' }];
   const isRenewed = isLeaderless(before) && !isLeaderless(after) && lacksMajority(after) && manager !== '';
   return [
     ...after.nodes.flatMap(({ id, name }) =>

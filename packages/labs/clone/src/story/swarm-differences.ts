@@ -9,15 +9,15 @@ import type { Sentence } from './table-differences.js';
 export function swarmChanges(before: Cluster, after: Cluster): Sentence[] {
   const { added, removed, kept } = changesOf(before.nodes, after.nodes);
   const left = before.nodes.filter(({ name }) => hasLeft(after, name) && !hasLeft(before, name));
-  const isOld = (name: string): boolean => hasLeft(before, name) || added.some((node) => node.name === name);
+  const gone = removed.filter(({ name }) => !added.some((node) => node.name === name));
   const locks = changesOf(before.hosts, after.hosts).kept.filter(
     ([old, now]) => (old.swarmState === 'locked') !== (now.swarmState === 'locked'),
   );
   const wasLeaderless = isLeaderless(before);
   return [
     ...left.map(({ name }) => ({ text: `${name} left the swarm`, endsTasksOf: name })),
-    ...removed.map(({ name }) => ({
-      text: isOld(name) ? `the old node of ${name} was removed` : `${name} is no longer in the swarm`,
+    ...gone.map(({ name }) => ({
+      text: hasLeft(before, name) ? `the old node of ${name} was removed` : `${name} is no longer in the swarm`,
       endsTasksOf: name,
     })),
     ...added.map(({ name, role }) => ({ text: `${name} joined the swarm as a ${role}` })),
