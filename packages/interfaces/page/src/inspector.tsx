@@ -75,9 +75,11 @@ function Outages() {
             <small>{outage.change}</small>
             <small>{outage.cause}</small>
             {outage.laterCauses.map(({ at, text }) => (
-              <small key={at}>
-                {momentText(at, 0)} {text}
-              </small>
+              <div key={at}>
+                <small>
+                  {momentText(at, 0)} {text}
+                </small>
+              </div>
             ))}
           </li>
         ))}
