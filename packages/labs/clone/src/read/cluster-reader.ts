@@ -15,7 +15,7 @@ const RESERVED = (
   + 'background expect within save each repeat do use include with random all hosts'
 ).split(' ');
 
-export const WITHOUT_MANAGER = 'services, tasks and node roles (no manager with a quorum was read)';
+export const UNREAD_SWARM = 'services, tasks and node roles (no manager with a quorum was read)';
 
 export class ClusterReader {
   readonly engines: EngineReader[] = [];
@@ -221,7 +221,7 @@ function swarmWithoutManager(states: readonly EngineState[]): Partial<Cluster> {
         isLeader: place === 0,
         isDown: false,
         options: [],
-        omitted: [WITHOUT_MANAGER],
+        omitted: [UNREAD_SWARM],
       })),
   };
 }

@@ -2,7 +2,7 @@
 // stand still while it has no leader.
 
 import { type Cluster, type Host, type Service, type SwarmNode } from '../cluster.js';
-import { WITHOUT_MANAGER } from '../read/cluster-reader.js';
+import { UNREAD_SWARM } from '../read/cluster-reader.js';
 import type { State } from './stretch.js';
 
 /** The engine answers, and is in no swarm, though the managers still list its node. */
@@ -15,7 +15,7 @@ export function isLeaderless(cluster: Cluster): boolean {
   const managers = managersOf(cluster).flatMap(({ name }) => cluster.hosts.filter((host) => host.name === name));
   const asked = managers.filter(({ name, contact }) => contact === 'read' && !hasLeft(cluster, name));
   // Without any manager's answer, the reader lets a worker stand for one.
-  const isKnown = cluster.nodes.every(({ omitted }) => !omitted.includes(WITHOUT_MANAGER));
+  const isKnown = cluster.nodes.every(({ omitted }) => !omitted.includes(UNREAD_SWARM));
   return isKnown && asked.length > 0 && asked.every(({ seesSwarm }) => !seesSwarm);
 }
 
