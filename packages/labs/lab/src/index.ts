@@ -117,4 +117,5 @@ export { type FailureKind, withoutStepNumber } from './outcome.js';
 export { nameOf as stepNameOf } from './outcome.js';
 export { measureLater } from './record/measure-later.js';
 export { markAsClone } from './past/clone-start.js';
-export { CHANGE_KIND, type Replayed, keepStory, replayBeganMs, replayedOf } from './past/replayed.js';
+export { CHANGE_KIND, type Replayed, keepStory, replayedOf } from './past/replayed.js';
+export { replayBeganMs } from './past/replay-times.js';

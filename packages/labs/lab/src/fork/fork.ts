@@ -9,7 +9,7 @@ import { ForkedOperator, type Operator, RecordedOperator, type Scenario, Scenari
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenario } from '@netreel/scenario';
 import { momentOf } from '../moment.js';
-import { replayCoverage } from '../past/replayed.js';
+import { replayCoverage } from '../past/replay-times.js';
 import type { Outcome } from '../outcome.js';
 import { type ReplayPlan, linkDigest } from '../reexecute/recorded-inputs.js';
 import { divergence } from '../reexecute/reexecution.js';

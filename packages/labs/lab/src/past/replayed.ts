@@ -1,18 +1,9 @@
 // A run that replays a recording of real hosts. Its commands are generated, so views show the recorded changes.
 
-import type { RunManifest } from '@netreel/runtime';
-import {
-  DEFAULT_EPOCH_SECONDS,
-  type Json,
-  type LabSpec,
-  MILLISECOND,
-  NEVER,
-  SECOND,
-  type SimTime,
-  type Story,
-} from '@netreel/sim';
+import { type Json, MILLISECOND, NEVER, SECOND, type SimTime, type Story } from '@netreel/sim';
 import type { Outcome } from '../outcome.js';
 import { manifestOf } from './manifest.js';
+import { replayBeganMs, replayFrom } from './replay-times.js';
 import type { Seeker } from './seek.js';
 import { type Change, tableChanges } from './table-changes.js';
 
@@ -37,34 +28,12 @@ interface Told {
 /** The kind of the lines that tell recorded changes. */
 export const CHANGE_KIND = 'change';
 const BEGINNING = 'the replay begins';
-const FIRST_STEP = /at: ([\d.]+)s\s+phase: recording$/m;
 const LAST_STEP = /at: ([\d.]+)s\s+title: End of the recording\s+wait: (\d+)s/;
 /** What a step has begun reaches the tables within this time. */
 const LAG_NS = 2 * SECOND;
 
 export async function keepStory({ journal, run }: Seeker, told: Told): Promise<void> {
   await journal.finish(run, { ...((await journal.summary(run)) as object), ...told } as unknown as Json);
-}
-
-/** Undefined unless the run is a replay. Those of release 0.6.0 have no `changes`. */
-export function replayBeganMs({ lab, scenario }: RunManifest): number | undefined {
-  const { clone, epochSeconds = DEFAULT_EPOCH_SECONDS } = lab as unknown as LabSpec;
-  const isReplay = clone !== undefined && (clone.changes !== undefined || FIRST_STEP.test(scenario));
-  return isReplay ? epochSeconds * 1000 : undefined;
-}
-
-/** The moment at which a replay has built its first state. */
-export const replayFrom = ({ scenario }: RunManifest): SimTime =>
-  Math.round(Number(FIRST_STEP.exec(scenario)?.[1] ?? 0) * SECOND);
-
-/** Says in local time what a replay covers. Undefined for any other run. */
-export function replayCoverage(manifest: RunManifest, until: SimTime): string | undefined {
-  const beganMs = replayBeganMs(manifest);
-  if (beganMs === undefined) return undefined;
-  const [first, last] = [replayFrom(manifest), until].map((at) =>
-    new Date(beganMs + at / MILLISECOND).toLocaleString('sv'),
-  );
-  return `that time is outside the replay ${manifest.run}, which covers ${first} to ${last}`;
 }
 
 export async function replayedOf(seeker: Seeker): Promise<Replayed | undefined> {

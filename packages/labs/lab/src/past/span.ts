@@ -7,7 +7,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
 import { momentOf } from '../moment.js';
 import type { Outcome } from '../outcome.js';
-import { replayCoverage, replayFrom } from './replayed.js';
+import { replayCoverage, replayFrom } from './replay-times.js';
 import { commitsFrom, decodeStored } from './stored-order.js';
 
 export interface TypedSpan {
