@@ -156,6 +156,9 @@ it('replays an incident as docs/record.md says', async () => {
   expect(await type(`netreel map last ${early} 2>&1 || :`)).toMatch(
     /outside the replay .* covers .*:\d\d to .*:\d\d\n/,
   );
+  const inspect = 'netreel at last end -- docker inspect broken';
+  const address = `$(${inspect} | grep -om1 '"IPAddress": "[0-9.]\\+' | cut -d'"' -f4)`;
+  expect(await type(`netreel trace ${address} host1:80 2>&1 || :`)).toContain('is the address of broken;');
   expect(await type(fork!, { '14:00': before })).toMatch(/nginx .* web\n/);
 });
 

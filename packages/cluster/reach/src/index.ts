@@ -10,11 +10,11 @@ export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js'
 export { explainLookup, explainLoss } from './explain/explain.js';
 export { type Header, formatEndpoint, hasPorts, headerOf } from './explain/header.js';
 export { Scene, listOf } from './explain/scene.js';
-export { type Resident, residentsOf, senderNamed, stoppedNames } from './parties.js';
+export { type Resident, containerWithAddress, residentsOf, senderNamed, stoppedNames } from './parties.js';
 export type { Branch, TraceState } from './trace/follow.js';
 export type { Hop } from './probe/hops.js';
 export { type Target, formatTarget, isLoopback, readTarget } from './trace/target.js';
-export { type TraceAnswer, traceConnection, traceRequest, traceState, traceStates } from './trace/trace.js';
+export { type Asked, type TraceAnswer, traceConnection, traceRequest, traceState, traceStates } from './trace/trace.js';
 export type { TracedFix } from './fix/trials.js';
 export { formatNft } from '@netreel/kernel';
 export { nftDeleteLine } from './fix/nft-lines.js';

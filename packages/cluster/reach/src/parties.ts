@@ -57,6 +57,9 @@ export function senderNamed(
   );
 }
 
+export const containerWithAddress = (fold: LabFold, text: string): Resident | undefined =>
+  residentsOf(fold).find(({ container }) => container?.endpoints.some(({ address }) => address === parseIpv4(text)));
+
 function clientAt({ lab }: LabFold, name: string, residents: readonly Resident[]): Resident | undefined {
   const address = lab.clone && parseIpv4(name);
   const host = lab.nodes.find((node) => node.kind === 'host' && node.address === address);

@@ -4,6 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import {
   type Target,
   type TraceAnswer,
+  containerWithAddress,
   residentsOf,
   revive,
   senderNamed,
@@ -39,6 +40,7 @@ export async function traceAt(
   const { index, at, fold } = await tablesOf(seeker, moment);
   const target = withServerAddress(fold, { from, target: asked }, evidence);
   const sender = senderNamed(fold, from);
+  if (sender?.kind === 'outside') mustNotBeContainer(fold, from);
   if (sender === undefined) {
     const tables = tablesAfterStart(copierOf(fold), at, from);
     if (tables === undefined) throw noSenderError(fold, from, at);
@@ -87,6 +89,16 @@ async function tablesOf(seeker: Seeker, moment: SimTime): Promise<{ index: RunIn
   const latest = at >= index.state.end ? index.latestTables : undefined;
   const fold = latest ?? (await seeker.tablesAt(at, [...seeker.lab.nodes.keys()])).fold;
   return { index, at, fold };
+}
+
+/** An address as the sender stands for a client outside, whose answers a container with that address would take. */
+function mustNotBeContainer(fold: LabFold, from: string): void {
+  const holder = containerWithAddress(fold, from);
+  if (holder === undefined) return;
+  throw new UserError(
+    EXIT.missing,
+    `${from} is the address of ${holder.name}; name that container. A client outside with this address gets no answer`,
+  );
 }
 
 function noSenderError(fold: LabFold, name: string, at: SimTime): UserError {
