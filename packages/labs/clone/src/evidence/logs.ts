@@ -17,7 +17,7 @@ import {
 } from './complaint-line.js';
 import { linksOf } from './declarations.js';
 import { type Directory, type Party, isActive } from './directory.js';
-import { type LoggedError, errorIn, mayHoldError } from './error-line.js';
+import { LINE_LENGTH_MAX, type LoggedError, errorIn, mayHoldError } from './error-line.js';
 import { isSecretKey } from './settings.js';
 import { symptomOf } from './troubles.js';
 
@@ -136,6 +136,7 @@ function linesOf(log: string): Line[] {
 
 function errorsIn(lines: readonly Line[], find: (line: string) => LoggedError | undefined): TimedError[] {
   const said = lines.map(({ text }) => text);
+  const requests = lines.map(({ atMs, text }) => ({ atMs, ...requestIn(text.slice(0, LINE_LENGTH_MAX)) }));
   return lines.flatMap(({ atMs, text }, place) => {
     let error = mayHoldError(text) ? find(text) : undefined;
     if (error && error.port === undefined) {
@@ -144,15 +145,15 @@ function errorsIn(lines: readonly Line[], find: (line: string) => LoggedError | 
       const attempt = /^connecting to .*/i.exec(said[place - 1] ?? '')?.[0];
       error = find([attempt, said[place], ...rest].join(' ')) ?? error;
     }
-    return error ? { ...error, atMs, isMended: isMended(requestIn(text).path, atMs, lines) } : [];
+    return error ? { ...error, atMs, isMended: isMended(requests[place]!, requests) } : [];
   });
 }
 
-function isMended(path: string | undefined, atMs: number, lines: readonly Line[]): boolean {
-  if (path === undefined) return false;
-  const statuses = lines
-    .filter((each) => each.atMs > atMs - SAME_EVENT_MS)
-    .map(({ text }) => requestIn(text))
-    .flatMap((each) => (each.path === path && each.status) || []);
+type TimedRequest = ReturnType<typeof requestIn> & Pick<Line, 'atMs'>;
+
+function isMended({ path, atMs }: TimedRequest, requests: readonly TimedRequest[]): boolean {
+  const statuses = requests
+    .filter((each) => each.status > 0 && each.path === path && each.atMs > atMs - SAME_EVENT_MS)
+    .map(({ status }) => status);
   return !statuses.every(isGoodStatus) && isGoodStatus(statuses.at(-1)!);
 }

@@ -35,19 +35,18 @@ export class Acquaintances {
   /** Returns the flows between `own` and its known peers. */
   note(directory: Directory, own: Party, { answered, callers = [], flows = [] }: Traffic): PeerFlows[] {
     const addresses = addressesOf(own);
-    const [outgoing, incoming] = [true, false].map((isOwn) =>
-      flows.filter(({ from, host }) => addresses.includes(host) !== isOwn && (isOwn || !addresses.includes(from))),
-    );
+    const outgoing = flows.filter(({ host }) => !addresses.includes(host));
+    const incoming = flows.filter(({ from, host }) => addresses.includes(host) && !addresses.includes(from));
     const holders = this.holders.get(own.id) ?? new Map<string, string>();
-    for (const each of [...answered, ...outgoing!.filter(({ kind }) => kind !== 'lost')]) {
+    for (const each of [...answered, ...outgoing.filter(({ kind }) => kind !== 'lost')]) {
       const peer = peerAt(directory, own, each);
       if (peer !== undefined) add(this.peers, own, peer);
       if (peer !== undefined && this.peers.get(own.id)?.includes(peer)) holders.set(`${each.host}:${each.port}`, peer);
     }
     this.holders.set(own.id, holders);
-    const called = incoming!.filter(({ kind }) => kind !== 'lost').map(({ from, port }) => ({ host: from, port }));
+    const called = incoming.filter(({ kind }) => kind !== 'lost').map(({ from, port }) => ({ host: from, port }));
     for (const each of [...callers, ...called]) this.noteCaller(directory, own, each);
-    return outgoing!.flatMap((each) => {
+    return outgoing.flatMap((each) => {
       const peer = holders.get(`${each.host}:${each.port}`) ?? peerAt(directory, own, each);
       return peer !== undefined && this.peers.get(own.id)?.includes(peer) ? { ...each, peer } : [];
     });

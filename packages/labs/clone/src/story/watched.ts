@@ -1,8 +1,8 @@
 // The connections that a story follows in one recorded state.
 
 import { OUTSIDE_ADDRESS } from '@netreel/host';
-import { type Target, formatTarget, readTarget } from '@netreel/reach';
-import { type Ipv4, formatIpv4, parseIpv4 } from '@netreel/wire';
+import { type Asked, type Target, formatTarget, readTarget } from '@netreel/reach';
+import { formatIpv4, parseIpv4 } from '@netreel/wire';
 import { labelOf } from '../cluster.js';
 import { type Directory, type Party, addressesOf, isActive } from '../evidence/directory.js';
 import { evidenceOf } from '../evidence/evidence.js';
@@ -13,14 +13,12 @@ import type { State } from '../record/stretch.js';
 export const WATCHED_KINDS = ['seen', 'declared', 'port', 'guessed', 'way-out'] as const;
 export type WatchedKind = (typeof WATCHED_KINDS)[number];
 
-export interface Watched {
+export interface Watched extends Asked {
   readonly kind: WatchedKind;
   /** Stays the same when an address changes. */
   readonly key: string;
   /** `app → db:5432`. */
   readonly label: string;
-  readonly from: string;
-  readonly target: Target;
   /** The names and addresses of both ends. */
   readonly ends: readonly string[];
   /** Somebody asks for it, so it is a fault even if it has never worked. */
@@ -35,8 +33,6 @@ export interface Watched {
   readonly needsHealth?: boolean | undefined;
   /** The service whose published port hides this one of a host's program. */
   readonly takenBy?: string | undefined;
-  /** The target, if that is a machine outside the cluster. */
-  readonly stranger?: Ipv4 | undefined;
   /** The id of the host or container from whose sockets alone the port is known. */
   readonly listener?: string;
 }
