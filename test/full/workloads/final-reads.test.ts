@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { TrialRun } from '@netreel/explore';
 import { type Outcome, evaluateSteps, runEmbedded, workloadCaveats } from '@netreel/lab';
 import { readScenario } from '@netreel/scenario';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
@@ -108,7 +109,7 @@ describe('after the work', () => {
 
   it.each([
     [{ host1: 'docker rm -f box' }, 'its clients were ended'],
-    [{ host1: 'docker rm -f db' }, 'no target answered after them'],
+    [{ host1: 'docker rm -f db' }, 'no target answered any more'],
     [{ fault: { 'power-loss': 'host1', 'for': '1s' } }, 'its clients were ended'],
   ])('%j leaves the earlier reads, and a caveat', async (step, why) => {
     const { failures, caveats } = await verdictOf(workload(), { wait: '5s' }, step);
@@ -148,6 +149,20 @@ describe('the command', () => {
     expect(stdout).toContain(`✓ no-lost-writes of w: ${first.checks.at(-1)!.evidence!.text}\n`);
     expect(stdout).toContain(first.history);
     expect((await call('verify', first.run)).status).toBe(0);
+  });
+
+  it('measures and checks end with the steps, in a run and in a search', async () => {
+    const late = { host1: 'docker run -d --name late redis:7 sleep 15' };
+    const scenario = {
+      ...JSON.parse(scenarioOf(late, workload(), { wait: '2s' })),
+      never: ['ContainerDied'],
+      measure: { traffic: { 'interface': 'db/eth0', 'take': 'rate', 'at-least': '5kbit' } },
+    };
+    writeFileSync(join(folder, 'ends.yaml'), JSON.stringify(scenario));
+    expect((await outcomeOf('run', 'ends.yaml')).checks.filter(({ held }) => !held)).toEqual([]);
+    const failuresOf = (keys) => new TrialRun(readScenario('lab.yaml', JSON.stringify(keys))).finish({}).failures;
+    expect(failuresOf(scenario)).toEqual([]);
+    expect(failuresOf({ ...scenario, steps: [...scenario.steps, { wait: '15s' }] })).toHaveLength(1);
   });
 
   it('the workload of an exported scenario ends by itself, and the export says so', async () => {

@@ -79,6 +79,8 @@ export interface ClientHistory {
   readonly group?: GroupHistory;
   /** Set if every key was answered after the scenario's end. Absent in runs of releases up to 0.7.0. */
   readonly settling?: Settling;
+  /** Its clients were ended after their work, and before their last reads. */
+  readonly isInterrupted?: true;
 }
 
 /** Why a workload did not come to its end. */

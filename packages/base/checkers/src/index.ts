@@ -1,5 +1,8 @@
 // Histories of clients' operations, and the checkers that judge them.
 
+export type { Circumstances, DataSource, TypedCommand } from './aftermath/circumstances.js';
+export { disturbs, wordsOf } from './aftermath/circumstances.js';
+export { type WorkloadVerdict, judgeWorkload } from './aftermath/verdict.js';
 export { type Anomaly, type LostSpan, type ShownOperation, byKey, finalReadsOf, lostSpanOf } from './anomaly.js';
 export type { CycleStep } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
@@ -25,6 +28,7 @@ export { judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { LOST_WRITE, findLostWrites } from './lost-writes.js';
 export type { Model } from './models.js';
+export { type HistoryPart, joinHistoryParts } from './partial-history.js';
 export type { ReadBackRecord, ReadPage, Reading, SentWrite } from './read-back.js';
 export { judgeReadBack, provenWritesOf, withoutEchoes } from './read-back.js';
 export { ISOLATION_LEVELS, type IsolationLevel, findIsolationAnomaly } from './transactions/isolation.js';

@@ -3,9 +3,10 @@
 import { DrillWatch, SequenceWatch, SubscriptionLog, latestLinesOf } from '@netreel/drill';
 import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
-import { type AnyRecord, BrokenAssertion, type Recording, type SimTime, Underlay, formatTime } from '@netreel/sim';
+import { type AnyRecord, BrokenAssertion, NEVER, type Recording, type SimTime, Underlay,
+  formatTime } from '@netreel/sim';
 import { type ReachFilter, judgeReach, surveyReach } from '@netreel/reach';
-import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
+import { CaveatCollector, Judge, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, judgePings,
@@ -70,6 +71,8 @@ export class TrialRun {
   readonly subscriptions = new SubscriptionLog();
   private readonly lookaheadNs: number;
   private sink: CommitSink | undefined;
+  /** What the checks of the whole lab said when the steps had ended, if final reads follow. */
+  private beforeSettling: readonly Judgement[] | undefined;
 
   constructor(given: Scenario, private readonly parts: TrialParts = {}) {
     const { branch, cutOffs, beside, guests, sink, computed } = parts;
@@ -203,8 +206,12 @@ export class TrialRun {
             + `of ${Math.ceil(limitMs / 1000)} s of wall time`, ...(watch && { logs: latestLinesOf(this.fold) }) },
           phases);
         }
+        // A drill and a series watch the recovery for as long as they last.
+        const settlesFrom = watch ?? phases ?? this.beforeSettling ? NEVER : operator.settlesFrom();
+        if (settlesFrom < next) this.beforeSettling = this.judgeAt(settlesFrom);
         ending = this.advance(phases?.begun);
-        if (until !== undefined && judge.violations().some(({ name, detail, trouble = kindOf(detail) }) =>
+        if (until === undefined || this.beforeSettling !== undefined) continue;
+        if (judge.violations().some(({ name, detail, trouble = kindOf(detail) }) =>
           isSame(until, { check: name, trouble }))) break;
       }
     } catch (error) {
@@ -213,9 +220,8 @@ export class TrialRun {
     }
     operator.abandon(world.until);
     kept.world = world;
-    for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (phases === undefined) {
-      const all = judge.end(world.until);
+      const all = (operator.isCutShort ? undefined : this.beforeSettling) ?? this.judgeAt(world.until);
       const judgements = [...operator.isCutShort ? judgementsOfCutRun(all) : all,
         ...this.names === undefined ? [] : judgePings(operator.results, this.names, this.meanwhile.length > 0),
         ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter), this.meanwhile.length > 0)];
@@ -223,10 +229,15 @@ export class TrialRun {
     }
     if (ending !== undefined) phases.isOver(world.until);
     const { begun: schedules, hasRecovered } = phases;
-    const all = judge.end(world.until);
+    const all = this.judgeAt(world.until);
     const judgements = operator.isCutShort ? judgementsOfCutRun(all) : all;
     return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judgements, world.until),
       series: { schedules, hasRecovered } };
+  }
+
+  private judgeAt(endsAt: SimTime): readonly Judgement[] {
+    for (const moment of questionsOf(this.scenario, [], endsAt).moments) this.judge.add(moment);
+    return this.judge.end(endsAt);
   }
 
   close(): void {

@@ -26,7 +26,7 @@ export const hostInputs = defineRecords({
   FaultLifted: { number: 20, fields: { id: 'text' } },
   /** A fault is about to hit the leader of a workload's group, which has these members. */
   LeaderAsked: { number: 3162, fields: { fault: 'text', group: 'text', members: 'json' } },
-  /** A scenario starts this workload, whose final reads wait for FinalReadsOrdered. */
+  /** The final reads of this workload wait for FinalReadsOrdered. Each repetition asks for reads in the meantime. */
   FinalReadsDeferred: { number: 3143, fields: { workload: 'text' } },
   /** The scenario has taken its last step. */
   FinalReadsOrdered: { number: 3141, fields: { workload: 'text' } },
@@ -47,7 +47,7 @@ export const hostEvents = defineRecords({
   /** A line at the prompt of a ShellOpened. `setUp`: the commands that give another shell the state of this one. */
   ShellLineBegan: { number: 3045, fields: { call: 'int', line: 'text', setUp: 'text' } },
   ShellLineEnded: { number: 3046, fields: { call: 'int', exitCode: 'int' } },
-  /** The history of a workload that waits for FinalReadsOrdered, as it would print it now. */
+  /** The next part of a checked workload's history, after its clients' work. */
   InterimHistoryKept: { number: 3142, fields: { workload: 'text', history: 'text' } },
   /** So many connections of a container were opened and then refused or reset within `spanNs`. Most of them,
    * `toServer`, went to `address` and `port`. `faults`: those in force, in words. */

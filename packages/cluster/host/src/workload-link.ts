@@ -2,7 +2,7 @@
 // faults ask for the leaders of their groups.
 
 import type { EngineTables } from '@netreel/engine';
-import type { WorkloadLink } from '@netreel/process';
+import type { ReadOrder, WorkloadLink } from '@netreel/process';
 import type { AnyRecord, Machine, SimTime } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
 import { containersEvenIfStopped } from './fault/named.js';
@@ -17,6 +17,8 @@ interface LeaderQuestion {
 
 export class NodeWorkloads implements WorkloadLink {
   private readonly deferred = new Set<string>();
+  /** By the name of each workload that a scenario has started: asks its clients for reads. */
+  private readonly readers = new Map<string, ((order: ReadOrder) => void) | undefined>();
   /** By group: asks its clients for the leader. */
   private readonly leaders = new Map<string, () => string | undefined>();
 
@@ -29,8 +31,8 @@ export class NodeWorkloads implements WorkloadLink {
   /** Acts on an input; false if it is not about workloads. */
   takes(input: AnyRecord): boolean {
     const { workload } = input as unknown as { workload: string };
-    if (input.type === 'FinalReadsDeferred') this.deferred.add(workload);
-    else if (input.type === 'FinalReadsOrdered') this.deferred.delete(workload);
+    if (input.type === 'FinalReadsDeferred') this.order(workload, 'read');
+    else if (input.type === 'FinalReadsOrdered') this.order(workload, 'settle');
     else if (input.type === 'LeaderAsked') this.reportLeader(input as unknown as LeaderQuestion);
     else return false;
     return true;
@@ -42,6 +44,12 @@ export class NodeWorkloads implements WorkloadLink {
 
   isDeferred(workload: string): boolean {
     return this.deferred.has(workload);
+  }
+
+  followOrders(workload: string, onOrder: (order: ReadOrder) => void): boolean {
+    if (!this.readers.has(workload)) return false;
+    this.readers.set(workload, onOrder);
+    return true;
   }
 
   keepInterim(workload: string, history: string): void {
@@ -56,6 +64,13 @@ export class NodeWorkloads implements WorkloadLink {
     const { lab, index } = this.machine;
     const address = addressOfHost(lab, name, lab.nodes[index]!.address);
     return address === undefined ? undefined : { address, nameServer: gatewayOf(lab, index) };
+  }
+
+  private order(workload: string, order: ReadOrder): void {
+    if (order === 'read') this.deferred.add(workload);
+    else this.deferred.delete(workload);
+    if (!this.readers.has(workload)) this.readers.set(workload, undefined);
+    this.readers.get(workload)?.(order);
   }
 
   private reportLeader({ fault, group, members: all }: LeaderQuestion): void {

@@ -2,7 +2,7 @@ export { World } from './world.js';
 export type { BecomeNode, CommitSink, Ending, WorldOptions } from './world.js';
 export { WindowPlanner } from './window.js';
 export type { Window } from './window.js';
-export { isAnswer, isAnswerEvent, isLastAnswer, isOfHostFiles } from './operator.js';
+export { isAnswer, isAnswerEvent, isCrash, isLastAnswer, isOfHostFiles } from './operator.js';
 export type { Operator, Order } from './operator.js';
 export { DatedOperator } from './dated-operator.js';
 export { RecordedOperator } from './recorded-operator.js';
@@ -51,3 +51,4 @@ export type { DeployedService, Deployment, ProjectSettings } from './scenario/de
 export type { OwnCode, TestPlan } from './scenario/spec.js';
 export type { Marker, Measure, Quantity, StepChoice } from './scenario/measure.js';
 export { isWorkload } from './scenario/spec.js';
+export { endOfSteps } from './scenario/final-read-orders.js';

@@ -45,7 +45,12 @@ export function isAnswer(record: HistoryRecord): boolean {
 
 /** Whether an operator has to see the event. */
 export function isAnswerEvent(event: AnyRecord): boolean {
-  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event);
+  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event) || isCrash(event);
+}
+
+/** Whether a container has ended that its restart policy starts again. */
+export function isCrash(event: AnyRecord): boolean {
+  return event.type === 'ContainerDied' && (event as { restarting?: boolean }).restarting === true;
 }
 
 /** Whether a file of the host itself changed, and not one of a container or a volume. */

@@ -16,6 +16,7 @@ import { LabOperator } from './lab-operator.js';
 import { LoopbackPorts } from './loopback-ports.js';
 import type { PlannedLab } from './options.js';
 import { nearestPlaces } from './recording.js';
+import { Happenings } from './workloads/happenings.js';
 
 /** Windows between two appends to the journal. */
 const WINDOWS_A_BATCH = 256;
@@ -68,6 +69,8 @@ const plainStage =
 
 export class Driver {
   readonly operator: LabOperator;
+  readonly happenings = new Happenings();
+  private isClosed = false;
   private readonly maker: NodeMaker;
   private readonly world: World;
   private readonly stage: Stage;
@@ -94,7 +97,10 @@ export class Driver {
         ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
         ...(images === undefined ? {} : { programs: images.programs }),
       },
-      recorder.sink,
+      (commit, node) => {
+        recorder.sink(commit, node);
+        this.happenings.see(commit, node);
+      },
     );
     ({ operator: this.operator, maker: this.maker, world: this.world } = this.stage);
     this.maker.onFailure = failureLog();
@@ -120,6 +126,18 @@ export class Driver {
       if (this.sockets === undefined) this.living ??= this.live();
       else this.loop?.wake();
     });
+  }
+
+  /** Lets `ns` pass at most. `isDone` is asked after each window, and by `recheck`. */
+  async waitUntil(isDone: () => boolean, ns: number): Promise<void> {
+    if (this.isClosed) throw new UserError(EXIT.wrong, 'the lab has ended');
+    if (!isDone()) await this.ask<void>((operator, end) => operator.waitUntil(isDone, ns, end));
+  }
+
+  /** For a condition of `waitUntil` that has changed outside the lab. */
+  recheck(): void {
+    this.operator.finishDue();
+    this.loop?.wake();
   }
 
   get failedAssertions(): readonly Judgement[] {
@@ -158,6 +176,7 @@ export class Driver {
 
   /** Ends the history; what it came to. */
   async close(): Promise<Closed> {
+    this.isClosed = true;
     await this.sockets?.close();
     this.loop?.stop();
     this.operator.abandon();

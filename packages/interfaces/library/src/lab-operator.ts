@@ -28,12 +28,20 @@ import {
 } from '@netreel/world';
 
 /** What somebody waits for: the end of a line, or a moment. */
-interface Task {
+interface Task extends Partial<Detachment> {
   /** The line is given up then; a wait is over. */
   readonly endsAt: SimTime;
   readonly session?: Session;
   readonly node: number;
   readonly end: (result: CommandResult | undefined) => void;
+}
+
+/** For a line that may go on in the background. */
+interface Detachment {
+  /** Once this holds, nobody waits any more. */
+  readonly isDone: () => boolean;
+  /** Hears of the line's end, even after that. */
+  readonly ended: (result: CommandResult) => void;
 }
 
 /** Hosts boot at 0 and get a moment to do so. */
@@ -93,7 +101,7 @@ export class LabOperator implements Operator {
   }
 
   /** Types a line; `end` hears what came of it, or of nothing when it took longer than `limitNs`. */
-  type(node: number, line: string, limitNs: number, end: Task['end']): void {
+  type(node: number, line: string, limitNs: number, end: Task['end'], detachment?: Detachment): void {
     const at = this.soonest;
     const session = openSession(
       line,
@@ -102,7 +110,7 @@ export class LabOperator implements Operator {
       this.engines.profileOf(node).api,
       this.files.on(node),
     );
-    const task: Task = { endsAt: at + limitNs, session, node, end };
+    const task: Task = { endsAt: at + limitNs, session, node, end, ...detachment };
     this.tasks.add(task);
     inCalendarOf(this.lab, () => this.goOn(task, session.start(at), at));
   }
@@ -134,6 +142,15 @@ export class LabOperator implements Operator {
 
   wait(ns: number, end: () => void): void {
     this.tasks.add({ endsAt: Math.max(this.until, this.clock()) + ns, node: 0, end });
+  }
+
+  /** Waits `ns` at most. `isDone` is asked after each window, and by `finishDue`. */
+  waitUntil(isDone: () => boolean, ns: number, end: () => void): void {
+    this.tasks.add({ endsAt: Math.max(this.until, this.clock()) + ns, node: 0, isDone, end });
+  }
+
+  finishDue(): void {
+    for (const task of this.tasks) if (task.endsAt <= this.until || task.isDone?.()) this.finish(task, undefined);
   }
 
   /** Nobody will live on: those who still wait are told so. */
@@ -189,7 +206,7 @@ export class LabOperator implements Operator {
 
   windowEnded(until: SimTime): void {
     if (until > this.until) this.until = until;
-    for (const task of this.tasks) if (task.endsAt <= this.until) this.finish(task, undefined);
+    this.finishDue();
   }
 
   /** Whoever has been answered goes on before any more time passes. */
@@ -206,13 +223,14 @@ export class LabOperator implements Operator {
   }
 
   private finish(task: Task, result: CommandResult | undefined): void {
+    if (result !== undefined) task.ended?.(result);
     if (!this.tasks.delete(task)) return;
-    for (const [call, owner] of this.taskOfCall) if (owner === task) this.taskOfCall.delete(call);
+    for (const [call, owner] of this.taskOfCall) if (owner === task && !task.ended) this.taskOfCall.delete(call);
     this.ended.push(() => task.end(result));
   }
 
   /** Kept in order of time; equal moments in the order in which they were given. */
-  private order(order: Order): void {
+  order(order: Order): void {
     let place = this.inputs.length;
     while (place > 0 && this.inputs[place - 1]!.at > order.at) place--;
     this.inputs.splice(place, 0, order);

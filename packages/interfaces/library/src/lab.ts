@@ -18,7 +18,8 @@ import { Recording } from './recording.js';
 import type { Tables } from './tables.js';
 import { type RunningTest, runningTest } from './test-runner.js';
 import { type Trace, inMilliseconds } from './trace.js';
-import { type WorkloadOptions, runWorkload } from './workload.js';
+import type { WorkloadOptions } from './workload.js';
+import { type WorkloadResult, Workloads } from './workloads/workloads.js';
 
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
 (Symbol as { asyncDispose?: symbol }).asyncDispose ??= Symbol.for('nodejs.asyncDispose');
@@ -60,6 +61,8 @@ export class Lab implements AsyncDisposable {
   private readonly pending = new Set<{ readonly promise?: Promise<unknown> }>();
   /** With the host of outside services. */
   private readonly allHosts: readonly Host[];
+  private readonly workloads: Workloads;
+  private hasEnded = false;
   private faultCount = 0;
   private ending: Promise<void> | undefined;
 
@@ -77,7 +80,7 @@ export class Lab implements AsyncDisposable {
       .map(
         ({ name, index }) =>
           new Host(name, {
-            type: (line, within) => this.type(index, line, within),
+            type: (line, within) => this.workloads.aroundCommand(line, () => this.type(index, line, within)),
             failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
             watched: (work) => this.watched(work),
             now: () => this.driver.operator.until,
@@ -86,6 +89,14 @@ export class Lab implements AsyncDisposable {
       );
     const outsideHost = planned.lab.nodes.find(({ isOutside }) => isOutside)?.name;
     this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
+    this.workloads = new Workloads({
+      seed: this.seed,
+      driver,
+      limitNs: planned.limitNs,
+      pass: (ns) => this.pass(ns),
+      faultEnds: () => [...this.faults.values()].filter((end) => end > driver.operator.until),
+      nodeOf: (host) => planned.lab.nodes.findIndex(({ name }) => name === this.host(host).name),
+    });
   }
 
   /** The seed of all random numbers. The same test with the same seed has the same history. */
@@ -138,7 +149,7 @@ export class Lab implements AsyncDisposable {
 
   /** Lets virtual time pass. */
   async wait(time: Duration): Promise<void> {
-    await this.pass(nanosecondsOf('wait', time));
+    await this.workloads.during(this.pass(nanosecondsOf('wait', time)));
   }
 
   /** Injects a fault; it is active on all nodes when the promise resolves. Throws for an invalid key or value. */
@@ -151,6 +162,8 @@ export class Lab implements AsyncDisposable {
       throw new UserError(EXIT.wrong, `fault.id: fault ${id} already exists; lift it first`);
     }
     this.faultCount++;
+    const reads = this.workloads.beforeFault();
+    if (reads !== undefined) await reads;
     const until = forNs === undefined ? NEVER : operator.soonest + forNs;
     this.faults.set(id, until);
     await this.orderEverybody(
@@ -234,27 +247,16 @@ export class Lab implements AsyncDisposable {
    */
   workload(options: WorkloadOptions): Promise<readonly HistoryOperation[]> {
     return this.watched(async () => {
-      const { operator } = this.driver;
-      const since = operator.until;
-      const { check, anomaly, history } = await runWorkload(
-        {
-          seed: this.seed,
-          now: () => operator.until,
-          pass: (ns) => this.pass(ns),
-          faultEnds: () => [...this.faults.values()].filter((end) => end > operator.until),
-          type: (host, line, lastsNs) => this.host(host).try(line, { within: `${lastsNs + this.planned.limitNs}ns` }),
-        },
-        options,
-      );
-      if (anomaly === undefined) return history;
-      const complaint = [`${anomaly.kind}: ${anomaly.detail}`, ...anomalyLines(anomaly)].join('\n    ');
-      throw this.noted(new CheckFailed(check, complaint, this.place(since)));
+      this.mustLive();
+      const result = await this.workloads.run(options);
+      if (result.anomaly !== undefined) throw this.failureOf(result);
+      return result.history;
     });
   }
 
   /**
    * Ends the lab: for `afterEach`, where there is no `await using`. Its recording stays. Throws {@link CheckFailed} if
-   * an assertion in one of its programs has failed.
+   * an assertion in one of its programs has failed, or if a fault after a workload has lost its data.
    */
   end(): Promise<void> {
     this.ending ??= this.close();
@@ -269,12 +271,24 @@ export class Lab implements AsyncDisposable {
   private async close(): Promise<void> {
     // A line in the background ends with the lab, and that is no mistake of the test.
     for (const { promise } of this.pending) promise?.catch(() => undefined);
+    const late = this.workloads.needFinalReads
+      ? await this.workloads.finish().then(
+          (result) => result && this.failureOf(result),
+          (error: Error) => error,
+        )
+      : undefined;
+    this.hasEnded = true;
     const closed = await this.driver.close();
-    const [failure] = this.driver.failedAssertions.map(({ name, detail, at = closed.until }) =>
+    const [failure = late] = this.driver.failedAssertions.map(({ name, detail, at = closed.until }) =>
       this.noted(new CheckFailed(name, detail, { ...this.place(at), now: at })),
     );
     await this.recording.close(closed);
     if (failure !== undefined) throw failure;
+  }
+
+  private failureOf({ check, anomaly, since }: WorkloadResult): CheckFailed {
+    const complaint = [`${anomaly!.kind}: ${anomaly!.detail}`, ...anomalyLines(anomaly!)].join('\n    ');
+    return this.noted(new CheckFailed(check, complaint, this.place(since)));
   }
 
   private async type(node: number, line: string, within: Duration | undefined): Promise<Result> {
@@ -284,7 +298,7 @@ export class Lab implements AsyncDisposable {
     const result = await this.driver.ask<Omit<Result, 'at'> | undefined>((operator, end) =>
       operator.type(node, line, limitNs, end),
     );
-    if (result === undefined && this.ending !== undefined) {
+    if (result === undefined && this.hasEnded) {
       throw new UserError(EXIT.wrong, `the lab ended before this command did: ${line}`);
     }
     const { exit, stdout, stderr } = result ?? { exit: -1, stdout: '', stderr: '' };
@@ -350,7 +364,7 @@ export class Lab implements AsyncDisposable {
   }
 
   private mustLive(): void {
-    if (this.ending !== undefined) throw new UserError(EXIT.wrong, 'the lab has ended');
+    if (this.hasEnded) throw new UserError(EXIT.wrong, 'the lab has ended');
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { type ClientsPlan, type RequestPlan, type StreamVisit, type VisitPlan, areInOrder, retriesNs,
   writeCheckpoints, writeRetry, writingRequestOf,
-  finalReadsNsOf } from '@netreel/load';
+  dataSourceOf, finalReadsNsOf } from '@netreel/load';
 import { HOUR, MINUTE, SECOND, pausedNs, writeDuration } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { PERCENTILES, type Percentile } from '@netreel/views';
@@ -125,7 +125,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
     workload: { name, lastsNs, intervalNs: !check && workload.clients ? 0 : intervalNs, container,
       ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
-      ...(plan && { finalReadsNs: finalReadsNsOf(plan) }),
+      ...(plan && { finalReadsNs: finalReadsNsOf(plan), source: dataSourceOf(plan, `${host}/${container}`) }),
       ...(check && targets.length > 0 && { targets }) } };
 }
 

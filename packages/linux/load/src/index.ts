@@ -2,6 +2,7 @@ export { loadPrograms } from './catalogue.js';
 export { areInOrder, writeCheckpoints } from './checkpoints.js';
 export { type Reply, extracted } from './clients/answer.js';
 export { Awaited } from './clients/awaited.js';
+export { dataSourceOf } from './clients/data-source.js';
 export { finalReadsNsOf } from './clients/ending.js';
 export { leaderAt } from './clients/group.js';
 export { runClients } from './clients/clients.js';

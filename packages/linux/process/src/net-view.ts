@@ -109,13 +109,18 @@ export interface NetView {
   setSysctl(key: string, value: string): string | undefined;
 }
 
+/** `read`: one pass over all keys, between two steps. `settle`: the final reads. */
+export type ReadOrder = 'read' | 'settle';
+
 /** What a checked workload learns of the lab and tells it. */
 export interface WorkloadLink {
   /** When each fault that is in force in the lab will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   /** Whether a scenario holds back the final reads of this workload. */
   isDeferred(workload: string): boolean;
-  /** Records a history that counts if the workload cannot come to its end. */
+  /** False if no scenario or test has started the workload, so that no order will come. */
+  followOrders(workload: string, onOrder: (order: ReadOrder) => void): boolean;
+  /** Records the next part of a history, which counts if the workload cannot come to its end. */
   keepInterim(workload: string, history: string): void;
   /** Lets faults ask which member the clients of a group take for its leader. */
   followLeader(group: string, leader: () => string | undefined): void;

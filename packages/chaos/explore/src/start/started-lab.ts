@@ -53,7 +53,7 @@ export function startedLab(given?: { readonly trial: TrialRun; readonly history:
     trial = undefined;
   };
   // The final reads have to wait for the faults, which a started lab does not know yet.
-  const readsBefore = (at: SimTime): boolean => trial!.operator.finalReads.nextAt() < at;
+  const readsBefore = (at: SimTime): boolean => trial!.operator.finalReads.mayOrderBefore(at);
   const runRest = (job: Job, startedMs?: number): Report => {
     const { steps, meanwhile = [] } = readOf(job);
     if (history !== undefined) trial!.recordTo(undefined);

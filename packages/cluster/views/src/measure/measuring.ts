@@ -1,7 +1,7 @@
 // Takes a scenario's measures from the history of a run and the results of its steps.
 
 import { NEVER, SECOND, type SimTime } from '@netreel/sim';
-import type { Availability, Measure, Scenario, StepResult } from '@netreel/world';
+import { type Availability, type Measure, type Scenario, type StepResult, endOfSteps } from '@netreel/world';
 import type { CaveatGroup } from '../caveats.js';
 import { type FreeWork, freeWorkCaveats, unwatchedCaveats } from './free-work.js';
 import { HistoryTap } from './history-tap.js';
@@ -89,7 +89,7 @@ export class Measuring {
       if (!read.has(key)) read.set(key, Requests.read(outputs.get(name) ?? '', operation));
       return read.get(key)!;
     };
-    const run = { results, endsAt, mask, requestsOf };
+    const run = { results, endsAt: Math.min(endsAt, endOfSteps(this.scenario, results)), mask, requestsOf };
     const taken = this.watched.map((take) => take(run));
     const measures = taken.map(({ exposure: _exposure, periods: _periods, ...measurement }) => measurement);
     const ended = [...outputs.keys()].flatMap((name) => {

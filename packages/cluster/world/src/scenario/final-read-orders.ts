@@ -1,8 +1,10 @@
 // Orders the final reads of a scenario's checked workloads, once its steps and its counted faults are over.
+// Reads around the commands before that show whether a command or a fault has changed the data.
 
-import { type HistoryRecord, type LabSpec, MINUTE, NEVER, type SimTime, Underlay } from '@netreel/sim';
-import type { Order } from '../operator.js';
-import type { CommandStep, FaultStep } from './spec.js';
+import { disturbs } from '@netreel/checkers';
+import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay } from '@netreel/sim';
+import { type Order, isCrash } from '../operator.js';
+import type { CommandStep, FaultStep, Scenario, Step, StepResult } from './spec.js';
 
 /** The final reads wait this long for a fault that ends after so many messages. */
 const COUNTED_MAX_NS = 5 * MINUTE;
@@ -11,10 +13,16 @@ export interface RunningWorkload {
   readonly step: CommandStep;
   readonly node: number;
   readonly startedAt: SimTime;
-  /** Its history before the last step. */
-  interim?: string;
+  /** The parts of its history that it has handed over, and when the first one came. */
+  parts?: string[];
+  readAt?: SimTime;
   /** When its final reads were ordered. */
   orderedAt?: SimTime;
+}
+
+interface Gap {
+  readonly at: SimTime;
+  readonly next: number;
 }
 
 export class FinalReadOrders {
@@ -23,6 +31,10 @@ export class FinalReadOrders {
   readonly spentAt: Record<string, SimTime> = {};
   /** The rules with a count that are in force, and those of their named senders that still count. */
   private readonly counted = new Map<string, { readonly senders: Set<number>; readonly isTimed: boolean }>();
+  /** When containers ended that their restart policies started again. */
+  readonly crashes: SimTime[] = [];
+  /** The coming moments between steps, each with the index of the step that follows it. */
+  private gaps: Gap[] = [];
   private busyUntil: SimTime = 0;
   private parent: { readonly orders: FinalReadOrders; readonly at: SimTime } | undefined;
   /** From then on a fork gives the orders. */
@@ -30,7 +42,7 @@ export class FinalReadOrders {
 
   /** `stepsEndAt` says when the last step is over, and NEVER until that is known. */
   constructor(
-    private readonly lab: LabSpec,
+    private readonly scenario: Scenario,
     private readonly stepsEndAt: () => SimTime,
   ) {}
 
@@ -51,6 +63,16 @@ export class FinalReadOrders {
     return orderOf('FinalReadsDeferred', workload, workload.startedAt);
   }
 
+  /** No step runs at this time, and the one with the index `next` follows. */
+  noteGap(at: SimTime, next: number): void {
+    if (this.idleAt(at).length > 0) this.gaps.push({ at, next });
+  }
+
+  /** Whether an order would be due before `at` if the scenario had other later steps or faults. */
+  mayOrderBefore(at: SimTime): boolean {
+    return this.nextAt() < at || this.gaps.some((gap) => gap.at < at);
+  }
+
   /** No order is given before this time. */
   holdUntil(at: SimTime): void {
     this.busyUntil = Math.max(this.busyUntil, at);
@@ -58,7 +80,7 @@ export class FinalReadOrders {
 
   faultBegan({ rules, forNs }: FaultStep): void {
     for (const { id, from } of rules.filter(({ count }) => count > 0)) {
-      const senders = this.lab.nodes.flatMap(({ name }, node) => (from.includes(name) ? node : []));
+      const senders = this.scenario.lab.nodes.flatMap(({ name }, node) => (from.includes(name) ? node : []));
       this.counted.set(id, { senders: new Set(senders), isTimed: forNs !== undefined });
     }
   }
@@ -66,29 +88,57 @@ export class FinalReadOrders {
   observe(node: number, { body, at }: HistoryRecord): void {
     const { id, workload, history } = body as unknown as { id: string; workload: string; history: string };
     if (body.type === 'InterimHistoryKept') {
-      for (const each of this.workloads) if (each.step.workload!.name === workload) each.interim = history;
+      for (const each of [...this.workloads].filter(({ step }) => step.workload!.name === workload)) {
+        (each.parts ??= []).push(history);
+        each.readAt ??= at;
+      }
     }
+    if (this.workloads.size > 0 && isCrash(body)) this.crashes.push(at);
     const senders = body.type === 'FaultRemoved' ? this.counted.get(id)?.senders : undefined;
     // Each sender has a count of its own. Where the rule names none, some may never send such a message.
     senders?.delete(node);
     if (senders?.size !== 0) return;
     this.counted.delete(id);
     this.spentAt[id] = at;
-    this.holdUntil(at + Underlay.of(this.lab).lookaheadNs);
+    this.holdUntil(at + Underlay.of(this.scenario.lab).lookaheadNs);
   }
 
   /** NEVER while no workload waits, or the time is not known. */
   nextAt(): SimTime {
     if (this.workloads.size === 0 && this.parent === undefined) return NEVER;
-    const at = this.all.some(({ orderedAt }) => orderedAt === undefined) ? this.dueAt() : NEVER;
-    return at < this.forkedAt ? at : NEVER;
+    const gap = this.gaps.find((each) => this.needsReads(each) && this.idleAt(each.at).length > 0);
+    return gap?.at ?? this.finalAt();
   }
 
   take(until: SimTime): Order[] {
-    const at = this.nextAt();
+    if (this.workloads.size === 0 && this.parent === undefined) return [];
+    const repeated = this.gaps
+      .filter((gap) => gap.at < until && this.needsReads(gap))
+      .flatMap(({ at }) => this.idleAt(at).map((each) => orderOf('FinalReadsDeferred', each, at)));
+    this.gaps = this.gaps.filter(({ at }) => at >= until);
+    const at = this.finalAt();
     const waiting = at < until ? this.all.filter(({ orderedAt }) => orderedAt === undefined) : [];
     for (const each of waiting) each.orderedAt = at;
-    return waiting.map((each) => orderOf('FinalReadsOrdered', each, at));
+    return [...repeated, ...waiting.map((each) => orderOf('FinalReadsOrdered', each, at))];
+  }
+
+  /** The workloads whose clients have done their work by then, and which wait for their final reads. */
+  private idleAt(at: SimTime): RunningWorkload[] {
+    return this.all.filter(
+      ({ orderedAt, startedAt, step }) => orderedAt === undefined && startedAt + step.workload!.lastsNs <= at,
+    );
+  }
+
+  /** The final reads follow the last step anyway. Without a fault, there is nothing to tell a command from. */
+  private needsReads({ next }: Gap): boolean {
+    const { steps, meanwhile = [] } = this.scenario;
+    const adjoinsCommand = next < steps.length && [next - 1, next].some((index) => steps[index]?.kind === 'command');
+    return adjoinsCommand && (this.parent !== undefined || meanwhile.length > 0 || hasFault(steps));
+  }
+
+  private finalAt(): SimTime {
+    const at = this.all.some(({ orderedAt }) => orderedAt === undefined) ? this.dueAt() : NEVER;
+    return at < this.forkedAt ? at : NEVER;
   }
 
   private dueAt(): SimTime {
@@ -101,6 +151,30 @@ export class FinalReadOrders {
       ...this.all.map(({ startedAt, step }) => startedAt + step.workload!.lastsNs),
     );
   }
+}
+
+/** When the scenario's steps had ended, if final reads have made the run last longer; else NEVER. */
+export function endOfSteps(
+  { lab }: Pick<Scenario, 'lab'>,
+  results: readonly Pick<StepResult, 'step' | 'endedAt' | 'readAt'>[],
+): SimTime {
+  if (!results.some(({ readAt }) => readAt !== undefined)) return NEVER;
+  const last = results
+    .filter(({ step }) => step.kind !== 'command' || mustEnd(step))
+    .reduce((latest, { endedAt, readAt = endedAt }) => Math.max(latest, readAt), 0);
+  return last + Underlay.of(lab).lookaheadNs;
+}
+
+/** A background command of which nobody expects anything may run for ever. */
+export const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
+
+const knownFaults = new WeakMap<readonly Step[], boolean>();
+
+/** It is asked in every window, so the answer is cached. */
+function hasFault(steps: readonly Step[]): boolean {
+  const isFault = (step: Step): boolean => step.kind === 'fault' || (step.kind === 'command' && disturbs(step.command));
+  if (!knownFaults.has(steps)) knownFaults.set(steps, steps.some(isFault));
+  return knownFaults.get(steps)!;
 }
 
 function orderOf(type: string, { node, step }: RunningWorkload, at: SimTime): Order {

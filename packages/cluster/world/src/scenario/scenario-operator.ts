@@ -2,11 +2,12 @@
 // It sits one hop of the underlay away from every host: whatever it orders arrives no sooner than that.
 
 import { type AnyRecord, NEVER, SECOND, type HistoryRecord, type SimTime, Underlay, assert } from '@netreel/sim';
+import { joinHistoryParts } from '@netreel/checkers';
 import { hostFileChange, lineWith } from '@netreel/host';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
 import { complaintsAbout } from './expect.js';
-import { FinalReadOrders, type RunningWorkload } from './final-read-orders.js';
+import { FinalReadOrders, type RunningWorkload, endOfSteps, mustEnd } from './final-read-orders.js';
 import { LeaderFaults } from './leader-faults.js';
 import { RepeatedTests, awaitsTests } from './repeated-tests.js';
 import { type CommandResult, type Session, openSession } from './session.js';
@@ -26,8 +27,6 @@ const NO_ORDERS: readonly Order[] = [];
 
 const QUIET: ReadonlySet<Step['kind']> = new Set(['wait', 'phase', 'gather', 'check']);
 
-/** A background command nobody expects anything of may run for ever. */
-const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
 /** Whether the step `next` waits for a command that runs in the background. */
 const awaits = (next: Step | undefined, step: CommandStep): boolean =>
   (next?.kind === 'gather' ? mustEnd(step) && step.workload === undefined : awaitsTests(next, step));
@@ -76,7 +75,7 @@ export class ScenarioOperator implements Operator {
     this.saved = beside?.saved ?? new Map();
     this.engines = beside?.engines ?? new HostEngines(lab);
     this.calls = callsBefore;
-    this.finalReads = new FinalReadOrders(lab, () => this.stepsEndAt());
+    this.finalReads = new FinalReadOrders(scenario, () => this.stepsEndAt());
     this.leaderFaults = new LeaderFaults(lab);
     this.endsEarly = callsBefore === 0;
     this.isSettingUp = scenario.steps.some(isWorkload);
@@ -145,11 +144,11 @@ export class ScenarioOperator implements Operator {
     if (isLastAnswer(record)) this.sessionOfCall.delete(call);
     const at = record.at + this.distanceNs;
     this.goOn(running, running.session.answered(record.body, at), at);
-    const { interim, session: { result } } = running;
+    const { parts, session: { result } } = running;
     if (result === undefined) return;
     // A later step may end the clients of a workload, as by the removal of their container.
-    const isEnded = interim !== undefined && result.exit !== 0;
-    this.ended(running, isEnded ? { exit: 0, stdout: interim, stderr: '' } : result, record.at);
+    const stdout = parts !== undefined && result.exit !== 0 && joinHistoryParts(parts, true);
+    this.ended(running, stdout === false ? result : { exit: 0, stdout, stderr: '' }, record.at);
   }
 
   windowEnded(until: SimTime): void {
@@ -160,6 +159,15 @@ export class ScenarioOperator implements Operator {
     return !this.hasStepsLeft() && this.retry === undefined && this.orders.length === 0
       && this.freeAt !== NEVER && this.livedUntil >= this.restUntil && !this.leaderFaults.isWaiting
         && ![...this.running.values()].some((running) => mustEnd(running.step)) && this.finalReads.all.length === 0;
+  }
+
+  /** `endOfSteps` as soon as it is known, and NEVER before. */
+  settlesFrom(): SimTime {
+    const { finalReads, leaderFaults } = this;
+    if (finalReads.workloads.size === 0 || this.stepsEndAt() === NEVER || leaderFaults.isWaiting) return NEVER;
+    const open = [...this.running.values()].filter(({ step }) => mustEnd(step));
+    if (open.some(({ readAt }) => readAt === undefined)) return NEVER;
+    return endOfSteps(this.scenario, [...this.results, ...open.map((each) => ({ ...each, endedAt: NEVER }))]);
   }
 
   /** Background commands without an expectation that were still running when the scenario was over. */
@@ -260,6 +268,7 @@ export class ScenarioOperator implements Operator {
     if (step.kind === 'command') {
       this.freeAt = !step.background ? NEVER : step.abreast === true ? at : at + this.scenario.thinkTimeNs;
       this.begin(step, index, at, at);
+      if (step.background) this.noteGaps(NEVER);
       return;
     }
     if (step.kind === 'fault' && step.leader !== undefined) {
@@ -272,7 +281,16 @@ export class ScenarioOperator implements Operator {
       this.restUntil = endedAt;
     }
     this.freeAt = endedAt + this.scenario.thinkTimeNs;
+    // Reads right after a fault would use up its count of messages.
+    this.noteGaps(endedAt > at ? endedAt : NEVER);
     this.carryOut(step, index, at, endedAt);
+  }
+
+  /** The next step may have a time of its own, long after the last one has ended at `endedAt`. */
+  private noteGaps(endedAt: SimTime): void {
+    const beforeNext = (this.scenario.steps[this.next]?.at ?? 0) - this.scenario.thinkTimeNs;
+    if (endedAt !== NEVER) this.finalReads.noteGap(endedAt, this.next);
+    if (beforeNext > this.freeAt) this.finalReads.noteGap(beforeNext, this.next);
   }
 
   private askForLeader(step: FaultStep, index: number, at: SimTime): void {
@@ -334,9 +352,10 @@ export class ScenarioOperator implements Operator {
   }
 
   private ended(running: Running, result: CommandResult, at: SimTime): void {
-    const { step, index, interim } = running;
+    const { step, index, readAt } = running;
     this.running.delete(index);
-    const spentAt = this.finalReads.workloads.delete(running) && { ...this.finalReads.spentAt };
+    const { workloads, spentAt, crashes } = this.finalReads;
+    const ofWorkload = workloads.delete(running) && { spentAt: { ...spentAt }, crashes: [...crashes] };
     this.finalReads.holdUntil(at + this.distanceNs);
     const isBeside = index >= this.scenario.steps.length;
     const complaints = isBeside && step.expect === undefined ? [] : complaintsAbout(step.expect, result);
@@ -350,10 +369,11 @@ export class ScenarioOperator implements Operator {
     // Whoever gathers goes on behind the last one.
     const gathers = awaits(this.scenario.steps[this.next], step) && this.freeAt < freeAt;
     if (!step.background || gathers) this.freeAt = freeAt;
+    if (!step.background || gathers) this.noteGaps(at + this.distanceNs);
     const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
     this.isCutShort ||= failsSetUp;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
-      ...(interim !== undefined && { interim }), ...(spentAt && { spentAt }), ...(failsSetUp && { failsSetUp }) });
+      ...(readAt !== undefined && { readAt }), ...ofWorkload, ...(failsSetUp && { failsSetUp }) });
   }
 
   private report(result: StepResult): void {

@@ -1,6 +1,6 @@
 // A scenario as data: what a scenario file says once it has been read and found right.
 
-import type { CheckName } from '@netreel/checkers';
+import type { CheckName, DataSource } from '@netreel/checkers';
 import type { FaultRule } from '@netreel/host';
 import type { LabSpec, Pauses, SimTime } from '@netreel/sim';
 import type { Deployment } from './deployment.js';
@@ -73,6 +73,8 @@ export interface Workload {
   readonly checksReadBack?: true;
   /** Set if its final reads wait for the scenario's last step: how long they may then take. */
   readonly finalReadsNs?: number;
+  /** Set for a workload with operations. */
+  readonly source?: DataSource;
   /** Set if the command is one run of tests, which the operator repeats. */
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */
@@ -255,8 +257,10 @@ export interface StepResult {
   readonly stderr: string;
   /** Empty when every expectation held; else what was expected and what came, a line each. */
   readonly complaints: readonly string[];
-  /** Of a checked workload: its history before the last step. That is also its output if its clients were ended. */
-  readonly interim?: string;
+  /** Of a checked workload: when it had first read its data after the work. All later time is its checker's. */
+  readonly readAt?: SimTime;
+  /** Of a checked workload: when containers ended that their restart policies started again. */
+  readonly crashes?: readonly SimTime[];
   /** Of a checked workload: when each fault rule with a count had ended, by its id. */
   readonly spentAt?: Readonly<Record<string, SimTime>>;
   /** It is the first that failed before the first workload, and no step has started since. */

@@ -31,7 +31,7 @@ export class TracedOperator extends LabOperator {
     super(planned.lab, planned.files);
   }
 
-  override type(...[node, command, limitNs, end]: Parameters<LabOperator['type']>): void {
+  override type(...[node, command, limitNs, end, detachment]: Parameters<LabOperator['type']>): void {
     const host = this.planned.lab.nodes[node]!.name;
     const call: Call = {
       step: { ...HEAD, kind: 'command', host, command, background: false },
@@ -39,10 +39,16 @@ export class TracedOperator extends LabOperator {
       endedAt: Infinity,
     };
     this.trace.push(call);
-    super.type(node, command, limitNs, (result) => {
-      call.endedAt = this.until;
-      end(result);
-    });
+    super.type(
+      node,
+      command,
+      limitNs,
+      (result) => {
+        call.endedAt = this.until;
+        end(result);
+      },
+      detachment,
+    );
   }
 
   override wait(asked: number, end: () => void): void {

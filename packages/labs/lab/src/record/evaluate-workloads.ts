@@ -1,27 +1,23 @@
 // Whether the histories of workloads with operations pass their checks.
 
-import { EXIT, UserError } from '@netreel/errors';
-import { ownModel } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { type Anomaly, type ClientHistory, evidenceOf, judgeClientHistory, judgeReadBack } from '@netreel/checkers';
+import { type Anomaly, disturbs, evidenceOf, judgeReadBack } from '@netreel/checkers';
 import { type CaveatGroup, readLoad } from '@netreel/views';
 import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
 import { caveatOf, describeEvidence, faultSpansOf, faultText, gapsOf, idleFaultsOf } from './workload-evidence.js';
-import { judgedHistoryOf } from './workload-history.js';
+import { workloadVerdictOf } from './workload-verdict.js';
 
 /** An anomaly is shown with so many faults at most, of those that ended no longer than this before it. */
 const FAULTS_MAX = 6;
 const LOOK_BACK_NS = 5 * SECOND;
-/** Commands that disturb a system as faults do. */
-const DISTURBANCE = /\b(kill|stop|restart|pause|rm|disconnect|update|scale|reboot|iptables|tc)\b/;
 
 /** One check for each such workload. It fails if the workload left no history. */
 export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): CheckOutcome[] {
   return checkedWorkloadsOf(scenario, results).map(({ workload, check, result, judged }): CheckOutcome => {
     const name = `${check.name} of ${workload.name}`;
-    const anomaly = anomalyIn(result, judged?.history, check);
+    const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
     if (anomaly === undefined) {
       if (judged === undefined) return { name, held: true, detail: '' };
       const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
@@ -63,30 +59,18 @@ function checkedWorkloadsOf({ steps, meanwhile = [] }: Scenario, results: readon
     const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
     if (workload === undefined || check === undefined) return [];
     const result = results.find(({ step: each }) => each.kind === 'command' && each.workload?.name === workload.name);
-    return [{ workload, check, result, judged: result && judgedHistoryOf(result, results, steps.length) }];
+    return [{ workload, check, result, judged: result && workloadVerdictOf(result, results, steps.length) }];
   });
 }
 
-function anomalyIn(
-  result: StepResult | undefined,
-  history: ClientHistory | undefined,
-  { name, model, total }: WorkloadCheck,
-): Anomaly | undefined {
-  if (history === undefined) {
-    const load = readLoad(result?.stdout ?? '');
-    const readBacks = (load?.checkpoints ?? [load]).flatMap((each) => each?.readBack ?? []);
-    if (readBacks.length > 0) return readBacks.map(judgeReadBack).find((each) => each !== undefined);
-    const why =
-      result === undefined || result.exit < 0 ? 'did not come to their end' : `ended with exit status ${result.exit}`;
-    return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
-  }
-  if (model === undefined) return judgeClientHistory(history, { check: name, total });
-  const loaded = ownModel(model);
-  try {
-    return judgeClientHistory(history, { check: name, model: loaded });
-  } catch (error) {
-    throw new UserError(EXIT.wrong, `the model ${model.name} broke off: ${(error as Error).message}`);
-  }
+/** A steady workload has the pages that it read back in place of a history. */
+function anomalyWithoutHistory(result: StepResult | undefined): Anomaly | undefined {
+  const load = readLoad(result?.stdout ?? '');
+  const readBacks = (load?.checkpoints ?? [load]).flatMap((each) => each?.readBack ?? []);
+  if (readBacks.length > 0) return readBacks.map(judgeReadBack).find((each) => each !== undefined);
+  const why =
+    result === undefined || result.exit < 0 ? 'did not come to their end' : `ended with exit status ${result.exit}`;
+  return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
 }
 
 function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly StepResult[]): Anomaly {
@@ -98,12 +82,12 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
       if (step.kind === 'fault' && step.rules.length > 0) {
         return [{ text: faultText(step), from, until: endOfFault(result, results) }];
       }
-      const disturbs =
+      const isFault =
         step.kind === 'command'
         && step.workload === undefined
         && !step.command.startsWith('docker run ')
-        && (index >= scenario.steps.length || DISTURBANCE.test(step.command));
-      return disturbs ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
+        && (index >= scenario.steps.length || disturbs(step.command));
+      return isFault ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
     })
     .filter(({ from, until }) => from <= last && until >= first - LOOK_BACK_NS)
     .sort((a, b) => a.from - b.from);

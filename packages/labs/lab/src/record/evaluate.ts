@@ -4,11 +4,11 @@
 import { judgeReach, probesPorts } from '@netreel/reach';
 import { type Journal, recordedWindows } from '@netreel/runtime';
 import { ReportRedaction } from '@netreel/share';
-import type { Commit, SimTime } from '@netreel/sim';
+import { type Commit, NEVER, type SimTime } from '@netreel/sim';
 import { AssertionCheck, type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
   type Measured, type Measuring, type Occurrence, type Questions, STORM_CHECK, inOrder } from '@netreel/views';
 import { type AlwaysCheck, type Ending, type Happening, type NamedCheck, type Scenario, type StepResult,
-  isWorkload } from '@netreel/world';
+  endOfSteps, isWorkload } from '@netreel/world';
 import { patchesLargeFile } from '../past/written-files.js';
 import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
@@ -34,8 +34,11 @@ export interface Evaluation extends Measured {
  */
 export async function evaluate(scenario: Scenario, results: readonly StepResult[], ending: Ending, endsAt: SimTime,
   journal: Journal, run: string, mayHaveAssertions = true, measuring?: Measuring): Promise<Evaluation> {
-  const questions = questionsOf(scenario, results, endsAt, mayHaveAssertions);
-  const all = (await evaluateRecorded(scenario, journal, run, questions, endsAt))
+  // A reconnect storm ends a run at once, and leaves a workload that still settles without a result.
+  const ended = results.filter(({ step }) => isWorkload(step));
+  const settlesFrom = ended.length >= scenario.steps.filter(isWorkload).length ? endOfSteps(scenario, results) : NEVER;
+  const questions = questionsOf(scenario, results, Math.min(endsAt, settlesFrom), mayHaveAssertions);
+  const all = (await evaluateRecorded(scenario, journal, run, questions, endsAt, settlesFrom))
     .filter(({ held, isGoal }) => held || isGoal !== true);
   const isCutShort = hasFailedSetUp(results) || all.some(isStorm);
   const judgements = isCutShort ? judgementsOfCutRun(all) : all;
@@ -99,7 +102,7 @@ async function withStartFailure(checks: CheckOutcome[], { compose, lab }: Scenar
 }
 
 async function evaluateRecorded(scenario: Scenario, journal: Journal, run: string, questions: Questions,
-  endsAt: SimTime): Promise<readonly Judgement[]> {
+  endsAt: SimTime, settlesFrom: SimTime): Promise<readonly Judgement[]> {
   if (Object.values(questions).every((each: readonly unknown[]) => each.length === 0)) return [];
   const { lab } = scenario;
   // Only a user's own check could read a large file, of which the fold would hold a second copy.
@@ -107,6 +110,7 @@ async function evaluateRecorded(scenario: Scenario, journal: Journal, run: strin
   const fold = new LabFold(lab);
   const asked = new Judge(lab, fold, questions);
   for await (const window of recordedWindows(journal, run, lab)) {
+    if (window[0]!.commit.from > settlesFrom) break;
     const histories: Commit[][] = lab.nodes.map(() => []);
     for (const { node, commit } of window) histories[node]!.push(commit);
     for (const placed of inOrder(histories)) {
@@ -116,7 +120,7 @@ async function evaluateRecorded(scenario: Scenario, journal: Journal, run: strin
     }
     asked.windowEnded(window[0]!.commit.until);
   }
-  return asked.end(endsAt);
+  return asked.end(Math.min(endsAt, settlesFrom));
 }
 
 /** A check for every step that can fail and, unless the run was cut short, for what is asked of workloads. */

@@ -50,7 +50,9 @@ export async function measureLater(journal: Journal, run: string, origin: string
 function follows(operator: Operator, window: RecordedWindow): boolean {
   const { from, until } = window[0]!.commit;
   wakeBefore(operator, from);
-  const ordered = new Set(operator.take(until).map(({ node, at, body }) => keyOf(node, at, body)));
+  // Release 0.8.0 ordered no reads between steps, and no step's output depends on that order.
+  const orders = operator.take(until).filter(({ body }) => body.type !== 'FinalReadsDeferred');
+  const ordered = new Set(orders.map(({ node, at, body }) => keyOf(node, at, body)));
   for (const { commit, node } of window) {
     for (const record of commit.records) {
       if (record.kind === 'input') ordered.delete(keyOf(node, record.at, record.body));

@@ -5,6 +5,7 @@ import {
   DATA_TYPES,
   type Evidence,
   type Span,
+  type WorkloadVerdict,
   counted,
   finalAnswersOf,
   overlaps,
@@ -15,7 +16,6 @@ import { NEVER, SECOND, formatTime, writeDuration } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
 import type { FaultStep, StepResult } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
-import { type JudgedHistory, lastReadOf } from './workload-history.js';
 
 export interface FaultSpan extends Span {
   readonly text: string;
@@ -58,15 +58,17 @@ export function describeEvidence(evidence: Evidence, history: ClientHistory, dem
 }
 
 /** Clauses about the faults and the targets that kept the final reads from seeing a whole cluster. */
-export function gapsOf({ history, whyInterim }: JudgedHistory, faults: readonly FaultSpan[]): string[] {
+export function gapsOf({ history, earlyEnds }: WorkloadVerdict, faults: readonly FaultSpan[]): string[] {
   const doubts = DATA_TYPES[history.data].doubtsOf?.(history) ?? [];
   if (finalAnswersOf(history).length === 0) return doubts;
-  const readAt = lastReadOf(history);
+  const readAt = finalAnswersOf(history).reduce((latest, { start }) => Math.max(latest, start), 0);
   const lasting = faults.filter(({ from, until, isBrief }) => from <= readAt && until > readAt && !isBrief);
   return [
-    ...(whyInterim === undefined
-      ? []
-      : [`the final reads came at ${formatTime(readAt)}, before the last steps, since ${whyInterim}`]),
+    ...earlyEnds.map((why) =>
+      history.settling === undefined
+        ? `the final reads came at ${formatTime(readAt)}, before the last steps, since ${why}`
+        : `some keys were checked only until ${why}`,
+    ),
     ...lasting.map(({ text }) => `a fault had not ended by the final reads: ${text}`),
     ...silentTargetsOf(history),
     ...doubts,

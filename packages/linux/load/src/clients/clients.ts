@@ -31,6 +31,8 @@ export function runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: numb
   return runToEnd(
     runtime,
     plan.group ? new GroupClients(runtime, plan, recorder) : new Clients(runtime, plan, recorder, seed),
+    recorder,
+    plan,
   );
 }
 

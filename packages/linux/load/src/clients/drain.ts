@@ -78,7 +78,7 @@ export class Drain implements LastReads {
   }
 
   /** Dequeues until all copies have been empty for `settle`. A silent target gets `recover` to answer. */
-  *settle(): Operation<Unfinished | undefined> {
+  *settle(report: () => void): Operation<Unfinished | undefined> {
     const { runtime, plan } = this;
     const { recoverNs, settleNs = 0 } = plan;
     const beganAt = runtime.now();
@@ -92,6 +92,8 @@ export class Drain implements LastReads {
       const lasts = [...this.latest.values()];
       const heardBefore = heard.size;
       for (const [copy, last] of this.latest) if (isAnswered(last)) heard.add(copy);
+      const hasNews = this.takenAt > passAt || heard.size > heardBefore;
+      if (hasNews && this.silentQueue() === undefined) report();
       if (this.takenAt > passAt) quiet = { at: runtime.now(), since: runtime.trueNow() };
       else if (heard.size > heardBefore) quiet = { at: passAt, since: trueAt };
       const isWhole = lasts.every((last) => isAnswered(last) || last.reason === DECLINED);

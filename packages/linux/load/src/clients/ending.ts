@@ -1,10 +1,11 @@
 // What follows the clients' work: the wait for the scenario's end and for its faults, and the final reads.
 
-import { MINUTE, type Operation } from '@netreel/sim';
+import { MINUTE, NEVER, type Operation } from '@netreel/sim';
 import type { ClientHistory, ClientOperation, Settling, Unfinished } from '@netreel/checkers';
 import { RETRY_NS } from './audit.js';
 import type { ClientsPlan } from './plan.js';
-import type { ClientRuntime } from './runtime.js';
+import type { Recorder } from './recorder.js';
+import type { ClientRuntime, ScenarioLink } from './runtime.js';
 
 /** Final reads do not wait for a fault that lasts longer than this. */
 const HEALING_MAX_NS = 5 * MINUTE;
@@ -14,9 +15,12 @@ export interface LastReads {
   /** The latest ones, which are not recorded yet. */
   readonly operations: readonly ClientOperation[];
   readonly settling: Settling | undefined;
-  /** Before the scenario's end. */
+  /** Right after the work, while the scenario goes on. */
   readInterim(isOver: () => boolean): Operation<Unfinished | undefined>;
-  settle(prepare?: () => Operation<void>): Operation<Unfinished | undefined>;
+  /** Between two later steps. Absent if a read changes the data. */
+  readAgain?(): Operation<Unfinished | undefined>;
+  /** `report` is called after each pass whose reads should count if the clients are ended. */
+  settle(report: () => void, prepare?: () => Operation<void>): Operation<Unfinished | undefined>;
 }
 
 /** The clients of a workload. A method that returns something says why the workload cannot go on. */
@@ -36,22 +40,74 @@ export interface Workers {
 export const finalReadsNsOf = ({ recoverNs, settleNs = 0, holdNs = 0 }: ClientsPlan): number =>
   2 * HEALING_MAX_NS + 4 * recoverNs + 2 * (settleNs + holdNs);
 
-export function* runToEnd(runtime: ClientRuntime, workers: Workers): Operation<ClientHistory> {
+export function* runToEnd(
+  runtime: ClientRuntime,
+  workers: Workers,
+  recorder: Recorder,
+  { link }: ClientsPlan,
+): Operation<ClientHistory> {
   const failure = yield* workers.work();
   if (failure !== undefined) return workers.history(failure);
   const { scenario } = runtime;
-  const { finalReads } = workers;
-  yield* awaitHealing(runtime);
-  if (scenario?.isOver() === false) {
-    // Later steps may remove the clients or the servers, so the verdict needs reads to fall back on.
+  const ending = new Ending(runtime, workers, recorder);
+  if (scenario !== undefined) yield* link === undefined ? ending.awaitLastStep(scenario) : ending.serveOrders(scenario);
+  return workers.history(yield* ending.settle());
+}
+
+class Ending {
+  constructor(
+    private readonly runtime: ClientRuntime,
+    private readonly workers: Workers,
+    private readonly recorder: Recorder,
+  ) {}
+
+  /** Reads once after the work, and again between the later steps of a scenario. */
+  *awaitLastStep(scenario: ScenarioLink): Operation<void> {
+    const { workers } = this;
+    const { finalReads } = workers;
+    yield* awaitHealing(this.runtime);
+    if (scenario.isOver()) return;
     const idle = workers.insistOnChange && (yield* workers.insistOnChange(scenario.isOver));
     const unfinished = idle ?? (finalReads && (yield* finalReads.readInterim(scenario.isOver)));
-    if (!scenario.isOver()) scenario.keepInterim(workers.history(unfinished));
-    while (!scenario.isOver()) yield* runtime.sleep(RETRY_NS);
-    yield* awaitHealing(runtime);
+    if (!scenario.isOver()) this.report(unfinished);
+    while (!scenario.isOver()) {
+      const order = yield* scenario.awaitOrder(NEVER);
+      if (order === 'read' && idle === undefined) yield* this.readAgain();
+    }
   }
-  const idle = workers.insistOnChange && (yield* workers.insistOnChange(() => false));
-  return workers.history(idle ?? (finalReads && (yield* finalReads.settle(workers.prepare))));
+
+  /** A test has no known last step, so its clients settle at once, and again on order. They end with the lab. */
+  *serveOrders(test: ScenarioLink): Operation<never> {
+    for (;;) {
+      this.report(yield* this.settle(), true);
+      this.runtime.closeSessions?.();
+      while ((yield* test.awaitOrder(NEVER)) === 'read') {
+        yield* this.readAgain();
+        this.runtime.closeSessions?.();
+      }
+    }
+  }
+
+  *settle(): Operation<Unfinished | undefined> {
+    const { workers } = this;
+    yield* awaitHealing(this.runtime);
+    const idle = workers.insistOnChange && (yield* workers.insistOnChange(() => false));
+    return idle ?? (workers.finalReads && (yield* workers.finalReads.settle(() => this.report(), workers.prepare)));
+  }
+
+  private *readAgain(): Operation<void> {
+    const { finalReads } = this.workers;
+    if (finalReads?.readAgain !== undefined) this.report(yield* finalReads.readAgain());
+  }
+
+  private report(unfinished?: Unfinished, endsFinalReads?: true): void {
+    const { runtime, workers, recorder } = this;
+    runtime.scenario?.keepInterim({
+      ...workers.history(unfinished),
+      ...recorder.nextPart(workers.finalReads),
+      ...(endsFinalReads && { endsFinalReads }),
+    });
+  }
 }
 
 /** A final read during a fault could miss what the fault's end destroys. */

@@ -35,6 +35,7 @@ export class FinalReads implements LastReads {
   private readonly contents = new Map<string, string>();
   /** The first read that showed the latest change of a copy. */
   private lastChange: ClientOperation | undefined;
+  private wasUpToDate = false;
 
   constructor(
     private readonly runtime: ClientRuntime,
@@ -65,26 +66,36 @@ export class FinalReads implements LastReads {
     for (let open = this.audit.keys; ;) {
       yield* this.pass(open);
       open = this.behind(open);
+      this.wasUpToDate = open.length === 0;
       if (open.length === 0 || this.runtime.now() >= until || isOver()) return this.silence();
       yield* this.pause(beganAt, until);
     }
+  }
+
+  *readAgain(): Operation<Unfinished | undefined> {
+    yield* this.pass(this.audit.keys);
+    return this.latest.size < this.audit.keys.length ? this.silence() : undefined;
   }
 
   /**
    * Waits `recover` at most for silent and lagging copies, and until all stay the same for `settle`. `prepare` runs
    * before each pass within `recover`. Returns why the reads are no evidence.
    */
-  *settle(prepare?: () => Operation<void>): Operation<Unfinished | undefined> {
+  *settle(report: () => void, prepare?: () => Operation<void>): Operation<Unfinished | undefined> {
     const { runtime, plan } = this;
     const beganAt = runtime.now();
     const settleNs = plan.settleNs ?? 0;
     // A copy may change a last time at the end of `recover`, and a failover that has begun then may take `settle`.
     const limit = beganAt + plan.recoverNs + 2 * settleNs;
     this.contents.clear();
+    this.settling = undefined;
+    let isAsked = false;
     for (let changedAt = beganAt, wholeAt = beganAt, answeredAt = beganAt; ;) {
       if (prepare !== undefined && runtime.now() <= beganAt + plan.recoverNs) yield* prepare();
       const passAt = runtime.now();
-      if (yield* this.pass(this.audit.keys)) changedAt = runtime.now();
+      const hasChanged = yield* this.pass(this.audit.keys);
+      if (hasChanged) changedAt = runtime.now();
+      if ((hasChanged || isAsked) && this.hasCaughtUp()) report();
       const [isWhole, isAnswering] = [this.isWhole(), this.unanswered.size === 0];
       // A late mishap gets as long to pass as an early one.
       const recoverUntil = isAnswering ? Math.min(wholeAt + plan.recoverNs, limit) : answeredAt + plan.recoverNs;
@@ -98,7 +109,7 @@ export class FinalReads implements LastReads {
         }
         const leftNs = Math.min(changedAt + settleNs, limit) - runtime.now();
         const gapNs = RECHECK_MIN_NS + Math.floor(Math.max(0, passAt - changedAt) / 2);
-        yield* runtime.sleep(Math.max(0, Math.min(leftNs, gapNs)));
+        isAsked = yield* this.rest(Math.max(0, Math.min(leftNs, gapNs)));
       }
       if (isWhole) wholeAt = runtime.now();
       if (isAnswering) answeredAt = runtime.now();
@@ -135,6 +146,12 @@ export class FinalReads implements LastReads {
     return this.lastChange !== before;
   }
 
+  /** Whether, at some time since the work, every key was answered and no copy lagged. */
+  private hasCaughtUp(): boolean {
+    this.wasUpToDate ||= this.behind(this.audit.keys).length === 0;
+    return this.wasUpToDate;
+  }
+
   private isWhole(): boolean {
     if (this.behind(this.audit.keys).length > 0) return false;
     const isSilent = (read: ClientOperation): boolean => !isAnswered(read) && read.reason !== DECLINED;
@@ -160,6 +177,14 @@ export class FinalReads implements LastReads {
       };
       return this.latest.get(key)!.some((read) => isAnswered(read) && lags(read.result ?? null, known));
     });
+  }
+
+  /** Returns true, and early, if a test asks for reads meanwhile. */
+  private *rest(ns: number): Operation<boolean> {
+    const { runtime, plan } = this;
+    if (plan.link !== undefined && runtime.scenario) return (yield* runtime.scenario.awaitOrder(ns)) !== undefined;
+    yield* runtime.sleep(ns);
+    return false;
   }
 
   /** The passes become rarer while they wait, as for a job that is delivered again after minutes. */

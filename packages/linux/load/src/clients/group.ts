@@ -53,7 +53,7 @@ export class GroupClients implements Workers {
       recorder,
     );
     this.finalReads = new FinalReads(runtime, plan, this.audit, recorder);
-    runtime.scenario?.followLeader(plan.group!.name, () =>
+    runtime.scenario?.followLeader?.(plan.group!.name, () =>
       leaderAt(groupRecordOf(this.history(undefined))!, runtime.trueNow()),
     );
   }

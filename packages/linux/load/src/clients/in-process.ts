@@ -1,9 +1,10 @@
 // load --clients: the clients of a workload as processes in a container or on a host.
 
-import type { Sys } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import type { ReadOrder, Sys } from '@netreel/process';
+import { NEVER, type Operation } from '@netreel/sim';
 import { Sessions } from '../http/sessions.js';
 import { HttpTransport } from '../http/transport.js';
+import { Awaited } from './awaited.js';
 import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
@@ -43,12 +44,26 @@ interface Transports {
   readonly pool: SessionPool;
 }
 
-const scenarioLinkOf = ({ net: { workloads } }: Sys, { name }: ClientsPlan): ScenarioLink | undefined =>
-  workloads && {
-    isOver: () => !workloads.isDeferred(name),
-    keepInterim: (history) => workloads.keepInterim(name, `${JSON.stringify(history)}\n`),
+function scenarioLinkOf(sys: Sys, { name, link = name }: ClientsPlan): ScenarioLink | undefined {
+  const { workloads } = sys.net;
+  let arrival = new Awaited<true>();
+  let latest: ReadOrder | undefined;
+  const onOrder = (order: ReadOrder): void => {
+    latest = order;
+    arrival.resolve(true);
+  };
+  if (!workloads?.followOrders(link, onOrder)) return undefined;
+  return {
+    isOver: () => !workloads.isDeferred(link),
+    *awaitOrder(ns) {
+      const hasArrived = yield* arrival.wait(sys, Math.min(NEVER, sys.now() + ns));
+      arrival = new Awaited();
+      return hasArrived && latest;
+    },
+    keepInterim: (part) => workloads.keepInterim(link, `${JSON.stringify(part)}\n`),
     followLeader: (group, leader) => workloads.followLeader(group, leader),
   };
+}
 
 function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool }: Transports): ClientRuntime {
   return {

@@ -117,6 +117,8 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly isBase64: boolean;
   readonly session?: SessionPlan;
   readonly group?: Group;
+  /** Set by the library, whose clients stay for later orders: their unique name in those. */
+  readonly link?: string;
 }
 
 /** Undefined for a text that is no plan. */

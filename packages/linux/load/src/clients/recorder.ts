@@ -2,7 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import { completionOf } from './answer.js';
-import type { ClientHistory, ClientOperation, Invocation, Unfinished } from '@netreel/checkers';
+import type { ClientHistory, ClientOperation, HistoryPart, Invocation, Unfinished } from '@netreel/checkers';
 import type { LastReads } from './ending.js';
 import type { ClientsPlan } from './plan.js';
 import type { ClientRuntime } from './runtime.js';
@@ -14,6 +14,7 @@ export class Recorder {
   readonly operations: ClientOperation[] = [];
   private length = 0;
   private invoked = 0;
+  private handedOver = 0;
 
   constructor(private readonly plan: ClientsPlan) {}
 
@@ -35,6 +36,13 @@ export class Recorder {
   record(operation: ClientOperation): void {
     this.operations.push(operation);
     this.length += JSON.stringify(operation).length;
+  }
+
+  /** What has been recorded since the last call, and the latest final reads. */
+  nextPart(finalReads?: LastReads): Pick<HistoryPart, 'kept' | 'operations'> {
+    const kept = this.handedOver;
+    this.handedOver = this.operations.length;
+    return { kept, operations: [...this.operations.slice(kept), ...(finalReads?.operations ?? [])] };
   }
 
   /** All that is recorded so far, and the latest final reads. */

@@ -1,10 +1,10 @@
 // What clients need of the place where they run: a process in the lab, or the process of a test.
 
-import { bytesOf } from '@netreel/process';
+import { type ReadOrder, bytesOf } from '@netreel/process';
 import { toBase64 } from '@netreel/programs';
 import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
-import type { ClientHistory, Invocation } from '@netreel/checkers';
+import type { HistoryPart, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, fillPlaceholders } from './plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */
@@ -46,15 +46,17 @@ export interface ClientRuntime {
   /** When each fault that is in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   caveat(kind: CaveatKind, detail: string): void;
-  /** Absent outside a lab's nodes. */
+  /** Absent unless a scenario or a test has started the workload. */
   readonly scenario?: ScenarioLink | undefined;
 }
 
 export interface ScenarioLink {
-  /** Whether the scenario's last step has been taken. True for a workload that no scenario has started. */
+  /** Whether the scenario's last step has been taken. */
   readonly isOver: () => boolean;
-  /** Hands over a history that counts if the workload cannot come to its end. */
-  keepInterim(history: ClientHistory): void;
+  /** The latest order since the last call. Undefined if none comes within `ns`, which may be NEVER. */
+  awaitOrder(ns: number): Operation<ReadOrder | undefined>;
+  /** Hands over the next part of the history, which counts if the workload cannot come to its end. */
+  keepInterim(part: HistoryPart): void;
   /** Hands over the function that names a group's present leader, for the faults that hit it. */
-  followLeader(group: string, leader: () => string | undefined): void;
+  followLeader?(group: string, leader: () => string | undefined): void;
 }
