@@ -13,6 +13,8 @@ export type Variable = readonly [name: string, value: string];
 export interface Given {
   /** Commands, and all other texts. */
   readonly lines: string[];
+  /** Commands whose words are apart. */
+  readonly argumentLists: (readonly string[])[];
   readonly variables: Variable[];
   /** Of files that look secret, and of a swarm's secrets. */
   readonly contents: string[];
@@ -33,7 +35,7 @@ const TAR_BLOCK_BYTES = 512;
 export const isGiven = ({ kind, body }: HistoryRecord): boolean => kind === 'input' || body.type === 'ShellLineBegan';
 
 export function givenIn(value: unknown): Given {
-  const given: Given = { lines: [], variables: [], contents: [], secretPaths: [] };
+  const given: Given = { lines: [], argumentLists: [], variables: [], contents: [], secretPaths: [] };
   addValue(given, '', value);
   return given;
 }
@@ -60,6 +62,7 @@ function addList(given: Given, name: string, list: readonly unknown[]): void {
   }
   // The words of a command, or a header's name and value.
   addText(given, '', list.join(' '));
+  given.argumentLists.push(list);
   for (const word of list) given.secretPaths.push(...(SECRET_BIND.exec(word)?.slice(1) ?? []));
   if (list.length === 2 && /^[\w-]+$/.test(list[0]!)) given.lines.push(list.join(': '));
 }

@@ -8,11 +8,14 @@ export interface Placed {
   readonly start: number;
 }
 
+type Header = readonly [name: string, value: string];
+
 export const URL_PASSWORD = /:\/\/[^\s:/@]*:([^\s/]+)@/dg;
 /** The DSNs of Go's MySQL driver and of Oracle. */
 export const DSN_PASSWORD = /(?<![\w.-])[\w.-]+:(?!\/\/)([^\s"]+)@(?:tcp6?|unix)\(|:thin:\w+\/([^\s@]+)@/dg;
 
-const WORD = String.raw`(?:\\?"([^"\\\n]+)\\?"|'([^'\n]+)'|([^\s"'\\;&]+))`;
+/** A connection string or source code can escape a quote within single quotes. */
+const WORD = String.raw`(?:\\?"([^"\\\n]+)\\?"|'((?:\\.|[^'\\\n])+|[^'\n]+)'|([^\s"'\\;&]+))`;
 /** The rest of one simple command. */
 const WITHIN = String.raw`[^\n;|&]{0,200}?`;
 const USER_OPTION = String.raw` (?:-[uUD]|--user(?:name)?)[ =]`;
@@ -36,8 +39,16 @@ const PAIR = new RegExp(String.raw`(?<![\w.-])(?=(?:([\w.-]+)(?:=|\\?": ?(?=\\?"
 /** In these places only a random value is a credential, as they also occur in prose and in code. */
 const LOOSE_PAIR = new RegExp(String.raw`(?<![\w.-])([\w.-]+)["']? ?[:=] ?${WORD}`, 'dg');
 const LOOSE_PLACES = [/:\/\/([^\s:/@]+)@/dg, new RegExp(SHORT_OPTION + WORD, 'dg')];
-const HEADER = /(?<![\w.-])(authorization|cookie|[a-z\d]+(?:-[a-z\d]+)+)(?:: |\\?": ?\\?")([^\n"'\\]+)/gi;
+const HEADER_NAME = String.raw`(authorization|cookie|[a-z\d]+(?:-[a-z\d]+)+)`;
+const HEADER = new RegExp(String.raw`(?<![\w.-])${HEADER_NAME}(?:: |\\?": ?\\?")([^\n"'\\]+)`, 'gi');
+const HEADER_WORD = new RegExp(`^(?:--header=|-H)?${HEADER_NAME}: (.+)$`, 'gi');
 const CURL_COOKIES = new RegExp(String.raw`\bcurl\b${WITHIN} (?:-b|--cookie) ["']?([^\n"']+)`, 'g');
+
+/** These end a value in a text, but not within a word. There the patterns see {@link FILLER} in their place. */
+const DELIMITER = /[\s"'\\;&|]/g;
+const FILLER = '\0';
+/** A query, a form or a connection string, whose delimiters end its values. */
+const PAIR_LIST = /^(?:[^\s=]*\?|--data[a-z-]*=)?[A-Z]?[a-z][\w.]*=.*[\s;&][\w.]+=/;
 
 /** The values in a text that stand where only a credential does. */
 export function passwordsIn(text: string): Placed[] {
@@ -59,19 +70,46 @@ export function passwordsIn(text: string): Placed[] {
   ];
 }
 
+/** The credentials among a command's words, whatever characters they have. */
+export function passwordsAmong(words: readonly string[]): string[] {
+  const line = words.join(' ');
+  const filled = words.map((word) => (PAIR_LIST.test(word) ? word : word.replace(DELIMITER, FILLER))).join(' ');
+  // A place after a delimiter of its own word belongs to a nested text, such as a script.
+  const isNested = (start: number): boolean =>
+    filled.slice(filled.lastIndexOf(' ', start) + 1, start).includes(FILLER) || line.startsWith(': ', start - 1);
+  return passwordsIn(filled)
+    .filter(({ start }) => !isNested(start))
+    .map(({ value, start }) => line.slice(start, start + value.length));
+}
+
 function lastGroupOf(match: RegExpExecArray): Placed {
   const group = match.map((value) => value !== undefined).lastIndexOf(true);
   return { value: match[group]!, start: match.indices![group]![0] };
 }
 
 /** The header fields with credentials in a command or a workload's plan, without their schemes. */
-export function credentialHeadersIn(text: string): (readonly [name: string, value: string])[] {
-  const fields = [...text.matchAll(HEADER)].filter(([, name]) => namesSecret(name!));
+export function credentialHeadersIn(text: string): Header[] {
   return [
-    ...fields.map(([, name, value]) => [name!, value!.replace(/^[a-z-]+ (?=\S)/i, '').trim()] as const),
+    ...credentialFieldsOf(text, HEADER),
     ...[...text.matchAll(CURL_COOKIES)].map(([, cookies]) => ['cookie', cookies!] as const),
   ];
 }
+
+/** The header fields with credentials that are whole words of a command. */
+export const credentialHeadersAmong = (words: readonly string[]): Header[] =>
+  words.flatMap((word, index) => {
+    const isCookies = /^(?:-b|--cookie)$/.test(words[index - 1] ?? '') && words.includes('curl');
+    return isCookies ? [['cookie', word]] : credentialFieldsOf(word, HEADER_WORD);
+  });
+
+const credentialFieldsOf = (text: string, pattern: RegExp): Header[] =>
+  [...text.matchAll(pattern)]
+    .filter(([, name]) => namesSecret(name!))
+    .map(([, name, value]) => [name!, withoutScheme(name!, value!).trim()]);
+
+/** Outside `Authorization`, a first word that is no usual scheme belongs to the credential. */
+const withoutScheme = (name: string, value: string): string =>
+  value.replace(/authorization$/i.test(name) ? /^[a-z-]+ (?=\S)/i : /^(?:basic|bearer|token|apikey) (?=\S)/i, '');
 
 /** Whether a password is likely to follow this text, as in JSON, YAML or SQL. */
 export function leadsToPassword(before: string): boolean {

@@ -1,4 +1,4 @@
-// Finds secrets in a text: whole, encoded, or cut where a line was shortened.
+// Finds secrets in a text: whole, quoted, encoded, or cut where a line was shortened.
 
 import { randomPartsOf } from './harmless.js';
 import { DSN_PASSWORD, URL_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
@@ -14,6 +14,8 @@ const FRAGMENT_MIN = 16;
 const CONTEXT = 24;
 /** The letter or digit that ends an escape or a colour is no part of the next word. */
 const BEFORE_WORD = /(^|[^a-z\d]|\\[nrt]|\\u[\da-f]{4}|%[\da-f]{2}|\[[\d;]*m| -[a-z])$/i;
+/** Each level of quoting, in a shell, JSON, YAML or SQL, adds only these characters to a printable text. */
+const QUOTING = /["'\\]/g;
 const BASIC_AUTH = /\bBasic ([A-Za-z\d+/]{4,}={0,2})/dg;
 const BEARER = /\bBearer ([\w.~+/-]+=*)/dgi;
 
@@ -38,10 +40,11 @@ export class SecretSearch {
   add(value: string): void {
     if (this.values.has(value)) return;
     this.values.add(value);
-    const isDistinct = value.length >= ANCHOR && !this.isOrdinary(value);
-    for (const spelling of spellingsOf(value)) {
-      if (isDistinct) this.addSpelling(spelling);
-      else this.ordinary.push(spelling);
+    const isDistinct = this.isDistinct(value);
+    const spellings = spellingsOf(value);
+    for (const spelling of new Set([...spellings, ...spellings.map(withoutQuoting)])) {
+      if (isDistinct && this.isDistinct(spelling)) this.addSpelling(spelling);
+      else if (spelling !== '') this.ordinary.push(spelling);
     }
     // A workload counts its reasons of failure with an N for each number of a word that varies.
     const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
@@ -50,7 +53,7 @@ export class SecretSearch {
 
   /** A 1 for each character that belongs to a secret; undefined if none does. */
   flagsIn(text: string): Uint8Array | undefined {
-    const spans = [...this.distinctIn(text), ...this.ordinaryIn(text), ...credentialsIn(text)];
+    const spans = [...this.distinctIn(text), ...this.ordinaryIn(text), ...this.quotedIn(text), ...credentialsIn(text)];
     if (spans.length === 0) return undefined;
     const flags = new Uint8Array(text.length);
     for (const [start, end] of spans) flags.fill(1, start, end);
@@ -61,12 +64,27 @@ export class SecretSearch {
     return replaceFlagged(text, this.flagsIn(text), maskOf);
   }
 
+  private isDistinct(value: string): boolean {
+    return value.length >= ANCHOR && !this.isOrdinary(value);
+  }
+
   private addSpelling(spelling: string): void {
     for (const offset of [0, spelling.length - ANCHOR]) {
       const key = spelling.slice(offset, offset + ANCHOR);
       if (!this.anchors.has(key)) this.anchors.set(key, []);
       this.anchors.get(key)!.push({ spelling, offset });
     }
+  }
+
+  /** Finds a value under any levels of quoting, by comparing both without it. */
+  private quotedIn(text: string): Span[] {
+    if (this.isEmpty) return [];
+    const bare = withoutQuoting(text);
+    const spans = bare === text ? [] : [...this.distinctIn(bare), ...this.ordinaryIn(bare)];
+    if (spans.length === 0) return [];
+    const offsets = new Uint32Array(bare.length);
+    for (let at = 0; at < bare.length; at++) offsets[at] = text.indexOf(bare[at]!, (offsets[at - 1] ?? -1) + 1);
+    return spans.map(([start, end]) => [offsets[start]!, offsets[end - 1]! + 1]);
   }
 
   private *distinctIn(text: string): Generator<Span> {
@@ -138,6 +156,8 @@ function credentialsIn(text: string): Span[] {
   const dsns = /@(?:tcp|unix)|:thin:/.test(text) ? [...text.matchAll(DSN_PASSWORD)] : [];
   return [...urls, ...dsns, ...logins, ...tokens].map(({ indices }) => indices![1] ?? indices![2]!);
 }
+
+const withoutQuoting = (text: string): string => text.replace(QUOTING, '');
 
 const before = (text: string, at: number): string => text.slice(Math.max(0, at - CONTEXT), at);
 

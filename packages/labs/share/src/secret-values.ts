@@ -8,14 +8,21 @@ import { type LabSpec, possibleSecretKeys } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import type { Given, Variable } from './given.js';
 import { randomPartsOf } from './harmless.js';
-import { URL_PASSWORD, credentialHeadersIn, passwordsIn } from './password-places.js';
+import {
+  URL_PASSWORD,
+  credentialHeadersAmong,
+  credentialHeadersIn,
+  passwordsAmong,
+  passwordsIn,
+} from './password-places.js';
 import { secretFiles } from './secrets.js';
+import { type Word, unquote } from './unquote.js';
 import { secretsOfVariable } from './variable-secrets.js';
 
 /** A scenario, or only its lab. The bundles of its shared folders must be in memory. */
 export type SecretSource = Pick<Scenario, 'lab'>
   & Partial<Scenario> & {
-    /** The command lines of a recording, which has no steps. */
+    /** Command lines beside the steps: a recording's, or those that a fork adds. */
     readonly commands?: readonly string[];
     /** What one input of a recording has brought. */
     readonly given?: Given;
@@ -29,6 +36,7 @@ const SETTING =
 /** A variable of a shell line or of `docker run -e`. */
 const ASSIGNMENT =
   /(?<![\w.$?&-])(?:(["'])([A-Z_][A-Z\d_]*)=(.*?)\1|([A-Z_][A-Z\d_]*)=(?:(["'])(.*?)\5|([^\s"';&|]+)))/g;
+const ASSIGNMENT_WORD = /^(?:--[a-z-]+=|-e)?([A-Z_][A-Z\d_]*)=(.+)$/s;
 /** A line that is one long word: a part of a PEM key, or a token by itself. */
 const BARE_VALUE = /^[\w+/.~-]{8,}={0,2}(?=\r?$)/gm;
 const ENV_FILE = /(?:^|\/)(?:\.env(?:\.[^/]*)?|[^/]+\.env)$/;
@@ -54,23 +62,29 @@ export function scenarioSecrets(source: SecretSource, names: ReadonlySet<string>
   // A recording does not say which were used, so its short values are judged as the project's are.
   const ofWorkloads = unused.map(([, value]) => value).filter((value) => source.steps !== undefined || isLong(value));
   const declared = [...ofWorkloads, ...secrets, ...contents.filter(isOneValue)];
-  const lines = [...texts, ...commandsOf(source), ...Object.values(files), ...(given?.lines ?? [])];
-  const headers = lines.flatMap(credentialHeadersIn).flatMap(partsOfHeader);
+  const { texts: lines, commands } = unquote(
+    [...texts, ...commandsOf(source), ...Object.values(files), ...(given?.lines ?? [])],
+    given?.argumentLists,
+  );
+  const argumentLists = commands.map((words) => words.map(({ text }) => text));
+  const headers = [...lines.flatMap(credentialHeadersIn), ...argumentLists.flatMap(credentialHeadersAmong)];
+  const assignments = [
+    ...lines.flatMap(assignmentsIn).filter(([, value]) => !/[$`]/.test(value)),
+    ...commands.flat().flatMap(assignmentOf),
+  ];
 
   const secretsOf = (list: readonly Variable[], isPrivate: boolean): string[] =>
     list.flatMap(([name, value]) => secretsOfVariable(name, value, { isPrivate, names }));
-  // A shell, a template or a workload puts the real value in the place of `$NAME`.
-  const isLiteral = (value: string): boolean => !/^\\*[$`{<%]/.test(value);
   const written = [
-    ...secretsOf(
-      [...lines.flatMap(assignmentsIn)].filter(([, value]) => !/[$`]/.test(value)),
-      false,
-    ),
-    ...secretsOf(headers, true),
+    ...secretsOf(assignments, false),
+    ...secretsOf(headers.flatMap(partsOfHeader), true),
+    ...argumentLists.flatMap(passwordsAmong),
     ...[...lines, ...contents].flatMap(passwordsIn).map(({ value }) => value),
   ].filter(isLiteral);
   const found = [
     ...written,
+    // Workloads and Compose files write a dollar sign twice.
+    ...written.map((value) => value.split('$$').join('$')),
     ...[...lines, ...contents].flatMap(possibleSecretKeys),
     ...secretsOf([...variables, ...(given?.variables.filter(([, value]) => isLiteral(value)) ?? [])], false),
     ...secretsOf(
@@ -93,13 +107,16 @@ export function commandsOf({ steps = [], meanwhile = [], commands = [] }: Secret
   return [...steps, ...meanwhile].flatMap((step) => (step.kind === 'command' ? step.command : [])).concat(commands);
 }
 
+/** False for bare quotes, and for `$NAME` and its like, which a shell, a template or a workload replaces. */
+const isLiteral = (value: string): boolean => !/^["'\\]*(?:[$`{<%]|$)/.test(value) || randomPartsOf(value).length > 0;
+
 const isLong = (value: string): boolean => value.length >= VALUE_LENGTH_MIN;
 
 const textOf = ({ digest }: { readonly digest: string }): string => Buffer.from(keptBytes(digest)).toString();
 
 /** A file of one line that is neither a variable nor a comment, as a Compose secret usually is. */
 const isOneValue = (text: string): boolean =>
-  text.length <= ONE_VALUE_MAX && !/\n|^# |^(?:export )?[A-Z_][A-Z\d_]*=[^=]/.test(text.trim());
+  text.length <= ONE_VALUE_MAX && !/\n|^# |^(?:export )?[A-Z_][A-Z\d_]*=[^=]|^\w+=(["']).*\1$/.test(text.trim());
 
 /** Each cookie is judged by its own name. */
 const partsOfHeader = ([name, value]: Variable): Variable[] =>
@@ -119,6 +136,11 @@ export function valuesIn(text: string): string[] {
 
 function settingsIn(text: string): Variable[] {
   return [...text.matchAll(SETTING)].map(([, name, double, single, plain]) => [name!, double ?? single ?? plain!]);
+}
+
+function assignmentOf({ text, hasExpansion }: Word): Variable[] {
+  const [, name, value] = ASSIGNMENT_WORD.exec(text) ?? [];
+  return name === undefined || hasExpansion || !isLiteral(value!) ? [] : [[name, value!]];
 }
 
 const assignmentsIn = (text: string): Variable[] =>

@@ -34,7 +34,8 @@ export function secretsOfVariable(name: string, value: string, origin: Origin, d
     ...(GO_PASSWORD.exec(value)?.slice(1) ?? []),
     ...(inner ?? []).flatMap(([key, each]) => secretsOfVariable(key, each, origin, depth + 1)),
   ];
-  if (ADDRESS.test(value)) {
+  // A key with `@/` in it looks like Go's shortest DSN, `user@/database`.
+  if (ADDRESS.test(value) && !(isNamed && /^[^:@]*@\//.test(value))) {
     const [, hidden = ''] = /\/\/[^/]*(\/[^?]*)/.exec(value) ?? [];
     // A user without a password is often a token.
     const [, user = '', password] = /\/\/([^\s/:]*)(?::([^\s/]+))?@/.exec(value) ?? [];

@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { imageOf } from '@netreel/compose';
+import { posixWord } from '@netreel/text';
 import type { ProjectSettings } from '@netreel/world';
 import { namesSecret } from '../secret-names.js';
 import type { ScenarioShape } from '../shape.js';
@@ -47,12 +48,12 @@ export function settingsOf(snapshot: Snapshot, { compose, stack }: ScenarioShape
   };
 }
 
-/** A list of words, such as a command, becomes one line. */
+/** A list of words, such as a command, becomes one line of a shell. */
 function textsIn(name: string, value: unknown): Values {
   if (typeof value === 'string') return [[name, value]];
   if (typeof value !== 'object' || value === null) return [];
   if (Array.isArray(value) && value.every((each) => typeof each === 'string')) {
-    return [[name, value.join(' ')]];
+    return [[name, value.map(posixWord).join(' ')]];
   }
   return Object.entries(value).flatMap(([key, each]) => textsIn(key, each));
 }
