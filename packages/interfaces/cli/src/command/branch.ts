@@ -41,13 +41,13 @@ export async function recordBranch(
   const { lab, manifest } = plan;
   const forks = [...(manifest.forks ?? []), ...(fork === undefined ? [] : [fork])];
   const write = options.json === true ? context.err : context.out;
-  const { operator, results, scenario, abandon } = forkedOperator(plan, forks, (result) => {
+  const { operator, results, scenario, addedCommands, abandon } = forkedOperator(plan, forks, (result) => {
     if (result.endedAt < (fork?.at ?? 0)) return;
     const masked = maskedResult(result, redaction);
     if (options.onResult === undefined) printer.result(masked);
     else options.onResult(masked);
   });
-  const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab });
+  const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab, commands: addedCommands });
   const skipped = scenario === undefined ? new Map<string, string>() : await refusedChecks(context, plan, options);
   const steps = (scenario ? stepCountOf(scenario) : 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
   const printer = stepPrinter(context, steps, options.json);

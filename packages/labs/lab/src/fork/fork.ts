@@ -23,6 +23,8 @@ export interface Forked {
   readonly results: StepResult[];
   /** Whose checks hold for the fork as well; undefined for a lab that people typed at. */
   readonly scenario: Scenario | undefined;
+  /** The command lines of the steps that the forks add. */
+  readonly addedCommands: readonly string[];
   /** Adds the results of background steps that still run at the end. */
   abandon(now: SimTime): void;
 }
@@ -46,8 +48,10 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
   const past = scenario === undefined ? undefined : listen(new ScenarioOperator(scenario));
   let operator: Operator = past ?? new RecordedOperator(plan.inputs, plan.lastFrom);
   let parent = past;
+  const addedCommands: string[] = [];
   forks.forEach((fork, place) => {
     const steps = addedSteps(manifest, scenario, fork);
+    addedCommands.push(...steps.steps.flatMap((step) => (step.kind === 'command' ? step.command : [])));
     const added = listen(new ScenarioOperator(steps, (place + 1) * CALLS_APART, past));
     const orders = fork.seed === undefined ? []
       : lab.nodes.map((_, node) => ({ node, at: fork.at, body: { type: 'SeedChanged', seed: fork.seed! } }));
@@ -56,7 +60,8 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
     parent = added;
     operator = new ForkedOperator(operator, { at: fork.at, orders, alone }, added);
   });
-  return { operator, results, scenario, abandon: (now) => operators.forEach((each) => each.abandon(now)) };
+  return { operator, results, scenario, addedCommands,
+    abandon: (now) => operators.forEach((each) => each.abandon(now)) };
 }
 
 /** Runs of scenarios know the rest of their steps; a lab that people typed at has what they typed, and no more. */
