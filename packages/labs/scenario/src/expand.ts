@@ -3,6 +3,7 @@
 
 import { lineWithWritten } from '@netreel/host';
 import { RandomStream } from '@netreel/sim';
+import { ambiguousFields } from './ambiguous-fields.js';
 import { draw } from './draw.js';
 import { type AddressOf, Fields, type Scope, unknownReference } from './fields.js';
 import { HOSTS_MAX } from './hosts-max.js';
@@ -25,6 +26,8 @@ const LETTERS_MAX = 64_000_000;
 const VALUES_MAX = 2_000_000;
 /** Keys of an item of a list that stand for several items. */
 const SHORTHANDS = ['each', 'repeat', 'use', 'include'] as const;
+/** Keys whose texts are data for programs. */
+const CONTENT_KEYS = new Set(['files', 'outside', 'body', 'headers', 'env', 'environment', 'configs', 'secrets']);
 
 export class Expansion {
   /** Known after `root`. */
@@ -40,6 +43,9 @@ export class Expansion {
   /** The list under `explore.steps`, whose random values a search draws anew for each use. */
   private operations: Written | undefined;
   private isInOperations = false;
+  private isInContent = false;
+  /** The lists and mappings that are some key's whole value, by their variables. */
+  private readonly usedWhole = new Set<string>();
 
   /** In the order of the file. */
   private hosts: readonly string[] = [];
@@ -73,6 +79,11 @@ export class Expansion {
   /** What to do about `${reference}`, which `root` has left in a text. */
   adviceOn(reference: string): string {
     return unknownReference(reference, this.scope, this.hosts);
+  }
+
+  /** Names the references that `root` has replaced, though they may be a program's own. */
+  warnings(): string[] {
+    return ambiguousFields(this.fields.replaced, this.usedWhole);
   }
 
   /** A swept variable that `vars` lacks has its first value. */
@@ -136,7 +147,11 @@ export class Expansion {
     return { ...written, entries: written.entries.map((entry) => {
       const key = textOf(this.filledIn(entry.key, entry.at, scope));
       const isTyped = place === 'item' && (key === ROUTER || this.hosts.includes(key));
-      return { at: entry.at, key, value: this.expand(entry.value, scope, depth, isTyped ? 'line' : undefined) };
+      const wasInContent = this.isInContent;
+      this.isInContent ||= !isTyped && CONTENT_KEYS.has(key);
+      const value = this.expand(entry.value, scope, depth, isTyped ? 'line' : undefined);
+      this.isInContent = wasInContent;
+      return { at: entry.at, key, value };
     }) };
   }
 
@@ -256,11 +271,13 @@ export class Expansion {
 
   /** A text with its variables; a text that is nothing but one is that variable's value, whatever that is. */
   private filledIn(given: string, at: Place, scope: Scope, isLine = false): Written {
-    const { text, valueOf: variable } = this.fields.asVariables(given, at, (name) => scope.get(name));
+    const isContent = this.isInContent || (!isLine && given.includes('\n'));
+    const { text, valueOf: variable } = this.fields.asVariables(given, at, (name) => scope.get(name), isContent);
     const whole = /^\$\{([A-Za-z_][\w-]*)\}$/.exec(text);
     const alone = whole === null ? undefined : variable(whole[1]!);
     if (alone?.kind === 'value') return { ...alone, at };
     if (alone !== undefined) {
+      this.usedWhole.add(whole![1]!);
       this.spend(sizeOf(alone), at);
       return alone;
     }

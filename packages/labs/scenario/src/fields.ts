@@ -1,5 +1,6 @@
 // References with a dot: a field of a mapping, as in `${region.delay}`, or a host's address, as in `${server.address}`.
 
+import { type ReplacedField, escapeAdvice } from './ambiguous-fields.js';
 import { choices, didYouMean, similar } from './similar.js';
 import type { Points } from './sweep.js';
 import { type Place, type Written, entryOf, textOf, wrongAt } from './written.js';
@@ -17,12 +18,20 @@ type ValueOf = (name: string) => Written | undefined;
 
 export class Fields {
   points: Points = new Map();
+  readonly replaced: ReplacedField[] = [];
 
   constructor(private readonly addressOf: AddressOf) {}
 
   /** The text with a plain variable in place of each known field, and the values of all variables. */
-  asVariables(text: string, at: Place, outer: ValueOf): { readonly text: string; readonly valueOf: ValueOf } {
+  asVariables(
+    text: string,
+    at: Place,
+    outer: ValueOf,
+    isContent: boolean,
+  ): { readonly text: string; readonly valueOf: ValueOf } {
     const values = new Map<string, Written>();
+    const names = new Map<string, string>();
+    const unknown = new Set<string>();
     const renamed = text.replace(FIELD, (all, head: string, path: string) => {
       const name = head.replace(VARIABLE, (inner, key: string) => {
         const found = outer(key);
@@ -30,13 +39,22 @@ export class Fields {
       });
       const value = this.field(name, path.slice(1).split('.'), at, outer);
       // An unknown one may belong to a program's source.
-      if (value === undefined) return all;
+      if (value === undefined) {
+        unknown.add(name);
+        return all;
+      }
+      names.set(all, name);
       const variable = `${name}${path.replaceAll('.', DOT)}`;
       if (value.kind !== 'value' && all !== text)
-        throw wrongAt(at, `${all} has several values, so no text can hold it`);
+        throw wrongAt(at, `${all} has several values, so no text can hold it; ${escapeAdvice(all)}`);
       values.set(variable, value);
       return `\${${variable}}`;
     });
+    for (const [reference, name] of names) {
+      const kind = outer(name)?.kind ?? 'host';
+      const source = kind === 'host' || kind === 'mapping' ? kind : 'other';
+      this.replaced.push({ reference, name, source, text, at, isContent, hasUnknownSibling: unknown.has(name) });
+    }
     return { text: renamed, valueOf: (name) => values.get(name) ?? outer(name) };
   }
 

@@ -122,6 +122,11 @@ export class ScenarioText implements ScenarioSource {
     this.value = override === undefined ? { ...value, ...this.engineCarried } : withEngine(value, override);
   }
 
+  /** What the text may not mean as it is read. */
+  warnings(): string[] {
+    return this.expansion.warnings();
+  }
+
   textOf(path: string): string | undefined {
     return this.find(path, this.file)?.text;
   }

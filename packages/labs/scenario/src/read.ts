@@ -92,6 +92,7 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   const source: ScenarioText = new ScenarioText(file, text,
     { seed, include, engine: override, defaultEngine: defaultEngine(environment), images, vars, upgradeFrom,
       scripts });
+  for (const warning of source.warnings()) share?.notice?.(warning);
   hars = harReaders(source.value, file);
   const scenario = scenarioOf(source, seed);
   compileChecks(scenario);

@@ -55,6 +55,8 @@ export interface ShareFolders {
   /** The lab's date in seconds since 1970, given its images and files. */
   chooseDate?: (question: DateQuestion) => number | undefined;
   compare?: CompareVersions;
+  /** Takes warnings about the scenario's text. */
+  notice?: (text: string) => void;
 }
 
 const PLACES = 'a path on the hosts begins with /, such as share: { ./shop: /srv/shop }';

@@ -52,13 +52,18 @@ export function sharing(sharer: Sharer): ShareFolders {
       placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])),
     );
   share.compare = compareVersions;
-  const told = new Set<string>();
-  share.chooseDate = (question) =>
-    chooseLabDate(question, sharer.paths.home, (text) => {
-      if (!told.has(text)) sharer.notice(text);
-      told.add(text);
-    });
+  const notice = onceEach(sharer);
+  share.notice = notice;
+  share.chooseDate = (question) => chooseLabDate(question, sharer.paths.home, notice);
   return share;
+}
+
+function onceEach(sharer: Pick<Sharer, 'notice'>): (text: string) => void {
+  const told = new Set<string>();
+  return (text) => {
+    if (!told.has(text)) sharer.notice(text);
+    told.add(text);
+  };
 }
 
 /** Reads the folders of a live lab. They always appear at their absolute paths too, which Docker clients send. */
@@ -66,6 +71,7 @@ export function liveSharing(sharer: Sharer): ShareFolders {
   const share: ShareFolders = (wanted, file) =>
     shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
   share.compare = compareVersions;
+  share.notice = onceEach(sharer);
   // Without `began`, a live lab has the date of its start.
   share.chooseDate = (question) =>
     question.lab.epochSeconds === undefined ? undefined : chooseLabDate(question, sharer.paths.home, sharer.notice);
@@ -125,10 +131,14 @@ function placeOf(source: string, absolute: string): string {
 }
 
 /** Checks that the folders exist, and reads nothing. */
-export const presentFolders: ShareFolders = (wanted, file) => {
-  for (const { source } of placed(wanted, file, () => [])) stateOf(source);
-  return [];
-};
+export function presentFolders(sharer: Pick<Sharer, 'notice'>): ShareFolders {
+  const share: ShareFolders = (wanted, file) => {
+    for (const { source } of placed(wanted, file, () => [])) stateOf(source);
+    return [];
+  };
+  share.notice = onceEach(sharer);
+  return share;
+}
 
 /** Reads the folders that a command line names. */
 export function shareNamed(sharer: Sharer, sources: readonly string[]): readonly SharedFolder[] {

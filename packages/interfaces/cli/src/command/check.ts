@@ -20,7 +20,7 @@ export function checkCommand(context: CommandContext, files: readonly string[], 
 }
 
 function checkFile(context: CommandContext, file: string, options: { seed?: number }): void {
-  const { first: { scenario, text }, sweep, read } = openFile(file, presentFolders, options);
+  const { first: { scenario, text }, sweep, read } = openFile(file, presentFolders(context), options);
   const runs = sweep.size === 0 ? [] : combinationsOf(sweep, file, text);
   for (const run of runs) if (run.seed === runs[0]!.seed) read(run);
   const swept = runs.length === 0 ? '' : `; a sweep of ${counted(runs.length, 'run')}`;
