@@ -24,6 +24,9 @@ const AREAS = {
   'full/clone': ['packages/labs/clone'],
   'full/cluster': ['packages/labs/lab/src/live', 'services', 'deploy', 'docker-compose.yml'],
   'full/compatibility': [
+    'packages/base/checkers',
+    'packages/linux/load',
+    'packages/interfaces/library',
     'packages/interfaces/cli',
     'packages/labs/scenario',
     'packages/labs/clone',

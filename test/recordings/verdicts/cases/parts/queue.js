@@ -1,0 +1,3 @@
+exports.initial = [];
+exports.step = (queue, { type, value }) =>
+  type === 'push' ? { state: [...queue, value] } : { state: queue.slice(1), result: queue[0] ?? null };

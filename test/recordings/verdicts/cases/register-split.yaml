@@ -1,0 +1,12 @@
+hosts: 1
+steps:
+  - host1: docker network create net
+  - host1: docker run -d --name db --network net -v data:/data redis:7 redis-server --save '' --appendonly no --appendfsync always
+  - host1: docker run -dit --name box --network net redis:7 sh
+  - host1: docker run -d --name other --network net redis:7
+  - workload:
+      name: clients
+      from: box
+      for: 3s
+      write: redis-cli -h db set k $value
+      read: redis-cli -h other get k
