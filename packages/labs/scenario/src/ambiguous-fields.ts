@@ -20,7 +20,7 @@ export interface ReplacedField {
 
 /** One warning for each reference. `usedWhole` has the variables that are some key's whole value. */
 export function ambiguousFields(fields: readonly ReplacedField[], usedWhole: ReadonlySet<string>): string[] {
-  // Programs do not number their settings as hosts are numbered, and a mapping without another use is there for its fields.
+  // Programs rarely number their settings, and a mapping without another use is there for its fields.
   const mayCollide = ({ source, name }: ReplacedField): boolean =>
     source === 'host' ? !/\d$/.test(name) : source === 'mapping' && usedWhole.has(name);
   const areIntended = fields.some((field) => !mayCollide(field) || !worksUnreplaced(field));
