@@ -14,16 +14,24 @@ export interface PathValues {
   readonly lossShare: number;
 }
 
-/** The mean of a trace visits all its rows, so each link's is taken once. */
+interface LinkMeans {
+  readonly ns: number;
+  readonly rate: number;
+  readonly ppm: number;
+}
+
+/**
+ * The mean of a trace visits all its rows, so each link's is taken once. A path's links may belong to a copy of `lab`,
+ * as those of a re-execution do.
+ */
 export function pathValuesIn(lab: LabSpec): (origin: number, target: number, path: readonly LinkSpec[]) => PathValues {
-  const means = new Map(
-    lab.underlay.links?.map((link) => [
-      link,
-      { ns: (link.latencyNs ?? 0) + meanOf(link.delayNs), rate: meanOf(link.bitsPerSecond), ppm: meanOf(link.lossPpm) },
-    ]),
-  );
+  const means = new Map<LinkSpec, LinkMeans>();
+  const meansOnce = (link: LinkSpec): LinkMeans => {
+    if (!means.has(link)) means.set(link, meansOf(link));
+    return means.get(link)!;
+  };
   return (origin, target, path) => {
-    const links = path.map((link) => means.get(link)!);
+    const links = path.map(meansOnce);
     const pairNs = path.some(isMeshLink) ? 0 : Underlay.of(lab).delayNs(origin, target);
     const rates = [lab.underlay.bitsPerSecond, ...links.map(({ rate }) => rate)].filter((rate) => rate > 0);
     return {
@@ -32,4 +40,8 @@ export function pathValuesIn(lab: LabSpec): (origin: number, target: number, pat
       lossShare: 1 - links.reduce((share, { ppm }) => share * (1 - ppm / PPM), 1),
     };
   };
+}
+
+function meansOf({ latencyNs = 0, delayNs, bitsPerSecond, lossPpm }: LinkSpec): LinkMeans {
+  return { ns: latencyNs + meanOf(delayNs), rate: meanOf(bitsPerSecond), ppm: meanOf(lossPpm) };
 }
