@@ -81,6 +81,27 @@ test('verify takes the recorded image after its name has moved, and refuses anot
   );
 });
 
+test('a view of a changed file of an image reads the store, or says that the image is missing', async () => {
+  const change = 'echo x | dd of=/data/busybox conv=notrunc';
+  const steps = [
+    { host1: 'docker create -v programs:/bin test/busybox' },
+    { host1: `docker run -v programs:/data test/busybox sh -c '${change}'` },
+  ];
+  expect(await command('run', written('change.yaml', { hosts: 1, images: 'real', steps }))).toMatchObject(HELD);
+  // A warm process has opened the store already.
+  const exported = (name: string, environment = {}) =>
+    netreel(['export', 'last', '--perfetto', join(folder, name)], {
+      home: join(folder, 'home'),
+      environment,
+      isCold: true,
+    });
+  expect(await exported('with.json')).toMatchObject({ status: 0 });
+  expect(await exported('without.json', { NETREEL_IMAGE_STORE: join(folder, 'none') })).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining('needs a file of a real image'),
+  });
+});
+
 test('a continued sweep takes its runs only while their images are the same', async () => {
   const load = async (content: string): Promise<unknown> => {
     const layers = [await tarOf([{ name: 'version', text: content }])];

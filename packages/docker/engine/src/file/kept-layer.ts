@@ -45,16 +45,22 @@ export function keepLayer(digest: string, source: LayerSource): void {
   if (!layers.has(digest)) layers.set(digest, { source });
 }
 
-let finder: ((digest: string) => LayerSource | undefined) | undefined;
+interface LayerFinder {
+  find(digest: string): LayerSource | undefined;
+  /** Called when the bytes of a file are needed, and its layer was not found. */
+  refuse(): never;
+}
+
+let finder: LayerFinder | undefined;
 
 /** Names who is asked for a layer that was not taken in. */
-export function findLayersWith(find: NonNullable<typeof finder>): void {
-  finder = find;
+export function findLayersWith(given: LayerFinder): void {
+  finder = given;
 }
 
 /** Undefined for a digest that nobody has. Shared: nobody changes it. */
 export function keptLayer(digest: string): KeptLayer | undefined {
-  const found = layers.has(digest) ? undefined : finder?.(digest);
+  const found = layers.has(digest) ? undefined : finder?.find(digest);
   if (found !== undefined) keepLayer(digest, found);
   const layer = layers.get(digest);
   if (layer === undefined) return undefined;
@@ -74,9 +80,10 @@ export function noteLayers(digests: readonly string[]): void {
 export function findReader(digest: string): FileReader | undefined {
   for (const layer of unopened) {
     if (readerOf(digest) !== undefined) break;
-    unopened.delete(layer);
-    keptLayer(layer);
+    const opened = keptLayer(layer);
+    if (opened !== undefined) unopened.delete(layer);
   }
+  if (readerOf(digest) === undefined && unopened.size > 0) finder?.refuse();
   return readerOf(digest);
 }
 

@@ -2,6 +2,7 @@
 
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { findLayersWith } from '@netreel/engine';
+import { EXIT, UserError } from '@netreel/errors';
 import { ImageStore } from './store.js';
 
 /** By folder. A digest names the same files in all of them. */
@@ -12,15 +13,23 @@ export function openImageStore(folder: string): ImageStore {
   const store = stores.get(folder) ?? new ImageStore(folder);
   for (const known of stores.keys()) if (!existsSync(known)) stores.delete(known);
   stores.set(folder, store);
-  findLayersWith((layer) =>
-    holderOf(layer) === undefined
-      ? undefined
-      : {
-          entries: () => (holderOf(layer) ?? store).entriesOf(layer),
-          realPath: (digits) => (holderOf(layer) ?? store).fileOf(digits),
-          read: (digits, from, to) => readPart(holderOf(layer) ?? store, digits, from, to),
-        },
-  );
+  findLayersWith({
+    find: (layer) =>
+      holderOf(layer) === undefined
+        ? undefined
+        : {
+            entries: () => (holderOf(layer) ?? store).entriesOf(layer),
+            realPath: (digits) => (holderOf(layer) ?? store).fileOf(digits),
+            read: (digits, from, to) => readPart(holderOf(layer) ?? store, digits, from, to),
+          },
+    refuse() {
+      throw new UserError(
+        EXIT.missing,
+        `the run needs a file of a real image that the image store ${folder} does not have; `
+          + '`netreel verify RUN` names the image, and `netreel image load FILE` adds it',
+      );
+    },
+  });
   return store;
 }
 

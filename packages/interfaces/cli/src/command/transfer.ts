@@ -11,7 +11,7 @@ import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFr
   withoutPayload } from '@netreel/views';
 import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/errors';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
-  type Outcome, isOfThisBuild, keepBuild, keptBuildOf, withPayloads, withRun } from '@netreel/lab';
+  type Outcome, isOfThisBuild, keepBuild, keptBuildOf, openRun, withPayloads, withRun } from '@netreel/lab';
 import { learnSecrets } from '../report/learn-secrets.js';
 import type { CommandContext } from './context.js';
 import { exportElle } from './export-elle.js';
@@ -79,7 +79,9 @@ export async function exportCommand(context: CommandContext, reference: string,
       case 'elle':
         context.notice(`to check it: elle-cli ${await exportElle(journal, run, lab, file, options.workload)} ${file}`);
         break;
-      case 'perfetto': await writeChunks(file, perfettoTrace(await labOf(journal, run), journal, run, span)); break;
+      case 'perfetto':
+        await writeChunks(file, perfettoTrace((await openRun(context.paths, journal, run)).lab, journal, run, span));
+        break;
     }
     if (!isBare && form !== 'perfetto' && form !== 'scenario') await tellOfPayload(context, journal, run, file);
     context.out(`${file}\n`);

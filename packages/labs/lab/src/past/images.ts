@@ -9,7 +9,10 @@ import { type LabSpec, hasRealImages } from '@netreel/sim';
 export type ImageCheck = (images: CutOffs['images']) => void;
 
 /** Lets folds and engines read the store, if the run may need it. With `isThorough` the check reads every file. */
-export async function bringImages({ run, lab }: RunManifest, isThorough = false): Promise<ImageCheck | undefined> {
+export async function bringImages(
+  { run, lab }: { readonly run: string; readonly lab: RunManifest['lab'] | LabSpec },
+  isThorough = false,
+): Promise<ImageCheck | undefined> {
   if (!hasRealImages((lab as unknown as LabSpec).images)) return undefined;
   const { mustBeIntact, mustHaveImage, openStoreOf } = await loadStoreCode();
   const store = openStoreOf();

@@ -9,6 +9,7 @@ import { AssertionCheck, type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgeme
   type Measured, type Measuring, type Occurrence, type Questions, STORM_CHECK, inOrder } from '@netreel/views';
 import { type AlwaysCheck, type Ending, type Happening, type NamedCheck, type Scenario, type StepResult,
   endOfSteps, isWorkload } from '@netreel/world';
+import { bringImages } from '../past/images.js';
 import { patchesLargeFile } from '../past/written-files.js';
 import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
@@ -34,6 +35,8 @@ export interface Evaluation extends Measured {
  */
 export async function evaluate(scenario: Scenario, results: readonly StepResult[], ending: Ending, endsAt: SimTime,
   journal: Journal, run: string, mayHaveAssertions = true, measuring?: Measuring): Promise<Evaluation> {
+  // Another process may have executed the run, and a fold reads the files of images that programs have changed.
+  await bringImages({ run, lab: scenario.lab });
   // A reconnect storm ends a run at once, and leaves a workload that still settles without a result.
   const ended = results.filter(({ step }) => isWorkload(step));
   const settlesFrom = ended.length >= scenario.steps.filter(isWorkload).length ? endOfSteps(scenario, results) : NEVER;
