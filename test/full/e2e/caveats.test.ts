@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
-import { describeWithServers } from '../../support/cluster.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 const home = temporaryFolder();
@@ -69,10 +68,4 @@ it('a search lists them at its end, and fails with --strict', async () => {
   const ran = await call('explore', file, '--runs', '2', '--parallel', '0', '--strict', '--json');
   expect([ran.status, lastObject(ran)]).toMatchObject([1, { failures: [], caveats: CAVEATS }]);
   expect(ran.stderr).toContain(LINE);
-});
-
-describeWithServers('over processes', () => {
-  it('a run has the same caveats', async () => {
-    expect(lastObject<Outcome>(await call('run', file, '--mode', 'processes', '--json')).caveats).toEqual(CAVEATS);
-  });
 });

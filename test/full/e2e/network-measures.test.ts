@@ -78,10 +78,6 @@ describe('behind a qdisc', () => {
       figuresOf(ended),
     );
   });
-
-  itInRelease('a run over processes gives the same figures', async () => {
-    expect(figuresOf(await run(`${BOTTLENECK}measure:${MEASURES}`, '--mode', 'processes'))).toEqual(figuresOf(ended));
-  });
 });
 
 it.each([

@@ -6,25 +6,11 @@ import type { Outcome } from '../../../packages/labs/lab/src/outcome.js';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { sample } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';
+import { FINDINGS } from './findings.js';
 
 const home = temporaryFolder();
 const GALLERY = join(ROOT, 'examples/anomalies');
 const TIME_MS = 900_000;
-
-/** The file, its test image, and how its failure begins. */
-const FINDINGS = [
-  ['etcd-stale-read', 'etcd', 'not linearizable'],
-  ['galera-lost-update', 'galera', 'lost update'],
-  ['mongodb-rollback', 'mongo-4.2', 'lost write'],
-  ['mysql-lost-update', 'mysql', 'lost update'],
-  ['nats-lazy-sync', 'nats-2.10', 'lost write'],
-  ['postgres-async-commit', 'postgres', 'lost write'],
-  ['postgres-write-skew', 'postgres', 'write skew (G2-item)'],
-  ['rabbitmq-partition', 'rabbitmq', 'lost message'],
-  ['redis-cluster-lost-writes', 'redis', 'lost write'],
-  ['redis-lock-clock', 'redis', 'two holders'],
-  ['redis-sentinel-lost-writes', 'redis', 'lost write'],
-] as const;
 
 const textOf = (name: string): string => readFileSync(join(GALLERY, name), 'utf8');
 const safeOptionsOf = (name: string): string[] => /^# Safe: (--var .*)$/m.exec(textOf(`${name}.yaml`))![1]!.split(' ');

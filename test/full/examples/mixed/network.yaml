@@ -1,0 +1,18 @@
+# A limited, lossy link with measures of the network, a workload, a fault, a stand-in, and a bound that fails.
+coordinator: false
+hosts: 2
+images: any
+underlay:
+  links: [{ between: [host1, host2], latency: 5ms, bandwidth: 300kbit, queue: fq_codel, loss: 1%, jitter: 2ms }]
+steps:
+  - host1: docker run -d --name web -p 80:80 nginx
+  - host1: docker run -d example/unknown
+  - { host1: iperf3 -s -1, background: true }
+  - workload: { name: visitors, from: host2, to: "http://host1/", rate: 3/s, for: 1s }
+  - fault: { delay: 10ms, for: 500ms }
+  - host2: iperf3 -c 192.168.65.11 -n 20K -l 10K
+measure:
+  queue: { link: [host2, host1], take: queue, at-most: 1 }
+  rate: { link: [host2, host1], take: rate, every: 500ms }
+  window: { tcp: host2, take: cwnd }
+  latency: { workload: visitors, take: p50 }
